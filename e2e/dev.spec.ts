@@ -1,29 +1,43 @@
 import { spawn } from 'node:child_process';
-import { expect, test } from '@playwright/test';
+import { test as base, expect } from '@playwright/test';
 
 const PORT = Number(process.env.E2E_PORT ?? 4321) + 7;
 
-/** What `npm start` serves is not what the other tests see: each module is fetched by itself. */
-test('on the development server figures run, also those that fetch what was recorded', async ({
-  page,
-}) => {
-  test.setTimeout(120_000);
-  const server = spawn('npx', ['astro', 'dev', '--port', String(PORT)], { detached: true });
-  try {
-    await new Promise<void>((resolve) =>
-      server.stdout.on('data', (text) => String(text).includes('ready in') && resolve()),
-    );
-    const failures: string[] = [];
-    page.on('pageerror', ({ message }) => failures.push(message));
-    for (const scenario of ['cut-back', 'real-store']) {
-      await page.goto(`http://localhost:${PORT}/embed/lsm/${scenario}/`);
-      await page.mouse.move(40, 40);
-      await expect(page.locator('section.figure')).toHaveAttribute('data-ready', 'true', {
-        timeout: 30_000,
+const test = base.extend<{ devOrigin: string }>({
+  // A fixture is torn down after a time-out too, so that no server outlives its test.
+  devOrigin: async ({ browserName: _ }, use) => {
+    // Without `--ignore-lock` Astro refuses to start beside a running `npm start`.
+    const server = spawn('node_modules/.bin/astro', ['dev', '--ignore-lock', `--port=${PORT}`], {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    try {
+      let output = '';
+      server.stdout.on('data', (chunk) => {
+        output += chunk;
       });
+      await expect.poll(() => output, { timeout: 60_000 }).toContain('ready in');
+      await use(`http://localhost:${PORT}`);
+    } finally {
+      server.kill('SIGKILL');
     }
-    expect(failures).toEqual([]);
-  } finally {
-    process.kill(-server.pid!);
+  },
+});
+
+test.describe.configure({ timeout: 240_000 });
+
+/** `npm start` serves unbundled modules, which no other browser test loads. */
+test('figures run on the development server, also with a fetched configuration', async ({
+  page,
+  devOrigin,
+}) => {
+  const errors: string[] = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  for (const scenario of ['cut-back', 'real-store']) {
+    await page.goto(`${devOrigin}/embed/lsm/${scenario}/`);
+    await page.mouse.move(40, 40);
+    await expect(page.locator('section.figure')).toHaveAttribute('data-ready', 'true', {
+      timeout: 60_000,
+    });
   }
+  expect(errors).toEqual([]);
 });

@@ -1,14 +1,22 @@
-import { ready } from '../lab/engine.ts';
-import { labelFrames, mainRun, unfold } from '../lab/timeline.ts';
+import { loadMainTimeline } from '../components/main-timeline.ts';
+import type { AnyScenario } from '../lab/engine.ts';
+import { labelFrames } from '../lab/timeline.ts';
 import { topics } from '../topics.ts';
 
-/** What has a page of its own: each scenario, and each of its frames that has a label. */
+async function listLabels(definition: AnyScenario): Promise<readonly string[]> {
+  // The development server lists all paths before it renders one, and again after each edit.
+  // Running every scenario there would delay that page, only to omit a few unreached labels.
+  if (import.meta.env.DEV) return Object.keys(definition.labels);
+  const { scenario, branches } = await loadMainTimeline(definition);
+  return Object.keys(labelFrames(scenario, branches[0]!.frames));
+}
+
+/** Embed pages: one for each scenario, and one for each of its labelled frames. */
 export async function framePages() {
   const pages = [];
   for (const topic of topics) {
-    for (const plain of topic.scenarios) {
-      const scenario = await ready(plain);
-      const labels = Object.keys(labelFrames(scenario, unfold(scenario, mainRun(scenario))));
+    for (const scenario of topic.scenarios) {
+      const labels = await listLabels(scenario);
       for (const frame of [undefined, ...labels]) pages.push({ topic, scenario, frame });
     }
   }

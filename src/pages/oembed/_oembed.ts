@@ -1,7 +1,6 @@
 import { render } from 'svelte/server';
 import { findFigure } from '../../components/figure-registry.ts';
-import { ready } from '../../lab/engine.ts';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { loadMainTimeline } from '../../components/main-timeline.ts';
 import type { StagePlay } from '../../player/stage.ts';
 
 /**
@@ -67,8 +66,8 @@ function escaped(text: string): string {
 /** A figure with the run that it opens with, and whose picture it is. */
 async function drawnOf(topic: string, figure: string, id: string) {
   const { spec, scenario: plain } = await findFigure(topic, figure, id);
-  const scenario = await ready(plain);
-  return { topic, spec, scenario, frames: unfold(scenario, mainRun(scenario)) };
+  const { scenario, branches } = await loadMainTimeline(plain);
+  return { topic, spec, scenario, frames: branches[0]!.frames };
 }
 
 type Drawn = Awaited<ReturnType<typeof drawnOf>>;
