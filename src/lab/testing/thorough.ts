@@ -7,3 +7,7 @@ export const runsOf = (all: number): number => (THOROUGH ? all : Math.ceil(all /
 /** Cases that take many seconds and say little that smaller ones do not. */
 export const inDepth = <Case>(...cases: readonly Case[]): readonly Case[] =>
   THOROUGH ? cases : [];
+
+/** First and last of cases that exercise the same code with other data; all in a thorough run. */
+export const sampleCases = <Case>(cases: readonly Case[]): readonly Case[] =>
+  THOROUGH ? cases : cases.filter((_, index) => index === 0 || index === cases.length - 1);

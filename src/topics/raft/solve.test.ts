@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { fewestMoves as plainly } from '../../lab/fewest-moves.ts';
 import { drawUnit, seedRandom } from '../../lab/random.ts';
 import { finish } from '../../lab/slices.ts';
+import { runsOf } from '../../lab/testing/thorough.ts';
 import { board } from './engine/boards.ts';
 import { raftEngine } from './engine/engine.ts';
 import { INVARIANTS, type InvariantId } from './engine/invariants.ts';
@@ -26,7 +27,7 @@ test.each<[InvariantId, RaftConfig, number]>([
   const solve = plainly(game, isOver, () => true, JSON.stringify);
   const length = (way: readonly RaftAction[] | null) => way?.length ?? null;
   let random = seedRandom(3);
-  for (let run = 0; run < 4; run += 1) {
+  for (let run = 0; run < runsOf(4); run += 1) {
     let state = raftEngine.init(config, 1);
     for (let taken = 0; taken < 9 && !isOver(state); taken += 1) {
       if (taken >= first) {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { runsOf } from '../../../lab/testing/thorough.ts';
 import { playStage } from './adversary.ts';
 import { type Analysis, analyse, bivalentRoots } from './analysis.ts';
 import { graphOf } from './graph.ts';
@@ -15,7 +16,7 @@ describe('the adversary', () => {
     { tie: 'one', lead: 2, inputs: [0, 0, 1] },
     { tie: 'one', lead: 3, inputs: [0, 1, 0] },
     { tie: 'coin', lead: 2, inputs: [1, 0, 1] },
-  ] as const)('keeps $tie open from $inputs for 10,000 stages', ({ tie, lead, inputs }) => {
+  ] as const)('keeps $tie open from $inputs stage after stage', ({ tie, lead, inputs }) => {
     const analysis = rounds({ tie, lead });
     const { graph, values } = analysis;
     const { protocol } = graph.machine;
@@ -32,10 +33,10 @@ describe('the adversary', () => {
       expect(live.locals.every(({ output }) => output === null)).toBe(true);
       expect(live.buffer.length).toBeLessThan(20);
       stages += 1;
-      if (stages === 10_000) break;
+      if (stages === runsOf(10_000)) break;
     }
-    expect(stages).toBe(10_000);
-    expect(placeOf(graph, before).rounds).toBeGreaterThan(800);
+    expect(stages).toBe(runsOf(10_000));
+    expect(placeOf(graph, before).rounds).toBeGreaterThan(runsOf(800));
   });
 
   test('succeeds from every bivalent start, whoever is first', () => {

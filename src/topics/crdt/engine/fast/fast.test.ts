@@ -49,7 +49,7 @@ const SHAPES = [figure7History, prependedHistory, editedWordHistory, randomHisto
 /** Every difference, with the seed that makes it again. */
 function differences(order: Order, algorithm: Algorithm, mix: Mix): readonly string[] {
   const found: string[] = [];
-  for (let seed = 1; seed <= 1000; seed++) {
+  for (let seed = 1; seed <= runsOf(1000); seed++) {
     const deeds = deedsOf(SHAPES[seed % SHAPES.length]!(seed, mix));
     const [ours, theirs] = [fastCopies(order, mix.replicas), plainCopies(algorithm, mix.replicas)];
     const difference = firstDifference(deeds, ours, theirs);
@@ -94,8 +94,8 @@ for (const [order, algorithm] of PAIRS) {
 
 test('one taken for the other is noticed', () => {
   const mix = { replicas: 3, deletes: true };
-  expect(differences(fugue, plain.causalTree, mix).length).toBeGreaterThan(100);
-  expect(differences(causalTree, plain.fugue, mix).length).toBeGreaterThan(100);
+  expect(differences(fugue, plain.causalTree, mix).length).toBeGreaterThan(runsOf(100));
+  expect(differences(causalTree, plain.fugue, mix).length).toBeGreaterThan(runsOf(100));
 });
 
 test('a left child goes behind a lower sibling of its ancestor that is in the run of the origin', () => {

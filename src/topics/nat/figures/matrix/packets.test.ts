@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { remade } from '../../../../lab/engine.ts';
 import { encodeRun, MAX_RUN_TEXT } from '../../../../lab/link.ts';
 import { reopened } from '../../../../lab/testing/reopened.ts';
+import { sampleCases } from '../../../../lab/testing/thorough.ts';
 import { type Run, unfold } from '../../../../lab/timeline.ts';
 import { outcomeOf } from '../../engine/connect.ts';
 import { CIRCUMSTANCES_IDS } from '../../engine/table/circumstances.ts';
@@ -38,7 +39,7 @@ describe('the packets of a cell', () => {
     }
     const guessed = Object.values(state.cells).filter(({ outcome }) => outcome.path === 'birthday');
     expect(guessed.length).toBeGreaterThan(0);
-    for (const cell of guessed) {
+    for (const cell of sampleCases(guessed)) {
       const run = packetsOf('plain', cell, state.seed);
       const scenario = scenarioOf(run);
       expect(run.seed).toBe(scenario.seed);

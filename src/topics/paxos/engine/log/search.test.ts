@@ -29,7 +29,7 @@ function search(change: Partial<LogConfig>) {
 describe('every state of a tiny log keeps every promise', () => {
   test.each<[string, Partial<LogConfig>]>([
     ['one command, two slots', {}],
-    ['two commands, two slots', { commands: TWO }],
+    ...inDepth<[string, Partial<LogConfig>]>(['two commands, two slots', { commands: TWO }]),
     ['two commands, one slot, a crash', { slots: 1, commands: TWO, crashes: 1 }],
     ['one command, two slots, a crash', { crashes: 1 }],
   ])('%s', (_, change) => {

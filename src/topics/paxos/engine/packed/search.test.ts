@@ -54,8 +54,8 @@ describe('counts', () => {
     expect(found).toMatchObject({ distinct, complete: true, depth: 8 * ballots + 1 });
   });
 
-  test('three ballots, level by level, as the plain search', () => {
-    const board = sized({ ballots: 3 });
+  test.each([2, ...inDepth(3)])('%i ballots, level by level, as the plain search', (ballots) => {
+    const board = sized({ ballots });
     const { levels, generated } = plain(board);
     expect(packed(board)).toMatchObject({ levels, generated });
   });
