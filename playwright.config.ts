@@ -10,12 +10,16 @@ export default defineConfig({
   fullyParallel: true,
   // On two cores: they also wait for pictures to move.
   workers: 3,
+  // Node strips types itself, which is faster than Playwright's Babel.
+  build: { external: ['**/src/**'] },
   timeout: 45_000,
   reporter: [['list'], ['json', { outputFile: '.cache/reports/browser.json' }]],
   use: {
     baseURL: `http://localhost:${port}`,
     launchOptions: { args: BROWSER_ARGS, ...(executablePath ? { executablePath } : {}) },
     trace: 'off',
+    // Painting animations without a GPU is costly. Tests of motion turn it on.
+    reducedMotion: 'reduce',
     // A press that never lands fails with its own line, not with the whole test's time.
     actionTimeout: 15_000,
   },

@@ -49,7 +49,10 @@ test('theme=dark and theme=light win over the system, anything else follows it',
 test('an element shows the site that it names, and not the one its script is from', async ({
   page,
   baseURL,
+  noise,
 }) => {
+  // The host page is one of the site's, whose policy forbids frames of other origins.
+  noise.allow(/Framing 'http:\/\/127\.0\.0\.1/);
   await page.goto('/about/');
   const other = baseURL!.replace('localhost', '127.0.0.1');
   const source = await page.evaluate(

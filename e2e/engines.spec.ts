@@ -1,6 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
+import { sampleCases, THOROUGH } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
 import { type Engine, engines } from './engines.ts';
 import { articles, knownRun, representatives } from './runs.ts';
@@ -15,7 +16,7 @@ interface Seen {
   readonly caption: string;
 }
 
-const STEPS = 3;
+const STEPS = THOROUGH ? 3 : 1;
 
 /** Starts every figure of an article and steps each a few times, by its own button. */
 async function stepAll(steps: number): Promise<Seen[]> {
@@ -139,8 +140,8 @@ for (const [name, start] of Object.entries(engines)) {
       baseURL,
     }) => {
       await visit(browser, baseURL!);
-      // What a sandbox forbids is met by all figures of a topic alike.
-      const kinds = representatives(1).filter(({ topic }, i, all) => topic !== all[i - 1]?.topic);
+      // The restrictions of a sandbox concern the player, which all figures share.
+      const kinds = sampleCases(representatives(1));
       const paths = kinds.map(({ path }) => path);
       const shown = await browser.ask(frameAll, { site: baseURL!, paths });
       for (const [i, { topic, scenario }] of kinds.entries()) {

@@ -59,7 +59,12 @@ async function webkit(program: string): Promise<Engine> {
   const [display] = await once(screen.stdio[3]!, 'data');
   const port = await freePort();
   const server = spawn(program, [`--port=${port}`], {
-    env: { ...process.env, DISPLAY: `:${String(display).trim()}` },
+    // Compositing would emulate a GPU in software.
+    env: {
+      ...process.env,
+      WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+      DISPLAY: `:${String(display).trim()}`,
+    },
     stdio: 'ignore',
   });
   const start = () =>

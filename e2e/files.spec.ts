@@ -2,10 +2,13 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import sharp from 'sharp';
+import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
 import { textOfPages } from './pdf-text.ts';
 import { knownRun, listed } from './runs.ts';
 import { expect, FigureView, look as test } from './site.ts';
+
+test.use({ reducedMotion: 'no-preference' });
 
 /** What Share makes for who has no network, or PowerPoint. */
 
@@ -32,14 +35,14 @@ async function chosen(page: Page) {
   return { figure, run, first: run.labels.dies!, last: run.labels.enters! };
 }
 
-test('a figure of each topic runs from one file without a network', async ({ page, browser }) => {
+test('a figure runs from one file without a network', async ({ page, browser }) => {
   test.setTimeout(90_000);
   const context = await browser.newContext({ offline: true });
   const alone = await context.newPage();
   const wrong: string[] = [];
   context.on('console', (message) => message.type() === 'error' && wrong.push(message.text()));
   context.on('weberror', (error) => wrong.push(error.error().message));
-  const runs = topics.flatMap(({ id, scenarios }) => {
+  const runs = sampleCases(topics).flatMap(({ id, scenarios }) => {
     // One that is computed, and one that was recorded.
     const some = new Set([scenarios[0]!, scenarios.find(({ load }) => load) ?? scenarios[0]!]);
     return [...some].map((scenario) => ({ scenario, path: `/embed/${id}/${scenario.id}/` }));

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { articles } from './runs.ts';
 import { expect, look } from './site.ts';
 
@@ -147,7 +148,9 @@ function pressEach(page: Page): Promise<string[]> {
 }
 
 for (const viewport of WINDOWS) {
-  for (const path of articles) {
+  // The narrower window has less room for both figure and sentence.
+  const isNarrow = viewport.width < 600;
+  for (const path of isNarrow ? articles : sampleCases(articles)) {
     look.describe(`${path} at ${viewport.width} × ${viewport.height}`, () => {
       look.use({ viewport });
 
@@ -156,8 +159,7 @@ for (const viewport of WINDOWS) {
         await page.goto(path);
         await page.evaluate(installReading);
         expect(await readEach(page)).toEqual([]);
-        // The narrower window has less room for both.
-        if (viewport.width < 600) expect(await pressEach(page)).toEqual([]);
+        if (isNarrow) expect(await pressEach(page)).toEqual([]);
       });
     });
   }

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { encodeRun } from '../src/lab/link.ts';
+import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { mainRun } from '../src/lab/timeline.ts';
 import { challenges } from '../src/topics/paxos/challenges.ts';
 import { clean } from './axe.ts';
@@ -124,7 +125,9 @@ test('the keyboard alone wins a game, and never loses its place', async ({ page 
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 700 } });
-  for (const { id, par } of challenges.filter(({ figure }) => figure === 'OneRuleOff')) {
+  for (const { id, par } of sampleCases(
+    challenges.filter(({ figure }) => figure === 'OneRuleOff'),
+  )) {
     test(`${id} fits, and axe finds nothing in it`, async ({ page }) => {
       await open(page, `/play/paxos/${id}/`);
       await expect(page.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });

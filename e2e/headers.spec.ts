@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
+import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
 import { articles, knownRun, listed } from './runs.ts';
 import { expect, FigureView, startAll, test } from './site.ts';
@@ -37,8 +38,15 @@ test('no page of any kind breaks the policy that it is served with', async ({ pa
   const labels = Object.keys((await knownRun(first!.topic, first!.scenario)).labels);
   // Of the others the console would speak: each kind of figure and each article runs in a test
   // that fails where it does.
-  const embeds = topics.map(({ id, scenarios }) => `/embed/${id}/${scenarios.at(-1)!.id}/`);
-  for (const path of [...KINDS, ...articles, ...embeds, `${first!.path}${labels[0]}/`]) {
+  const embeds = sampleCases(topics).map(
+    ({ id, scenarios }) => `/embed/${id}/${scenarios.at(-1)!.id}/`,
+  );
+  for (const path of [
+    ...KINDS,
+    ...sampleCases(articles),
+    ...embeds,
+    `${first!.path}${labels[0]}/`,
+  ]) {
     const answer = await page.goto(path);
     const policy = answer!.headers()['content-security-policy'];
     expect(policy, path).toMatch(

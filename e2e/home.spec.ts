@@ -1,6 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from './site.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 const LOSE = 'Lose the data';
 const toy = (page: Page) => page.getByRole('region', { name: 'A game to lose' });
 const picture = (page: Page) => toy(page).locator('svg.picture');

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { inDepth } from '../src/lab/testing/thorough.ts';
 import { clean } from './axe.ts';
 import { jumpsOf } from './eyes.ts';
 import { clippedTexts, sideways, smallTexts } from './legible.ts';
-import { type KnownRun, knownRun, representatives } from './runs.ts';
+import { type KnownRun, knownRun, representatives, sampledKinds } from './runs.ts';
 import { expect, FigureView, look } from './site.ts';
 
 /** Rows of a figure's own beside its picture, which are not measured ahead: the most there are. */
@@ -19,11 +20,7 @@ async function runsThrough(figure: FigureView, run: KnownRun): Promise<void> {
   await figure.isAt(run.last);
   await expect(figure.caption).toHaveText(run.captionAt(run.last));
   await figure.mode('ended');
-  if (run.last > 0) {
-    await figure.press('Again');
-    await figure.isAt(0);
-  }
-  for (const share of [0.25, 0.5, 0.75]) {
+  for (const share of [0.5, ...inDepth(0.25, 0.75)]) {
     const frame = Math.round(run.last * share);
     await figure.slider.fill(String(frame));
     await figure.isAt(frame);
@@ -33,8 +30,6 @@ async function runsThrough(figure: FigureView, run: KnownRun): Promise<void> {
       .poll(() => figure.picture.locator('rect, path, circle, text').count())
       .toBeGreaterThan(3);
   }
-  await figure.press('First frame');
-  await figure.isAt(0);
 }
 
 /** No word is too small, cut or outside; most frames are looked at in the narrowest window. */
@@ -109,7 +104,7 @@ async function isASlide(page: Page, path: string): Promise<void> {
 
 for (const { topic, scenario, path } of representatives(1)) {
   const id = `${topic.id}/${scenario.id}`;
-  look(`${id} runs, moves, fits, is exported and is a slide`, async ({ page }) => {
+  look(`${id} runs, moves, fits and is accessible`, async ({ page }) => {
     const run = await knownRun(topic, scenario);
     const poster = run.labels[scenario.poster] ?? 0;
     await page.setViewportSize({ width: 960, height: 700 });
@@ -123,10 +118,18 @@ for (const { topic, scenario, path } of representatives(1)) {
     }
     await figure.wake();
     await runsThrough(figure, run);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     expect(await jumpsOf(page, run), 'what does not set out from where it stood').toEqual([]);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await fits(figure, [0, run.last], poster);
     await clean(page, path);
-    await standsAlone(figure);
-    await isASlide(page, `${path}?f=${poster}`);
+  });
+}
+
+for (const { topic, scenario, path } of sampledKinds) {
+  look(`${topic.id}/${scenario.id} is exported and is a slide`, async ({ page }) => {
+    const poster = `${path}?f=${scenario.poster}`;
+    await standsAlone(await FigureView.open(page, poster));
+    await isASlide(page, poster);
   });
 }

@@ -45,7 +45,6 @@ for (const path of articles.slice(0, 2)) {
   test(`a copied link opens the same state of a figure in ${path}`, async ({ page, context }) => {
     // High enough for a whole figure: beside the text it has no “Share”.
     await page.setViewportSize({ width: 1280, height: 1400 });
-    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(path);
     const id = (await page.locator('section.figure').first().getAttribute('id'))!;
     const figure = new FigureView(page, id);

@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test';
 import { openEyes } from './eyes.ts';
 import { expect, FigureView, look as test } from './site.ts';
 
+test.use({ reducedMotion: 'no-preference' });
+
 const EXAMPLES = [
   'lsm/uniform',
   'paxos/three-rivals',

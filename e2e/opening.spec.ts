@@ -13,11 +13,11 @@ for (const path of articles) {
   test(`${path} opens with a figure that one press brings to its moment`, async ({ page }) => {
     const opening = new FigureView(page, 'opening');
     const button = opening.root.getByRole('button').filter({ visible: true }).last();
+    await page.goto(path);
+    await showUp(page);
+    await expect(opening.root).toHaveAttribute('data-ready', 'true');
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
-      await page.goto(path);
-      await showUp(page);
-      await expect(opening.root).toHaveAttribute('data-ready', 'true');
       // All of it, without scrolling.
       await expect(opening.picture).toBeInViewport({ ratio: 0.99 });
       await expect(opening.root.locator('p.says')).toBeInViewport({ ratio: 0.99 });

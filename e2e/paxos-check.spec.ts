@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { linkOf, toEnd } from './paxos.ts';
 import { expect, FigureView, look as test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
@@ -81,7 +82,7 @@ test.describe('every position of a small board', () => {
     await expect(verdict(figure)).toHaveText('Cancelled.');
   });
 
-  for (const [rule, moves, found] of [
+  for (const [rule, moves, found] of sampleCases([
     ['Leaders propose without asking', 6, '6 moves'],
     ['A leader proposes two colours', 9, '9 moves'],
     ['Leaders ignore reported votes', 12, '12 moves'],
@@ -90,7 +91,7 @@ test.describe('every position of a small board', () => {
     // A forgetful crash is two moves at the table: gone, and back.
     ['A crash forgets', 14, '12 moves and a crash'],
     ['Copy any vote, not the highest', 17, '17 moves'],
-  ] as const) {
+  ] as const)) {
     test(`${rule}: two colours win after ${found}, and the game is there to step`, async ({
       page,
       context,

@@ -196,7 +196,7 @@ test.describe('in the fog', () => {
 
 test.describe('in the article', () => {
   // High enough for figures to stand whole in their places.
-  test.use({ viewport: { width: 1280, height: 1400 }, reducedMotion: 'reduce' });
+  test.use({ viewport: { width: 1280, height: 1400 } });
 
   async function running(page: Page, id: string): Promise<FigureView> {
     const figure = new FigureView(page, id);

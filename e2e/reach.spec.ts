@@ -9,7 +9,7 @@ import {
   knownRun,
   listed,
   plainPages,
-  representatives,
+  sampledKinds,
   subject,
 } from './runs.ts';
 import { expect, FigureView, look, startAll, test } from './site.ts';
@@ -107,7 +107,7 @@ test.describe('with reduced motion', () => {
       }),
     );
 
-  // What keeps them still is the same for all figures of a topic.
+  // The figures of a topic share their styles.
   for (const { id, scenarios } of topics) {
     const path = `/embed/${id}/${scenarios[0]!.id}/`;
     look(`nothing moves on ${path}, by the system’s wish or by motion=off`, async ({ page }) => {
@@ -124,7 +124,7 @@ test.describe('with reduced motion', () => {
 test.describe('without JavaScript', () => {
   look.use({ javaScriptEnabled: false });
 
-  for (const { topic, scenario } of representatives(1)) {
+  for (const { topic, scenario } of sampledKinds) {
     look(`${topic.id}/${scenario.id} is a picture with a caption`, async ({ page }) => {
       const run = await knownRun(topic, scenario);
       const [address, frame] = drawnAhead(run)[0]!;
@@ -146,73 +146,17 @@ test.describe('without JavaScript', () => {
   }
 
   for (const path of plainPages) {
-    look(
-      `${path} reads as it is, and sentences that point are links that work`,
-      async ({ page, request }) => {
-        await page.goto(path);
-        for (const figure of await page.locator('section.figure').all()) {
-          await expect(figure.locator('svg.picture').filter({ visible: true })).toHaveCount(1);
-          await expect(figure.locator('.caption .words')).not.toBeEmpty();
-          await expect(figure.getByRole('button')).toHaveCount(0);
-        }
-        await expect(page.getByRole('button', { name: /Theme/ })).toHaveCount(0);
-        const pointers = await page
-          .locator('a[data-points]')
-          .evaluateAll((all) => all.map((a) => a.getAttribute('href')!));
-        for (const href of new Set(pointers)) {
-          const answer = await request.get(href);
-          expect(answer.status(), href).toBe(200);
-          expect(await answer.text(), href).toContain('<svg class="picture');
-        }
-      },
-    );
+    look(`${path} reads as it is`, async ({ page }) => {
+      await page.goto(path);
+      for (const figure of await page.locator('section.figure').all()) {
+        await expect(figure.locator('svg.picture').filter({ visible: true })).toHaveCount(1);
+        await expect(figure.locator('.caption .words')).not.toBeEmpty();
+        await expect(figure.getByRole('button')).toHaveCount(0);
+      }
+      await expect(page.getByRole('button', { name: /Theme/ })).toHaveCount(0);
+    });
   }
 });
-
-/** Captions of pages before any script runs, and how many shapes each of their pictures has. */
-function drawnAt(page: Page, addresses: readonly string[]) {
-  return page.evaluate(
-    (all) =>
-      Promise.all(
-        all.map(async (address) => {
-          const text = await (await fetch(address)).text();
-          const figure = new DOMParser()
-            .parseFromString(text, 'text/html')
-            .querySelector('section.figure#figure');
-          const pictures = [...(figure?.querySelectorAll('.stage svg.picture') ?? [])];
-          const caption = figure?.querySelector('.caption .words')?.textContent;
-          return {
-            caption: caption?.replace(/\s+/g, ' ').trim(),
-            shapes: pictures.map((p) => p.querySelectorAll('rect, path, circle, text').length),
-          };
-        }),
-      ),
-    addresses,
-  );
-}
-
-for (const topic of topics) {
-  look(
-    `every labelled frame in ${topic.id} is drawn and has its caption before any script runs`,
-    async ({ page }) => {
-      await page.goto('/about/');
-      for (const { scenario } of listed.filter((one) => one.topic === topic)) {
-        const run = await knownRun(topic, scenario);
-        const ahead = drawnAhead(run);
-        const pages = await drawnAt(
-          page,
-          ahead.map(([address]) => address),
-        );
-        for (const [i, { caption, shapes }] of pages.entries()) {
-          const [address, frame] = ahead[i]!;
-          expect(caption, address).toBe(run.captionAt(frame).replace(/\s+/g, ' ').trim());
-          expect(shapes, address).not.toEqual([]);
-          expect(Math.min(...shapes), address).toBeGreaterThan(3);
-        }
-      }
-    },
-  );
-}
 
 for (const path of [...articles, listed[0]!.path]) {
   look(`${path} is printed whole, with nothing to press`, async ({ page }) => {

@@ -1,4 +1,5 @@
 import { type AnyScenario, ready } from '../src/lab/engine.ts';
+import { THOROUGH } from '../src/lab/testing/thorough.ts';
 import { type AnyFrame, labelFrames, mainRun, unfold } from '../src/lab/timeline.ts';
 import { homeOf, type Topic } from '../src/lab/topic.ts';
 import { leadTo } from '../src/player/invitation.ts';
@@ -68,6 +69,11 @@ export function representatives(each: number): typeof listed {
     return seen.get(kind)! <= each;
   });
 }
+
+/** For checks of code that all figures share: one kind of each topic; all kinds in a thorough run. */
+export const sampledKinds = representatives(1).filter(
+  ({ topic }, index, all) => THOROUGH || topic !== all[index - 1]?.topic,
+);
 
 /** The run that tests of the player use: the first one that there is. */
 export function subject(): Promise<KnownRun> {

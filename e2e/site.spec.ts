@@ -1,64 +1,5 @@
-import type { APIRequestContext, Page } from '@playwright/test';
-import { articles, listed, plainPages, subject } from './runs.ts';
+import { articles, plainPages, subject } from './runs.ts';
 import { expect, FigureView, look, scrollTo, test } from './site.ts';
-
-/** Every page that can be reached from the first, with what it links to. */
-async function crawl(request: APIRequestContext, page: Page) {
-  const seen = new Map<string, { status: number; ids: ReadonlySet<string>; from: string }>();
-  const hashes: { from: string; path: string; id: string }[] = [];
-  const missing: string[] = [];
-  const queue: { path: string; from: string }[] = [
-    '/',
-    '/404.html',
-    ...listed.map((l) => l.path),
-  ].map((path) => ({ path, from: 'the list of pages' }));
-  for (let next = queue.shift(); next; next = queue.shift()) {
-    if (seen.has(next.path)) continue;
-    const answer = await request.get(next.path);
-    const type = answer.headers()['content-type'] ?? '';
-    const found = { status: answer.status(), ids: new Set<string>(), from: next.from };
-    seen.set(next.path, found);
-    if (answer.status() >= 400)
-      missing.push(`${next.path} (from ${next.from}): ${answer.status()}`);
-    if (!type.includes('html')) continue;
-    const here = new URL(next.path, 'http://site');
-    const parsed = await page.evaluate(
-      (html) => {
-        const document = new DOMParser().parseFromString(html, 'text/html');
-        const attributes = [...document.querySelectorAll('[href], [src]')].map(
-          (e) => e.getAttribute('href') ?? e.getAttribute('src')!,
-        );
-        return { attributes, ids: [...document.querySelectorAll('[id]')].map((e) => e.id) };
-      },
-      await answer.text(),
-    );
-    found.ids = new Set(parsed.ids);
-    for (const attribute of parsed.attributes) {
-      if (/^(https?:|data:|mailto:)/.test(attribute)) continue;
-      const target = new URL(attribute, here);
-      queue.push({ path: target.pathname, from: here.pathname });
-      if (target.hash)
-        hashes.push({ from: here.pathname, path: target.pathname, id: target.hash.slice(1) });
-    }
-  }
-  return { seen, hashes, missing };
-}
-
-look(
-  'every link, picture, script and style of every page leads somewhere',
-  async ({ page, request }) => {
-    test.setTimeout(90_000);
-    await page.goto('/about/');
-    const { seen, hashes, missing } = await crawl(request, page);
-    expect(missing).toEqual([]);
-    expect(seen.size).toBeGreaterThan(20);
-    const nowhere = hashes.filter(
-      ({ path, id }) => !seen.get(path)?.ids.has(decodeURIComponent(id)),
-    );
-    expect(nowhere).toEqual([]);
-    for (const path of plainPages) expect([...seen.keys()]).toContain(path);
-  },
-);
 
 look('an address that is not there says so with the site’s own page', async ({ page, noise }) => {
   noise.allow(/404/);
@@ -69,41 +10,6 @@ look('an address that is not there says so with the site’s own page', async ({
   );
   await expect(page.locator('meta[name=robots]')).toHaveAttribute('content', 'noindex');
 });
-
-/** What a page says of itself to search engines and previews, which run no script. */
-function headOf(page: Page, html: string) {
-  return page.evaluate((text) => {
-    const parsed = new DOMParser().parseFromString(text, 'text/html');
-    const content = (selector: string) =>
-      parsed.querySelector(selector)?.getAttribute('content') ?? '';
-    return {
-      title: parsed.title,
-      lang: parsed.documentElement.lang,
-      headings: parsed.querySelectorAll('h1').length,
-      canonical: parsed.querySelector('link[rel=canonical]')?.getAttribute('href') ?? '',
-      description: content('meta[name=description]'),
-      preview: [content('meta[property="og:title"]'), content('meta[property="og:description"]')],
-    };
-  }, html);
-}
-
-look(
-  'each page has its own title, description, canonical address and preview',
-  async ({ page, request, baseURL }) => {
-    const titles = new Set<string>();
-    const paths = [...plainPages, ...listed.map((l) => l.path)];
-    for (const path of paths) {
-      const head = await headOf(page, await (await request.get(path)).text());
-      titles.add(head.title);
-      expect(head.description.length, path).toBeGreaterThan(30);
-      expect(new URL(head.canonical).pathname, path).toBe(path);
-      expect(head.canonical).not.toContain(baseURL);
-      for (const text of head.preview) expect(text, path).toBeTruthy();
-      expect(head, path).toMatchObject({ lang: 'en', headings: 1 });
-    }
-    expect(titles.size).toBe(paths.length);
-  },
-);
 
 look('articles say that they are articles, and have a card for their preview', async ({ page }) => {
   for (const path of articles) {

@@ -87,10 +87,10 @@ export const look = test.extend<object, { kept: KeptPages }>({
     await use(page.context());
     for (const other of page.context().pages()) if (other !== page) await other.close();
   },
-  page: async ({ context, kept, viewport, javaScriptEnabled }, use) => {
+  page: async ({ context, kept, viewport, javaScriptEnabled, reducedMotion }, use) => {
     const page = kept.get(javaScriptEnabled) ?? (await context.newPage());
     if (viewport) await page.setViewportSize(viewport);
-    await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: 'no-preference' });
+    await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion });
     await page.mouse.move(0, 0);
     await use(page);
     await page.unrouteAll({ behavior: 'ignoreErrors' });

@@ -1,4 +1,4 @@
-import { brotliCompressSync } from 'node:zlib';
+import { brotliCompressSync, constants } from 'node:zlib';
 import type { Response } from '@playwright/test';
 import { articles, plainPages, subject } from './runs.ts';
 import { expect, test } from './site.ts';
@@ -10,7 +10,13 @@ const EARLY_SCRIPTS = 112_000;
 const FIRST_SCRIPTS = 12_000;
 const FIRST = /(?:rel="modulepreload" href|type="module" src)="([^"]+)"/g;
 
-const sizeOf = (text: string): number => brotliCompressSync(text).length;
+/** Compression at the best quality is slow, and only needed where a quick one exceeds the limit. */
+function expectSmaller(text: string, limit: number, path: string): void {
+  const quick = brotliCompressSync(text, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
+  expect((quick.length < limit ? quick : brotliCompressSync(text)).length, path).toBeLessThan(
+    limit,
+  );
+}
 
 test('a page is light, and brings the scripts of its first figure alone before another is near', async ({
   page,
@@ -32,15 +38,15 @@ test('a page is light, and brings the scripts of its first figure alone before a
     page.on('response', collect);
     const html = await (await page.goto(path, { waitUntil: 'networkidle' }))!.text();
     page.off('response', collect);
-    expect(sizeOf(html), path).toBeLessThan(HTML);
+    expectSmaller(html, HTML, path);
     // Asked for again: a browser does not keep what it has run.
     const textOf = async (file: string) => (await page.request.get(file)).text();
-    const sizeOfAll = async (some: Iterable<string>) =>
-      sizeOf((await Promise.all(Array.from(some, textOf))).join('\n'));
-    expect(await sizeOfAll(scripts), path).toBeLessThan(EARLY_SCRIPTS);
+    const fetchAll = async (some: Iterable<string>) =>
+      (await Promise.all(Array.from(some, textOf))).join('\n');
+    expectSmaller(await fetchAll(scripts), EARLY_SCRIPTS, path);
     if (![...articles, '/', embed].includes(path)) continue;
     const first = [...html.matchAll(FIRST)].map(([, file]) => file!);
     expect(first.length, path).toBeGreaterThan(0);
-    expect(await sizeOfAll(first), path).toBeLessThan(FIRST_SCRIPTS);
+    expectSmaller(await fetchAll(first), FIRST_SCRIPTS, path);
   }
 });
