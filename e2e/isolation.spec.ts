@@ -19,6 +19,7 @@ test('a tile opens its order, and one press brings all tiles back', async ({ pag
 });
 
 test('what the other width has is not seen while tiles step back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   await FigureView.open(page, TRIED);
   const seen = await page.evaluate(async () => {
     const buttons = [...document.querySelectorAll('button')];

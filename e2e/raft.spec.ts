@@ -3,6 +3,7 @@ import { expect, FigureView, look, test } from './site.ts';
 /** Two runs of one board, with a rule off and on, and how a reader gets from one to the other. */
 
 look('with the rule back, what was lost sets out from where it lies', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
   const moved = await figure.root.evaluate(async (root) => {
     const topOfEntry = () =>
