@@ -31,7 +31,7 @@ const groups = [
   // few topics, and axes for few figures.
   {
     name: 'figures',
-    test: /\/src\/(drawing|lab|player)\/(?!Axis|Code|room|scale|export|html-layer|embed\/|game\/[Rr]esult|packed|checking|[Ss]earch)/,
+    test: /\/src\/(drawing|lab|player)\/(?!Axis|QrCode|room|scale|export|html-layer|embed\/|game\/[Rr]esult|packed|[Ss]earch)/,
     minShareCount: 2,
     priority: 1,
   },

@@ -44,7 +44,7 @@ async function flagsOf(command: string): Promise<readonly (string | undefined)[]
   const [id, name] = command.split(' ');
   const commands = await topics.find((topic) => topic.id === id)?.commands?.();
   const options = commands?.find((each) => each.name === name)?.options ?? [];
-  return options.flatMap(({ flag, formerly }) => [flag, formerly]);
+  return options.flatMap(({ flag, legacyFlag }) => [flag, legacyFlag]);
 }
 
 describe.each(['d334b5a', 'c00b88f'])('what worked with %s', (commit) => {

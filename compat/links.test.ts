@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import { assertWon, standingOf } from '../src/lab/challenge.ts';
-import { RELEASES, type Release, ready } from '../src/lab/engine.ts';
+import { assertWon, getGameStatus } from '../src/lab/challenge.ts';
+import { loadConfig, RELEASES, type Release } from '../src/lab/engine.ts';
 import { openLink } from '../src/lab/link.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
-import { type AnyFrame, branchOf, openTimeline } from '../src/lab/timeline.ts';
+import { type AnyFrame, getBranch, openTimeline } from '../src/lab/timeline.ts';
 import { topics } from '../src/topics.ts';
 import { CHANGED_LINKS } from './changes.ts';
 import { FACTS } from './facts/index.ts';
@@ -54,14 +54,14 @@ describe.each(RELEASES)('links of %s', (commit) => {
     const [topic, id] = key.split('/');
     const listed = topics.find((t) => t.id === topic)!.scenarios.find((s) => s.id === id);
     expect(listed, `${key} is a scenario`).toBeDefined();
-    const scenario = await ready(listed!);
+    const scenario = await loadConfig(listed!);
     const base = openTimeline(scenario);
     // A change of the configuration was an action, and led to what is the first frame today.
-    const begins = new Set([null, ...Object.keys(scenario.engine.changes ?? {})]);
+    const begins = new Set([null, ...Object.keys(scenario.engine.legacyConfigActions ?? {})]);
     const others: unknown[] = [];
     for (const { link, action, shows, ends } of links) {
       const opened = await openLink(scenario, new URLSearchParams(link), { base });
-      const { frames } = branchOf(opened.timeline, opened.branch);
+      const { frames } = getBranch(opened.timeline, opened.branch);
       const now = [seen(topic!, frames[opened.frame]!), ends && seen(topic!, frames.at(-1)!).facts];
       const then = [{ action: begins.has(action) ? null : action, facts: shows }, ends];
       if (opened.notice === null && isDeepStrictEqual(now, then)) continue;
@@ -84,8 +84,8 @@ test.each(games)('a result of %s is replayed', async (key, results) => {
       new URLSearchParams(link),
     );
     expect(notice).toBeNull();
-    const { frames } = branchOf(timeline, branch);
+    const { frames } = getBranch(timeline, branch);
     expect(() => assertWon(challenge, frames)).not.toThrow();
-    expect(standingOf(challenge, frames).moves).toBe(moves);
+    expect(getGameStatus(challenge, frames).moves).toBe(moves);
   }
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type GroupedAddresses, listAddresses } from '../compat/addresses.ts';
 import { parseRedirects, redirectFor } from '../scripts/redirects-file.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
-import { scenarioOf } from '../src/lab/topic.ts';
+import { getScenario } from '../src/lab/topic.ts';
 import { topics } from '../src/topics.ts';
 import { knownRun } from './runs.ts';
 import { expect, look as test } from './site.ts';
@@ -97,7 +97,7 @@ const links = new Map(pairs.map((pair) => [Object.values(pair).join(' '), pair])
 for (const { page: path, figure, scenario } of links.values()) {
   test(`${path}#${figure} opens ${scenario}, whichever figure shows it today`, async ({ page }) => {
     const topic = topicOf(path);
-    const run = await knownRun(topic, scenarioOf(topic, scenario));
+    const run = await knownRun(topic, getScenario(topic, scenario));
     const frame = Math.min(3, run.last);
     const search = `v=1&f=${frame}&theme=dark`;
     await page.goto(`${path}?figure=${figure}&scenario=${scenario}&${search}#${figure}`);

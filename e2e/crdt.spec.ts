@@ -12,7 +12,9 @@ const editor = (figure: FigureView, name: string): Locator =>
 
 /** What an algorithm’s line in the picture reads, put together from its pieces. */
 const textOf = async (figure: FigureView, algorithm: number): Promise<string> =>
-  (await figure.picture.locator(`[data-thing^="${algorithm} "] text`).allTextContents()).join('');
+  (await figure.picture.locator(`[data-shared-id^="${algorithm} "] text`).allTextContents()).join(
+    '',
+  );
 
 /** The two hear nothing of each other, so that what is typed stays where it is typed. */
 async function openOffline(page: Page): Promise<FigureView> {

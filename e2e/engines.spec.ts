@@ -148,7 +148,7 @@ for (const [name, start] of Object.entries(engines)) {
         const run = await knownRun(topic, scenario);
         const { f, caption } = shown[i]!;
         // Where an engine says what belongs together, one step goes over all of it.
-        if (!scenario.engine.part) expect(f, paths[i]).toBe(Math.min(1, run.last));
+        if (!scenario.engine.frameGroup) expect(f, paths[i]).toBe(Math.min(1, run.last));
         expect(caption, paths[i]).toBe(run.captionAt(f));
       }
     });

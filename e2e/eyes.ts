@@ -66,11 +66,11 @@ export function openEyes(): void {
     },
     things() {
       const places = new Map<string, Place>();
-      for (const element of stage.querySelectorAll<HTMLElement>('[data-thing]')) {
-        const name = element.dataset.thing!;
+      for (const element of stage.querySelectorAll<HTMLElement>('[data-shared-id]')) {
+        const name = element.dataset.sharedId!;
         if (!isDrawn(element)) continue;
         if (places.has(name)) throw new Error(`two things are called ${name}`);
-        if (element.parentElement!.closest('[data-thing]'))
+        if (element.parentElement!.closest('[data-shared-id]'))
           throw new Error(`${name} is in another`);
         places.set(name, placeOf(element));
       }
@@ -82,7 +82,7 @@ export function openEyes(): void {
         const text = element.textContent!.trim();
         // A number or a single letter does not say whose it is.
         if (!/\p{L}{3}/u.test(text) || !isDrawn(element)) continue;
-        const isSeen = places.has(text) || element.closest('[data-thing]') !== null;
+        const isSeen = places.has(text) || element.closest('[data-shared-id]') !== null;
         places.set(text, isSeen ? null : placeOf(element));
       }
       return places;

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { encodeRun } from '../src/lab/link.ts';
 import { sampleCases } from '../src/lab/testing/thorough.ts';
-import { mainRun } from '../src/lab/timeline.ts';
+import { createMainRun } from '../src/lab/timeline.ts';
 import { challenges } from '../src/topics/paxos/challenges.ts';
 import { clean } from './axe.ts';
 import { expect, test } from './site.ts';
@@ -75,7 +75,7 @@ test('the largest button plays a game to its end, and says what it teaches', asy
 /** The moves of a game as its link would hold them, whether they may be made or not. */
 const holding = (actions: readonly unknown[]) => {
   const deviations = actions.map((action, at) => ({ at, action }));
-  return encodeRun({ ...mainRun(challenges[0]!.scenario), deviations });
+  return encodeRun({ ...createMainRun(challenges[0]!.scenario), deviations });
 };
 const propose = { type: 'propose', ballot: 0, value: 0 };
 const HOSTILE: Readonly<Record<string, readonly [search: string, says: string]>> = {

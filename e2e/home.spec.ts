@@ -22,11 +22,14 @@ async function moves(page: Page, seconds: number): Promise<number> {
       picture.setAttribute('data-moves', String(Number(picture.getAttribute('data-moves')) + 1));
     });
     picture.setAttribute('data-moves', '0');
-    seen.observe(picture.querySelector('[data-thing^=machine]')!.parentElement!.parentElement!, {
-      attributes: true,
-      attributeFilter: ['class', 'x', 'y'],
-      subtree: true,
-    });
+    seen.observe(
+      picture.querySelector('[data-shared-id^=machine]')!.parentElement!.parentElement!,
+      {
+        attributes: true,
+        attributeFilter: ['class', 'x', 'y'],
+        subtree: true,
+      },
+    );
   });
   await page.clock.runFor(seconds * 1000);
   return Number(await eyes.getAttribute('data-moves'));

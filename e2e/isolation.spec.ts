@@ -25,8 +25,8 @@ test('what the other width has is not seen while tiles step back', async ({ page
     const buttons = [...document.querySelectorAll('button')];
     buttons.find((button) => button.textContent === 'Watch one go wrong')!.click();
     await new Promise((done) => setTimeout(done));
-    return [...document.querySelectorAll<HTMLElement>('.gone [data-thing]')].map(
-      ({ dataset }) => dataset.thing!.split(' ')[0],
+    return [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')].map(
+      ({ dataset }) => dataset.sharedId!.split(' ')[0],
     );
   });
   expect(seen).toContain('wide');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { inDepth } from '../src/lab/testing/thorough.ts';
+import { thoroughOnly } from '../src/lab/testing/thorough.ts';
 import { clean } from './axe.ts';
 import { jumpsOf } from './eyes.ts';
 import { clippedTexts, sideways, smallTexts } from './legible.ts';
@@ -20,7 +20,7 @@ async function runsThrough(figure: FigureView, run: KnownRun): Promise<void> {
   await figure.isAt(run.last);
   await expect(figure.caption).toHaveText(run.captionAt(run.last));
   await figure.mode('ended');
-  for (const share of [0.5, ...inDepth(0.25, 0.75)]) {
+  for (const share of [0.5, ...thoroughOnly(0.25, 0.75)]) {
     const frame = Math.round(run.last * share);
     await figure.slider.fill(String(frame));
     await figure.isAt(frame);

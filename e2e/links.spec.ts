@@ -122,8 +122,10 @@ test('an action that breaks the engine’s rules is refused in the engine’s wo
   const run = await subject();
   const { engine, id, seed } = run.scenario;
   // The first action of the run that was not yet legal at its start.
-  const later = run.frames.find((f) => f.action && engine.explain(run.frames[0]!.state, f.action))!;
-  const reason = engine.explain(run.frames[0]!.state, later.action)!;
+  const later = run.frames.find(
+    (f) => f.action && engine.refusalReason(run.frames[0]!.state, f.action),
+  )!;
+  const reason = engine.refusalReason(run.frames[0]!.state, later.action)!;
   const text = encodeRun({ scenario: id, seed, deviations: [{ at: 0, action: later.action }] });
   const figure = await FigureView.open(page, `${run.path}?v=1&f=1&a=${text}`);
   await expect(figure.notice).toContainText(reason.replace(/\.$/, ''));

@@ -75,9 +75,9 @@ for (const example of EXAMPLES) {
           const before = things();
           await press('ArrowRight');
           hold();
-          const left = [...document.querySelectorAll<HTMLElement>('.gone [data-thing]')];
+          const left = [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')];
           gone += left.length;
-          const now = new Map(left.map((element) => [element.dataset.thing!, placeOf(element)]));
+          const now = new Map(left.map((element) => [element.dataset.sharedId!, placeOf(element)]));
           found.push(...jumps(before, now).map((name) => `${frame}: ${name}`));
           for (const animation of document.getAnimations()) animation.finish();
           await new Promise((done) => setTimeout(done, 20));

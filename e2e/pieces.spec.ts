@@ -77,7 +77,7 @@ for (const piece of pieces) {
       const figure = new FigureView(page, 'piece');
       await figure.ready();
       await answers(page).getByText(answer, { exact: true }).click();
-      const refusal = scenario.engine.explain(state, action);
+      const refusal = scenario.engine.refusalReason(state, action);
       if (refusal) await expect(figure.notice).toHaveText(refusal);
       else {
         const next = scenario.engine.step(state, action);

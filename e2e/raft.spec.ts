@@ -7,7 +7,7 @@ look('with the rule back, what was lost sets out from where it lies', async ({ p
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
   const moved = await figure.root.evaluate(async (root) => {
     const topOfEntry = () =>
-      root.querySelector('[data-thing="entry 1-0-1 1"]')!.getBoundingClientRect().top;
+      root.querySelector('[data-shared-id="entry 1-0-1 1"]')!.getBoundingClientRect().top;
     const before = topOfEntry();
     root.querySelector<HTMLElement>('.onward button')!.click();
     while (root.dataset.frame !== '19') await new Promise((done) => setTimeout(done));

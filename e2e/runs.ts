@@ -1,7 +1,7 @@
-import { type AnyScenario, ready } from '../src/lab/engine.ts';
+import { type AnyScenario, loadConfig } from '../src/lab/engine.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
-import { type AnyFrame, labelFrames, mainRun, unfold } from '../src/lab/timeline.ts';
-import { homeOf, type Topic } from '../src/lab/topic.ts';
+import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
+import { getTopicPath, type Topic } from '../src/lab/topic.ts';
 import { leadTo } from '../src/player/invitation.ts';
 import { topics } from '../src/topics.ts';
 
@@ -19,8 +19,8 @@ export interface KnownRun {
 const unfolded = new Map<string, Promise<KnownRun>>();
 
 async function know(topic: Topic, plain: AnyScenario): Promise<KnownRun> {
-  const scenario = await ready(plain);
-  const frames = unfold(scenario, mainRun(scenario));
+  const scenario = await loadConfig(plain);
+  const frames = computeFrames(scenario, createMainRun(scenario));
   return {
     topic,
     scenario,
@@ -81,7 +81,7 @@ export function subject(): Promise<KnownRun> {
   return knownRun(topic!, topic!.scenarios[0]!);
 }
 
-export const articles = [...new Set(topics.filter(({ article }) => article).map(homeOf))];
+export const articles = [...new Set(topics.filter(({ article }) => article).map(getTopicPath))];
 /** Those of the other topics are made the same way. */
 export const galleries = ['/figures/', `/figures/${topics[0]!.id}/`];
 const proofs = ['/proofs/', '/proofs/lsm/leveldb/'];

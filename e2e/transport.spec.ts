@@ -104,9 +104,9 @@ test('a coarser grain steps to its own stops', async ({ page }) => {
   const { engine } = run.scenario;
   const figure = await FigureView.open(page, run.path);
   const select = figure.root.getByLabel('Step by');
-  const grain = engine.grains.length - 1;
+  const grain = engine.stepSizes.length - 1;
   await select.selectOption(String(grain));
-  const stops = run.frames.filter((f) => f.index > 0 && engine.grain(f.events) >= grain);
+  const stops = run.frames.filter((f) => f.index > 0 && engine.stepSize(f.events) >= grain);
   for (const stop of stops.slice(0, 3)) {
     await figure.press('Step');
     await figure.isAt(stop.index);

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { finish } from '../src/lab/slices.ts';
+import { runToEnd } from '../src/lab/slices.ts';
 import { replay } from '../src/topics/crdt/engine/replay/replay.ts';
 import { sample } from '../src/topics/crdt/engine/replay/sample.ts';
 import { compileTrace } from '../src/topics/crdt/engine/replay/trace.ts';
@@ -37,8 +37,8 @@ function runPlainStore(): void {
 const PAIRS: readonly Pair[] = [
   {
     title: 'Paxos: every state, two ballots',
-    fast: () => finish(checkBoard(board)),
-    plain: () => finish(checkBoard(board, { plain: true })),
+    fast: () => runToEnd(checkBoard(board)),
+    plain: () => runToEnd(checkBoard(board, { plain: true })),
   },
   {
     title: 'LSM: 10,000 operations',
@@ -47,8 +47,8 @@ const PAIRS: readonly Pair[] = [
   },
   {
     title: `CRDT: ${trace.edits.toLocaleString('en')} edits with Fugue`,
-    fast: () => finish(replay(trace, { algorithm: 'fugue' })),
-    plain: () => finish(replay(trace, { algorithm: 'fugue', plain: true })),
+    fast: () => runToEnd(replay(trace, { algorithm: 'fugue' })),
+    plain: () => runToEnd(replay(trace, { algorithm: 'fugue', plain: true })),
   },
 ];
 

@@ -3,7 +3,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { type BrowserContext, chromium, type Page } from '@playwright/test';
-import { movesInWords } from '../src/lab/challenge.ts';
+import { formatMoves } from '../src/lab/challenge.ts';
 import { topics } from '../src/topics.ts';
 import { BROWSER_ARGS, ensureBrowsers } from './browser.mjs';
 import { serveBuilt } from './static-server.ts';
@@ -57,11 +57,11 @@ function cards(): readonly Card[] {
   };
   // Well on its way, and not yet won.
   const games = topics.flatMap(({ id, challenges = [] }) =>
-    challenges.map(({ id: game, feat, par, title, asks }) => ({
+    challenges.map(({ id: game, goalPhrase, par, title, answersAreFinal }) => ({
       name: `play/${id}/${game}`,
       path: join('play', id, game, 'index.html'),
-      title: `${feat.dare} in ${movesInWords(par)} <small>${title}</small>`,
-      moves: asks ? 0 : Math.min(Math.ceil((par * 2) / 3), par - 1),
+      title: `${goalPhrase.imperative} in ${formatMoves(par)} <small>${title}</small>`,
+      moves: answersAreFinal ? 0 : Math.min(Math.ceil((par * 2) / 3), par - 1),
     })),
   );
   const first = [home, ...articles];

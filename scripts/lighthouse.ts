@@ -1,7 +1,7 @@
 import type { AddressInfo } from 'node:net';
 import { launch } from 'chrome-launcher';
 import lighthouse from 'lighthouse';
-import { homeOf } from '../src/lab/topic.ts';
+import { getTopicPath } from '../src/lab/topic.ts';
 import { topics } from '../src/topics.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.mjs';
 import { serveBuilt } from './static-server.ts';
@@ -21,7 +21,7 @@ const paths = asked.length
   ? asked
   : [
       '/',
-      ...new Set(topics.map(homeOf)),
+      ...new Set(topics.map(getTopicPath)),
       ...topics.map((t) => `/embed/${t.id}/${t.scenarios[0]!.id}/`),
     ];
 const server = serveBuilt('dist');

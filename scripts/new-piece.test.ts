@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } fro
 import { join } from 'node:path';
 import { compile } from 'svelte/compiler';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { brokenInvariant } from '../src/lab/engine.ts';
-import { labelFrames, mainRun, unfold } from '../src/lab/timeline.ts';
+import { findViolation } from '../src/lab/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
 import type { Piece } from '../src/pieces/piece.ts';
 import { newPiece } from './new-piece.ts';
 import { Refused } from './scaffold.ts';
@@ -33,9 +33,9 @@ test('it is listed, and runs to its end with every label', async () => {
   const piece = (pieces as readonly Piece[]).at(-1)!;
   expect([piece.id, piece.title]).toEqual(['token-ring', TITLE]);
   const [scenario] = piece.scenarios;
-  const frames = unfold(scenario!, mainRun(scenario!));
+  const frames = computeFrames(scenario!, createMainRun(scenario!));
   expect(Object.keys(labelFrames(scenario!, frames))).toEqual(Object.keys(scenario!.labels));
-  for (const { state } of frames) expect(brokenInvariant(scenario!.engine, state)).toBeNull();
+  for (const { state } of frames) expect(findViolation(scenario!.engine, state)).toBeNull();
 });
 
 test('its picture compiles without a warning, and its files are formatted', () => {

@@ -12,8 +12,8 @@ import { join } from 'node:path';
 import { compile } from 'svelte/compiler';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../src/lab/engine.ts';
-import { labelFrames, mainRun, unfold } from '../src/lab/timeline.ts';
+import { findViolation } from '../src/lab/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
 import type { Topic } from '../src/lab/topic.ts';
 import { newTopic } from './new-topic.ts';
 import { Refused } from './scaffold.ts';
@@ -113,9 +113,9 @@ describe('a new topic', () => {
     const topic = (await open('topic.ts')).raftLogTopic as Topic;
     expect(topic).toMatchObject({ id: 'raft-log', title: 'Raft’s log, "explained"' });
     for (const scenario of topic.scenarios) {
-      const frames = unfold(scenario, mainRun(scenario));
+      const frames = computeFrames(scenario, createMainRun(scenario));
       expect(frames.length).toBeGreaterThan(10);
-      for (const { state } of frames) expect(brokenInvariant(scenario.engine, state)).toBeNull();
+      for (const { state } of frames) expect(findViolation(scenario.engine, state)).toBeNull();
       const labels = labelFrames(scenario, frames);
       expect(Object.keys(labels)).toEqual(Object.keys(scenario.labels));
       expect(labels[scenario.poster]).toBeDefined();

@@ -1,52 +1,52 @@
-import type { WorkOptions } from './lab/slices.ts';
-import { answerInSlices, cleanInSlices, type ReadText } from './reading/read-text.ts';
-import { assertSize, type Reading } from './reading/reading.ts';
-import { recognise } from './reading/recognise.ts';
+import type { TaskOptions } from './lab/slices.ts';
+import { answerInSlices, cleanInSlices, type TextAnalysis } from './reading/read-text.ts';
+import { assertSize, type Grammar } from './reading/reading.ts';
+import { recogniseKind } from './reading/recognise.ts';
 
-/** What readers' own texts are read by, by the topic's id. Each is loaded when there is a text. */
-export const readings: Readonly<Record<string, () => Promise<Reading>>> = {
+/** Lazy loaders of the grammars for readers' texts, by topic ID. */
+export const grammarLoaders: Readonly<Record<string, () => Promise<Grammar>>> = {
   lsm: async () => (await import('./topics/lsm/reading.ts')).reading,
   raft: async () => (await import('./topics/raft/reading.ts')).reading,
   isolation: async () => (await import('./topics/isolation/reading.ts')).reading,
   nat: async () => (await import('./topics/nat/reading.ts')).reading,
 };
 
-export async function loadReadings(): Promise<Readonly<Record<string, Reading>>> {
-  const entries = Object.entries(readings).map(async ([kind, load]) => [kind, await load()]);
+export async function loadGrammars(): Promise<Readonly<Record<string, Grammar>>> {
+  const entries = Object.entries(grammarLoaders).map(async ([kind, load]) => [kind, await load()]);
   return Object.fromEntries(await Promise.all(entries));
 }
 
-/** In bytes: no reading takes a longer text. */
-export async function largestLimit(): Promise<number> {
-  return Math.max(...Object.values(await loadReadings()).map(({ limit }) => limit));
+/** Returns the largest size limit of any grammar. */
+export async function getMaxTextBytes(): Promise<number> {
+  return Math.max(...Object.values(await loadGrammars()).map(({ maxBytes }) => maxBytes));
 }
 
-export interface Found {
-  /** The kinds that know lines of the text, the one that knows most first. */
+export interface RecognisedText {
+  /** IDs of the topics whose grammar matches some line, by descending number of matches. */
   readonly kinds: readonly string[];
-  /** `null` where no kind is clear. */
-  readonly read: (ReadText & { readonly kind: string }) | null;
+  /** Analysis by the chosen grammar; `null` if no kind dominates. */
+  readonly analysis: (TextAnalysis & { readonly kind: string }) | null;
 }
 
 /**
  * Reads a text of any kind, or of the kind `as`. Rejects with `Unreadable` where it is too large,
  * and with `Cancelled`.
  */
-export async function readAny(
+export async function readAnyText(
   text: string,
   as: string | null = null,
-  options: WorkOptions<number> = {},
-): Promise<Found> {
-  const all = await loadReadings();
-  assertSize(text.length, { limit: await largestLimit() });
+  options: TaskOptions<number> = {},
+): Promise<RecognisedText> {
+  const grammars = await loadGrammars();
+  assertSize(text.length, { maxBytes: await getMaxTextBytes() });
   const clean = await cleanInSlices(text, options);
-  const { kinds, clear } = recognise(clean, all);
-  const kind = as ?? clear;
-  if (kind === null) return { kinds, read: null };
-  const reading = all[kind]!;
-  assertSize(text.length, reading);
+  const { kinds, dominantKind } = recogniseKind(clean, grammars);
+  const kind = as ?? dominantKind;
+  if (kind === null) return { kinds, analysis: null };
+  const grammar = grammars[kind]!;
+  assertSize(text.length, grammar);
   return {
     kinds,
-    read: { kind, text: clean, answer: await answerInSlices(clean, reading, options) },
+    analysis: { kind, text: clean, answer: await answerInSlices(clean, grammar, options) },
   };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type AnyScenario, brokenInvariant, ready } from './lab/engine.ts';
-import { reopened } from './lab/testing/reopened.ts';
-import { fork, labelFrames, openTimeline } from './lab/timeline.ts';
+import { type AnyScenario, findViolation, loadConfig } from './lab/engine.ts';
+import { roundTripRun } from './lab/testing/round-trip.ts';
+import { forkBranch, labelFrames, openTimeline } from './lab/timeline.ts';
 import { topics } from './topics.ts';
 
 /** The contract of every scenario of every topic. */
@@ -17,21 +17,21 @@ describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { sce
   });
 
   test.each(scenarios.map((each) => [each.id, each] as const))('%s', async (_, plain) => {
-    const scenario: AnyScenario = await ready(plain);
+    const scenario: AnyScenario = await loadConfig(plain);
     const { engine, labels: tests, poster } = scenario;
     const timeline = openTimeline(scenario);
     const { frames } = timeline.branches[0]!;
     const last = frames.at(-1)!;
-    const next = scenario.course(last.state, { taken: last.index, deviated: false });
-    expect(next === null || frames.length === scenario.limit, 'it ends').toBe(true);
+    const next = scenario.course(last.state, { actionCount: last.index, hasDeviated: false });
+    expect(next === null || frames.length === scenario.maxFrames, 'it ends').toBe(true);
 
     const labels = labelFrames(scenario, frames);
     const named = Object.keys(tests).filter((label) => !UNREACHED.includes(label));
     expect(Object.keys(labels)).toEqual(expect.arrayContaining(named));
     expect(frames[typeof poster === 'number' ? poster : labels[poster]!]).toBeDefined();
 
-    const broken = frames.flatMap(({ state }) => brokenInvariant(engine, state)?.invariant ?? []);
-    expect([...new Set(broken)]).toEqual(scenario.breaks ?? []);
+    const broken = frames.flatMap(({ state }) => findViolation(engine, state)?.invariant ?? []);
+    expect([...new Set(broken)]).toEqual(scenario.expectedViolations ?? []);
 
     for (const { state, events } of frames) {
       const caption = engine.caption(state, events);
@@ -48,8 +48,8 @@ describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { sce
     const { state } = frames[middle]!;
     for (const action of engine.enabled(state).slice(0, MOST_ACTIONS)) {
       expect(engine.describe(state, action)).not.toBe('');
-      const { run } = fork(timeline, 0, middle, action).branches.at(-1)!;
-      expect(await reopened(scenario, run)).toEqual(run);
+      const { run } = forkBranch(timeline, 0, middle, action).branches.at(-1)!;
+      expect(await roundTripRun(scenario, run)).toEqual(run);
     }
   });
 });

@@ -46,24 +46,26 @@ interface Code {
 }
 
 async function resultsOf(
-  { challenge: { standingOf }, link, slices, timeline }: Code,
+  { challenge: { getGameStatus }, link, slices, timeline }: Code,
   challenge: Challenges.AnyChallenge,
 ): Promise<readonly RecordedGame[]> {
   const { scenario, par } = challenge;
-  const solve = await challenge.solver();
-  const openings = challenge.days ? (await challenge.days()).slice(0, DAYS).map((o) => [o]) : [[]];
+  const solve = await challenge.loadSolver();
+  const openings = challenge.findDailyPositions
+    ? (await challenge.findDailyPositions()).slice(0, DAYS).map((o) => [o])
+    : [[]];
   return openings.map((opening) => {
     const begun = opening.map((action, at) => ({ at, action }));
-    const run = { ...timeline.mainRun(scenario), deviations: begun };
-    const { state } = timeline.unfold(scenario, run).at(-1)!;
-    const actions = [...opening, ...slices.finish(solve(state))!];
+    const run = { ...timeline.createMainRun(scenario), deviations: begun };
+    const { state } = timeline.computeFrames(scenario, run).at(-1)!;
+    const actions = [...opening, ...slices.runToEnd(solve(state))!];
     const deviations = actions.map((action, at) => ({ at, action }));
     const opened = timeline.openRun(timeline.openTimeline(scenario), { ...run, deviations });
     const branch = opened.branches.at(-1)!;
     const won = { ...branch, run: { ...run, deviations } };
     return {
-      link: String(link.linkParameters(won, actions.length, scenario.seed)),
-      moves: standingOf(challenge, branch.frames).moves,
+      link: String(link.createLinkParameters(won, actions.length, scenario.seed)),
+      moves: getGameStatus(challenge, branch.frames).moves,
       par,
     };
   });

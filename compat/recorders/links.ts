@@ -82,7 +82,7 @@ async function linksOf(
   listed: Engine.AnyScenario,
   siblings: readonly Engine.AnyScenario[],
 ): Promise<RecordedLink[]> {
-  const scenario = await code.engine.ready(listed);
+  const scenario = await code.engine.loadConfig(listed);
   const main = code.timeline.openTimeline(scenario);
   const plain = main.branches[0]!;
   const last = plain.frames.length - 1;
@@ -115,7 +115,7 @@ function linkTo(
   const frame = branch.frames[index]!;
   const end = branch.frames.at(-1)!;
   return {
-    link: String(link.linkParameters(branch, index, scenario.seed)),
+    link: String(link.createLinkParameters(branch, index, scenario.seed)),
     changes: branch.run.deviations.map(({ action }) => shapeOf(action)),
     frame: index,
     frames: branch.frames.length,
@@ -154,7 +154,7 @@ async function whatIfs(
     const kind = `${parent ? `${shapeOf(parent.run.deviations[0]!.action)}, then ` : ''}${shapeOf(action)}`;
     if (found.has(kind) || !v.safeParse(schema, action).success) continue;
     try {
-      const next = timeline.fork({ ...base, nextId: i + 1 }, from.id, at, action);
+      const next = timeline.forkBranch({ ...base, nextId: i + 1 }, from.id, at, action);
       found.set(kind, next.branches.at(-1)!);
     } catch {
       // It is not legal there, or names something that does not exist.
@@ -175,11 +175,13 @@ function remakes(
   scenario: Engine.AnyScenario,
   siblings: readonly Engine.AnyScenario[],
 ): readonly Timelines.Branch[] {
-  const schema = scenario.remakes;
+  const schema = scenario.configSchema;
   if (!schema) return [];
   return siblings
     .filter((other) => other.engine === scenario.engine && !other.load)
     .filter(({ config }) => v.safeParse(schema, config).success)
     .slice(0, 3)
-    .map(({ config }) => timeline.openTimeline(engine.remade(scenario, config)).branches[0]!);
+    .map(
+      ({ config }) => timeline.openTimeline(engine.withCustomConfig(scenario, config)).branches[0]!,
+    );
 }

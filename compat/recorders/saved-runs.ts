@@ -43,18 +43,18 @@ async function modulesOf(checkout: string) {
 }
 
 export async function record(checkout: string): Promise<readonly SavedRun[]> {
-  const { topics, openTimeline, take, branchOf, runOf } = await modulesOf(checkout);
+  const { topics, openTimeline, takeAction, getBranch, runOf } = await modulesOf(checkout);
   const save = async (scenario: AnyScenario, actions: number): Promise<SavedRun> => {
     let [timeline, id] = [openTimeline(scenario), 0];
-    let index = Math.floor(branchOf(timeline, id).frames.length / 2);
+    let index = Math.floor(getBranch(timeline, id).frames.length / 2);
     for (let taken = 0; taken < actions; taken++) {
-      const choices = scenario.engine.enabled(branchOf(timeline, id).frames[index]!.state);
-      if (choices.length === 0 || index >= scenario.limit - 1) break;
+      const choices = scenario.engine.enabled(getBranch(timeline, id).frames[index]!.state);
+      if (choices.length === 0 || index >= scenario.maxFrames - 1) break;
       const action = choices[(taken * taken) % choices.length];
-      ({ timeline, branch: id } = take(timeline, id, index, action));
-      index = branchOf(timeline, id).frames.length - 1;
+      ({ timeline, branch: id } = takeAction(timeline, id, index, action));
+      index = getBranch(timeline, id).frames.length - 1;
     }
-    const branch = branchOf(timeline, id);
+    const branch = getBranch(timeline, id);
     const captionOf: Player['captionOf'] = ({ state, events }) =>
       scenario.engine.caption(state, events);
     // All that the release reads of a player.

@@ -1,4 +1,4 @@
-import { finish } from '../../src/lab/slices.ts';
+import { runToEnd } from '../../src/lab/slices.ts';
 import {
   type Expression,
   evaluate,
@@ -242,7 +242,7 @@ export async function comparedPasted(
     const dice = diceOf(each);
     const text = drawPasted(dice, system !== 'postgresql-15');
     try {
-      const reading = finish(readingOf([text], system, levels[0]!.id));
+      const reading = runToEnd(readingOf([text], system, levels[0]!.id));
       const rows = reading.tables.flatMap((table) => drawRows(dice, table));
       const lines = reading.lines.map(({ length }) => length);
       const order = drawOrder(dice, lines);

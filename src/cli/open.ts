@@ -1,20 +1,20 @@
-import { linkParameters, MAX_RUN_TEXT } from '../lab/link.ts';
-import { missingScenario, openRunFile, parseRunFile } from '../lab/run-file.ts';
-import { branchOf } from '../lab/timeline.ts';
-import { BadInput, type Command } from '../lab/topic.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '../lab/link.ts';
+import { describeMissingScenario, openRunFile, parseRunFile } from '../lab/run-file.ts';
+import { getBranch } from '../lab/timeline.ts';
+import { BadInput, type CliCommand } from '../lab/topic.ts';
 import { findScenario } from './scenarios.ts';
 
 async function opened(text: string, site: string) {
   const file = parseRunFile(text);
   const found = findScenario(file.scenario);
-  if (!found) throw new Error(missingScenario(file.scenario));
+  if (!found) throw new Error(describeMissingScenario(file.scenario));
   const { topic, scenario: named } = found;
   const { timeline, branch: id, frame } = await openRunFile(named, file);
   // A former scenario may have had this name.
   const { scenario } = timeline;
-  const branch = branchOf(timeline, id);
+  const branch = getBranch(timeline, id);
   const { state, events } = branch.frames[frame]!;
-  const parameters = linkParameters(branch, frame, scenario.seed);
+  const parameters = createLinkParameters(branch, frame, scenario.seed);
   const fits = (parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT;
   return {
     topic: topic.id,
@@ -28,7 +28,7 @@ async function opened(text: string, site: string) {
   };
 }
 
-export const openCommand: Command = {
+export const openCommand: CliCommand = {
   name: 'open',
   summary: 'Reads a run that a figure has exported as JSON, and plays it again.',
   arguments: [{ name: 'file', summary: 'the file, or - for standard input' }],
@@ -44,7 +44,7 @@ export const openCommand: Command = {
     const text = new TextDecoder().decode(await context.readFile(path));
     const site = String(input.options.site ?? 'http://localhost:4321').replace(/\/+$/, '');
     try {
-      return { document: await opened(text, site), good: true };
+      return { output: await opened(text, site), passed: true };
     } catch (error) {
       throw new BadInput(`${path}: ${(error as Error).message}`);
     }

@@ -1,6 +1,6 @@
 import { Option, Command as Program } from 'commander';
 import manifest from '../../package.json' with { type: 'json' };
-import { BadInput, type Command, type CommandContext, type Topic } from '../lab/topic.ts';
+import { BadInput, type CliCommand, type CommandContext, type Topic } from '../lab/topic.ts';
 import { topics } from '../topics.ts';
 import { nodeContext } from './context.ts';
 import { examplesFor } from './help.ts';
@@ -32,34 +32,34 @@ interface Invocation extends Surroundings {
   status: number;
 }
 
-function addCommand(parent: Program, command: Command, invocation: Invocation): void {
+function addCommand(parent: Program, command: CliCommand, invocation: Invocation): void {
   const program = parent.command(command.name).description(command.summary);
   for (const { name, optional, summary } of command.arguments) {
     program.argument(optional ? `[${name}]` : `<${name}>`, summary);
   }
-  for (const { flag, value, summary, formerly } of command.options) {
+  for (const { flag, value, summary, legacyFlag } of command.options) {
     const optional = value?.startsWith('[');
     program.option(value === null ? flag : `${flag} ${optional ? value : `<${value}>`}`, summary);
-    if (formerly) program.addOption(new Option(formerly).hideHelp());
+    if (legacyFlag) program.addOption(new Option(legacyFlag).hideHelp());
   }
   program.action(async () => {
     const given = program.args;
     const named = Object.fromEntries(command.arguments.map((a, i) => [a.name, given[i] ?? '']));
     const input = { arguments: named, options: optionsOf(program, command) };
     const result = await command.run(input, invocation.context);
-    invocation.out(`${JSON.stringify(result.document)}\n`);
-    invocation.status = result.good ? GOOD : CHECK_FAILED;
+    invocation.out(`${JSON.stringify(result.output)}\n`);
+    invocation.status = result.passed ? GOOD : CHECK_FAILED;
   });
 }
 
 /** Options by their flag as typed, where commander would camel-case them. */
-function optionsOf(program: Program, { options }: Command): Record<string, string | true> {
+function optionsOf(program: Program, { options }: CliCommand): Record<string, string | true> {
   const values = new Map(
     program.options.map((o) => [o.long, program.getOptionValue(o.attributeName())]),
   );
   return Object.fromEntries(
-    options.flatMap(({ flag, formerly }) => {
-      const value = values.get(flag) ?? values.get(formerly);
+    options.flatMap(({ flag, legacyFlag }) => {
+      const value = values.get(flag) ?? values.get(legacyFlag);
       return value === undefined ? [] : [[flag.slice(2), value]];
     }),
   );

@@ -1,7 +1,7 @@
-import { type AnyScenario, brokenInvariant, ready } from '../lab/engine.ts';
+import { type AnyScenario, findViolation, loadConfig } from '../lab/engine.ts';
 import { exploreAll } from '../lab/explore.ts';
-import { labelFrames, mainRun, unfold } from '../lab/timeline.ts';
-import { BadInput, type Command, integerOption, type Topic } from '../lab/topic.ts';
+import { computeFrames, createMainRun, labelFrames } from '../lab/timeline.ts';
+import { BadInput, type CliCommand, parseIntegerOption, type Topic } from '../lab/topic.ts';
 import { topics } from '../topics.ts';
 
 /** The scenario of that id, and its topic. */
@@ -17,7 +17,7 @@ export function findScenario(
 
 function scenarioFrom(id = ''): Promise<AnyScenario> {
   const found = findScenario(id);
-  if (found) return ready(found.scenario);
+  if (found) return loadConfig(found.scenario);
   throw new BadInput(
     `There is no scenario ${JSON.stringify(id)}. Its id is a part of its address, as in /embed/paxos/any-vote/.`,
   );
@@ -25,20 +25,20 @@ function scenarioFrom(id = ''): Promise<AnyScenario> {
 
 const SCENARIO = { name: 'scenario', summary: 'the last part of its address' };
 
-export const runCommand: Command = {
+export const runCommand: CliCommand = {
   name: 'run',
   summary: 'Runs a scenario to its end, checks every frame, and prints the captions.',
   arguments: [SCENARIO],
   options: [{ flag: '--seed', value: 'n', summary: 'another seed than its own' }],
   async run(input) {
     const scenario = await scenarioFrom(input.arguments.scenario);
-    const seed = integerOption(input, 'seed', scenario.seed, { min: 0, max: 2 ** 31 - 1 });
-    const frames = unfold(scenario, mainRun(scenario, seed));
+    const seed = parseIntegerOption(input, 'seed', scenario.seed, { min: 0, max: 2 ** 31 - 1 });
+    const frames = computeFrames(scenario, createMainRun(scenario, seed));
     const broken = frames.flatMap(({ index, state }) => {
-      const found = brokenInvariant(scenario.engine, state);
+      const found = findViolation(scenario.engine, state);
       return found ? [{ frame: index, ...found }] : [];
     });
-    const document = {
+    const output = {
       scenario: scenario.id,
       seed,
       frames: frames.length,
@@ -46,12 +46,12 @@ export const runCommand: Command = {
       broken,
       captions: frames.map(({ state, events }) => scenario.engine.caption(state, events)),
     };
-    const expected = scenario.breaks ?? [];
-    return { document, good: broken.every(({ invariant }) => expected.includes(invariant)) };
+    const expected = scenario.expectedViolations ?? [];
+    return { output, passed: broken.every(({ invariant }) => expected.includes(invariant)) };
   },
 };
 
-export const exploreCommand: Command = {
+export const exploreCommand: CliCommand = {
   name: 'explore',
   summary: 'Searches the states that a scenario’s engine can reach, and checks each.',
   arguments: [SCENARIO],
@@ -61,8 +61,8 @@ export const exploreCommand: Command = {
   ],
   async run(input, { now }) {
     const { id, engine, config, seed } = await scenarioFrom(input.arguments.scenario);
-    const maxStates = integerOption(input, 'states', 100_000, { min: 1, max: 2_000_000 });
-    const maxDepth = integerOption(input, 'depth', 10_000, { min: 1, max: 10_000 });
+    const maxStates = parseIntegerOption(input, 'states', 100_000, { min: 1, max: 2_000_000 });
+    const maxDepth = parseIntegerOption(input, 'depth', 10_000, { min: 1, max: 10_000 });
     const begun = now();
     const { violation, ...found } = exploreAll(engine, config, seed, { maxStates, maxDepth });
     let state = engine.init(config, seed);
@@ -72,12 +72,12 @@ export const exploreCommand: Command = {
       return words;
     });
     const milliseconds = Math.round(now() - begun);
-    const document = {
+    const output = {
       scenario: id,
       ...found,
       violation: violation && { ...violation, actions },
       milliseconds,
     };
-    return { document, good: violation === null };
+    return { output, passed: violation === null };
   },
 };

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
-import Code from '../player/Code.svelte';
-import { type Followed, openRoom, type Room } from '../player/room.ts';
+import QrCode from '../player/QrCode.svelte';
+import { openRoom, type Room, type TalkUpdate } from '../player/room.ts';
 
 /** What an article says of one frame of a figure. */
 interface Slide {
@@ -46,9 +46,9 @@ const labelOf = ({ page }: Slide) => page.pathname.split('/')[4]!;
 /** For phones: they follow where the host lets them, and else get the figure at this frame. */
 let coded = $state(false);
 let room = $state.raw<Room>();
-const address = $derived(room?.address(`/follow/#${room.name}`) ?? slide.page.href);
+const address = $derived(room?.getUrl(`/follow/#${room.name}`) ?? slide.page.href);
 const follow = () =>
-  room?.say({ run, label: labelOf(slide), sentence: slide.sentence } satisfies Followed);
+  room?.send({ run, label: labelOf(slide), sentence: slide.sentence } satisfies TalkUpdate);
 
 async function showCode() {
   if (!coded) room ??= await openRoom();
@@ -114,7 +114,7 @@ onMount(() => {
   {/key}
   {#if coded}
     <figure>
-      <Code text={address} label="A code for {address}" />
+      <QrCode text={address} label="A code for {address}" />
       <figcaption>{room ? 'Follow on your phone' : 'On your phone'}</figcaption>
     </figure>
   {/if}

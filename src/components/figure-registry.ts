@@ -47,7 +47,7 @@ async function pieceSpec(id: string): Promise<FigureSpec> {
   if (!load) throw new Error(`There is no piece “${id}”.`);
   const [stage, { pieces }] = await Promise.all([load(), import('../pieces/pieces.ts')]);
   const { title, scenarios, panel = 0 } = pieces.find((piece) => piece.id === id)!;
-  return { title, stage, scenarios, panel };
+  return { title, stage, scenarios, panelHeight: panel };
 }
 
 function known(topic: string): string {

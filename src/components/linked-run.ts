@@ -1,4 +1,4 @@
-import { type AnyScenario, ready } from '../lab/engine.ts';
+import { type AnyScenario, loadConfig } from '../lab/engine.ts';
 import type { FoundFigure } from './figure-registry.ts';
 
 /** What a link to a run in an article leads to, or why it cannot be followed, in words. */
@@ -26,7 +26,7 @@ export async function linkedRun(
   const isNamed = mount.contains(document.getElementById(figure));
   if (id === null && !isNamed) return refused(`there is no figure “${figure}” here`);
   const shown = id === null ? scenario : scenarios.find((s) => s.id === id);
-  if (isNamed && shown) return { scenario: await ready(shown) };
+  if (isNamed && shown) return { scenario: await loadConfig(shown) };
   const page = new URL(`/embed/${topic}/${encodeURIComponent(id!)}/`, location.href);
   // Without a connection the browser says so itself.
   const exists = await fetch(page, { method: 'HEAD' }).then(

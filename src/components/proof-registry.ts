@@ -16,29 +16,29 @@ const ofPieces = import.meta.glob<Comparison>('../pieces/*/compared.json', {
   import: 'default',
 });
 
-export interface FoundProof extends Omit<Proof, 'compared'> {
+export interface FoundProof extends Omit<Proof, 'comparisonFiles'> {
   readonly topic: string;
   readonly href: string;
-  readonly count: string;
-  readonly compared: readonly Comparison[];
+  readonly countText: string;
+  readonly comparisonFiles: readonly Comparison[];
 }
 
 function find(topic: string, proof: Proof): FoundProof {
-  const compared = proof.compared.map((name) => {
+  const comparisonFiles = proof.comparisonFiles.map((name) => {
     const file =
       files[`../topics/${topic}/compared/${name}.json`] ??
       ofPieces[`../pieces/${name}/compared.json`];
     if (!file) throw new Error(`${topic} has no compared/${name}.json, which “${proof.id}” names.`);
     return file;
   });
-  const sum = (key: 'same' | 'of') =>
-    compared.reduce((total, each) => total + each[key], 0).toLocaleString('en');
+  const sum = (key: 'agreed' | 'total') =>
+    comparisonFiles.reduce((total, each) => total + each[key], 0).toLocaleString('en');
   return {
-    count: `${sum('same')} of ${sum('of')}`,
+    countText: `${sum('agreed')} of ${sum('total')}`,
     ...proof,
     topic,
     href: `/proofs/${topic}/${proof.id}/`,
-    compared,
+    comparisonFiles,
   };
 }
 
@@ -48,7 +48,7 @@ export const proofs: readonly FoundProof[] = [
     return known.map((proof) => find(topic, proof));
   }),
   ...pieces.flatMap(({ id, title, proof }) =>
-    proof ? [find('pieces', { ...proof, id, title, compared: [id], figures: [id] })] : [],
+    proof ? [find('pieces', { ...proof, id, title, comparisonFiles: [id], figures: [id] })] : [],
   ),
 ];
 

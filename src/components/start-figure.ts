@@ -1,7 +1,7 @@
 import { flushSync, hydrate } from 'svelte';
-import { ready } from '../lab/engine.ts';
-import { giveWay, runInSlices } from '../lab/slices.ts';
-import { openingTimeline } from '../lab/timeline.ts';
+import { loadConfig } from '../lab/engine.ts';
+import { runInSlices, yieldToEventLoop } from '../lab/slices.ts';
+import { openTimelineSliced } from '../lab/timeline.ts';
 import { pageAddress } from '../player/address.ts';
 import Figure from '../player/Figure.svelte';
 import type { Invitation } from '../player/invitation.ts';
@@ -34,7 +34,7 @@ export async function startFigure(
 ): Promise<void> {
   const { spec, scenario, scenarios } = found;
   const address = pageAddress().searchParams;
-  const opened = await ready(scenario);
+  const opened = await loadConfig(scenario);
   const link = linked || isEmbed() ? linkOf(address, mount) : undefined;
   const inArticle = link && !isEmbed();
   const run: LinkedRun = inArticle
@@ -42,10 +42,10 @@ export async function startFigure(
     : {};
   const following = link && !run.notice ? { link, linked: run.scenario ?? opened } : {};
   // In between, a slow machine can answer its reader.
-  const timeline = await runInSlices(openingTimeline(opened));
-  await giveWay();
+  const timeline = await runInSlices(openTimelineSliced(opened));
+  await yieldToEventLoop();
   const player = new Player({ scenario: opened, frame: mount.frame, timeline });
-  await giveWay();
+  await yieldToEventLoop();
   const joined = isEmbed() && (window.parent !== window || asksForMore(address));
   const embed = joined ? embedOf(mount.topic, spec, address) : undefined;
   hydrate(Figure, {

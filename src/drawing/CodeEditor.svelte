@@ -1,42 +1,52 @@
 <script lang="ts">
 /**
- * A text of a few lines that can be changed. The letters that are seen stand in a list of lines, and
- * a text area without colour lies over them, so that each has the keys and menus that it always has.
+ * Editor for a short program. A transparent text area lies over the highlighted lines, so that
+ * native keys and menus keep working.
  */
 interface Props {
-  /** What it is, for whoever does not see it. */
+  /** Accessible name of the text area. */
   label: string;
-  /** What stands out: a comment, a string or a word of the language, as the first, second and third group. */
-  words: RegExp;
+  /** Global pattern for highlighting: groups 1, 2 and 3 match a comment, a string and a keyword. */
+  tokenPattern: RegExp;
   text: string;
-  /** Lines that act in this frame, and one that is wrong, counted from 1. */
-  acting: readonly number[];
-  wrong: number | null;
-  /** The text that this one was made from: what is new in it is marked. */
-  before?: string | undefined;
+  /** Numbers, from 1, of the lines that execute in this frame. */
+  activeLines: readonly number[];
+  /** Number, from 1, of the line with an error; `null` if there is none. */
+  errorLine: number | null;
+  /** Earlier version of the text; insertions since then are marked. */
+  previousText?: string | undefined;
   editable: boolean;
   oninput: (text: string, isPasted: boolean) => void;
 }
-const { label, words, text, acting, wrong, before, editable, oninput }: Props = $props();
+const {
+  label,
+  tokenPattern,
+  text,
+  activeLines,
+  errorLine,
+  previousText,
+  editable,
+  oninput,
+}: Props = $props();
 
-interface Part {
+interface Token {
   readonly text: string;
   readonly kind: string;
 }
-function partsOf(line: string): readonly Part[] {
-  const parts: Part[] = [];
+function tokenize(line: string): readonly Token[] {
+  const tokens: Token[] = [];
   let from = 0;
-  for (const match of line.matchAll(words)) {
-    parts.push({ text: line.slice(from, match.index), kind: '' });
-    parts.push({ text: match[0], kind: match[1] ? 'note' : match[2] ? 'string' : 'word' });
+  for (const match of line.matchAll(tokenPattern)) {
+    tokens.push({ text: line.slice(from, match.index), kind: '' });
+    tokens.push({ text: match[0], kind: match[1] ? 'note' : match[2] ? 'string' : 'word' });
     from = match.index + match[0].length;
   }
-  return [...parts, { text: line.slice(from), kind: '' }];
+  return [...tokens, { text: line.slice(from), kind: '' }];
 }
 const lines = $derived(text.split('\n'));
-/** Each line as what is old, new and old in it. A line that is gone leaves no mark. */
-const stretches = $derived.by(() => {
-  const old = before?.split('\n') ?? lines;
+/** Each line as unchanged prefix, insertion and unchanged suffix. Deleted lines are not marked. */
+const lineDiffs = $derived.by(() => {
+  const old = previousText?.split('\n') ?? lines;
   return lines.map((line, i) => {
     if (old.includes(line)) return [line, '', ''] as const;
     const from =
@@ -58,7 +68,7 @@ const stretches = $derived.by(() => {
 });
 let box = $state<HTMLElement>();
 $effect(() => {
-  const [line] = wrong === null ? acting : [wrong];
+  const [line] = errorLine === null ? activeLines : [errorLine];
   const element = line === undefined ? null : box?.querySelectorAll('li')[line - 1];
   if (!box || !(element instanceof HTMLElement)) return;
   const { offsetTop: top, offsetHeight: height } = element;
@@ -68,13 +78,13 @@ $effect(() => {
 });
 </script>
 
-{#snippet coloured(line: string)}{#each partsOf(line) as { text, kind }, i (i)}<span class={kind}>{text}</span>{/each}{/snippet}
+{#snippet highlightedLine(line: string)}{#each tokenize(line) as { text, kind }, i (i)}<span class={kind}>{text}</span>{/each}{/snippet}
 
 <div class="editor" bind:this={box}>
   <div class="sheet">
     <ol aria-hidden={editable}>
-      {#each stretches as [start, fresh, end], i (i)}
-        <li class:acting={acting.includes(i + 1)} class:wrong={wrong === i + 1}>{@render coloured(start)}{#if fresh}<mark>{@render coloured(fresh)}</mark>{/if}{@render coloured(end)}</li>
+      {#each lineDiffs as [start, inserted, end], i (i)}
+        <li class:acting={activeLines.includes(i + 1)} class:wrong={errorLine === i + 1}>{@render highlightedLine(start)}{#if inserted}<mark>{@render highlightedLine(inserted)}</mark>{/if}{@render highlightedLine(end)}</li>
       {/each}
     </ol>
     {#if editable}

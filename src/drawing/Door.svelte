@@ -1,19 +1,20 @@
 <script lang="ts">
-/** A door in a wall, hung at the point 0, 0: red and shut, or green and swung out. */
+/** Door in a wall, hinged at the origin: red if closed, green if open. */
 interface Props {
+  /** Shared element ID, the same in all frames. */
   name: string;
   open: boolean;
-  /** To where it opens. */
-  outside: 'left' | 'right';
-  /** CSS pixels. */
+  /** Side towards which the door opens. */
+  opensTo: 'left' | 'right';
+  /** Height in CSS pixels. */
   height: number;
 }
-const { name, open, outside, height }: Props = $props();
-const way = $derived(outside === 'right' ? 1 : -1);
-const end = $derived(open ? `${way * height * 0.92} ${height * 0.32}` : `0 ${height - 4}`);
+const { name, open, opensTo, height }: Props = $props();
+const direction = $derived(opensTo === 'right' ? 1 : -1);
+const end = $derived(open ? `${direction * height * 0.92} ${height * 0.32}` : `0 ${height - 4}`);
 </script>
 
-<path class:open data-thing={name} data-beat="2" d="M0 2L{end}" />
+<path class:open data-shared-id={name} data-motion-phase="2" d="M0 2L{end}" />
 
 <style>
   path {

@@ -1,5 +1,5 @@
 <script lang="ts">
-/** Names with their values, side by side as far as there is room; for a panel. */
+/** Wrapping row of name–value pairs, for a panel. */
 const { facts }: { facts: readonly { readonly name: string; readonly value: string | number }[] } =
   $props();
 </script>

@@ -4,75 +4,74 @@ import type { Colour } from './colours.ts';
 export interface Cell {
   readonly value: Colour | undefined;
   readonly tone: 'plain' | 'closed' | 'chosen';
-  /** What can be done in it: drawn as a value or a word, while it holds none. */
+  /** Actions available in the cell, each drawn as a value or a word while the cell is empty. */
   readonly choices: readonly {
     readonly action: unknown;
-    readonly says: string;
-    readonly draws: Colour | string;
+    readonly label: string;
+    readonly symbol: Colour | string;
   }[];
-  /** The action whose refusal says why nothing can be done. */
-  readonly otherwise: unknown;
+  /** Illegal action that is tried when there are no choices, so that its refusal is shown. */
+  readonly fallbackAction: unknown;
 }
 </script>
 
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import { arrowKeys } from './arrow-keys.ts';
+import { attachArrowKeys } from './arrow-keys.ts';
 import Machine from './Machine.svelte';
 import Stage from './Stage.svelte';
-import Thing from './Thing.svelte';
+import SharedElement from './SharedElement.svelte';
 import Value from './Value.svelte';
 
-/** A table with a row for each machine, and in each cell the value that it holds, or may take. */
+/** Table with a row for each machine. A cell shows its value, or the values that it may take. */
 interface Props {
   label: string;
   columns: readonly { readonly title: string; readonly note: string }[];
   rows: readonly {
     readonly name: string;
-    readonly leads: boolean;
+    readonly isLeader: boolean;
     readonly cells: readonly Cell[];
   }[];
-  /** Makes the choices buttons. */
-  choose?: ((action: unknown) => void) | undefined;
+  /** Handler of a pressed choice. Without it no buttons are rendered. */
+  onchoose?: ((action: unknown) => void) | undefined;
   panel?: Snippet;
 }
-const { label, columns, rows, choose, panel }: Props = $props();
+const { label, columns, rows, onchoose, panel }: Props = $props();
 
-/** CSS pixels. */
-const HEAD = 40;
-const ROW = 56;
-const height = $derived(HEAD + ROW * rows.length);
-const top = (row: number) => HEAD + row * ROW;
-const middle = (row: number) => top(row) + ROW / 2 - 2;
-/** Shares of the width: the left edge of a column, or of one of several parts of it. */
+const HEADER_HEIGHT_PX = 40;
+const ROW_HEIGHT_PX = 56;
+const height = $derived(HEADER_HEIGHT_PX + ROW_HEIGHT_PX * rows.length);
+const top = (row: number) => HEADER_HEIGHT_PX + row * ROW_HEIGHT_PX;
+const middle = (row: number) => top(row) + ROW_HEIGHT_PX / 2 - 2;
+/** Left edge of a column, or of one of its equal parts, as a percentage of the width. */
 const left = (column: number, part = 0, parts = 1) =>
   `${(100 * (column + (0.98 * part) / parts)) / columns.length}%`;
 const width = (parts = 1) => `${98 / parts / columns.length}%`;
-const isColour = (draws: string): draws is Colour => ['green', 'blue', 'red'].includes(draws);
+const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].includes(symbol);
 </script>
 
-<Stage {label} {height} names over={choose && buttons} {panel}>
+<Stage {label} {height} hasLaneNames overlay={onchoose && buttons} {panel}>
   {#snippet picture()}
     {#each columns as { title, note }, column (column)}
       <text class="strong mono" x={left(column, 1, 2)} y="17" text-anchor="middle">{title}</text>
       <text class="small" x={left(column, 1, 2)} y="33" text-anchor="middle">{note}</text>
     {/each}
-    {#each rows as { name, leads, cells }, row (row)}
+    {#each rows as { name, isLeader, cells }, row (row)}
       <text class="lane" x="-54" y={middle(row) + 5} text-anchor="end">{name}</text>
-      <svg x="-28" y={middle(row)} overflow="visible"><Machine head width={36} {leads} look={[0.8, 0]} /></svg>
+      <svg x="-28" y={middle(row)} overflow="visible"><Machine isHeadOnly width={36} {isLeader} gaze={[0.8, 0]} /></svg>
       {#each cells as { tone }, column (column)}
-        <rect class="cell {tone}" data-thing="cell {row} {column}" data-beat="2" x={left(column)} width={width()} y={top(row)} height={ROW - 4} rx="3" />
+        <rect class="cell {tone}" data-shared-id="cell {row} {column}" data-motion-phase="2" x={left(column)} width={width()} y={top(row)} height={ROW_HEIGHT_PX - 4} rx="3" />
       {/each}
     {/each}
     {#each rows as { cells }, row (row)}
       {#each cells as { value, choices }, column (column)}
         {#if value}
-          <Thing name="value {row} {column}" x={left(column, 1, 2)} y={middle(row)}><Value colour={value} size={32} /></Thing>
+          <SharedElement name="value {row} {column}" x={left(column, 1, 2)} y={middle(row)}><Value colour={value} size={32} /></SharedElement>
         {:else}
-          {#each choices as { says, draws }, part (says)}
+          {#each choices as { label: choiceLabel, symbol }, part (choiceLabel)}
             <svg x={left(column, part + 0.5, choices.length)} y={middle(row)} overflow="visible">
-              {#if isColour(draws)}<Value colour={draws} size={22} state="open" />
-              {:else}<text class="small" y="4" text-anchor="middle">{draws}</text>{/if}
+              {#if isColour(symbol)}<Value colour={symbol} size={22} state="open" />
+              {:else}<text class="small" y="4" text-anchor="middle">{symbol}</text>{/if}
             </svg>
           {/each}
         {/if}
@@ -82,16 +81,16 @@ const isColour = (draws: string): draws is Colour => ['green', 'blue', 'red'].in
 </Stage>
 
 {#snippet buttons()}
-  <div data-arrows="" {@attach arrowKeys(columns.length)}>
+  <div data-arrows="" {@attach attachArrowKeys(columns.length)}>
     {#each rows as { name, cells }, row (row)}
-      {#each cells as { choices, otherwise }, column (column)}
-        {@const none = { action: otherwise, says: `${name}, ${columns[column]!.title}: why nothing can be done` }}
-        {#each choices.length > 0 ? choices : [none] as { action, says }, part (says)}
+      {#each cells as { choices, fallbackAction }, column (column)}
+        {@const fallback = { action: fallbackAction, label: `${name}, ${columns[column]!.title}: why nothing can be done` }}
+        {#each choices.length > 0 ? choices : [fallback] as { action, label: choiceLabel }, part (choiceLabel)}
           <button
             type="button"
-            aria-label={says}
-            style="left: {left(column, part, choices.length || 1)}; width: {width(choices.length || 1)}; top: {top(row)}px; height: {ROW - 4}px"
-            onclick={() => choose?.(action)}
+            aria-label={choiceLabel}
+            style="left: {left(column, part, choices.length || 1)}; width: {width(choices.length || 1)}; top: {top(row)}px; height: {ROW_HEIGHT_PX - 4}px"
+            onclick={() => onchoose?.(action)}
           ></button>
         {/each}
       {/each}

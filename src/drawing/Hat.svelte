@@ -1,5 +1,5 @@
 <script lang="ts">
-/** The hat of whoever leads, standing on the point 0, 0. `width` in CSS pixels. */
+/** Hat that marks a leader, with the middle of its brim at the origin. `width` is in CSS pixels. */
 const { width }: { width: number } = $props();
 </script>
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-/** What colours mean, where the things themselves cannot be labelled. */
+/** Colour legend, for shapes that cannot be labelled directly. */
 interface Props {
-  /** Each colour's token, and what it says. */
+  /** Name of each colour's CSS custom property, without dashes, and its meaning. */
   colours: readonly (readonly [token: string, meaning: string])[];
 }
 const { colours }: Props = $props();

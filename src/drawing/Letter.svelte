@@ -1,39 +1,38 @@
 <script lang="ts">
 /**
- * Letters that one author typed in one go, about the point 0, 0. Each author has a colour and an
- * outline: round, square, narrow on top, pointed, or leaning.
+ * Run of letters typed by one author, centred at the origin. Each author has a colour and a shape.
  */
 interface Props {
   text: string;
-  /** From 0 to 4. */
+  /** Index of the author, from 0 to 4. */
   author: number;
-  /** CSS pixels. */
+  /** Height in CSS pixels. */
   height: number;
   state?: 'plain' | 'active' | 'compared' | 'deleted';
 }
 const { text, author, height: h, state = 'plain' }: Props = $props();
 const size = $derived(Math.max(12, h * 0.68));
-/** A letter of the monospaced face is as wide as this share of its size. */
+/** Advance width of the monospaced font, as a fraction of the font size. */
 const ADVANCE = 0.6;
-const letters = $derived([...text].length);
-const w = $derived(Math.max(h * 0.92, letters * size * ADVANCE + (letters > 1 ? 16 : 8)));
-const thick = $derived(Math.max(2, h * 0.1));
+const letterCount = $derived([...text].length);
+const w = $derived(Math.max(h * 0.92, letterCount * size * ADVANCE + (letterCount > 1 ? 16 : 8)));
+const depth = $derived(Math.max(2, h * 0.1));
 const outline = $derived.by(() => {
-  const [x, y, lean] = [w / 2, h / 2, h * 0.2];
+  const [x, y, slant] = [w / 2, h / 2, h * 0.2];
   const r = y - 0.5;
   const shapes = [
     `M${-x + r} ${-y}H${x - r}a${r} ${y} 0 0 1 0 ${h}H${-x + r}a${r} ${y} 0 0 1 0 ${-h}z`,
     `M${-x} ${-y}H${x}V${y}H${-x}z`,
-    `M${-x + lean} ${-y}H${x - lean}L${x + 2} ${y}H${-x - 2}z`,
-    `M${-x} ${-y}H${x}L${x + lean} 0 ${x} ${y}H${-x}L${-x - lean} 0z`,
-    `M${-x + lean} ${-y}H${x + lean}L${x - lean} ${y}H${-x - lean}z`,
+    `M${-x + slant} ${-y}H${x - slant}L${x + 2} ${y}H${-x - 2}z`,
+    `M${-x} ${-y}H${x}L${x + slant} 0 ${x} ${y}H${-x}L${-x - slant} 0z`,
+    `M${-x + slant} ${-y}H${x + slant}L${x - slant} ${y}H${-x - slant}z`,
   ];
   return shapes[author % shapes.length]!;
 });
 </script>
 
 <g class="letters {state}" style="--own: var(--{'abcde'[author % 5]}); --own-wash: var(--{'abcde'[author % 5]}-wash); --own-ink: var(--{'abcde'[author % 5]}-ink)">
-  {#if state !== 'deleted'}<path class="side" d={outline} transform="translate(0 {thick})" />{/if}
+  {#if state !== 'deleted'}<path class="side" d={outline} transform="translate(0 {depth})" />{/if}
   <path class="top" d={outline} />
   <text text-anchor="middle" y={size * 0.33} font-size={size}>{text}</text>
 </g>

@@ -3,56 +3,56 @@ import type { Snippet } from 'svelte';
 import Hat from './Hat.svelte';
 
 /**
- * A machine about the point 0, 0: a domino. Above the line are its eyes, below it what it
- * remembers. A silent one has its eyes shut and lies lower, since slow and dead look the same.
+ * Machine drawn as a domino, centred at the origin: eyes in the upper half, state in the lower. A
+ * silent machine, whether slow or crashed, has closed eyes and no depth.
  */
 interface Props {
-  /** CSS pixels. */
+  /** Width in CSS pixels. */
   width: number;
-  /** Only its upper half, for a row’s name or where there is little room. */
-  head?: boolean;
-  /** Where it looks, each from -1 to 1. */
-  look?: readonly [across: number, down: number];
-  silent?: boolean;
-  leads?: boolean;
-  /** What it remembers, about the middle of its lower half. */
+  /** Whether only the upper half is drawn, as in a row header. */
+  isHeadOnly?: boolean;
+  /** Direction of the eyes; each component is from -1 to 1. */
+  gaze?: readonly [across: number, down: number];
+  isSilent?: boolean;
+  isLeader?: boolean;
+  /** Stored state, drawn with its origin at the centre of the lower half. */
   children?: Snippet;
 }
 const {
   width: w,
-  head = false,
-  look = [0, 0],
-  silent = false,
-  leads = false,
+  isHeadOnly = false,
+  gaze = [0, 0],
+  isSilent = false,
+  isLeader = false,
   children,
 }: Props = $props();
-const height = $derived(head ? w : w * 1.84);
-const thick = $derived(Math.max(2.5, w * 0.06));
-/** From its top to the line. */
-const line = $derived(head ? w * 0.71 : height * 0.47);
-const eye = $derived({ width: w * 0.125, height: w * 0.215, y: line * 0.53 });
+const height = $derived(isHeadOnly ? w : w * 1.84);
+const depth = $derived(Math.max(2.5, w * 0.06));
+/** Distance from the top to the dividing line, in CSS pixels. */
+const dividerY = $derived(isHeadOnly ? w * 0.71 : height * 0.47);
+const eye = $derived({ width: w * 0.125, height: w * 0.215, y: dividerY * 0.53 });
 </script>
 
-<g class="machine" class:silent transform="translate({-w / 2} {-height / 2 + (silent ? thick : 0)})">
-  {#if !silent}<rect class="side" y={thick} width={w} {height} rx={w * 0.1} />{/if}
+<g class="machine" class:silent={isSilent} transform="translate({-w / 2} {-height / 2 + (isSilent ? depth : 0)})">
+  {#if !isSilent}<rect class="side" y={depth} width={w} {height} rx={w * 0.1} />{/if}
   <rect class="top" width={w} {height} rx={w * 0.1} />
-  <rect class="eye" x={w * 0.1} y={line} width={w * 0.8} height={Math.max(1.5, w * (head ? 0.05 : 0.022))} />
+  <rect class="eye" x={w * 0.1} y={dividerY} width={w * 0.8} height={Math.max(1.5, w * (isHeadOnly ? 0.05 : 0.022))} />
   {#each [-0.18, 0.18] as side (side)}
-    {#if silent}
+    {#if isSilent}
       <rect class="eye" x={w * (0.5 + side) - eye.width} y={eye.y} width={eye.width * 2} height={Math.max(1.8, w * 0.04)} />
     {:else}
       <rect
         class="eye"
-        x={w * (0.5 + side + 0.15 * look[0]) - eye.width / 2}
-        y={eye.y - eye.height / 2 + look[1] * line * 0.17}
+        x={w * (0.5 + side + 0.15 * gaze[0]) - eye.width / 2}
+        y={eye.y - eye.height / 2 + gaze[1] * dividerY * 0.17}
         width={eye.width}
         height={eye.height}
         rx={eye.width * 0.3}
       />
     {/if}
   {/each}
-  {#if children && !head}<g transform="translate({w / 2} {(line + height) / 2})">{@render children()}</g>{/if}
-  {#if leads}<g transform="translate({w / 2} {w * 0.04})"><Hat width={w * 0.86} /></g>{/if}
+  {#if children && !isHeadOnly}<g transform="translate({w / 2} {(dividerY + height) / 2})">{@render children()}</g>{/if}
+  {#if isLeader}<g transform="translate({w / 2} {w * 0.04})"><Hat width={w * 0.86} /></g>{/if}
 </g>
 
 <style>

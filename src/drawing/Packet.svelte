@@ -1,31 +1,38 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
 
-/** A message on its way, about the point 0, 0: a tag that points where it goes. */
+/** Message in transit, centred at the origin: a tag that points in its direction of travel. */
 interface Props {
   text: string;
-  /** What it carries, about the middle of its right half. */
+  /** Payload, drawn with its origin at the centre of the right half. */
   children?: Snippet;
-  /** CSS pixels, with the point. */
+  /** Width including the tip, in CSS pixels. */
   width?: number;
   height?: number;
-  to?: 'left' | 'right';
+  direction?: 'left' | 'right';
   state?: 'moving' | 'trail' | 'lost';
 }
-const { text, children, width = 70, height = 38, to = 'right', state = 'moving' }: Props = $props();
+const {
+  text,
+  children,
+  width = 70,
+  height = 38,
+  direction = 'right',
+  state = 'moving',
+}: Props = $props();
 const outline = $derived.by(() => {
   const [w, h, tip] = [width / 2, height / 2, height / 2.2];
-  const way = to === 'right' ? 1 : -1;
-  return `M${-way * w} ${-h}H${way * (w - tip)}L${way * w} 0 ${way * (w - tip)} ${h}H${-way * w}z`;
+  const sign = direction === 'right' ? 1 : -1;
+  return `M${-sign * w} ${-h}H${sign * (w - tip)}L${sign * w} 0 ${sign * (w - tip)} ${h}H${-sign * w}z`;
 });
-const thick = $derived(Math.max(2, height * 0.12));
+const depth = $derived(Math.max(2, height * 0.12));
 </script>
 
 <g class={state}>
-  {#if state === 'moving'}<path class="side" d={outline} transform="translate(0 {thick})" />{/if}
+  {#if state === 'moving'}<path class="side" d={outline} transform="translate(0 {depth})" />{/if}
   <path class="top" d={outline} />
   {#if state !== 'trail'}
-    <text text-anchor="middle" x={children ? -width * 0.19 : (to === 'right' ? -1 : 1) * height * 0.16} y={height * 0.17} font-size={height * 0.48}>{text}</text>
+    <text text-anchor="middle" x={children ? -width * 0.19 : (direction === 'right' ? -1 : 1) * height * 0.16} y={height * 0.17} font-size={height * 0.48}>{text}</text>
   {/if}
   {#if children}<g transform="translate({width * 0.22})">{@render children()}</g>{/if}
 </g>

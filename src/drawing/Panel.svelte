@@ -2,8 +2,8 @@
 import type { Snippet } from 'svelte';
 
 /**
- * What is read and pressed beside a picture: text, buttons, tables, with one look for each. A
- * component's own styles go before it.
+ * HTML part of a figure, with default styles for text, buttons and tables. A component's own styles
+ * take precedence.
  */
 const { children }: { children: Snippet } = $props();
 </script>

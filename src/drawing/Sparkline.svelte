@@ -2,19 +2,19 @@
 import { extent } from 'd3-array';
 import { line } from 'd3-shape';
 
-/** A running total: its name, what it is now, and how it came there. */
+/** Running total with its label, current value and history. */
 interface Props {
   label: string;
   value: string;
-  /** In the order of time; the last one is now. */
+  /** Values in chronological order, ending with the current one. */
   points: readonly number[];
 }
 const { label, value, points }: Props = $props();
-/** Without D3's scales, which only figures with an axis fetch. */
+/** SVG path, computed without d3-scale, which only figures with an axis load. */
 const path = $derived.by(() => {
-  const [least = 0, most = 0] = extent(points);
+  const [min = 0, max = 0] = extent(points);
   const x = (i: number) => (100 * i) / Math.max(1, points.length - 1);
-  const y = (value: number) => 22 - (20 * (value - least)) / (most - least || 1);
+  const y = (value: number) => 22 - (20 * (value - min)) / (max - min || 1);
   return line<number>((_, i) => x(i), y)(points as number[]) ?? '';
 });
 </script>

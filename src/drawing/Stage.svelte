@@ -1,40 +1,47 @@
 <script lang="ts">
 import { onDestroy, type Snippet, untrack } from 'svelte';
 import Panel from './Panel.svelte';
-import { getPanelPlace, hasPanelPlace } from './panel-place.svelte.ts';
+import { getPanelOutlet, hasPanelOutlet } from './panel-outlet.svelte.ts';
 
 /**
- * What a figure shows: a picture, at most 340 px high, that says the essential alone, and a panel
- * of everything that is read or pressed, which the figure puts below its controls. Neither knows
- * how wide it is: places across are percentages, and what has to differ on a phone is for a
- * container query to say.
+ * Content of a figure: an SVG picture, at most 340 px high, and an HTML panel that the figure
+ * places below its controls. Neither depends on a measured width: horizontal positions are
+ * percentages, and narrow layouts use container queries.
  */
 interface Props {
-  /** The frame in words, for whoever does not see the picture. */
+  /** Text alternative of the picture. */
   label: string;
-  /** Of the picture, in CSS pixels. */
+  /** Height of the picture, in CSS pixels. */
   height: number;
   picture: Snippet;
-  /** Buttons over the picture, at the same shares of its width. */
-  over?: Snippet | undefined;
+  /** HTML buttons over the picture, positioned by the same percentages. */
+  overlay?: Snippet | undefined;
   panel?: Snippet;
-  /** Whether there is room left of the picture for the names of its lanes, which end there. */
-  names?: boolean;
-  /** A share of the room, kept free to the right of 100 %; on phones there is none. */
-  aside?: number;
+  /** Whether a margin left of the picture is reserved for lane names. */
+  hasLaneNames?: boolean;
+  /** Fraction of the width that is kept free right of the picture; ignored on phones. */
+  rightMargin?: number;
 }
-const { label, height, picture, over, panel, names = false, aside = 0 }: Props = $props();
+const {
+  label,
+  height,
+  picture,
+  overlay,
+  panel,
+  hasLaneNames = false,
+  rightMargin = 0,
+}: Props = $props();
 
-const place = hasPanelPlace() ? getPanelPlace() : null;
-const own = untrack(() => panel);
-if (place && own) onDestroy(place.show(own));
+const outlet = hasPanelOutlet() ? getPanelOutlet() : null;
+const initialPanel = untrack(() => panel);
+if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
 </script>
 
-<div class="sheet" class:names style:height="{height}px" style:--aside={aside}>
+<div class="sheet" class:names={hasLaneNames} style:height="{height}px" style:--aside={rightMargin}>
   <svg class="picture" role="img" aria-label={label}>{@render picture()}</svg>
-  {@render over?.()}
+  {@render overlay?.()}
 </div>
-{#if panel && !place}<Panel>{@render panel()}</Panel>{/if}
+{#if panel && !outlet}<Panel>{@render panel()}</Panel>{/if}
 
 <style>
   .picture {
@@ -64,7 +71,7 @@ if (place && own) onDestroy(place.show(own));
   .picture :global(.mono) {
     font-family: var(--mono);
   }
-  /* An empty lane; a rule between lanes; where a message can travel; what is shut. */
+  /* Empty lane, rule between lanes, message path and barrier. */
   .picture :global(.well) {
     fill: var(--well);
   }
@@ -99,15 +106,12 @@ if (place && own) onDestroy(place.show(own));
   .sheet {
     position: relative;
   }
-  /* Names stand left of it. */
+  /* Lane names overflow to the left. */
   .sheet > .picture {
     overflow: visible;
     height: 100%;
   }
-  /*
-   * What is pressed in a picture shows what it is when it is pointed to, or has the focus. A menu
-   * over it has buttons of its own.
-   */
+  /* Overlay buttons become visible on hover or focus. Buttons of a menu keep their own style. */
   .sheet > :global(div:not([role=dialog]) button) {
     position: absolute;
     padding: 0;

@@ -9,23 +9,27 @@ const SHAPES = {
 <script lang="ts">
 import type { Colour } from './colours.ts';
 
-/** A value about the point 0, 0. Thick while it counts; else it may come, was here, or is lost. */
+/** Token for a proposed or stored value, centred at the origin. */
 interface Props {
   colour: Colour;
-  /** CSS pixels. */
+  /** Width and height in CSS pixels. */
   size: number;
+  /**
+   * `held`: stored; `open`: still possible; `trail`: former position; `lost`: overwritten or
+   * dropped.
+   */
   state?: 'held' | 'open' | 'trail' | 'lost';
-  /** What is written on it; its colour’s first letter where nothing is said. */
+  /** Text on the token. Default: the first letter of its colour. */
   text?: string;
 }
 const { colour, size, state = 'held', text = colour[0] }: Props = $props();
-const thick = $derived(Math.max(2.5, size * 0.09));
+const depth = $derived(Math.max(2.5, size * 0.09));
 </script>
 
 <g class="value {colour} {state}">
   <g transform="scale({size})">
     {#if state === 'held'}
-      <path class="side" d={SHAPES[colour]} transform="translate(0 {thick / size})" />
+      <path class="side" d={SHAPES[colour]} transform="translate(0 {depth / size})" />
     {/if}
     <path class="top" d={SHAPES[colour]} />
   </g>

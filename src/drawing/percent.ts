@@ -1,2 +1,2 @@
-/** A share of the picture's width, as SVG and CSS take it, to a hundredth of a per cent. */
-export const percent = (share: number): string => `${Math.round(share * 1e4) / 100}%`;
+/** Formats a fraction as an SVG or CSS percentage, with two decimals at most. */
+export const toPercent = (fraction: number): string => `${Math.round(fraction * 1e4) / 100}%`;

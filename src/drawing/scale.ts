@@ -1,10 +1,10 @@
 import { scaleLinear } from 'd3-scale';
-import { percent } from './percent.ts';
+import { toPercent } from './percent.ts';
 
-/** For `interpolate` of a D3 scale whose range is in shares of the width. */
+/** Interpolator for a D3 scale that maps a range of fractions to percentages. */
 export const interpolatePercent = (from: number, to: number) => (t: number) =>
-  percent(from + (to - from) * t);
+  toPercent(from + (to - from) * t);
 
-/** The places of a quantity across a picture, `from` at its left edge and `to` at its right. */
-export const scaleAcross = (from: number, to: number) =>
+/** Creates a linear scale that maps `from` to “0%” and `to` to “100%” of the picture's width. */
+export const createXScale = (from: number, to: number) =>
   scaleLinear([from, to], [0, 1]).interpolate(interpolatePercent);

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
-import { grouped } from '../lab/words.ts';
+import { formatInteger } from '../lab/format.ts';
 import { repeatEarly } from '../player/early.ts';
 import { Player } from '../player/player.svelte.ts';
 import Scrubber from '../player/Scrubber.svelte';
@@ -38,7 +38,7 @@ const [headline, words] = $derived.by(() => {
     ];
   }
   if (phase === 'safe') {
-    const positions = grouped(loss.positions);
+    const positions = formatInteger(loss.positions);
     return [
       'b is still there.',
       ` With the rule on, nobody can lose it: the engine has looked at all ${positions} positions.`,
@@ -101,7 +101,7 @@ onMount(() => {
   <div class="caption">
     <div class="words" aria-live="polite">
       {#key words}
-        <p data-thing="words"><strong>{headline}</strong>{#each words.split(/\b([gb])\b/) as part, i (i)}{#if i % 2}<b>{part}</b>{:else}{part}{/if}{/each}</p>
+        <p data-shared-id="words"><strong>{headline}</strong>{#each words.split(/\b([gb])\b/) as part, i (i)}{#if i % 2}<b>{part}</b>{:else}{part}{/if}{/each}</p>
       {/key}
     </div>
     <div class="presses">

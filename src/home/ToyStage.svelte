@@ -3,7 +3,7 @@ import { onMount } from 'svelte';
 import Hat from '../drawing/Hat.svelte';
 import Machine from '../drawing/Machine.svelte';
 import Packet from '../drawing/Packet.svelte';
-import Thing from '../drawing/Thing.svelte';
+import SharedElement from '../drawing/SharedElement.svelte';
 import Value from '../drawing/Value.svelte';
 import { isWatched } from '../player/motion.ts';
 import type { StageProps } from '../player/stage.ts';
@@ -49,14 +49,14 @@ const lookOf = (member: number): readonly [number, number] =>
   {#each view.machines as { silent }, member (member)}
     <rect class="place" x={across(member) - WIDTH / 2 - 9} y={TOP - 9} width={WIDTH + 18} height={HEIGHT + 27} rx="18" />
     <text class="name" x={across(member) + WIDTH / 2 + 17} y={TOP + 9}>{memberName(member)}</text>
-    <Thing name="machine {member}" x={across(member)} y={MIDDLE}>
+    <SharedElement name="machine {member}" x={across(member)} y={MIDDLE}>
       <g class:blink={pastime?.member === member && pastime.does === 'blink'}>
-        <Machine width={WIDTH} {silent} look={lookOf(member)} />
+        <Machine width={WIDTH} isSilent={silent} gaze={lookOf(member)} />
       </g>
-    </Thing>
+    </SharedElement>
   {/each}
   {#if view.leader !== null}
-    <Thing name="hat" x={across(view.leader)} y={TOP + 6}><Hat width={WIDTH * 0.86} /></Thing>
+    <SharedElement name="hat" x={across(view.leader)} y={TOP + 6}><Hat width={WIDTH * 0.86} /></SharedElement>
   {/if}
   {#each view.pieces.filter(({ sender }) => sender !== undefined) as piece (piece.name)}
     {@const { x, y } = placeOf(piece)}
@@ -66,13 +66,13 @@ const lookOf = (member: number): readonly [number, number] =>
   {/each}
   {#each view.pieces as piece (piece.name)}
     {@const { x, y } = placeOf(piece)}
-    <Thing name={piece.name} {x} {y} from={piece.from} to={piece.to} down={piece.place !== 'memory'}>
+    <SharedElement name={piece.name} {x} {y} from={piece.from} to={piece.to} verticalFirst={piece.place !== 'memory'}>
       {#if piece.colour}
         <Value colour={piece.colour} size={piece.place === 'memory' ? 74 : 48} state={piece.lost ? 'lost' : 'held'} />
       {:else}
         <Packet text="?" width={54} height={36} />
       {/if}
-    </Thing>
+    </SharedElement>
   {/each}
 </svg>
 

@@ -25,7 +25,7 @@ test('with the rule back, the move that lost it is refused, and nothing is lost'
   const { action, state } = safe[at]!;
   expect(action).toEqual(lost[at]!.action);
   expect(action).toMatchObject({ type: 'propose' });
-  expect(gameEngine.explain(state, action!)).toMatch(
+  expect(gameEngine.refusalReason(state, action!)).toMatch(
     /Copy the reported vote that has the highest ballot/,
   );
   expect(state).toBe(safe[at - 1]!.state);

@@ -1,4 +1,4 @@
-import { type Scenario, scenario } from '../lab/engine.ts';
+import { defineScenario, type Scenario } from '../lab/engine.ts';
 import { gameEngine } from '../topics/paxos/engine/game/engine.ts';
 import type {
   GameAction,
@@ -33,14 +33,14 @@ export type Attempt = Scenario<GameConfig, GameState, GameAction, AttemptEvent>;
 /** The game with a referee: who breaks a rule has had a turn, in which nothing happened. */
 const refereed: Attempt['engine'] = {
   ...gameEngine,
-  explain: () => null,
+  refusalReason: () => null,
   step: (state, action) =>
-    gameEngine.explain(state, action) === null
+    gameEngine.refusalReason(state, action) === null
       ? gameEngine.step(state, action)
       : { state, events: [{ kind: 'refuse', action }] },
   caption: tell,
-  ticks: [{ id: 'turn', label: 'turn', tone: 'accent' }],
-  tick: (events) =>
+  markKinds: [{ id: 'turn', label: 'turn', tone: 'accent' }],
+  markKind: (events) =>
     events.some(({ kind }) => kind === 'decide' || kind === 'refuse') ? 'turn' : null,
 };
 
@@ -55,7 +55,7 @@ export function refused({ moves }: Loss): Attempt {
   let state = gameEngine.init(config, 0);
   const allowed: GameAction[] = [];
   for (const move of moves) {
-    if (gameEngine.explain(state, move) === null) {
+    if (gameEngine.refusalReason(state, move) === null) {
       state = gameEngine.step(state, move).state;
       allowed.push(move);
       continue;
@@ -71,7 +71,7 @@ export function refused({ moves }: Loss): Attempt {
 
 function attempt(rule: 'on' | 'off', moves: readonly GameAction[]): Attempt {
   const broken = rule === 'off' ? RULE : null;
-  return scenario(refereed, {
+  return defineScenario(refereed, {
     // Two of the three take turns as leaders, so that the third can be the slow one.
     ...played({ board: { ...BOARD, broken }, leaders: 2, moves }),
     id: `rule-${rule}`,

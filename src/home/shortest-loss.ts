@@ -1,4 +1,4 @@
-import { finish } from '../lab/slices.ts';
+import { runToEnd } from '../lab/slices.ts';
 import { counterexample } from '../topics/paxos/counterexample.ts';
 import { packedSearch } from '../topics/paxos/engine/packed/search.ts';
 import { boardOf } from '../topics/paxos/engine/spec/board.ts';
@@ -10,8 +10,8 @@ import { BOARD, type Loss, RULE } from './attempt.ts';
  */
 export function shortestLoss(): Loss {
   const off = boardOf({ ...BOARD, broken: RULE });
-  const { violation } = finish(packedSearch(off));
-  const whole = finish(packedSearch(boardOf(BOARD)));
+  const { violation } = runToEnd(packedSearch(off));
+  const whole = runToEnd(packedSearch(boardOf(BOARD)));
   if (!violation) throw new Error(`Nothing is lost without the rule “${RULE}”.`);
   if (!whole.complete) throw new Error('With every rule on, something is still lost.');
   const [, ...moves] = counterexample(off, violation.actions).map(({ action }) => action);

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 
-/** A number, or a place in a list. */
-export const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+/** Schema of a count or an index. */
+export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 type ActionSchema<Type extends string, Entries> = v.StrictObjectSchema<
   { readonly type: v.LiteralSchema<Type, undefined> } & Entries,
@@ -9,19 +9,19 @@ type ActionSchema<Type extends string, Entries> = v.StrictObjectSchema<
 >;
 
 /**
- * The schema of one kind of action: shape and ranges. Whether an action of this
- * shape is legal in a state is for the engine's `explain` to say.
+ * Creates the schema of one type of action: shape and ranges. Legality in a given state is checked
+ * by the engine's `refusalReason`.
  */
-export function action<const Type extends string>(type: Type): ActionSchema<Type, unknown>;
-export function action<const Type extends string, Entries extends v.ObjectEntries>(
+export function actionSchema<const Type extends string>(type: Type): ActionSchema<Type, unknown>;
+export function actionSchema<const Type extends string, Entries extends v.ObjectEntries>(
   type: Type,
   entries: Entries,
 ): ActionSchema<Type, Entries>;
-export function action(type: string, entries: v.ObjectEntries = {}) {
+export function actionSchema(type: string, entries: v.ObjectEntries = {}) {
   return v.strictObject({ type: v.literal(type), ...entries });
 }
 
-/** The actions that a schema describes. Nothing changes one once it is made. */
+/** Deeply readonly type of the actions that a schema accepts. */
 export type ActionOf<Schema extends v.GenericSchema> = Immutable<v.InferOutput<Schema>>;
 
 export type Immutable<T> = T extends object ? { readonly [Key in keyof T]: Immutable<T[Key]> } : T;

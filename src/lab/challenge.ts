@@ -1,107 +1,107 @@
 import { type AnyScenario, type Frame, IllegalAction, type LabEvent } from './engine.ts';
-import type { Work } from './slices.ts';
+import type { SlicedTask } from './slices.ts';
 import type { AnyFrame } from './timeline.ts';
 
-/** The shortest way to the goal from a state, replies included; `null` where there is none. */
-export type Solver<State, Action> = (state: State) => Work<unknown, readonly Action[] | null>;
+/** Finds a shortest sequence of actions to the goal, replies included; `null` if there is none. */
+export type Solver<State, Action> = (state: State) => SlicedTask<unknown, readonly Action[] | null>;
 
 /**
- * A game against an engine: reach a goal in as few moves as can be. Every action of the player is
- * one move, unless the game counts otherwise; the search that `par` comes from counts the same.
+ * Game against an engine: reach a goal in the fewest moves. Each action of the player is one move,
+ * unless `moveCost` is given.
  */
 export interface Challenge<State, Action> {
-  /** The last part of its address. */
+  /** Last segment of the game's URL. */
   readonly id: string;
-  /** What is different in this game, in a few words. */
+  /** Short name of what distinguishes this game. */
   readonly title: string;
-  /** Where it starts. It has no course of its own. */
+  /** Scenario with the initial state, and without a course. */
   readonly scenario: AnyScenario;
-  /** The figure that it is played in. */
+  /** Name of the figure in which the game is played. */
   readonly figure: string;
-  /** What it takes to win, for somebody who has never seen the figure: “Make two colours win.” */
+  /** Winning condition, worded for a new player: “Make two colours win.” */
   readonly goal: string;
-  /** How the figure works, and what is different this time, in two or three sentences. */
+  /** Instructions for the player, in two or three sentences. */
   readonly rules: string;
-  /** What stands under the board before the first move; that one may begin anywhere, if not said. */
-  readonly begin?: string;
-  reached(state: State): boolean;
-  /** The fewest moves there can be. `npm run pars` writes it down. */
+  /** Caption before the first move. Default: an invitation to begin anywhere. */
+  readonly initialCaption?: string;
+  isWon(state: State): boolean;
+  /** Minimum number of moves, as recorded by `npm run pars`. */
   readonly par: number;
-  /** What the player may not do although the engine would allow it, in words; else `null`. */
-  refuses?(state: State, action: Action): string | null;
-  /** What the engine does next by itself; `null` where it is the player's turn. */
+  /** Reason why the game forbids an action that the engine allows; `null` if it does not. */
+  refusalReason?(state: State, action: Action): string | null;
+  /** Automatic next action of the engine; `null` on the player's turn. */
   reply?(state: State): Action | null;
-  /**
-   * Whether each move is an answer: it cannot be taken back, and what the engine replies is shown
-   * one by one.
-   */
-  readonly asks?: true;
-  /** Where every day has a game of its own: what each begins with, in turn. It takes a while to find. */
-  days?(): Promise<readonly Action[]>;
-  /** How many moves a frame is, whoever brought it about: some may be free, and some cost more. */
-  counts?(frame: Frame<State, Action, LabEvent>): number;
-  /** Fetched when it is asked for the first time. */
-  solver(): Promise<Solver<State, Action>>;
-  /** Winning as a dare, and once it is done: “Lose the data”, “Lost the data”, in so many moves. */
-  readonly feat: { readonly dare: string; readonly done: string };
-  /** Said once the game is won. */
-  readonly after: {
-    /** The one thing to remember, in one breath. */
+  /** Whether undo is disabled, and the engine's replies are played frame by frame. */
+  readonly answersAreFinal?: true;
+  /** Computes the set-up action of each daily position, in rotation. Slow; called at build time. */
+  findDailyPositions?(): Promise<readonly Action[]>;
+  /** Moves that a frame adds to the score. Default: 1 for the player's action, 0 for a reply. */
+  moveCost?(frame: Frame<State, Action, LabEvent>): number;
+  loadSolver(): Promise<Solver<State, Action>>;
+  /** Goal as a phrase before “in N moves”: “Lose the data”, “Lost the data”. */
+  readonly goalPhrase: { readonly imperative: string; readonly past: string };
+  /** Texts shown after a win. */
+  readonly debrief: {
+    /** Main takeaway, in one sentence. */
     readonly lesson: string;
-    /** Why that is so, and what it means for real systems. */
-    readonly why: string;
-    /** The part of the topic's article that is about it. */
+    /** Reason for the lesson, and its consequence for real systems. */
+    readonly explanation: string;
+    /** Anchor of the related section in the topic's article. */
     readonly section: string;
   };
-  /** A state as a line of text, for a chat. */
-  signs(state: State): string;
+  /** Formats a state as one line of symbols, for a shared result. */
+  shareText(state: State): string;
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: existential types do not exist in TypeScript
 export type AnyChallenge = Challenge<any, any>;
 
-/** Where a game stands. `lost` is one in which the player has nothing left to do. */
-export interface Standing {
+/** Score and outcome of a game. `lost` means that the player has no legal move. */
+export interface GameStatus {
   readonly moves: number;
   readonly outcome: 'won' | 'lost' | 'open';
 }
 
-/** “1 move”, “6 moves”. */
-export function movesInWords(moves: number): string {
+/** Formats a count as “1 move” or “6 moves”. */
+export function formatMoves(moves: number): string {
   return `${moves} ${moves === 1 ? 'move' : 'moves'}`;
 }
 
-/** Why the player may not do this now, in words; `null` where they may. */
-export function refusalIn(challenge: AnyChallenge, state: unknown, action: unknown): string | null {
-  if (challenge.reached(state)) return 'This game is over.';
-  const refused = challenge.refuses?.(state, action) ?? null;
-  return refused ?? challenge.scenario.engine.explain(state, action);
+/** Returns the reason why the player may not take an action; `null` if it is allowed. */
+export function getMoveRefusal(
+  challenge: AnyChallenge,
+  state: unknown,
+  action: unknown,
+): string | null {
+  if (challenge.isWon(state)) return 'This game is over.';
+  const reason = challenge.refusalReason?.(state, action) ?? null;
+  return reason ?? challenge.scenario.engine.refusalReason(state, action);
 }
 
-/** `frames` go from the first one to where the player stands. */
-export function standingOf(challenge: AnyChallenge, frames: readonly AnyFrame[]): Standing {
+/** Computes the status from all frames up to the current one. */
+export function getGameStatus(challenge: AnyChallenge, frames: readonly AnyFrame[]): GameStatus {
   const moves = frames.slice(1).reduce((sum, frame, before) => {
-    const own = isReplying(challenge, frames[before]!.state) ? 0 : 1;
-    return sum + (challenge.counts?.(frame) ?? own);
+    const defaultCost = isReplying(challenge, frames[before]!.state) ? 0 : 1;
+    return sum + (challenge.moveCost?.(frame) ?? defaultCost);
   }, 0);
-  return { moves, outcome: outcomeIn(challenge, frames.at(-1)!.state) };
+  return { moves, outcome: getOutcome(challenge, frames.at(-1)!.state) };
 }
 
-function outcomeIn(challenge: AnyChallenge, state: unknown): Standing['outcome'] {
-  if (challenge.reached(state)) return 'won';
+function getOutcome(challenge: AnyChallenge, state: unknown): GameStatus['outcome'] {
+  if (challenge.isWon(state)) return 'won';
   const { engine } = challenge.scenario;
-  const able = engine.enabled(state).some((action) => !refusalIn(challenge, state, action));
-  return able || isReplying(challenge, state) ? 'open' : 'lost';
+  const hasMove = engine.enabled(state).some((action) => !getMoveRefusal(challenge, state, action));
+  return hasMove || isReplying(challenge, state) ? 'open' : 'lost';
 }
 
 /** Whether the next action is the engine's own. */
 export function isReplying(challenge: AnyChallenge, state: unknown): boolean {
-  return !challenge.reached(state) && (challenge.reply?.(state) ?? null) !== null;
+  return !challenge.isWon(state) && (challenge.reply?.(state) ?? null) !== null;
 }
 
 /**
- * Throws `IllegalAction`, in words, unless frames are a game that a player can have won: each
- * action is allowed or the engine's reply, and the goal is reached at the last frame.
+ * Throws `IllegalAction` unless each action is an allowed move or the engine's reply, and the last
+ * frame reaches the goal.
  */
 export function assertWon(challenge: AnyChallenge, frames: readonly AnyFrame[]): void {
   for (const [at, { action }] of frames.slice(1).entries()) {
@@ -109,13 +109,13 @@ export function assertWon(challenge: AnyChallenge, frames: readonly AnyFrame[]):
     const reply = isReplying(challenge, state) ? challenge.reply!(state) : null;
     const reason =
       reply === null
-        ? refusalIn(challenge, state, action)
+        ? getMoveRefusal(challenge, state, action)
         : JSON.stringify(reply) === JSON.stringify(action)
           ? null
           : 'The engine answers otherwise.';
     if (reason !== null) throw new IllegalAction(`At frame ${at}: ${reason}`);
   }
-  if (!challenge.reached(frames.at(-1)!.state)) {
+  if (!challenge.isWon(frames.at(-1)!.state)) {
     throw new IllegalAction('The game in it is not won.');
   }
 }

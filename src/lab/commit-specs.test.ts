@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { exploreAll } from './explore.ts';
 import { tCommitEngine, twoPhaseEngine } from './testing/commit-specs.ts';
 
-/** As TLC reports it, which counts the initial state as depth 1. */
-type Found = { distinct: number; generated?: number; depth?: number };
+/** State counts as TLC reports them: the initial state has depth 1. */
+type TlcCounts = { distinct: number; generated?: number; depth?: number };
 
 test('three resource managers of TCommit have the states that TLC finds', () => {
   const { distinct, generated, levels, complete, violation } = exploreAll(tCommitEngine, 3, 0);
-  expect({ distinct, generated, depth: levels.length }).toEqual<Found>({
+  expect({ distinct, generated, depth: levels.length }).toEqual<TlcCounts>({
     distinct: 34,
     generated: 94,
     depth: 7,
@@ -15,13 +15,13 @@ test('three resource managers of TCommit have the states that TLC finds', () => 
   expect({ complete, violation }).toEqual({ complete: true, violation: null });
 });
 
-test.each<[number, Found]>([
+test.each<[number, TlcCounts]>([
   [3, { distinct: 288, generated: 1146, depth: 11 }],
   [5, { distinct: 8832 }],
   [6, { distinct: 50_816 }],
-])('%i resource managers of TwoPhase have the states that others find', (rms, found) => {
+])('%i resource managers of TwoPhase have the states that others find', (rms, expected) => {
   const { distinct, generated, levels, complete, violation } = exploreAll(twoPhaseEngine, rms, 0);
-  expect({ distinct, generated, depth: levels.length }).toMatchObject(found);
+  expect({ distinct, generated, depth: levels.length }).toMatchObject(expected);
   expect({ complete, violation }).toEqual({ complete: true, violation: null });
 });
 
@@ -48,7 +48,7 @@ test('every step of TwoPhase is a step of TCommit, or none', () => {
 });
 
 test('a resource manager that commits on its own is found at once', () => {
-  const rash = {
+  const faultyEngine = {
     ...twoPhaseEngine,
     enabled: (state: Parameters<typeof twoPhaseEngine.enabled>[0]) => [
       ...twoPhaseEngine.enabled(state),
@@ -59,7 +59,7 @@ test('a resource manager that commits on its own is found at once', () => {
         ? { state: { ...state, rms: state.rms.with(0, 'committed') }, events: [] }
         : twoPhaseEngine.step(state, step),
   };
-  const { violation } = exploreAll(rash, 3, 0);
+  const { violation } = exploreAll(faultyEngine, 3, 0);
   expect(violation?.invariant).toBe('TCConsistent');
   expect(violation?.actions).toHaveLength(3);
 });

@@ -1,43 +1,45 @@
 /**
- * An engine held against a system that nobody here wrote. A test asks both, and keeps what they
- * answered as a file beside the topic, so that a page can show it: `compared/<id>.json`.
+ * Results of an engine and of an independent system on the same inputs. A test records them in the
+ * topic's `compared/<id>.json`, which the proof page shows.
  */
 export interface Comparison {
-  /** Name and version of the other system. */
-  readonly against: string;
-  /** When it answered, as `2026-11-21`, where that is not each time the tests run. */
+  /** Name and version of the independent system. */
+  readonly referenceSystem: string;
+  /** Date of the recording, as `2026-11-21`; absent if each test run queries the system. */
   readonly date?: string;
-  /** How often the two agreed, of how often they were asked. */
-  readonly same: number;
-  readonly of: number;
-  /** All that was asked, or the first of it: the question, their answer and ours. */
+  /** Number of cases with the same result in both. */
+  readonly agreed: number;
+  /** Number of cases compared. */
+  readonly total: number;
+  /** All cases or the first ones: the input, the reference system's result, and the engine's. */
   readonly answers: readonly (readonly [asked: string, theirs: string, ours: string])[];
 }
 
-/** What a topic says about one of its comparisons, or about several of a kind. */
+/** Texts of the badge and the page that present one or more comparisons. */
 export interface Proof {
-  /** Also the last part of its page's address. */
+  /** Last segment of the proof page's URL. */
   readonly id: string;
-  /** Names of its files. */
-  readonly compared: readonly string[];
-  /** The figures whose engine it is about. */
+  /** Names of the comparison files, without extension. */
+  readonly comparisonFiles: readonly string[];
+  /** Names of the figures that get the badge. */
   readonly figures: readonly string[];
-  /** Those of their scenarios that it is about, if not about all. */
+  /** IDs of the scenarios that get the badge. Default: all of those figures. */
   readonly scenarios?: readonly string[];
-  /** What stands for the count, where that is not “80 of 80”. */
-  readonly count?: string;
-  /** After the count, under a figure: “as LevelDB 1.20 chose”. */
-  readonly stamp: string;
-  /** After the count, by itself: “compactions as LevelDB 1.20 chose them”. */
-  readonly claim: string;
+  /** Replacement for the default count, such as “80 of 80”. */
+  readonly countText?: string;
+  /** Text after the count on the badge: “as LevelDB 1.20 chose”. */
+  readonly badgeText: string;
+  /** Text after the count where no figure is near: “compactions as LevelDB 1.20 chose them”. */
+  readonly summary: string;
   readonly title: string;
-  /** How they were asked, in a few sentences. */
-  readonly told: string;
-  /** Over their answers, and over ours. */
-  readonly theirs: string;
-  readonly ours: string;
-  /** The command that does it again. */
-  readonly again: string;
-  /** Where readers can put the same question about something of their own. */
-  readonly own?: { readonly says: string; readonly href: string };
+  /** Description of how the comparison is made, in a few sentences. */
+  readonly method: string;
+  /** Column heading of the reference system's results. */
+  readonly referenceHeading: string;
+  /** Column heading of the engine's results. */
+  readonly engineHeading: string;
+  /** Shell command that repeats the comparison. */
+  readonly command: string;
+  /** Link to a page that runs the comparison on a reader's own data. */
+  readonly customInputLink?: { readonly label: string; readonly href: string };
 }

@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { configure } from './configure.ts';
+import { selectConfig } from './configure.ts';
 import type { AnyScenario } from './engine.ts';
-import { encodeRun, linkParameters, openLink } from './link.ts';
+import { createLinkParameters, encodeRun, openLink } from './link.ts';
 import { jugsScenario } from './testing/jugs.ts';
-import { branchOf, fork, mainRun, openTimeline } from './timeline.ts';
+import { createMainRun, forkBranch, getBranch, openTimeline } from './timeline.ts';
 
 const FILL = { do: 'fill', jug: 'large' };
 
@@ -14,32 +14,39 @@ describe('the run of another configuration', () => {
     ...jugsScenario,
     engine: {
       ...jugsScenario.engine,
-      changes: { forbid: (_: Config, { units }: { units: number }) => ({ forbidden: units }) },
+      legacyConfigActions: {
+        forbid: (_: Config, { units }: { units: number }) => ({ forbidden: units }),
+      },
     },
-    remakes: v.strictObject({ forbidden: v.nullable(v.pipe(v.number(), v.maxValue(5))) }),
-    settings: ({ forbidden }: Config) => [forbidden ? `Never ${forbidden} units` : 'Any number'],
+    configSchema: v.strictObject({ forbidden: v.nullable(v.pipe(v.number(), v.maxValue(5))) }),
+    describeSettings: ({ forbidden }: Config) => [
+      forbidden ? `Never ${forbidden} units` : 'Any number',
+    ],
   };
   const main = openTimeline(scenario);
 
-  test('stands beside the main line, once, and what is tried there is forked from it', async () => {
-    const { timeline, branch } = configure(main, { forbidden: 4 });
-    expect(branchOf(timeline, branch)).toMatchObject({ parent: null, title: 'Never 4 units' });
+  test('is added once beside the main line, and is the parent of its what-ifs', async () => {
+    const { timeline, branch } = selectConfig(main, { forbidden: 4 });
+    expect(getBranch(timeline, branch)).toMatchObject({ parent: null, title: 'Never 4 units' });
     expect(timeline.branches[0]).toBe(main.branches[0]);
-    expect(configure(timeline, { forbidden: 4 })).toEqual({ timeline, branch });
-    expect(configure(timeline, { forbidden: null })).toEqual({ timeline, branch: 0 });
-    const tried = fork(timeline, branch, 3, FILL);
-    const { run } = tried.branches.at(-1)!;
+    expect(selectConfig(timeline, { forbidden: 4 })).toEqual({ timeline, branch });
+    expect(selectConfig(timeline, { forbidden: null })).toEqual({ timeline, branch: 0 });
+    const forked = forkBranch(timeline, branch, 3, FILL);
+    const { run } = forked.branches.at(-1)!;
     expect(run).toMatchObject({ config: { forbidden: 4 }, deviations: [{ at: 3, action: FILL }] });
-    const link = linkParameters(tried.branches.at(-1)!, 4, scenario.seed);
+    const link = createLinkParameters(forked.branches.at(-1)!, 4, scenario.seed);
     const opened = await openLink(scenario, link);
     expect(opened).toMatchObject({ frame: 4, notice: null });
-    expect(opened.timeline.branches).toEqual(tried.branches);
+    expect(opened.timeline.branches).toEqual(forked.branches);
   });
 
   test('that has a name of its own takes the place of the main line in a link', async () => {
-    const { timeline, branch } = configure(main, { forbidden: 4 });
-    const link = linkParameters(branchOf(timeline, branch), 2, scenario.seed);
-    const named = { ...scenario, nameOf: () => ({ title: 'Yours', summary: 'Your own rule.' }) };
+    const { timeline, branch } = selectConfig(main, { forbidden: 4 });
+    const link = createLinkParameters(getBranch(timeline, branch), 2, scenario.seed);
+    const named = {
+      ...scenario,
+      describeConfig: () => ({ title: 'Yours', summary: 'Your own rule.' }),
+    };
     const opened = await openLink(named, link);
     expect(opened.timeline).toMatchObject({ scenario: { title: 'Yours' }, nextId: 1 });
   });
@@ -53,11 +60,11 @@ describe('the run of another configuration', () => {
         { at: 30, action: forbid(units) },
         { at: 33, action: FILL },
       ];
-      const a = encodeRun({ ...mainRun(scenario), deviations });
+      const a = encodeRun({ ...createMainRun(scenario), deviations });
       return openLink(scenario, new URLSearchParams({ a, f }));
     };
-    const runOf = ({ timeline, branch }: Awaited<ReturnType<typeof open>>) =>
-      branchOf(timeline, branch).run;
+    const getRun = ({ timeline, branch }: Awaited<ReturnType<typeof open>>) =>
+      getBranch(timeline, branch).run;
 
     test.each([
       ['34', 3, { config: { forbidden: 4 }, deviations: [{ at: 2, action: FILL }] }],
@@ -67,11 +74,11 @@ describe('the run of another configuration', () => {
     ])('frame %s is frame %i of its configuration', async (f, frame, run) => {
       const opened = await open(f);
       expect(opened).toMatchObject({ frame, notice: null });
-      expect(runOf(opened)).toEqual({ scenario: scenario.id, seed: scenario.seed, ...run });
+      expect(getRun(opened)).toEqual({ scenario: scenario.id, seed: scenario.seed, ...run });
     });
     test('a label is the first frame of the whole run that has it', async () => {
       const opened = await open('first-pour');
-      expect(runOf(opened).config).toBeUndefined();
+      expect(getRun(opened).config).toBeUndefined();
       expect(opened.frame).toBeLessThan(20);
     });
     test('a configuration that the scenario does not take is refused', async () => {

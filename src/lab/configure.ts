@@ -1,21 +1,26 @@
-import { finish } from './slices.ts';
-import { addingLine, type Branch, type Taken, type Timeline } from './timeline.ts';
+import { runToEnd } from './slices.ts';
+import {
+  addRootBranchSliced,
+  type Branch,
+  type BranchSelection,
+  type Timeline,
+} from './timeline.ts';
 
-export const configOf = ({ scenario }: Timeline, { run }: Branch): unknown =>
+export const getBranchConfig = ({ scenario }: Timeline, { run }: Branch): unknown =>
   run.config ?? scenario.config;
 
-/** The line of a configuration, which is added where there is none. */
-export function configure(timeline: Timeline, config: unknown): Taken {
-  const wanted = contentOf(config);
-  const known = timeline.branches.find(
-    (b) => b.parent === null && contentOf(configOf(timeline, b)) === wanted,
+/** Selects the root branch of a configuration, and adds one if there is none. */
+export function selectConfig(timeline: Timeline, config: unknown): BranchSelection {
+  const key = toCanonicalJson(config);
+  const existing = timeline.branches.find(
+    (b) => b.parent === null && toCanonicalJson(getBranchConfig(timeline, b)) === key,
   );
-  if (known) return { timeline, branch: known.id };
-  return { timeline: finish(addingLine(timeline, config)), branch: timeline.nextId };
+  if (existing) return { timeline, branch: existing.id };
+  return { timeline: runToEnd(addRootBranchSliced(timeline, config)), branch: timeline.nextId };
 }
 
-/** The same text for the same content, in whatever order its fields are. */
-const contentOf = (value: unknown): string =>
+/** Serialises a value independently of the order of its keys. */
+const toCanonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, part) =>
     part instanceof Object ? Object.fromEntries(Object.entries(part).toSorted()) : part,
   );

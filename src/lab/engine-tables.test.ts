@@ -1,16 +1,20 @@
 import { expect, test } from 'vitest';
-import { whole } from './action.ts';
-import { engineTables } from './engine-tables.ts';
+import { nonNegativeInteger } from './action.ts';
+import { createEngineTables } from './engine-tables.ts';
 
-interface Added {
+interface AddedEvent {
   readonly kind: 'added';
   readonly by: number;
 }
-interface Reset {
+interface ResetEvent {
   readonly kind: 'reset' | 'filled';
 }
 
-const { row, engine } = engineTables<null, { readonly by: number }, Added | Reset>();
+const { row, engine } = createEngineTables<
+  null,
+  { readonly by: number },
+  AddedEvent | ResetEvent
+>();
 const counter = engine({
   init: () => ({ by: 0 }),
   actions: {
@@ -20,7 +24,7 @@ const counter = engine({
       apply: () => ({ state: { by: 0 }, events: [{ kind: 'reset' }] }),
     },
     add: row(
-      { by: whole },
+      { by: nonNegativeInteger },
       {
         candidates: () => [{ by: 1 }, { by: 10 }],
         label: (_, { by }) => `Add ${by}`,
@@ -31,11 +35,11 @@ const counter = engine({
   events: {
     added: [
       { mark: ['a little', 'soft'] },
-      { when: ({ by }) => by > 9, mark: ['a lot', 'accent'], stop: 'jump' },
+      { when: ({ by }) => by > 9, mark: ['a lot', 'accent'], stepSize: 'jump' },
     ],
     filled: { mark: ['a lot', 'accent'] },
   },
-  grains: { step: 'Step', jump: 'Jump' },
+  stepSizes: { step: 'Step', jump: 'Jump' },
   caption: ({ by }) => `${by}.`,
 });
 
@@ -59,21 +63,21 @@ test.each([
   [{ kind: 'added', by: 10 }, 'a lot', 1],
   [{ kind: 'reset' }, undefined, 0],
 ] as const)(
-  '%j has the mark and the grain of the last row that is about it',
-  (event, mark, grain) => {
-    const id = counter.tick([event]);
-    expect(counter.ticks.find((each) => each.id === id)?.label).toBe(mark);
-    expect(counter.grain([event])).toBe(grain);
+  '%j has the mark and the step size of the last matching row',
+  (event, mark, stepSize) => {
+    const id = counter.markKind([event]);
+    expect(counter.markKinds.find((each) => each.id === id)?.label).toBe(mark);
+    expect(counter.stepSize([event])).toBe(stepSize);
   },
 );
 
 test('a field that is an index is offered up to its count, and refused beyond', () => {
   const pairs = engine({
     init: () => ({ by: 0 }),
-    counts: () => ({ from: 2, to: 3 }),
+    indexBounds: () => ({ from: 2, to: 3 }),
     actions: {
       send: row(
-        { from: whole, to: whole },
+        { from: nonNegativeInteger, to: nonNegativeInteger },
         {
           refusal: (_, { from, to }) => (from === to ? 'That is the same one.' : null),
           label: (_, { from, to }) => `${from} to ${to}`,
@@ -82,7 +86,7 @@ test('a field that is an index is offered up to its count, and refused beyond', 
       ),
     },
     events: {},
-    grains: { step: 'Step' },
+    stepSizes: { step: 'Step' },
     caption: () => 'Sent.',
   });
   const state = pairs.init(null, 1);
@@ -92,9 +96,11 @@ test('a field that is an index is offered up to its count, and refused beyond', 
     '1 to 0',
     '1 to 2',
   ]);
-  expect(pairs.explain(state, { type: 'send', from: 0, to: 3 })).toBe('There is no to 3.');
+  expect(pairs.refusalReason(state, { type: 'send', from: 0, to: 3 })).toBe('There is no to 3.');
 });
 
 test('events with the same mark are one kind for the scrubber', () => {
-  expect(counter.tick([{ kind: 'filled' }])).toBe(counter.tick([{ kind: 'added', by: 10 }]));
+  expect(counter.markKind([{ kind: 'filled' }])).toBe(
+    counter.markKind([{ kind: 'added', by: 10 }]),
+  );
 });

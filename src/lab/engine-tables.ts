@@ -1,34 +1,35 @@
 import * as v from 'valibot';
-import { action, type Immutable } from './action.ts';
+import { actionSchema, type Immutable } from './action.ts';
 import {
   defineEngine,
   type LabEvent,
+  type MarkKind,
   type PlayableEngine,
   type Step,
-  type TickKind,
 } from './engine.ts';
 
-/** Everything about one kind of action. */
+/** Definition of one type of action. */
 export interface ActionRow<State, Event, Fields> {
-  /** Schemas of its fields, as a link holds them; an action without fields has none. */
+  /** Schemas of the action's fields, as stored in a link; absent if it has no fields. */
   readonly fields?: v.ObjectEntries;
-  /** Candidates for the what-if menu, legal or not; every one that `counts` allows if absent. */
+  /** Candidates for the what-if menu, legal or not. Default: all that `indexBounds` allows. */
   candidates?(state: State): readonly Fields[];
-  /** The reason why it is illegal, in words; `null` if it is legal. */
+  /** Reason, for the reader, why the action is illegal; `null` if it is legal. */
   refusal?(state: State, fields: Fields): string | null;
+  /** Text of the action in the what-if menu. */
   label(state: State, fields: Fields): string;
   /** Applies an action that is already known to be legal. */
   apply(state: State, fields: Fields): Step<State, Event>;
 }
 
-/** How events of one kind are shown. */
+/** Presentation of one kind of event. */
 interface EventRow<Event> {
-  /** Events that the row is about; all of this kind if absent. */
+  /** Filter for the events that the row applies to. Default: all of this kind. */
   when?(event: Event): boolean;
-  /** Their mark under the scrubber. Of several rows that apply to a frame, the last one counts. */
-  readonly mark?: readonly [label: string, tone: TickKind['tone']];
-  /** The coarsest grain that stops at them. */
-  readonly stop?: string;
+  /** Mark under the scrubber. If several rows apply to a frame, the last one wins. */
+  readonly mark?: readonly [label: string, tone: MarkKind['tone']];
+  /** ID of the coarsest step size that stops at the event. */
+  readonly stepSize?: string;
 }
 
 /** One row for each kind of event, or several where events of a kind differ. */
@@ -48,52 +49,55 @@ type ActionOfRow<Type, Row> = { readonly type: Type } & (Row extends {
   ? FieldsOf<Entries>
   : unknown);
 
-/** By field that is an index: how many there are. */
-type Counts = Readonly<Record<string, number>>;
+/** Exclusive upper bound of each action field that is an index, by field name. */
+type IndexBounds = Readonly<Record<string, number>>;
 
 /** Every combination of values of these fields. */
-const combinations = (fields: v.ObjectEntries, counts: Counts): readonly object[] =>
+const listCombinations = (fields: v.ObjectEntries, indexBounds: IndexBounds): readonly object[] =>
   Object.keys(fields).reduce<readonly object[]>(
     (all, field) =>
       all.flatMap((each) =>
-        Array.from({ length: counts[field] ?? 0 }, (_, index) => ({ ...each, [field]: index })),
+        Array.from({ length: indexBounds[field] ?? 0 }, (_, index) => ({
+          ...each,
+          [field]: index,
+        })),
       ),
     [{}],
   );
 
-/** Actions of a table. */
+/** Union of the actions that a table defines. */
 export type ActionIn<Rows> = {
   [Type in keyof Rows & string]: ActionOfRow<Type, Rows[Type]>;
 }[keyof Rows & string];
 
-/** Whether an action may be taken, and why not. */
+/** Legality check of actions, with and without a message. */
 export interface Legality<State, Action> {
   isLegal(state: State, action: Action): boolean;
-  /** `null` if the action is legal, else the rule it breaks, in words. */
-  explain(state: State, action: Action): string | null;
+  /** Rule that the action breaks, worded for the reader; `null` if the action is legal. */
+  refusalReason(state: State, action: Action): string | null;
 }
 
 /** The parts of an engine that follow from the tables. */
-type Derived =
+type DerivedMember =
   | 'actions'
   | 'enabled'
-  | 'explain'
+  | 'refusalReason'
   | 'step'
   | 'describe'
-  | 'ticks'
-  | 'tick'
-  | 'grains'
-  | 'grain';
+  | 'markKinds'
+  | 'markKind'
+  | 'stepSizes'
+  | 'stepSize';
 
 /**
- * Defines an engine as a table of actions and a table of events. Its schema, menu, legality, marks
- * and grains follow from them.
+ * Returns the builders that define an engine as a table of actions and a table of events. Schema,
+ * menu, legality, marks and step sizes are derived from the tables.
  */
-export function engineTables<Config, State, Event extends LabEvent>() {
+export function createEngineTables<Config, State, Event extends LabEvent>() {
   // biome-ignore lint/suspicious/noExplicitAny: each row has fields of its own
   type AnyRow = ActionRow<State, Event, any>;
 
-  /** An action with fields. One without is a plain object. */
+  /** Defines an action with fields. An action without fields is a plain object. */
   const row = <Entries extends v.ObjectEntries>(
     fields: Entries,
     rest: Omit<ActionRow<State, Event, FieldsOf<Entries>>, 'fields'>,
@@ -102,8 +106,8 @@ export function engineTables<Config, State, Event extends LabEvent>() {
   function engine<Rows extends Record<string, AnyRow>>({
     actions,
     events,
-    grains,
-    counts = () => ({}),
+    stepSizes,
+    indexBounds = () => ({}),
     invariants = {},
     rules,
     menu,
@@ -111,10 +115,10 @@ export function engineTables<Config, State, Event extends LabEvent>() {
   }: {
     readonly actions: Rows;
     readonly events: EventTable<Event>;
-    /** Labels of its grains, finest first. */
-    readonly grains: Readonly<Record<string, string>>;
-    /** How many there are of what a field is an index of, such as `member`. Others are refused. */
-    readonly counts?: (state: State) => Counts;
+    /** Labels of the step sizes by ID, finest first. */
+    readonly stepSizes: Readonly<Record<string, string>>;
+    /** Bounds of index fields such as `member`. Actions beyond them are refused. */
+    readonly indexBounds?: (state: State) => IndexBounds;
     readonly invariants?: Readonly<Record<string, (state: State) => string | null>>;
     /** Legality, where it does not follow from each row's `refusal`. */
     readonly rules?: Legality<State, NoInfer<ActionIn<Rows>>>;
@@ -122,53 +126,56 @@ export function engineTables<Config, State, Event extends LabEvent>() {
     readonly menu?: (state: State) => Iterable<NoInfer<ActionIn<Rows>>>;
   } & Omit<
     PlayableEngine<Config, State, ActionIn<Rows>, Event>,
-    Derived | 'invariants'
+    DerivedMember | 'invariants'
   >): PlayableEngine<Config, State, ActionIn<Rows>, Event> {
     type Action = ActionIn<Rows>;
-    const refusal = (state: State, taken: Action) => {
-      const fields = taken as Readonly<Record<string, unknown>>;
-      const limits = counts(state);
-      const beyond = Object.keys(limits).find((name) => Number(fields[name]) >= limits[name]!);
-      return beyond
-        ? `There is no ${beyond} ${fields[beyond]}.`
-        : (actions[taken.type]!.refusal?.(state, taken) ?? null);
+    const refusal = (state: State, action: Action) => {
+      const fields = action as Readonly<Record<string, unknown>>;
+      const limits = indexBounds(state);
+      const outOfRange = Object.keys(limits).find((name) => Number(fields[name]) >= limits[name]!);
+      return outOfRange
+        ? `There is no ${outOfRange} ${fields[outOfRange]}.`
+        : (actions[action.type]!.refusal?.(state, action) ?? null);
     };
-    const { explain, isLegal }: Legality<State, Action> = rules ?? {
-      explain: refusal,
-      isLegal: (state, taken) => refusal(state, taken) === null,
+    const { refusalReason, isLegal }: Legality<State, Action> = rules ?? {
+      refusalReason: refusal,
+      isLegal: (state, action) => refusal(state, action) === null,
     };
-    const shown = (Object.entries(events) as [string, OneOrMore<EventRow<Event>>][]).flatMap(
+    const eventTable = (Object.entries(events) as [string, OneOrMore<EventRow<Event>>][]).flatMap(
       ([kind, eventRows]) => [eventRows].flat().map((each) => ({ kind, ...each })),
     );
-    const applies = ({ kind, when }: (typeof shown)[number], frame: readonly Event[]) =>
+    const applies = ({ kind, when }: (typeof eventTable)[number], frame: readonly Event[]) =>
       frame.some((event) => event.kind === kind && (when?.(event) ?? true));
-    const ids = Object.keys(grains);
+    const ids = Object.keys(stepSizes);
     const rows = Object.entries(actions);
-    const inRows = (state: State) =>
+    const listCandidates = (state: State) =>
       rows.flatMap(([type, { fields: entries = {}, candidates }]) =>
-        (candidates?.(state) ?? combinations(entries, counts(state))).map(
+        (candidates?.(state) ?? listCombinations(entries, indexBounds(state))).map(
           (fields) => ({ type, ...fields }) as Action,
         ),
       );
-    const schemas = rows.map(([type, { fields = {} }]) => action(type, fields));
+    const schemas = rows.map(([type, { fields = {} }]) => actionSchema(type, fields));
     return defineEngine<Config, State, Action, Event>({
       ...rest,
       actions: v.variant('type', schemas as never) as unknown as v.GenericSchema<unknown, Action>,
       invariants,
-      explain,
-      enabled: (state) => [...(menu ?? inRows)(state)].filter((taken) => isLegal(state, taken)),
-      describe: (state, taken) => actions[taken.type]!.label(state, taken),
+      refusalReason,
+      enabled: (state) =>
+        [...(menu ?? listCandidates)(state)].filter((action) => isLegal(state, action)),
+      describe: (state, action) => actions[action.type]!.label(state, action),
       step: (state, { type, ...fields }) => actions[type]!.apply(state, fields),
-      ticks: shown.flatMap(({ mark }) =>
+      markKinds: eventTable.flatMap(({ mark }) =>
         mark ? [{ id: mark[0], label: mark[0], tone: mark[1] }] : [],
       ),
-      tick: (frame) =>
-        shown.findLast((each) => each.mark && applies(each, frame))?.mark?.[0] ?? null,
-      grains: Object.entries(grains).map(([id, label]) => ({ id, label })),
-      grain: (frame) =>
+      markKind: (frame) =>
+        eventTable.findLast((each) => each.mark && applies(each, frame))?.mark?.[0] ?? null,
+      stepSizes: Object.entries(stepSizes).map(([id, label]) => ({ id, label })),
+      stepSize: (frame) =>
         Math.max(
           0,
-          ...shown.filter((each) => applies(each, frame)).map(({ stop = '' }) => ids.indexOf(stop)),
+          ...eventTable
+            .filter((each) => applies(each, frame))
+            .map(({ stepSize = '' }) => ids.indexOf(stepSize)),
         ),
     });
   }

@@ -1,5 +1,5 @@
 import type { GenericSchema } from 'valibot';
-import type { Work } from './slices.ts';
+import type { SlicedTask } from './slices.ts';
 
 /**
  * The contract every simulation keeps. An engine is a pure function: folding a
@@ -7,45 +7,46 @@ import type { Work } from './slices.ts';
  * no DOM, no clock and no unseeded randomness.
  */
 export interface Engine<Config, State, Action, Event extends LabEvent> {
-  /** The first state. The random generator's state, seeded here, is part of it. */
+  /** Creates the initial state, which includes the seeded state of the random generator. */
   init(config: Config, seed: number): State;
-  /** The same in small pieces, where it takes long. */
-  begin?(config: Config, seed: number): Work<void, State>;
+  /** Sliced variant of `init`, for engines whose initial state is slow to compute. */
+  initSliced?(config: Config, seed: number): SlicedTask<void, State>;
   /**
-   * The legal actions now, each of which `explain` accepts. Complete where the
-   * configuration is small enough to enumerate; otherwise a representative menu.
+   * Legal actions in a state: all of them if the configuration is small enough to enumerate,
+   * otherwise a representative menu.
    */
   enabled(state: State): readonly Action[];
-  /** `null` if the action is legal, else the rule it breaks, in words. */
-  explain(state: State, action: Action): string | null;
-  /** Pure. Throws `IllegalAction` with the words of `explain`. */
+  /** Rule that the action breaks, worded for the reader; `null` if the action is legal. */
+  refusalReason(state: State, action: Action): string | null;
+  /** Applies an action without mutating the state. Throws `IllegalAction` if it is illegal. */
   step(state: State, action: Action): Step<State, Event>;
   /** One or two plain sentences: what happened and why. */
   caption(state: State, events: readonly Event[]): string;
-  /** The action in words, for the what-if menu: "Take a snapshot". */
+  /** Text of an action in the what-if menu: "Take a snapshot". */
   describe(state: State, action: Action): string;
-  /** Each returns `null` while it holds, else what is wrong, in words. */
+  /** Checks by name. Each returns `null` if the invariant holds, else a message. */
   readonly invariants: Readonly<Record<string, (state: State) => string | null>>;
-  /** The kinds of event that get a mark under the scrubber, weakest first. */
-  readonly ticks: readonly TickKind[];
-  /** The kind of mark a frame gets, or `null` for the plain one. */
-  tick(events: readonly Event[]): string | null;
-  /** Each state allows one action at most, so that there is nothing to ask “What if…” about. */
-  readonly isFixed?: true;
-  /** Coarser ways to step, finest first. A frame is a stop of every grain up to its own. */
-  readonly grains: readonly Grain[];
-  /** Index into `grains`: the coarsest grain whose stop this frame is. */
-  grain(events: readonly Event[]): number;
+  /** Kinds of mark under the scrubber, in ascending priority. */
+  readonly markKinds: readonly MarkKind[];
+  /** ID of a frame's kind of mark; `null` for the default mark. */
+  markKind(events: readonly Event[]): string | null;
+  /** Whether each state allows one action at most, so that the what-if menu is hidden. */
+  readonly isLinear?: true;
+  /** Options of the “Step by” menu, finest first. */
+  readonly stepSizes: readonly StepSize[];
+  /** Index of the coarsest step size that stops at this frame. All finer ones stop there too. */
+  stepSize(events: readonly Event[]): number;
   /**
-   * What a frame is a part of that nobody has to follow one by one, or `null`. Neighbouring frames
-   * of one part are one step; it ends at the last of them, or at one that has a label.
+   * Group of consecutive frames that one press of Step plays through, up to a labelled one; `null`
+   * if the frame stands alone.
    */
-  part?(events: readonly Event[]): string | null;
+  frameGroup?(events: readonly Event[]): string | null;
 }
 
-/** An engine that can be played: it knows its actions from anything else that a link may bring. */
+/** Engine that can validate the untrusted actions of a link. */
 export interface PlayableEngine<Config, State, Action, Event extends LabEvent>
   extends Engine<Config, State, Action, Event> {
+  /** Schema of all actions. */
   readonly actions: GenericSchema<unknown, Action>;
   /**
    * Converts an action from a link of an earlier release into its present form, before it is
@@ -58,20 +59,22 @@ export interface PlayableEngine<Config, State, Action, Event extends LabEvent>
     release: Release,
   ): unknown;
   /**
-   * Changes of the configuration by name. In links of earlier releases they are actions of that
-   * `type`, each of which began the run anew. The scenario's `remakes` checks the result.
+   * Configuration changes by action `type`. In links of earlier releases each was an action that
+   * restarted the run. The scenario's `configSchema` validates the result.
    */
-  readonly changes?: Readonly<Record<string, (config: Config, action: never) => Config>>;
+  readonly legacyConfigActions?: Readonly<
+    Record<string, (config: Config, action: never) => Config>
+  >;
 }
 
 /**
- * Released commits whose links differ, the newest first. A link does not hold its release: the
- * first one whose reading the engine allows is taken.
+ * Released commits whose links differ, newest first. A link does not store its release: the first
+ * one under which the link is valid is used.
  */
 export const RELEASES = ['c00b88f', 'd334b5a'] as const;
 export type Release = (typeof RELEASES)[number];
 
-/** Adds the check that every step begins with: its action has to be legal. */
+/** Wraps `step` so that it throws `IllegalAction` for an illegal action. */
 export function defineEngine<Config, State, Action, Event extends LabEvent>(
   rules: PlayableEngine<Config, State, Action, Event>,
 ): PlayableEngine<Config, State, Action, Event> {
@@ -84,27 +87,33 @@ export function defineEngine<Config, State, Action, Event extends LabEvent>(
   };
 }
 
+/** Record of something that happened in a step. Events are part of exported runs. */
 export interface LabEvent {
   readonly kind: string;
 }
 
+/** Result of applying an action. */
 export interface Step<State, Event> {
   readonly state: State;
   readonly events: readonly Event[];
 }
 
-export interface TickKind {
+/** Kind of mark under the scrubber, with its legend label and colour. */
+export interface MarkKind {
   readonly id: string;
   readonly label: string;
   readonly tone: 'ink' | 'soft' | 'active' | 'fresh' | 'danger' | 'accent';
 }
 
-export interface Grain {
+/** Option of the “Step by” menu. */
+export interface StepSize {
   readonly id: string;
   readonly label: string;
 }
 
-/** One value in a run's history. `index` 0 is the initial state and has no action. */
+/**
+ * State of a run after `index` actions, with the last action and its events. Frame 0 has neither.
+ */
 export interface Frame<State, Action, Event> {
   readonly index: number;
   readonly state: State;
@@ -112,15 +121,17 @@ export interface Frame<State, Action, Event> {
   readonly events: readonly Event[];
 }
 
-/** What a scenario's course may look at when it chooses its next action. */
+/** Progress of a run, as passed to `Scenario.course`. */
 export interface CourseContext {
-  /** How many actions the run has taken so far. */
-  readonly taken: number;
+  /** Number of actions taken so far. */
+  readonly actionCount: number;
   /** Whether a reader's what-if has already changed this run. */
-  readonly deviated: boolean;
+  readonly hasDeviated: boolean;
 }
 
-/** A named run: where it starts, and the course it takes when nobody interferes. */
+/**
+ * Named example: an engine, its configuration, and the default sequence of actions (the course).
+ */
 export interface Scenario<Config, State, Action, Event extends LabEvent> {
   readonly id: string;
   readonly title: string;
@@ -128,88 +139,95 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
   readonly summary: string;
   readonly engine: PlayableEngine<Config, State, Action, Event>;
   readonly config: Config;
-  /** What else its configuration may be, where a reader can make one. */
-  readonly remakes?: GenericSchema<unknown, Config>;
+  /** Schema of custom configurations; absent if readers cannot make any. */
+  readonly configSchema?: GenericSchema<unknown, Config>;
+  /** Title and summary for a custom configuration; `null` keeps the scenario's own. */
+  describeConfig?(config: Config): Pick<AnyScenario, 'title' | 'summary'> | null;
   /**
-   * What it is called with a configuration that a reader has made; where `null`, as without one.
+   * Describes each setting of a configuration. If present, a custom configuration gets a root
+   * branch beside the main line, for comparison.
    */
-  nameOf?(config: Config): Pick<AnyScenario, 'title' | 'summary'> | null;
-  /**
-   * Each setting of a configuration, in words. Where a scenario has this, the run of a reader's
-   * configuration is a line beside its own, to be compared with it.
-   */
-  settings?(config: Config): readonly string[];
-  /** Configurations that the what-if menu offers in the place of one. */
+  describeSettings?(config: Config): readonly string[];
+  /** Configurations that the what-if menu offers instead of the given one. */
   alternatives?(config: Config): readonly Config[];
-  /** A reader has made it, so that a link has to hold it. */
-  readonly remade?: boolean;
-  /** A reader has had its run looked for, so that a link leads to before that. */
-  readonly searched?: true;
-  /** Where the configuration is too large to travel with the page: fetches it. */
+  /** Whether `config` is a reader's, so that links have to store it. */
+  readonly hasCustomConfig?: boolean;
+  /**
+   * Whether the run is the result of a reader's search. Its link opens the state before the search.
+   */
+  readonly isSearchResult?: true;
+  /** Fetches a configuration that is too large to be bundled with the page. */
   load?(): Promise<Config>;
   readonly seed: number;
-  /** The next action of the run's own course; `null` ends it. Pure. */
+  /** Default next action; `null` ends the run. Must be pure. */
   course(state: State, context: CourseContext): Action | null;
-  /** Frames at most, the first included. */
-  readonly limit: number;
-  /** A label names the first frame that satisfies its test; it survives edits of the engine. */
-  readonly labels: Readonly<Record<string, LabelTest<State, Action, Event>>>;
-  /** Invariants that its run violates on purpose. */
-  readonly breaks?: readonly string[];
-  /** Questions an article can ask of it, by name. */
+  /** Maximum number of frames, including frame 0. */
+  readonly maxFrames: number;
+  /** Predicates by label. A label names the first matching frame, so it survives engine changes. */
+  readonly labels: Readonly<Record<string, LabelPredicate<State, Action, Event>>>;
+  /** Names of the invariants that the main run violates on purpose. */
+  readonly expectedViolations?: readonly string[];
+  /** Prediction questions for articles, by name. */
   readonly questions?: Readonly<Record<string, Question<State, Action, Event>>>;
   /**
-   * What its figure asks until somebody touches it, and what its button says; and where it stands,
-   * if not a few frames before its poster.
+   * Prompt and button that the figure shows until the first interaction. `from` is the initial
+   * frame; default: a few frames before the poster.
    */
   readonly opening?: {
     readonly from?: string | number;
-    readonly says: string;
-    readonly press: string;
+    readonly prompt: string;
+    readonly buttonLabel: string;
   };
-  /** At its end a button leads to another scenario of its figure, at one of that one's frames. */
-  readonly next?: { readonly press: string; readonly scenario: string; readonly from: number };
-  /** Another scenario of its figure and engine: “Compare” sets its run beside this one. */
-  readonly beside?: string;
-  /** What was otherwise in `d334b5a`. Links that do not fit the present scenario are read by it. */
+  /** Button at the end of the run that opens another scenario of the figure at frame `from`. */
+  readonly next?: {
+    readonly buttonLabel: string;
+    readonly scenario: string;
+    readonly from: number;
+  };
+  /** ID of a scenario of the same figure and engine that “Compare” shows beside this one. */
+  readonly compareWith?: string;
+  /** Differences in release `d334b5a`, used for links that do not fit the present scenario. */
   readonly former?: FormerScenario;
-  /** The figures that can show it, the one for its own page first. */
+  /** Names of the figures that can show the scenario. Its embed page uses the first. */
   readonly figures: readonly string[];
-  /** One of many alike: the gallery lists it without a picture. */
-  readonly minor?: boolean;
-  /** The label or number of the frame on its poster. */
+  /** Whether this is one of many similar scenarios, which the gallery lists without a picture. */
+  readonly isVariant?: boolean;
+  /** Label or index of the representative frame, shown in the gallery and on cards. */
   readonly poster: string | number;
 }
 
 export interface FormerScenario {
   /** Another scenario that had this id. */
   readonly scenario?: AnyScenario;
-  /** The present number of a frame, where frames have moved. */
-  frame?(number: number): number;
+  /** Maps a former frame index to the present one. */
+  mapFrame?(number: number): number;
 }
 
-/** What a scenario says of itself. Its configuration is at hand, or has to be fetched. */
-type Told<Config, State, Action, Event extends LabEvent> = Omit<
+/** Input of `defineScenario`, with either a configuration or a function that fetches one. */
+type ScenarioDefinition<Config, State, Action, Event extends LabEvent> = Omit<
   Scenario<Config, State, Action, Event>,
   'engine' | 'config' | 'load' | 'seed' | 'labels'
 > &
   Partial<Pick<Scenario<Config, State, Action, Event>, 'seed' | 'labels'>> &
   ({ readonly config: Config } | { load(): Promise<Config> });
 
-/** A scenario of an engine. Most draw nothing at random, and have the seed 1. */
-export function scenario<Config, State, Action, Event extends LabEvent>(
+/** Creates a scenario. Defaults: seed 1, and no labels. */
+export function defineScenario<Config, State, Action, Event extends LabEvent>(
   engine: PlayableEngine<Config, State, Action, Event>,
-  told: NoInfer<Told<Config, State, Action, Event>>,
+  definition: NoInfer<ScenarioDefinition<Config, State, Action, Event>>,
 ): Scenario<Config, State, Action, Event> {
-  return { engine, config: null as Config, seed: 1, labels: {}, ...told };
+  return { engine, config: null as Config, seed: 1, labels: {}, ...definition };
 }
 
-/** The scenario with a configuration that a reader has made. */
-export function remade({ load: _, ...scenario }: AnyScenario, config: unknown): AnyScenario {
-  return { ...scenario, ...scenario.nameOf?.(config), config, remade: true };
+/** Returns a copy of the scenario with a reader's configuration. */
+export function withCustomConfig(
+  { load: _, ...scenario }: AnyScenario,
+  config: unknown,
+): AnyScenario {
+  return { ...scenario, ...scenario.describeConfig?.(config), config, hasCustomConfig: true };
 }
 
-/** The scenarios of an engine, for what a topic prepares of them. */
+/** Type of the scenarios of an engine. */
 export type ScenarioOf<E> =
   E extends PlayableEngine<infer Config, infer State, infer Action, infer Event>
     ? Scenario<Config, State, Action, Event>
@@ -218,47 +236,49 @@ export type ScenarioOf<E> =
 /** A prediction: asked at one labelled frame, answered by a later one. */
 export interface Question<State, Action, Event> {
   readonly text: string;
+  /** Label of the frame at which the question is asked. */
   readonly at: string;
+  /** Label of the frame that shows the answer. */
   readonly reveal: string;
-  /** Read off the frame it is asked at. */
-  choices(asked: Frame<State, Action, Event>): readonly string[];
-  /** Read off the frame that answers; one of the choices. */
-  answer(revealed: Frame<State, Action, Event>): string;
+  /** Possible answers, derived from the frame at `at`. */
+  choices(questionFrame: Frame<State, Action, Event>): readonly string[];
+  /** Correct choice, derived from the frame at `reveal`. */
+  answer(answerFrame: Frame<State, Action, Event>): string;
 }
 
-export type LabelTest<State, Action, Event> = (frame: Frame<State, Action, Event>) => boolean;
+export type LabelPredicate<State, Action, Event> = (frame: Frame<State, Action, Event>) => boolean;
 
-/** Any scenario, its types forgotten: what the registry and the player hold. */
+/** Scenario with erased type parameters, as the registry and the player hold it. */
 // biome-ignore lint/suspicious/noExplicitAny: existential types do not exist in TypeScript
 export type AnyScenario = Scenario<any, any, any, any>;
 
-/** A refused action: the message is the rule it breaks, in words. */
+/** Error for a refused action. Its message names the broken rule for the reader. */
 export class IllegalAction extends Error {
   override readonly name = 'IllegalAction';
 }
 
-/** Throws the words of `explain` unless the action is legal. */
+/** Throws `IllegalAction` with the refusal reason unless the action is legal. */
 export function assertLegal<State, Action>(
-  engine: { explain(state: State, action: Action): string | null },
+  engine: { refusalReason(state: State, action: Action): string | null },
   state: State,
   action: Action,
 ): void {
-  const reason = engine.explain(state, action);
+  const reason = engine.refusalReason(state, action);
   if (reason !== null) throw new IllegalAction(reason);
 }
 
-/** A promise that a state breaks. */
-export interface Breach {
+/** Violated invariant, by name. */
+export interface InvariantViolation {
   readonly invariant: string;
-  /** What is wrong, in words. */
+  /** Description of the violation for the reader. */
   readonly message: string;
 }
 
 /** The first invariant that a state breaks, or `null`. */
-export function brokenInvariant<State>(
+export function findViolation<State>(
   engine: { readonly invariants: Readonly<Record<string, (state: State) => string | null>> },
   state: State,
-): Breach | null {
+): InvariantViolation | null {
   for (const [invariant, check] of Object.entries(engine.invariants)) {
     const message = check(state);
     if (message !== null) return { invariant, message };
@@ -266,16 +286,16 @@ export function brokenInvariant<State>(
   return null;
 }
 
-/** The scenario with its configuration at hand. */
-export async function ready(scenario: AnyScenario): Promise<AnyScenario> {
+/** Returns the scenario with its configuration fetched, if it has a `load` function. */
+export async function loadConfig(scenario: AnyScenario): Promise<AnyScenario> {
   if (!scenario.load) return scenario;
   const { load, ...rest } = scenario;
   return { ...rest, config: await load() };
 }
 
-/** A course that plays a list, and leaves the rest to the reader after a what-if. */
-export function scripted<Action>(
+/** Creates a course that plays a list of actions, and ends at the first deviation. */
+export function createScriptedCourse<Action>(
   actions: readonly Action[],
 ): (state: unknown, context: CourseContext) => Action | null {
-  return (_, { taken, deviated }) => (deviated ? null : (actions[taken] ?? null));
+  return (_, { actionCount, hasDeviated }) => (hasDeviated ? null : (actions[actionCount] ?? null));
 }

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { explore, exploreAll } from './explore.ts';
 import { jugsEngine } from './testing/jugs.ts';
 
-const free = { ...jugsEngine, invariants: {} };
+const withoutInvariants = { ...jugsEngine, invariants: {} };
 
 describe('explore', () => {
   test('counts the jugs as TLC does: 97 generated, 16 distinct', () => {
-    const result = exploreAll(free, { forbidden: null }, 1);
+    const result = exploreAll(withoutInvariants, { forbidden: null }, 1);
     expect(result).toMatchObject({ generated: 97, distinct: 16, complete: true, violation: null });
     expect(result.levels.reduce((a, b) => a + b, 0)).toBe(16);
     expect(result.levels.length - 1).toBe(result.depth);
@@ -30,22 +30,22 @@ describe('explore', () => {
     [{ maxStates: 5 }, 'limit of 5 states'],
     [{ maxBytes: 200 }, 'MiB of memory'],
     [{ maxDepth: 2 }, 'no deeper than 2'],
-  ])('says in words which limit ended it: %o', (options, words) => {
-    const result = exploreAll(free, { forbidden: null }, 1, options);
+  ])('names the limit that ended it: %o', (options, message) => {
+    const result = exploreAll(withoutInvariants, { forbidden: null }, 1, options);
     expect(result.complete).toBe(false);
-    expect(result.stopped).toContain(words);
+    expect(result.stopped).toContain(message);
   });
 
   test('reports between slices, so that a caller can stop it', () => {
-    const search = explore(free, { forbidden: null }, 1, { slice: 4 });
+    const search = explore(withoutInvariants, { forbidden: null }, 1, { sliceSize: 4 });
     const first = search.next();
     expect(first.done).toBe(false);
     expect(first.value).toMatchObject({ depth: expect.any(Number) });
   });
 
   test('an identity that ignores a variable merges the states that differ in it', () => {
-    const result = exploreAll(free, { forbidden: null }, 1, {
-      identify: (s) => `${s.small + s.large}`,
+    const result = exploreAll(withoutInvariants, { forbidden: null }, 1, {
+      stateKey: (s) => `${s.small + s.large}`,
     });
     expect(result.distinct).toBeLessThan(16);
   });

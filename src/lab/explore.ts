@@ -1,16 +1,16 @@
-import { type Breach, brokenInvariant, type Engine, type LabEvent } from './engine.ts';
+import { type Engine, findViolation, type InvariantViolation, type LabEvent } from './engine.ts';
 
 export interface ExploreOptions<State> {
-  /** Stop with a clear message beyond this many distinct states. */
+  /** Maximum number of distinct states. */
   readonly maxStates?: number;
-  /** Do not look deeper than this many actions. */
+  /** Maximum number of actions from the initial state. */
   readonly maxDepth?: number;
-  /** Stop when the identities of the states seen take more bytes than this. */
+  /** Maximum estimated size of the set of visited states, in bytes. */
   readonly maxBytes?: number;
-  /** A state's identity; equal text means equal state. A canonical form gives symmetry. */
-  readonly identify?: (state: State) => string;
-  /** States expanded between two reports. */
-  readonly slice?: number;
+  /** Key by which states are deduplicated. A canonical form gives symmetry reduction. */
+  readonly stateKey?: (state: State) => string;
+  /** Number of states expanded between two progress reports. */
+  readonly sliceSize?: number;
 }
 
 export interface ExploreProgress {
@@ -23,13 +23,13 @@ export interface ExploreProgress {
 export interface ExploreResult<Action> extends ExploreProgress {
   /** Distinct states first reached at each depth. */
   readonly levels: readonly number[];
-  /** False when a limit ended the search before every state was expanded. */
+  /** False if a limit or a violation ended the search before every state was expanded. */
   readonly complete: boolean;
-  /** Why it ended early, in words. */
+  /** Message that names the limit which ended the search; `null` if none did. */
   readonly stopped: string | null;
   readonly violation:
-    | (Breach & {
-        /** The shortest run that breaks it: the actions from the initial state. */
+    | (InvariantViolation & {
+        /** Shortest sequence of actions from the initial state to the violation. */
         readonly actions: readonly Action[];
       })
     | null;
@@ -57,12 +57,12 @@ export function* explore<C, S, A, E extends LabEvent>(
   seed: number,
   options: ExploreOptions<S> = {},
 ): Generator<ExploreProgress, ExploreResult<A>, void> {
-  const identify = options.identify ?? ((state: S) => JSON.stringify(state));
+  const stateKey = options.stateKey ?? ((state: S) => JSON.stringify(state));
   const maxStates = options.maxStates ?? DEFAULT_MAX_STATES;
   const maxBytes = options.maxBytes ?? DEFAULT_MAX_BYTES;
-  const slice = options.slice ?? 2_000;
+  const sliceSize = options.sliceSize ?? 2_000;
   const nodes: Node<S, A>[] = [];
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const levels: number[] = [0];
   let bytes = 0;
   let generated = 0;
@@ -71,15 +71,15 @@ export function* explore<C, S, A, E extends LabEvent>(
 
   const visit = (state: S, parent: number, action: A | null, depth: number): void => {
     generated += 1;
-    const identity = identify(state);
-    if (seen.has(identity)) return;
-    seen.add(identity);
+    const identity = stateKey(state);
+    if (visited.has(identity)) return;
+    visited.add(identity);
     bytes += identity.length + ENTRY_OVERHEAD_BYTES;
     nodes.push({ state, parent, action });
     levels[depth] = (levels[depth] ?? 0) + 1;
-    const broken = brokenInvariant(engine, state);
-    if (broken) violation = { ...broken, actions: pathTo(nodes, nodes.length - 1) };
-    else if (seen.size >= maxStates) stopped = `It reached the limit of ${maxStates} states.`;
+    const newViolation = findViolation(engine, state);
+    if (newViolation) violation = { ...newViolation, actions: tracePath(nodes, nodes.length - 1) };
+    else if (visited.size >= maxStates) stopped = `It reached the limit of ${maxStates} states.`;
     else if (bytes >= maxBytes) {
       stopped = `It reached the limit of ${Math.round(maxBytes / 2 ** 20)} MiB of memory.`;
     }
@@ -104,10 +104,10 @@ export function* explore<C, S, A, E extends LabEvent>(
       if (violation || stopped) break;
     }
     next += 1;
-    if (next % slice === 0) yield { distinct: seen.size, generated, depth };
+    if (next % sliceSize === 0) yield { distinct: visited.size, generated, depth };
   }
   return {
-    distinct: seen.size,
+    distinct: visited.size,
     generated,
     depth: levels.length - 1,
     levels,
@@ -117,7 +117,7 @@ export function* explore<C, S, A, E extends LabEvent>(
   };
 }
 
-/** Runs a search to its end in one go. */
+/** Runs `explore` synchronously to its end. */
 export function exploreAll<C, S, A, E extends LabEvent>(
   engine: Engine<C, S, A, E>,
   config: C,
@@ -131,7 +131,7 @@ export function exploreAll<C, S, A, E extends LabEvent>(
   }
 }
 
-function pathTo<S, A>(nodes: readonly Node<S, A>[], last: number): readonly A[] {
+function tracePath<S, A>(nodes: readonly Node<S, A>[], last: number): readonly A[] {
   const actions: A[] = [];
   for (let i = last; i > 0; i = nodes[i]!.parent) actions.push(nodes[i]!.action!);
   return actions.reverse();

@@ -2,21 +2,21 @@ import * as v from 'valibot';
 import {
   type AnyScenario,
   IllegalAction,
+  loadConfig,
   RELEASES,
   type Release,
-  ready,
-  remade,
+  withCustomConfig,
 } from './engine.ts';
-import { pack, unpack } from './packed-text.ts';
+import { packText, unpackText } from './packed-text.ts';
 import { runInSlices } from './slices.ts';
 import {
   type AnyFrame,
-  addingLine,
+  addRootBranchSliced,
   type Branch,
-  branchOf,
   type Deviation,
-  openingRun,
-  openingTimeline,
+  getBranch,
+  openRunSliced,
+  openTimelineSliced,
   type Run,
   resolveFrame,
   type Timeline,
@@ -24,36 +24,46 @@ import {
 
 /** The link format written now. Older ones keep decoding. */
 export const LINK_VERSION = 1;
-/** Longer texts do not survive every mail client and chat; the run as JSON is offered instead. */
+/**
+ * Maximum length of an encoded run in a link, in characters. Mail clients and chats cut longer
+ * ones; a JSON export is offered instead.
+ */
 export const MAX_RUN_TEXT = 1_500;
 
-/** How much a run's text may hold, so that a hostile one cannot fill memory. */
+/** Limits on an encoded run, so that a hostile one cannot exhaust memory. */
 export interface RunLimits {
-  /** Characters of the text. */
-  readonly text: number;
-  /** Bytes of the JSON that it inflates to. */
-  readonly json: number;
-  /** Deviations from the scenario's own course. */
-  readonly changes: number;
+  readonly maxCharacters: number;
+  /** Maximum size of the inflated JSON. */
+  readonly maxJsonBytes: number;
+  readonly maxDeviations: number;
 }
-export const LINK_LIMITS: RunLimits = { text: MAX_RUN_TEXT, json: 64 * 1024, changes: 200 };
-export const FILE_LIMITS: RunLimits = { text: 500_000, json: 4e6, changes: 2_000 };
+export const LINK_LIMITS: RunLimits = {
+  maxCharacters: MAX_RUN_TEXT,
+  maxJsonBytes: 64 * 1024,
+  maxDeviations: 200,
+};
+export const FILE_LIMITS: RunLimits = {
+  maxCharacters: 500_000,
+  maxJsonBytes: 4e6,
+  maxDeviations: 2_000,
+};
 
-/** What a link says: `frame` is a number, or a label that the scenario gives. */
+/** Target of a link: `frame` is an index or a label, and `run` is `null` for the main line. */
 export interface LinkTarget {
   readonly frame: number | string;
   readonly run: Run | null;
 }
 
+/** Timeline of an opened link, with the ID of the branch and the index of the frame to show. */
 export interface OpenedLink {
   readonly timeline: Timeline;
   readonly branch: number;
   readonly frame: number;
-  /** Why the link could not be followed, in words, or `null`. */
+  /** Message for the reader if the link could not be followed exactly; else `null`. */
   readonly notice: string | null;
 }
 
-const RunText = v.strictObject({
+const EncodedRunSchema = v.strictObject({
   s: v.pipe(v.number(), v.safeInteger()),
   c: v.optional(v.unknown()),
   d: v.pipe(
@@ -68,19 +78,21 @@ const RunText = v.strictObject({
 /** The seed, the deviations and a reader's configuration as URL text: JSON, deflated, in base64url. */
 export function encodeRun({ seed: s, config: c, deviations }: Run): string {
   const value = { s, c, d: deviations.map((d) => [d.at, d.action]) };
-  return pack(JSON.stringify(value));
+  return packText(JSON.stringify(value));
 }
 
 /** A run as a link holds it: its scenario is in the address. */
-type WrittenRun = Omit<Run, 'scenario'>;
+type StoredRun = Omit<Run, 'scenario'>;
 
-/** The run that a text holds, its actions as they were written. Throws an `Error` in words. */
-function parseRun(text: string, limits: RunLimits): WrittenRun {
-  if (text.length > limits.text) throw new Error(`it is longer than ${limits.text} characters`);
-  const parsed = v.safeParse(RunText, parseRunJson(text, limits.json));
+/** Decodes a run without validating its actions. Throws an `Error` worded for the reader. */
+function parseRun(text: string, limits: RunLimits): StoredRun {
+  if (text.length > limits.maxCharacters)
+    throw new Error(`it is longer than ${limits.maxCharacters} characters`);
+  const parsed = v.safeParse(EncodedRunSchema, parseRunJson(text, limits.maxJsonBytes));
   if (!parsed.success) throw new Error(describeIssue(parsed.issues[0]));
   const { s: seed, c: config, d } = parsed.output;
-  if (d.length > limits.changes) throw new Error(`it has more than ${limits.changes} changes`);
+  if (d.length > limits.maxDeviations)
+    throw new Error(`it has more than ${limits.maxDeviations} changes`);
   return { seed, config, deviations: d.map(([at, action]) => ({ at, action })) };
 }
 
@@ -90,33 +102,30 @@ function describeIssue(issue: v.BaseIssue<unknown>): string {
   return `it is not a run${path ? ` (at ${path})` : ''}`;
 }
 
-function parseRunJson(text: string, most: number): unknown {
+function parseRunJson(text: string, maxBytes: number): unknown {
   try {
-    return JSON.parse(unpack(text, most));
+    return JSON.parse(unpackText(text, maxBytes));
   } catch {
     throw new Error('its text is damaged or cut short');
   }
 }
 
-/** Address parameters for one frame of one branch. Empty parameters are left out. */
-export function linkParameters(branch: Branch, frame: number, seed: number): URLSearchParams {
+/** Creates the URL parameters for a frame of a branch. `seed` is the scenario's default. */
+export function createLinkParameters(branch: Branch, frame: number, seed: number): URLSearchParams {
   const parameters = new URLSearchParams({ v: String(LINK_VERSION), f: String(frame) });
   const { run } = branch;
-  const plain = run.deviations.length === 0 && run.seed === seed && run.config === undefined;
-  if (!plain) parameters.set('a', encodeRun(run));
+  const isMainRun = run.deviations.length === 0 && run.seed === seed && run.config === undefined;
+  if (!isMainRun) parameters.set('a', encodeRun(run));
   return parameters;
 }
 
-/**
- * Opens what a link points at. A link that cannot be followed opens frame 0 of
- * the scenario and says why; it never rejects for bad text.
- */
+/** Opens the target of a link. An invalid link never rejects: it opens frame 0 with a notice. */
 export async function openLink(
   scenario: AnyScenario,
   parameters: URLSearchParams,
-  { limits = LINK_LIMITS, base: computed }: OpenOptions = {},
+  { limits = LINK_LIMITS, base: cachedBase }: OpenOptions = {},
 ): Promise<OpenedLink> {
-  const base = computed ?? (await runInSlices(openingTimeline(scenario)));
+  const base = cachedBase ?? (await runInSlices(openTimelineSliced(scenario)));
   const refuse = (reason: string): OpenedLink => ({
     timeline: base,
     branch: 0,
@@ -133,7 +142,7 @@ export async function openLink(
       limits,
     });
   } catch (error) {
-    // Engines check what is legal, not whether a number in an action belongs to anything.
+    // Engines check legality, but not always whether an index in an action exists.
     if (error instanceof TypeError)
       return refuse('a change in it names something that is not there');
     const reason = error instanceof Error ? error.message : String(error);
@@ -143,14 +152,14 @@ export async function openLink(
 
 interface OpenOptions {
   readonly limits?: RunLimits;
-  /** The scenario's own main line, where it has been worked out already. */
+  /** Timeline with the scenario's main line, if it is already computed. */
   readonly base?: Timeline;
 }
 
 /**
- * Opens the run that a text holds, or the main line where there is none, at a frame number or a
- * label. Releases are tried from the newest on. Past the end of a run is its last frame. Rejects
- * with an `Error` in words.
+ * Opens an encoded run, or the main line if `text` is `null`, at a frame index or label. Releases
+ * are tried newest first. An index past the end opens the last frame. Rejects with an `Error`
+ * worded for the reader.
  */
 export async function openRunText(
   scenario: AnyScenario,
@@ -162,28 +171,28 @@ export async function openRunText(
   const parts = text
     ? splitRun(parseRun(text, limits), scenario)
     : [{ run: null, first: 0, end: Infinity }];
-  let shortened: OpenedLink | null = null;
+  let clamped: OpenedLink | null = null;
   let reason: unknown = null;
-  for (const reading of await readingsOf(scenario)) {
-    const own = reading.scenario === scenario ? base : undefined;
+  for (const interpretation of await listInterpretations(scenario)) {
+    const reusableBase = interpretation.scenario === scenario ? base : undefined;
     for (const { run, first, end } of parts) {
       if (number !== null && (number < first || number >= end)) continue;
       try {
-        const opened = await openReading(reading, run, own);
-        const last = branchOf(opened.timeline, opened.branch).frames.length - 1;
+        const opened = await openInterpretation(interpretation, run, reusableBase);
+        const last = getBranch(opened.timeline, opened.branch).frames.length - 1;
         const index =
           number === null
             ? resolveFrame(opened.timeline, opened.branch, frame)
-            : reading.frameOf(number - first);
+            : interpretation.mapFrame(number - first);
         if (index <= last && index < end - first) return { ...opened, frame: index };
         const notice = `There is no frame ${frame}: the run ends at frame ${last}.`;
-        shortened ??= { ...opened, frame: last, notice };
+        clamped ??= { ...opened, frame: last, notice };
       } catch (error) {
         reason ??= error;
       }
     }
   }
-  if (shortened) return shortened;
+  if (clamped) return clamped;
   throw reason;
 }
 
@@ -191,84 +200,92 @@ export async function openRunText(
  * Splits a run where an action of an earlier release began it anew with another configuration.
  * `first` is the number of a part's first frame in the whole run, `end` that of the first after it.
  */
-function splitRun({ seed, config, deviations }: WrittenRun, { engine, config: own }: AnyScenario) {
-  const changes = new Map(Object.entries(engine.changes ?? {}));
-  const begin = (first: number, config: unknown) => ({
+function splitRun(
+  { seed, config, deviations }: StoredRun,
+  { engine, config: defaultConfig }: AnyScenario,
+) {
+  const changes = new Map(Object.entries(engine.legacyConfigActions ?? {}));
+  const createPart = (first: number, config: unknown) => ({
     run: { seed, config, deviations: [] as Deviation[] },
     first,
     end: Infinity,
   });
-  const parts = [begin(0, config)];
+  const parts = [createPart(0, config)];
   for (const { at, action } of deviations) {
     const { run, first } = parts.at(-1)!;
     const change = changes.get(Object(action).type);
     if (change) {
       parts.at(-1)!.end = at + 1;
-      parts.push(begin(at + 1, change(run.config ?? own, action as never)));
+      parts.push(createPart(at + 1, change(run.config ?? defaultConfig, action as never)));
     } else run.deviations.push({ at: at - first, action });
   }
   return parts;
 }
 
-/** A release whose meaning a link may have, and the scenario that its id stood for. */
-interface Reading {
+/** Interpretation of a link under one release, with the scenario that its ID denoted there. */
+interface Interpretation {
   readonly release: Release;
   readonly scenario: AnyScenario;
-  /** The present number of a frame. */
-  frameOf(number: number): number;
+  /** Maps a frame index of that release to the present one. */
+  mapFrame(number: number): number;
 }
 
-async function readingsOf(scenario: AnyScenario): Promise<readonly Reading[]> {
+async function listInterpretations(scenario: AnyScenario): Promise<readonly Interpretation[]> {
   const [newest, oldest] = RELEASES;
   const { former, engine } = scenario;
-  const same = (frame: number) => frame;
-  const today = { release: newest, scenario, frameOf: same };
-  if (!former && !engine.migrate) return [today];
-  const before = former?.scenario ? await ready(former.scenario) : scenario;
-  return [today, { release: oldest, scenario: before, frameOf: former?.frame ?? same }];
+  const identity = (frame: number) => frame;
+  const current = { release: newest, scenario, mapFrame: identity };
+  if (!former && !engine.migrate) return [current];
+  const formerScenario = former?.scenario ? await loadConfig(former.scenario) : scenario;
+  return [
+    current,
+    { release: oldest, scenario: formerScenario, mapFrame: former?.mapFrame ?? identity },
+  ];
 }
 
-async function openReading(
-  { release, scenario, frameOf }: Reading,
-  run: WrittenRun | null,
-  computed: Timeline | undefined,
+async function openInterpretation(
+  { release, scenario, mapFrame }: Interpretation,
+  run: StoredRun | null,
+  cachedBase: Timeline | undefined,
 ): Promise<OpenedLink> {
-  const base = computed ?? (await runInSlices(openingTimeline(scenario)));
+  const base = cachedBase ?? (await runInSlices(openTimelineSliced(scenario)));
   if (!run) return { timeline: base, branch: 0, frame: 0, notice: null };
   const { engine } = scenario;
-  const read = ({ at, action }: Deviation, frames: readonly AnyFrame[]): unknown => {
-    const today = engine.migrate ? engine.migrate(action, frames, release) : action;
-    const valid = v.safeParse(engine.actions, today);
+  const parseAction = ({ at, action }: Deviation, frames: readonly AnyFrame[]): unknown => {
+    const current = engine.migrate ? engine.migrate(action, frames, release) : action;
+    const valid = v.safeParse(engine.actions, current);
     if (valid.success) return valid.output;
     throw new Error(`its change at frame ${at} is not an action of this figure`);
   };
-  const start = await startOf(run, scenario, base);
-  const line = start.branches.at(-1)!.id;
-  const deviations = run.deviations.map(({ at, action }) => ({ at: frameOf(at), action }));
-  const timeline = await runInSlices(openingRun(start, { deviations }, read, line));
+  const start = await openRootBranch(run, scenario, base);
+  const rootId = start.branches.at(-1)!.id;
+  const deviations = run.deviations.map(({ at, action }) => ({ at: mapFrame(at), action }));
+  const timeline = await runInSlices(openRunSliced(start, { deviations }, parseAction, rootId));
   return { timeline, branch: timeline.branches.at(-1)!.id, frame: 0, notice: null };
 }
 
-/** A timeline whose last line is the one that a run branches off from. */
-async function startOf(
+/** Returns a timeline whose last branch is the root from which the run forks. */
+async function openRootBranch(
   { seed, config }: Pick<Run, 'seed' | 'config'>,
   scenario: AnyScenario,
   base: Timeline,
 ): Promise<Timeline> {
   if (config === undefined) {
     if (seed === base.branches[0]!.run.seed) return base;
-    return runInSlices(openingTimeline(scenario, seed));
+    return runInSlices(openTimelineSliced(scenario, seed));
   }
-  const made = configFrom(scenario, config);
-  // Under a name of its own it has nothing to do with the scenario's run.
-  if (!scenario.settings || scenario.nameOf) {
-    return runInSlices(openingTimeline(remade(scenario, made), seed));
+  const customConfig = parseConfig(scenario, config);
+  // A configuration with a title of its own replaces the main line.
+  if (!scenario.describeSettings || scenario.describeConfig) {
+    return runInSlices(openTimelineSliced(withCustomConfig(scenario, customConfig), seed));
   }
-  return runInSlices(addingLine(await startOf({ seed }, scenario, base), made));
+  return runInSlices(
+    addRootBranchSliced(await openRootBranch({ seed }, scenario, base), customConfig),
+  );
 }
 
-function configFrom({ remakes }: AnyScenario, config: unknown): unknown {
-  const valid = remakes && v.safeParse(remakes, config);
+function parseConfig({ configSchema }: AnyScenario, config: unknown): unknown {
+  const valid = configSchema && v.safeParse(configSchema, config);
   if (!valid?.success) throw new Error('its configuration is not one of this figure');
   return valid.output;
 }

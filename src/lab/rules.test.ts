@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { whole } from './action.ts';
-import { ruleTables } from './rules.ts';
+import { nonNegativeInteger } from './action.ts';
+import { createRuleTables } from './rules.ts';
 
 /** Seats that are taken once, and numbers that are higher each time, unless that rule is off. */
 interface Seats {
@@ -9,26 +9,26 @@ interface Seats {
   readonly lax?: true;
 }
 
-const words = vi.fn(() => 'Somebody sits there.');
-const { row, rulesOf } = ruleTables<Seats, never, number>();
+const explainTakenSeat = vi.fn(() => 'Somebody sits there.');
+const { row, rulesOf } = createRuleTables<Seats, never, number>();
 const sit = row(
-  { seat: whole, number: whole },
+  { seat: nonNegativeInteger, number: nonNegativeInteger },
   {
     label: () => 'Sit',
     title: (_, { seat }) => `Seat ${seat} cannot be taken`,
-    *needs({ taken, highest, lax }, { seat, number }) {
+    *conditions({ taken, highest, lax }, { seat, number }) {
       yield {
         holds: !taken[seat],
         rule: 'Take a free seat.',
-        why: words,
-        where: [seat],
+        explainFailure: explainTakenSeat,
+        places: [seat],
       };
       yield {
         holds: number > highest,
-        off: lax === true,
+        isDisabled: lax === true,
         formula: () => `${number} > ${highest}`,
         rule: 'Draw a higher number.',
-        why: () => [
+        explainFailure: () => [
           { text: `${number} is too low.`, cells: [] },
           { text: 'The last one was higher.', cells: [seat, 0] },
         ],
@@ -46,43 +46,43 @@ const rules = rulesOf(
         : {
             holds: false,
             rule: 'Take a seat that there is.',
-            why: () => `There are ${taken.length}.`,
+            explainFailure: () => `There are ${taken.length}.`,
           },
   },
 );
 const seats: Seats = { taken: [true, false], highest: 4 };
-const sitting = (seat: number, number: number) => ({ type: 'sit', seat, number }) as const;
+const createSit = (seat: number, number: number) => ({ type: 'sit', seat, number }) as const;
 
 test('a refusal names the first rule that is broken, with its reasons and their places', () => {
-  expect(rules.refusalOf(seats, sitting(0, 1))).toEqual({
+  expect(rules.getRefusal(seats, createSit(0, 1))).toEqual({
     title: 'Seat 0 cannot be taken',
     rule: 'Take a free seat.',
     reasons: [{ text: 'Somebody sits there.', cells: [0] }],
   });
-  expect(rules.explain(seats, sitting(1, 4))).toBe(
+  expect(rules.refusalReason(seats, createSit(1, 4))).toBe(
     'Seat 1 cannot be taken. The rule: Draw a higher number. 4 is too low. The last one was higher.',
   );
-  expect(rules.refusalOf(seats, sitting(1, 5))).toBeNull();
+  expect(rules.getRefusal(seats, createSit(1, 5))).toBeNull();
 });
 
 test('a field out of its range is refused before the conditions read the state there', () => {
-  expect(rules.explain(seats, sitting(2, 9))).toBe(
+  expect(rules.refusalReason(seats, createSit(2, 9))).toBe(
     'Seat 2 cannot be taken. The rule: Take a seat that there is. There are 2.',
   );
-  expect(rules.conjunctsOf(seats, sitting(2, 9))).toEqual([]);
+  expect(rules.listConjuncts(seats, createSit(2, 9))).toEqual([]);
 });
 
-test('legality makes no words', () => {
-  words.mockClear();
-  expect(rules.isLegal(seats, sitting(0, 9))).toBe(false);
-  expect(rules.isLegal(seats, sitting(1, 9))).toBe(true);
-  expect(words).not.toHaveBeenCalled();
+test('a legality check formats no message', () => {
+  explainTakenSeat.mockClear();
+  expect(rules.isLegal(seats, createSit(0, 9))).toBe(false);
+  expect(rules.isLegal(seats, createSit(1, 9))).toBe(true);
+  expect(explainTakenSeat).not.toHaveBeenCalled();
 });
 
 test('a rule that is off refuses nothing, and stays among the conjuncts', () => {
   const lax: Seats = { ...seats, lax: true };
-  expect(rules.isLegal(lax, sitting(1, 1))).toBe(true);
-  expect(rules.conjunctsOf(lax, sitting(1, 1))).toEqual([
-    { formula: '1 > 4', holds: false, off: true },
+  expect(rules.isLegal(lax, createSit(1, 1))).toBe(true);
+  expect(rules.listConjuncts(lax, createSit(1, 1))).toEqual([
+    { formula: '1 > 4', holds: false, isDisabled: true },
   ]);
 });

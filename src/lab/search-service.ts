@@ -1,27 +1,27 @@
 import type { CheckProgress, CheckResult } from './packed/breadth-first.ts';
-import { runInSlices, type Work } from './slices.ts';
-import { Service } from './work.ts';
+import { runInSlices, type SlicedTask } from './slices.ts';
+import { Service } from './worker-service.ts';
 
-interface Timed {
-  /** Since the first state. */
+interface ElapsedTime {
+  /** Time since the search started. */
   readonly seconds: number;
 }
-export type TimedCheck<Action = unknown> = CheckResult<Action> & Timed;
-export type TimedProgress = CheckProgress & Timed;
+export type TimedCheck<Action = unknown> = CheckResult<Action> & ElapsedTime;
+export type TimedProgress = CheckProgress & ElapsedTime;
 
-/** A service that searches every state of something; in a worker, or on the page in slices. */
+/** Base of services that run an exhaustive state search, in a worker or on the page in slices. */
 export class SearchService extends Service {
-  /** Reports some 16 times a second. A search that begins cancels whatever was running. */
+  /** Runs a search, cancelling the previous one. Reports progress about 16 times a second. */
   protected async search<Action>(
-    work: Work<CheckProgress, CheckResult<Action>>,
+    work: SlicedTask<CheckProgress, CheckResult<Action>>,
     onProgress: (progress: TimedProgress) => unknown,
   ): Promise<TimedCheck<Action>> {
-    const cancelled = this.begin();
-    const begun = performance.now();
-    const seconds = () => (performance.now() - begun) / 1000;
+    const isCancelled = this.beginTask();
+    const startTime = performance.now();
+    const seconds = () => (performance.now() - startTime) / 1000;
     const result = await runInSlices(work, {
       onProgress: (progress) => onProgress({ ...progress, seconds: seconds() }),
-      cancelled,
+      isCancelled,
     });
     return { ...result, seconds: seconds() };
   }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { Cancelled, runInSlices } from './slices.ts';
 
-function* counting(to: number) {
+function* countTo(to: number) {
   for (let i = 1; i <= to; i++) yield i;
   return `counted to ${to}`;
 }
 
-/** Every look at the clock takes this long. */
+/** Creates a clock that advances by `ms` at each call. */
 function slowClock(ms: number) {
   let time = 0;
   return () => {
@@ -16,37 +16,37 @@ function slowClock(ms: number) {
 }
 
 describe('work in slices', () => {
-  test('ends with the result, having reported on the way', async () => {
-    const heard: number[] = [];
-    const onProgress = (n: number) => heard.push(n);
-    const result = await runInSlices(counting(100), { onProgress, now: slowClock(5) });
+  test('reports progress, and resolves with the result', async () => {
+    const reports: number[] = [];
+    const onProgress = (n: number) => reports.push(n);
+    const result = await runInSlices(countTo(100), { onProgress, now: slowClock(5) });
     expect(result).toBe('counted to 100');
-    expect(heard.length).toBeGreaterThan(2);
-    expect(heard).toEqual(heard.toSorted((a, b) => a - b));
+    expect(reports.length).toBeGreaterThan(2);
+    expect(reports).toEqual(reports.toSorted((a, b) => a - b));
   });
 
-  test('gives way to other tasks before it is done', async () => {
-    let others = 0;
+  test('yields to other tasks before it is done', async () => {
+    let timerTicks = 0;
     const timer = setInterval(() => {
-      others += 1;
+      timerTicks += 1;
     }, 0);
-    await runInSlices(counting(3_000), { now: slowClock(5) });
+    await runInSlices(countTo(3_000), { now: slowClock(5) });
     clearInterval(timer);
-    expect(others).toBeGreaterThan(0);
+    expect(timerTicks).toBeGreaterThan(0);
   });
 
-  test('stops at a cancel, and the work is told to clean up', async () => {
-    let cleaned = false;
+  test('stops when cancelled, and runs the task’s cleanup', async () => {
+    let isCleanedUp = false;
     function* work() {
       try {
         for (;;) yield 0;
       } finally {
-        cleaned = true;
+        isCleanedUp = true;
       }
     }
-    const running = runInSlices(work(), { cancelled: () => true, now: slowClock(5) });
+    const running = runInSlices(work(), { isCancelled: () => true, now: slowClock(5) });
     await expect(running).rejects.toThrow(Cancelled);
-    expect(cleaned).toBe(true);
+    expect(isCleanedUp).toBe(true);
   });
 
   test('passes on what the work throws', async () => {

@@ -1,15 +1,15 @@
-/** Work that reports on itself between slices, and ends in a result. */
-export type Work<Progress, Result> = Generator<Progress, Result, void>;
+/** Long computation as a generator: it yields progress wherever it may be paused. */
+export type SlicedTask<Progress, Result> = Generator<Progress, Result, void>;
 
-/** The result of work that nobody need wait for in between. */
-export function finish<Result>(work: Work<unknown, Result>): Result {
+/** Runs a task synchronously, and returns its result. */
+export function runToEnd<Result>(task: SlicedTask<unknown, Result>): Result {
   for (;;) {
-    const { done, value } = work.next();
+    const { done, value } = task.next();
     if (done) return value;
   }
 }
 
-/** Thrown into whoever waits for work that a reader cancelled. */
+/** Rejection of a task that was cancelled. */
 export class Cancelled extends Error {
   override readonly name = 'Cancelled';
   constructor() {
@@ -17,48 +17,47 @@ export class Cancelled extends Error {
   }
 }
 
-/** Shorter than a frame at 60 Hz leaves for scripts, so that a page stays responsive. */
+/** Duration of a slice: less than the script budget of a frame at 60 Hz. */
 const SLICE_MS = 8;
-/** How often whoever waits hears about it. */
+/** Minimum interval between progress reports. */
 const REPORT_MS = 60;
 
-export interface WorkOptions<Progress> {
+export interface TaskOptions<Progress> {
   readonly onProgress?: (progress: Progress) => unknown;
-  readonly cancelled?: () => boolean;
-  /** Milliseconds from any fixed point. */
+  readonly isCancelled?: () => boolean;
+  /** Monotonic clock, in milliseconds. Default: `performance.now`. */
   readonly now?: () => number;
 }
 
 /**
- * Runs work in slices, giving way to the event loop between them: in a worker so
- * that a cancel can arrive, on a page so that it stays responsive. Rejects with
- * `Cancelled`, or with what the work throws.
+ * Runs a task in slices, yielding to the event loop between them, so that a worker can receive a
+ * cancellation and a page stays responsive. Rejects with `Cancelled` or the task's error.
  */
 export async function runInSlices<Progress, Result>(
-  work: Work<Progress, Result>,
-  options: WorkOptions<Progress> = {},
+  task: SlicedTask<Progress, Result>,
+  options: TaskOptions<Progress> = {},
 ): Promise<Result> {
   const now = options.now ?? (() => performance.now());
-  let reported = now();
+  let lastReportTime = now();
   for (;;) {
-    const started = now();
-    let step = work.next();
-    while (!step.done && now() - started < SLICE_MS) step = work.next();
+    const sliceStart = now();
+    let step = task.next();
+    while (!step.done && now() - sliceStart < SLICE_MS) step = task.next();
     if (step.done) return step.value;
-    if (options.cancelled?.()) {
-      work.return(undefined as never);
+    if (options.isCancelled?.()) {
+      task.return(undefined as never);
       throw new Cancelled();
     }
-    if (now() - reported >= REPORT_MS) {
-      reported = now();
+    if (now() - lastReportTime >= REPORT_MS) {
+      lastReportTime = now();
       await options.onProgress?.(step.value);
     }
-    await giveWay();
+    await yieldToEventLoop();
   }
 }
 
-/** A task of its own: promises alone would not let messages or painting in. */
-export function giveWay(): Promise<void> {
+/** Waits for a macrotask. A microtask would let neither messages nor painting through. */
+export function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {

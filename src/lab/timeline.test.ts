@@ -1,23 +1,29 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { type AnyScenario, IllegalAction, type Release, remade, scripted } from './engine.ts';
-import { encodeRun, linkParameters, openLink } from './link.ts';
-import { type JugAction, jugsScenario } from './testing/jugs.ts';
-import { reopened } from './testing/reopened.ts';
 import {
-  amend,
-  branchOf,
+  type AnyScenario,
+  createScriptedCourse,
+  IllegalAction,
+  type Release,
+  withCustomConfig,
+} from './engine.ts';
+import { createLinkParameters, encodeRun, openLink } from './link.ts';
+import { type JugAction, jugsScenario } from './testing/jugs.ts';
+import { roundTripRun } from './testing/round-trip.ts';
+import {
   closeBranch,
-  fork,
+  computeFrames,
+  createMainRun,
+  forkBranch,
+  getBranch,
+  getLastDeviation,
   labelFrames,
-  lastChoice,
-  mainRun,
   openRun,
   openTimeline,
   type Run,
-  take,
-  unfold,
+  replaceLastAction,
+  takeAction,
 } from './timeline.ts';
 
 const action = fc.record({
@@ -27,7 +33,7 @@ const action = fc.record({
 const run: fc.Arbitrary<Run<JugAction>> = fc
   .record({
     seed: fc.integer(),
-    at: fc.uniqueArray(fc.nat({ max: jugsScenario.limit - 2 }), { maxLength: 6 }),
+    at: fc.uniqueArray(fc.nat({ max: jugsScenario.maxFrames - 2 }), { maxLength: 6 }),
     actions: fc.array(action, { minLength: 6, maxLength: 6 }),
   })
   .map(({ seed, at, actions }) => ({
@@ -37,24 +43,24 @@ const run: fc.Arbitrary<Run<JugAction>> = fc
   }));
 
 describe('a run', () => {
-  test('gives the identical frames every time it is unfolded', () => {
+  test('gives identical frames each time it is computed', () => {
     fc.assert(
       fc.property(run, (r) => {
-        expect(unfold(jugsScenario, r)).toEqual(unfold(jugsScenario, r));
+        expect(computeFrames(jugsScenario, r)).toEqual(computeFrames(jugsScenario, r));
       }),
     );
   });
 
   test('ends at the limit, and frame 0 has no action', () => {
-    const frames = unfold(jugsScenario, mainRun(jugsScenario) as Run<JugAction>);
-    expect(frames).toHaveLength(jugsScenario.limit);
+    const frames = computeFrames(jugsScenario, createMainRun(jugsScenario) as Run<JugAction>);
+    expect(frames).toHaveLength(jugsScenario.maxFrames);
     expect(frames[0]).toMatchObject({ index: 0, action: null, events: [] });
     expect(frames.map((f) => f.index)).toEqual(frames.map((_, i) => i));
   });
 
   test('a change beyond the end is refused, naming both frames', () => {
-    const late = { ...mainRun(jugsScenario), deviations: [{ at: 39, action: FILL }] };
-    expect(() => unfold(jugsScenario, late as Run<JugAction>)).toThrow(/ends at frame 39/);
+    const late = { ...createMainRun(jugsScenario), deviations: [{ at: 39, action: FILL }] };
+    expect(() => computeFrames(jugsScenario, late as Run<JugAction>)).toThrow(/ends at frame 39/);
   });
 });
 
@@ -63,32 +69,32 @@ const FILL: JugAction = { do: 'fill', jug: 'large' };
 describe('a what-if', () => {
   test('keeps the old future as a sibling and shares the past', () => {
     const before = openTimeline(jugsScenario);
-    const after = fork(before, 0, 5, FILL);
+    const after = forkBranch(before, 0, 5, FILL);
     expect(after.branches).toHaveLength(2);
     expect(after.branches[0]).toBe(before.branches[0]);
     const [main, branch] = after.branches;
     expect(branch).toMatchObject({ parent: 0, forkAt: 5, title: 'fill the large jug' });
     for (let i = 0; i <= 5; i++) expect(branch!.frames[i]).toBe(main!.frames[i]);
     expect(branch!.frames[6]!.action).toEqual(FILL);
-    expect(branch!.frames).toHaveLength(jugsScenario.limit);
+    expect(branch!.frames).toHaveLength(jugsScenario.maxFrames);
   });
 
-  test('of a what-if forgets the deviations after its fork', () => {
-    const one = fork(openTimeline(jugsScenario), 0, 5, FILL);
-    const two = fork(one, 1, 3, { do: 'empty', jug: 'small' });
-    expect(branchOf(two, 2).run.deviations.map((d) => d.at)).toEqual([3]);
+  test('of a what-if drops the deviations after its fork', () => {
+    const one = forkBranch(openTimeline(jugsScenario), 0, 5, FILL);
+    const two = forkBranch(one, 1, 3, { do: 'empty', jug: 'small' });
+    expect(getBranch(two, 2).run.deviations.map((d) => d.at)).toEqual([3]);
   });
 
-  test('that is illegal throws the words of explain and the frame', () => {
+  test('that is illegal throws the refusal reason and the frame', () => {
     const illegal = { do: 'fill', jug: 'huge' };
-    expect(() => fork(openTimeline(jugsScenario), 0, 5, illegal)).toThrow(IllegalAction);
-    expect(() => fork(openTimeline(jugsScenario), 0, 5, illegal)).toThrow(
+    expect(() => forkBranch(openTimeline(jugsScenario), 0, 5, illegal)).toThrow(IllegalAction);
+    expect(() => forkBranch(openTimeline(jugsScenario), 0, 5, illegal)).toThrow(
       'At frame 5: There is no huge jug.',
     );
   });
 
   test('closing a branch closes those forked from it, never the main line', () => {
-    const two = fork(fork(openTimeline(jugsScenario), 0, 5, FILL), 1, 9, FILL);
+    const two = forkBranch(forkBranch(openTimeline(jugsScenario), 0, 5, FILL), 1, 9, FILL);
     expect(closeBranch(two, 1).branches.map((b) => b.id)).toEqual([0]);
     expect(closeBranch(two, 2).branches.map((b) => b.id)).toEqual([0, 1]);
     expect(closeBranch(two, 0)).toBe(two);
@@ -99,17 +105,20 @@ describe('a link', () => {
   test('every run round-trips through its text', async () => {
     await fc.assert(
       fc.asyncProperty(run, async (r) => {
-        expect(await reopened(jugsScenario, r)).toEqual(r);
+        expect(await roundTripRun(jugsScenario, r)).toEqual(r);
       }),
     );
   });
 
   test('opens the exact frame of the exact branch', async () => {
-    const timeline = fork(fork(openTimeline(jugsScenario), 0, 5, FILL), 1, 9, FILL);
-    const branch = branchOf(timeline, 2);
-    const opened = await openLink(jugsScenario, linkParameters(branch, 12, jugsScenario.seed));
+    const timeline = forkBranch(forkBranch(openTimeline(jugsScenario), 0, 5, FILL), 1, 9, FILL);
+    const branch = getBranch(timeline, 2);
+    const opened = await openLink(
+      jugsScenario,
+      createLinkParameters(branch, 12, jugsScenario.seed),
+    );
     expect(opened).toMatchObject({ frame: 12, notice: null });
-    expect(branchOf(opened.timeline, opened.branch).frames).toEqual(branch.frames);
+    expect(getBranch(opened.timeline, opened.branch).frames).toEqual(branch.frames);
   });
 
   test('takes the main line that is there, and computes the branch alone', async () => {
@@ -120,9 +129,9 @@ describe('a link', () => {
     };
     const scenario = { ...jugsScenario, engine: { ...jugsScenario.engine, step } };
     const base = openTimeline(scenario);
-    const branch = branchOf(fork(base, 0, 5, FILL), 1);
+    const branch = getBranch(forkBranch(base, 0, 5, FILL), 1);
     steps = 0;
-    const link = linkParameters(branch, 7, scenario.seed);
+    const link = createLinkParameters(branch, 7, scenario.seed);
     const { timeline } = await openLink(scenario, link, { base });
     expect(timeline.branches[0]).toBe(base.branches[0]);
     expect(steps).toBe(branch.frames.length - 1 - branch.forkAt);
@@ -135,14 +144,17 @@ describe('a link', () => {
     expect(opened).toMatchObject({ frame: expected, notice: null });
   });
 
-  const damaged = encodeRun(mainRun(jugsScenario)).slice(0, -3);
+  const damaged = encodeRun(createMainRun(jugsScenario)).slice(0, -3);
   const foreign = encodeRun({
-    ...mainRun(jugsScenario),
+    ...createMainRun(jugsScenario),
     deviations: [{ at: 1, action: { do: 'drink' } }],
   });
-  const late = encodeRun({ ...mainRun(jugsScenario), deviations: [{ at: 99, action: FILL }] });
+  const late = encodeRun({
+    ...createMainRun(jugsScenario),
+    deviations: [{ at: 99, action: FILL }],
+  });
   const unordered = encodeRun({
-    ...mainRun(jugsScenario),
+    ...createMainRun(jugsScenario),
     deviations: [
       { at: 5, action: FILL },
       { at: 5, action: FILL },
@@ -159,13 +171,13 @@ describe('a link', () => {
     [{ a: foreign }, 'change at frame 1 is not an action'],
     [{ a: late }, 'before the change at frame 99'],
     [{ a: unordered }, 'not in order'],
-  ])('that is bad opens frame 0 with a reason: %o', async (parameters, words) => {
+  ])('that is bad opens frame 0 with a reason: %o', async (parameters, message) => {
     const opened = await openLink(jugsScenario, new URLSearchParams(parameters));
     expect(opened).toMatchObject({ branch: 0, frame: 0 });
-    expect(opened.notice).toContain(words);
+    expect(opened.notice).toContain(message);
   });
 
-  test('past the end of the run opens its last frame, and says so', async () => {
+  test('past the end of the run opens its last frame with a notice', async () => {
     const last = openTimeline(jugsScenario).branches[0]!.frames.length - 1;
     const opened = await openLink(jugsScenario, new URLSearchParams({ f: String(last + 9) }));
     expect(opened.frame).toBe(last);
@@ -175,7 +187,7 @@ describe('a link', () => {
   describe('of a former release', () => {
     const engine = {
       ...jugsScenario.engine,
-      // It named the jugs by number.
+      // The former release identified jugs by number.
       migrate(action: unknown, _frames: unknown, release: Release) {
         const { jug } = action as { readonly jug: number };
         if (jug > 2) throw new IllegalAction('There is no such jug.');
@@ -183,30 +195,30 @@ describe('a link', () => {
         return { do: 'fill', jug: names[jug] };
       },
     };
-    const longer = { ...jugsScenario, id: 'longer', engine, limit: 60 };
+    const longer = { ...jugsScenario, id: 'longer', engine, maxFrames: 60 };
     const scenario = { ...jugsScenario, engine, former: { scenario: longer } };
     const open = (jug: number, f = '3') => {
       const deviations = [{ at: 2, action: { do: 'fill', jug } }];
-      const a = encodeRun({ ...mainRun(jugsScenario), deviations });
+      const a = encodeRun({ ...createMainRun(jugsScenario), deviations });
       return openLink(scenario as AnyScenario, new URLSearchParams({ a, f }));
     };
     test('has the newest meaning that its actions can have', async () => {
       const { timeline, branch, notice } = await open(0);
       expect(notice).toBeNull();
-      expect(branchOf(timeline, branch).frames[3]!.action).toEqual({ do: 'fill', jug: 'small' });
+      expect(getBranch(timeline, branch).frames[3]!.action).toEqual({ do: 'fill', jug: 'small' });
     });
     test('leads to the scenario that had the name where only that one has the frame', async () => {
       const { timeline, frame, notice } = await open(0, '50');
       expect([timeline.scenario.id, frame, notice]).toEqual(['longer', 50, null]);
     });
-    test('says why where no release can be meant', async () => {
+    test('has a notice if it is valid in no release', async () => {
       expect((await open(3)).notice).toContain('there is no such jug');
     });
   });
 
   test('a text that would inflate beyond the limit is refused, not unpacked', async () => {
     const bomb = encodeRun({
-      ...mainRun(jugsScenario),
+      ...createMainRun(jugsScenario),
       deviations: [{ at: 1, action: 'x'.repeat(200_000) }],
     });
     expect(bomb.length).toBeLessThan(1_500);
@@ -229,86 +241,90 @@ describe('a link', () => {
   });
 });
 
-describe('a reader who plays', () => {
+describe('taking actions', () => {
   const EMPTY: JugAction = { do: 'empty', jug: 'large' };
   const POUR: JugAction = { do: 'pour', jug: 'large' };
-  const short: AnyScenario = { ...jugsScenario, course: scripted([FILL, POUR]) };
-  const played = (actions: readonly JugAction[], from = 2) => {
+  const short: AnyScenario = { ...jugsScenario, course: createScriptedCourse([FILL, POUR]) };
+  const playActions = (actions: readonly JugAction[], from = 2) => {
     let at = { timeline: openTimeline(short), branch: 0 };
     actions.forEach((a, i) => {
-      at = take(at.timeline, at.branch, from + i, a);
+      at = takeAction(at.timeline, at.branch, from + i, a);
     });
     return at;
   };
 
   test('makes one branch of a whole game', () => {
-    const { timeline, branch } = played([EMPTY, FILL, POUR]);
+    const { timeline, branch } = playActions([EMPTY, FILL, POUR]);
     expect(timeline.branches).toHaveLength(2);
-    expect(branchOf(timeline, branch).frames).toHaveLength(6);
-    expect(branchOf(timeline, 0).frames).toHaveLength(3);
+    expect(getBranch(timeline, branch).frames).toHaveLength(6);
+    expect(getBranch(timeline, 0).frames).toHaveLength(3);
   });
 
-  test('goes along where the run, or a what-if tried before, does the same', () => {
+  test('reuses a branch that already takes the action', () => {
     const main = openTimeline(short);
-    expect(take(main, 0, 0, FILL)).toEqual({ timeline: main, branch: 0 });
-    const { timeline } = played([EMPTY, FILL]);
-    expect(take(timeline, 0, 2, EMPTY)).toEqual({ timeline, branch: 1 });
+    expect(takeAction(main, 0, 0, FILL)).toEqual({ timeline: main, branch: 0 });
+    const { timeline } = playActions([EMPTY, FILL]);
+    expect(takeAction(timeline, 0, 2, EMPTY)).toEqual({ timeline, branch: 1 });
   });
 
   test('can put another action in the place of the last one, on the same branch', () => {
-    const { timeline, branch } = played([EMPTY, FILL]);
-    // Further back, nothing that is shown has come of it.
-    expect(lastChoice(timeline, branch, 3)).toBeNull();
-    expect(lastChoice(timeline, branch, 4)).toEqual({ at: 3, action: FILL });
-    expect(lastChoice(timeline, 0, 2)).toBeNull();
-    const amended = amend(timeline, branch, POUR);
+    const { timeline, branch } = playActions([EMPTY, FILL]);
+    // Frame 3 precedes the result of the last action.
+    expect(getLastDeviation(timeline, branch, 3)).toBeNull();
+    expect(getLastDeviation(timeline, branch, 4)).toEqual({ at: 3, action: FILL });
+    expect(getLastDeviation(timeline, 0, 2)).toBeNull();
+    const amended = replaceLastAction(timeline, branch, POUR);
     expect(amended.branches).toHaveLength(2);
-    expect(branchOf(amended, branch)).toEqual(branchOf(played([EMPTY, POUR]).timeline, branch));
-    expect(branchOf(amend(played([EMPTY]).timeline, 1, POUR), 1)).toEqual(
-      branchOf(played([POUR]).timeline, 1),
+    expect(getBranch(amended, branch)).toEqual(
+      getBranch(playActions([EMPTY, POUR]).timeline, branch),
+    );
+    expect(getBranch(replaceLastAction(playActions([EMPTY]).timeline, 1, POUR), 1)).toEqual(
+      getBranch(playActions([POUR]).timeline, 1),
     );
   });
 
   test('keeps the game that it leaves in the middle', () => {
-    const { timeline, branch } = played([EMPTY, FILL, POUR]);
-    const other = take(timeline, branch, 3, POUR);
+    const { timeline, branch } = playActions([EMPTY, FILL, POUR]);
+    const other = takeAction(timeline, branch, 3, POUR);
     expect(other.timeline.branches).toHaveLength(3);
-    expect(branchOf(other.timeline, branch).frames).toHaveLength(6);
-    expect(branchOf(other.timeline, other.branch).frames).toHaveLength(5);
+    expect(getBranch(other.timeline, branch).frames).toHaveLength(6);
+    expect(getBranch(other.timeline, other.branch).frames).toHaveLength(5);
   });
 
   test('finds the whole game behind its link, as one branch', async () => {
-    const { timeline, branch } = played([EMPTY, FILL, POUR, EMPTY]);
-    const { run: game, frames } = branchOf(timeline, branch);
-    expect(branchOf(openRun(openTimeline(short), game), 1).frames).toEqual(frames);
-    const link = linkParameters(branchOf(timeline, branch), 4, short.seed);
+    const { timeline, branch } = playActions([EMPTY, FILL, POUR, EMPTY]);
+    const { run: game, frames } = getBranch(timeline, branch);
+    expect(getBranch(openRun(openTimeline(short), game), 1).frames).toEqual(frames);
+    const link = createLinkParameters(getBranch(timeline, branch), 4, short.seed);
     const opened = await openLink(short, link);
     expect(opened).toMatchObject({ branch: 1, frame: 4, notice: null });
     expect(opened.timeline.branches).toHaveLength(2);
   });
 });
 
-describe('a link to a run whose configuration a reader has made', () => {
-  const remakes = v.strictObject({ forbidden: v.nullable(v.pipe(v.number(), v.maxValue(5))) });
-  const scenario: AnyScenario = { ...jugsScenario, remakes };
-  const own = remade(scenario, { forbidden: 4 });
-  const linkTo = (of: AnyScenario) =>
-    linkParameters(openTimeline(of).branches[0]!, 3, jugsScenario.seed);
+describe('a link with a custom configuration', () => {
+  const configSchema = v.strictObject({ forbidden: v.nullable(v.pipe(v.number(), v.maxValue(5))) });
+  const scenario: AnyScenario = { ...jugsScenario, configSchema };
+  const custom = withCustomConfig(scenario, { forbidden: 4 });
+  const createLink = (of: AnyScenario) =>
+    createLinkParameters(openTimeline(of).branches[0]!, 3, jugsScenario.seed);
 
-  test('brings it along, as the main line', async () => {
-    const { timeline, branch, frame, notice } = await openLink(scenario, linkTo(own));
+  test('opens it as the main line', async () => {
+    const { timeline, branch, frame, notice } = await openLink(scenario, createLink(custom));
     expect([branch, frame, notice]).toEqual([0, 3, null]);
     expect(timeline.scenario.config).toEqual({ forbidden: 4 });
     expect(timeline.branches).toHaveLength(1);
-    expect(linkTo(timeline.scenario)).toEqual(linkTo(own));
+    expect(createLink(timeline.scenario)).toEqual(createLink(custom));
   });
   test('is refused where that is not of its shape, or the scenario takes none', async () => {
     const { timeline, notice } = await openLink(
       scenario,
-      linkTo(remade(scenario, { forbidden: 6 })),
+      createLink(withCustomConfig(scenario, { forbidden: 6 })),
     );
     expect(notice).toContain('its configuration is not one of this figure');
     expect(timeline.scenario).toBe(scenario);
-    expect((await openLink(jugsScenario, linkTo(own))).notice).toContain('not one of this figure');
+    expect((await openLink(jugsScenario, createLink(custom))).notice).toContain(
+      'not one of this figure',
+    );
   });
 });

@@ -4,25 +4,25 @@ import {
   type Frame,
   IllegalAction,
   type LabEvent,
-  remade,
   type Scenario,
+  withCustomConfig,
 } from './engine.ts';
-import { finish, type Work } from './slices.ts';
+import { runToEnd, type SlicedTask } from './slices.ts';
 
-/** A reader's choice: at this many actions into the run, this one was taken. */
+/** Action that a reader took at frame index `at`, instead of the course's. */
 export interface Deviation<Action = unknown> {
   readonly at: number;
   readonly action: Action;
 }
 
 /**
- * A scenario's own course with a reader's deviations from it, ascending. The
- * course goes on after each of them. This is all a link needs to hold.
+ * Everything that determines a sequence of frames, and that a link stores: a scenario ID, a seed,
+ * and deviations in ascending order. The course resumes after each deviation.
  */
 export interface Run<Action = unknown> {
   readonly scenario: string;
   readonly seed: number;
-  /** Where a reader has made it; else it is the scenario's own. */
+  /** Custom configuration; absent for the scenario's default. */
   readonly config?: unknown;
   readonly deviations: readonly Deviation<Action>[];
 }
@@ -30,14 +30,14 @@ export interface Run<Action = unknown> {
 // biome-ignore lint/suspicious/noExplicitAny: existential types do not exist in TypeScript
 export type AnyFrame = Frame<any, any, any>;
 
-/** One line of history. Frames up to `forkAt` are its parent's own objects. */
+/** Run with its computed frames. Frames up to `forkAt` are shared with the parent. */
 export interface Branch {
   readonly id: number;
-  /** `null` for the main line, and for that of another configuration. */
+  /** ID of the parent branch; `null` for the main line and the root of another configuration. */
   readonly parent: number | null;
-  /** The last frame shared with the parent; 0 where there is none. */
+  /** Index of the last frame shared with the parent; 0 if there is no parent. */
   readonly forkAt: number;
-  /** What sets it apart, in words: the action or the configuration; "Main line" for the first. */
+  /** Description of the forking action or the configuration; "Main line" for branch 0. */
   readonly title: string;
   readonly run: Run;
   readonly frames: readonly AnyFrame[];
@@ -50,10 +50,10 @@ export interface Timeline {
   readonly nextId: number;
 }
 
-/** The run of a scenario that nobody has interfered with. */
-export function mainRun(scenario: AnyScenario, seed: number = scenario.seed): Run {
-  const { id, config, remade } = scenario;
-  return { scenario: id, seed, ...(remade && { config }), deviations: [] };
+/** Creates the run of a scenario without deviations. */
+export function createMainRun(scenario: AnyScenario, seed: number = scenario.seed): Run {
+  const { id, config, hasCustomConfig } = scenario;
+  return { scenario: id, seed, ...(hasCustomConfig && { config }), deviations: [] };
 }
 
 /**
@@ -61,40 +61,42 @@ export function mainRun(scenario: AnyScenario, seed: number = scenario.seed): Ru
  * Throws `IllegalAction`, naming the frame, where a deviation breaks a rule or
  * lies beyond the run's end.
  */
-export function unfold<C, S, A, E extends LabEvent>(
+export function computeFrames<C, S, A, E extends LabEvent>(
   scenario: Scenario<C, S, A, E>,
   run: Run<A>,
   shared: readonly Frame<S, A, E>[] = [],
 ): readonly Frame<S, A, E>[] {
-  return finish(unfolding(scenario, run, shared));
+  return runToEnd(computeFramesSliced(scenario, run, shared));
 }
 
-function* unfolding<C, S, A, E extends LabEvent>(
+function* computeFramesSliced<C, S, A, E extends LabEvent>(
   scenario: Scenario<C, S, A, E>,
   run: Run<A>,
   shared: readonly Frame<S, A, E>[] = [],
-): Work<void, readonly Frame<S, A, E>[]> {
+): SlicedTask<void, readonly Frame<S, A, E>[]> {
   const { engine } = scenario;
   const frames = [...shared];
   if (frames.length === 0) {
-    const state = engine.begin
-      ? yield* engine.begin(scenario.config, run.seed)
+    const state = engine.initSliced
+      ? yield* engine.initSliced(scenario.config, run.seed)
       : engine.init(scenario.config, run.seed);
     frames.push({ index: 0, state, action: null, events: [] });
   }
-  const chosen = new Map(run.deviations.map((d) => [d.at, d.action]));
+  const deviationsByFrame = new Map(run.deviations.map((d) => [d.at, d.action]));
   const lastDeviation = run.deviations.at(-1)?.at ?? -1;
   const firstDeviation = run.deviations[0]?.at ?? Number.POSITIVE_INFINITY;
-  while (frames.length < scenario.limit) {
-    const taken = frames.length - 1;
-    const { state } = frames[taken]!;
-    const isChoice = chosen.has(taken);
-    const deviated = taken > firstDeviation;
-    const action = isChoice ? chosen.get(taken)! : scenario.course(state, { taken, deviated });
+  while (frames.length < scenario.maxFrames) {
+    const actionCount = frames.length - 1;
+    const { state } = frames[actionCount]!;
+    const isDeviation = deviationsByFrame.has(actionCount);
+    const hasDeviated = actionCount > firstDeviation;
+    const action = isDeviation
+      ? deviationsByFrame.get(actionCount)!
+      : scenario.course(state, { actionCount, hasDeviated });
     if (action === null) break;
-    if (isChoice) assertLegalAt(scenario, state, action, taken);
+    if (isDeviation) assertLegalAt(scenario, state, action, actionCount);
     const step = engine.step(state, action);
-    frames.push({ index: taken + 1, state: step.state, action, events: step.events });
+    frames.push({ index: actionCount + 1, state: step.state, action, events: step.events });
     yield;
   }
   if (lastDeviation >= frames.length - 1) {
@@ -116,74 +118,89 @@ function assertLegalAt(scenario: AnyScenario, state: unknown, action: unknown, a
 
 /** A timeline that holds one run, as its main line. */
 export function openTimeline(scenario: AnyScenario, seed: number = scenario.seed): Timeline {
-  return finish(openingTimeline(scenario, seed));
+  return runToEnd(openTimelineSliced(scenario, seed));
 }
 
-/** The same in small pieces, for a page that is to answer its reader meanwhile. */
-export function* openingTimeline(
+/** Sliced variant of `openTimeline`. */
+export function* openTimelineSliced(
   scenario: AnyScenario,
   seed: number = scenario.seed,
-): Work<void, Timeline> {
-  const run = mainRun(scenario, seed);
+): SlicedTask<void, Timeline> {
+  const run = createMainRun(scenario, seed);
   const main: Branch = {
     id: 0,
     parent: null,
     forkAt: 0,
     title: 'Main line',
     run,
-    frames: yield* unfolding(scenario, run),
+    frames: yield* computeFramesSliced(scenario, run),
   };
   return { scenario, branches: [main], nextId: 1 };
 }
 
-/** Adds the run of another configuration as a line of its own. */
-export function* addingLine(timeline: Timeline, config: unknown): Work<void, Timeline> {
+/** Adds the run of another configuration as a branch without a parent. */
+export function* addRootBranchSliced(
+  timeline: Timeline,
+  config: unknown,
+): SlicedTask<void, Timeline> {
   const { scenario, branches, nextId: id } = timeline;
-  const opened = yield* openingTimeline(remade(scenario, config), branches[0]!.run.seed);
-  const title = differenceOf(scenario, config, scenario.config);
-  const line: Branch = { ...opened.branches[0]!, id, title };
-  return { ...timeline, branches: [...branches, line], nextId: id + 1 };
+  const opened = yield* openTimelineSliced(
+    withCustomConfig(scenario, config),
+    branches[0]!.run.seed,
+  );
+  const title = describeConfigChange(scenario, config, scenario.config);
+  const root: Branch = { ...opened.branches[0]!, id, title };
+  return { ...timeline, branches: [...branches, root], nextId: id + 1 };
 }
 
-/** The settings that a configuration has and another has not, in words. */
-export function differenceOf({ settings }: AnyScenario, config: unknown, from: unknown): string {
-  const before = settings!(from);
-  const changed = settings!(config).filter((each) => !before.includes(each));
+/** Describes the settings in which `config` differs from `from`. */
+export function describeConfigChange(
+  { describeSettings }: AnyScenario,
+  config: unknown,
+  from: unknown,
+): string {
+  const before = describeSettings!(from);
+  const changed = describeSettings!(config).filter((each) => !before.includes(each));
   return changed.join('; ') || 'Other settings';
 }
 
-/** A timeline, and the branch on which a reader goes on. */
-export interface Taken {
+/** Timeline with the ID of the branch to show next. */
+export interface BranchSelection {
   readonly timeline: Timeline;
   readonly branch: number;
 }
 
-export function branchOf(timeline: Timeline, id: number): Branch {
+export function getBranch(timeline: Timeline, id: number): Branch {
   const branch = timeline.branches.find((b) => b.id === id);
   if (!branch) throw new RangeError(`There is no branch ${id}.`);
   return branch;
 }
 
 /**
- * Takes another action at frame `at` of a branch. The old future stays, as a
- * sibling. Throws `IllegalAction` if the action is not legal there.
+ * Adds a branch that takes `action` at frame `at` of branch `from`. Throws `IllegalAction` if the
+ * action is not legal there.
  */
-export function fork(timeline: Timeline, from: number, at: number, action: unknown): Timeline {
-  return finish(forking(timeline, from, at, action));
-}
-
-function* forking(
+export function forkBranch(
   timeline: Timeline,
   from: number,
   at: number,
   action: unknown,
-): Work<void, Timeline> {
-  const parent = branchOf(timeline, from);
+): Timeline {
+  return runToEnd(forkBranchSliced(timeline, from, at, action));
+}
+
+function* forkBranchSliced(
+  timeline: Timeline,
+  from: number,
+  at: number,
+  action: unknown,
+): SlicedTask<void, Timeline> {
+  const parent = getBranch(timeline, from);
   const frame = parent.frames[at];
   if (!frame) throw new RangeError(`Branch ${from} has no frame ${at}.`);
   const { scenario } = timeline;
-  const kept = parent.run.deviations.filter((d) => d.at < at);
-  const run: Run = { ...parent.run, deviations: [...kept, { at, action }] };
+  const earlierDeviations = parent.run.deviations.filter((d) => d.at < at);
+  const run: Run = { ...parent.run, deviations: [...earlierDeviations, { at, action }] };
   assertLegalAt(scenario, frame.state, action, at);
   const branch: Branch = {
     id: timeline.nextId,
@@ -191,126 +208,138 @@ function* forking(
     forkAt: at,
     title: scenario.engine.describe(frame.state, action),
     run,
-    frames: yield* unfolding(scenario, run, parent.frames.slice(0, at + 1)),
+    frames: yield* computeFramesSliced(scenario, run, parent.frames.slice(0, at + 1)),
   };
   return { ...timeline, branches: [...timeline.branches, branch], nextId: branch.id + 1 };
 }
 
 /**
- * Takes an action at frame `at` of a branch, as a reader who plays does. Where
- * that is what the branch does next anyway, or what a what-if from there does,
- * nothing new is made. At the end of a branch of the reader's own it grows;
- * elsewhere a new branch is forked. Throws `IllegalAction` like `fork`.
+ * Takes an action at frame `at` of branch `from`. Reuses that branch or a child if it already takes
+ * the action; extends a what-if at its end; otherwise forks. Throws `IllegalAction` like
+ * `forkBranch`.
  */
-export function take(timeline: Timeline, from: number, at: number, action: unknown): Taken {
-  const branch = branchOf(timeline, from);
-  const same = JSON.stringify(action);
-  const leadsThere = (b: Branch) => JSON.stringify(b.frames[at + 1]?.action) === same;
-  if (leadsThere(branch)) return { timeline, branch: from };
-  const tried = timeline.branches.find(
-    (b) => b.parent === from && b.forkAt === at && leadsThere(b),
+export function takeAction(
+  timeline: Timeline,
+  from: number,
+  at: number,
+  action: unknown,
+): BranchSelection {
+  const branch = getBranch(timeline, from);
+  const actionJson = JSON.stringify(action);
+  const takesAction = (b: Branch) => JSON.stringify(b.frames[at + 1]?.action) === actionJson;
+  if (takesAction(branch)) return { timeline, branch: from };
+  const existing = timeline.branches.find(
+    (b) => b.parent === from && b.forkAt === at && takesAction(b),
   );
-  if (tried) return { timeline, branch: tried.id };
+  if (existing) return { timeline, branch: existing.id };
   if (branch.parent === null || at < branch.frames.length - 1) {
-    return { timeline: fork(timeline, from, at, action), branch: timeline.nextId };
+    return { timeline: forkBranch(timeline, from, at, action), branch: timeline.nextId };
   }
-  return { timeline: finish(extending(timeline, branch, action)), branch: from };
+  return { timeline: runToEnd(extendBranchSliced(timeline, branch, action)), branch: from };
 }
 
-/** A branch with one more action at its end, under the title it has. */
-function* extending(timeline: Timeline, branch: Branch, action: unknown): Work<void, Timeline> {
+/** Appends an action to a branch, and keeps its title. */
+function* extendBranchSliced(
+  timeline: Timeline,
+  branch: Branch,
+  action: unknown,
+): SlicedTask<void, Timeline> {
   const at = branch.frames.length - 1;
   const { scenario } = timeline;
   assertLegalAt(scenario, branch.frames[at]!.state, action, at);
   const run: Run = { ...branch.run, deviations: [...branch.run.deviations, { at, action }] };
-  const frames = yield* unfolding(scenario, run, branch.frames);
+  const frames = yield* computeFramesSliced(scenario, run, branch.frames);
   const longer: Branch = { ...branch, run, frames };
   const branches = timeline.branches.map((b) => (b.id === branch.id ? longer : b));
   return { ...timeline, branches };
 }
 
-/** What a reader did last on a branch, where a frame of it came of that; else `null`. */
-export function lastChoice(timeline: Timeline, from: number, at: number): Deviation | null {
-  const { parent, run } = branchOf(timeline, from);
+/** Returns the last deviation of branch `from` if it precedes frame `at`; else `null`. */
+export function getLastDeviation(timeline: Timeline, from: number, at: number): Deviation | null {
+  const { parent, run } = getBranch(timeline, from);
   const last = parent === null ? undefined : run.deviations.at(-1);
   return last && last.at < at ? last : null;
 }
 
 /**
- * Puts another action in the place of the last one of a branch, as when a word grows by a letter:
- * what came of it is worked out anew. Throws `IllegalAction` like `fork`.
+ * Replaces the last deviation of a branch, as when a typed word grows, and recomputes the frames
+ * after it. Throws `IllegalAction` like `forkBranch`.
  */
-export function amend(timeline: Timeline, from: number, action: unknown): Timeline {
-  const { deviations } = branchOf(timeline, from).run;
+export function replaceLastAction(timeline: Timeline, from: number, action: unknown): Timeline {
+  const { deviations } = getBranch(timeline, from).run;
   const { at } = deviations.at(-1)!;
-  return rewrite(timeline, from, [...deviations.slice(0, -1), { at, action }]);
+  return replaceDeviations(timeline, from, [...deviations.slice(0, -1), { at, action }]);
 }
 
 /**
- * Puts other choices in the place of a branch's, from where it was forked on. Frames before the
- * first that differs stay as they are. Throws `IllegalAction` like `fork`.
+ * Replaces the deviations of a branch after its fork. Frames before the first difference are
+ * reused. Throws `IllegalAction` like `forkBranch`.
  */
-export function rewrite(
+export function replaceDeviations(
   timeline: Timeline,
   from: number,
   deviations: readonly Deviation[],
 ): Timeline {
-  const branch = branchOf(timeline, from);
+  const branch = getBranch(timeline, from);
   const { scenario } = timeline;
   const before = branch.run.deviations;
-  const same = deviations.findIndex(
+  const mismatch = deviations.findIndex(
     ({ at, action }, i) =>
       at !== before[i]?.at || JSON.stringify(action) !== JSON.stringify(before[i].action),
   );
-  const differs = same < 0 ? deviations.length : same;
-  const at = Math.min(deviations[differs]?.at ?? Infinity, before[differs]?.at ?? Infinity);
+  const commonLength = mismatch < 0 ? deviations.length : mismatch;
+  const at = Math.min(
+    deviations[commonLength]?.at ?? Infinity,
+    before[commonLength]?.at ?? Infinity,
+  );
   if (at === Infinity) return timeline;
   const run: Run = { ...branch.run, deviations };
-  const frames = unfold(scenario, run, branch.frames.slice(0, at + 1));
+  const frames = computeFrames(scenario, run, branch.frames.slice(0, at + 1));
   const { state } = frames[branch.forkAt]!;
   const first = frames[branch.forkAt + 1]!.action;
-  const written = { ...branch, title: scenario.engine.describe(state, first), run, frames };
-  const branches = timeline.branches.map((b) => (b.id === branch.id ? written : b));
+  const updated = { ...branch, title: scenario.engine.describe(state, first), run, frames };
+  const branches = timeline.branches.map((b) => (b.id === branch.id ? updated : b));
   return { ...timeline, branches };
 }
 
-/** A branch that was worked out elsewhere, as the newest of a timeline, under a number of its own. */
-export function graft(timeline: Timeline, branch: Branch): Timeline {
+/** Adds an already computed branch under a new ID. */
+export function addBranch(timeline: Timeline, branch: Branch): Timeline {
   const { branches, nextId: id } = timeline;
   const parent = branches.some((b) => b.id === branch.parent) ? branch.parent : 0;
   return { ...timeline, branches: [...branches, { ...branch, id, parent }], nextId: id + 1 };
 }
 
-/** Gives an action its present form, from the frames up to where it is taken. */
-type ReadAction = (deviation: Deviation, frames: readonly AnyFrame[]) => unknown;
+/** Validates and migrates a stored action, given the frames up to where it is taken. */
+type ActionParser = (deviation: Deviation, frames: readonly AnyFrame[]) => unknown;
 
 /** A timeline with a run beside the main line, forked where the two first differ. */
 export function openRun(timeline: Timeline, run: Run): Timeline {
-  return finish(openingRun(timeline, run));
+  return runToEnd(openRunSliced(timeline, run));
 }
 
-/** The same in small pieces, like `openingTimeline`; the line that it is forked from may be another. */
-export function* openingRun(
+/** Sliced variant of `openRun`, which can fork from another root than the main line. */
+export function* openRunSliced(
   timeline: Timeline,
   { deviations }: Pick<Run, 'deviations'>,
-  read: ReadAction = ({ action }) => action,
-  line = 0,
-): Work<void, Timeline> {
+  parseAction: ActionParser = ({ action }) => action,
+  root = 0,
+): SlicedTask<void, Timeline> {
   let opened = timeline;
-  let parent = line;
+  let parent = root;
   for (const deviation of deviations) {
     const { at } = deviation;
-    const branch = branchOf(opened, parent);
+    const branch = getBranch(opened, parent);
     const length = branch.frames.length;
     if (at >= length) {
       throw new IllegalAction(
         `The run ends at frame ${length - 1}, before the change at frame ${at}.`,
       );
     }
-    const action = read(deviation, branch.frames.slice(0, at + 1));
-    if (parent !== line && at === length - 1) opened = yield* extending(opened, branch, action);
+    const action = parseAction(deviation, branch.frames.slice(0, at + 1));
+    if (parent !== root && at === length - 1)
+      opened = yield* extendBranchSliced(opened, branch, action);
     else {
-      opened = yield* forking(opened, parent, at, action);
+      opened = yield* forkBranchSliced(opened, parent, at, action);
       parent = opened.nextId - 1;
     }
   }
@@ -320,11 +349,11 @@ export function* openingRun(
 /** Closes a branch and those that were forked from it. The main line cannot be closed. */
 export function closeBranch(timeline: Timeline, id: number): Timeline {
   if (id === 0) return timeline;
-  const gone = new Set([id]);
+  const closedIds = new Set([id]);
   for (const b of timeline.branches) {
-    if (b.parent !== null && gone.has(b.parent)) gone.add(b.id);
+    if (b.parent !== null && closedIds.has(b.parent)) closedIds.add(b.id);
   }
-  return { ...timeline, branches: timeline.branches.filter((b) => !gone.has(b.id)) };
+  return { ...timeline, branches: timeline.branches.filter((b) => !closedIds.has(b.id)) };
 }
 
 /** Frame numbers by label: for each, the first frame that satisfies its test. */
@@ -332,35 +361,37 @@ export function labelFrames(
   scenario: AnyScenario,
   frames: readonly AnyFrame[],
 ): Readonly<Record<string, number>> {
-  const found: Record<string, number> = {};
+  const indices: Record<string, number> = {};
   for (const [label, test] of Object.entries(scenario.labels)) {
     const frame = frames.find((f) => test(f));
-    if (frame) found[label] = frame.index;
+    if (frame) indices[label] = frame.index;
   }
-  return found;
+  return indices;
 }
 
-/** Whether a frame is of the same part as the next one, so that a step goes on over it. */
-export function goesOn(
+/** Tests whether a frame is in the same group as the next, so that Step does not stop at it. */
+export function continuesGroup(
   { engine }: AnyScenario,
   { events }: AnyFrame,
   next: AnyFrame | undefined,
 ): boolean {
-  const part = engine.part?.(events) ?? null;
-  return part !== null && next !== undefined && part === engine.part?.(next.events);
+  const group = engine.frameGroup?.(events) ?? null;
+  return group !== null && next !== undefined && group === engine.frameGroup?.(next.events);
 }
 
-/** A frame number from a number or a label. Throws an `Error` in words. */
-export function resolveFrame(timeline: Timeline, branch: number, wanted: string): number {
-  const { frames } = branchOf(timeline, branch);
-  if (/^\d{1,7}$/.test(wanted)) {
-    const index = Number(wanted);
+/**
+ * Resolves a decimal index or a label to a frame index. Throws an `Error` worded for the reader.
+ */
+export function resolveFrame(timeline: Timeline, branch: number, indexOrLabel: string): number {
+  const { frames } = getBranch(timeline, branch);
+  if (/^\d{1,7}$/.test(indexOrLabel)) {
+    const index = Number(indexOrLabel);
     if (index < frames.length) return index;
     throw new Error(`the run has ${frames.length} frames, so there is no frame ${index}`);
   }
   const labels = labelFrames(timeline.scenario, frames);
-  // Not every name that an object answers to is a label: “constructor” is none.
-  if (!Object.hasOwn(labels, wanted))
-    throw new Error(`no frame is called “${wanted.slice(0, 40)}”`);
-  return labels[wanted]!;
+  // Inherited keys such as “constructor” are not labels.
+  if (!Object.hasOwn(labels, indexOrLabel))
+    throw new Error(`no frame is called “${indexOrLabel.slice(0, 40)}”`);
+  return labels[indexOrLabel]!;
 }

@@ -1,30 +1,30 @@
 import type { AnyChallenge } from './challenge.ts';
 import type { AnyScenario } from './engine.ts';
 
-/** What a headless command may ask of its surroundings, so that it needs no Node module itself. */
+/** Input and clock of a command, injected so that commands import no Node module. */
 export interface CommandContext {
-  /** The whole file, or with `-` what is typed or piped in. Rejects with an `Error` whose message names the path. */
+  /** Reads a file, or standard input for `-`. Rejects with an `Error` that names the path. */
   readFile(path: string): Promise<Uint8Array>;
   /** Names of the files in a directory, not of its folders. */
   listFiles(path: string): Promise<readonly string[]>;
-  /** Milliseconds from any fixed point, for the time a search took. */
+  /** Monotonic clock, in milliseconds. */
   now(): number;
 }
 
 export interface CommandOption {
-  /** As typed: `--operations`. */
+  /** Flag with its dashes: `--operations`. */
   readonly flag: string;
-  /** The name of its value in the help, in brackets where it may be left out; `null` for a switch. */
+  /** Name of the value in the help, in brackets if it is optional; `null` for a switch. */
   readonly value: string | null;
   readonly summary: string;
-  /** The flag by which earlier releases had it, as a switch: still accepted, and not in the help. */
-  readonly formerly?: string;
+  /** Switch that earlier releases had instead: still accepted, and hidden in the help. */
+  readonly legacyFlag?: string;
 }
 
 export interface CommandArgument {
   readonly name: string;
   readonly summary: string;
-  /** It may be left out, and is then empty. */
+  /** Whether the argument may be omitted; its value is then empty. */
   readonly optional?: true;
 }
 
@@ -35,13 +35,13 @@ export interface CommandInput {
   readonly options: Readonly<Record<string, string | true | undefined>>;
 }
 
-/** `document` is printed as JSON. `good` false means that the check failed: exit 1. */
+/** Result of a command: `output` is printed as JSON, and the exit status is 1 unless `passed`. */
 export interface CommandResult {
-  readonly document: unknown;
-  readonly good: boolean;
+  readonly output: unknown;
+  readonly passed: boolean;
 }
 
-export interface Command {
+export interface CliCommand {
   readonly name: string;
   readonly summary: string;
   readonly arguments: readonly CommandArgument[];
@@ -50,14 +50,14 @@ export interface Command {
   run(input: CommandInput, context: CommandContext): Promise<CommandResult>;
 }
 
-/** Exit 2: the message names what was wrong and where. */
+/** Invalid argument or file, reported with exit status 2. */
 export class BadInput extends Error {
   override readonly name = 'BadInput';
 }
 
 /** Everything about a topic that needs no browser. Pages, embeds and tests follow from it. */
 export interface Topic {
-  /** Also the folder's name and the first part of its addresses. */
+  /** Name of the topic's folder, and its segment in URLs. */
   readonly id: string;
   readonly title: string;
   /** The slug of its article in `content/`; `null` if its figures have pages of their own. */
@@ -65,16 +65,16 @@ export interface Topic {
   readonly scenarios: readonly AnyScenario[];
   /** Games against its engines, the shortest first. */
   readonly challenges?: readonly AnyChallenge[];
-  /** Loaded when asked for, so that a page does not carry them. */
-  commands?(): Promise<readonly Command[]>;
+  /** Loads the topic's commands lazily, so that pages do not bundle them. */
+  commands?(): Promise<readonly CliCommand[]>;
 }
 
-/** Where a topic is explained. */
-export const homeOf = ({ article }: Pick<Topic, 'article'>): string =>
+/** Returns the path of the page that explains a topic. */
+export const getTopicPath = ({ article }: Pick<Topic, 'article'>): string =>
   article === null ? '/pieces/' : `/articles/${article}/`;
 
 /** Reads a whole number from an option. Throws `BadInput` naming the option. */
-export function integerOption(
+export function parseIntegerOption(
   input: CommandInput,
   name: string,
   fallback: number,
@@ -92,22 +92,22 @@ export function integerOption(
 }
 
 /** Reads one of some names from an option, or `null`. Throws `BadInput` listing them. */
-export function choiceOption<Choice extends string>(
+export function parseChoiceOption<Choice extends string>(
   input: CommandInput,
   name: string,
   choices: readonly Choice[],
 ): Choice | null {
   const text = input.options[name];
   if (text === undefined) return null;
-  const known = choices.find((choice) => choice === text);
-  if (known !== undefined) return known;
+  const match = choices.find((choice) => choice === text);
+  if (match !== undefined) return match;
   throw new BadInput(`--${name} takes ${choices.join(', ')}, not ${JSON.stringify(text)}.`);
 }
 
 /** Finds a scenario by id. Throws `BadInput` listing those there are. */
-export function scenarioOf(topic: Topic, id: string): AnyScenario {
+export function getScenario(topic: Topic, id: string): AnyScenario {
   const scenario = topic.scenarios.find((s) => s.id === id);
   if (scenario) return scenario;
-  const known = topic.scenarios.map((s) => s.id).join(', ');
-  throw new BadInput(`${topic.id} has no scenario ${JSON.stringify(id)}; it has ${known}.`);
+  const ids = topic.scenarios.map((s) => s.id).join(', ');
+  throw new BadInput(`${topic.id} has no scenario ${JSON.stringify(id)}; it has ${ids}.`);
 }

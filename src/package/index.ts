@@ -1,36 +1,42 @@
 /** `lockstep`: the topics with their scenarios and engines, and what plays a run of them. */
 export {
   type AnyScenario,
-  type Breach,
-  brokenInvariant,
   type CourseContext,
   type Engine,
   type Frame,
+  findViolation,
   IllegalAction,
+  type InvariantViolation,
   type LabEvent,
+  loadConfig,
   type PlayableEngine,
-  ready,
   type Scenario,
   type Step,
 } from '../lab/engine.ts';
-export { encodeRun, linkParameters, type OpenedLink, openLink } from '../lab/link.ts';
+export { createLinkParameters, encodeRun, type OpenedLink, openLink } from '../lab/link.ts';
 export { openRunFile, parseRunFile, type RunFile } from '../lab/run-file.ts';
 export {
   type AnyFrame,
   type Branch,
-  branchOf,
   closeBranch,
+  computeFrames,
+  createMainRun,
   type Deviation,
-  fork,
+  forkBranch,
+  getBranch,
   labelFrames,
-  mainRun,
   openRun,
   openTimeline,
   type Run,
   resolveFrame,
   type Timeline,
-  take,
-  unfold,
+  takeAction,
 } from '../lab/timeline.ts';
-export type { Command, CommandContext, CommandInput, CommandResult, Topic } from '../lab/topic.ts';
+export type {
+  CliCommand,
+  CommandContext,
+  CommandInput,
+  CommandResult,
+  Topic,
+} from '../lab/topic.ts';
 export { topics } from '../topics.ts';

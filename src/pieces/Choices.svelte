@@ -3,13 +3,13 @@ import type { StageProps } from '../player/stage.ts';
 import { pieces } from './pieces.ts';
 
 /** The choices of a piece. Only its page shows them, in the place of the figure's button. */
-const { scenario, play }: Pick<StageProps, 'scenario' | 'play'> = $props();
+const { scenario, controller }: Pick<StageProps, 'scenario' | 'controller'> = $props();
 const piece = $derived(pieces.find(({ id }) => id === scenario.figures[0]));
 </script>
 
 <div class="choices">
   {#each Object.entries(piece?.choices ?? {}) as [answer, action] (answer)}
-    <button type="button" onclick={() => play?.act(action)}>{answer}</button>
+    <button type="button" onclick={() => controller?.act(action)}>{answer}</button>
   {/each}
 </div>
 

@@ -1,11 +1,11 @@
 import type { Proof } from '../lab/comparison.ts';
 import {
   type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
   type LabEvent,
   type PlayableEngine,
   type Scenario,
-  scenario,
-  scripted,
 } from '../lab/engine.ts';
 
 /** One figure with a page of its own, `/pieces/<id>/`. */
@@ -37,14 +37,14 @@ export interface Piece {
   /** Its first scenario has the piece's own ID. */
   readonly scenarios: readonly AnyScenario[];
   /** The comparison in `compared.json`. */
-  readonly proof?: Omit<Proof, 'id' | 'compared' | 'figures' | 'title'>;
+  readonly proof?: Omit<Proof, 'id' | 'comparisonFiles' | 'figures' | 'title'>;
 }
 
 type Run<Config, State, Action, Event extends LabEvent> = Omit<
   Scenario<Config, State, Action, Event>,
-  'id' | 'engine' | 'figures' | 'seed' | 'limit' | 'title' | 'summary'
+  'id' | 'engine' | 'figures' | 'seed' | 'maxFrames' | 'title' | 'summary'
 > &
-  Partial<Pick<Scenario<Config, State, Action, Event>, 'seed' | 'limit' | 'title' | 'summary'>>;
+  Partial<Pick<Scenario<Config, State, Action, Event>, 'seed' | 'maxFrames' | 'title' | 'summary'>>;
 
 const LIMIT = 100;
 
@@ -62,7 +62,7 @@ export function inParts<Action>(parts: Readonly<Record<string, readonly Action[]
     actions.push(...part);
     labels[label] = after(actions.length);
   }
-  return { course: scripted(actions), labels };
+  return { course: createScriptedCourse(actions), labels };
 }
 
 /** Defines a piece by its engine and its runs, by ID; the first is the piece's own. */
@@ -78,8 +78,8 @@ export function piece<Config, State, Action, Event extends LabEvent>({
 }): Piece {
   const { id: figure, title, question: summary } = rest;
   const scenarios = Object.entries(runs).map(([id, run], at) =>
-    scenario(engine, {
-      ...{ title, summary, limit: LIMIT, minor: at > 0 },
+    defineScenario(engine, {
+      ...{ title, summary, maxFrames: LIMIT, isVariant: at > 0 },
       ...run,
       id,
       figures: [figure],

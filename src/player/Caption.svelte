@@ -41,7 +41,7 @@ $effect(() => {
 <div class="caption">
   <span class="count">{`${player.index} of ${player.last}`}</span>
   <!-- For the eye what has happened is told when it has; below, it is spoken at once. -->
-  {#key player.caption}<p data-thing="words" class="words">{player.caption}</p>{/key}
+  {#key player.caption}<p data-shared-id="words" class="words">{player.caption}</p>{/key}
   {#if says}<p class="says">{says}</p>{/if}
   {#if player.broken}
     <p class="notice"><strong>Broken:</strong> {player.broken}</p>

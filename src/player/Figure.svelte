@@ -1,7 +1,7 @@
 <script lang="ts">
 import { onMount, tick, untrack } from 'svelte';
 import Panel from '../drawing/Panel.svelte';
-import { PanelPlace, setPanelPlace } from '../drawing/panel-place.svelte.ts';
+import { PanelOutlet, setPanelOutlet } from '../drawing/panel-outlet.svelte.ts';
 import type { AnyScenario } from '../lab/engine.ts';
 import { besideBranch } from './beside.ts';
 import Caption from './Caption.svelte';
@@ -44,7 +44,7 @@ const { player, spec, topic, id, number, controls = 'full' } = untrack(() => ({ 
 let root = $state() as HTMLElement;
 let panel = $state<Opened>(null);
 const opening = untrack(() => [player.scenario, player.branchId, player.index] as const);
-const place = setPanelPlace(new PanelPlace());
+const place = setPanelOutlet(new PanelOutlet());
 let compared = $state<number | null>(null);
 let expanded = $state(false);
 let hydrated = $state(false);
@@ -79,7 +79,7 @@ const navigation = new Navigation({
 });
 const openScenario: Navigation['open'] = (...scenario) => navigation.open(...scenario);
 const openFile = (file: File) => navigation.openFile(file);
-const play = playIn(player, openScenario);
+const controller = playIn(player, openScenario);
 
 async function toggleExpanded() {
   expanded = !expanded;
@@ -234,7 +234,7 @@ function onkeydown(event: KeyboardEvent) {
       title={spec.title}
       scenarios={props.scenarios}
       {panel}
-      formal={spec.formal !== undefined}
+      formal={spec.loadFormalView !== undefined}
       {expanded}
       comparing={opposite !== null}
       alone={others.length === 0}
@@ -257,12 +257,12 @@ function onkeydown(event: KeyboardEvent) {
           comparing={opposite !== null}
           alone={others.length === 0}
           {expanded}
-          extra={spec.more}
+          extra={spec.loadMoreControls}
           onscenario={openScenario}
           onfile={openFile}
           onlist={() => (panel = 'list')}
           onkeys={() => (panel = 'keys')}
-          onformal={spec.formal && (() => (panel = 'formal'))}
+          onformal={spec.loadFormalView && (() => (panel = 'formal'))}
           oncompare={compareNext}
           onexpand={toggleExpanded}
         />
@@ -278,13 +278,13 @@ function onkeydown(event: KeyboardEvent) {
     {/if}
   {/if}
 
-  <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} {speed} play={bare ? undefined : play} />
-  {#if panel === 'formal' && spec.formal}
-    {#await spec.formal() then { default: Formal }}
-      <div class="formal"><Formal frame={player.frame} frames={player.frames} scenario={player.scenario} {play} /></div>
+  <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} {speed} play={bare ? undefined : controller} />
+  {#if panel === 'formal' && spec.loadFormalView}
+    {#await spec.loadFormalView() then { default: Formal }}
+      <div class="formal"><Formal frame={player.frame} frames={player.frames} scenario={player.scenario} {controller} /></div>
     {/await}
   {/if}
-  <Caption {player} answered={spec.answers ?? false} says={invitation?.says} />
+  <Caption {player} answered={spec.explainsRefusals ?? false} says={invitation?.says} />
   {#if opposite}
     {#await import('./Opposite.svelte') then { default: Opposite }}
       <Opposite {player} branch={opposite} stage={spec.stage} />
@@ -309,7 +309,7 @@ function onkeydown(event: KeyboardEvent) {
   {/if}
   {#if controls === 'full' && spec.controls}
     {@const Controls = spec.controls}
-    <Controls open={openScenario} frame={player.frame} {play} />
+    <Controls open={openScenario} frame={player.frame} {controller} />
   {/if}
   {#if place.panel}<Panel>{@render place.panel()}</Panel>{/if}
 </section>

@@ -11,7 +11,7 @@ interface Props {
   id: string;
   scenarios: readonly AnyScenario[];
   /** The figure's own rarer controls. */
-  extra: FigureSpec['more'];
+  extra: FigureSpec['loadMoreControls'];
   comparing: boolean;
   /** There is nothing to compare with. */
   alone: boolean;

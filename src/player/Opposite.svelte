@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Component } from 'svelte';
-import { PanelPlace, setPanelPlace } from '../drawing/panel-place.svelte.ts';
+import { PanelOutlet, setPanelOutlet } from '../drawing/panel-outlet.svelte.ts';
 import type { Branch } from '../lab/timeline.ts';
 import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
@@ -14,7 +14,7 @@ interface Props {
 }
 const { player, branch, stage }: Props = $props();
 // The figure's panel is about the branch that is shown; of this one there is the picture.
-setPanelPlace(new PanelPlace());
+setPanelOutlet(new PanelOutlet());
 const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length - 1)]!);
 </script>
 

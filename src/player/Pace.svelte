@@ -4,7 +4,7 @@ import type { Player } from './player.svelte.ts';
 
 /** How fast a run is played, and how far a step goes. */
 const { player }: { player: Player } = $props();
-const grains = $derived(player.scenario.engine.grains);
+const grains = $derived(player.scenario.engine.stepSizes);
 
 function nextSpeed() {
   const at = SPEEDS.indexOf(player.speed as (typeof SPEEDS)[number]);

@@ -17,7 +17,7 @@ onMount(() => {
 const known = $derived(mounted && scenarios.some((s) => s.id === player.scenario.id));
 /** The value of the option for what a reader has brought or set: it is none of the scenarios. */
 const OWN = '';
-const value = $derived(player.scenario.remade ? OWN : player.scenario.id);
+const value = $derived(player.scenario.hasCustomConfig ? OWN : player.scenario.id);
 
 function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
   const chosen = scenarios.find((s) => s.id === event.currentTarget.value);
@@ -27,7 +27,7 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 
 {#if scenarios.length > 1 || !known}
   <select aria-label="Scenario" {value} {onchange}>
-    {#if player.scenario.remade}<option value={OWN}>Yours</option>{:else if !known}<option value={player.scenario.id}>{player.scenario.title}</option>{/if}
+    {#if player.scenario.hasCustomConfig}<option value={OWN}>Yours</option>{:else if !known}<option value={player.scenario.id}>{player.scenario.title}</option>{/if}
     {#each mounted ? scenarios : [] as scenario (scenario.id)}
       <option value={scenario.id}>{scenario.title}</option>
     {/each}

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { TickKind } from '../lab/engine.ts';
+import type { MarkKind } from '../lab/engine.ts';
 import type { Player } from './player.svelte.ts';
 
 const { player, hydrated }: { player: Player; hydrated: boolean } = $props();
@@ -16,7 +16,7 @@ const turns = $derived.by(() => {
   const found = new Map<string, number[]>();
   const { engine } = player.scenario;
   for (const { events, index } of player.frames.slice(player.first, player.last + 1)) {
-    const kind = engine.ticks.find(({ id }: TickKind) => id === engine.tick(events));
+    const kind = engine.markKinds.find(({ id }: MarkKind) => id === engine.markKind(events));
     if (!kind || kind.tone === 'soft' || kind.tone === 'ink') continue;
     found.set(kind.id, [...(found.get(kind.id) ?? []), index]);
   }

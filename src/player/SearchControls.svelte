@@ -3,7 +3,7 @@ import type { Snippet } from 'svelte';
 import type { TimedCheck, TimedProgress } from '../lab/search-service.ts';
 import SearchMeter from './SearchMeter.svelte';
 
-/** Starts a search of every position, shows how far it is, and says what came of it. */
+/** Controls of an exhaustive search: start, progress and verdict. */
 interface Props {
   job: {
     readonly busy: boolean;
@@ -14,12 +14,12 @@ interface Props {
   result: TimedCheck | null;
   verdict: string | null;
   onsearch: () => void;
-  /** What can be chosen before it starts, each in a `label`. */
+  /** Search options, each in a `label` element. */
   children: Snippet;
-  /** Further buttons, while nothing runs. */
-  others?: Snippet;
+  /** Further buttons, hidden during a search. */
+  extraButtons?: Snippet;
 }
-const { job, result, verdict, onsearch, children, others }: Props = $props();
+const { job, result, verdict, onsearch, children, extraButtons }: Props = $props();
 </script>
 
 <div class="figure-controls" role="group" aria-label="Check every position">
@@ -28,7 +28,7 @@ const { job, result, verdict, onsearch, children, others }: Props = $props();
     <button type="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
     <button type="button" class="main" onclick={onsearch}>Check every position</button>
-    {@render others?.()}
+    {@render extraButtons?.()}
   {/if}
   {#if job.reports.length > 0 || result}
     <SearchMeter history={job.reports} {result} busy={job.busy} />
@@ -42,7 +42,7 @@ const { job, result, verdict, onsearch, children, others }: Props = $props();
   div {
     align-items: end;
   }
-  /* A panel has its own. */
+  /* A panel provides its own spacing. */
   :global(.panel) > div {
     padding-inline: 0;
   }

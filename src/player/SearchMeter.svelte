@@ -1,6 +1,6 @@
 <script lang="ts">
+import { formatInteger } from '../lab/format.ts';
 import type { TimedCheck, TimedProgress } from '../lab/search-service.ts';
-import { grouped } from '../lab/words.ts';
 
 /** The count as it climbs, and in the end how many positions lie how deep. */
 interface Props {
@@ -38,15 +38,15 @@ const bars = $derived.by(() => {
 
 <div class="meter">
   <p aria-live={busy ? 'off' : 'polite'}>
-    <span class="number">{grouped(now?.distinct ?? 0)}</span> positions,
-    <span class="number">{grouped(now?.generated ?? 0)}</span> moves tried, depth
+    <span class="number">{formatInteger(now?.distinct ?? 0)}</span> positions,
+    <span class="number">{formatInteger(now?.generated ?? 0)}</span> moves tried, depth
     <span class="number">{now?.depth ?? 0}</span>
-    {#if speed > 0}<span class="speed">{grouped(speed)} positions a second</span>{/if}
+    {#if speed > 0}<span class="speed">{formatInteger(speed)} positions a second</span>{/if}
   </p>
   <svg width={WIDTH} height={HEIGHT} role="img" aria-label={result ? 'Positions by number of moves' : 'Positions found so far'}>
     {#if result}
       {#each bars as bar, i (i)}
-        <rect class="bar" x={bar.x} y={HEIGHT - bar.height} width={bar.width} height={bar.height}><title>{i} moves: {grouped(bar.count)}</title></rect>
+        <rect class="bar" x={bar.x} y={HEIGHT - bar.height} width={bar.width} height={bar.height}><title>{i} moves: {formatInteger(bar.count)}</title></rect>
       {/each}
     {:else}
       <path d={climb} />

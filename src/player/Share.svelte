@@ -1,5 +1,5 @@
 <script lang="ts">
-import { linkParameters, MAX_RUN_TEXT } from '../lab/link.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '../lab/link.ts';
 import { pageAddress } from './address.ts';
 import { snippetsFor } from './embed/snippets.ts';
 import Files from './Files.svelte';
@@ -14,9 +14,9 @@ const { player, topic, id }: Props = $props();
 let copied = $state('');
 
 /** The last frame that a link can lead to: what was searched for is there after a press. */
-const last = $derived(player.scenario.searched ? 0 : player.last);
+const last = $derived(player.scenario.isSearchResult ? 0 : player.last);
 const index = $derived(Math.min(player.index, last));
-const parameters = $derived(linkParameters(player.branch, index, player.scenario.seed));
+const parameters = $derived(createLinkParameters(player.branch, index, player.scenario.seed));
 const tooLong = $derived((parameters.get('a')?.length ?? 0) > MAX_RUN_TEXT);
 const local = $derived(player.scenario.id.startsWith('local'));
 const linked = $derived(!local && !tooLong);

@@ -1,17 +1,17 @@
 <script lang="ts">
 import { type Component, onMount, untrack } from 'svelte';
 import type { AnyScenario } from '../lab/engine.ts';
-import { type AnyFrame, goesOn } from '../lab/timeline.ts';
-import { provideBetween } from './gliding.svelte.ts';
+import { type AnyFrame, continuesGroup } from '../lab/timeline.ts';
+import { provideInterpolation } from './interpolation.svelte.ts';
 import { Motion } from './motion.ts';
-import type { StagePlay, StageProps } from './stage.ts';
+import type { StageController, StageProps } from './stage.ts';
 
 interface Props {
   stage: Component<StageProps>;
   frame: AnyFrame;
   frames: readonly AnyFrame[];
   scenario: AnyScenario;
-  play?: StagePlay | undefined;
+  play?: StageController | undefined;
   /** How fast a step is shown; at 0 the new frame simply stands. */
   speed?: number;
 }
@@ -19,7 +19,7 @@ const { stage: Stage, frame, frames, scenario, play, speed = 1 }: Props = $props
 let element: HTMLElement;
 /** Over more steps than these at once, nobody could follow what went where. */
 const FOLLOWED = 3;
-const between = provideBetween();
+const between = provideInterpolation();
 let motion: Motion | undefined;
 let last = untrack(() => ({ frame, scenario }));
 $effect.pre(() => {
@@ -34,7 +34,7 @@ $effect.pre(() => {
     const led = onward?.scenario === next.scenario.id && onward.from === next.frame.index;
     if ((next.scenario !== from.scenario && !led) || first === last) return;
     const way = frames.slice(first! + 1, last! + 1);
-    const steps = way.filter((frame, i) => !goesOn(scenario, frame, way[i + 1])).length;
+    const steps = way.filter((frame, i) => !continuesGroup(scenario, frame, way[i + 1])).length;
     if ((steps > FOLLOWED && !led) || speed === 0) return;
     motion?.prepare({ speed, back: next.frame.index < from.frame.index });
   });
@@ -50,7 +50,7 @@ onMount(() => {
 </script>
 
 <div class="stage" bind:this={element}>
-  <Stage {frame} {frames} {scenario} {play} />
+  <Stage {frame} {frames} {scenario} controller={play} />
 </div>
 
 <style>

@@ -32,11 +32,11 @@ const next = $derived(ended && player.branchId === 0 ? player.scenario.next : un
   </div>
   <div class="scrub"><Scrubber {player} {hydrated} /></div>
   {#if next}
-    <div class="onward"><button type="button" class="button main" onclick={onnext}>{next.press}</button></div>
+    <div class="onward"><button type="button" class="button main" onclick={onnext}>{next.buttonLabel}</button></div>
   {:else if controls === 'full'}
     <div class="extras">
       <div class="pace"><Pace {player} /></div>
-      {#if !player.scenario.engine.isFixed}
+      {#if !player.scenario.engine.isLinear}
         <button
           type="button"
           class="button"

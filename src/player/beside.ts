@@ -11,7 +11,7 @@ export function besideBranch(
   scenarios: readonly AnyScenario[],
 ): readonly Branch[] {
   const others = branches.filter((branch) => branch.id !== id);
-  const told = scenarios.find((each) => each.id === scenario.beside);
+  const told = scenarios.find((each) => each.id === scenario.compareWith);
   if (!told) return others;
   return [...others, { ...openTimeline(told).branches[0]!, id: ELSEWHERE, title: told.title }];
 }

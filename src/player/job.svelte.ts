@@ -1,31 +1,31 @@
 import { onDestroy } from 'svelte';
 import { type Actor, createActor } from 'xstate';
-import type { Connection } from '../lab/work.ts';
+import type { Connection } from '../lab/worker-service.ts';
 import { type Cancellable, jobMachine, type Task } from './job.ts';
 
-/** For work that runs on the page in slices, and looks at its signal. */
-const onPage = async (): Promise<Connection<Cancellable>> => ({
+/** Connection for tasks that run on the page and observe their abort signal themselves. */
+const connectLocally = async (): Promise<Connection<Cancellable>> => ({
   api: { cancel() {} },
-  where: 'page',
+  thread: 'page',
   close() {},
 });
 
-/** A component's long job, as it renders it. The job ends with the component. */
+/** Reactive state of a component's long-running task. The task is cancelled on unmount. */
 export class Job<Progress, Api extends Cancellable = Cancellable> {
   readonly #actor: Actor<typeof jobMachine>;
   #snapshot: ReturnType<Actor<typeof jobMachine>['getSnapshot']>;
 
-  /** `connect` is called by the first job that starts, and what it gives is kept. */
-  constructor(connect: () => Promise<Connection<Api>> = onPage as never) {
+  /** `connect` is called when the first task starts; its connection is reused. */
+  constructor(connect: () => Promise<Connection<Api>> = connectLocally as never) {
     let connection: Promise<Connection<Api>> | null = null;
-    const once = () => {
+    const connectOnce = () => {
       connection ??= connect().catch((error) => {
         connection = null;
         throw error;
       });
       return connection;
     };
-    this.#actor = createActor(jobMachine, { input: { connect: once } });
+    this.#actor = createActor(jobMachine, { input: { connect: connectOnce } });
     this.#snapshot = $state.raw(this.#actor.getSnapshot());
     this.#actor.subscribe((snapshot) => {
       this.#snapshot = snapshot;
@@ -34,14 +34,14 @@ export class Job<Progress, Api extends Cancellable = Cancellable> {
     onDestroy(() => this.#actor.stop());
   }
 
-  /** Runs `work` in place of what is running; `finish` gets its result, unless it was cancelled. */
+  /** Runs `work`, cancelling the previous task. `onResult` is not called after a cancellation. */
   start<Result>(
     work: (...input: Parameters<Task<Connection<Api>['api'], Progress>>) => Promise<Result>,
-    finish: (result: Result) => void = () => {},
+    onResult: (result: Result) => void = () => {},
   ): void {
     const task: Task<Connection<Api>['api'], Progress> = async (api, report, signal) => {
       const result = await work(api, report, signal);
-      if (!signal.aborted) finish(result);
+      if (!signal.aborted) onResult(result);
     };
     this.#actor.send({ type: 'START', task: task as Task });
   }
@@ -53,14 +53,14 @@ export class Job<Progress, Api extends Cancellable = Cancellable> {
   get busy(): boolean {
     return this.#snapshot.matches('busy');
   }
-  /** All that the job has reported so far. */
+  /** Progress reports of the current task, oldest first. */
   get reports(): readonly Progress[] {
     return this.#snapshot.context.reports as readonly Progress[];
   }
   get progress(): Progress | null {
     return this.reports.at(-1) ?? null;
   }
-  /** Why it failed; a `Cancelled` where the reader wanted it so. */
+  /** Error of the last task, `Cancelled` after a cancellation; `null` if it has not failed. */
   get error(): Error | null {
     return this.#snapshot.context.error;
   }

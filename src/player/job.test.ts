@@ -6,7 +6,7 @@ import { jobMachine, type Task } from './job.ts';
 function startedJob(connect?: () => Promise<never>) {
   const cancel = vi.fn();
   const connected = vi.fn(
-    connect ?? (async () => ({ api: { cancel }, where: 'page' as const, close() {} })),
+    connect ?? (async () => ({ api: { cancel }, thread: 'page' as const, close() {} })),
   );
   const job = createActor(jobMachine, { input: { connect: connected } }).start();
   return { job, cancel, connected };

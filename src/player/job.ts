@@ -1,14 +1,14 @@
 import { assign, fromPromise, setup } from 'xstate';
 import { Cancelled } from '../lab/slices.ts';
-import { type Connection, callback } from '../lab/work.ts';
-import { legible } from './load-failure.ts';
+import { type Connection, proxyCallback } from '../lab/worker-service.ts';
+import { toReadableError } from './load-failure.ts';
 
-/** A service that can be told to give up what it is working on. */
+/** Service whose running task can be cancelled. */
 export interface Cancellable {
   cancel(): unknown;
 }
 
-/** The long work itself. Once the signal aborts, nobody waits for it any more. */
+/** Long-running task. Its result is ignored once the signal aborts. */
 export type Task<Api = unknown, Progress = unknown> = (
   api: Api,
   report: (progress: Progress) => void,
@@ -18,7 +18,7 @@ export type Task<Api = unknown, Progress = unknown> = (
 interface JobContext {
   readonly connect: () => Promise<Connection<Cancellable>>;
   readonly task: Task | null;
-  /** All that the job has reported so far. */
+  /** Progress reports of the current task, oldest first. */
   readonly reports: readonly unknown[];
   readonly error: Error | null;
 }
@@ -28,23 +28,23 @@ export type JobEvent =
   | { readonly type: 'CONNECTED' | 'CANCEL' }
   | { readonly type: 'PROGRESS'; readonly progress: unknown };
 
-interface Running {
+interface TaskInvocation {
   readonly input: JobContext & { send(event: JobEvent): void };
   readonly signal: AbortSignal;
 }
 
-/** Runs a task with a service, which hears of it when the signal aborts. */
-async function run({ input: { connect, task, send }, signal }: Running): Promise<void> {
-  const connected = await connect();
+/** Runs a task with a service, and cancels the service when the signal aborts. */
+async function run({ input: { connect, task, send }, signal }: TaskInvocation): Promise<void> {
+  const connection = await connect();
   if (signal.aborted) return;
   send({ type: 'CONNECTED' });
-  const cancel = () => void connected.api.cancel();
+  const cancel = () => void connection.api.cancel();
   const report = (progress: unknown) => {
     if (!signal.aborted) send({ type: 'PROGRESS', progress });
   };
   signal.addEventListener('abort', cancel, { once: true });
   try {
-    await task!(connected.api, callback(connected, report), signal);
+    await task!(connection.api, proxyCallback(connection, report), signal);
   } finally {
     signal.removeEventListener('abort', cancel);
   }
@@ -81,7 +81,7 @@ export const jobMachine = setup({
         onDone: 'done',
         onError: {
           target: 'failed',
-          actions: assign({ error: ({ event }) => legible(event.error as Error) }),
+          actions: assign({ error: ({ event }) => toReadableError(event.error as Error) }),
         },
       },
       on: {

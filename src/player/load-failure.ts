@@ -1,4 +1,4 @@
-/** What Chromium, Firefox, WebKit and Vite name the error of a module that did not arrive. */
+/** Messages of Chromium, Firefox, WebKit and Vite for a module that failed to load. */
 const NOT_LOADED = /dynamically imported module|importing a module script|unable to preload/i;
 
 /** A part of the page could not be fetched: there is no network, or a new release. */
@@ -10,6 +10,8 @@ class NotLoaded extends Error {
   }
 }
 
-/** An error as a reader can understand it, also where the browser has its own words for it. */
-export const legible = (error: Error): Error =>
+/**
+ * Replaces a browser's module load error by one worded for the reader. Other errors are unchanged.
+ */
+export const toReadableError = (error: Error): Error =>
   NOT_LOADED.test(error.message) ? new NotLoaded(error) : error;

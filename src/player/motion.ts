@@ -1,4 +1,4 @@
-import type { Between } from './gliding.svelte.ts';
+import type { Interpolation } from './interpolation.svelte.ts';
 import {
   isAlike,
   layOver,
@@ -16,11 +16,11 @@ import {
  * it, with the browser's own animations, sets out from where everything stood in the old one.
  * A stage only gives its parts names:
  *
- * - `data-thing="packet-7"`: the same name in both frames is the same thing, and it travels.
+ * - `data-shared-id="packet-7"`: the same name in both frames is the same thing, and it travels.
  * - `data-from="hat-2"`: a new thing sets out from that one; else it appears after the others.
  * - `data-to="wall-4"`: a thing that is gone ends there; else it fades.
- * - `data-way="across"`: it goes as a wire runs, across and then up or down; `"down"` the other way round.
- * - `data-beat="2"`: it is a consequence, and moves and changes in the last part of the step.
+ * - `data-route="across"`: it goes as a wire runs, across and then up or down; `"down"` the other way round.
+ * - `data-motion-phase="2"`: it is a consequence, and moves and changes in the last part of the step.
  *
  * A thing keeps the look of its old class until it has arrived: see the styles of `StageFrame`.
  * Things are never in one another. What lies behind others is always there, and its class says
@@ -62,11 +62,11 @@ const isSame = (a: Shift, b: Shift) =>
 const REST: Shift = { x: 0, y: 0 };
 
 /** An element may have been handed on to another thing, and shows that one now. */
-const isNamed = ({ element }: Thing, name: string) => element.dataset.thing === name;
+const isNamed = ({ element }: Thing, name: string) => element.dataset.sharedId === name;
 
 export class Motion {
   readonly #stage: HTMLElement;
-  readonly #between: Between;
+  readonly #between: Interpolation;
   #pace: Pace = { speed: 1, back: false };
   #before: Things | null = null;
   #film: Animation[] = [];
@@ -75,7 +75,7 @@ export class Motion {
   /** Holds what is gone from the picture for as long as it can still be seen. */
   #gone: Element | null = null;
 
-  constructor(stage: HTMLElement, between: Between) {
+  constructor(stage: HTMLElement, between: Interpolation) {
     this.#stage = stage;
     this.#between = between;
   }
@@ -102,7 +102,7 @@ export class Motion {
     );
     if (gone.length > 0) this.#gone = layOver(this.#stage, gone);
     const travels = this.#pace.back ? this.#tell(now, before) : this.#tell(before, now);
-    this.#run(this.#between.runs() || travels);
+    this.#run(this.#between.checkRunning() || travels);
   }
 
   /** At once, wherever it is. */
@@ -114,7 +114,7 @@ export class Motion {
     this.#gone = null;
     for (const element of this.#turning) element.removeAttribute('data-turning');
     this.#turning = [];
-    this.#between.share = 1;
+    this.#between.progress = 1;
   }
 
   /** Asks for transitions, before the browser has seen the new classes. */
@@ -151,7 +151,7 @@ export class Motion {
       const [from, to] = [shiftTo(thing, start), shiftTo(thing, end)];
       if (isSame(from, to)) continue;
       this.#go(thing, from, to, isAlike(start, end) ? undefined : [ARRIVED, ARRIVED]);
-      travels ||= thing.element.dataset.beat !== '2';
+      travels ||= thing.element.dataset.motionPhase !== '2';
     }
     // Drawn anew, it is the old one until it has arrived.
     if (drawn.length > 1) {
@@ -174,7 +174,7 @@ export class Motion {
   }
 
   #leave(thing: Thing, earlier: Things, later: Things): boolean {
-    const { to = '', beat } = thing.element.dataset;
+    const { to = '', motionPhase: beat } = thing.element.dataset;
     const target = later.get(to) ?? earlier.get(to);
     if (target) this.#go(thing, REST, shiftInto(thing, target.box));
     const waits = target || beat === '2';
@@ -184,12 +184,12 @@ export class Motion {
   }
 
   #go({ element }: Thing, from: Shift, to: Shift, at?: Part): void {
-    const part = at ?? (element.dataset.beat === '2' ? OUTCOME : WAY);
+    const part = at ?? (element.dataset.motionPhase === '2' ? OUTCOME : WAY);
     const corners: Record<string, Keyframe> = {
       across: { translate: `${to.x}px ${from.y}px` },
       down: { translate: `${from.x}px ${to.y}px` },
     };
-    const corner = corners[element.dataset.way ?? ''];
+    const corner = corners[element.dataset.route ?? ''];
     this.#shoot(element, keyframe(from), keyframe(to), part, corner);
   }
 
@@ -217,7 +217,7 @@ export class Motion {
     if (!back && !travels) for (const shot of this.#film) shot.currentTime = ARRIVED * STEP;
     this.#film.push(...looks);
     for (const animation of this.#film) animation.playbackRate = speed * (back ? 2 : 1);
-    if (this.#between.share < 1) this.#follow(clock);
+    if (this.#between.progress < 1) this.#follow(clock);
   }
 
   /** Of what turns into another look. Asked once: each question has the page styled. */
@@ -236,7 +236,7 @@ export class Motion {
     const progress = clock.effect?.getComputedTiming().progress ?? 1;
     const way = Math.min(1, Math.max(0, (progress - SET_OUT) / (ARRIVED - SET_OUT)));
     const eased = way * way * (3 - 2 * way);
-    this.#between.share = this.#pace.back ? 1 - eased : eased;
+    this.#between.progress = this.#pace.back ? 1 - eased : eased;
     requestAnimationFrame(() => this.#follow(clock));
   }
 }

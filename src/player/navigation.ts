@@ -1,6 +1,11 @@
-import { type AnyScenario, ready } from '../lab/engine.ts';
+import { type AnyScenario, loadConfig } from '../lab/engine.ts';
 import { runInSlices } from '../lab/slices.ts';
-import { type Deviation, mainRun, openingRun, openingTimeline } from '../lab/timeline.ts';
+import {
+  createMainRun,
+  type Deviation,
+  openRunSliced,
+  openTimelineSliced,
+} from '../lab/timeline.ts';
 import { isSavedPage } from './address.ts';
 import type { Player } from './player.svelte.ts';
 import type { Wanted } from './prose.ts';
@@ -27,9 +32,11 @@ export class Navigation {
 
   async open(chosen: AnyScenario, deviations: readonly Deviation[] = [], frame = 0): Promise<void> {
     const request = ++this.#requests;
-    const scenario = await ready(chosen);
-    const main = await runInSlices(openingTimeline(scenario));
-    const timeline = await runInSlices(openingRun(main, { ...mainRun(scenario), deviations }));
+    const scenario = await loadConfig(chosen);
+    const main = await runInSlices(openTimelineSliced(scenario));
+    const timeline = await runInSlices(
+      openRunSliced(main, { ...createMainRun(scenario), deviations }),
+    );
     if (request !== this.#requests) return;
     const opened = { timeline, branch: timeline.nextId - 1, frame, notice: null };
     this.#options.exchange(() => this.#options.player.open({ scenario, opened }));
@@ -41,7 +48,7 @@ export class Navigation {
     this.#requests += 1;
     const { player, scenarios } = this.#options;
     const other = scenarios().find((scenario) => scenario.id === id);
-    if (other && (other.id !== player.scenario.id || player.scenario.remade)) {
+    if (other && (other.id !== player.scenario.id || player.scenario.hasCustomConfig)) {
       this.#pending += quiet ? 0 : 1;
       await this.open(other);
       this.#pending -= quiet ? 0 : 1;

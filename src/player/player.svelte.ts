@@ -1,25 +1,25 @@
 import { type Actor, createActor } from 'xstate';
-import { configOf, configure } from '../lab/configure.ts';
+import { getBranchConfig, selectConfig } from '../lab/configure.ts';
 import type { AnyScenario } from '../lab/engine.ts';
-import { brokenInvariant, IllegalAction } from '../lab/engine.ts';
+import { findViolation, IllegalAction } from '../lab/engine.ts';
 import type { OpenedLink } from '../lab/link.ts';
 import {
   type AnyFrame,
-  amend,
   type Branch,
-  branchOf,
   closeBranch,
-  differenceOf,
-  goesOn,
+  continuesGroup,
+  describeConfigChange,
+  getBranch,
+  getLastDeviation,
   labelFrames,
-  lastChoice,
   openTimeline,
+  replaceLastAction,
   resolveFrame,
   type Timeline,
-  take,
+  takeAction,
 } from '../lab/timeline.ts';
 import { type PlayerEvent, type PlayerMode, paceOf, playerMachine } from './machine.ts';
-import type { Refused } from './stage.ts';
+import type { RefusedAction } from './stage.ts';
 
 export interface PlayerStart {
   readonly scenario: AnyScenario;
@@ -50,7 +50,7 @@ export class Player {
   /** Whether it stands where it was opened, and nothing has been asked of it yet. */
   fresh = $state(true);
   /** What the reader tried at this frame and may not do, until the next step. */
-  refused = $state.raw<Refused | null>(null);
+  refused = $state.raw<RefusedAction | null>(null);
   #picked = $state.raw<{ readonly at: AnyFrame; readonly what: Picked } | null>(null);
 
   constructor(start: PlayerStart) {
@@ -58,7 +58,7 @@ export class Player {
     this.timeline = $state.raw(opened.timeline);
     this.branchId = $state(opened.branch);
     this.notice = $state(opened.notice);
-    const { frames } = branchOf(opened.timeline, opened.branch);
+    const { frames } = getBranch(opened.timeline, opened.branch);
     const bounds = { first: 0, last: frames.length - 1 };
     const stops = stopsOf(opened.timeline.scenario, frames, 0, bounds);
     this.#actor = createActor(playerMachine, { input: { frame: opened.frame, ...bounds, stops } });
@@ -81,7 +81,7 @@ export class Player {
     return this.timeline.scenario;
   }
   get branch(): Branch {
-    return branchOf(this.timeline, this.branchId);
+    return getBranch(this.timeline, this.branchId);
   }
   get frames(): readonly AnyFrame[] {
     return this.branch.frames;
@@ -131,7 +131,7 @@ export class Player {
   }
   /** The promise that this frame's state breaks, in words; `null` while all hold. */
   readonly broken: string | null = $derived.by(() => {
-    const { message } = brokenInvariant(this.scenario.engine, this.frame.state) ?? {};
+    const { message } = findViolation(this.scenario.engine, this.frame.state) ?? {};
     // Some engines say it in a phrase, others in a sentence.
     return message?.replace(/\.?$/, '.') ?? null;
   });
@@ -152,7 +152,7 @@ export class Player {
    */
   get choices(): readonly { readonly words: string; take(): void }[] {
     const { engine, alternatives } = this.scenario;
-    const config = configOf(this.timeline, this.branch);
+    const config = getBranchConfig(this.timeline, this.branch);
     const { state } = this.frame;
     const taken = this.frames[this.index + 1]?.action;
     const own = JSON.stringify(taken ?? null);
@@ -164,7 +164,7 @@ export class Player {
         take: () => this.act(action),
       }));
     const others = (alternatives?.(config) ?? []).map((other: unknown) => ({
-      words: differenceOf(this.scenario, other, config),
+      words: describeConfigChange(this.scenario, other, config),
       take: () => this.configure(other),
     }));
     return [...actions, ...others];
@@ -203,13 +203,13 @@ export class Player {
   /** Takes an action at this frame. A refusal is kept, for the picture to answer. */
   act(action: unknown): void {
     try {
-      const taken = take(this.timeline, this.branchId, this.index, action);
+      const taken = takeAction(this.timeline, this.branchId, this.index, action);
       this.timeline = taken.timeline;
       this.#load(taken.branch, this.index + 1);
     } catch (error) {
       if (!(error instanceof IllegalAction)) throw error;
       this.#actor.send({ type: 'DISMISS' });
-      const reason = this.scenario.engine.explain(this.frame.state, action);
+      const reason = this.scenario.engine.refusalReason(this.frame.state, action);
       if (reason === null) this.notice = error.message;
       else this.refused = { action, reason };
     }
@@ -217,20 +217,20 @@ export class Player {
 
   /** Plays another configuration from its first frame, beside what there is. */
   configure(config: unknown): void {
-    const { timeline, branch } = configure(this.timeline, config);
+    const { timeline, branch } = selectConfig(this.timeline, config);
     this.timeline = timeline;
     this.#load(branch, 0);
   }
 
   /** What the reader did last, where this frame came of it. */
   get done(): unknown {
-    return lastChoice(this.timeline, this.branchId, this.index)?.action ?? null;
+    return getLastDeviation(this.timeline, this.branchId, this.index)?.action ?? null;
   }
 
   /** Does another thing in the place of that. Throws where it may not be done. */
   amend(action: unknown): void {
-    const { at } = lastChoice(this.timeline, this.branchId, this.index)!;
-    this.timeline = amend(this.timeline, this.branchId, action);
+    const { at } = getLastDeviation(this.timeline, this.branchId, this.index)!;
+    this.timeline = replaceLastAction(this.timeline, this.branchId, action);
     this.#load(this.branchId, at + 1);
   }
 
@@ -238,7 +238,7 @@ export class Player {
   change(timeline: Timeline, end: number | null): void {
     this.timeline = timeline;
     const branch = end ?? this.branchId;
-    this.#load(branch, end === null ? this.index : branchOf(timeline, end).frames.length - 1);
+    this.#load(branch, end === null ? this.index : getBranch(timeline, end).frames.length - 1);
   }
 
   show(branch: number): void {
@@ -246,7 +246,7 @@ export class Player {
   }
 
   close(branch: number): void {
-    const { parent } = branchOf(this.timeline, branch);
+    const { parent } = getBranch(this.timeline, branch);
     const timeline = closeBranch(this.timeline, branch);
     const stays = timeline.branches.some((b) => b.id === this.branchId);
     const target = stays ? this.branchId : (parent ?? 0);
@@ -267,7 +267,7 @@ export class Player {
     this.#clip = null;
     this.branchId = 0;
     this.timeline = opened.timeline;
-    this.grain = Math.min(this.grain, start.scenario.engine.grains.length - 1);
+    this.grain = Math.min(this.grain, start.scenario.engine.stepSizes.length - 1);
     this.#load(opened.branch, opened.frame);
     this.notice = opened.notice;
   }
@@ -301,10 +301,10 @@ function stopsOf(
   { first, last }: Bounds,
 ): readonly number[] {
   const { engine } = scenario;
-  const labelled = engine.part ? Object.values(labelFrames(scenario, frames)) : [];
+  const labelled = engine.frameGroup ? Object.values(labelFrames(scenario, frames)) : [];
   const halts = (frame: AnyFrame) =>
-    engine.grain(frame.events) >= grain &&
-    (labelled.includes(frame.index) || !goesOn(scenario, frame, frames[frame.index + 1]));
+    engine.stepSize(frame.events) >= grain &&
+    (labelled.includes(frame.index) || !continuesGroup(scenario, frame, frames[frame.index + 1]));
   return frames
     .slice(first, last + 1)
     .filter((f) => f.index === first || f.index === last || halts(f))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type JugEvent, jugsScenario as scenario } from '../lab/testing/jugs.ts';
 import { Player } from './player.svelte.ts';
-import { Together } from './together.ts';
+import { SharedBranch } from './shared-branch.ts';
 
 test('what is picked out ends with the next move, and is no concern of another figure', () => {
   const [one, other] = [new Player({ scenario }), new Player({ scenario })];
@@ -37,15 +37,15 @@ function halts(player: Player): readonly number[] {
 
 test('frames of one part are one step, which ends at a label as well', () => {
   const { engine } = scenario;
-  const part = (events: readonly JugEvent[]) =>
+  const frameGroup = (events: readonly JugEvent[]) =>
     events.some((e) => e.kind === 'fill') ? 'fill' : null;
-  const plain = { ...scenario, labels: {}, limit: 30 };
+  const plain = { ...scenario, labels: {}, maxFrames: 30 };
   const kinds = new Player({ scenario: plain }).frames.map(({ events }) => events[0]?.kind);
   const inside = kinds.flatMap((kind, i) =>
     kind === 'fill' && kinds[i + 1] === 'fill' ? [i] : [],
   );
   expect(inside.length).toBeGreaterThan(1);
-  const grouped = { ...plain, engine: { ...engine, part } };
+  const grouped = { ...plain, engine: { ...engine, frameGroup } };
   const stops = halts(new Player({ scenario: grouped }));
   expect(stops).toEqual(kinds.flatMap((_, i) => (i > 0 && !inside.includes(i) ? [i] : [])));
   const labels = { here: ({ index }: { readonly index: number }) => index === inside[0] };
@@ -58,21 +58,21 @@ test('frames of one part are one step, which ends at a label as well', () => {
 
 test('a branch that others write as well is followed from its end alone', () => {
   const player = new Player({ scenario, frame: 1 });
-  const together = new Together(player);
-  const next = () => scenario.engine.enabled(together.last.state)[0]!;
+  const together = new SharedBranch(player);
+  const next = () => scenario.engine.enabled(together.lastFrame.state)[0]!;
   const first = next();
-  together.write([first]);
-  expect(player.frame).toBe(together.last);
+  together.setActions([first]);
+  expect(player.frame).toBe(together.lastFrame);
   const written = [first, next()];
-  together.write(written);
-  expect(player.frame).toBe(together.last);
+  together.setActions(written);
+  expect(player.frame).toBe(together.lastFrame);
   player.send({ type: 'BACK' });
   const { index } = player;
-  together.write([...written, next()]);
+  together.setActions([...written, next()]);
   expect(player.index).toBe(index);
   player.send({ type: 'LAST' });
-  expect(player.frame).toBe(together.last);
+  expect(player.frame).toBe(together.lastFrame);
   player.show(0);
-  together.write(written);
+  together.setActions(written);
   expect(player.branchId).toBe(0);
 });

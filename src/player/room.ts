@@ -1,22 +1,22 @@
-/** What a talk says with each of its sentences. */
-export interface Followed {
-  /** The path of the figure's own page, without a frame. */
+/** Message to the phones that follow a talk, sent at each new sentence. */
+export interface TalkUpdate {
+  /** Path of the figure's embed page, without a frame. */
   readonly run: string;
+  /** Label of the frame to show. */
   readonly label: string;
   readonly sentence: string;
 }
 
-/** A room of this host, in which everybody who knows its key hears what anybody says. */
+/** Broadcast channel on this host: listening needs the name, sending also the key. */
 export interface Room {
-  /** What opens it from elsewhere. */
   readonly name: string;
   readonly key: string;
-  /** The address of a page of this site for others in the same network. */
-  address(path: string): string;
-  say(message: unknown): void;
+  /** Returns the URL at which other devices in the network reach a path of this site. */
+  getUrl(path: string): string;
+  send(message: unknown): void;
 }
 
-/** Opens a room, or nothing where this host has none: `docs/deploying.md` says which have. */
+/** Creates a room; `undefined` if the host does not support rooms (`docs/deploying.md`). */
 export async function openRoom(): Promise<Room | undefined> {
   const response = await fetch('/rooms/', { method: 'POST' }).catch(() => undefined);
   if (response?.status !== 201) return undefined;
@@ -24,22 +24,24 @@ export async function openRoom(): Promise<Room | undefined> {
   return {
     name,
     key,
-    address(path) {
-      const address = new URL(path, location.href);
-      // Nobody else reaches what one calls localhost.
-      if (address.hostname === 'localhost' && host) address.hostname = host;
-      return address.href;
+    getUrl(path) {
+      const url = new URL(path, location.href);
+      // Other devices cannot reach localhost.
+      if (url.hostname === 'localhost' && host) url.hostname = host;
+      return url.href;
     },
-    say: speaker(name, key),
+    send: createSender(name, key),
   };
 }
 
-/** Says things in a room, one after the other, so that they are heard in their order. */
-export function speaker(name: string, key: string): (message: unknown) => void {
-  let said: Promise<unknown> = Promise.resolve();
+/** Creates a function that posts messages to a room sequentially, which preserves their order. */
+export function createSender(name: string, key: string): (message: unknown) => void {
+  let pending: Promise<unknown> = Promise.resolve();
   return (message) => {
     const body = JSON.stringify(message);
     const options = { method: 'POST', body, keepalive: body.length < 60_000 };
-    said = said.then(() => fetch(`/rooms/${name}?key=${key}`, options)).catch(() => undefined);
+    pending = pending
+      .then(() => fetch(`/rooms/${name}?key=${key}`, options))
+      .catch(() => undefined);
   };
 }

@@ -2,8 +2,8 @@ import type { AnyScenario } from '../lab/engine.ts';
 import type { OpenedLink } from '../lab/link.ts';
 import {
   assertRunFileSize,
-  beginsRunFile,
-  missingScenario,
+  describeMissingScenario,
+  hasRunFileHeader,
   openRunFile,
   parseRunFile,
 } from '../lab/run-file.ts';
@@ -12,7 +12,7 @@ import type { Player } from './player.svelte.ts';
 
 /** Whether a file begins like an exported run. */
 export const isSavedRun = async (file: File): Promise<boolean> =>
-  beginsRunFile(await file.slice(0, 100).text());
+  hasRunFileHeader(await file.slice(0, 100).text());
 
 /** Opens a run that a reader has exported, or says in the figure why it cannot be opened. */
 export async function openSavedRun(
@@ -38,7 +38,7 @@ async function openedFrom(file: File, scenarios: readonly AnyScenario[]): Promis
   const scenario = scenarios.find(({ id }) => id === saved.scenario);
   if (scenario) return openRunFile(scenario, saved);
   const topic = await topicOf(saved.scenario);
-  if (!topic) throw new Error(missingScenario(saved.scenario));
+  if (!topic) throw new Error(describeMissingScenario(saved.scenario));
   const page = new URL(`/embed/${topic}/${saved.scenario}/`, pageAddress());
   throw new Error(`The run is of another figure. This page opens it: ${page}`);
 }

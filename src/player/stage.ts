@@ -1,76 +1,79 @@
 import type { Component } from 'svelte';
 import type { AnyScenario } from '../lab/engine.ts';
 import type { AnyFrame, Deviation } from '../lab/timeline.ts';
-import type { Together } from './together.ts';
+import type { SharedBranch } from './shared-branch.ts';
 
-/** What a figure's picture is drawn from. It keeps no history of its own. */
+/** Props of a stage, the component that draws one frame. A stage keeps no history. */
 export interface StageProps {
   readonly frame: AnyFrame;
   /** All frames of the branch, for totals over time. */
   readonly frames: readonly AnyFrame[];
   readonly scenario: AnyScenario;
-  /** How a reader plays in it. Not there in print, nor without a script. */
-  readonly play?: StagePlay | undefined;
+  /** Interaction with the player; absent in print and without JavaScript. */
+  readonly controller?: StageController | undefined;
 }
 
-/** What the reader tried and may not do: the engine's `explain` in words. */
-export interface Refused {
+/** Illegal action that the reader tried, with the engine's refusal reason. */
+export interface RefusedAction {
   readonly action: unknown;
   readonly reason: string;
 }
 
-/** What a picture that can be played in asks for, and is told. */
-export interface StagePlay {
-  /** A step along the branch, a what-if, or a refusal for the picture to answer. */
+/** Commands and interaction state that the player provides to a stage. */
+export interface StageController {
+  /** Takes an action: steps along the branch, forks a what-if, or sets `refusedAction`. */
   readonly act: (action: unknown) => void;
   /** Plays another configuration of the scenario, from the first frame and on a branch of its own. */
   readonly configure?: (config: unknown) => void;
-  /** What the reader did last, where the frame that is shown came of it; else `null`. */
-  readonly done?: unknown;
-  /** Does another thing in the place of that, as when a word grows by a letter. */
-  readonly amend?: (action: unknown) => void;
-  readonly refused: Refused | null;
-  /** What is picked out, such as one member: in this figure, and until its next move. */
-  readonly selected: Readonly<Record<string, number>>;
-  /** Picks out, or with `null` lets go. */
-  readonly select: (what: string, which: number | null) => void;
+  /** The reader's latest action on this branch; `null` at frames before it. */
+  readonly lastAction?: unknown;
+  /** Replaces `lastAction`, as when a typed word grows by a letter. */
+  readonly replaceLastAction?: (action: unknown) => void;
+  readonly refusedAction: RefusedAction | null;
+  /** Selected index by category, such as `member`. Cleared by the figure's next move. */
+  readonly selection: Readonly<Record<string, number>>;
+  /** Selects an index in a category; `null` clears it. */
+  readonly select: (category: string, index: number | null) => void;
   /** Shows another scenario of the same kind, such as one that the reader has made. */
-  readonly open: ScenarioOpener['open'];
-  /** A branch from this frame on that others write as well. */
-  readonly together?: () => Promise<Together>;
-  /** Goes on from where the branch is now: frame by frame, in a few seconds, or at once to its end. */
-  readonly run: (how: 'play' | 'through' | 'end') => void;
-  /** Goes to a frame of the branch. */
-  readonly show: (frame: number) => void;
+  readonly open: FigureControlsProps['open'];
+  /** Starts a branch at this frame that other tabs or devices edit as well. */
+  readonly createSharedBranch?: () => Promise<SharedBranch>;
+  /** Advances to the end of the branch: at normal speed, within a few seconds, or at once. */
+  readonly playToEnd: (mode: 'play' | 'through' | 'end') => void;
+  /** Goes to a frame index of the current branch. */
+  readonly goToFrame: (frame: number) => void;
 }
 
-/** A figure: its picture, its name, and what each colour in it means. */
+/** Definition of a kind of figure: its title, components and scenarios. */
 export interface FigureSpec {
   readonly title: string;
   readonly stage: Component<StageProps>;
-  /** How high the panel below its controls usually is where there is room, in CSS pixels. */
-  readonly panel?: number;
-  /** Whether the picture itself answers what may not be done; else the caption does. */
-  readonly answers?: true;
-  /** What it shows are those that name it. Its topic may have more, on engines that it needs not. */
+  /** Typical height of the panel in a wide layout, in CSS pixels. */
+  readonly panelHeight?: number;
+  /** Whether the stage shows refusals itself. Otherwise the caption does. */
+  readonly explainsRefusals?: true;
+  /**
+   * Candidate scenarios; the figure offers those that name it. Omitting the topic's others keeps
+   * their engines out of the bundle.
+   */
   readonly scenarios: readonly AnyScenario[];
-  /** The same frame in the formal terms of the field, one press away. Loaded when asked for. */
-  readonly formal?: () => Promise<{ readonly default: Component<StageProps> }>;
-  /** Controls of its own, such as a file to open, shown under its head. */
-  readonly controls?: Component<ScenarioOpener>;
-  /** Rarer ones, in the panel under More. Loaded when that is opened. */
-  readonly more?: () => Promise<{ readonly default: Component<ScenarioOpener> }>;
+  /** Loads the view of the frame in formal notation. */
+  readonly loadFormalView?: () => Promise<{ readonly default: Component<StageProps> }>;
+  /** Figure-specific controls below the header, such as a file picker. */
+  readonly controls?: Component<FigureControlsProps>;
+  /** Loads the figure-specific controls of the More panel. */
+  readonly loadMoreControls?: () => Promise<{ readonly default: Component<FigureControlsProps> }>;
 }
 
-export interface ScenarioOpener {
-  /** The frame that is shown, where the controls stand beside a picture. */
+export interface FigureControlsProps {
+  /** Current frame; absent if the controls are not beside a picture. */
   readonly frame?: AnyFrame;
-  /** Opens a scenario; with deviations, on the branch that they make, at one of its frames. */
+  /** Opens a scenario, optionally with deviations and at a frame index. */
   readonly open: (
     scenario: AnyScenario,
     deviations?: readonly Deviation[],
     frame?: number,
   ) => Promise<void>;
-  /** Where the controls stand beside a picture, and can have it played. */
-  readonly play?: StagePlay;
+  /** Interaction with the player; absent if the controls are not beside a picture. */
+  readonly controller?: StageController;
 }

@@ -21,7 +21,7 @@ export interface Shift {
   readonly form?: Keyframe;
 }
 
-const NAMED = ':scope > :is(.stage, .caption, .panel) [data-thing]';
+const NAMED = ':scope > :is(.stage, .caption, .panel) [data-shared-id]';
 
 const scaleOf = (figure: Element): number =>
   figure.getBoundingClientRect().width / (figure as HTMLElement).offsetWidth || 1;
@@ -41,7 +41,7 @@ export function thingsIn(figure: Element): Things {
     const box = element.getBoundingClientRect();
     const d = element instanceof SVGPathElement ? element.getAttribute('d') : null;
     const state = element.getAttribute('class');
-    things.set(element.dataset.thing!, { element, parent, box, matrix, scale, state, d });
+    things.set(element.dataset.sharedId!, { element, parent, box, matrix, scale, state, d });
   }
   return things;
 }

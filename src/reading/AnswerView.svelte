@@ -1,16 +1,16 @@
 <script lang="ts">
-import ReadLines from './ReadLines.svelte';
-import type { ReadText } from './read-text.ts';
+import AnnotatedLines from './AnnotatedLines.svelte';
+import type { TextAnalysis } from './read-text.ts';
 
-/** An answer in words: what it is, what to do, what is missing, and how each line was read. */
-const { text, answer }: ReadText = $props();
-const heading = $derived(answer.verdict ?? answer.says ?? 'This text alone does not tell.');
-let copied = $state<string | null>(null);
+/** Answer to a pasted text: verdict, advice, missing information, and the meaning of each line. */
+const { text, answer }: TextAnalysis = $props();
+const heading = $derived(answer.verdict ?? answer.summary ?? 'This text alone does not tell.');
+let copiedText = $state<string | null>(null);
 
 async function copy(text: string): Promise<void> {
   await navigator.clipboard.writeText(text).then(
     () => {
-      copied = text;
+      copiedText = text;
     },
     () => {},
   );
@@ -19,16 +19,16 @@ async function copy(text: string): Promise<void> {
 
 <div class="answer" role="status">
   <h2>{heading}</h2>
-  {#if answer.verdict && answer.says}<p class="says">{answer.says}</p>{/if}
+  {#if answer.verdict && answer.summary}<p class="says">{answer.summary}</p>{/if}
   {#if answer.advice.length > 0}
     <ul>
       {#each answer.advice as advice (advice)}
-        {@const [words, ...code] = advice.split('\n')}
+        {@const [prose, ...code] = advice.split('\n')}
         <li>
-          {words}
+          {prose}
           {#if code.length > 0}
             {@const text = code.join('\n')}
-            <code>{text} <button type="button" class="button" onclick={() => copy(text)}>{copied === text ? 'Copied' : 'Copy'}</button></code>
+            <code>{text} <button type="button" class="button" onclick={() => copy(text)}>{copiedText === text ? 'Copied' : 'Copy'}</button></code>
           {/if}
         </li>
       {/each}
@@ -40,7 +40,7 @@ async function copy(text: string): Promise<void> {
       {#each answer.missing as missing (missing)}<li>{missing}</li>{/each}
     </ul>
   {/if}
-  <ReadLines lines={answer.lines} {text} />
+  <AnnotatedLines lines={answer.lines} {text} />
 </div>
 
 <style>

@@ -1,19 +1,19 @@
 <script lang="ts" generics="Result">
-import type { Pasted } from './pasted.svelte.ts';
+import type { TextInput } from './text-input.svelte.ts';
 
-/** What stands in the place of an answer while there is none: progress, or why it failed. */
-const { pasted }: { readonly pasted: Pasted<Result> } = $props();
+/** Progress or failure of an analysis, shown instead of its answer. */
+const { input }: { readonly input: TextInput<Result> } = $props();
 </script>
 
-{#if pasted.progress !== null}
+{#if input.progress !== null}
   <p role="status">
-    Reading… {Math.round(pasted.progress * 100)} %
-    <button type="button" class="button" onclick={() => pasted.cancel()}>Stop here</button>
+    Reading… {Math.round(input.progress * 100)} %
+    <button type="button" class="button" onclick={() => input.cancel()}>Stop here</button>
   </p>
-{:else if pasted.failure}
+{:else if input.failure}
   <p class="failure" role="alert">
-    {pasted.failure}
-    <button type="button" class="button" onclick={() => pasted.read()}>Try again</button>
+    {input.failure}
+    <button type="button" class="button" onclick={() => input.analyze()}>Try again</button>
   </p>
 {/if}
 

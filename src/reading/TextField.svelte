@@ -1,26 +1,26 @@
 <script lang="ts" generics="Result">
 import { onMount } from 'svelte';
-import type { Pasted } from './pasted.svelte.ts';
+import type { TextInput } from './text-input.svelte.ts';
 
-/** The text area of `pasted`: takes what is typed, pasted or dropped. */
+/** Text area bound to a `TextInput`. Accepts typing, pasting and dropped files. */
 interface Props {
-  pasted: Pasted<Result>;
-  /** What the field is for, for a screen reader. */
+  input: TextInput<Result>;
+  /** Accessible name of the field. */
   label: string;
   placeholder: string;
   rows?: number;
 }
-const { pasted, label, placeholder, rows = 3 }: Props = $props();
+const { input, label, placeholder, rows = 3 }: Props = $props();
 let field: HTMLTextAreaElement;
-let isOver = $state(false);
+let isDragOver = $state(false);
 
 function ondrop(event: DragEvent): void {
   event.preventDefault();
-  isOver = false;
-  pasted.open(event.dataTransfer?.files[0]);
+  isDragOver = false;
+  input.openFile(event.dataTransfer?.files[0]);
 }
 
-/** Where more can be pasted below what stands there. */
+/** Focuses the field with the caret on a new last line. */
 export function focusEnd(): void {
   field.focus();
   if (!/(^|\n)$/.test(field.value)) field.value += '\n';
@@ -28,29 +28,29 @@ export function focusEnd(): void {
   field.scrollTop = field.scrollHeight;
 }
 
-// What was typed before the page ran.
+// The reader may have typed before hydration.
 onMount(() => {
-  if (field.value !== pasted.shown) pasted.take(field.value);
+  if (field.value !== input.displayedText) input.setText(field.value);
 });
 </script>
 
 <textarea
   bind:this={field}
   class="paste"
-  class:over={isOver}
+  class:over={isDragOver}
   {rows}
-  value={pasted.shown}
+  value={input.displayedText}
   aria-label={label}
-  placeholder={pasted.fileName || placeholder}
+  placeholder={input.fileName || placeholder}
   spellcheck="false"
   autocapitalize="off"
-  oninput={() => pasted.type(field.value)}
-  onpaste={() => setTimeout(() => pasted.take(field.value))}
+  oninput={() => input.setTypedText(field.value)}
+  onpaste={() => setTimeout(() => input.setText(field.value))}
   ondragover={(event) => {
     event.preventDefault();
-    isOver = true;
+    isDragOver = true;
   }}
-  ondragleave={() => (isOver = false)}
+  ondragleave={() => (isDragOver = false)}
   {ondrop}
 ></textarea>
 

@@ -1,62 +1,66 @@
-/** Something that a mail, a container’s log or an editor puts in front of every line. */
+/** Prefix that a mail client, a container runtime or an editor adds to every line. */
 interface Prefix {
   readonly name: string;
-  readonly form: RegExp;
-  /** Share of the lines that have to begin so; commands above a log do not. */
-  readonly share: number;
-  /** Whether the lines that begin so fit together. */
-  readonly fits?: (lines: readonly string[]) => boolean;
+  readonly pattern: RegExp;
+  /** Fraction of lines that must match. Commands above a log have no prefix. */
+  readonly minFraction: number;
+  /** Further check of the matching lines, such as ascending line numbers. */
+  readonly isConsistent?: (lines: readonly string[]) => boolean;
 }
 
-/** Whether three lines or more have growing numbers, each larger by `most` than the last at most. */
+/** Creates a check for three or more line numbers that ascend by `maxStep` at most. */
 const isNumbered =
-  (most: number) =>
+  (maxStep: number) =>
   (lines: readonly string[]): boolean =>
     lines.length > 2 &&
     lines.every((line, i) => {
       const step = i === 0 ? 1 : Number.parseInt(line, 10) - Number.parseInt(lines[i - 1]!, 10);
-      return step > 0 && step <= most;
+      return step > 0 && step <= maxStep;
     });
 
-/** Whether what follows the first number is text in some line; in a table it is the next column. */
+/** Tests whether text follows the leading number in some line. In a table a number follows. */
 const isText = (lines: readonly string[]): boolean =>
   lines.some((line) => /^ *\d+ +[^\d\s]/.test(line));
 
 const PREFIXES: readonly Prefix[] = [
-  { name: 'marks of a quotation', form: /^\s*(?:> ?)+/, share: 1 },
+  { name: 'marks of a quotation', pattern: /^\s*(?:> ?)+/, minFraction: 1 },
   {
     name: 'the frame of a container’s log',
-    form: /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) std(?:out|err) [FP] /,
-    share: 0.8,
+    pattern: /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) std(?:out|err) [FP] /,
+    minFraction: 0.8,
   },
   {
     name: 'names of containers',
-    form: /^(?:\[pod\/[^\]\s]+\] |[a-z][\w.-]*[-_]\d+ +\| )/,
-    share: 0.8,
+    pattern: /^(?:\[pod\/[^\]\s]+\] |[a-z][\w.-]*[-_]\d+ +\| )/,
+    minFraction: 0.8,
   },
   {
     name: 'line numbers',
-    form: /^ *\d+(?:\t|:(?=[^\d\s]))/,
-    share: 0.8,
-    fits: isNumbered(Number.POSITIVE_INFINITY),
+    pattern: /^ *\d+(?:\t|:(?=[^\d\s]))/,
+    minFraction: 0.8,
+    isConsistent: isNumbered(Number.POSITIVE_INFINITY),
   },
   {
     name: 'line numbers',
-    form: /^ *\d+ (?: (?=\S))?/,
-    share: 1,
-    fits: (lines) => isText(lines) && isNumbered(2)(lines),
+    pattern: /^ *\d+ (?: (?=\S))?/,
+    minFraction: 1,
+    isConsistent: (lines) => isText(lines) && isNumbered(2)(lines),
   },
 ];
 
-/** Lines by which a text is judged. */
-const SAMPLE = 500;
+/** Number of leading lines that detection uses. */
+const SAMPLE_LINES = 500;
 
-/** The first prefix that a text’s lines have, by its beginning; `null` where they have none. */
-export function prefixOf(beginning: readonly string[]): Prefix | null {
-  const lines = beginning.slice(0, SAMPLE).filter((line) => line.trim() !== '');
-  const found = PREFIXES.find(({ form, share, fits }) => {
-    const some = lines.filter((line) => form.test(line));
-    return some.length > 0 && some.length >= share * lines.length && (fits?.(some) ?? true);
+/** Detects the common prefix of a text's lines; `null` if there is none. */
+export function detectPrefix(beginning: readonly string[]): Prefix | null {
+  const lines = beginning.slice(0, SAMPLE_LINES).filter((line) => line.trim() !== '');
+  const prefix = PREFIXES.find(({ pattern, minFraction, isConsistent }) => {
+    const matching = lines.filter((line) => pattern.test(line));
+    return (
+      matching.length > 0 &&
+      matching.length >= minFraction * lines.length &&
+      (isConsistent?.(matching) ?? true)
+    );
   });
-  return found ?? null;
+  return prefix ?? null;
 }

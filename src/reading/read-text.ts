@@ -1,49 +1,49 @@
-import { runInSlices, type Work, type WorkOptions } from '../lab/slices.ts';
-import { type Answer, assertSize, type Reading } from './reading.ts';
-import { type CleanText, cleaning } from './text.ts';
+import { runInSlices, type SlicedTask, type TaskOptions } from '../lab/slices.ts';
+import { type Answer, assertSize, type Grammar } from './reading.ts';
+import { type CleanText, cleanTextSliced } from './text.ts';
 
-/** A text as it was cleaned, with the answer to it. */
-export interface ReadText {
+/** Cleaned text with its answer. */
+export interface TextAnalysis {
   readonly text: CleanText;
   readonly answer: Answer;
 }
 
-type Options = WorkOptions<number>;
+type Options = TaskOptions<number>;
 
-/** The share of all work that cleaning takes, about. */
-const CLEANING = 0.2;
+/** Approximate fraction of the total time that cleaning takes. */
+const CLEANING_FRACTION = 0.2;
 
-/** Runs a part of the work, whose reports are shares of that part. */
+/** Runs a task, and maps its progress to a range of the total progress. */
 function runPart<Result>(
-  work: Work<number, Result>,
+  task: SlicedTask<number, Result>,
   { onProgress, ...options }: Options,
   [from, to]: readonly [number, number],
 ): Promise<Result> {
-  return runInSlices(work, {
+  return runInSlices(task, {
     ...options,
-    onProgress: (share) => onProgress?.(from + share * (to - from)),
+    onProgress: (fraction) => onProgress?.(from + fraction * (to - from)),
   });
 }
 
 export const cleanInSlices = (text: string, options: Options): Promise<CleanText> =>
-  runPart(cleaning(text), options, [0, CLEANING]);
+  runPart(cleanTextSliced(text), options, [0, CLEANING_FRACTION]);
 
 export const answerInSlices = (
   text: CleanText,
-  reading: Reading,
+  grammar: Grammar,
   options: Options,
-): Promise<Answer> => runPart(reading.read(text), options, [CLEANING, 1]);
+): Promise<Answer> => runPart(grammar.read(text), options, [CLEANING_FRACTION, 1]);
 
 /**
- * Reads a text with a topic's reading, in slices. Rejects with `Unreadable` where it is too large,
- * and with `Cancelled`.
+ * Cleans and analyses a text with a topic's grammar, in slices. Rejects with `Unreadable` if it is
+ * too large, or with `Cancelled`.
  */
 export async function readText(
   text: string,
-  reading: Reading,
+  grammar: Grammar,
   options: Options = {},
-): Promise<ReadText> {
-  assertSize(text.length, reading);
+): Promise<TextAnalysis> {
+  assertSize(text.length, grammar);
   const clean = await cleanInSlices(text, options);
-  return { text: clean, answer: await answerInSlices(clean, reading, options) };
+  return { text: clean, answer: await answerInSlices(clean, grammar, options) };
 }

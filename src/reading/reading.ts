@@ -1,97 +1,103 @@
-import type { Work } from '../lab/slices.ts';
+import type { SlicedTask } from '../lab/slices.ts';
 import type { CleanText, Line } from './text.ts';
 
-/** What a line of a reader's text was taken for. */
-export interface ReadLine {
+/** Interpretation of one line of a reader's text. */
+export interface LineAnnotation {
+  /** Line number in the original text, from 1. */
   readonly line: number;
-  /** `read`: a fact came of it. `idle`: known, and without meaning here. `unknown`: not understood. */
-  readonly how: 'read' | 'idle' | 'unknown';
-  /** In a few words: “level 0 has 36 files”, “a prompt”. Empty where it is unknown. */
-  readonly means: string;
+  /** `read`: yielded a fact. `idle`: recognised, but irrelevant. `unknown`: not recognised. */
+  readonly status: 'read' | 'idle' | 'unknown';
+  /** Short description: “level 0 has 36 files”, “a prompt”. Empty for an unknown line. */
+  readonly meaning: string;
   /** Whether the fault that the answer names is in this line. */
   readonly isCause?: true;
 }
 
-/** The scenario that shows a case, with the configuration that the case makes of it. */
-export interface Shown {
+/** Scenario ID and configuration with which a figure shows the reader's case. */
+export interface Visualization {
   readonly scenario: string;
   readonly config: unknown;
-  /** The frame that matters, by number or label. */
+  /** Index or label of the frame to open. */
   readonly frame: number | string;
 }
 
-/** The same form for every kind of text, in the page and on the command line. */
+/** Result of analysing a text; the same for every topic, in the page and on the command line. */
 export interface Answer {
-  /** The verdict in at most seven words, for a heading; absent where nothing can be said yet. */
+  /** Heading of at most seven words; absent if the text allows no conclusion. */
   readonly verdict?: string;
-  /** One sentence, as a colleague would say it; `null` where nothing can be said yet. */
-  readonly says: string | null;
-  /** What to do, each in the words of the product and with what it costs; lines after the first are code to copy. */
+  /** Conclusion in one sentence; `null` if the text allows none. */
+  readonly summary: string | null;
+  /**
+   * Recommendations in the product's terms, with their cost. Lines after the first are code to
+   * copy.
+   */
   readonly advice: readonly string[];
-  /** What was read off, by name. */
+  /** Extracted values by name, as `lab read` prints them. */
   readonly facts: Readonly<Record<string, unknown>>;
-  /** Lines in their order; blank ones are left out. */
-  readonly lines: readonly ReadLine[];
-  /** What is not known from this text, and what would tell; the most useful first. */
+  /** Annotations of the non-blank lines, in order. */
+  readonly lines: readonly LineAnnotation[];
+  /** Information that the text lacks and how to obtain it, most useful first. */
   readonly missing: readonly string[];
-  /** `null` where no figure can show it. */
-  readonly shows: Shown | null;
+  /** Figure for the case; `null` if none can show it. */
+  readonly visualization: Visualization | null;
 }
 
-/** An example of a text that is read, three lines at most. */
-export interface Specimen {
-  /** Where it comes from: “etcdctl endpoint status”. */
+/** Example of a supported text, three lines at most. */
+export interface SampleText {
+  /** Source of the text: “etcdctl endpoint status”. */
   readonly name: string;
   readonly text: string;
 }
 
-/** Reads the texts of one topic. */
-export interface Reading {
-  readonly specimens: readonly Specimen[];
-  /** In bytes; above what people bring. */
-  readonly limit: number;
-  /** Whether a line is one of its own, by itself: no line needs another to be recognised. */
+/** Recogniser and analyser of one topic's texts. */
+export interface Grammar {
+  readonly samples: readonly SampleText[];
+  /** Size of the largest accepted text. */
+  readonly maxBytes: number;
+  /**
+   * Tests whether a line belongs to this grammar. Needs no context, since people paste excerpts.
+   */
   recognises(line: Line): boolean;
-  /** Reports the share that is done, from 0 to 1. */
-  read(text: CleanText): Work<number, Answer>;
+  /** Analyses a text. Yields the fraction done, from 0 to 1. */
+  read(text: CleanText): SlicedTask<number, Answer>;
 }
 
 /** Marks the lines that hold the fault which an answer names. */
-export function withCauses(
-  lines: readonly ReadLine[],
+export function markCauses(
+  lines: readonly LineAnnotation[],
   causes: readonly number[],
-): readonly ReadLine[] {
-  const marked = new Set(causes);
+): readonly LineAnnotation[] {
+  const causeLines = new Set(causes);
   return lines.map((line) =>
-    line.how === 'read' && marked.has(line.line) ? { ...line, isCause: true } : line,
+    line.status === 'read' && causeLines.has(line.line) ? { ...line, isCause: true } : line,
   );
 }
 
-/** A text that no reading can take; the message names the cause. */
+/** Error for a text that cannot be analysed. Its message names the cause. */
 export class Unreadable extends Error {
   override readonly name = 'Unreadable';
 }
 
-const megabytes = (bytes: number): string =>
+const formatMegabytes = (bytes: number): string =>
   `${(bytes / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`;
 
-/** Throws `Unreadable` where a text is larger than a reading takes. */
-export function assertSize(bytes: number, { limit }: Pick<Reading, 'limit'>): void {
-  if (bytes <= limit) return;
+/** Throws `Unreadable` if a size exceeds a grammar's limit. */
+export function assertSize(bytes: number, { maxBytes }: Pick<Grammar, 'maxBytes'>): void {
+  if (bytes <= maxBytes) return;
   throw new Unreadable(
-    `The text has ${megabytes(bytes)}, and ${megabytes(limit)} are read at most. The lines around the moment that matters are enough.`,
+    `The text has ${formatMegabytes(bytes)}, and ${formatMegabytes(maxBytes)} are read at most. The lines around the moment that matters are enough.`,
   );
 }
 
-/** Lines that say nothing of any system: prompts with their commands, rules between parts. */
-const IDLE: readonly (readonly [means: string, form: RegExp])[] = [
+/** Lines that are irrelevant to every topic: shell prompts, commands and separators. */
+const IRRELEVANT_LINES: readonly (readonly [means: string, form: RegExp])[] = [
   ['a command', /^(?:\S+@\S+[:~]\S*|[\w.-]+)? ?[$#%❯] (?=\S)/],
   ['a prompt', /^(?:\S+@\S+[:~]\S*|[\w.-]+)? ?[$#%❯]$/],
   ['a rule', /^[-=+_*|─━┌┬┐├┼┤└┴┘\s]{4,}$/],
 ];
 
-/** What a line that no grammar knows is, where it is harmless; else it is unknown. */
-export function otherLine({ number, text }: Line): ReadLine {
-  const [means] = IDLE.find(([, form]) => form.test(text)) ?? [];
-  return { line: number, how: means ? 'idle' : 'unknown', means: means ?? '' };
+/** Annotates a line that the grammar does not recognise, as irrelevant or unknown. */
+export function annotateOtherLine({ number, text }: Line): LineAnnotation {
+  const [meaning] = IRRELEVANT_LINES.find(([, pattern]) => pattern.test(text)) ?? [];
+  return { line: number, status: meaning ? 'idle' : 'unknown', meaning: meaning ?? '' };
 }

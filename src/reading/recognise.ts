@@ -1,31 +1,31 @@
-import type { Reading } from './reading.ts';
+import type { Grammar } from './reading.ts';
 import type { CleanText } from './text.ts';
 
-/** Longer texts are recognised by their beginning. */
-const MOST_LINES = 5_000;
-/** So many times more lines than any other kind has make a text one of a kind. */
-const CLEAR = 4;
+/** Number of leading lines that recognition uses. */
+const MAX_LINES = 5_000;
+/** Factor by which one grammar's matching lines must exceed those of any other. */
+const DOMINANCE_FACTOR = 4;
 
-export interface Recognised<Kind extends string> {
-  /** The kinds that know lines of the text, the one that knows most first. */
+export interface Recognition<Kind extends string> {
+  /** Kinds whose grammar matches some line, by descending number of matches. */
   readonly kinds: readonly Kind[];
-  /** `null` where there is none, or more than one. */
-  readonly clear: Kind | null;
+  /** Kind with a clear majority of the matches; `null` if there is none. */
+  readonly dominantKind: Kind | null;
 }
 
-export function recognise<Kind extends string>(
+export function recogniseKind<Kind extends string>(
   text: CleanText,
-  readings: Readonly<Record<Kind, Reading>>,
-): Recognised<Kind> {
-  const lines = text.lines.filter((line) => line.text !== '').slice(0, MOST_LINES);
-  const found = (Object.keys(readings) as Kind[])
+  grammars: Readonly<Record<Kind, Grammar>>,
+): Recognition<Kind> {
+  const lines = text.lines.filter((line) => line.text !== '').slice(0, MAX_LINES);
+  const candidates = (Object.keys(grammars) as Kind[])
     .map((kind) => ({
       kind,
-      known: lines.filter((line) => readings[kind].recognises(line)).length,
+      matchCount: lines.filter((line) => grammars[kind].recognises(line)).length,
     }))
-    .filter(({ known }) => known > 0)
-    .sort((a, b) => b.known - a.known);
-  const [first, second] = found;
-  const isClear = first && first.known > CLEAR * (second?.known ?? 0);
-  return { kinds: found.map(({ kind }) => kind), clear: isClear ? first.kind : null };
+    .filter(({ matchCount }) => matchCount > 0)
+    .sort((a, b) => b.matchCount - a.matchCount);
+  const [first, second] = candidates;
+  const isClear = first && first.matchCount > DOMINANCE_FACTOR * (second?.matchCount ?? 0);
+  return { kinds: candidates.map(({ kind }) => kind), dominantKind: isClear ? first.kind : null };
 }

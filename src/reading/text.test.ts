@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cleanText, decodeText } from './text.ts';
 
-const textsOf = (text: string) => cleanText(text).lines.map((line) => line.text);
+const cleanLines = (text: string) => cleanText(text).lines.map((line) => line.text);
 
 test('a text reads the same however it was saved', () => {
   const text = 'Stalling writes\nrate 16384';
@@ -15,17 +15,17 @@ test('a text reads the same however it was saved', () => {
     utf16,
     swapped,
   ];
-  for (const bytes of forms) expect(textsOf(decodeText(bytes))).toEqual(text.split('\n'));
+  for (const bytes of forms) expect(cleanLines(decodeText(bytes))).toEqual(text.split('\n'));
 });
 
 test('what mails, chats and editors add is taken away, and named', () => {
   const pasted = '> ```\n> | a\u00a0|\u200b “b” | — |\n>\n> ```';
-  const { lines, cleaned } = cleanText(pasted);
+  const { lines, removedArtefacts } = cleanText(pasted);
   expect(lines).toEqual([
     { number: 2, text: '| a | "b" | - |' },
     { number: 3, text: '' },
   ]);
-  expect(cleaned).toEqual([
+  expect(removedArtefacts).toEqual([
     'invisible characters',
     'special blanks',
     'typographic quotes',
@@ -36,12 +36,12 @@ test('what mails, chats and editors add is taken away, and named', () => {
 });
 
 test('a mark at the start of some lines only is no quotation', () => {
-  expect(textsOf('> cat x\nx')).toEqual(['> cat x', 'x']);
+  expect(cleanLines('> cat x\nx')).toEqual(['> cat x', 'x']);
 });
 
 test('a container’s log is unwrapped line by line', () => {
   const log = '{"log":"a \\"b\\"\\n","stream":"stderr","time":"2026-12-24T06:57:20Z"}';
-  expect(textsOf(`${log}\n{"log":"cut`)).toEqual(['a "b"', '{"log":"cut']);
+  expect(cleanLines(`${log}\n{"log":"cut`)).toEqual(['a "b"', '{"log":"cut']);
 });
 
 test.each([
@@ -53,14 +53,14 @@ test.each([
   ['line numbers', (line: string, i: number) => `     ${i + 9}  ${line}`],
 ])('%s in front of every line are taken away', (name, write) => {
   const log = ['| a | 1 |', '| b | 2 |', '| c | 3 |', '| d | 4 |'];
-  const { lines, cleaned } = cleanText(log.map(write).join('\n'));
+  const { lines, removedArtefacts } = cleanText(log.map(write).join('\n'));
   expect(lines.map(({ text }) => text)).toEqual(log);
-  expect(cleaned).toEqual([name]);
+  expect(removedArtefacts).toEqual([name]);
 });
 
 test('a command above a log has no prefix', () => {
   const log = Array.from({ length: 5 }, (_, i) => `etcd-1  | line ${i}`);
-  expect(textsOf(['$ docker compose logs', ...log].join('\n'))[5]).toBe('line 4');
+  expect(cleanLines(['$ docker compose logs', ...log].join('\n'))[5]).toBe('line 4');
 });
 
 test('a table whose rows begin with a number or a name keeps them', () => {
@@ -70,14 +70,14 @@ test('a table whose rows begin with a number or a name keeps them', () => {
     'infra1 | true\ninfra2 | false',
     '09:41:27 a\n09:41:28 b',
   ]) {
-    expect(textsOf(table)).toEqual(table.split('\n'));
+    expect(cleanLines(table)).toEqual(table.split('\n'));
   }
 });
 
 test('a long text has the lines of its parts, each once', () => {
-  const written = Array.from({ length: 60_000 }, (_, i) => `line ${i}`);
-  const { lines } = cleanText(`${written.join('\n')}\n`);
+  const sourceLines = Array.from({ length: 60_000 }, (_, i) => `line ${i}`);
+  const { lines } = cleanText(`${sourceLines.join('\n')}\n`);
   expect(lines.length).toBe(60_001);
-  expect(lines.slice(0, -1).map(({ text }) => text)).toEqual(written);
+  expect(lines.slice(0, -1).map(({ text }) => text)).toEqual(sourceLines);
   expect(lines.every(({ number }, i) => number === i + 1)).toBe(true);
 });

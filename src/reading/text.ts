@@ -1,25 +1,26 @@
-import { finish, type Work } from '../lab/slices.ts';
-import { prefixOf } from './prefixes.ts';
+import { runToEnd, type SlicedTask } from '../lab/slices.ts';
+import { detectPrefix } from './prefixes.ts';
 
-/** One line of a text that a reader brought, cleaned. */
+/** Cleaned line of a reader's text. */
 export interface Line {
-  /** Its number in the text as it came, from 1. */
+  /** Line number in the original text, from 1. */
   readonly number: number;
   readonly text: string;
 }
 
-/** A text in lines, and what was taken away or replaced for it, in words. */
+/** Cleaned lines of a text, and the names of the artefacts that were removed or replaced. */
 export interface CleanText {
   readonly lines: readonly Line[];
-  readonly cleaned: readonly string[];
+  readonly removedArtefacts: readonly string[];
 }
 
-/** UTF-8, or UTF-16 with or without its mark: half of its bytes are then zero for most texts. */
+/** Decodes UTF-8 or UTF-16. Without a byte order mark UTF-16 is detected by its zero bytes. */
 export function decodeText(bytes: Uint8Array): string {
   const [first, second] = bytes;
   const sample = bytes.subarray(0, 1_000);
-  const zeros = (from: number) => sample.filter((byte, i) => i % 2 === from && byte === 0).length;
-  const isUtf16 = (odd: number) => zeros(odd) > sample.length / 5 && zeros(1 - odd) === 0;
+  const countZeros = (from: number) =>
+    sample.filter((byte, i) => i % 2 === from && byte === 0).length;
+  const isUtf16 = (odd: number) => countZeros(odd) > sample.length / 5 && countZeros(1 - odd) === 0;
   const encoding =
     (first === 0xff && second === 0xfe) || isUtf16(1)
       ? 'utf-16le'
@@ -30,7 +31,7 @@ export function decodeText(bytes: Uint8Array): string {
 }
 
 /** Replacements that change no meaning, each with its name for the reader. */
-const REPLACED: readonly (readonly [name: string, found: RegExp, by: string])[] = [
+const REPLACEMENTS: readonly (readonly [name: string, found: RegExp, by: string])[] = [
   ['invisible characters', /[\u00ad\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g, ''],
   ['special blanks', /[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000]/g, ' '],
   ['typographic quotes', /[\u201c-\u201f\u00ab\u00bb\u2033]/g, '"'],
@@ -40,11 +41,11 @@ const REPLACED: readonly (readonly [name: string, found: RegExp, by: string])[] 
 ];
 
 /** Lines of a container's log, each wrapped into JSON. */
-const WRAPPED = /^\s*\{(?:"(?:stream|time)":"[^"]*",\s*){0,2}"log":"(?:[^"\\]|\\.)*"/;
+const JSON_LOG_LINE = /^\s*\{(?:"(?:stream|time)":"[^"]*",\s*){0,2}"log":"(?:[^"\\]|\\.)*"/;
 const FENCE = /^\s*(?:```|~~~)\w*\s*$/;
 
-function unwrapped(line: string): string {
-  if (!WRAPPED.test(line)) return line;
+function unwrapLogLine(line: string): string {
+  if (!JSON_LOG_LINE.test(line)) return line;
   try {
     return String(JSON.parse(line).log).replace(/\r?\n$/, '');
   } catch {
@@ -52,14 +53,14 @@ function unwrapped(line: string): string {
   }
 }
 
-/** Characters that are cleaned before the page can answer again. */
-const CHUNK = 250_000;
+/** Number of characters cleaned between two yields. */
+const CHUNK_LENGTH = 250_000;
 const LINE_END = /\r\n|[\n\r\u0085\u2028\u2029]/;
 
 /** Parts of a text of about equal length, each of whole lines. */
-function* chunksOf(text: string): Generator<string> {
+function* splitChunks(text: string): Generator<string> {
   for (let from = 0; from < text.length; ) {
-    const end = text.indexOf('\n', from + CHUNK);
+    const end = text.indexOf('\n', from + CHUNK_LENGTH);
     const to = end < 0 ? text.length : end + 1;
     yield text.slice(from, to);
     from = to;
@@ -67,37 +68,36 @@ function* chunksOf(text: string): Generator<string> {
 }
 
 /**
- * Splits a text into lines and takes away what mails, chats, terminals, editors and containers add:
- * one prefix of all lines, Markdown fences, line ends of all systems, special blanks.
- * Reports the share that is done.
+ * Splits a text into lines, and removes what mails, chats, terminals, editors and containers add: a
+ * common prefix, Markdown fences, line ends, special blanks. Yields the fraction done.
  */
-export function* cleaning(text: string): Work<number, CleanText> {
-  const cleaned = new Set<string>();
+export function* cleanTextSliced(text: string): SlicedTask<number, CleanText> {
+  const removedArtefacts = new Set<string>();
   const lines: Line[] = [];
-  let [number, done] = [0, 0];
-  let prefix: ReturnType<typeof prefixOf> | undefined;
-  for (const chunk of chunksOf(text)) {
+  let [number, offset] = [0, 0];
+  let prefix: ReturnType<typeof detectPrefix> | undefined;
+  for (const chunk of splitChunks(text)) {
     let plain = chunk;
-    for (const [name, found, by] of REPLACED) {
-      const replaced = plain.replaceAll(found, by);
-      if (replaced !== plain) cleaned.add(name);
+    for (const [name, pattern, replacement] of REPLACEMENTS) {
+      const replaced = plain.replaceAll(pattern, replacement);
+      if (replaced !== plain) removedArtefacts.add(name);
       plain = replaced;
     }
     const raw = plain.split(LINE_END);
-    prefix = prefix === undefined ? prefixOf(raw) : prefix;
-    done += chunk.length;
+    prefix = prefix === undefined ? detectPrefix(raw) : prefix;
+    offset += chunk.length;
     // The line end that ends a chunk begins no line, unless the text ends there.
-    if (done < text.length) raw.pop();
+    if (offset < text.length) raw.pop();
     for (const original of raw) {
       number += 1;
-      const line = prefix ? original.replace(prefix.form, '') : original;
-      if (FENCE.test(line)) cleaned.add('fences of Markdown');
-      else lines.push({ number, text: unwrapped(line).trimEnd() });
+      const line = prefix ? original.replace(prefix.pattern, '') : original;
+      if (FENCE.test(line)) removedArtefacts.add('fences of Markdown');
+      else lines.push({ number, text: unwrapLogLine(line).trimEnd() });
     }
-    yield done / text.length;
+    yield offset / text.length;
   }
-  if (prefix) cleaned.add(prefix.name);
-  return { lines, cleaned: [...cleaned] };
+  if (prefix) removedArtefacts.add(prefix.name);
+  return { lines, removedArtefacts: [...removedArtefacts] };
 }
 
-export const cleanText = (text: string): CleanText => finish(cleaning(text));
+export const cleanText = (text: string): CleanText => runToEnd(cleanTextSliced(text));

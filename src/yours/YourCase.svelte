@@ -4,9 +4,9 @@ import { pageAddress } from '../player/address.ts';
 import { repeatEarly } from '../player/early.ts';
 import Figure from '../player/Figure.svelte';
 import AnswerView from '../reading/AnswerView.svelte';
-import { Pasted } from '../reading/pasted.svelte.ts';
 import ReadingStatus from '../reading/ReadingStatus.svelte';
 import TextField from '../reading/TextField.svelte';
+import { TextInput } from '../reading/text-input.svelte.ts';
 import type { FoundAnswer } from './find-answer.ts';
 import { KINDS } from './kinds.ts';
 import ShareCase from './ShareCase.svelte';
@@ -23,19 +23,20 @@ let notice = $state('');
 /** The text that stood in the field before, for which the address may be. */
 let before = '';
 
-const pasted = new Pasted<FoundAnswer>({
+const input = new TextInput<FoundAnswer>({
   name: 'your case',
-  read: async (text, options) => (await import('./find-answer.ts')).findAnswer(text, as(), options),
-  limit: async () => (await import('../readings.ts')).largestLimit(),
+  analyze: async (text, options) =>
+    (await import('./find-answer.ts')).findAnswer(text, as(), options),
+  getMaxBytes: async () => (await import('../readings.ts')).getMaxTextBytes(),
 });
-const as = (): string | null => (chosen?.text === pasted.text ? chosen.as : null);
-const found = $derived(pasted.result);
+const as = (): string | null => (chosen?.text === input.text ? chosen.as : null);
+const found = $derived(input.result);
 const answered = $derived(found?.answered ?? null);
 const isOpen = $derived(!answered || isEditing);
 
 function choose(kind: string): void {
-  chosen = { text: pasted.text, as: kind };
-  pasted.read();
+  chosen = { text: input.text, as: kind };
+  input.analyze();
 }
 
 async function edit(): Promise<void> {
@@ -47,7 +48,7 @@ async function edit(): Promise<void> {
 /** A text that is pasted beside an answer takes its place. */
 function onpaste(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text') ?? '';
-  if (!isOpen && text.trim() !== '') pasted.take(text);
+  if (!isOpen && text.trim() !== '') input.setText(text);
 }
 
 async function openLinked(): Promise<void> {
@@ -58,7 +59,7 @@ async function openLinked(): Promise<void> {
     if (!found) return;
     if (found.as) chosen = { text: found.text, as: found.as };
     before = found.text;
-    pasted.take(found.text);
+    input.setText(found.text);
   } catch (error) {
     notice = (error as Error).message;
   }
@@ -66,7 +67,7 @@ async function openLinked(): Promise<void> {
 
 /** The address holds a text only as long as it stands in the field. */
 $effect(() => {
-  const { text } = pasted;
+  const { text } = input;
   const isOther = before !== '' && text !== before;
   before = text;
   if (isOther && location.hash.includes('text=')) history.replaceState(null, '', location.pathname);
@@ -89,7 +90,7 @@ onMount(async () => {
   ondropcapture={(event) => {
     event.preventDefault();
     event.stopPropagation();
-    pasted.open(event.dataTransfer?.files[0]);
+    input.openFile(event.dataTransfer?.files[0]);
   }}
 >
   {#if answered}
@@ -100,18 +101,18 @@ onMount(async () => {
         {#each KINDS.filter((kind) => kind !== answered.kind) as { id, title } (id)}<option value={id}>{title}</option>{/each}
       </select>
       <button type="button" class="end" onclick={edit}>{isEditing ? 'Hide the text' : 'Change the text'}</button>
-      <ShareCase text={pasted.text} as={as()} figure={answered.figure} />
+      <ShareCase text={input.text} as={as()} figure={answered.figure} />
     </div>
   {/if}
   <h1 class:visually-hidden={answered}>What happened to you?</h1>
   {#if isOpen}
     {#if !answered}<p>Paste what your system printed, and see what it did. The text stays in this browser.</p>{/if}
     <div class="field">
-      <TextField bind:this={field} {pasted} label="What your system printed" placeholder="Paste it here, or drop a file" rows={4} />
+      <TextField bind:this={field} {input} label="What your system printed" placeholder="Paste it here, or drop a file" rows={4} />
     </div>
   {/if}
-  {#if notice && pasted.isEmpty}<p class="failure" role="alert">{notice}</p>{/if}
-  <ReadingStatus {pasted} />
+  {#if notice && input.isEmpty}<p class="failure" role="alert">{notice}</p>{/if}
+  <ReadingStatus {input} />
 
   {#if answered}
     {@const { kind, text, answer, figure } = answered}
@@ -132,7 +133,7 @@ onMount(async () => {
     <h2>This is nothing I know.</h2>
     <p>So nothing was judged.</p>
   {/if}
-  {#if !answered}<Specimens take={(text) => pasted.take(text)} />{/if}
+  {#if !answered}<Specimens take={(text) => input.setText(text)} />{/if}
 </div>
 
 <style>

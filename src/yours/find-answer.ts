@@ -1,11 +1,11 @@
 import { findSpec } from '../components/figure-registry.ts';
-import { remade } from '../lab/engine.ts';
-import type { WorkOptions } from '../lab/slices.ts';
+import { withCustomConfig } from '../lab/engine.ts';
+import type { TaskOptions } from '../lab/slices.ts';
 import { Player } from '../player/player.svelte.ts';
 import type { FigureSpec } from '../player/stage.ts';
-import type { ReadText } from '../reading/read-text.ts';
+import type { TextAnalysis } from '../reading/read-text.ts';
 import type { Answer } from '../reading/reading.ts';
-import { readAny } from '../readings.ts';
+import { readAnyText } from '../readings.ts';
 import { KINDS, type Kind } from './kinds.ts';
 
 /** A figure that shows a case, without the controls that its own page has. */
@@ -15,7 +15,7 @@ export interface CaseFigure {
   readonly player: Player;
 }
 
-export interface CaseAnswer extends ReadText {
+export interface CaseAnswer extends TextAnalysis {
   readonly kind: Kind;
   readonly figure: CaseFigure | null;
 }
@@ -29,23 +29,26 @@ export interface FoundAnswer {
 
 const kindOf = (wanted: string): Kind => KINDS.find(({ id }) => id === wanted)!;
 
-async function figureOf(kind: Kind, { shows }: Answer): Promise<CaseFigure | null> {
-  if (!shows) return null;
+async function figureOf(kind: Kind, { visualization }: Answer): Promise<CaseFigure | null> {
+  if (!visualization) return null;
   const { controls: _, ...spec } = await findSpec(kind.id, kind.figure);
-  const scenario = spec.scenarios.find(({ id }) => id === shows.scenario);
+  const scenario = spec.scenarios.find(({ id }) => id === visualization.scenario);
   if (!scenario) return null;
-  const player = new Player({ scenario: remade(scenario, shows.config), frame: shows.frame });
+  const player = new Player({
+    scenario: withCustomConfig(scenario, visualization.config),
+    frame: visualization.frame,
+  });
   return { name: kind.figure, spec, player };
 }
 
 export async function findAnswer(
   text: string,
   as: string | null,
-  options: WorkOptions<number>,
+  options: TaskOptions<number>,
 ): Promise<FoundAnswer> {
-  const { kinds, read } = await readAny(text, as, options);
-  if (!read) return { kinds: kinds.map(kindOf), answered: null };
-  const kind = kindOf(read.kind);
-  const answered = { ...read, kind, figure: await figureOf(kind, read.answer) };
+  const { kinds, analysis } = await readAnyText(text, as, options);
+  if (!analysis) return { kinds: kinds.map(kindOf), answered: null };
+  const kind = kindOf(analysis.kind);
+  const answered = { ...analysis, kind, figure: await figureOf(kind, analysis.answer) };
   return { kinds: kinds.map(kindOf), answered };
 }

@@ -1,5 +1,5 @@
 import { MAX_RUN_TEXT } from '../lab/link.ts';
-import { pack, unpack } from '../lab/packed-text.ts';
+import { packText, unpackText } from '../lab/packed-text.ts';
 import { pageAddress } from '../player/address.ts';
 
 /** In bytes: a deflated text may grow to many times its size. */
@@ -14,7 +14,7 @@ export interface LinkedText {
 /** After `#`, so that no server gets it. */
 export function linkTo({ text, as }: LinkedText): URL {
   const address = pageAddress();
-  address.hash = new URLSearchParams({ ...(as && { as }), text: pack(text) }).toString();
+  address.hash = new URLSearchParams({ ...(as && { as }), text: packText(text) }).toString();
   return address;
 }
 
@@ -27,7 +27,7 @@ export function linkedText(): LinkedText | null {
   const packed = parameters.get('text');
   if (packed === null) return null;
   try {
-    return { text: unpack(packed, MOST), as: parameters.get('as') };
+    return { text: unpackText(packed, MOST), as: parameters.get('as') };
   } catch {
     throw new Error('The text in this link is damaged or cut short.');
   }

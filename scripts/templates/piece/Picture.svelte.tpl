@@ -1,13 +1,13 @@
 <script lang="ts">
 import Machine from '../../drawing/Machine.svelte';
 import Packet from '../../drawing/Packet.svelte';
+import SharedElement from '../../drawing/SharedElement.svelte';
 import Stage from '../../drawing/Stage.svelte';
-import Thing from '../../drawing/Thing.svelte';
 import type { StageProps } from '../../player/stage.ts';
 import Choices from '../Choices.svelte';
 import type { State } from './piece.ts';
 
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const state = $derived(frame.state as State);
 const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
 </script>
@@ -19,9 +19,9 @@ const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
         <Machine width={52}><text class="label" y="6" text-anchor="middle">{count}</text></Machine>
       </svg>
     {/each}
-    <Thing name="token" x={at(state.holder)} y={142}><Packet text="token" /></Thing>
+    <SharedElement name="token" x={at(state.holder)} y={142}><Packet text="token" /></SharedElement>
   {/snippet}
   {#snippet panel()}
-    <Choices {scenario} {play} />
+    <Choices {scenario} play={controller} />
   {/snippet}
 </Stage>

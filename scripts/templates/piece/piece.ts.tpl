@@ -1,5 +1,5 @@
-import { scripted } from '../../lab/engine.ts';
-import { engineTables } from '../../lab/engine-tables.ts';
+import { createScriptedCourse } from '../../lab/engine.ts';
+import { createEngineTables } from '../../lab/engine-tables.ts';
 import { after, piece } from '../piece.ts';
 
 /** A token that travels round a ring of machines: the example to replace by your own. */
@@ -14,7 +14,7 @@ export interface State extends Config {
 }
 type Event = { readonly kind: 'passed' | 'wrote' };
 
-const { engine } = engineTables<Config, State, Event>();
+const { engine } = createEngineTables<Config, State, Event>();
 const nameOf = (machine: number): string => String.fromCharCode(65 + machine);
 
 export const ringEngine = engine({
@@ -41,7 +41,7 @@ export const ringEngine = engine({
     },
   },
   events: { wrote: { mark: ['a write', 'fresh'] } },
-  grains: { step: 'Step' },
+  stepSizes: { step: 'Step' },
   caption({ holder, writes, machines }, [event]) {
     if (event?.kind === 'wrote') return `${nameOf(holder)} writes: ${writes[holder]} so far.`;
     if (event) return `${nameOf(holder)} has the token, and may write.`;
@@ -61,7 +61,7 @@ export const __name__ = piece({
   runs: {
     '__id__': {
       config: { machines: 3 },
-      course: scripted([
+      course: createScriptedCourse([
         { type: 'write' },
         { type: 'pass' },
         { type: 'write' },
@@ -69,7 +69,11 @@ export const __name__ = piece({
         { type: 'write' },
       ]),
       labels: { first: after(1), end: after(5) },
-      opening: { from: 0, says: 'A has the token. What does it do first?', press: 'Play it' },
+      opening: {
+        from: 0,
+        prompt: 'A has the token. What does it do first?',
+        buttonLabel: 'Play it',
+      },
       poster: 'end',
     },
   },

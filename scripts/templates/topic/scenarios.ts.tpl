@@ -1,14 +1,14 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { course, engine } from './engine/engine.ts';
 
-const uneven = scenario(engine, {
+const uneven = defineScenario(engine, {
   id: 'uneven',
   title: 'Uneven speeds',
   summary: 'A producer and a consumer, each at its own uneven speed, share a small buffer.',
   config: { capacity: 4, items: 12 },
   seed: 3,
   course,
-  limit: 40,
+  maxFrames: 40,
   labels: {
     'first-put': ({ events }) => events.some((e) => e.kind === 'put'),
     'first-taken': ({ events }) => events.some((e) => e.kind === 'taken'),

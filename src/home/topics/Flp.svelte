@@ -3,9 +3,9 @@ import Machine from '../../drawing/Machine.svelte';
 
 /** Two machines that lean to different values, and one that does not answer. */
 const machines = [
-  { x: 50, says: '0', look: [0.8, 0] },
-  { x: 104, says: '?', silent: true },
-  { x: 158, says: '1', look: [-0.8, 0] },
+  { x: 50, says: '0', gaze: [0.8, 0] },
+  { x: 104, says: '?', isSilent: true },
+  { x: 158, says: '1', gaze: [-0.8, 0] },
 ] as const;
 </script>
 

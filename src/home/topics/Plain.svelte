@@ -6,8 +6,8 @@ import Machine from '../../drawing/Machine.svelte';
 
 <svg viewBox="0 5 208 109" aria-hidden="true">
   <path d="M78 60h52" />
-  <g transform="translate(56 58)"><Machine width={44} look={[0.8, 0]} /></g>
-  <g transform="translate(152 58)"><Machine width={44} look={[-0.8, 0]} /></g>
+  <g transform="translate(56 58)"><Machine width={44} gaze={[0.8, 0]} /></g>
+  <g transform="translate(152 58)"><Machine width={44} gaze={[-0.8, 0]} /></g>
 </svg>
 
 <style>

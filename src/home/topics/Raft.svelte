@@ -15,7 +15,7 @@ const machines = [
   <path d="M24 94v8h160v-8" />
   {#each machines as { x, look, tone } (x)}
     <g transform="translate({x} 63)">
-      <Machine width={33} look={[look, 0]} leads={x === 24} />
+      <Machine width={33} gaze={[look, 0]} isLeader={x === 24} />
       {#if tone}<rect class={tone} x="-12" y="11" width="24" height="11" rx={tone === 'blue' ? 5.5 : 1} />{/if}
     </g>
   {/each}

@@ -1,5 +1,6 @@
-/** What `insert` says instead of a new state's number. */
-export const SEEN = -1;
+/** Result of `insert` for a state that is already in the set. */
+export const DUPLICATE = -1;
+/** Result of `insert` for a new state that exceeds a limit. */
 export const FULL = -2;
 
 export interface SetLimits {
@@ -8,11 +9,11 @@ export interface SetLimits {
 }
 
 const CHUNK_BITS = 15;
-const CHUNK = 2 ** CHUNK_BITS;
+const CHUNK_SIZE = 2 ** CHUNK_BITS;
 const SEGMENT_BITS = 8;
 const FIRST_SLOTS = 16;
 /** An entry is the state's hash, and its number plus one; zero is an empty slot. */
-const ENTRY = 2;
+const ENTRY_WORDS = 2;
 
 /**
  * A set of states of a few 32-bit words each, numbered in the order they came, each
@@ -21,116 +22,119 @@ const ENTRY = 2;
  * so that no insertion takes long, however many there are.
  */
 export class StateSet {
-  /** How many states there are. */
   size = 0;
   /** Bytes of all arrays. */
   bytes = 0;
-  /** Table entries moved by growing, ever: work that does not show in `size`. */
-  moved = 0;
+  /** Total of table entries moved by growth: work that `size` does not show. */
+  rehashCount = 0;
 
-  readonly words: number;
+  readonly wordCount: number;
   readonly #limits: SetLimits;
   readonly #chunks: Int32Array[] = [];
   readonly #parents: Int32Array[] = [];
   readonly #segments: Int32Array[] = [];
-  readonly #filled = new Int32Array(2 ** SEGMENT_BITS);
+  readonly #segmentSizes = new Int32Array(2 ** SEGMENT_BITS);
 
-  constructor(words: number, limits: SetLimits) {
-    this.words = words;
+  constructor(wordCount: number, limits: SetLimits) {
+    this.wordCount = wordCount;
     this.#limits = limits;
-    for (let i = 0; i < 2 ** SEGMENT_BITS; i += 1) this.#segments.push(this.#slots(FIRST_SLOTS));
+    for (let i = 0; i < 2 ** SEGMENT_BITS; i += 1)
+      this.#segments.push(this.#allocateTable(FIRST_SLOTS));
   }
 
   /**
-   * Adds the state in `key`, reached from the state numbered `parent`. Returns its new
-   * number; `SEEN` if it is there already; `FULL` if it is not and a limit keeps it out.
+   * Adds the state in `key`, reached from the state numbered `parent`. Returns its new number,
+   * `DUPLICATE` or `FULL`.
    */
   insert(key: Int32Array, parent: number): number {
-    const { words } = this;
-    const hash = hashOf(key, words);
+    const { wordCount } = this;
+    const hash = hashKey(key, wordCount);
     const segment = hash >>> (32 - SEGMENT_BITS);
     const table = this.#segments[segment]!;
-    const mask = table.length / ENTRY - 1;
+    const mask = table.length / ENTRY_WORDS - 1;
     let slot = hash & mask;
     for (;;) {
-      const number = table[slot * ENTRY + 1]! - 1;
+      const number = table[slot * ENTRY_WORDS + 1]! - 1;
       if (number < 0) break;
-      if (table[slot * ENTRY] === hash) {
+      if (table[slot * ENTRY_WORDS] === hash) {
         const chunk = this.#chunks[number >>> CHUNK_BITS]!;
-        const at = (number & (CHUNK - 1)) * words;
-        let same = 0;
-        while (same < words && chunk[at + same] === key[same]) same += 1;
-        if (same === words) return SEEN;
+        const at = (number & (CHUNK_SIZE - 1)) * wordCount;
+        let equalWords = 0;
+        while (equalWords < wordCount && chunk[at + equalWords] === key[equalWords])
+          equalWords += 1;
+        if (equalWords === wordCount) return DUPLICATE;
       }
       slot = (slot + 1) & mask;
     }
     const number = this.size;
-    if (number >= this.#limits.maxStates || !this.#roomFor(number)) return FULL;
+    if (number >= this.#limits.maxStates || !this.#ensureCapacity(number)) return FULL;
     const chunk = this.#chunks[number >>> CHUNK_BITS]!;
-    const at = (number & (CHUNK - 1)) * words;
-    for (let w = 0; w < words; w += 1) chunk[at + w] = key[w]!;
-    this.#parents[number >>> CHUNK_BITS]![number & (CHUNK - 1)] = parent;
-    table[slot * ENTRY] = hash;
-    table[slot * ENTRY + 1] = number + 1;
+    const at = (number & (CHUNK_SIZE - 1)) * wordCount;
+    for (let w = 0; w < wordCount; w += 1) chunk[at + w] = key[w]!;
+    this.#parents[number >>> CHUNK_BITS]![number & (CHUNK_SIZE - 1)] = parent;
+    table[slot * ENTRY_WORDS] = hash;
+    table[slot * ENTRY_WORDS + 1] = number + 1;
     this.size = number + 1;
-    const filled = this.#filled[segment]! + 1;
-    this.#filled[segment] = filled;
+    const filled = this.#segmentSizes[segment]! + 1;
+    this.#segmentSizes[segment] = filled;
     if (filled * 10 > (mask + 1) * 7) this.#grow(segment);
     return number;
   }
 
-  /** The array that holds a state; it begins at `offsetOf`. */
-  chunkOf(number: number): Int32Array {
+  /** Returns the array that holds a state, from `getOffset` on. */
+  getChunk(number: number): Int32Array {
     return this.#chunks[number >>> CHUNK_BITS]!;
   }
 
-  offsetOf(number: number): number {
-    return (number & (CHUNK - 1)) * this.words;
+  getOffset(number: number): number {
+    return (number & (CHUNK_SIZE - 1)) * this.wordCount;
   }
 
-  /** The state it was first reached from; -1 for the first of all. */
-  parentOf(number: number): number {
-    return this.#parents[number >>> CHUNK_BITS]![number & (CHUNK - 1)]!;
+  /**
+   * Returns the number of the state from which a state was first reached; -1 for the initial one.
+   */
+  getParent(number: number): number {
+    return this.#parents[number >>> CHUNK_BITS]![number & (CHUNK_SIZE - 1)]!;
   }
 
-  #roomFor(number: number): boolean {
+  #ensureCapacity(number: number): boolean {
     if (this.bytes > this.#limits.maxBytes) return false;
     if (number >>> CHUNK_BITS < this.#chunks.length) return true;
-    const more = CHUNK * (this.words + 1) * Int32Array.BYTES_PER_ELEMENT;
-    if (this.#chunks.length > 0 && this.bytes + more > this.#limits.maxBytes) return false;
-    this.#chunks.push(new Int32Array(CHUNK * this.words));
-    this.#parents.push(new Int32Array(CHUNK));
-    this.bytes += more;
+    const chunkBytes = CHUNK_SIZE * (this.wordCount + 1) * Int32Array.BYTES_PER_ELEMENT;
+    if (this.#chunks.length > 0 && this.bytes + chunkBytes > this.#limits.maxBytes) return false;
+    this.#chunks.push(new Int32Array(CHUNK_SIZE * this.wordCount));
+    this.#parents.push(new Int32Array(CHUNK_SIZE));
+    this.bytes += chunkBytes;
     return true;
   }
 
-  #slots(count: number): Int32Array {
-    const table = new Int32Array(count * ENTRY);
+  #allocateTable(count: number): Int32Array {
+    const table = new Int32Array(count * ENTRY_WORDS);
     this.bytes += table.byteLength;
     return table;
   }
 
   #grow(segment: number): void {
     const old = this.#segments[segment]!;
-    const wide = this.#slots((old.length / ENTRY) * 2);
+    const larger = this.#allocateTable((old.length / ENTRY_WORDS) * 2);
     this.bytes -= old.byteLength;
-    const mask = wide.length / ENTRY - 1;
-    for (let i = 0; i < old.length; i += ENTRY) {
+    const mask = larger.length / ENTRY_WORDS - 1;
+    for (let i = 0; i < old.length; i += ENTRY_WORDS) {
       if (old[i + 1] === 0) continue;
       let slot = old[i]! & mask;
-      while (wide[slot * ENTRY + 1] !== 0) slot = (slot + 1) & mask;
-      wide[slot * ENTRY] = old[i]!;
-      wide[slot * ENTRY + 1] = old[i + 1]!;
+      while (larger[slot * ENTRY_WORDS + 1] !== 0) slot = (slot + 1) & mask;
+      larger[slot * ENTRY_WORDS] = old[i]!;
+      larger[slot * ENTRY_WORDS + 1] = old[i + 1]!;
     }
-    this.#segments[segment] = wide;
-    this.moved += old.length / ENTRY;
+    this.#segments[segment] = larger;
+    this.rehashCount += old.length / ENTRY_WORDS;
   }
 }
 
 /** Mixes every bit into every other, after MurmurHash3's finalizer. */
-function hashOf(key: Int32Array, words: number): number {
+function hashKey(key: Int32Array, wordCount: number): number {
   let hash = 0x2f0b_4c47;
-  for (let w = 0; w < words; w += 1) {
+  for (let w = 0; w < wordCount; w += 1) {
     hash = Math.imul(hash ^ key[w]!, 0x85eb_ca6b);
     hash ^= hash >>> 15;
   }

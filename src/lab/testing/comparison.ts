@@ -3,19 +3,22 @@ import { expect } from 'vitest';
 import type { Comparison } from '../comparison.ts';
 import { THOROUGH } from './thorough.ts';
 
-/** A comparison as it is kept: an answer a line, so that a change can be read. */
-export function written({ answers, ...rest }: Comparison): string {
+/** Serialises a comparison with one case a line, for readable diffs. */
+export function serializeComparison({ answers, ...rest }: Comparison): string {
   const head = JSON.stringify({ ...rest, answers: [] }, null, 2).slice(0, -'[]\n}'.length);
   const lines = answers.map((answer) => `\n    ${JSON.stringify(answer)}`);
   return `${head}[${lines.join(',')}\n  ]\n}\n`;
 }
 
 /**
- * Holds a comparison of random runs to its file, given by an absolute path: whole after all runs,
- * and by its first answers where only some have been played.
+ * Checks a comparison of random runs against its file (an absolute path): entirely in a thorough
+ * run, otherwise without the counts.
  */
 export async function expectRecorded(comparison: Comparison, file: string): Promise<void> {
-  if (THOROUGH) return expect(written(comparison)).toMatchFileSnapshot(file);
-  const { against, answers } = comparison;
-  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({ against, answers });
+  if (THOROUGH) return expect(serializeComparison(comparison)).toMatchFileSnapshot(file);
+  const { referenceSystem, answers } = comparison;
+  expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject({
+    referenceSystem,
+    answers,
+  });
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 
-/** Where real stores are made: in memory if possible, since they wait for the disk at each table. */
+/** Directory for real stores in tests: in memory if possible, since they sync each table. */
 export const FAST_FOLDER = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();

@@ -4,9 +4,9 @@ import { defineEngine, type Scenario } from '../engine.ts';
 import { drawInt, type RandomState, seedRandom } from '../random.ts';
 
 /**
- * A small engine with known answers, for the core's own tests: two jugs of 3
- * and 5 units, and nobody wants exactly 4 in the large one. It is the puzzle of
- * the TLA+ tutorial, for which TLC reports 97 states generated and 16 distinct.
+ * State of the test engine for the core: the contents of two jugs of 3 and 5 units. Its invariant
+ * forbids 4 units in the large one. For this puzzle of the TLA+ tutorial TLC reports 97 states
+ * generated and 16 distinct.
  */
 export interface Jugs {
   readonly small: number;
@@ -41,7 +41,7 @@ export const jugsEngine = defineEngine<{ forbidden: number | null }, Jugs, JugAc
   actions: jugActions,
   init: (_, seed) => ({ small: 0, large: 0, random: seedRandom(seed) }),
   enabled: () => ACTIONS,
-  explain: (_, action) =>
+  refusalReason: (_, action) =>
     SIZE[action.jug] === undefined ? `There is no ${action.jug} jug.` : null,
   step(state, action) {
     const moved = move(state, action);
@@ -50,16 +50,16 @@ export const jugsEngine = defineEngine<{ forbidden: number | null }, Jugs, JugAc
   caption: (state) => `The small jug holds ${state.small}, the large one ${state.large}.`,
   describe: (_, action) => `${action.do} the ${action.jug} jug`,
   invariants: { 'not four': (state) => (state.large === 4 ? 'The large jug holds 4.' : null) },
-  ticks: [{ id: 'pour', label: 'pour', tone: 'active' }],
-  tick: (events) => (events.some((e) => e.kind === 'pour') ? 'pour' : null),
-  grains: [
+  markKinds: [{ id: 'pour', label: 'pour', tone: 'active' }],
+  markKind: (events) => (events.some((e) => e.kind === 'pour') ? 'pour' : null),
+  stepSizes: [
     { id: 'move', label: 'Move' },
     { id: 'pour', label: 'Pour' },
   ],
-  grain: (events) => (events.some((e) => e.kind === 'pour') ? 1 : 0),
+  stepSize: (events) => (events.some((e) => e.kind === 'pour') ? 1 : 0),
 });
 
-/** Draws each move at random, so that the seed matters. */
+/** Scenario with random moves, so that the seed matters. */
 export const jugsScenario: Scenario<{ forbidden: number | null }, Jugs, JugAction, JugEvent> = {
   id: 'random-walk',
   title: 'A random walk',
@@ -75,7 +75,7 @@ export const jugsScenario: Scenario<{ forbidden: number | null }, Jugs, JugActio
   config: { forbidden: null },
   seed: 7,
   course: (state) => ACTIONS[drawInt(state.random, 0, 5)[0]]!,
-  limit: 40,
+  maxFrames: 40,
   labels: { 'first-pour': (frame) => frame.events.some((e) => e.kind === 'pour') },
   figures: ['Jugs'],
   poster: 0,

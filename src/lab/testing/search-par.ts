@@ -1,18 +1,18 @@
-import { type AnyChallenge, assertWon, standingOf } from '../challenge.ts';
-import { finish } from '../slices.ts';
-import { mainRun, unfold } from '../timeline.ts';
+import { type AnyChallenge, assertWon, getGameStatus } from '../challenge.ts';
+import { runToEnd } from '../slices.ts';
+import { computeFrames, createMainRun } from '../timeline.ts';
 
-/** The fewest moves that win: searched for, and then played by the challenge's own rules. */
+/** Solves a challenge, verifies the solution by its rules, and returns the number of moves. */
 export async function searchPar(challenge: AnyChallenge): Promise<number> {
   const { scenario } = challenge;
-  const run = mainRun(scenario);
-  const solve = await challenge.solver();
-  const actions = finish(solve(unfold(scenario, run)[0]!.state));
+  const run = createMainRun(scenario);
+  const solve = await challenge.loadSolver();
+  const actions = runToEnd(solve(computeFrames(scenario, run)[0]!.state));
   if (!actions) throw new Error(`${challenge.id} cannot be won.`);
-  const frames = unfold(scenario, {
+  const frames = computeFrames(scenario, {
     ...run,
     deviations: actions.map((action, at) => ({ at, action })),
   });
   assertWon(challenge, frames);
-  return standingOf(challenge, frames).moves;
+  return getGameStatus(challenge, frames).moves;
 }

@@ -1,11 +1,11 @@
-/** `npm run test:thorough` searches the largest boards and plays every random run. */
+/** Whether tests run the largest searches and all cases, as in `npm run test:thorough`. */
 export const THOROUGH = process.env.THOROUGH === '1';
 
-/** How many random runs a test plays: a tenth of all, the first ones, where nobody asks for more. */
-export const runsOf = (all: number): number => (THOROUGH ? all : Math.ceil(all / 10));
+/** Returns the number of random runs to play: all in a thorough run, otherwise a tenth. */
+export const scaleRuns = (all: number): number => (THOROUGH ? all : Math.ceil(all / 10));
 
-/** Cases that take many seconds and say little that smaller ones do not. */
-export const inDepth = <Case>(...cases: readonly Case[]): readonly Case[] =>
+/** Returns slow cases in a thorough run, otherwise none. */
+export const thoroughOnly = <Case>(...cases: readonly Case[]): readonly Case[] =>
   THOROUGH ? cases : [];
 
 /** First and last of cases that exercise the same code with other data; all in a thorough run. */

@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
 import { findFigure } from '../../components/figure-registry.ts';
 import { loadMainTimeline } from '../../components/main-timeline.ts';
-import type { StagePlay } from '../../player/stage.ts';
+import type { StageController } from '../../player/stage.ts';
 
 /**
  * A response of type `rich`, as https://oembed.com §2.3.4 has it. It is a file, so it cannot
@@ -44,14 +44,14 @@ const A_DAY = 86_400;
 const SHEET = /class="sheet[^>]*height: ?([\d.]+)px/;
 
 /** A picture that can be played in is larger, and it can be in a frame. */
-const PLAY: StagePlay = {
+const PLAY: StageController = {
   act: () => {},
-  refused: null,
-  selected: {},
+  refusedAction: null,
+  selection: {},
   select: () => {},
   open: async () => {},
-  run: () => {},
-  show: () => {},
+  playToEnd: () => {},
+  goToFrame: () => {},
 };
 
 /** Text as an attribute's value between double quotes. */
@@ -86,12 +86,12 @@ function measured(topic: string, figure: string, id: string) {
 
 /** Pixels that a figure takes at full width: it is drawn once, and the picture measured. */
 function heightOf({ topic, spec, scenario, frames }: Drawn): number {
-  const props = { frame: frames[0]!, frames, scenario, play: PLAY };
+  const props = { frame: frames[0]!, frames, scenario, controller: PLAY };
   const { body } = render(spec.stage, { props });
   const [, height] = SHEET.exec(body) ?? [];
   if (!height) throw new Error(`${topic}/${scenario.id}: its figure says no height.`);
   const controls = spec.controls ? CONTROLS : 0;
-  return Math.ceil(Number(height)) + FURNITURE + controls + (spec.panel ?? 0);
+  return Math.ceil(Number(height)) + FURNITURE + controls + (spec.panelHeight ?? 0);
 }
 
 export async function oembedOf(wanted: Wanted): Promise<OEmbed> {

@@ -7,7 +7,7 @@ import Choices from '../Choices.svelte';
 import { chosenIn, type FastAction, type FastState, NONE } from './piece.ts';
 
 /** The members’ votes in each ballot, with what can reach them next. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const { engine } = $derived(scenario);
 const state = $derived(frame.state as FastState);
 const legal = $derived(engine.enabled(state) as readonly FastAction[]);
@@ -36,10 +36,10 @@ function cellAt(member: number, ballot: number): Cell {
     tone: chosen.includes(`${ballot},${vote}`) ? 'chosen' : promised > ballot ? 'closed' : 'plain',
     choices: actionsAt(member, ballot).map((action) => ({
       action,
-      says: engine.describe(state, action),
-      draws: 'value' in action ? colourOf(action.value) : action.type,
+      label: engine.describe(state, action),
+      symbol: 'value' in action ? colourOf(action.value) : action.type,
     })),
-    otherwise: { type: 'vote', ballot, member, value: 0 },
+    fallbackAction: { type: 'vote', ballot, member, value: 0 },
   };
 }
 </script>
@@ -49,18 +49,18 @@ function cellAt(member: number, ballot: number): Cell {
   columns={state.asked.map((_, ballot) => ({ title: String(ballot), note: ballot === 0 ? 'fast' : `${memberName(leaderOf(ballot))} leads` }))}
   rows={state.members.map((_, member) => ({
     name: memberName(member),
-    leads: leading > 0 && leaderOf(leading) === member,
+    isLeader: leading > 0 && leaderOf(leading) === member,
     cells: state.asked.map((__, ballot) => cellAt(member, ballot)),
   }))}
-  choose={play?.act}
+  onchoose={controller?.act}
 >
   {#snippet panel()}
-    <Choices {scenario} {play} />
-    {#if play}
+    <Choices {scenario} {controller} />
+    {#if controller}
       <p>
         A client proposes
         {#each state.sent as _, value (value)}
-          <button type="button" onclick={() => play.act({ type: 'client', value })}>{valueName(value)}</button>{' '}
+          <button type="button" onclick={() => controller.act({ type: 'client', value })}>{valueName(value)}</button>{' '}
         {/each}
       </p>
     {/if}

@@ -1,7 +1,7 @@
 import { cross, range } from 'd3-array';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { exploreAll } from '../../lab/explore.ts';
-import { inDepth } from '../../lab/testing/thorough.ts';
+import { thoroughOnly } from '../../lab/testing/thorough.ts';
 import {
   chosenIn,
   type FastAction,
@@ -31,7 +31,7 @@ const after = (config: FastConfig, actions: readonly FastAction[]): FastState =>
     fastEngine.init(config, 0),
   );
 const proposable = (state: FastState) =>
-  [GREEN, BLUE].filter((value) => fastEngine.explain(state, propose(value)) === null);
+  [GREEN, BLUE].filter((value) => fastEngine.refusalReason(state, propose(value)) === null);
 
 describe('after a collision the leader may propose', () => {
   test.each([
@@ -45,9 +45,9 @@ describe('after a collision the leader may propose', () => {
   });
 });
 
-const identify = ({ config: _, ...rest }: FastState) => JSON.stringify(rest);
+const stateKey = ({ config: _, ...rest }: FastState) => JSON.stringify(rest);
 const search = (change: Partial<FastConfig>, engine = fastEngine) =>
-  exploreAll(engine, { ...FOUR, ...change }, 0, { identify });
+  exploreAll(engine, { ...FOUR, ...change }, 0, { stateKey });
 
 /**
  * The paper’s condition O4, word for word: there is a fast quorum of which all members that were
@@ -67,8 +67,8 @@ describe('in every state', () => {
   const states = new Map<string, FastState>();
   beforeAll(() => {
     exploreAll(fastEngine, FOUR, 0, {
-      identify(state) {
-        const id = identify(state);
+      stateKey(state) {
+        const id = stateKey(state);
         states.set(id, state);
         return id;
       },
@@ -105,7 +105,7 @@ describe('in every state', () => {
       const [values] = [reported.length === 1 ? reported : possible, free].filter(
         (each) => each.length > 0,
       );
-      expect(proposable(state), identify(state)).toEqual(values ?? []);
+      expect(proposable(state), stateKey(state)).toEqual(values ?? []);
     }
   });
 });
@@ -114,7 +114,7 @@ describe('in every state', () => {
 const meet = (members: number, fastQuorum: number, quorum: number) =>
   2 * fastQuorum + quorum > 2 * members;
 
-test.each([3, ...inDepth(4)])(
+test.each([3, ...thoroughOnly(4)])(
   'with %i members two colours win exactly where two fast quorums and a classic one need not meet',
   (members) => {
     for (const [fastQuorum, quorum] of cross(range(1, members + 1), range(1, members + 1))) {
@@ -130,7 +130,7 @@ describe('two colours win, in the fewest moves,', () => {
   test.each<[string, Partial<FastConfig>, number]>([
     ['with fast quorums of two in four', { fastQuorum: 2 }, 7],
     ['with majorities of three', { members: 3, fastQuorum: 2, quorum: 2 }, 12],
-    ...inDepth<[string, Partial<FastConfig>, number]>(
+    ...thoroughOnly<[string, Partial<FastConfig>, number]>(
       ['with classic quorums of two in four', { quorum: 2 }, 13],
       ['with majorities of five', { members: 5 }, 15],
     ),

@@ -1,6 +1,6 @@
 import { cross, range } from 'd3-array';
-import { type ActionOf, whole } from '../../lab/action.ts';
-import { engineTables } from '../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '../../lab/action.ts';
+import { createEngineTables } from '../../lab/engine-tables.ts';
 import {
   inWords,
   memberName,
@@ -43,7 +43,11 @@ interface FastMember {
 }
 type Kind = 'ask' | 'client' | 'promise' | 'quorum' | 'propose' | 'vote' | 'collided' | 'chosen';
 
-const { row, engine } = engineTables<FastConfig, FastState, { kind: Kind; caption: string }>();
+const { row, engine } = createEngineTables<
+  FastConfig,
+  FastState,
+  { kind: Kind; caption: string }
+>();
 const step = (state: FastState, kind: Kind, caption: string) => ({
   state,
   events: [{ kind, caption }],
@@ -148,9 +152,9 @@ function outcomeOf(state: FastState, ballot: number, value: number): string {
   return `${chosen}.${hasCollided(state) ? ' The collision has cost a second ballot.' : ''}`;
 }
 
-const VALUE = { value: whole };
-const BALLOT = { ballot: whole };
-const MEMBER = { ...BALLOT, member: whole };
+const VALUE = { value: nonNegativeInteger };
+const BALLOT = { ballot: nonNegativeInteger };
+const MEMBER = { ...BALLOT, member: nonNegativeInteger };
 const PROPOSAL = { ...BALLOT, ...VALUE };
 const VOTE = { ...MEMBER, ...VALUE };
 
@@ -166,7 +170,7 @@ export const fastEngine = engine({
       votes: Array(config.ballots).fill(NONE),
     }),
   }),
-  counts: ({ config: c }) => ({ member: c.members, value: c.values, ballot: c.ballots }),
+  indexBounds: ({ config: c }) => ({ member: c.members, value: c.values, ballot: c.ballots }),
   actions: {
     open: {
       refusal: ({ asked }) => (asked[FAST] ? 'Ballot 0 is open to proposals already.' : null),
@@ -291,13 +295,13 @@ export const fastEngine = engine({
     ask: { mark: ['ask', 'soft'] },
     client: { mark: ['client', 'ink'] },
     promise: { mark: ['promise', 'active'] },
-    quorum: { mark: ['quorum', 'active'], stop: 'phase' },
+    quorum: { mark: ['quorum', 'active'], stepSize: 'phase' },
     propose: { mark: ['propose', 'ink'] },
     vote: { mark: ['vote', 'accent'] },
-    collided: { mark: ['collision', 'danger'], stop: 'phase' },
-    chosen: { mark: ['chosen', 'fresh'], stop: 'phase' },
+    collided: { mark: ['collision', 'danger'], stepSize: 'phase' },
+    chosen: { mark: ['chosen', 'fresh'], stepSize: 'phase' },
   },
-  grains: { move: 'Move', phase: 'Phase' },
+  stepSizes: { move: 'Move', phase: 'Phase' },
   caption: ({ config }, [event]) =>
     event?.caption ??
     `${upperFirst(inWords(config.members))} members are to agree on one colour. In ballot 0, which is fast, ${inWords(config.fastQuorum)} equal votes decide; later ballots are classic and need ${inWords(config.quorum)}.`,
@@ -353,8 +357,9 @@ export const fastPaxos = piece({
       }),
       opening: {
         from: 'heard',
-        says: 'R1 has heard green from itself and R0, and blue from R2. R3 is silent. Which colour may R1 propose?',
-        press: 'Let R1 propose',
+        prompt:
+          'R1 has heard green from itself and R0, and blue from R2. R3 is silent. Which colour may R1 propose?',
+        buttonLabel: 'Let R1 propose',
       },
       poster: 'proposed',
     },
@@ -383,7 +388,7 @@ export const fastPaxos = piece({
       summary:
         'Three of five are enough for a classic ballot; for a fast one they let two colours win.',
       config: { ...FOUR, members: 5 },
-      breaks: ['one value chosen'],
+      expectedViolations: ['one value chosen'],
       ...inParts<FastAction>({
         'green-wins': [open, client(GREEN), ...votes(0, GREEN, 0, 1, 2)],
         heard: [client(BLUE), ...votes(0, BLUE, 3), ask, ...promises(0, 1, 3)],

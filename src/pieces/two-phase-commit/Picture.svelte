@@ -6,7 +6,7 @@ import type { StageProps } from '../../player/stage.ts';
 import { type CommitState, knownWithout } from './piece.ts';
 
 /** The coordinator above its participants, each beside the rows that it keeps locked. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const state = $derived(frame.state as CommitState);
 const WORDS = { working: '', promised: 'yes', committed: 'done', aborted: 'no' } as const;
 const TOP = 52;
@@ -14,7 +14,7 @@ const BELOW = 178;
 const at = (participant: number) => (100 * (participant + 0.5)) / state.participants.length;
 const asking = $derived(
   state.participants.findIndex(
-    (_, participant) => scenario.engine.explain(state, { type: 'ask', participant }) === null,
+    (_, participant) => scenario.engine.refusalReason(state, { type: 'ask', participant }) === null,
   ),
 );
 const isStuck = $derived(state.isSilent && knownWithout(state) === null);
@@ -25,7 +25,7 @@ const isStuck = $derived(state.isSilent && knownWithout(state) === null);
     <line class="wire" x1="{at(0)}%" x2="{at(state.participants.length - 1)}%" y1="112" y2="112" />
     <svg x="50%" overflow="visible"><line class="wire" y1={TOP} y2="112" /></svg>
     <svg x="50%" y={TOP} overflow="visible">
-      <Machine width={50} silent={state.isSilent} look={[0, 1]}>
+      <Machine width={50} isSilent={state.isSilent} gaze={[0, 1]}>
         {#if state.decision}<text class="small" style:fill="var(--eye)" y="5" text-anchor="middle">{state.decision}</text>{/if}
       </Machine>
       <text class="label" x="40" y="4">{state.isSilent ? 'silent' : 'decides'}</text>
@@ -33,19 +33,19 @@ const isStuck = $derived(state.isSilent && knownWithout(state) === null);
     {#each state.participants as phase, participant (participant)}
       <svg x="{at(participant)}%" overflow="visible"><line class="wire" y1="112" y2={BELOW - 40} /></svg>
       <svg x="{at(participant)}%" y={BELOW} overflow="visible">
-        <Machine width={46} look={[0, -1]}>
+        <Machine width={46} gaze={[0, -1]}>
           <text class="label" y="6" text-anchor="middle">{WORDS[phase]}</text>
         </Machine>
-        <svg x="38" y="-24" overflow="visible"><Door name="rows {participant}" open={phase !== 'promised'} outside="right" height={48} /></svg>
+        <svg x="38" y="-24" overflow="visible"><Door name="rows {participant}" open={phase !== 'promised'} opensTo="right" height={48} /></svg>
         <text class="small" y="62" text-anchor="middle">{phase === 'promised' ? 'rows locked' : 'rows free'}</text>
       </svg>
     {/each}
   {/snippet}
   {#snippet panel()}
-    {#if play && !state.isSilent}
-      <button type="button" class="button" onclick={() => play.act({ type: 'silence' })}>Pull the plug here</button>
-    {:else if play && asking >= 0}
-      <button type="button" class="button" onclick={() => play.act({ type: 'ask', participant: asking })}>Let one of them ask the others</button>
+    {#if controller && !state.isSilent}
+      <button type="button" class="button" onclick={() => controller.act({ type: 'silence' })}>Pull the plug here</button>
+    {:else if controller && asking >= 0}
+      <button type="button" class="button" onclick={() => controller.act({ type: 'ask', participant: asking })}>Let one of them ask the others</button>
     {:else if isStuck}<p>Their rows stay locked until the coordinator is back.</p>
     {/if}
   {/snippet}

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Comparison } from '../../lab/comparison.ts';
 import { exploreAll } from '../../lab/explore.ts';
-import { written } from '../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../lab/testing/comparison.ts';
 import { openTimeline } from '../../lab/timeline.ts';
 import { type CommitState, commitEngine, isLocked, knownWithout, twoPhaseCommit } from './piece.ts';
 
@@ -21,11 +21,16 @@ test('it has as many states as TLC finds', async () => {
     const ours = `${found.distinct} states, depth ${found.depth + 1}`;
     return [`${participants} participants`, `${states} states, depth ${depth}`, ours];
   });
-  const same = answers.filter(([, theirs, ours]) => theirs === ours).length;
-  expect(same).toBe(TLC.length);
-  const comparison = { against: 'TLC, the model checker of TLA+', same, of: TLC.length, answers };
+  const agreed = answers.filter(([, theirs, ours]) => theirs === ours).length;
+  expect(agreed).toBe(TLC.length);
+  const comparison = {
+    referenceSystem: 'TLC, the model checker of TLA+',
+    agreed,
+    total: TLC.length,
+    answers,
+  };
   const file = join(import.meta.dirname, 'compared.json');
-  await expect(written(comparison)).toMatchFileSnapshot(file);
+  await expect(serializeComparison(comparison)).toMatchFileSnapshot(file);
 });
 
 /** What a coordinator leaves behind that falls silent there. */
@@ -37,7 +42,7 @@ function left(state: CommitState): 'nothing' | 'a question' | 'locked rows' {
 test('of 288 states, 17 leave rows locked with nobody who knows', () => {
   const states = new Map<string, CommitState>();
   exploreAll(commitEngine, { participants: 3, fails: false }, 1, {
-    identify(state) {
+    stateKey(state) {
       const id = JSON.stringify(state);
       states.set(id, state);
       return id;

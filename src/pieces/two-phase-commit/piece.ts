@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { whole } from '../../lab/action.ts';
-import { scripted } from '../../lab/engine.ts';
-import { engineTables } from '../../lab/engine-tables.ts';
-import { listed } from '../../lab/words.ts';
+import { nonNegativeInteger } from '../../lab/action.ts';
+import { createScriptedCourse } from '../../lab/engine.ts';
+import { createEngineTables } from '../../lab/engine-tables.ts';
+import { formatList } from '../../lab/format.ts';
 import { after, piece } from '../piece.ts';
 
 export interface CommitConfig {
@@ -25,8 +25,8 @@ type CommitEvent = {
   readonly participant?: number;
 };
 
-const { row, engine } = engineTables<CommitConfig, CommitState, CommitEvent>();
-const one = { participant: whole };
+const { row, engine } = createEngineTables<CommitConfig, CommitState, CommitEvent>();
+const one = { participant: nonNegativeInteger };
 const nameOf = (participant: number): string => String.fromCharCode(65 + participant);
 const SILENT = 'The coordinator is silent.';
 const set = (state: CommitState, participant: number, phase: CommitState['participants'][number]) =>
@@ -56,7 +56,7 @@ export const commitEngine = engine({
     decision: null,
     isSilent: false,
   }),
-  counts: ({ participants }) => ({ participant: participants.length }),
+  indexBounds: ({ participants }) => ({ participant: participants.length }),
   actions: {
     promise: row(one, {
       refusal: onlyOnce,
@@ -159,7 +159,7 @@ export const commitEngine = engine({
     decided: { mark: ['the decision', 'accent'] },
     silent: { mark: ['silence', 'danger'] },
   },
-  grains: { step: 'Step' },
+  stepSizes: { step: 'Step' },
   caption(state, [event]) {
     const who = nameOf(event?.participant ?? 0);
     switch (event?.kind) {
@@ -178,7 +178,7 @@ export const commitEngine = engine({
       case 'silent':
         return silenceWords(state);
       default:
-        return `${listed(state.participants.map((_, each) => nameOf(each)))} each have a part of one change. All of them shall commit it, or none.`;
+        return `${formatList(state.participants.map((_, each) => nameOf(each)))} each have a part of one change. All of them shall commit it, or none.`;
     }
   },
   invariants: {
@@ -213,21 +213,21 @@ export const twoPhaseCommit = piece({
   runs: {
     'two-phase-commit': {
       config,
-      course: scripted([...promises, ...arrivals, { type: 'silence' }]),
+      course: createScriptedCourse([...promises, ...arrivals, { type: 'silence' }]),
       labels: { promised: after(3), silent: after(7) },
       opening: {
         from: 6,
-        says: 'All three have promised. What if the one who decides falls silent now?',
-        press: 'Pull the plug',
+        prompt: 'All three have promised. What if the one who decides falls silent now?',
+        buttonLabel: 'Pull the plug',
       },
-      next: { press: 'See it end well', scenario: 'two-phase-commit-done', from: 6 },
+      next: { buttonLabel: 'See it end well', scenario: 'two-phase-commit-done', from: 6 },
       poster: 'silent',
     },
     'two-phase-commit-done': {
       title: 'Two-phase commit without a failure',
       summary: 'Everybody learns the decision. Pull the plug at any moment before that.',
       config,
-      course: scripted([
+      course: createScriptedCourse([
         ...promises,
         ...arrivals,
         { type: 'decide', decision: 'commit' },
@@ -238,12 +238,13 @@ export const twoPhaseCommit = piece({
     },
   },
   proof: {
-    count: '288 states',
-    stamp: 'as TLC counts them',
-    claim: 'of two-phase commit, as the model checker TLC counts them',
-    told: 'The specification TwoPhase.tla and our engine were searched for every state, with two to five participants, without a failure. The number of states and the longest of the shortest ways to one have to be the same.',
-    theirs: 'TLC',
-    ours: 'Our engine',
-    again: 'npx vitest run src/pieces/two-phase-commit',
+    countText: '288 states',
+    badgeText: 'as TLC counts them',
+    summary: 'of two-phase commit, as the model checker TLC counts them',
+    method:
+      'The specification TwoPhase.tla and our engine were searched for every state, with two to five participants, without a failure. The number of states and the longest of the shortest ways to one have to be the same.',
+    referenceHeading: 'TLC',
+    engineHeading: 'Our engine',
+    command: 'npx vitest run src/pieces/two-phase-commit',
   },
 });

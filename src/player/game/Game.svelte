@@ -1,11 +1,11 @@
 <script lang="ts">
 import { onMount, tick, untrack } from 'svelte';
-import { assertWon, movesInWords, standingOf } from '../../lab/challenge.ts';
+import { assertWon, formatMoves, getGameStatus } from '../../lab/challenge.ts';
 import { Cancelled } from '../../lab/slices.ts';
-import { branchOf } from '../../lab/timeline.ts';
+import { getBranch } from '../../lab/timeline.ts';
 import { repeatEarly } from '../early.ts';
 import StageFrame from '../StageFrame.svelte';
-import type { FigureSpec, StagePlay } from '../stage.ts';
+import type { FigureSpec, StageController } from '../stage.ts';
 import { keepResult } from './best.ts';
 import { dayInWords, ofDay } from './day.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
@@ -25,7 +25,7 @@ interface Props {
 const props: Props = $props();
 const { player, spec, topic } = untrack(() => ({ ...props }));
 const { challenge } = player;
-const { par, feat } = challenge;
+const { par, goalPhrase } = challenge;
 
 /** How long a step is shown: a search would get into its way. */
 const STEP_MS = 700;
@@ -48,27 +48,27 @@ const won = $derived(player.standing.outcome === 'won');
 const over = $derived(won || player.lost);
 const finished = $derived(won && !player.watching);
 /** Whether the engine has won, and its last move says how. */
-const ended = $derived(challenge.asks && player.standing.outcome === 'lost');
+const ended = $derived(challenge.answersAreFinal && player.standing.outcome === 'lost');
 
 const remark = $derived.by(() => {
-  if (challenge.asks) return player.caption;
+  if (challenge.answersAreFinal) return player.caption;
   if (moves > par) return `It can be done in ${par}.`;
   return player.helped || player.watching
     ? `No game is shorter.`
     : 'That is par: no game is shorter.';
 });
 
-const play: StagePlay = {
+const play: StageController = {
   act: (action) => {
     showing = false;
     player.act(action);
   },
-  refused: null,
+  refusedAction: null,
   open: async () => {},
-  selected: {},
+  selection: {},
   select: () => {},
-  run: () => {},
-  show: () => {},
+  playToEnd: () => {},
+  goToFrame: () => {},
 };
 
 /**
@@ -82,14 +82,14 @@ $effect(() => {
   const timer = setTimeout(() => {
     if (replying) player.reply();
     else if (showing) showMove();
-    else if (!challenge.asks) player.look().catch(() => {});
+    else if (!challenge.answersAreFinal) player.look().catch(() => {});
   }, wait);
   return () => clearTimeout(timer);
 });
 $effect(() => {
   if (!finished) return;
   showing = false;
-  if (!challenge.days)
+  if (!challenge.findDailyPositions)
     keepResult(`${topic}/${challenge.id}`, { moves, helped: untrack(() => player.helped) });
 });
 
@@ -108,7 +108,7 @@ function show() {
 }
 /** From its beginning, if it has been seen to its end. What is explained takes longer to read. */
 function watch() {
-  if (challenge.asks) player.send({ type: 'SPEED', speed: 0.5 });
+  if (challenge.answersAreFinal) player.send({ type: 'SPEED', speed: 0.5 });
   if (won) player.send({ type: 'GOTO', frame: player.start });
   player.send({ type: 'TOGGLE' });
 }
@@ -130,11 +130,11 @@ async function follow(address: URLSearchParams) {
   const opened = await openLink(challenge.scenario, address);
   try {
     if (opened.notice) throw new Error(opened.notice);
-    const { frames } = branchOf(opened.timeline, opened.branch);
+    const { frames } = getBranch(opened.timeline, opened.branch);
     assertWon(challenge, frames);
     player.watch(opened);
     date = '';
-    sent = standingOf(challenge, frames).moves;
+    sent = getGameStatus(challenge, frames).moves;
   } catch (error) {
     const reason = (error as Error).message;
     player.notice = opened.notice ?? `This link holds no game that can be replayed. ${reason}`;
@@ -156,7 +156,7 @@ onMount(async () => {
 </script>
 
 <!-- Before a link is followed, a press would be undone by it. -->
-<div class="game" class:of-the-day={challenge.days} data-running={running || undefined} bind:this={root} onclickcapture={(event) => !running && event.stopPropagation()}>
+<div class="game" class:of-the-day={challenge.findDailyPositions} data-running={running || undefined} bind:this={root} onclickcapture={(event) => !running && event.stopPropagation()}>
   <p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>
 
   <section class="board" tabindex="-1" aria-label="The board" bind:this={board}>
@@ -166,33 +166,33 @@ onMount(async () => {
       {#if player.notice}
         <p class="notice">{player.notice}</p>
       {:else if sent !== null && player.index === player.start}
-        <p><strong>{feat.done} in {movesInWords(sent)}, par {par}.</strong> Somebody has sent you this game. Watch it, or try it yourself first.</p>
+        <p><strong>{goalPhrase.past} in {formatMoves(sent)}, par {par}.</strong> Somebody has sent you this game. Watch it, or try it yourself first.</p>
       {:else if won}
-        <p class="result">{feat.done} in {movesInWords(moves)}</p>
-        <p>{remark} <strong>{challenge.after.lesson}</strong></p>
+        <p class="result">{goalPhrase.past} in {formatMoves(moves)}</p>
+        <p>{remark} <strong>{challenge.debrief.lesson}</strong></p>
       {:else if ended}
         <p><strong>You have lost.</strong> {player.caption}</p>
       {:else if player.lost}
-        <p><strong>Nobody can do it from here.</strong> The engine has looked at every way on. {challenge.asks ? 'Try again.' : 'Undo a move or two, or try again.'}</p>
+        <p><strong>Nobody can do it from here.</strong> The engine has looked at every way on. {challenge.answersAreFinal ? 'Try again.' : 'Undo a move or two, or try again.'}</p>
       {:else if player.index <= player.start}
-        <p>{#if date}<strong>{date}.</strong>{/if} {challenge.begin ?? 'Begin anywhere, or let the engine show you a game.'}</p>
+        <p>{#if date}<strong>{date}.</strong>{/if} {challenge.initialCaption ?? 'Begin anywhere, or let the engine show you a game.'}</p>
       {:else}
         <p>{player.caption}</p>
       {/if}
     </div>
 
     <div class="tray">
-      <p class="count"><span>{movesInWords(moves)}, par {par}</span> <Pegs {par} {moves} /></p>
+      <p class="count"><span>{formatMoves(moves)}, par {par}</span> <Pegs {par} {moves} /></p>
       <div class="buttons">
         {#if player.watching}
           <button type="button" class="button" onclick={restart}>Play it yourself</button>
           <button type="button" class="button main" onclick={watch}>
             {player.mode === 'playing' ? 'Pause' : won ? 'Watch it again' : 'Watch it'}
           </button>
-        {:else if challenge.asks && !over}
+        {:else if challenge.answersAreFinal && !over}
           <button type="button" class="button main" onclick={() => (player.replying ? player.reply() : showMove())}>{player.replying ? 'Go on' : 'Show me'}</button>
         {:else}
-          {#if !challenge.asks}<button type="button" class="button" disabled={player.index === 0} onclick={undo}>Undo</button>{/if}
+          {#if !challenge.answersAreFinal}<button type="button" class="button" disabled={player.index === 0} onclick={undo}>Undo</button>{/if}
           {#if !over}
             <button type="button" class="button" disabled={player.index === 0} onclick={restart}>Try again</button>
             <button type="button" class="button" disabled={showing || thinking} onclick={showMove}>Hint</button>

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { movesInWords } from '../../lab/challenge.ts';
-import { linkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
+import { formatMoves } from '../../lab/challenge.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 
 interface Props {
@@ -17,7 +17,7 @@ interface Props {
 }
 const { player, topic, date, article, next, board }: Props = $props();
 const { challenge } = untrack(() => player);
-const { after, feat, par } = challenge;
+const { debrief, goalPhrase, par } = challenge;
 let said = $state('');
 let field = $state<HTMLTextAreaElement>();
 
@@ -28,7 +28,7 @@ const parameters = $derived.by(() => {
   const { branch, index } = player;
   const deviations = branch.run.deviations.filter(({ at }) => at < index);
   const run = { ...branch.run, deviations };
-  return linkParameters({ ...branch, run }, index, player.scenario.seed);
+  return createLinkParameters({ ...branch, run }, index, player.scenario.seed);
 });
 const link = $derived.by(() => {
   const url = new URL(location.pathname, location.origin);
@@ -36,12 +36,15 @@ const link = $derived.by(() => {
   return url.href;
 });
 const feats = $derived(
-  `${feat.done} in ${movesInWords(moves)}${player.helped ? ', with help' : ''}`,
+  `${goalPhrase.past} in ${formatMoves(moves)}${player.helped ? ', with help' : ''}`,
 );
 const text = $derived(
-  [`Lockstep: ${title}`, `${feats}, par ${par}`, challenge.signs(player.frame.state), link].join(
-    '\n',
-  ),
+  [
+    `Lockstep: ${title}`,
+    `${feats}, par ${par}`,
+    challenge.shareText(player.frame.state),
+    link,
+  ].join('\n'),
 );
 
 async function copy() {
@@ -60,7 +63,7 @@ async function savePicture() {
       import('../export.ts'),
       import('./result-picture.ts'),
     ]);
-    const headline = [feat.done, `in ${movesInWords(moves)}`];
+    const headline = [goalPhrase.past, `in ${formatMoves(moves)}`];
     const lines = [`Par is ${par}.`, title];
     const name = `${topic}-${challenge.id}-${moves}.png`;
     save(name, await resultPicture(board, { headline, lines, moves, par }));
@@ -74,7 +77,7 @@ async function savePicture() {
 <section class="after" aria-label="The result">
   <div>
     <h2>Why the rule is there</h2>
-    <p>{after.why} <a href="/articles/{article}/#{after.section}">The article goes on from here.</a></p>
+    <p>{debrief.explanation} <a href="/articles/{article}/#{debrief.section}">The article goes on from here.</a></p>
     <p>{#if next}<a class="next" href={next.path}>Next game: {next.title}</a> ·{/if} <a href="/play/">All games</a></p>
   </div>
   <div>

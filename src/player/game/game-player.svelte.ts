@@ -1,7 +1,12 @@
-import { type AnyChallenge, isReplying, refusalIn, standingOf } from '../../lab/challenge.ts';
+import {
+  type AnyChallenge,
+  getGameStatus,
+  getMoveRefusal,
+  isReplying,
+} from '../../lab/challenge.ts';
 import type { OpenedLink } from '../../lab/link.ts';
 import { runInSlices } from '../../lab/slices.ts';
-import { type AnyFrame, branchOf } from '../../lab/timeline.ts';
+import { type AnyFrame, getBranch } from '../../lab/timeline.ts';
 import { Player } from '../player.svelte.ts';
 
 /** A player who has a goal: moves are counted, and the engine may answer them. */
@@ -26,7 +31,7 @@ export class GamePlayer extends Player {
   }
 
   readonly standing = $derived.by(() =>
-    standingOf(this.challenge, this.frames.slice(0, this.index + 1)),
+    getGameStatus(this.challenge, this.frames.slice(0, this.index + 1)),
   );
   /** Whether the goal is known to be out of reach. */
   get lost(): boolean {
@@ -43,14 +48,14 @@ export class GamePlayer extends Player {
   }
 
   override act(action: unknown): void {
-    const reason = refusalIn(this.challenge, this.frame.state, action);
+    const reason = getMoveRefusal(this.challenge, this.frame.state, action);
     if (reason === null) this.#take(action);
     else this.notice = reason;
   }
 
   #take(action: unknown): void {
     super.act(action);
-    while (this.replying && !this.challenge.asks) this.reply();
+    while (this.replying && !this.challenge.answersAreFinal) this.reply();
   }
 
   /** The engine's next move. */
@@ -80,8 +85,9 @@ export class GamePlayer extends Player {
   /** Puts somebody else's game on the board, where that began. */
   watch(opened: OpenedLink): void {
     const { challenge } = this;
-    const [first, second] = branchOf(opened.timeline, opened.branch).frames;
-    const isSetUp = challenge.days && standingOf(challenge, [first!, second!]).moves === 0;
+    const [first, second] = getBranch(opened.timeline, opened.branch).frames;
+    const isSetUp =
+      challenge.findDailyPositions && getGameStatus(challenge, [first!, second!]).moves === 0;
     this.#opening = isSetUp ? second!.action : null;
     this.open({ scenario: this.challenge.scenario, opened: { ...opened, frame: this.start } });
     this.watching = true;
@@ -97,9 +103,9 @@ export class GamePlayer extends Player {
   async #find(frame: AnyFrame): Promise<readonly unknown[] | null> {
     const rest = this.#restAt(frame);
     if (rest) return rest;
-    const solve = await this.challenge.solver();
-    const cancelled = () => this.#search?.from !== frame;
-    const way = await runInSlices(solve(frame.state), { cancelled });
+    const solve = await this.challenge.loadSolver();
+    const isCancelled = () => this.#search?.from !== frame;
+    const way = await runInSlices(solve(frame.state), { isCancelled });
     if (way === null) this.#dead = frame;
     else this.#found = { from: frame, way };
     return way;

@@ -47,9 +47,9 @@ interface Document {
 }
 
 async function merged(script: unknown, algorithm: string): Promise<Document> {
-  const { document, good } = await run('merge', bytesOf(script), { algorithm });
-  expect(good).toBe((document as Document).converged);
-  return document as Document;
+  const { output, passed } = await run('merge', bytesOf(script), { algorithm });
+  expect(passed).toBe((output as Document).converged);
+  return output as Document;
 }
 
 const scriptOf = (id: string) => PRESETS.find((preset) => preset.id === id)!.script;
@@ -234,9 +234,9 @@ describe('replay', () => {
   };
 
   test.each(ALGORITHMS)('prints what came of a trace, by $id', async ({ id }) => {
-    const { document, good } = await run('replay', bytesOf(trace), { algorithm: id, plain: true });
-    expect(good).toBe(true);
-    const { milliseconds, operationsPerSecond, ...rest } = document as Record<string, unknown>;
+    const { output, passed } = await run('replay', bytesOf(trace), { algorithm: id, plain: true });
+    expect(passed).toBe(true);
+    const { milliseconds, operationsPerSecond, ...rest } = output as Record<string, unknown>;
     expect(milliseconds).toBeGreaterThan(0);
     expect(operationsPerSecond).toBeGreaterThan(0);
     expect(rest).toEqual({
@@ -245,7 +245,7 @@ describe('replay', () => {
       sha256: 'e10e5220ee423ab6be189b35ce71a1b90072fe895458ec7bd7c024bef80c0dda',
       matches: true,
     });
-    expect(Object.keys(document as object)).toEqual([
+    expect(Object.keys(output as object)).toEqual([
       'operations',
       'milliseconds',
       'operationsPerSecond',
@@ -260,8 +260,8 @@ describe('replay', () => {
     const results = await Promise.all(
       ['fugue', 'causal-tree'].map((algorithm) => run('replay', file, { algorithm })),
     );
-    expect(results.map(({ good }) => good)).toEqual([true, false]);
-    expect(results[1]!.document).toMatchObject({
+    expect(results.map(({ passed }) => passed)).toEqual([true, false]);
+    expect(results[1]!.output).toMatchObject({
       matches: false,
       operations: sample().txns.length,
     });

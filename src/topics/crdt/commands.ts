@@ -1,4 +1,4 @@
-import { BadInput, type Command, type CommandInput } from '../../lab/topic.ts';
+import { BadInput, type CliCommand, type CommandInput } from '../../lab/topic.ts';
 import { ALGORITHMS } from './engine/plain/index.ts';
 import { merge } from './engine/replay/merge.ts';
 import { ALGORITHM_IDS, type AlgorithmId } from './engine/replay/plain-text.ts';
@@ -10,7 +10,7 @@ import { parseTrace } from './engine/replay/trace-file.ts';
 
 const ALGORITHM = { flag: '--algorithm', value: 'name', summary: ALGORITHM_IDS.join(', ') };
 
-const merging: Command = {
+const merging: CliCommand = {
   name: 'merge',
   summary:
     'Plays a script of several replicas, and prints their texts and whether those agree that have seen the same. Of the replica that has seen most: its tree, as x(L[left children]R[right children]), * the root and ~x a tombstone, of left origins for rga, yata and yata-list; and switches, how often the author changes among letters typed while others typed. brokenAdjacencies are the most pairs that any replica had apart at any time, against Definition 4 of the Fugue paper and without need by its Lemma 5.',
@@ -28,12 +28,12 @@ const merging: Command = {
     const bytes = await context.readFile(input.arguments.script!);
     const script = orBadInput(BadScript, () => parseScript(bytes));
     // A step that cannot be taken is the script's fault, and says its number.
-    const document = orBadInput(Error, () => merge(algorithm, script));
-    return { document, good: document.converged };
+    const output = orBadInput(Error, () => merge(algorithm, script));
+    return { output, passed: output.converged };
   },
 };
 
-const replaying: Command = {
+const replaying: CliCommand = {
   name: 'replay',
   summary:
     'Replays a recorded trace, concurrent edits by real merges, and compares the text with its endContent. operations are the trace’s edits; length counts code points.',
@@ -59,8 +59,8 @@ const replaying: Command = {
         if (next.done) return next.value;
       }
     });
-    const { metadataBytes: _, ...document } = await reportOf(result, milliseconds);
-    return { document, good: document.matches };
+    const { metadataBytes: _, ...output } = await reportOf(result, milliseconds);
+    return { output, passed: output.matches };
   },
 };
 
@@ -82,4 +82,4 @@ function algorithmFrom(input: CommandInput): AlgorithmId {
   throw new BadInput(`--algorithm takes ${ALGORITHM_IDS.join(', ')}; ${what}.`);
 }
 
-export const commands: readonly Command[] = [merging, replaying];
+export const commands: readonly CliCommand[] = [merging, replaying];

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { CARDS } from './engine/complaints/cards.ts';
 import { complaintEngine, nextOf } from './engine/complaints/engine.ts';
 import { NO_CASE, ownShape } from './engine/complaints/own.ts';
@@ -8,44 +8,44 @@ import type { ComplaintConfig, ComplaintState } from './engine/complaints/types.
 const guess = v.nullable(v.pipe(v.string(), v.maxLength(100)));
 const shared = {
   course: (state: ComplaintState) => nextOf(state),
-  limit: 4,
+  maxFrames: 4,
   figures: ['Complaint'],
 } as const;
 
 /** What people have complained about in public: each is a card, and a reader’s guess remakes it. */
 const cards = CARDS.map(({ id, title, report, ada, ben }, i): AnyScenario => {
   const config: ComplaintConfig = { card: id, guess: null };
-  return scenario(complaintEngine, {
+  return defineScenario(complaintEngine, {
     ...shared,
     id,
     title,
     summary: `Ada ${ada.says}, Ben ${ben.says}: reported as ${report.repository}#${report.number}.`,
     config,
-    remakes: v.strictObject({ card: v.literal(id), guess }),
+    configSchema: v.strictObject({ card: v.literal(id), guess }),
     labels: {
       apart: ({ index }) => index === 0,
       merged: ({ state }) => state.shown === 'verdict',
     },
     opening: {
       from: 'apart',
-      says: complaintEngine.caption(complaintEngine.init(config, 1), []),
-      press: 'Merge them',
+      prompt: complaintEngine.caption(complaintEngine.init(config, 1), []),
+      buttonLabel: 'Merge them',
     },
     poster: 'merged',
-    ...(i > 0 && { minor: true }),
+    ...(i > 0 && { isVariant: true }),
   });
 });
 
 /** A card for the reader to fill in. */
-export const ownComplaint: AnyScenario = scenario(complaintEngine, {
+export const ownComplaint: AnyScenario = defineScenario(complaintEngine, {
   ...shared,
   id: 'own-complaint',
   title: 'A merge of your own',
   summary: 'Three texts that you type, and what five algorithms make of them.',
   config: { card: 'own-complaint', guess: null, own: NO_CASE },
-  remakes: v.strictObject({ card: v.literal('own-complaint'), guess, own: ownShape }),
+  configSchema: v.strictObject({ card: v.literal('own-complaint'), guess, own: ownShape }),
   labels: { apart: ({ index }) => index === 0 },
-  minor: true,
+  isVariant: true,
   poster: 'apart',
 });
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { brokenInvariant } from '../../lab/engine.ts';
-import { mainRun, openRun, openTimeline, unfold } from '../../lab/timeline.ts';
+import { findViolation } from '../../lab/engine.ts';
+import { computeFrames, createMainRun, openRun, openTimeline } from '../../lab/timeline.ts';
 import { type DeletingFrame, deleteScenarios, SHORTEST } from './delete-scenarios.ts';
 import { textOf } from './engine/algorithm.ts';
 import { searchDeletes, smallLab } from './engine/deleting/search.ts';
 
 const framesOf = (scenario: (typeof deleteScenarios)[number]) =>
-  unfold(scenario, mainRun(scenario)) as readonly DeletingFrame[];
+  computeFrames(scenario, createMainRun(scenario)) as readonly DeletingFrame[];
 const named = (id: string) => deleteScenarios.find((s) => s.id === id)!;
 const textsOf = (frame: DeletingFrame) => frame.state.replicas.map(({ doc }) => textOf(doc));
 
@@ -20,14 +20,14 @@ test.each([
   const last = framesOf(named(id)).at(-1)!;
   expect(textsOf(last)).toEqual(texts);
   const scenario = named(id);
-  expect(brokenInvariant(scenario.engine, last.state)?.invariant ?? null).toBe(broken);
+  expect(findViolation(scenario.engine, last.state)?.invariant ?? null).toBe(broken);
 });
 
 test('the story goes on by another rule, if a reader chooses one on the way', () => {
   const scenario = named('delete-tombstone');
   const run = { at: 2, action: { type: 'rule', rule: 'reattach-to-parent' } };
   const timeline = openRun(openTimeline(scenario), {
-    ...mainRun(scenario),
+    ...createMainRun(scenario),
     deviations: [run],
   });
   const frames = timeline.branches.at(-1)!.frames as readonly DeletingFrame[];

@@ -1,4 +1,9 @@
-import { type AnyScenario, type CourseContext, type Frame, scenario } from '../../lab/engine.ts';
+import {
+  type AnyScenario,
+  type CourseContext,
+  defineScenario,
+  type Frame,
+} from '../../lab/engine.ts';
 import { type Id, textOf } from './engine/algorithm.ts';
 import { deletingEngine } from './engine/deleting/engine.ts';
 import { explain } from './engine/deleting/legal.ts';
@@ -38,7 +43,7 @@ const ROOM = { letters: 9, deletions: 4 };
 
 const told = ({ rule, text, script }: Told) => ({
   config: { authors: ['Ada', 'Ben'], text, rule, bounds: ROOM },
-  limit: 120,
+  maxFrames: 120,
   course: storyOf(script),
   figures: FIGURES,
 });
@@ -80,7 +85,7 @@ const QUESTIONS = {
   },
 };
 
-const tombstone = scenario(deletingEngine, {
+const tombstone = defineScenario(deletingEngine, {
   ...told({ rule: 'tombstone', text: 'cat', script: CART }),
   id: 'delete-tombstone',
   title: 'Delete: leave a tombstone',
@@ -90,10 +95,10 @@ const tombstone = scenario(deletingEngine, {
   poster: 'letter-arrives',
 });
 
-const drop = scenario(deletingEngine, {
+const drop = defineScenario(deletingEngine, {
   ...told({ rule: 'drop-children', text: 'cat', script: CART }),
   id: 'delete-drop-children',
-  breaks: ['nothing is lost'],
+  expectedViolations: ['nothing is lost'],
   title: 'Delete: drop its children',
   summary: 'The rest of the word goes with the letter, and so does what Ben has typed behind it.',
   labels: LABELS,
@@ -101,10 +106,10 @@ const drop = scenario(deletingEngine, {
   poster: 'merged',
 });
 
-const toRoot = scenario(deletingEngine, {
+const toRoot = defineScenario(deletingEngine, {
   ...told({ rule: 'reattach-to-root', text: 'cat', script: CART }),
   id: 'delete-to-start',
-  breaks: ['nothing jumps'],
+  expectedViolations: ['nothing jumps'],
   title: 'Delete: hang its children on the start',
   summary: 'Nothing is lost and all agree, and the end of the word jumps to its beginning.',
   labels: LABELS,
@@ -112,10 +117,10 @@ const toRoot = scenario(deletingEngine, {
   poster: 'deleted',
 });
 
-const toParent = scenario(deletingEngine, {
+const toParent = defineScenario(deletingEngine, {
   ...told({ rule: 'reattach-to-parent', text: 'cat', script: CART }),
   id: 'delete-to-parent',
-  breaks: ['convergence'],
+  expectedViolations: ['convergence'],
   title: 'Delete: hang its children on its parent',
   summary: 'Whoever hears of the deletion first no longer knows who that parent was.',
   labels: LABELS,
@@ -123,7 +128,7 @@ const toParent = scenario(deletingEngine, {
   poster: 'merged',
 });
 
-const siblings = scenario(deletingEngine, {
+const siblings = defineScenario(deletingEngine, {
   ...told({
     rule: 'reattach-to-parent',
     text: 'ac',
@@ -134,11 +139,11 @@ const siblings = scenario(deletingEngine, {
     ],
   }),
   id: 'delete-among-siblings',
-  breaks: ['nothing jumps'],
+  expectedViolations: ['nothing jumps'],
   title: 'Delete: a letter meets new siblings',
   summary: 'One author alone: hung on its grandparent, a letter is sorted in before another.',
   labels: { start: begins, typed: after(2), deleted: after(3) },
-  minor: true,
+  isVariant: true,
   poster: 'deleted',
 });
 
@@ -146,15 +151,15 @@ const siblings = scenario(deletingEngine, {
 export function failingScenario(
   rule: DeleteRule,
   actions: readonly DeletingAction[],
-  name: Pick<AnyScenario, 'id' | 'title' | 'breaks'>,
+  name: Pick<AnyScenario, 'id' | 'title' | 'expectedViolations'>,
 ): AnyScenario {
   const script = actions.filter((action): action is Deed => action.type !== 'rule');
-  return scenario(deletingEngine, {
+  return defineScenario(deletingEngine, {
     ...told({ rule, text: '', script }),
     ...name,
     summary: `The shortest history from an empty text that breaks it: ${script.length} steps.`,
     labels: { start: begins, broken: after(script.length) },
-    minor: true,
+    isVariant: true,
     poster: 'broken',
   });
 }
@@ -225,7 +230,7 @@ export const deleteScenarios: readonly AnyScenario[] = [
     failingScenario(rule, script, {
       id: `shortest-${rule}`,
       title: TITLES[rule]!,
-      breaks: [breaks],
+      expectedViolations: [breaks],
     }),
   ),
 ];

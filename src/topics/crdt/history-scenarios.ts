@@ -1,4 +1,4 @@
-import { type AnyScenario, type Frame, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type Frame } from '../../lab/engine.ts';
 import { courseOf, mergingEngine, rewritten, waiting } from './engine/history/engine.ts';
 import {
   type MergingAction,
@@ -16,8 +16,8 @@ const [ADA, BEN] = [0, 1] as const;
 function told(shared: readonly Written[], apart: readonly Written[]) {
   return {
     config: { authors: ['Ada', 'Ben'], shared, apart } satisfies MergingConfig,
-    remakes: mergingShape,
-    limit: 200,
+    configSchema: mergingShape,
+    maxFrames: 200,
     course: courseOf,
     labels: {
       start: ({ index }: MergingFrame) => index === 0,
@@ -33,7 +33,7 @@ function told(shared: readonly Written[], apart: readonly Written[]) {
   };
 }
 
-const oneTea = scenario(mergingEngine, {
+const oneTea = defineScenario(mergingEngine, {
   ...told(
     [[ADA, 0, 0, 'tea']],
     [
@@ -46,8 +46,9 @@ const oneTea = scenario(mergingEngine, {
   summary: 'Ben writes at place 3, and on Ada’s side that place has moved.',
   opening: {
     from: 'apart',
-    says: 'Ben wrote “, milk” at place 3. Meanwhile Ada wrote “green ” at the start. Where does the milk go?',
-    press: 'Merge them',
+    prompt:
+      'Ben wrote “, milk” at place 3. Meanwhile Ada wrote “green ” at the start. Where does the milk go?',
+    buttonLabel: 'Merge them',
   },
 });
 
@@ -76,7 +77,7 @@ function writtenInTurns(text: string): readonly Written[] {
 const list = writtenInTurns(LIST);
 const end = list.reduce((length, [, , remove, insert]) => length + insert.length - remove, 0);
 
-const longPast = scenario(mergingEngine, {
+const longPast = defineScenario(mergingEngine, {
   ...told(list, [
     [ADA, end - 3, 0, 'green '],
     [BEN, end, 0, ', milk'],
@@ -87,15 +88,16 @@ const longPast = scenario(mergingEngine, {
     'The CRDT keeps every letter of a long list; eg-walker builds a tree for the last two edits.',
   opening: {
     from: 'apart',
-    says: 'This list took them many edits. Then each adds one more, apart. How much of the past does it take to merge these two?',
-    press: 'Merge them',
+    prompt:
+      'This list took them many edits. Then each adds one more, apart. How much of the past does it take to merge these two?',
+    buttonLabel: 'Merge them',
   },
 });
 
 const BEFORE = ['green ', 'salt, ', 'rice, ', 'eggs, '];
 const BEHIND = [', milk', ', figs', ', nuts', ', soap'];
 
-const longFork = scenario(mergingEngine, {
+const longFork = defineScenario(mergingEngine, {
   ...told(
     [[ADA, 0, 0, 'tea']],
     [
@@ -117,8 +119,9 @@ const longFork = scenario(mergingEngine, {
   },
   opening: {
     from: 'apart',
-    says: 'Ada and Ben have each written four times, without hearing from one another. How many places have to be rewritten?',
-    press: 'Merge them',
+    prompt:
+      'Ada and Ben have each written four times, without hearing from one another. How many places have to be rewritten?',
+    buttonLabel: 'Merge them',
   },
 });
 

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import type { Script } from './engine/script.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import type { AlgorithmId } from './engine/session/types.ts';
@@ -7,7 +7,7 @@ import { begins, merged, syncAll, syncs, told } from './told.ts';
 
 /** Every step of a merge, in one algorithm. */
 function merge(id: AlgorithmId, title: string, script: Script, summary: string) {
-  return scenario(sessionEngine, {
+  return defineScenario(sessionEngine, {
     ...told({
       script,
       after: [syncAll(script.replicas.length)],
@@ -19,7 +19,7 @@ function merge(id: AlgorithmId, title: string, script: Script, summary: string) 
     title,
     summary,
     labels: { start: begins, offline: syncs, merged: merged(1) },
-    minor: id !== 'fugue',
+    isVariant: id !== 'fugue',
     figures: ['Trees'],
     poster: 'merged',
   });

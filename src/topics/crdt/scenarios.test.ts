@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { textOf } from './engine/algorithm.ts';
 import { brokenAdjacencies } from './engine/broken-pairs.ts';
 import { copyOf } from './engine/session/places.ts';
@@ -9,7 +9,7 @@ import type { SessionFrame } from './told.ts';
 
 function play(id: string): readonly SessionFrame[] {
   const scenario = scenarios.find((s) => s.id === id)!;
-  return unfold(scenario, mainRun(scenario)) as readonly SessionFrame[];
+  return computeFrames(scenario, createMainRun(scenario)) as readonly SessionFrame[];
 }
 
 /** A scenario of the page tells the same story as the preset of the table. */

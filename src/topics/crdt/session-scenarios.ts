@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { textOf } from './engine/algorithm.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import { STORIES } from './engine/stories.ts';
@@ -20,7 +20,7 @@ const ends = merged(1);
 
 const TREES = ['Trees', 'Order'];
 
-const backward = scenario(sessionEngine, {
+const backward = defineScenario(sessionEngine, {
   ...told({
     script: STORIES.backward,
     after: [syncAll(2)],
@@ -50,7 +50,7 @@ const backward = scenario(sessionEngine, {
   poster: 'last-letter',
 });
 
-const forward = scenario(sessionEngine, {
+const forward = defineScenario(sessionEngine, {
   ...told({ script: STORIES.forward, after: [syncAll(2)], algorithms: ALL, detail: 'comparisons' }),
   id: 'forward',
   title: 'Both type forwards',
@@ -60,7 +60,7 @@ const forward = scenario(sessionEngine, {
   poster: 'merged',
 });
 
-const mixed = scenario(sessionEngine, {
+const mixed = defineScenario(sessionEngine, {
   ...told({
     script: {
       replicas: ['Ada', 'Ben'],
@@ -77,12 +77,12 @@ const mixed = scenario(sessionEngine, {
   title: 'One backwards, one forwards',
   summary: 'A word typed forwards hangs by its first letter; it can be pushed into the other word.',
   labels: { start: begins, typed, merged: ends },
-  minor: true,
+  isVariant: true,
   figures: TREES,
   poster: 'merged',
 });
 
-const lists = scenario(sessionEngine, {
+const lists = defineScenario(sessionEngine, {
   ...told({
     script: STORIES['prepended-lists'],
     after: [syncAll(2)],
@@ -97,7 +97,7 @@ const lists = scenario(sessionEngine, {
   poster: 'merged',
 });
 
-const skewed = scenario(sessionEngine, {
+const skewed = defineScenario(sessionEngine, {
   ...told({
     script: {
       replicas: ['Ada', 'Ben'],
@@ -117,12 +117,12 @@ const skewed = scenario(sessionEngine, {
   summary:
     'Ada’s clock is ahead of all of Ben’s, so that even a causal tree keeps the words whole.',
   labels: { start: begins, offline: syncs, merged: ends },
-  minor: true,
+  isVariant: true,
   figures: TREES,
   poster: 'merged',
 });
 
-const bothReplace = scenario(sessionEngine, {
+const bothReplace = defineScenario(sessionEngine, {
   ...told({
     script: {
       replicas: ['Ada', 'Ben'],
@@ -143,12 +143,12 @@ const bothReplace = scenario(sessionEngine, {
   title: 'Both replace one word',
   summary: 'Each deletes tea and types something else: both new words stay, and the ghost between.',
   labels: { start: begins, replaced: syncs, merged: merged(15) },
-  minor: true,
+  isVariant: true,
   figures: TREES,
   poster: 'merged',
 });
 
-const swapped = scenario(sessionEngine, {
+const swapped = defineScenario(sessionEngine, {
   ...told({
     script: STORIES.backward,
     after: [syncAll(2), { type: 'order', order: [1, 0] }],

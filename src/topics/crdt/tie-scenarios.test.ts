@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { brokenPairs } from './engine/broken-pairs.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import { copyOf } from './engine/session/places.ts';
@@ -9,7 +9,8 @@ import type { SessionFrame } from './told.ts';
 
 function endOf(id: string): SessionState {
   const scenario = scenarios.find((s) => s.id === id)!;
-  return (unfold(scenario, mainRun(scenario)) as readonly SessionFrame[]).at(-1)!.state;
+  return (computeFrames(scenario, createMainRun(scenario)) as readonly SessionFrame[]).at(-1)!
+    .state;
 }
 
 const permutations = (items: readonly number[]): readonly (readonly number[])[] =>

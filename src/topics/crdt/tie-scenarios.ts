@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { textOf } from './engine/algorithm.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import { STORIES } from './engine/stories.ts';
@@ -6,7 +6,7 @@ import { ALL, begins, merged, type SessionFrame, syncAll, syncs, told } from './
 
 const ends = merged(1);
 
-const threeWords = scenario(sessionEngine, {
+const threeWords = defineScenario(sessionEngine, {
   ...told({
     script: {
       replicas: ['Ada', 'Ben', 'Cleo'],
@@ -24,12 +24,12 @@ const threeWords = scenario(sessionEngine, {
   title: 'Three words at once, backwards',
   summary: 'Three fans in one, or three chains that stay apart, in every order of ids.',
   labels: { start: begins, offline: syncs, merged: ends },
-  minor: true,
+  isVariant: true,
   figures: ['Order'],
   poster: 'merged',
 });
 
-const laptop = scenario(sessionEngine, {
+const laptop = defineScenario(sessionEngine, {
   ...told({
     script: STORIES['laptop-and-phone'],
     after: [syncAll(3)],
@@ -55,7 +55,7 @@ const laptop = scenario(sessionEngine, {
   poster: 'merged',
 });
 
-const laptopSwapped = scenario(sessionEngine, {
+const laptopSwapped = defineScenario(sessionEngine, {
   ...told({
     script: STORIES['laptop-and-phone'],
     after: [syncAll(3), { type: 'order', order: [1, 0, 2] }],
@@ -70,12 +70,12 @@ const laptopSwapped = scenario(sessionEngine, {
     merged: ends,
     swapped: ({ events }: SessionFrame) => events.some(({ kind }) => kind === 'order'),
   },
-  minor: true,
+  isVariant: true,
   figures: ['Order'],
   poster: 'swapped',
 });
 
-const figure6 = scenario(sessionEngine, {
+const figure6 = defineScenario(sessionEngine, {
   ...told({
     script: STORIES['figure-6-words'],
     after: [syncAll(3)],
@@ -90,7 +90,7 @@ const figure6 = scenario(sessionEngine, {
   poster: 'merged',
 });
 
-const figure7 = scenario(sessionEngine, {
+const figure7 = defineScenario(sessionEngine, {
   ...told({ script: STORIES['figure-7'], after: [syncAll(5)], algorithms: ALL, detail: 'letters' }),
   id: 'figure-7',
   title: 'Fugue against FugueMax',
@@ -100,7 +100,7 @@ const figure7 = scenario(sessionEngine, {
   poster: 'merged',
 });
 
-const figure7Words = scenario(sessionEngine, {
+const figure7Words = defineScenario(sessionEngine, {
   ...told({
     script: STORIES['figure-7-words'],
     after: [syncAll(5)],
@@ -111,7 +111,7 @@ const figure7Words = scenario(sessionEngine, {
   title: 'Fugue against FugueMax, in words',
   summary: 'The big old dog cat, or The old big dog cat: by what each word was typed before.',
   labels: { start: begins, offline: syncs, merged: ends },
-  minor: true,
+  isVariant: true,
   figures: ['Order'],
   poster: 'merged',
 });

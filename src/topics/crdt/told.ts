@@ -38,7 +38,7 @@ export function told({ script, after, algorithms, featured = 2, detail, online }
       detail,
       ...(online && { online }),
     },
-    limit: 2000,
+    maxFrames: 2000,
     course: courseOf(script, after),
   };
 }

@@ -1,18 +1,18 @@
-import { type AnyScenario, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
 import { traceEngine } from './engine/trace/engine.ts';
 import type { Recording } from './engine/trace/record.ts';
 
 const shape = {
-  course: (state, { deviated }) =>
-    deviated || state.at === state.recording.moments.length - 1 ? null : { type: 'play' },
+  course: (state, { hasDeviated }) =>
+    hasDeviated || state.at === state.recording.moments.length - 1 ? null : { type: 'play' },
   seed: 0,
-  limit: 4_000,
+  maxFrames: 4_000,
   figures: ['Trace'],
 } satisfies Partial<ScenarioOf<typeof traceEngine>>;
 
 /** A recording of the reader's own. No link can hold it. */
 export function recordedScenario(recording: Recording): AnyScenario {
-  return scenario(traceEngine, {
+  return defineScenario(traceEngine, {
     ...shape,
     id: 'local-trace',
     title: `${recording.name}, yours`,
@@ -29,19 +29,19 @@ const labels = {
 } satisfies ScenarioOf<typeof traceEngine>['labels'];
 
 /** The session that was called `long-text` in d334b5a. */
-export const formerTrace = scenario(traceEngine, {
+export const formerTrace = defineScenario(traceEngine, {
   ...shape,
   id: 'two-authors',
   title: 'A made-up session of two authors',
   summary: 'Four thousand keystrokes by two authors, with typos, jumps and spells offline.',
-  minor: true,
+  isVariant: true,
   load: async () => (await import('./engine/trace/two-authors.ts')).recordTwoAuthors(),
   labels,
   poster: 'half',
 });
 
 /** Two friends, who now and then type at the same place. */
-export const sampleTrace = scenario(traceEngine, {
+export const sampleTrace = defineScenario(traceEngine, {
   ...shape,
   id: 'long-text',
   title: 'Two friends write a hut’s book',

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import type { AlgorithmId, Anchor, SessionAction } from './engine/session/types.ts';
 import { haveAll } from './engine/session/words.ts';
@@ -29,7 +29,7 @@ const writes = (author: number, text: string, at = belowTrain): SessionAction =>
   text,
 });
 
-const weekend = scenario(sessionEngine, {
+const weekend = defineScenario(sessionEngine, {
   ...together([
     writes(0, shared, end),
     { type: 'online', author: 0, online: false },
@@ -50,8 +50,9 @@ const weekend = scenario(sessionEngine, {
   },
   opening: {
     from: 'apart',
-    says: 'Ada is on the train and offline. She and Ben have both written below the same line. What will the text be when they are connected again?',
-    press: 'Connect them',
+    prompt:
+      'Ada is on the train and offline. She and Ben have both written below the same line. What will the text be when they are connected again?',
+    buttonLabel: 'Connect them',
   },
   figures: ['Editors', 'Trees'],
   poster: 'merged',
@@ -59,7 +60,7 @@ const weekend = scenario(sessionEngine, {
 
 const top: Anchor = { of: null, side: 'after' };
 
-const tunnel = scenario(sessionEngine, {
+const tunnel = defineScenario(sessionEngine, {
   ...together(
     [
       ...['bananas', 'apples', 'FRUIT'].map((line) => writes(0, `${line}\n`, top)),
@@ -79,20 +80,21 @@ const tunnel = scenario(sessionEngine, {
   },
   opening: {
     from: 'apart',
-    says: 'Both have written at the top of one list. What will it say when the phones meet again?',
-    press: 'Leave the tunnel',
+    prompt:
+      'Both have written at the top of one list. What will it say when the phones meet again?',
+    buttonLabel: 'Leave the tunnel',
   },
   figures: ['Lists', 'Editors', 'Trees'],
   poster: 'merged',
 });
 
-const blank = scenario(sessionEngine, {
+const blank = defineScenario(sessionEngine, {
   ...together([]),
   id: 'blank',
   title: 'An empty text, for two',
   summary: 'Nothing is typed yet: that is yours to do.',
   labels: { start: begins },
-  minor: true,
+  isVariant: true,
   figures: ['Editors', 'Trees', 'Order'],
   poster: 'start',
 });

@@ -1,5 +1,5 @@
 import { Cancelled, runInSlices } from '../../lab/slices.ts';
-import { type Connection, callback, connect } from '../../lab/work.ts';
+import { type Connection, connectWorker, proxyCallback } from '../../lab/worker-service.ts';
 import type { ClassifyService, Inputs } from './classify-service.ts';
 import type { Analysis } from './engine/analysis.ts';
 import type { ClassifyProgress } from './engine/classify.ts';
@@ -13,7 +13,7 @@ let jobs = 0;
 
 /** The service: in a worker where there can be one, else here. One for the page, kept. */
 function connectClassify(): Promise<Connection<ClassifyService>> {
-  connection ??= connect<ClassifyService>(
+  connection ??= connectWorker<ClassifyService>(
     () => new Worker(new URL('./classify.worker.ts', import.meta.url), { type: 'module' }),
     async () => new (await import('./classify-service.ts')).ClassifyService(),
   );
@@ -36,7 +36,7 @@ export async function analyseInWorker(
     onProgress,
     signal,
   );
-  return runInSlices(unpackIn(packed), { cancelled: () => signal?.aborted ?? false });
+  return runInSlices(unpackIn(packed), { isCancelled: () => signal?.aborted ?? false });
 }
 
 async function job<Result>(
@@ -51,7 +51,7 @@ async function job<Result>(
   const cancel = () => void connected.api.cancel(number);
   signal?.addEventListener('abort', cancel, { once: true });
   try {
-    return await ask(connected, number, callback(connected, onProgress));
+    return await ask(connected, number, proxyCallback(connected, onProgress));
   } catch (error) {
     // From a worker an error comes without its class.
     throw signal?.aborted ? new Cancelled() : error;

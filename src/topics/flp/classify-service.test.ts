@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Cancelled, finish, runInSlices } from '../../lab/slices.ts';
+import { Cancelled, runInSlices, runToEnd } from '../../lab/slices.ts';
 import { analyseInWorker } from './classify-client.ts';
 import { ClassifyService } from './classify-service.ts';
 import { type Analysis, analyse, isCritical, label } from './engine/analysis.ts';
@@ -63,7 +63,7 @@ function expectSame(there: Analysis, here: Analysis): void {
     expect(isCritical(there, node)).toBe(isCritical(here, node));
     expect([...hooksAt(there, node)]).toEqual([...hooksAt(here, node)]);
   }
-  expect(finish(countLemma3(there))).toEqual(finish(countLemma3(here)));
+  expect(runToEnd(countLemma3(there))).toEqual(runToEnd(countLemma3(here)));
   const each = Array.from({ length: machine.processes }, (_, p) => valuesWithout(here.graph, p));
   expect(there.without).toEqual(each);
 }

@@ -43,8 +43,8 @@ export class ClassifyService {
   async #run<Result>(job: number, work: Reports<Result>, onProgress: Report): Promise<Result> {
     this.#running.add(job);
     try {
-      const cancelled = () => !this.#running.has(job);
-      return await runInSlices(work, { onProgress, cancelled });
+      const isCancelled = () => !this.#running.has(job);
+      return await runInSlices(work, { onProgress, isCancelled });
     } finally {
       this.#running.delete(job);
     }

@@ -1,4 +1,4 @@
-import { serve } from '../../lab/work.ts';
+import { exposeService } from '../../lab/worker-service.ts';
 import { ClassifyService } from './classify-service.ts';
 
-serve(new ClassifyService());
+exposeService(new ClassifyService());

@@ -22,9 +22,9 @@ async function classify(line: string) {
   for (const option of Object.keys(options)) {
     expect(command.options.map(({ flag }) => flag)).toContain(`--${option}`);
   }
-  const { document, good } = await command.run({ arguments: {}, options }, context);
-  expect(good).toBe(true);
-  const { seconds, ...counts } = JSON.parse(JSON.stringify(document));
+  const { output, passed } = await command.run({ arguments: {}, options }, context);
+  expect(passed).toBe(true);
+  const { seconds, ...counts } = JSON.parse(JSON.stringify(output));
   expect(seconds).toBeGreaterThan(0);
   return counts;
 }
@@ -130,8 +130,8 @@ describe('a protocol in a file', () => {
     );
 
   test('is given its fate, the run that shows it, and its counts', async () => {
-    const { document } = await run('function step(me) { if (me.p === 0) me.decide(me.input) }');
-    expect(document).toMatchObject({
+    const { output } = await run('function step(me) { if (me.p === 0) me.decide(me.input) }');
+    expect(output).toMatchObject({
       fate: { kind: 'waits', p: 0 },
       run: ['stop p0'],
       configurations: 16,

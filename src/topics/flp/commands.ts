@@ -1,14 +1,14 @@
-import { finish } from '../../lab/slices.ts';
+import { formatInteger } from '../../lab/format.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import {
   BadInput,
-  type Command,
+  type CliCommand,
   type CommandContext,
   type CommandInput,
   type CommandResult,
-  choiceOption,
-  integerOption,
+  parseChoiceOption,
+  parseIntegerOption,
 } from '../../lab/topic.ts';
-import { grouped } from '../../lab/words.ts';
 import { type Analysis, bivalentRoots, isCritical } from './engine/analysis.ts';
 import { type Classification, classified, MOST_CLASSIFIED } from './engine/classify.ts';
 import { TooMany } from './engine/graph.ts';
@@ -33,7 +33,7 @@ const OWN_OPTIONS: Readonly<Record<string, ProtocolName>> = {
   ballots: 'paxos',
 };
 
-const classifying: Command = {
+const classifying: CliCommand = {
   name: 'classify',
   summary: 'Explores every configuration of a protocol and counts what can still be decided.',
   arguments: [
@@ -62,16 +62,16 @@ const classifying: Command = {
   async run(input, context) {
     if (input.arguments.file) return classifyFile(input.arguments.file, context);
     const choice = choiceFrom(input);
-    const end = choiceOption(input, 'run', ENDS);
+    const end = parseChoiceOption(input, 'run', ENDS);
     const begun = context.now();
     try {
       const { analysis, counts } = classified(protocolOf(choice));
       const run = end && { run: runTo(end, analysis) };
       const seconds = (context.now() - begun) / 1000;
-      return { document: { ...shown(analysis, counts), ...run, seconds }, good: true };
+      return { output: { ...shown(analysis, counts), ...run, seconds }, passed: true };
     } catch (error) {
       if (!(error instanceof TooMany)) throw error;
-      const most = grouped(MOST_CLASSIFIED);
+      const most = formatInteger(MOST_CLASSIFIED);
       throw new BadInput(
         `${choice.name} has more than ${most} configurations with ${choice.processes} processes, and no more are classified.`,
       );
@@ -85,12 +85,12 @@ async function classifyFile(path: string, context: CommandContext): Promise<Comm
   const begun = context.now();
   try {
     const protocol = ownProtocol(await Program.of(text));
-    const { fate, cases, inputs, run } = finish(judge(protocol));
+    const { fate, cases, inputs, run } = runToEnd(judge(protocol));
     const events = run.map((event) => ('stops' in event ? `stop p${event.stops}` : told(event)));
     const { analysis, counts } = classified(protocol);
     const seconds = (context.now() - begun) / 1000;
-    const document = { fate, cases, inputs, run: events, ...shown(analysis, counts), seconds };
-    return { document, good: true };
+    const output = { fate, cases, inputs, run: events, ...shown(analysis, counts), seconds };
+    return { output, passed: true };
   } catch (error) {
     if (!(error instanceof Faulty || error instanceof ProtocolError)) throw error;
     throw new BadInput(`${path}: ${error.message}`);
@@ -102,7 +102,7 @@ const told = ({ p, message }: FlpEvent): string => `p${p} ${message ?? '∅'}`;
 /** The shortest run to such a place, or none. */
 function runTo(end: (typeof ENDS)[number], analysis: Analysis) {
   if (end === 'loop') {
-    const loop = finish(fairLoopIn(analysis));
+    const loop = runToEnd(fairLoopIn(analysis));
     return loop && { inputs: loop.inputs, events: loop.events.map(told), before: loop.stem };
   }
   const isIt =
@@ -140,9 +140,9 @@ function shown(analysis: Analysis, counts: Classification) {
 
 function choiceFrom(input: CommandInput): Choice {
   required(input, 'protocol', PROTOCOLS.join(', '));
-  const name = choiceOption(input, 'protocol', PROTOCOLS)!;
+  const name = parseChoiceOption(input, 'protocol', PROTOCOLS)!;
   required(input, 'processes', 'a whole number from 2 to 4');
-  const processes = integerOption(input, 'processes', 3, { min: 2, max: 4 });
+  const processes = parseIntegerOption(input, 'processes', 3, { min: 2, max: 4 });
   if (name === 'majority-rounds' && processes !== 3) {
     throw new BadInput(`majority-rounds is for 3 processes, not for ${processes}.`);
   }
@@ -153,9 +153,9 @@ function choiceFrom(input: CommandInput): Choice {
   return {
     name,
     processes,
-    ballots: integerOption(input, 'ballots', 1, { min: 1, max: processes }),
-    tie: choiceOption(input, 'tie', TIES) ?? 'one',
-    lead: integerOption(input, 'lead', 2, { min: 2, max: FARTHEST_LEAD }),
+    ballots: parseIntegerOption(input, 'ballots', 1, { min: 1, max: processes }),
+    tie: parseChoiceOption(input, 'tie', TIES) ?? 'one',
+    lead: parseIntegerOption(input, 'lead', 2, { min: 2, max: FARTHEST_LEAD }),
   };
 }
 
@@ -164,4 +164,4 @@ function required(input: CommandInput, option: string, wanted: string): void {
   throw new BadInput(`--${option} takes ${wanted}; it was left out.`);
 }
 
-export const commands: readonly Command[] = [classifying];
+export const commands: readonly CliCommand[] = [classifying];

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { drawUnit, seedRandom } from '../../lab/random.ts';
-import { runsOf } from '../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../lab/testing/thorough.ts';
 import { TEMPLATES } from './engine/own/templates.ts';
 import type { Answer } from './own-service.ts';
 
@@ -87,7 +87,7 @@ async function judged(text: string, thread: Worker): Promise<Answer | 'stopped'>
   }
 }
 
-const TEXTS = runsOf(200);
+const TEXTS = scaleRuns(200);
 const started = () => new Worker(new URL('./testing/judging.ts', import.meta.url));
 
 test(`${TEXTS} random and hostile texts each end in a sentence`, {

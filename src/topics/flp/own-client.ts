@@ -1,4 +1,4 @@
-import { callback, connect } from '../../lab/work.ts';
+import { connectWorker, proxyCallback } from '../../lab/worker-service.ts';
 import type { ClassifyProgress } from './engine/classify.ts';
 import type { Answer, OwnService } from './own-service.ts';
 
@@ -11,7 +11,7 @@ export async function judgeText(
   onProgress: (progress: ClassifyProgress) => void,
   signal: AbortSignal,
 ): Promise<Answer> {
-  const connection = await connect<OwnService>(
+  const connection = await connectWorker<OwnService>(
     () => new Worker(new URL('./own.worker.ts', import.meta.url), { type: 'module' }),
     async () => new (await import('./own-service.ts')).OwnService(),
   );
@@ -30,7 +30,10 @@ export async function judgeText(
     onProgress(progress);
   };
   try {
-    return await Promise.race([connection.api.judge(text, callback(connection, report)), given]);
+    return await Promise.race([
+      connection.api.judge(text, proxyCallback(connection, report)),
+      given,
+    ]);
   } finally {
     clearInterval(watch);
     connection.api.cancel();

@@ -1,4 +1,9 @@
-import { type AnyScenario, remade, scenario, scripted } from '../../lab/engine.ts';
+import {
+  type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
+  withCustomConfig,
+} from '../../lab/engine.ts';
 import runs from './compared/own-runs.json' with { type: 'json' };
 import { ownEngine, ownShape } from './engine/own/engine.ts';
 import type { Move } from './engine/own/record.ts';
@@ -9,20 +14,20 @@ const RUNS = runs as unknown as Readonly<Record<string, readonly Move[]>>;
 
 /** A run belongs to one text. With another, nothing has been found yet. */
 const courseOf = (text: string, moves: readonly Move[]) => {
-  const play = scripted(moves);
+  const play = createScriptedCourse(moves);
   return (state: { readonly text: string }, context: Parameters<typeof play>[1]) =>
     state.text === text ? play(state, context) : null;
 };
 
 export const ownScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, title, text }, i) =>
-  scenario(ownEngine, {
+  defineScenario(ownEngine, {
     id,
     title,
     summary:
       'A protocol for three machines, as a few lines of text, and the shortest run that beats it.',
     config: { text },
-    remakes: ownShape,
-    nameOf: (own) =>
+    configSchema: ownShape,
+    describeConfig: (own) =>
       TEMPLATES.some((template) => template.text === own.text)
         ? null
         : {
@@ -30,7 +35,7 @@ export const ownScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, title, 
             summary: 'What it does when messages are late, and the shortest run that beats it.',
           },
     course: courseOf(text, RUNS[id] ?? []),
-    limit: 60,
+    maxFrames: 60,
     labels: {
       start: ({ index }) => index === 0,
       inputs: ({ index }) => index === 1,
@@ -38,16 +43,21 @@ export const ownScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, title, 
     },
     opening: {
       from: 'start',
-      says: 'Three machines run this text. Every message arrives, but it may be late. Does it always decide?',
-      press: 'Beat it',
+      prompt:
+        'Three machines run this text. Every message arrives, but it may be late. Does it always decide?',
+      buttonLabel: 'Beat it',
     },
     figures: ['Own'],
     poster: 'beaten',
-    ...(i > 0 && { minor: true }),
+    ...(i > 0 && { isVariant: true }),
   }),
 );
 
 /** A reader's text, with the run that was found for it, if one was. */
 export function ownScenario(text: string, moves: readonly Move[] = []): AnyScenario {
-  return { ...remade(ownScenarios[0]!, { text }), course: courseOf(text, moves), searched: true };
+  return {
+    ...withCustomConfig(ownScenarios[0]!, { text }),
+    course: courseOf(text, moves),
+    isSearchResult: true,
+  };
 }

@@ -1,5 +1,5 @@
 import { runInSlices } from '../../lab/slices.ts';
-import { Service } from '../../lab/work.ts';
+import { Service } from '../../lab/worker-service.ts';
 import type { ClassifyProgress } from './engine/classify.ts';
 import { judge } from './engine/own/fate.ts';
 import { Faulty, interpreter, Program } from './engine/own/program.ts';
@@ -23,12 +23,12 @@ export class OwnService extends Service {
   }
 
   async judge(text: string, onProgress: (progress: ClassifyProgress) => unknown): Promise<Answer> {
-    const cancelled = this.begin();
+    const isCancelled = this.beginTask();
     const begun = performance.now();
     try {
       const program = await Program.of(text);
       const work = judge(ownProtocol(program), { enough: () => performance.now() - begun > LONG });
-      const judgement = await runInSlices(work, { onProgress, cancelled });
+      const judgement = await runInSlices(work, { onProgress, isCancelled });
       return { moves: recorded(program, judgement) };
     } catch (error) {
       if (error instanceof Faulty) return { fault: error.message, line: error.line };

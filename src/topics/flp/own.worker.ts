@@ -1,4 +1,4 @@
-import { serve } from '../../lab/work.ts';
+import { exposeService } from '../../lab/worker-service.ts';
 import { OwnService } from './own-service.ts';
 
-serve(new OwnService());
+exposeService(new OwnService());

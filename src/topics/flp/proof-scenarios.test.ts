@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labelFrames, mainRun, unfold } from '../../lab/timeline.ts';
+import { computeFrames, createMainRun, labelFrames } from '../../lab/timeline.ts';
 import { isCritical } from './engine/analysis.ts';
 import { analysisAt, labelAt } from './engine/run/outlook.ts';
 import { nodeAt } from './engine/run/places.ts';
@@ -8,7 +8,7 @@ import { proofScenarios } from './proof-scenarios.ts';
 
 function stateAt(id: string, label: string): FlpState {
   const scenario = proofScenarios.find((s) => s.id === id)!;
-  const frames = unfold(scenario, mainRun(scenario));
+  const frames = computeFrames(scenario, createMainRun(scenario));
   return frames[labelFrames(scenario, frames)[label]!]!.state as FlpState;
 }
 

@@ -1,16 +1,16 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { flpEngine } from './engine/run/engine.ts';
 import { decides, type FlpFrame, scheduled, steps, stops } from './scheduled.ts';
 
 const COMMIT = { name: 'two-phase-commit-timeout', processes: 3 } as const;
-const SHOWN = { minor: true, figures: ['Scheduler'] } as const;
+const SHOWN = { isVariant: true, figures: ['Scheduler'] } as const;
 
 const hasInputs = (inputs: string) => (frame: FlpFrame) => frame.state.inputs.join('') === inputs;
 const isFrame = (index: number) => (frame: FlpFrame) => frame.index === index;
 
 /** Lemma 2: neighbouring inputs, and where both values can still be decided. */
 const INPUTS: readonly AnyScenario[] = [
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: COMMIT,
@@ -23,7 +23,7 @@ const INPUTS: readonly AnyScenario[] = [
     labels: { start: steps(0), open: hasInputs('111'), decided: decides(0) },
     poster: 'open',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: { name: 'wait-all', processes: 3 },
@@ -36,7 +36,7 @@ const INPUTS: readonly AnyScenario[] = [
     labels: { start: steps(0), split: hasInputs('011'), waiting: isFrame(6) },
     poster: 'split',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: { name: 'majority-rounds', processes: 3, tie: 'one', lead: 2 },
@@ -51,7 +51,7 @@ const INPUTS: readonly AnyScenario[] = [
     labels: { start: steps(0), open: hasInputs('010'), decided: decides(0) },
     poster: 'open',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: { name: 'wait-majority', processes: 3 },
@@ -68,7 +68,7 @@ const INPUTS: readonly AnyScenario[] = [
 
 /** Lemma 1: events of two processes in both orders. */
 const ORDERS: readonly AnyScenario[] = [
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: COMMIT,
@@ -81,7 +81,7 @@ const ORDERS: readonly AnyScenario[] = [
     labels: { start: steps(0), 'one-order': steps(1), closed: steps(2), 'one-process': steps(3) },
     poster: 'one-order',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: { name: 'majority-rounds', processes: 3, tie: 'one', lead: 3 },
@@ -98,7 +98,7 @@ const ORDERS: readonly AnyScenario[] = [
 
 /** Lemma 3: critical configurations whose process stops, and an event that can be put off. */
 const DELAYS: readonly AnyScenario[] = [
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: COMMIT,
@@ -111,7 +111,7 @@ const DELAYS: readonly AnyScenario[] = [
     labels: { start: steps(0), hook: steps(3), stopped: stops, waiting: steps(5) },
     poster: 'hook',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: { name: 'paxos', processes: 2, ballots: 2 },
@@ -124,7 +124,7 @@ const DELAYS: readonly AnyScenario[] = [
     labels: { start: steps(0), hook: steps(3), stopped: stops, waiting: steps(4) },
     poster: 'hook',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({
       protocol: { name: 'majority-rounds', processes: 3, tie: 'one', lead: 2 },
@@ -137,7 +137,7 @@ const DELAYS: readonly AnyScenario[] = [
     labels: { start: steps(0), waits: steps(3), kept: steps(7) },
     poster: 'waits',
   }),
-  scenario(flpEngine, {
+  defineScenario(flpEngine, {
     ...SHOWN,
     ...scheduled({ protocol: COMMIT, inputs: '111', moves: 'p1 · p0 V1 · p2 · p0 V1' }),
     id: 'lens-commit',

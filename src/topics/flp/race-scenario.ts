@@ -1,14 +1,14 @@
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import measured from './compared/race.json' with { type: 'json' };
 import { measuredIn, type RaceConfig, raceEngine } from './engine/race/engine.ts';
 
-export const race = scenario(raceEngine, {
+export const race = defineScenario(raceEngine, {
   id: 'paxos-race',
   title: 'Paxos on four networks',
   summary: 'Three networks let Paxos decide within some steps, and one never does.',
   config: measured as unknown as RaceConfig,
   course: ({ config, passed }) => (passed < config.marks.length ? { type: 'on' } : null),
-  limit: 20,
+  maxFrames: 20,
   labels: {
     start: ({ index }) => index === 0,
     'oldest-first': ({ state }) => measuredIn(state, 'oldest').value !== null,
@@ -18,8 +18,9 @@ export const race = scenario(raceEngine, {
   },
   opening: {
     from: 'start',
-    says: 'Four networks carry the messages of the same three machines, which run Paxos. Which of them can keep it from deciding?',
-    press: 'Let them run',
+    prompt:
+      'Four networks carry the messages of the same three machines, which run Paxos. Which of them can keep it from deciding?',
+    buttonLabel: 'Let them run',
   },
   figures: ['Race'],
   poster: 'endless',

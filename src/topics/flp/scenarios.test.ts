@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AnyFrame, mainRun, unfold } from '../../lab/timeline.ts';
+import { type AnyFrame, computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { flpEngine } from './engine/run/engine.ts';
 import { analysisOf } from './engine/run/outlook.ts';
 import type { FlpAction, FlpConfig, FlpState } from './engine/run/types.ts';
@@ -64,5 +64,5 @@ test('the step that settled it is found, and what would have settled it the othe
 });
 
 function framesOf(id: string): readonly AnyFrame[] {
-  return unfold(named(id), mainRun(named(id)));
+  return computeFrames(named(id), createMainRun(named(id)));
 }

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { flpEngine } from './engine/run/engine.ts';
 import { analysisAt, exitsAt, labelAt } from './engine/run/outlook.ts';
 import { conflicts, decides, scheduled, steps, stops } from './scheduled.ts';
@@ -6,7 +6,7 @@ import { conflicts, decides, scheduled, steps, stops } from './scheduled.ts';
 const SCHEDULER = ['Scheduler'];
 
 /** ① Safe, and it waits for the dead. */
-const waitForAll = scenario(flpEngine, {
+const waitForAll = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'wait-all', processes: 3 },
     inputs: '011',
@@ -33,14 +33,14 @@ const waitForAll = scenario(flpEngine, {
 });
 
 /** ② It waits for nobody in particular, and disagrees. */
-const disagree = scenario(flpEngine, {
+const disagree = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'wait-majority', processes: 3 },
     inputs: '011',
     moves: 'p0 · p1 · p2 V1 1 · p1 V0 0',
   }),
   id: 'disagree',
-  breaks: ['agreement'],
+  expectedViolations: ['agreement'],
   title: 'Wait for two of three, 011',
   summary: 'Nobody waits for the slowest, and two of them decide differently.',
   labels: { start: steps(0), 'first-decision': decides(1), conflict: conflicts },
@@ -49,7 +49,7 @@ const disagree = scenario(flpEngine, {
 });
 
 /** ③ One step decides and tells: there is no moment between the two. */
-const leaderTold = scenario(flpEngine, {
+const leaderTold = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'leader', processes: 3 },
     inputs: '100',
@@ -63,7 +63,7 @@ const leaderTold = scenario(flpEngine, {
   poster: 'stopped',
 });
 
-const leaderSilent = scenario(flpEngine, {
+const leaderSilent = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'leader', processes: 3 },
     inputs: '100',
@@ -73,13 +73,13 @@ const leaderSilent = scenario(flpEngine, {
   title: 'The leader stops before its step',
   summary: 'It has decided nothing and told nobody, and the others wait for good.',
   labels: { start: ({ index }) => index === 0, stopped: stops, waiting: steps(2) },
-  minor: true,
+  isVariant: true,
   figures: SCHEDULER,
   poster: 'stopped',
 });
 
 /** ④ The one critical configuration. */
-const slowOrDead = scenario(flpEngine, {
+const slowOrDead = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'two-phase-commit-timeout', processes: 3 },
     inputs: '111',
@@ -104,7 +104,7 @@ const slowOrDead = scenario(flpEngine, {
 });
 
 /** The same from where two votes are on their way: the reader is the network, and holds them back. */
-const holdBack = scenario(flpEngine, {
+const holdBack = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'two-phase-commit-timeout', processes: 3 },
     inputs: '111',
@@ -117,15 +117,16 @@ const holdBack = scenario(flpEngine, {
   labels: { 'on-their-way': steps(3), 'gives-up': decides(0) },
   opening: {
     from: 'on-their-way',
-    says: 'Two votes are on their way to p0. You are the network, and you may be slow. Keep these three from ever deciding.',
-    press: 'Hold both votes back',
+    prompt:
+      'Two votes are on their way to p0. You are the network, and you may be slow. Keep these three from ever deciding.',
+    buttonLabel: 'Hold both votes back',
   },
   figures: ['Game'],
   poster: 'gives-up',
 });
 
 /** The second try: one vote is let through, and the last one held back. */
-const lastVote = scenario(flpEngine, {
+const lastVote = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'two-phase-commit-timeout', processes: 3 },
     inputs: '111',
@@ -141,7 +142,7 @@ const lastVote = scenario(flpEngine, {
 });
 
 /** What becomes of all that was open, when the one that could settle it stops. */
-const stopIt = scenario(flpEngine, {
+const stopIt = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'two-phase-commit-timeout', processes: 3 },
     inputs: '111',
@@ -156,14 +157,14 @@ const stopIt = scenario(flpEngine, {
 });
 
 /** ⑤ A false suspicion after the precommit. */
-const falseSuspicion = scenario(flpEngine, {
+const falseSuspicion = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'three-phase-commit-timeout', processes: 3 },
     inputs: '111',
     moves: 'p1 · p0 V1 · p2 · p0 V1 · p1 P · p2 · p1',
   }),
   id: 'false-suspicion',
-  breaks: ['agreement'],
+  expectedViolations: ['agreement'],
   title: 'Three-phase commit suspects the living',
   summary: 'Nobody has stopped; two messages are slow, and one aborts while another commits.',
   labels: { start: steps(0), precommit: steps(4), aborts: decides(0), conflict: conflicts },
@@ -172,7 +173,7 @@ const falseSuspicion = scenario(flpEngine, {
 });
 
 /** ⑥ One of three never was alive. */
-const initiallyDead = scenario(flpEngine, {
+const initiallyDead = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'initially-dead', processes: 3 },
     inputs: '011',
@@ -187,7 +188,7 @@ const initiallyDead = scenario(flpEngine, {
 });
 
 /** ⑦ The same protocol, when one dies half-way. */
-const diesHalfWay = scenario(flpEngine, {
+const diesHalfWay = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'initially-dead', processes: 3 },
     inputs: '011',
@@ -197,13 +198,13 @@ const diesHalfWay = scenario(flpEngine, {
   title: 'A process dies between the stages',
   summary: 'Somebody has heard p0, and now waits for what p0 will never tell.',
   labels: { start: steps(0), heard: steps(2), dies: stops, waits: steps(4) },
-  minor: true,
+  isVariant: true,
   figures: SCHEDULER,
   poster: 'dies',
 });
 
 /** ⑧ Two owners of ballots, each in the other’s way. */
-const duel = scenario(flpEngine, {
+const duel = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'paxos', processes: 3, ballots: 2 },
     inputs: '100',
@@ -223,7 +224,7 @@ const round = (n: number, toss = '') =>
 const twiceRound = (toss = '') => `p0 · p1 · p2 · ${round(1, toss)} · ${round(2, toss)}`;
 
 /** ⑨ The six events after which everything is as it was, one round on. */
-const lasso = scenario(flpEngine, {
+const lasso = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'majority-rounds', processes: 3, tie: 'one', lead: 3 },
     inputs: '001',
@@ -238,7 +239,7 @@ const lasso = scenario(flpEngine, {
   poster: 'again',
 });
 
-const coinLasso = scenario(flpEngine, {
+const coinLasso = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'majority-rounds', processes: 3, tie: 'coin', lead: 3 },
     inputs: '001',
@@ -249,7 +250,7 @@ const coinLasso = scenario(flpEngine, {
   title: 'Majority rounds with a coin that falls badly',
   summary: 'A coin that the scheduler may choose is no help; one that is fair is.',
   labels: { start: steps(0), begun: steps(3), again: steps(9), twice: steps(15) },
-  minor: true,
+  isVariant: true,
   figures: ['Game', 'Scheduler'],
   poster: 'again',
 });
@@ -263,7 +264,7 @@ const STAGES = [
   'p0 R3 1 · p1 R3 0 · p2 R3 0 · p0 P3 ⊥ · p1 P3 ⊥ · p2 P3 0 · p2 P3 ⊥',
 ].join(' · ');
 
-const autopilot = scenario(flpEngine, {
+const autopilot = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'majority-rounds', processes: 3, tie: 'one', lead: 3 },
     inputs: '001',
@@ -281,7 +282,7 @@ const autopilot = scenario(flpEngine, {
 const tied = (n: number) => `p1 R${n} 1 · p2 R${n} 0 · p1 P${n} ⊥ · p2 P${n} ⊥`;
 
 /** ⑩ Never deciding without ever being bivalent. */
-const livelock = scenario(flpEngine, {
+const livelock = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'majority-rounds', processes: 3, tie: 'keep' },
     inputs: '001',
@@ -304,7 +305,7 @@ const livelock = scenario(flpEngine, {
 const HATCHES = ['Game'];
 
 /** The false suspicion of ⑤ cannot happen; a right one is made when p0 has stopped. */
-const deadlines = scenario(flpEngine, {
+const deadlines = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'three-phase-commit-timeout', processes: 3 },
     inputs: '111',
@@ -320,7 +321,7 @@ const deadlines = scenario(flpEngine, {
 });
 
 /** The duel of ⑧ cannot happen: the second ballot waits for the death of the first owner. */
-const detector = scenario(flpEngine, {
+const detector = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'paxos', processes: 3, ballots: 2 },
     inputs: '100',
@@ -337,7 +338,7 @@ const detector = scenario(flpEngine, {
 });
 
 /** The same six events as in ⑨, until the coin falls the other way. */
-const fairCoin = scenario(flpEngine, {
+const fairCoin = defineScenario(flpEngine, {
   ...scheduled({
     protocol: { name: 'majority-rounds', processes: 3, tie: 'coin', lead: 3 },
     inputs: '001',

@@ -1,4 +1,4 @@
-import { type Frame, scripted } from '../../lab/engine.ts';
+import { createScriptedCourse, type Frame } from '../../lab/engine.ts';
 import type { Bit } from './engine/protocol.ts';
 import type { Hatch } from './engine/run/hatches.ts';
 import { analysisReady, isLight, keep } from './engine/run/outlook.ts';
@@ -30,8 +30,8 @@ export function scheduled({ seed = 1, moves, ...run }: Run) {
   return {
     config,
     seed,
-    limit: 200,
-    course: scripted(movesOf(moves)),
+    maxFrames: 200,
+    course: createScriptedCourse(movesOf(moves)),
     ...(!isLight(protocol) && !hatch && !game && { load: () => foresee(config) }),
   };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { assertWon, standingOf } from '../../lab/challenge.ts';
+import { assertWon, getGameStatus } from '../../lab/challenge.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { breakingGames } from './breaking.ts';
 
 /** Counted by hand: an order of presses that breaks each, and how often it changes consoles. */
@@ -16,9 +16,12 @@ const KNOWN: Readonly<Record<string, readonly [order: string, switches: number]>
 test.each(breakingGames)('$title: no game is shorter than the known one', async (game) => {
   const [order, switches] = KNOWN[game.id]!;
   const presses = [...order].map((digit, at) => ({ at, action: { txn: Number(digit) - 1 } }));
-  const frames = unfold(game.scenario, { ...mainRun(game.scenario), deviations: presses });
+  const frames = computeFrames(game.scenario, {
+    ...createMainRun(game.scenario),
+    deviations: presses,
+  });
   assertWon(game, frames);
-  expect(standingOf(game, frames).moves).toBe(switches);
+  expect(getGameStatus(game, frames).moves).toBe(switches);
   expect(await searchPar(game)).toBe(switches);
   expect(game.par).toBe(switches);
 });
@@ -29,7 +32,7 @@ test('one after the other is no way to win', () => {
       own.map(() => ({ txn })),
     );
     const deviations = lines.map((action: unknown, at: number) => ({ at, action }));
-    const frames = unfold(game.scenario, { ...mainRun(game.scenario), deviations });
-    expect(standingOf(game, frames).outcome).toBe('lost');
+    const frames = computeFrames(game.scenario, { ...createMainRun(game.scenario), deviations });
+    expect(getGameStatus(game, frames).outcome).toBe('lost');
   }
 });

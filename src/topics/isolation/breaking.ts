@@ -1,5 +1,5 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import { CASES } from './engine/cases.ts';
 import { isolationEngine } from './engine/engine.ts';
 import { verdictIn } from './engine/verdict.ts';
@@ -14,8 +14,8 @@ interface Told {
   readonly level: 'read-committed' | 'repeatable-read';
   readonly goal: string;
   readonly rules: string;
-  readonly feat: Challenge<State, never>['feat'];
-  readonly after: Challenge<State, never>['after'];
+  readonly goalPhrase: Challenge<State, never>['goalPhrase'];
+  readonly debrief: Challenge<State, never>['debrief'];
 }
 
 const COUNTED = 'Press a console to send its next line. Each change of console is a move.';
@@ -26,23 +26,23 @@ function breaking({ case: id, level, ...told }: Told): Challenge<State, { readon
   return {
     ...told,
     rules: `${told.rules} ${COUNTED}`,
-    scenario: scenario(isolationEngine, {
+    scenario: defineScenario(isolationEngine, {
       id: told.id,
       title: told.title,
       summary: told.rules,
       config: { start, txns, system: 'postgresql-15', level, story: id },
       course: () => null,
-      limit: 20,
+      maxFrames: 20,
       figures: ['Break'],
       poster: 0,
     }),
     figure: 'Break',
-    begin: 'Nobody has sent a line yet.',
-    reached: (state) => typeof verdictIn(state) === 'string',
-    counts: ({ state }) => Number(hasSwitched(state)),
+    initialCaption: 'Nobody has sent a line yet.',
+    isWon: (state) => typeof verdictIn(state) === 'string',
+    moveCost: ({ state }) => Number(hasSwitched(state)),
     par: pars[told.id],
-    solver: async () => (await import('./fewest-switches.ts')).fewestSwitches,
-    signs: ({ sent }) => sent.map((txn) => ['🔵', '🟥', '🔺', '🔶'][txn]).join(''),
+    loadSolver: async () => (await import('./fewest-switches.ts')).fewestSwitches,
+    shareText: ({ sent }) => sent.map((txn) => ['🔵', '🟥', '🔺', '🔶'][txn]).join(''),
   };
 }
 
@@ -54,10 +54,11 @@ export const breakingGames = [
     level: 'read-committed',
     goal: 'Let x end as 60.',
     rules: 'x is 50. Ann and Bob each read it, add 10, and write it back.',
-    feat: { dare: 'Lose an addition', done: 'Lost an addition' },
-    after: {
+    goalPhrase: { imperative: 'Lose an addition', past: 'Lost an addition' },
+    debrief: {
       lesson: 'What you have read is old when you write.',
-      why: 'At read committed nobody checks whether the row has changed in between. Let the database add, with v = v + 10, or read with FOR UPDATE.',
+      explanation:
+        'At read committed nobody checks whether the row has changed in between. Let the database add, with v = v + 10, or read with FOR UPDATE.',
       section: 'what-each-level-does',
     },
   }),
@@ -68,10 +69,11 @@ export const breakingGames = [
     level: 'repeatable-read',
     goal: 'Leave nobody on call.',
     rules: 'Ann and Bob each look who is on call, and leave if there are two.',
-    feat: { dare: 'Leave nobody on call', done: 'Nobody on call' },
-    after: {
+    goalPhrase: { imperative: 'Leave nobody on call', past: 'Nobody on call' },
+    debrief: {
       lesson: 'Two who change different rows do not collide.',
-      why: 'Each of them changes only a row of their own, so repeatable read sees nothing wrong. Serializable also remembers what they have read.',
+      explanation:
+        'Each of them changes only a row of their own, so repeatable read sees nothing wrong. Serializable also remembers what they have read.',
       section: 'one-order-line-by-line',
     },
   }),
@@ -82,10 +84,11 @@ export const breakingGames = [
     level: 'repeatable-read',
     goal: 'Let both have the room at 7 o’clock.',
     rules: 'Ann and Bob each look whether the room is free, and book it if it is.',
-    feat: { dare: 'Book a room twice', done: 'Booked twice' },
-    after: {
+    goalPhrase: { imperative: 'Book a room twice', past: 'Booked twice' },
+    debrief: {
       lesson: 'A row that is not there cannot be locked.',
-      why: 'Both have looked for a booking and found none. A unique key on room and hour lets only one of them in, at every level.',
+      explanation:
+        'Both have looked for a booking and found none. A unique key on room and hour lets only one of them in, at every level.',
       section: 'what-to-do-on-monday',
     },
   }),
@@ -96,10 +99,11 @@ export const breakingGames = [
     level: 'repeatable-read',
     goal: 'Let the report say that Ann came first, and the fee that Bob did.',
     rules: 'Ann pays in 20. Bob takes out 10, with a fee if he sees less. Cleo prints a report.',
-    feat: { dare: 'Ruin a report', done: 'Ruined a report' },
-    after: {
+    goalPhrase: { imperative: 'Ruin a report', past: 'Ruined a report' },
+    debrief: {
       lesson: 'Even somebody who only reads can make an order impossible.',
-      why: 'Without the report it is as if Bob had come first. The report has seen Ann’s money and not Bob’s change, and so it says the opposite.',
+      explanation:
+        'Without the report it is as if Bob had come first. The report has seen Ann’s money and not Bob’s change, and so it says the opposite.',
       section: 'the-report-that-ruins-it',
     },
   }),
@@ -110,10 +114,11 @@ export const breakingGames = [
     level: 'read-committed',
     goal: 'Let Cleo see one write first, and Dan the other.',
     rules: 'Cleo reads x and then y, and Dan reads y and then x.',
-    feat: { dare: 'Tell two stories', done: 'Told two stories' },
-    after: {
+    goalPhrase: { imperative: 'Tell two stories', past: 'Told two stories' },
+    debrief: {
       lesson: 'At read committed, each line sees another moment.',
-      why: 'Two readers who look twice can disagree about what happened first. With one snapshot for all of their lines they cannot.',
+      explanation:
+        'Two readers who look twice can disagree about what happened first. With one snapshot for all of their lines they cannot.',
       section: 'what-each-level-does',
     },
   }),

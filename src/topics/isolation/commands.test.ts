@@ -12,8 +12,8 @@ async function orders(name: string, place: string, file: unknown = null, cures =
   const [system, level] = place.split(' ');
   const options = { system, level, ...(cures && { cures: true as const }) };
   const input = { arguments: { case: name }, options };
-  const { document } = await commands[0]!.run(input, contextOf(file));
-  return JSON.parse(JSON.stringify(document));
+  const { output } = await commands[0]!.run(input, contextOf(file));
+  return JSON.parse(JSON.stringify(output));
 }
 
 test('orders counts what goes wrong, and shows one of each outcome', async () => {

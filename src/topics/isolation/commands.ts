@@ -1,7 +1,12 @@
 import * as v from 'valibot';
-import { finish } from '../../lab/slices.ts';
-import { BadInput, type Command, type CommandContext, type CommandInput } from '../../lab/topic.ts';
-import { grouped, listed } from '../../lab/words.ts';
+import { formatInteger, formatList } from '../../lab/format.ts';
+import { runToEnd } from '../../lab/slices.ts';
+import {
+  BadInput,
+  type CliCommand,
+  type CommandContext,
+  type CommandInput,
+} from '../../lab/topic.ts';
 import { decodeText } from '../../reading/text.ts';
 import { CASES, type Case } from './engine/cases.ts';
 import { curesOf, failsAt, tried } from './engine/cures.ts';
@@ -34,7 +39,9 @@ async function caseFrom(
   const known = CASES.find(({ id }) => id === name);
   if (known) return known;
   if (/^[\w-]+$/.test(name)) {
-    throw new BadInput(`There is no case ${name}; there are ${listed(CASES.map(({ id }) => id))}.`);
+    throw new BadInput(
+      `There is no case ${name}; there are ${formatList(CASES.map(({ id }) => id))}.`,
+    );
   }
   const text = new TextDecoder().decode(await context.readFile(name));
   try {
@@ -54,7 +61,7 @@ function chosen<Choice extends { readonly id: string }>(
   const id = input.options[option] ?? choices[0]!.id;
   const found = choices.find((choice) => choice.id === id);
   if (found) return found;
-  const ids = listed(choices.map((choice) => choice.id));
+  const ids = formatList(choices.map((choice) => choice.id));
   throw new BadInput(`--${option} takes one of ${ids}, not ${id}.`);
 }
 
@@ -82,7 +89,7 @@ function curesFor(config: Config): readonly unknown[] {
   });
 }
 
-const orders: Command = {
+const orders: CliCommand = {
   name: 'orders',
   summary: 'plays transactions in every order of their lines, and says which orders go wrong',
   arguments: [
@@ -95,7 +102,7 @@ const orders: Command = {
     {
       flag: '--system',
       value: 'name',
-      summary: `${listed(SYSTEMS.map(({ id }) => id))}; the first unless told`,
+      summary: `${formatList(SYSTEMS.map(({ id }) => id))}; the first unless told`,
     },
     {
       flag: '--level',
@@ -110,15 +117,15 @@ const orders: Command = {
     const level = chosen(input, 'level', system.levels);
     const count = howMany(txns.map(({ length }) => length));
     if (count > MOST_ORDERS) {
-      const most = grouped(MOST_ORDERS);
+      const most = formatInteger(MOST_ORDERS);
       throw new BadInput(
-        `There are ${grouped(count)} orders of these lines, and ${most} are played at most.`,
+        `There are ${formatInteger(count)} orders of these lines, and ${most} are played at most.`,
       );
     }
     const config: Config = { start, txns, system: system.id, level: level.id };
     try {
-      const outcomes = finish(everyOrder(config));
-      const document = {
+      const outcomes = runToEnd(everyOrder(config));
+      const output = {
         system: system.id,
         level: level.id,
         ...tallyOf(outcomes),
@@ -131,7 +138,7 @@ const orders: Command = {
         })),
         ...(input.options.cures && { cures: curesFor(config) }),
       };
-      return { document, good: true };
+      return { output, passed: true };
     } catch (error) {
       if (error instanceof Misread) throw new BadInput(error.message);
       throw error;
@@ -153,7 +160,7 @@ const NOTHING = {
   cures: [],
 };
 
-const ask: Command = {
+const ask: CliCommand = {
   name: 'ask',
   summary:
     'plays pasted SQL in every order of its lines, and says what goes wrong and what mends it',
@@ -164,7 +171,7 @@ const ask: Command = {
     {
       flag: '--system',
       value: 'name',
-      summary: `${listed(SYSTEMS.map(({ id }) => id))}; the first unless told`,
+      summary: `${formatList(SYSTEMS.map(({ id }) => id))}; the first unless told`,
     },
     { flag: '--level', value: 'name', summary: 'one of the system’s; its default unless told' },
   ],
@@ -176,21 +183,21 @@ const ask: Command = {
     const text = decodeText(await context.readFile(input.arguments.file ?? ''));
     const { judged } = await import('./sql/answer.ts');
     try {
-      const { tally, reading, harmed, says, cures } = finish(judged([text], system.id, level.id));
+      const { tally, reading, harmed, says, cures } = runToEnd(judged([text], system.id, level.id));
       const { orders, wrong, waits, aborts } = tally;
-      const document = {
+      const output = {
         ...NOTHING,
         ...{ orders, wrong, waits, aborts, never: !reading.works },
         harm: harmed > 0 ? says : null,
         cures: cures.map(cureId),
       };
-      return { document, good: true };
+      return { output, passed: true };
     } catch (error) {
       if (error instanceof Misread)
-        return { document: { ...NOTHING, refusal: error.message }, good: true };
+        return { output: { ...NOTHING, refusal: error.message }, passed: true };
       throw error;
     }
   },
 };
 
-export const commands: readonly Command[] = [orders, ask];
+export const commands: readonly CliCommand[] = [orders, ask];

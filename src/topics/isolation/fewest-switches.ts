@@ -1,5 +1,5 @@
 import type { Solver } from '../../lab/challenge.ts';
-import type { Work } from '../../lab/slices.ts';
+import type { SlicedTask } from '../../lab/slices.ts';
 import { isFree, press } from './engine/play.ts';
 import { verdictIn } from './engine/verdict.ts';
 import type { State } from './engine/world.ts';
@@ -15,7 +15,11 @@ export const hasSwitched = ({ sent }: State): boolean =>
 /** The way to an outcome that no order of whole transactions explains, among all that there are. */
 export const fewestSwitches: Solver<State, Press> = function* (start) {
   let best: { readonly switches: number; readonly presses: readonly Press[] } | null = null;
-  function* from(state: State, presses: readonly Press[], switches: number): Work<void, void> {
+  function* from(
+    state: State,
+    presses: readonly Press[],
+    switches: number,
+  ): SlicedTask<void, void> {
     if (best && switches >= best.switches) return;
     const free = state.txns.flatMap((_, txn) => (isFree(state, txn) ? [txn] : []));
     if (free.length === 0) {

@@ -1,5 +1,5 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import { bestOf } from './engine/mend/changes.ts';
 import { isMended, type MendAction, type MendState, mendEngine } from './engine/mend/engine.ts';
 import type { Trial } from './engine/trial/engine.ts';
@@ -13,7 +13,7 @@ interface Told {
   readonly of: string;
   readonly begin: string;
   readonly lesson: string;
-  readonly why: string;
+  readonly explanation: string;
 }
 
 /** Has to be one of several changes; each costs a move, and the next one starts from the beginning. */
@@ -25,10 +25,10 @@ function mend({ id, title, of, begin, ...after }: Told): Challenge<MendState, Me
   return {
     id,
     title,
-    scenario: scenario(mendEngine, {
+    scenario: defineScenario(mendEngine, {
       config: trial,
       course: () => null,
-      limit: 20,
+      maxFrames: 20,
       id,
       title,
       summary: 'Two transactions go wrong, and one thing may be changed.',
@@ -39,18 +39,18 @@ function mend({ id, title, of, begin, ...after }: Told): Challenge<MendState, Me
     goal: 'Find the one change that mends two transactions best.',
     rules:
       'Each tile is one order of their lines. Red ones go wrong, and a cross is an error. Fewest of both wins, and then fewest waits.',
-    begin,
-    reached: isMended,
+    initialCaption: begin,
+    isWon: isMended,
     par: pars[id],
-    asks: true,
-    solver: async () =>
+    answersAreFinal: true,
+    loadSolver: async () =>
       function* (state) {
         yield;
         return [{ type: 'change', to: bestOf(state.trial)[0]! }];
       },
-    feat: { dare: 'Mend it', done: 'Mended' },
-    after: { ...after, section: 'what-to-do-on-monday' },
-    signs: ({ trial, tried }) =>
+    goalPhrase: { imperative: 'Mend it', past: 'Mended' },
+    debrief: { ...after, section: 'what-to-do-on-monday' },
+    shareText: ({ trial, tried }) =>
       tried.map((change) => (bestOf(trial).includes(change) ? '✅' : '❌')).join(''),
   };
 }
@@ -64,7 +64,8 @@ export const mending: readonly Challenge<MendState, MendAction>[] = [
     begin:
       'Both read x, add 10 and write it back, and one addition is lost. What would you change?',
     lesson: 'Let the database compute.',
-    why: 'A statement such as “set n = n + 10” leaves nothing between reading and writing. A lock works too, but there is more to wait for, and a shared lock ends in deadlocks.',
+    explanation:
+      'A statement such as “set n = n + 10” leaves nothing between reading and writing. A lock works too, but there is more to wait for, and a shared lock ends in deadlocks.',
   }),
   mend({
     id: 'mend-on-call',
@@ -72,7 +73,8 @@ export const mending: readonly Challenge<MendState, MendAction>[] = [
     of: 'on-call',
     begin: 'Each doctor leaves if two are on call, and then nobody is. What would you change?',
     lesson: 'Lock every row that you decide by.',
-    why: 'Each doctor changes a row of their own, so the changes never collide. With “for update” the second one waits, and then sees who is left. With “for share” both get the lock, and then wait for each other.',
+    explanation:
+      'Each doctor changes a row of their own, so the changes never collide. With “for update” the second one waits, and then sees who is left. With “for share” both get the lock, and then wait for each other.',
   }),
   mend({
     id: 'mend-a-booking',
@@ -80,7 +82,8 @@ export const mending: readonly Challenge<MendState, MendAction>[] = [
     of: 'yours',
     begin: 'Both look for a booking, find none, and book. What would you change?',
     lesson: 'Nobody can lock a row that is not there.',
-    why: '“for update” locks the rows that it finds, and here it finds none. So both lock something that is there already, such as the room. A unique key keeps the second one out as well, with an error that your program has to catch.',
+    explanation:
+      '“for update” locks the rows that it finds, and here it finds none. So both lock something that is there already, such as the room. A unique key keeps the second one out as well, with an error that your program has to catch.',
   }),
   mend({
     id: 'mend-a-lock',
@@ -89,7 +92,8 @@ export const mending: readonly Challenge<MendState, MendAction>[] = [
     begin:
       'Both lock the room first, at repeatable read, and still both book. What would you change?',
     lesson: 'More is not always safer.',
-    why: 'At repeatable read the snapshot is taken when the locking line begins. By the time the lock is free it is old, and the other’s booking is not in it. At read committed the next line looks again.',
+    explanation:
+      'At repeatable read the snapshot is taken when the locking line begins. By the time the lock is free it is old, and the other’s booking is not in it. At read committed the next line looks again.',
   }),
   mend({
     id: 'mend-a-report',
@@ -98,6 +102,7 @@ export const mending: readonly Challenge<MendState, MendAction>[] = [
     begin:
       'A report reads two accounts while money moves from one to the other. What would you change?',
     lesson: 'Give a report one snapshot for all its lines.',
-    why: 'At read committed each line sees the newest rows, and the second line may see more than the first. From repeatable read on, PostgreSQL keeps one picture for the whole transaction, and nobody waits for it.',
+    explanation:
+      'At read committed each line sees the newest rows, and the second line may see more than the first. From repeatable read on, PostgreSQL keeps one picture for the whole transaction, and nobody waits for it.',
   }),
 ];

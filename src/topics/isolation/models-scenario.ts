@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario, scripted } from '../../lab/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { AXIOMS, type ModelsAction, modelOf, modelsEngine } from './engine/models/engine.ts';
 
 /** Down from serialisability by one rule at a time, and up again on the other side. */
@@ -10,10 +10,10 @@ const WAY: readonly ModelsAction[] = [
   { type: 'switch', axiom: 'PREFIX', on: true },
 ];
 
-export const sixModels: AnyScenario = scenario(modelsEngine, {
+export const sixModels: AnyScenario = defineScenario(modelsEngine, {
   config: { axioms: AXIOMS },
-  course: scripted(WAY),
-  limit: 60,
+  course: createScriptedCourse(WAY),
+  maxFrames: 60,
   id: 'six-models',
   title: 'The map of six models',
   summary: 'Switch off a rule about who sees whom, and another accident can happen.',
@@ -32,8 +32,9 @@ export const sixModels: AnyScenario = scenario(modelsEngine, {
   ),
   opening: {
     from: 0,
-    says: 'Four rules say whom a transaction has to see. With all four, no accident can happen. What does one rule less let in?',
-    press: 'Take a rule away',
+    prompt:
+      'Four rules say whom a transaction has to see. With all four, no accident can happen. What does one rule less let in?',
+    buttonLabel: 'Take a rule away',
   },
   figures: ['Models'],
   poster: 'snapshot',

@@ -3,14 +3,16 @@ import type { Proof } from '../../lab/comparison.ts';
 export const proofs: readonly Proof[] = [
   {
     id: 'databases',
-    compared: ['postgresql', 'mariadb', 'mysql', 'sqlite', 'duckdb'],
+    comparisonFiles: ['postgresql', 'mariadb', 'mysql', 'sqlite', 'duckdb'],
     figures: ['Orders', 'Consoles', 'Break', 'Yours'],
-    stamp: 'orders as five databases ran them',
-    claim: 'orders of two transactions, as PostgreSQL, MariaDB, MySQL, SQLite and DuckDB ran them',
+    badgeText: 'orders as five databases ran them',
+    summary:
+      'orders of two transactions, as PostgreSQL, MariaDB, MySQL, SQLite and DuckDB ran them',
     title: 'Who sees what: five databases and our engine',
-    told: 'Some thirty pairs of small transactions were sent to each database from two consoles, line by line, in every order in which the lines can fall, at every isolation level. Our engine gets the same lines in the same order, and has to give the same answers, waits and errors, and to leave the same rows. Here is one case of each database.',
-    theirs: 'What the database did',
-    ours: 'What our engine does',
-    again: 'npx vitest run src/topics/isolation/engine/recorded.test.ts',
+    method:
+      'Some thirty pairs of small transactions were sent to each database from two consoles, line by line, in every order in which the lines can fall, at every isolation level. Our engine gets the same lines in the same order, and has to give the same answers, waits and errors, and to leave the same rows. Here is one case of each database.',
+    referenceHeading: 'What the database did',
+    engineHeading: 'What our engine does',
+    command: 'npx vitest run src/topics/isolation/engine/recorded.test.ts',
   },
 ];

@@ -1,6 +1,11 @@
-import type { Work } from '../../lab/slices.ts';
-import { grouped, listed } from '../../lab/words.ts';
-import { type Answer, otherLine, type Reading, type ReadLine } from '../../reading/reading.ts';
+import { formatInteger, formatList } from '../../lab/format.ts';
+import type { SlicedTask } from '../../lab/slices.ts';
+import {
+  type Answer,
+  annotateOtherLine,
+  type Grammar,
+  type LineAnnotation,
+} from '../../reading/reading.ts';
 import type { CleanText, Line } from '../../reading/text.ts';
 import { Misread } from './engine/language/parse.ts';
 import { systemOf } from './engine/systems/levels.ts';
@@ -60,7 +65,7 @@ function meaningOf(asked: Asked): string {
 function linesOf(
   { lines }: CleanText,
   { transactions, read }: Pick<ReturnType<typeof transactionsIn>, 'transactions' | 'read'>,
-): readonly ReadLine[] {
+): readonly LineAnnotation[] {
   const meanings = new Map<number, string>(read);
   const conditions = new Set<string>();
   const answers = new Set<string>();
@@ -72,23 +77,23 @@ function linesOf(
     if (condition) conditions.add(condition);
     for (const each of answer) answers.add(each.trim());
   }
-  for (const { number, text, values } of strip(withNumbers({ lines, cleaned: [] }))) {
+  for (const { number, text, values } of strip(withNumbers({ lines, removedArtefacts: [] }))) {
     if (values && text.trim() === '') meanings.set(number, 'values of the statement');
   }
   const isCondition = ({ text }: Line) => [...conditions].some((each) => text.includes(each));
   return lines
     .filter(({ text }) => text.trim() !== '')
-    .map((line): ReadLine => {
+    .map((line): LineAnnotation => {
       const known = meanings.get(line.number);
-      if (known) return { line: line.number, how: 'read', means: known };
+      if (known) return { line: line.number, status: 'read', meaning: known };
       if (isCondition(line)) {
-        return { line: line.number, how: 'read', means: 'a condition of the program' };
+        return { line: line.number, status: 'read', meaning: 'a condition of the program' };
       }
       if (answers.has(line.text.trim())) {
-        return { line: line.number, how: 'idle', means: 'an answer' };
+        return { line: line.number, status: 'idle', meaning: 'an answer' };
       }
-      const [means] = IDLE.find(([, form]) => form.test(line.text)) ?? [];
-      return means ? { line: line.number, how: 'idle', means } : otherLine(line);
+      const [meaning] = IDLE.find(([, form]) => form.test(line.text)) ?? [];
+      return meaning ? { line: line.number, status: 'idle', meaning } : annotateOtherLine(line);
     });
 }
 
@@ -100,22 +105,25 @@ function refusal(text: CleanText, error: Misread): Answer {
   }
   return {
     verdict: at === null ? 'These are not played here.' : `Line ${at} is not played here.`,
-    says: `${error.message} So no order was judged.`,
+    summary: `${error.message} So no order was judged.`,
     advice: [],
     facts: { refusal: error.message },
     lines: text.lines
       .filter((line) => line.text.trim() !== '')
       .map((line) =>
         line.number === at || !sql.has(line.number)
-          ? { ...otherLine(line), ...(line.number === at && { how: 'unknown', means: '' }) }
-          : { line: line.number, how: 'idle', means: 'SQL' },
+          ? {
+              ...annotateOtherLine(line),
+              ...(line.number === at && { status: 'unknown', meaning: '' }),
+            }
+          : { line: line.number, status: 'idle', meaning: 'SQL' },
       ),
     missing: [],
-    shows: null,
+    visualization: null,
   };
 }
 
-function shownBy(text: string, { reading: { config } }: Judged): Answer['shows'] {
+function shownBy(text: string, { reading: { config } }: Judged): Answer['visualization'] {
   const { level, levels, txns, script } = config;
   const { id: system } = systemOf(config.system)!;
   const own: Own = { texts: consoleTexts([text], config), start: {}, txns, script: script! };
@@ -129,14 +137,14 @@ function adviceOn(cure: Cure, { lines }: Judged['reading']): string {
   const text = lines.flat().map((line) => line.written ?? line.text);
   const names = new Set(sql.match(/(?<=\s):\w+/g));
   const filled = [...names].filter((name) => !text.some((line) => line.includes(name)));
-  const fills = filled.length > 0 ? ` Your program fills in ${listed(filled)}.` : '';
+  const fills = filled.length > 0 ? ` Your program fills in ${formatList(filled)}.` : '';
   return `${cure.title}. ${cure.costs}${fills}${where && ` ${where}:`}\n${sql}`;
 }
 
 const isSqlLine = ({ text }: Line): boolean => STATEMENT.test(text) || FRAME.test(text);
 
 /** How many orders will be played is not known before, so the rest is taken to shrink with each step. */
-function* inShares<Result>(work: Work<number, Result>): Work<number, Result> {
+function* inShares<Result>(work: SlicedTask<number, Result>): SlicedTask<number, Result> {
   for (let steps = 0; ; steps += 1) {
     const { done, value } = work.next();
     if (done) return value;
@@ -144,14 +152,14 @@ function* inShares<Result>(work: Work<number, Result>): Work<number, Result> {
   }
 }
 
-export const reading: Reading = {
-  specimens: [
+export const reading: Grammar = {
+  samples: [
     {
       name: 'the SQL of a transaction',
       text: 'BEGIN;\nSELECT stock FROM items WHERE id = 7;\nUPDATE items SET stock = stock - 1 WHERE id = 7;',
     },
   ],
-  limit: 100_000,
+  maxBytes: 100_000,
   recognises: isSqlLine,
   *read(text) {
     const pasted = withNumbers(text);
@@ -162,7 +170,7 @@ export const reading: Reading = {
       const { tally, reading, harmed, verdict, says, cures } = found;
       return {
         verdict,
-        says,
+        summary: says,
         advice: cures
           // Where the row itself can be locked, nothing else has to be.
           .filter(
@@ -173,14 +181,14 @@ export const reading: Reading = {
         facts: {
           database: system.title,
           level: reading.config.level,
-          orders: grouped(tally.orders),
+          orders: formatInteger(tally.orders),
           'go wrong': harmed,
           waits: tally.waits,
           errors: tally.aborts,
         },
         lines: linesOf(text, transactionsIn(pasted)),
         missing: [...(database ? [] : [WHICH]), ...reading.notes],
-        shows: shownBy(pasted, found),
+        visualization: shownBy(pasted, found),
       };
     } catch (error) {
       if (error instanceof Misread) return refusal(text, error);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../lab/slices.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import type { AnyFrame } from '../../lab/timeline.ts';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { Misread } from './engine/language/parse.ts';
 import { everyOrder, tallyOf } from './engine/orders.ts';
 import { type Trial, troubleWith, wholeOf } from './engine/trial/engine.ts';
@@ -13,7 +13,7 @@ import { yoursScenarios } from './yours-scenarios.ts';
 
 const framesOf = (id: string): readonly AnyFrame[] => {
   const scenario = scenarios.find((each) => each.id === id)!;
-  return unfold(scenario, mainRun(scenario));
+  return computeFrames(scenario, createMainRun(scenario));
 };
 const captionsOf = (id: string): readonly string[] =>
   framesOf(id).map(({ state, events }) =>
@@ -79,7 +79,7 @@ test('a report that changes nothing makes an order impossible', () => {
   const { config, tally } = wholeOf(trial('read-only', 'repeatable-read'));
   expect(tally.wrong).toEqual({ state: 0, reads: 3 });
   const writers = { ...config, txns: config.txns.slice(0, 2) };
-  expect(tallyOf(finish(everyOrder(writers))).wrong).toEqual({ state: 0, reads: 0 });
+  expect(tallyOf(runToEnd(everyOrder(writers))).wrong).toEqual({ state: 0, reads: 0 });
 });
 
 test('arrows show who read what others changed, until one has to go', () => {
@@ -137,7 +137,7 @@ test('a rule of the reader’s decides what is wrong', () => {
 describe('the accidents that people know by name', () => {
   test.each(yoursScenarios)('$title', ({ id, config }) => {
     const { orders, wrong } = wholeOf(config).tally;
-    const pasted = finish(judged(config.own.texts, config.system, config.level));
+    const pasted = runToEnd(judged(config.own.texts, config.system, config.level));
     expect([pasted.tally.orders, pasted.harmed]).toEqual([orders, wrong.state + wrong.reads]);
     const captions = captionsOf(id);
     expect(captions.at(-1)).toBe(SAID[id]);

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario, scripted } from '../../lab/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { CASES } from './engine/cases.ts';
 import { isolationEngine } from './engine/engine.ts';
 import { nextOf, trialEngine, wholeOf } from './engine/trial/engine.ts';
@@ -20,10 +20,10 @@ const trial = (told: {
     level: told.level,
     again: false,
   } as const;
-  return scenario(trialEngine, {
+  return defineScenario(trialEngine, {
     config,
     course: nextOf,
-    limit: 250,
+    maxFrames: 250,
     id: told.id,
     title: told.title,
     summary: told.summary,
@@ -32,7 +32,7 @@ const trial = (told: {
       'first-wrong': ({ state }) => state.tried === 2,
       tried: ({ state }) => state.tried === wholeOf(state.trial).tiles.length,
     },
-    opening: { from: 0, says: told.says, press: 'Try every order' },
+    opening: { from: 0, prompt: told.says, buttonLabel: 'Try every order' },
     figures: ['Orders'],
     poster: 'tried',
   });
@@ -54,7 +54,7 @@ const order = (told: {
   readonly poster: string;
 }): AnyScenario => {
   const { start, txns } = CASES.find(({ id }) => id === told.case)!;
-  return scenario(isolationEngine, {
+  return defineScenario(isolationEngine, {
     config: {
       start,
       txns: txns.slice(0, told.consoles),
@@ -62,8 +62,8 @@ const order = (told: {
       level: told.level,
       story: told.case,
     },
-    course: scripted([...told.order].map((digit) => ({ txn: Number(digit) - 1 }))),
-    limit: 40,
+    course: createScriptedCourse([...told.order].map((digit) => ({ txn: Number(digit) - 1 }))),
+    maxFrames: 40,
     id: told.id,
     title: told.title,
     summary: told.summary,

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { nextOf, type Own, trialEngine, trialShape, wholeOf } from './engine/trial/engine.ts';
 
 /** Accidents that people know by name, as somebody would paste them. */
@@ -149,10 +149,10 @@ commit;`,
 /** A reader's own two transactions begin as one of the accidents that everybody knows. */
 export const yoursScenarios: readonly AnyScenario[] = KNOWN.map(
   ({ id, title, summary, says, level = 'read-committed', ...own }) =>
-    scenario(trialEngine, {
+    defineScenario(trialEngine, {
       config: { id, own, system: 'postgresql-15', level, again: false },
-      remakes: trialShape,
-      nameOf: (trial) =>
+      configSchema: trialShape,
+      describeConfig: (trial) =>
         KNOWN.some((known) => known.texts.join() === trial.own?.texts.join())
           ? null
           : {
@@ -160,7 +160,7 @@ export const yoursScenarios: readonly AnyScenario[] = KNOWN.map(
               summary: 'In how many orders of their lines they go wrong, and what would mend them.',
             },
       course: nextOf,
-      limit: 250,
+      maxFrames: 250,
       id,
       title,
       summary,
@@ -168,9 +168,9 @@ export const yoursScenarios: readonly AnyScenario[] = KNOWN.map(
         start: ({ index }) => index === 0,
         tried: ({ state }) => state.tried === wholeOf(state.trial).tiles.length,
       },
-      opening: { from: 0, says, press: 'Try every order' },
+      opening: { from: 0, prompt: says, buttonLabel: 'Try every order' },
       figures: ['Yours'],
-      minor: id !== 'yours',
+      isVariant: id !== 'yours',
       poster: 'tried',
     }),
 );

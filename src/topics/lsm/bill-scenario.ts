@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { type BillState, billEngine, writesOf } from './engine/bill/engine.ts';
 import { UNIFORM_OVERWRITES } from './engine/sim/miniatures.ts';
 
@@ -12,14 +12,14 @@ const written =
   ({ state }: { readonly state: BillState }) =>
     writesOf(state, KEY).length === nth;
 
-export const bill: AnyScenario = scenario(billEngine, {
+export const bill: AnyScenario = defineScenario(billEngine, {
   id: 'bill',
   title: 'The bill for one kilobyte',
   summary: 'What a store writes until a kilobyte has come to rest: six times as much as its user.',
   config: { store: { ...UNIFORM_OVERWRITES.config, grain: 'compaction' }, key: KEY },
   seed: UNIFORM_OVERWRITES.seed,
   course: () => ({ type: 'write' }),
-  limit: LINES + 1,
+  maxFrames: LINES + 1,
   labels: {
     'written-once': written(1),
     'written-twice': written(2),
@@ -29,8 +29,9 @@ export const bill: AnyScenario = scenario(billEngine, {
   },
   opening: {
     from: 0,
-    says: 'Your kilobyte has to sink to level 2. Files are never changed, only written anew. How much will the disk write for it?',
-    press: 'Write it',
+    prompt:
+      'Your kilobyte has to sink to level 2. Files are never changed, only written anew. How much will the disk write for it?',
+    buttonLabel: 'Write it',
   },
   figures: ['Bill'],
   poster: 'end',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../lab/engine.ts';
-import { labelFrames, mainRun, unfold } from '../../lab/timeline.ts';
+import { findViolation } from '../../lab/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '../../lab/timeline.ts';
 import { brokenScenario, RESURRECTION, resurrected } from './broken-scenario.ts';
 import { BREAKABLE, type BreakableRule } from './engine/sim/breakable.ts';
 import { searchTinyStore } from './engine/sim/tiny-search.ts';
@@ -22,10 +22,10 @@ describe.each(names)('with “%s”', (rule) => {
   test('the search finds a run that breaks a promise, and plays it to the end', () => {
     const actions = broken.violation!.actions;
     const scenario = brokenScenario(rule, actions, 'local-test');
-    const frames = unfold(scenario, mainRun(scenario));
+    const frames = computeFrames(scenario, createMainRun(scenario));
     const before = frames.slice(0, actions.length);
-    for (const { state } of before) expect(brokenInvariant(scenario.engine, state)).toBeNull();
-    expect(brokenInvariant(scenario.engine, frames[actions.length]!.state)).not.toBeNull();
+    for (const { state } of before) expect(findViolation(scenario.engine, state)).toBeNull();
+    expect(findViolation(scenario.engine, frames[actions.length]!.state)).not.toBeNull();
     expect(labelFrames(scenario, frames)).toMatchObject({
       broken: actions.length,
       end: frames.length - 1,
@@ -46,7 +46,7 @@ test('the run on its own page is the one that the search finds', () => {
 });
 
 test('after it, a get finds the value that was deleted', () => {
-  const last = unfold(resurrected, mainRun(resurrected)).at(-1)!;
+  const last = computeFrames(resurrected, createMainRun(resurrected)).at(-1)!;
   const caption = resurrected.engine.caption(last.state, last.events);
   expect(caption).toMatch(/^Get 0: found in file 5 of level 2, seq 1/);
 });

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario, scripted } from '../../lab/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { BREAKABLE, type BreakableRule, tinyStore } from './engine/sim/breakable.ts';
 import { simEngine } from './engine/sim/engine.ts';
 import type { SimAction } from './engine/sim/types.ts';
@@ -40,18 +40,18 @@ export function brokenScenario(
 ): AnyScenario {
   const { title, rules } = BREAKABLE[rule];
   const script = [...actions, ...AFTERMATH[rule]];
-  return scenario(simEngine, {
+  return defineScenario(simEngine, {
     id,
     title: `Rule off: ${title.toLowerCase()}`,
     summary: `The shortest run in which a store that does this breaks a promise: ${actions.length} steps.`,
     config: tinyStore(rules),
-    limit: script.length + 60,
-    course: scripted(script),
+    maxFrames: script.length + 60,
+    course: createScriptedCourse(script),
     labels: {
       broken: ({ index }) => index === actions.length,
       end: ({ events }) => events.some((e) => e.kind === 'read'),
     },
-    opening: { says: `${title}: this store does that. What comes of it?`, press: 'Run it' },
+    opening: { prompt: `${title}: this store does that. What comes of it?`, buttonLabel: 'Run it' },
     figures: ['Breaker'],
     poster: 'broken',
   });
@@ -59,5 +59,5 @@ export function brokenScenario(
 
 export const resurrected: AnyScenario = {
   ...brokenScenario('drop-tombstones-early', RESURRECTION, 'resurrected'),
-  breaks: ['merge', 'durability'],
+  expectedViolations: ['merge', 'durability'],
 };

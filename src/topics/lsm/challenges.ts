@@ -1,5 +1,5 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { brokenInvariant, scenario } from '../../lab/engine.ts';
+import { defineScenario, findViolation } from '../../lab/engine.ts';
 import { BREAKABLE, type BreakableRule, tinyStore } from './engine/sim/breakable.ts';
 import { simEngine } from './engine/sim/engine.ts';
 import { replyOf } from './engine/sim/tiny-game.ts';
@@ -12,8 +12,8 @@ interface Told {
   readonly rule: BreakableRule;
   readonly goal: string;
   readonly rules: string;
-  readonly feat: Challenge<SimState, SimAction>['feat'];
-  readonly after: Challenge<SimState, SimAction>['after'];
+  readonly goalPhrase: Challenge<SimState, SimAction>['goalPhrase'];
+  readonly debrief: Challenge<SimState, SimAction>['debrief'];
 }
 
 /** Breaking a promise of a tiny store that leaves out one rule. */
@@ -28,32 +28,32 @@ function careless({ rule, ...told }: Told): Challenge<SimState, SimAction> {
   ];
   return {
     ...told,
-    scenario: scenario(simEngine, {
+    scenario: defineScenario(simEngine, {
       id: told.id,
       title: told.title,
       summary: told.rules,
       config: tinyStore(rules),
       course: () => null,
-      limit: 60,
+      maxFrames: 60,
       figures: ['TinyStore'],
       poster: 0,
     }),
     figure: 'TinyStore',
-    reached: (state) => brokenInvariant(simEngine, state) !== null,
+    isWon: (state) => findViolation(simEngine, state) !== null,
     par: pars[told.id],
-    refuses: ({ seq, snapshots }, { type }) => {
+    refusalReason: ({ seq, snapshots }, { type }) => {
       if (!moves.includes(type)) return 'That is no move of this game.';
       if (type === 'operate' && seq > bounds.writes) return 'This game has no more writes.';
       return type === 'snapshot' && snapshots.length > 0 ? 'One snapshot is enough.' : null;
     },
     reply: replyOf,
-    solver: async () => (await import('./solve.ts')).fewestSteps(moves, bounds.writes),
-    signs,
+    loadSolver: async () => (await import('./solve.ts')).fewestSteps(moves, bounds.writes),
+    shareText,
   };
 }
 
 /** A square for each file, level by level: red where it holds a delete. */
-function signs({ version }: SimState): string {
+function shareText({ version }: SimState): string {
   return version.levels
     .slice(0, 3)
     .map((files) =>
@@ -71,10 +71,11 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
     rule: 'skip-log',
     goal: 'Make the store lose a write that it has answered.',
     rules: 'This store keeps new writes in memory, and writes no log. It has one key.',
-    feat: { dare: 'Lose an answered write', done: 'Lost an answered write' },
-    after: {
+    goalPhrase: { imperative: 'Lose an answered write', past: 'Lost an answered write' },
+    debrief: {
       lesson: 'Answer only what is in the log.',
-      why: 'Memory does not survive a crash. A record at the end of a file does, and costs little.',
+      explanation:
+        'Memory does not survive a crash. A record at the end of a file does, and costs little.',
       section: 'the-memtable-and-the-moment-of-the-answer',
     },
   }),
@@ -85,10 +86,11 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
     goal: 'Change what a reader sees, though it holds a snapshot.',
     rules:
       'A snapshot promises a reader that the store stays as it is. Merges of this store do not ask who is reading. It has one key.',
-    feat: { dare: 'Change the past', done: 'Changed the past' },
-    after: {
+    goalPhrase: { imperative: 'Change the past', past: 'Changed the past' },
+    debrief: {
       lesson: 'A merge may drop only what no snapshot can see.',
-      why: 'That is why one forgotten snapshot makes a store grow: everything behind it has to stay.',
+      explanation:
+        'That is why one forgotten snapshot makes a store grow: everything behind it has to stay.',
       section: 'snapshots-deletes-under-a-reader',
     },
   }),
@@ -99,10 +101,11 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
     goal: 'Delete the key, and make it come back.',
     rules:
       'A delete is an entry that hides older ones. This store drops it in its first merge, whatever lies further down. It has one key.',
-    feat: { dare: 'Bring a key back', done: 'Brought a key back' },
-    after: {
+    goalPhrase: { imperative: 'Bring a key back', past: 'Brought a key back' },
+    debrief: {
       lesson: 'A delete has to stay until nothing is left that it hides.',
-      why: 'Older versions can lie several levels below. Redpanda and others have met this in their own stores.',
+      explanation:
+        'Older versions can lie several levels below. Redpanda and others have met this in their own stores.',
       section: 'merging-entry-by-entry',
     },
   }),

@@ -1,15 +1,15 @@
 import type { AnyScenario } from '../../lab/engine.ts';
-import { finish } from '../../lab/slices.ts';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { runToEnd } from '../../lab/slices.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import {
   BadInput,
-  type Command,
+  type CliCommand,
   type CommandContext,
   type CommandInput,
   type CommandResult,
-  choiceOption,
-  integerOption,
-  scenarioOf,
+  getScenario,
+  parseChoiceOption,
+  parseIntegerOption,
 } from '../../lab/topic.ts';
 import { assertSize, Unreadable } from '../../reading/reading.ts';
 import { cleanText, decodeText } from '../../reading/text.ts';
@@ -46,7 +46,7 @@ import { operationsReading } from './operations/reading.ts';
 import { changesOf, findingWords, nextWords, whyWords } from './store-words.ts';
 import { lsm } from './topic.ts';
 
-const replay: Command = {
+const replay: CliCommand = {
   name: 'replay',
   summary: 'Replays a LevelDB directory and compares every compaction with what our picker takes.',
   arguments: [
@@ -61,11 +61,11 @@ const replay: Command = {
   ],
   async run(input, context) {
     const dir = input.arguments.dir!;
-    const maxFileBytes = integerOption(input, 'max-file-size', 0, { min: 0, max: 2 ** 40 });
+    const maxFileBytes = parseIntegerOption(input, 'max-file-size', 0, { min: 0, max: 2 ** 40 });
     const files = await readDescriptors(dir, context);
-    const document = replayDirectory(files, maxFileBytes > 0 ? { maxFileBytes } : {});
-    assertManifest(dir, document);
-    return { document, good: document.disagree.length === 0 };
+    const output = replayDirectory(files, maxFileBytes > 0 ? { maxFileBytes } : {});
+    assertManifest(dir, output);
+    return { output, passed: output.disagree.length === 0 };
   },
 };
 
@@ -79,7 +79,7 @@ function assertManifest(
   throw new BadInput(`No readable MANIFEST in ${dir}: ${reasons.join('; ')}.`);
 }
 
-const explaining: Command = {
+const explaining: CliCommand = {
   name: 'explain',
   summary: 'Says what a store is, which level is nearest to its limit, and what that will rewrite.',
   arguments: replay.arguments,
@@ -101,8 +101,8 @@ const explaining: Command = {
     const changes = contents && changesOf(outlook, contents, merged);
     // Each table's own counts are for the picture.
     const { tables: _, ...counts } = contents ?? { tables: null };
-    const document = { ...outlook, ...(contents && { contents: counts, changes }), words };
-    return { document, good: true };
+    const output = { ...outlook, ...(contents && { contents: counts, changes }), words };
+    return { output, passed: true };
   },
 };
 
@@ -134,7 +134,7 @@ const LOADS: Readonly<Record<string, SimConfig>> = {
   'leveldb-sequential': SEQUENTIAL_LOAD,
 };
 
-const run: Command = {
+const run: CliCommand = {
   name: 'run',
   summary: 'Runs a scenario to its end and prints counters, amplifications and levels.',
   arguments: [],
@@ -168,25 +168,25 @@ const run: Command = {
     const id = input.options.scenario ?? (input.options.strategy && 'leveldb-uniform');
     if (typeof id !== 'string') throw new BadInput('--scenario is missing.');
     const load = LOADS[id];
-    const scenario = load ? null : scenarioOf(lsm, id);
+    const scenario = load ? null : getScenario(lsm, id);
     if (scenario && scenario.engine !== simEngine) {
       throw new BadInput(`${id} replays a real store; use lsm replay for those.`);
     }
     const own = scenario?.seed ?? 1;
-    const seed = integerOption(input, 'seed', own, { min: 0, max: 2 ** 31 - 1 });
+    const seed = parseIntegerOption(input, 'seed', own, { min: 0, max: 2 ** 31 - 1 });
     const config = withOperations(load ?? scenario?.config, input);
     const { operations, strategy: chosen } = input.options;
     if (scenario && operations === undefined && chosen === undefined) {
       const end = lastState({ ...scenario, config }, seed);
-      return { document: { scenario: id, seed, engine: 'plain', ...report(end) }, good: true };
+      return { output: { scenario: id, seed, engine: 'plain', ...report(end) }, passed: true };
     }
     const end = report(runStore(strategy, config, seed));
-    return { document: { scenario: id, strategy, seed, engine: 'fast', ...end }, good: true };
+    return { output: { scenario: id, strategy, seed, engine: 'fast', ...end }, passed: true };
   },
 };
 
 const strategyOption = (input: CommandInput): StoreName =>
-  choiceOption(input, 'strategy', STORE_NAMES) ?? 'leveled';
+  parseChoiceOption(input, 'strategy', STORE_NAMES) ?? 'leveled';
 
 /** Operations from a table; what it was read from need not be kept while they run. */
 function readOperations(file: string, bytes: Uint8Array): CsvWorkload {
@@ -195,7 +195,7 @@ function readOperations(file: string, bytes: Uint8Array): CsvWorkload {
   } catch (error) {
     throw error instanceof Unreadable ? new BadInput(`${file}: ${error.message}`) : error;
   }
-  const { workload, errors } = finish(readingCsv(cleanText(decodeText(bytes)).lines));
+  const { workload, errors } = runToEnd(readingCsv(cleanText(decodeText(bytes)).lines));
   const [error] = errors;
   if (error) throw new BadInput(`${file}, line ${error.line}: ${error.message}.`);
   if (workload.keys === 0) throw new BadInput(`${file} has no operation in it.`);
@@ -210,12 +210,12 @@ async function runCsv(
   const { operations, keys, keyBytes } = readOperations(file, await context.readFile(file));
   const end = report(runStore(strategy, listedLoad(unpack(operations), keys, keyBytes), 1));
   const count = operations.ops.length;
-  const document = { csv: file, operations: count, strategy, engine: 'fast', ...end };
-  return { document, good: true };
+  const output = { csv: file, operations: count, strategy, engine: 'fast', ...end };
+  return { output, passed: true };
 }
 
 function lastState(scenario: AnyScenario, seed: number): SimState {
-  return unfold(scenario, mainRun(scenario, seed)).at(-1)!.state as SimState;
+  return computeFrames(scenario, createMainRun(scenario, seed)).at(-1)!.state as SimState;
 }
 
 function report({ counters, version }: Pick<FastResult, 'counters' | 'version'>) {
@@ -235,7 +235,7 @@ function report({ counters, version }: Pick<FastResult, 'counters' | 'version'>)
 function withOperations(config: SimConfig, input: CommandInput): SimConfig {
   if (input.options.operations === undefined) return config;
   const { workload } = config;
-  const operations = integerOption(input, 'operations', 0, { min: 1, max: 10_000_000 });
+  const operations = parseIntegerOption(input, 'operations', 0, { min: 1, max: 10_000_000 });
   if (workload.kind !== 'list') return { ...config, workload: { ...workload, operations } };
   if (operations > workload.operations.length) {
     throw new BadInput(`This scenario has only ${workload.operations.length} operations.`);
@@ -246,7 +246,7 @@ function withOperations(config: SimConfig, input: CommandInput): SimConfig {
   };
 }
 
-const exploring: Command = {
+const exploring: CliCommand = {
   name: 'explore',
   summary: 'Visits every state that a tiny store can reach, with or without one rule broken.',
   arguments: [],
@@ -262,18 +262,18 @@ const exploring: Command = {
     { flag: '--without-crashes', value: null, summary: 'leave crashes out' },
   ],
   async run(input, context) {
-    const rule = choiceOption(input, 'break', BREAKABLE_RULES);
+    const rule = parseChoiceOption(input, 'break', BREAKABLE_RULES);
     const bounds = {
-      writes: integerOption(input, 'writes', 3, { min: 1, max: 12 }),
-      snapshots: integerOption(input, 'snapshots', 1, { min: 0, max: 4 }),
+      writes: parseIntegerOption(input, 'writes', 3, { min: 1, max: 12 }),
+      snapshots: parseIntegerOption(input, 'snapshots', 1, { min: 0, max: 4 }),
       crashes: input.options['without-crashes'] !== true,
     };
-    const keys = integerOption(input, 'keys', 1, { min: 1, max: 4 });
+    const keys = parseIntegerOption(input, 'keys', 1, { min: 1, max: 4 });
     const begun = context.now();
-    const found = finish(searchTinyStore(rule ? BREAKABLE[rule].rules : {}, bounds, keys));
+    const found = runToEnd(searchTinyStore(rule ? BREAKABLE[rule].rules : {}, bounds, keys));
     if (found.stopped !== null) throw new BadInput(`The search did not end: ${found.stopped}`);
     const { distinct, generated, depth, levels, violation } = found;
-    const document = {
+    const output = {
       distinct,
       generated,
       depth,
@@ -285,8 +285,8 @@ const exploring: Command = {
         moves: violation.actions,
       },
     };
-    return { document, good: violation === null };
+    return { output, passed: violation === null };
   },
 };
 
-export const commands: readonly Command[] = [replay, explaining, run, exploring];
+export const commands: readonly CliCommand[] = [replay, explaining, run, exploring];

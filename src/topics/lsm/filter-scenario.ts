@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { bitsOf, makeFilter, mayHold } from './engine/filter/bloom.ts';
 import { type FilterConfig, filterCourse, filterEngine } from './engine/filter/engine.ts';
 
@@ -29,14 +29,14 @@ function unlucky(): string {
 
 const config: FilterConfig = { tables, bitsPerKey: BITS, lookups: [tables[4]![7]!, unlucky()] };
 
-export const filters: AnyScenario = scenario(filterEngine, {
+export const filters: AnyScenario = defineScenario(filterEngine, {
   id: 'filters',
   title: 'Seven files, and one that has the key',
   summary:
     'Bloom filters keep six of seven files shut. Then a key that nobody has opens one in vain.',
   config,
   course: filterCourse,
-  limit: 60,
+  maxFrames: 60,
   labels: {
     'first-no': ({ state }) => state.answers.length === 1,
     found: ({ state }) => state.answers.at(-1) === 'found',
@@ -45,8 +45,8 @@ export const filters: AnyScenario = scenario(filterEngine, {
   },
   opening: {
     from: 0,
-    says: `Seven files may have ${config.lookups[0]}. How many of them must be opened to find it?`,
-    press: 'Look it up',
+    prompt: `Seven files may have ${config.lookups[0]}. How many of them must be opened to find it?`,
+    buttonLabel: 'Look it up',
   },
   figures: ['Filter'],
   poster: 'found',

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { type Growth, growingCourse, growingEngine } from './engine/grows/engine.ts';
 
 /** As it was recorded, so that a page need not write 360 MB to draw its first frame. */
@@ -11,9 +11,9 @@ type Told = Pick<AnyScenario, 'id' | 'title' | 'summary' | 'opening'> &
   ({ readonly config: Growth } | { load(): Promise<Growth> });
 
 const growthOf = (told: Told): AnyScenario =>
-  scenario(growingEngine, {
+  defineScenario(growingEngine, {
     course: growingCourse,
-    limit: 60,
+    maxFrames: 60,
     labels: {
       'first-merge': ({ events }) => events.some(({ kind }) => kind === 'merge'),
       end: ({ state }) => state.round === state.growth.rounds.length,
@@ -27,7 +27,7 @@ const cutBack = (
   id: string,
   title: string,
   summary: string,
-  says: string,
+  prompt: string,
   name: 'wide' | 'narrow',
 ): AnyScenario =>
   growthOf({
@@ -35,7 +35,7 @@ const cutBack = (
     title,
     summary,
     load: () => recorded(name),
-    opening: { from: 0, says, press: 'Run forty rounds' },
+    opening: { from: 0, prompt, buttonLabel: 'Run forty rounds' },
   });
 
 /** The same job with another length of a round, or a larger memtable. */

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { type Race, raceCourse, raceEngine, standings } from './engine/race/engine.ts';
 
 type Recorded = 'overwrites' | 'in-order' | 'small' | 'large';
@@ -13,9 +13,9 @@ type Told = Pick<AnyScenario, 'id' | 'title' | 'summary' | 'opening'> &
   ({ readonly config: Race } | { load(): Promise<Race> });
 
 const raceOf = (told: Told): AnyScenario =>
-  scenario(raceEngine, {
+  defineScenario(raceEngine, {
     course: raceCourse,
-    limit: 200,
+    maxFrames: 200,
     labels: {
       // The moment of the largest disk that any of them needs.
       'most-disk': ({ state }) => {
@@ -34,7 +34,7 @@ const race = (
   id: string,
   title: string,
   summary: string,
-  says: string,
+  prompt: string,
   name: Recorded,
 ): AnyScenario =>
   raceOf({
@@ -42,7 +42,7 @@ const race = (
     title,
     summary,
     load: () => recorded(name),
-    opening: { from: 0, says, press: 'Let them run' },
+    opening: { from: 0, prompt, buttonLabel: 'Let them run' },
   });
 
 /** A race over a reader's own load. */

@@ -1,5 +1,5 @@
 import { runInSlices } from '../../lab/slices.ts';
-import { Service } from '../../lab/work.ts';
+import { Service } from '../../lab/worker-service.ts';
 import type { StoreName } from './engine/others/stores.ts';
 import type { Race } from './engine/race/engine.ts';
 import { type RaceLoad, raced } from './engine/race/record.ts';
@@ -13,9 +13,9 @@ export class RaceService extends Service {
     own: PackedOperations | null,
     onProgress: (done: StoreName) => unknown,
   ): Promise<Race> {
-    const cancelled = this.begin();
+    const isCancelled = this.beginTask();
     const { workload } = load;
     const listed = own ? ({ kind: 'list', operations: unpack(own) } as const) : workload;
-    return runInSlices(raced({ ...load, workload: listed }), { onProgress, cancelled });
+    return runInSlices(raced({ ...load, workload: listed }), { onProgress, isCancelled });
   }
 }

@@ -1,4 +1,4 @@
-import { serve } from '../../lab/work.ts';
+import { exposeService } from '../../lab/worker-service.ts';
 import { RaceService } from './race-service.ts';
 
-serve(new RaceService());
+exposeService(new RaceService());

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../lab/slices.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import type { Answer } from '../../reading/reading.ts';
-import { pastedCases } from '../../reading/testing/cases.ts';
+import { loadPastedCases } from '../../reading/testing/cases.ts';
 import { cleanText, decodeText } from '../../reading/text.ts';
 import type { Story } from './engine/waits/story.ts';
 import { reading } from './reading.ts';
 
-const answerTo = (text: string): Answer => finish(reading.read(cleanText(text)));
+const answerTo = (text: string): Answer => runToEnd(reading.read(cleanText(text)));
 
 /** By the case’s id: what is said, advised and named as missing, and what would be wrong. */
 interface Expected {
@@ -159,27 +159,27 @@ const EXPECTED: Readonly<Record<string, Expected>> = {
 const factsOf = ({ inside, ...facts }: Readonly<Record<string, unknown>>) =>
   inside === 'docker' ? facts : { ...facts, ...(inside ? { inside } : {}) };
 
-const cases = pastedCases('lsm');
+const cases = loadPastedCases('lsm');
 
 test.runIf(cases.length > 0).each(cases)('$id', ({ id, bytes, facts }) => {
-  const { says, advice, missing, ...answer } = answerTo(decodeText(bytes));
+  const { summary, advice, missing, ...answer } = answerTo(decodeText(bytes));
   const expected = EXPECTED[id]!;
   expect(answer.facts).toMatchObject(factsOf(facts));
-  expect(says).toMatch(expected.says);
+  expect(summary).toMatch(expected.says);
   expect(advice.join('\n')).toMatch(expected.advice ?? /^/);
   expect(missing.join('\n')).toMatch(expected.missing ?? /^/);
-  if (expected.never) expect([says, ...advice].join('\n')).not.toMatch(expected.never);
+  if (expected.never) expect([summary, ...advice].join('\n')).not.toMatch(expected.never);
 });
 
 const WORDS = /\S+/g;
 
 test.runIf(cases.length > 0).each(cases)('the heading of $id', ({ bytes }) => {
-  const { verdict, says, lines } = answerTo(decodeText(bytes));
+  const { verdict, summary, lines } = answerTo(decodeText(bytes));
   const words = verdict?.match(WORDS)?.length ?? 0;
-  if (says === null) expect(verdict).toBeUndefined();
+  if (summary === null) expect(verdict).toBeUndefined();
   else expect(words >= 1 && words <= 7).toBe(true);
   const causes = lines.filter(({ isCause }) => isCause);
-  expect(causes.every(({ how }) => how === 'read')).toBe(true);
+  expect(causes.every(({ status }) => status === 'read')).toBe(true);
   expect(causes.length).toBeLessThanOrEqual(3);
 });
 
@@ -237,27 +237,29 @@ test.each([
     /^goleveldb found no space left/,
   ],
 ])('%s', (_, text, says) => {
-  expect(answerTo(text).says).toMatch(says);
+  expect(answerTo(text).summary).toMatch(says);
 });
 
 test('a stall whose cause is cut off is told without one', () => {
-  const { says, missing, advice } = answerTo(`${AT}[WARN] [default] Stopping writes because we ha`);
-  expect(says).toContain('not understood');
+  const { summary, missing, advice } = answerTo(
+    `${AT}[WARN] [default] Stopping writes because we ha`,
+  );
+  expect(summary).toContain('not understood');
   expect(advice).toEqual([]);
   expect(missing[0]).toContain('The whole line would tell');
 });
 
 test('a failure that is not understood leaves no calm verdict', () => {
   const calm = `${AT}Level-0 table #5: started\n${AT}Level-0 table #5: 99 bytes OK`;
-  expect(answerTo(calm).says).toContain('No write had to wait');
-  const { says, missing } = answerTo(`${calm}\n${AT}[ERROR] something new has happened`);
-  expect(says).toBeNull();
+  expect(answerTo(calm).summary).toContain('No write had to wait');
+  const { summary, missing } = answerTo(`${calm}\n${AT}[ERROR] something new has happened`);
+  expect(summary).toBeNull();
   expect(missing[0]).toContain('line 3');
 });
 
 test('a text without a known line leads to the lines that would tell', () => {
-  const { says, missing, facts } = answerTo('the database is slow since monday');
-  expect({ says, facts }).toEqual({ says: null, facts: {} });
+  const { summary, missing, facts } = answerTo('the database is slow since monday');
+  expect({ says: summary, facts }).toEqual({ says: null, facts: {} });
   expect(missing[0]).toContain('grep -E');
 });
 
@@ -274,10 +276,10 @@ test('a text with its newest line first reads the same', () => {
   const lines = `2026/02/03-04:05:00.000000 1 Compacting 12@0 + 3@1 files
 2026/02/03-04:05:01.000000 2 Too many L0 files; waiting...
 2026/02/03-04:05:03.000000 1 Compacted 12@0 + 3@1 files => 900 bytes`;
-  const { says, facts, shows } = answerTo(lines);
-  expect(says).toContain('for 2 seconds');
+  const { summary, facts, visualization } = answerTo(lines);
+  expect(summary).toContain('for 2 seconds');
   const reversed = answerTo(lines.split('\n').toReversed().join('\n'));
-  expect(reversed).toMatchObject({ says, facts, shows });
+  expect(reversed).toMatchObject({ summary, facts, visualization });
 });
 
 test('two folders that grep names are two stores, and LOG.old is of the same one', () => {
@@ -294,7 +296,7 @@ test('a wait that had not ended with the text is shown up to its end', () => {
     stall('01:00', 'index', 'Stalling'),
     stall('03:00', 'index', 'Stopping'),
   ].join('\n');
-  const story = answerTo(text).shows!.config as Story;
+  const story = answerTo(text).visualization!.config as Story;
   expect(story.waits.map(({ from, to, isOpen = false }) => [from / 6e7, to / 6e7, isOpen])).toEqual(
     [
       [0, 3, true],

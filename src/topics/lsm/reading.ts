@@ -1,4 +1,4 @@
-import { otherLine, type Reading, type ReadLine } from '../../reading/reading.ts';
+import { annotateOtherLine, type Grammar, type LineAnnotation } from '../../reading/reading.ts';
 import { addItem, answerTo, newFindings } from './reading/answer.ts';
 import { isNewestFirst, readAt, readLine } from './reading/line.ts';
 import { isMerging } from './reading/others.ts';
@@ -9,8 +9,8 @@ const BATCH = 50;
 const DOUBTFUL = /\berror|\bfatal|corrupt|\bstall|stopped|no space|read-only|\bpanic/i;
 const MOST_DOUBTS = 5;
 
-export const reading: Reading = {
-  specimens: [
+export const reading: Grammar = {
+  samples: [
     {
       name: 'The LOG of a RocksDB',
       text: '2026/03/20-04:11:52.300417 140220918273792 [WARN] [db/column_family.cc:948] [default] Stopping writes because we have 36 level-0 files',
@@ -24,7 +24,7 @@ export const reading: Reading = {
       text: 'Cumulative stall: 00:00:32.669 H:M:S, 86.7 percent',
     },
   ],
-  limit: 60e6,
+  maxBytes: 60e6,
   recognises({ text }) {
     const item = readLine(text)?.item;
     return item !== undefined && isMerging(item);
@@ -33,25 +33,29 @@ export const reading: Reading = {
     const isReversed = isNewestFirst(text.lines);
     const lines = isReversed ? text.lines.toReversed() : text.lines;
     const findings = newFindings();
-    const readLines: ReadLine[] = [];
+    const readLines: LineAnnotation[] = [];
     for (let i = 0, since = 0; i < lines.length; since++) {
       const line = lines[i]!;
       const { found, pieces } = line.text === '' ? { found: null, pieces: 1 } : readAt(lines, i);
       if (found) {
         addItem(findings, found, line.number);
         const { fact, means } = found.item;
-        readLines.push({ line: line.number, how: fact ? 'read' : 'idle', means });
+        readLines.push({ line: line.number, status: fact ? 'read' : 'idle', meaning: means });
         for (const { number } of lines.slice(i + 1, i + pieces))
-          readLines.push({ line: number, how: 'read', means: `the rest of line ${line.number}` });
+          readLines.push({
+            line: number,
+            status: 'read',
+            meaning: `the rest of line ${line.number}`,
+          });
       } else if (findings.pattern && /^\d+$/.test(line.text)) {
         // What grep -c prints for a single file.
         findings.matches.push({ file: 'The file', count: Number(line.text) });
-        readLines.push({ line: line.number, how: 'read', means: 'how many lines there are' });
+        readLines.push({ line: line.number, status: 'read', meaning: 'how many lines there are' });
       } else if (line.text !== '') {
-        const other = otherLine(line);
+        const other = annotateOtherLine(line);
         readLines.push(other);
         if (
-          other.how === 'unknown' &&
+          other.status === 'unknown' &&
           DOUBTFUL.test(line.text) &&
           findings.doubts.length < MOST_DOUBTS
         )

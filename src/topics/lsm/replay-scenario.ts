@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { outcomeLabels } from './engine/real/replay-marks.ts';
 import { type ReplayWindow, windowCourse, windowEngine } from './engine/real/window.ts';
 
@@ -8,13 +8,13 @@ export const WINDOW_EDITS = 400;
 const shape = {
   course: windowCourse,
   seed: 0,
-  limit: 2_000,
+  maxFrames: 2_000,
   figures: ['Replay'],
 };
 
 /** A store of the reader's own. No link can hold it. */
 export function windowScenario(window: ReplayWindow): AnyScenario {
-  return scenario(windowEngine, {
+  return defineScenario(windowEngine, {
     ...shape,
     id: 'local',
     title: `${window.source}, yours`,
@@ -25,7 +25,7 @@ export function windowScenario(window: ReplayWindow): AnyScenario {
 }
 
 /** The sample that ships with the site: what a real LevelDB wrote about its own work. */
-export const sample = scenario(windowEngine, {
+export const sample = defineScenario(windowEngine, {
   ...shape,
   id: 'real-store',
   title: 'A real LevelDB store',
@@ -33,8 +33,8 @@ export const sample = scenario(windowEngine, {
     'Every flush and compaction that a real LevelDB recorded, and what our picker says before each.',
   load: readSample,
   opening: {
-    says: 'A real LevelDB is about to merge. Would our engine take the same files?',
-    press: 'Compare them',
+    prompt: 'A real LevelDB is about to merge. Would our engine take the same files?',
+    buttonLabel: 'Compare them',
   },
   labels: {
     ...outcomeLabels,

@@ -1,5 +1,5 @@
-import { Cancelled, giveWay, runInSlices } from '../../lab/slices.ts';
-import { Service } from '../../lab/work.ts';
+import { Cancelled, runInSlices, yieldToEventLoop } from '../../lab/slices.ts';
+import { Service } from '../../lab/worker-service.ts';
 import { listedLoad } from './engine/fast/loads.ts';
 import { advanceFast, fastResult, startFast } from './engine/fast/run.ts';
 import type { FastRun } from './engine/fast/state.ts';
@@ -85,7 +85,7 @@ export class ReplayService extends Service {
     files: readonly File[],
     onProgress: (progress: ReplayProgress) => unknown = () => {},
   ): Promise<StoreSummary> {
-    const cancelled = this.begin();
+    const isCancelled = this.beginTask();
     const named: NamedFile[] = [];
     for (const file of files.filter((f) => isDescriptor(f.name))) {
       const { name, size } = file;
@@ -93,13 +93,13 @@ export class ReplayService extends Service {
       else named.push({ name, bytes: new Uint8Array(await file.arrayBuffer()) });
     }
     const store = await runInSlices(openStoreInSteps(named), {
-      cancelled,
+      isCancelled,
       onProgress: ({ stage, done, total }) =>
         onProgress({ doing: `Reading the ${stage}`, share: done / Math.max(1, total) }),
     });
     const total = store.manifest?.count ?? 0;
     const replayed = await runInSlices(replayKeeping(replayStates(store.config)), {
-      cancelled,
+      isCancelled,
       onProgress: (edit) =>
         onProgress({ doing: 'Asking the picker', share: edit / Math.max(1, total) }),
     });
@@ -139,7 +139,7 @@ export class ReplayService extends Service {
     files: readonly File[],
     onProgress: (progress: ReplayProgress) => unknown,
   ): Promise<Counted> {
-    const cancelled = this.begin();
+    const cancelled = this.beginTask();
     const census = new Census();
     const tables = this.#last?.version.levels.flatMap((own, level) =>
       own.map(({ number }) => [number, level] as const),
@@ -152,7 +152,7 @@ export class ReplayService extends Service {
       if (!file) continue;
       await onProgress({ doing: 'Counting what is alive', share: i / tables!.length });
       census.add(file.name, level, new Uint8Array(await file.arrayBuffer()));
-      await giveWay();
+      await yieldToEventLoop();
     }
     for (const file of files.filter(({ name }) => name.endsWith('.log')))
       census.addLog(file.name, new Uint8Array(await file.arrayBuffer()));
@@ -168,10 +168,10 @@ export class ReplayService extends Service {
     { operations, keys, keyBytes }: CsvWorkload,
     onProgress: (share: number) => unknown,
   ): Promise<WorkloadEnd> {
-    const cancelled = this.begin();
+    const isCancelled = this.beginTask();
     const run = startFast(listedLoad(unpack(operations), keys, keyBytes), 1);
     const { version, writeAmplification } = await runInSlices(advancing(run), {
-      cancelled,
+      isCancelled,
       onProgress: (done) => onProgress(done / operations.ops.length),
     });
     return {

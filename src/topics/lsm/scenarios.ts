@@ -1,9 +1,9 @@
 import {
   type AnyScenario,
+  defineScenario,
   type Frame,
-  type LabelTest,
+  type LabelPredicate,
   type Question,
-  scenario,
 } from '../../lab/engine.ts';
 import { bill } from './bill-scenario.ts';
 import { resurrected } from './broken-scenario.ts';
@@ -30,7 +30,7 @@ import { sampleWaits } from './waits-scenario.ts';
 import { workloadScenarios } from './workload-scenarios.ts';
 
 type SimFrame = Frame<SimState, SimAction, SimEvent>;
-type Label = LabelTest<SimState, SimAction, SimEvent>;
+type Label = LabelPredicate<SimState, SimAction, SimEvent>;
 
 const has =
   (kind: SimEvent['kind']): Label =>
@@ -151,7 +151,7 @@ const tombstoneFate: SimQuestion = {
 };
 
 export const scenarios: readonly AnyScenario[] = [
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...UNIFORM_OVERWRITES,
     id: 'uniform',
     title: 'Uniform overwrites',
@@ -185,13 +185,14 @@ export const scenarios: readonly AnyScenario[] = [
       'key-rewritten': rewrittenInto(2, 'there'),
     },
     opening: {
-      says: 'Four files are in level 0, and each covers nearly all keys. What has to be read to put them away?',
-      press: 'Merge them',
+      prompt:
+        'Four files are in level 0, and each covers nearly all keys. What has to be read to put them away?',
+      buttonLabel: 'Merge them',
     },
     figures: ['KeyMap', 'Decision', 'Merge'],
     poster: 'half-merged',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...WRITE_PATH,
     id: 'write-path',
     title: 'The write path, one write at a time',
@@ -205,7 +206,7 @@ export const scenarios: readonly AnyScenario[] = [
     figures: ['WritePath', 'KeyMap'],
     poster: 'rotated',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...WRITE_PATH_CRASH,
     id: 'crash',
     title: 'The write-ahead log: a crash before the answer',
@@ -219,13 +220,14 @@ export const scenarios: readonly AnyScenario[] = [
       recovered: has('recovered'),
     },
     opening: {
-      says: 'A write is in the log, and the store dies before it has answered. Is the write lost?',
-      press: 'Pull the plug',
+      prompt:
+        'A write is in the log, and the store dies before it has answered. Is the write lost?',
+      buttonLabel: 'Pull the plug',
     },
     figures: ['WritePath', 'KeyMap'],
     poster: 'crashed',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...LOOKUPS,
     id: 'lookups',
     title: 'Reads through level 0',
@@ -238,13 +240,14 @@ export const scenarios: readonly AnyScenario[] = [
         events.some((e) => e.kind === 'installed' && e.decision.inputs[1].length > 1),
     },
     opening: {
-      says: 'Three files in level 0 may each have key 50. How many places have to be asked for it?',
-      press: 'Look it up',
+      prompt:
+        'Three files in level 0 may each have key 50. How many places have to be asked for it?',
+      buttonLabel: 'Look it up',
     },
     figures: ['KeyMap'],
     poster: 'three-files',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...ONE_COMPACTION,
     id: 'one-compaction',
     title: 'One compaction, entry by entry',
@@ -263,13 +266,13 @@ export const scenarios: readonly AnyScenario[] = [
       installed: has('installed'),
     },
     opening: {
-      says: 'Five files hold several versions of the same keys. Which of them does a merge keep?',
-      press: 'Merge them',
+      prompt: 'Five files hold several versions of the same keys. Which of them does a merge keep?',
+      buttonLabel: 'Merge them',
     },
     figures: ['Merge', 'Decision', 'KeyMap'],
     poster: 'middle',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...TOMBSTONES_AND_SNAPSHOT,
     id: 'tombstones',
     title: 'Deletes under a snapshot',
@@ -284,13 +287,13 @@ export const scenarios: readonly AnyScenario[] = [
       'tombstone-dropped': tombstoneGone,
     },
     opening: {
-      says: 'A reader holds a snapshot, and then key 1 is deleted. May a merge forget it?',
-      press: 'Merge them',
+      prompt: 'A reader holds a snapshot, and then key 1 is deleted. May a merge forget it?',
+      buttonLabel: 'Merge them',
     },
     figures: ['Merge', 'KeyMap', 'Decision'],
     poster: 'tombstone-dropped',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...SEQUENTIAL_LOAD,
     id: 'sequential',
     title: 'Writes in key order',
@@ -300,13 +303,13 @@ export const scenarios: readonly AnyScenario[] = [
       late: (frame) => frame.state.version.levels[2]!.length >= 12,
     },
     opening: {
-      says: 'Every key is larger than the one before. How much is there to merge?',
-      press: 'Write on',
+      prompt: 'Every key is larger than the one before. How much is there to merge?',
+      buttonLabel: 'Write on',
     },
     figures: ['KeyMap', 'Decision'],
     poster: 'late',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...STALLS,
     id: 'stalls',
     title: 'Write stalls: a client in a hurry',
@@ -314,13 +317,13 @@ export const scenarios: readonly AnyScenario[] = [
       'Writes come faster than they can be merged: level 0 grows to 8 files, and writes are slowed.',
     labels: { slowed: has('slowed'), stopped: has('waited') },
     opening: {
-      says: 'Writes come faster than they can be merged. What gives way?',
-      press: 'Write on',
+      prompt: 'Writes come faster than they can be merged. What gives way?',
+      buttonLabel: 'Write on',
     },
     figures: ['KeyMap', 'Decision'],
     poster: 'slowed',
   }),
-  scenario(simEngine, {
+  defineScenario(simEngine, {
     ...YCSB_A,
     id: 'ycsb-a',
     title: 'YCSB A: half reads, a few hot keys',

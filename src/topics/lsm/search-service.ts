@@ -1,6 +1,6 @@
 import type { ExploreProgress, ExploreResult } from '../../lab/explore.ts';
 import { runInSlices } from '../../lab/slices.ts';
-import { Service } from '../../lab/work.ts';
+import { Service } from '../../lab/worker-service.ts';
 import { BREAKABLE, type BreakableRule } from './engine/sim/breakable.ts';
 import { searchTinyStore } from './engine/sim/tiny-search.ts';
 import type { SimAction } from './engine/sim/types.ts';
@@ -16,7 +16,7 @@ export class SearchService extends Service {
     const { rules, bounds } = BREAKABLE[rule];
     return runInSlices(searchTinyStore(broken ? rules : {}, bounds), {
       onProgress,
-      cancelled: this.begin(),
+      isCancelled: this.beginTask(),
     });
   }
 }

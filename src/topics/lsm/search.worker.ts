@@ -1,4 +1,4 @@
-import { serve } from '../../lab/work.ts';
+import { exposeService } from '../../lab/worker-service.ts';
 import { SearchService } from './search-service.ts';
 
-serve(new SearchService());
+exposeService(new SearchService());

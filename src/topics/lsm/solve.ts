@@ -1,5 +1,5 @@
 import type { Solver } from '../../lab/challenge.ts';
-import { brokenInvariant } from '../../lab/engine.ts';
+import { findViolation } from '../../lab/engine.ts';
 import { explore } from '../../lab/explore.ts';
 import { identifySim } from './engine/sim/bounded.ts';
 import { simEngine } from './engine/sim/engine.ts';
@@ -11,7 +11,7 @@ function withReplies(from: SimState, action: SimAction): { state: SimState; acti
   let { state } = simEngine.step(from, action);
   const actions = [action];
   for (;;) {
-    const reply = brokenInvariant(simEngine, state) ? null : replyOf(state);
+    const reply = findViolation(simEngine, state) ? null : replyOf(state);
     if (!reply) return { state, actions };
     state = simEngine.step(state, reply).state;
     actions.push(reply);
@@ -38,7 +38,7 @@ export const fewestSteps = (
         events: [],
       }),
     };
-    const options = { identify: identifySim, slice: 100 };
+    const options = { stateKey: identifySim, sliceSize: 100 };
     const { violation } = yield* explore(engine, start.config, 1, options);
     if (!violation) return null;
     let state = start;

@@ -1,4 +1,4 @@
-import { grouped, listed } from '../../lab/words.ts';
+import { formatInteger, formatList } from '../../lab/format.ts';
 import type { Contents } from './engine/real/census.ts';
 import type { Merged } from './engine/real/merge-everything.ts';
 import type { Outlook } from './engine/real/outlook.ts';
@@ -172,7 +172,7 @@ function lastingChanges(memtable: number, lifeBytes: number): readonly Change[] 
 const MOST_MEMTABLE = 256;
 
 const counted = (count: number, one: string, many = `${one}s`) =>
-  `${grouped(count)} ${count === 1 ? one : many}`;
+  `${formatInteger(count)} ${count === 1 ? one : many}`;
 
 /** What its MANIFEST still tells of the past: it begins anew whenever a store is opened. */
 export function historyWords(store: StoreSummary): string {
@@ -183,10 +183,11 @@ export function historyWords(store: StoreSummary): string {
   const all = `${since}: ${counted(flushes, 'flush', 'flushes')} and ${counted(merges, 'merge')}.`;
   if (agree + seeks + manual + disagree.length === 0) return all;
   const parts = [
-    `Our picker names the same files in ${grouped(agree)}`,
-    seeks > 0 && `reads that kept missing in a file began ${grouped(seeks)}`,
-    manual > 0 && `${grouped(manual)} had been asked for`,
-    disagree.length > 0 && `our picker would have taken others in ${grouped(disagree.length)}`,
+    `Our picker names the same files in ${formatInteger(agree)}`,
+    seeks > 0 && `reads that kept missing in a file began ${formatInteger(seeks)}`,
+    manual > 0 && `${formatInteger(manual)} had been asked for`,
+    disagree.length > 0 &&
+      `our picker would have taken others in ${formatInteger(disagree.length)}`,
   ];
   return `${all} ${parts.filter(Boolean).join('; ')}.`;
 }
@@ -198,5 +199,5 @@ export function endWords({ levels, bytes, writeAmplification }: WorkloadEnd): st
   );
   if (held.length === 0) return 'All of them fit into the memtable, and no table was written.';
   const cost = `each byte was written ${formatRatio(writeAmplification).replace('×', ' times')}`;
-  return `A real LevelDB would now have ${listed(held)}, ${formatBytes(bytes)} in all, and ${cost}.`;
+  return `A real LevelDB would now have ${formatList(held)}, ${formatBytes(bytes)} in all, and ${cost}.`;
 }

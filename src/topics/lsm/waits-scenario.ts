@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { waitsEngine } from './engine/waits/engine.ts';
 import type { Story } from './engine/waits/story.ts';
 
@@ -24,23 +24,23 @@ const storyShape = v.object({
   ),
 });
 
-export const sampleWaits: AnyScenario = scenario(waitsEngine, {
+export const sampleWaits: AnyScenario = defineScenario(waitsEngine, {
   id: 'waits',
   title: 'Why writes wait',
   summary: 'The LOG of a real LevelDB, with 77 writes that had to wait, and why.',
   load: async () => (await import('./recorded/Waits.recorded.ts')).default as Story,
   opening: {
     from: 0,
-    says: 'A LevelDB took 44,000 writes in two seconds. 77 of them had to wait. What for?',
-    press: 'Show the first waits',
+    prompt: 'A LevelDB took 44,000 writes in two seconds. 77 of them had to wait. What for?',
+    buttonLabel: 'Show the first waits',
   },
-  remakes: storyShape,
-  nameOf: ({ maker }) => ({
+  configSchema: storyShape,
+  describeConfig: ({ maker }) => ({
     title: `The waits of a ${maker}`,
     summary: 'Every time that writes had to wait, and what for.',
   }),
   course: ({ shown, at }) => (at < shown.length ? { type: 'next' } : null),
-  limit: 200,
+  maxFrames: 200,
   labels: {
     'during-a-merge': ({ state }) => {
       const wait = state.shown[state.at - 1];

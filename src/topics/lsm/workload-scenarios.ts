@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { simEngine } from './engine/sim/engine.ts';
 import { WORKLOAD_KEYS, workloadMiniature } from './engine/sim/miniatures.ts';
 
@@ -120,13 +120,13 @@ const FIGURES = ['KeyMap', 'Decision', 'Merge'];
 
 export const workloadScenarios: readonly AnyScenario[] = ENTRIES.map(
   ({ id, title, summary, workload, frames = FRAMES, batch = BATCH }) =>
-    scenario(simEngine, {
+    defineScenario(simEngine, {
       ...workloadMiniature(workload, frames, batch),
       id,
       title,
       summary,
       figures: FIGURES,
-      minor: true,
+      isVariant: true,
       poster: POSTER,
     }),
 );

@@ -1,4 +1,4 @@
-import { type AnyScenario, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
 import { type BirthdayAction, birthdayEngine, firstOver } from './engine/birthday/engine.ts';
 import { SHOWN_SEED } from './engine/birthday/formula.ts';
 import type { BirthdayState } from './engine/birthday/types.ts';
@@ -22,7 +22,7 @@ function course(state: BirthdayState): BirthdayAction | null {
 const shape = {
   seed: SHOWN_SEED,
   course,
-  limit: 400,
+  maxFrames: 400,
   labels: {
     start: ({ index }) => index === 0,
     open: ({ events }) => events.some(({ kind }) => kind === 'open'),
@@ -37,7 +37,7 @@ const shape = {
 const USUAL = { sockets: 256, probes: 2048, rate: 100, runs: 499 } as const;
 
 export const birthdayScenarios: readonly AnyScenario[] = [
-  scenario(birthdayEngine, {
+  defineScenario(birthdayEngine, {
     ...shape,
     id: 'birthday',
     title: 'Port guessing: 256 sockets, 2,048 guesses',
@@ -45,16 +45,17 @@ export const birthdayScenarios: readonly AnyScenario[] = [
     config: USUAL,
     opening: {
       from: 'open',
-      says: 'B has opened 256 ports to A, and A knows none of them. How long does it have to guess?',
-      press: 'Guess',
+      prompt:
+        'B has opened 256 ports to A, and A knows none of them. How long does it have to guess?',
+      buttonLabel: 'Guess',
     },
   }),
-  scenario(birthdayEngine, {
+  defineScenario(birthdayEngine, {
     ...shape,
     id: 'few-guesses',
     title: 'Port guessing: 256 sockets, 174 guesses',
     summary: 'As many guesses as hit half the time.',
-    minor: true,
+    isVariant: true,
     config: { ...USUAL, probes: 174 },
   }),
 ];

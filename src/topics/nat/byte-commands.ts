@@ -1,9 +1,9 @@
 import {
   BadInput,
-  type Command,
+  type CliCommand,
   type CommandContext,
   type CommandInput,
-  integerOption,
+  parseIntegerOption,
 } from '../../lab/topic.ts';
 import { chance } from './engine/birthday/formula.ts';
 import { firstHits } from './engine/birthday/trial.ts';
@@ -14,23 +14,23 @@ import { checkFingerprint, checkIntegrity, shortTermKey } from './engine/stun/in
 import { encodeFrom, jsonOf } from './engine/stun/json.ts';
 
 /** The message, each of its bytes accounted for, and what its seals say. */
-function decoded(input: CommandInput): { readonly document: unknown; readonly good: boolean } {
+function decoded(input: CommandInput): { readonly output: unknown; readonly passed: boolean } {
   const text = (input.arguments.input ?? '').replaceAll(/[\s:]/g, '');
   if (!isHex(text)) throw new BadInput('stun decode takes bytes in hexadecimal, two digits each.');
   const reading = decode(bytesOf(text));
   const fields = reading.fields.map(({ from, to, name, meaning }) => ({ from, to, name, meaning }));
   if (!reading.ok) {
     const { offset, reason } = reading;
-    return { document: { error: reason, offset, fields }, good: false };
+    return { output: { error: reason, offset, fields }, passed: false };
   }
   const seals = sealsOf(reading, input.options.password);
-  const document = {
+  const output = {
     message: jsonOf(reading.message),
     ...seals,
     fields,
     lines: linesOf(reading.message),
   };
-  return { document, good: Object.values(seals).every((holds) => holds !== false) };
+  return { output, passed: Object.values(seals).every((holds) => holds !== false) };
 }
 
 function sealsOf(reading: Decoded, password: string | true | undefined) {
@@ -55,7 +55,7 @@ async function jsonIn(text: string, context: CommandContext): Promise<unknown> {
   }
 }
 
-const stunCommand: Command = {
+const stunCommand: CliCommand = {
   name: 'stun',
   summary: 'a STUN message from bytes, or to bytes',
   arguments: [
@@ -73,14 +73,14 @@ const stunCommand: Command = {
     }
     const json = await jsonIn(input.arguments.input ?? '', context);
     try {
-      return { document: { hex: hexOf(encodeFrom(json)) }, good: true };
+      return { output: { hex: hexOf(encodeFrom(json)) }, passed: true };
     } catch (error) {
       throw new BadInput(`The message cannot be encoded: ${(error as Error).message}`);
     }
   },
 };
 
-const birthdayCommand: Command = {
+const birthdayCommand: CliCommand = {
   name: 'birthday',
   summary: 'one side opens sockets, the other guesses their ports',
   arguments: [],
@@ -91,15 +91,15 @@ const birthdayCommand: Command = {
     { flag: '--seed', value: 'N', summary: 'seed of what is drawn at random; 1' },
   ],
   async run(input, context) {
-    const sockets = integerOption(input, 'sockets', 256, { min: 1, max: 30_000 });
-    const probes = integerOption(input, 'probes', 1024, { min: 1, max: 30_000 });
-    const trials = integerOption(input, 'trials', 500, { min: 1, max: 1_000_000 });
-    const seed = integerOption(input, 'seed', 1, { min: 0, max: 0x7fffffff });
+    const sockets = parseIntegerOption(input, 'sockets', 256, { min: 1, max: 30_000 });
+    const probes = parseIntegerOption(input, 'probes', 1024, { min: 1, max: 30_000 });
+    const trials = parseIntegerOption(input, 'trials', 500, { min: 1, max: 1_000_000 });
+    const seed = parseIntegerOption(input, 'seed', 1, { min: 0, max: 0x7fffffff });
     const begun = context.now();
     const found = firstHits(sockets, probes, seed, { from: 0, count: trials });
     const hits = found.filter((n) => n > 0).length;
     return {
-      document: {
+      output: {
         sockets,
         probes,
         trials,
@@ -109,9 +109,9 @@ const birthdayCommand: Command = {
         formula: chance(sockets, probes),
         seconds: (context.now() - begun) / 1000,
       },
-      good: true,
+      passed: true,
     };
   },
 };
 
-export const byteCommands: readonly Command[] = [stunCommand, birthdayCommand];
+export const byteCommands: readonly CliCommand[] = [stunCommand, birthdayCommand];

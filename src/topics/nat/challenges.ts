@@ -1,5 +1,5 @@
 import type { AnyChallenge, Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import {
   type DoorsAction,
   type DoorsConfig,
@@ -19,7 +19,7 @@ import pars from './pars.json' with { type: 'json' };
 
 type Told<State, Action> = Pick<
   Challenge<State, Action>,
-  'title' | 'goal' | 'rules' | 'reached' | 'feat' | 'after'
+  'title' | 'goal' | 'rules' | 'isWon' | 'goalPhrase' | 'debrief'
 > & { readonly id: keyof typeof pars };
 
 const played = ({ id, title, rules }: Told<never, never>, figure: string) => ({
@@ -27,7 +27,7 @@ const played = ({ id, title, rules }: Told<never, never>, figure: string) => ({
   title,
   summary: rules,
   course: () => null,
-  limit: 60,
+  maxFrames: 60,
   figures: [figure],
   poster: 0,
 });
@@ -52,17 +52,17 @@ function doors(
 ): Challenge<DoorsState, DoorsAction> {
   return {
     ...told,
-    scenario: scenario(doorsEngine, { ...played(told as never, 'Doors'), config }),
+    scenario: defineScenario(doorsEngine, { ...played(told as never, 'Doors'), config }),
     figure: 'Doors',
     par: pars[told.id],
-    solver: async () =>
-      (await import('../../lab/fewest-moves.ts')).fewestMoves(
+    loadSolver: async () =>
+      (await import('../../lab/solver.ts')).createSolver(
         doorsEngine,
-        told.reached,
+        told.isWon,
         () => true,
         sameDoors,
       ),
-    signs: (state) => SIDES.map((side) => (leftOf(state, side) > 0 ? '🟩' : '🟥')).join(' '),
+    shareText: (state) => SIDES.map((side) => (leftOf(state, side) > 0 ? '🟩' : '🟥')).join(' '),
   };
 }
 
@@ -76,11 +76,12 @@ const twoSwitches: Told<SwitchesState, SwitchesAction> = {
   goal: 'Set the switches so that A and B get through to each other.',
   rules:
     'Both routers have another port for each destination. After each switch the two machines try again. Letting in anybody is not allowed.',
-  reached: ({ way }) => way !== null && way !== 'relayed',
-  feat: { dare: 'Open two hard routers', done: 'Opened two hard routers' },
-  after: {
+  isWon: ({ way }) => way !== null && way !== 'relayed',
+  goalPhrase: { imperative: 'Open two hard routers', past: 'Opened two hard routers' },
+  debrief: {
     lesson: 'A port that stays the same is worth more than a door that stands open.',
-    why: 'As long as both routers change their ports, nobody knows where to knock. That is why “static port” is the first thing to try.',
+    explanation:
+      'As long as both routers change their ports, nobody knows where to knock. That is why “static port” is the first thing to try.',
     section: 'it-does-not-connect-what-would-fix-it',
   },
 };
@@ -93,11 +94,12 @@ export const challenges: readonly AnyChallenge[] = [
       goal: 'Get a packet from A to B.',
       rules:
         'Each door opens from the inside only, for half a minute. Somebody on the way takes the first packet that gets through.',
-      reached: ({ flight }) => flight?.by === 'a' && flight.fate === 'arrived',
-      feat: { dare: 'Get past the thief', done: 'Got past the thief' },
-      after: {
+      isWon: ({ flight }) => flight?.by === 'a' && flight.fate === 'arrived',
+      goalPhrase: { imperative: 'Get past the thief', past: 'Got past the thief' },
+      debrief: {
         lesson: 'One lost packet says nothing. Send it again.',
-        why: 'On a real network any packet may be lost, the one that opens a door as well. So programs send several, some tenths of a second apart.',
+        explanation:
+          'On a real network any packet may be lost, the one that opens a door as well. So programs send several, some tenths of a second apart.',
         section: 'firewalls-why-does-the-answer-come-in',
       },
     },
@@ -110,11 +112,12 @@ export const challenges: readonly AnyChallenge[] = [
       goal: 'Keep both doors open for a whole minute.',
       rules:
         'A door falls shut when nobody has gone out through it for half a minute. Waiting for ten seconds is a move, too.',
-      reached: ({ net, openSince }) => openSince !== null && net.now - openSince >= 60_000,
-      feat: { dare: 'Keep both doors open', done: 'Kept both doors open' },
-      after: {
+      isWon: ({ net, openSince }) => openSince !== null && net.now - openSince >= 60_000,
+      goalPhrase: { imperative: 'Keep both doors open', past: 'Kept both doors open' },
+      debrief: {
         lesson: 'A way that is not used is gone after half a minute.',
-        why: 'Programs that want to be reached send a small packet every 15 to 25 seconds. It is called a keepalive.',
+        explanation:
+          'Programs that want to be reached send a small packet every 15 to 25 seconds. It is called a keepalive.',
         section: 'it-does-not-connect-what-would-fix-it',
       },
     },
@@ -122,18 +125,18 @@ export const challenges: readonly AnyChallenge[] = [
   ),
   {
     ...twoSwitches,
-    scenario: scenario(switchesEngine, {
+    scenario: defineScenario(switchesEngine, {
       ...played(twoSwitches as never, 'Switches'),
       config: { ...PLAIN, a: 'symmetric', b: 'symmetric', offersHost: false, rounds: 3 },
     }),
     figure: 'Switches',
     par: pars['two-hard-routers'],
-    refuses: (_: SwitchesState, action: SwitchesAction) =>
+    refusalReason: (_: SwitchesState, action: SwitchesAction) =>
       letsAnybodyIn(action) ? 'That would let in anybody at all.' : null,
-    solver: async () =>
-      (await import('../../lab/fewest-moves.ts')).fewestMoves(
+    loadSolver: async () =>
+      (await import('../../lab/solver.ts')).createSolver(
         switchesEngine,
-        twoSwitches.reached,
+        twoSwitches.isWon,
         (_, action) => !letsAnybodyIn(action),
         (state) =>
           JSON.stringify(
@@ -143,7 +146,7 @@ export const challenges: readonly AnyChallenge[] = [
             ]),
           ),
       ),
-    signs: (state: SwitchesState) =>
+    shareText: (state: SwitchesState) =>
       SIDES.map((side) =>
         settingOf(state, side, 'mapping') === 'endpoint-independent' ? '🟩' : '🟥',
       ).join(' '),

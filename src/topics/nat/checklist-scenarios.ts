@@ -1,4 +1,9 @@
-import { type AnyScenario, type LabelTest, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import {
+  type AnyScenario,
+  defineScenario,
+  type LabelPredicate,
+  type ScenarioOf,
+} from '../../lab/engine.ts';
 import { type ChecklistAction, checklistEngine, settled } from './engine/checklist/engine.ts';
 import { checkIn } from './engine/checklist/news.ts';
 import { changesOf, settingsOf } from './engine/checklist/settings.ts';
@@ -8,7 +13,7 @@ import { iceAgents } from './engine/ice/run.ts';
 import { flights, packetKey } from './engine/play/packets.ts';
 
 type ChecklistScenario = ScenarioOf<typeof checklistEngine>;
-type Label = LabelTest<ChecklistState, ChecklistAction, ChecklistEvent>;
+type Label = LabelPredicate<ChecklistState, ChecklistAction, ChecklistEvent>;
 
 const has =
   (test: (event: ChecklistEvent) => boolean): Label =>
@@ -26,14 +31,14 @@ function told(
 ): AnyScenario {
   const { labels, config: changed, loses, ...words } = rest;
   const config = { ...PLAIN_ICE, ...changed };
-  return scenario(checklistEngine, {
+  return defineScenario(checklistEngine, {
     ...words,
     config,
-    remakes: changesOf(config),
-    settings: settingsOf,
+    configSchema: changesOf(config),
+    describeSettings: settingsOf,
     seed: 5,
     course: (state) => (settled(state) ? null : (loses?.(state) ?? { type: 'next' })),
-    limit: 600,
+    maxFrames: 600,
     labels: {
       start: ({ index }) => index === 0,
       formed: kind('formed'),

@@ -20,20 +20,20 @@ async function run(
   name: string,
   options: Record<string, string | true>,
   given: Record<string, string> = {},
-): Promise<{ readonly document: Document; readonly good: boolean }> {
+): Promise<{ readonly output: Document; readonly passed: boolean }> {
   const command = commands.find((each) => each.name === name)!;
   for (const option of Object.keys(options)) {
     expect(command.options.map(({ flag }) => flag)).toContain(`--${option}`);
   }
   const result = await command.run({ arguments: given, options }, context);
-  return { ...result, document: result.document as Document };
+  return { ...result, output: result.output as Document };
 }
 
 describe('nat connect', () => {
   test('prints how two peers came together', async () => {
-    const { document } = await run('connect', { a: 'port-restricted-cone', b: 'full-cone' });
-    expect(document).toMatchObject({ connected: true, path: 'punched', learned: false });
-    expect(Object.keys(document)).toEqual([
+    const { output } = await run('connect', { a: 'port-restricted-cone', b: 'full-cone' });
+    expect(output).toMatchObject({ connected: true, path: 'punched', learned: false });
+    expect(Object.keys(output)).toEqual([
       'connected',
       'path',
       'learned',
@@ -45,31 +45,31 @@ describe('nat connect', () => {
     ]);
   });
   test('says why where only the relay is left', async () => {
-    const { document } = await run('connect', { a: 'symmetric', b: 'port-restricted-cone' });
-    expect(document).toMatchObject({ connected: true, path: 'relayed' });
-    expect(document.reason).toMatch(/address-and-port-dependent filter: no permission for/);
+    const { output } = await run('connect', { a: 'symmetric', b: 'port-restricted-cone' });
+    expect(output).toMatchObject({ connected: true, path: 'relayed' });
+    expect(output.reason).toMatch(/address-and-port-dependent filter: no permission for/);
   });
   test('who is first decides behind an open Linux router', async () => {
     const kinds = { a: 'linux-open', b: 'linux', lead: '200' };
-    expect((await run('connect', { ...kinds, first: 'a' })).document.path).toBe('punched');
-    expect((await run('connect', { ...kinds, first: 'b' })).document.path).toBe('relayed');
+    expect((await run('connect', { ...kinds, first: 'a' })).output.path).toBe('punched');
+    expect((await run('connect', { ...kinds, first: 'b' })).output.path).toBe('relayed');
   });
   test('a shared carrier needs a hairpin; a carrier of one’s own makes a port of no use', async () => {
     const kinds = { a: 'linux', b: 'linux' };
-    expect((await run('connect', { ...kinds, 'cgn-shared': true })).document.path).toBe('relayed');
+    expect((await run('connect', { ...kinds, 'cgn-shared': true })).output.path).toBe('relayed');
     const turned = await run('connect', { ...kinds, 'cgn-shared': true, hairpin: true });
-    expect(turned.document.path).toBe('punched');
+    expect(turned.output.path).toBe('punched');
     const asked = { a: 'linux-random', b: 'linux-random', 'a-portmap': true } as const;
-    expect((await run('connect', asked)).document.path).toBe('direct');
-    expect((await run('connect', { ...asked, 'a-cgn': true })).document.path).toBe('relayed');
+    expect((await run('connect', asked)).output.path).toBe('direct');
+    expect((await run('connect', { ...asked, 'a-cgn': true })).output.path).toBe('relayed');
   });
   test('two machines on one network connect at once', async () => {
-    const { document } = await run('connect', { a: 'none', b: 'none', 'cgn-shared': true });
-    expect(document.path).toBe('direct');
+    const { output } = await run('connect', { a: 'none', b: 'none', 'cgn-shared': true });
+    expect(output.path).toBe('direct');
   });
   test('every setting of a device is an option of its side', async () => {
     const path = async (options: Record<string, string | true>) =>
-      (await run('connect', options)).document.path;
+      (await run('connect', options)).output.path;
     const hard = { a: 'symmetric', b: 'port-restricted-cone' };
     expect(await path(hard)).toBe('relayed');
     expect(await path({ ...hard, 'a-ports': 'kept' })).toBe('punched');
@@ -88,16 +88,16 @@ describe('nat connect', () => {
     expect(await path({ ...early, 'low-ttl': true })).toBe('punched');
     const refused = { ...easy, 'a-early': 'refused', 'b-early': 'refused' };
     expect(await path({ ...refused, protocol: 'tcp' })).toBe('relayed');
-    const { document } = await run('connect', { ...easy, 'a-timeout': '20', pause: '60' });
-    expect(document.afterPause).toBe('heard');
+    const { output } = await run('connect', { ...easy, 'a-timeout': '20', pause: '60' });
+    expect(output.afterPause).toBe('heard');
   });
   test('a birthday meets one hard side within twenty seconds', async () => {
     const kinds = { a: 'symmetric', b: 'port-restricted-cone', seed: '4' };
-    const { document } = await run('connect', { ...kinds, birthday: true });
-    expect(document).toMatchObject({ path: 'birthday', learned: true });
-    expect(document.firstDataAtMs).toBeLessThan(22_000);
+    const { output } = await run('connect', { ...kinds, birthday: true });
+    expect(output).toMatchObject({ path: 'birthday', learned: true });
+    expect(output.firstDataAtMs).toBeLessThan(22_000);
     const both = await run('connect', { a: 'symmetric', b: 'symmetric', birthday: true });
-    expect(both.document.path).toBe('relayed');
+    expect(both.output.path).toBe('relayed');
   });
   test('names what was wrong', async () => {
     await expect(run('connect', { a: 'cone', b: 'none' })).rejects.toThrow(/--a takes one of none/);
@@ -124,11 +124,11 @@ describe('nat connect', () => {
 });
 
 test('devices go by the names that people know, too', async () => {
-  const { document } = await run('presets', {});
-  const ids = (document as unknown as readonly Document[]).map(({ id }) => id);
+  const { output } = await run('presets', {});
+  const ids = (output as unknown as readonly Document[]).map(({ id }) => id);
   expect(ids).toContain('pfsense-static-port');
   const path = async (options: Record<string, string | true>) =>
-    (await run('connect', options)).document.path;
+    (await run('connect', options)).output.path;
   expect(await path({ a: 'pfsense', b: 'openwrt' })).toBe('relayed');
   expect(await path({ a: 'pfsense-static-port', b: 'openwrt' })).toBe('punched');
   expect(await path({ a: 'pfsense', 'a-ports': 'static', b: 'openwrt' })).toBe('punched');
@@ -142,7 +142,7 @@ test('devices go by the names that people know, too', async () => {
   } as const;
   expect(await path(container)).toBe('relayed');
   const fixed = await run('fix', container);
-  expect(JSON.stringify(fixed.document.works)).toContain('host-network');
+  expect(JSON.stringify(fixed.output.works)).toContain('host-network');
   const twice = run('connect', { a: 'mobile-hard', 'a-cgn': true, b: 'none' });
   await expect(twice).rejects.toThrow('write --a linux --a-cgn mobile-hard.');
 });
@@ -200,14 +200,14 @@ describe('whatever can be set of a device in the figure is an option', () => {
           name === 'hairpin' ? name : `${device}-${name}`,
           value,
         ]);
-        const { document } = await run('connect', {
+        const { output } = await run('connect', {
           ...options,
           ...Object.fromEntries(said),
           pause: '45',
           seed: '7',
         });
         const { path, afterPause } = connect(set, 7);
-        expect({ title, words, ...document }).toMatchObject({ title, words, path, afterPause });
+        expect({ title, words, ...output }).toMatchObject({ title, words, path, afterPause });
       }
     }
   });
@@ -219,9 +219,9 @@ describe('whatever can be set of a device in the figure is an option', () => {
 
 describe('nat fix', () => {
   test('takes the options of connect, and prints what works, the cheapest first', async () => {
-    const { document } = await run('fix', { a: 'symmetric', b: 'port-restricted-cone' });
-    expect(document).toMatchObject({ needed: true, before: { path: 'relayed' } });
-    const works = document.works as readonly Document[];
+    const { output } = await run('fix', { a: 'symmetric', b: 'port-restricted-cone' });
+    expect(output).toMatchObject({ needed: true, before: { path: 'relayed' } });
+    const works = output.works as readonly Document[];
     expect(works.map(({ remedy }) => remedy)).toEqual([
       'ask',
       'ask',
@@ -235,32 +235,32 @@ describe('nat fix', () => {
     expect(works[2]!.packets).toBeTypeOf('number');
   });
   test('has nothing to say where nothing is wrong', async () => {
-    const { document } = await run('fix', { a: 'linux', b: 'linux' });
-    expect(document).toMatchObject({ needed: false, works: [], fails: [] });
+    const { output } = await run('fix', { a: 'linux', b: 'linux' });
+    expect(output).toMatchObject({ needed: false, works: [], fails: [] });
   });
 });
 
 test('nat matrix prints every pair, each with its reason', async () => {
-  const { document } = await run('matrix', {});
-  const pairs = document.pairs as readonly Document[];
+  const { output } = await run('matrix', {});
+  const pairs = output.pairs as readonly Document[];
   expect(pairs).toHaveLength(KIND_IDS.length ** 2);
   for (const pair of pairs) expect(pair.reason).toBeTruthy();
 });
 
 test('nat discover prints mapping and filtering as they were found', async () => {
   const linux = await run('discover', { kind: 'linux' });
-  expect(linux.document).toMatchObject({
+  expect(linux.output).toMatchObject({
     mapping: 'endpoint-independent',
     filtering: 'address-and-port-dependent',
   });
   const hard = await run('discover', { kind: 'symmetric' });
-  expect(hard.document.mapping).toBe('address-and-port-dependent');
+  expect(hard.output.mapping).toBe('address-and-port-dependent');
   const classic = await run('discover', { kind: 'linux-open', test: 'classic' });
-  expect(classic.document.verdict).toBe('symmetric');
+  expect(classic.output.verdict).toBe('symmetric');
   const deaf = await run('discover', { kind: 'linux', test: 'classic', 'ignores-change': true });
-  expect(deaf.document.verdict).toBe('full cone');
+  expect(deaf.output.verdict).toBe('full cone');
   // The server answers from where it was asked, not from where it was asked to.
-  expect(deaf.document.tests).toMatchObject([{}, { answer: { from: '192.0.2.1:3478' } }]);
+  expect(deaf.output.tests).toMatchObject([{}, { answer: { from: '192.0.2.1:3478' } }]);
   await expect(run('discover', { kind: 'none', test: 'new' })).rejects.toThrow(
     '--test takes one of rfc5780, classic, not "new".',
   );
@@ -270,22 +270,22 @@ test('nat discover prints mapping and filtering as they were found', async () =>
 describe('nat stun', () => {
   const decode = (input: string, options = {}) => run('stun', options, { verb: 'decode', input });
   test('decodes bytes, checks seals, and encodes what it printed', async () => {
-    const { document, good } = await decode(RESPONSE_IPV4, { password: PASSWORD });
-    expect(good).toBe(true);
-    expect(document).toMatchObject({ integrity: true, fingerprint: true });
-    const input = JSON.stringify(document.message);
+    const { output, passed } = await decode(RESPONSE_IPV4, { password: PASSWORD });
+    expect(passed).toBe(true);
+    expect(output).toMatchObject({ integrity: true, fingerprint: true });
+    const input = JSON.stringify(output.message);
     const back = await run('stun', {}, { verb: 'encode', input });
-    expect(back.document.hex).toBe(RESPONSE_IPV4);
+    expect(back.output.hex).toBe(RESPONSE_IPV4);
   });
   test('a wrong password, or a byte too few, is a failure that says what', async () => {
     expect(await decode(RESPONSE_IPV4, { password: 'no' })).toMatchObject({
-      good: false,
-      document: { integrity: false, fingerprint: true },
+      passed: false,
+      output: { integrity: false, fingerprint: true },
     });
     const short = await decode(RESPONSE_IPV4.slice(0, -2));
-    expect(short.good).toBe(false);
-    expect(short.document.offset).toBeTypeOf('number');
-    expect(short.document.error).toMatch(/bytes/);
+    expect(short.passed).toBe(false);
+    expect(short.output.offset).toBeTypeOf('number');
+    expect(short.output.error).toMatch(/bytes/);
   });
   test('names what was wrong', async () => {
     await expect(decode('0g')).rejects.toThrow(/hexadecimal/);
@@ -298,8 +298,8 @@ describe('nat stun', () => {
 });
 
 test('nat birthday prints hits beside the formula', async () => {
-  const { document } = await run('birthday', { probes: '256', trials: '2000', seed: '3' });
-  expect(document).toMatchObject({ sockets: 256, probes: 256, trials: 2000 });
-  expect(document.formula).toBeCloseTo(0.6394, 4);
-  expect(Math.abs((document.share as number) - 0.6394)).toBeLessThan(0.045);
+  const { output } = await run('birthday', { probes: '256', trials: '2000', seed: '3' });
+  expect(output).toMatchObject({ sockets: 256, probes: 256, trials: 2000 });
+  expect(output.formula).toBeCloseTo(0.6394, 4);
+  expect(Math.abs((output.share as number) - 0.6394)).toBeLessThan(0.045);
 });

@@ -1,4 +1,4 @@
-import { type Command, type CommandInput, integerOption } from '../../lab/topic.ts';
+import { type CliCommand, type CommandInput, parseIntegerOption } from '../../lab/topic.ts';
 import { byteCommands } from './byte-commands.ts';
 import { connect } from './engine/connect.ts';
 import { discoverClassic } from './engine/discovery/classic.ts';
@@ -10,18 +10,18 @@ import { fix, type Tried } from './engine/remedies/fix.ts';
 import { choice, frontOption, PAIR_OPTIONS, pairFrom } from './pair-options.ts';
 
 const seedOf = (input: CommandInput): number =>
-  integerOption(input, 'seed', 1, { min: 0, max: 0x7fffffff });
+  parseIntegerOption(input, 'seed', 1, { min: 0, max: 0x7fffffff });
 
 const SEED = { flag: '--seed', value: 'N', summary: 'seed of what is drawn at random; 1' } as const;
 
-const connectCommand: Command = {
+const connectCommand: CliCommand = {
   name: 'connect',
   summary: 'two peers find a way to each other, packet by packet',
   arguments: [],
   options: [...PAIR_OPTIONS, SEED],
   async run(input) {
     const outcome = connect(pairFrom(input), seedOf(input));
-    return { document: outcome, good: true };
+    return { output: outcome, passed: true };
   },
 };
 
@@ -31,19 +31,19 @@ const told = ({ outcome, config, ...change }: Tried) => {
   return { ...change, path, learned, firstDataAtMs, afterPause, packets, reason };
 };
 
-const fixCommand: Command = {
+const fixCommand: CliCommand = {
   name: 'fix',
   summary: 'plays a pair that finds no way of its own with every remedy, the cheapest first',
   arguments: [],
   options: [...PAIR_OPTIONS, SEED],
   async run(input) {
     const { before, needed, works, fails } = fix(pairFrom(input), seedOf(input));
-    const document = { before, needed, works: works.map(told), fails: fails.map(told) };
-    return { document, good: true };
+    const output = { before, needed, works: works.map(told), fails: fails.map(told) };
+    return { output, passed: true };
   },
 };
 
-const matrixCommand: Command = {
+const matrixCommand: CliCommand = {
   name: 'matrix',
   summary: 'every kind against every kind',
   arguments: [],
@@ -56,11 +56,11 @@ const matrixCommand: Command = {
         return { a, b, ...outcome };
       }),
     );
-    return { document: { seed, pairs }, good: true };
+    return { output: { seed, pairs }, passed: true };
   },
 };
 
-const discoverCommand: Command = {
+const discoverCommand: CliCommand = {
   name: 'discover',
   summary: 'tests by which a host finds out about its NAT',
   arguments: [],
@@ -82,22 +82,22 @@ const discoverCommand: Command = {
     const test = choice(input, 'test', { rfc5780: discover, classic: discoverClassic });
     const { kind, rules } = frontOption(input, 'kind');
     const more = { rules: rules ?? {}, ignoresChange: input.options['ignores-change'] === true };
-    const document = (test ?? discover)(kind, seedOf(input), more);
-    return { document, good: true };
+    const output = (test ?? discover)(kind, seedOf(input), more);
+    return { output, passed: true };
   },
 };
 
-const presetsCommand: Command = {
+const presetsCommand: CliCommand = {
   name: 'presets',
   summary: 'devices by the names that people know, each with its source',
   arguments: [],
   options: [],
   async run() {
-    return { document: PRESETS, good: true };
+    return { output: PRESETS, passed: true };
   },
 };
 
-export const commands: readonly Command[] = [
+export const commands: readonly CliCommand[] = [
   connectCommand,
   fixCommand,
   matrixCommand,

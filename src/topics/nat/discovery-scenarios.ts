@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type AnyScenario, type Frame, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type Frame, type ScenarioOf } from '../../lab/engine.ts';
 import { type DiscoveryAction, discoveryEngine, withKind } from './engine/discovery/engine.ts';
 import type { TestId } from './engine/discovery/tests.ts';
 import type { DiscoveryEvent, DiscoveryState } from './engine/discovery/types.ts';
@@ -38,60 +38,60 @@ const shape = (config: DiscoveryConfig) =>
   ({
     config,
     // Of all that it holds, a reader sets the kind.
-    remakes: v.pipe(
+    configSchema: v.pipe(
       v.object({ kind: v.picklist(KIND_IDS) }),
       v.transform((changed) => withKind(config, changed)),
     ),
-    settings: ({ kind }) => [`In front of the host: ${kindWords(kindOf(kind))}`],
+    describeSettings: ({ kind }) => [`In front of the host: ${kindWords(kindOf(kind))}`],
     seed: 7,
     course: (state) =>
-      discoveryEngine.explain(state, { type: 'next' }) === null ? { type: 'next' } : null,
-    limit: LIMIT,
+      discoveryEngine.refusalReason(state, { type: 'next' }) === null ? { type: 'next' } : null,
+    maxFrames: LIMIT,
     figures: ['Discovery'],
     opening: {
       from: 0,
-      says: 'Two servers can each tell this machine where they see it. Will they say the same?',
-      press: 'Ask them',
+      prompt: 'Two servers can each tell this machine where they see it. Will they say the same?',
+      buttonLabel: 'Ask them',
     },
     poster: 'verdict',
   }) satisfies Partial<DiscoveryScenario>;
 
 export const discoveryScenarios: readonly AnyScenario[] = [
-  scenario(discoveryEngine, {
+  defineScenario(discoveryEngine, {
     ...shape({ ...USUAL, kind: 'port-restricted-cone' }),
     id: 'discover-cone',
     title: 'STUN tests of a port-restricted cone',
     summary: 'The same port toward every server, and answers only from where one has asked.',
     labels: { ...LABELS, ...DIES },
   }),
-  scenario(discoveryEngine, {
+  defineScenario(discoveryEngine, {
     ...shape({ ...USUAL, kind: 'symmetric' }),
     id: 'discover-symmetric',
-    minor: true,
+    isVariant: true,
     title: 'STUN tests of a symmetric NAT',
     summary: 'Every server sees another port.',
     labels: { ...LABELS, ...DIES },
   }),
-  scenario(discoveryEngine, {
+  defineScenario(discoveryEngine, {
     ...shape({ ...USUAL, kind: 'linux' }),
     id: 'discover-linux',
-    minor: true,
+    isVariant: true,
     title: 'STUN tests of Linux',
     summary: 'It keeps its port for three questions, and so looks endpoint-independent.',
     labels: { ...LABELS, ...DIES },
   }),
-  scenario(discoveryEngine, {
+  defineScenario(discoveryEngine, {
     ...shape({ ...USUAL, kind: 'full-cone' }),
     id: 'discover-full-cone',
-    minor: true,
+    isVariant: true,
     title: 'STUN tests of a full cone',
     summary: 'An answer comes in from an address that nobody has written to.',
     labels: { ...LABELS, ...ENTERS },
   }),
-  scenario(discoveryEngine, {
+  defineScenario(discoveryEngine, {
     ...shape({ ...USUAL, kind: 'restricted-cone', fresh: false }),
     id: 'discover-used-port',
-    minor: true,
+    isVariant: true,
     title: 'STUN tests from a used port',
     summary: 'Asked from the port of the mapping tests, a restricted cone passes for a full one.',
     labels: { ...LABELS, ...ENTERS },

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { type DoorsAction, type DoorsState, doorsEngine } from './engine/doors/engine.ts';
 
 const SENDS = { a: { type: 'send', by: 'a' }, b: { type: 'send', by: 'b' } } as const;
@@ -12,13 +12,13 @@ export function suggested({ flight, net }: DoorsState): DoorsAction {
 }
 
 export const doorScenarios: readonly AnyScenario[] = [
-  scenario(doorsEngine, {
+  defineScenario(doorsEngine, {
     id: 'two-doors',
     title: 'Two doors that open from the inside only',
     summary: 'The first packet dies at the other’s door, and leaves its own ajar.',
     config: { thief: false },
-    course: (state, { taken }) => (taken < TOLD.length ? suggested(state) : null),
-    limit: 200,
+    course: (state, { actionCount }) => (actionCount < TOLD.length ? suggested(state) : null),
+    maxFrames: 200,
     labels: {
       dies: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'dead',
       enters: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'arrived',
@@ -26,8 +26,8 @@ export const doorScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 0,
-      says: 'A wants to talk to B. Each door opens from the inside only.',
-      press: 'Send a packet',
+      prompt: 'A wants to talk to B. Each door opens from the inside only.',
+      buttonLabel: 'Send a packet',
     },
     figures: ['Doors'],
     poster: 'dies',

@@ -1,4 +1,9 @@
-import { BadInput, type CommandInput, type CommandOption, integerOption } from '../../lab/topic.ts';
+import {
+  BadInput,
+  type CommandInput,
+  type CommandOption,
+  parseIntegerOption,
+} from '../../lab/topic.ts';
 import { KIND_IDS } from './engine/kinds.ts';
 import type { Dependence, PortChoice, Rules } from './engine/net/types.ts';
 import {
@@ -70,8 +75,8 @@ const option = (
   name: string,
   value: string | null,
   summary: string,
-  formerly?: string,
-): CommandOption => ({ flag: `--${name}`, value, summary, ...(formerly && { formerly }) });
+  legacyFlag?: string,
+): CommandOption => ({ flag: `--${name}`, value, summary, ...(legacyFlag && { legacyFlag }) });
 
 /** How a device is set, after what it is called. */
 const RULES: readonly (readonly [name: string, value: string, summary: string])[] = [
@@ -101,8 +106,8 @@ const OF_A: readonly CommandOption[] = [
   ),
   ...rulesOption('a-cgn'),
 ];
-const ofB = ({ flag, value, formerly }: CommandOption): CommandOption =>
-  option(flag.replace('--a', 'b'), value, `as ${flag}, for B`, formerly?.replace(/-a$/, '-b'));
+const ofB = ({ flag, value, legacyFlag }: CommandOption): CommandOption =>
+  option(flag.replace('--a', 'b'), value, `as ${flag}, for B`, legacyFlag?.replace(/-a$/, '-b'));
 
 export const PAIR_OPTIONS: readonly CommandOption[] = [
   ...OF_A,
@@ -125,7 +130,7 @@ export const PAIR_OPTIONS: readonly CommandOption[] = [
 /** Seconds as milliseconds, up to a day; `null` where the option is not there. */
 function seconds(input: CommandInput, name: string): number | null {
   if (input.options[name] === undefined) return null;
-  return integerOption(input, name, 0, { min: 1, max: 86_400 }) * 1000;
+  return parseIntegerOption(input, name, 0, { min: 1, max: 86_400 }) * 1000;
 }
 
 function rulesFrom(input: CommandInput, device: string): Partial<Rules> {
@@ -226,13 +231,13 @@ function portsFrom(input: CommandInput): PairConfig['ports'] {
   const told = SIDES.filter((side) => input.options[`${side}-port`] !== undefined);
   const range = { min: 1024, max: 65_534 };
   return Object.fromEntries(
-    told.map((side) => [side, integerOption(input, `${side}-port`, 0, range)]),
+    told.map((side) => [side, parseIntegerOption(input, `${side}-port`, 0, range)]),
   );
 }
 
 function waitsFrom(input: CommandInput): PairConfig['waits'] {
   const first = choice(input, 'first', same<SideId>('a', 'b'));
-  const lead = integerOption(input, 'lead', 50, { min: 0, max: 600_000 });
+  const lead = parseIntegerOption(input, 'lead', 50, { min: 0, max: 600_000 });
   return first === 'b' ? { a: lead, b: 0 } : { a: 0, b: lead };
 }
 

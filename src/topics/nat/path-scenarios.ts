@@ -1,4 +1,4 @@
-import { type AnyScenario, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
 import { over, type PathAction, pathEngine, udpAllowed } from './engine/path/engine.ts';
 import type { PathConfig, PathEvent, PathState } from './engine/path/types.ts';
 
@@ -28,7 +28,7 @@ function course(state: PathState): PathAction | null {
   return { type: 'next' };
 }
 
-const shape = { seed: 5, course, limit: 400, figures: ['Path'], poster: 'end' };
+const shape = { seed: 5, course, maxFrames: 400, figures: ['Path'], poster: 'end' };
 
 const begins: PathScenario['labels'] = {
   start: ({ index }) => index === 0,
@@ -42,7 +42,7 @@ const directly = ({ events }: { readonly events: readonly PathEvent[] }): boolea
   events.some((event) => event.kind === 'message' && !event.relayed);
 
 export const pathScenarios: readonly AnyScenario[] = [
-  scenario(pathEngine, {
+  defineScenario(pathEngine, {
     ...shape,
     id: 'upgrade',
     title: 'The relay first, then directly',
@@ -50,7 +50,7 @@ export const pathScenarios: readonly AnyScenario[] = [
     config: USUAL,
     labels: { ...begins, found, directly, end },
   }),
-  scenario(pathEngine, {
+  defineScenario(pathEngine, {
     ...shape,
     id: 'and-back',
     title: 'Directly, and back to the relay',
@@ -65,12 +65,12 @@ export const pathScenarios: readonly AnyScenario[] = [
       end,
     },
   }),
-  scenario(pathEngine, {
+  defineScenario(pathEngine, {
     ...shape,
     id: 'relay-for-good',
     title: 'Two hard NATs stay with the relay',
     summary: 'No way is found, and nothing is lost by having looked for one.',
-    minor: true,
+    isVariant: true,
     config: { ...USUAL, a: 'symmetric', b: 'symmetric' },
     labels: {
       ...begins,

@@ -1,4 +1,4 @@
-import { type AnyScenario, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
 import { fieldsOf, readingEngine, readingOf } from './engine/reading/engine.ts';
 import type { ReadingState } from './engine/reading/types.ts';
 
@@ -24,8 +24,8 @@ function isAddress({ state }: { readonly state: ReadingState }): boolean {
 
 const shape = {
   course: (state) =>
-    readingEngine.explain(state, { type: 'next' }) === null ? { type: 'next' } : null,
-  limit: LIMIT,
+    readingEngine.refusalReason(state, { type: 'next' }) === null ? { type: 'next' } : null,
+  maxFrames: LIMIT,
   figures: ['Bytes'],
 } satisfies Partial<ReadingScenario>;
 
@@ -34,11 +34,11 @@ const begins: ReadingScenario['labels'] = {
   covered: ({ state }) => fieldsOf(state)[state.field]?.xor !== undefined,
 };
 const end = ({ state }: { readonly state: ReadingState }): boolean =>
-  readingOf(state).ok && readingEngine.explain(state, { type: 'next' }) !== null;
+  readingOf(state).ok && readingEngine.refusalReason(state, { type: 'next' }) !== null;
 
 /** A message that a reader has pasted, in hexadecimal; nobody knows its password. */
 export const ownMessage = (message: string): AnyScenario =>
-  scenario(readingEngine, {
+  defineScenario(readingEngine, {
     ...shape,
     id: 'own-message',
     title: 'Your message',
@@ -49,7 +49,7 @@ export const ownMessage = (message: string): AnyScenario =>
   });
 
 export const readingScenarios: readonly AnyScenario[] = [
-  scenario(readingEngine, {
+  defineScenario(readingEngine, {
     ...shape,
     id: 'answer',
     title: 'STUN: a server’s answer',
@@ -58,17 +58,17 @@ export const readingScenarios: readonly AnyScenario[] = [
     labels: { ...begins, address: isAddress, end },
     poster: 'address',
   }),
-  scenario(readingEngine, {
+  defineScenario(readingEngine, {
     ...shape,
     id: 'answer-ipv6',
     title: 'STUN: an answer in IPv6',
     summary: 'A longer address, covered with the cookie and the transaction’s own number.',
-    minor: true,
+    isVariant: true,
     config: { message: RESPONSE_IPV6, password: PASSWORD },
     labels: { ...begins, address: isAddress, end },
     poster: 'address',
   }),
-  scenario(readingEngine, {
+  defineScenario(readingEngine, {
     ...shape,
     id: 'request',
     title: 'ICE: a check, byte by byte',

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { remade } from '../../lab/engine.ts';
-import { reopened } from '../../lab/testing/reopened.ts';
-import { mainRun } from '../../lab/timeline.ts';
+import { withCustomConfig } from '../../lab/engine.ts';
+import { roundTripRun } from '../../lab/testing/round-trip.ts';
+import { createMainRun } from '../../lab/timeline.ts';
 import { readText } from '../../reading/read-text.ts';
 import type { Answer } from '../../reading/reading.ts';
-import { pastedCases } from '../../reading/testing/cases.ts';
-import { causesIn, expectHeading } from '../../reading/testing/heading.ts';
+import { loadPastedCases } from '../../reading/testing/cases.ts';
+import { expectHeading, getCauseLines } from '../../reading/testing/heading.ts';
 import { decodeText } from '../../reading/text.ts';
 import { connect } from './engine/connect.ts';
 import { withDevice } from './engine/own/line.ts';
@@ -136,24 +136,24 @@ const CAUSES: Readonly<Record<string, readonly RegExp[]>> = {
 
 function expectAnswer(answer: Answer, { says, advice, missing, never }: Expected): void {
   expectHeading(answer);
-  if (says) expect(answer.says).toMatch(says);
-  else expect(answer.says).toBeNull();
+  if (says) expect(answer.summary).toMatch(says);
+  else expect(answer.summary).toBeNull();
   for (const form of advice ?? []) expect(answer.advice.join('\n')).toMatch(form);
   for (const form of missing ?? []) expect(answer.missing.join('\n')).toMatch(form);
-  if (never) expect([answer.says, ...answer.advice].join('\n')).not.toMatch(never);
+  if (never) expect([answer.summary, ...answer.advice].join('\n')).not.toMatch(never);
 }
 
-const CASES = pastedCases('nat');
+const CASES = loadPastedCases('nat');
 test.skipIf(CASES.length === 0).each(CASES)('$id', async ({ id, bytes, facts }) => {
   const text = decodeText(bytes);
   const answer = await answerTo(text);
   expect(answer.facts).toMatchObject(facts);
   expectAnswer(answer, EXPECTED[id]!);
-  const causes = causesIn(answer, text);
+  const causes = getCauseLines(answer, text);
   const forms = CAUSES[id] ?? [];
   expect(causes).toHaveLength(forms.length);
   for (const [i, form] of forms.entries()) expect(causes[i]).toMatch(form);
-  expect(answer.lines.filter(({ how }) => how === 'unknown')).toEqual([]);
+  expect(answer.lines.filter(({ status }) => status === 'unknown')).toEqual([]);
 });
 
 /** In the forms of programs whose output people bring, with values of our own. */
@@ -235,9 +235,9 @@ test('a link holds the pair that a text makes', async () => {
     'a$ stun x\nPrimary: Dependent Mapping, random port\nb$ stun x\nPrimary: Independent Mapping, Port Dependent Filter',
   ];
   for (const text of texts) {
-    const { shows } = await answerTo(text);
-    const run = mainRun(remade(scenario!, shows!.config));
-    expect(await reopened(scenario!, run), text).toEqual(run);
+    const { visualization } = await answerTo(text);
+    const run = createMainRun(withCustomConfig(scenario!, visualization!.config));
+    expect(await roundTripRun(scenario!, run), text).toEqual(run);
   }
 });
 

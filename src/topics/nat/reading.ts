@@ -1,10 +1,10 @@
-import type { Work } from '../../lab/slices.ts';
+import type { SlicedTask } from '../../lab/slices.ts';
 import {
   type Answer,
-  otherLine,
-  type Reading,
-  type ReadLine,
-  withCauses,
+  annotateOtherLine,
+  type Grammar,
+  type LineAnnotation,
+  markCauses,
 } from '../../reading/reading.ts';
 import type { CleanText, Line } from '../../reading/text.ts';
 import { type Evidence, EvidenceDraft } from './reading/evidence.ts';
@@ -21,18 +21,22 @@ const PROMPT = 200;
 /** Parts that are named for one line. */
 const MOST_MEANINGS = 4;
 
-function readLine(line: Line, observations: readonly (Observation | null)[]): ReadLine {
+function readLine(line: Line, observations: readonly (Observation | null)[]): LineAnnotation {
   const known = observations.filter((each) => each !== null && each.of !== 'unclear');
   const unclear = observations.some((each) => each?.of === 'unclear');
   if (known.length === 0 || unclear) {
     return unclear
-      ? { line: line.number, how: 'unknown', means: '' }
-      : otherLine({ number: line.number, text: line.text.slice(0, PROMPT) });
+      ? { line: line.number, status: 'unknown', meaning: '' }
+      : annotateOtherLine({ number: line.number, text: line.text.slice(0, PROMPT) });
   }
   const read = known.filter((each) => each!.of !== 'nothing');
   const told = read.length > 0 ? read : known;
   const means = told.slice(0, MOST_MEANINGS).map((each) => each!.means);
-  return { line: line.number, how: read.length > 0 ? 'read' : 'idle', means: means.join('; ') };
+  return {
+    line: line.number,
+    status: read.length > 0 ? 'read' : 'idle',
+    meaning: means.join('; '),
+  };
 }
 
 /** What would tell where a text says nothing of a router. */
@@ -42,7 +46,7 @@ const ASK =
 /** Time of the simulated pair, in milliseconds, as in the scenario of the figure. */
 const UNTIL = 600_000;
 
-function shownOf({ networks, mixed, unclear }: Evidence): Answer['shows'] {
+function shownOf({ networks, mixed, unclear }: Evidence): Answer['visualization'] {
   const [a, b] = networks;
   if (!a || mixed || unclear.length > 0 || networks.length > 2 || !networks.every(isKnown)) {
     return null;
@@ -55,7 +59,7 @@ function shownOf({ networks, mixed, unclear }: Evidence): Answer['shows'] {
   };
 }
 
-function* answer(evidence: Evidence, lines: readonly ReadLine[]): Work<void, Answer> {
+function* answer(evidence: Evidence, lines: readonly LineAnnotation[]): SlicedTask<void, Answer> {
   const { unclear, networks } = evidence;
   const network = yield* networksPart(evidence);
   const parts = [network, ...peerParts(evidence.peers), turnPart(evidence.turn)];
@@ -72,18 +76,18 @@ function* answer(evidence: Evidence, lines: readonly ReadLine[]): Work<void, Ans
   const nothing = says === '' && missing.length === 0;
   return {
     ...(main?.verdict && { verdict: main.verdict }),
-    says: says === '' ? null : says,
+    summary: says === '' ? null : says,
     advice: told.flatMap((part) => part.advice),
     facts: nothing && networks.length === 0 ? { ...facts, mapping: 'not known' } : facts,
-    lines: withCauses(lines, main?.causes ?? []),
+    lines: markCauses(lines, main?.causes ?? []),
     missing: nothing ? [ASK] : [...new Set(missing)],
-    shows: shownOf(evidence),
+    visualization: shownOf(evidence),
   };
 }
 
-function* read(text: CleanText): Work<number, Answer> {
+function* read(text: CleanText): SlicedTask<number, Answer> {
   const draft = new EvidenceDraft();
-  const lines: ReadLine[] = [];
+  const lines: LineAnnotation[] = [];
   for (const [i, line] of text.lines.entries()) {
     if (line.text.trim() !== '') {
       const observations: (Observation | null)[] = [];
@@ -105,8 +109,8 @@ function* read(text: CleanText): Work<number, Answer> {
   }
 }
 
-export const reading: Reading = {
-  specimens: [
+export const reading: Grammar = {
+  samples: [
     {
       name: 'tailscale netcheck',
       text: '* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: ',
@@ -118,7 +122,7 @@ export const reading: Reading = {
     { name: 'stunclient', text: 'Nat behavior: Endpoint Independent Mapping' },
     { name: 'a game console', text: 'NAT Type: Strict' },
   ],
-  limit: 5e6,
+  maxBytes: 5e6,
   recognises: ({ text }) => isOwn(text),
   read,
 };

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type AnyFrame, labelFrames, mainRun, unfold } from '../../lab/timeline.ts';
+import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '../../lab/timeline.ts';
 import { Player } from '../../player/player.svelte.ts';
 import { outcomeOf, punchers } from './engine/connect.ts';
 import { playScenarios } from './play-scenarios.ts';
@@ -8,7 +8,7 @@ import type { PlayFrame } from './told.ts';
 
 function framesOf(id: string): readonly AnyFrame[] {
   const scenario = scenarios.find((s) => s.id === id)!;
-  return unfold(scenario, mainRun(scenario));
+  return computeFrames(scenario, createMainRun(scenario));
 }
 
 describe('what becomes of two peers', () => {

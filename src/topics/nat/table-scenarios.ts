@@ -1,4 +1,4 @@
-import { type AnyScenario, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
 import { KIND_IDS } from './engine/kinds.ts';
 import { tableEngine } from './engine/table/engine.ts';
 import { isFull, isRowDone } from './engine/table/types.ts';
@@ -10,7 +10,7 @@ const shape = {
     const a = state.config.kinds.find((kind) => !isRowDone(state, kind));
     return a ? { type: 'row', a } : null;
   },
-  limit: 200,
+  maxFrames: 200,
   labels: {
     start: ({ index }) => index === 0,
     symmetric: ({ events: [event] }) => event?.kind === 'row' && event.a === 'symmetric',
@@ -21,7 +21,7 @@ const shape = {
 } satisfies Partial<ScenarioOf<typeof tableEngine>>;
 
 export const tableScenarios: readonly AnyScenario[] = [
-  scenario(tableEngine, {
+  defineScenario(tableEngine, {
     ...shape,
     config: { kinds: KIND_IDS, circumstances: 'plain' },
     id: 'matrix',
@@ -29,24 +29,25 @@ export const tableScenarios: readonly AnyScenario[] = [
     summary: 'A hundred pairs, each of them played packet by packet.',
     opening: {
       from: 0,
-      says: 'Ten things that can stand in front of A, and in front of B. Which pairs find a way of their own?',
-      press: 'Play all hundred',
+      prompt:
+        'Ten things that can stand in front of A, and in front of B. Which pairs find a way of their own?',
+      buttonLabel: 'Play all hundred',
     },
   }),
-  scenario(tableEngine, {
+  defineScenario(tableEngine, {
     ...shape,
     config: { kinds: KIND_IDS, circumstances: 'carrier' },
     id: 'matrix-carrier',
     title: 'NAT types behind one carrier',
     summary: 'The same hundred pairs behind one carrier’s NAT, which turns no packet round.',
-    minor: true,
+    isVariant: true,
   }),
-  scenario(tableEngine, {
+  defineScenario(tableEngine, {
     ...shape,
     config: { kinds: KIND_IDS, circumstances: 'asked' },
     id: 'matrix-asked',
     title: 'NAT types where A asks for a port',
     summary: 'The same hundred pairs, where A asks its own NAT for a port.',
-    minor: true,
+    isVariant: true,
   }),
 ];

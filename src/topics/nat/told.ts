@@ -1,4 +1,4 @@
-import { type AnyScenario, type Frame, type ScenarioOf, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario, type Frame, type ScenarioOf } from '../../lab/engine.ts';
 import type { NetEvent } from './engine/net/types.ts';
 import type { PairConfig } from './engine/pair.ts';
 import { PLAIN } from './engine/pair.ts';
@@ -12,7 +12,7 @@ export type PlayFrame = Frame<PlayState, PlayAction, NetEvent>;
 type PlayScenario = ScenarioOf<typeof playEngine>;
 type Told = Omit<
   PlayScenario,
-  'engine' | 'config' | 'seed' | 'course' | 'limit' | 'labels' | 'figures'
+  'engine' | 'config' | 'seed' | 'course' | 'maxFrames' | 'labels' | 'figures'
 > & {
   readonly pair: Partial<PairConfig>;
   /** Milliseconds after which it ends. */
@@ -40,19 +40,19 @@ export function told({
   upset,
   ...rest
 }: Told): AnyScenario {
-  return scenario(playEngine, {
+  return defineScenario(playEngine, {
     ...rest,
     // Each offers what STUN saw, and no more, so that a round is one packet.
     config: { ...PLAIN, rules: {}, offersHost: false, ...pair, until },
-    remakes: pairShape,
-    settings: settingsOf,
+    configSchema: pairShape,
+    describeSettings: settingsOf,
     alternatives,
     seed,
     course: (state) => {
       if (over(state) !== null) return null;
       return upset?.when(state) ? upset.action : { type: 'next' };
     },
-    limit: LIMIT,
+    maxFrames: LIMIT,
     labels: {
       ...Object.fromEntries(Object.entries(LABELS).filter(([label]) => !lacks.includes(label))),
       ...labels,

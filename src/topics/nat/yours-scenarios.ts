@@ -11,7 +11,7 @@ export const yoursScenarios: readonly AnyScenario[] = [
     id: 'home-and-phone',
     title: 'At home, and on the phone',
     summary: 'It works between two homes, and not from the phone.',
-    nameOf: () => ({
+    describeConfig: () => ({
       title: 'Two machines, and what is between them',
       summary: 'Whether they can connect, packet by packet.',
     }),
@@ -19,8 +19,8 @@ export const yoursScenarios: readonly AnyScenario[] = [
     labels: { dies: happens('drop', 'a', 'probe'), 'dies-too': happens('drop', 'b', 'probe') },
     opening: {
       from: 0,
-      says: 'A is at home, and B is on a phone. Between two homes it worked. Does it now?',
-      press: 'Let them try',
+      prompt: 'A is at home, and B is on a phone. Between two homes it worked. Does it now?',
+      buttonLabel: 'Let them try',
     },
     poster: 'end',
     figures: ['Yours'],

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { valueName } from './engine/game/names.ts';
 import type { GameEvent } from './engine/game/types.ts';
@@ -6,7 +6,7 @@ import { on, played, twoWinners } from './played.ts';
 
 const FIVE = { acceptors: 5, values: 3, ballots: 6 } as const;
 
-const threeRivals = scenario(gameEngine, {
+const threeRivals = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `
@@ -55,7 +55,7 @@ const threeRivals = scenario(gameEngine, {
   poster: 'quorum',
 });
 
-const clean = scenario(gameEngine, {
+const clean = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `
@@ -76,11 +76,11 @@ const clean = scenario(gameEngine, {
     'late-vote': on('vote', { member: 4 }),
   },
   figures: ['Board', 'Fog'],
-  minor: true,
+  isVariant: true,
   poster: 'decided',
 });
 
-const oneLeader = scenario(gameEngine, {
+const oneLeader = defineScenario(gameEngine, {
   ...played({
     board: { acceptors: 5, values: 3, ballots: 1, broken: 'skip-phase-1' },
     moves: `
@@ -92,11 +92,11 @@ const oneLeader = scenario(gameEngine, {
   summary: 'A single leader cannot split the vote, but nobody can vote without it.',
   labels: { gone: on('crash') },
   figures: ['Board'],
-  minor: true,
+  isVariant: true,
   poster: 'gone',
 });
 
-const manyColumns = scenario(gameEngine, {
+const manyColumns = defineScenario(gameEngine, {
   ...played({
     board: { acceptors: 5, values: 3, ballots: 6, broken: 'skip-phase-1' },
     moves: `
@@ -111,7 +111,7 @@ const manyColumns = scenario(gameEngine, {
     `,
   }),
   id: 'many-columns',
-  breaks: ['agreement'],
+  expectedViolations: ['agreement'],
   title: 'Many ballots, and no care',
   summary: 'Each column has a leader of its own who picks freely, and two colours win.',
   labels: {
@@ -122,7 +122,7 @@ const manyColumns = scenario(gameEngine, {
   poster: 'two-winners',
 });
 
-const killRed = scenario(gameEngine, {
+const killRed = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `
@@ -149,7 +149,7 @@ const killRed = scenario(gameEngine, {
   poster: 'red-dead',
 });
 
-const deadLeader = scenario(gameEngine, {
+const deadLeader = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `
@@ -187,7 +187,7 @@ const LOST = `
   ask 1
 `;
 
-const lostAccept = scenario(gameEngine, {
+const lostAccept = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `${LOST}
@@ -206,11 +206,11 @@ const lostAccept = scenario(gameEngine, {
     decided: on('decide'),
   },
   figures: ['Board', 'Fog'],
-  minor: true,
+  isVariant: true,
   poster: 'unheard',
 });
 
-const lostAcceptHeard = scenario(gameEngine, {
+const lostAcceptHeard = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `${LOST}
@@ -228,11 +228,11 @@ const lostAcceptHeard = scenario(gameEngine, {
     decided: on('decide'),
   },
   figures: ['Board'],
-  minor: true,
+  isVariant: true,
   poster: 'heard',
 });
 
-const locked = scenario(gameEngine, {
+const locked = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `
@@ -262,7 +262,7 @@ const locked = scenario(gameEngine, {
   poster: 'found',
 });
 
-const staleLeader = scenario(gameEngine, {
+const staleLeader = defineScenario(gameEngine, {
   ...played({
     board: FIVE,
     moves: `
@@ -296,7 +296,7 @@ const staleLeader = scenario(gameEngine, {
   poster: 'as-drawn',
 });
 
-const byMessage = scenario(gameEngine, {
+const byMessage = defineScenario(gameEngine, {
   ...played({
     board: { acceptors: 5, values: 3, ballots: 3 },
     replies: 'posted',

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { assertWon, isReplying, refusalIn, standingOf } from '../../lab/challenge.ts';
+import { assertWon, getGameStatus, getMoveRefusal, isReplying } from '../../lab/challenge.ts';
 import { encodeRun, openLink } from '../../lab/link.ts';
-import { finish } from '../../lab/slices.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
-import { type AnyFrame, mainRun, unfold } from '../../lab/timeline.ts';
+import { type AnyFrame, computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { challenges } from './challenges.ts';
 import type { GameAction, GameState } from './engine/game/types.ts';
 import { cellMoves } from './figures/cell-moves.ts';
@@ -16,8 +16,8 @@ type Game = (typeof challenges)[number];
 const oneRuleGames = challenges.filter(({ figure }) => figure === 'OneRuleOff');
 
 const played = ({ scenario }: Game, actions: readonly GameAction[]): readonly AnyFrame[] =>
-  unfold(scenario, {
-    ...mainRun(scenario),
+  computeFrames(scenario, {
+    ...createMainRun(scenario),
     deviations: actions.map((action, at) => ({ at, action })),
   });
 
@@ -28,7 +28,9 @@ function wander(game: Game, draws: readonly number[]): readonly GameAction[] {
     const state: GameState = played(game, actions).at(-1)!.state;
     if (isReplying(game, state)) actions.push(game.reply!(state)!);
     else {
-      const legal = game.scenario.engine.enabled(state).filter((a) => !refusalIn(game, state, a));
+      const legal = game.scenario.engine
+        .enabled(state)
+        .filter((a) => !getMoveRefusal(game, state, a));
       if (legal.length > 0) actions.push(legal[draw % legal.length]!);
     }
   }
@@ -42,8 +44,8 @@ describe.each(oneRuleGames.map((game) => [game.id, game] as const))('%s', (_, ga
   });
 
   test('offers each move of a shortest game on its board, and a link replays them all', async () => {
-    const solve = await game.solver();
-    const way = finish(solve(played(game, []).at(-1)!.state))!;
+    const solve = await game.loadSolver();
+    const way = runToEnd(solve(played(game, []).at(-1)!.state))!;
     const frames = played(game, way);
     for (const [at, action] of way.entries()) {
       if (action.type === 'crash' || action.type === 'restart') continue;
@@ -53,23 +55,23 @@ describe.each(oneRuleGames.map((game) => [game.id, game] as const))('%s', (_, ga
       expect(offered).toContainEqual(action);
     }
     const deviations = way.map((action, at) => ({ at, action }));
-    const a = encodeRun({ ...mainRun(game.scenario), deviations });
+    const a = encodeRun({ ...createMainRun(game.scenario), deviations });
     const { timeline, notice } = await openLink(game.scenario, new URLSearchParams({ a }));
     expect(notice).toBeNull();
     expect(() => assertWon(game, timeline.branches.at(-1)!.frames)).not.toThrow();
   });
 
   test('can be played on from anywhere, as the search says, and is never shorter', async () => {
-    const solve = await game.solver();
-    const fewest = (state: GameState) => finish(solve(state));
+    const solve = await game.loadSolver();
+    const fewest = (state: GameState) => runToEnd(solve(state));
     fc.assert(
       fc.property(fc.array(fc.nat({ max: 1000 }), { maxLength: 12 }), (draws) => {
         const actions = wander(game, draws);
         const frames = played(game, actions);
-        const { moves, outcome } = standingOf(game, frames);
+        const { moves, outcome } = getGameStatus(game, frames);
         const rest = outcome === 'won' ? [] : fewest(frames.at(-1)!.state);
         if (rest === null) return;
-        const whole = standingOf(game, played(game, [...actions, ...rest]));
+        const whole = getGameStatus(game, played(game, [...actions, ...rest]));
         expect(whole.outcome).toBe('won');
         expect(whole.moves).toBeGreaterThanOrEqual(Math.max(moves, game.par));
       }),

@@ -1,5 +1,5 @@
 import type { AnyChallenge, Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import type { GameAction, GameState } from './engine/game/types.ts';
 import { membersOf } from './engine/spec/board.ts';
@@ -17,7 +17,7 @@ interface Told {
   /** What is off, as a sentence's second half. */
   readonly off: string;
   readonly lesson: string;
-  readonly why: string;
+  readonly explanation: string;
 }
 
 const MOVES: readonly GameAction['type'][] = ['ask', 'promise', 'propose', 'vote'];
@@ -26,7 +26,7 @@ function oneRuleOff({ id, title, broken, off, ...after }: Told): Challenge<GameS
   return {
     id,
     title,
-    scenario: scenario(gameEngine, {
+    scenario: defineScenario(gameEngine, {
       ...played({ board: { acceptors: 3, values: 2, ballots: 3, broken }, moves: [] }),
       id,
       title,
@@ -37,9 +37,9 @@ function oneRuleOff({ id, title, broken, off, ...after }: Told): Challenge<GameS
     figure: 'OneRuleOff',
     goal: 'Make two colours win, and the data are lost.',
     rules: `Three machines vote. Two votes for a colour in one ballot save it for good. One rule is off: ${off}`,
-    reached: (state) => gameEngine.invariants.agreement!(state) !== null,
+    isWon: (state) => gameEngine.invariants.agreement!(state) !== null,
     par: pars[id],
-    refuses: (_, { type }) =>
+    refusalReason: (_, { type }) =>
       MOVES.includes(type) || (broken === 'amnesia' && type === 'crash')
         ? null
         : 'That is no move of this game.',
@@ -48,10 +48,10 @@ function oneRuleOff({ id, title, broken, off, ...after }: Told): Challenge<GameS
       const [member] = membersOf(state.away);
       return member === undefined ? null : { type: 'restart', member, memory: 'lost' };
     },
-    solver: async () => (await import('./solve.ts')).fewestMoves,
-    feat: { dare: 'Lose the data', done: 'Lost the data' },
-    after: { ...after, section: 'model-checking-what-breaks-if' },
-    signs: ({ spec }) => signsOf(spec),
+    loadSolver: async () => (await import('./solve.ts')).fewestMoves,
+    goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
+    debrief: { ...after, section: 'model-checking-what-breaks-if' },
+    shareText: ({ spec }) => signsOf(spec),
   };
 }
 
@@ -63,7 +63,8 @@ const oneRuleGames: readonly Challenge<GameState, GameAction>[] = [
     broken: 'skip-phase-1',
     off: 'a leader proposes a colour without asking the others first.',
     lesson: 'Ask before you propose: a value may be saved already.',
-    why: 'A leader that first hears from two of three always hears from somebody who knows of it.',
+    explanation:
+      'A leader that first hears from two of three always hears from somebody who knows of it.',
   }),
   oneRuleOff({
     id: 'two-proposals',
@@ -71,7 +72,8 @@ const oneRuleGames: readonly Challenge<GameState, GameAction>[] = [
     broken: 'equivocate',
     off: 'a leader may propose both colours in its ballot.',
     lesson: 'One ballot, one proposal.',
-    why: 'After two of them, two majorities can vote for different values in the same ballot. So a leader writes down what it proposes before it tells anybody, for it may crash and come back.',
+    explanation:
+      'After two of them, two majorities can vote for different values in the same ballot. So a leader writes down what it proposes before it tells anybody, for it may crash and come back.',
   }),
   oneRuleOff({
     id: 'votes-ignored',
@@ -79,7 +81,8 @@ const oneRuleGames: readonly Challenge<GameState, GameAction>[] = [
     broken: 'ignore-votes',
     off: 'a leader asks the others first, and then does not care what they have voted.',
     lesson: 'A leader has to take over the vote that it hears of.',
-    why: 'That vote may be one of two that saved a value, and the leader cannot tell. So it proposes the same value again, whatever it wanted itself.',
+    explanation:
+      'That vote may be one of two that saved a value, and the leader cannot tell. So it proposes the same value again, whatever it wanted itself.',
   }),
   oneRuleOff({
     id: 'broken-promises',
@@ -87,7 +90,8 @@ const oneRuleGames: readonly Challenge<GameState, GameAction>[] = [
     broken: 'break-promise',
     off: 'a machine that has promised a later ballot may still vote in an earlier one.',
     lesson: 'A promise closes all earlier ballots.',
-    why: 'Without it a value can still win there, after a later leader has asked, heard of no vote, and gone its own way.',
+    explanation:
+      'Without it a value can still win there, after a later leader has asked, heard of no vote, and gone its own way.',
   }),
   oneRuleOff({
     id: 'forgetful-member',
@@ -95,7 +99,8 @@ const oneRuleGames: readonly Challenge<GameState, GameAction>[] = [
     broken: 'amnesia',
     off: 'a machine that is restarted forgets what it has promised and voted.',
     lesson: 'A machine that forgets is worse than one that never comes back.',
-    why: 'Any number of crashes does no harm while promises and votes are on disk before they are sent. Who restores a member from an old snapshot plays this game.',
+    explanation:
+      'Any number of crashes does no harm while promises and votes are on disk before they are sent. Who restores a member from an old snapshot plays this game.',
   }),
   oneRuleOff({
     id: 'any-vote-copied',
@@ -103,7 +108,8 @@ const oneRuleGames: readonly Challenge<GameState, GameAction>[] = [
     broken: 'copy-any',
     off: 'a leader that hears of old votes may take over any of them, and not only the latest.',
     lesson: 'Of all old votes, only the latest counts.',
-    why: 'If a value has been saved, the vote from the highest ballot is for that one. With two ballots any vote would do, so a test at random hardly ever meets this mistake.',
+    explanation:
+      'If a value has been saved, the vote from the highest ballot is for that one. With two ballots any vote would do, so a test at random hardly ever meets this mistake.',
   }),
 ];
 

@@ -1,11 +1,11 @@
-import { type Connection, connect } from '../../lab/work.ts';
+import { type Connection, connectWorker } from '../../lab/worker-service.ts';
 import type { CheckService } from './check-service.ts';
 import type { Harm } from './engine/game/harm.ts';
 import type { GameState } from './engine/game/types.ts';
 
 /** The check service: in a worker where there can be one, else here. */
 export function connectCheck(): Promise<Connection<CheckService>> {
-  return connect<CheckService>(
+  return connectWorker<CheckService>(
     () => new Worker(new URL('./check.worker.ts', import.meta.url), { type: 'module' }),
     async () => new (await import('./check-service.ts')).CheckService(),
   );

@@ -28,6 +28,6 @@ export class CheckService extends SearchService {
 
   /** What can come of a position in a game. It cancels whatever is running, as a check does. */
   harm(state: GameState): Promise<Harm> {
-    return runInSlices(shortestHarm(state), { cancelled: this.begin() });
+    return runInSlices(shortestHarm(state), { isCancelled: this.beginTask() });
   }
 }

@@ -17,9 +17,9 @@ async function explore(line: string) {
       options[word.slice(2)] = next?.startsWith('--') ? true : (next ?? true);
   });
   const command = commands.find(({ name }) => name === 'explore')!;
-  const { document, good } = await command.run({ arguments: {}, options }, context);
+  const { output, passed } = await command.run({ arguments: {}, options }, context);
   // biome-ignore lint/suspicious/noExplicitAny: a document is whatever JSON it prints
-  return { document: JSON.parse(JSON.stringify(document)) as any, good };
+  return { document: JSON.parse(JSON.stringify(output)) as any, good: passed };
 }
 
 test.each<[string, [number, number, number]]>([
@@ -158,9 +158,9 @@ describe('play', () => {
   const play = async (text: string) => {
     const typed = { ...context, readFile: async () => new TextEncoder().encode(text) };
     const command = commands.find(({ name }) => name === 'play')!;
-    const { document, good } = await command.run({ arguments: { game: '-' }, options: {} }, typed);
+    const { output, passed } = await command.run({ arguments: { game: '-' }, options: {} }, typed);
     // biome-ignore lint/suspicious/noExplicitAny: a document is whatever JSON it prints
-    return { document: JSON.parse(JSON.stringify(document)) as any, good };
+    return { document: JSON.parse(JSON.stringify(output)) as any, good: passed };
   };
 
   test('says who has won, and where to see it', async () => {

@@ -1,13 +1,19 @@
-import { assertEnded, LIMIT_OPTIONS, limitsFrom, reportOf, unlimited } from '../../lab/checking.ts';
 import { exploreAll } from '../../lab/explore.ts';
 import type { CheckResult } from '../../lab/packed/breadth-first.ts';
-import { finish } from '../../lab/slices.ts';
+import {
+  assertComplete,
+  createLimitError,
+  createSearchReport,
+  LIMIT_OPTIONS,
+  parseLimits,
+} from '../../lab/search-command.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import {
   BadInput,
-  type Command,
+  type CliCommand,
   type CommandInput,
-  choiceOption,
-  integerOption,
+  parseChoiceOption,
+  parseIntegerOption,
 } from '../../lab/topic.ts';
 import { checkBoard, TooLarge } from './engine/packed/check.ts';
 import { ballotVoteEngine } from './engine/rungs/ballot-vote.ts';
@@ -30,7 +36,7 @@ const MODELS = ['paxos', ...Object.keys(RUNGS)];
 
 type Found = CheckResult<SpecAction | VotesAction> & { readonly invariants: readonly string[] };
 
-const exploring: Command = {
+const exploring: CliCommand = {
   name: 'explore',
   summary: 'Counts every state of a small board as TLC does, and looks for two chosen values.',
   arguments: [],
@@ -48,25 +54,25 @@ const exploring: Command = {
   ],
   async run(input, context) {
     const board = boardFrom(input);
-    const model = choiceOption(input, 'model', MODELS) ?? 'paxos';
+    const model = parseChoiceOption(input, 'model', MODELS) ?? 'paxos';
     const rung = RUNGS[model];
     const begun = context.now();
     const found = rung ? searchRung(rung, board, input) : searchPaxos(board, input);
     const seconds = (context.now() - begun) / 1000;
-    return reportOf(model, found.invariants, found, seconds, readable);
+    return createSearchReport(model, found.invariants, found, seconds, readable);
   },
 };
 
 function boardFrom(input: CommandInput): Board {
-  const acceptors = integerOption(input, 'acceptors', 3, { min: 1, max: 9 });
-  const values = integerOption(input, 'values', 2, { min: 1, max: 5 });
-  const ballots = integerOption(input, 'ballots', 2, { min: 1, max: 16 });
+  const acceptors = parseIntegerOption(input, 'acceptors', 3, { min: 1, max: 9 });
+  const values = parseIntegerOption(input, 'values', 2, { min: 1, max: 5 });
+  const ballots = parseIntegerOption(input, 'ballots', 2, { min: 1, max: 16 });
   const quorum = (name: string) => {
-    const size = integerOption(input, name, majorityOf(acceptors), { min: 1, max: 9 });
+    const size = parseIntegerOption(input, name, majorityOf(acceptors), { min: 1, max: 9 });
     if (size <= acceptors) return size;
     throw new BadInput(`--${name} ${size} is more than the ${acceptors} members there are.`);
   };
-  const broken = choiceOption(input, 'break', BROKEN_RULES);
+  const broken = parseChoiceOption(input, 'break', BROKEN_RULES);
   const sizes = { quorum1: quorum('quorum1'), quorum2: quorum('quorum2') };
   return boardOf({ acceptors, values, ballots, ...sizes, broken });
 }
@@ -76,14 +82,14 @@ function searchPaxos(board: Board, input: CommandInput): Found {
   const plain = input.options.plain === true;
   if (symmetry && plain)
     throw new BadInput('--symmetry goes with the packed search, not with --plain.');
-  const limits = limitsFrom(input);
+  const limits = parseLimits(input);
   try {
-    const found = finish(checkBoard(board, { symmetry, plain, ...limits }));
-    assertEnded(found, limits);
+    const found = runToEnd(checkBoard(board, { symmetry, plain, ...limits }));
+    assertComplete(found, limits);
     return { ...found, invariants: plain ? Object.keys(invariantsFor(board)) : ['agreement'] };
   } catch (error) {
     if (error instanceof RangeError) throw new BadInput(error.message);
-    throw error instanceof TooLarge ? unlimited(error.message) : error;
+    throw error instanceof TooLarge ? createLimitError(error.message) : error;
   }
 }
 
@@ -92,10 +98,10 @@ function searchRung(engine: VotesEngine, board: Board, input: CommandInput): Fou
     if (input.options[option] === undefined) continue;
     throw new BadInput(`--${option} goes with the model paxos alone.`);
   }
-  const limits = limitsFrom(input);
-  const options = { identify: identifyVotes, maxStates: MOST_WITHOUT_LIMIT, ...limits };
+  const limits = parseLimits(input);
+  const options = { stateKey: identifyVotes, maxStates: MOST_WITHOUT_LIMIT, ...limits };
   const found = exploreAll(engine, board, 0, options);
-  assertEnded(found, limits);
+  assertComplete(found, limits);
   return { ...found, depth: found.levels.length, invariants: Object.keys(engine.invariants) };
 }
 
@@ -117,7 +123,7 @@ function readable(action: SpecAction | VotesAction) {
 /** Far more than a game has, and little enough to be read at once. */
 const LONGEST_GAME = 100_000;
 
-const playing: Command = {
+const playing: CliCommand = {
   name: 'play',
   summary: 'Plays a game that is written down, and says what each move made possible or lost.',
   arguments: [
@@ -138,8 +144,8 @@ const playing: Command = {
     const site = input.options.site ?? 'http://localhost:4321';
     const link = linkOf(played);
     const won = [...new Set(chosenAt(state.spec).map(({ value }) => valueName(value)))];
-    const document = { moves, refused, won, link: link && `${site}${link}` };
-    return { document, good: refused === null && won.length < 2 };
+    const output = { moves, refused, won, link: link && `${site}${link}` };
+    return { output, passed: refused === null && won.length < 2 };
   },
 };
 
@@ -151,4 +157,4 @@ function readGame(text: string): TextGame {
   }
 }
 
-export const commands: readonly Command[] = [exploring, playing];
+export const commands: readonly CliCommand[] = [exploring, playing];

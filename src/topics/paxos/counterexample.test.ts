@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../lab/engine.ts';
-import { linkParameters, openLink } from '../../lab/link.ts';
-import { branchOf, mainRun, openRun, openTimeline } from '../../lab/timeline.ts';
+import { findViolation } from '../../lab/engine.ts';
+import { createLinkParameters, openLink } from '../../lab/link.ts';
+import { createMainRun, getBranch, openRun, openTimeline } from '../../lab/timeline.ts';
 import { counterexample } from './counterexample.ts';
 import { packedSearch } from './engine/packed/search.ts';
 import { type BoardSize, boardOf } from './engine/spec/board.ts';
@@ -41,7 +41,7 @@ function found(size: BoardSize) {
 describe.each(CASES)('%s', (_, size, moves) => {
   const actions = found(size);
   const deviations = counterexample(boardOf(size), actions);
-  const timeline = openRun(openTimeline(anyBoard), { ...mainRun(anyBoard), deviations });
+  const timeline = openRun(openTimeline(anyBoard), { ...createMainRun(anyBoard), deviations });
 
   test(`takes ${moves} moves`, () => {
     expect(actions.filter((a) => a.type !== 'crash')).toHaveLength(moves);
@@ -49,18 +49,18 @@ describe.each(CASES)('%s', (_, size, moves) => {
 
   test('plays on the board as one branch, and is broken at its last frame alone', () => {
     expect(timeline.branches).toHaveLength(2);
-    const { frames } = branchOf(timeline, 1);
+    const { frames } = getBranch(timeline, 1);
     const broken = frames.filter((f) => anyBoard.engine.invariants.agreement!(f.state) !== null);
     expect(broken.map((f) => f.index)).toEqual([frames.length - 1]);
-    expect(brokenInvariant(anyBoard.engine, frames.at(-1)!.state)).not.toBeNull();
+    expect(findViolation(anyBoard.engine, frames.at(-1)!.state)).not.toBeNull();
   });
 
   test('comes back from its link', async () => {
-    const branch = branchOf(timeline, 1);
-    const link = linkParameters(branch, branch.frames.length - 1, anyBoard.seed);
+    const branch = getBranch(timeline, 1);
+    const link = createLinkParameters(branch, branch.frames.length - 1, anyBoard.seed);
     expect(link.get('a')!.length).toBeLessThan(1500);
     const opened = await openLink(anyBoard, link);
     expect(opened.notice).toBeNull();
-    expect(branchOf(opened.timeline, opened.branch).frames).toEqual(branch.frames);
+    expect(getBranch(opened.timeline, opened.branch).frames).toEqual(branch.frames);
   });
 });

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import type { BoardSize } from './engine/spec/board.ts';
 import { on, played, twoWinners } from './played.ts';
@@ -14,14 +14,14 @@ interface Report {
 }
 
 const happened = ({ board, moves, again, ...told }: Report): AnyScenario =>
-  scenario(gameEngine, {
+  defineScenario(gameEngine, {
     ...played({ board: { acceptors: 3, values: 2, ballots: 2, ...board }, moves }),
     ...told,
     labels: {
       'asked-again': on('ask', { ballot: again }),
       'two-winners': twoWinners,
     },
-    breaks: ['agreement'],
+    expectedViolations: ['agreement'],
     figures: ['Board'],
     poster: 'two-winners',
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { drawInt, seedRandom } from '../../lab/random.ts';
 import { THOROUGH } from '../../lab/testing/thorough.ts';
-import { mainRun, unfold } from '../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import type { GameAction, GameState } from './engine/game/types.ts';
 import { boardOf } from './engine/spec/board.ts';
@@ -22,7 +22,7 @@ const FEWEST: Readonly<Record<string, number>> = {
 test.each(happenedScenarios.map((one) => [one.id, one] as const))(
   '%s: two colours win, with the last of the fewest moves',
   (id, scenario) => {
-    const frames = unfold(scenario, mainRun(scenario));
+    const frames = computeFrames(scenario, createMainRun(scenario));
     const broken = frames.map(
       ({ state }) => gameEngine.invariants.agreement!(state as GameState) !== null,
     );

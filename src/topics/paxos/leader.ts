@@ -1,6 +1,6 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
-import type { Work } from '../../lab/slices.ts';
+import { defineScenario } from '../../lab/engine.ts';
+import type { SlicedTask } from '../../lab/slices.ts';
 import { isSettled, type LeaderAction, leaderEngine, voterIn } from './engine/leader/engine.ts';
 import { type Position, safeIn } from './engine/leader/position.ts';
 import type { LeaderState } from './engine/leader/types.ts';
@@ -13,7 +13,7 @@ interface Told {
   readonly title: string;
   readonly position: Position;
   readonly lesson: string;
-  readonly why: string;
+  readonly explanation: string;
 }
 
 const [GREEN, BLUE, RED] = [0, 1, 2];
@@ -22,10 +22,10 @@ function inTheFog({ id, title, position, ...after }: Told): Challenge<LeaderStat
   return {
     id,
     title,
-    scenario: scenario(leaderEngine, {
+    scenario: defineScenario(leaderEngine, {
       config: position,
       course: () => null,
-      limit: 20,
+      maxFrames: 20,
       id,
       title,
       summary: 'A leader of Paxos has heard from two others, and has to propose a colour.',
@@ -36,26 +36,26 @@ function inTheFog({ id, title, position, ...after }: Told): Challenge<LeaderStat
     goal: 'Propose the colour that does no harm.',
     rules:
       'You are R3, one of five machines. Three votes in one ballot save a colour for good. You know your own votes and what two others have told you.',
-    begin: QUESTION,
-    reached: isSettled,
+    initialCaption: QUESTION,
+    isWon: isSettled,
     par: pars[id],
-    asks: true,
-    refuses: (_, { type }) => (type === 'set-up' ? 'That is no move of this game.' : null),
+    answersAreFinal: true,
+    refusalReason: (_, { type }) => (type === 'set-up' ? 'That is no move of this game.' : null),
     reply: (state) => {
       const member = voterIn(state);
       return member === null ? null : { type: 'vote', member };
     },
-    counts: ({ action }) => (action?.type === 'choose' ? 1 : 0),
-    solver: async () => harmless,
-    feat: { dare: 'Get it right', done: 'Got it right' },
-    after: { ...after, section: 'proposals-the-rightmost-rule' },
-    signs: (state) =>
+    moveCost: ({ action }) => (action?.type === 'choose' ? 1 : 0),
+    loadSolver: async () => harmless,
+    goalPhrase: { imperative: 'Get it right', past: 'Got it right' },
+    debrief: { ...after, section: 'proposals-the-rightmost-rule' },
+    shareText: (state) =>
       state.tried.map((_, at) => (at < state.tried.length - 1 ? '❌' : '✅')).join(''),
   };
 }
 
 /** The votes that are still to come, and then the colour that does no harm. */
-function* harmless(state: LeaderState): Work<unknown, readonly LeaderAction[]> {
+function* harmless(state: LeaderState): SlicedTask<unknown, readonly LeaderAction[]> {
   const votes: LeaderAction[] = [];
   let now = state;
   for (let member = voterIn(now); member !== null; member = voterIn(now)) {
@@ -75,7 +75,8 @@ const own = inTheFog({
     [2, 2, BLUE],
   ],
   lesson: 'Your own vote counts like any other.',
-  why: 'R2 told you of a vote from a later ballot than yours. Two machines were silent, and with R2 they may have saved that colour. So a leader takes over the latest vote that it hears of, even against its own.',
+  explanation:
+    'R2 told you of a vote from a later ballot than yours. Two machines were silent, and with R2 they may have saved that colour. So a leader takes over the latest vote that it hears of, even against its own.',
 });
 
 /** In the order in which they build on each other. */
@@ -90,7 +91,8 @@ export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
       [4, 1, GREEN],
     ],
     lesson: 'One late vote beats many early ones.',
-    why: 'Two votes for red look like more than one for green. But whoever proposed green in ballot 1 had asked a majority first, and found that red had not won and never would.',
+    explanation:
+      'Two votes for red look like more than one for green. But whoever proposed green in ballot 1 had asked a majority first, and found that red had not won and never would.',
   }),
   inTheFog({
     id: 'leader-in-the-fog-3',
@@ -101,7 +103,8 @@ export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
       [0, 1, GREEN],
     ],
     lesson: 'The latest vote decides, whoever cast it.',
-    why: 'This time the latest vote was your own. The rule asks for the ballot of a vote alone, and never for who cast it or how many agree.',
+    explanation:
+      'This time the latest vote was your own. The rule asks for the ballot of a vote alone, and never for who cast it or how many agree.',
   }),
   inTheFog({
     id: 'leader-in-the-fog-4',
@@ -112,21 +115,23 @@ export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
       [0, 0, RED],
     ],
     lesson: 'One vote is enough to bind a leader.',
-    why: 'Two of three had never voted, and the one vote was from the very first ballot. Still, the two that you did not hear may have voted the same, and three votes save a colour.',
+    explanation:
+      'Two of three had never voted, and the one vote was from the very first ballot. Still, the two that you did not hear may have voted the same, and three votes save a colour.',
   }),
   {
     ...own,
     id: 'position-of-the-day',
     title: 'Position of the day',
-    refuses: () => null,
-    days: async () =>
+    refusalReason: () => null,
+    findDailyPositions: async () =>
       (await import('./engine/leader/traps.ts'))
         .yearOfTraps()
         .map((position) => ({ type: 'set-up', position }) as LeaderAction),
-    after: {
-      ...own.after,
+    debrief: {
+      ...own.debrief,
       lesson: 'Take over the latest vote you hear of.',
-      why: 'The machines that you did not hear may have cast the votes that were missing for it. Your own vote, the colour that most report and the one that you heard of first can all be out of date.',
+      explanation:
+        'The machines that you did not hear may have cast the votes that were missing for it. Your own vote, the colour that most report and the one that you heard of first can all be out of date.',
     },
   },
 ];

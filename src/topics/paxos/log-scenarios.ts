@@ -1,10 +1,10 @@
 import {
   type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
   type Frame,
-  type LabelTest,
+  type LabelPredicate,
   type Question,
-  scenario,
-  scripted,
 } from '../../lab/engine.ts';
 import { choosingBallots, dutiesOf } from './engine/log/derived.ts';
 import { logEngine } from './engine/log/engine.ts';
@@ -12,9 +12,9 @@ import type { LogAction } from './engine/log/rules.ts';
 import { type LogEvent, type LogState, NO_OP } from './engine/log/types.ts';
 
 type LogFrame = Frame<LogState, LogAction, LogEvent>;
-type Label = LabelTest<LogState, LogAction, LogEvent>;
+type Label = LabelPredicate<LogState, LogAction, LogEvent>;
 
-const LOG = { seed: 0, limit: 200, figures: ['Log'] };
+const LOG = { seed: 0, maxFrames: 200, figures: ['Log'] };
 
 const ask = (ballot: number): LogAction => ({ type: 'ask', ballot });
 const promise = (ballot: number, member: number): LogAction => ({
@@ -141,9 +141,9 @@ const whatFillsTheGap: Question<LogState, LogAction, LogEvent> = {
   },
 };
 
-const multiPaxos = scenario(logEngine, {
+const multiPaxos = defineScenario(logEngine, {
   ...LOG,
-  course: scripted([...REIGN_OF_R0, ...REIGN_OF_R1]),
+  course: createScriptedCourse([...REIGN_OF_R0, ...REIGN_OF_R1]),
   id: 'multi-paxos',
   title: 'A leader leaves a gap',
   summary:
@@ -199,9 +199,9 @@ const LATE: readonly LogAction[] = [
   catchUp(1),
 ];
 
-const learnerLate = scenario(logEngine, {
+const learnerLate = defineScenario(logEngine, {
   ...LOG,
-  course: scripted(LATE),
+  course: createScriptedCourse(LATE),
   id: 'learner-late',
   title: 'A learner that hears late',
   summary: 'A slot is chosen long before everyone knows, and no member applies past a hole.',

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../lab/engine.ts';
-import { labelFrames, mainRun, unfold } from '../../lab/timeline.ts';
+import { findViolation } from '../../lab/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '../../lab/timeline.ts';
 import { scenarios } from './scenarios.ts';
 
 describe.each(scenarios.map((s) => [s.id, s] as const))('%s', (_, scenario) => {
-  const frames = unfold(scenario, mainRun(scenario));
+  const frames = computeFrames(scenario, createMainRun(scenario));
 
   test('finds a frame for each label', () => {
     expect(Object.keys(labelFrames(scenario, frames))).toEqual(Object.keys(scenario.labels));
   });
 
   test('keeps every promise, unless it is there to show two winners', () => {
-    const broken = frames.findIndex((f) => brokenInvariant(scenario.engine, f.state) !== null);
+    const broken = frames.findIndex((f) => findViolation(scenario.engine, f.state) !== null);
     if (broken >= 0) expect(scenario.labels).toHaveProperty('two-winners');
   });
 

@@ -1,4 +1,4 @@
-import { type Frame, scripted } from '../../lab/engine.ts';
+import { createScriptedCourse, type Frame } from '../../lab/engine.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { game } from './engine/game/script.ts';
 import type { GameAction, GameConfig, GameEvent, GameState } from './engine/game/types.ts';
@@ -20,8 +20,8 @@ export interface Game {
 /** A game that is written out, and left to the reader after a what-if. */
 export const played = ({ board, replies = 'at-once', leaders, moves }: Game) => ({
   config: { board: boardOf(board), replies, ...(leaders && { leaders }) },
-  limit: FRAMES_AT_MOST,
-  course: scripted(typeof moves === 'string' ? game(moves) : moves),
+  maxFrames: FRAMES_AT_MOST,
+  course: createScriptedCourse(typeof moves === 'string' ? game(moves) : moves),
 });
 
 /** The frame at which something happens: `on('promise', { ballot: 3, member: 2 })`. */

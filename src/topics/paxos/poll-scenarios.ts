@@ -1,4 +1,9 @@
-import { type AnyScenario, type Frame, scenario, scripted } from '../../lab/engine.ts';
+import {
+  type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
+  type Frame,
+} from '../../lab/engine.ts';
 import {
   type PollAction,
   type PollConfig,
@@ -16,26 +21,32 @@ const first =
   ({ events }: Frame<PollState, PollAction, PollEvent>) =>
     events.some((e) => e.kind === kind);
 
-const POLL = { config: FIVE, limit: 12, figures: ['Poll'] };
+const POLL = { config: FIVE, maxFrames: 12, figures: ['Poll'] };
 
 export const pollScenarios: readonly AnyScenario[] = [
-  scenario(pollEngine, {
+  defineScenario(pollEngine, {
     ...POLL,
-    course: scripted([cast(0, RED), cast(1, BLUE), cast(2, RED), cast(3, BLUE), cast(4, GREEN)]),
+    course: createScriptedCourse([
+      cast(0, RED),
+      cast(1, BLUE),
+      cast(2, RED),
+      cast(3, BLUE),
+      cast(4, GREEN),
+    ]),
     id: 'split-vote',
     title: 'A split vote',
     summary: 'Five members vote as they like, and after the last vote no colour can win any more.',
     labels: { even: ({ index }) => index === 4, stuck: first('stuck') },
     poster: 'stuck',
   }),
-  scenario(pollEngine, {
+  defineScenario(pollEngine, {
     ...POLL,
-    course: scripted([cast(0, RED), cast(1, BLUE), cast(2, RED), cast(3, RED)]),
+    course: createScriptedCourse([cast(0, RED), cast(1, BLUE), cast(2, RED), cast(3, RED)]),
     id: 'majority-vote',
     title: 'Three of five',
     summary: 'Red has three votes, and R4’s is not waited for.',
     labels: { decided: first('decide') },
-    minor: true,
+    isVariant: true,
     poster: 'decided',
   }),
 ];

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { assertWon, standingOf } from '../../lab/challenge.ts';
+import { assertWon, getGameStatus } from '../../lab/challenge.ts';
 import { encodeRun, openLink } from '../../lab/link.ts';
-import { finish } from '../../lab/slices.ts';
-import { type AnyFrame, mainRun, unfold } from '../../lab/timeline.ts';
+import { runToEnd } from '../../lab/slices.ts';
+import { type AnyFrame, computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { saboteurEngine, winnersIn } from './engine/saboteur/engine.ts';
 import { fewestWords, movesIn } from './engine/saboteur/solve.ts';
 import type { SaboteurAction, SaboteurState } from './engine/saboteur/types.ts';
@@ -14,11 +14,11 @@ import { saboteurs } from './saboteur.ts';
 type Game = (typeof saboteurs)[number];
 
 const played = ({ scenario }: Game, actions: readonly SaboteurAction[]): readonly AnyFrame[] =>
-  unfold(scenario, {
-    ...mainRun(scenario),
+  computeFrames(scenario, {
+    ...createMainRun(scenario),
     deviations: actions.map((action, at) => ({ at, action })),
   });
-const solved = (state: SaboteurState) => finish(fewestWords(state));
+const solved = (state: SaboteurState) => runToEnd(fewestWords(state));
 
 const shortestGames = new Map<Game, readonly SaboteurAction[]>();
 /** A shortest game from the start. Its search takes seconds, so it runs once for each game. */
@@ -43,8 +43,8 @@ describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game)
   const { board } = played(game, [])[0]!.state.spec;
 
   test('has the par that a search of all games proves, and no less than the specification allows', async () => {
-    expect(await game.solver()).toBe(fewestWords);
-    const shortest = standingOf(game, played(game, shortestGame(game)));
+    expect(await game.loadSolver()).toBe(fewestWords);
+    const shortest = getGameStatus(game, played(game, shortestGame(game)));
     expect(shortest).toEqual({ moves: game.par, outcome: 'won' });
     expect(game.par).toBeGreaterThanOrEqual(SHORTEST[board.broken]! - 1);
   });
@@ -55,12 +55,12 @@ describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game)
       .map((other) => other.scenario.config.broken)
       .find((r) => r !== board.broken);
     const actions = way.toSpliced(-1, 0, { type: 'guess', rule: wrong } as SaboteurAction);
-    expect(standingOf(game, played(game, actions))).toEqual({
+    expect(getGameStatus(game, played(game, actions))).toEqual({
       moves: game.par + 1,
       outcome: 'won',
     });
     const deviations = actions.map((action, at) => ({ at, action }));
-    const a = encodeRun({ ...mainRun(game.scenario), deviations });
+    const a = encodeRun({ ...createMainRun(game.scenario), deviations });
     const { timeline, notice } = await openLink(game.scenario, new URLSearchParams({ a }));
     expect(notice).toBeNull();
     expect(() => assertWon(game, timeline.branches.at(-1)!.frames)).not.toThrow();
@@ -80,9 +80,9 @@ describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game)
         }
         // From the start it is the shortest game, which is searched already.
         if (actions.length === 0) return;
-        const rest = game.reached(state) ? [] : solved(state);
+        const rest = game.isWon(state) ? [] : solved(state);
         if (rest === null) return;
-        const { moves, outcome } = standingOf(game, played(game, [...actions, ...rest]));
+        const { moves, outcome } = getGameStatus(game, played(game, [...actions, ...rest]));
         expect(outcome).toBe('won');
         expect(moves).toBeGreaterThanOrEqual(game.par);
       }),

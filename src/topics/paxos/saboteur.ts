@@ -1,5 +1,5 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import { saboteurEngine } from './engine/saboteur/engine.ts';
 import { movesIn } from './engine/saboteur/solve.ts';
 import type { SaboteurAction, SaboteurState, Suspect } from './engine/saboteur/types.ts';
@@ -12,17 +12,17 @@ interface Told {
   readonly title: string;
   readonly broken: Suspect;
   readonly lesson: string;
-  readonly why: string;
+  readonly explanation: string;
 }
 
 function saboteur({ id, title, broken, ...after }: Told): Challenge<SaboteurState, SaboteurAction> {
   return {
     id,
     title,
-    scenario: scenario(saboteurEngine, {
+    scenario: defineScenario(saboteurEngine, {
       config: boardOf({ acceptors: 3, values: 2, ballots: 3, broken }),
       course: () => null,
-      limit: 160,
+      maxFrames: 160,
       id,
       title,
       summary: 'The reader carries the messages of Paxos, and one rule is off.',
@@ -33,15 +33,15 @@ function saboteur({ id, title, broken, ...after }: Told): Challenge<SaboteurStat
     goal: 'Make two colours win.',
     rules:
       'You carry the messages, and machines answer by themselves. One of their rules is off: find out which.',
-    begin:
+    initialCaption:
       'R0 leads, and asks for promises. Press a message to deliver it. Whatever a machine says is a move; all that you do is free.',
-    reached: ({ spec, guesses }) => guesses.some((rule) => rule === spec.board.broken),
+    isWon: ({ spec, guesses }) => guesses.some((rule) => rule === spec.board.broken),
     par: pars[id],
-    counts: ({ events }) => movesIn(events),
-    solver: async () => (await import('./engine/saboteur/solve.ts')).fewestWords,
-    feat: { dare: 'Lose the data', done: 'Lost the data' },
-    after: { ...after, section: 'model-checking-what-breaks-if' },
-    signs: ({ spec }) => signsOf(spec),
+    moveCost: ({ events }) => movesIn(events),
+    loadSolver: async () => (await import('./engine/saboteur/solve.ts')).fewestWords,
+    goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
+    debrief: { ...after, section: 'model-checking-what-breaks-if' },
+    shareText: ({ spec }) => signsOf(spec),
   };
 }
 
@@ -52,27 +52,31 @@ export const saboteurs: readonly Challenge<SaboteurState, SaboteurAction>[] = [
     title: 'Saboteur, board one',
     broken: 'break-promise',
     lesson: 'A promise is kept, however late the message.',
-    why: 'The vote that you delivered late was for a ballot that its reader had promised to leave alone. A new leader had counted on that promise, and gone its own way.',
+    explanation:
+      'The vote that you delivered late was for a ballot that its reader had promised to leave alone. A new leader had counted on that promise, and gone its own way.',
   }),
   saboteur({
     id: 'saboteur-2',
     title: 'Saboteur, board two',
     broken: 'ignore-votes',
     lesson: 'A leader that hears of a vote takes it over.',
-    why: 'The new leader was told of a vote, and proposed its own colour all the same. It could not know that this vote was one of two that had won.',
+    explanation:
+      'The new leader was told of a vote, and proposed its own colour all the same. It could not know that this vote was one of two that had won.',
   }),
   saboteur({
     id: 'saboteur-3',
     title: 'Saboteur, board three',
     broken: 'copy-any',
     lesson: 'Of all old votes, only the latest counts.',
-    why: 'The last leader heard of two votes and took over the older one, since it came first. A test at random hardly ever meets this: it takes three leaders, and the right machine speaking first.',
+    explanation:
+      'The last leader heard of two votes and took over the older one, since it came first. A test at random hardly ever meets this: it takes three leaders, and the right machine speaking first.',
   }),
   saboteur({
     id: 'saboteur-4',
     title: 'Saboteur, board four',
     broken: 'lower-overwrites',
     lesson: 'A late vote must not hide a newer one.',
-    why: 'A machine voted in a later ballot, then read an old message, voted once more, and wrote that over the newer vote. The next leader was told of the old one alone. A vote has to close all earlier ballots, just as a promise does.',
+    explanation:
+      'A machine voted in a later ballot, then read an old message, voted once more, and wrote that over the newer vote. The next leader was told of the old one alone. A vote has to close all earlier ballots, just as a promise does.',
   }),
 ];

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { DUELS } from './duels.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { valueName } from './engine/game/names.ts';
@@ -10,7 +10,7 @@ const DUEL = { acceptors: 3, values: 2, ballots: 8 } as const;
 /** The board of the duels in d334b5a. */
 const LONG_DUEL = { ...DUEL, ballots: 12 } as const;
 
-const amnesia = scenario(gameEngine, {
+const amnesia = defineScenario(gameEngine, {
   ...played({
     board: { ...THREE, broken: 'amnesia' },
     moves: `
@@ -27,7 +27,7 @@ const amnesia = scenario(gameEngine, {
     `,
   }),
   id: 'amnesia',
-  breaks: ['agreement'],
+  expectedViolations: ['agreement'],
   title: 'A crash that forgets',
   summary: 'Green has won; R1 comes back without its memory, and blue wins too.',
   labels: {
@@ -40,7 +40,7 @@ const amnesia = scenario(gameEngine, {
 });
 
 /** Where the checker puts what it finds: a fair game, and any board in its place. */
-export const anyBoard = scenario(gameEngine, {
+export const anyBoard = defineScenario(gameEngine, {
   ...played({
     board: THREE,
     moves: `
@@ -75,7 +75,7 @@ const THREE_COLUMNS = `
   promise 2: R0 R1
 `;
 
-const threeColumns = scenario(gameEngine, {
+const threeColumns = defineScenario(gameEngine, {
   ...played({
     board: { acceptors: 3, values: 2, ballots: 3 },
     moves: `${THREE_COLUMNS}
@@ -110,7 +110,7 @@ const threeColumns = scenario(gameEngine, {
   poster: 'two-reports',
 });
 
-const anyVote = scenario(gameEngine, {
+const anyVote = defineScenario(gameEngine, {
   ...played({
     board: { acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' },
     moves: `${THREE_COLUMNS}
@@ -119,7 +119,7 @@ const anyVote = scenario(gameEngine, {
     `,
   }),
   id: 'any-vote',
-  breaks: ['agreement'],
+  expectedViolations: ['agreement'],
   title: 'Three ballots, any vote copied',
   summary: 'The same reports, the lower vote copied: after 17 moves two colours have won.',
   labels: {
@@ -128,11 +128,11 @@ const anyVote = scenario(gameEngine, {
     'two-winners': twoWinners,
   },
   figures: ['Board', 'Checker'],
-  minor: true,
+  isVariant: true,
   poster: 'two-winners',
 });
 
-const flexible = scenario(gameEngine, {
+const flexible = defineScenario(gameEngine, {
   ...played({
     board: { ...THREE, quorum1: 3, quorum2: 1 },
     moves: `
@@ -158,7 +158,7 @@ const flexible = scenario(gameEngine, {
   poster: 'heard',
 });
 
-const oneAndThree = scenario(gameEngine, {
+const oneAndThree = defineScenario(gameEngine, {
   ...played({
     board: { ...THREE, quorum1: 1, quorum2: 3 },
     moves: `
@@ -180,11 +180,11 @@ const oneAndThree = scenario(gameEngine, {
     decided: on('decide'),
   },
   figures: ['Checker', 'Board'],
-  minor: true,
+  isVariant: true,
   poster: 'decided',
 });
 
-const apartQuorums = scenario(gameEngine, {
+const apartQuorums = defineScenario(gameEngine, {
   ...played({
     board: { ...THREE, quorum1: 1, quorum2: 2 },
     moves: `
@@ -199,7 +199,7 @@ const apartQuorums = scenario(gameEngine, {
     `,
   }),
   id: 'quorums-apart',
-  breaks: ['agreement'],
+  expectedViolations: ['agreement'],
   title: 'Quorums that need not meet: one promise, two votes',
   summary: 'R2 alone promises, and knows nothing of the two votes that have decided.',
   labels: {
@@ -221,15 +221,15 @@ const duellingLabels = {
   overtaken: on('vote', { ballot: 0, member: 0 }),
   'one-vote-each': on('vote', { ballot: 3 }),
 };
-const longDuel = scenario(gameEngine, {
+const longDuel = defineScenario(gameEngine, {
   ...duelling,
   ...played({ board: LONG_DUEL, leaders: 2, moves: DUELS.neverWait(LONG_DUEL.ballots) }),
   id: 'long-duel',
   title: `${duelling.title}, with ${LONG_DUEL.ballots} ballots`,
   labels: { ...duellingLabels, end: on('promise', { ballot: 11, member: 1 }) },
-  minor: true,
+  isVariant: true,
 });
-const duel = scenario(gameEngine, {
+const duel = defineScenario(gameEngine, {
   ...duelling,
   ...played({ board: DUEL, leaders: 2, moves: DUELS.neverWait(DUEL.ballots) }),
   id: 'duel',
@@ -246,16 +246,16 @@ const backingOff = {
     decided: on('decide'),
   },
   figures: ['Board'],
-  minor: true,
+  isVariant: true,
   poster: 'decided',
 };
-const longBackoff = scenario(gameEngine, {
+const longBackoff = defineScenario(gameEngine, {
   ...backingOff,
   ...played({ board: LONG_DUEL, leaders: 2, moves: DUELS.waitAtRandom }),
   id: 'long-duel-backoff',
   title: `${backingOff.title}, with ${LONG_DUEL.ballots} ballots`,
 });
-const backoff = scenario(gameEngine, {
+const backoff = defineScenario(gameEngine, {
   ...backingOff,
   ...played({ board: DUEL, leaders: 2, moves: DUELS.waitAtRandom }),
   id: 'duel-backoff',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { openLink } from '../../lab/link.ts';
-import { branchOf } from '../../lab/timeline.ts';
+import { getBranch } from '../../lab/timeline.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { anyBoard } from './small-scenarios.ts';
 import { linkOf, playText } from './text-game.ts';
@@ -111,5 +111,5 @@ test('the link opens the game where it ended', async () => {
   expect(url.pathname).toBe('/embed/paxos/any-board/');
   const { timeline, branch, frame, notice } = await openLink(anyBoard, url.searchParams);
   expect(notice).toBeNull();
-  expect(branchOf(timeline, branch).frames[frame]!.state).toEqual(played.state);
+  expect(getBranch(timeline, branch).frames[frame]!.state).toEqual(played.state);
 });

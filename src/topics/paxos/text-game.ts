@@ -1,5 +1,11 @@
-import { linkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
-import { branchOf, type Deviation, mainRun, openRun, openTimeline } from '../../lab/timeline.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
+import {
+  createMainRun,
+  type Deviation,
+  getBranch,
+  openRun,
+  openTimeline,
+} from '../../lab/timeline.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { LARGEST } from './engine/game/fields.ts';
 import { leaderOf } from './engine/game/messages.ts';
@@ -53,7 +59,7 @@ export function playText(text: string): TextGame {
     actions.map((one) => ({ ...at, action: one })),
   )) {
     const move = gameEngine.describe(state, action);
-    const refusal = rules.refusalOf(state, action);
+    const refusal = rules.getRefusal(state, action);
     if (refusal) {
       const reasons = refusal.reasons.map((reason) => capital(reason.text));
       refused = { line, move, title: refusal.title, rule: refusal.rule, reasons };
@@ -70,9 +76,9 @@ export function playText(text: string): TextGame {
 
 /** The address, on this site, of the game as far as it went; `null` where it is too long for one. */
 export function linkOf({ deviations }: TextGame): string | null {
-  const timeline = openRun(openTimeline(anyBoard), { ...mainRun(anyBoard), deviations });
-  const branch = branchOf(timeline, timeline.nextId - 1);
-  const parameters = linkParameters(branch, deviations.length, anyBoard.seed);
+  const timeline = openRun(openTimeline(anyBoard), { ...createMainRun(anyBoard), deviations });
+  const branch = getBranch(timeline, timeline.nextId - 1);
+  const parameters = createLinkParameters(branch, deviations.length, anyBoard.seed);
   if (parameters.get('a')!.length > MAX_RUN_TEXT) return null;
   return `/embed/paxos/${anyBoard.id}/?${parameters}`;
 }

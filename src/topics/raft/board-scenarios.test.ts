@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type AnyScenario, brokenInvariant } from '../../lab/engine.ts';
+import { type AnyScenario, findViolation } from '../../lab/engine.ts';
 import { labelFrames, openTimeline } from '../../lab/timeline.ts';
 import { boardScenarios } from './board-scenarios.ts';
 import { raftEngine } from './engine/engine.ts';
@@ -18,25 +18,24 @@ test.each([
   const doomed = frames.findIndex(({ state }) => raftEngine.invariants.doomed!(state) !== null);
   expect(doomed).toBe(moves);
   expect(labelFrames(scenario, frames)[label]).toBe(moves);
-  const { message } = brokenInvariant(scenario.engine, frames.at(-1)!.state)!;
+  const { message } = findViolation(scenario.engine, frames.at(-1)!.state)!;
   expect(message).toContain(', which was saved. Missing rule: ');
 });
 
 test('with every rule on nothing is lost, and the rival has one vote', () => {
   const frames = framesOf(found('own-term-first'));
-  for (const { state } of frames) expect(brokenInvariant(raftEngine, state)).toBeNull();
+  for (const { state } of frames) expect(findViolation(raftEngine, state)).toBeNull();
   const { state } = frames.at(-1)!;
-  expect(raftEngine.explain(state, { type: 'become-leader', server: 4 })).toContain('1 of 5');
+  expect(raftEngine.refusalReason(state, { type: 'become-leader', server: 4 })).toContain('1 of 5');
 });
 
-test.each(scenarios.filter(({ next, beside }) => next && beside).map((each) => [each.id, each]))(
-  '%s leads on from a board that it has itself',
-  (_, scenario) => {
-    const { scenario: id, from } = scenario.next!;
-    const servers = [scenario, scenarios.find((each) => each.id === id)!].map(
-      (each) => framesOf(each)[from]?.state.servers,
-    );
-    expect(servers[0]).toBeDefined();
-    expect(servers[1]).toEqual(servers[0]);
-  },
-);
+test.each(
+  scenarios.filter(({ next, compareWith }) => next && compareWith).map((each) => [each.id, each]),
+)('%s leads on from a board that it has itself', (_, scenario) => {
+  const { scenario: id, from } = scenario.next!;
+  const servers = [scenario, scenarios.find((each) => each.id === id)!].map(
+    (each) => framesOf(each)[from]?.state.servers,
+  );
+  expect(servers[0]).toBeDefined();
+  expect(servers[1]).toEqual(servers[0]);
+});

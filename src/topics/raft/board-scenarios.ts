@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario, scripted } from '../../lab/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
 import { checkedBoard, checkedShape } from './checked.ts';
 import { board, commit, copy, lead, stand, vote, write } from './engine/boards.ts';
@@ -37,41 +37,43 @@ const after = (moves: number) => (frame: { readonly index: number }) => frame.in
 const five = { ...board([4, 2, 3]), servers: 5 };
 
 /** As few machines as can lose an entry. The rule against that is on, so nobody is told too early. */
-export const threeMachines = scenario(boardEngine, {
+export const threeMachines = defineScenario(boardEngine, {
   id: 'three-machines',
   title: 'Three machines are enough',
   summary:
     'The smallest board on which an old entry is written over. A page can search every position of it.',
   config: checkedBoard(null),
-  remakes: checkedShape,
-  course: ({ config }, context) => (config.broken ? null : scripted(THREE)(null, context)),
-  limit: 80,
+  configSchema: checkedShape,
+  course: ({ config }, context) =>
+    config.broken ? null : createScriptedCourse(THREE)(null, context),
+  maxFrames: 80,
   labels: { copied: after(15), 'rival-leads': after(17), gone: after(18) },
   opening: {
     from: 'copied',
-    says: 'b has just arrived on the second of three machines. A leads, and wrote it two terms ago. May A call it saved?',
-    press: 'See what B does',
+    prompt:
+      'b has just arrived on the second of three machines. A leads, and wrote it two terms ago. May A call it saved?',
+    buttonLabel: 'See what B does',
   },
-  next: { press: 'See what saves it', scenario: 'own-term-first', from: COPIED.length },
+  next: { buttonLabel: 'See what saves it', scenario: 'own-term-first', from: COPIED.length },
   figures: ['Board'],
   poster: 'gone',
 });
 
 export const boardScenarios: readonly AnyScenario[] = [
-  scenario(boardEngine, {
+  defineScenario(boardEngine, {
     id: 'is-it-safe',
-    breaks: ['kept'],
+    expectedViolations: ['kept'],
     title: 'On three of five, and lost',
     summary: 'An old entry stands on three of five machines. The client is told, and it is lost.',
     config: { ...five, broken: 'commit-by-counting' },
-    course: scripted([
+    course: createScriptedCourse([
       ...COPIED,
       ...commit('A', 1),
       ...vote(4, 'E', 'B', 'C'),
       ...lead('E'),
       ...copy(4, 'E', 1, 'A', 'B', 'C'),
     ]),
-    limit: 80,
+    maxFrames: 80,
     labels: {
       written: after(5),
       'rival-writes': after(12),
@@ -82,22 +84,23 @@ export const boardScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'copied',
-      says: 'Your write b has just arrived on the third of five machines. A, which leads, is alive and well. Is b safe?',
-      press: 'Tell the client: saved',
+      prompt:
+        'Your write b has just arrived on the third of five machines. A, which leads, is alive and well. Is b safe?',
+      buttonLabel: 'Tell the client: saved',
     },
-    next: { press: 'Put the rule back', scenario: 'own-term-first', from: COPIED.length },
-    beside: 'own-term-first',
+    next: { buttonLabel: 'Put the rule back', scenario: 'own-term-first', from: COPIED.length },
+    compareWith: 'own-term-first',
     figures: ['Board'],
     poster: 'gone',
   }),
-  scenario(boardEngine, {
+  defineScenario(boardEngine, {
     id: 'own-term-first',
     title: 'The rule that saves it',
     summary:
       'The leader first puts an entry of its own term on top. Once that is on three machines, the rival gets no votes.',
     config: five,
-    course: scripted(SAVED),
-    limit: 80,
+    course: createScriptedCourse(SAVED),
+    maxFrames: 80,
     labels: {
       copied: after(19),
       'own-entry': after(20),
@@ -106,39 +109,40 @@ export const boardScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'copied',
-      says: 'The same five machines, with every rule of Raft on. b is on three of them. What does A do before it calls b saved?',
-      press: 'Play it by the rules',
+      prompt:
+        'The same five machines, with every rule of Raft on. b is on three of them. What does A do before it calls b saved?',
+      buttonLabel: 'Play it by the rules',
     },
-    next: { press: 'Try to lose it', scenario: 'lose-it-yourself', from: SAVED.length },
-    beside: 'is-it-safe',
+    next: { buttonLabel: 'Try to lose it', scenario: 'lose-it-yourself', from: SAVED.length },
+    compareWith: 'is-it-safe',
     figures: ['Board'],
     poster: 'refused',
   }),
-  scenario(boardEngine, {
+  defineScenario(boardEngine, {
     id: 'lose-it-yourself',
     title: 'Try to lose it yourself',
     summary: 'Every rule is on, and every move is yours. Nobody has lost b yet.',
     config: { ...five, terms: 8, requests: 9 },
-    course: scripted(SAVED),
-    limit: 200,
+    course: createScriptedCourse(SAVED),
+    maxFrames: 200,
     labels: { yours: after(SAVED.length) },
     opening: {
       from: 'yours',
-      says: 'b is saved, and every rule is on. You are the network, the clocks and the clients.',
-      press: 'Try to lose it',
+      prompt: 'b is saved, and every rule is on. You are the network, the clocks and the clients.',
+      buttonLabel: 'Try to lose it',
     },
     figures: ['Board'],
     poster: 'yours',
   }),
-  scenario(boardEngine, {
+  defineScenario(boardEngine, {
     id: 'stamp-anew',
-    breaks: ['kept'],
+    expectedViolations: ['kept'],
     title: 'The repair that loses more',
     summary:
       'A new leader puts its own term on old entries, as Paxos does. Half a message later a saved one is gone.',
     config: board([3, 2, 2], { broken: 'stamp-anew' }),
-    course: scripted(HALVED),
-    limit: 80,
+    course: createScriptedCourse(HALVED),
+    maxFrames: 80,
     labels: {
       saved: after(7),
       stamped: after(10),
@@ -148,31 +152,33 @@ export const boardScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'saved',
-      says: 'Then let each new leader stamp its own term on the old entries. b and c are saved, and B is about to lead. What can go wrong?',
-      press: 'Stamp them anew',
+      prompt:
+        'Then let each new leader stamp its own term on the old entries. b and c are saved, and B is about to lead. What can go wrong?',
+      buttonLabel: 'Stamp them anew',
     },
-    next: { press: 'Put the rule back', scenario: 'stamp-kept', from: 9 },
-    beside: 'stamp-kept',
+    next: { buttonLabel: 'Put the rule back', scenario: 'stamp-kept', from: 9 },
+    compareWith: 'stamp-kept',
     figures: ['Board'],
     poster: 'gone',
   }),
   threeMachines,
-  scenario(boardEngine, {
+  defineScenario(boardEngine, {
     id: 'stamp-kept',
     title: 'Old entries keep their terms',
     summary:
       'The same half message comes. It brings nothing new, so nothing is cut, and what was saved stays.',
     config: board([3, 2, 2]),
-    course: scripted([...HALVED, ...copy(3, 'A', 2, 'C')]),
-    limit: 80,
+    course: createScriptedCourse([...HALVED, ...copy(3, 'A', 2, 'C')]),
+    maxFrames: 80,
     labels: { saved: after(7), half: after(11), leads: after(14), kept: after(16) },
     opening: {
       from: 'saved',
-      says: 'b and c are saved, and B is about to lead. The entries keep the term in which they were written. What can go wrong now?',
-      press: 'Play it by the rules',
+      prompt:
+        'b and c are saved, and B is about to lead. The entries keep the term in which they were written. What can go wrong now?',
+      buttonLabel: 'Play it by the rules',
     },
-    next: { press: 'Stamp them anew', scenario: 'stamp-anew', from: 9 },
-    beside: 'stamp-anew',
+    next: { buttonLabel: 'Stamp them anew', scenario: 'stamp-anew', from: 9 },
+    compareWith: 'stamp-anew',
     figures: ['Board'],
     poster: 'kept',
   }),

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario, scripted } from '../../lab/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { bothEngine } from './engine/both/engine.ts';
 import type { BothAction } from './engine/both/types.ts';
 
@@ -36,15 +36,15 @@ const labels = {
 };
 
 const both = {
-  course: scripted(STORY),
-  limit: 60,
+  course: createScriptedCourse(STORY),
+  maxFrames: 60,
   labels,
   figures: ['Both'],
   poster: 'end',
 };
 
 export const bothScenarios: readonly AnyScenario[] = [
-  scenario(bothEngine, {
+  defineScenario(bothEngine, {
     ...both,
     id: 'same-crash-twice',
     title: 'The same crash, twice',
@@ -53,12 +53,13 @@ export const bothScenarios: readonly AnyScenario[] = [
     config: { servers: 3, terms: 4, ownEntry: false },
     opening: {
       from: 'copied',
-      says: 'On both boards b stands on two of three machines, and A, which leads, is about to crash. Will b be there afterwards?',
-      press: 'Let A crash',
+      prompt:
+        'On both boards b stands on two of three machines, and A, which leads, is about to crash. Will b be there afterwards?',
+      buttonLabel: 'Let A crash',
     },
-    next: { press: 'Write an entry of its own', scenario: 'same-crash-own-entry', from: 9 },
+    next: { buttonLabel: 'Write an entry of its own', scenario: 'same-crash-own-entry', from: 9 },
   }),
-  scenario(bothEngine, {
+  defineScenario(bothEngine, {
     ...both,
     id: 'same-crash-own-entry',
     title: 'The same crash, with an entry on top',
@@ -66,8 +67,9 @@ export const bothScenarios: readonly AnyScenario[] = [
     config: { servers: 3, terms: 4, ownEntry: true },
     opening: {
       from: 'copied',
-      says: 'In Raft, A has put an empty entry of its own term on top of b, and C has both. What does the crash do now?',
-      press: 'Let A crash again',
+      prompt:
+        'In Raft, A has put an empty entry of its own term on top of b, and C has both. What does the crash do now?',
+      buttonLabel: 'Let A crash again',
     },
   }),
 ];

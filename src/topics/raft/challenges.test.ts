@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../lab/slices.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
 import { challenges } from './challenges.ts';
 import { TICKS } from './engine/lease/read.ts';
@@ -23,15 +23,15 @@ describe.each(challenges.map((game) => [game.id, game] as const))('%s', (id, gam
 
   test.skipIf(game.figure !== 'Board')('offers each move of a shortest game', async () => {
     const { engine, config } = game.scenario;
-    const solve = await game.solver();
+    const solve = await game.loadSolver();
     let state = engine.init(config, 1);
-    for (const action of finish(solve(state))!) {
+    for (const action of runToEnd(solve(state))!) {
       const offered = offersIn(state).flat();
       expect(offered.filter(({ free }) => free).map((offer) => offer.action)).toContainEqual(
         action,
       );
       state = engine.step(state, action).state;
     }
-    expect(game.reached(state)).toBe(true);
+    expect(game.isWon(state)).toBe(true);
   });
 });

@@ -1,5 +1,5 @@
 import type { AnyChallenge, Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
 import { clockGames } from './clock-challenges.ts';
 import { board } from './engine/boards.ts';
@@ -10,7 +10,10 @@ import pars from './pars.json' with { type: 'json' };
 import { rivalGame } from './rival-challenge.ts';
 
 interface Told
-  extends Pick<Challenge<RaftState, RaftAction>, 'title' | 'goal' | 'rules' | 'begin' | 'after'> {
+  extends Pick<
+    Challenge<RaftState, RaftAction>,
+    'title' | 'goal' | 'rules' | 'initialCaption' | 'debrief'
+  > {
   readonly id: keyof typeof pars;
   readonly config: RaftConfig;
   /** What the reader is to bring about. */
@@ -23,10 +26,10 @@ function breaking({ id, title, config, breach, ...told }: Told): Challenge<RaftS
     ...told,
     id,
     title,
-    scenario: scenario(boardEngine, {
+    scenario: defineScenario(boardEngine, {
       config,
       course: () => null,
-      limit: 120,
+      maxFrames: 120,
       id,
       title,
       summary: told.goal,
@@ -34,11 +37,11 @@ function breaking({ id, title, config, breach, ...told }: Told): Challenge<RaftS
       poster: 0,
     }),
     figure: 'Board',
-    reached: (state) => INVARIANTS[breach](state) !== null,
+    isWon: (state) => INVARIANTS[breach](state) !== null,
     par: pars[id],
-    solver: async () => (await import('./solve.ts')).fewestMoves(breach),
-    feat: { dare: 'Lose the data', done: 'Lost the data' },
-    signs: signsOf,
+    loadSolver: async () => (await import('./solve.ts')).fewestMoves(breach),
+    goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
+    shareText: signsOf,
   };
 }
 
@@ -63,10 +66,11 @@ export const challenges: readonly AnyChallenge[] = [
     goal: 'Have two clients told that different writes are saved in the same place.',
     rules:
       'Two of three elect a leader, and save a write. One rule is off: a machine that restarts forgets its vote.',
-    begin: 'Begin with “stand”: that machine has waited long enough, and asks for votes.',
-    after: {
+    initialCaption: 'Begin with “stand”: that machine has waited long enough, and asks for votes.',
+    debrief: {
       lesson: 'A vote is on disk before it is given.',
-      why: 'Whoever forgets a vote gives it twice, and then one term has two leaders. With NuRaft, the file that keeps it is yours to write. And it does not take a restart: Hazelcast, Camunda and CCF each had code that cleared a vote while its term went on.',
+      explanation:
+        'Whoever forgets a vote gives it twice, and then one term has two leaders. With NuRaft, the file that keeps it is yours to write. And it does not take a restart: Hazelcast, Camunda and CCF each had code that cleared a vote while its term went on.',
       section: 'who-may-lead',
     },
   }),
@@ -81,10 +85,11 @@ export const challenges: readonly AnyChallenge[] = [
     goal: 'Save a change of the members, and then elect a leader that knows nothing of it.',
     rules:
       'A leader may drop one machine at a time. One rule is off: it need not save an entry of its own term first.',
-    begin: 'Begin with “stand”: that machine has waited long enough, and asks for votes.',
-    after: {
+    initialCaption: 'Begin with “stand”: that machine has waited long enough, and asks for votes.',
+    debrief: {
       lesson: 'Before you change the members, save an entry of your own term.',
-      why: 'That entry tells the leader that no older change is still on its way. Single-server changes were published without this rule, and the bug was found in 2015.',
+      explanation:
+        'That entry tells the leader that no older change is still on its way. Single-server changes were published without this rule, and the bug was found in 2015.',
       section: 'changing-the-members-one-at-a-time',
     },
   }),
@@ -96,10 +101,11 @@ export const challenges: readonly AnyChallenge[] = [
     goal: 'Save a write, and then elect a leader that has never seen it.',
     rules:
       'Two of three elect a leader, and save a write. One rule is off: a leader may call saved what is older than its own term.',
-    begin: 'Begin with “stand”: that machine has waited long enough, and asks for votes.',
-    after: {
+    initialCaption: 'Begin with “stand”: that machine has waited long enough, and asks for votes.',
+    debrief: {
       lesson: 'A copy made now does not make an old entry new.',
-      why: 'Voters look at the term that is written on the last entry. So a leader first puts an entry of its own term on top, and what lies below that is safe too.',
+      explanation:
+        'Voters look at the term that is written on the last entry. So a leader first puts an entry of its own term on top, and what lies below that is safe too.',
       section: 'when-is-an-entry-committed',
     },
   }),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenInvariant } from '../../lab/engine.ts';
+import { findViolation } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
 import { CheckService } from './check-service.ts';
 import { checkedBoard, type RuleOff, verdictOf } from './checked.ts';
@@ -25,5 +25,5 @@ test.each<[RuleOff, number]>([
     (state, action) => boardEngine.step(state, action).state,
     first,
   );
-  expect(brokenInvariant(boardEngine, last)?.message).toMatch(/leads without ., which is saved/);
+  expect(findViolation(boardEngine, last)?.message).toMatch(/leads without ., which is saved/);
 });

@@ -1,4 +1,4 @@
-import { serve } from '../../lab/work.ts';
+import { exposeService } from '../../lab/worker-service.ts';
 import { CheckService } from './check-service.ts';
 
-serve(new CheckService());
+exposeService(new CheckService());

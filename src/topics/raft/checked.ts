@@ -1,6 +1,6 @@
 import * as v from 'valibot';
+import { formatInteger } from '../../lab/format.ts';
 import type { CheckResult } from '../../lab/packed/breadth-first.ts';
-import { grouped } from '../../lab/words.ts';
 import { board } from './engine/boards.ts';
 import type { BrokenRule, RaftAction, RaftConfig } from './engine/types.ts';
 
@@ -31,7 +31,7 @@ export const checkedShape = v.strictObject({
 
 /** What came of a search, in one or two sentences. */
 export function verdictOf({ distinct, violation, stopped }: CheckResult<RaftAction>): string {
-  const seen = `${grouped(distinct)} positions`;
+  const seen = `${formatInteger(distinct)} positions`;
   if (stopped && !violation) return `${stopped} Until then: ${seen}, and no saved entry is lost.`;
   if (!violation)
     return `All ${seen} checked: none loses a saved entry. Those that differ in names of machines alone count once.`;

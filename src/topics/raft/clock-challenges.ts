@@ -1,5 +1,5 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import {
   type ReadAction,
   type ReadConfig,
@@ -15,7 +15,7 @@ interface Told {
   readonly rules: string;
   readonly config: ReadConfig;
   readonly lesson: string;
-  readonly why: string;
+  readonly explanation: string;
 }
 
 const isOld = ({ answer }: ReadState): boolean => answer === 'old';
@@ -24,30 +24,30 @@ function oldRead({ id, title, rules, config, ...after }: Told): Challenge<ReadSt
   return {
     id,
     title,
-    scenario: scenario(readEngine, {
+    scenario: defineScenario(readEngine, {
       ...{ id, title, config, summary: rules },
       course: () => null,
-      limit: 60,
+      maxFrames: 60,
       figures: ['Reads'],
       poster: 0,
     }),
     figure: 'Reads',
     goal: 'Make A answer with b when B has already put g in its place.',
     rules,
-    begin:
+    initialCaption:
       'A leads, and all have just answered it. You are the network and the clock. What happens first?',
-    reached: isOld,
+    isWon: isOld,
     par: pars[id],
-    solver: async () =>
-      (await import('../../lab/fewest-moves.ts')).fewestMoves(
+    loadSolver: async () =>
+      (await import('../../lab/solver.ts')).createSolver(
         readEngine,
         isOld,
         () => true,
         ({ lease, answer }: ReadState) => `${identifyLease(lease)}${answer === 'old'}`,
       ),
-    feat: { dare: 'Read old data', done: 'Read old data' },
-    after: { ...after, section: 'reads-which-leader-do-you-ask' },
-    signs: ({ lease: { rival }, answer }) =>
+    goalPhrase: { imperative: 'Read old data', past: 'Read old data' },
+    debrief: { ...after, section: 'reads-which-leader-do-you-ask' },
+    shareText: ({ lease: { rival }, answer }) =>
       `🎩 ${rival === 'leads' ? '🎩' : '⬛'} ${answer === 'old' ? '🟦' : '⬜'}`,
   };
 }
@@ -60,7 +60,8 @@ export const clockGames: readonly Challenge<ReadState, ReadAction>[] = [
       'A may answer alone for 11 seconds, and the others wait for 11. But A’s clock is a tenth too slow, and theirs are a tenth too fast.',
     config: { guard: 'voters', lease: 11, timeout: 11, error: 10, from: 'sent' },
     lesson: 'A lease is only as good as the two worst clocks.',
-    why: 'Both counted to 11, and B was done two seconds before A. With a lease of 9 seconds there is no way to an old value: all have been tried.',
+    explanation:
+      'Both counted to 11, and B was done two seconds before A. With a lease of 9 seconds there is no way to an old value: all have been tried.',
   }),
   oldRead({
     id: 'late-answer',
@@ -69,6 +70,7 @@ export const clockGames: readonly Challenge<ReadState, ReadAction>[] = [
       'All clocks are right. But A counts its lease from when it hears an answer, and not from when it sent the question.',
     config: { guard: 'voters', lease: 11, timeout: 11, error: 0, from: 'answered' },
     lesson: 'A lease begins when the question is sent.',
-    why: 'The others wait from when they took the heartbeat. Their answer may be on its way for as long as the network likes, and meanwhile they have waited enough.',
+    explanation:
+      'The others wait from when they took the heartbeat. Their answer may be on its way for as long as the network likes, and meanwhile they have waited enough.',
   }),
 ];

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { clusterScenarios } from './cluster-scenarios.ts';
 import { rivalMayCommit } from './engine/lease/engine.ts';
 import {
@@ -13,17 +13,17 @@ import { tuningScenarios } from './tuning-scenarios.ts';
 import { wandererScenarios } from './wanderer-scenarios.ts';
 
 export const readScenarios: readonly AnyScenario[] = [
-  scenario(readEngine, {
+  defineScenario(readEngine, {
     id: 'who-do-you-ask',
     title: 'Two leaders, two clocks, one read',
     summary: 'A was replaced and has not heard of it. By its slow clock it may still answer reads.',
     config: { guard: 'voters', lease: 11, timeout: 11, error: 10, from: 'sent' },
-    remakes: readShape,
+    configSchema: readShape,
     course: ({ lease, answer }) => {
       if (answer) return null;
       return rivalMayCommit(lease) ? { type: 'read' } : soonest(lease);
     },
-    limit: 40,
+    maxFrames: 40,
     labels: {
       start: ({ index }) => index === 0,
       stands: ({ events: [event] }) => event?.kind === 'stand',
@@ -32,13 +32,14 @@ export const readScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'two-leaders',
-      says: 'Two machines wear the hat, and A does not know of the other. B has just put g in the place of b. You ask A.',
-      press: 'Read x',
+      prompt:
+        'Two machines wear the hat, and A does not know of the other. B has just put g in the place of b. You ask A.',
+      buttonLabel: 'Read x',
     },
     figures: ['Reads'],
     poster: 'read',
   }),
-  scenario(lameDuckEngine, {
+  defineScenario(lameDuckEngine, {
     id: 'lame-duck',
     title: 'The lame duck: a leader with a full disk',
     summary:
@@ -51,9 +52,9 @@ export const readScenarios: readonly AnyScenario[] = [
       from: 'sent',
       sends: 'heartbeats',
     },
-    remakes: lameDuckShape,
+    configSchema: lameDuckShape,
     course: lameDuckCourse,
-    limit: 40,
+    maxFrames: 40,
     labels: {
       start: ({ index }) => index === 0,
       renewed: ({ events: [event] }) => event?.kind === 'hear',
@@ -63,8 +64,9 @@ export const readScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'start',
-      says: 'A’s disk is full. It can still send heartbeats, but it cannot write. When will another take over?',
-      press: 'Let 20 seconds pass',
+      prompt:
+        'A’s disk is full. It can still send heartbeats, but it cannot write. When will another take over?',
+      buttonLabel: 'Let 20 seconds pass',
     },
     figures: ['Reads'],
     poster: 'stuck',

@@ -13,7 +13,7 @@ test.each([
   ['etcd-full', 'no-space.txt'],
 ])('%s is a cluster that there was', async (id, name) => {
   const text = readFileSync(join(import.meta.dirname, 'compared/status', name), 'utf8');
-  const { shows } = (await readText(text, reading)).answer;
+  const { visualization } = (await readText(text, reading)).answer;
   const { config } = clusterScenarios.find((scenario) => scenario.id === id)!;
-  expect(shows!.config).toMatchObject(config);
+  expect(visualization!.config).toMatchObject(config);
 });

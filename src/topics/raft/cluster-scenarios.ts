@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { type ClusterState, clusterEngine } from './engine/status/engine.ts';
 import { clusterShape, type Member, silentMember } from './engine/status/members.ts';
 
@@ -31,25 +31,25 @@ const cluster = (told: {
   readonly members: readonly Member[];
 }): AnyScenario => {
   const { members, says, press, ...words } = told;
-  return scenario(clusterEngine, {
+  return defineScenario(clusterEngine, {
     ...words,
     config: { members },
-    remakes: clusterShape,
-    nameOf: ({ members: { length } }) => ({
+    configSchema: clusterShape,
+    describeConfig: ({ members: { length } }) => ({
       title: 'An etcd cluster',
       summary: `What etcdctl printed of ${length === 1 ? 'one member' : `${length} members`}, and what it means.`,
     }),
     course: ({ findings, said }: ClusterState) =>
       said < findings.length ? ({ type: 'next' } as const) : null,
-    limit: 60,
+    maxFrames: 60,
     labels: {
       start: ({ index }) => index === 0,
       first: ({ index }) => index === 1,
       end: ({ state }) => state.said === state.findings.length,
     },
-    opening: { from: 'start', says, press },
+    opening: { from: 'start', prompt: says, buttonLabel: press },
     figures: ['Cluster'],
-    minor: words.id !== 'your-cluster',
+    isVariant: words.id !== 'your-cluster',
     poster: 'first',
   });
 };

@@ -10,9 +10,9 @@ const context: CommandContext = {
 
 async function explore(options: CommandInput['options']) {
   const command = commands.find(({ name }) => name === 'explore')!;
-  const { document, good } = await command.run({ arguments: {}, options }, context);
+  const { output, passed } = await command.run({ arguments: {}, options }, context);
   // biome-ignore lint/suspicious/noExplicitAny: a document is whatever JSON it prints
-  return { document: JSON.parse(JSON.stringify(document)) as any, good };
+  return { document: JSON.parse(JSON.stringify(output)) as any, good: passed };
 }
 
 test('it counts every state', async () => {
@@ -68,16 +68,16 @@ const replay = async (text: string, options: CommandInput['options'] = {}) => {
 test('a scripted run is played, and a difference is no good', async () => {
   const script = ['vote cfg=(1,2,3) votes=(y,y,_)', '----', 'VoteWon'].join('\n');
   expect(await replay(script)).toEqual({
-    document: { compared: 1, same: 1, first: null },
-    good: true,
+    output: { compared: 1, same: 1, first: null },
+    passed: true,
   });
   expect(await replay(script.replace('Won', 'Lost'))).toEqual({
-    document: {
+    output: {
       compared: 1,
       same: 0,
       first: { line: 1, command: 'vote', expected: ['VoteLost'], found: ['VoteWon'] },
     },
-    good: false,
+    passed: false,
   });
   await expect(replay('campaign 1')).rejects.toMatchObject({ name: 'BadInput' });
 });

@@ -1,11 +1,16 @@
-import { assertEnded, LIMIT_OPTIONS, limitsFrom, reportOf } from '../../lab/checking.ts';
-import { finish } from '../../lab/slices.ts';
+import {
+  assertComplete,
+  createSearchReport,
+  LIMIT_OPTIONS,
+  parseLimits,
+} from '../../lab/search-command.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import {
   BadInput,
-  type Command,
+  type CliCommand,
   type CommandInput,
-  choiceOption,
-  integerOption,
+  parseChoiceOption,
+  parseIntegerOption,
 } from '../../lab/topic.ts';
 import { Unreadable } from '../../reading/reading.ts';
 import type { Run } from './engine/etcd/moments.ts';
@@ -16,7 +21,7 @@ import { type CheckOptions, packedSearch } from './engine/packed/search.ts';
 import { BROKEN_RULES, type BrokenRule, type RaftAction, type RaftConfig } from './engine/types.ts';
 import { recordedRun } from './recorded-run.ts';
 
-const exploring: Command = {
+const exploring: CliCommand = {
   name: 'explore',
   summary: 'Counts every state of a small board as TLC does, and looks for a lost entry.',
   arguments: [],
@@ -44,40 +49,40 @@ const exploring: Command = {
   ],
   async run(input, context) {
     const config = configFrom(input);
-    const until = choiceOption(input, 'until', INVARIANT_IDS);
+    const until = parseChoiceOption(input, 'until', INVARIANT_IDS);
     const invariants = until ? [until] : INVARIANT_IDS;
     const symmetry = input.options.symmetry === true;
     const tidy = input.options.tidy === true;
     const news = input.options['without-news'] !== true;
-    const limits = limitsFrom(input);
+    const limits = parseLimits(input);
     const begun = context.now();
     const found = searched(config, { symmetry, tidy, news, invariants, ...limits });
-    assertEnded(found, limits);
-    return reportOf('raft', invariants, found, (context.now() - begun) / 1000, readable);
+    assertComplete(found, limits);
+    return createSearchReport('raft', invariants, found, (context.now() - begun) / 1000, readable);
   },
 };
 
 function searched(config: RaftConfig, options: CheckOptions) {
   try {
-    return finish(packedSearch(config, options));
+    return runToEnd(packedSearch(config, options));
   } catch (error) {
     throw error instanceof RangeError ? new BadInput(error.message) : error;
   }
 }
 
 function configFrom(input: CommandInput): RaftConfig {
-  const broken = choiceOption(input, 'break', BROKEN_RULES);
+  const broken = parseChoiceOption(input, 'break', BROKEN_RULES);
   const restarts = input.options.restarts === true;
   if (!restarts && (broken === 'forget-vote' || broken === 'answer-before-disk')) {
     throw new BadInput(`--break ${broken} shows in a restart alone: add --restarts.`);
   }
   return {
-    servers: integerOption(input, 'servers', 3, { min: 1, max: 5 }),
-    terms: integerOption(input, 'terms', 2, { min: 1, max: 6 }),
-    places: integerOption(input, 'log', 1, { min: 1, max: 5 }),
-    requests: integerOption(input, 'requests', 1, { min: 0, max: 9 }),
+    servers: parseIntegerOption(input, 'servers', 3, { min: 1, max: 5 }),
+    terms: parseIntegerOption(input, 'terms', 2, { min: 1, max: 6 }),
+    places: parseIntegerOption(input, 'log', 1, { min: 1, max: 5 }),
+    requests: parseIntegerOption(input, 'requests', 1, { min: 0, max: 9 }),
     restarts,
-    members: choiceOption(input, 'members', ['single', 'joint']),
+    members: parseChoiceOption(input, 'members', ['single', 'joint']),
     broken,
   };
 }
@@ -88,7 +93,7 @@ function readable({ type, server, ...rest }: RaftAction) {
   return { type, server: serverName(server), ...rest, ...from };
 }
 
-const replaying: Command = {
+const replaying: CliCommand = {
   name: 'replay',
   summary: 'Plays what etcd’s Raft has recorded, and says where it goes another way here.',
   arguments: [
@@ -97,16 +102,16 @@ const replaying: Command = {
   options: [{ flag: '--break', value: 'rule', summary: 'to see whether the record notices' }],
   async run(input, context) {
     const bytes = await context.readFile(input.arguments.file!);
-    const { compared, partings } = replayed(bytes, choiceOption(input, 'break', BROKEN_RULES));
+    const { compared, partings } = replayed(bytes, parseChoiceOption(input, 'break', BROKEN_RULES));
     const parted = new Set(partings.map(({ line }) => line)).size;
     const [first = null] = partings;
-    return { document: { compared, same: compared - parted, first }, good: first === null };
+    return { output: { compared, same: compared - parted, first }, passed: first === null };
   },
 };
 
 function replayed(bytes: Uint8Array, broken: BrokenRule | null): Run {
   try {
-    return finish(recordedRun(bytes, broken));
+    return runToEnd(recordedRun(bytes, broken));
   } catch (error) {
     throw error instanceof NoScript || error instanceof Unreadable
       ? new BadInput(error.message)
@@ -114,4 +119,4 @@ function replayed(bytes: Uint8Array, broken: BrokenRule | null): Run {
   }
 }
 
-export const commands: readonly Command[] = [exploring, replaying];
+export const commands: readonly CliCommand[] = [exploring, replaying];

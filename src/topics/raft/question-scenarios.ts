@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario, scripted } from '../../lab/engine.ts';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
 import { board, commit, copy, lead, stand, vote, write } from './engine/boards.ts';
 import type { BrokenRule, RaftAction, RaftConfig } from './engine/types.ts';
@@ -35,14 +35,14 @@ function asking({ figure, config, asked, right, wrong }: Told): readonly AnyScen
   const run = (
     { moves, ...told }: Run,
     broken: BrokenRule | null,
-    more: Partial<Pick<AnyScenario, 'opening' | 'next' | 'beside' | 'breaks'>>,
+    more: Partial<Pick<AnyScenario, 'opening' | 'next' | 'compareWith' | 'expectedViolations'>>,
   ) =>
-    scenario(boardEngine, {
+    defineScenario(boardEngine, {
       ...told,
       ...more,
       config: { ...config, broken },
-      course: scripted(moves),
-      limit: 60,
+      course: createScriptedCourse(moves),
+      maxFrames: 60,
       labels: {
         asked: ({ index }) => index === at,
         end: ({ index }) => index === moves.length,
@@ -52,20 +52,20 @@ function asking({ figure, config, asked, right, wrong }: Told): readonly AnyScen
     });
   const { says, press, from, ...question } = asked;
   const { broken, ...harm } = wrong;
-  const opening = { from, says, press: 'See what happens' };
+  const opening = { from, prompt: says, buttonLabel: 'See what happens' };
   const longer = (more: Run) => ({ ...more, moves: [...asked.moves, ...more.moves] });
   return [
-    run(question, null, { opening: { from, says, press } }),
+    run(question, null, { opening: { from, prompt: says, buttonLabel: press } }),
     run(longer(harm), broken, {
-      breaks: ['kept'],
+      expectedViolations: ['kept'],
       opening,
-      next: { press: 'Play it by the rule', scenario: right.id, from: at },
-      beside: right.id,
+      next: { buttonLabel: 'Play it by the rule', scenario: right.id, from: at },
+      compareWith: right.id,
     }),
     run(longer(right), null, {
       opening,
-      next: { press: 'Play the other answer', scenario: wrong.id, from: at },
-      beside: wrong.id,
+      next: { buttonLabel: 'Play the other answer', scenario: wrong.id, from: at },
+      compareWith: wrong.id,
     }),
   ];
 }

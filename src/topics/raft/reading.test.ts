@@ -3,13 +3,14 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readText } from '../../reading/read-text.ts';
 import type { Answer } from '../../reading/reading.ts';
-import { pastedCases } from '../../reading/testing/cases.ts';
-import { causesIn, expectHeading } from '../../reading/testing/heading.ts';
+import { loadPastedCases } from '../../reading/testing/cases.ts';
+import { expectHeading, getCauseLines } from '../../reading/testing/heading.ts';
 import { cleanText, decodeText } from '../../reading/text.ts';
 import { reading } from './reading.ts';
 
 const read = async (text: string): Promise<Answer> => (await readText(text, reading)).answer;
-const wordsOf = ({ says, advice, missing }: Answer) => [says, ...advice, ...missing].join('\n');
+const wordsOf = ({ summary, advice, missing }: Answer) =>
+  [summary, ...advice, ...missing].join('\n');
 
 /** What no answer may tell anybody to do, or promise. */
 const HARMFUL =
@@ -129,19 +130,19 @@ const CAUSES: Readonly<Record<string, readonly RegExp[]>> = {
 };
 
 describe('pasted texts', () => {
-  test.each(pastedCases('raft').map((each) => [each.id, each] as const))(
+  test.each(loadPastedCases('raft').map((each) => [each.id, each] as const))(
     '%s',
     async (id, pasted) => {
       const text = decodeText(pasted.bytes);
       const answer = await read(text);
       expectHeading(answer);
-      const causes = causesIn(answer, text);
+      const causes = getCauseLines(answer, text);
       const forms = CAUSES[id] ?? [];
       expect(causes).toHaveLength(forms.length);
       for (const [i, form] of forms.entries()) expect(causes[i]).toMatch(form);
       expect(answer.facts).toMatchObject(pasted.facts);
       const [says, advice, missing, never] = EXPECTED[id]!;
-      expect(answer.says).toMatch(says);
+      expect(answer.summary).toMatch(says);
       expect(answer.advice.join('\n')).toMatch(advice);
       expect(answer.missing.join('\n')).toMatch(missing);
       expect(wordsOf(answer)).not.toMatch(HARMFUL);
@@ -158,7 +159,7 @@ test.each(['two-leaders', 'learner', 'no-space'])(
   'the table and the JSON of %s tell of the same members',
   async (name) => {
     const members = async (file: string) =>
-      ((await read(sample(file))).shows!.config as { members: readonly object[] }).members;
+      ((await read(sample(file))).visualization!.config as { members: readonly object[] }).members;
     const rounded = (await members(`${name}.txt`)).map((member) => ({
       ...member,
       dbSize: expect.any(Number),
@@ -181,7 +182,7 @@ test('a laid out JSON and an excerpt of it are read as well', async () => {
 
 test('two of four that answer are no majority', async () => {
   const answer = await read(sample('no-leader.txt'));
-  expect(answer.says).toContain('only 2 of 4 voters answer, and that is no majority');
+  expect(answer.summary).toContain('only 2 of 4 voters answer, and that is no majority');
   expect(answer.facts).toMatchObject({ leader: null, silent: ['10.0.0.11', '10.0.0.12'] });
 });
 
@@ -215,18 +216,18 @@ describe('own cases', () => {
 
   test('one follower says nothing of a cluster without a leader', async () => {
     const answer = await read(STATUS.split('\n')[1]!);
-    expect(answer.says).toContain('does not lead');
-    expect(answer.says).not.toContain('Nobody leads');
+    expect(answer.summary).toContain('does not lead');
+    expect(answer.summary).not.toContain('Nobody leads');
   });
 
   test('a damaged row leads to no good news, and is named', async () => {
     const answer = await read(`${STATUS}\n| https://192.0.2.4:23?? | ~~~ | 3.5 |`);
-    expect(answer.says).toBeNull();
+    expect(answer.summary).toBeNull();
     expect(answer.missing[0]).toContain('Line 4, which was not understood');
   });
 
   test('a learner is not unhealthy', async () => {
-    const { says, facts } = await read(
+    const { summary, facts } = await read(
       [
         'https://192.0.2.1:2379 is healthy: successfully committed proposal: took = 3ms',
         'https://192.0.2.2:2379 is healthy: successfully committed proposal: took = 4ms',
@@ -234,7 +235,7 @@ describe('own cases', () => {
         'Error: unhealthy cluster',
       ].join('\n'),
     );
-    expect(says).toContain('All 2 endpoints answered');
+    expect(summary).toContain('All 2 endpoints answered');
     expect(facts).not.toHaveProperty('unhealthy');
   });
 
@@ -243,8 +244,8 @@ describe('own cases', () => {
       4,
       'd1b2c3d4e5f60718, 3.5.9, 20 MB, false, false, 5, 870, 870, etcdserver: no leader',
     );
-    const { says, facts } = await read(`${STATUS}\n${cut}`);
-    expect(says).toContain('192.0.2.4 reports “etcdserver: no leader”');
+    const { summary, facts } = await read(`${STATUS}\n${cut}`);
+    expect(summary).toContain('192.0.2.4 reports “etcdserver: no leader”');
     expect(facts).not.toHaveProperty('mayFail');
   });
 
@@ -279,16 +280,16 @@ describe('own cases', () => {
     ['memberID:10501334649042878790 alarm:NOSPACE', /quota/],
     ['rabbit@node1 │ leader │ 12', /RabbitMQ, not etcd/],
   ])('%s', async (text, says) => {
-    expect((await read(text)).says).toMatch(says);
+    expect((await read(text)).summary).toMatch(says);
   });
 
   test('a member that did not answer counts however its line is spaced or worded', async () => {
     const silent =
       'Failed to get the status of endpoint https://192.0.2.4:2379 (deadline exceeded)';
-    const { says } = await read(`${silent}\n${STATUS}`.replaceAll(' ', '  '));
-    expect(says).toContain('192.0.2.4 did not answer. 3 of 4 voters are left');
+    const { summary } = await read(`${silent}\n${STATUS}`.replaceAll(' ', '  '));
+    expect(summary).toContain('192.0.2.4 did not answer. 3 of 4 voters are left');
     const worded = await read(`endpoint https://192.0.2.4:2379 is down\n${STATUS}`);
-    expect(worded.says).toBeNull();
+    expect(worded.summary).toBeNull();
     expect(worded.missing[0]).toContain('Line 1, which was not understood');
   });
 
@@ -302,19 +303,19 @@ describe('own cases', () => {
     });
     // Term and index are both numbers, and here nothing tells which is which.
     const mixed = rows.map((row) => [4, 7, 6, 0, 1, 2, 3].map((at) => row[at]).join(' | '));
-    const { facts, says, missing } = await read(mixed.join('\n'));
+    const { facts, summary, missing } = await read(mixed.join('\n'));
     expect(facts).toMatchObject({ answered: 3, leader: '192.0.2.1', term: null });
-    expect(says).not.toContain('term');
+    expect(summary).not.toContain('term');
     expect(missing[0]).toContain('-w json');
   });
 
   test('a stranger’s text is asked for what would help', async () => {
     const answer = await read('It does not work any more.\nWhat now?');
-    expect(answer).toMatchObject({ says: null, shows: null });
+    expect(answer).toMatchObject({ summary: null, visualization: null });
     expect(answer.missing[0]).toContain('endpoint status');
   });
 
-  test.each(reading.specimens)('$name is recognised', ({ text }) => {
+  test.each(reading.samples)('$name is recognised', ({ text }) => {
     expect(reading.recognises(cleanText(text).lines[0]!)).toBe(true);
   });
 });

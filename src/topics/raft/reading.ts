@@ -1,4 +1,4 @@
-import { type Reading, type Shown, withCauses } from '../../reading/reading.ts';
+import { type Grammar, markCauses, type Visualization } from '../../reading/reading.ts';
 import { type ClusterConfig, MOST_MEMBERS } from './engine/status/members.ts';
 import { alarmParts } from './reading/alarms.ts';
 import { assembleCluster } from './reading/assemble.ts';
@@ -55,15 +55,15 @@ function partsOf(evidence: Evidence, cluster: Part | null): readonly Part[] {
 }
 
 /** A picture counts the members, so that it needs all of them. */
-const shownBy = (config: ClusterConfig, { unknown }: Evidence): Shown | null =>
+const shownBy = (config: ClusterConfig, { unknown }: Evidence): Visualization | null =>
   unknown.rows.length === 0 &&
   config.members.some(({ answered }) => answered) &&
   config.members.length <= MOST_MEMBERS
     ? { scenario: 'your-cluster', config, frame: 'first' }
     : null;
 
-export const reading: Reading = {
-  specimens: [
+export const reading: Grammar = {
+  samples: [
     {
       name: 'etcdctl endpoint status',
       text: 'https://192.0.2.11:2379, 8211f1d0f64f3269, 3.5.21, 25 MB, true, false, 7, 90210, 90210,',
@@ -77,7 +77,7 @@ export const reading: Reading = {
       text: '{"level":"warn","msg":"slow fdatasync","took":"1.4s","expected-duration":"1s"}',
     },
   ],
-  limit: 20e6,
+  maxBytes: 20e6,
   recognises: isRaftLine,
   *read(text) {
     const { evidence, lines } = yield* parsing(text);
@@ -86,6 +86,10 @@ export const reading: Reading = {
     const isStatus = factsOf(evidence, 'status').length + factsOf(evidence, 'silent').length > 0;
     const cluster = isStatus ? clusterPart(assembled, evidence) : null;
     const { causes, ...answer } = composeAnswer(partsOf(evidence, cluster), evidence.unknown);
-    return { ...answer, lines: withCauses(lines, causes), shows: shownBy(config, evidence) };
+    return {
+      ...answer,
+      lines: markCauses(lines, causes),
+      visualization: shownBy(config, evidence),
+    };
   },
 };

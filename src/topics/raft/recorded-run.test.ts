@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../lab/slices.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import { KEPT, keptScript, sharedTrace, WITHOUT_SCRIPTS } from './engine/etcd/testing/scripts.ts';
 import type { BrokenRule } from './engine/types.ts';
 import { recordedRun } from './recorded-run.ts';
 
 const bytesOf = (text: string) => new TextEncoder().encode(text);
 const played = (bytes: Uint8Array, broken: BrokenRule | null = null) =>
-  finish(recordedRun(bytes, broken));
+  runToEnd(recordedRun(bytes, broken));
 
 /** The first 300 events of etcd’s own trace of ten servers. */
 const kept = new Uint8Array(readFileSync(`${KEPT}/trace.ndjson.gz`));

@@ -1,8 +1,8 @@
 import { gunzipSync } from 'fflate';
-import type { Work } from '../../lab/slices.ts';
-import { grouped } from '../../lab/words.ts';
+import { formatInteger } from '../../lab/format.ts';
+import type { SlicedTask } from '../../lab/slices.ts';
 import { Unreadable } from '../../reading/reading.ts';
-import { cleaning, decodeText } from '../../reading/text.ts';
+import { cleanTextSliced, decodeText } from '../../reading/text.ts';
 import { type Run, scriptRun } from './engine/etcd/moments.ts';
 import { NoScript } from './engine/etcd/script.ts';
 import { traceRun } from './engine/etcd/traced.ts';
@@ -16,7 +16,7 @@ const LONGEST_SCRIPT = 1_000_000;
 /** Throws `Unreadable` where a file is larger than is read. A run is followed from its first line on. */
 export function assertLength(bytes: number): void {
   if (bytes <= LIMIT) return;
-  const [has, most] = [bytes, LIMIT].map((size) => `${grouped(Math.round(size / 1e6))} MB`);
+  const [has, most] = [bytes, LIMIT].map((size) => `${formatInteger(Math.round(size / 1e6))} MB`);
   throw new Unreadable(
     `The run has ${has}, and ${most} are read at most. Its beginning is enough, up to the moment that matters.`,
   );
@@ -30,7 +30,7 @@ export function assertLength(bytes: number): void {
 export function* recordedRun(
   bytes: Uint8Array,
   broken: BrokenRule | null = null,
-): Work<number, Run> {
+): SlicedTask<number, Run> {
   const source = yield* textOf(bytes);
   if (source.trimStart().startsWith('{')) return yield* traceRun(source, broken);
   if (source.length > LONGEST_SCRIPT) throw new NoScript('That is too long for a scripted run.');
@@ -40,10 +40,10 @@ export function* recordedRun(
 }
 
 /** The text of a file without what editors and loggers have added; each line keeps its number. */
-function* textOf(bytes: Uint8Array): Work<number, string> {
+function* textOf(bytes: Uint8Array): SlicedTask<number, string> {
   const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? inflate(bytes) : bytes;
   assertLength(plain.length);
-  const work = cleaning(decodeText(plain));
+  const work = cleanTextSliced(decodeText(plain));
   let step = work.next();
   for (; !step.done; step = work.next()) yield 0;
   const lines: string[] = [];

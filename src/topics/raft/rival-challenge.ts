@@ -1,5 +1,5 @@
 import type { Challenge } from '../../lab/challenge.ts';
-import { scenario } from '../../lab/engine.ts';
+import { defineScenario } from '../../lab/engine.ts';
 import type { RaftAction } from './engine/types.ts';
 import pars from './pars.json' with { type: 'json' };
 import { isKept, RIVAL, RIVALRY, type RivalState, rivalEngine, rivalMove } from './rival-engine.ts';
@@ -11,14 +11,14 @@ const replyOf = (state: RivalState) => (state.turn === RIVAL ? rivalMove(state) 
 
 /** The games of the other kind turned round: here the reader keeps what the network would lose. */
 export const rivalGame = (
-  signs: (state: RivalState) => string,
+  shareText: (state: RivalState) => string,
 ): Challenge<RivalState, RaftAction> => ({
   id: 'you-lead',
   title,
-  scenario: scenario(rivalEngine, {
+  scenario: defineScenario(rivalEngine, {
     ...{ id: 'you-lead', title, config: RIVALRY, summary: goal },
     course: () => null,
-    limit: 60,
+    maxFrames: 60,
     figures: ['Rival'],
     poster: 0,
   }),
@@ -26,13 +26,13 @@ export const rivalGame = (
   goal,
   rules:
     'You are A, just elected, and only you hold b. E wants to lead too: after each of your moves it makes one. You and E cannot hear each other, and the others hear you both.',
-  begin: 'You wrote b in term 1, and now you lead term 3. What do you do first?',
-  reached: isKept,
+  initialCaption: 'You wrote b in term 1, and now you lead term 3. What do you do first?',
+  isWon: isKept,
   par: pars['you-lead'],
-  asks: true,
+  answersAreFinal: true,
   reply: replyOf,
-  solver: async () => {
-    const { fewestMoves } = await import('../../lab/fewest-moves.ts');
+  loadSolver: async () => {
+    const { createSolver } = await import('../../lab/solver.ts');
     const answered = {
       ...rivalEngine,
       enabled: (state: RivalState) => {
@@ -40,13 +40,14 @@ export const rivalGame = (
         return reply ? [reply] : rivalEngine.enabled(state);
       },
     };
-    return fewestMoves(answered, isKept, () => true, JSON.stringify);
+    return createSolver(answered, isKept, () => true, JSON.stringify);
   },
-  feat: { dare: 'Keep the data', done: 'Kept the data' },
-  after: {
+  goalPhrase: { imperative: 'Keep the data', past: 'Kept the data' },
+  debrief: {
     lesson: 'An old write is saved by a new one on top of it.',
-    why: 'However many hold b, E is elected as long as its own last entry is of a later term. In November 2020 a half-broken switch did this to Cloudflare: one of etcd’s three machines could not hear the leader, and asked the third for votes again and again.',
+    explanation:
+      'However many hold b, E is elected as long as its own last entry is of a later term. In November 2020 a half-broken switch did this to Cloudflare: one of etcd’s three machines could not hear the leader, and asked the third for votes again and again.',
     section: 'when-is-an-entry-committed',
   },
-  signs,
+  shareText,
 });

@@ -79,13 +79,13 @@ export function rivalMove(state: RivalState): RaftAction | null {
   );
 }
 
-function explain(state: RivalState, action: RaftAction): string | null {
+function refusalReason(state: RivalState, action: RaftAction): string | null {
   const mover = moverOf(action);
   if (state.turn === LEADER && rivalLeads(state)) return 'E leads now.';
   if (mover !== state.turn) return `It is ${serverName(state.turn)}’s turn.`;
   if (action.server === (mover === LEADER ? RIVAL : LEADER))
     return 'A and E cannot hear each other.';
-  return boardEngine.explain(state, action);
+  return boardEngine.refusalReason(state, action);
 }
 
 /** E moves after A, and goes on alone once it leads or A has nothing left to do. */
@@ -109,18 +109,18 @@ function caption(state: RivalState, events: readonly RaftEvent[]): string {
   return isLast ? `${said} A client was told that b is saved.` : said;
 }
 
-const { actions, describe, grain, grains, invariants, tick, ticks } = boardEngine;
+const { actions, describe, stepSize, stepSizes, invariants, markKind, markKinds } = boardEngine;
 
 export const rivalEngine = defineEngine<RaftConfig, RivalState, RaftAction, RaftEvent>({
-  ...{ actions, describe, grain, grains, invariants, tick, ticks },
+  ...{ actions, describe, stepSize, stepSizes, invariants, markKind, markKinds },
   init: (config, seed) => {
     const start = boardEngine.init(config, seed);
     const state = BEFORE.reduce((now, action) => boardEngine.step(now, action).state, start);
     return { ...state, turn: LEADER };
   },
   enabled: (state) =>
-    movesOf(state, state.turn).filter((action) => explain(state, action) === null),
-  explain,
+    movesOf(state, state.turn).filter((action) => refusalReason(state, action) === null),
+  refusalReason,
   step: perform,
   caption,
 });

@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import {
   areEqual,
   momentOf,
@@ -10,13 +10,13 @@ import {
 const shape = {
   course: ({ run, at }: SteppedState) =>
     at + 1 < run.moments.length ? ({ type: 'next' } as const) : null,
-  limit: 4_000,
+  maxFrames: 4_000,
   figures: ['Runs'],
 };
 
 /** What a reader has dropped on the page. No link can hold it. */
 export const ownRun = (run: SteppedRun): AnyScenario =>
-  scenario(steppedEngine, {
+  defineScenario(steppedEngine, {
     ...shape,
     id: 'local',
     title: `${run.name}, yours`,
@@ -26,7 +26,7 @@ export const ownRun = (run: SteppedRun): AnyScenario =>
   });
 
 export const runScenarios: readonly AnyScenario[] = [
-  scenario(steppedEngine, {
+  defineScenario(steppedEngine, {
     ...shape,
     id: 'seven-logs',
     title: 'Seven logs that become one',
@@ -45,8 +45,9 @@ export const runScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'leads',
-      says: 'S1 leads, and seven machines have seven different logs. How does it make them equal?',
-      press: 'Make them equal',
+      prompt:
+        'S1 leads, and seven machines have seven different logs. How does it make them equal?',
+      buttonLabel: 'Make them equal',
     },
     poster: 'equal',
   }),

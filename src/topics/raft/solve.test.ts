@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { fewestMoves as plainly } from '../../lab/fewest-moves.ts';
 import { drawUnit, seedRandom } from '../../lab/random.ts';
-import { finish } from '../../lab/slices.ts';
-import { runsOf } from '../../lab/testing/thorough.ts';
+import { runToEnd } from '../../lab/slices.ts';
+import { createSolver as plainly } from '../../lab/solver.ts';
+import { scaleRuns } from '../../lab/testing/thorough.ts';
 import { board } from './engine/boards.ts';
 import { raftEngine } from './engine/engine.ts';
 import { INVARIANTS, type InvariantId } from './engine/invariants.ts';
@@ -27,11 +27,11 @@ test.each<[InvariantId, RaftConfig, number]>([
   const solve = plainly(game, isOver, () => true, JSON.stringify);
   const length = (way: readonly RaftAction[] | null) => way?.length ?? null;
   let random = seedRandom(3);
-  for (let run = 0; run < runsOf(4); run += 1) {
+  for (let run = 0; run < scaleRuns(4); run += 1) {
     let state = raftEngine.init(config, 1);
     for (let taken = 0; taken < 9 && !isOver(state); taken += 1) {
       if (taken >= first) {
-        expect(length(finish(fewestMoves(breach)(state)))).toBe(length(finish(solve(state))));
+        expect(length(runToEnd(fewestMoves(breach)(state)))).toBe(length(runToEnd(solve(state))));
       }
       const [unit, next] = drawUnit(random);
       random = next;

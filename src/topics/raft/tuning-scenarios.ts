@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { tuningShape } from './engine/tuning/advice.ts';
 import { PHASES, type Phase, type TuningState, tuningEngine } from './engine/tuning/engine.ts';
 
@@ -8,15 +8,15 @@ const at =
     state.phase === phase;
 
 export const tuningScenarios: readonly AnyScenario[] = [
-  scenario(tuningEngine, {
+  defineScenario(tuningEngine, {
     id: 'election-timeout',
     title: 'How long does it take to replace a leader?',
     summary:
       'Five numbers of your cluster, what comes of them when a leader dies, and what to change.',
     config: { fsync: 5, roundTrip: 2, heartbeat: 100, timeout: 1000, clockError: 1 },
-    remakes: tuningShape,
+    configSchema: tuningShape,
     course: ({ phase }) => (phase === PHASES.at(-1) ? null : { type: 'next' }),
-    limit: 20,
+    maxFrames: 20,
     labels: {
       well: at('well'),
       silent: at('silent'),
@@ -26,8 +26,8 @@ export const tuningScenarios: readonly AnyScenario[] = [
     },
     opening: {
       from: 'well',
-      says: 'A leads, with etcd’s default timeouts. For how long can nobody write if it dies?',
-      press: 'Pull the plug',
+      prompt: 'A leads, with etcd’s default timeouts. For how long can nobody write if it dies?',
+      buttonLabel: 'Pull the plug',
     },
     figures: ['Timeouts'],
     poster: 'writes',

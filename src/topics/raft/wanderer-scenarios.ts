@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import type { AnyFrame } from '../../lab/timeline.ts';
 import {
   leads,
@@ -20,19 +20,19 @@ const wanderer = (
   preVote: boolean,
   told: { readonly id: string; readonly title: string; readonly summary: string },
 ): AnyScenario =>
-  scenario(wandererEngine, {
+  defineScenario(wandererEngine, {
     ...told,
     config: { preVote },
-    remakes: wandererShape,
-    course: ({ nodes, messages }, { taken, deviated }) => {
-      if (deviated) return messages.length > 0 ? { type: 'next' } : null;
-      const scripted = TOLD[taken];
+    configSchema: wandererShape,
+    course: ({ nodes, messages }, { actionCount, hasDeviated }) => {
+      if (hasDeviated) return messages.length > 0 ? { type: 'next' } : null;
+      const scripted = TOLD[actionCount];
       if (scripted) return scripted;
       // Whoever is elected then has the last word.
       if (nodes.some(leads) && (messages.length === 0 || !leads(nodes[0]!))) return null;
       return messages.length > 0 ? { type: 'next' } : { type: 'timeout', server: 2 };
     },
-    limit: 60,
+    maxFrames: 60,
     labels: {
       start: ({ index }) => index === 0,
       out: ({ index }) => index === 1,
@@ -46,10 +46,10 @@ const wanderer = (
     },
     opening: {
       from: 'alone',
-      says: preVote
+      prompt: preVote
         ? 'S3 has no cable, and has asked in vain whether anybody would vote for it. Now it comes back.'
         : 'S1 leads, and all is well. S3 has no cable, and has tried to be elected three times. What harm can it do when it comes back?',
-      press: 'Plug it in',
+      buttonLabel: 'Plug it in',
     },
     figures: ['Wanderer'],
     poster: 'answered',

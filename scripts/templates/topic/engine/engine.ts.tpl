@@ -1,5 +1,5 @@
 import type { ActionOf } from '../../../lab/action.ts';
-import { engineTables } from '../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../lab/engine-tables.ts';
 import { drawUnit, type RandomState, seedRandom } from '../../../lab/random.ts';
 
 /** A bounded buffer between a producer and a consumer: the example to replace by your own. */
@@ -42,7 +42,7 @@ function caption({ config, waiting }: BufferState, events: readonly BufferEvent[
   return `Item ${event.item}, the oldest, is taken. ${then}`;
 }
 
-const { engine: tables } = engineTables<BufferConfig, BufferState, BufferEvent>();
+const { engine: tables } = createEngineTables<BufferConfig, BufferState, BufferEvent>();
 
 export const engine = tables({
   init: (config, seed) => ({ config, waiting: [], put: 0, taken: 0, random: seedRandom(seed) }),
@@ -84,7 +84,7 @@ export const engine = tables({
     taken: { mark: ['empty', 'soft'], when: ({ empty }) => empty },
     put: { mark: ['full', 'active'], when: ({ full }) => full },
   },
-  grains: { item: 'Item' },
+  stepSizes: { item: 'Item' },
   invariants: {
     bounded: ({ config, waiting }) =>
       waiting.length > config.capacity

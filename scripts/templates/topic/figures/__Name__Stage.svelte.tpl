@@ -28,11 +28,11 @@ const left = (i: number) => `${LANE.to - (i + 1) * slot + 0.3}%`;
       <rect class="well" x={left(i)} y="40" width="{slot - 0.6}%" height="48" rx="2" />
     {/each}
     <svg x="12%" y="64" overflow="visible">
-      <Machine width={52} look={[1, 0]} />
+      <Machine width={52} gaze={[1, 0]} />
       <text class="strong" y="76" text-anchor="middle">producer</text>
     </svg>
     <svg x="88%" y="64" overflow="visible">
-      <Machine width={52} look={[-1, 0]} />
+      <Machine width={52} gaze={[-1, 0]} />
       <text class="strong" y="76" text-anchor="middle">consumer</text>
     </svg>
     {#each state.waiting as item, i (item)}

@@ -1,6 +1,6 @@
 import { getCollection } from 'astro:content';
 import type { APIContext, InferGetStaticPropsType } from 'astro';
-import { scenarioOf } from '../../../lab/topic.ts';
+import { getScenario } from '../../../lab/topic.ts';
 import { topics } from '../../../topics.ts';
 import { oembedOf } from '../_oembed.ts';
 
@@ -21,7 +21,7 @@ export async function GET({ props, site }: APIContext<Props>) {
     title,
     topic: id,
     ...poster,
-    frame: scenarioOf(topic, poster.scenario).poster,
+    frame: getScenario(topic, poster.scenario).poster,
   });
   return Response.json(answer);
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import packageJson from '../../../../package.json' with { type: 'json' };
 import type { Comparison } from '../../../lab/comparison.ts';
 import { expectRecorded } from '../../../lab/testing/comparison.ts';
-import { runsOf } from '../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../lab/testing/thorough.ts';
 import type { Algorithm } from './algorithm.ts';
 import { causalTree, fugue, fugueMax, rga, yata, yataList } from './plain/index.ts';
 import {
@@ -28,7 +28,7 @@ import {
 
 const HISTORIES = 500;
 /** Of each mix, against a library. */
-const AGAINST_LIBRARY = runsOf(HISTORIES);
+const AGAINST_LIBRARY = scaleRuns(HISTORIES);
 
 const MIXES: readonly Mix[] = [3, 4].flatMap((replicas) =>
   [false, true].map((deletes) => ({ replicas, deletes })),
@@ -95,11 +95,11 @@ const KEPT = 10;
 
 test.each(LIBRARIES)('%s shows the same in random histories', async (name, id, own, theirs) => {
   const answers: Comparison['answers'][number][] = [];
-  let same = 0;
+  let agreed = 0;
   for (const mix of MIXES) {
     const { differences, texts } = compare(ownEditors(own), theirs, mix, mixed, AGAINST_LIBRARY);
     expect(differences).toEqual([]);
-    same += texts.length;
+    agreed += texts.length;
     const who = `${mix.replicas} people${mix.deletes ? ', with deletions' : ''}`;
     for (const [i, pair] of texts.slice(0, KEPT).entries()) {
       answers.push([`${who}, history ${i + 1}`, ...pair]);
@@ -109,10 +109,10 @@ test.each(LIBRARIES)('%s shows the same in random histories', async (name, id, o
     import.meta.dirname,
     `../compared/${name.toLowerCase().replace(' ', '-')}.json`,
   );
-  const against = `${name} ${packageJson.devDependencies[id]}`;
-  const of = AGAINST_LIBRARY * MIXES.length;
-  expect(same).toBe(of);
-  await expectRecorded({ against, same, of, answers }, file);
+  const referenceSystem = `${name} ${packageJson.devDependencies[id]}`;
+  const total = AGAINST_LIBRARY * MIXES.length;
+  expect(agreed).toBe(total);
+  await expectRecorded({ referenceSystem, agreed, total, answers }, file);
 });
 
 /** Each is caught by one library or another, which shows that the comparison sees it. */

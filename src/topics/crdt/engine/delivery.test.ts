@@ -19,7 +19,7 @@ function everyOrder(
   const { invariants } = deliveryEngine;
   const checked = Object.fromEntries(names.map((name) => [name, invariants[name]!]));
   const engine = { ...deliveryEngine, invariants: checked };
-  return exploreAll(engine, { algorithm, messages }, 0, { identify: identifyDelivery });
+  return exploreAll(engine, { algorithm, messages }, 0, { stateKey: identifyDelivery });
 }
 
 /** Everything that somebody may have heard of: what they typed, and what came before that. */

@@ -5,7 +5,7 @@ import ComplaintStage from './ComplaintStage.svelte';
 
 export default {
   title: 'What would you want?',
-  panel: 0,
+  panelHeight: 0,
   stage: ComplaintStage,
   controls: ComplaintControls,
   scenarios: complaintScenarios,

@@ -1,20 +1,20 @@
 <script lang="ts">
-import { remade } from '../../../lab/engine.ts';
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 import { complaintScenarios, ownComplaint } from '../complaint-scenarios.ts';
 import { CARDS } from '../engine/complaints/cards.ts';
 import type { ComplaintState } from '../engine/complaints/types.ts';
 
 /** From card to card, and to one that is empty. */
-const { frame, open, play }: ScenarioOpener = $props();
+const { frame, open, controller }: FigureControlsProps = $props();
 const now = $derived((frame as { state: ComplaintState }).state);
 const at = $derived(CARDS.findIndex(({ id }) => id === now.config.card));
 const own = $derived(now.config.own);
 
 /** The same texts, compared by other pieces. */
 async function compareBy(typed: 'letters' | 'words') {
-  await open(remade(ownComplaint, { ...now.config, own: { ...own!, typed } }));
-  play?.run('end');
+  await open(withCustomConfig(ownComplaint, { ...now.config, own: { ...own!, typed } }));
+  controller?.playToEnd('end');
 }
 </script>
 

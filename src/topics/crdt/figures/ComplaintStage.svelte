@@ -1,6 +1,6 @@
 <script lang="ts">
 import Stage from '../../../drawing/Stage.svelte';
-import { remade } from '../../../lab/engine.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { cardOf } from '../engine/complaints/cards.ts';
 import type { ComplaintState } from '../engine/complaints/types.ts';
@@ -12,7 +12,7 @@ import OwnCase from './complaint/OwnCase.svelte';
 import Verdict from './complaint/Verdict.svelte';
 
 /** A merge that somebody complains of. The reader says what it should be, and then sees what it is. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as ComplaintState);
 const card = $derived(cardOf(now.config.card));
 const wishes = $derived(wishesOf(now));
@@ -33,12 +33,12 @@ let over = $state<HTMLElement>();
 /** The guess is a part of the run from its start, so that a link holds it. */
 async function guessed(guess: string) {
   over?.closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
-  await play?.open(remade(scenario, { ...now.config, guess }));
-  play?.run('through');
+  await controller?.open(withCustomConfig(scenario, { ...now.config, guess }));
+  controller?.playToEnd('through');
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={HEIGHT} over={presses}>
+<Stage label={scenario.engine.caption(now, frame.events)} height={HEIGHT} overlay={presses}>
   {#snippet picture()}
     {#if card || !isAsking}
       <g class="wide"><Letters {wishes} {says} room={680} widest={38} /></g>
@@ -65,7 +65,7 @@ async function guessed(guess: string) {
   <section bind:this={over}>
     {#if card}
       <p><span>Reported as</span> <a href="https://github.com/{card.report.repository}/issues/{card.report.number}">{card.report.repository}#{card.report.number}</a></p>
-      {#if play && isAsking}
+      {#if controller && isAsking}
         <ul style:top="{ANSWERS}px" aria-label="What it should say">
           {#each card.guesses as guess (guess)}
             <li><button type="button" class="button" data-name="guess" onclick={() => guessed(guess)}>{onOneLine(guess)}</button></li>
@@ -73,7 +73,7 @@ async function guessed(guess: string) {
         </ul>
       {/if}
     {:else if isAsking}
-      <OwnCase {now} {scenario} {play} />
+      <OwnCase {now} {scenario} play={controller} />
     {:else}
       <p>Two texts were compared to find what was typed.</p>
     {/if}

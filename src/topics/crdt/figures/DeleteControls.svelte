@@ -1,9 +1,9 @@
 <script lang="ts">
 import type { ExploreProgress } from '../../../lab/explore.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { runInSlices } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
 import { Job } from '../../../player/job.svelte.ts';
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 import { type DeletingFrame, failingScenario } from '../delete-scenarios.ts';
 import { GUARANTEES, type Guarantee, searchDeletes, smallLab } from '../engine/deleting/search.ts';
 import type { DeleteRule } from '../engine/deleting/types.ts';
@@ -11,7 +11,7 @@ import { RULE_NAMES } from '../engine/deleting/words.ts';
 import { type Found, foundOf } from './delete-found.ts';
 
 /** Searches every small history by the rule in the picture for the shortest that fails. */
-const { open, frame }: ScenarioOpener = $props();
+const { open, frame }: FigureControlsProps = $props();
 const rule = $derived((frame as DeletingFrame | undefined)?.state.rule ?? 'tombstone');
 
 const job = new Job<ExploreProgress>();
@@ -27,7 +27,7 @@ function search() {
     const run = (kept: readonly Guarantee[]) =>
       runInSlices(searchDeletes(smallLab(asked), kept), {
         onProgress,
-        cancelled: () => signal.aborted,
+        isCancelled: () => signal.aborted,
       });
     // A rule that keeps all of them has been searched once for all.
     const together = await run(GUARANTEES);
@@ -52,7 +52,7 @@ function play({ guarantee, actions }: Found) {
 
 <div class="figure-controls" role="group" aria-label="Search small histories">
   {#if job.busy}
-    <span role="status">{grouped(job.progress?.distinct ?? 0)} states …</span>
+    <span role="status">{formatInteger(job.progress?.distinct ?? 0)} states …</span>
     <button type="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
     <button type="button" class="main" onclick={search}>Find the shortest failure</button>

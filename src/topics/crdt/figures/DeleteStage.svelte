@@ -9,7 +9,7 @@ import { stepIn } from './tree/places.ts';
 import { rowsOf } from './tree/rows.ts';
 
 /** A rule of deletion, what it does to each copy’s tree, and which promises it keeps. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly DeletingFrame[]);
 const here = $derived(run[frame.index]!);
 const view = $derived(deleteView(here));
@@ -46,14 +46,14 @@ const pick = (copy: number, key: string) =>
   (picked = picked?.copy === copy && picked.key === key ? null : { copy, key });
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + ROOM + 38} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + ROOM + 38} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { copy, tree, place, rule } (copy)}
       {@const { name } = view.copies[copy]!.author}
       <text class="lane" x="{place.left}%" y="15">{name}’s copy</text>
       <Branches name={copy} {tree} {place} />
       {@const gone = lost(copy).map(({ value }) => value)}
-      <text class="small" class:lost={gone.length > 0} data-thing="rule {copy}" data-beat="2" y={HEAD + ROOM + 14}>
+      <text class="small" class:lost={gone.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={HEAD + ROOM + 14}>
         {#each gone.length > 0 ? [`lost: ${gone.join(' ')}`] : rule as line, i (i)}<tspan x="{place.left}%" dy={i * 17}>{line}</tspan>{/each}
       </text>
     {/each}
@@ -66,19 +66,19 @@ const pick = (copy: number, key: string) =>
     <div class="choices" role="group" aria-label="Deleting a letter">
       <span>Deleting a letter:</span>
       {#each view.rules as { rule, name, chosen: current } (rule)}
-        <button type="button" class="told" data-name="rule-{rule}" aria-pressed={current} disabled={!play} onclick={() => !current && play?.act({ type: 'rule', rule })}><span>{name}</span></button>
+        <button type="button" class="told" data-name="rule-{rule}" aria-pressed={current} disabled={!controller} onclick={() => !current && controller?.act({ type: 'rule', rule })}><span>{name}</span></button>
       {/each}
     </div>
-    {#if play}
+    {#if controller}
       <div class="copies">
         {#each view.copies as { author, waiting }, copy (author.place)}
           <section>
             <h3>{author.name}</h3>
             {#each waiting as { key, deletion, value, ready, says, action } (`${key} ${deletion}`)}
-              <button type="button" data-name="deliver-{copy}-{key}" disabled={!ready} onclick={() => play.act(action)}>Deliver {deletion ? `the deletion of ${value}` : value}<span class="visually-hidden">. {says}</span></button>
+              <button type="button" data-name="deliver-{copy}-{key}" disabled={!ready} onclick={() => controller.act(action)}>Deliver {deletion ? `the deletion of ${value}` : value}<span class="visually-hidden">. {says}</span></button>
             {/each}
             {#each offers(here.state, copy, chosen(copy)) as { action, text, says }, i (says)}
-              <button type="button" data-name="offer-{copy}-{i}" onclick={() => play.act(action)}>{text}<span class="visually-hidden">. {says}</span></button>
+              <button type="button" data-name="offer-{copy}-{i}" onclick={() => controller.act(action)}>{text}<span class="visually-hidden">. {says}</span></button>
             {/each}
             {#if chosen(copy) === null}<span class="soft">or press a letter of the tree</span>{/if}
           </section>

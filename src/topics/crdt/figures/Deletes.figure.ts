@@ -5,7 +5,7 @@ import DeleteStage from './DeleteStage.svelte';
 
 export default {
   title: 'Delete without a trace',
-  panel: 250,
+  panelHeight: 250,
   stage: DeleteStage,
   controls: DeleteControls,
   scenarios: deleteScenarios,

@@ -5,6 +5,6 @@ import EditorsStage from './EditorsStage.svelte';
 export default {
   title: 'Write in it together',
   stage: EditorsStage,
-  panel: 76,
+  panelHeight: 76,
   scenarios: writingScenarios,
 } satisfies FigureSpec;

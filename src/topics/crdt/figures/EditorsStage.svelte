@@ -10,7 +10,7 @@ import Slip from './writing/Slip.svelte';
 import type { Sharing } from './writing/sharing.svelte.ts';
 
 /** A text that two people write in, and what other algorithms make of the same keys. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const here = $derived((frame as SessionFrame).state);
 /** The one whose text is in the editors. */
 let algorithm = $state(0);
@@ -18,7 +18,7 @@ let sharing = $state.raw<Sharing>();
 /** Fetched when somebody wants to write from two places. */
 async function share(): Promise<Sharing> {
   const { Sharing } = await import('./writing/sharing.svelte.ts');
-  sharing ??= new Sharing({ play: () => play!, state: () => here });
+  sharing ??= new Sharing({ play: () => controller!, state: () => here });
   return sharing;
 }
 $effect(() => {
@@ -31,7 +31,7 @@ const HEAD = 40;
 const FITTING = 8;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} over={play && desk} {panel}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && desk} {panel}>
   {#snippet picture()}
     <!-- Where nothing can be typed, as on paper; the editors lie over it. -->
     {#each here.config.authors as name, i (name)}
@@ -42,12 +42,12 @@ const FITTING = 8;
 </Stage>
 
 {#snippet panel()}
-  {#if play}<Invite {sharing} {share} names={here.config.authors} />{/if}
+  {#if controller}<Invite {sharing} {share} names={here.config.authors} />{/if}
 {/snippet}
 
 {#snippet desk()}
   <section class="over">
-    <div class="desk"><Desk state={here} {algorithm} play={play!} {sharing} /></div>
+    <div class="desk"><Desk state={here} {algorithm} play={controller!} {sharing} /></div>
     <Others state={here} {algorithm} onchoose={(other) => (algorithm = other)} />
   </section>
 {/snippet}

@@ -1,7 +1,7 @@
 <script lang="ts">
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { haveAll } from '../engine/session/words.ts';
 import type { SessionFrame } from '../told.ts';
@@ -50,14 +50,14 @@ const rows = $derived(
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
   {#snippet picture()}
-    <Thing name="tunnel" x={connected ? '-50%' : '25%'} y={GROUND}>
+    <SharedElement name="tunnel" x={connected ? '-50%' : '25%'} y={GROUND}>
       <path class="inside" d="M-70 0V-168A70 80 0 0 1 70 -168V0z" />
       <path class="arch" d="M-74 0V-168A74 84 0 0 1 74 -168V0" />
-    </Thing>
+    </SharedElement>
     {#if met}
       {#each here.config.authors as name, i (name)}
-        <Thing name="phone {i}" x={i === 0 ? '6%' : '94%'} y={TOP + 60}><Machine width={38} head look={[i === 0 ? 1 : -1, 0]} /></Thing>
-        <Thing name="name {i}" x={i === 0 ? '6%' : '94%'} y={TOP + 104}><text class="label name">{name}</text></Thing>
+        <SharedElement name="phone {i}" x={i === 0 ? '6%' : '94%'} y={TOP + 60}><Machine width={38} isHeadOnly gaze={[i === 0 ? 1 : -1, 0]} /></SharedElement>
+        <SharedElement name="name {i}" x={i === 0 ? '6%' : '94%'} y={TOP + 104}><text class="label name">{name}</text></SharedElement>
       {/each}
       <text class="strong" x="{SLIPS[0]}%" y="20">{titles[0]}</text>
       <text class="small" x="{SLIPS[0]}%" y="40">as in Automerge</text>
@@ -73,16 +73,16 @@ const rows = $derived(
     {:else}
       <line class="rail" x1="0" x2="100%" y1={GROUND} y2={GROUND} />
       <line class="wire" x1="25%" x2="75%" y1="94" y2="94" />
-      {#if !connected}<Thing name="cross" x="50%" y={94}><path class="cross" d="M-9 -9L9 9M9 -9L-9 9" /></Thing>{/if}
+      {#if !connected}<SharedElement name="cross" x="50%" y={94}><path class="cross" d="M-9 -9L9 9M9 -9L-9 9" /></SharedElement>{/if}
       {#each here.config.authors as name, i (name)}
         {@const x = 25 + i * 50}
-        <Thing name="phone {i}" x="{x}%" y={GROUND - 107}><Machine width={PHONE} look={[i === 0 ? 0.8 : -0.8, 0]} /></Thing>
+        <SharedElement name="phone {i}" x="{x}%" y={GROUND - 107}><Machine width={PHONE} gaze={[i === 0 ? 0.8 : -0.8, 0]} /></SharedElement>
         <svg x="{x}%" overflow="visible">
           <svg x={-PHONE / 2 + 6} width={PHONE - 12} height={HEIGHT} overflow="visible">
             <Slip name="line" lines={linesOf(here, 0, i)} x={0} width={100} y={GROUND - heightOf(3) - 8} height={heightOf(3)} />
           </svg>
         </svg>
-        <Thing name="name {i}" x="{x}%" y={GROUND + 19}><text class="label name">{i === 0 && !connected ? `${name}, in a tunnel` : name}</text></Thing>
+        <SharedElement name="name {i}" x="{x}%" y={GROUND + 19}><text class="label name">{i === 0 && !connected ? `${name}, in a tunnel` : name}</text></SharedElement>
       {/each}
     {/if}
   {/snippet}

@@ -1,13 +1,13 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { documentOf, momentOf, type TraceState } from '../engine/trace/engine.ts';
 import { changeInLong } from './long-typing.ts';
 
 /** A long text to type in. The field keeps its own text: to set it anew is what takes time. */
 interface Props {
   state: TraceState;
-  play: StagePlay;
+  play: StageController;
   /** Whether this is the last frame of its branch, at which typing goes on. */
   live: boolean;
 }

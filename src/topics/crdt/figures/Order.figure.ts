@@ -6,7 +6,7 @@ import OrderStage from './OrderStage.svelte';
 
 export default {
   title: 'What the ids decide',
-  panel: 250,
+  panelHeight: 250,
   stage: OrderStage,
   scenarios: [...sessionScenarios, ...tieScenarios, ...writingScenarios],
 } satisfies FigureSpec;

@@ -7,7 +7,7 @@ import TextLines, { heightOf } from './TextLines.svelte';
 
 /** One line for each algorithm’s text, and arcs between letters that belong together and were torn apart. */
 const props: StageProps = $props();
-const { play } = $derived(props);
+const { controller } = $derived(props);
 const run = $derived(props.frames as readonly SessionFrame[]);
 const here = $derived(run[props.frame.index]!.state);
 const algorithms = $derived(here.networks.map(({ algorithm }) => algorithm));
@@ -15,7 +15,7 @@ const orders = $derived(orderRows(here));
 const authors = $derived(orders.find(({ current }) => current)!.authors);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={heightOf(algorithms.length)} names>
+<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={heightOf(algorithms.length)} hasLaneNames>
   {#snippet picture()}
     <TextLines {run} index={props.frame.index} />
   {/snippet}
@@ -31,8 +31,8 @@ const authors = $derived(orders.find(({ current }) => current)!.authors);
           {#each orders as { order, authors: names, current, texts } (order.join())}
             <tr class:current>
               <th scope="row">
-                {#if play && !current}
-                  <button type="button" data-name="order-{order.join('')}" aria-label="Give the ids in the order {names.map(({ name }) => name).join(', ')}" onclick={() => play.act({ type: 'order', order })}>{names.map(({ name }) => name).join(' < ')}</button>
+                {#if controller && !current}
+                  <button type="button" data-name="order-{order.join('')}" aria-label="Give the ids in the order {names.map(({ name }) => name).join(', ')}" onclick={() => controller.act({ type: 'order', order })}>{names.map(({ name }) => name).join(' < ')}</button>
                 {:else}{names.map(({ name }) => name).join(' < ')}{/if}
               </th>
               {#each texts as letters, i (i)}<td>{letters.map(({ value }) => value).join('')}</td>{/each}

@@ -10,7 +10,7 @@ export const heightOf = (texts: number): number => y(texts - 1) + 26;
 
 <script lang="ts">
 import Letter from '../../../drawing/Letter.svelte';
-import Thing from '../../../drawing/Thing.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import type { SessionFrame } from '../told.ts';
 import { runsOf, stripView } from './strips-view.ts';
 
@@ -49,7 +49,7 @@ const tornIn = ({ pairs }: (typeof views)[number]) => pairs.filter(({ unavoidabl
       <path class="arc" class:unavoidable d={arc(view.middles[from]!, view.middles[to]!)}><title>{words}</title></path>
     {/each}
     {#each view.runs as { key, text, author, deleted, x } (key)}
-      <Thing name="{row} {key}" {x} y={0}><Letter {text} author={author.place} height={HEIGHT} state={deleted ? 'deleted' : 'plain'} /></Thing>
+      <SharedElement name="{row} {key}" {x} y={0}><Letter {text} author={author.place} height={HEIGHT} state={deleted ? 'deleted' : 'plain'} /></SharedElement>
     {/each}
   </svg>
 {/each}

@@ -4,7 +4,7 @@ import TimeMachineStage from './TimeMachineStage.svelte';
 
 export default {
   title: 'Three ways to merge',
-  panel: 110,
+  panelHeight: 110,
   stage: TimeMachineStage,
   scenarios: historyScenarios,
 } satisfies FigureSpec;

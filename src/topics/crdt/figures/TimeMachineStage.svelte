@@ -1,6 +1,6 @@
 <script lang="ts">
 import Stage from '../../../drawing/Stage.svelte';
-import { remade } from '../../../lab/engine.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import type { MergingConfig } from '../engine/history/types.ts';
 import type { MergingFrame } from '../history-scenarios.ts';
@@ -14,15 +14,15 @@ import { paneWords } from './history/pane-words.ts';
 import Rewriting from './history/Rewriting.svelte';
 
 /** One history of edits, merged in three ways at once. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const view = $derived(mergingView(frame as MergingFrame));
 const says = $derived(paneWords(frame as MergingFrame));
 /** Which of the three a phone has room for. */
 let chosen = $derived(scenario.id === 'long-fork' ? 0 : 2);
 
 async function merge(config: MergingConfig) {
-  await play!.open(remade(scenario, config));
-  play!.run('play');
+  await controller!.open(withCustomConfig(scenario, config));
+  controller!.playToEnd('play');
 }
 
 /** CSS pixels. */
@@ -64,7 +64,7 @@ const panes = $derived([
   {#each says[which]! as line, i (i)}<text class="says detail" y={TOP + ROOM + 16 + i * 18}>{line}</text>{/each}
 {/snippet}
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} over={play && tabs}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && tabs}>
   {#snippet picture()}
     <g class="wide">
       <svg width="22%" height={HEIGHT} overflow="visible">
@@ -85,7 +85,7 @@ const panes = $derived([
     </g>
     <g class="narrow">
       <EditGraph name="line" graph={view.graph} height={LINE} line />
-      {#if !play}<text class="title" y="98">{panes[chosen]!.title}</text>{/if}
+      {#if !controller}<text class="title" y="98">{panes[chosen]!.title}</text>{/if}
       <rect class="card" y="112" width="100%" height={HEIGHT - 112} rx="4" />
       <svg x="4%" y="60" width="92%" height={HEIGHT - 60} overflow="visible">
         {@render pane(chosen, 'one', 'line')}
@@ -93,7 +93,7 @@ const panes = $derived([
     </g>
   {/snippet}
   {#snippet panel()}
-    {#if play}<OwnEdits state={(frames[0] as MergingFrame).state} onmerge={merge} />{/if}
+    {#if controller}<OwnEdits state={(frames[0] as MergingFrame).state} onmerge={merge} />{/if}
   {/snippet}
 </Stage>
 

@@ -5,7 +5,7 @@ import TraceStage from './TraceStage.svelte';
 
 export default {
   title: 'A long text, keystroke by keystroke',
-  panel: 90,
+  panelHeight: 90,
   stage: TraceStage,
   controls: TraceControls,
   scenarios: [sampleTrace, formerTrace],

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { AnyScenario } from '../../../lab/engine.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { Cancelled } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { ReplayProgress } from '../engine/replay/replay.ts';
 import { connectReplay } from '../engine/replay/replay-client.ts';
@@ -25,7 +25,7 @@ function show({ recording, milliseconds }: Recorded) {
   const ends = recording.matches
     ? 'the very text that was recorded'
     : 'another text than was recorded';
-  said = `${grouped(recording.edits)} edits in ${(milliseconds / 1000).toFixed(2)} s, ${grouped(speed)} a second, with pictures taken on the way. They end in ${ends}.`;
+  said = `${formatInteger(recording.edits)} edits in ${(milliseconds / 1000).toFixed(2)} s, ${formatInteger(speed)} a second, with pictures taken on the way. They end in ${ends}.`;
   open(recordedScenario(recording));
 }
 
@@ -54,7 +54,7 @@ function onpick(event: Event & { currentTarget: HTMLInputElement }) {
   {#if job.busy}
     <div class="row">
       <progress max={progress.of} value={progress.done} aria-label="Replaying"></progress>
-      <span>{grouped(progress.done)} of {grouped(progress.of)} edits …</span>
+      <span>{formatInteger(progress.done)} of {formatInteger(progress.of)} edits …</span>
       <button type="button" onclick={() => job.cancel()}>Cancel</button>
     </div>
   {/if}

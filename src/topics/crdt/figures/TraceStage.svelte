@@ -1,14 +1,14 @@
 <script lang="ts">
 import Facts from '../../../drawing/Facts.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { documentOf, momentOf, type TraceState } from '../engine/trace/engine.ts';
 import LongText from './LongText.svelte';
 import { curveOf, metadataBy } from './trace-view.ts';
 
 /** A long text as it was typed, what it takes to keep it, and a place to type on. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const here = $derived(frame.state as TraceState);
 const { recording } = $derived(here);
 const { moments } = $derived(recording);
@@ -29,15 +29,15 @@ const kept = $derived(curveOf(moments, (m) => m.total, here.at, box));
 const length = $derived(here.typed.length > 0 ? documentOf(here).length : moment.length);
 const total = $derived(here.typed.length > 0 ? documentOf(here).total : moment.total);
 const facts = $derived([
-  { name: 'edits', value: `${grouped(moment.edits)} of ${grouped(recording.edits)}` },
-  { name: 'letters', value: grouped(length) },
-  { name: 'tombstones', value: grouped(total - length) },
+  { name: 'edits', value: `${formatInteger(moment.edits)} of ${formatInteger(recording.edits)}` },
+  { name: 'letters', value: formatInteger(length) },
+  { name: 'tombstones', value: formatInteger(total - length) },
   { name: 'bytes for a letter, besides it', value: metadataBy(moments, here.at).toFixed(2) },
 ]);
 const id = $props.id();
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={PAGE + CHART + 26} over={page}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={PAGE + CHART + 26} overlay={page}>
   {#snippet picture()}
     <symbol {id} viewBox="0 0 100 {CHART}" preserveAspectRatio="none">
       <path class="curve kept" d={kept.d} />
@@ -55,8 +55,8 @@ const id = $props.id();
 
 {#snippet page()}
   <div class="page" style:height="{PAGE - 6}px">
-    {#if over && play}
-      <LongText state={here} {play} live={frame === frames.at(-1)} />
+    {#if over && controller}
+      <LongText state={here} play={controller} live={frame === frames.at(-1)} />
     {:else}
       <p>{around.slice(Math.max(0, caret - BEFORE), caret).join('')}<i></i>{around.slice(caret).join('')}</p>
     {/if}

@@ -6,7 +6,7 @@ import TreesStage from './TreesStage.svelte';
 
 export default {
   title: 'The same keystrokes, two trees',
-  panel: 440,
+  panelHeight: 440,
   stage: TreesStage,
   scenarios: [...sessionScenarios, ...mergeScenarios, ...writingScenarios],
 } satisfies FigureSpec;

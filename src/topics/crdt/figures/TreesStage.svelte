@@ -14,7 +14,7 @@ import Desk from './writing/Desk.svelte';
 
 /** The same keystrokes in two algorithms, tree beside tree: read down, each is its text. */
 const props: StageProps = $props();
-const { play } = $derived(props);
+const { controller } = $derived(props);
 const run = $derived(props.frames as readonly SessionFrame[]);
 const here = $derived(run[props.frame.index]!.state);
 const algorithms = $derived(here.networks.map(({ algorithm }) => algorithm));
@@ -47,7 +47,7 @@ const trees = $derived(
 const merge = $derived(here.config.detail === 'steps' ? stepLines(here) : []);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEAD + ROOM + 18} over={play && presses}>
+<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEAD + ROOM + 18} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, place } (algorithm)}
       <text class="title" x="{place.left}%" y="16">{view.words.title}</text>
@@ -70,8 +70,8 @@ const merge = $derived(here.config.detail === 'steps' ? stepLines(here) : []);
         {/each}
       </ol>
     {/if}
-    {#if play && here.config.authors.length === 2}
-      <div class="desk"><Desk state={here} algorithm={0} {play} /></div>
+    {#if controller && here.config.authors.length === 2}
+      <div class="desk"><Desk state={here} algorithm={0} play={controller} /></div>
     {/if}
     <p>Read down for the text. This is {here.config.authors[here.copy]}’s copy.</p>
     <table>
@@ -81,7 +81,7 @@ const merge = $derived(here.config.detail === 'steps' ? stepLines(here) : []);
             <th scope="row">{title}</th>
             <td>{textOf(copyOf(here, i, here.copy).doc)}</td>
             <td class="show">
-              {#if play && !sides.includes(i)}
+              {#if controller && !sides.includes(i)}
                 <button type="button" data-name="show-{i}" aria-label="Show its tree: {title}" onclick={() => (right = i)}>Show its tree</button>
               {/if}
             </td>

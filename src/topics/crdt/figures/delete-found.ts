@@ -1,5 +1,5 @@
 import type { ExploreResult } from '../../../lab/explore.ts';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { type Guarantee, SMALL } from '../engine/deleting/search.ts';
 import type { DeletingAction } from '../engine/deleting/types.ts';
 import { GUARANTEE_WORDS } from './delete-view.ts';
@@ -14,7 +14,7 @@ export interface Found {
 
 export function foundOf(guarantee: Guarantee, result: ExploreResult<DeletingAction>): Found {
   const name = GUARANTEE_WORDS[guarantee];
-  const states = `${grouped(result.distinct)} states`;
+  const states = `${formatInteger(result.distinct)} states`;
   if (result.violation) {
     const { actions, message } = result.violation;
     return {

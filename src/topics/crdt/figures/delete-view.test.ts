@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mainRun, unfold } from '../../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
 import { type DeletingFrame, deleteScenarios } from '../delete-scenarios.ts';
 import { searchDeletes, smallLab } from '../engine/deleting/search.ts';
 import { foundOf } from './delete-found.ts';
@@ -7,7 +7,7 @@ import { deleteView, offers } from './delete-view.ts';
 
 function framesOf(id: string): readonly DeletingFrame[] {
   const scenario = deleteScenarios.find((s) => s.id === id)!;
-  return unfold(scenario, mainRun(scenario)) as readonly DeletingFrame[];
+  return computeFrames(scenario, createMainRun(scenario)) as readonly DeletingFrame[];
 }
 const viewsOf = (id: string) => framesOf(id).map((frame) => deleteView(frame));
 const lettersOf = ({ tree }: ReturnType<typeof deleteView>['copies'][number]) =>

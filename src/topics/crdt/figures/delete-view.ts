@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { DeletingFrame } from '../delete-scenarios.ts';
 import { type Doc, type Element, type Id, keyOf, sameId, textOf } from '../engine/algorithm.ts';
 import { apart, isReady, letterOf, lostAt, missingAt } from '../engine/deleting/copies.ts';
@@ -240,7 +240,7 @@ function verdictOf(state: DeletingState): string {
     return open === 1 ? 'One operation is on its way.' : `${open} operations are on their way.`;
   }
   const texts = state.replicas.map(({ doc }) => `“${textOf(doc)}”`);
-  if (apart(state)) return `All has arrived, and they read ${listed(texts)}.`;
+  if (apart(state)) return `All has arrived, and they read ${formatList(texts)}.`;
   return `All has arrived, and ${texts.length === 2 ? 'both' : 'all'} read ${texts[0]}.`;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../lab/testing/thorough.ts';
 import { playStage } from './adversary.ts';
 import { type Analysis, analyse, bivalentRoots } from './analysis.ts';
 import { graphOf } from './graph.ts';
@@ -33,10 +33,10 @@ describe('the adversary', () => {
       expect(live.locals.every(({ output }) => output === null)).toBe(true);
       expect(live.buffer.length).toBeLessThan(20);
       stages += 1;
-      if (stages === runsOf(10_000)) break;
+      if (stages === scaleRuns(10_000)) break;
     }
-    expect(stages).toBe(runsOf(10_000));
-    expect(placeOf(graph, before).rounds).toBeGreaterThan(runsOf(800));
+    expect(stages).toBe(scaleRuns(10_000));
+    expect(placeOf(graph, before).rounds).toBeGreaterThan(scaleRuns(800));
   });
 
   test('succeeds from every bivalent start, whoever is first', () => {

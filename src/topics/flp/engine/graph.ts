@@ -1,4 +1,4 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { Ints } from './ints.ts';
 import { Machine } from './machine.ts';
 import type { Bit, Protocol } from './protocol.ts';
@@ -147,7 +147,9 @@ export function* exploreFrom(
     const known = ids.get(key);
     if (known !== undefined) return known;
     if (keys.length >= most)
-      throw new TooMany(`${machine.protocol.id} has more than ${grouped(most)} configurations.`);
+      throw new TooMany(
+        `${machine.protocol.id} has more than ${formatInteger(most)} configurations.`,
+      );
     ids.set(key, keys.length);
     nodes.push(configuration);
     return keys.push(key) - 1;

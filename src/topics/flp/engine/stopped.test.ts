@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { analyse } from './analysis.ts';
 import { graphOf } from './graph.ts';
 import { twoPhaseCommit } from './protocols/two-phase-commit.ts';
@@ -12,7 +12,7 @@ test.each([twoPhaseCommit(3, true), waitFor(3, 2)])(
   (protocol) => {
     const { graph, back, decided } = analyse(graphOf(protocol));
     for (const p of [0, 1, 2]) {
-      expect(valuesWithout(graph, p)).toEqual(finish(valenciesIn(graph, back, decided, p)));
+      expect(valuesWithout(graph, p)).toEqual(runToEnd(valenciesIn(graph, back, decided, p)));
     }
   },
 );

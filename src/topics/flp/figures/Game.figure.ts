@@ -4,8 +4,8 @@ import GameStage from './GameStage.svelte';
 
 export default {
   title: 'Keep them undecided',
-  panel: 190,
+  panelHeight: 190,
   stage: GameStage,
-  formal: () => import('./SchedulerFormal.svelte'),
+  loadFormalView: () => import('./SchedulerFormal.svelte'),
   scenarios,
 } satisfies FigureSpec;

@@ -1,9 +1,9 @@
 <script lang="ts">
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import Glyph from './Glyph.svelte';
 import { gameView } from './game-view.ts';
@@ -15,7 +15,7 @@ import { type FlpFrame, schedulerView } from './scheduler-view.ts';
 import { settledIn } from './settled-view.ts';
 
 /** Machines, and messages on their way. The reader is the network, and may be slow. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const shown = $derived(frame as FlpFrame);
 const run = $derived(frames as readonly FlpFrame[]);
 /** What can still be decided is worked out for the model as it is. */
@@ -51,19 +51,19 @@ const tile = $derived(Math.min(25, 74 / Math.max(...network.machines.map((m) => 
 function stopBefore() {
   if (!settled) return;
   const { at, took } = settled;
-  play?.show(at);
-  play?.act({ type: 'stop', p: took.p });
+  controller?.goToFrame(at);
+  controller?.act({ type: 'stop', p: took.p });
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={236} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={236} overlay={controller && presses}>
   {#snippet picture()}
     {#each network.machines as { p, name, x, stopped, memory, decided } (p)}
-      <svg x={percent(x)} y={MIDDLE} overflow="visible">
+      <svg x={toPercent(x)} y={MIDDLE} overflow="visible">
         <g class="machine">
-          <Machine width={88} silent={stopped} look={look(p)}>
+          <Machine width={88} isSilent={stopped} gaze={look(p)}>
             {#if decided}
-              <g data-thing="decision {p}" data-beat="2">
+              <g data-shared-id="decision {p}" data-motion-phase="2">
                 <rect class="decided" x="-36" y="-14" width="72" height="28" rx="14" />
                 <text class="word" y="5.500" text-anchor="middle">{decided}</text>
               </g>
@@ -77,27 +77,27 @@ function stopBefore() {
             {/if}
           </Machine>
         </g>
-        <text class="lane" data-thing="machine {p}" y="106" text-anchor="middle">{name}</text>
+        <text class="lane" data-shared-id="machine {p}" y="106" text-anchor="middle">{name}</text>
         <text class="small" y="124" text-anchor="middle">{view.rows[p]!.status}</text>
       </svg>
     {/each}
     {#each visible as { id, x, row, text, way, copies, from } (id)}
-      <Thing name={id} from="machine {from}" x={percent(x)} y={MIDDLE + row * ROW}>
-        <Packet {text} width={widthOf(text)} height={26} to={way} />
+      <SharedElement name={id} from="machine {from}" x={toPercent(x)} y={MIDDLE + row * ROW}>
+        <Packet {text} width={widthOf(text)} height={26} direction={way} />
         {#if copies > 1}<text class="small" x="30" y="4">×{copies}</text>{/if}
-      </Thing>
+      </SharedElement>
     {/each}
   {/snippet}
   {#snippet panel()}
     <div class="top">
       <p class={game.tone} role="status"><strong>{game.title}.</strong> {game.lines.join(' ')}</p>
-      {#if play && analysis && game.tone === 'open'}
+      {#if controller && analysis && game.tone === 'open'}
         <button type="button" data-name="hint" aria-pressed={hinted} onclick={() => (hints = hinted ? hints.filter((at) => at !== frame.index) : [...hints, frame.index])}>
           {hinted ? 'Hide the hint' : 'Hint: what is still possible'}
         </button>
       {/if}
-      {#if play && game.stage}
-        <button type="button" data-name="stage" onclick={() => game.stage?.forEach(play.act)}>Let the adversary play on</button>
+      {#if controller && game.stage}
+        <button type="button" data-name="stage" onclick={() => game.stage?.forEach(controller.act)}>Let the adversary play on</button>
       {/if}
     </div>
     {#if hinted && game.label}<p class="hint"><svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph label={game.label} x={0} y={0} /></svg> Here {LABEL_WORDS[game.label]}. {hints.length === 1 ? 'One hint' : `${hints.length} hints`} so far.</p>{/if}
@@ -114,23 +114,23 @@ function stopBefore() {
             {/if}
           {/each}
         </ul>
-        {#if play}
+        {#if controller}
           <p class="choices">
             <button type="button" data-name="stop-before" class="main" onclick={stopBefore}>Stop p{settled.took.p} before it</button>
-            <button type="button" data-name="before" onclick={() => play.show(settled.at)}>Back to before it</button>
+            <button type="button" data-name="before" onclick={() => controller.goToFrame(settled.at)}>Back to before it</button>
           </p>
         {/if}
       </section>
     {/if}
     {#if rounds}<p class="soft">0? reports a value, and 0! proposes it.</p>{/if}
     {#if game.loop.length > 0}<p class="loop">{game.loop.join(' · ')}</p>{/if}
-    {#if play && game.tone !== 'lost'}
+    {#if controller && game.tone !== 'lost'}
       <h3>What may come next</h3>
       <ul class="steps">
         {#each view.rows as row (row.p)}
           {#each row.chips.filter(({ idle }) => !idle) as chip, i (`${chip.message} ${chip.action.coins}`)}
             <li>
-              <button type="button" data-name="step-{row.p}-{i}" onclick={() => play.act(chip.action)}>
+              <button type="button" data-name="step-{row.p}-{i}" onclick={() => controller.act(chip.action)}>
                 <b>{row.name}</b> {chip.what}
                 {#if hinted && !chip.barred}<svg viewBox="-13 -13 26 26" width="24" height="24" aria-hidden="true"><Glyph label={chip.label} x={0} y={0} /></svg>{/if}
               </button>
@@ -138,7 +138,7 @@ function stopBefore() {
           {/each}
         {/each}
         {#each view.rows.filter(({ mayStop }) => mayStop) as { p, name } (p)}
-          <li><button type="button" data-name="stop-{p}" class="stop" onclick={() => play.act({ type: 'stop', p })}>Stop {name}</button></li>
+          <li><button type="button" data-name="stop-{p}" class="stop" onclick={() => controller.act({ type: 'stop', p })}>Stop {name}</button></li>
         {/each}
       </ul>
     {/if}
@@ -153,8 +153,8 @@ function stopBefore() {
         type="button"
         data-name={id.replace(' ', '-')}
         aria-label="{text}, from p{from} to p{to}. Let it through."
-        style="left: calc({percent(x)} - 31px); top: {MIDDLE + row * ROW - 15}px; width: 62px; height: 30px"
-        onclick={() => play?.act({ type: 'step', p: to, message })}
+        style="left: calc({toPercent(x)} - 31px); top: {MIDDLE + row * ROW - 15}px; width: 62px; height: 30px"
+        onclick={() => controller?.act({ type: 'step', p: to, message })}
       ></button>
     {/each}
   </div>

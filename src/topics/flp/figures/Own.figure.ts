@@ -4,7 +4,7 @@ import OwnStage from './OwnStage.svelte';
 
 export default {
   title: 'Your protocol',
-  panel: 172,
+  panelHeight: 172,
   stage: OwnStage,
   scenarios: ownScenarios,
 } satisfies FigureSpec;

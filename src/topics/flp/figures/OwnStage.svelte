@@ -2,9 +2,9 @@
 import CodeEditor from '../../../drawing/CodeEditor.svelte';
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import type { ClassifyProgress } from '../engine/classify.ts';
@@ -15,7 +15,7 @@ import { ownScenario, ownScenarios } from '../own-scenarios.ts';
 import { packetsOf, verdictWords } from './own-view.ts';
 
 /** A text that a reader may change, and three machines that run it. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const shown = $derived(frame.state as OwnState);
 /** What the reader is writing, for the text that it began with. */
 let draft = $state.raw<{ readonly of: string; readonly text: string } | null>(null);
@@ -40,8 +40,8 @@ const look = (p: number) =>
 const MIDDLE = 64;
 
 async function show(next: typeof scenario) {
-  await play?.open(next);
-  play?.run('through');
+  await controller?.open(next);
+  controller?.playToEnd('through');
 }
 
 function beat() {
@@ -49,8 +49,8 @@ function beat() {
   const template = ownScenarios.find(({ config }) => config.text === asked);
   if (template) show(template);
   else if (asked === shown.text && frames.length > 1) {
-    play?.show(0);
-    play?.run('through');
+    controller?.goToFrame(0);
+    controller?.playToEnd('through');
   } else {
     job.start(
       (_, report, signal) => judgeText(asked, report, signal),
@@ -65,12 +65,12 @@ function beat() {
 
 <div class="own">
   <div class="left">
-    <CodeEditor label="One machine’s step, as JavaScript" words={JAVASCRIPT} {text} acting={text === shown.text ? shown.lines : []} wrong={wrong?.line ?? null} editable={play !== undefined} oninput={(text) => (draft = { of: shown.text, text: text.slice(0, LIMITS.text) })} />
-    {#if play}
+    <CodeEditor label="One machine’s step, as JavaScript" tokenPattern={JAVASCRIPT} {text} activeLines={text === shown.text ? shown.lines : []} errorLine={wrong?.line ?? null} editable={controller !== undefined} oninput={(text) => (draft = { of: shown.text, text: text.slice(0, LIMITS.text) })} />
+    {#if controller}
       <div class="row">
         <button type="button" class="beat" data-name="beat" disabled={job.busy} onclick={beat}>Beat it</button>
         {#if job.busy}
-          <span role="status">{grouped(job.progress?.configurations ?? 0)} positions so far</span>
+          <span role="status">{formatInteger(job.progress?.configurations ?? 0)} positions so far</span>
         {:else if wrong}
           <span class="fault" role="alert">{wrong.words}</span>
         {:else if job.error}
@@ -89,24 +89,24 @@ function beat() {
       {#snippet picture()}
         {#each shown.machines as { input, output, stopped }, p (p)}
           <svg x="{placeOf(p)}%" y={MIDDLE} overflow="visible">
-            <Machine width={66} silent={stopped} look={look(p)}>
+            <Machine width={66} isSilent={stopped} gaze={look(p)}>
               {#if output === null}
                 <rect class="empty" x="-22" y="-12" width="44" height="24" rx="4" />
               {:else}
-                <g data-thing="decision {p}" data-beat="2">
+                <g data-shared-id="decision {p}" data-motion-phase="2">
                   <rect class={output === 0 ? 'zero' : 'one'} x="-22" y="-12" width="44" height="24" rx={output === 0 ? 12 : 3} />
                   <text class={output === 0 ? 'zero' : 'one'} y="6" text-anchor="middle">{output}</text>
                 </g>
               {/if}
             </Machine>
-            <text class="lane" data-thing="machine {p}" y="80" text-anchor="middle">p{p}</text>
+            <text class="lane" data-shared-id="machine {p}" y="80" text-anchor="middle">p{p}</text>
             <text class="small" y="98" text-anchor="middle">{stopped ? 'silent' : input === null ? '' : `has ${input}`}</text>
           </svg>
         {/each}
         {#each packetsOf(shown) as { id, from, text, way, gap, row } (id)}
-          <Thing name="packet {id}" from="machine {from}" x="{placeOf(gap + 0.5)}%" y={16 + row * 30}>
-            <Packet {text} width={46} height={26} to={way} />
-          </Thing>
+          <SharedElement name="packet {id}" from="machine {from}" x="{placeOf(gap + 0.5)}%" y={16 + row * 30}>
+            <Packet {text} width={46} height={26} direction={way} />
+          </SharedElement>
         {/each}
       {/snippet}
     </Stage>

@@ -4,7 +4,7 @@ import RaceStage from './RaceStage.svelte';
 
 export default {
   title: 'Paxos on four networks',
-  panel: 0,
+  panelHeight: 0,
   stage: RaceStage,
   scenarios: [race],
 } satisfies FigureSpec;

@@ -2,10 +2,10 @@
 import { scaleLog } from 'd3-scale';
 import Axis from '../../../drawing/Axis.svelte';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import { interpolatePercent } from '../../../drawing/scale.ts';
-import Thing from '../../../drawing/Thing.svelte';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { measuredIn, NETWORKS, type Network, type RaceState } from '../engine/race/engine.ts';
 
@@ -29,22 +29,22 @@ const lanes = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(shown, frame.events)} height={BOTTOM + 20} names>
+<Stage label={scenario.engine.caption(shown, frame.events)} height={BOTTOM + 20} hasLaneNames>
   {#snippet picture()}
     <text class="small" x="-12" y={BOTTOM + 14} text-anchor="end">steps</text>
-    <Axis scale={x} y={BOTTOM - 6} ticks={4} format={grouped} grid={BOTTOM - 6} />
+    <Axis scale={x} y={BOTTOM - 6} ticks={4} format={formatInteger} gridHeight={BOTTOM - 6} />
     {#each lanes as { network, y, steps, value, wait } (network)}
       <text class="lane" x="-12" y={y + 20} text-anchor="end">{NAMES[network][0]}</text>
       <text class="kind soft" x="-12" y={y + 37} text-anchor="end">{NAMES[network][1]}</text>
       <line class="wire" x1={x(1)} x2={x(steps)} y1={y + 22} y2={y + 22} />
-      <Thing name="runner {network}" x={x(steps)} y={y + 22}>
+      <SharedElement name="runner {network}" x={x(steps)} y={y + 22}>
         {#if value === null}
-          <Machine width={32} head look={[0.9, 0]} />
+          <Machine width={32} isHeadOnly gaze={[0.9, 0]} />
         {:else}
           <rect class={value === 0 ? 'zero' : 'one'} x="-16" y="-15" width="32" height="30" rx={value === 0 ? 15 : 4} />
           <text class={value === 0 ? 'zero' : 'one'} y="6" text-anchor="middle">{value}</text>
         {/if}
-      </Thing>
+      </SharedElement>
       {#if steps > 0}
         <text class="small told" x={x(1)} y={y + 55}>{value === null ? 'no decision' : `${steps} steps`}, longest wait {wait}</text>
       {/if}

@@ -5,8 +5,8 @@ import SchedulerStage from './SchedulerStage.svelte';
 
 export default {
   title: 'The scheduler and the valence graph',
-  panel: 430,
+  panelHeight: 430,
   stage: SchedulerStage,
-  formal: () => import('./SchedulerFormal.svelte'),
+  loadFormalView: () => import('./SchedulerFormal.svelte'),
   scenarios: [...scenarios, ...proofScenarios],
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import { knownOf } from './known.svelte.ts';
 import type { FlpFrame } from './scheduler-view.ts';
 
 /** The same configuration formally, and its neighbours in the graph as lists. */
-const { frame, play }: StageProps = $props();
+const { frame, controller }: StageProps = $props();
 const shown = $derived(frame as FlpFrame);
 const page = $derived(formalView(shown, shown.state.config.hatch ? null : knownOf(shown.state)));
 </script>
@@ -36,7 +36,7 @@ const page = $derived(formalView(shown, shown.state.config.hatch ? null : knownO
       <ul>
         {#each page.next as event, i (i)}
           <li>
-            {#if play && !event.barred}<button type="button" onclick={() => play.act(event.action)}>{event.name}</button>{:else}<code>{event.name}</code>{/if}
+            {#if controller && !event.barred}<button type="button" onclick={() => controller.act(event.action)}>{event.name}</button>{:else}<code>{event.name}</code>{/if}
             <span>{event.becomes}</span>
           </li>
         {/each}

@@ -1,9 +1,9 @@
 <script lang="ts">
-import { arrowKeys } from '../../../drawing/arrow-keys.ts';
+import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
 import Machine from '../../../drawing/Machine.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import Glyph from './Glyph.svelte';
 import { HEIGHT, marksOf } from './graph-drawing.ts';
@@ -14,7 +14,7 @@ import { type FlpFrame, schedulerView } from './scheduler-view.ts';
 import { shortened, whyView } from './why-view.ts';
 
 /** Every configuration that can come of the run, and the processes whose steps lead through them. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const shown = $derived(frame as FlpFrame);
 const run = $derived(frames as readonly FlpFrame[]);
 const analysis = $derived(knownOf(shown.state));
@@ -26,7 +26,7 @@ $effect(() => {
 let hidden = $state(false);
 const marks = $derived(marksOf(shown, run, analysis, foundOf(shown.state)));
 const here = $derived(marks.nodes.find(({ current }) => current));
-const why = $derived(analysis && whyView(shown.state, analysis, play?.selected.node));
+const why = $derived(analysis && whyView(shown.state, analysis, controller?.selection.node));
 const first = (p: number) =>
   view.rows.slice(0, p).reduce((sum, { chips }) => sum + chips.length, 0);
 /** Processes look at the one that has moved. */
@@ -35,19 +35,19 @@ const look = (p: number) =>
   [mover < 0 || mover === p ? 0.5 : Math.sign(mover - p) * 0.9, 0] as const;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
     {#each marks.edges as { from, to, kind }, i (`${i} ${kind}`)}
-      <line class="edge {hidden && kind !== 'run' ? 'plain' : kind}" x1={percent(from.x)} y1={from.y} x2={percent(to.x)} y2={to.y} />
+      <line class="edge {hidden && kind !== 'run' ? 'plain' : kind}" x1={toPercent(from.x)} y1={from.y} x2={toPercent(to.x)} y2={to.y} />
     {/each}
     <g class="processes">
       {#each view.rows as { p, name, stopped, output } (p)}
         <g transform="translate({24 + p * 50} 42)">
-          <Machine width={40} silent={stopped} look={look(p)}>
+          <Machine width={40} isSilent={stopped} gaze={look(p)}>
             <text class="name" y="5" text-anchor="middle">{name}</text>
           </Machine>
           {#if output !== null}
-            <g data-thing="decision {p}" transform="translate(17 -32) scale(1.42)">
+            <g data-shared-id="decision {p}" transform="translate(17 -32) scale(1.42)">
               <Glyph label={output === 0 ? 'zero' : 'one'} x={0} y={0} r={7.5} />
             </g>
           {/if}
@@ -55,39 +55,39 @@ const look = (p: number) =>
       {/each}
     </g>
     {#each marks.nodes.filter(({ current }) => !current) as { id, x, y, label, on, node } (id)}
-        <svg x={percent(x)} {y} overflow="visible">
-          {#if node === play?.selected.node}<circle class="picked" r="13" />{/if}
+        <svg x={toPercent(x)} {y} overflow="visible">
+          {#if node === controller?.selection.node}<circle class="picked" r="13" />{/if}
           <Glyph label={hidden ? null : label} x={0} y={0} r={on === 'run' ? 8 : 6.5} />
         </svg>
     {/each}
     {#each marks.events as { name, x, y }, i (i)}
-      <text class="event small mono" data-thing="event {i}" data-beat="2" x={percent(x)} y={y - 12} text-anchor="middle">{name}</text>
+      <text class="event small mono" data-shared-id="event {i}" data-motion-phase="2" x={toPercent(x)} y={y - 12} text-anchor="middle">{name}</text>
     {/each}
     {#if here}
-      <Thing name="here" x={percent(here.x)} y={here.y}>
+      <SharedElement name="here" x={toPercent(here.x)} y={here.y}>
         <circle class="here" r="21" />
         <Glyph label={hidden ? null : here.label} x={0} y={0} r={13} />
         {#if here.critical && !hidden}<text class="critical" y="38" text-anchor="middle">critical</text>{/if}
-      </Thing>
+      </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     <div class="top">
       <p>{marks.title}. {view.label && !hidden ? `Here ${LABEL_WORDS[view.label]}. ` : ''}{view.promise}</p>
-      {#if play}
+      {#if controller}
         <button type="button" data-name="hide" aria-pressed={hidden} onclick={() => (hidden = !hidden)}>
           {hidden ? 'Show what can be decided' : 'Hide what can be decided'}
         </button>
       {/if}
     </div>
-    <div class="cards" data-arrows="" {@attach play && arrowKeys(1)}>
+    <div class="cards" data-arrows="" {@attach controller && attachArrowKeys(1)}>
       {#each view.rows as row (row.p)}
         <ProcessCard
           {row}
           {hidden}
           first={first(row.p)}
-          onstep={play && ((chip) => play.act(chip.action))}
-          onstop={play && (() => play.act({ type: 'stop', p: row.p }))}
+          onstep={controller && ((chip) => controller.act(chip.action))}
+          onstop={controller && (() => controller.act({ type: 'stop', p: row.p }))}
         />
       {/each}
     </div>
@@ -100,8 +100,8 @@ const look = (p: number) =>
           {:else if names.length === 0}has been decided
           {:else}
             <span class="way">{shortened(names, 60)}</span>
-            {#if play && actions.length > 0}
-              <button type="button" data-name="why-{value}" aria-label="Play it: the shortest way to {value}, {names.join(' ')}" onclick={() => actions.forEach(play.act)}>Play it</button>
+            {#if controller && actions.length > 0}
+              <button type="button" data-name="why-{value}" aria-label="Play it: the shortest way to {value}, {names.join(' ')}" onclick={() => actions.forEach(controller.act)}>Play it</button>
             {/if}
           {/if}
         </p>
@@ -118,8 +118,8 @@ const look = (p: number) =>
         tabindex="-1"
         data-name="node-{id}"
         aria-label="Configuration {node}: {hidden || !label ? 'not shown' : LABEL_WORDS[label]}"
-        style="left: calc({percent(x)} - 12px); top: {y - 12}px; width: 24px; height: 24px"
-        onclick={() => play?.select('node', node === play.selected.node ? null : node)}
+        style="left: calc({toPercent(x)} - 12px); top: {y - 12}px; width: 24px; height: 24px"
+        onclick={() => controller?.select('node', node === controller.selection.node ? null : node)}
       ></button>
     {/each}
   </div>

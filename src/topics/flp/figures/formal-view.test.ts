@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type AnyFrame, mainRun, unfold } from '../../../lab/timeline.ts';
+import { type AnyFrame, computeFrames, createMainRun } from '../../../lab/timeline.ts';
 import { analysisAt } from '../engine/run/outlook.ts';
 import { scenarios } from '../scenarios.ts';
 import { formalView } from './formal-view.ts';
@@ -7,7 +7,7 @@ import type { FlpFrame } from './scheduler-view.ts';
 
 const framesOf = (id: string): readonly AnyFrame[] => {
   const scenario = scenarios.find((s) => s.id === id)!;
-  return unfold(scenario, mainRun(scenario));
+  return computeFrames(scenario, createMainRun(scenario));
 };
 const frameOf = (id: string, index: number) => framesOf(id)[index] as FlpFrame;
 

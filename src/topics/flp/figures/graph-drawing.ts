@@ -1,4 +1,4 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { Analysis } from '../engine/analysis.ts';
 import { commitPlaces, type Place, type Spread } from './commit-places.ts';
 import { type GraphEdge, type GraphNode, type GraphView, graphView } from './graph-view.ts';
@@ -36,10 +36,10 @@ export function marksOf(
 ): Marks {
   const inputs = frame.state.inputs.join(' ');
   if (!analysis) {
-    const sofar = found > 0 ? `${grouped(found)} so far` : 'step meanwhile';
+    const sofar = found > 0 ? `${formatInteger(found)} so far` : 'step meanwhile';
     return { nodes: [], edges: [], events: [], title: `All that can come of ${inputs}: ${sofar}` };
   }
-  const count = grouped(analysis.graph.keys.length);
+  const count = formatInteger(analysis.graph.keys.length);
   const { name, processes } = frame.state.config.protocol;
   if (name.startsWith('two-phase-commit') && processes <= 3) {
     const places = commitPlaces(analysis.graph, SPREAD);

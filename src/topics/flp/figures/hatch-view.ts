@@ -1,4 +1,4 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { Hatch } from '../engine/run/hatches.ts';
 import type { Tally } from '../engine/run/tally.ts';
 import type { FlpState } from '../engine/run/types.ts';
@@ -46,7 +46,7 @@ export function hatchView(state: FlpState, before: Tally | null, after: Tally | 
 
 function counts(before: Tally | null, after: Tally | null): HatchView['rows'] {
   const show = (tally: Tally | null, of: (t: Tally) => number) =>
-    tally ? grouped(of(tally)) : '…';
+    tally ? formatInteger(of(tally)) : '…';
   const row = (what: string, of: (t: Tally) => number) => ({
     what,
     before: show(before, of),

@@ -1,4 +1,4 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { OwnState } from '../engine/own/engine.ts';
 import type { Verdict } from '../engine/own/record.ts';
 
@@ -53,17 +53,17 @@ export function verdictWords({ fate, configurations, cases, steps }: Verdict): {
   readonly title: string;
   readonly line: string;
 } {
-  const all = `${grouped(configurations)} positions that this protocol can reach`;
+  const all = `${formatInteger(configurations)} positions that this protocol can reach`;
   switch (fate.kind) {
     case 'conflict':
       return {
         title: 'Two decide differently',
-        line: `${steps === 1 ? 'One step is' : `${inWords(steps)} steps are`} enough. It happens in ${grouped(cases)} of the ${all}.`,
+        line: `${steps === 1 ? 'One step is' : `${inWords(steps)} steps are`} enough. It happens in ${formatInteger(cases)} of the ${all}.`,
       };
     case 'waits':
       return {
         title: `All wait for p${fate.p}`,
-        line: `In ${grouped(cases)} of the ${all}, the others cannot decide without it.`,
+        line: `In ${formatInteger(cases)} of the ${all}, the others cannot decide without it.`,
       };
     case 'loop':
       return {
@@ -83,7 +83,7 @@ export function verdictWords({ fate, configurations, cases, steps }: Verdict): {
     case 'stuck':
       return {
         title: 'All are stuck, though nobody stopped',
-        line: `In ${grouped(cases)} of the ${all}, no message can lead to a decision any more.`,
+        line: `In ${formatInteger(cases)} of the ${all}, no message can lead to a decision any more.`,
       };
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { alike, everyOrder, howMany, tallyOf } from './orders.ts';
 import { configOf } from './testing/recorded.ts';
 
@@ -41,7 +41,7 @@ deadlock         20 0/18/12 0/18/18 0/18/18 0/18/12 0/18/12 0/18/12 0/18/12 0/18
 function counted(id: string, place: string, retry = false): string {
   const [system, level] = place.split(' ');
   const { orders, wrong, waits, aborts } = tallyOf(
-    finish(everyOrder(configOf(id, system!, level!), retry)),
+    runToEnd(everyOrder(configOf(id, system!, level!), retry)),
   );
   const all = wrong.state + wrong.reads;
   return `${orders} ${all}${all > 0 && wrong.state === 0 ? 'r' : ''}/${waits}/${aborts}`;
@@ -76,13 +76,13 @@ test('half a lock is no lock', () => {
   const { start, txns, ...place } = configOf('doctors-rows', 'postgresql-15', 'read-committed');
   const [first, second] = txns;
   const half = [['read ann, bob for update', ...first!.slice(1)], second!];
-  expect(tallyOf(finish(everyOrder({ start, txns: half, ...place }))).wrong.state).toBe(15);
+  expect(tallyOf(runToEnd(everyOrder({ start, txns: half, ...place }))).wrong.state).toBe(15);
 });
 
 test('serializable protects only against others who use it', () => {
   const config = configOf('doctors', 'postgresql-15', 'serializable');
   const levels = ['serializable', 'read-committed'];
-  const { wrong, aborts } = tallyOf(finish(everyOrder({ ...config, levels })));
+  const { wrong, aborts } = tallyOf(runToEnd(everyOrder({ ...config, levels })));
   expect([wrong.state, aborts]).toEqual([18, 0]);
 });
 
@@ -103,7 +103,7 @@ test.each([
 
 test('orders in which everybody is told the same are one outcome', () => {
   const config = configOf('doctors', 'postgresql-15', 'repeatable-read');
-  const kinds = alike(finish(everyOrder(config)));
+  const kinds = alike(runToEnd(everyOrder(config)));
   expect(kinds.map(({ orders, example }) => [orders, example.order, example.verdict])).toEqual([
     [18, '112122', 'state'],
     [1, '111222', ['12']],
@@ -119,5 +119,5 @@ test.each([
   ['long-fork', 4],
 ])('the nearest wrong order of %s takes %i switches between consoles', (id, switches) => {
   const config = configOf(id, 'postgresql-15', 'read-committed');
-  expect(tallyOf(finish(everyOrder(config))).nearest?.switches).toBe(switches);
+  expect(tallyOf(runToEnd(everyOrder(config))).nearest?.switches).toBe(switches);
 });

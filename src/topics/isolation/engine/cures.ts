@@ -1,4 +1,4 @@
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import type { Case } from './cases.ts';
 import { Misread, parseTransaction } from './language/parse.ts';
 import { written } from './language/sql.ts';
@@ -159,7 +159,7 @@ export function curesOf(config: Config): readonly Cure[] {
 export function tried({ config, retry }: Cure): Tally | string {
   if (typeof config === 'string') return config;
   try {
-    return tallyOf(finish(everyOrder(config, retry)));
+    return tallyOf(runToEnd(everyOrder(config, retry)));
   } catch (error) {
     if (error instanceof Misread) return error.message;
     throw error;

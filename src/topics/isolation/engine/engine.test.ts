@@ -62,10 +62,10 @@ test('a press that cannot be is refused in words', () => {
   const config = { ...caseOf('dirty-write'), system: 'postgresql-15', level: 'read-committed' };
   const press = (state: State, txn: number) => engine.step(state, { txn }).state;
   const waiting = press(press(engine.init(config, 1), 0), 1);
-  expect(engine.explain(waiting, { txn: 1 })).toBe('Console 2 waits for console 1 to end.');
-  expect(engine.explain(waiting, { txn: 2 })).toBe('There are only 2 consoles.');
+  expect(engine.refusalReason(waiting, { txn: 1 })).toBe('Console 2 waits for console 1 to end.');
+  expect(engine.refusalReason(waiting, { txn: 2 })).toBe('There are only 2 consoles.');
   const over = press(press(waiting, 0), 0);
-  expect(engine.explain(over, { txn: 0 })).toBe('The transaction of console 1 has ended.');
+  expect(engine.refusalReason(over, { txn: 0 })).toBe('The transaction of console 1 has ended.');
   expect(() => press(waiting, 1)).toThrow('Console 2 waits for console 1 to end.');
 });
 

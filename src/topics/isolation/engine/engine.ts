@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type Immutable, whole } from '../../../lab/action.ts';
+import { type Immutable, nonNegativeInteger } from '../../../lab/action.ts';
 import { defineEngine } from '../../../lab/engine.ts';
 import { parseRule } from './language/rule.ts';
 import { barring, waitingOf } from './locks.ts';
@@ -9,7 +9,7 @@ import { captionOf, first, inside, linesOf, verdictWords, waitsFor } from './wor
 import { type IsolationEvent, isOver, numbersLeft, type State } from './world.ts';
 
 /** This console sends its next line. */
-const actions = v.strictObject({ txn: whole });
+const actions = v.strictObject({ txn: nonNegativeInteger });
 type Action = Immutable<v.InferOutput<typeof actions>>;
 
 /** Transactions that meet in a table: each action is one press of Enter in one of the consoles. */
@@ -17,7 +17,7 @@ export const isolationEngine = defineEngine<Config, State, Action, IsolationEven
   actions,
   init: begin,
   enabled: (state) => state.txns.flatMap((_, txn) => (isFree(state, txn) ? [{ txn }] : [])),
-  explain(state, { txn }) {
+  refusalReason(state, { txn }) {
     const { status, line } = state.txns[txn] ?? {};
     if (status === undefined) return `There are only ${state.txns.length} consoles.`;
     if (status === 'waiting') return waitsFor(state, txn, barring(state, waitingOf(state, txn)!));
@@ -40,17 +40,17 @@ export const isolationEngine = defineEngine<Config, State, Action, IsolationEven
       return parseRule(state.rule)(numbersLeft(state)) ? null : `“${state.rule}” does not hold.`;
     },
   },
-  ticks: [
+  markKinds: [
     { id: 'line', label: 'a line', tone: 'soft' },
     { id: 'committed', label: 'a commit', tone: 'fresh' },
     { id: 'waits', label: 'a wait', tone: 'active' },
     { id: 'aborted', label: 'an abort', tone: 'danger' },
   ],
-  tick(events) {
+  markKind(events) {
     if (events.length === 0) return null;
     const kinds = ['aborted', 'waits', 'committed'] as const;
     return kinds.find((each) => events.some(({ kind }) => kind === each)) ?? 'line';
   },
-  grains: [{ id: 'line', label: 'Line' }],
-  grain: () => 0,
+  stepSizes: [{ id: 'line', label: 'Line' }],
+  stepSize: () => 0,
 });

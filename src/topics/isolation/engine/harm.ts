@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { Expression } from './expressions.ts';
 import type { Tally } from './orders.ts';
 import { begin, type Config, play } from './play.ts';
@@ -47,7 +47,7 @@ function tooMany(config: Config, left: Left, turns: readonly Left[]): Harm | nul
     const limit = statements.flatMap((each) => limitFor(name, each))[0];
     const same = sameColumns(left.filter(({ table }) => table === name).map(({ value }) => value));
     const sought = soughtColumns(name, statements).filter((column) => same.includes(column));
-    const about = listed(sought.length > 0 ? sought : same.slice(0, 3));
+    const about = formatList(sought.length > 0 ? sought : same.slice(0, 3));
     const overlap = hasRange(name, statements) ? ' that overlap' : '';
     return {
       verdict: limit

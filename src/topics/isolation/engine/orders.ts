@@ -1,6 +1,6 @@
 import { group } from 'd3-array';
-import type { Work } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { begin, type Config, type Run, retried, turn, unplayed } from './play.ts';
 import { judgeOf, type Outcome } from './verdict.ts';
 
@@ -20,13 +20,13 @@ export function howMany(lines: readonly number[]): number {
 export const MOST_ORDERS = 924;
 
 export const tooManyOrders = (orders: number): string =>
-  `These lines can fall in ${grouped(orders)} orders, and ${MOST_ORDERS} are tried at most: six lines each.`;
+  `These lines can fall in ${formatInteger(orders)} orders, and ${MOST_ORDERS} are tried at most: six lines each.`;
 
 /** Plays every order, the first console first, and reports how many are done. */
-export function* everyOrder(config: Config, retry = false): Work<number, readonly Outcome[]> {
+export function* everyOrder(config: Config, retry = false): SlicedTask<number, readonly Outcome[]> {
   const judge = judgeOf(config);
   const outcomes: Outcome[] = [];
-  function* from(run: Run, left: readonly number[], order: string): Work<number, void> {
+  function* from(run: Run, left: readonly number[], order: string): SlicedTask<number, void> {
     if (left.every((lines) => lines === 0)) {
       outcomes.push(judge(retry ? retried(run) : run, order));
       yield outcomes.length;

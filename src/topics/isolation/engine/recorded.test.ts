@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Comparison } from '../../../lab/comparison.ts';
-import { written } from '../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../lab/testing/comparison.ts';
 import { SYSTEMS, type SystemInfo } from './systems/levels.ts';
 import {
   configOf,
@@ -54,7 +54,7 @@ describe.each(SYSTEMS)('$title', ({ id, levels }) => {
 
   test.skipIf(!there)('ends here as it did there, in every recorded order', async () => {
     const answers: Comparison['answers'][number][] = [];
-    let of = 0;
+    let total = 0;
     const differ: string[] = [];
     for (const [level, records] of all as readonly (readonly [string, Records])[]) {
       for (const [inCase, runs] of Object.entries(records.cases)) {
@@ -62,16 +62,18 @@ describe.each(SYSTEMS)('$title', ({ id, levels }) => {
         for (const run of runs) {
           const asked = `${titleOf(level)}, ${inCase}, ${run[0]}`;
           const both = [inWords(run), inWords(ours(run[0]))] as const;
-          of += 1;
+          total += 1;
           if (both[0] !== both[1]) differ.push(`${asked}: ${both.join(' and here ')}`);
           if (KEPT[id].includes(inCase)) answers.push([asked, ...both]);
         }
       }
     }
     expect(differ).toEqual([]);
-    expect(of).toBe(FOUND[id]);
+    expect(total).toBe(FOUND[id]);
     const { system, version } = all[0]![1]!;
-    const against = `${system} ${version}`;
-    await expect(written({ against, same: of, of, answers })).toMatchFileSnapshot(file);
+    const referenceSystem = `${system} ${version}`;
+    await expect(
+      serializeComparison({ referenceSystem, agreed: total, total, answers }),
+    ).toMatchFileSnapshot(file);
   });
 });

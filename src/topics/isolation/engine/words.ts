@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import { leftOf } from './play.ts';
 import { cellWords, rowName } from './row-words.ts';
 import { systemOf } from './systems/levels.ts';
@@ -30,7 +30,7 @@ export const linesOf = ({ story, lines }: Pick<State, 'story' | 'lines'>, txn: n
 /** Whom a waiting console waits for. */
 export function waitsFor(state: Named, txn: number, behind: readonly number[]): string {
   const others = behind.map((each) => inside(state, each));
-  return `${first(state, txn)} waits for ${listed(others)} to end.`;
+  return `${first(state, txn)} waits for ${formatList(others)} to end.`;
 }
 
 const WHY: Readonly<Record<Failure, string>> = {
@@ -54,11 +54,11 @@ function reading(state: State, rows: readonly Seen[]): string {
   const what = sees?.(numbersOf(rows));
   if (what !== undefined) return what && `sees ${what}`;
   if (rows.length === 0) return 'finds no such row';
-  return listed([
+  return formatList([
     ...(found.length > 0
-      ? [`reads that ${listed(found.map(([key, value]) => `${key} is ${value}`))}`]
+      ? [`reads that ${formatList(found.map(([key, value]) => `${key} is ${value}`))}`]
       : []),
-    ...(missing.length > 0 ? [`finds no ${listed(missing)}`] : []),
+    ...(missing.length > 0 ? [`finds no ${formatList(missing)}`] : []),
   ]);
 }
 
@@ -66,7 +66,7 @@ function reading(state: State, rows: readonly Seen[]): string {
 function locking(state: State, rows: readonly Seen[]): string {
   const there = rows.filter(({ value }) => value !== null);
   const names = there.map((row) => toldAs(state.story)?.row?.(row.key) ?? rowName(state, row));
-  return names.length > 0 ? `locks ${listed(names)}` : '';
+  return names.length > 0 ? `locks ${formatList(names)}` : '';
 }
 
 /** What a console has done, without its name. */
@@ -137,7 +137,7 @@ function openingOf(state: State): string {
     (row) => `${rowName(state, row)} is ${cellWords(state, row, row.versions[0]!.value!)}`,
   );
   const title = systemOf(system)?.title;
-  return `${upperFirst(inWords(txns.length))} consoles are connected to ${title}. In its table, ${listed(there)}.`;
+  return `${upperFirst(inWords(txns.length))} consoles are connected to ${title}. In its table, ${formatList(there)}.`;
 }
 
 /** A change that a console goes past without seeing it, since its picture of the table is older. */
@@ -152,12 +152,12 @@ function unseenBy(state: State, txn: number): string {
     return isNews ? [`${inside(state, by)} ${what}`] : [];
   });
   const who = upperFirst(they(state, txn));
-  return missed.length > 0 ? ` ${who} does not see that ${listed(missed)}.` : '';
+  return missed.length > 0 ? ` ${who} does not see that ${formatList(missed)}.` : '';
 }
 
 /** With a comma where one of two is a list itself. */
 const together = (deeds: readonly string[]): string =>
-  deeds.length === 2 && deeds[0]!.includes(' and ') ? deeds.join(', and ') : listed(deeds);
+  deeds.length === 2 && deeds[0]!.includes(' and ') ? deeds.join(', and ') : formatList(deeds);
 
 function told(state: State, events: readonly IsolationEvent[]): string {
   const { txn } = events[0]!;

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Letter from '../../../drawing/Letter.svelte';
-import Thing from '../../../drawing/Thing.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import type { LineView } from './consoles-view.ts';
 import { markOf, type Place, type Width } from './places.ts';
 
@@ -32,7 +32,7 @@ function inLines(text: string): readonly string[] {
 }
 </script>
 
-<Thing name="{width} console {txn}" x="{place.x + leans}%" y={place.y}>
+<SharedElement name="{width} console {txn}" x="{place.x + leans}%" y={place.y}>
   <svg width="{place.width}%" height={place.height} overflow="hidden" class="console by-{txn}">
     <rect class="card" x="0.5" y="0.5" width="calc(100% - 1px)" height={place.height - 1} rx="4" />
     <g transform="translate({name.length > 1 ? 12 + size : 8 + size * 0.7} {head / 2})"><Letter text={name} author={txn} height={size} /></g>
@@ -55,7 +55,7 @@ function inLines(text: string): readonly string[] {
       {/if}
     {/each}
   </svg>
-</Thing>
+</SharedElement>
 
 <style>
   .card {

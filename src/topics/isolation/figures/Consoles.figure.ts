@@ -4,7 +4,7 @@ import ConsolesStage from './ConsolesStage.svelte';
 
 export default {
   title: 'One order, line by line',
-  panel: 90,
+  panelHeight: 90,
   stage: ConsolesStage,
   scenarios: scenarios.filter(({ figures }) => figures[0] === 'Consoles'),
 } satisfies FigureSpec;

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Thing from '../../../drawing/Thing.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Console from './Console.svelte';
 import type { ConsolesView } from './consoles-view.ts';
 import { consolePlaces, markOf, ROWS, type Width } from './places.ts';
@@ -95,27 +95,27 @@ const threads = $derived([
 
 <svg width="100%" height={top + height} viewBox="0 0 100 {top + height}" preserveAspectRatio="none" overflow="visible">
   {#each threads as { txn, key, y, waits } (`${txn} ${key}`)}
-    <path class="thread by-{txn}" class:waits data-thing="{width} thread {txn} {key}" d={threadOf(txn, y)} />
+    <path class="thread by-{txn}" class:waits data-shared-id="{width} thread {txn} {key}" d={threadOf(txn, y)} />
   {/each}
 </svg>
 {#each view.consoles as { name, status, sees, lines }, txn (txn)}
   <Console {width} place={places[txn]!} {txn} {name} status={status || (wide ? sees : '')} {lines} free={free?.[txn] ?? false} leans={leanOf(txn)} />
 {/each}
 {#each view.rows as { key, title, versions: own } (key)}
-  <Thing name="{width} row {key}" x="{sizes.x}%" y={versions.get(own[0]!.id)! - 5}><text class="label">{title}</text></Thing>
+  <SharedElement name="{width} row {key}" x="{sizes.x}%" y={versions.get(own[0]!.id)! - 5}><text class="label">{title}</text></SharedElement>
   {#each own as { id, value, by, now } (id)}
-    <Thing name="{width} version {id}" x="{sizes.x}%" y={versions.get(id)!}>
+    <SharedElement name="{width} version {id}" x="{sizes.x}%" y={versions.get(id)!}>
       <svg width="{sizes.width}%" height={sizes.high} overflow="visible">
         <rect class="side" class:now y="3" width="100%" height={sizes.high} rx="3" />
         <rect class="version" class:now width="100%" height={sizes.high} rx="3" />
         <text class="value" class:now x="12" y={sizes.high / 2 + 5}>{fitting(value, by)}</text>
         <text class="small" class:now x="96%" y={sizes.high / 2 + 4} text-anchor="end">{by}</text>
       </svg>
-    </Thing>
+    </SharedElement>
   {/each}
 {/each}
 {#each threads.filter(({ waits }) => !waits) as { txn, key, y } (`${txn} ${key}`)}
-  <Thing name="{width} end {txn} {key}" x="{edge(txn)}%" y={y + (txn > 1 ? 8 : 0)}><path class="end by-{txn}" d={markOf(txn, 5)} /></Thing>
+  <SharedElement name="{width} end {txn} {key}" x="{edge(txn)}%" y={y + (txn > 1 ? 8 : 0)}><path class="end by-{txn}" d={markOf(txn, 5)} /></SharedElement>
 {/each}
 {#each view.consoles as _, txn (txn)}
   {@const y = barredBy(txn)}
@@ -123,14 +123,14 @@ const threads = $derived([
 {/each}
 {#each view.dependencies as { reader, writer, says, inRow }, i (`${reader} ${writer}`)}
   {@const right = reader % 2 === 0}
-  <Thing name="{width} arrow {reader} {writer}" x={wide ? '26%' : '2%'} y={arrows + i * (wide ? 30 : 19)} from="{width} console {reader}">
+  <SharedElement name="{width} arrow {reader} {writer}" x={wide ? '26%' : '2%'} y={arrows + i * (wide ? 30 : 19)} from="{width} console {reader}">
     <svg width={wide ? '48%' : '96%'} overflow="visible" class="arrow" class:row={inRow}>
       <line x1="0%" x2="100%" />
       <svg x={right ? '100%' : '0%'} overflow="visible"><path class="head" d={right ? 'M0 0l-12 -7v14z' : 'M0 0l12 -7v14z'} /></svg>
       <svg x={right ? '0%' : '100%'} overflow="visible"><path class="end by-{reader}" d={markOf(reader, 5)} /></svg>
       <text x="50%" y="4.5" text-anchor="middle">{says}</text>
     </svg>
-  </Thing>
+  </SharedElement>
 {/each}
 
 <style>

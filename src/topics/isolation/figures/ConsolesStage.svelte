@@ -15,7 +15,7 @@ interface Props extends StageProps {
   /** A game has more of its own on the screen, and no arrows. */
   inGame?: boolean;
 }
-const { frame, frames, scenario, play, inGame = false }: Props = $props();
+const { frame, frames, scenario, controller, inGame = false }: Props = $props();
 const state = $derived(frame.state as State);
 const events = $derived(
   frames.slice(0, frame.index + 1).map((each) => each.events as readonly IsolationEvent[]),
@@ -30,19 +30,19 @@ const height = $derived(
 );
 const next = $derived(
   state.txns.map((_, txn) =>
-    scenario.engine.explain(state, { txn }) ? null : scenario.engine.describe(state, { txn }),
+    scenario.engine.refusalReason(state, { txn }) ? null : scenario.engine.describe(state, { txn }),
   ),
 );
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} {height} over={play && presses} panel={inGame ? undefined : tools}>
+<Stage label={scenario.engine.caption(state, frame.events)} {height} overlay={controller && presses} panel={inGame ? undefined : tools}>
   {#snippet picture()}
-    <Widths>{#snippet children(width)}<Consoles {view} {width} {height} free={play && next.map(Boolean)} />{/snippet}</Widths>
+    <Widths>{#snippet children(width)}<Consoles {view} {width} {height} free={controller && next.map(Boolean)} />{/snippet}</Widths>
   {/snippet}
 </Stage>
 
 {#snippet tools()}
-  {#if play}<p>Press a console to send its next line, in any order you like.</p>{/if}
+  {#if controller}<p>Press a console to send its next line, in any order you like.</p>{/if}
   <details>
     <summary>The same in SQL</summary>
     {#each state.lines as lines, txn (txn)}
@@ -54,7 +54,7 @@ const next = $derived(
 {#snippet presses()}
   <Widths html>
     {#snippet children(width)}
-      <Enter {lines} {width} {height} {next} press={(txn) => play?.act({ txn })} />
+      <Enter {lines} {width} {height} {next} press={(txn) => controller?.act({ txn })} />
     {/snippet}
   </Widths>
 {/snippet}

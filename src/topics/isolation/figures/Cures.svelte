@@ -66,7 +66,7 @@ $effect(() => {
   const cures = async (): Promise<readonly Row[]> => {
     if (isCalm) return [];
     if (!of.script) return plain();
-    const made = await runInSlices(curesFor(of, isWrong), { cancelled: () => isGone });
+    const made = await runInSlices(curesFor(of, isWrong), { isCancelled: () => isGone });
     return made.map((cure) => ({ ...cure, sql: toCopy(cure, linesIn(of)).sql }));
   };
   cures().then(

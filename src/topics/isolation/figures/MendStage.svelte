@@ -9,7 +9,7 @@ import Tile from './Tile.svelte';
 import { placesFor, TILES_HIGH } from './tile-places.ts';
 
 /** Two consoles, all orders of their lines, and what may be changed. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as MendState);
 const shown = $derived(shownIn(now));
 const tiles = $derived(wholeOf(shown).tiles);
@@ -28,7 +28,7 @@ const WORDS =
 <div class="mend">
   <div class="texts">
     {#each shown.own!.texts as text, txn (txn)}
-      <CodeEditor label="Console {txn + 1}" words={WORDS} {text} before={now.trial.own!.texts[txn]} acting={[]} wrong={null} editable={false} oninput={() => {}} />
+      <CodeEditor label="Console {txn + 1}" tokenPattern={WORDS} {text} previousText={now.trial.own!.texts[txn]} activeLines={[]} errorLine={null} editable={false} oninput={() => {}} />
     {/each}
   </div>
   <div>
@@ -44,7 +44,7 @@ const WORDS =
     </Stage>
     <div class="changes" role="group" aria-label="Change one thing">
       {#each changes as { id, title, score } (id)}
-        <button type="button" data-name="change-{id}" disabled={!play || score !== null} aria-pressed={id === now.tried.at(-1)} onclick={() => play?.act({ type: 'change', to: id })}>
+        <button type="button" data-name="change-{id}" disabled={!controller || score !== null} aria-pressed={id === now.tried.at(-1)} onclick={() => controller?.act({ type: 'change', to: id })}>
           {title}
           {#if score}<span class:best={bestOf(now.trial).includes(id)} class:bad={score.well < score.orders}>{score.well} of {score.orders}</span>{/if}
         </button>

@@ -4,7 +4,7 @@ import ModelsStage from './ModelsStage.svelte';
 
 export default {
   title: 'Six models',
-  panel: 110,
+  panelHeight: 110,
   stage: ModelsStage,
   scenarios: [sixModels],
 } satisfies FigureSpec;

@@ -1,7 +1,7 @@
 <script lang="ts">
 import Letter from '../../../drawing/Letter.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { ANOMALIES, type Anomaly } from '../engine/formal/anomalies.ts';
 import { COUNTS } from '../engine/formal/counts.ts';
@@ -11,7 +11,7 @@ import { AXIOMS, allowedBy, type ModelsState, modelOf } from '../engine/models/e
 import { LEVELS, LINES, PLACES, RULES, SHORT } from './models-view.ts';
 
 /** Six models from strict to loose, four rules to switch, and the accidents that these let happen. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as ModelsState);
 const model = $derived(modelOf(now)?.id);
 const allowed = $derived(allowedBy(now));
@@ -54,7 +54,7 @@ const piecesOf = ({ history }: Anomaly, txn: number): readonly Piece[] =>
         <text class="tight" x="8" y="16">{SHORT[id] ?? title}</text>
       {:else}
         <text class="name" x="10" y="18">{title}</text>
-        <text class="more" x="10" y="35">{grouped(counts[i]!)}{LEVELS[id] ? ` · ${LEVELS[id]}` : ''}</text>
+        <text class="more" x="10" y="35">{formatInteger(counts[i]!)}{LEVELS[id] ? ` · ${LEVELS[id]}` : ''}</text>
       {/if}
     </svg>
   {/each}
@@ -90,14 +90,14 @@ const piecesOf = ({ history }: Anomaly, txn: number): readonly Piece[] =>
       {#each ANOMALIES as anomaly, i (anomaly.id)}{@render accident(anomaly, i)}{/each}
     {/snippet}
     {#snippet panel()}
-      <p>Below a model stands what allows more. The number says how many of {grouped(all)} histories of four transactions it allows. A thick letter is written, a flat one is read, in the colour of whoever wrote it.</p>
+      <p>Below a model stands what allows more. The number says how many of {formatInteger(all)} histories of four transactions it allows. A thick letter is written, a flat one is read, in the colour of whoever wrote it.</p>
       <p>Read committed is below all six. The repeatable read of MariaDB and MySQL is none of them: there a transaction can read something else than it has just written.</p>
     {/snippet}
   </Stage>
   <div class="rules" role="group" aria-label="Rules" data-kept>
     {#each AXIOMS as axiom (axiom)}
       {@const on = now.axioms.includes(axiom)}
-      <button type="button" class="told" data-name="rule-{axiom}" aria-pressed={on} disabled={!play} onclick={() => play?.act({ type: 'switch', axiom, on: !on })}>
+      <button type="button" class="told" data-name="rule-{axiom}" aria-pressed={on} disabled={!controller} onclick={() => controller?.act({ type: 'switch', axiom, on: !on })}>
         <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="says">{RULES[axiom]}</span>
       </button>
     {/each}

@@ -4,7 +4,7 @@ import OrdersStage from './OrdersStage.svelte';
 
 export default {
   title: 'Every order',
-  panel: 90,
+  panelHeight: 90,
   stage: OrdersStage,
   scenarios: scenarios.filter(({ figures }) => figures[0] === 'Orders'),
 } satisfies FigureSpec;

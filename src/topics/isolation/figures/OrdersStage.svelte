@@ -1,6 +1,6 @@
 <script lang="ts">
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { SYSTEMS, systemOf } from '../engine/systems/levels.ts';
 import {
@@ -23,11 +23,11 @@ import { tilePlaces } from './tile-places.ts';
 import Widths from './Widths.svelte';
 
 /** Two consoles, and a tile for each order in which their lines can be sent. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const { trial, tried, opened } = $derived(frame.state as TrialState);
 const whole = $derived(wholeOf(trial));
 const story = $derived(storyOf(trial));
-const picked = $derived(play?.selected.order ?? null);
+const picked = $derived(controller?.selection.order ?? null);
 /** The order whose end the consoles show: the one picked out, or the last that was tried. */
 const shown = $derived(whole.tiles[picked ?? tried - 1]);
 const done = $derived(tried === whole.tiles.length);
@@ -63,35 +63,35 @@ const next = $derived(
   lines.map((_, txn) => {
     const press = { type: 'press', txn } as const;
     const { engine } = scenario;
-    return engine.explain(frame.state, press) ? null : engine.describe(frame.state, press);
+    return engine.refusalReason(frame.state, press) ? null : engine.describe(frame.state, press);
   }),
 );
 
 /** Another order takes the place of the one that is open. */
 function open(order: string) {
   const wanted = { type: 'open', order } as const;
-  const isOpen = (play?.done as { type?: string } | undefined)?.type === 'open';
-  if (opened && isOpen) play?.amend?.(wanted);
-  else play?.act(wanted);
+  const isOpen = (controller?.lastAction as { type?: string } | undefined)?.type === 'open';
+  if (opened && isOpen) controller?.replaceLastAction?.(wanted);
+  else controller?.act(wanted);
 }
 /** Back to the last frame that has all tiles. */
 const close = () =>
-  play?.show(frames.slice(0, frame.index).findLastIndex(({ state }) => !state.opened));
+  controller?.goToFrame(frames.slice(0, frame.index).findLastIndex(({ state }) => !state.opened));
 
 /** The same orders elsewhere: only tiles whose end differs change. */
 function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
   const { levels } = systemOf(id ?? trial.system)!;
   const known = levels.find((each) => each.id === (level ?? trial.level)) ?? levels[0]!;
-  play?.act({ type: 'at', system: id ?? trial.system, level: known.id, again });
+  controller?.act({ type: 'at', system: id ?? trial.system, level: known.id, again });
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
     <Widths>
       {#snippet children(width)}
         {#if view}
-          <Consoles {view} {width} top={TOP[width]} height={HEIGHT - TOP[width]} free={play && next.map(Boolean)} />
+          <Consoles {view} {width} top={TOP[width]} height={HEIGHT - TOP[width]} free={controller && next.map(Boolean)} />
         {:else}
           {#each consolePlaces(lines, width, 0, 300) as place, txn (txn)}
             <Console
@@ -107,7 +107,7 @@ function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
         {#each tilesOf(width) as { x, y, ...size }, i (whole.tiles[i]!.order)}
           {@const tile = whole.tiles[i]!}
           {@const isOpened = tile.order === opened?.order}
-          <Thing name="{width} tile {tile.order}" x="{x}%" y={isOpened ? y - 5 : y}>
+          <SharedElement name="{width} tile {tile.order}" x="{x}%" y={isOpened ? y - 5 : y}>
             <Tile
               tile={i < tried ? tile : null}
               number={opened ? null : story.number(tile.left)}
@@ -115,13 +115,13 @@ function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
               picked={isOpened || i === picked}
               possible={possible?.includes(tile) ?? true}
             />
-          </Thing>
+          </SharedElement>
         {/each}
       {/snippet}
     </Widths>
   {/snippet}
   {#snippet panel()}
-    {#if play && done}
+    {#if controller && done}
       <div class="where">
         {#if opened}<button type="button" class="back" onclick={close}>All orders</button>
         {:else if nearest}<button type="button" class="button main" onclick={() => open(nearest.order)}>Watch one go wrong</button>{/if}
@@ -149,7 +149,7 @@ function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
   <Widths html>
     {#snippet children(width)}
       {#if opened}
-        <Enter {lines} {width} top={TOP[width]} height={HEIGHT - TOP[width]} {next} press={(txn) => play?.act({ type: 'press', txn })} />
+        <Enter {lines} {width} top={TOP[width]} height={HEIGHT - TOP[width]} {next} press={(txn) => controller?.act({ type: 'press', txn })} />
       {/if}
       {#if !opened || width === 'wide'}
         {#each tilesOf(width).slice(0, tried) as { x, y, width: across, height }, i (whole.tiles[i]!.order)}
@@ -160,9 +160,9 @@ function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
             aria-label={tileWords(trial, tile)}
             aria-pressed={tile.order === opened?.order}
             style="left: {x}%; top: {y}px; width: {across}%; height: {height}px"
-            onpointerenter={() => play?.select('order', i)}
-            onpointerleave={() => play?.select('order', null)}
-            onfocus={() => play?.select('order', i)}
+            onpointerenter={() => controller?.select('order', i)}
+            onpointerleave={() => controller?.select('order', null)}
+            onfocus={() => controller?.select('order', i)}
             onclick={() => open(tile.order)}
           ></button>
         {/each}

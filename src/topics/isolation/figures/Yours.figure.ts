@@ -4,7 +4,7 @@ import YoursStage from './YoursStage.svelte';
 
 export default {
   title: 'Your transactions',
-  panel: 205,
+  panelHeight: 205,
   stage: YoursStage,
   scenarios: yoursScenarios,
 } satisfies FigureSpec;

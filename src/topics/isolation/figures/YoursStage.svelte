@@ -1,7 +1,7 @@
 <script lang="ts">
 import CodeEditor from '../../../drawing/CodeEditor.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import { remade } from '../../../lab/engine.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import {
   configOf,
@@ -21,7 +21,7 @@ import YoursSettings from './YoursSettings.svelte';
 import { isSql, read, type Trouble, type Typed } from './yours-reading.ts';
 
 /** Two fields for a reader's own transactions; every order of them, and what would mend them. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const { trial, tried, opened } = $derived(frame.state as TrialState);
 const own = $derived(trial.own!);
 const whole = $derived(wholeOf(trial));
@@ -61,8 +61,8 @@ async function show(next: Trial, still: Typed | null = null) {
     return;
   }
   draft = still && { ...still, of: next.own! };
-  await play?.open(remade(scenario, next));
-  play?.run('end');
+  await controller?.open(withCustomConfig(scenario, next));
+  controller?.playToEnd('end');
 }
 
 let timer: ReturnType<typeof setTimeout>;
@@ -80,7 +80,7 @@ async function answer() {
     // Half a word is no mistake yet.
     timer = setTimeout(() => {
       wrong = { ...found, of: asked };
-      play?.show(0);
+      controller?.goToFrame(0);
     }, 5 * PAUSE_MS);
   } else {
     notes = found.notes;
@@ -112,7 +112,7 @@ async function take({ title, config, before }: TakenCure) {
   await show({ ...from, own });
 }
 
-const picked = $derived(play?.selected.order ?? null);
+const picked = $derived(controller?.selection.order ?? null);
 const nearest = $derived(
   done ? whole.tiles.findIndex(({ order }) => order === whole.tally.nearest?.order) : -1,
 );
@@ -123,14 +123,14 @@ const mended = $derived(wholeOf(taken?.from ?? trial).tally);
 
 /** Plays the order that is picked out, or the nearest wrong one, line by line. */
 function watch() {
-  play?.act({ type: 'open', order: shown!.order });
-  play?.run('play');
+  controller?.act({ type: 'open', order: shown!.order });
+  controller?.playToEnd('play');
 }
 
 const places = $derived(placesFor(whole.tiles));
 </script>
 
-{#if opened}<OrdersStage {frame} {frames} {scenario} {play} />{:else}
+{#if opened}<OrdersStage {frame} {frames} {scenario} {controller} />{:else}
 <!-- As a picture says its height, which whoever frames it is told. -->
 <div class="sheet yours" class:editing class:dense={places.isDense} style:height="340px">
   <div class="texts">
@@ -138,19 +138,19 @@ const places = $derived(placesFor(whole.tiles));
       <div class="console by-{txn}">
         <CodeEditor
           label="Console {txn + 1}"
-          words={WORDS}
+          tokenPattern={WORDS}
           {text}
-          before={taken?.from.own!.texts[txn]}
-          acting={[]}
-          wrong={trouble?.txn === txn ? trouble.line : null}
-          editable={play !== undefined}
+          previousText={taken?.from.own!.texts[txn]}
+          activeLines={[]}
+          errorLine={trouble?.txn === txn ? trouble.line : null}
+          editable={controller !== undefined}
           oninput={(next, isPasted) => write(txn, next, isPasted)}
         />
       </div>
     {/each}
   </div>
   <div class="answer" class:stale={isStale}>
-    <Stage label={scenario.engine.caption(frame.state, frame.events)} height={TILES_HIGH} over={play && presses}>
+    <Stage label={scenario.engine.caption(frame.state, frame.events)} height={TILES_HIGH} overlay={controller && presses}>
       {#snippet picture()}
         {#each whole.tiles as tile, i (tile.order)}
           {@const { x, y, ...size } = places.placeOf(i)}
@@ -160,19 +160,19 @@ const places = $derived(placesFor(whole.tiles));
         {/each}
       {/snippet}
       {#snippet panel()}
-        {#if play}<YoursSettings {trial} {typed} {notes} {type} {show} />{/if}
+        {#if controller}<YoursSettings {trial} {typed} {notes} {type} {show} />{/if}
       {/snippet}
     </Stage>
     <p class="which" class:idle={!trouble && picked === null}>
       {#if trouble}<span class="trouble" role="alert">{trouble.words}</span>
       {:else if shown}
         {tileWords(trial, shown)}
-        {#if play}<button type="button" class="play" onclick={watch}>Play it</button>{/if}
+        {#if controller}<button type="button" class="play" onclick={watch}>Play it</button>{/if}
       {:else}Each tile is one order. Round marks are console 1, square ones console 2.{/if}
     </p>
-    {#if !trouble}<Cures {done} isCalm={mended.wrong.state + mended.wrong.reads === 0} isReport={mended.wrong.state === 0} config={configOf(taken?.from ?? trial)} taken={taken?.title ?? null} take={play && take} />{/if}
+    {#if !trouble}<Cures {done} isCalm={mended.wrong.state + mended.wrong.reads === 0} isReport={mended.wrong.state === 0} config={configOf(taken?.from ?? trial)} taken={taken?.title ?? null} take={controller && take} />{/if}
   </div>
-  {#if play}
+  {#if controller}
     <div class="phone">
       <button type="button" class="button" onclick={() => (editing = !editing)}>
         {editing ? 'Show the answer' : 'Edit the two transactions'}
@@ -194,7 +194,7 @@ const places = $derived(placesFor(whole.tiles));
         aria-label={tileWords(trial, tile)}
         aria-pressed={i === picked}
         style="left: {x}%; top: {y}px; width: {width}%; height: {height}px"
-        onclick={() => play?.select('order', i === picked ? null : i)}
+        onclick={() => controller?.select('order', i === picked ? null : i)}
       ></button>
     {/each}
   </div>

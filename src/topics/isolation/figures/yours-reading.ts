@@ -1,5 +1,5 @@
 import { runInSlices } from '../../../lab/slices.ts';
-import { legible } from '../../../player/load-failure.ts';
+import { toReadableError } from '../../../player/load-failure.ts';
 import { Misread } from '../engine/language/parse.ts';
 import { type Own, type Trial, troubleWith } from '../engine/trial/engine.ts';
 
@@ -104,7 +104,7 @@ export async function read(typed: Typed, at: Trial): Promise<Answer | Trouble> {
     const words = troubleWith(trial);
     return words ? placed(words, texts) : { trial, notes: [] };
   } catch (error) {
-    return placed(legible(error as Error).message, texts);
+    return placed(toReadableError(error as Error).message, texts);
   }
 }
 

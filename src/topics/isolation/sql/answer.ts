@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { harmIn } from '../engine/harm.ts';
 import { everyOrder, type Tally, tallyOf } from '../engine/orders.ts';
 import { begin, play, press } from '../engine/play.ts';
@@ -96,7 +96,7 @@ export function* judged(
   texts: readonly string[],
   system: string,
   level: string,
-): Work<number, Judged> {
+): SlicedTask<number, Judged> {
   const reading = yield* readingOf(texts, system, level);
   const outcomes = yield* everyOrder(reading.config);
   const tally = tallyOf(outcomes);

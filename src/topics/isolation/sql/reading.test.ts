@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { Misread } from '../engine/language/parse.ts';
 import { begin, play } from '../engine/play.ts';
 import { rowsLeft } from '../engine/world.ts';
@@ -9,7 +9,7 @@ import { judged } from './answer.ts';
 import { readAs } from './texts.ts';
 
 const ask = (texts: readonly string[], level = 'read-committed', system = 'postgresql-15') =>
-  finish(judged(texts, system, level));
+  runToEnd(judged(texts, system, level));
 
 /** How many orders leave rows that fit no order of the two, and of how many. */
 function wrong(one: string, two = one, level = 'read-committed'): string {

@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { Misread } from '../engine/language/parse.ts';
 import { everyOrder, howMany, MOST_ORDERS, tallyOf, tooManyOrders } from '../engine/orders.ts';
 import { begin, type Config, leftOf, play } from '../engine/play.ts';
@@ -42,7 +42,7 @@ function isTight(config: Config): boolean {
   );
 }
 
-function* isEdge(config: Config): Work<number, boolean> {
+function* isEdge(config: Config): SlicedTask<number, boolean> {
   const { wrong } = tallyOf(yield* everyOrder(config));
   return wrong.state > 0 || isTight(config);
 }
@@ -144,7 +144,7 @@ export function* readingOf(
   texts: readonly string[],
   system: string,
   level: string,
-): Work<number, Reading> {
+): SlicedTask<number, Reading> {
   const { both, unique } = meeting(texts);
   const tables = tablesIn(both, unique);
   const assumptions = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { everyOrder, tallyOf } from '../engine/orders.ts';
 import { readingOf } from './reading.ts';
 import { ruleIn } from './rule.ts';
@@ -16,9 +16,9 @@ insert into signups (course, person) values (6, 412);
 commit;`;
 
 const broken = (text: string, rule: string): number => {
-  const { config } = finish(readingOf([text], 'postgresql-15', 'read-committed'));
+  const { config } = runToEnd(readingOf([text], 'postgresql-15', 'read-committed'));
   const script = { ...config.script!, rule: ruleIn(rule, config.script!) };
-  return tallyOf(finish(everyOrder({ ...config, script }))).wrong.state;
+  return tallyOf(runToEnd(everyOrder({ ...config, script }))).wrong.state;
 };
 
 // Two payments of 100 from 100, and two people for the last of 30 places.

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import { Misread } from '../engine/language/parse.ts';
 import { queryIn } from '../engine/print.ts';
 import type { Rule, Script } from '../engine/statements.ts';
@@ -25,7 +25,7 @@ export function ruleIn(text: string, { tables, rows, program }: Script): Rule {
   );
   const written = fitting.find(({ name }) => isWritten(name, program)) ?? fitting[0];
   if (written) return { table: written.name, holds };
-  throw new Misread(`No table of these has ${listed(names)}.`);
+  throw new Misread(`No table of these has ${formatList(names)}.`);
 }
 
 const isWritten = (table: string, program: Script['program']): boolean =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { begin, leftOf, play } from '../engine/play.ts';
 import { placeOf } from '../engine/queries.ts';
 import type { Cells } from '../engine/values.ts';
@@ -213,7 +213,7 @@ update products set stock = stock + 1 where id = 1;`,
 test.each(SEEN)('$rule', ({ place, rows, sent, order, seen }) => {
   const [system, level] = place.split(' ');
   const text = sent.map((lines) => `begin;\n${lines}\ncommit;`).join('\n');
-  const { config, tables } = finish(readingOf([text], system!, level!));
+  const { config, tables } = runToEnd(readingOf([text], system!, level!));
   const [{ name, key }] = tables as [(typeof tables)[0]];
   const start = rows.map((value, at) => {
     const values = key.length > 0 ? key.map((column) => value[column]!) : [`~0.${at}`];

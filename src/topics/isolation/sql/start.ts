@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { type Expression, evaluate, programScope } from '../engine/expressions.ts';
 import { begin, type Config, play } from '../engine/play.ts';
 import { placeOf } from '../engine/queries.ts';
@@ -246,8 +246,8 @@ function worksAlone(config: Config, lines: readonly Line[], txn: number): boolea
 export function* findStart(
   given: Given,
   configOf: (rows: readonly StartRow[]) => Config,
-  isEdge: (config: Config) => Work<number, boolean>,
-): Work<number, Start> {
+  isEdge: (config: Config) => SlicedTask<number, boolean>,
+): SlicedTask<number, Start> {
   let first: readonly StartRow[] | null = null;
   let fallback: readonly StartRow[] | null = null;
   let [tries, edges] = [0, 0];

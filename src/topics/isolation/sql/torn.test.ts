@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { Misread } from '../engine/language/parse.ts';
 import { begin } from '../engine/play.ts';
 import { readingOf } from './reading.ts';
@@ -17,7 +17,7 @@ const WHOLE = [
   delete from \`holds\` where id = \${hold.id}; IF NOT FOUND THEN rollback; END IF; /* ; ' */ commit`,
 ];
 const read = (texts: readonly string[]) =>
-  finish(readingOf(texts, 'postgresql-15', 'read-committed'));
+  runToEnd(readingOf(texts, 'postgresql-15', 'read-committed'));
 
 test('whatever is half typed or torn is read so that it can be played, or refused in words', () => {
   const torn = WHOLE.flatMap((text) =>

@@ -4,7 +4,7 @@ import BillStage from './BillStage.svelte';
 
 export default {
   title: 'The bill',
-  panel: 60,
+  panelHeight: 60,
   stage: BillStage,
   scenarios: [bill],
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import WriteStage from './WriteStage.svelte';
 
 export default {
   title: 'Break a rule',
-  panel: 70,
+  panelHeight: 70,
   stage: WriteStage,
   controls: BreakerControls,
   scenarios,

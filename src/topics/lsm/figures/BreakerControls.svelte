@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { AnyScenario } from '../../../lab/engine.ts';
 import type { ExploreProgress, ExploreResult } from '../../../lab/explore.ts';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import { brokenScenario } from '../broken-scenario.ts';
 import { BREAKABLE, type BreakableRule } from '../engine/sim/breakable.ts';
@@ -28,7 +28,7 @@ function search(broken: boolean) {
 }
 
 function verdictOf(result: ExploreResult<SimAction>, broken: boolean): string {
-  const seen = `${grouped(result.distinct)} states`;
+  const seen = `${formatInteger(result.distinct)} states`;
   if (result.violation) {
     const steps = result.violation.actions.length;
     return `Broken after ${steps} steps, the fewest there can be: ${result.violation.message}. The search saw ${seen}.`;
@@ -48,7 +48,7 @@ function verdictOf(result: ExploreResult<SimAction>, broken: boolean): string {
     </select>
   </label>
   {#if job.busy}
-    <span role="status">{grouped(job.progress?.distinct ?? 0)} states …</span>
+    <span role="status">{formatInteger(job.progress?.distinct ?? 0)} states …</span>
     <button type="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
     <button type="button" class="main" onclick={() => search(true)}>Find the shortest way to fail</button>

@@ -4,7 +4,7 @@ import DecisionStage from './DecisionStage.svelte';
 
 export default {
   title: 'Which files next',
-  panel: 130,
+  panelHeight: 130,
   stage: DecisionStage,
   scenarios,
 } satisfies FigureSpec;

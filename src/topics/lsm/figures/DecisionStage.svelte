@@ -1,7 +1,7 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { decisionView } from './decision-view.ts';
 import type { SimFrame } from './sim-view.ts';
@@ -28,21 +28,21 @@ const laneY = (i: number) =>
 const NAMED = 0.075;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={lanesTop + ROOM} names>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={lanesTop + ROOM} hasLaneNames>
   {#snippet picture()}
     {#each view.scores as bar, i (bar.level)}
       {@const y = 16 + i * BAR}
       <text class="lane" x="-12" y={y + 13} text-anchor="end">level {bar.level}</text>
-      <rect class="well" width={percent(SCORES)} {y} height="18" rx="3" />
-      <rect data-thing="score {bar.level}" class="bar" class:chosen={bar.chosen} width={percent((Math.min(FULL, bar.score) / FULL) * SCORES)} {y} height="18" rx="3" />
-      <text class="value" class:chosen={bar.chosen} x={percent(SCORES + 0.015)} y={y + 14}>{bar.score.toFixed(2)}</text>
+      <rect class="well" width={toPercent(SCORES)} {y} height="18" rx="3" />
+      <rect data-shared-id="score {bar.level}" class="bar" class:chosen={bar.chosen} width={toPercent((Math.min(FULL, bar.score) / FULL) * SCORES)} {y} height="18" rx="3" />
+      <text class="value" class:chosen={bar.chosen} x={toPercent(SCORES + 0.015)} y={y + 14}>{bar.score.toFixed(2)}</text>
       <text class="small measure" x="100%" y={y + 14} text-anchor="end">{bar.note}</text>
     {/each}
-    <line class="threshold" x1={percent(SCORES / FULL)} x2={percent(SCORES / FULL)} y1="12" y2={12 + view.scores.length * BAR} />
-    <text class="small" x={percent(SCORES / FULL)} y="9" text-anchor="middle">full</text>
+    <line class="threshold" x1={toPercent(SCORES / FULL)} x2={toPercent(SCORES / FULL)} y1="12" y2={12 + view.scores.length * BAR} />
+    <text class="small" x={toPercent(SCORES / FULL)} y="9" text-anchor="middle">full</text>
 
     {#if view.range}
-      <rect class="range" x={percent(view.range.from)} y={lanesTop - 7} width={percent(view.range.to - view.range.from)} height={laneY(view.lanes.length) - lanesTop} rx="4" />
+      <rect class="range" x={toPercent(view.range.from)} y={lanesTop - 7} width={toPercent(view.range.to - view.range.from)} height={laneY(view.lanes.length) - lanesTop} rx="4" />
     {/if}
     {#each view.lanes as lane, i (lane.level)}
       {@const y = laneY(i)}
@@ -52,13 +52,13 @@ const NAMED = 0.075;
       {#each lane.files as file, row (file.number)}
         {@const fileY = lane.level === 0 ? y + row * ROW : y}
         {@const high = lane.level === 0 ? ROW - 2 : LANE}
-        <rect data-thing="file-{file.number}" class="file {file.role}" x={percent(file.from)} width={percent(Math.max(0.004, file.to - file.from - 0.002))} y={fileY} height={high} rx="2" />
+        <rect data-shared-id="file-{file.number}" class="file {file.role}" x={toPercent(file.from)} width={toPercent(Math.max(0.004, file.to - file.from - 0.002))} y={fileY} height={high} rx="2" />
         {#if lane.level !== 0 && file.to - file.from > NAMED}
-          <text data-thing="number-{file.number}" class="number detail {file.role}" x={percent(file.from)} dx="5" y={fileY + 17}>#{file.number}</text>
+          <text data-shared-id="number-{file.number}" class="number detail {file.role}" x={toPercent(file.from)} dx="5" y={fileY + 17}>#{file.number}</text>
         {/if}
       {/each}
       {#if i === 0 && view.pointer !== null && lane.level > 0}
-        <Thing name="pointer" x={percent(view.pointer)} y={y - 1}><path class="pointer" d="M-1 0h2v{LANE + 4}h-2zM0 0l-6-9h12z" /></Thing>
+        <SharedElement name="pointer" x={toPercent(view.pointer)} y={y - 1}><path class="pointer" d="M-1 0h2v{LANE + 4}h-2zM0 0l-6-9h12z" /></SharedElement>
       {/if}
     {/each}
   {/snippet}

@@ -4,7 +4,7 @@ import FilterStage from './FilterStage.svelte';
 
 export default {
   title: 'Bloom filters',
-  panel: 60,
+  panelHeight: 60,
   stage: FilterStage,
   scenarios: [filters],
 } satisfies FigureSpec;

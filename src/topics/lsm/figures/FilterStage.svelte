@@ -1,5 +1,5 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { type BloomFilter, bitsOf, isSet, makeFilter, mayHold } from '../engine/filter/bloom.ts';
@@ -11,7 +11,7 @@ import {
   vainShare,
 } from '../engine/filter/engine.ts';
 
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as FilterState);
 const key = $derived(keyOf(now));
 const share = $derived.by(() => {
@@ -46,7 +46,7 @@ async function compare() {
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + now.filters.length * STEP - 8} names>
+<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + now.filters.length * STEP - 8} hasLaneNames>
   {#snippet picture()}
     <text class="key" x="0" y="16">{key}?</text>
     {#each now.filters as filter, i (i)}
@@ -55,14 +55,14 @@ async function compare() {
       {@const asked = i === now.answers.length - 1}
       <text class="lane" x="-12" y={y + 17} text-anchor="end">file {i + 1}</text>
       {#if filter}
-        <svg {y} width={percent(BITS)} height={HEIGHT} viewBox="0 0 {sizeOf(filter)} 1" preserveAspectRatio="none">
+        <svg {y} width={toPercent(BITS)} height={HEIGHT} viewBox="0 0 {sizeOf(filter)} 1" preserveAspectRatio="none">
           <path class="well" d={shapeOf(filter, false)} />
           <path class="set" d={shapeOf(filter, true)} />
         </svg>
         {#if answer}
           {#each new Set(bitsOf(key, filter)) as bit (bit)}
             {@const full = isSet(filter, bit)}
-            <rect class="probe" class:full class:asked x={percent((BITS * bit) / sizeOf(filter))} width={percent((BITS * 0.8) / sizeOf(filter))} y={y - 5} height={HEIGHT + 10} />
+            <rect class="probe" class:full class:asked x={toPercent((BITS * bit) / sizeOf(filter))} width={toPercent((BITS * 0.8) / sizeOf(filter))} y={y - 5} height={HEIGHT + 10} />
           {/each}
         {/if}
       {:else}
@@ -75,7 +75,7 @@ async function compare() {
     <div class="dial">
       <label>
         Bits for each key
-        <input type="range" min="0" max={MOST_BITS} value={now.bitsPerKey} onchange={(event) => { others = null; play?.act({ type: 'rebuild', bits: Number(event.currentTarget.value) }); }} />
+        <input type="range" min="0" max={MOST_BITS} value={now.bitsPerKey} onchange={(event) => { others = null; controller?.act({ type: 'rebuild', bits: Number(event.currentTarget.value) }); }} />
         <strong>{now.bitsPerKey}</strong>
       </label>
       <p>Of 10,000 keys that no file has, {perCent(share)} would open a file in vain.</p>

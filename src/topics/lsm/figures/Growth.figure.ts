@@ -4,7 +4,7 @@ import GrowthStage from './GrowthStage.svelte';
 
 export default {
   title: 'The store that grows while it is empty',
-  panel: 100,
+  panelHeight: 100,
   stage: GrowthStage,
   scenarios: growingScenarios,
 } satisfies FigureSpec;

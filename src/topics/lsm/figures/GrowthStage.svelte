@@ -1,9 +1,9 @@
 <script lang="ts">
 import Block from '../../../drawing/Block.svelte';
 import Legend from '../../../drawing/Legend.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import {
   bytesOn,
@@ -14,7 +14,7 @@ import {
 } from '../engine/grows/engine.ts';
 import { ownGrowth } from '../growing-scenarios.ts';
 
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const grown = $derived(frame.state as GrownState);
 const keys = $derived(grown.growth.rounds.length * grown.growth.records);
 
@@ -38,7 +38,9 @@ const curve = $derived.by(() => {
 });
 
 /** A file of deletes that the reader has touched: it would erase what lies under it. */
-const touched = $derived(grown.files.find(({ number }) => number === play?.selected.deletes));
+const touched = $derived(
+  grown.files.find(({ number }) => number === controller?.selection.deletes),
+);
 const isDoomed = ({ level, from, to }: GrownFile): boolean =>
   touched !== undefined && level > touched.level && from <= touched.to && to >= touched.from;
 
@@ -55,8 +57,8 @@ const records = $derived(held ?? grown.growth.records);
 async function runOther(length: number, megabytes: number) {
   held = null;
   const { recordGrowth } = await import('../engine/grows/record.ts');
-  await play?.open(ownGrowth(recordGrowth(length, megabytes * 2 ** 20)));
-  play?.run('through');
+  await controller?.open(ownGrowth(recordGrowth(length, megabytes * 2 ** 20)));
+  controller?.playToEnd('through');
 }
 
 function noteOf(level: number): string {
@@ -69,21 +71,21 @@ function noteOf(level: number): string {
 </script>
 
 {#snippet file(each: GrownFile)}
-  {@const [x, width] = [percent(each.from / keys), percent(Math.max(0.004, (each.to - each.from + 1) / keys - 0.002))]}
+  {@const [x, width] = [toPercent(each.from / keys), toPercent(Math.max(0.004, (each.to - each.from + 1) / keys - 0.002))]}
   {#if holdsDeletes(each)}
     {@const half = each === touched ? 5 : 2.5}
-    <rect class="deletes" data-thing="file-{each.number}" {x} {width} y={laneOf(each.level) + LANES.height / 2 - half} height={2 * half} rx="1" />
+    <rect class="deletes" data-shared-id="file-{each.number}" {x} {width} y={laneOf(each.level) + LANES.height / 2 - half} height={2 * half} rx="1" />
   {:else}
     <Block name="file-{each.number}" {x} {width} y={laneOf(each.level)} height={LANES.height} tone={isDoomed(each) ? 'active' : 'calm'} />
   {/if}
 {/snippet}
 
-<Stage label={scenario.engine.caption(grown, frame.events)} height={laneOf(LEVELS.length) - 8} names>
+<Stage label={scenario.engine.caption(grown, frame.events)} height={laneOf(LEVELS.length) - 8} hasLaneNames>
   {#snippet picture()}
     <text class="lane" x="-12" y="24" text-anchor="end">on disk</text>
     {#if grown.round === 0}
-      <text class="sum" data-thing="sum" x="0" y="40">?</text>
-      <text x="0" y={LANES.top - 8}>one round: {grouped(grown.growth.records)} records, {megabytes(grown.growth.records * grown.growth.recordBytes)}</text>
+      <text class="sum" data-shared-id="sum" x="0" y="40">?</text>
+      <text x="0" y={LANES.top - 8}>one round: {formatInteger(grown.growth.records)} records, {megabytes(grown.growth.records * grown.growth.recordBytes)}</text>
       <pattern {id} width="1" height="1" patternUnits="userSpaceOnUse"><rect class="record" width="0.8" height="0.75" /></pattern>
       <svg y={LANES.top + 6} width="100%" height={FIELD} viewBox="0 0 {grown.growth.records / 20} 20" preserveAspectRatio="none">
         <rect width="100%" height="100%" fill="url(#{id})" />
@@ -94,7 +96,7 @@ function noteOf(level: number): string {
       <path class="area" d="M{curve.join('L')}V{CURVE.height}z" />
       <path class="curve" d="M{curve.join('L')}" />
     </svg>
-    <text class="sum" data-thing="sum" x="0" y="40">{megabytes(bytesOn(grown))}</text>
+    <text class="sum" data-shared-id="sum" x="0" y="40">{megabytes(bytesOn(grown))}</text>
     <text class="small alive" x="0" y="60">for 9 KB alive</text>
     {#each LEVELS as level (level)}
       <line class="rule" x2="100%" y1={laneOf(level) - 10} y2={laneOf(level) - 10} />
@@ -104,28 +106,28 @@ function noteOf(level: number): string {
     {#each grown.files as each (each.number)}{@render file(each)}{/each}
     {/if}
   {/snippet}
-  {#snippet over()}
-    {#if play}
+  {#snippet overlay()}
+    {#if controller}
       <div>
         {#each grown.files.filter(holdsDeletes) as each (each.number)}
-          <button type="button" data-name="deletes-{each.number}" aria-pressed={each === touched} aria-label="Show what the deletes in file {each.number} would erase" style:left={percent(each.from / keys)} style:width={percent((each.to - each.from + 1) / keys)} style:top="{laneOf(each.level) - 6}px" style:height="38px" onclick={() => play.select('deletes', each === touched ? null : each.number)}></button>
+          <button type="button" data-name="deletes-{each.number}" aria-pressed={each === touched} aria-label="Show what the deletes in file {each.number} would erase" style:left={toPercent(each.from / keys)} style:width={toPercent((each.to - each.from + 1) / keys)} style:top="{laneOf(each.level) - 6}px" style:height="38px" onclick={() => controller.select('deletes', each === touched ? null : each.number)}></button>
         {/each}
       </div>
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if play && grown.round > 0}
+    {#if controller && grown.round > 0}
       <div class="remedies">
         <strong>What helps?</strong>
         <label>Delete after every
           <input type="range" min="100" max="1000" step="100" value={grown.growth.records} oninput={({ currentTarget }) => { held = currentTarget.valueAsNumber; }} onchange={({ currentTarget }) => runOther(currentTarget.valueAsNumber, memtable)} />
-          <output>{grouped(records)} records</output>
+          <output>{formatInteger(records)} records</output>
         </label>
         <button type="button" class="button" onclick={() => runOther(grown.growth.records, memtable === SMALL ? LARGE : SMALL)}>A memtable of {memtable === SMALL ? LARGE : SMALL} MB</button>
-        <button type="button" class="button" disabled={grown.round === grown.merged} onclick={() => play.act({ type: 'merge-all' })}>Merge everything by hand</button>
+        <button type="button" class="button" disabled={grown.round === grown.merged} onclick={() => controller.act({ type: 'merge-all' })}>Merge everything by hand</button>
       </div>
     {/if}
-    <Legend colours={[['calm', 'a file with records, most of them deleted'], ['danger', `a file of deletes alone${play ? '; touch one' : ''}`], ...(touched ? [['active', 'what it would erase'] as const] : [])]} />
+    <Legend colours={[['calm', 'a file with records, most of them deleted'], ['danger', `a file of deletes alone${controller ? '; touch one' : ''}`], ...(touched ? [['active', 'what it would erase'] as const] : [])]} />
   {/snippet}
 </Stage>
 

@@ -4,8 +4,8 @@ import KeyMapStage from './KeyMapStage.svelte';
 
 export default {
   title: 'Leveled compaction',
-  panel: 137,
+  panelHeight: 137,
   stage: KeyMapStage,
-  more: () => import('./WorkloadPanel.svelte'),
+  loadMoreControls: () => import('./WorkloadPanel.svelte'),
   scenarios,
 } satisfies FigureSpec;

@@ -1,10 +1,10 @@
 <script lang="ts">
 import Block from '../../../drawing/Block.svelte';
 import Legend from '../../../drawing/Legend.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Sparkline from '../../../drawing/Sparkline.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import {
   fileLane,
   type Lane,
@@ -33,7 +33,7 @@ const { view, room, label, legend = ['active', 'calm', 'fresh', 'danger'] }: Pro
 
 const layout = $derived(layOut(room));
 /** A file never vanishes, and leaves its neighbour a gap. */
-const widthOf = ({ from, to }: MapFile) => percent(Math.max(to - from - 0.0015, LEAST));
+const widthOf = ({ from, to }: MapFile) => toPercent(Math.max(to - from - 0.0015, LEAST));
 const middle = ({ y, height }: Lane) => y + height / 2;
 /** Shares of the key space from which on a file has room for its number. */
 const NAMED = 0.09;
@@ -48,7 +48,7 @@ const NAMED = 0.09;
   <Block
     name="file-{file.number}"
     from="immutable"
-    x={percent(Math.min(file.from, 1 - LEAST))}
+    x={toPercent(Math.min(file.from, 1 - LEAST))}
     y={at.y}
     width={widthOf(file)}
     height={at.height}
@@ -58,23 +58,23 @@ const NAMED = 0.09;
 
 {#snippet drawWords(file: MapFile, at: Lane)}
   {#if at.height >= 11 && file.to - file.from > NAMED}
-    <text class="number detail {file.tone}" data-thing="number-{file.number}" x={percent(file.from)} dx="5" y={middle(at) + 4}>
+    <text class="number detail {file.tone}" data-shared-id="number-{file.number}" x={toPercent(file.from)} dx="5" y={middle(at) + 4}>
       {file.tone === 'fresh' ? 'new ' : ''}#{file.number}
     </text>
   {/if}
   {#if file.visit}
-    <Thing name="visit-{file.number}" x={percent(view.key!.at)} y={middle(at)} after>
+    <SharedElement name="visit-{file.number}" x={toPercent(view.key!.at)} y={middle(at)} isDelayed>
       <circle class="visit" class:found={file.visit.found} r="8" />
       <text class="order" class:found={file.visit.found} y="4.500" text-anchor="middle">{file.visit.order}</text>
-    </Thing>
+    </SharedElement>
   {:else if file.spot != null}
-    <Thing name="spot-{file.number}" x={percent(file.spot)} y={middle(at)}>
+    <SharedElement name="spot-{file.number}" x={toPercent(file.spot)} y={middle(at)}>
       <path class="spot detail" d="M0-6.500 6 0 0 6.500-6 0z" />
-    </Thing>
+    </SharedElement>
   {/if}
 {/snippet}
 
-<Stage {label} height={layout.height} names>
+<Stage {label} height={layout.height} hasLaneNames>
   {#snippet picture()}
     {#each layout.memory as at, i (i)}
       {@render name(i === 0 ? 'memtable' : 'immutable', view.memory[i]?.note ?? 'none', at)}
@@ -88,28 +88,28 @@ const NAMED = 0.09;
       {@render name('merge', view.merge?.note ?? 'nothing to do', layout.merge)}
     {/if}
       {#each layout.memory as at, i (i)}
-        <rect class="well" data-thing={i === 0 ? 'memtable' : 'immutable'} width="100%" y={at.y} height={at.height} rx="2" />
+        <rect class="well" data-shared-id={i === 0 ? 'memtable' : 'immutable'} width="100%" y={at.y} height={at.height} rx="2" />
       {/each}
       {#if layout.merge}
         <rect class="well" width="100%" y={layout.merge.y} height={layout.merge.height} rx="2" />
       {/if}
       {#each view.ticks as tick, i (tick.at)}
-        <text class="small mono" class:second={i === 1} x={percent(tick.at)} y={layout.axis + 8} text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}>{tick.text}</text>
+        <text class="small mono" class:second={i === 1} x={toPercent(tick.at)} y={layout.axis + 8} text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}>{tick.text}</text>
       {/each}
       {#if view.key}
-        <line class="followed detail" x1={percent(view.key.at)} x2={percent(view.key.at)} y1="0" y2={layout.axis + 14} />
-        <text class="key detail" x={percent(view.key.at)} y={layout.axis + 28} text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}>{view.key.text}</text>
+        <line class="followed detail" x1={toPercent(view.key.at)} x2={toPercent(view.key.at)} y1="0" y2={layout.axis + 14} />
+        <text class="key detail" x={toPercent(view.key.at)} y={layout.axis + 28} text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}>{view.key.text}</text>
       {/if}
       {#each view.memory as lane, i (lane.name)}
         {@const at = layout.memory[i]!}
         {#each lane.marks as { seq, at: share, deleted, touched } (seq)}
-          <line class="entry" class:deleted class:touched data-thing="entry-{seq}" x1={percent(share)} x2={percent(share)} y1={at.y + 4} y2={at.y + at.height - 4} />
+          <line class="entry" class:deleted class:touched data-shared-id="entry-{seq}" x1={toPercent(share)} x2={toPercent(share)} y1={at.y + 4} y2={at.y + at.height - 4} />
         {/each}
         {#if lane.visit}
-          <Thing name="visit-{lane.name}" x={percent(view.key?.at ?? 0)} y={middle(at)} after>
+          <SharedElement name="visit-{lane.name}" x={toPercent(view.key?.at ?? 0)} y={middle(at)} isDelayed>
             <circle class="visit" class:found={lane.visit.found} r="8" />
             <text class="order" class:found={lane.visit.found} y="4.500" text-anchor="middle">{lane.visit.order}</text>
-          </Thing>
+          </SharedElement>
         {/if}
       {/each}
       {#each view.levels.slice(0, room.levels) as { level, files, waiting } (level)}
@@ -117,7 +117,7 @@ const NAMED = 0.09;
         {#each files as file, row (file.number)}{@render drawFile(file, laneOf(file, row))}{/each}
         {#each files as file, row (file.number)}{@render drawWords(file, laneOf(file, row))}{/each}
         {#if waiting}
-          <text class="waiting" data-thing="waiting-{level}" x="4" y={layout.levels[level]!.y + 6}>{waiting}</text>
+          <text class="waiting" data-shared-id="waiting-{level}" x="4" y={layout.levels[level]!.y + 6}>{waiting}</text>
         {/if}
       {/each}
       {#if layout.merge && view.merge}
@@ -127,11 +127,11 @@ const NAMED = 0.09;
           {@render drawWords(file, at)}
         {/each}
         {#if view.merge.reached < 0.7}
-          <text class="said detail" data-thing="merged" x={percent(view.merge.reached)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
+          <text class="said detail" data-shared-id="merged" x={toPercent(view.merge.reached)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
         {/if}
       {/if}
       {#if view.cursor !== null}
-        <line class="cursor" data-thing="cursor" x1={percent(view.cursor)} x2={percent(view.cursor)} y1={layout.levels[0]!.y - 4} y2={layout.axis - 10} />
+        <line class="cursor" data-shared-id="cursor" x1={toPercent(view.cursor)} x2={toPercent(view.cursor)} y1={layout.levels[0]!.y - 4} y2={layout.axis - 10} />
       {/if}
   {/snippet}
   {#snippet panel()}

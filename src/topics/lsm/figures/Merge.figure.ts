@@ -4,7 +4,7 @@ import MergeStage from './MergeStage.svelte';
 
 export default {
   title: 'One merge',
-  panel: 137,
+  panelHeight: 137,
   stage: MergeStage,
   scenarios,
 } satisfies FigureSpec;

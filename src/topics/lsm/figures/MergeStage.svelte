@@ -1,8 +1,8 @@
 <script lang="ts">
 import Facts from '../../../drawing/Facts.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import KeyMap from './KeyMap.svelte';
 import { layOut } from './map-view.ts';
@@ -35,14 +35,14 @@ const id = $props.id();
 </script>
 
 {#if view}
-  <Stage {label} {height} names>
+  <Stage {label} {height} hasLaneNames>
     {#snippet picture()}
       <pattern {id} width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
         <rect class="well" width="5" height="5" />
         <line class="hatch" y2="5" />
       </pattern>
       {#if view.current !== null}
-        <rect data-thing="now" class="now" x={percent(at(view.current))} y={TOP - 12} width={percent(widthOf(view.current))} height={bottom - TOP + 18} rx="4" />
+        <rect data-shared-id="now" class="now" x={toPercent(at(view.current))} y={TOP - 12} width={toPercent(widthOf(view.current))} height={bottom - TOP + 18} rx="4" />
       {/if}
       {#each view.rows as row, i (row.name)}
         {@const y = rowY(i)}
@@ -50,24 +50,24 @@ const id = $props.id();
         <text class="lane" x="-12" y={y + 12} text-anchor="end">{row.name}</text>
         <text class="small note" x="-12" y={y + 26} text-anchor="end">{row.note}</text>
         {#each row.files as file (file.number)}
-          <rect class="file" x={percent(at(file.from))} y={y - 3} width={percent(at(file.to) - at(file.from) + widthOf(file.to))} height={CELL + 6} rx="3" />
+          <rect class="file" x={toPercent(at(file.from))} y={y - 3} width={toPercent(at(file.to) - at(file.from) + widthOf(file.to))} height={CELL + 6} rx="3" />
         {/each}
         {#each row.cells as cell (cell.seq)}
-          <Thing name="{row.output ? 'kept' : 'read'} {cell.seq}" from="read {cell.seq}" x={percent(at(cell.key, cell.place))} {y}>
+          <SharedElement name="{row.output ? 'kept' : 'read'} {cell.seq}" from="read {cell.seq}" x={toPercent(at(cell.key, cell.place))} {y}>
             <g class="cell {cell.state}" class:output={row.output}>
-              <rect width={percent(unit * 0.93)} height={CELL} rx="2" style:fill={cell.state === 'dropped' ? `url(#${id})` : undefined} />
-              {#if cell.deleted}<rect class="grave" x="2" y={CELL - 4} width={percent(unit * 0.8)} height="2.500" />{/if}
-              {#if view.places < CROWDED}<text class="detail" x={percent(unit * 0.465)} y="16.500" text-anchor="middle">{cell.seq}</text>{/if}
+              <rect width={toPercent(unit * 0.93)} height={CELL} rx="2" style:fill={cell.state === 'dropped' ? `url(#${id})` : undefined} />
+              {#if cell.deleted}<rect class="grave" x="2" y={CELL - 4} width={toPercent(unit * 0.8)} height="2.500" />{/if}
+              {#if view.places < CROWDED}<text class="detail" x={toPercent(unit * 0.465)} y="16.500" text-anchor="middle">{cell.seq}</text>{/if}
             </g>
-          </Thing>
+          </SharedElement>
         {/each}
         {#if row.cursor !== null}
-          <Thing name="cursor {row.name}" x={percent(at(row.cursor) + unit * 0.465)} y={y - 10}><path class="cursor" d="M-5 0h10l-5 7z" /></Thing>
+          <SharedElement name="cursor {row.name}" x={toPercent(at(row.cursor) + unit * 0.465)} y={y - 10}><path class="cursor" d="M-5 0h10l-5 7z" /></SharedElement>
         {/if}
       {/each}
       {#each view.columns as { key }, i (key)}
         {#if key === view.current || (i % every === 0 && Math.abs(at(key) - at(view.current ?? -1)) > 0.07)}
-          <text class="axis" class:here={key === view.current} x={percent(at(key) + widthOf(key) / 2)} y={bottom + 22} text-anchor="middle">{key}</text>
+          <text class="axis" class:here={key === view.current} x={toPercent(at(key) + widthOf(key) / 2)} y={bottom + 22} text-anchor="middle">{key}</text>
         {/if}
       {/each}
       <text class="small" x="-12" y={bottom + 22} text-anchor="end">key</text>

@@ -4,7 +4,7 @@ import RaceStage from './RaceStage.svelte';
 
 export default {
   title: 'The same writes, side by side',
-  panel: 386,
+  panelHeight: 386,
   stage: RaceStage,
   scenarios: raceScenarios,
 } satisfies FigureSpec;

@@ -1,8 +1,8 @@
 <script lang="ts">
-import type { WorkOptions } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
+import type { TaskOptions } from '../../../lab/slices.ts';
 import { Job } from '../../../player/job.svelte.ts';
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import type { Answer } from '../../../reading/reading.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import { STORE_TITLES } from '../engine/race/engine.ts';
@@ -12,7 +12,7 @@ import { ownRace } from '../race-scenarios.ts';
 import type { RaceService } from '../race-service.ts';
 import { CHOICES, type Chosen, type Knob, loadOf } from './race-load.ts';
 
-const { play }: { play: StagePlay } = $props();
+const { play }: { play: StageController } = $props();
 
 const chosen = $state<Chosen>({ record: 1, order: 0, deletes: 0, disk: 0, memory: 1, ratio: 1 });
 let csv = $state.raw<CsvWorkload | null>(null);
@@ -22,7 +22,7 @@ const job = new Job<StoreName, RaceService>(connectRace);
 
 const reading = new Job<number>();
 
-async function answerTo(file: File, options: WorkOptions<number>): Promise<Answer> {
+async function answerTo(file: File, options: TaskOptions<number>): Promise<Answer> {
   // Loaded when asked for: few readers bring operations of their own.
   const [{ operationsReading }, { assertSize }, { readText }, { decodeText }] = await Promise.all([
     import('../operations/reading.ts'),
@@ -40,9 +40,9 @@ function onfile(event: Event & { currentTarget: HTMLInputElement }) {
   event.currentTarget.value = '';
   if (!file) return;
   reading.start(
-    (_, onProgress, signal) => answerTo(file, { onProgress, cancelled: () => signal.aborted }),
-    ({ shows, missing }) => {
-      csv = (shows?.config as CsvWorkload | undefined) ?? null;
+    (_, onProgress, signal) => answerTo(file, { onProgress, isCancelled: () => signal.aborted }),
+    ({ visualization, missing }) => {
+      csv = (visualization?.config as CsvWorkload | undefined) ?? null;
       problem = missing[0] ?? '';
     },
   );
@@ -54,7 +54,7 @@ const start = () =>
       api.race(loadOf($state.snapshot(chosen), csv), csv?.operations ?? null, report),
     async (race) => {
       await play.open(ownRace(race));
-      play.run('through');
+      play.playToEnd('through');
     },
   );
 </script>
@@ -68,7 +68,7 @@ const start = () =>
 <form onsubmit={(event) => { event.preventDefault(); start(); }}>
   <strong>Which one for you?</strong>
   {#if csv}
-    <span>Your {grouped(csv.operations.ops.length)} operations,</span>
+    <span>Your {formatInteger(csv.operations.ops.length)} operations,</span>
     <button type="button" class="button" onclick={() => { csv = null; problem = ''; }}>Forget them</button>
   {:else}
     <span>Records of</span>{@render choice('record', 'Records of')}

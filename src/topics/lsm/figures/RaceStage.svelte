@@ -1,5 +1,5 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { megabytes } from '../engine/grows/engine.ts';
@@ -8,7 +8,7 @@ import type { Standing } from '../engine/race/standing.ts';
 import RaceOwn from './RaceOwn.svelte';
 import { HOW, tiersOf, verdict, waitedWords } from './race-view.ts';
 
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as RaceState);
 const lanes = $derived(standings(now));
 const told = $derived(toldOf(now, lanes));
@@ -40,15 +40,15 @@ function noteOf({ store, lost }: Standing, lane: number): string {
 }
 
 /** The frame nearest to a moment. */
-const showAt = (at: number) => play?.show(Math.round(at / now.race.step));
+const showAt = (at: number) => controller?.goToFrame(Math.round(at / now.race.step));
 
 function betOn(lane: number): void {
   bet = lane;
-  play?.run('through');
+  controller?.playToEnd('through');
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + lanes.length * STEP} names>
+<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + lanes.length * STEP} hasLaneNames>
   {#snippet picture()}
     {#if started}
       <text class="small wide" y="12">files, newest on top</text>
@@ -65,7 +65,7 @@ function betOn(lane: number): void {
       {#if started}<text class={lane.lost > 0 ? 'lost' : 'small'} x="-12" y={y + HEIGHT / 2 + 13} text-anchor="end">{noteOf(lane, i)}</text>{/if}
       {#if started}
         {#each tiersOf(lane, ceiling, HEIGHT) as block (block.name)}
-          <rect class="wide {block.tone}" data-thing="{lane.store}-{block.name}" x={percent(FILES * block.from)} width={percent(FILES * block.width)} y={y + block.y} height={block.height} />
+          <rect class="wide {block.tone}" data-shared-id="{lane.store}-{block.name}" x={toPercent(FILES * block.from)} width={toPercent(FILES * block.width)} y={y + block.y} height={block.height} />
         {/each}
         <symbol id="{id}-{i}" viewBox="0 0 100 {HEIGHT}" preserveAspectRatio="none">
           <path class="area" d="{lineOf(lane)}V{HEIGHT}H0z" />
@@ -83,14 +83,14 @@ function betOn(lane: number): void {
       {/if}
     {/each}
   {/snippet}
-  {#snippet over()}
-    {#if !started && play}
+  {#snippet overlay()}
+    {#if !started && controller}
       <div>
         {#each lanes as lane, i (lane.store)}
           <button type="button" data-name="bet-{lane.store}" aria-label="Bet that {STORE_TITLES[lane.store].toLowerCase()} needs the most disk" style:left="-112px" style:right="-8px" style:top="{TOP + i * STEP - 7}px" style:height="44px" onclick={() => betOn(i)}></button>
         {/each}
       </div>
-    {:else if play}
+    {:else if controller}
       <div>
         {#each lanes as lane, i (lane.store)}
           <button type="button" data-name="most-{lane.store}" aria-label="Show {STORE_TITLES[lane.store].toLowerCase()} when it needed the most disk" style:left="86%" style:right="-8px" style:top="{TOP + i * STEP - 7}px" style:height="{STEP}px" onclick={() => showAt(lane.peakAt)}></button>
@@ -99,7 +99,7 @@ function betOn(lane: number): void {
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if play}<RaceOwn {play} />{/if}
+    {#if controller}<RaceOwn play={controller} />{/if}
     {#if now.at === now.race.bytes}<p>{verdict(lanes)}</p>{/if}
     <table>
       <thead><tr><th scope="col">Store</th><th scope="col">Largest merge</th><th scope="col">Writes waited</th><th scope="col">Files per lookup</th><th scope="col">What it does</th></tr></thead>
@@ -107,7 +107,7 @@ function betOn(lane: number): void {
         {#each lanes as lane (lane.store)}
           <tr>
             <th scope="row">{STORE_TITLES[lane.store]}</th>
-            <td>{#if lane.largest === 0}none{:else if play}<button type="button" onclick={() => showAt(lane.largestAt)}>{megabytes(lane.largest)}</button>{:else}{megabytes(lane.largest)}{/if}</td>
+            <td>{#if lane.largest === 0}none{:else if controller}<button type="button" onclick={() => showAt(lane.largestAt)}>{megabytes(lane.largest)}</button>{:else}{megabytes(lane.largest)}{/if}</td>
             <td>{waitedWords(lane.waits)}</td>
             <td>{HOW[lane.store].places(lane)}</td>
             <td>{HOW[lane.store].long}</td>

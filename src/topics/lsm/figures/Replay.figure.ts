@@ -5,7 +5,7 @@ import ReplayStage from './ReplayStage.svelte';
 
 export default {
   title: 'A real store',
-  panel: 137,
+  panelHeight: 137,
   stage: ReplayStage,
   controls: ReplayControls,
   scenarios,

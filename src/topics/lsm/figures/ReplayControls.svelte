@@ -1,11 +1,11 @@
 <script lang="ts">
 import { onDestroy, type Snippet } from 'svelte';
-import { getPanelPlace } from '../../../drawing/panel-place.svelte.ts';
+import { getPanelOutlet } from '../../../drawing/panel-outlet.svelte.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { Cancelled } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
-import { type Connection } from '../../../lab/work.ts';
+import { type Connection } from '../../../lab/worker-service.ts';
 import { Job } from '../../../player/job.svelte.ts';
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 import { tableNumber } from '../engine/real/table-name.ts';
 import { type ReplayWindow, untilNow } from '../engine/real/window.ts';
 import { megabytes } from '../engine/sizes.ts';
@@ -17,7 +17,7 @@ import StoreAnswer from './StoreAnswer.svelte';
 import StorePast from './StorePast.svelte';
 import { dropped, picked, type StoreFolder, storesIn } from './store-folders.ts';
 
-const { open, play, frame }: ScenarioOpener = $props();
+const { open, controller, frame }: FigureControlsProps = $props();
 
 /** Tables of so many bytes are counted in a second or two, so nobody has to ask for it. */
 const COUNTED_AT_ONCE = 64e6;
@@ -41,7 +41,7 @@ const hasTables = $derived(
 );
 
 /** The answer stands below the figure's controls, and over the panel that the stage has there. */
-const place = getPanelPlace();
+const place = getPanelOutlet();
 let below = $state.raw<Snippet | undefined>();
 let hide: (() => void) | undefined;
 onDestroy(() => hide?.());
@@ -67,7 +67,7 @@ function openStores(read: () => Promise<readonly StoreFolder[]>, at = 0) {
     newest = untilNow(window, found.outlook.next?.files ?? []);
     if (!hide) {
       below = place.panel;
-      hide = place.show(answer);
+      hide = place.register(answer);
     }
     display(newest, newest.steps.length);
     if (hasTables && found.outlook.bytes <= COUNTED_AT_ONCE) count();
@@ -103,7 +103,7 @@ async function showMerge() {
   const steps = [...newest.steps, ...counted!.merged!.steps];
   await display({ ...newest, steps }, newest.steps.length);
   finding?.scrollIntoView({ block: 'nearest' });
-  play?.run('play');
+  controller?.playToEnd('play');
 }
 
 /** No line ends between a number and its unit. */
@@ -157,7 +157,7 @@ function ondrop(event: DragEvent) {
 >
   <div class="row">
     {#if stores.length > 1}
-      <select aria-label="{grouped(stores.length)} stores are in this folder" value={chosen} onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}>
+      <select aria-label="{formatInteger(stores.length)} stores are in this folder" value={chosen} onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}>
         {#each stores as { name, bytes }, i (name)}<option value={i}>{name}, {megabytes(bytes)}</option>{/each}
       </select>
     {:else if summary}

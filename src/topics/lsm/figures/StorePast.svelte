@@ -1,5 +1,5 @@
 <script lang="ts">
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { WINDOW_EDITS } from '../replay-scenario.ts';
 import type { StoreSummary } from '../replay-service.ts';
 import { historyWords } from '../store-words.ts';
@@ -24,7 +24,7 @@ const disagreement = $derived(store.disagree.find((edit) => edit > end) ?? store
     <label>
       Edits from
       <input type="number" min="1" max={store.edits} value={first + 1} onchange={(e) => show(Number(e.currentTarget.value) - 1)} />
-      to {grouped(Math.min(store.edits, end))}
+      to {formatInteger(Math.min(store.edits, end))}
     </label>
     <button type="button" disabled={end >= store.edits} onclick={() => show(end)}>Later edits</button>
     {#if disagreement !== undefined}

@@ -32,14 +32,14 @@ const possible = $derived(
       (name !== 'snapshot' || rules.ignoreSnapshots) && (name !== 'crash' || rules.skipLog),
   ),
 );
-const can = (action: SimAction) => props.scenario.engine.explain(state, action) === null;
+const can = (action: SimAction) => props.scenario.engine.refusalReason(state, action) === null;
 </script>
 
 <WriteStage {...props} least={LANES}>
   {#snippet moves()}
     <div class="moves">
       {#each possible as [name, words, action] (name)}
-        <button type="button" class="button" data-name={name} disabled={!props.play || !can(action)} onclick={() => props.play?.act(action)}>{words}</button>
+        <button type="button" class="button" data-name={name} disabled={!props.controller || !can(action)} onclick={() => props.controller?.act(action)}>{words}</button>
       {/each}
     </div>
   {/snippet}

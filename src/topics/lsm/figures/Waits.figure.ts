@@ -5,7 +5,7 @@ import WaitsStage from './WaitsStage.svelte';
 
 export default {
   title: 'Why writes wait',
-  panel: 185,
+  panelHeight: 185,
   stage: WaitsStage,
   controls: WaitsControls,
   scenarios: [sampleWaits],

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import {
@@ -55,17 +55,17 @@ function seen(spans: readonly Span[]) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} height={LANES.top + lanes.length * LANES.step} names>
+<Stage label={scenario.engine.caption(state, frame.events)} height={LANES.top + lanes.length * LANES.step} hasLaneNames>
   {#snippet picture()}
     <text class="lane" x="-12" y={ALL.y + ALL.height / 2 + 5} text-anchor="end">all waits</text>
     <rect class="well" width="100%" y={ALL.y} {height} />
     {#each all as { i, from, to } (i)}
-      <rect class="danger" x={percent(whole(from))} width={percent(Math.max(0.0015, whole(to - from)))} y={ALL.y} {height} />
+      <rect class="danger" x={toPercent(whole(from))} width={toPercent(Math.max(0.0015, whole(to - from)))} y={ALL.y} {height} />
     {/each}
     <text class="small" x="0" y="14">0</text>
     <text class="small" x="100%" y="14" text-anchor="end">{duration(story.micros)}</text>
     {#if wait}
-      <rect class="lens" x={percent(whole(near.from))} width={percent(whole(near.to - near.from))} y={ALL.y - 4} height={ALL.height + 8} />
+      <rect class="lens" x={toPercent(whole(near.from))} width={toPercent(whole(near.to - near.from))} y={ALL.y - 4} height={ALL.height + 8} />
       <text class="small" x="0" y={LANES.top - 14}>{duration(near.to - near.from)} of it</text>
     {/if}
     {#if hasLanes}
@@ -74,14 +74,14 @@ function seen(spans: readonly Span[]) {
         <text class="lane" x="-12" y={y + 18} text-anchor="end">{name}</text>
         <rect class="well" width="100%" {y} height={LANES.height} />
         {#each seen(spans) as { i, from, width } (i)}
-          <rect class={tone} data-thing="{name}-{i}" x={percent(from)} width={percent(width)} {y} height={LANES.height} rx="2" />
+          <rect class={tone} data-shared-id="{name}-{i}" x={toPercent(from)} width={toPercent(width)} {y} height={LANES.height} rx="2" />
         {/each}
       {/each}
     {/if}
   {/snippet}
   {#snippet panel()}
     {#each causes as [cause, count] (cause)}
-      <p><strong>{count} {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable' ? 'a full memtable' : cause === 'level 0' ? 'level 0' : 'merges that are behind'}{scenario.remade ? '' : ' in this sample'}.</strong> {OPTIONS[story.maker][cause][0]}</p>
+      <p><strong>{count} {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable' ? 'a full memtable' : cause === 'level 0' ? 'level 0' : 'merges that are behind'}{scenario.hasCustomConfig ? '' : ' in this sample'}.</strong> {OPTIONS[story.maker][cause][0]}</p>
     {/each}
   {/snippet}
 </Stage>

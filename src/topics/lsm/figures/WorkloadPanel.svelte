@@ -1,15 +1,15 @@
 <script module lang="ts">
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 
 /** What stood in a figure’s field when its panel was closed. */
-const closed = new WeakMap<ScenarioOpener['open'], string>();
+const closed = new WeakMap<FigureControlsProps['open'], string>();
 </script>
 
 <script lang="ts">
 import { onMount } from 'svelte';
 import { Cancelled } from '../../../lab/slices.ts';
 import { Job } from '../../../player/job.svelte.ts';
-import Paste from '../../../reading/Paste.svelte';
+import PasteField from '../../../reading/PasteField.svelte';
 import type { Answer } from '../../../reading/reading.ts';
 import type { CsvWorkload } from '../operations/csv.ts';
 import { connectReplay } from '../replay-client.ts';
@@ -17,26 +17,26 @@ import type { ReplayService, WorkloadEnd } from '../replay-service.ts';
 import { endWords } from '../store-words.ts';
 import { csvScenario } from '../operations/scenario.ts';
 
-const { open }: Pick<ScenarioOpener, 'open'> = $props();
+const { open }: Pick<FigureControlsProps, 'open'> = $props();
 
 const EXAMPLE = 'op,key,valueBytes\nput,apple,1000\nput,pear,800\nget,apple,';
 /** Work that is over sooner shows no progress. */
 const PATIENCE_MS = 500;
 let root: HTMLElement;
-let paste: ReturnType<typeof Paste>;
+let paste: ReturnType<typeof PasteField>;
 let end = $state.raw<WorkloadEnd | null>(null);
 let isLate = $state(false);
 const job = new Job<number, ReplayService>(connectReplay);
 
 // Loaded when asked for: few readers bring operations of their own.
-const load = async () => (await import('../operations/reading.ts')).operationsReading;
+const loadGrammar = async () => (await import('../operations/reading.ts')).operationsReading;
 
 /** Shows the beginning of the operations, and runs all of them beside the figure. */
 function show(answer: Answer | null) {
   job.cancel();
   end = null;
-  if (!answer?.shows) return;
-  const workload = answer.shows.config as CsvWorkload;
+  if (!answer?.visualization) return;
+  const workload = answer.visualization.config as CsvWorkload;
   open(csvScenario(workload));
   isLate = false;
   const waiting = setTimeout(() => (isLate = true), PATIENCE_MS);
@@ -48,15 +48,15 @@ function show(answer: Answer | null) {
 
 onMount(() => {
   const before = closed.get(open);
-  if (before) paste.take(before);
+  if (before) paste.setText(before);
   return () => closed.set(open, root.querySelector('textarea')?.value ?? '');
 });
 </script>
 
 <div class="figure-controls" bind:this={root}>
-  <Paste
+  <PasteField
     bind:this={paste}
-    {load}
+    {loadGrammar}
     label="Your own operations"
     placeholder={EXAMPLE}
     hint="A table with put, delete, get or scan, from any spreadsheet."

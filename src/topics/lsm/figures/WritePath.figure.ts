@@ -4,7 +4,7 @@ import WriteStage from './WriteStage.svelte';
 
 export default {
   title: 'The write path',
-  panel: 70,
+  panelHeight: 70,
   stage: WriteStage,
   scenarios,
 } satisfies FigureSpec;

@@ -2,9 +2,9 @@
 import type { Snippet } from 'svelte';
 import Facts from '../../../drawing/Facts.svelte';
 import Legend from '../../../drawing/Legend.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import type { SimFrame } from './sim-view.ts';
 import { type WriteCell, writeView } from './write-view.ts';
@@ -47,28 +47,28 @@ const BEFORE: Readonly<Record<string, string>> = {
 
 {#snippet entry(cell: WriteCell)}
   <g class="cell" class:touched={cell.touched} class:pending={cell.unacknowledged} class:found={cell.found}>
-    <rect x="2" width={percent(unit * 0.94)} height={height - 6} y="3" rx="3" />
-    <text class="key" x={percent(unit / 2)} y={height / 2 + 5} text-anchor="middle">{cell.key}</text>
-    <text class="seq detail" x={percent(unit * 0.9)} y={height / 2 + 5} text-anchor="end">{cell.seq}</text>
-    {#if cell.deleted}<rect class="grave" x="6" width={percent(unit * 0.8)} y={height - 7} height="2.500" />{/if}
+    <rect x="2" width={toPercent(unit * 0.94)} height={height - 6} y="3" rx="3" />
+    <text class="key" x={toPercent(unit / 2)} y={height / 2 + 5} text-anchor="middle">{cell.key}</text>
+    <text class="seq detail" x={toPercent(unit * 0.9)} y={height / 2 + 5} text-anchor="end">{cell.seq}</text>
+    {#if cell.deleted}<rect class="grave" x="6" width={toPercent(unit * 0.8)} y={height - 7} height="2.500" />{/if}
   </g>
 {/snippet}
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={most.lanes * step} names>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={most.lanes * step} hasLaneNames>
   {#snippet picture()}
     {#each view.lanes as lane, i (lane.id)}
       {@const y = i * step}
-      <text data-thing="name {lane.id}" class="lane" x="-12" y={y + 13} text-anchor="end">{lane.name}</text>
-      <text data-thing="note {lane.id}" class="small note" x="-12" y={y + 28} text-anchor="end">{lane.note}</text>
-      <rect data-thing={lane.id} class="well" class:volatile={lane.volatile} class:visited={lane.visited !== null} width="100%" {y} {height} rx="4" />
+      <text data-shared-id="name {lane.id}" class="lane" x="-12" y={y + 13} text-anchor="end">{lane.name}</text>
+      <text data-shared-id="note {lane.id}" class="small note" x="-12" y={y + 28} text-anchor="end">{lane.note}</text>
+      <rect data-shared-id={lane.id} class="well" class:volatile={lane.volatile} class:visited={lane.visited !== null} width="100%" {y} {height} rx="4" />
       {#each lane.cells as cell, at (cell.id)}
-        <Thing name={cell.id} from="{BEFORE[lane.id] ?? 'immutable'}-{cell.seq}" x={percent(at * unit)} {y}>{@render entry(cell)}</Thing>
+        <SharedElement name={cell.id} from="{BEFORE[lane.id] ?? 'immutable'}-{cell.seq}" x={toPercent(at * unit)} {y}>{@render entry(cell)}</SharedElement>
       {/each}
       {#if lane.visited !== null}
-        <Thing name="visit {lane.id}" x="97%" y={y + height / 2} after>
+        <SharedElement name="visit {lane.id}" x="97%" y={y + height / 2} isDelayed>
           <circle class="visit" r="10" />
           <text class="order" y="4.500" text-anchor="middle">{lane.visited}</text>
-        </Thing>
+        </SharedElement>
       {/if}
     {/each}
     {#if view.crashed}

@@ -1,4 +1,4 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import { STORE_TITLES } from '../engine/race/engine.ts';
 import type { RaceLoad } from '../engine/race/record.ts';
@@ -14,7 +14,10 @@ const PUT = OPERATION_NAMES.indexOf('put');
 
 /** What a reader can set, in words that make one sentence. */
 export const CHOICES = {
-  record: [100, 300, 1000, 4000].map((value) => ({ value, words: `${grouped(value)} bytes` })),
+  record: [100, 300, 1000, 4000].map((value) => ({
+    value,
+    words: `${formatInteger(value)} bytes`,
+  })),
   order: [
     { value: 'uniform', words: 'all over the place' },
     { value: 'zipf-like', words: 'mostly to a few keys' },
@@ -67,7 +70,7 @@ function generated(
 ): Own {
   const order = CHOICES.order.find(({ value }) => value === distribution)!.words;
   return {
-    load: `records of ${grouped(recordBytes)} bytes, written ${order}${deletes > 0 ? ', with deletes' : ''}`,
+    load: `records of ${formatInteger(recordBytes)} bytes, written ${order}${deletes > 0 ? ', with deletes' : ''}`,
     keys: distribution === 'sequential' ? OPERATIONS : OPERATIONS / TIMES,
     keyBytes: KEY_BYTES,
     workload: {

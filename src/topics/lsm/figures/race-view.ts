@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import { type RacedFile, STORE_TITLES, type Waits } from '../engine/race/engine.ts';
 import type { Standing } from '../engine/race/standing.ts';
@@ -87,7 +87,7 @@ export function verdict(lanes: readonly Standing[]): string {
     // Where some never waited, there is nobody to be named.
     ...(patient.waits.all > 0 ? [`${title(patient)} made its client wait least`] : []),
   ];
-  return `For this load, ${listed(parts)}.`;
+  return `For this load, ${formatList(parts)}.`;
 }
 
 export interface TierBlock {

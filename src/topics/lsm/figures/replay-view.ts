@@ -1,5 +1,5 @@
 import type { Frame } from '../../../lab/engine.ts';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { RealFile } from '../engine/real/version-edit.ts';
 import type { ReplayWindow, WindowState } from '../engine/real/window.ts';
 import { OPTIONS_OF, type TreeOptions } from '../engine/tree/options.ts';
@@ -127,7 +127,7 @@ function waitingIn(
   counted: NonNullable<ReplayWindow['counted']>,
 ): string | null {
   const deletes = files.reduce((sum, { number }) => sum + (counted[number]?.deletes ?? NaN), 0);
-  return deletes > 0 ? `${grouped(deletes)} deletes, waiting` : null;
+  return deletes > 0 ? `${formatInteger(deletes)} deletes, waiting` : null;
 }
 
 /** A store that is not open merges nothing, whatever there is to do. */

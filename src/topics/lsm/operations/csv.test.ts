@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { cleanText } from '../../../reading/text.ts';
 import type { SimConfig } from '../engine/sim/types.ts';
 import { readingCsv } from './csv.ts';
@@ -7,7 +7,7 @@ import { unpack } from './packed.ts';
 import { csvScenario } from './scenario.ts';
 
 function parseWorkloadCsv(text: string) {
-  const { workload, errors } = finish(readingCsv(cleanText(text).lines));
+  const { workload, errors } = runToEnd(readingCsv(cleanText(text).lines));
   return { ...workload, operations: unpack(workload.operations), errors };
 }
 
@@ -192,7 +192,7 @@ describe('a workload from CSV', () => {
 
 test('a picture of many operations has no more keys than it shows', () => {
   const rows = Array.from({ length: 5000 }, (_, i) => `put,user${9999 - i},10`);
-  const { workload } = finish(readingCsv(cleanText(rows.join('\n')).lines));
+  const { workload } = runToEnd(readingCsv(cleanText(rows.join('\n')).lines));
   const { keys, workload: shown } = csvScenario(workload).config as SimConfig;
   expect([workload.keys, keys]).toEqual([5000, 2000]);
   expect(shown).toMatchObject({ operations: expect.objectContaining({ length: 2000 }) });
@@ -200,8 +200,8 @@ test('a picture of many operations has no more keys than it shows', () => {
 
 test('each line has its meaning, so that a number that was read wrongly shows', () => {
   const text = 'My load\nop;key;valueBytes\nput;apple;1.000\nputt;fig;1\nscan;apple;20\nget;apple;';
-  const { lines } = finish(readingCsv(cleanText(text).lines));
-  expect(lines.map(({ line, how, means }) => [line, how, means])).toEqual([
+  const { lines } = runToEnd(readingCsv(cleanText(text).lines));
+  expect(lines.map(({ line, status, meaning }) => [line, status, meaning])).toEqual([
     [1, 'idle', 'above the operations'],
     [2, 'idle', 'above the operations'],
     [3, 'read', 'put apple, 1,000 bytes'],

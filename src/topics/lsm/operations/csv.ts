@@ -1,7 +1,7 @@
 import Papa from 'papaparse';
-import type { Work } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
-import { otherLine, type ReadLine } from '../../../reading/reading.ts';
+import { formatInteger } from '../../../lab/format.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
+import { annotateOtherLine, type LineAnnotation } from '../../../reading/reading.ts';
 import type { Line } from '../../../reading/text.ts';
 import type { ListedOperation } from '../engine/workloads/types.ts';
 import { formOf, operationIn, type TableForm } from './columns.ts';
@@ -24,7 +24,7 @@ export interface ReadTable {
   /** Every row that is not among the operations, in order; blank ones aside. */
   readonly errors: readonly CsvError[];
   /** What the first lines mean, and every line that was not understood. */
-  readonly lines: readonly ReadLine[];
+  readonly lines: readonly LineAnnotation[];
 }
 
 const MOST_BYTES = 2 ** 30;
@@ -75,7 +75,7 @@ function* batchesIn(
  * length of its value, for a scan the number of keys. Where a row names the columns, they may stand
  * in any order among others. Reports the share that is done.
  */
-export function* readingCsv(lines: readonly Line[]): Work<number, ReadTable> {
+export function* readingCsv(lines: readonly Line[]): SlicedTask<number, ReadTable> {
   const form = formOf(lines.slice(0, BEGINNING).map(({ text }) => text));
   // Several, since a map that grows moves all of its keys in one task.
   const places = Array.from({ length: 16 }, () => new Map<string, number>());
@@ -90,9 +90,9 @@ export function* readingCsv(lines: readonly Line[]): Work<number, ReadTable> {
       const row = cells ? readRow(cells, form) : 'a quoted field is not closed';
       if (row === null) continue;
       if (typeof row === 'string') {
-        const other = otherLine(line);
+        const other = annotateOtherLine(line);
         readLines.push(other);
-        if (other.how === 'unknown') errors.push({ line: line.number, message: row });
+        if (other.status === 'unknown') errors.push({ line: line.number, message: row });
         continue;
       }
       const known = places[row.name.charCodeAt(row.name.length - 1) % places.length]!;
@@ -102,7 +102,7 @@ export function* readingCsv(lines: readonly Line[]): Work<number, ReadTable> {
         known.set(row.name, key);
       }
       if (ops.length < MOST_LISTED)
-        readLines.push({ line: line.number, how: 'read', means: meaningOf(row) });
+        readLines.push({ line: line.number, status: 'read', meaning: meaningOf(row) });
       ops.push(OPERATION_NAMES.indexOf(row.op));
       keys.push(key);
       sizes.push(row.bytes);
@@ -120,11 +120,11 @@ export function* readingCsv(lines: readonly Line[]): Work<number, ReadTable> {
 }
 
 /** Lines above the operations: titles, and the names of the columns. */
-const headLines = (lines: readonly Line[], form: TableForm): ReadLine[] =>
+const headLines = (lines: readonly Line[], form: TableForm): LineAnnotation[] =>
   lines
     .slice(0, form.headLines)
     .filter(({ text }) => text !== '')
-    .map(({ number: line }) => ({ line, how: 'idle', means: 'above the operations' }));
+    .map(({ number: line }) => ({ line, status: 'idle', meaning: 'above the operations' }));
 
 interface NamedOperation {
   readonly op: ListedOperation['op'];
@@ -133,8 +133,8 @@ interface NamedOperation {
 }
 
 function meaningOf({ op, name, bytes }: NamedOperation): string {
-  if (op === 'put') return `put ${name}, ${grouped(bytes)} bytes`;
-  return op === 'scan' ? `scan ${grouped(bytes)} keys from ${name}` : `${op} ${name}`;
+  if (op === 'put') return `put ${name}, ${formatInteger(bytes)} bytes`;
+  return op === 'scan' ? `scan ${formatInteger(bytes)} keys from ${name}` : `${op} ${name}`;
 }
 
 /** A row's operation, or what is wrong with it; `null` where it is blank. */

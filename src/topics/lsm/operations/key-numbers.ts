@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 
 /** The keys of a workload, as numbers in their order. */
 export interface KeySpace {
@@ -21,7 +21,7 @@ const SURROGATE = /[\ud800-\udfff]/;
  */
 export function* numberKeys(
   names: readonly string[],
-): Work<number, KeySpace & { readonly numbers: Uint32Array }> {
+): SlicedTask<number, KeySpace & { readonly numbers: Uint32Array }> {
   const numbers = new Uint32Array(names.length);
   const encoder = new TextEncoder();
   const length = names[0]?.length;
@@ -49,7 +49,7 @@ export function* numberKeys(
 function* sortedPlaces(
   names: readonly string[],
   compareNames: (a: string, b: string) => number,
-): Work<number, Uint32Array> {
+): SlicedTask<number, Uint32Array> {
   const compare = (a: number, b: number) => compareNames(names[a]!, names[b]!);
   let order = new Uint32Array(names.length);
   for (let i = 0; i < order.length; i++) order[i] = i;

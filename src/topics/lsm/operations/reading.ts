@@ -1,6 +1,6 @@
-import type { Work } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
-import type { Answer, Reading } from '../../../reading/reading.ts';
+import { formatInteger } from '../../../lab/format.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
+import type { Answer, Grammar } from '../../../reading/reading.ts';
 import { operationIn } from './columns.ts';
 import { type CsvError, readingCsv } from './csv.ts';
 
@@ -11,23 +11,26 @@ function errorWords(errors: readonly CsvError[]): readonly string[] {
     .slice(0, MOST_NAMED)
     .map(({ line, message }) => `Line ${line}, which is left out: ${message}.`);
   const more = errors.length - named.length;
-  return more > 0 ? [...named, `${grouped(more)} more lines, which are left out too.`] : named;
+  return more > 0
+    ? [...named, `${formatInteger(more)} more lines, which are left out too.`]
+    : named;
 }
 
 /** Operations on a store that a reader brings as a table; the figure runs them. */
-export const operationsReading: Reading = {
-  specimens: [{ name: 'Operations', text: 'op,key,valueBytes\nput,apple,1000\nget,apple,' }],
+export const operationsReading: Grammar = {
+  samples: [{ name: 'Operations', text: 'op,key,valueBytes\nput,apple,1000\nget,apple,' }],
   // Some four million operations.
-  limit: 100e6,
+  maxBytes: 100e6,
   recognises: ({ text }) => operationIn(text.split(/[,;\t|]/)[0] ?? '') !== undefined,
-  *read(text): Work<number, Answer> {
+  *read(text): SlicedTask<number, Answer> {
     const { workload, errors, lines } = yield* readingCsv(text.lines);
     const { operations, keys } = workload;
     const count = operations.ops.length;
-    const counts = `${grouped(count)} ${count === 1 ? 'operation' : 'operations'} over ${grouped(keys)} ${keys === 1 ? 'key' : 'keys'}`;
+    const counts = `${formatInteger(count)} ${count === 1 ? 'operation' : 'operations'} over ${formatInteger(keys)} ${keys === 1 ? 'key' : 'keys'}`;
     return {
       ...(count > 0 && { verdict: 'Your table can be run.' }),
-      says: count === 0 ? null : `The figure shows the beginning of ${counts}, in a small store.`,
+      summary:
+        count === 0 ? null : `The figure shows the beginning of ${counts}, in a small store.`,
       advice: [],
       facts: { operations: count, keys },
       lines,
@@ -35,7 +38,7 @@ export const operationsReading: Reading = {
         ...errorWords(errors),
         ...(count === 0 ? ['What to run: a line for each operation, such as put,apple,1000.'] : []),
       ],
-      shows: count === 0 ? null : { scenario: 'local-csv', config: workload, frame: 0 },
+      visualization: count === 0 ? null : { scenario: 'local-csv', config: workload, frame: 0 },
     };
   },
 };

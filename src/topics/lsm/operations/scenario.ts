@@ -1,4 +1,4 @@
-import { type AnyScenario, scenario } from '../../../lab/engine.ts';
+import { type AnyScenario, defineScenario } from '../../../lab/engine.ts';
 import { simEngine } from '../engine/sim/engine.ts';
 import { listMiniature } from '../engine/sim/miniatures.ts';
 import type { ListedOperation } from '../engine/workloads/types.ts';
@@ -26,7 +26,7 @@ function beginningOf({ operations, keys }: CsvWorkload): {
 /** The beginning of a reader's own operations. No link can hold them. */
 export function csvScenario(workload: CsvWorkload): AnyScenario {
   const { operations, keys } = beginningOf(workload);
-  return scenario(simEngine, {
+  return defineScenario(simEngine, {
     ...listMiniature(operations, keys),
     id: 'local-csv',
     title: 'Your operations',

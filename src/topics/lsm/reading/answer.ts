@@ -1,6 +1,6 @@
-import type { Work } from '../../../lab/slices.ts';
-import { listed } from '../../../lab/words.ts';
-import { type Answer, type ReadLine, withCauses } from '../../../reading/reading.ts';
+import { formatList } from '../../../lab/format.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
+import { type Answer, type LineAnnotation, markCauses } from '../../../reading/reading.ts';
 import { longestWait } from '../engine/waits/engine.ts';
 import { goVerdicts } from './goleveldb-verdict.ts';
 import { levelVerdicts } from './leveldb-verdict.ts';
@@ -58,12 +58,12 @@ const makerOf = ({ maker, inMilliseconds }: Store): string =>
 function storeVerdict(store: Store): Verdict | null {
   const verdicts = VERDICTS[store.maker](store);
   if (verdicts.length === 0) return null;
-  const says = verdicts.flatMap((verdict) => verdict.says ?? []);
+  const says = verdicts.flatMap((verdict) => verdict.summary ?? []);
   const worst = verdicts.find(({ isCalm }) => !isCalm) ?? verdicts[0]!;
   return {
     heading: worst.heading,
     causeLines: worst.causeLines,
-    says: says.join(' '),
+    summary: says.join(' '),
     isCalm: verdicts.every(({ isCalm }) => isCalm),
     advice: [...new Set(verdicts.flatMap(({ advice }) => advice))],
     facts: Object.assign(
@@ -92,7 +92,7 @@ function strangerVerdict({ strangers }: Findings): Verdict | null {
   return {
     heading: `${name} is not judged here.`,
     causeLines: NO_LINES,
-    says: `This comes from ${name}.${waiting} ${what}`,
+    summary: `This comes from ${name}.${waiting} ${what}`,
     isCalm: false,
     advice: [],
     facts: definedOnly({ maker: sorted ? name : 'none of these', pending }),
@@ -109,7 +109,7 @@ function matchesVerdict({ matches, pattern }: Findings): Verdict | null {
   return {
     heading: 'A count alone shows no cause.',
     causeLines: NO_LINES,
-    says: `${listed(files)}${what}. That counts lines, and not writes: a store may log one wait several times.`,
+    summary: `${formatList(files)}${what}. That counts lines, and not writes: a store may log one wait several times.`,
     isCalm: false,
     advice: [],
     facts: { counts: matches.map(({ count }) => count) },
@@ -132,7 +132,9 @@ function joinVerdicts(verdicts: readonly (readonly [source: string, Verdict])[])
     ...new Set(verdicts.flatMap(([, { facts }]) => facts[name] ?? [])),
   ];
   const all = verdicts.map(([, verdict]) => verdict);
-  const says = verdicts.map(([source, { says }]) => (source ? `${source}: ${says}` : says));
+  const says = verdicts.map(([source, { summary }]) =>
+    source ? `${source}: ${summary}` : summary,
+  );
   const several = sources.length > 1 ? `These are ${sources.length} separate databases. ` : '';
   const troubled = all.filter(({ isCalm }) => !isCalm);
   const headings = new Set(troubled.map(({ heading }) => heading));
@@ -142,7 +144,7 @@ function joinVerdicts(verdicts: readonly (readonly [source: string, Verdict])[])
         ? `${troubled.length} databases need a look.`
         : (troubled[0] ?? first[1]).heading,
     causeLines: all.flatMap(({ causeLines }) => causeLines),
-    says: `${several}${says.join(' ')}`,
+    summary: `${several}${says.join(' ')}`,
     isCalm: all.every(({ isCalm }) => isCalm),
     advice: [...new Set(all.flatMap(({ advice }) => advice))],
     facts: {
@@ -156,13 +158,16 @@ function joinVerdicts(verdicts: readonly (readonly [source: string, Verdict])[])
 }
 
 /** Only one store fits into the picture. */
-function* shownOf(stores: readonly Store[]): Work<number, Answer['shows']> {
+function* shownOf(stores: readonly Store[]): SlicedTask<number, Answer['visualization']> {
   const [store] = stores;
   const story = store && stores.length === 1 ? yield* storyOf(store.timeline, store.maker) : null;
   return story && { scenario: 'waits', config: story, frame: longestWait(story) };
 }
 
-export function* answerTo(findings: Findings, lines: readonly ReadLine[]): Work<number, Answer> {
+export function* answerTo(
+  findings: Findings,
+  lines: readonly LineAnnotation[],
+): SlicedTask<number, Answer> {
   const stores = [...findings.stores.values()];
   const found = stores.flatMap((store) => {
     const verdict = storeVerdict(store);
@@ -180,11 +185,11 @@ export function* answerTo(findings: Findings, lines: readonly ReadLine[]): Work<
   const isOpen = !verdict || (verdict.isCalm && doubts.length > 0);
   return {
     ...(isOpen ? {} : { verdict: verdict.heading }),
-    says: isOpen ? null : verdict.says,
+    summary: isOpen ? null : verdict.summary,
     advice: isOpen ? [] : verdict.advice,
     facts: verdict?.facts ?? {},
-    lines: isOpen ? lines : withCauses(lines, verdict.causeLines),
+    lines: isOpen ? lines : markCauses(lines, verdict.causeLines),
     missing: [...doubts, ...(verdict?.missing ?? [NOTHING])],
-    shows: isOpen ? null : yield* shownOf(stores),
+    visualization: isOpen ? null : yield* shownOf(stores),
   };
 }

@@ -10,7 +10,7 @@ export function errorVerdict({ errors, maker }: Store): Verdict | null {
     return {
       heading: 'The disk is full, not the store.',
       causeLines,
-      says: `${maker} found no space left on the disk for a file, and refuses writes until there is room.`,
+      summary: `${maker} found no space left on the disk for a file, and refuses writes until there is room.`,
       isCalm: false,
       advice: [
         'Free space on this disk first, with other files than the store’s own: a merge needs room for its result before the store can let go of what it replaces.',
@@ -24,7 +24,7 @@ export function errorVerdict({ errors, maker }: Store): Verdict | null {
       ? `${maker} found damaged data.`
       : 'Background work has failed.',
     causeLines,
-    says: `${maker} met an error, and may refuse writes since: “${first.words.slice(0, 160)}”.`,
+    summary: `${maker} met an error, and may refuse writes since: “${first.words.slice(0, 160)}”.`,
     isCalm: false,
     advice: [
       'Copy the store’s folder before you try a repair, which can lose what it cannot read.',

@@ -16,7 +16,7 @@ function gethVerdict({ geth }: Store): Verdict | null {
   return {
     heading: 'geth waits for its database.',
     causeLines: [line],
-    says: `A write in geth’s database stands still, because merging has fallen behind what is written.${since}`,
+    summary: `A write in geth’s database stands still, because merging has fallen behind what is written.${since}`,
     isCalm: false,
     advice: [
       'Let it run: on a fast local disk it ends by itself, and to kill geth only throws away the merge that is under way.',
@@ -36,7 +36,7 @@ function delayVerdict(store: Store): Verdict | null {
   return {
     heading: HELD_UP,
     causeLines: [longestDelay.line],
-    says: `${counted(delays, 'write was', 'writes were')} delayed, ${timeWords(delayMicros)} in all, because level 0 had too many files and was being merged.`,
+    summary: `${counted(delays, 'write was', 'writes were')} delayed, ${timeWords(delayMicros)} in all, because level 0 had too many files and was being merged.`,
     isCalm: false,
     advice: adviceFor(store, ['level 0']),
     facts: definedOnly({
@@ -67,7 +67,7 @@ function pausedVerdict(store: Store): Verdict | null {
   return {
     heading: is ? 'Level 0 is full.' : isCalm ? 'Writes go through.' : HELD_UP,
     causeLines: isCalm ? NO_LINES : [line],
-    says: `${before}${now}`,
+    summary: `${before}${now}`,
     isCalm,
     advice: [
       ...(is

@@ -49,7 +49,7 @@ function waitVerdict(store: Store): Verdict | null {
   return {
     heading: waitHeading(store, cause, true),
     causeLines: [stops.line ?? waitLines[cause].first!],
-    says: l0Lines > 0 ? describeLevel0(store, stops) : describeMemtable(store, stops),
+    summary: l0Lines > 0 ? describeLevel0(store, stops) : describeMemtable(store, stops),
     isCalm: false,
     advice: adviceFor(store, [cause]),
     facts: definedOnly({

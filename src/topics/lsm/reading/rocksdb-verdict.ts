@@ -142,7 +142,7 @@ function stallVerdict(store: Store): Verdict {
   return {
     heading: stallHeading(store),
     causeLines: groups.map(({ worst }) => worst.line),
-    says: `${several}${several ? clauses.join('; ') : capital(clauses.join('; '))}.${ended}${whole}`,
+    summary: `${several}${several ? clauses.join('; ') : capital(clauses.join('; '))}.${ended}${whole}`,
     isCalm: false,
     advice: [...loweredLimit(store), ...adviceFor(store, causes)],
     facts: { ...workFacts(store), ...stallFacts(store) },

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { Cause } from '../engine/waits/story.ts';
 import { adviceFor } from './advice.ts';
 import type { LevelRow, StallCounts } from './item.ts';
@@ -50,10 +50,10 @@ function describeCounts(counts: StallCounts): string {
     const fine = others.map(([cause]) =>
       cause === 'backlog' ? 'the backlog' : cause === 'memtable' ? 'the memtables' : cause,
     );
-    return `all ${counted(first.count, 'stall')} were for ${first.words}; ${listed(fine)} are fine`;
+    return `all ${counted(first.count, 'stall')} were for ${first.words}; ${formatList(fine)} are fine`;
   }
   const words = causes.map(({ count, words }) => `${counted(count, 'time')} for ${words}`);
-  return `writes were held up ${listed(words)}`;
+  return `writes were held up ${formatList(words)}`;
 }
 
 /** The level that is due for a merge first. */
@@ -151,7 +151,7 @@ export function statisticsVerdict(store: Store, hasStalls: boolean): Verdict | n
     return {
       heading,
       causeLines,
-      says: share && `In all, ${share}.`,
+      summary: share && `In all, ${share}.`,
       isCalm: false,
       advice: [],
       facts,
@@ -168,7 +168,7 @@ export function statisticsVerdict(store: Store, hasStalls: boolean): Verdict | n
   return {
     heading,
     causeLines,
-    says: sentences.map((words) => `${capital(words)}.`).join(' '),
+    summary: sentences.map((words) => `${capital(words)}.`).join(' '),
     isCalm: isFine,
     advice: isFine
       ? []

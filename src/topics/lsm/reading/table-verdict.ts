@@ -16,7 +16,7 @@ export function tableVerdict({ families, maker }: Store): Verdict | null {
       ? `Each byte is written ${counted(Math.round(wAmp), 'time')}.`
       : 'One level alone tells little.',
     causeLines: NO_LINES,
-    says: wAmp
+    summary: wAmp
       ? `${Math.round(flushed!)} MB came in and ${Math.round(written)} MB were written, ${Math.round(wAmp)} times as much, since the store was opened.`
       : `Level ${first!.level} has ${counted(first!.files, 'file')}.`,
     isCalm: true,

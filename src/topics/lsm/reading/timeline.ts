@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import type { Cause, Span, Story, Wait } from '../engine/waits/story.ts';
 import type { Fact, Finish, Maker, Stall, Start } from './item.ts';
 
@@ -203,7 +203,7 @@ export function addDelay({ waits }: Timeline, micros: number, to: number): void 
 const BATCH = 2_000;
 
 /** Moves spans so that the first one begins at zero. */
-function* shifted<S extends Span>(spans: readonly S[], by: number): Work<number, S[]> {
+function* shifted<S extends Span>(spans: readonly S[], by: number): SlicedTask<number, S[]> {
   const moved: S[] = [];
   for (const span of spans) {
     moved.push({ ...span, from: span.from - by, to: span.to - by });
@@ -225,7 +225,7 @@ const openAt = ({ open }: Timeline, to: number): readonly Wait[] =>
  * The picture of a store’s timeline; `null` where nothing in it has a length. It reports 1, since all
  * lines have been read by then.
  */
-export function* storyOf(timeline: Timeline, maker: Maker): Work<number, Story | null> {
+export function* storyOf(timeline: Timeline, maker: Maker): SlicedTask<number, Story | null> {
   let { first, last } = timeline;
   let hasLength = false;
   for (const spans of [timeline.flushes, timeline.merges, timeline.waits]) {

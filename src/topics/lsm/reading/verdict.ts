@@ -1,7 +1,7 @@
 import type { Answer } from '../../../reading/reading.ts';
 
 /** What the lines of one store come to. */
-export interface Verdict extends Pick<Answer, 'says' | 'advice' | 'facts' | 'missing'> {
+export interface Verdict extends Pick<Answer, 'summary' | 'advice' | 'facts' | 'missing'> {
   /** At most seven words. */
   readonly heading: string;
   /** Numbers of the lines that hold the fault; none where nothing is wrong. */

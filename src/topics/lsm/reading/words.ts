@@ -1,8 +1,8 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 
 /** Two digits, or all where there are more: 0.87, 8.7, 87, 870. */
 const short = (value: number): string =>
-  value < 10 ? String(Number(value.toPrecision(2))) : grouped(value);
+  value < 10 ? String(Number(value.toPrecision(2))) : formatInteger(value);
 
 /** Bytes as “37 MB”. */
 export function sizeWords(bytes: number): string {
@@ -22,8 +22,10 @@ export function timeWords(micros: number): string {
   if (micros < 2e5) return `${short(micros / 1e3)} ms`;
   const seconds = micros / 1e6;
   if (seconds < 10) return `${seconds.toFixed(1).replace('.0', '')} seconds`;
-  if (seconds < 120) return `${grouped(seconds)} seconds`;
-  return seconds < 7200 ? `${grouped(seconds / 60)} minutes` : `${grouped(seconds / 3600)} hours`;
+  if (seconds < 120) return `${formatInteger(seconds)} seconds`;
+  return seconds < 7200
+    ? `${formatInteger(seconds / 60)} minutes`
+    : `${formatInteger(seconds / 3600)} hours`;
 }
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -46,6 +48,6 @@ export const goMicros = (text: string): number =>
   );
 
 export const counted = (count: number, one: string, many = `${one}s`): string =>
-  `${grouped(count)} ${count === 1 ? one : many}`;
+  `${formatInteger(count)} ${count === 1 ? one : many}`;
 
 export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { Store } from './store.ts';
 import { definedOnly, NO_LINES, rounded, type Verdict } from './verdict.ts';
 import { counted, sizeWords, timeWords } from './words.ts';
@@ -26,7 +26,8 @@ const ELSEWHERE: Readonly<Record<Store['maker'], string>> = {
 const RELIEF: Verdict = {
   heading: 'Nothing is wrong yet.',
   causeLines: NO_LINES,
-  says: 'No write waits here: RocksDB only lets more threads merge, because level 0 fills up. It is the step before writes are slowed down.',
+  summary:
+    'No write waits here: RocksDB only lets more threads merge, because level 0 fills up. It is the step before writes are slowed down.',
   isCalm: true,
   advice: [
     'If this comes often, raise max_background_jobs (2 by default): it is the number of threads that may help, and they take processor and disk.',
@@ -54,14 +55,14 @@ export function workVerdict(store: Store): Verdict | null {
   const done =
     merges.length === 1 && merge!.words && took > 0
       ? `A merge of ${merge!.words} took ${timeWords(took)}${wrote}.`
-      : `They tell of ${listed(counts)}.`;
+      : `They tell of ${formatList(counts)}.`;
   const maker = store.inMilliseconds
     ? 'LevelDB, as Chromium writes its log (or Node on Windows)'
     : store.maker;
   return {
     heading: 'These lines look healthy.',
     causeLines: NO_LINES,
-    says: `No write had to wait in these lines of a ${maker}. ${opened}${done}`,
+    summary: `No write had to wait in these lines of a ${maker}. ${opened}${done}`,
     isCalm: true,
     advice: [],
     facts: {

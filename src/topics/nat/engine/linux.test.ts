@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Comparison } from '../../../lab/comparison.ts';
-import { written } from '../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../lab/testing/comparison.ts';
 import { discoverClassic } from './discovery/classic.ts';
 import { KINDS, type KindId } from './kinds.ts';
 import { CHANGES, cellsIn, inWords, nameOf, outcomeOf } from './testing/cell.ts';
@@ -19,12 +19,12 @@ test('every pair that Linux was asked about ends here as it did there', async ()
     const words = `${pair}: ${cell.first.toUpperCase()} sends first`;
     answers.push([words, seen, inWords(outcomeOf(cell))]);
   }
-  const of = answers.length;
-  expect(of).toBe(98);
+  const total = answers.length;
+  expect(total).toBe(98);
   expect(answers.filter(([, theirs, ours]) => theirs !== ours)).toEqual([]);
   const [, against, date] = /^(Linux \S+), (\S+)$/m.exec(SEEN)!;
   await expect(
-    written({ against: against!, date: date!, same: of, of, answers }),
+    serializeComparison({ referenceSystem: against!, date: date!, agreed: total, total, answers }),
   ).toMatchFileSnapshot('../compared/linux.json');
 });
 

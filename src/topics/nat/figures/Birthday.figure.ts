@@ -4,7 +4,7 @@ import BirthdayStage from './BirthdayStage.svelte';
 
 export default {
   title: 'Guessing a port',
-  panel: 130,
+  panelHeight: 130,
   stage: BirthdayStage,
   scenarios: birthdayScenarios,
 } satisfies FigureSpec;

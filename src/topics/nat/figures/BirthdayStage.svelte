@@ -1,11 +1,11 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { type BirthdayFrame, birthdayView, type Mark } from './birthday/view.ts';
 
 /** Every port there is, those that are open, those that were guessed; and many runs of it. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly BirthdayFrame[]);
 const ROWS = 4;
 const view = $derived(birthdayView(run, frame.index, ROWS));
@@ -35,7 +35,7 @@ const curve = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={290} names>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={290} hasLaneNames>
   {#snippet picture()}
     {#each view.rowLabels as port, row (row)}
       <text class="small mono" x="-12" y={TOP + row * ROW + 16} text-anchor="end">from {port}</text>
@@ -46,12 +46,12 @@ const curve = $derived(
       <path class="missed" d={strokes(view.missed, 0.46, 0.38)} />
       <path class="fresh" d={strokes(view.fresh, 0.42, 0.42)} />
     </svg>
-    {#if view.hit}<circle class="hit" cx={percent(view.hit.along)} cy={TOP + view.hit.row * ROW + 12} r="11" />{/if}
+    {#if view.hit}<circle class="hit" cx={toPercent(view.hit.along)} cy={TOP + view.hit.row * ROW + 12} r="11" />{/if}
     <text class="lane" x="-12" y={CHART.top + CHART.height - 2} text-anchor="end">{view.runs} {view.runs === 1 ? 'run' : 'runs'}</text>
     <line class="rule" x2="100%" y1={CHART.top + CHART.height} y2={CHART.top + CHART.height} />
     {#each view.bins as { from, count }, i (from)}
-      {#if count > 0}<rect class="bar" x={percent(i * bar)} width={percent(bar * 0.9)} y={CHART.top + CHART.height - tall(count)} height={tall(count)} />{/if}
-      {#if i % 8 === 0}<text class="small mono" x={percent(i * bar)} y={CHART.top + CHART.height + 16}>{from}</text>{/if}
+      {#if count > 0}<rect class="bar" x={toPercent(i * bar)} width={toPercent(bar * 0.9)} y={CHART.top + CHART.height - tall(count)} height={tall(count)} />{/if}
+      {#if i % 8 === 0}<text class="small mono" x={toPercent(i * bar)} y={CHART.top + CHART.height + 16}>{from}</text>{/if}
     {/each}
     {#if view.runs > 0}
       <svg y={CHART.top} width="100%" height={CHART.height} viewBox="0 0 1 1" preserveAspectRatio="none"><path class="curve" d="M{curve}" /></svg>
@@ -61,11 +61,11 @@ const curve = $derived(
   {/snippet}
   {#snippet panel()}
     <p>Above are all ports, in four rows: yellow ones let A in, grey ones were guessed. The bars count how many guesses it took; the line is what the formula expects: {view.formula}{view.measured ? `, and ${view.measured} hit` : ''}.</p>
-    {#if play}
+    {#if controller}
       <p class="settings">
         B opens
         {#each SETTINGS as sockets (sockets)}
-          <button type="button" aria-pressed={config.sockets === sockets} onclick={() => { play.act({ type: 'set', sockets, probes: config.probes }); play.run('through'); }}>{sockets}</button>
+          <button type="button" aria-pressed={config.sockets === sockets} onclick={() => { controller.act({ type: 'set', sockets, probes: config.probes }); controller.playToEnd('through'); }}>{sockets}</button>
         {/each}
         ports.
       </p>

@@ -4,7 +4,7 @@ import BytesStage from './BytesStage.svelte';
 
 export default {
   title: 'What a STUN message says',
-  panel: 130,
+  panelHeight: 130,
   stage: BytesStage,
   scenarios: readingScenarios,
 } satisfies FigureSpec;

@@ -1,12 +1,12 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { ownMessage } from '../reading-scenarios.ts';
 import { bytesView, type ReadingFrame } from './bytes/view.ts';
 
 /** A message byte by byte: what each is for, and what is under the mask. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly ReadingFrame[]);
 const view = $derived(bytesView(run[frame.index]!));
 /** The field under the pointer, else the one that is read. */
@@ -21,7 +21,7 @@ const rows = $derived(
   Math.max(...run.map(({ state }) => Math.ceil(state.message.length / 2 / PER_ROW))),
 );
 const ROW = $derived(Math.min(34, Math.floor(330 / rows)));
-const x = (at: number) => percent((at % PER_ROW) / PER_ROW);
+const x = (at: number) => toPercent((at % PER_ROW) / PER_ROW);
 const y = (at: number) => Math.floor(at / PER_ROW) * ROW;
 
 /** Bytes as somebody has copied them: with spaces, commas, colons or `0x` between them, or none. */
@@ -30,15 +30,15 @@ function read(text: string) {
   failure = /^([0-9a-f]{2}){20,}$/.test(hex)
     ? ''
     : 'Those are not the bytes of a message: it has at least 20, with two digits 0 to f for each.';
-  if (!failure) play?.open(ownMessage(hex));
+  if (!failure) controller?.open(ownMessage(hex));
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={rows * ROW + 4} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={rows * ROW + 4} overlay={controller && presses}>
   {#snippet picture()}
     {#each view.bytes as byte (byte.at)}
-      <rect class="byte" class:here={byte.here} class:mask={byte.mask} class:over={byte.field === over} class:flipped={byte.flipped} x={x(byte.at)} width={percent(0.94 / PER_ROW)} y={y(byte.at)} height={ROW - 4} rx="3" />
-      <text class="mono" class:soft={!byte.read} class:on={byte.here} x={percent(((byte.at % PER_ROW) + 0.47) / PER_ROW)} y={y(byte.at) + ROW / 2 + 3} text-anchor="middle">{byte.hex}</text>
+      <rect class="byte" class:here={byte.here} class:mask={byte.mask} class:over={byte.field === over} class:flipped={byte.flipped} x={x(byte.at)} width={toPercent(0.94 / PER_ROW)} y={y(byte.at)} height={ROW - 4} rx="3" />
+      <text class="mono" class:soft={!byte.read} class:on={byte.here} x={toPercent(((byte.at % PER_ROW) + 0.47) / PER_ROW)} y={y(byte.at) + ROW / 2 + 3} text-anchor="middle">{byte.hex}</text>
     {/each}
     {#each view.groups as { from } (from)}
       <svg x={x(from)} overflow="visible"><path class="start" d="M-2 {y(from)}v{ROW - 4}" /></svg>
@@ -57,8 +57,8 @@ function read(text: string) {
         </tbody>
       </table>
     {/if}
-    {#each view.seals as { name, holds } (name)}<p class:bad={!holds} data-thing="seal {name}">{holds ? '✓' : '✕'} {name} {holds ? 'holds' : 'does not hold'}</p>{/each}
-    {#if play}
+    {#each view.seals as { name, holds } (name)}<p class:bad={!holds} data-shared-id="seal {name}">{holds ? '✓' : '✕'} {name} {holds ? 'holds' : 'does not hold'}</p>{/each}
+    {#if controller}
       <label>
         A message of your own, in hexadecimal
         <input type="text" placeholder="01 01 00 3c 21 12 a4 42 …" onchange={(event) => read(event.currentTarget.value)} />
@@ -78,8 +78,8 @@ function read(text: string) {
           tabindex={at === field.from ? 0 : -1}
           aria-hidden={at === field.from ? undefined : true}
           aria-label="{field.name}, byte {field.from}"
-          style="left: {x(at)}; top: {y(at)}px; width: {percent(1 / PER_ROW)}; height: {ROW}px"
-          onclick={() => play?.act({ type: 'field', field: i })}
+          style="left: {x(at)}; top: {y(at)}px; width: {toPercent(1 / PER_ROW)}; height: {ROW}px"
+          onclick={() => controller?.act({ type: 'field', field: i })}
           onpointerenter={() => (over = i)}
           onpointerleave={() => (over = null)}
         ></button>

@@ -4,7 +4,7 @@ import ChecklistStage from './ChecklistStage.svelte';
 
 export default {
   title: 'ICE: every pair of addresses',
-  panel: 120,
+  panelHeight: 120,
   stage: ChecklistStage,
   scenarios: checklistScenarios,
 } satisfies FigureSpec;

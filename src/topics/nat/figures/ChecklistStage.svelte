@@ -1,5 +1,5 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { checklistEngine } from '../engine/checklist/engine.ts';
@@ -9,7 +9,7 @@ import { KINDS, type KindId } from '../engine/kinds.ts';
 import { type ChecklistFrame, listsOf } from './checklist-view.ts';
 
 /** Both checklists, a row for each pair of addresses, the best on top. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly ChecklistFrame[]);
 const here = $derived(run[frame.index]!);
 const lists = $derived(listsOf(here));
@@ -27,31 +27,31 @@ const HALF = 0.485;
 const left = (list: number) => list * (1 - HALF);
 
 function begin(config: IcePairConfig) {
-  play?.configure?.(config);
-  play?.run('through');
+  controller?.configure?.(config);
+  controller?.playToEnd('through');
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + ROWS + 4} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + ROWS + 4} overlay={controller && presses}>
   {#snippet picture()}
     {#each lists as { side, role, rows, empty }, i (side)}
-      <text class="strong" x={percent(left(i))} y="17">{side.toUpperCase()}</text>
-      <text class="small" x={percent(left(i))} dx="20" y="17">{role}</text>
-      {#if rows.length === 0}<text class="small" x={percent(left(i))} y={TOP + 18}>{empty}</text>{/if}
+      <text class="strong" x={toPercent(left(i))} y="17">{side.toUpperCase()}</text>
+      <text class="small" x={toPercent(left(i))} dx="20" y="17">{role}</text>
+      {#if rows.length === 0}<text class="small" x={toPercent(left(i))} y={TOP + 18}>{empty}</text>{/if}
       {#each rows as row, k (row.id)}
         {@const y = TOP + k * ROW}
-        <rect class="pair {row.state}" class:selected={row.selected} class:over={row.over} class:active={row.active} data-thing="{side}-{row.id}" x={percent(left(i))} width={percent(HALF)} {y} height={ROW - 4} rx="3" />
+        <rect class="pair {row.state}" class:selected={row.selected} class:over={row.over} class:active={row.active} data-shared-id="{side}-{row.id}" x={toPercent(left(i))} width={toPercent(HALF)} {y} height={ROW - 4} rx="3" />
         <g class:over={row.over} class:on={row.state === 'In-Progress'}>
-          <text class="what" x={percent(left(i))} dx="10" y={y + ROW / 2 + 3}>{row.local} → {row.remote}</text>
-          <text class="ports small mono" x={percent(left(i) + HALF * 0.36)} y={y + ROW / 2 + 3}>{row.ports}</text>
-          <text class="word" x={percent(left(i) + HALF)} dx="-10" y={y + ROW / 2 + 3} text-anchor="end">{row.word}</text>
+          <text class="what" x={toPercent(left(i))} dx="10" y={y + ROW / 2 + 3}>{row.local} → {row.remote}</text>
+          <text class="ports small mono" x={toPercent(left(i) + HALF * 0.36)} y={y + ROW / 2 + 3}>{row.ports}</text>
+          <text class="word" x={toPercent(left(i) + HALF)} dx="-10" y={y + ROW / 2 + 3} text-anchor="end">{row.word}</text>
         </g>
       {/each}
     {/each}
   {/snippet}
   {#snippet panel()}
     <p>Each side pairs its addresses with the other’s: its <b>own</b>, the one that the server has <b>seen</b>, one <b>learned</b> from a packet, and a <b>relay</b>’s.</p>
-    {#if play}
+    {#if controller}
       <div class="settings">
         {#each ['a', 'b'] as const as side (side)}
           <label>
@@ -73,7 +73,7 @@ function begin(config: IcePairConfig) {
     {#each lists as { side, rows }, i (side)}
       {#each rows as { id, packet }, k (id)}
         {#if packet !== null}
-          <button type="button" data-name="check-{packet}" aria-label={checklistEngine.describe(here.state, { type: 'drop', packet })} style="left: {percent(left(i))}; top: {TOP + k * ROW}px; width: {percent(HALF)}; height: {ROW}px" onclick={() => play?.act({ type: 'drop', packet })}></button>
+          <button type="button" data-name="check-{packet}" aria-label={checklistEngine.describe(here.state, { type: 'drop', packet })} style="left: {toPercent(left(i))}; top: {TOP + k * ROW}px; width: {toPercent(HALF)}; height: {ROW}px" onclick={() => controller?.act({ type: 'drop', packet })}></button>
         {/if}
       {/each}
     {/each}

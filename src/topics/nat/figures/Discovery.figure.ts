@@ -4,7 +4,7 @@ import DiscoveryStage from './DiscoveryStage.svelte';
 
 export default {
   title: 'Finding out about a NAT',
-  panel: 275,
+  panelHeight: 275,
   stage: DiscoveryStage,
   scenarios: discoveryScenarios,
 } satisfies FigureSpec;

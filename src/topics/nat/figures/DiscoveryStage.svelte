@@ -2,9 +2,9 @@
 import Door from '../../../drawing/Door.svelte';
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import type { DiscoveryFrame } from '../discovery-scenarios.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
@@ -17,7 +17,7 @@ import { KINDS, type KindId } from '../engine/kinds.ts';
 import { doorsOf, packetIn, testRows } from './discovery-view.ts';
 
 /** A host that asks two servers what its router makes of its packets. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame as DiscoveryFrame);
 const config = $derived(now.state.config);
 const doors = $derived(doorsOf(now));
@@ -48,7 +48,7 @@ const place = $derived.by(() => {
     case 'host':
       return { x: '0%', dx: 104, y: WIRE };
     case 'device':
-      return { x: percent(WALL), dx: 46, y: door };
+      return { x: toPercent(WALL), dx: 46, y: door };
     case 'between':
       return { x: '66%', dx: 0, y: WIRE };
     case 'server':
@@ -57,41 +57,41 @@ const place = $derived.by(() => {
 });
 
 function choose(kind: KindId) {
-  play?.configure?.(withKind(config, { kind }));
-  play?.run('through');
+  controller?.configure?.(withKind(config, { kind }));
+  controller?.playToEnd('through');
 }
 </script>
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
   {#snippet picture()}
     {#each SERVERS as y, i (i)}
-      <line class="wire" x1={percent(WALL + 0.03)} y1={WIRE} x2="92%" y2={y} />
+      <line class="wire" x1={toPercent(WALL + 0.03)} y1={WIRE} x2="92%" y2={y} />
       <svg x="100%" {y} overflow="visible">
-        <g transform="translate(-20)"><Machine head width={40} look={[-1, 0]} /></g>
+        <g transform="translate(-20)"><Machine isHeadOnly width={40} gaze={[-1, 0]} /></g>
         <text class="small" x="0" y="38" text-anchor="end">{[PRIMARY, OTHER][i]!.ip}</text>
       </svg>
     {/each}
-    <line class="wire" x1="6%" x2={percent(WALL - 0.03)} y1={WIRE} y2={WIRE} />
-    <svg x="0%" y={WIRE} overflow="visible"><g transform="translate(28)"><Machine width={56} look={[0.9, 0]} /></g></svg>
+    <line class="wire" x1="6%" x2={toPercent(WALL - 0.03)} y1={WIRE} y2={WIRE} />
+    <svg x="0%" y={WIRE} overflow="visible"><g transform="translate(28)"><Machine width={56} gaze={[0.9, 0]} /></g></svg>
     {#if now.state.net.world.devices.nat}
-      <svg x={percent(WALL)} overflow="visible">
-        {#each bars as [from, to], i (i)}<rect class="wall" data-thing="bar {i}" data-beat="2" x="-6" width="12" y={from} height={to - from} />{/each}
+      <svg x={toPercent(WALL)} overflow="visible">
+        {#each bars as [from, to], i (i)}<rect class="wall" data-shared-id="bar {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />{/each}
         {#each doors as port, i (port)}
-          <g transform="translate(0 {SLOTS[i]! - DOOR / 2})"><Door name="door {i}" open outside="right" height={DOOR} /></g>
-          <text class="port" data-thing="port {i}" data-beat="2" x="-12" y={SLOTS[i]! - 8} text-anchor="end">:{port}</text>
+          <g transform="translate(0 {SLOTS[i]! - DOOR / 2})"><Door name="door {i}" open opensTo="right" height={DOOR} /></g>
+          <text class="port" data-shared-id="port {i}" data-motion-phase="2" x="-12" y={SLOTS[i]! - 8} text-anchor="end">:{port}</text>
         {/each}
       </svg>
     {/if}
     {#if packet}
-      <Thing name="packet {packet.id}" x={place.x} y={place.y}>
-        <g transform="translate({place.dx})"><Packet text={packet.is === 'question' ? '?' : `:${packet.port}`} width={packet.is === 'question' ? 48 : 84} height={32} to={packet.is === 'question' ? 'right' : 'left'} state={packet.dead ? 'lost' : 'moving'} /></g>
-      </Thing>
+      <SharedElement name="packet {packet.id}" x={place.x} y={place.y}>
+        <g transform="translate({place.dx})"><Packet text={packet.is === 'question' ? '?' : `:${packet.port}`} width={packet.is === 'question' ? 48 : 84} height={32} direction={packet.is === 'question' ? 'right' : 'left'} state={packet.dead ? 'lost' : 'moving'} /></g>
+      </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     <label>
       The router is
-      <select value={config.kind} disabled={!play} onchange={(event) => choose(event.currentTarget.value as KindId)}>
+      <select value={config.kind} disabled={!controller} onchange={(event) => choose(event.currentTarget.value as KindId)}>
         {#each KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
       </select>
     </label>

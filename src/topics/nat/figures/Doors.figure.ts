@@ -4,7 +4,7 @@ import DoorsStage from './DoorsStage.svelte';
 
 export default {
   title: 'Two doors',
-  panel: 60,
+  panelHeight: 60,
   stage: DoorsStage,
   scenarios: doorScenarios,
 } satisfies FigureSpec;

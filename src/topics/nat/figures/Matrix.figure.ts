@@ -4,7 +4,7 @@ import MatrixStage from './MatrixStage.svelte';
 
 export default {
   title: 'Who reaches whom',
-  panel: 300,
+  panelHeight: 300,
   stage: MatrixStage,
   scenarios: tableScenarios,
 } satisfies FigureSpec;

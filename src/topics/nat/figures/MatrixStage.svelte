@@ -1,5 +1,5 @@
 <script lang="ts">
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { Frame } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
@@ -11,7 +11,7 @@ import MatrixPanel from './matrix/MatrixPanel.svelte';
 import Mix from './matrix/Mix.svelte';
 
 /** Every kind against every kind; a cell can be guessed, played, and looked at packet by packet. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const table = $derived(
   (frames as readonly Frame<TableState, TableAction, TableEvent>[])[frame.index]!.state,
 );
@@ -52,36 +52,36 @@ const letter = ({ outcome: { path, learned } }: Cell) =>
   path ? `${LETTER[path]}${learned && path !== 'birthday' ? '*' : ''}` : '';
 </script>
 
-<Stage label={says} height={TOP + kinds.length * ROW + 2} over={play && presses} names>
+<Stage label={says} height={TOP + kinds.length * ROW + 2} overlay={controller && presses} hasLaneNames>
   {#snippet picture()}
     <g class="wide detail">
       {#each LEGEND as [way, word], i (way)}
-        <rect class="cell {way}" x={percent(i * 0.12)} y="2" width="14" height="14" rx="3" />
-        <text class="small" x={percent(i * 0.12)} dx="20" y="14">{word}</text>
+        <rect class="cell {way}" x={toPercent(i * 0.12)} y="2" width="14" height="14" rx="3" />
+        <text class="small" x={toPercent(i * 0.12)} dx="20" y="14">{word}</text>
       {/each}
       <text class="small" x="48%" y="14">* at an address that was seen, not offered</text>
     </g>
     <text class="small" x="-12" y={TOP - 8} text-anchor="end">A ↓ B →</text>
     {#each kinds as kind, i (kind)}
-      <text class="head wide" x={percent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">{SHORT[kind]}</text>
-      <svg class="narrow" x={percent((i + 0.5) * cell)} y={TOP - 6} overflow="visible"><text class="head" x="2" y="4" transform="rotate(-90)">{SHORT[kind]}</text></svg>
+      <text class="head wide" x={toPercent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">{SHORT[kind]}</text>
+      <svg class="narrow" x={toPercent((i + 0.5) * cell)} y={TOP - 6} overflow="visible"><text class="head" x="2" y="4" transform="rotate(-90)">{SHORT[kind]}</text></svg>
       <text class="head" x="-12" y={TOP + i * ROW + 18} text-anchor="end">{SHORT[kind]}</text>
     {/each}
     {#each kinds as a, row (a)}
       {#each kinds as b, column (b)}
         {@const played = table.cells[cellKey(a, b)]}
         {@const [x, y] = [column * cell, TOP + row * ROW]}
-        <rect class="cell {tone(played)}" class:picked={isPicked(a, b)} x={percent(x)} width={percent(cell * 0.96)} {y} height={ROW - 3} rx="3" />
+        <rect class="cell {tone(played)}" class:picked={isPicked(a, b)} x={toPercent(x)} width={toPercent(cell * 0.96)} {y} height={ROW - 3} rx="3" />
         {#if played?.outcome.path}
-          <text class="way wide {tone(played)}" x={percent(x + cell / 2)} y={y + 17} text-anchor="middle">{wayWords(played.outcome)}</text>
-          <text class="way narrow {tone(played)}" x={percent(x + cell / 2)} y={y + 17} text-anchor="middle">{letter(played)}</text>
+          <text class="way wide {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{wayWords(played.outcome)}</text>
+          <text class="way narrow {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{letter(played)}</text>
         {/if}
       {/each}
     {/each}
   {/snippet}
   {#snippet panel()}
-    {#if play}<MatrixPanel {table} {play} {says} {picked} onpick={pick} />{/if}
-    <Mix {table} live={play !== undefined} />
+    {#if controller}<MatrixPanel {table} play={controller} {says} {picked} onpick={pick} />{/if}
+    <Mix {table} live={controller !== undefined} />
   {/snippet}
 </Stage>
 
@@ -96,7 +96,7 @@ const letter = ({ outcome: { path, learned } }: Cell) =>
           tabindex="-1"
           aria-pressed={isPicked(a, b)}
           aria-label="A {kindWords(kindOf(a))}, B {kindWords(kindOf(b))}{played ? `: ${wayWords(played.outcome)}` : ', not played'}"
-          style="left: {percent(column * cell)}; top: {TOP + row * ROW}px; width: {percent(cell)}; height: {ROW}px"
+          style="left: {toPercent(column * cell)}; top: {TOP + row * ROW}px; width: {toPercent(cell)}; height: {ROW}px"
           onclick={() => pick(a, b)}
         ></button>
       {/each}

@@ -4,7 +4,7 @@ import NetworkStage from './NetworkStage.svelte';
 
 export default {
   title: 'NAT traversal, packet by packet',
-  panel: 240,
+  panelHeight: 240,
   stage: NetworkStage,
   scenarios: playScenarios,
 } satisfies FigureSpec;

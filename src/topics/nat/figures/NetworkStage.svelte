@@ -3,12 +3,12 @@ import { type Snippet, tick } from 'svelte';
 import Door from '../../../drawing/Door.svelte';
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
-import { percent } from '../../../drawing/percent.ts';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
-import { type AnyScenario, remade } from '../../../lab/engine.ts';
+import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
 import { runInSlices } from '../../../lab/slices.ts';
-import { gliding } from '../../../player/gliding.svelte.ts';
+import { interpolate } from '../../../player/interpolation.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { needsHelp } from '../engine/connect.ts';
 import { axesOf, changedRules, withAxis } from '../engine/play/axes.ts';
@@ -33,12 +33,20 @@ interface Props extends StageProps {
   /** The device that is being set. */
   chosen?: string | null;
 }
-const { frame, frames, scenario, play, bench, tools, chosen: setting = null }: Props = $props();
+const {
+  frame,
+  frames,
+  scenario,
+  controller,
+  bench,
+  tools,
+  chosen: setting = null,
+}: Props = $props();
 const run = $derived(frames as readonly PlayFrame[]);
 const shown = $derived(run[frame.index]!.state);
 const view = $derived(networkView(run, frame.index));
 const scene = $derived(sceneOf(view));
-const now = gliding(() => view.now);
+const now = interpolate(() => view.now);
 /** Half a machine, in CSS pixels. */
 const EDGE = 28;
 
@@ -67,12 +75,12 @@ async function tryOut(which: Tried | null) {
   if (which) {
     const config = { ...which.config, until: shown.config.until };
     tried = { which, config };
-    await play?.open(remade(scenario, config));
+    await controller?.open(withCustomConfig(scenario, config));
   } else {
-    await play?.open(asked!.scenario);
-    play?.configure?.(asked!.config);
+    await controller?.open(asked!.scenario);
+    controller?.configure?.(asked!.config);
   }
-  play?.run('through');
+  controller?.playToEnd('through');
 }
 
 /** Letters of all names that a phone has room for, and one on which the figure has a margin. */
@@ -113,29 +121,29 @@ async function leave(byKey: boolean) {
 
 function act(action: PlayAction) {
   picked = null;
-  play?.act(action);
+  controller?.act(action);
   layer?.closest<HTMLElement>('section[tabindex]')?.focus({ preventScroll: true });
 }
 
 function expire(device: string, id: number) {
   const row = rowsOf(shown.net.tables[device]!).find((each) => each.id === id);
-  if (row) play?.act({ type: 'expire', device, row: row.key });
+  if (row) controller?.act({ type: 'expire', device, row: row.key });
 }
 function begin(config: PlayConfig) {
-  play?.configure?.(config);
-  play?.run('play');
+  controller?.configure?.(config);
+  controller?.playToEnd('play');
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
     {#each scene.wires as [x1, y1, x2, y2] (`${x1} ${y1} ${x2} ${y2}`)}
-      <line class="wire" x1={percent(x1)} {y1} x2={percent(x2)} {y2} />
+      <line class="wire" x1={toPercent(x1)} {y1} x2={toPercent(x2)} {y2} />
     {/each}
     {#each SIDES as side (side)}
       <svg x={side === 'a' ? '0' : '100%'} y={WIRE} overflow="visible">
         <g transform="translate({side === 'a' ? EDGE : -EDGE})">
-          <Machine width={2 * EDGE} look={[side === 'a' ? 0.9 : -0.9, 0]}>
+          <Machine width={2 * EDGE} gaze={[side === 'a' ? 0.9 : -0.9, 0]}>
             <text class="peer" y="8" text-anchor="middle">{side.toUpperCase()}</text>
           </Machine>
         </g>
@@ -149,22 +157,22 @@ function begin(config: PlayConfig) {
     {#if scene.serves}
       <!-- Beside a router in the middle. -->
       {@const [name, kind = ''] = view.server.name.split(/(?= )/)}
-      <Thing name="server" x={view.lanes.shared && !scene.roof ? '58%' : '50%'} y={17}>
-        <Machine head width={30} look={[0, 1]} />
+      <SharedElement name="server" x={view.lanes.shared && !scene.roof ? '58%' : '50%'} y={17}>
+        <Machine isHeadOnly width={30} gaze={[0, 1]} />
         <text class="small" y="32" text-anchor="middle">{name}<tspan class="kind">{kind}</tspan></text>
-      </Thing>
+      </SharedElement>
     {/if}
     {#each scene.walls as { id, name, x, bars, doors, outside }, i (id)}
-      <svg x={percent(x)} overflow="visible">
+      <svg x={toPercent(x)} overflow="visible">
         {#if id === setting}<rect class="setting {outside}" class:wide={scene.walls.length < 3} y="2" rx="5" />{/if}
         <text class="name" class:chosen={id === setting} class:fits={letters <= ROOM.phone} class:tight={letters > ROOM.inset} y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)} text-anchor="middle">{name}</text>
         {#each bars as [from, to], i (i)}
-          <rect class="wall" data-thing="wall {id} {i}" data-beat="2" x="-6" width="12" y={from} height={to - from} />
+          <rect class="wall" data-shared-id="wall {id} {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />
         {/each}
         {#each doors as { id: door, y, open, port, note } (door)}
-          <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} {outside} height={44} /></g>
+          <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} opensTo={outside} height={44} /></g>
           {@const end = outside === 'right'}
-          <g class="detail" class:open class:chosen={id === setting} data-thing="note {door}" data-beat="2" text-anchor={end ? 'end' : 'start'}>
+          <g class="detail" class:open class:chosen={id === setting} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
             <text x={end ? -12 : 12} y={y - 23}>
               {#if scene.walls.length < 3}<tspan class="said">{note}</tspan>{/if}
               <tspan class="port" class:many={scene.walls.length > 2}>{port}</tspan>
@@ -174,15 +182,15 @@ function begin(config: PlayConfig) {
       </svg>
     {/each}
     {#each scene.packets as { id, x, dx, y, label, to, lost } (id)}
-      <Thing name="packet {id}" x={percent(x)} {y}>
-        <g transform="translate({dx} {lost ? 6 : 0})"><Packet text={label} width={48} height={34} {to} state={lost ? 'lost' : 'moving'} /></g>
-      </Thing>
+      <SharedElement name="packet {id}" x={toPercent(x)} {y}>
+        <g transform="translate({dx} {lost ? 6 : 0})"><Packet text={label} width={48} height={34} direction={to} state={lost ? 'lost' : 'moving'} /></g>
+      </SharedElement>
     {/each}
     <text class="small mono" x="100%" y={HEIGHT - 6} text-anchor="end">{Math.round(now())} ms</text>
   {/snippet}
   {#snippet panel()}
     {@render tools?.()}
-    {#if play}
+    {#if controller}
       {#if advised}
         {#await import('./network/Fixes.svelte') then { default: Fixes }}
           <Fixes advice={advised} chosen={isTrying ? tried!.which : null} last={tried?.which ?? advised.works[0]} choose={tryOut} />
@@ -197,12 +205,12 @@ function begin(config: PlayConfig) {
         <RouterTable
           {device}
           changed={side !== null && changedRules(shown.config, side).length > 0}
-          onchoose={play && side && !tools ? (kind) => begin(CHANGES.kind(shown.config, { side, kind })) : undefined}
-          onexpire={play && ((row) => expire(device.id, row))}
+          onchoose={controller && side && !tools ? (kind) => begin(CHANGES.kind(shown.config, { side, kind })) : undefined}
+          onexpire={controller && ((row) => expire(device.id, row))}
         />
       {/each}
     </div>
-    {#if play}
+    {#if controller}
       <div class="settings" role="group" aria-label="Who is first, and what the kinds are made of">
         <label>
           <span class="lead">{leadWords(lead)}</span>
@@ -240,14 +248,14 @@ function begin(config: PlayConfig) {
         type="button"
         data-name="packet-{id}"
         aria-label="{name}: lose it, hold it back or double it"
-        style="left: calc({percent(x)} + {dx - 24}px); top: {y - 22}px; width: 48px; height: 44px"
+        style="left: calc({toPercent(x)} + {dx - 24}px); top: {y - 22}px; width: 48px; height: 44px"
         onclick={() => (picked = { packet: id, index: frame.index })}
       ></button>
     {/each}
   </div>
   {#if chosen}
     {#await import('./network/PacketMenu.svelte') then { default: PacketMenu }}
-      <PacketMenu packet={packetKey(shown.net, chosen.id)!} name={chosen.name} x="calc({percent(chosen.x)} + {chosen.dx}px)" y={chosen.y} onact={act} onleave={leave} />
+      <PacketMenu packet={packetKey(shown.net, chosen.id)!} name={chosen.name} x="calc({toPercent(chosen.x)} + {chosen.dx}px)" y={chosen.y} onact={act} onleave={leave} />
     {/await}
   {/if}
 {/snippet}

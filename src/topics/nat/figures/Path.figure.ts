@@ -4,7 +4,7 @@ import PathStage from './PathStage.svelte';
 
 export default {
   title: 'The relay first, then a way of one’s own',
-  panel: 110,
+  panelHeight: 110,
   stage: PathStage,
   scenarios: pathScenarios,
 } satisfies FigureSpec;

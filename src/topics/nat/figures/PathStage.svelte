@@ -2,13 +2,13 @@
 import { scaleLinear } from 'd3-scale';
 import Axis from '../../../drawing/Axis.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import { scaleAcross } from '../../../drawing/scale.ts';
+import { createXScale } from '../../../drawing/scale.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { udpAllowed } from '../engine/path/engine.ts';
 import { type PathFrame, pathView } from './path/view.ts';
 
 /** Every message by how long it took, and by which way. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly PathFrame[]);
 const view = $derived(pathView(run, frame.index));
 const here = $derived(run[frame.index]!.state);
@@ -22,11 +22,11 @@ const end = $derived(Math.max(1000, ...run.map(({ state }) => state.net.now)));
 const slowest = $derived(
   Math.max(100, ...pathView(run, run.length - 1).dots.map(({ latency }) => latency)),
 );
-const x = $derived(scaleAcross(0, end));
+const x = $derived(createXScale(0, end));
 const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2));
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={BANDS + 2 * ROW} names>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={BANDS + 2 * ROW} hasLaneNames>
   {#snippet picture()}
     {#each view.outages as { from, to } (from)}
       <rect class="outage" x={x(from)} width={x(to - from)} y={CHART.top} height={BANDS + 2 * ROW - CHART.top} />
@@ -42,7 +42,7 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
       <text class="lane" x="-12" y={top + 15} text-anchor="end">{side.toUpperCase()} sends</text>
       {#each view.stretches.filter((each) => each.side === side) as { from, to, way } (from)}
         <rect class="stretch {way}" x={x(from)} width={x(Math.max(0, to - from))} y={top} height="20" rx="3" />
-        {#if to - from > end / 6}<text class="way {way}" data-thing="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{way === 'relay' ? 'relayed' : 'directly'}</text>{/if}
+        {#if to - from > end / 6}<text class="way {way}" data-shared-id="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{way === 'relay' ? 'relayed' : 'directly'}</text>{/if}
       {/each}
       {#each view.died.filter(({ by }) => by === side) as { at }, i (i)}<circle class="died" cx={x(at)} cy={top + 22} r="3" />{/each}
     {/each}
@@ -51,11 +51,11 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
   {/snippet}
   {#snippet panel()}
     <p>B has heard {view.heard.a} of A’s {view.said.a} messages, and A {view.heard.b} of B’s {view.said.b}. A red dot is a probe that died.</p>
-    {#if play}
+    {#if controller}
       <p class="presses">
         {#each SIDES as side (side)}
           {@const allowed = udpAllowed(here, side)}
-          <button type="button" aria-pressed={!allowed} onclick={() => { play.act({ type: 'udp', side, allowed: !allowed }); play.run('through'); }}>{allowed ? 'Stop UDP at' : 'Let UDP out at'} {side.toUpperCase()}</button>
+          <button type="button" aria-pressed={!allowed} onclick={() => { controller.act({ type: 'udp', side, allowed: !allowed }); controller.playToEnd('through'); }}>{allowed ? 'Stop UDP at' : 'Let UDP out at'} {side.toUpperCase()}</button>
         {/each}
       </p>
     {/if}

@@ -12,7 +12,7 @@ import {
 } from '../engine/switches/engine.ts';
 
 /** Two routers that a reader sets up, and whether the machines behind them get through. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as SwitchesState);
 const through = $derived(now.way !== null && now.way !== 'relayed');
 
@@ -29,7 +29,7 @@ function set(
   axis: SwitchesAction['axis'],
   select: HTMLSelectElement,
 ) {
-  play?.act({ type: 'set', side, axis, to: select.value });
+  controller?.act({ type: 'set', side, axis, to: select.value });
   // What was refused is not chosen either.
   select.value = settingOf(now, side, axis);
 }
@@ -40,22 +40,22 @@ function set(
     <line class="wire" x1="8%" x2="92%" y1={WIRE} y2={WIRE} />
     {#each SIDES as side (side)}
       <svg x={side === 'a' ? '0%' : '100%'} y={WIRE} overflow="visible">
-        <g transform="translate({28 * way(side)})"><Machine width={56} look={[way(side) * 0.9, 0]}><text class="strong" y="8" text-anchor="middle">{side.toUpperCase()}</text></Machine></g>
+        <g transform="translate({28 * way(side)})"><Machine width={56} gaze={[way(side) * 0.9, 0]}><text class="strong" y="8" text-anchor="middle">{side.toUpperCase()}</text></Machine></g>
       </svg>
       <svg x={WALLS[side]} overflow="visible">
         <rect class="wall" x="-6" width="12" y="6" height="54" />
         <rect class="wall" x="-6" width="12" y="112" height="54" />
-        <g transform="translate(0 60)"><Door name="door {side}" open={through} outside={side === 'a' ? 'right' : 'left'} height={52} /></g>
+        <g transform="translate(0 60)"><Door name="door {side}" open={through} opensTo={side === 'a' ? 'right' : 'left'} height={52} /></g>
       </svg>
     {/each}
     <svg x={through ? '84%' : '50%'} y={through ? WIRE : WIRE + 14} overflow="visible">
-      <g data-thing="packet"><Packet text="B" width={56} height={34} state={through ? 'moving' : 'lost'} /></g>
+      <g data-shared-id="packet"><Packet text="B" width={56} height={34} state={through ? 'moving' : 'lost'} /></g>
     </svg>
   {/snippet}
   {#snippet panel()}
     <div class="routers">
       {#each SIDES as side (side)}
-        <fieldset disabled={!play}>
+        <fieldset disabled={!controller}>
           <legend>{side.toUpperCase()}’s router</legend>
           {#each AXES as axis (axis)}
             <select data-name="{side}-{axis}" aria-label="{side.toUpperCase()}’s router" value={settingOf(now, side, axis)} onchange={(event) => set(side, axis, event.currentTarget)}>

@@ -5,7 +5,7 @@ import YoursStage from './YoursStage.svelte';
 
 export default {
   title: 'Your own connection',
-  panel: 550,
+  panelHeight: 550,
   stage: YoursStage,
   controls: YoursControls,
   scenarios: yoursScenarios,

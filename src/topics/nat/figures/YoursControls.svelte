@@ -1,7 +1,7 @@
 <script lang="ts">
-import { remade } from '../../../lab/engine.ts';
-import type { ScenarioOpener } from '../../../player/stage.ts';
-import Paste from '../../../reading/Paste.svelte';
+import { withCustomConfig } from '../../../lab/engine.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
+import PasteField from '../../../reading/PasteField.svelte';
 import type { Answer } from '../../../reading/reading.ts';
 import { withDevice, withSide } from '../engine/own/line.ts';
 import { PLACES, placeOf } from '../engine/own/places.ts';
@@ -11,19 +11,19 @@ import { yoursScenarios } from '../yours-scenarios.ts';
 import AskBrowser from './AskBrowser.svelte';
 
 /** The quick ways to a line of devices: by the place where a machine is, or by what a test says. */
-const { frame, open, play }: ScenarioOpener = $props();
+const { frame, open, controller }: FigureControlsProps = $props();
 const { config } = $derived((frame as PlayFrame).state);
 const SIDES = ['a', 'b'] as const;
 const GROUPS = [...new Set(PLACES.map(({ group }) => group))];
 
-let paste: Paste;
+let paste: PasteField;
 /** Pairs that were made from a text; the reader's own stands aside meanwhile. */
 const made = new WeakSet<PairConfig>();
 let own: PairConfig | null = null;
 
 async function show(pair: PairConfig) {
-  await open(remade(yoursScenarios[0]!, pair));
-  play?.run('end');
+  await open(withCustomConfig(yoursScenarios[0]!, pair));
+  controller?.playToEnd('end');
 }
 
 /** Each in a network of its own. */
@@ -43,7 +43,7 @@ function move(side: SideId, id: string) {
 /** A text's network stands in front of A, and two of them in front of both. */
 function onanswer(answer: Answer | null) {
   if (!own || !made.has(config)) own = config;
-  const read = answer?.shows?.config as PairConfig | undefined;
+  const read = answer?.visualization?.config as PairConfig | undefined;
   const isWhole = answer?.facts.machines !== undefined;
   const pair = read && !isWhole ? withSide(apart(own), read, 'a') : (read ?? own);
   if (read) made.add(pair);
@@ -66,15 +66,15 @@ function onanswer(answer: Answer | null) {
       </select>
     </label>
   {/each}
-  <Paste
+  <PasteField
     bind:this={paste}
-    load={async () => (await import('../reading.ts')).reading}
+    loadGrammar={async () => (await import('../reading.ts')).reading}
     label="What a test of the connection printed"
     placeholder="* MappingVariesByDestIP: true"
     hint="tailscale netcheck or status, stunclient, a browser’s candidates, a console’s NAT type."
     {onanswer}
   />
-  <AskBrowser told={(candidates) => paste.take(candidates)} />
+  <AskBrowser told={(candidates) => paste.setText(candidates)} />
 </div>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { tick } from 'svelte';
-import { remade } from '../../../lab/engine.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import {
   deviceIn,
@@ -33,8 +33,8 @@ let line = $state<HTMLElement>();
 /** The engine plays it to its end at once, and the caption says what came of it. */
 async function change(config: PairConfig) {
   held = null;
-  await props.play?.open(remade(props.scenario, config));
-  props.play?.run('end');
+  await props.controller?.open(withCustomConfig(props.scenario, config));
+  props.controller?.playToEnd('end');
 }
 
 async function fill(gap: Gap) {
@@ -68,8 +68,8 @@ function drop(x: number, y: number) {
 }
 
 function play() {
-  props.play?.show(0);
-  props.play?.run('through');
+  props.controller?.goToFrame(0);
+  props.controller?.playToEnd('through');
 }
 </script>
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../lab/slices.ts';
+import { runToEnd } from '../../../lab/slices.ts';
 import { connect } from '../engine/connect.ts';
 import type { Network } from './evidence.ts';
 import { adviceOn } from './network-remedies.ts';
@@ -36,7 +36,7 @@ const NETWORKS: readonly (readonly [string, Network, played: number, unplayed: n
 ];
 
 test.each(NETWORKS)('%s: advice is played, or has its condition', (_, found, played, unplayed) => {
-  const advice = finish(adviceOn(found, null));
+  const advice = runToEnd(adviceOn(found, null));
   for (const recommendation of advice) {
     if (recommendation.played) {
       const { before, after } = recommendation.played;

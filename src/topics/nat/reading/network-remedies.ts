@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { withDevice } from '../engine/own/line.ts';
 import { USUAL } from '../engine/own/places.ts';
 import type { PairConfig } from '../engine/pair.ts';
@@ -9,7 +9,7 @@ import { played, type Recommendation, unplayed } from './recommendation.ts';
 import { recommendationsFor, TURN_WORDS } from './remedies.ts';
 
 /** What helps a network, by what was found of it; `null` where a rule is not about it. */
-type Rule = (network: Network) => Work<void, readonly Recommendation[]> | null;
+type Rule = (network: Network) => SlicedTask<void, readonly Recommendation[]> | null;
 
 const changed = (id: RemedyId, config: PairConfig): PairConfig | null =>
   REMEDIES.find((remedy) => remedy.id === id)!.change(config, 'a');
@@ -20,7 +20,7 @@ const forwardedHome = (network: Network | null): PairConfig => {
   return { ...(network ? withNetwork(homes, 'a', network) : homes), forwards: ['a'] };
 };
 
-function* besideCarrier(network: Network): Work<void, readonly Recommendation[]> {
+function* besideCarrier(network: Network): SlicedTask<void, readonly Recommendation[]> {
   const before = forwardedHome(network);
   const own =
     'Ask the provider for an IPv4 address of your own, which some give for nothing and some for a fee; ports that the router forwards are then reached.';
@@ -34,7 +34,7 @@ function* besideCarrier(network: Network): Work<void, readonly Recommendation[]>
   ];
 }
 
-function* withoutSecondRouter(): Work<void, readonly Recommendation[]> {
+function* withoutSecondRouter(): SlicedTask<void, readonly Recommendation[]> {
   const after = forwardedHome(null);
   const before = withDevice(after, 'carrier-a', { kind: 'linux', name: 'outer router', own: true });
   const bridge =
@@ -47,20 +47,20 @@ function* withoutSecondRouter(): Work<void, readonly Recommendation[]> {
   ];
 }
 
-const consoleBehindUpnp = (): Work<void, readonly Recommendation[]> => {
+const consoleBehindUpnp = (): SlicedTask<void, readonly Recommendation[]> => {
   const before = inPlace('console-strict', inPlace('home', USUAL, 'b'), 'a');
   const words =
     'If UPnP is off in the router, switch it on and restart the console; every program at home may then open ports.';
   return played(words, before, changed('ask', before));
 };
 
-const withRelay = (): Work<void, readonly Recommendation[]> => {
+const withRelay = (): SlicedTask<void, readonly Recommendation[]> => {
   const hard = inPlace('mobile-hard', inPlace('mobile-hard', USUAL, 'a'), 'b');
   const before = { ...hard, relay: false };
   return played(TURN_WORDS, before, changed('turn-tcp', before));
 };
 
-function* told(...words: readonly string[]): Work<void, readonly Recommendation[]> {
+function* told(...words: readonly string[]): SlicedTask<void, readonly Recommendation[]> {
   yield;
   return words.map(unplayed);
 }
@@ -97,7 +97,7 @@ const RULES: readonly Rule[] = [
 export function* adviceOn(
   network: Network,
   product: string | null,
-): Work<void, readonly Recommendation[]> {
+): SlicedTask<void, readonly Recommendation[]> {
   for (const rule of RULES) {
     const work = rule(network);
     if (work) return yield* work;

@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { causesIn, type Evidence, type Network } from './evidence.ts';
 import { missingOf } from './network-missing.ts';
 import { adviceOn } from './network-remedies.ts';
@@ -39,7 +39,7 @@ function factsOf(network: Network): Readonly<Record<string, unknown>> {
 const wordsOf = (advice: readonly Recommendation[]): readonly string[] =>
   advice.map(({ words }) => words);
 
-function* onePart(network: Network, product: string | null): Work<void, Part> {
+function* onePart(network: Network, product: string | null): SlicedTask<void, Part> {
   const [verdict, says, ...faults] = statementOn(network) ?? [null, null];
   return {
     ...{ verdict, says, causes: causesIn(network, faults) },
@@ -89,7 +89,10 @@ function missingOfMeeting(meeting: Meeting, open: string): readonly string[] {
       ];
 }
 
-function* severalPart(networks: readonly Network[], product: string | null): Work<void, Part> {
+function* severalPart(
+  networks: readonly Network[],
+  product: string | null,
+): SlicedTask<void, Part> {
   const names = networks.map(nameOf);
   const facts = {
     machines: networks.length,
@@ -145,7 +148,7 @@ function* severalPart(networks: readonly Network[], product: string | null): Wor
 }
 
 /** What the text says of the networks that it comes from. */
-export function* networksPart({ networks, mixed, products }: Evidence): Work<void, Part> {
+export function* networksPart({ networks, mixed, products }: Evidence): SlicedTask<void, Part> {
   const product = products.size === 1 ? [...products][0]! : null;
   if (networks.length === 0) return NOTHING;
   if (mixed) {

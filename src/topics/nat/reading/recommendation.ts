@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { connect } from '../engine/connect.ts';
 import type { PairConfig } from '../engine/pair.ts';
 import { isBetter } from '../engine/remedies/fix.ts';
@@ -19,7 +19,7 @@ export function* played(
   words: string,
   before: PairConfig,
   after: PairConfig | null,
-): Work<void, readonly Recommendation[]> {
+): SlicedTask<void, readonly Recommendation[]> {
   if (!after || !isBetter(connect(after, SEED), connect(before, SEED))) return [];
   yield;
   return (yield* keepsOthers(before, after, SEED)) ? [{ words, played: { before, after } }] : [];

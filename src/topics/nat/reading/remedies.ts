@@ -1,4 +1,4 @@
-import type { Work } from '../../../lab/slices.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
 import { connect } from '../engine/connect.ts';
 import type { PairConfig } from '../engine/pair.ts';
 import { fixing, isBetter } from '../engine/remedies/fix.ts';
@@ -75,7 +75,7 @@ const MOST = 4;
 export function* recommendationsFor(
   config: PairConfig,
   { product, ...circumstances }: Circumstances,
-): Work<void, readonly Recommendation[]> {
+): SlicedTask<void, readonly Recommendation[]> {
   const { programs, ipv6, names } = circumstances;
   const before = programs.has('browser') ? { ...config, relay: false } : config;
   const { works } = yield* fixing(before, SEED);

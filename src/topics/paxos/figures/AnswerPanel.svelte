@@ -1,10 +1,10 @@
 <script lang="ts">
 import Value from '../../../drawing/Value.svelte';
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import type { Answer } from './answer.ts';
 import { colourOf } from './colours.ts';
 
-const { answer, play }: { answer: Answer; play: StagePlay | undefined } = $props();
+const { answer, play }: { answer: Answer; play: StageController | undefined } = $props();
 </script>
 
 {#snippet value(piece: number, held: boolean)}

@@ -4,10 +4,10 @@ import BoardStage from './BoardStage.svelte';
 
 export default {
   title: 'The Paxos board',
-  panel: 340,
+  panelHeight: 340,
   stage: BoardStage,
-  answers: true,
+  explainsRefusals: true,
   scenarios: gameScenarios,
-  more: () => import('./PastedGame.svelte'),
-  formal: () => import('./FormalPanel.svelte'),
+  loadMoreControls: () => import('./PastedGame.svelte'),
+  loadFormalView: () => import('./FormalPanel.svelte'),
 } satisfies FigureSpec;

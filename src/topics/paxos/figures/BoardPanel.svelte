@@ -1,6 +1,6 @@
 <script lang="ts">
 import Value from '../../../drawing/Value.svelte';
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { membersNames, valueName } from '../engine/game/names.ts';
 import type { GameAction, GameState } from '../engine/game/types.ts';
 import { membersOf } from '../engine/spec/board.ts';
@@ -16,7 +16,7 @@ interface Props {
   /** All frames of the branch: the panel keeps the height that the fullest needs. */
   run: readonly GameFrame[];
   state: GameState;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
   /** Makes a move against the rule that forbids it. */
   onbreak: (move: GameAction) => void;
 }
@@ -87,7 +87,7 @@ const look = { dead: 'trail', open: 'open', live: 'held', locked: 'held' } as co
     {#if messages.length === 0}<p>No message.</p>{/if}
     <ul>
       {#each messages as { thing, from, to, name, action, words, value, after } (thing)}
-        <li data-thing={thing} data-from={from} data-to={to}>
+        <li data-shared-id={thing} data-from={from} data-to={to}>
           <button type="button" class="told" disabled={!play} onclick={() => play?.act(action)}>
             <b>{name}</b>
             <span>{words}</span>

@@ -1,10 +1,10 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import { arrowKeys } from '../../../drawing/arrow-keys.ts';
+import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
 import Hat from '../../../drawing/Hat.svelte';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { AnyFrame } from '../../../lab/timeline.ts';
 import type { StageProps } from '../../../player/stage.ts';
@@ -21,12 +21,12 @@ const {
   frame,
   frames,
   scenario,
-  play,
+  controller,
   more,
 }: StageProps & { /** Below the panel. */ more?: Snippet } = $props();
 const now = $derived((frame as GameFrame).state);
-const view = $derived(boardView(frame as GameFrame, play?.selected.ballot));
-const tried = $derived((play?.refused?.action ?? null) as GameAction | null);
+const view = $derived(boardView(frame as GameFrame, controller?.selection.ballot));
+const tried = $derived((controller?.refusedAction?.action ?? null) as GameAction | null);
 /** What has come of a broken rule, at the frame where it was broken. */
 let outcome = $state.raw<{ readonly at: AnyFrame; readonly answer: AnswerView } | null>(null);
 const answer = $derived(
@@ -64,52 +64,52 @@ function piecesIn({ votes, pending, hat }: CellView) {
 
 /** Makes the move that was refused, and plays the shortest way to two winners that it opens. */
 async function breakRule(move: GameAction) {
-  play?.act(move);
+  controller?.act(move);
   const at = frame;
   outcome = { at, answer: SEARCHING };
   const { harmFrom } = await import('../check-client.ts');
   const harm = await harmFrom(at.state);
   outcome = harm.moves ? null : { at, answer: harmlessView(harm) };
   if (!harm.moves || frame !== at) return;
-  for (const next of harm.moves) play?.act(next);
-  play?.show(at.index);
-  play?.run('play');
+  for (const next of harm.moves) controller?.act(next);
+  controller?.goToFrame(at.index);
+  controller?.playToEnd('play');
 }
 
 function press(cell: CellView) {
   if (!cell.press) return;
-  if (cell.press.type !== 'choose') return play?.act(cell.press);
-  play?.select('ballot', cell.ballot);
+  if (cell.press.type !== 'choose') return controller?.act(cell.press);
+  controller?.select('ballot', cell.ballot);
   // Too early to choose: the answer says why.
   const { picks } = answerView(now, boardView(frame as GameFrame, cell.ballot), null);
   if (!picks.some((pick) => pick.may))
-    play?.act({ type: 'propose', ballot: cell.ballot, value: 0 });
+    controller?.act({ type: 'propose', ballot: cell.ballot, value: 0 });
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + row * view.rows.length + 2} names over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + row * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#if view.focus !== null}
-      <rect class="focus" data-thing="focus" x={left(view.focus)} {width} y="1" height={HEAD + row * view.rows.length - 2} rx="5" />
+      <rect class="focus" data-shared-id="focus" x={left(view.focus)} {width} y="1" height={HEAD + row * view.rows.length - 2} rx="5" />
     {/if}
     {#each view.columns as { ballot, leader } (ballot)}
       <text class="strong mono" x={centre(ballot)} y="17" text-anchor="middle">{ballot}</text>
       <text class="small" x={centre(ballot)} y="33" text-anchor="middle">{leader}</text>
     {/each}
     {#each view.rows as { member, name, note, away, cells } (member)}
-      <text class="name" class:picked={play?.selected.member === member} x="-54" y={middle(member) + (away ? 5 : -1)} text-anchor="end">{name}</text>
-      <text class="small note" data-thing="note {member}" data-beat="2" x="-54" y={middle(member) + 15} text-anchor="end">{note}</text>
-      <svg x="-28" y={middle(member)} overflow="visible"><Machine head width={Math.min(38, row - 12)} silent={away} look={[0.8, 0]} /></svg>
+      <text class="name" class:picked={controller?.selection.member === member} x="-54" y={middle(member) + (away ? 5 : -1)} text-anchor="end">{name}</text>
+      <text class="small note" data-shared-id="note {member}" data-motion-phase="2" x="-54" y={middle(member) + 15} text-anchor="end">{note}</text>
+      <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={Math.min(38, row - 12)} isSilent={away} gaze={[0.8, 0]} /></svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
           class:shut={cell.shut}
-          class:legal={play && cell.legal}
-          class:useful={play && cell.useful}
+          class:legal={controller && cell.legal}
+          class:useful={controller && cell.useful}
           class:fresh={cell.fresh}
           class:refused={refused?.member === member && refused.ballot === cell.ballot}
-          data-thing="cell {member} {cell.ballot}"
-          data-beat="2"
+          data-shared-id="cell {member} {cell.ballot}"
+          data-motion-phase="2"
           x={left(cell.ballot)}
           {width}
           y={y(member)}
@@ -120,20 +120,20 @@ function press(cell: CellView) {
     {/each}
     {#each view.rows as { member, wall } (member)}
       {#if wall !== null}
-        <rect class="wall" data-thing="wall {member}" data-beat="2" x={left(wall)} width="7" y={y(member) - 2} height={row} transform="translate(-6)" />
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={left(wall)} width="7" y={y(member) - 2} height={row} transform="translate(-6)" />
       {/if}
     {/each}
     {#each view.rows as { member, cells } (member)}
       {#each cells as cell (cell.ballot)}
         {#each piecesIn(cell) as { value, state }, i (value)}
-          <Thing name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0) - i * 9} after={state === 'open'}>
+          <SharedElement name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0) - i * 9} isDelayed={state === 'open'}>
             <Value colour={colourOf(value)} size={cell.hat ? piece * 0.86 : piece} {state} />
-          </Thing>
+          </SharedElement>
         {/each}
         {#if cell.hat && cell.hat.state !== 'idle'}
-          <Thing name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (piecesIn(cell).length > 0 ? 5 - piece * 0.36 : 6)} after>
+          <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (piecesIn(cell).length > 0 ? 5 - piece * 0.36 : 6)} isDelayed>
             <Hat width={piece * 0.92} />
-          </Thing>
+          </SharedElement>
         {/if}
       {/each}
     {/each}
@@ -142,13 +142,13 @@ function press(cell: CellView) {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <BoardPanel {answer} {view} run={frames as readonly GameFrame[]} state={now} {play} onbreak={breakRule} />
+    <BoardPanel {answer} {view} run={frames as readonly GameFrame[]} state={now} play={controller} onbreak={breakRule} />
     {@render more?.()}
   {/snippet}
 </Stage>
 
 {#snippet presses()}
-  <div data-arrows="" {@attach arrowKeys(columns)}>
+  <div data-arrows="" {@attach attachArrowKeys(columns)}>
     {#each view.rows as { member, cells } (member)}
       {#each cells as cell (cell.ballot)}
         <button
@@ -163,25 +163,25 @@ function press(cell: CellView) {
   </div>
   <div>
     {#each view.rows as { member, name, note } (member)}
-      {@const picked = play?.selected.member === member}
+      {@const picked = controller?.selection.member === member}
       <button
         type="button"
         data-name="member-{member}"
         aria-pressed={picked}
         aria-label="{name}, {note}. Press to pick it out."
         style="right: 100%; width: var(--names); top: {y(member)}px; height: {row - 4}px"
-        onclick={() => play?.select('member', picked ? null : member)}
+        onclick={() => controller?.select('member', picked ? null : member)}
       ></button>
     {/each}
     {#each view.columns as { ballot, leader } (ballot)}
-      {@const picked = play?.selected.ballot === ballot}
+      {@const picked = controller?.selection.ballot === ballot}
       <button
         type="button"
         data-name="ballot-{ballot}"
         aria-pressed={picked}
         aria-label="Ballot {ballot}, led by {leader}. Press to look at it."
         style="left: {left(ballot)}; width: {width}; top: 0; height: {HEAD - 2}px"
-        onclick={() => play?.select('ballot', picked ? null : ballot)}
+        onclick={() => controller?.select('ballot', picked ? null : ballot)}
       ></button>
     {/each}
   </div>

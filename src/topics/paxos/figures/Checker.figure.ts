@@ -5,10 +5,10 @@ import CheckerStage from './CheckerStage.svelte';
 
 export default {
   title: 'Every position',
-  panel: 310,
+  panelHeight: 310,
   stage: CheckerStage,
-  answers: true,
+  explainsRefusals: true,
   scenarios: gameScenarios,
   controls: CheckerControls,
-  formal: () => import('./FormalPanel.svelte'),
+  loadFormalView: () => import('./FormalPanel.svelte'),
 } satisfies FigureSpec;

@@ -2,7 +2,7 @@
 import type { TimedCheck, TimedProgress } from '../../../lab/search-service.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import SearchControls from '../../../player/SearchControls.svelte';
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 import { connectCheck } from '../check-client.ts';
 import type { CheckService } from '../check-service.ts';
 import { counterexample } from '../counterexample.ts';
@@ -14,7 +14,7 @@ import { anyBoard } from '../small-scenarios.ts';
 import { verdictOf } from './verdict.ts';
 
 /** Chooses a board and a rule, and searches every position that play can reach. */
-const { open, frame }: ScenarioOpener = $props();
+const { open, frame }: FigureControlsProps = $props();
 
 let acceptors = $state(3);
 let values = $state(2);
@@ -123,7 +123,7 @@ function check(limit: { maxBytes?: number } = {}) {
     <option value="none">All are kept</option>
     {#each Object.entries(RULES_OFF) as [id, title] (id)}<option value={id}>{title}</option>{/each}
   </select></label>
-  {#snippet others()}
+  {#snippet extraButtons()}
     {#if changed}<button type="button" onclick={setUp}>Play this board</button>{/if}
     {#if tooLarge}<button type="button" onclick={() => check({ maxBytes: PART })}>Search as far as memory goes</button>{/if}
   {/snippet}

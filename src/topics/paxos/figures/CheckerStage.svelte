@@ -10,6 +10,6 @@ const props: StageProps = $props();
 
 <BoardStage {...props}>
   {#snippet more()}
-    <QuorumTable board={(props.frame.state as GameState).config.board} play={props.play} />
+    <QuorumTable board={(props.frame.state as GameState).config.board} play={props.controller} />
   {/snippet}
 </BoardStage>

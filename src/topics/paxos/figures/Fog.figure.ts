@@ -4,8 +4,8 @@ import FogStage from './FogStage.svelte';
 
 export default {
   title: 'In the fog',
-  panel: 130,
+  panelHeight: 130,
   stage: FogStage,
   scenarios: gameScenarios,
-  formal: () => import('./FormalPanel.svelte'),
+  loadFormalView: () => import('./FormalPanel.svelte'),
 } satisfies FigureSpec;

@@ -10,7 +10,7 @@ import Tools from './Tools.svelte';
 import type { MessageView } from './table-view.ts';
 
 /** Each message travels by itself, and each machine knows only what has reached it. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const shown = $derived(frame as GameFrame);
 /** Through whose eyes the reader looks; a machine that is not on this board sees nothing. */
 let chosen = $state<number | null>(null);
@@ -27,24 +27,24 @@ function carry({ message, held }: MessageView): void {
     type: held && tool === 'hold' ? 'release' : type[tool],
     ...(message as MessageName),
   };
-  play?.act(action);
+  controller?.act(action);
 }
 </script>
 
 <MessageTable
   label={scenario.engine.caption(frame.state, frame.events)}
   rows={messagesView(shown, eyes)}
-  carry={play ? tool : null}
+  carry={controller ? tool : null}
   onmessage={carry}
-  onmachine={play && (({ member }) => (chosen = chosen === member ? null : member))}
+  onmachine={controller && (({ member }) => (chosen = chosen === member ? null : member))}
   picked={eyes}
 >
   {#snippet panel()}
     <div class="row">
-      {#if play}<Tools tools={TOOLS} bind:tool label="What to do with a message that you press" />{/if}
+      {#if controller}<Tools tools={TOOLS} bind:tool label="What to do with a message that you press" />{/if}
       <div class="known">
         {#if eyes === null}
-          <p>{truthOf(shown.state, null)}{#if play}&ensp;Press a machine to see what it knows.{/if}</p>
+          <p>{truthOf(shown.state, null)}{#if controller}&ensp;Press a machine to see what it knows.{/if}</p>
         {:else}
           <h3>What {memberName(eyes)} knows</h3>
           <p>{knows.join(' ')} {truthOf(shown.state, eyes)}</p>

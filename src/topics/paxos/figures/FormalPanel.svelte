@@ -4,9 +4,11 @@ import type { GameFrame } from './board-view.ts';
 import { formalView } from './formal-view.ts';
 import LogFormalPage from './LogFormalPage.svelte';
 
-const { frame, frames, play }: StageProps = $props();
+const { frame, frames, controller }: StageProps = $props();
 const before = $derived((frames as readonly GameFrame[])[frame.index - 1] ?? null);
-const page = $derived(formalView(before, frame as GameFrame, play?.refused?.action ?? null));
+const page = $derived(
+  formalView(before, frame as GameFrame, controller?.refusedAction?.action ?? null),
+);
 </script>
 
 <LogFormalPage {page} />

@@ -1,8 +1,8 @@
 <script lang="ts">
 import Hat from '../../../drawing/Hat.svelte';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { BALLOT, BOARD, LEADER } from '../engine/leader/position.ts';
@@ -13,7 +13,7 @@ import { colourOf } from './colours.ts';
 import { rowsOf } from './leader-view.ts';
 
 /** The board as R3 knows it, and the colours that it can propose. Then the fog lifts. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as LeaderState);
 const rows = $derived(rowsOf(now));
 const over = $derived(new Set(chosenAt(now.spec).map(({ value }) => value)).size > 1);
@@ -31,7 +31,7 @@ const across = (ballot: number, share = 0) => `${(100 * (ballot + 0.98 * share))
 const width = `${98 / BOARD.ballots}%`;
 </script>
 
-<Stage {label} height={HEAD + ROW * rows.length} names>
+<Stage {label} height={HEAD + ROW * rows.length} hasLaneNames>
   {#snippet picture()}
     <rect class="focus" x={across(BALLOT)} {width} y="1" height={HEAD + ROW * rows.length - 3} rx="5" />
     {#each { length: BOARD.ballots }, ballot}
@@ -40,21 +40,21 @@ const width = `${98 / BOARD.ballots}%`;
     {#each rows as { member, name, note, silent, cells } (member)}
       <text class="name" x="-48" y={middle(member) - 1} text-anchor="end">{name}</text>
       <text class="small" x="-48" y={middle(member) + 14} text-anchor="end">{note}{#if note !== 'you' && !silent}<tspan class="wide">&nbsp;answer</tspan>{/if}</text>
-      <svg x="-24" y={middle(member)} overflow="visible"><Machine head width={33} {silent} look={[0.8, 0]} /></svg>
+      <svg x="-24" y={middle(member)} overflow="visible"><Machine isHeadOnly width={33} isSilent={silent} gaze={[0.8, 0]} /></svg>
       {#each cells as { ballot, fog, shut, won } (ballot)}
-        <rect class="cell" class:fog class:shut class:won class:lost={won && over} data-thing="cell {member} {ballot}" data-beat="2" x={across(ballot)} {width} y={y(member)} height={ROW - 4} rx="3" />
+        <rect class="cell" class:fog class:shut class:won class:lost={won && over} data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={across(ballot)} {width} y={y(member)} height={ROW - 4} rx="3" />
         {#if fog}<text class="soft" x={across(ballot, 0.5)} y={middle(member) + 6} text-anchor="middle">?</text>{/if}
       {/each}
     {/each}
     {#each rows as { member, wall, cells } (member)}
       {#if wall !== null}
-        <rect class="wall" data-thing="wall {member}" data-beat="2" x={across(wall)} width="7" y={y(member) - 2} height={ROW} transform="translate(-6)" />
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={across(wall)} width="7" y={y(member) - 2} height={ROW} transform="translate(-6)" />
       {/if}
       {#each cells as { ballot, vote } (ballot)}
         {#if vote !== null}
-          <Thing name="vote {ballot} {member}" from="proposal" x={across(ballot, 0.5)} y={middle(member)}><Value colour={colourOf(vote)} size={28} /></Thing>
+          <SharedElement name="vote {ballot} {member}" from="proposal" x={across(ballot, 0.5)} y={middle(member)}><Value colour={colourOf(vote)} size={28} /></SharedElement>
         {:else if ballot === BALLOT && member === LEADER}
-          <Thing name="proposal" x={across(ballot, 0.5)} y={middle(member) + 5}><Value colour={colourOf(proposed ?? 1)} size={24} state="open" text={proposed === null ? '?' : undefined} /></Thing>
+          <SharedElement name="proposal" x={across(ballot, 0.5)} y={middle(member) + 5}><Value colour={colourOf(proposed ?? 1)} size={24} state="open" text={proposed === null ? '?' : undefined} /></SharedElement>
           <svg x={across(ballot, 0.5)} y={middle(member) - 7} overflow="visible"><Hat width={24} /></svg>
         {/if}
       {/each}
@@ -64,7 +64,7 @@ const width = `${98 / BOARD.ballots}%`;
 <div class="choices" role="group" aria-label="The colour that you propose">
   {#each { length: BOARD.values }, value}
     {@const tried = now.tried.includes(value)}
-    <button type="button" data-name="choose-{value}" aria-disabled={!play || tried} class:tried onclick={() => play?.act({ type: 'choose', value })}>
+    <button type="button" data-name="choose-{value}" aria-disabled={!controller || tried} class:tried onclick={() => controller?.act({ type: 'choose', value })}>
       <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={colourOf(value)} size={30} state={tried && value !== proposed ? 'trail' : 'held'} /></svg>
       {valueName(value)}
     </button>

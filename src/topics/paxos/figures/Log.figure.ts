@@ -4,9 +4,9 @@ import LogStage from './LogStage.svelte';
 
 export default {
   title: 'A log from one phase 1',
-  panel: 195,
+  panelHeight: 195,
   stage: LogStage,
-  answers: true,
+  explainsRefusals: true,
   scenarios: logScenarios,
-  formal: () => import('./LogFormal.svelte'),
+  loadFormalView: () => import('./LogFormal.svelte'),
 } satisfies FigureSpec;

@@ -4,9 +4,11 @@ import LogFormalPage from './LogFormalPage.svelte';
 import { logFormal } from './log-formal.ts';
 import type { LogFrame } from './log-view.ts';
 
-const { frame, frames, play }: StageProps = $props();
+const { frame, frames, controller }: StageProps = $props();
 const before = $derived((frames as readonly LogFrame[])[frame.index - 1] ?? null);
-const page = $derived(logFormal(before, frame as LogFrame, play?.refused?.action ?? null));
+const page = $derived(
+  logFormal(before, frame as LogFrame, controller?.refusedAction?.action ?? null),
+);
 </script>
 
 <LogFormalPage {page} />

@@ -10,8 +10,8 @@ const { page }: { page: FormalPage } = $props();
   {#if page.conditions.length > 0}
     <ul>
       {#each page.conditions as c (c.formula)}
-        <li class:off={c.off} class:no={!c.holds && !c.off}>
-          <span class="mark" role="img" aria-label={c.off ? 'not asked' : c.holds ? 'holds' : 'does not hold'}>{c.off ? '–' : c.holds ? '✓' : '✗'}</span>
+        <li class:off={c.isDisabled} class:no={!c.holds && !c.isDisabled}>
+          <span class="mark" role="img" aria-label={c.isDisabled ? 'not asked' : c.holds ? 'holds' : 'does not hold'}>{c.isDisabled ? '–' : c.holds ? '✓' : '✗'}</span>
           <code>{c.formula}</code>
         </li>
       {/each}

@@ -1,9 +1,9 @@
 <script lang="ts">
-import { arrowKeys } from '../../../drawing/arrow-keys.ts';
+import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
-import type { Refused, StageProps } from '../../../player/stage.ts';
+import type { RefusedAction, StageProps } from '../../../player/stage.ts';
 import { memberName, slotName } from '../engine/log/names.ts';
 import { type LogAction, rules } from '../engine/log/rules.ts';
 import { type Command, NO_OP } from '../engine/log/types.ts';
@@ -21,7 +21,7 @@ import { type LogFrame, logView } from './log-view.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 /** A row for each member's copy of the log, a column for each slot. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived((frame as LogFrame).state);
 const view = $derived(logView(frame as LogFrame));
 const leader = $derived(view.rows.find((row) => row.leads)?.member ?? null);
@@ -29,20 +29,22 @@ const leader = $derived(view.rows.find((row) => row.leads)?.member ?? null);
 /** What the reader has opened at one frame; another frame closes it, and a later refusal is above it. */
 interface Opened {
   readonly at: LogFrame['state'];
-  readonly over: Refused | null | undefined;
+  readonly over: RefusedAction | null | undefined;
   readonly slot?: number;
   readonly member?: number;
 }
 let opened = $state.raw<Opened | null>(null);
 const open = $derived(opened?.at === now ? opened : null);
-const refused = $derived(open && play?.refused === open.over ? null : play?.refused);
+const refused = $derived(
+  open && controller?.refusedAction === open.over ? null : controller?.refusedAction,
+);
 const tried = $derived((refused?.action ?? null) as LogAction | null);
 const answer = $derived(
   answerOf(now, { tried, slot: open?.slot ?? null, member: open?.member ?? null }),
 );
-const halo = $derived(play ? haloOf(now, hintOf(now)) : null);
+const halo = $derived(controller ? haloOf(now, hintOf(now)) : null);
 const reasons = $derived(
-  ((tried && rules.refusalOf(now, tried)?.reasons) || []).flatMap(({ cells }, i) =>
+  ((tried && rules.getRefusal(now, tried)?.reasons) || []).flatMap(({ cells }, i) =>
     cells.flatMap(({ member, slot }) => (slot === null ? [] : [{ member, slot, number: i + 1 }])),
   ),
 );
@@ -61,14 +63,14 @@ const wordOf = (value: Command) => (value === NO_OP ? 'no-op' : value);
 const toneOf = (value: Command) => (value === NO_OP ? 'none' : value[0]!);
 
 function press(wanted: LogPress) {
-  if (wanted.type !== 'choose') return play?.act(wanted);
-  opened = { at: now, over: play?.refused, slot: wanted.slot };
+  if (wanted.type !== 'choose') return controller?.act(wanted);
+  opened = { at: now, over: controller?.refusedAction, slot: wanted.slot };
 }
 
 function pickMember(member: number) {
   const closes = open?.member === member;
-  opened = closes ? null : { at: now, over: play?.refused, member };
-  play?.select('member', closes ? null : member);
+  opened = closes ? null : { at: now, over: controller?.refusedAction, member };
+  controller?.select('member', closes ? null : member);
 }
 </script>
 
@@ -79,27 +81,27 @@ function pickMember(member: number) {
   </svg>
 {/snippet}
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={foot + 38} names over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={foot + 38} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each view.columns as { slot } (slot)}
       <text class="strong mono" x={centre(slot)} y="16" text-anchor="middle">{slot + 1}</text>
     {/each}
     {#each view.rows as { member, name, up, leads, applied, prefix, cells } (member)}
-      <text class="lane" class:picked={play?.selected.member === member} x="-54" y={y(member) + 19} text-anchor="end">{name}</text>
-      <text class="small note" data-thing="applied {member}" data-beat="2" x="-54" y={y(member) + 35} text-anchor="end">{applied}</text>
-      <svg x="-28" y={y(member) + 23} overflow="visible"><Machine head width={34} silent={!up} {leads} look={[0.8, 0]} /></svg>
+      <text class="lane" class:picked={controller?.selection.member === member} x="-54" y={y(member) + 19} text-anchor="end">{name}</text>
+      <text class="small note" data-shared-id="applied {member}" data-motion-phase="2" x="-54" y={y(member) + 35} text-anchor="end">{applied}</text>
+      <svg x="-28" y={y(member) + 23} overflow="visible"><Machine isHeadOnly width={34} isSilent={!up} isLeader={leads} gaze={[0.8, 0]} /></svg>
       {#each cells as { slot, gap, solid } (slot)}
-        <rect class="cell" class:gap class:chosen={solid} class:useful={halo?.on === 'cell' && halo.member === member && halo.slot === slot} data-thing="cell {member} {slot}" data-beat="2" x={left(slot)} {width} y={y(member)} height={ROW - 8} rx="3" />
+        <rect class="cell" class:gap class:chosen={solid} class:useful={halo?.on === 'cell' && halo.member === member && halo.slot === slot} data-shared-id="cell {member} {slot}" data-motion-phase="2" x={left(slot)} {width} y={y(member)} height={ROW - 8} rx="3" />
       {/each}
       {#if prefix > 0}
-        <line data-thing="prefix {member}" data-beat="2" class="applied" x2="{(100 * prefix) / slots - 0.3}%" y1={y(member) + ROW - 5} y2={y(member) + ROW - 5} />
+        <line data-shared-id="prefix {member}" data-motion-phase="2" class="applied" x2="{(100 * prefix) / slots - 0.3}%" y1={y(member) + ROW - 5} y2={y(member) + ROW - 5} />
       {/if}
     {/each}
     {#each view.rows as { member, cells } (member)}
       {#each cells as { slot, value, known } (slot)}
         {#if value !== null}
           <svg x={left(slot)} {width} y={y(member) + 8} height="26" overflow="visible">
-            <Thing name="entry {member} {slot}" from={leader === null || leader === member ? undefined : `entry ${leader} ${slot}`} x="50%" y={13}>{@render entry(value, known)}</Thing>
+            <SharedElement name="entry {member} {slot}" from={leader === null || leader === member ? undefined : `entry ${leader} ${slot}`} x="50%" y={13}>{@render entry(value, known)}</SharedElement>
           </svg>
         {/if}
       {/each}
@@ -118,12 +120,12 @@ function pickMember(member: number) {
   {/snippet}
   {#snippet panel()}
     <div class="answers">
-      <AnswerPanel {answer} {play} />
+      <AnswerPanel {answer} play={controller} />
       <section>
         <h3>Clients wait for</h3>
         <p>{view.waiting.length === 0 ? 'nothing' : view.waiting.join(', ')}</p>
-        {#if play && now.submitted < now.config.commands.length}
-          <button type="button" data-name="submit" onclick={() => play.act({ type: 'submit' })}>Send {now.config.commands[now.submitted]}</button>
+        {#if controller && now.submitted < now.config.commands.length}
+          <button type="button" data-name="submit" onclick={() => controller.act({ type: 'submit' })}>Send {now.config.commands[now.submitted]}</button>
         {/if}
         <p class="soft">{view.heard} A full tile is known to be chosen, an outlined one is only accepted. The green line shows what a member has applied.</p>
       </section>
@@ -132,7 +134,7 @@ function pickMember(member: number) {
 </Stage>
 
 {#snippet presses()}
-  <div data-arrows="" {@attach arrowKeys(slots)}>
+  <div data-arrows="" {@attach attachArrowKeys(slots)}>
     {#each view.rows as { member, name, cells } (member)}
       {#each cells as { slot, value, known } (slot)}
         {@const wanted = pressOf(now, member, slot)}

@@ -3,8 +3,8 @@ import { type Snippet, tick } from 'svelte';
 import Hat from '../../../drawing/Hat.svelte';
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import Value from '../../../drawing/Value.svelte';
 import { colourOf } from './colours.ts';
 import type { MessageView, TableRow } from './table-view.ts';
@@ -72,7 +72,7 @@ async function press(event: Event, act: () => void) {
 }
 </script>
 
-<Stage {label} height={HEAD + row * rows.length} over={instead ?? table} {panel}>
+<Stage {label} height={HEAD + row * rows.length} overlay={instead ?? table} {panel}>
   {#snippet picture()}
     {#each { length: ballots }, ballot}
       <text class="strong mono" x={across(ballot, 0.5)} y="16" text-anchor="middle">{ballot}</text>
@@ -80,23 +80,23 @@ async function press(event: Event, act: () => void) {
     {#each rows as { member, name, silent, leads, cells } (member)}
       <rect class="well" x="0" y={y(member)} width="{LANE}%" height={row - 6} rx="4" />
       <svg x="{MACHINE}%" y={middle(member) - 6} overflow="visible">
-        <Machine head width={small ? 34 : 42} {silent} {leads} look={[0.6, seen < 0 ? 0 : Math.sign(seen - member)]} />
+        <Machine isHeadOnly width={small ? 34 : 42} isSilent={silent} isLeader={leads} gaze={[0.6, seen < 0 ? 0 : Math.sign(seen - member)]} />
         <text class="small name" class:picked={picked === member} y={small ? 31 : 37} text-anchor="middle">{name}</text>
       </svg>
       {#each cells as { ballot, shut, won, fog } (ballot)}
-        <rect class="cell" class:shut class:won class:lost={won && lost} class:fog data-thing="cell {member} {ballot}" data-beat="2" x={across(ballot)} {width} y={y(member)} height={row - 6} rx="3" />
+        <rect class="cell" class:shut class:won class:lost={won && lost} class:fog data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={across(ballot)} {width} y={y(member)} height={row - 6} rx="3" />
         {#if fog}<text class="soft" x={across(ballot, 0.5)} y={middle(member) + 5} text-anchor="middle">?</text>{/if}
       {/each}
     {/each}
     {#each rows as { member, wall, cells } (member)}
       {#if wall !== null}
-        <rect class="wall" data-thing="wall {member}" data-beat="2" x={across(wall)} width="7" y={y(member) - 2} height={row - 2} transform="translate(-6)" />
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={across(wall)} width="7" y={y(member) - 2} height={row - 2} transform="translate(-6)" />
       {/if}
       {#each cells as { ballot, vote, hat } (ballot)}
         {#if vote !== null}
-          <Thing name="voted {ballot} {member}" from="vote {ballot} {member}" x={across(ballot, 0.5)} y={middle(member) + (hat ? 7 : 0)}>
+          <SharedElement name="voted {ballot} {member}" from="vote {ballot} {member}" x={across(ballot, 0.5)} y={middle(member) + (hat ? 7 : 0)}>
             <Value colour={colourOf(vote)} size={piece} />
-          </Thing>
+          </SharedElement>
         {/if}
         {#if hat}
           {#if vote === null}
@@ -104,7 +104,7 @@ async function press(event: Event, act: () => void) {
               <Value colour={colourOf(hat.value ?? 1)} size={piece - 2} state="open" text={hat.value === null ? '?' : undefined} />
             </svg>
           {/if}
-          <Thing name="hat {ballot}" x={across(ballot, 0.5)} y={middle(member) - piece * 0.26} after><Hat width={piece * 0.9} /></Thing>
+          <SharedElement name="hat {ballot}" x={across(ballot, 0.5)} y={middle(member) - piece * 0.26} isDelayed><Hat width={piece * 0.9} /></SharedElement>
         {/if}
       {/each}
     {/each}
@@ -118,7 +118,7 @@ async function press(event: Event, act: () => void) {
       {@const height = small || mail.length < 3 ? size.height : 26}
       <ul style="width: {LANE}%; top: {y(member)}px; height: {row - 6}px">
         {#each mail as message (message.name)}
-          <li data-thing={message.name} data-from={message.from} data-to={message.to}>
+          <li data-shared-id={message.name} data-from={message.from} data-to={message.to}>
             <button type="button" class="message told" class:held={message.held} data-name={message.name.replaceAll(' ', '-')} disabled={carry === null} onclick={(event) => press(event, () => onmessage(message))}>
               <svg viewBox="{-size.width / 2 - 1} {-height / 2 - 0.5} {size.width + 2} {height + 1}" aria-hidden="true">
                 {#if message.value === null}<Packet text={message.text} width={size.width} {height} />{:else}

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { tick } from 'svelte';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { valueName } from '../engine/game/names.ts';
@@ -16,7 +16,7 @@ import { colourOf } from './colours.ts';
  * The board as a game for somebody who has never seen it: whatever may be done is a button that
  * says so, and nothing shows the way.
  */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived((frame as GameFrame).state);
 const view = $derived(boardView(frame as GameFrame, undefined));
 const forgets = $derived(now.config.board.broken === 'amnesia');
@@ -55,13 +55,13 @@ function wishIn({ press, ballot }: CellView) {
 async function act(event: Event, action: unknown) {
   const button = event.currentTarget as HTMLElement;
   const cell = button.closest('li');
-  play?.act(action);
+  controller?.act(action);
   await tick();
   if (!button.isConnected) cell?.querySelector('button')?.focus();
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + ROW * view.rows.length + 2} names over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + ROW * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each view.columns as { ballot, leader } (ballot)}
       <text class="label ballot" x={across(ballot, 0.5)} y="16" text-anchor="middle">ballot {ballot}</text>
@@ -70,7 +70,7 @@ async function act(event: Event, action: unknown) {
     {#each view.rows as { member, name, away, cells } (member)}
       {@const place = middle(member) - (forgets ? 16 : 0)}
       <text class="name" x="-58" y={place + 6} text-anchor="end">{name}</text>
-      <svg x="-30" y={place} overflow="visible"><Machine head width={forgets ? 38 : 42} silent={away} look={[0.8, seen < 0 ? 0 : Math.sign(seen - member)]} /></svg>
+      <svg x="-30" y={place} overflow="visible"><Machine isHeadOnly width={forgets ? 38 : 42} isSilent={away} gaze={[0.8, seen < 0 ? 0 : Math.sign(seen - member)]} /></svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
@@ -78,8 +78,8 @@ async function act(event: Event, action: unknown) {
           class:fresh={cell.fresh}
           class:saved={wins(cell)}
           class:lost={over && wins(cell)}
-          data-thing="cell {member} {cell.ballot}"
-          data-beat="2"
+          data-shared-id="cell {member} {cell.ballot}"
+          data-motion-phase="2"
           x={across(cell.ballot)}
           {width}
           y={y(member)}
@@ -90,11 +90,11 @@ async function act(event: Event, action: unknown) {
     {/each}
     {#each view.rows as { member, wall, cells } (member)}
       {#if wall !== null}
-        <rect class="wall" data-thing="wall {member}" data-beat="2" x={across(wall)} width="7" y={y(member) - 2} height={ROW} transform="translate(-6)" />
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={across(wall)} width="7" y={y(member) - 2} height={ROW} transform="translate(-6)" />
       {/if}
       {#each cells as cell (cell.ballot)}
         {#each cell.votes as value, i (value)}
-          <Thing name="vote {cell.ballot} {member} {value}" x={placeOf(cell, i)} y={middle(member)}><Value colour={colourOf(value)} size={cell.votes.length > 1 ? 32 : 36} /></Thing>
+          <SharedElement name="vote {cell.ballot} {member} {value}" x={placeOf(cell, i)} y={middle(member)}><Value colour={colourOf(value)} size={cell.votes.length > 1 ? 32 : 36} /></SharedElement>
         {/each}
       {/each}
     {/each}

@@ -1,9 +1,9 @@
 <script lang="ts">
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 import { anyBoard } from '../small-scenarios.ts';
 
 /** A game that the reader brings as text, such as one from a bug report. */
-const { open }: ScenarioOpener = $props();
+const { open }: FigureControlsProps = $props();
 const id = $props.id();
 const EXAMPLE =
   'board 3 members, 2 colours, 3 ballots\nask 0\npromise 0: R0 R1\npropose 0 green\nvote 0: R0 R1';

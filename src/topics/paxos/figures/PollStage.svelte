@@ -1,8 +1,8 @@
 <script lang="ts">
 import { range } from 'd3-array';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
@@ -12,7 +12,7 @@ import { NONE } from '../engine/spec/types.ts';
 import { colourOf } from './colours.ts';
 
 /** Each machine puts one vote into its cell; below, each value has the places that it must fill. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as PollState);
 const needed = $derived(majorityOf(now.members));
 const open = $derived(openValues(now));
@@ -29,12 +29,12 @@ const choice = (value: number) => 34 + value * 20;
 const place = (value: number, i: number) => `${(100 / now.values) * (value + 0.2 + 0.26 * i)}%`;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={count + 58} names over={play && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={count + 58} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each range(now.members) as member (member)}
       {@const vote = now.votes[member]!}
       <text class="lane" x="-54" y={middle(member) + 5} text-anchor="end">{memberName(member)}</text>
-      <svg x="-28" y={middle(member)} overflow="visible"><Machine head width={34} look={[0.8, 0]} /></svg>
+      <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={34} gaze={[0.8, 0]} /></svg>
       <rect class="cell" width="{CELL}%" y={member * ROW} height={ROW - 4} rx="3" />
       {#each range(now.values) as value (value)}
         {#if vote !== value}
@@ -42,7 +42,7 @@ const place = (value: number, i: number) => `${(100 / now.values) * (value + 0.2
         {/if}
       {/each}
       {#if vote !== NONE}
-        <Thing name="vote {member}" from="choice {member} {vote}" x="{CELL / 2}%" y={middle(member)}><Value colour={colourOf(vote)} size={PIECE} /></Thing>
+        <SharedElement name="vote {member}" from="choice {member} {vote}" x="{CELL / 2}%" y={middle(member)}><Value colour={colourOf(vote)} size={PIECE} /></SharedElement>
       {/if}
     {/each}
     <line class="rule" x1="-80" x2="100%" y1={count - 6} y2={count - 6} />
@@ -51,7 +51,7 @@ const place = (value: number, i: number) => `${(100 / now.values) * (value + 0.2
       {@const votes = Math.min(needed, tallyOf(now, value))}
       {#each range(needed) as i (i)}
         {#if i < votes}
-          <Thing name="count {value} {i}" x={place(value, i)} y={count + 18} after><Value colour={colourOf(value)} size={22} /></Thing>
+          <SharedElement name="count {value} {i}" x={place(value, i)} y={count + 18} isDelayed><Value colour={colourOf(value)} size={22} /></SharedElement>
         {:else}
           <circle class="spot" cx={place(value, i)} cy={count + 18} r="5" />
         {/if}
@@ -65,7 +65,7 @@ const place = (value: number, i: number) => `${(100 / now.values) * (value + 0.2
   <div>
     {#each range(now.members) as member (member)}
       {#each range(now.values) as value (value)}
-        <button type="button" data-thing="choice {member} {value}" data-name="cast-{member}-{value}" aria-label="{memberName(member)} votes {valueName(value)}{now.votes[member] === NONE ? '' : ', which is refused'}" style="left: {choice(value)}%; width: 16%; top: {member * ROW}px; height: {ROW - 4}px" onclick={() => play?.act({ type: 'cast', member, value })}></button>
+        <button type="button" data-shared-id="choice {member} {value}" data-name="cast-{member}-{value}" aria-label="{memberName(member)} votes {valueName(value)}{now.votes[member] === NONE ? '' : ', which is refused'}" style="left: {choice(value)}%; width: 16%; top: {member * ROW}px; height: {ROW - 4}px" onclick={() => controller?.act({ type: 'cast', member, value })}></button>
       {/each}
     {/each}
   </div>

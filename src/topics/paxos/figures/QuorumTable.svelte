@@ -1,12 +1,12 @@
 <script lang="ts">
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { memberName, membersNames } from '../engine/game/names.ts';
 import { membersOf } from '../engine/spec/board.ts';
 import type { Board, Quorum } from '../engine/spec/types.ts';
 import { pairWords, quorumView, toggled } from './quorum-view.ts';
 
 /** Which sets may promise, which may decide, and whom each pair has in common. */
-const { board, play }: { board: Board; play: StagePlay | undefined } = $props();
+const { board, play }: { board: Board; play: StageController | undefined } = $props();
 const view = $derived(quorumView(board));
 const members = $derived(Array.from({ length: board.acceptors }, (_, m) => m));
 /** The pair that is told in words: one that shares nobody, if there is any. */

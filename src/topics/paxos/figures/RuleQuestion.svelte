@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { SUSPECTS, type Suspect } from '../engine/saboteur/types.ts';
 import type { BrokenRule } from '../engine/spec/types.ts';
 
@@ -7,7 +7,7 @@ import type { BrokenRule } from '../engine/spec/types.ts';
 interface Props {
   guesses: readonly Suspect[];
   off: BrokenRule | null;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
   width: string;
 }
 const { guesses, off, play, width }: Props = $props();

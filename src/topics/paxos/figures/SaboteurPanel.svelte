@@ -4,14 +4,14 @@ export type Tool = 'deliver' | 'copy' | 'lose' | 'silence';
 
 <script lang="ts">
 import Value from '../../../drawing/Value.svelte';
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { colourOf } from './colours.ts';
 import Tools from './Tools.svelte';
 
 /** What the reader does to messages and machines, and which colours have won. */
 interface Props {
   winners: readonly number[];
-  play: StagePlay | undefined;
+  play: StageController | undefined;
   tool: Tool;
 }
 let { winners, play, tool = $bindable() }: Props = $props();

@@ -7,7 +7,7 @@ import SaboteurPanel, { type Tool } from './SaboteurPanel.svelte';
 import { saboteurView } from './saboteur-view.ts';
 
 /** The reader carries the messages, and says in the end which rule was off. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as SaboteurState);
 const view = $derived(saboteurView(now, frame.events as readonly SaboteurEvent[]));
 const over = $derived(view.winners.length > 1);
@@ -19,14 +19,14 @@ let tool = $state<Tool>('deliver');
   rows={view.machines}
   lost={over}
   seen={view.seen}
-  carry={play && tool !== 'silence' ? tool : null}
-  onmessage={({ message }) => play?.act({ type: tool, ...(message as object) })}
-  onmachine={play && (({ silent, member }) => play.act({ type: silent ? 'wake' : 'silence', member }))}
+  carry={controller && tool !== 'silence' ? tool : null}
+  onmessage={({ message }) => controller?.act({ type: tool, ...(message as object) })}
+  onmachine={controller && (({ silent, member }) => controller.act({ type: silent ? 'wake' : 'silence', member }))}
   machines={tool === 'silence'}
   instead={over ? question : undefined}
 />
-<SaboteurPanel winners={view.winners} {play} bind:tool />
+<SaboteurPanel winners={view.winners} play={controller} bind:tool />
 
 {#snippet question()}
-  <RuleQuestion guesses={now.guesses} off={now.spec.board.broken} {play} width="44%" />
+  <RuleQuestion guesses={now.guesses} off={now.spec.board.broken} play={controller} width="44%" />
 {/snippet}

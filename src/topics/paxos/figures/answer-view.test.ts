@@ -76,7 +76,7 @@ test('before a quorum has answered there is a next useful move, and it can be ma
   const before = answer(runOf('three-rivals').at('own-promise'));
   expect(before.kind).toBe('hint');
   expect(
-    gameEngine.explain(runOf('three-rivals').at('own-promise').state, before.move!),
+    gameEngine.refusalReason(runOf('three-rivals').at('own-promise').state, before.move!),
   ).toBeNull();
 });
 
@@ -96,10 +96,10 @@ test('in any game a pick is allowed exactly where the engine allows it', () => {
       const frame = playedFrom(setup, draws).at(-1)!;
       const { kind, picks, move } = answer(frame);
       for (const { action, may } of picks) {
-        expect(gameEngine.explain(frame.state, action) === null).toBe(may);
+        expect(gameEngine.refusalReason(frame.state, action) === null).toBe(may);
         picked += 1;
       }
-      if (kind === 'hint') expect(gameEngine.explain(frame.state, move!)).toBeNull();
+      if (kind === 'hint') expect(gameEngine.refusalReason(frame.state, move!)).toBeNull();
     }),
     { seed: SEED, numRuns: 400 },
   );

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import { effectOf, isFormal } from '../engine/game/formal.ts';
 import type { Harm } from '../engine/game/harm.ts';
 import { impasseIn } from '../engine/game/hint.ts';
@@ -46,7 +46,7 @@ export function answerView(
   tried: GameAction | null,
 ): AnswerView {
   const picks = picksIn(state, view.focus);
-  const refusal = tried && rules.refusalOf(state, tried);
+  const refusal = tried && rules.getRefusal(state, tried);
   if (refusal) {
     const own = tried.type === 'propose' ? picksIn(state, tried.ballot) : [];
     return {
@@ -117,7 +117,7 @@ function choiceOf(state: GameState, ballot: number, picks: readonly PickView[]):
   const may = picks.filter((pick) => pick.may);
   const free = may.length === picks.length;
   const votes = heardBy(state, ballot).filter((r) => r.votedBallot !== NONE);
-  const others = listed([...new Set(votes.map((r) => memberName(r.acceptor)))]);
+  const others = formatList([...new Set(votes.map((r) => memberName(r.acceptor)))]);
   return {
     kind: 'choice',
     title: free

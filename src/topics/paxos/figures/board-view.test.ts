@@ -126,7 +126,7 @@ describe('in any game', () => {
           expect(cell.crossed).toBe(below && voted.length === 0);
           expect(cell.hat !== null).toBe(leaderOf(state, ballot) === member);
           if (press === null || press.type === 'choose') continue;
-          const refused = gameEngine.explain(state, press) !== null;
+          const refused = gameEngine.refusalReason(state, press) !== null;
           expect(cell.says.includes('which is refused')).toBe(refused);
           if (cell.legal || cell.pending !== null || cell.useful) expect(refused).toBe(false);
         }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../lab/testing/thorough.ts';
 import { findMessage, leaderOf, votesOf } from '../engine/game/messages.ts';
 import { drawsOf, FAIR, playedFrom } from '../engine/game/testing/games.ts';
 import type { GameState } from '../engine/game/types.ts';
@@ -108,7 +108,7 @@ describe('in any game', () => {
           check(frame.state, fogView(frame, member, undefined), truth);
         }
       }),
-      { seed: SEED, numRuns: runsOf(600) },
+      { seed: SEED, numRuns: scaleRuns(600) },
     );
     for (const count of Object.values(seen)) expect(count).toBeGreaterThan(50);
   });

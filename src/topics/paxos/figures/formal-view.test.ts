@@ -51,7 +51,7 @@ describe('the frame at which R3 has its quorum', () => {
       'Phase2a(3, green)',
       'was tried, and is not enabled.',
     ]);
-    const failing = tried.conditions.filter((c) => !c.holds && !c.off);
+    const failing = tried.conditions.filter((c) => !c.holds && !c.isDisabled);
     expect(failing.map((c) => c.formula)).toEqual([
       'Q1bv = {} ∨ ∃ m ∈ Q1bv : m.mval = green ∧ ∀ n ∈ Q1bv : m.mbal ≥ n.mbal',
     ]);
@@ -95,7 +95,7 @@ test('a rule that is off is struck out, not missing', () => {
   const { conditions } = shown('many-columns', 1);
   expect(frames[1]!.action!.type).toBe('propose');
   expect(labels['red-wins']).toBeGreaterThan(1);
-  expect(conditions.filter((c) => c.off).map((c) => c.formula.slice(0, 5))).toEqual([
+  expect(conditions.filter((c) => c.isDisabled).map((c) => c.formula.slice(0, 5))).toEqual([
     ...['∃ Q ∈', 'Q1bv '],
   ]);
 });

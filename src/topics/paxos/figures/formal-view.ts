@@ -15,7 +15,7 @@ export function formalView(before: GameFrame | null, frame: GameFrame, tried: un
   const shown = tried ? { from: state, action: tried as GameAction } : taken(before, frame);
   return {
     ...namesOf(shown, Boolean(tried)),
-    conditions: shown ? rules.conjunctsOf(shown.from, shown.action) : [],
+    conditions: shown ? rules.listConjuncts(shown.from, shown.action) : [],
     effects: shown && !tried ? effectsOf(shown, state) : [],
     heads: state.spec.maxBal.map((_, member) => memberName(member)),
     rows: rowsOf(before?.state ?? null, state),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { AnyScenario } from '../../../lab/engine.ts';
 import { THOROUGH } from '../../../lab/testing/thorough.ts';
-import { mainRun, unfold } from '../../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
 import { gameEngine } from '../engine/game/engine.ts';
 import { hintFor } from '../engine/game/hint.ts';
 import { game } from '../engine/game/script.ts';
@@ -31,7 +31,7 @@ function checkHint(frame: GameFrame, state: GameState): 'move' | 'none' | 'other
     expect(about).toMatch(/^Nothing can win (now|until)/);
     return 'none';
   }
-  expect(gameEngine.explain(state, answer.move!), about).toBeNull();
+  expect(gameEngine.refusalReason(state, answer.move!), about).toBeNull();
   if (answer.move!.type === 'restart') expect(isEnough(state), about).toBe(false);
   return 'move';
 }
@@ -39,7 +39,7 @@ function checkHint(frame: GameFrame, state: GameState): 'move' | 'none' | 'other
 describe.each(gameScenarios.map((scenario) => [scenario.id, scenario] as const))(
   '%s',
   (_, scenario) => {
-    const all = unfold(scenario, mainRun(scenario)) as readonly GameFrame[];
+    const all = computeFrames(scenario, createMainRun(scenario)) as readonly GameFrame[];
     const frames = all.filter((_, i) => THOROUGH || i % 3 === 2);
 
     test('a hint can be followed, whoever is away', () => {
@@ -89,7 +89,7 @@ function without({ engine }: AnyScenario, state: LogState, away: number): LogSta
   let now = state;
   for (const member of membersOf(away)) {
     const crash = { type: 'crash', member };
-    if (engine.explain(now, crash) === null) now = engine.step(now, crash).state;
+    if (engine.refusalReason(now, crash) === null) now = engine.step(now, crash).state;
   }
   return now;
 }
@@ -97,14 +97,14 @@ function without({ engine }: AnyScenario, state: LogState, away: number): LogSta
 test.each(logScenarios.map((scenario) => [scenario.id, scenario] as const))(
   'a hint for the log can be followed: %s',
   (_, scenario) => {
-    for (const { state } of unfold(scenario, mainRun(scenario))) {
+    for (const { state } of computeFrames(scenario, createMainRun(scenario))) {
       for (let away = 0; away < 2 ** (state as LogState).members.length; away += 1) {
         const now = without(scenario, state as LogState, away);
         const { picks, title } = logAnswer(now, { tried: null, slot: null, member: null });
         const up = now.members.filter((m) => m.up).length;
         if (up <= now.members.length / 2) expect(title).not.toBe('Nothing is left to do');
         for (const { name, action } of picks) {
-          if (name === 'hint') expect(scenario.engine.explain(now, action)).toBeNull();
+          if (name === 'hint') expect(scenario.engine.refusalReason(now, action)).toBeNull();
         }
       }
     }

@@ -55,7 +55,7 @@ function formalAction(from: LogState, action: LogAction, events: readonly LogEve
   return {
     name: name(action, from),
     note: events ? '' : 'was tried, and is not enabled.',
-    conditions: rules.conjunctsOf(from, action),
+    conditions: rules.listConjuncts(from, action),
     effects: events
       ? [...(writes?.(action, from, events) ?? []), ...events.flatMap(consequence)]
       : [],

@@ -140,7 +140,7 @@ export interface Asked {
 
 /** What stands below the log when it can be played. */
 export function answerOf(state: LogState, { tried, slot, member }: Asked): Answer {
-  const refused = tried && rules.refusalOf(state, tried);
+  const refused = tried && rules.getRefusal(state, tried);
   if (refused) {
     const { title, rule, reasons } = refused;
     const picks = tried.type === 'propose' ? choices(state, tried.ballot, tried.slot) : [];

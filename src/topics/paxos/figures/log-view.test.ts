@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { labelFrames, mainRun, unfold } from '../../../lab/timeline.ts';
+import { computeFrames, createMainRun, labelFrames } from '../../../lab/timeline.ts';
 import { logScenarios } from '../log-scenarios.ts';
 import { type LogFrame, logView } from './log-view.ts';
 
 const scenario = logScenarios.find((s) => s.id === 'multi-paxos')!;
-const frames = unfold(scenario, mainRun(scenario)) as readonly LogFrame[];
+const frames = computeFrames(scenario, createMainRun(scenario)) as readonly LogFrame[];
 const labels = labelFrames(scenario, frames);
 const at = (label: string) => logView(frames[labels[label]!]!);
 
@@ -50,7 +50,7 @@ describe('the log figure', () => {
 
   test('a hole keeps a member from applying what it knows', () => {
     const late = logScenarios.find((s) => s.id === 'learner-late')!;
-    const run = unfold(late, mainRun(late)) as readonly LogFrame[];
+    const run = computeFrames(late, createMainRun(late)) as readonly LogFrame[];
     const hole = run[labelFrames(late, run).hole!]!;
     expect(logView(hole).rows[2]).toMatchObject({ applied: '1 applied', prefix: 1 });
   });

@@ -1,12 +1,12 @@
+import { formatInteger } from '../../../lab/format.ts';
 import type { CheckResult } from '../../../lab/packed/breadth-first.ts';
-import { grouped } from '../../../lab/words.ts';
 import { membersOf } from '../engine/spec/board.ts';
 import type { Board, Quorum, SpecAction } from '../engine/spec/types.ts';
 import { setName } from '../engine/spec/words.ts';
 
 /** A search's outcome in one or two sentences. */
 export function verdictOf(found: CheckResult<SpecAction>, board: Board): string {
-  const seen = `${grouped(found.distinct)} positions`;
+  const seen = `${formatInteger(found.distinct)} positions`;
   if (found.violation) {
     const moves = found.violation.actions.filter((a) => a.type !== 'crash').length;
     const crashes = found.violation.actions.length - moves;

@@ -31,7 +31,7 @@ test('in any game a message beside the board does what it offers', () => {
         const { messages } = waitingOf(state, member);
         for (const { action, held } of messages) {
           const reader = action.type === 'deliver' ? leaderOf(state, action.ballot) : member;
-          const may = gameEngine.explain(state, action) === null;
+          const may = gameEngine.refusalReason(state, action) === null;
           expect(may).toBe(!held && !isAway(state, reader));
           offered += 1;
         }

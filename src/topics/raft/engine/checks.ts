@@ -1,17 +1,17 @@
-import { type Check, ruleTables } from '../../../lab/rules.ts';
+import { type Condition, createRuleTables } from '../../../lab/rules.ts';
 import { serverName } from './names.ts';
 import type { RaftEvent, RaftState } from './types.ts';
 
-export type Checks = Iterable<Check>;
+export type Checks = Iterable<Condition>;
 
-export const { row, rulesOf } = ruleTables<RaftState, RaftEvent>();
+export const { row, rulesOf } = createRuleTables<RaftState, RaftEvent>();
 
-export function isLeader(state: RaftState, server: number, rule: string): Check {
+export function isLeader(state: RaftState, server: number, rule: string): Condition {
   const name = serverName(server);
   return {
     holds: state.servers[server]!.role === 'leader',
     rule,
-    why: () => `${name} does not lead.`,
+    explainFailure: () => `${name} does not lead.`,
   };
 }
 
@@ -21,12 +21,12 @@ export function* roomChecks(state: RaftState, server: number): Checks {
   yield {
     holds: state.servers[server]!.log.length < places,
     rule: `A log has room for ${places} here.`,
-    why: () => `The log of ${serverName(server)} is full.`,
+    explainFailure: () => `The log of ${serverName(server)} is full.`,
   };
   yield {
     holds: requestsOf(state) < requests,
     rule: `Clients send ${requests} here.`,
-    why: () => 'They have sent them all.',
+    explainFailure: () => 'They have sent them all.',
   };
 }
 

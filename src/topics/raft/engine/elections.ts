@@ -1,4 +1,4 @@
-import { whole } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../lab/action.ts';
 import { adopt, become, noted } from './changes.ts';
 import { row } from './checks.ts';
 import {
@@ -16,28 +16,28 @@ import { NONE } from './types.ts';
 
 /** The timer of a server runs out, and it stands for the next term. */
 export const timeout = row(
-  { server: whole },
+  { server: nonNegativeInteger },
   {
     label: (_, { server }) => `The timer of ${serverName(server)} runs out`,
     title: (_, { server }) => `${serverName(server)} cannot stand for a term`,
-    *needs(state, { server }) {
+    *conditions(state, { server }) {
       const { role, term, log } = state.servers[server]!;
       const name = serverName(server);
       yield {
         holds: role !== 'leader',
         rule: 'A leader does not stand against itself.',
-        why: () => `${name} leads term ${term}.`,
+        explainFailure: () => `${name} leads term ${term}.`,
       };
       const { voters, outgoing } = decidingIn(state, log);
       yield {
         holds: ((voters | outgoing) >>> server) % 2 === 1,
         rule: 'Only a member stands.',
-        why: () => `By its own log, ${name} is no member.`,
+        explainFailure: () => `By its own log, ${name} is no member.`,
       };
       yield {
         holds: term < state.config.terms,
         rule: `This board ends with term ${state.config.terms}.`,
-        why: () => `${name} is in term ${term} already.`,
+        explainFailure: () => `${name} is in term ${term} already.`,
       };
     },
     apply(state, { server }) {
@@ -57,7 +57,7 @@ export const requestVote = row(message, {
   label: (_, { server, term, from }) =>
     `${serverName(server)} hears that ${serverName(from)} stands for term ${term}`,
   title: (_, { server, from }) => `${serverName(server)} does not vote for ${serverName(from)}`,
-  *needs(state, taken) {
+  *conditions(state, taken) {
     const { server, term, from } = taken;
     const { asked } = senderOf(state, taken);
     const [name, candidate] = [serverName(server), serverName(from)];
@@ -74,12 +74,12 @@ export const requestVote = row(message, {
     yield {
       holds: newer || vote === NONE,
       rule: 'Vote once in a term.',
-      why: () => `${name} has voted for ${serverName(vote)} in term ${own}.`,
+      explainFailure: () => `${name} has voted for ${serverName(vote)} in term ${own}.`,
     };
     yield {
       holds: newer || isUpToDate(asked, endOf(log), state.config.broken),
       rule: 'Vote only for a log that is as up to date as your own.',
-      why: () =>
+      explainFailure: () =>
         `The log of ${name} ${endName(endOf(log))}. That of ${candidate} ${endName(asked)}.`,
     };
   },
@@ -98,24 +98,24 @@ export const requestVote = row(message, {
 });
 
 export const becomeLeader = row(
-  { server: whole },
+  { server: nonNegativeInteger },
   {
     label: ({ servers }, { server }) => `${serverName(server)} leads term ${servers[server]!.term}`,
     title: (_, { server }) => `${serverName(server)} cannot lead`,
-    *needs(state, { server }) {
+    *conditions(state, { server }) {
       const { role, term, log } = state.servers[server]!;
       const name = serverName(server);
       yield {
         holds: role === 'candidate',
         rule: 'Only a candidate can win.',
-        why: () => `${name} does not stand for term ${term}.`,
+        explainFailure: () => `${name} does not stand for term ${term}.`,
       };
       const { votes } = candidacyOf(state, term, server);
       const deciding = decidingIn(state, log);
       yield {
         holds: decides(votes, deciding),
         rule: 'Lead only with the votes of a majority.',
-        why: () => `${name} has the votes of ${tally(votes, deciding)}.`,
+        explainFailure: () => `${name} has the votes of ${tally(votes, deciding)}.`,
       };
     },
     apply(state, { server }) {

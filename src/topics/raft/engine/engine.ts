@@ -1,4 +1,4 @@
-import { engineTables } from '../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../lab/engine-tables.ts';
 import { INVARIANTS } from './invariants.ts';
 import { menu } from './menu.ts';
 import { actions, rules } from './rules.ts';
@@ -7,7 +7,7 @@ import type { RaftConfig, RaftEvent, RaftState } from './types.ts';
 import { captionOf } from './words.ts';
 
 /** Raft without snapshots: figure 2 of Ongaro and Ousterhout's paper. */
-export const raftEngine = engineTables<RaftConfig, RaftState, RaftEvent>().engine({
+export const raftEngine = createEngineTables<RaftConfig, RaftState, RaftEvent>().engine({
   init: firstState,
   actions,
   rules,
@@ -19,11 +19,11 @@ export const raftEngine = engineTables<RaftConfig, RaftState, RaftEvent>().engin
     vote: { mark: ['vote', 'active'] },
     refuse: { mark: ['vote', 'active'] },
     stand: { mark: ['stand', 'ink'] },
-    lead: { mark: ['lead', 'accent'], stop: 'turn' },
-    commit: { mark: ['commit', 'fresh'], stop: 'turn' },
+    lead: { mark: ['lead', 'accent'], stepSize: 'turn' },
+    commit: { mark: ['commit', 'fresh'], stepSize: 'turn' },
     restart: { mark: ['restart', 'danger'] },
   },
-  grains: { move: 'Move', turn: 'Turn' },
+  stepSizes: { move: 'Move', turn: 'Turn' },
   caption: captionOf,
   invariants: INVARIANTS,
 });

@@ -1,11 +1,15 @@
-import { whole } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../lab/action.ts';
 import type { Checks } from './checks.ts';
 import { isOld } from './derived.ts';
 import { serverName } from './names.ts';
 import type { RaftState, Taken } from './types.ts';
 
 /** Fields of each action in which a server takes a message. */
-export const message = { server: whole, term: whole, from: whole } as const;
+export const message = {
+  server: nonNegativeInteger,
+  term: nonNegativeInteger,
+  from: nonNegativeInteger,
+} as const;
 
 /** A message is there to be taken, by somebody else, and is not of a term left behind. */
 export function* takenChecks(
@@ -18,13 +22,13 @@ export function* takenChecks(
   yield {
     holds: sent && server !== from,
     rule: 'A server can only take what another has sent.',
-    why: () => (server === from ? `${serverName(from)} sends itself nothing.` : unsent),
+    explainFailure: () => (server === from ? `${serverName(from)} sends itself nothing.` : unsent),
   };
   const name = serverName(server);
   yield {
     holds: !isOld(state, message),
     rule: 'Leave messages of older terms unanswered.',
-    why: () =>
+    explainFailure: () =>
       `${name} is in term ${state.servers[server]!.term}, and the message is of term ${term}.`,
   };
 }
@@ -36,6 +40,6 @@ export function* followerChecks(state: RaftState, { server, term }: Taken): Chec
   yield {
     holds: role !== 'leader' || term > own,
     rule: 'A leader writes its log alone.',
-    why: () => `${name} leads term ${own}.`,
+    explainFailure: () => `${name} leads term ${own}.`,
   };
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../lab/engine.ts';
+import { findViolation } from '../../../lab/engine.ts';
 import { board, change, commit, copy, lead, stand, vote, write } from './boards.ts';
 import { raftEngine } from './engine.ts';
 import { INVARIANTS } from './invariants.ts';
 import { rules } from './rules.ts';
 import type { RaftAction, RaftConfig } from './types.ts';
 
-const { init, step, explain, caption, describe: inWords } = raftEngine;
+const { init, step, refusalReason, caption, describe: inWords } = raftEngine;
 
 const play = (config: RaftConfig, moves: readonly RaftAction[]) =>
   moves.reduce((state, move) => step(state, move).state, init(config, 1));
@@ -35,7 +35,7 @@ describe('an old entry that a majority holds', () => {
   test('is not committed, and the refusal names the rule', () => {
     expect(THREE).toHaveLength(15);
     const state = play(board([4, 1, 2]), THREE);
-    const refusal = rules.refusalOf(state, commit('A', 1)[0]!);
+    const refusal = rules.getRefusal(state, commit('A', 1)[0]!);
     expect(refusal).toMatchObject({
       title: 'A may not commit place 1',
       rule: 'Commit an entry of your own term; those before it are then safe too.',
@@ -46,10 +46,10 @@ describe('an old entry that a majority holds', () => {
   test('is lost if it is committed all the same', () => {
     const config = counting(board([4, 1, 2]));
     const saved = [...THREE, ...commit('A', 1)];
-    expect(brokenInvariant(raftEngine, play(config, saved))).toBeNull();
+    expect(findViolation(raftEngine, play(config, saved))).toBeNull();
     const doomed = [...saved, ...vote(4, 'B', 'A'), ...lead('B')];
     expect(doomed).toHaveLength(18);
-    expect(brokenInvariant(raftEngine, play(config, doomed))?.invariant).toBe('doomed');
+    expect(findViolation(raftEngine, play(config, doomed))?.invariant).toBe('doomed');
     const lost = [...doomed, ...copy(4, 'B', 1, 'C'), ...commit('B', 1)];
     expect(INVARIANTS['two-truths'](play(config, lost))).toContain('different entries');
   });
@@ -59,14 +59,14 @@ describe('an old entry that a majority holds', () => {
     expect(FIVE).toHaveLength(19);
     const doomed = [...FIVE, ...commit('A', 1), ...vote(4, 'E', 'B', 'C'), ...lead('E')];
     expect(doomed).toHaveLength(23);
-    expect(brokenInvariant(raftEngine, play(config, doomed))?.invariant).toBe('doomed');
+    expect(findViolation(raftEngine, play(config, doomed))?.invariant).toBe('doomed');
   });
 
   test('is safe once an entry of the leader’s own term stands above it', () => {
     const config = { ...board([4, 2, 3]), servers: 5 };
     const above = [...FIVE, ...write('A'), ...copy(3, 'A', 2, 'B', 'C'), ...commit('A', 2)];
     const after = play(config, [...above, ...vote(4, 'E', 'B', 'C')]);
-    expect(explain(after, lead('E')[0]!)).toContain('E has the votes of 1 of 5.');
+    expect(refusalReason(after, lead('E')[0]!)).toContain('E has the votes of 1 of 5.');
   });
 });
 
@@ -97,7 +97,7 @@ describe('a refusal names the rule and shows it', () => {
     ['no such server', [], stand('F'), 'There is no server 5'],
     ['no such term', [], vote(7, 'A', 'B'), 'There is no term 7'],
   ])('%s', (_, before, moves, words) => {
-    expect(explain(play(config, before), moves[0]!)).toContain(words);
+    expect(refusalReason(play(config, before), moves[0]!)).toContain(words);
   });
 
   test('the entry before the first that a message brings', () => {
@@ -110,7 +110,7 @@ describe('a refusal names the rule and shows it', () => {
       after: 1,
       upTo: 2,
     };
-    expect(explain(state, late)).toContain(
+    expect(refusalReason(state, late)).toContain(
       'Take entries only where the one before them is the same.',
     );
   });
@@ -125,7 +125,7 @@ describe('a refusal names the rule and shows it', () => {
     expect(caption(after, events)).toBe(
       'A moves on to term 2, but does not vote for B: the log of A ends at place 1 with an entry of term 1, and that of B is empty.',
     );
-    expect(explain(state, vote(1, 'C', 'B')[0]!)).toContain('B has voted for A in term 1.');
+    expect(refusalReason(state, vote(1, 'C', 'B')[0]!)).toContain('B has voted for A in term 1.');
   });
 });
 
@@ -150,7 +150,7 @@ describe('members', () => {
       'By its own log, D is no member.',
     ],
   ])('%s', (_, before, moves, words) => {
-    expect(explain(play(four, before), moves[0]!)).toContain(words);
+    expect(refusalReason(play(four, before), moves[0]!)).toContain(words);
   });
 
   test('with two leaders that each remove another, two majorities know nothing of each other', () => {
@@ -162,19 +162,19 @@ describe('members', () => {
       ...[...vote(2, 'B', 'A'), ...stand('A'), ...vote(3, 'A', 'C'), ...lead('A')],
     ];
     expect(moves).toHaveLength(16);
-    expect(brokenInvariant(raftEngine, play(config, moves))?.invariant).toBe('doomed');
+    expect(findViolation(raftEngine, play(config, moves))?.invariant).toBe('doomed');
   });
 
   test('a joint configuration needs a majority of the old and of the new', () => {
     const joint = board([2, 3, 3], { members: 'joint' });
     const before = [stand('A'), vote(1, 'A', 'B'), lead('A'), write('A'), copy(1, 'A', 1, 'B')];
     const begun = [...before.flat(), ...commit('A', 1), ...change('A', 'A')];
-    expect(explain(play(joint, begun), commit('A', 2)[0]!)).toContain(
+    expect(refusalReason(play(joint, begun), commit('A', 2)[0]!)).toContain(
       'Commit only what a majority',
     );
     const agreed = play(joint, [...begun, ...copy(1, 'A', 2, 'C'), ...commit('A', 2)]);
-    expect(explain(agreed, change('A', 'A')[0]!)).toBeNull();
-    expect(explain(agreed, change('A', 'AB')[0]!)).toContain('The new members are A.');
+    expect(refusalReason(agreed, change('A', 'A')[0]!)).toBeNull();
+    expect(refusalReason(agreed, change('A', 'AB')[0]!)).toContain('The new members are A.');
   });
 });
 
@@ -207,10 +207,10 @@ test('every move of a run is told in words of its own', () => {
 test('a message that nobody has sent is refused in words', () => {
   const state = play(board([2, 1, 1]), stand('A', 'B'));
   const unsent = { server: 1, term: 1, from: 2 } as const;
-  expect(explain(state, { ...unsent, type: 'request-vote' })).toContain('C did not stand');
+  expect(refusalReason(state, { ...unsent, type: 'request-vote' })).toContain('C did not stand');
   for (const upTo of [0, 1]) {
-    const words = explain(state, { ...unsent, type: 'append-entries', after: 0, upTo });
+    const words = refusalReason(state, { ...unsent, type: 'append-entries', after: 0, upTo });
     expect(words).toContain('C did not lead');
-    expect(explain(state, { ...unsent, type: 'commit-index', upTo })).toContain('C ');
+    expect(refusalReason(state, { ...unsent, type: 'commit-index', upTo })).toContain('C ');
   }
 });

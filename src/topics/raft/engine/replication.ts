@@ -1,4 +1,4 @@
-import { whole } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../lab/action.ts';
 import { become, follow, noted } from './changes.ts';
 import { isLeader, row } from './checks.ts';
 import {
@@ -16,7 +16,7 @@ import { placesName, serverName, serversNames } from './names.ts';
 
 /** A server takes a leader's entries after the place `after`, up to `upTo`. */
 export const appendEntries = row(
-  { ...message, after: whole, upTo: whole },
+  { ...message, after: nonNegativeInteger, upTo: nonNegativeInteger },
   {
     label(_, { server, term, from, after, upTo }) {
       const [name, leader] = [serverName(server), serverName(from)];
@@ -25,7 +25,7 @@ export const appendEntries = row(
         : `${name} hears that ${leader} leads term ${term}`;
     },
     title: (_, { server, from }) => `${serverName(server)} takes nothing from ${serverName(from)}`,
-    *needs(state, taken) {
+    *conditions(state, taken) {
       const { server, term, from, after, upTo } = taken;
       const { book, acks } = senderOf(state, taken);
       const [name, leader] = [serverName(server), serverName(from)];
@@ -42,12 +42,12 @@ export const appendEntries = row(
       yield {
         holds: turns || fits(state, taken),
         rule: 'Take entries only where the one before them is the same.',
-        why: () => `${name} does not hold the entry of ${leader} at place ${after}.`,
+        explainFailure: () => `${name} does not hold the entry of ${leader} at place ${after}.`,
       };
       yield {
         holds: turns || acks[server]! < upTo || appended(state, taken) !== log,
         rule: 'A message that changes nothing is no move.',
-        why: () => `${name} has all of it, and ${leader} knows that.`,
+        explainFailure: () => `${name} has all of it, and ${leader} knows that.`,
       };
     },
     apply(state, taken) {
@@ -75,11 +75,11 @@ export const appendEntries = row(
 );
 
 export const advanceCommit = row(
-  { server: whole, upTo: whole },
+  { server: nonNegativeInteger, upTo: nonNegativeInteger },
   {
     label: (_, { server, upTo }) => `${serverName(server)} commits place ${upTo}`,
     title: (_, { server, upTo }) => `${serverName(server)} may not commit place ${upTo}`,
-    *needs(state, { server, upTo }) {
+    *conditions(state, { server, upTo }) {
       yield isLeader(state, server, 'Only a leader commits.');
       const { log, term, commit } = state.servers[server]!;
       const name = serverName(server);
@@ -87,7 +87,7 @@ export const advanceCommit = row(
       yield {
         holds: entry !== undefined && upTo > commit,
         rule: 'Commit what is written and is not yet committed.',
-        why: () =>
+        explainFailure: () =>
           entry
             ? `${name} has committed place ${commit}.`
             : `${name} has nothing at place ${upTo}.`,
@@ -96,14 +96,14 @@ export const advanceCommit = row(
       yield {
         holds: decides(setOf(holders), decidingIn(state, log)),
         rule: 'Commit only what a majority holds.',
-        why: () =>
+        explainFailure: () =>
           `${name} knows of ${holders.length} that hold place ${upTo}: ${serversNames(holders)}.`,
       };
       yield {
         holds: entry?.term === term,
-        off: state.config.broken === 'commit-by-counting',
+        isDisabled: state.config.broken === 'commit-by-counting',
         rule: 'Commit an entry of your own term; those before it are then safe too.',
-        why: () =>
+        explainFailure: () =>
           `The entry at place ${upTo} is of term ${entry!.term}, and ${name} leads term ${term}: a rival with a later entry can still win, and write over it.`,
       };
     },
@@ -119,13 +119,13 @@ export const advanceCommit = row(
 
 /** A server takes a leader's word for how far the log is committed. */
 export const commitIndex = row(
-  { ...message, upTo: whole },
+  { ...message, upTo: nonNegativeInteger },
   {
     label: (_, { server, from, upTo }) =>
       `${serverName(server)} hears from ${serverName(from)} that place ${upTo} is committed`,
     title: (_, { server, upTo }) =>
       `${serverName(server)} does not take place ${upTo} for committed`,
-    *needs(state, taken) {
+    *conditions(state, taken) {
       const { server, from, term, upTo } = taken;
       const { book, told } = senderOf(state, taken);
       const { log, commit } = state.servers[server]!;
@@ -138,13 +138,13 @@ export const commitIndex = row(
       yield {
         holds: upTo > commit,
         rule: 'A message that changes nothing is no move.',
-        why: () => `${name} knows that place ${commit} is committed.`,
+        explainFailure: () => `${name} knows that place ${commit} is committed.`,
       };
       const believes = state.config.broken === 'believe-commit-index' && upTo <= log.length;
       yield {
         holds: believes || agrees(log, book!, upTo),
         rule: 'Believe a commit index only as far as your log is the leader’s.',
-        why: () => `${name} does not hold the entry of ${leader} at place ${upTo}.`,
+        explainFailure: () => `${name} does not hold the entry of ${leader} at place ${upTo}.`,
       };
     },
     apply(state, taken) {

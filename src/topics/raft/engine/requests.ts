@@ -1,4 +1,4 @@
-import { whole } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../lab/action.ts';
 import type { Step } from '../../../lab/engine.ts';
 import { become, noted } from './changes.ts';
 import { type Checks, isLeader, roomChecks, row } from './checks.ts';
@@ -7,11 +7,11 @@ import { serverName, serversNames } from './names.ts';
 import type { MemberSet, RaftEvent, RaftState } from './types.ts';
 
 export const clientRequest = row(
-  { server: whole },
+  { server: nonNegativeInteger },
   {
     label: (_, { server }) => `A client sends a request to ${serverName(server)}`,
     title: (_, { server }) => `${serverName(server)} takes no request`,
-    *needs(state, { server }) {
+    *conditions(state, { server }) {
       yield isLeader(state, server, 'Only a leader takes requests.');
       yield* roomChecks(state, server);
     },
@@ -21,17 +21,17 @@ export const clientRequest = row(
 
 /** A leader writes an entry that makes these servers the members, one bit each. */
 export const changeMembers = row(
-  { server: whole, members: whole },
+  { server: nonNegativeInteger, members: nonNegativeInteger },
   {
     label: (_, { server, members }) =>
       `${serverName(server)} makes ${serversNames(serversIn(members))} the members`,
     title: (_, { server }) => `${serverName(server)} may not change the members`,
-    *needs(state, { server, members }) {
+    *conditions(state, { server, members }) {
       const { config, servers } = state;
       yield {
         holds: config.members !== null && members > 0 && members < 2 ** servers.length,
         rule: 'Make servers members that there are.',
-        why: () => 'There is no such set of members on this board.',
+        explainFailure: () => 'There is no such set of members on this board.',
       };
       yield isLeader(state, server, 'Only a leader changes the members.');
       yield* roomChecks(state, server);
@@ -68,13 +68,14 @@ function* nextSetChecks(state: RaftState, server: number, members: number): Chec
   yield {
     holds: outgoing > 0 === (members === voters),
     rule: 'Change the members to others, and leave a joint configuration for its new ones.',
-    why: () => `The new members are ${now}.`,
+    explainFailure: () => `The new members are ${now}.`,
   };
   yield {
     holds: way === 'joint' || countOf(members ^ voters) === 1,
-    off: broken === 'any-change-at-once',
+    isDisabled: broken === 'any-change-at-once',
     rule: 'Add or remove one server at a time.',
-    why: () => `The members are ${now}: a majority of others may know nothing of theirs.`,
+    explainFailure: () =>
+      `The members are ${now}: a majority of others may know nothing of theirs.`,
   };
 }
 
@@ -86,14 +87,15 @@ function* lastChangeChecks(state: RaftState, server: number): Checks {
   const name = serverName(server);
   yield {
     holds: place <= commit,
-    off: broken === 'change-before-last' || (broken === 'leave-joint-early' && outgoing > 0),
+    isDisabled: broken === 'change-before-last' || (broken === 'leave-joint-early' && outgoing > 0),
     rule: 'Change members again only when the last change is committed.',
-    why: () => `The change at place ${place} is not committed yet.`,
+    explainFailure: () => `The change at place ${place} is not committed yet.`,
   };
   yield {
     holds: log[commit - 1]?.term === term,
-    off: broken === 'change-before-own-entry',
+    isDisabled: broken === 'change-before-own-entry',
     rule: 'Change members only after an entry of your own term is committed.',
-    why: () => `${name} has committed nothing of term ${term}: a rival may be changing them too.`,
+    explainFailure: () =>
+      `${name} has committed nothing of term ${term}: a rival may be changing them too.`,
   };
 }

@@ -1,6 +1,6 @@
-import { whole } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../lab/action.ts';
 import type { ActionIn } from '../../../lab/engine-tables.ts';
-import type { Check } from '../../../lab/rules.ts';
+import type { Condition } from '../../../lab/rules.ts';
 import { become } from './changes.ts';
 import { row, rulesOf } from './checks.ts';
 import { becomeLeader, requestVote, timeout } from './elections.ts';
@@ -10,17 +10,17 @@ import { changeMembers, clientRequest } from './requests.ts';
 import { NONE, type RaftState } from './types.ts';
 
 const restart = row(
-  { server: whole },
+  { server: nonNegativeInteger },
   {
     label: (_, { server }) => `${serverName(server)} restarts`,
     title: (_, { server }) => `${serverName(server)} cannot restart`,
-    *needs(state, { server }) {
+    *conditions(state, { server }) {
       const { role, vote, log } = state.servers[server]!;
       const { restarts, broken } = state.config;
       yield {
         holds: restarts,
         rule: 'Nobody restarts on this board.',
-        why: () => 'Restarts are off.',
+        explainFailure: () => 'Restarts are off.',
       };
       const loses =
         (broken === 'forget-vote' && vote !== NONE) ||
@@ -28,7 +28,8 @@ const restart = row(
       yield {
         holds: role !== 'follower' || loses,
         rule: 'A restart that changes nothing is no move.',
-        why: () => `${serverName(server)} has its term, its vote and its log on its disk.`,
+        explainFailure: () =>
+          `${serverName(server)} has its term, its vote and its log on its disk.`,
       };
     },
     apply(state, { server }) {
@@ -61,10 +62,10 @@ export const actions = {
 };
 export type RaftAction = ActionIn<typeof actions>;
 
-const unknown = (text: string): Check => ({
+const unknown = (text: string): Condition => ({
   holds: false,
   rule: 'Name servers and terms that there are.',
-  why: () => text,
+  explainFailure: () => text,
 });
 const knownServer = ({ servers }: RaftState, server: number) =>
   server in servers

@@ -1,11 +1,11 @@
 <script lang="ts">
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { cutScenarios, type Question, voteScenarios } from '../question-scenarios.ts';
 
 /** A question about the board above it. Whatever is answered is played on from there. */
 interface Props {
   question: Question;
-  play: StagePlay;
+  play: StageController;
   /** The frame that it is asked at. */
   at: number;
 }
@@ -13,7 +13,7 @@ const { question, play, at }: Props = $props();
 
 async function answer(id: string) {
   await play.open([...voteScenarios, ...cutScenarios].find((each) => each.id === id)!, [], at);
-  play.run('through');
+  play.playToEnd('through');
 }
 </script>
 

@@ -5,6 +5,6 @@ import SafeStage from './SafeStage.svelte';
 export default {
   title: 'Is it safe?',
   stage: SafeStage,
-  panel: 120,
+  panelHeight: 120,
   scenarios: boardScenarios,
 } satisfies FigureSpec;

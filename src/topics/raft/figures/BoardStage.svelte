@@ -3,9 +3,9 @@ import type { Snippet } from 'svelte';
 import Hat from '../../../drawing/Hat.svelte';
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
-import { hasPanelPlace } from '../../../drawing/panel-place.svelte.ts';
+import { hasPanelOutlet } from '../../../drawing/panel-outlet.svelte.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { serverName } from '../engine/names.ts';
 import type { RaftState } from '../engine/types.ts';
@@ -24,7 +24,7 @@ interface Props extends StageProps {
   /** What a reader may press beside each machine; all that can happen, if not said. */
   offered?: (state: RaftState) => readonly (readonly Offer[])[];
 }
-const { frame, frames, scenario, play, more, offered = offersIn }: Props = $props();
+const { frame, frames, scenario, controller, more, offered = offersIn }: Props = $props();
 const past = $derived((frames as readonly RaftFrame[]).slice(0, frame.index + 1));
 const servers = $derived(boardView(past));
 const state = $derived(frame.state as RaftState);
@@ -33,7 +33,7 @@ const low = $derived(isLow(state));
 const first = $derived(servers.find(({ hat }) => hat === 'on')?.server);
 const question = $derived(QUESTIONS[scenario.id]);
 /** A run that leads nowhere else is the reader's to go on with. */
-const yours = $derived(play !== undefined && !scenario.next && !question);
+const yours = $derived(controller !== undefined && !scenario.next && !question);
 /** Where a machine stands in its column, as a share of the picture: what may be done is beside it. */
 const left = $derived(yours || servers.length > 4 ? 7 : 50 / servers.length - 2);
 /** How wide a candidate’s question is above it, and each vote beside that. */
@@ -55,7 +55,7 @@ const across = (server: number) => `${left + (100 * server) / servers.length}%`;
 {/snippet}
 
 <div class="board" class:yours style:--servers={servers.length} style:--shift={50 / servers.length - left} style:--left={left}>
-  <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} panel={hasPanelPlace() ? legend : undefined}>
+  <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} panel={hasPanelOutlet() ? legend : undefined}>
     {#snippet picture()}
       <g class="wires">
         <line x1={across(0)} x2={across(servers.length - 1)} y1={WIRE} y2={WIRE} />
@@ -64,13 +64,13 @@ const across = (server: number) => `${left + (100 * server) / servers.length}%`;
       {#each servers as { server, name, term, look, trail, hat } (server)}
         <svg x={across(server)} overflow="visible">
           <g class="size">
-            <g transform="translate(0 {(MACHINE.top + MACHINE.bottom) / 2})"><Machine width={MACHINE.width} {look} /></g>
+            <g transform="translate(0 {(MACHINE.top + MACHINE.bottom) / 2})"><Machine width={MACHINE.width} gaze={look} /></g>
             <rect class="slab" x="-43" y={MACHINE.bottom - 14} width="86" height="9" rx="1" />
             <text class="term detail" y={MACHINE.line + 16} text-anchor="middle">{term > 0 ? `term ${term}` : ''}</text>
             {#if trail}<g transform="translate(0 {WIRE})"><Entry entry={trail} state="trail" {low} /></g>{/if}
             {#if hat === 'old'}<g class="old" transform="translate(0 {MACHINE.top + 4})"><Hat width={95} /></g>{/if}
           </g>
-          <text class="name" data-thing="name {server}" x="64" y="62">{name}</text>
+          <text class="name" data-shared-id="name {server}" x="64" y="62">{name}</text>
         </svg>
       {/each}
       {#each servers as { server, hat, votes, pieces, refused } (server)}
@@ -81,34 +81,34 @@ const across = (server: number) => `${left + (100 * server) / servers.length}%`;
             {/each}
             {#if votes}
               {@const start = startOf(server, votes.length)}
-              <Thing name="ballot {server}" x={start + BALLOT / 2} y={28}>
+              <SharedElement name="ballot {server}" x={start + BALLOT / 2} y={28}>
                 <g class="ballot detail">
                   <rect x={3 - BALLOT / 2} y="-13" width={BALLOT - 6} height="26" rx="3" />
                   <text y="6" text-anchor="middle">vote {serverName(server)}?</text>
                 </g>
-              </Thing>
+              </SharedElement>
               {#each votes as voter, i (voter)}
-                <Thing name="vote {voter}" from="name {voter}" x={start + BALLOT + VOTE * (i + 0.5)} y={28}>
+                <SharedElement name="vote {voter}" from="name {voter}" x={start + BALLOT + VOTE * (i + 0.5)} y={28}>
                   <g class="ballot detail">
                     <rect x="-13" y="-13" width="26" height="26" rx="3" />
                     <text y="6" text-anchor="middle">{serverName(voter)}</text>
                   </g>
-                </Thing>
+                </SharedElement>
               {/each}
             {/if}
             {#each refused as { name, text, from, to } (name)}
-              <Thing {name} {from} x={0} y={WIRE}><Packet {text} {to} width={112} height={34} state="lost" /></Thing>
+              <SharedElement {name} {from} x={0} y={WIRE}><Packet {text} direction={to} width={112} height={34} state="lost" /></SharedElement>
             {/each}
-            {#if hat === 'on'}<Thing name={server === first ? 'hat' : `hat ${server}`} x={0} y={MACHINE.top + 4}><Hat width={95} /></Thing>{/if}
+            {#if hat === 'on'}<SharedElement name={server === first ? 'hat' : `hat ${server}`} x={0} y={MACHINE.top + 4}><Hat width={95} /></SharedElement>{/if}
           </g>
         </svg>
       {/each}
     {/snippet}
   </Stage>
   {#if yours}
-    <Offers state={(frame as RaftFrame).state} {play} offers={offered((frame as RaftFrame).state)} />
-  {:else if question && play && frame.index === frames.length - 1}
-    <Asked {question} {play} at={frame.index} />
+    <Offers state={(frame as RaftFrame).state} play={controller} offers={offered((frame as RaftFrame).state)} />
+  {:else if question && controller && frame.index === frames.length - 1}
+    <Asked {question} play={controller} at={frame.index} />
   {:else}<Compared frames={past} />{/if}
 </div>
 

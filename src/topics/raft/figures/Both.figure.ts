@@ -5,6 +5,6 @@ import BothStage from './BothStage.svelte';
 export default {
   title: 'The same crash, twice',
   stage: BothStage,
-  panel: 76,
+  panelHeight: 76,
   scenarios: bothScenarios,
 } satisfies FigureSpec;

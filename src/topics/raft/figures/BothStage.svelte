@@ -19,7 +19,7 @@ const terms = $derived(Array.from({ length: now.state.config.terms }, (_, i) => 
       {#each sides as { id, title, column, status, rows } (id)}
         <g class="side {id}">
           <text class="title" y="16">{title}</text>
-          <text class="status detail" data-thing="status {id}" data-beat="2" y="16" text-anchor="end">{status}</text>
+          <text class="status detail" data-shared-id="status {id}" data-motion-phase="2" y="16" text-anchor="end">{status}</text>
           <g class="numbers">
             <text class="small">{column}</text>
             {#each terms as term (term)}<text class="column strong mono" style:--term={term} text-anchor="middle">{term}</text>{/each}
@@ -27,11 +27,11 @@ const terms = $derived(Array.from({ length: now.state.config.terms }, (_, i) => 
           {#each rows as { server, name, crashed, wall } (server)}
             <g class="row" style:--at={server}>
               <text class="name" y="6">{name}</text>
-              <g class="head"><Machine head width={34} silent={crashed} look={[0.8, 0]} /></g>
+              <g class="head"><Machine isHeadOnly width={34} isSilent={crashed} gaze={[0.8, 0]} /></g>
               {#each terms as term (term)}
-                <rect class="cell" class:shut={term < wall} data-thing="{id} cell {server} {term}" data-beat="2" style:--term={term} rx="3" />
+                <rect class="cell" class:shut={term < wall} data-shared-id="{id} cell {server} {term}" data-motion-phase="2" style:--term={term} rx="3" />
               {/each}
-              {#if wall > 0}<rect class="wall" data-thing="{id} wall {server}" data-beat="2" style:--term={wall} width="7" />{/if}
+              {#if wall > 0}<rect class="wall" data-shared-id="{id} wall {server}" data-motion-phase="2" style:--term={wall} width="7" />{/if}
             </g>
           {/each}
           {#each rows as { server, leads, pieces } (server)}
@@ -41,7 +41,7 @@ const terms = $derived(Array.from({ length: now.state.config.terms }, (_, i) => 
               {/each}
               {#if leads}
                 <g class="column" style:--term={leads}>
-                  <g class="piece"><g data-thing="{id} hat" transform="translate(0 {pieces.some(({ entry }) => entry.term === leads) ? -15 : 2})"><Hat width={48} /></g></g>
+                  <g class="piece"><g data-shared-id="{id} hat" transform="translate(0 {pieces.some(({ entry }) => entry.term === leads) ? -15 : 2})"><Hat width={48} /></g></g>
                 </g>
               {/if}
             </g>

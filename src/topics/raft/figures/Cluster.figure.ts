@@ -5,7 +5,7 @@ import ClusterStage from './ClusterStage.svelte';
 
 export default {
   title: 'Your cluster',
-  panel: 116,
+  panelHeight: 116,
   stage: ClusterStage,
   controls: ClusterControls,
   scenarios: clusterScenarios,

@@ -1,13 +1,13 @@
 <script lang="ts">
 import Machine from '../../../drawing/Machine.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { type ClusterState, findingOf } from '../engine/status/engine.ts';
 import { namesOf } from '../engine/status/members.ts';
 
 /** The members of somebody’s cluster, and one thing after the other that their status says. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as ClusterState);
 const { members, findings, said } = $derived(now);
 const finding = $derived(findingOf(now));
@@ -18,7 +18,7 @@ const answered = $derived(members.flatMap(({ index }) => index ?? []));
 const isLong = $derived(
   Math.min(...answered) > 99_999 && Math.max(...answered) - Math.min(...answered) < 50_000,
 );
-const indexWords = (index: number) => (isLong ? String(index).slice(-5) : grouped(index));
+const indexWords = (index: number) => (isLong ? String(index).slice(-5) : formatInteger(index));
 
 /** Letters that a name has room for: on a wide page, and on a phone. */
 const ROOMS = { wide: 130, phone: 38 } as const;
@@ -45,7 +45,7 @@ const look = (at: number): [number, number] => {
         <svg x={across(at)} overflow="visible">
           <g class="size">
             <g transform="translate(0 {MIDDLE})">
-              <Machine width={WIDTH} leads={leads === true} silent={!answered} look={look(at)}>
+              <Machine width={WIDTH} isLeader={leads === true} isSilent={!answered} gaze={look(at)}>
                 {#if answered}
                   <text class="term" y="-12" text-anchor="middle"><tspan class="spare">{'term '}</tspan>{term ?? '?'}</text>
                   <text class="index" y="20" text-anchor="middle">{#if index !== null}<tspan class="spare">{isLong ? '…' : ''}</tspan>{indexWords(index)}{:else}?{/if}</text>
@@ -72,7 +72,7 @@ const look = (at: number): [number, number] => {
         <ol>
           {#each findings as { id, tone, verdict }, i (id)}
             <li class={tone}>
-              <button type="button" class:on={i === said - 1} disabled={!play} onclick={() => play?.show(i + 1)}>{verdict}</button>
+              <button type="button" class:on={i === said - 1} disabled={!controller} onclick={() => controller?.goToFrame(i + 1)}>{verdict}</button>
             </li>
           {/each}
         </ol>

@@ -15,7 +15,7 @@ const compared = $derived(comparedIn(frames));
 
 <div class="strip" data-kept>
   {#if compared}
-    <p data-thing="compared" data-beat="2">
+    <p data-shared-id="compared" data-motion-phase="2">
       <strong>{compared.verdict}</strong>
       <span class="wide">
         Its {@render entry(compared.candidate)} was written in term {compared.candidate.term}, {compared.their}

@@ -5,6 +5,6 @@ import BoardStage from './BoardStage.svelte';
 export default {
   title: 'Cut or keep?',
   stage: BoardStage,
-  panel: 76,
+  panelHeight: 76,
   scenarios: cutScenarios,
 } satisfies FigureSpec;

@@ -34,7 +34,7 @@ const { entry, state = 'held', low = false, saved = false, name, from }: Props =
 const outline = $derived(OUTLINES[entry.tone](WIDTH / 2, low ? 9 : HEIGHT / 2));
 </script>
 
-<g class="entry {entry.tone} {state}" class:saved class:low class:long={entry.text.length > 1} data-thing={name} data-from={from}>
+<g class="entry {entry.tone} {state}" class:saved class:low class:long={entry.text.length > 1} data-shared-id={name} data-from={from}>
   {#if state === 'held'}<path class="side" d={outline} transform="translate(0 3)" />{/if}
   <path class="top" d={outline} />
   {#if state !== 'trail'}

@@ -1,11 +1,11 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
-import { remade } from '../../../lab/engine.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
 import type { TimedCheck, TimedProgress } from '../../../lab/search-service.ts';
-import { connect } from '../../../lab/work.ts';
+import { connectWorker } from '../../../lab/worker-service.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import SearchControls from '../../../player/SearchControls.svelte';
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { threeMachines } from '../board-scenarios.ts';
 import type { CheckService } from '../check-service.ts';
 import { checkedBoard, RULES_OFF, type RuleOff, verdictOf } from '../checked.ts';
@@ -14,14 +14,14 @@ import { checkedBoard, RULES_OFF, type RuleOff, verdictOf } from '../checked.ts'
 interface Props {
   /** The rule that is off to begin with. */
   off: RuleOff | null;
-  open: StagePlay['open'];
+  open: StageController['open'];
 }
 const { off, open }: Props = $props();
 let rule = $state<RuleOff | 'none'>(untrack(() => off ?? 'none'));
 let result = $state.raw<TimedCheck | null>(null);
 let verdict = $state<string | null>(null);
 const job = new Job<TimedProgress, CheckService>(() =>
-  connect<CheckService>(
+  connectWorker<CheckService>(
     () => new Worker(new URL('../check.worker.ts', import.meta.url), { type: 'module' }),
     async () => new (await import('../check-service.ts')).CheckService(),
   ),
@@ -37,7 +37,7 @@ function check() {
       result = found;
       verdict = verdictOf(found);
       const run = found.violation?.actions.map((action, at) => ({ at, action }));
-      if (run) open(remade(threeMachines, config), run);
+      if (run) open(withCustomConfig(threeMachines, config), run);
     },
   );
 }

@@ -1,13 +1,13 @@
 <script lang="ts">
-import { type AnyScenario, remade } from '../../../lab/engine.ts';
-import type { StagePlay } from '../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
+import type { StageController } from '../../../player/stage.ts';
 import type { ReadConfig } from '../engine/lease/read.ts';
 
 /** What a leader may do when it cannot write, and what etcd does before it comes to that. */
 interface Props {
   config: ReadConfig;
   scenario: AnyScenario;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
 }
 const { config, scenario, play }: Props = $props();
 
@@ -17,8 +17,8 @@ const WAYS = [
 ] as const;
 
 async function set(sends: ReadConfig['sends']) {
-  await play?.open(remade(scenario, { ...config, sends }));
-  play?.run('through');
+  await play?.open(withCustomConfig(scenario, { ...config, sends }));
+  play?.playToEnd('through');
 }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-import { type AnyScenario, remade } from '../../../lab/engine.ts';
-import type { StagePlay } from '../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { leaseOf, longestLease, type ReadConfig, secondsOf, TICKS } from '../engine/lease/read.ts';
 import { untilStale } from '../engine/lease/search.ts';
 
@@ -8,7 +8,7 @@ import { untilStale } from '../engine/lease/search.ts';
 interface Props {
   config: ReadConfig;
   scenario: AnyScenario;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
 }
 const { config, scenario, play }: Props = $props();
 
@@ -24,8 +24,8 @@ const found = $derived(untilStale(leaseOf(config, 2)));
 const round = (seconds: number) => Math.round(seconds * 10) / 10;
 
 async function set(change: Partial<ReadConfig>) {
-  await play?.open(remade(scenario, { ...config, ...change }));
-  play?.run('end');
+  await play?.open(withCustomConfig(scenario, { ...config, ...change }));
+  play?.playToEnd('end');
 }
 </script>
 

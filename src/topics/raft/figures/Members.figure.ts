@@ -5,6 +5,6 @@ import BoardStage from './BoardStage.svelte';
 export default {
   title: 'One at a time',
   stage: BoardStage,
-  panel: 76,
+  panelHeight: 76,
   scenarios: memberScenarios,
 } satisfies FigureSpec;

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StagePlay } from '../../../player/stage.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { boardEngine } from '../board-engine.ts';
 import { serverName } from '../engine/names.ts';
 import type { RaftState } from '../engine/types.ts';
@@ -8,7 +8,7 @@ import type { Offer } from '../offers.ts';
 /** What can happen to each machine, beside it; on a phone below it. */
 interface Props {
   state: RaftState;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
   /** By machine. */
   offers: readonly (readonly Offer[])[];
 }
@@ -23,8 +23,8 @@ const { state: now, play, offers }: Props = $props();
           type="button"
           class:free
           class:member={action.type === 'change-members'}
-          data-thing="offer {server} {words}"
-          data-beat="2"
+          data-shared-id="offer {server} {words}"
+          data-motion-phase="2"
           data-name="{serverName(server)}-{words.replaceAll(' ', '-')}"
           aria-label={boardEngine.describe(now, action)}
           onclick={() => play?.act(action)}

@@ -4,7 +4,7 @@ import ReadsStage from './ReadsStage.svelte';
 
 export default {
   title: 'Who do you ask?',
-  panel: 180,
+  panelHeight: 180,
   stage: ReadsStage,
   scenarios: readScenarios,
 } satisfies FigureSpec;

@@ -2,11 +2,11 @@
 import Axis from '../../../drawing/Axis.svelte';
 import Block from '../../../drawing/Block.svelte';
 import Machine from '../../../drawing/Machine.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import { scaleAcross } from '../../../drawing/scale.ts';
-import Thing from '../../../drawing/Thing.svelte';
+import { createXScale } from '../../../drawing/scale.ts';
 import Value from '../../../drawing/Value.svelte';
-import { gliding } from '../../../player/gliding.svelte.ts';
+import { interpolate } from '../../../player/interpolation.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { rivalMayCommit } from '../engine/lease/engine.ts';
 import { type ReadAction, secondsOf } from '../engine/lease/read.ts';
@@ -25,7 +25,7 @@ import {
 } from './reads-view.ts';
 
 /** Two that lead, and the clock of each, on one axis of time. */
-const { frame, frames, scenario, play }: StageProps = $props();
+const { frame, frames, scenario, controller }: StageProps = $props();
 const past = $derived((frames as readonly ReadFrame[]).slice(0, frame.index + 1));
 const now = $derived(past.at(-1)!.state);
 const { config, lease, answer } = $derived(now);
@@ -39,15 +39,15 @@ const room = $derived(Math.max(roomFor(config), 1.2 * last));
 const isLame = $derived(config.sends !== undefined);
 const exited = $derived(config.sends === 'nothing');
 const beats = $derived(heartbeats(past));
-const clock = gliding(() => secondsOf(config, lease.now));
+const clock = interpolate(() => secondsOf(config, lease.now));
 
 /** CSS pixels down; across, shares of the time that there is room for. */
 const BAR = 30;
 const LANES = { a: 46, b: 128, guard: 210 } as const;
 const END = 256;
-const at = $derived(scaleAcross(0, room));
+const at = $derived(createXScale(0, room));
 /** The seconds that a clock shows, which runs slow or fast. */
-const clockOf = (who: 'A' | 'others') => scaleAcross(0, room / pace(config, who));
+const clockOf = (who: 'A' | 'others') => createXScale(0, room / pace(config, who));
 
 const MOVES: readonly ReadAction[] = [
   { type: 'tick' },
@@ -63,9 +63,9 @@ const MOVES: readonly ReadAction[] = [
 ];
 </script>
 
-{#snippet head(name: string, y: number, leads: boolean, silent = false)}
+{#snippet head(name: string, y: number, isLeader: boolean, isSilent = false)}
   <g class="who">
-    <g transform="translate(0 {y + BAR / 2})"><Machine width={42} head {leads} {silent} look={[0.9, 0]} /></g>
+    <g transform="translate(0 {y + BAR / 2})"><Machine width={42} isHeadOnly {isLeader} {isSilent} gaze={[0.9, 0]} /></g>
     <text class="strong" x="32" y={y + BAR / 2 + 6}>{name}</text>
   </g>
 {/snippet}
@@ -73,25 +73,25 @@ const MOVES: readonly ReadAction[] = [
 {#snippet bars(list: readonly Bar[], y: number)}
   {#each list as { name, tone, from, to, text, more } (name)}
     <Block {name} {tone} x={at(from)} width={at(to - from)} {y} height={BAR} />
-    <svg x={at(from)} {y} overflow="visible"><text class="in {tone}" data-thing="{name} text" x="9" y="21">{text}<tspan class="more">{more}</tspan></text></svg>
+    <svg x={at(from)} {y} overflow="visible"><text class="in {tone}" data-shared-id="{name} text" x="9" y="21">{text}<tspan class="more">{more}</tspan></text></svg>
   {/each}
 {/snippet}
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={isGame ? 292 : END + 14} names over={play && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
+<Stage label={scenario.engine.caption(now, frame.events)} height={isGame ? 292 : END + 14} hasLaneNames overlay={controller && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
   {#snippet picture()}
     {@render head('A', LANES.a, answer !== 'asks' && !exited, exited)}
     {#if isLame}<g class="who"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}
     {@render head('B', LANES.b, lease.rival === 'leads')}
     {#if !exited}{@render bars([leaseBar(now)], LANES.a)}{/if}
     {#if stale}
-      <rect class="stale" data-thing="stale" data-beat="2" x={at(stale.from)} width={at(stale.to - stale.from)} y={LANES.a} height={BAR} />
+      <rect class="stale" data-shared-id="stale" data-motion-phase="2" x={at(stale.from)} width={at(stale.to - stale.from)} y={LANES.a} height={BAR} />
     {/if}
     {#each beats as beat, i (beat)}
       {@const began = beats[i - 1] ?? 0}
-      <rect class="cut" data-thing="wait until {beat}" x={at(began)} width={at(beat - began)} y={LANES.b} height={BAR} rx="2" />
-      <svg x={at(beat)} y={LANES.a + BAR + 5} overflow="visible"><path class="beat" data-thing="heartbeat {beat}" d="M0 0V40M-6 32L0 41L6 32" /></svg>
+      <rect class="cut" data-shared-id="wait until {beat}" x={at(began)} width={at(beat - began)} y={LANES.b} height={BAR} rx="2" />
+      <svg x={at(beat)} y={LANES.a + BAR + 5} overflow="visible"><path class="beat" data-shared-id="heartbeat {beat}" d="M0 0V40M-6 32L0 41L6 32" /></svg>
     {/each}
-    {#if beats.length > 0}<svg x={at(beats.at(-1)!)} overflow="visible"><text class="small wide" data-thing="heartbeat text" x="10" y="104">heartbeat</text></svg>{/if}
+    {#if beats.length > 0}<svg x={at(beats.at(-1)!)} overflow="visible"><text class="small wide" data-shared-id="heartbeat text" x="10" y="104">heartbeat</text></svg>{/if}
     {@render bars(rivalBars(past, room), LANES.b)}
     {#if !isGame}
       <g class="detail">
@@ -103,7 +103,7 @@ const MOVES: readonly ReadAction[] = [
     {#if !isLame}
       {#each [LANES.a, LANES.b] as y, i (y)}
         {@const isNew = i === 1 && rivalMayCommit(lease)}
-        <Thing name="held by {'AB'[i]}" x="100%" y={y + BAR / 2} after={isNew}><g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g></Thing>
+        <SharedElement name="held by {'AB'[i]}" x="100%" y={y + BAR / 2} isDelayed={isNew}><g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g></SharedElement>
       {/each}
       <text class="small" x="100%" dx="-20" y="36" text-anchor="middle">x</text>
     {/if}
@@ -112,25 +112,25 @@ const MOVES: readonly ReadAction[] = [
     {#if !isLame}<Axis scale={clockOf('A')} y={LANES.a + BAR + 4} />{/if}
     <Axis scale={clockOf('others')} y={LANES.b + BAR + 4} />
     {#if answer}
-      <Thing name="answer" from="held by A" x={at(secondsOf(config, lease.now))} y={LANES.a + BAR / 2}>
+      <SharedElement name="answer" from="held by A" x={at(secondsOf(config, lease.now))} y={LANES.a + BAR / 2}>
         <g transform="translate(20 0)">
           {#if answer === 'asks'}<text class="asks" y="6">asks first</text>
           {:else}<Value colour="blue" size={28} />{/if}
         </g>
-      </Thing>
+      </SharedElement>
     {/if}
 
   {/snippet}
 </Stage>
 
 {#snippet numbers()}
-  {#if isLame}<LameDuckPanel {config} {scenario} {play} />{:else}<LeasePanel {config} {scenario} {play} />{/if}
+  {#if isLame}<LameDuckPanel {config} {scenario} play={controller} />{:else}<LeasePanel {config} {scenario} play={controller} />{/if}
 {/snippet}
 
 {#snippet moves()}
   <menu class="tools">
     {#each MOVES as move (JSON.stringify(move))}
-      <li><button type="button" class="button" class:main={move.type === 'read'} aria-disabled={scenario.engine.explain(now, move) !== null} onclick={() => play?.act(move)}>{scenario.engine.describe(now, move)}</button></li>
+      <li><button type="button" class="button" class:main={move.type === 'read'} aria-disabled={scenario.engine.refusalReason(now, move) !== null} onclick={() => controller?.act(move)}>{scenario.engine.describe(now, move)}</button></li>
     {/each}
   </menu>
 {/snippet}

@@ -11,7 +11,9 @@ const props: StageProps = $props();
 function offered(state: RaftState) {
   const mine = (state as RivalState).turn === LEADER && !isKept(state);
   return offersIn(state).map((own) =>
-    own.filter(({ action }) => mine && rivalEngine.explain(state as RivalState, action) === null),
+    own.filter(
+      ({ action }) => mine && rivalEngine.refusalReason(state as RivalState, action) === null,
+    ),
   );
 }
 </script>

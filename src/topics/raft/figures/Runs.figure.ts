@@ -5,7 +5,7 @@ import RunsStage from './RunsStage.svelte';
 
 export default {
   title: 'Message by message',
-  panel: 85,
+  panelHeight: 85,
   stage: RunsStage,
   controls: RunsControls,
   scenarios: runScenarios,

@@ -1,12 +1,12 @@
 <script lang="ts">
+import { formatInteger } from '../../../lab/format.ts';
 import { Cancelled, runInSlices } from '../../../lab/slices.ts';
-import { grouped } from '../../../lab/words.ts';
 import { Job } from '../../../player/job.svelte.ts';
-import type { ScenarioOpener } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '../../../player/stage.ts';
 import { ownRun } from '../run-scenarios.ts';
 
 /** Opens what etcd’s Raft has recorded, from a file on the reader’s machine. */
-const { open }: ScenarioOpener = $props();
+const { open }: FigureControlsProps = $props();
 
 interface Opened {
   readonly name: string;
@@ -37,7 +37,7 @@ function read(file: File | undefined) {
       const bytes = new Uint8Array(await file.arrayBuffer());
       const run = await runInSlices(recordedRun(bytes), {
         onProgress: report,
-        cancelled: () => signal.aborted,
+        isCancelled: () => signal.aborted,
       });
       return stepped(file.name, run);
     },
@@ -83,11 +83,11 @@ const failure = $derived.by(() => {
       Open a recorded run…
     </label>
     {#if job.busy && isLate}
-      <span role="status">Comparing… {grouped(job.progress ?? 0)} steps so far</span>
+      <span role="status">Comparing… {formatInteger(job.progress ?? 0)} steps so far</span>
       <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
     {:else if opened}
       <span role="status">
-        {opened.name}: {opened.parted === null ? `all ${grouped(opened.compared)} steps go the same way here.` : `it goes another way at line ${opened.parted}.`}
+        {opened.name}: {opened.parted === null ? `all ${formatInteger(opened.compared)} steps go the same way here.` : `it goes another way at line ${opened.parted}.`}
       </span>
     {:else}
       <span class="hint">or drop it here: a script of etcd’s <code>testdata</code>, or an ndjson trace of real servers. It stays on your machine.</span>

@@ -1,8 +1,8 @@
 <script lang="ts">
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { momentOf, type SteppedState } from '../engine/etcd/stepping.ts';
 import type { Message } from '../engine/etcd/types.ts';
@@ -36,14 +36,14 @@ const inEtcdsWords = (taken: Message) => {
 const TONES = ['calm', 'green', 'blue', 'red'];
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + order.length * pitch + 4} names>
+<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + order.length * pitch + 4} hasLaneNames>
   {#snippet picture()}
     {#each { length: width }, i (i)}
       <svg x={across(first + i + 0.5)} overflow="visible"><text class="small" y="14" text-anchor="middle">{first + i}</text></svg>
     {/each}
     {#each rows as { id, hat, look } (id)}
       <g class="who">
-        <g data-thing="head {id}" transform="translate(0 {middle(id) + 4})"><Machine width={size} head leads={hat} look={[0.6, look]} /></g>
+        <g data-shared-id="head {id}" transform="translate(0 {middle(id) + 4})"><Machine width={size} isHeadOnly isLeader={hat} gaze={[0.6, look]} /></g>
         <text class="label name" x={size / 2 + 4} y={middle(id) + 8}>S{id}</text>
       </g>
     {/each}
@@ -53,7 +53,7 @@ const TONES = ['calm', 'green', 'blue', 'red'];
       {/if}
       {#each cells as { name, from, place, term, saved, compared } (name)}
         <svg x={across(place)} y={middle(id) - cell / 2} width="{100 / width}%" height={cell} overflow="visible">
-          <g class="entry {TONES[term % 4]} {compared}" data-thing={name} data-from={from}>
+          <g class="entry {TONES[term % 4]} {compared}" data-shared-id={name} data-from={from}>
             {#if saved}<rect class="side" x="1.5" y="3" width="92%" height="100%" rx="3" />{/if}
             <rect class="top" class:open={!saved} x="1.5" width="92%" height="100%" rx="3" />
             <text x="48%" y={cell / 2 + 5} text-anchor="middle">{term}</text>
@@ -63,9 +63,9 @@ const TONES = ['calm', 'green', 'blue', 'red'];
     {/each}
     {#each rows as { id, packet } (id)}
       {#if packet}
-        <Thing name="message {now.at}" from="head {packet.from}" x={0} y={middle(id)}>
+        <SharedElement name="message {now.at}" from="head {packet.from}" x={0} y={middle(id)}>
           <g class="packet"><Packet text={packet.text} width={44} height={24} state={packet.refused ? 'lost' : 'moving'} /></g>
-        </Thing>
+        </SharedElement>
       {/if}
     {/each}
   {/snippet}

@@ -8,14 +8,16 @@ import BoardStage from './BoardStage.svelte';
 const props: StageProps = $props();
 let asked = $state(false);
 /** A game is searched by its player. */
-const offered = $derived(props.play && boardScenarios.some(({ id }) => id === props.scenario.id));
+const offered = $derived(
+  props.controller && boardScenarios.some(({ id }) => id === props.scenario.id),
+);
 </script>
 
 <BoardStage {...props}>
   {#snippet more()}
     {#if offered && asked}
       {#await import('./EveryPosition.svelte') then { default: EveryPosition }}
-        <EveryPosition off={ruleOffIn(props.scenario.config)} open={props.play!.open} />
+        <EveryPosition off={ruleOffIn(props.scenario.config)} open={props.controller!.open} />
       {/await}
     {:else if offered}
       <button type="button" onclick={() => (asked = true)}>Check every position</button>

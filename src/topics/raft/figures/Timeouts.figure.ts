@@ -4,7 +4,7 @@ import TimeoutsStage from './TimeoutsStage.svelte';
 
 export default {
   title: 'Your timeouts',
-  panel: 220,
+  panelHeight: 220,
   stage: TimeoutsStage,
   scenarios: tuningScenarios,
 } satisfies FigureSpec;

@@ -1,13 +1,13 @@
 <script lang="ts">
-import { type AnyScenario, remade } from '../../../lab/engine.ts';
-import type { StagePlay } from '../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
+import type { StageController } from '../../../player/stage.ts';
 import { adviceFor, remedyFor, type Tuning } from '../engine/tuning/advice.ts';
 
 /** Five questions about a cluster, and what to change. */
 interface Props {
   tuning: Tuning;
   scenario: AnyScenario;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
 }
 const { tuning, scenario, play }: Props = $props();
 
@@ -41,8 +41,8 @@ const advice = $derived(adviceFor(tuning));
 const remedy = $derived(remedyFor(tuning));
 
 async function set(next: Tuning) {
-  await play?.open(remade(scenario, next));
-  play?.run('end');
+  await play?.open(withCustomConfig(scenario, next));
+  play?.playToEnd('end');
 }
 
 function answer(key: keyof Tuning, input: HTMLInputElement) {

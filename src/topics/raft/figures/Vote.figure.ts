@@ -5,6 +5,6 @@ import BoardStage from './BoardStage.svelte';
 export default {
   title: 'Who may lead?',
   stage: BoardStage,
-  panel: 76,
+  panelHeight: 76,
   scenarios: voteScenarios,
 } satisfies FigureSpec;

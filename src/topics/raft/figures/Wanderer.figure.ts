@@ -4,7 +4,7 @@ import WandererStage from './WandererStage.svelte';
 
 export default {
   title: 'The wanderer',
-  panel: 80,
+  panelHeight: 80,
   stage: WandererStage,
   scenarios: wandererScenarios,
 } satisfies FigureSpec;

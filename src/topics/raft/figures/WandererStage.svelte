@@ -1,15 +1,15 @@
 <script lang="ts">
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
-import Thing from '../../../drawing/Thing.svelte';
-import { remade } from '../../../lab/engine.ts';
+import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { leads, type WandererState } from '../engine/etcd/wanderer.ts';
 import { tagOf } from './runs-view.ts';
 
 /** Three machines on one wire. A cable can be pulled, and a machine loses patience when it is pressed. */
-const { frame, scenario, play }: StageProps = $props();
+const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as WandererState);
 const { config, nodes, out, last } = $derived(now);
 
@@ -26,12 +26,12 @@ const look = (id: number): [number, number] => {
 };
 
 async function ask(preVote: boolean) {
-  await play?.open(remade(scenario, { preVote }));
-  play?.run('through');
+  await controller?.open(withCustomConfig(scenario, { preVote }));
+  controller?.playToEnd('through');
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={300} over={play && presses}>
+<Stage label={scenario.engine.caption(now, frame.events)} height={300} overlay={controller && presses}>
   {#snippet picture()}
     <line class="cable" x1={across(1)} x2={across(3)} y1={WIRE} y2={WIRE} />
     {#each nodes as node (node.id)}
@@ -39,9 +39,9 @@ async function ask(preVote: boolean) {
       <svg x={across(node.id)} overflow="visible">
         <line class="cable" y1={BOTTOM} y2={isOut ? BOTTOM + 10 : WIRE} />
         {#if isOut}<path class="plug" d="M-9 {BOTTOM + 10}h18v9h-18zM-5 {BOTTOM + 19}v6M5 {BOTTOM + 19}v6" />{/if}
-        <g data-thing="machine {node.id}" transform="translate(0 {MACHINE.middle})">
+        <g data-shared-id="machine {node.id}" transform="translate(0 {MACHINE.middle})">
           <g class="size">
-            <Machine width={MACHINE.width} leads={leads(node)} look={look(node.id)}>
+            <Machine width={MACHINE.width} isLeader={leads(node)} gaze={look(node.id)}>
               <text class="term" y="-10" text-anchor="middle">term</text>
               <text class="number" y="24" text-anchor="middle">{node.term}</text>
             </Machine>
@@ -51,13 +51,13 @@ async function ask(preVote: boolean) {
       </svg>
     {/each}
     {#if last && rest}
-      <Thing name="message {frame.index}" from="machine {last.message.from}" x={across(rest)} y={WIRE - 4} across>
-        <Packet text={tagOf(last.message)} width={56} height={30} to={last.message.to > last.message.from ? 'right' : 'left'} state={last.lost ? 'lost' : 'moving'} />
-      </Thing>
+      <SharedElement name="message {frame.index}" from="machine {last.message.from}" x={across(rest)} y={WIRE - 4} horizontalFirst>
+        <Packet text={tagOf(last.message)} width={56} height={30} direction={last.message.to > last.message.from ? 'right' : 'left'} state={last.lost ? 'lost' : 'moving'} />
+      </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if play}
+    {#if controller}
       <div class="ways" role="group" aria-label="Before an election">
         <button type="button" aria-pressed={!config.preVote} onclick={() => ask(false)}>Stand at once</button>
         <button type="button" aria-pressed={config.preVote} onclick={() => ask(true)}>Ask first (PreVote)</button>
@@ -71,7 +71,7 @@ async function ask(preVote: boolean) {
   <div>
     {#each nodes as { id } (id)}
       {#each [{ type: 'timeout', server: id, top: 40, height: 188 }, { type: 'cable', server: id, top: 230, height: 64 }] as { top, height, ...move } (move.type)}
-        <button type="button" data-name="{move.type}-{id}" aria-label={scenario.engine.describe(now, move)} style="left: calc({across(id)} - 50px); top: {top}px; width: 100px; height: {height}px" onclick={() => play?.act(move)}></button>
+        <button type="button" data-name="{move.type}-{id}" aria-label={scenario.engine.describe(now, move)} style="left: calc({across(id)} - 50px); top: {top}px; width: 100px; height: {height}px" onclick={() => controller?.act(move)}></button>
       {/each}
     {/each}
   </div>

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { Member } from '../engine/status/members.ts';
 import { type Evidence, linesOf } from './evidence.ts';
 import type { Part } from './part.ts';
@@ -44,7 +44,7 @@ export function alarmParts(evidence: Evidence): readonly Part[] {
     const refusal = REFUSALS.find(
       ({ id }) => id === (kind === 'NOSPACE' ? 'no-space' : 'corrupt'),
     )!;
-    const of = `${ids.length === 1 ? 'member' : 'members'} ${listed(ids)}`;
+    const of = `${ids.length === 1 ? 'member' : 'members'} ${formatList(ids)}`;
     const says =
       kind === 'NOSPACE'
         ? `The database of ${of} has reached its quota, so the whole cluster refuses every put; reads and deletions work.`

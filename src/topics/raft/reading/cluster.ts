@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import { isOneCluster, leadersIn, startedAlone } from '../engine/status/finding.ts';
 import { findingsIn } from '../engine/status/findings.ts';
 import { type Member, namesOf, reportsAlarms } from '../engine/status/members.ts';
@@ -56,7 +56,7 @@ function missingOf({ config, notAsked }: AssembledCluster, evidence: Evidence): 
     missing.push(`Whether these are two clusters: compare cluster_id in ${status} -w json.`);
   } else if (!isOneCluster(members)) missing.push('Which of them the clients wrote to.');
   if (notAsked.length > 0) {
-    const names = listed(notAsked.map(({ name, id }) => name || id));
+    const names = formatList(notAsked.map(({ name, id }) => name || id));
     const addresses = notAsked.flatMap(({ clients }) => clients).join(',');
     missing.push(
       `Whether ${names} ${notAsked.length === 1 ? 'runs' : 'run'}: etcdctl --endpoints=${addresses} endpoint status.`,
@@ -99,7 +99,7 @@ function nobodyAnswered(evidence: Evidence): Part {
         lines: known ? [known.line] : linesOf(evidence, 'silent'),
         says:
           refusal?.says ??
-          `No answer came from ${listed(endpoints)}. That may be the address, the certificates or etcd itself, and says nothing yet of the cluster.`,
+          `No answer came from ${formatList(endpoints)}. That may be the address, the certificates or etcd itself, and says nothing yet of the cluster.`,
         help: refusal?.help ?? help,
       },
     ],
@@ -142,7 +142,7 @@ export function listPart(evidence: Evidence): Part {
   const majority = Math.floor(voters.length / 2) + 1;
   const never =
     unstarted.length > 0
-      ? `, and ${listed(unstarted)} never started: ${unstarted.length === 1 ? 'it counts' : 'they count'} for the majority of ${majority} all the same`
+      ? `, and ${formatList(unstarted)} never started: ${unstarted.length === 1 ? 'it counts' : 'they count'} for the majority of ${majority} all the same`
       : `, so a majority is ${majority}`;
   const leads = leader ? ` ${leader} leads.` : '';
   return {
@@ -155,7 +155,7 @@ export function listPart(evidence: Evidence): Part {
         says: `${voters.length} ${voters.length === 1 ? 'voter is' : 'voters are'} in the member list${never}.${leads}`,
         help:
           unstarted.length > 0
-            ? `Start etcd at ${listed(unstarted)} with the settings that etcdctl member add printed, before anything else is changed in the membership.`
+            ? `Start etcd at ${formatList(unstarted)} with the settings that etcdctl member add printed, before anything else is changed in the membership.`
             : '',
       },
     ],

@@ -1,4 +1,4 @@
-import { grouped } from '../../../lab/words.ts';
+import { formatInteger } from '../../../lab/format.ts';
 import { LONGEST_TEXT, type Member, silentMember, sizeWords } from '../engine/status/members.ts';
 import { type Fact, idle, type ParsedLine } from './evidence.ts';
 
@@ -164,7 +164,7 @@ function statusWords({ member }: Extract<Fact, { kind: 'status' }>): string {
   return [
     `${endpoint} ${role}`,
     ...(term === null ? [] : [`term ${term}`]),
-    ...(index === null ? [] : [`entry ${grouped(index)}`]),
+    ...(index === null ? [] : [`entry ${formatInteger(index)}`]),
     ...(dbSize === undefined ? [] : [sizeWords(dbSize)]),
     ...(errors === '' ? [] : [`reports “${errors}”`]),
   ].join(', ');

@@ -38,7 +38,7 @@ const MOST_NAMED = 3;
 export function composeAnswer(
   parts: readonly Part[],
   unknown: Evidence['unknown'],
-): Omit<Answer, 'lines' | 'shows'> & { readonly causes: readonly number[] } {
+): Omit<Answer, 'lines' | 'visualization'> & { readonly causes: readonly number[] } {
   const findings = certainFindings(
     parts.flatMap((part) => part.findings),
     unknown,
@@ -59,7 +59,7 @@ export function composeAnswer(
   const [first] = findings;
   if (!first) {
     const asked = missing.length > 0 ? missing : [ASK];
-    return { says: null, advice: [], facts, missing: asked, causes: [] };
+    return { summary: null, advice: [], facts, missing: asked, causes: [] };
   }
   const main = findings.filter(
     (finding) =>
@@ -71,7 +71,7 @@ export function composeAnswer(
   const reserve = first.tone === 'good' ? main.find(({ id }) => id === 'spare') : undefined;
   return {
     verdict: (reserve ?? first).verdict,
-    says: main.map(({ says }) => says).join(' '),
+    summary: main.map(({ says }) => says).join(' '),
     advice: [
       ...(first.tone === 'good' || first.help === '' ? [] : [first.help]),
       ...others.map(({ says, help }) => `${says} ${help}`.trim()),

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import { majorityOf, namesOf } from '../engine/status/members.ts';
 import { isAddress } from './columns.ts';
 import { type Evidence, factsOf, type HealthCheck } from './evidence.ts';
@@ -52,8 +52,8 @@ function answered(names: readonly string[], checks: readonly LocatedCheck[]): Lo
   return {
     ...{ id: 'health', tone: spare > 0 ? 'watch' : 'bad', lines },
     verdict: 'Not every member answers.',
-    says: `${up.length} of ${names.length} answered a read through the leader, so there is one; ${listed(down)} did not. If these are all voters, ${reserve}.`,
-    help: `Find out why ${listed(down)} did not answer: is etcd running there, and what does its log say? “unhealthy cluster” is only what etcdctl prints when any one fails.`,
+    says: `${up.length} of ${names.length} answered a read through the leader, so there is one; ${formatList(down)} did not. If these are all voters, ${reserve}.`,
+    help: `Find out why ${formatList(down)} did not answer: is etcd running there, and what does its log say? “unhealthy cluster” is only what etcdctl prints when any one fails.`,
   };
 }
 
@@ -62,7 +62,7 @@ const learnersOnly = (learners: readonly HealthCheck[]): Part => ({
   findings: [
     {
       ...{ id: 'learner', tone: 'good', verdict: 'A learner cannot be checked so.' },
-      says: `${listed(namesOf(learners))} ${learners.length === 1 ? 'is a learner' : 'are learners'}, which this check cannot ask.`,
+      says: `${formatList(namesOf(learners))} ${learners.length === 1 ? 'is a learner' : 'are learners'}, which this check cannot ask.`,
       help: '',
     },
   ],

@@ -1,5 +1,5 @@
-import type { Work } from '../../../lab/slices.ts';
-import { otherLine, type ReadLine } from '../../../reading/reading.ts';
+import type { SlicedTask } from '../../../lab/slices.ts';
+import { annotateOtherLine, type LineAnnotation } from '../../../reading/reading.ts';
 import type { CleanText, Line } from '../../../reading/text.ts';
 import { cellsOf, headOf, isCutOff, isStatusHead, rowOf } from './columns.ts';
 import {
@@ -48,7 +48,7 @@ const plainLine = ({ number, text }: Line): Line => ({
   text: text.replace(STAMP, '').replaceAll(/ {2,}/g, ' '),
 });
 
-function* plainLines(lines: readonly Line[]): Work<number, readonly Line[]> {
+function* plainLines(lines: readonly Line[]): SlicedTask<number, readonly Line[]> {
   const plain: Line[] = [];
   for (const line of lines) {
     plain.push(plainLine(line));
@@ -79,7 +79,7 @@ class Parser {
   readonly events = new Map<string, EventSummary>();
   readonly rows: string[] = [];
   readonly serious: string[] = [];
-  readonly lines: ReadLine[] = [];
+  readonly lines: LineAnnotation[] = [];
   tables = 0;
   isCut = false;
   /** Columns of the table that is being read. */
@@ -95,8 +95,8 @@ class Parser {
       if (fact.kind === 'event') addEvent(this.events, fact.event, line);
       else this.facts.push({ ...fact, line });
     }
-    const how = parsed.facts.length > 0 ? 'read' : 'idle';
-    this.lines.push({ line, how, means: parsed.means });
+    const status = parsed.facts.length > 0 ? 'read' : 'idle';
+    this.lines.push({ line, status, meaning: parsed.means });
   }
 
   /** Ends the object whose fields stand on lines of their own. */
@@ -115,7 +115,7 @@ class Parser {
     if (key !== 'raftterm' && this.#fields[key] !== undefined) this.endFields();
     if (key === 'endpoint' || Object.keys(this.#fields).length === 0) this.#fieldsLine = line;
     this.#fields[key] = value;
-    this.lines.push({ line, how: 'read', means: `a field of etcd’s answer, ${key}` });
+    this.lines.push({ line, status: 'read', meaning: `a field of etcd’s answer, ${key}` });
     return true;
   }
 
@@ -128,7 +128,7 @@ class Parser {
       this.tables += 1;
       this.isCut ||= isCutOff(text);
     }
-    this.lines.push({ line, how: 'idle', means: 'the head of a table' });
+    this.lines.push({ line, status: 'idle', meaning: 'the head of a table' });
     return true;
   }
 
@@ -147,7 +147,7 @@ class Parser {
     this.facts.splice(row.facts);
     this.facts.push(...parsed.facts.map((fact) => ({ ...fact, line: row.line })));
     this.#row = { ...row, text: joined };
-    this.lines.push({ line, how: 'read', means: 'the row above goes on' });
+    this.lines.push({ line, status: 'read', meaning: 'the row above goes on' });
     return true;
   }
 
@@ -174,14 +174,14 @@ class Parser {
     if (!BORDER.test(text)) this.#row = null;
     if (parsed && parsed !== 'unknown') this.add(number, parsed);
     else {
-      const read: ReadLine =
+      const read: LineAnnotation =
         parsed === 'unknown'
-          ? { line: number, how: 'unknown', means: '' }
-          : otherLine({ number, text });
+          ? { line: number, status: 'unknown', meaning: '' }
+          : annotateOtherLine({ number, text });
       this.lines.push(read);
       const start = text.slice(0, 1_000);
       const unknown = isAboutMember(start) ? this.rows : this.serious;
-      if (read.how === 'unknown' && (unknown === this.rows || SERIOUS.test(start))) {
+      if (read.status === 'unknown' && (unknown === this.rows || SERIOUS.test(start))) {
         unknown.push(`Line ${number}, which was not understood: “${text.trim().slice(0, 80)}”.`);
       }
     }
@@ -249,7 +249,7 @@ function lineNaming(fact: Fact, lines: readonly Line[]): number {
 const MOST_JSON_LINES = 20_000;
 
 /** How many lines a JSON text has, from the first on: to where its brackets are closed. */
-function* jsonLines(lines: readonly Line[], from: number): Work<number, number> {
+function* jsonLines(lines: readonly Line[], from: number): SlicedTask<number, number> {
   let depth = 0;
   let isString = false;
   for (let at = from; at < Math.min(lines.length, from + MOST_JSON_LINES); at++) {
@@ -272,7 +272,7 @@ function* jsonLines(lines: readonly Line[], from: number): Work<number, number> 
 /** Reads all lines of a text. Reports the share that is done. */
 export function* parsing(
   text: CleanText,
-): Work<number, { readonly evidence: Evidence; readonly lines: readonly ReadLine[] }> {
+): SlicedTask<number, { readonly evidence: Evidence; readonly lines: readonly LineAnnotation[] }> {
   const parser = new Parser();
   const lines = yield* plainLines(text.lines);
   /** Lines before this one were tried as JSON. */
@@ -287,7 +287,7 @@ export function* parsing(
       const json = readJson(some.map((line) => line.text).join(''));
       if (json === 'foreign') {
         for (const [i, line] of some.entries()) {
-          if (line.text !== '') parser.lines.push(otherLine(line));
+          if (line.text !== '') parser.lines.push(annotateOtherLine(line));
           if (i % 1_000 === 999) yield (at + i) / lines.length;
         }
         at += count - 1;
@@ -302,7 +302,7 @@ export function* parsing(
           );
         }
         for (const line of some) {
-          parser.lines.push({ line: line.number, how: 'read', means: 'JSON of etcd' });
+          parser.lines.push({ line: line.number, status: 'read', meaning: 'JSON of etcd' });
         }
         at += count - 1;
         continue;
@@ -311,7 +311,7 @@ export function* parsing(
     const broken = brokenLogLines(lines, at);
     parser.line({ number, text: broken.reduce((sum, line) => sum + line.text, text) });
     for (const line of broken) {
-      parser.lines.push({ line: line.number, how: 'idle', means: 'the line above goes on' });
+      parser.lines.push({ line: line.number, status: 'idle', meaning: 'the line above goes on' });
     }
     at += broken.length;
   }

@@ -1,4 +1,4 @@
-import { listed } from '../../../lab/words.ts';
+import { formatList } from '../../../lab/format.ts';
 import type { EventSummary, Evidence } from './evidence.ts';
 import { millisecondsOf } from './log.ts';
 import { oneOrList, type Part } from './part.ts';
@@ -76,7 +76,7 @@ const mismatch: Judgement = (events) => {
       {
         ...{ id: 'two-clusters', tone: 'bad', verdict: 'Two clusters are mixed up.' },
         lines: linesOfEvents(events, 'cluster-mismatch'),
-        says: `${remote.length > 0 ? `Another node (${listed(remote)})` : 'Another node'} talks to this one as to a member, but the two belong to different clusters, as after a restore, or when one node was started alone.`,
+        says: `${remote.length > 0 ? `Another node (${formatList(remote)})` : 'Another node'} talks to this one as to a member, but the two belong to different clusters, as after a restore, or when one node was started alone.`,
         help: 'They never join by themselves. Find out first which cluster holds the data that you need, and save a copy of the other’s; only then can the node of that other one come back with an empty data directory.',
       },
     ],
@@ -94,7 +94,7 @@ const peers: Judgement = (events) => {
   const refused = valuesOf(found, 'error').flatMap(
     (error) => /dial tcp (\S+): .*connection refused/.exec(error)?.[1] ?? [],
   );
-  const who = names.length > 0 ? listed(names) : 'A peer';
+  const who = names.length > 0 ? formatList(names) : 'A peer';
   const [is, there] = names.length > 1 ? ['are', 'at those'] : ['is', 'there'];
   return {
     findings: [
@@ -103,7 +103,7 @@ const peers: Judgement = (events) => {
         lines: linesOfEvents(events, 'unreachable'),
         says:
           refused.length > 0
-            ? `${who} ${names.length > 1 ? 'refuse' : 'refuses'} connections at ${listed(refused)}: etcd does not run ${there}, or listens elsewhere.`
+            ? `${who} ${names.length > 1 ? 'refuse' : 'refuses'} connections at ${formatList(refused)}: etcd does not run ${there}, or listens elsewhere.`
             : `${who} ${is} not reached from this member.`,
         help: 'Look whether etcd runs there and what its log says, and whether the peer port is open in both directions.',
       },
@@ -119,7 +119,7 @@ const clocks: Judgement = (events) => {
   const found = events('clock');
   if (!found) return null;
   const difference = found.longest.difference;
-  const names = listed(valuesOf(found, 'peer'));
+  const names = formatList(valuesOf(found, 'peer'));
   return {
     findings: [
       {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { action } from '../../../../lab/action.ts';
+import { actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import type { Script } from '../script.ts';
 import { type Card, cardOf } from './cards.ts';
@@ -8,7 +8,7 @@ import { ownCase } from './own.ts';
 import type { ComplaintConfig, ComplaintState } from './types.ts';
 import { captionOf } from './words.ts';
 
-const actions = v.variant('type', [action('merge'), action('judge')]);
+const actions = v.variant('type', [actionSchema('merge'), actionSchema('judge')]);
 export type ComplaintAction = { readonly type: 'merge' | 'judge' };
 interface ComplaintEvent {
   readonly kind: 'merged' | 'judged';
@@ -57,7 +57,7 @@ export const complaintEngine = defineEngine<
   actions,
   init: begun,
   enabled: (state) => [nextOf(state)].filter((next) => next !== null),
-  explain(state, { type }) {
+  refusalReason(state, { type }) {
     const next = nextOf(state);
     if (next?.type === type) return null;
     return next ? `It is time to ${next.type}.` : 'There is nothing left to do here.';
@@ -69,8 +69,8 @@ export const complaintEngine = defineEngine<
   caption: captionOf,
   describe: (_, { type }) => (type === 'merge' ? 'Merge them' : 'Say whose fault it is'),
   invariants: {},
-  ticks: [{ id: 'verdict', label: 'The verdict', tone: 'active' }],
-  tick: ([event]) => (event?.kind === 'judged' ? 'verdict' : null),
-  grains: [{ id: 'step', label: 'Step' }],
-  grain: () => 0,
+  markKinds: [{ id: 'verdict', label: 'The verdict', tone: 'active' }],
+  markKind: ([event]) => (event?.kind === 'judged' ? 'verdict' : null),
+  stepSizes: [{ id: 'step', label: 'Step' }],
+  stepSize: () => 0,
 });

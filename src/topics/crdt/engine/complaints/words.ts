@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { cardOf } from './cards.ts';
 import { ASKED } from './judge.ts';
 import type { ComplaintState } from './types.ts';
@@ -48,5 +48,5 @@ function saying(wanted: string | null, answers: readonly string[]): string {
   const others = names.filter((_, i) => answers[i] !== wanted);
   if (others.length === 0) return 'all five';
   if (others.length === 1) return `all but ${others[0]}`;
-  return listed(names.filter((name) => !others.includes(name)));
+  return formatList(names.filter((name) => !others.includes(name)));
 }

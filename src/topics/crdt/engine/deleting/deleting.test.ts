@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { textOf } from '../algorithm.ts';
 import { deletingEngine } from './engine.ts';
 import type { DeleteRule, DeletingAction, DeletingConfig, DeletingState } from './types.ts';
@@ -26,7 +26,7 @@ function play(config: DeletingConfig, actions: readonly DeletingAction[]) {
     captions.push(deletingEngine.caption(state, step.events));
   }
   const texts = state.replicas.map(({ doc }) => textOf(doc));
-  return { state, texts, captions, broken: brokenInvariant(deletingEngine, state) };
+  return { state, texts, captions, broken: findViolation(deletingEngine, state) };
 }
 
 const story = [R, DELETE_A, toAda, toBen];
@@ -134,7 +134,7 @@ test.each<[string, DeletingAction, string]>([
   ['the same rule', { type: 'rule', rule: 'tombstone' }, 'That is the rule already.'],
 ])('%s is refused in words', (_, action, reason) => {
   const { state } = play(cat('tombstone'), [R, DELETE_A]);
-  expect(deletingEngine.explain(state, action)).toBe(reason);
+  expect(deletingEngine.refusalReason(state, action)).toBe(reason);
   expect(() => deletingEngine.step(state, action)).toThrow(reason);
 });
 
@@ -147,7 +147,7 @@ test('an operation waits for what its author had seen', () => {
   };
   const { state } = play(cat('tombstone'), [R, more]);
   const early: DeletingAction = { type: 'deliver', to: 0, operation: { replica: 1, counter: 2 } };
-  expect(deletingEngine.explain(state, early)).toBe(
+  expect(deletingEngine.refusalReason(state, early)).toBe(
     'Ben had seen something before that, which Ada has not.',
   );
 });
@@ -155,10 +155,10 @@ test('an operation waits for what its author had seen', () => {
 test('there is an end to letters and deletions', () => {
   const config = { ...cat('tombstone'), bounds: { letters: 3, deletions: 0 } };
   const state = deletingEngine.init(config, 1);
-  expect(deletingEngine.explain(state, R)).toBe(
+  expect(deletingEngine.refusalReason(state, R)).toBe(
     'This lab has room for 3 letters, and they have all been typed.',
   );
-  expect(deletingEngine.explain(state, DELETE_A)).toBe(
+  expect(deletingEngine.refusalReason(state, DELETE_A)).toBe(
     'This lab has room for 0 deletions, and they have all been made.',
   );
 });
@@ -176,7 +176,7 @@ function walk(rule: DeleteRule, authors: readonly string[], choices: readonly nu
   for (const choice of choices) {
     const actions = deletingEngine.enabled(state);
     const action = actions[choice % actions.length]!;
-    expect(deletingEngine.explain(state, action)).toBeNull();
+    expect(deletingEngine.refusalReason(state, action)).toBeNull();
     const step = deletingEngine.step(state, action);
     expect(deletingEngine.caption(step.state, step.events)).toMatch(/^[A-Z].*\.$/);
     expect(deletingEngine.describe(state, action)).toMatch(/\w/);
@@ -206,7 +206,7 @@ test('with tombstones nothing is ever broken, whoever does what', () => {
       const actions = deletingEngine.enabled(state).filter(({ type }) => type !== 'rule');
       if (actions.length === 0) break;
       state = deletingEngine.step(state, actions[choice % actions.length]!).state;
-      expect(brokenInvariant(deletingEngine, state)).toBeNull();
+      expect(findViolation(deletingEngine, state)).toBeNull();
     }
   };
   fc.assert(fc.property(fc.array(fc.nat(60), { maxLength: 24 }), noRules), {

@@ -104,7 +104,7 @@ export const deletingEngine = defineEngine<
   actions: deletingActions,
   init: (config) => begun(config, config.rule),
   enabled,
-  explain,
+  refusalReason: explain,
   step(state, action) {
     if (action.type === 'rule') {
       const again = redone(state, action.rule);
@@ -127,17 +127,17 @@ export const deletingEngine = defineEngine<
       return pair ? apartWords(state, pair) : null;
     },
   },
-  ticks: [
+  markKinds: [
     { id: 'typed', label: 'a letter is typed', tone: 'soft' },
     { id: 'delivered', label: 'an operation arrives', tone: 'ink' },
     { id: 'deleted', label: 'a letter is deleted', tone: 'active' },
     { id: 'broken', label: 'a promise is broken', tone: 'danger' },
   ],
-  tick(events) {
+  markKind(events) {
     const broken = events.some(({ kind }) => ['lost', 'jumped', 'apart'].includes(kind));
     const kind = events[0]?.kind;
     return broken ? 'broken' : kind === undefined || kind === 'rule' ? null : kind;
   },
-  grains: [{ id: 'step', label: 'Step' }],
-  grain: () => 0,
+  stepSizes: [{ id: 'step', label: 'Step' }],
+  stepSize: () => 0,
 });

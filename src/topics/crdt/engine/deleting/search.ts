@@ -46,5 +46,5 @@ export function searchDeletes(
     enabled: deeds,
     invariants: Object.fromEntries(kept.map((name) => [name, deletingEngine.invariants[name]!])),
   };
-  return explore(engine, config, 1, { identify: identifyDeleting, slice: 50 });
+  return explore(engine, config, 1, { stateKey: identifyDeleting, sliceSize: 50 });
 }

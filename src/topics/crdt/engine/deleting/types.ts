@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Id } from '../algorithm.ts';
 import type { Replica } from '../replica.ts';
 
@@ -27,22 +27,22 @@ export interface DeletingConfig {
   readonly bounds: Bounds;
 }
 
-const author = v.pipe(whole, v.maxValue(9));
-const id = v.strictObject({ replica: author, counter: v.pipe(whole, v.minValue(1)) });
+const author = v.pipe(nonNegativeInteger, v.maxValue(9));
+const id = v.strictObject({ replica: author, counter: v.pipe(nonNegativeInteger, v.minValue(1)) });
 
 export const deletingActions = v.variant('type', [
   /** Types one letter behind a visible one, or at the start. */
-  action('insert', {
+  actionSchema('insert', {
     author,
     after: v.nullable(id),
     // Counted in letters by the engine: an emoji is many code units.
     value: v.pipe(v.string(), v.maxLength(20)),
   }),
-  action('delete', { author, target: id }),
+  actionSchema('delete', { author, target: id }),
   /** Any operation whose author had seen nothing that is missing here. */
-  action('deliver', { to: author, operation: id }),
+  actionSchema('deliver', { to: author, operation: id }),
   /** Everything that was done is done again by another rule. */
-  action('rule', { rule: v.picklist(DELETE_RULES) }),
+  actionSchema('rule', { rule: v.picklist(DELETE_RULES) }),
 ]);
 export type DeletingAction = ActionOf<typeof deletingActions>;
 

@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { type Id, sameId, textOf } from '../algorithm.ts';
 import { letterOf, lostAt, messageOf, missingAt } from './copies.ts';
 import type { DeleteRule, DeletingAction, DeletingEvent, DeletingState, Jump } from './types.ts';
@@ -13,7 +13,7 @@ export const RULE_NAMES: Readonly<Record<DeleteRule, string>> = {
 const nameOf = ({ config }: DeletingState, author: number) => config.authors[author]!;
 const letter = (state: DeletingState, id: Id) => letterOf(state, id).value;
 const letters = (state: DeletingState, ids: readonly Id[]) =>
-  listed(ids.map((id) => letter(state, id)));
+  formatList(ids.map((id) => letter(state, id)));
 const whoseLetter = (state: DeletingState, id: Id) =>
   `${nameOf(state, id.replica)}’s ${letter(state, id)}`;
 const reads = (state: DeletingState, author: number) => {
@@ -49,7 +49,7 @@ export function caption(state: DeletingState, events: readonly DeletingEvent[]):
 
 function opening(state: DeletingState): string {
   const { text, authors } = state.config;
-  const who = listed(authors);
+  const who = formatList(authors);
   if (text === '') return `${who} have an empty text. ${ruleWords(state)}`;
   return `${who} ${allOf(state)} have “${text}”, each letter hung on the one before it. ${ruleWords(state)}`;
 }

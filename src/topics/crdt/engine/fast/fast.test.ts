@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import type { Algorithm, Operation } from '../algorithm.ts';
 import * as plain from '../plain/index.ts';
 import { PlainText } from '../replay/plain-text.ts';
@@ -49,7 +49,7 @@ const SHAPES = [figure7History, prependedHistory, editedWordHistory, randomHisto
 /** Every difference, with the seed that makes it again. */
 function differences(order: Order, algorithm: Algorithm, mix: Mix): readonly string[] {
   const found: string[] = [];
-  for (let seed = 1; seed <= runsOf(1000); seed++) {
+  for (let seed = 1; seed <= scaleRuns(1000); seed++) {
     const deeds = deedsOf(SHAPES[seed % SHAPES.length]!(seed, mix));
     const [ours, theirs] = [fastCopies(order, mix.replicas), plainCopies(algorithm, mix.replicas)];
     const difference = firstDifference(deeds, ours, theirs);
@@ -70,7 +70,7 @@ for (const [order, algorithm] of PAIRS) {
 
   test(`the fast ${order.id} is the plain one where words are typed and corrected`, () => {
     const found: string[] = [];
-    for (let seed = 1; seed <= runsOf(300); seed++) {
+    for (let seed = 1; seed <= scaleRuns(300); seed++) {
       const deeds = typingDeeds(seed, 3, 40);
       const difference = firstDifference(deeds, fastCopies(order, 3), plainCopies(algorithm, 3));
       if (difference) found.push(`seed ${seed}: ${difference}`);
@@ -80,7 +80,7 @@ for (const [order, algorithm] of PAIRS) {
 
   test(`the fast ${order.id} is the plain one in long histories`, () => {
     const found: string[] = [];
-    for (let seed = 1; seed <= runsOf(3); seed++) {
+    for (let seed = 1; seed <= scaleRuns(3); seed++) {
       const plainTexts = liveCopies(4, (r, send: (operation: Operation) => void) => {
         return new PlainText(order.id, r, send);
       });
@@ -94,8 +94,8 @@ for (const [order, algorithm] of PAIRS) {
 
 test('one taken for the other is noticed', () => {
   const mix = { replicas: 3, deletes: true };
-  expect(differences(fugue, plain.causalTree, mix).length).toBeGreaterThan(runsOf(100));
-  expect(differences(causalTree, plain.fugue, mix).length).toBeGreaterThan(runsOf(100));
+  expect(differences(fugue, plain.causalTree, mix).length).toBeGreaterThan(scaleRuns(100));
+  expect(differences(causalTree, plain.fugue, mix).length).toBeGreaterThan(scaleRuns(100));
 });
 
 test('a left child goes behind a lower sibling of its ancestor that is in the run of the origin', () => {

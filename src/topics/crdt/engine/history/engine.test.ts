@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { Dice } from '../testing/histories.ts';
 import { lettersOf, mergingEngine } from './engine.ts';
 import type { MergingAction, MergingConfig, MergingState } from './types.ts';
@@ -21,7 +21,7 @@ function run(config: MergingConfig, actions: readonly MergingAction[]): readonly
   return states;
 }
 const mergeAll = (state: MergingState): MergingState =>
-  mergingEngine.explain(state, MERGE) === null
+  mergingEngine.refusalReason(state, MERGE) === null
     ? mergeAll(mergingEngine.step(state, MERGE).state)
     : state;
 
@@ -86,7 +86,7 @@ test('whatever two people write, eg-walker reads as the CRDT, and both have one 
       const remove = dice.chance(40) ? Math.min(2, length - at) : 0;
       const action = write(author, at, 'xy'.slice(dice.roll(0, 1)), remove);
       state = dice.chance(25) ? mergeAll(state) : mergingEngine.step(state, action).state;
-      expect(brokenInvariant(mergingEngine, state), `seed ${seed}`).toBeNull();
+      expect(findViolation(mergingEngine, state), `seed ${seed}`).toBeNull();
     }
     const end = mergeAll(mergingEngine.step(mergeAll(state), write(1, 0, '!')).state);
     expect(lettersOf(end, 0)).toEqual(lettersOf(end, 1));
@@ -96,7 +96,7 @@ test('whatever two people write, eg-walker reads as the CRDT, and both have one 
 test('what cannot be done is refused in words', () => {
   const [begun, , , back] = run(TEA, [GREEN, MILK, MERGE]);
   const refused = (state: MergingState, action: MergingAction) =>
-    mergingEngine.explain(state, action);
+    mergingEngine.refusalReason(state, action);
   expect(refused(begun!, MERGE)).toBe('Ben has written nothing that Ada does not have.');
   expect(refused(begun!, write(1, 4, 'x'))).toBe('Ben’s text has 3 letters.');
   expect(refused(begun!, write(0, 1, ''))).toBe('Nothing is written, and nothing is deleted.');

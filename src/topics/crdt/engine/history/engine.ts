@@ -44,13 +44,13 @@ const actionOf = ([author, at, remove, insert]: Written): MergingAction => ({
 /** Both write what they write apart, and then all of it is merged; after a what-if too. */
 export function courseOf(
   state: MergingState,
-  { deviated }: { readonly deviated: boolean },
+  { hasDeviated }: { readonly hasDeviated: boolean },
 ): MergingAction | null {
   const { apart, shared } = state.config;
   const next = apart[state.history.length - shared.length];
-  if (next && !deviated) return actionOf(next);
+  if (next && !hasDeviated) return actionOf(next);
   const merge: MergingAction = { type: 'merge' };
-  return explain(state, merge) === null ? merge : null;
+  return refusalReason(state, merge) === null ? merge : null;
 }
 
 function begun(config: MergingConfig): MergingState {
@@ -67,7 +67,7 @@ function begun(config: MergingConfig): MergingState {
   };
   const after = config.shared.reduce((state, one) => {
     // A link can hold a past of its own.
-    assertLegal({ explain }, state, actionOf(one));
+    assertLegal({ refusalReason }, state, actionOf(one));
     const next = written(state, one);
     return met(one[0] === THERE ? merged(next) : next);
   }, empty);
@@ -134,7 +134,7 @@ function merged(state: MergingState): MergingState {
   return intoTexts({ ...state, crdt }, edit!);
 }
 
-function explain(state: MergingState, action: MergingAction): string | null {
+function refusalReason(state: MergingState, action: MergingAction): string | null {
   const { walker, config } = state;
   const [here, there] = config.authors;
   if (action.type === 'merge') {
@@ -162,7 +162,7 @@ function enabled(state: MergingState): readonly MergingAction[] {
       { ...write, at: 0, remove: Math.min(3, length), insert: '' },
     ];
   });
-  return [merge, ...writes].filter((action) => explain(state, action) === null);
+  return [merge, ...writes].filter((action) => refusalReason(state, action) === null);
 }
 
 function mergeStep(state: MergingState): {
@@ -198,7 +198,7 @@ export const mergingEngine = defineEngine<MergingConfig, MergingState, MergingAc
     actions: mergingActions,
     init: begun,
     enabled,
-    explain,
+    refusalReason,
     step(state, action) {
       if (action.type === 'merge') return mergeStep(state);
       const { author, at, remove, insert } = action;
@@ -216,15 +216,15 @@ export const mergingEngine = defineEngine<MergingConfig, MergingState, MergingAc
         return theirs === ours ? null : `The CRDT reads “${theirs}”, and eg-walker “${ours}”`;
       },
     },
-    ticks: [
+    markKinds: [
       { id: 'written', label: 'somebody writes', tone: 'soft' },
       { id: 'merged', label: 'an edit is merged', tone: 'ink' },
       { id: 'arrived', label: 'edits meet', tone: 'active' },
       { id: 'dropped', label: 'the tree is dropped', tone: 'accent' },
     ],
-    tick: ([event]) => event?.kind ?? null,
-    grains: [{ id: 'step', label: 'Step' }],
-    grain: () => 0,
-    part: ([event]) => (event?.kind === 'written' ? `written by ${event.author}` : null),
+    markKind: ([event]) => event?.kind ?? null,
+    stepSizes: [{ id: 'step', label: 'Step' }],
+    stepSize: () => 0,
+    frameGroup: ([event]) => (event?.kind === 'written' ? `written by ${event.author}` : null),
   },
 );

@@ -1,5 +1,10 @@
 import * as v from 'valibot';
-import { type ActionOf, action, type Immutable, whole } from '../../../../lab/action.ts';
+import {
+  type ActionOf,
+  actionSchema,
+  type Immutable,
+  nonNegativeInteger,
+} from '../../../../lab/action.ts';
 import type { Network } from '../replica.ts';
 import type { History } from './graph.ts';
 import type { Copy, Rewrite } from './transform.ts';
@@ -9,7 +14,7 @@ const author = v.picklist([0, 1]);
 const text = v.pipe(v.string(), v.maxLength(60));
 
 /** What one of the two writes: at a place, so many letters go and a text comes. */
-const written = v.strictTuple([author, whole, whole, text]);
+const written = v.strictTuple([author, nonNegativeInteger, nonNegativeInteger, text]);
 export type Written = Readonly<v.InferOutput<typeof written>>;
 
 const name = v.pipe(v.string(), v.maxLength(20));
@@ -25,9 +30,14 @@ export type MergingConfig = Immutable<v.InferOutput<typeof mergingShape>>;
 
 export const mergingActions = v.variant('type', [
   /** Both write without hearing from each other, until they merge. */
-  action('write', { author, at: whole, remove: whole, insert: text }),
+  actionSchema('write', {
+    author,
+    at: nonNegativeInteger,
+    remove: nonNegativeInteger,
+    insert: text,
+  }),
   /** The next step of merging what the second has written into the first one’s copy. */
-  action('merge'),
+  actionSchema('merge'),
 ]);
 export type MergingAction = ActionOf<typeof mergingActions>;
 

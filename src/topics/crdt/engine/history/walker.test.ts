@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { fugue, fugueMax } from '../plain/index.ts';
 import { diamondEditors, loroEditors } from '../testing/editors.ts';
@@ -69,17 +69,17 @@ describe.skipIf(!bytes)('all histories of eg-walker’s authors', () => {
   test('merge to the texts that they have', async () => {
     const all = conformanceOf(new Uint8Array(bytes!));
     const texts = all.map((one) => [one.text, textOf(one.history, asWritten(one))] as const);
-    const same = texts.filter(([theirs, ours]) => theirs === ours).length;
-    expect(same).toBe(1_000);
+    const agreed = texts.filter(([theirs, ours]) => theirs === ours).length;
+    expect(agreed).toBe(1_000);
     const answers = texts
       .slice(0, 40)
       .map((pair, i) => [`history ${i + 1}, ${all[i]!.history.length} edits`, ...pair] as const);
-    const against = 'eg-walker-reference 7287f4b';
+    const referenceSystem = 'eg-walker-reference 7287f4b';
     // When they were published.
     const date = '2023-11-01';
-    await expect(written({ against, date, same, of: all.length, answers })).toMatchFileSnapshot(
-      '../../compared/eg-walker.json',
-    );
+    await expect(
+      serializeComparison({ referenceSystem, date, agreed, total: all.length, answers }),
+    ).toMatchFileSnapshot('../../compared/eg-walker.json');
   }, 30_000);
 });
 

@@ -1,4 +1,4 @@
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { textOf } from '../algorithm.ts';
 import type { Edit } from './graph.ts';
 import { applied, operationOf } from './transform.ts';
@@ -13,7 +13,7 @@ export function quoted(letters: readonly string[], most = 60): string {
 }
 
 const count = (n: number, one: string) =>
-  `${n === 1 ? 'one' : grouped(n)} ${one}${n === 1 ? '' : 's'}`;
+  `${n === 1 ? 'one' : formatInteger(n)} ${one}${n === 1 ? '' : 's'}`;
 
 function didWords({ at, remove, insert }: Pick<Edit, 'at' | 'remove' | 'insert'>): string {
   if (insert.length === 0) return `deletes ${count(remove, 'letter')} at place ${at}`;
@@ -33,7 +33,8 @@ export function caption(state: MergingState, [event]: readonly MergingEvent[]): 
   switch (event?.kind) {
     case undefined: {
       const edits = history.length;
-      const how = edits > 1 ? `, written in ${grouped(edits)} edits, one after the other` : '';
+      const how =
+        edits > 1 ? `, written in ${formatInteger(edits)} edits, one after the other` : '';
       return `${here} and ${there} both have ${quoted(state.walker.text)}${how}.`;
     }
     case 'written':
@@ -48,7 +49,7 @@ export function caption(state: MergingState, [event]: readonly MergingEvent[]): 
     case 'dropped': {
       const before =
         shared > 1
-          ? ` Eg-walker never built one for the ${grouped(piece.length)} letters from before the fork.`
+          ? ` Eg-walker never built one for the ${formatInteger(piece.length)} letters from before the fork.`
           : '';
       return `Both have ${quoted(state.walker.text)}, so eg-walker drops its tree. The CRDT keeps its own.${before}`;
     }

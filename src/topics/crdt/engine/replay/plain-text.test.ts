@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import {
   type Copies,
   type Deed,
@@ -32,7 +32,7 @@ function deedsFor(seed: number, replicas: number): readonly Deed[] {
 
 function differences(algorithm: AlgorithmId, copiesOf: (replicas: number) => Copies) {
   const found: string[] = [];
-  for (let seed = 1; seed <= runsOf(800); seed++) {
+  for (let seed = 1; seed <= scaleRuns(800); seed++) {
     const replicas = 3 + (seed % 2);
     const [ours, theirs] = [plainTexts(algorithm, replicas), copiesOf(replicas)];
     const difference = firstDifference(deedsFor(seed, replicas), ours, theirs);
@@ -61,7 +61,7 @@ test('a neighbouring rule is noticed', () => {
     ['yata', yataList!],
   ] as const) {
     expect(differences(id, (replicas) => plainCopies(algorithm, replicas)).length).toBeGreaterThan(
-      runsOf(10),
+      scaleRuns(10),
     );
   }
 });

@@ -60,7 +60,7 @@ test('what is wrong with a trace is told in words', async () => {
 });
 
 test('where no worker can be started, the page replays', async () => {
-  const { api, where } = await connectReplay();
-  expect(where).toBe('page');
+  const { api, thread } = await connectReplay();
+  expect(thread).toBe('page');
   expect(await api.replay('sample', { algorithm: 'fugue' })).toMatchObject({ matches: true });
 });

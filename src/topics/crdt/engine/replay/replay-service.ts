@@ -1,5 +1,5 @@
-import { runInSlices, type Work } from '../../../../lab/slices.ts';
-import { Service } from '../../../../lab/work.ts';
+import { runInSlices, type SlicedTask } from '../../../../lab/slices.ts';
+import { Service } from '../../../../lab/worker-service.ts';
 import { type Recording, record } from '../trace/record.ts';
 import { type ReplayOptions, type ReplayProgress, replay } from './replay.ts';
 import { type ReplayReport, reportOf, timed } from './report.ts';
@@ -60,11 +60,11 @@ export class ReplayService extends Service {
   }
 
   async #run<Result>(
-    begin: () => Promise<Work<ReplayProgress, Result>>,
+    begin: () => Promise<SlicedTask<ReplayProgress, Result>>,
     onProgress: (progress: ReplayProgress) => unknown,
   ): Promise<Result> {
-    const cancelled = this.begin();
-    return runInSlices(await begin(), { cancelled, onProgress });
+    const isCancelled = this.beginTask();
+    return runInSlices(await begin(), { isCancelled, onProgress });
   }
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { ALGORITHM_IDS, type AlgorithmId } from './plain-text.ts';
 import { replay } from './replay.ts';
 import { type ReplayReport, reportOf, timed } from './report.ts';
@@ -9,7 +9,7 @@ import { parseTrace } from './trace-file.ts';
 
 async function replayed(trace: Trace, algorithm: AlgorithmId, plain: boolean) {
   const clock = () => performance.now();
-  const { result, milliseconds } = finish(timed(replay(trace, { algorithm, plain }), clock));
+  const { result, milliseconds } = runToEnd(timed(replay(trace, { algorithm, plain }), clock));
   const report = await reportOf(result, milliseconds);
   return { ...report, text: result.copies[0]!.text() };
 }
@@ -62,7 +62,7 @@ test('two hundred people who write in two lines need two documents', () => {
     patches: [[t === 1999 ? t : Math.floor(t / 2), 0, 'ab'[t % 2]]],
   }));
   const endContent = 'a'.repeat(1000) + 'b'.repeat(1000);
-  const { copies } = finish(
+  const { copies } = runToEnd(
     replay(compileTrace({ endContent, numAgents: 200, txns }), { algorithm: 'fugue' }),
   );
   expect(copies.map((copy) => copy.text())).toEqual([endContent, endContent]);
@@ -119,7 +119,7 @@ describe.each(WAYS)('%s, %s', (algorithm, way) => {
 
   test('a transaction that cannot be done is named', () => {
     const work = (trace: Trace) => () =>
-      finish(replay(trace, { algorithm, plain: way === 'plain' }));
+      runToEnd(replay(trace, { algorithm, plain: way === 'plain' }));
     expect(work(alone([[0, 0, 'x']], [[5, 0, 'y']]))).toThrow(
       'Transaction 1: It inserts at 5, and the text has 4.',
     );

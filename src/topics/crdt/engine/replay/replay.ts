@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { Operation } from '../algorithm.ts';
 import { causalTree } from '../fast/causal-tree.ts';
 import { FastText } from '../fast/document.ts';
@@ -61,7 +61,7 @@ type Send<Sent> = ((operation: Sent) => void) | null;
 export function* replay(
   trace: Trace,
   { algorithm, plain = false, watch }: ReplayOptions,
-): Work<ReplayProgress, Replayed> {
+): SlicedTask<ReplayProgress, Replayed> {
   const order = plain ? undefined : FAST[algorithm];
   if (order) {
     const copies = yield* replayWith<RunOperation, FastText>(
@@ -84,7 +84,7 @@ function* replayWith<Sent, Made extends Copy<Sent>>(
   trace: Trace,
   make: (replica: number, send: Send<Sent>) => Made,
   watch: ReplayOptions['watch'],
-): Work<ReplayProgress, readonly Made[]> {
+): SlicedTask<ReplayProgress, readonly Made[]> {
   const crew = trace.parents.length > 0 ? new Crew(trace, make) : null;
   const alone = crew ? null : make(0, null);
   alone?.insert(0, trace.startContent);

@@ -1,4 +1,4 @@
-import { serve } from '../../../../lab/work.ts';
+import { exposeService } from '../../../../lab/worker-service.ts';
 import { ReplayService } from './replay-service.ts';
 
-serve(new ReplayService());
+exposeService(new ReplayService());

@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { Replayed } from './replay.ts';
 
 /** What is told of a replay. */
@@ -19,9 +19,9 @@ export interface ReplayReport {
 
 /** Work that also says how long it took, without the pauses in it. */
 export function* timed<Progress, Result>(
-  work: Work<Progress, Result>,
+  work: SlicedTask<Progress, Result>,
   now: () => number,
-): Work<Progress, { readonly result: Result; readonly milliseconds: number }> {
+): SlicedTask<Progress, { readonly result: Result; readonly milliseconds: number }> {
   let milliseconds = 0;
   for (;;) {
     const begun = now();

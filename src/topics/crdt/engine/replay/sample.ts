@@ -1,5 +1,5 @@
 import { drawInt, type RandomState, seedRandom } from '../../../../lab/random.ts';
-import { finish, type Work } from '../../../../lab/slices.ts';
+import { runToEnd, type SlicedTask } from '../../../../lab/slices.ts';
 import type { Id } from '../algorithm.ts';
 import { FastText } from '../fast/document.ts';
 import { fugue } from '../fast/fugue.ts';
@@ -135,10 +135,10 @@ function typing(word: string, chance: Chance): readonly string[] {
  * both then type at the same place, so the ending depends on the algorithm: `endContent` is
  * Fugue's. It is the same every time.
  */
-export const sample = (): TraceFile => finish(writeSample());
+export const sample = (): TraceFile => runToEnd(writeSample());
 
 /** The same in pieces: reports how many keystrokes there are. */
-export function* writeSample(): Work<number, TraceFile> {
+export function* writeSample(): SlicedTask<number, TraceFile> {
   const chance = new Chance(SEED);
   const [ana, ben] = [new Writer(0), new Writer(1)];
   const txns: TraceTransaction[] = [];

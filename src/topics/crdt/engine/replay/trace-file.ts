@@ -1,5 +1,5 @@
 import { gunzipSync } from 'fflate';
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { BadTrace, compileTrace, MOST_BYTES, type Trace } from './trace.ts';
 
 /** Reads a file as it is, gzipped or not. Throws `BadTrace`. */
@@ -30,4 +30,4 @@ function inflate(bytes: Uint8Array): Uint8Array {
 }
 
 const tooLarge = (size: number) =>
-  `The trace has ${grouped(size)} bytes, and ${grouped(MOST_BYTES)} is most.`;
+  `The trace has ${formatInteger(size)} bytes, and ${formatInteger(MOST_BYTES)} is most.`;

@@ -1,4 +1,4 @@
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 /** Inflated; the largest published trace has 40 MB. */
 export const MOST_BYTES = 2 ** 28;
 const MOST_EDITS = 2 ** 24;
@@ -71,7 +71,7 @@ function editsOf(txns: readonly unknown[]) {
   const lists = txns.map(patchesOf);
   const edits = lists.reduce((sum, { length }) => sum + length, 0);
   if (edits > MOST_EDITS) {
-    throw new BadTrace(`It has ${grouped(edits)} patches, more than are replayed.`);
+    throw new BadTrace(`It has ${formatInteger(edits)} patches, more than are replayed.`);
   }
   const editEnds = new Uint32Array(txns.length);
   const [positions, deletions, insertEnds] = [0, 0, 0].map(() => new Uint32Array(edits));

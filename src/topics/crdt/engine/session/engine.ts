@@ -154,7 +154,7 @@ export const sessionEngine = defineEngine<SessionConfig, SessionState, SessionAc
     migrate,
     init: (config) => begun(config, config.order),
     enabled,
-    explain,
+    refusalReason: explain,
     step(state, action) {
       const done = perform(state, action);
       return isMove(state, action)
@@ -166,7 +166,7 @@ export const sessionEngine = defineEngine<SessionConfig, SessionState, SessionAc
     invariants: {
       convergence: (state) => divergence(state),
     },
-    ticks: [
+    markKinds: [
       { id: 'typed', label: 'a letter typed', tone: 'soft' },
       { id: 'letter', label: 'a letter merged', tone: 'accent' },
       { id: 'comparison', label: 'a comparison', tone: 'active' },
@@ -175,13 +175,13 @@ export const sessionEngine = defineEngine<SessionConfig, SessionState, SessionAc
       { id: 'sent', label: 'all of it delivered', tone: 'ink' },
       { id: 'order', label: 'other ids', tone: 'ink' },
     ],
-    tick: tickOf,
-    grains: [
+    markKind: tickOf,
+    stepSizes: [
       { id: 'comparison', label: 'Comparison' },
       { id: 'letter', label: 'Letter' },
       { id: 'delivery', label: 'Delivery' },
     ],
-    grain: grainOf,
+    stepSize: grainOf,
   },
 );
 

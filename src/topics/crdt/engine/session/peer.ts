@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import { type Entry, entrySchema, type Feed, withNext } from './shared.ts';
 import type { SessionState } from './types.ts';
 
@@ -9,14 +9,14 @@ const message = v.variant('type', [
   /** All feeds together, since what one says can be about another. */
   v.strictObject({
     type: v.literal('all'),
-    feeds: v.array(v.strictObject({ keys: whole, entries: v.array(entrySchema) })),
+    feeds: v.array(v.strictObject({ keys: nonNegativeInteger, entries: v.array(entrySchema) })),
   }),
   /** One change: a new entry of a feed, or its last one as it is by now. */
   v.strictObject({
     type: v.literal('key'),
-    author: whole,
-    keys: whole,
-    at: whole,
+    author: nonNegativeInteger,
+    keys: nonNegativeInteger,
+    at: nonNegativeInteger,
     entry: entrySchema,
   }),
 ]);

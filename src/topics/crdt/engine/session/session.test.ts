@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant, type Scenario } from '../../../../lab/engine.ts';
-import { mainRun, type Run, unfold } from '../../../../lab/timeline.ts';
+import { findViolation, type Scenario } from '../../../../lab/engine.ts';
+import { computeFrames, createMainRun, type Run } from '../../../../lab/timeline.ts';
 import { textOf, visible } from '../algorithm.ts';
 import type { Script } from '../script.ts';
 import { PRESETS } from '../testing/presets.ts';
@@ -38,7 +38,7 @@ function storyOf(
     },
     seed: 1,
     course: courseOf(script),
-    limit: 2000,
+    maxFrames: 2000,
     labels: {},
     figures: [],
     poster: 0,
@@ -47,7 +47,7 @@ function storyOf(
 
 function played(script: Script, detail: Detail, algorithms = ALL) {
   const story = storyOf(script, detail, algorithms);
-  return unfold(story, mainRun(story) as Run<SessionAction>);
+  return computeFrames(story, createMainRun(story) as Run<SessionAction>);
 }
 
 const textsIn = (state: SessionState, author: number) =>
@@ -62,7 +62,7 @@ describe.each(PRESETS.map((preset) => [preset.id, preset] as const))('%s', (_, p
     const ought = [ct, ct, texts.yata, texts.fugue, texts['fugue-max']];
     for (const author of script.replicas.keys()) expect(textsIn(state, author)).toEqual(ought);
     for (const frame of frames) {
-      expect(brokenInvariant(sessionEngine, frame.state)).toBeNull();
+      expect(findViolation(sessionEngine, frame.state)).toBeNull();
       expect(sessionEngine.caption(frame.state, frame.events)).not.toMatch(/undefined|null|“”/);
     }
   });
@@ -176,7 +176,7 @@ test('what is typed online is on its way to all who are', () => {
   const state = done([typed(0, 'hi')], begun(online, online.order));
   expect(state.queue).toEqual([[0, 1]]);
   const course = courseOf({ replicas: online.authors, steps: [] });
-  const next = course(state, { deviated: true });
+  const next = course(state, { hasDeviated: true });
   expect(next).toEqual({ type: 'deliver', from: 0, to: 1 });
 });
 
@@ -193,7 +193,7 @@ test('refuses in words', () => {
     [typed(0, 'x'.repeat(20_000)), /can have 20000 letters/],
   ];
   for (const [action, words] of refusals) {
-    expect(sessionEngine.explain(state, action)).toMatch(words);
+    expect(sessionEngine.refusalReason(state, action)).toMatch(words);
     expect(() => sessionEngine.step(state, action)).toThrow(words);
   }
 });
@@ -209,13 +209,13 @@ test('everything on the menu is legal, in random sessions, and all copies agree 
     for (let i = 0; i < 40; i += 1) {
       const menu = [...sessionEngine.enabled(state), typed(draw(2), 'xyz'[draw(3)]!)];
       for (const action of menu) {
-        expect(sessionEngine.explain(state, action), `seed ${seed}`).toBeNull();
+        expect(sessionEngine.refusalReason(state, action), `seed ${seed}`).toBeNull();
         expect(sessionEngine.describe(state, action)).not.toMatch(/undefined/);
       }
       const { state: after, events } = sessionEngine.step(state, menu[draw(menu.length)]!);
       state = after;
       expect(sessionEngine.caption(state, events)).not.toMatch(/undefined/);
-      expect(brokenInvariant(sessionEngine, state), `seed ${seed}`).toBeNull();
+      expect(findViolation(sessionEngine, state), `seed ${seed}`).toBeNull();
     }
     for (const [from, to] of [
       [0, 1],
@@ -225,6 +225,6 @@ test('everything on the menu is legal, in random sessions, and all copies agree 
         state = done([{ type: 'deliver', from, to }], state);
     }
     expect(textsIn(state, 0), `seed ${seed}`).toEqual(textsIn(state, 1));
-    expect(brokenInvariant(sessionEngine, state)).toBeNull();
+    expect(findViolation(sessionEngine, state)).toBeNull();
   }
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { linkParameters, openLink } from '../../../../lab/link.ts';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
-import { branchOf } from '../../../../lab/timeline.ts';
+import { createLinkParameters, openLink } from '../../../../lab/link.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { getBranch } from '../../../../lab/timeline.ts';
 import { textOf } from '../algorithm.ts';
 import { Dice } from '../testing/histories.ts';
 import { type Deed, lettersOf, nextDeed } from '../testing/person.ts';
@@ -153,7 +153,7 @@ function wrong(seed: number, undo: boolean): string | null {
 }
 
 test('two who write in two tabs have one text and one run, whatever is late or lost', () => {
-  const seeds = Array.from({ length: runsOf(250) }, (_, i) => i + 1);
+  const seeds = Array.from({ length: scaleRuns(250) }, (_, i) => i + 1);
   expect(seeds.map((seed) => wrong(seed, seed % 2 === 0)).filter(Boolean)).toEqual([]);
 });
 
@@ -177,10 +177,10 @@ test('what two have written travels with a link', async () => {
   wire.settle();
   ben.press({ from: 7, to: 7, text: '!' }, false);
   wire.settle();
-  const link = linkParameters(player.branch, player.last, player.scenario.seed);
+  const link = createLinkParameters(player.branch, player.last, player.scenario.seed);
   const { timeline, branch, frame, notice } = await openLink(player.scenario, link);
   expect(notice).toBeNull();
-  const { state } = branchOf(timeline, branch).frames[frame]!;
+  const { state } = getBranch(timeline, branch).frames[frame]!;
   expect(textOf(copyOf(state, 0, 1).doc)).toBe('jam tea!');
 });
 

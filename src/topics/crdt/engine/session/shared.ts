@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Edit } from './editing.ts';
 import { joined } from './input.ts';
 import { copyOf, rankOf } from './places.ts';
@@ -31,8 +31,8 @@ export const entrySchema = v.strictObject({
     (action) =>
       v.is(sessionActions, action) && ['edit', 'undo', 'redo', 'online'].includes(action.type),
   ),
-  seen: v.array(whole),
-  time: whole,
+  seen: v.array(nonNegativeInteger),
+  time: nonNegativeInteger,
 });
 
 const seenBy = (state: SessionState, author: number): readonly number[] => {

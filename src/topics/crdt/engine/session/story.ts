@@ -54,12 +54,12 @@ function effective(units: readonly Unit[], names: readonly string[]): readonly U
  */
 export function courseOf(script: Script, after: readonly SessionAction[] = []) {
   const units = effective(script.steps.flatMap(unitsOf), script.replicas);
-  return (state: SessionState, { deviated }: { readonly deviated: boolean }) => {
+  return (state: SessionState, { hasDeviated }: { readonly hasDeviated: boolean }) => {
     const { merging, queue } = state;
     if (merging && merging.at < merging.of - 1) return { type: 'next' } as const;
     const going = queue.find(([from, to]) => pending(state, from, to).length > 0);
     if (going) return { type: 'deliver', from: going[0], to: going[1] } as const;
-    if (deviated) return null;
+    if (hasDeviated) return null;
     const unit = units[state.moves];
     return unit ? actionOf(state, unit) : (after[state.moves - units.length] ?? null);
   };

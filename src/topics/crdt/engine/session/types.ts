@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Doc, Id, Step } from '../algorithm.ts';
 import type { Network } from '../replica.ts';
 
@@ -45,15 +45,15 @@ export interface Anchor {
 /** Letters in one copy at most, tombstones among them: some ten pages. */
 export const MOST_LETTERS = 20_000;
 
-const author = v.pipe(whole, v.maxValue(9));
+const author = v.pipe(nonNegativeInteger, v.maxValue(9));
 const authors = v.pipe(v.array(author), v.maxLength(10));
-const count = v.pipe(whole, v.minValue(1));
+const count = v.pipe(nonNegativeInteger, v.minValue(1));
 const ref = v.strictTuple([author, count]);
 const span = v.strictTuple([author, count, v.pipe(count, v.maxValue(MOST_LETTERS))]);
 
 export const sessionActions = v.variant('type', [
   /** One keystroke, a paste, or a selection that is typed over. */
-  action('edit', {
+  actionSchema('edit', {
     author,
     at: v.strictObject({ of: v.nullable(ref), side: v.picklist(['after', 'before']) }),
     remove: v.pipe(v.array(span), v.maxLength(MOST_LETTERS)),
@@ -61,22 +61,22 @@ export const sessionActions = v.variant('type', [
     text: v.pipe(v.string(), v.maxLength(MOST_LETTERS * 12)),
   }),
   /** Takes the author’s last edit back, or does again what was taken back last. */
-  action('undo', { author }),
-  action('redo', { author }),
-  action('online', { author, online: v.boolean() }),
+  actionSchema('undo', { author }),
+  actionSchema('redo', { author }),
+  actionSchema('online', { author, online: v.boolean() }),
   /** Everything that one has and another has not, one way; letter by letter. */
-  action('send', { from: author, to: author }),
+  actionSchema('send', { from: author, to: author }),
   /** Both ways, or all to the last one and back. */
-  action('sync', { between: authors }),
+  actionSchema('sync', { between: authors }),
   /**
    * One operation: the next one, or one that is named, early or a second time too. Where `edits` are
    * shown it is all that is missing, or all as far as the one that is named.
    */
-  action('deliver', { from: author, to: author, which: v.exactOptional(ref) }),
+  actionSchema('deliver', { from: author, to: author, which: v.exactOptional(ref) }),
   /** Other ids: everything that was done is done again with them. */
-  action('order', { order: authors }),
+  actionSchema('order', { order: authors }),
   /** The next step of the merge that is going on. */
-  action('next'),
+  actionSchema('next'),
 ]);
 export type SessionAction = ActionOf<typeof sessionActions>;
 

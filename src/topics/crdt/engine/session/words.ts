@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { type Doc, type Id, textOf, visible } from '../algorithm.ts';
 import { graphemes } from '../script.ts';
 import { authorSwitches } from '../switches.ts';
@@ -97,7 +97,7 @@ function sendWords(state: SessionState, event: Of<'send' | 'sync'>): string {
   }
   const names = event.between.map((author) => nameOf(state, author));
   const last = names.at(-1)!;
-  return `${listed(names)} sync, letter by letter: first everything goes to ${last}, and then the other way.`;
+  return `${formatList(names)} sync, letter by letter: first everything goes to ${last}, and then the other way.`;
 }
 
 function orderWords(state: SessionState): string {
@@ -172,7 +172,7 @@ export function textsWords(state: SessionState): string {
   const who = haveAll(state) ? 'Everybody' : nameOf(state, state.copy);
   const where = state.networks.length > 1 ? ' in each' : '';
   if (others.length === 0) return `${who} reads ${quoted(only![0])}${where}.`;
-  const read = [...titles].map(([text, names]) => `${quoted(text)} in ${listed(names)}`);
+  const read = [...titles].map(([text, names]) => `${quoted(text)} in ${formatList(names)}`);
   return `${who} reads ${read.join('; ')}.`;
 }
 
@@ -189,7 +189,7 @@ function sharedWords(state: SessionState): string {
 function agreement(state: SessionState): string {
   const name = nameOf(state, state.copy);
   if (!haveAll(state)) return `${name} gets what the other has written meanwhile.`;
-  const both = `${listed(state.config.authors)} have the same text.`;
+  const both = `${formatList(state.config.authors)} have the same text.`;
   if (new Set(textsOf(state)).size === 1) return `${both} All algorithms agree on it.`;
   const mixed = mixedWords(state);
   if (mixed) return `${both} ${mixed}`;
@@ -201,9 +201,9 @@ function agreement(state: SessionState): string {
   const [[, same], ...others] = titles as unknown as [[number, string[]], ...[number, string[]][]];
   const moved = others.map(
     ([lines, names]) =>
-      `${listed(names)} ${names.length > 1 ? 'have' : 'has'} ${lines} ${lines === 1 ? 'line' : 'lines'} elsewhere`,
+      `${formatList(names)} ${names.length > 1 ? 'have' : 'has'} ${lines} ${lines === 1 ? 'line' : 'lines'} elsewhere`,
   );
-  return `${both} ${listed(same)} agree on its order; ${moved.join(', and ')}.`;
+  return `${both} ${formatList(same)} agree on its order; ${moved.join(', and ')}.`;
 }
 
 /** Which algorithms have kept together what each author wrote, where others have not. */
@@ -216,7 +216,7 @@ function mixedWords(state: SessionState): string | null {
   if (titles.size < 2) return null;
   const [whole, ...others] = [...titles].sort(([a], [b]) => a - b).map(([, names]) => names);
   const rest = others.flat().length > 1 ? 'the others mix' : 'the other mixes';
-  return `${listed(whole!)} ${whole!.length > 1 ? 'keep' : 'keeps'} each person’s words together, and ${rest} them.`;
+  return `${formatList(whole!)} ${whole!.length > 1 ? 'keep' : 'keeps'} each person’s words together, and ${rest} them.`;
 }
 
 /** Lines of the text that are others in one algorithm than in another. */
@@ -262,7 +262,7 @@ export function describe(state: SessionState, action: SessionAction): string {
     case 'send':
       return `${nameOf(state, action.from)} sends to ${nameOf(state, action.to)}`;
     case 'sync':
-      return `${listed(action.between.map((author) => nameOf(state, author)))} sync`;
+      return `${formatList(action.between.map((author) => nameOf(state, author)))} sync`;
     case 'deliver':
       return deliverWords(state, action);
     case 'order':

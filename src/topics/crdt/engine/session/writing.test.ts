@@ -4,7 +4,7 @@ import * as Y from 'yjs';
 import packageJson from '../../../../../package.json' with { type: 'json' };
 import type { Comparison } from '../../../../lab/comparison.ts';
 import { expectRecorded } from '../../../../lab/testing/comparison.ts';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 
 import {
   automergeEditors,
@@ -100,7 +100,7 @@ function difference(seed: number, ours: Desk, theirs: Desk, undo: boolean): stri
   return ours.text(0) === ours.text(1) ? null : `seed ${seed}: the two do not agree`;
 }
 
-const RUNS = runsOf(500);
+const RUNS = scaleRuns(500);
 /** As many of them are kept to be looked at. */
 const KEPT = 10;
 
@@ -122,15 +122,15 @@ test.each(LIBRARIES)(
     }
     expect(differences).toEqual([]);
     const file = `../../compared/writing-${name.toLowerCase().replace(' ', '-')}.json`;
-    const against = `${name} ${packageJson.devDependencies[id]}`;
-    const comparison = { against, same: RUNS, of: RUNS, answers };
+    const referenceSystem = `${name} ${packageJson.devDependencies[id]}`;
+    const comparison = { referenceSystem, agreed: RUNS, total: RUNS, answers };
     await expectRecorded(comparison, join(import.meta.dirname, file));
   },
 );
 
 test.each(LIBRARIES)('two tabs have what one session has (%s)', (_, algorithm) => {
   // The test before this one compares the sessions of the same seeds with the library.
-  const seeds = Array.from({ length: runsOf(500) }, (_, i) => i + 1);
+  const seeds = Array.from({ length: scaleRuns(500) }, (_, i) => i + 1);
   const differences = seeds.map((seed) =>
     difference(seed, new TabsDesk(algorithm), new SessionDesk(algorithm), seed % 2 === 0),
   );

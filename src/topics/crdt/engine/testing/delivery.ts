@@ -53,7 +53,7 @@ export const deliveryEngine: Engine<DeliveryConfig, DeliveryState, DeliveryActio
       return { config, replica: begin(config.algorithm, replicas).replicas[0]! };
     },
     enabled: (state) => [...state.config.messages.keys()].filter((index) => !arrived(state, index)),
-    explain(state, action) {
+    refusalReason(state, action) {
       if (!state.config.messages[action]) return `There is no message ${action} in this history.`;
       return arrived(state, action) ? `Message ${action} has arrived already.` : null;
     },
@@ -80,10 +80,10 @@ export const deliveryEngine: Engine<DeliveryConfig, DeliveryState, DeliveryActio
         return `${keyOf(first)} and ${keyOf(second)} ought to be neighbours by condition (${condition}).`;
       },
     },
-    ticks: [],
-    tick: () => null,
-    grains: [{ id: 'delivery', label: 'Delivery' }],
-    grain: () => 0,
+    markKinds: [],
+    markKind: () => null,
+    stepSizes: [{ id: 'delivery', label: 'Delivery' }],
+    stepSize: () => 0,
   };
 
 /** What tells two states of a search apart: what was applied, what waits, and the list. */

@@ -36,7 +36,8 @@ export class SessionDesk implements Desk {
 
   take(deed: Deed): void {
     if (deed.kind !== 'keys') {
-      if (sessionEngine.explain(this.#state, actionOf(deed)) === null) this.#step(actionOf(deed));
+      if (sessionEngine.refusalReason(this.#state, actionOf(deed)) === null)
+        this.#step(actionOf(deed));
       return;
     }
     let before = this.#state;
@@ -56,7 +57,7 @@ export class SessionDesk implements Desk {
     this.#state = sessionEngine.step(this.#state, action).state;
     for (let next = this.#state.queue[0]; next; next = this.#state.queue[0]) {
       const deliver = { type: 'deliver', from: next[0], to: next[1] } as const;
-      const arrives = sessionEngine.explain(this.#state, deliver) === null;
+      const arrives = sessionEngine.refusalReason(this.#state, deliver) === null;
       this.#state = arrives
         ? sessionEngine.step(this.#state, deliver).state
         : { ...this.#state, queue: this.#state.queue.slice(1) };

@@ -1,5 +1,5 @@
 import { Player } from '../../../../player/player.svelte.ts';
-import { Together } from '../../../../player/together.ts';
+import { SharedBranch } from '../../../../player/shared-branch.ts';
 import { writingScenarios } from '../../writing-scenarios.ts';
 import { textOf } from '../algorithm.ts';
 import { editOf, type Input } from '../session/input.ts';
@@ -15,7 +15,7 @@ const blank = writingScenarios.find(({ id }) => id === 'blank')!;
 export class Tab {
   readonly author: number;
   readonly player: Player;
-  readonly #together: Together;
+  readonly #together: SharedBranch;
   readonly peer: Peer;
   online = true;
 
@@ -23,18 +23,18 @@ export class Tab {
     this.author = author;
     const config = { ...blank.config, algorithms };
     this.player = new Player({ scenario: { ...blank, config } });
-    this.#together = new Together(this.player);
+    this.#together = new SharedBranch(this.player);
     const begun = this.state;
     this.peer = new Peer({
       author,
       state: () => this.state,
-      show: (feeds) => this.#together.write(runOf(begun, feeds)),
+      show: (feeds) => this.#together.setActions(runOf(begun, feeds)),
       send: (message) => send(JSON.stringify(message)),
     });
   }
 
   get state(): SessionState {
-    return this.#together.last.state;
+    return this.#together.lastFrame.state;
   }
 
   text(algorithm = 0): string {
@@ -55,7 +55,7 @@ export class Tab {
       for (const [i, input] of deed.inputs.entries()) this.press(input, i > 0);
     } else {
       const action: Entry['action'] = { type: deed.kind, author };
-      if (blank.engine.explain(this.state, action) === null) this.peer.write(action);
+      if (blank.engine.refusalReason(this.state, action) === null) this.peer.write(action);
     }
   }
 }

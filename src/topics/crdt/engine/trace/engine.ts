@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import type { FastText } from '../fast/document.ts';
 import { loadText } from '../fast/save.ts';
 import type { Moment, Recording } from './record.ts';
@@ -22,10 +22,10 @@ export interface Typed {
 }
 
 export const traceActions = v.variant('type', [
-  action('play'),
-  action('type', {
-    at: whole,
-    remove: whole,
+  actionSchema('play'),
+  actionSchema('type', {
+    at: nonNegativeInteger,
+    remove: nonNegativeInteger,
     text: v.pipe(v.string(), v.maxLength(10_000)),
   }),
 ]);
@@ -62,27 +62,30 @@ function apply(text: FastText, { at, remove, text: inserted }: Typed): void {
 
 const AUTHORS = ['the first author', 'the second author', 'the third author'];
 
-function explain(state: TraceState, action: TraceAction): string | null {
+function refusalReason(state: TraceState, action: TraceAction): string | null {
   if (action.type === 'play') return isOver(state) ? 'The recording is over.' : null;
   if (!isOver(state)) return 'The recording is still being played; it can be typed in at its end.';
   const { length } = documentOf(state);
   const { at, remove, text } = action;
-  if (at + remove > length) return `The text has ${grouped(length)} characters.`;
+  if (at + remove > length) return `The text has ${formatInteger(length)} characters.`;
   return remove === 0 && text === '' ? 'Nothing is typed, and nothing is deleted.' : null;
 }
 
 function caption(state: TraceState, events: readonly TraceEvent[]): string {
   const { recording, typed } = state;
   const { edits, length, total } = momentOf(state);
-  const of = `${grouped(edits)} of ${grouped(recording.edits)} edits`;
+  const of = `${formatInteger(edits)} of ${formatInteger(recording.edits)} edits`;
   if (events.some(({ kind }) => kind === 'typed')) {
     const { at, remove, text } = typed.at(-1)!;
     const did =
-      text === '' ? `delete ${remove === 1 ? 'a letter' : grouped(remove)}` : `type “${text}”`;
-    return `You ${did} at ${grouped(at)}, in a text of ${grouped(documentOf(state).length)} letters.`;
+      text === ''
+        ? `delete ${remove === 1 ? 'a letter' : formatInteger(remove)}`
+        : `type “${text}”`;
+    return `You ${did} at ${formatInteger(at)}, in a text of ${formatInteger(documentOf(state).length)} letters.`;
   }
-  if (edits === 0) return `A recording of ${grouped(recording.edits)} edits, about to be played.`;
-  const ghosts = `${grouped(length)} letters, and ${grouped(total - length)} tombstones that are not shown`;
+  if (edits === 0)
+    return `A recording of ${formatInteger(recording.edits)} edits, about to be played.`;
+  const ghosts = `${formatInteger(length)} letters, and ${formatInteger(total - length)} tombstones that are not shown`;
   if (!isOver(state)) {
     const who =
       recording.agents > 1 ? `, the last by ${AUTHORS[momentOf(state).agent] ?? 'another'}` : '';
@@ -99,7 +102,7 @@ export const traceEngine = defineEngine<Recording, TraceState, TraceAction, Trac
   init: (recording) => ({ recording, at: 0, typed: [] }),
   enabled: (state) =>
     isOver(state) ? [{ type: 'type', at: 0, remove: 0, text: 'x' }] : [{ type: 'play' }],
-  explain,
+  refusalReason,
   step(state, action) {
     if (action.type === 'type') {
       const { at, remove, text } = action;
@@ -116,21 +119,21 @@ export const traceEngine = defineEngine<Recording, TraceState, TraceAction, Trac
   },
   caption,
   describe: (_, action) =>
-    action.type === 'play' ? 'Play on' : `Type “${action.text}” at ${grouped(action.at)}`,
+    action.type === 'play' ? 'Play on' : `Type “${action.text}” at ${formatInteger(action.at)}`,
   invariants: {
     // What is typed is checked when it is; a recording was, when it was made.
   },
-  ticks: [
+  markKinds: [
     { id: 'edits', label: 'edits', tone: 'soft' },
     { id: 'hand-over', label: 'another author', tone: 'accent' },
     { id: 'typed', label: 'typed by you', tone: 'active' },
   ],
-  tick(events) {
+  markKind(events) {
     const [event] = events;
     if (!event) return null;
     if (event.kind === 'typed') return 'typed';
     return event.handOver ? 'hand-over' : 'edits';
   },
-  grains: [{ id: 'moment', label: 'Moment' }],
-  grain: () => 0,
+  stepSizes: [{ id: 'moment', label: 'Moment' }],
+  stepSize: () => 0,
 });

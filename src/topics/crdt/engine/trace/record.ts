@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { FastText } from '../fast/document.ts';
 import { metadataBytes, saveText } from '../fast/save.ts';
 import { type ReplayOptions, type ReplayProgress, replay } from '../replay/replay.ts';
@@ -46,7 +46,7 @@ export function* record(
   name: string,
   trace: Trace,
   algorithm: Recording['algorithm'],
-): Work<ReplayProgress, Recording> {
+): SlicedTask<ReplayProgress, Recording> {
   const moments: Moment[] = [];
   const every = Math.max(1, Math.ceil(trace.edits / (MOMENTS - 1)));
   let next = 0;

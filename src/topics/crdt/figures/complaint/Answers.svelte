@@ -24,7 +24,7 @@ const sizeOf = (length: number) =>
 
 {#each answers as { key, title, library, parts, length }, i (key)}
   <svg x="{(i % across) * share}%" y={y + Math.floor(i / across) * height} width="{share}%" {height} overflow="visible">
-    <g class="cell" class:wanted={key === 'wanted'} data-thing="{name} {key}" data-from="{name} wanted">
+    <g class="cell" class:wanted={key === 'wanted'} data-shared-id="{name} {key}" data-from="{name} wanted">
       <rect class="side" width="99%" y="3" height={height - 6} rx="3" />
       <rect class="top" width="99%" height={height - 6} rx="3" />
       <text class="small" x="8" y="16">{title}</text>

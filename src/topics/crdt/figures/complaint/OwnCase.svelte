@@ -1,7 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { type AnyScenario, remade } from '../../../../lab/engine.ts';
-import type { StagePlay } from '../../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '../../../../lab/engine.ts';
+import type { StageController } from '../../../../player/stage.ts';
 import { NO_CASE, troubleWith } from '../../engine/complaints/own.ts';
 import type { ComplaintState } from '../../engine/complaints/types.ts';
 
@@ -9,7 +9,7 @@ import type { ComplaintState } from '../../engine/complaints/types.ts';
 interface Props {
   now: ComplaintState;
   scenario: AnyScenario;
-  play: StagePlay | undefined;
+  play: StageController | undefined;
 }
 const { now, scenario, play }: Props = $props();
 
@@ -28,8 +28,10 @@ async function merge(event: Event) {
   trouble = troubleWith(own);
   if (trouble || !play) return;
   (event.target as Element).closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
-  await play.open(remade(scenario, { ...now.config, guess: wanted || null, own: { ...own } }));
-  play.run('through');
+  await play.open(
+    withCustomConfig(scenario, { ...now.config, guess: wanted || null, own: { ...own } }),
+  );
+  play.playToEnd('through');
 }
 </script>
 

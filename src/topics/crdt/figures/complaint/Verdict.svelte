@@ -21,9 +21,9 @@ const BOXES: readonly { readonly id: Verdict; readonly title: string; readonly s
 {#each BOXES.filter(({ id }) => !alone || id === verdict) as { id, title, says }, i (id)}
   {@const on = verdict === id}
   <svg x="{i * 33.5}%" {y} width={alone ? '100%' : '33%'} height="46" overflow="visible">
-    <rect class="box" data-thing="{name} box {id}" data-beat="2" class:on width="100%" height="44" rx="4" />
-    <text class="title" class:on data-thing="{name} fault {id}" data-beat="2" x="12" y="19">{title}</text>
-    <text class="says" class:on data-thing="{name} says {id}" data-beat="2" x="12" y="36">{says}</text>
+    <rect class="box" data-shared-id="{name} box {id}" data-motion-phase="2" class:on width="100%" height="44" rx="4" />
+    <text class="title" class:on data-shared-id="{name} fault {id}" data-motion-phase="2" x="12" y="19">{title}</text>
+    <text class="says" class:on data-shared-id="{name} says {id}" data-motion-phase="2" x="12" y="36">{says}</text>
   </svg>
 {/each}
 

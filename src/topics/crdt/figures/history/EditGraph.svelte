@@ -1,6 +1,6 @@
 <script lang="ts">
 import Letter from '../../../../drawing/Letter.svelte';
-import Thing from '../../../../drawing/Thing.svelte';
+import SharedElement from '../../../../drawing/SharedElement.svelte';
 import type { GraphView } from './merging-view.ts';
 import Piece from './Piece.svelte';
 
@@ -58,19 +58,19 @@ const marker = $derived.by((): Point => {
   <Piece name="{name} base" text={graph.base} left={line} />
 </svg>
 {#each graph.lanes as { name: who, edits }, lane (lane)}
-  <Thing name="{name} {lane}" x="{line ? 39 : lane ? 91 : 9}%" y={line ? placeOf(lane, 0)[1] + (lane ? 14 : -4) : 106}><text class="who by-{lane}">{who}</text></Thing>
+  <SharedElement name="{name} {lane}" x="{line ? 39 : lane ? 91 : 9}%" y={line ? placeOf(lane, 0)[1] + (lane ? 14 : -4) : 106}><text class="who by-{lane}">{who}</text></SharedElement>
   {#each edits as { key, text, at }, i (key)}
     {@const [x, y] = placeOf(lane, i)}
-    <Thing name="{name} edit {key}" x="{x}%" {y}>
+    <SharedElement name="{name} edit {key}" x="{x}%" {y}>
       <Letter text={line && most > 1 ? '' : text} author={lane} height={tile} />
       {#if !line && most < 3}<text class="small mono" x="15" y={tile / 2 + 18}>at {at}</text>{/if}
-    </Thing>
+    </SharedElement>
   {/each}
 {/each}
-<Thing name="{name} marker" x="{marker[0]}%" y={marker[1]}>
+<SharedElement name="{name} marker" x="{marker[0]}%" y={marker[1]}>
   <circle class="marker" r="9" />
   {#if !line}<text class="small" x="14" y="5">eg-walker</text>{/if}
-</Thing>
+</SharedElement>
 
 <style>
   .way {

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Letter from '../../../../drawing/Letter.svelte';
-import Thing from '../../../../drawing/Thing.svelte';
+import SharedElement from '../../../../drawing/SharedElement.svelte';
 import type { Run } from './runs.ts';
 
 /** Runs of letters that hang on a line of text above them, or on one another. */
@@ -38,13 +38,13 @@ const half = (text: string) => {
 
 {#each runs as { key, parent }, row (key)}
   {@const x = branches[row]!}
-  <line class="branch" data-thing="{name} down {key}" x1={x} x2={x} y1={y(parent)} y2={y(row)} />
-  <line class="branch" data-thing="{name} across {key}" x1={x} x2={x + 12} y1={y(row)} y2={y(row)} />
+  <line class="branch" data-shared-id="{name} down {key}" x1={x} x2={x} y1={y(parent)} y2={y(row)} />
+  <line class="branch" data-shared-id="{name} across {key}" x1={x} x2={x + 12} y1={y(row)} y2={y(row)} />
 {/each}
 {#each runs as { key, text, author, state }, row (key)}
-  <Thing name="{name} {key}" from="{from} {author}" x={branches[row]! + 10 + half(text)} y={y(row)}>
+  <SharedElement name="{name} {key}" from="{from} {author}" x={branches[row]! + 10 + half(text)} y={y(row)}>
     <Letter {text} {author} {height} {state} />
-  </Thing>
+  </SharedElement>
 {/each}
 
 <style>

@@ -15,7 +15,7 @@ export const middleOf = (letter: number, letters: number): number =>
 
 <script lang="ts">
 import Letter from '../../../../drawing/Letter.svelte';
-import Thing from '../../../../drawing/Thing.svelte';
+import SharedElement from '../../../../drawing/SharedElement.svelte';
 import { type Element, keyOf } from '../../engine/algorithm.ts';
 
 /** Letters that are kept one by one, the deleted ones among them. */
@@ -30,9 +30,9 @@ const { name, letters, top }: Props = $props();
 
 {#each letters as { id, value, deleted }, i (keyOf(id))}
   {#if letters.length <= READABLE}
-    <Thing name="{name} {keyOf(id)}" x={middleOf(i, letters.length)} y={top + LETTER / 2}>
+    <SharedElement name="{name} {keyOf(id)}" x={middleOf(i, letters.length)} y={top + LETTER / 2}>
       <Letter text={value} author={id.replica} height={LETTER} state={deleted ? 'deleted' : 'plain'} />
-    </Thing>
+    </SharedElement>
   {:else}
     <rect
       class="spot by-{id.replica}"

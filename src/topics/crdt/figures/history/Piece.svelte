@@ -21,7 +21,7 @@ const width = $derived([...text].length * LETTER + 2 * PADDING);
 </script>
 
 <Block {name} x={left ? 0 : -width / 2} y={-HEIGHT / 2} {width} height={HEIGHT} />
-<text class="mono" text-anchor="middle" x={left ? width / 2 : 0} y="5" data-thing="{name} text" data-beat="2">{text}</text>
+<text class="mono" text-anchor="middle" x={left ? width / 2 : 0} y="5" data-shared-id="{name} text" data-motion-phase="2">{text}</text>
 
 <style>
   text {

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Letter from '../../../../drawing/Letter.svelte';
-import Thing from '../../../../drawing/Thing.svelte';
+import SharedElement from '../../../../drawing/SharedElement.svelte';
 import type { RewritingView } from './merging-view.ts';
 
 /** The place of an edit as it is rewritten past others, one below the other. */
@@ -22,7 +22,7 @@ const y = (row: number) => top + (row + 0.5) * step;
   <svg x="82%" y={y(row)} overflow="visible"><text class="mono at {look}" y="6">at {at ?? '?'}</text></svg>
 {/snippet}
 
-<Thing name="{name} edit" x="36%" y={y(0)}><Letter text={view.edit.text} author={view.edit.author} {height} /></Thing>
+<SharedElement name="{name} edit" x="36%" y={y(0)}><Letter text={view.edit.text} author={view.edit.author} {height} /></SharedElement>
 {@render place(view.edit.at, 0, rewritten === null ? '' : 'old')}
 {#each view.past as { edit, to }, i (edit.key)}
   <svg x="0" y={y(i + 1)} overflow="visible"><text class="small" y="5">past</text></svg>

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { mainRun, unfold } from '../../../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
 import { historyScenarios, type MergingFrame } from '../../history-scenarios.ts';
 import { mergingView } from './merging-view.ts';
 import { paneWords } from './pane-words.ts';
 
 const framesOf = (id: string) => {
   const scenario = historyScenarios.find((one) => one.id === id)!;
-  return unfold(scenario, mainRun(scenario)) as readonly MergingFrame[];
+  return computeFrames(scenario, createMainRun(scenario)) as readonly MergingFrame[];
 };
 const [, , , arrived, merged, dropped] = framesOf('one-tea').map(mergingView);
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { arrowKeys } from '../../../../drawing/arrow-keys.ts';
+import { attachArrowKeys } from '../../../../drawing/arrow-keys.ts';
 import { acrossOf, downOf, shiftOf, type TreePlace } from './places.ts';
 import type { TreeRows } from './rows.ts';
 
@@ -17,7 +17,7 @@ interface Props {
 const { name, label, tree, place, lit, onlight, onpick }: Props = $props();
 </script>
 
-<div role="group" aria-label={label} data-arrows="" {@attach arrowKeys(1)}>
+<div role="group" aria-label={label} data-arrows="" {@attach attachArrowKeys(1)}>
   {#each tree.rows as one, row (one.key)}
     {@const keys = one.letters.map(({ key }) => key)}
     {@const shift = shiftOf(place, one)}

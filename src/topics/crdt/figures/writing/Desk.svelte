@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StagePlay } from '../../../../player/stage.ts';
+import type { StageController } from '../../../../player/stage.ts';
 import { textOf } from '../../engine/algorithm.ts';
 import { type Edit, reverted } from '../../engine/session/editing.ts';
 import {
@@ -22,7 +22,7 @@ interface Props {
   state: SessionState;
   /** Whose order of the letters is shown, by its place among the algorithms. */
   algorithm: number;
-  play: StagePlay;
+  play: StageController;
   /** With whom it is written, where one of the two is in another place. */
   sharing?: Sharing;
 }
@@ -93,18 +93,18 @@ function write(author: number, input: Input) {
   typedAt = performance.now();
   if (own === null) writeAlone(next, quick);
   else sharing!.write(next, quick);
-  if (play.refused) return;
+  if (play.refusedAction) return;
   if (held[author]) held[author] = withInput(here, author, shown, input);
   const caret = input.from + input.text.length;
   select(author, caret, caret);
 }
 
 function writeAlone(next: Edit, quick: boolean) {
-  const last = play.done as Edit | null;
+  const last = play.lastAction as Edit | null;
   const longer = quick && last?.type === 'edit' ? joined(here, last, next) : null;
-  if (longer) play.amend!(longer);
+  if (longer) play.replaceLastAction!(longer);
   else play.act(next);
-  if (connected) play.run('end');
+  if (connected) play.playToEnd('end');
 }
 
 function revert(author: number, how: 'undo' | 'redo') {
@@ -113,7 +113,7 @@ function revert(author: number, how: 'undo' | 'redo') {
   typedAt = 0;
   if (own === null) {
     play.act({ type: how, author });
-    if (connected) play.run('end');
+    if (connected) play.playToEnd('end');
   } else sharing!.write({ type: how, author });
   // The caret goes to where something has changed.
   const { gone, back } = found;
@@ -137,7 +137,7 @@ function connect() {
   for (const [author, online] of here.online.entries()) {
     if (!online) play.act({ type: 'online', author, online: true });
   }
-  play.run('end');
+  play.playToEnd('end');
 }
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
-import Code from '../../../../player/Code.svelte';
+import QrCode from '../../../../player/QrCode.svelte';
 import { openRoom } from '../../../../player/room.ts';
 import { Direct } from './direct.ts';
 import type { Sharing } from './sharing.svelte.ts';
@@ -34,7 +34,7 @@ async function invite() {
   const open = await openRoom();
   if (open) {
     takeAway = sharing.connect(room(open.name, open.key));
-    code = open.address(page(`room=${open.name}.${open.key}`));
+    code = open.getUrl(page(`room=${open.name}.${open.key}`));
     return;
   }
   direct = new Direct();
@@ -98,7 +98,7 @@ onMount(() => {
       <!-- svelte-ignore a11y_media_has_caption -->
       <video bind:this={video} playsinline aria-label="What the camera sees"></video>
     {:else if code}
-      <Code text={code} label={offer ? 'The answer, as a code' : `A code for ${code}`} />
+      <QrCode text={code} label={offer ? 'The answer, as a code' : `A code for ${code}`} />
     {/if}
   </div>
   <div class="words">

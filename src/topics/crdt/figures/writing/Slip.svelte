@@ -7,7 +7,7 @@ export const heightOf = (lines: number): number => 12 + lines * LINE;
 </script>
 
 <script lang="ts">
-import Thing from '../../../../drawing/Thing.svelte';
+import SharedElement from '../../../../drawing/SharedElement.svelte';
 import type { Line } from './lines.ts';
 
 /**
@@ -36,7 +36,7 @@ const { name, lines, x, y, width, height, from, clip = false }: Props = $props()
   <rect class="paper" width="100%" {height} />
   {#each lines as { key, text, author }, i (key)}
     {#if text}
-      <Thing name="{name} {key}" x={0} y={8 + i * LINE} from={from === undefined ? undefined : `${from} ${key}`}>
+      <SharedElement name="{name} {key}" x={0} y={8 + i * LINE} from={from === undefined ? undefined : `${from} ${key}`}>
         <svg x="8" width="100%" height={LINE} overflow="visible" class="line" style="--own: var(--{'abcde'[author?.place ?? 0]}); --own-wash: var(--{'abcde'[author?.place ?? 0]}-wash); --own-ink: var(--{'abcde'[author?.place ?? 0]}-ink);">
           {#if author}
             <rect class="side" y="3" height={LINE - 6} rx={author.place === 0 ? 14 : 2} />
@@ -44,7 +44,7 @@ const { name, lines, x, y, width, height, from, clip = false }: Props = $props()
           {/if}
           <text x="14" y="19">{text}</text>
         </svg>
-      </Thing>
+      </SharedElement>
     {/if}
   {/each}
 </svg>

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
-import type { StagePlay } from '../../../../player/stage.ts';
-import type { Together } from '../../../../player/together.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
+import type { SharedBranch } from '../../../../player/shared-branch.ts';
+import type { StageController } from '../../../../player/stage.ts';
 import { sessionEngine } from '../../engine/session/engine.ts';
 import { Peer } from '../../engine/session/peer.ts';
 import { type Entry, runOf } from '../../engine/session/shared.ts';
@@ -17,8 +17,8 @@ const spoken = v.variant('type', [
   v.strictObject({
     type: v.literal('begin'),
     scenario: v.string(),
-    deviations: v.array(v.strictObject({ at: whole, action: sessionActions })),
-    frame: whole,
+    deviations: v.array(v.strictObject({ at: nonNegativeInteger, action: sessionActions })),
+    frame: nonNegativeInteger,
     /** What has been written since, for `Peer`. */
     all: v.unknown(),
   }),
@@ -32,7 +32,7 @@ const message = v.strictObject({ from: v.string(), to: v.nullable(v.string()), s
 type Beginning = Extract<v.InferOutput<typeof spoken>, { type: 'begin' }>;
 
 interface Figure {
-  play(): StagePlay;
+  play(): StageController;
   state(): SessionState;
 }
 
@@ -42,7 +42,7 @@ export class Sharing {
   readonly #figure: Figure;
   readonly #wires = new Set<Wire>();
   #other: { readonly name: string; readonly wire: Wire } | null = null;
-  #together = $state.raw<Together | null>(null);
+  #together = $state.raw<SharedBranch | null>(null);
   #peer: Peer | null = null;
   /** Who writes here, once there is somebody else. */
   author = $state<number | null>(null);
@@ -59,12 +59,12 @@ export class Sharing {
 
   /** Whether what is typed at the frame that is shown is typed for both. */
   get here(): boolean {
-    return this.#together?.here ?? false;
+    return this.#together?.isAtEnd ?? false;
   }
 
   /** Whether the reader has taken another text in the meantime. */
   get over(): boolean {
-    return this.#together?.over ?? false;
+    return this.#together?.isDetached ?? false;
   }
 
   /**
@@ -152,13 +152,13 @@ export class Sharing {
       if (!is) play.act({ type: 'online', author: who, online: true });
     if (online.every(Boolean) && !haveAll(this.#figure.state()))
       play.act({ type: 'sync', between: [0, 1] });
-    if (!haveAll(this.#figure.state())) play.run('end');
-    const together = await play.together!();
-    const begun: SessionState = together.last.state;
+    if (!haveAll(this.#figure.state())) play.playToEnd('end');
+    const together = await play.createSharedBranch!();
+    const begun: SessionState = together.lastFrame.state;
     this.#peer = new Peer({
       author,
-      state: () => together.last.state,
-      show: (feeds) => together.write(runOf(begun, feeds)),
+      state: () => together.lastFrame.state,
+      show: (feeds) => together.setActions(runOf(begun, feeds)),
       send: (said) => {
         const { name, wire } = this.#other!;
         this.#say(wire, name, { type: 'text', said });
@@ -182,7 +182,7 @@ export class Sharing {
 
   /** `on` without a pause since the last. What may not be done is refused by the figure. */
   write(action: Entry['action'], on = false): void {
-    if (sessionEngine.explain(this.#figure.state(), action) !== null)
+    if (sessionEngine.refusalReason(this.#figure.state(), action) !== null)
       this.#figure.play().act(action);
     else this.#peer!.write(action, on);
   }

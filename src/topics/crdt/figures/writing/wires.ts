@@ -1,4 +1,4 @@
-import { speaker } from '../../../../player/room.ts';
+import { createSender } from '../../../../player/room.ts';
 
 /** What two places talk over. All that is heard is in its order; what is said while it is broken is lost. */
 export interface Wire {
@@ -34,5 +34,5 @@ export const room =
     const events = new EventSource(`/rooms/${name}`);
     events.onmessage = ({ data }) => hear(JSON.parse(data));
     events.onopen = open;
-    return { say: speaker(name, key), close: () => events.close() };
+    return { say: createSender(name, key), close: () => events.close() };
   };

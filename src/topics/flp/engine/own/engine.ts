@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { defineEngine } from '../../../../lab/engine.ts';
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import type { Bit } from '../protocol.ts';
 import { LIMITS } from './limits.ts';
 import { PROCESSES } from './protocol.ts';
@@ -69,7 +69,7 @@ export const ownEngine = defineEngine<OwnConfig, OwnState, Move, OwnEvent>({
     lines: [],
   }),
   enabled: () => [],
-  explain: () => null,
+  refusalReason: () => null,
   step(state, move) {
     const received =
       move.type === 'step'
@@ -83,15 +83,15 @@ export const ownEngine = defineEngine<OwnConfig, OwnState, Move, OwnEvent>({
   caption: (state, [event]) => (event ? told(state, event) : OPENING),
   describe: (_, move) => move.type,
   invariants: {},
-  ticks: [
+  markKinds: [
     { id: 'found', label: 'the inputs', tone: 'ink' },
     { id: 'step', label: 'a step', tone: 'active' },
     { id: 'stop', label: 'a machine stops', tone: 'danger' },
     { id: 'decide', label: 'a decision', tone: 'fresh' },
   ],
-  tick: ([event]) => (event ? (event.decides ? 'decide' : event.kind) : null),
-  grains: [{ id: 'step', label: 'Step' }],
-  grain: () => 0,
+  markKind: ([event]) => (event ? (event.decides ? 'decide' : event.kind) : null),
+  stepSizes: [{ id: 'step', label: 'Step' }],
+  stepSize: () => 0,
 });
 
 function after(state: OwnState, move: Move, received: OwnMessage | undefined): OwnState {
@@ -123,20 +123,20 @@ const OPENING =
 function told(state: OwnState, { move, from, decides }: OwnEvent): string {
   if (move.type === 'found') {
     const wants = move.inputs.map((input, p) => `p${p} has ${input}`);
-    return `The network chooses who has what: ${listed(wants)}. Nobody has taken a step.`;
+    return `The network chooses who has what: ${formatList(wants)}. Nobody has taken a step.`;
   }
   if (move.type === 'stop') {
     return `p${move.p} stops. The others cannot see that: it may be dead, or only slow.`;
   }
   const heard = move.message === null ? 'hears nothing' : `hears “${move.message}” from p${from}`;
-  return `p${move.p} ${listed([heard, ...outcome(move, decides)])}.${ending(state)}`;
+  return `p${move.p} ${formatList([heard, ...outcome(move, decides)])}.${ending(state)}`;
 }
 
 function outcome(move: Extract<Move, { type: 'step' }>, decides: boolean): readonly string[] {
   const said = [...new Set(move.sends.map(({ message }) => `“${message}”`))];
   const done = [
     ...(decides ? [`decides ${move.output}`] : []),
-    ...(said.length > 0 ? [`says ${listed(said)}`] : []),
+    ...(said.length > 0 ? [`says ${formatList(said)}`] : []),
   ];
   if (done.length > 0) return done;
   return [move.idle ? 'stays as it is' : 'takes note of it'];

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { classified } from '../classify.ts';
 import { begin, perform } from '../live.ts';
 import type { FlpEvent } from '../protocol.ts';
@@ -10,7 +10,7 @@ import { TEMPLATES } from './templates.ts';
 
 const template = (id: string) => TEMPLATES.find((each) => each.id === id)!.text;
 const protocolOf = async (text: string) => ownProtocol(await Program.of(text));
-const judged = async (text: string) => finish(judge(await protocolOf(text)));
+const judged = async (text: string) => runToEnd(judge(await protocolOf(text)));
 
 describe('protocols that were counted before, in another encoding', () => {
   test('leader with a failover: 296 configurations, 96 with two decisions, none stuck', async () => {
@@ -58,7 +58,7 @@ test.each([
 const TIMES = 100;
 test('the loop of majority rounds goes round a hundred times without a decision', async () => {
   const protocol = await protocolOf(template('own-rounds'));
-  const { inputs, run, fate } = finish(judge(protocol));
+  const { inputs, run, fate } = runToEnd(judge(protocol));
   if (fate.kind !== 'loop') throw new Error(fate.kind);
   const events = run as readonly FlpEvent[];
   let live = events

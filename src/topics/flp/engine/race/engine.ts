@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, action } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import type { Bit } from '../protocol.ts';
 
 export const NETWORKS = ['oldest', 'random', 'deadlines', 'adversary'] as const;
@@ -35,7 +35,7 @@ interface RaceEvent {
   readonly network: Network;
 }
 
-const actions = v.variant('type', [action('on', {})]);
+const actions = v.variant('type', [actionSchema('on', {})]);
 
 export const measuredIn = ({ config, passed }: RaceState, network: Network): Measured =>
   config.networks[network][passed - 1] ?? { steps: 0, value: null, wait: 0 };
@@ -44,7 +44,7 @@ export const raceEngine = defineEngine<RaceConfig, RaceState, ActionOf<typeof ac
   actions,
   init: (config) => ({ config, passed: 0 }),
   enabled: () => [],
-  explain: ({ config, passed }) =>
+  refusalReason: ({ config, passed }) =>
     passed < config.marks.length ? null : 'The race was not followed any further.',
   step(state) {
     const next = { ...state, passed: state.passed + 1 };
@@ -62,13 +62,13 @@ export const raceEngine = defineEngine<RaceConfig, RaceState, ActionOf<typeof ac
     events.length > 0 ? events.map((event) => told(state, event)).join(' ') : OPENING,
   describe: () => 'Let them run on',
   invariants: {},
-  ticks: [
+  markKinds: [
     { id: 'on', label: 'nobody has decided since', tone: 'soft' },
     { id: 'decided', label: 'a decision', tone: 'fresh' },
   ],
-  tick: ([event]) => event?.kind ?? null,
-  grains: [{ id: 'step', label: 'Step' }],
-  grain: () => 0,
+  markKind: ([event]) => event?.kind ?? null,
+  stepSizes: [{ id: 'step', label: 'Step' }],
+  stepSize: () => 0,
 });
 
 const OPENING =
@@ -87,5 +87,5 @@ function told(state: RaceState, { kind, network }: RaceEvent): string {
     return `${WHO[network]} cannot prevent a decision: it is ${value}, after ${steps} steps.`;
   }
   if (steps < 100) return `After ${steps} steps none of the four has a decision.`;
-  return `After ${grouped(steps)} steps the adversary still has no decision. No message has waited for more than ${wait} steps.`;
+  return `After ${formatInteger(steps)} steps the adversary still has no decision. No message has waited for more than ${wait} steps.`;
 }

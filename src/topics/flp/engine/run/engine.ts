@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { type ActionIn, engineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionIn, createEngineTables } from '../../../../lab/engine-tables.ts';
 import { drawUnit, type RandomState, seedRandom } from '../../../../lab/random.ts';
 import { begin as firstOf } from '../live.ts';
 import type { FlpEvent, Local } from '../protocol.ts';
@@ -17,7 +17,7 @@ import {
 import type { FlpConfig, FlpState, Posted, RunEvent } from './types.ts';
 import { captionOf, stepWords } from './words.ts';
 
-const { row, engine } = engineTables<FlpConfig, FlpState, RunEvent>();
+const { row, engine } = createEngineTables<FlpConfig, FlpState, RunEvent>();
 
 const isSame = (a: Local, b: Local) => JSON.stringify(a) === JSON.stringify(b);
 
@@ -25,7 +25,7 @@ const actions = {
   /** The event (p, m), or (p, ∅) where `message` is `null`; `coins` where the step tosses some. */
   step: row(
     {
-      p: whole,
+      p: nonNegativeInteger,
       message: v.nullable(v.pipe(v.string(), v.maxLength(40))),
       coins: v.exactOptional(v.pipe(v.string(), v.maxLength(8), v.regex(/^[01]+$/))),
     },
@@ -33,7 +33,7 @@ const actions = {
   ),
   /** p is not scheduled any more: this is what a crash is. */
   stop: row(
-    { p: whole },
+    { p: nonNegativeInteger },
     {
       refusal: stopRefusal,
       label: (_, { p }) => `${processName(p)} stops`,
@@ -75,11 +75,11 @@ export const flpEngine = engine({
       { when: ({ message }) => message === null, mark: ['a step without a message', 'soft'] },
       { when: ({ message }) => message !== null, mark: ['a message received', 'active'] },
     ],
-    stop: { mark: ['a process stops', 'danger'], stop: 'decision' },
-    decide: { mark: ['a decision', 'fresh'], stop: 'decision' },
+    stop: { mark: ['a process stops', 'danger'], stepSize: 'decision' },
+    decide: { mark: ['a decision', 'fresh'], stepSize: 'decision' },
     conflict: { mark: ['a second value decided', 'danger'] },
   },
-  grains: { step: 'Step', decision: 'Decision' },
+  stepSizes: { step: 'Step', decision: 'Decision' },
   caption: captionOf,
   invariants: {
     agreement(state) {

@@ -93,7 +93,7 @@ describe('played', () => {
     ] as const;
     for (const [p, message] of moves)
       state = flpEngine.step(state, { type: 'step', p, message }).state;
-    expect(flpEngine.explain(state, { type: 'step', p: 2, message: null })).toContain(
+    expect(flpEngine.refusalReason(state, { type: 'step', p: 2, message: null })).toContain(
       'A message to p2 is on its way',
     );
   });
@@ -103,7 +103,7 @@ describe('played', () => {
     // p2 votes no and has nothing to do any more, while the others have not begun.
     const idle: FlpAction = { type: 'step', p: 2, message: null };
     const refused = Array.from({ length: 6 }, () => {
-      const why = flpEngine.explain(state, idle);
+      const why = flpEngine.refusalReason(state, idle);
       if (why === null) state = flpEngine.step(state, idle).state;
       return why;
     });
@@ -113,9 +113,9 @@ describe('played', () => {
   test('the second ballot may not begin while the owner of the first lives', () => {
     let state = flpEngine.init(configOf(paxos, 'detector'), 1);
     const start: FlpAction = { type: 'step', p: 1, message: null };
-    expect(flpEngine.explain(state, start)).toContain('p0 is alive');
+    expect(flpEngine.refusalReason(state, start)).toContain('p0 is alive');
     state = flpEngine.step(state, { type: 'stop', p: 0 }).state;
-    expect(flpEngine.explain(state, start)).toBe(null);
+    expect(flpEngine.refusalReason(state, start)).toBe(null);
   });
 });
 

@@ -1,4 +1,4 @@
-import { refusalWords } from '../../../../lab/rules.ts';
+import { formatRefusal } from '../../../../lab/rules.ts';
 import type { Letter, Local } from '../protocol.ts';
 import type { Choice } from '../protocols/index.ts';
 import type { FlpState, Posted } from './types.ts';
@@ -83,7 +83,7 @@ export function hatchRefusal(
     if (reason) {
       const rule =
         hatch === 'detector' ? 'Give up on the dead alone.' : 'Wait until all is in that can come.';
-      return refusalWords(`p${p} may not give up waiting`, rule, reason);
+      return formatRefusal(`p${p} may not give up waiting`, rule, reason);
     }
   }
   return hatch === 'deadlines' ? lateRefusal(state, p, message) : null;
@@ -100,7 +100,7 @@ function lateRefusal(state: FlpState, p: number, message: string | null): string
   if (!late) return null;
   const what =
     late.message === null ? `p${late.p} has to begin` : `${late.message} has to reach p${late.p}`;
-  return refusalWords(
+  return formatRefusal(
     `Not this one now`,
     'Keep the deadlines.',
     `${what} within ${late.within === 1 ? 'one step' : `${late.within} steps`}.`,

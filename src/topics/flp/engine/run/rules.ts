@@ -1,4 +1,4 @@
-import { refusalWords } from '../../../../lab/rules.ts';
+import { formatRefusal } from '../../../../lab/rules.ts';
 import type { FlpEvent, Protocol } from '../protocol.ts';
 import { type Choice, protocolOf } from '../protocols/index.ts';
 import { everyOutcome, type Outcome } from '../step.ts';
@@ -30,7 +30,7 @@ export function stepRefusal(state: FlpState, { p, message, coins = '' }: FlpEven
   if (missing) return missing;
   const name = processName(p);
   if (state.stopped[p]) {
-    return refusalWords(
+    return formatRefusal(
       `${name} may not take a step`,
       'Who has stopped is never scheduled again.',
       `${name} was stopped.`,
@@ -41,13 +41,13 @@ export function stepRefusal(state: FlpState, { p, message, coins = '' }: FlpEven
     if (tosses.includes(coins)) {
       return hatchRefusal(state, p, message, outcomesOf(state, p, message)[0]!.local);
     }
-    return refusalWords(
+    return formatRefusal(
       `${name} may not toss ${coins === '' ? 'no coin' : coins}`,
       'Say how each coin falls that a step tosses.',
       `This step tosses ${tosses[0] === '' ? 'none' : tosses.join(' or ')}.`,
     );
   }
-  return refusalWords(
+  return formatRefusal(
     `${name} may not receive ${message}`,
     'Receive what was sent and is still in the buffer.',
     `There is no ${message} for ${name} in it.`,
@@ -65,12 +65,12 @@ export function stopRefusal(state: FlpState, { p }: { readonly p: number }): str
   if (missing) return missing;
   const title = `${processName(p)} may not be stopped`;
   if (state.stopped[p]) {
-    return refusalWords(title, 'Stop a process once.', `${processName(p)} was stopped before.`);
+    return formatRefusal(title, 'Stop a process once.', `${processName(p)} was stopped before.`);
   }
   const { faults } = state.config;
   const stopped = state.stopped.filter(Boolean).length;
   if (stopped < faults) return null;
-  return refusalWords(
+  return formatRefusal(
     title,
     faults === 1 ? 'Stop one process at most.' : `Stop ${faults} processes at most.`,
     faults === 0 ? 'Nobody may stop here.' : 'That many have been stopped already.',
@@ -81,14 +81,14 @@ export function setUpRefusal(state: FlpState, { inputs }: Pick<FlpState, 'inputs
   const title = 'The inputs may not be changed';
   const { processes } = state.config.protocol;
   if (inputs.length !== processes) {
-    return refusalWords(
+    return formatRefusal(
       title,
       'Give every process one input.',
       `There are ${processes} processes and ${inputs.length} inputs.`,
     );
   }
   if (state.steps === 0 && !state.stopped.some(Boolean)) return null;
-  return refusalWords(
+  return formatRefusal(
     title,
     'Set the inputs before the first step.',
     'Steps have been taken already.',
@@ -97,7 +97,7 @@ export function setUpRefusal(state: FlpState, { inputs }: Pick<FlpState, 'inputs
 
 function unknownProcess(state: FlpState, p: number): string | null {
   if (Number.isInteger(p) && p >= 0 && p < state.locals.length) return null;
-  return refusalWords(
+  return formatRefusal(
     'That is no process',
     `Schedule p0 to p${state.locals.length - 1}.`,
     `There is no p${p}.`,

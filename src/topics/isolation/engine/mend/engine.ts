@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { action, type Immutable } from '../../../../lab/action.ts';
+import { actionSchema, type Immutable } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import { type Trial, wholeOf } from '../trial/engine.ts';
 import { bestOf, changesOf, compared, scoreOf } from './changes.ts';
 
-const actions = v.variant('type', [action('change', { to: v.string() })]);
+const actions = v.variant('type', [actionSchema('change', { to: v.string() })]);
 export type MendAction = Immutable<v.InferOutput<typeof actions>>;
 
 export interface MendState {
@@ -41,7 +41,7 @@ export const mendEngine = defineEngine<Trial, MendState, MendAction, MendEvent>(
   init: (trial) => ({ trial, tried: [] }),
   enabled: ({ trial, tried }) =>
     changesOf(trial).flatMap(({ id }) => (tried.includes(id) ? [] : [{ type: 'change', to: id }])),
-  explain({ trial, tried }, { to }) {
+  refusalReason({ trial, tried }, { to }) {
     if (tried.includes(to)) return 'You have tried that already.';
     return changesOf(trial).some(({ id }) => id === to) ? null : 'Nobody can change that here.';
   },
@@ -59,11 +59,11 @@ export const mendEngine = defineEngine<Trial, MendState, MendAction, MendEvent>(
   },
   describe: ({ trial }, { to }) => changesOf(trial).find(({ id }) => id === to)?.title ?? to,
   invariants: {},
-  ticks: [
+  markKinds: [
     { id: 'tried', label: 'a change', tone: 'soft' },
     { id: 'mended', label: 'the best one', tone: 'fresh' },
   ],
-  tick: ([event]) => event?.kind ?? null,
-  grains: [{ id: 'change', label: 'Change' }],
-  grain: () => 0,
+  markKind: ([event]) => event?.kind ?? null,
+  stepSizes: [{ id: 'change', label: 'Change' }],
+  stepSize: () => 0,
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { everyOrder, tallyOf } from '../orders.ts';
 import { configOf } from '../testing/recorded.ts';
 import { allowedBy, type ModelsState, modelOf, modelsEngine } from './engine.ts';
@@ -43,7 +43,7 @@ test.each([
   ['duckdb-1.5', 'snapshot', after('TOTALVIS on', 'TOTALVIS off')],
 ])('%s at %s lets happen what its model allows', (system, level, model) => {
   const happens = Object.entries(CASES).flatMap(([id, name]) => {
-    const { wrong } = tallyOf(finish(everyOrder(configOf(name, system, level))));
+    const { wrong } = tallyOf(runToEnd(everyOrder(configOf(name, system, level))));
     return wrong.state + wrong.reads > 0 ? [id] : [];
   });
   expect(happens).toEqual(allowedBy(model));

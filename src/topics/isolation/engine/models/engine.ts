@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { action, type Immutable } from '../../../../lab/action.ts';
+import { actionSchema, type Immutable } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { ANOMALIES } from '../formal/anomalies.ts';
 import { explained } from '../formal/explanation.ts';
 import { type Axiom, MODELS, type Model } from '../formal/models.ts';
@@ -10,7 +10,7 @@ import { type Axiom, MODELS, type Model } from '../formal/models.ts';
 export const AXIOMS = ['TRANSVIS', 'PREFIX', 'NOCONFLICT', 'TOTALVIS'] as const satisfies Axiom[];
 
 const actions = v.variant('type', [
-  action('switch', { axiom: v.picklist(AXIOMS), on: v.boolean() }),
+  actionSchema('switch', { axiom: v.picklist(AXIOMS), on: v.boolean() }),
 ]);
 export type ModelsAction = Immutable<v.InferOutput<typeof actions>>;
 
@@ -48,7 +48,9 @@ export const allowedBy = ({ axioms }: ModelsState): readonly string[] =>
   ANOMALIES.filter(({ history }) => explained(history, axioms)).map(({ id }) => id);
 
 const titles = (ids: readonly string[]): string =>
-  listed(ANOMALIES.filter(({ id }) => ids.includes(id)).map(({ title }) => title.toLowerCase()));
+  formatList(
+    ANOMALIES.filter(({ id }) => ids.includes(id)).map(({ title }) => title.toLowerCase()),
+  );
 
 /** What a database promises of whom a transaction sees, rule by rule. */
 export const modelsEngine = defineEngine<ModelsState, ModelsState, ModelsAction, ModelsEvent>({
@@ -56,7 +58,7 @@ export const modelsEngine = defineEngine<ModelsState, ModelsState, ModelsAction,
   init: (config) => config,
   enabled: ({ axioms }) =>
     AXIOMS.map((axiom) => ({ type: 'switch', axiom, on: !axioms.includes(axiom) }) as const),
-  explain: ({ axioms }, { axiom, on }) =>
+  refusalReason: ({ axioms }, { axiom, on }) =>
     axioms.includes(axiom) === on ? `${axiom} is ${on ? 'on' : 'off'} already.` : null,
   step: (state, wanted) => ({
     state: switched(state, wanted),
@@ -73,11 +75,11 @@ export const modelsEngine = defineEngine<ModelsState, ModelsState, ModelsAction,
   },
   describe: (_, { axiom, on }) => `${axiom} ${on ? 'on' : 'off'}`,
   invariants: {},
-  ticks: [
+  markKinds: [
     { id: 'looser', label: 'a rule less', tone: 'danger' },
     { id: 'stricter', label: 'a rule more', tone: 'fresh' },
   ],
-  tick: ([event]) => event?.kind ?? null,
-  grains: [{ id: 'rule', label: 'Rule' }],
-  grain: () => 0,
+  markKind: ([event]) => event?.kind ?? null,
+  stepSizes: [{ id: 'rule', label: 'Rule' }],
+  stepSize: () => 0,
 });

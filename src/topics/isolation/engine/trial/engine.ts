@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { type ActionOf, type Immutable, whole } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
-import { finish } from '../../../../lab/slices.ts';
-import { listed } from '../../../../lab/words.ts';
+import { type ActionOf, type Immutable, nonNegativeInteger } from '../../../../lab/action.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { formatList } from '../../../../lab/format.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { CASES } from '../cases.ts';
 import { isolationEngine } from '../engine.ts';
 import { harmIn } from '../harm.ts';
@@ -128,7 +128,7 @@ export function wholeOf(trial: Trial): Whole {
   if (before) return before;
   const config = configOf(trial);
   const { again } = trial;
-  const outcomes = finish(everyOrder(config, again));
+  const outcomes = runToEnd(everyOrder(config, again));
   const shown =
     outcomes.length > MOST_TILES
       ? alike(outcomes)
@@ -166,7 +166,7 @@ export const isWrong = ({ verdict }: Outcome): boolean => typeof verdict === 'st
 const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 
 const inNames = (order: string, names: readonly string[]): string =>
-  listed([...order].map((digit) => names[Number(digit) - 1]!));
+  formatList([...order].map((digit) => names[Number(digit) - 1]!));
 
 /** `112221`: “Console 1 sends two lines, console 2 three, and console 1 one”. */
 function turnsOf(order: string): string {
@@ -175,7 +175,7 @@ function turnsOf(order: string): string {
     if (at > 0) return `console ${turn[0]} ${count}`;
     return `Console ${turn[0]} sends ${count} ${turn.length === 1 ? 'line' : 'lines'}`;
   });
-  return listed(turns);
+  return formatList(turns);
 }
 
 /** What is to be said of one order: who pressed, and where it ended. */
@@ -213,7 +213,7 @@ const titleOf = ({ system, level }: Omit<Trial, 'id'>): string =>
     .levels.find(({ id }) => id === level)
     ?.title.toLowerCase()}`;
 
-const { row, engine } = engineTables<Trial, TrialState, TrialEvent>();
+const { row, engine } = createEngineTables<Trial, TrialState, TrialEvent>();
 
 /** Tries every order in which two consoles can send their lines, one order a step. */
 export const trialEngine = engine({
@@ -235,7 +235,7 @@ export const trialEngine = engine({
     },
     /** A console sends its next line, in the order that is opened. */
     press: row(
-      { txn: whole },
+      { txn: nonNegativeInteger },
       {
         candidates: ({ trial }) => wholeOf(trial).config.txns.map((_, txn) => ({ txn })),
         refusal: ({ trial, opened }, { txn }) =>
@@ -290,7 +290,7 @@ export const trialEngine = engine({
       { when: ({ outcome }) => isWrong(outcome), mark: ['a wrong order', 'danger'] },
     ],
   },
-  grains: { order: 'Order' },
+  stepSizes: { order: 'Order' },
   caption(state, [event]) {
     const { trial, tried, opened } = state;
     const all = wholeOf(trial);

@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { begin, type Config, play } from '../play.ts';
 import { cellWords, rowName } from '../row-words.ts';
 import { rowsLeft, START } from '../world.ts';
@@ -32,5 +32,5 @@ export function leftWords(config: Config, order: string): string {
       }
     }
   }
-  return words.length > 0 ? listed(words) : 'nothing has changed';
+  return words.length > 0 ? formatList(words) : 'nothing has changed';
 }

@@ -64,11 +64,15 @@ test('another level begins the same order anew', () => {
 test('what cannot be opened or pressed is refused in words', () => {
   const of = trial('lost-update', 'read-committed');
   const start = engine.init(of, 1);
-  expect(engine.explain(start, { type: 'open', order: '111222' })).toBe(
+  expect(engine.refusalReason(start, { type: 'open', order: '111222' })).toBe(
     'This order has not been tried.',
   );
-  expect(engine.explain(start, { type: 'press', txn: 0 })).toBe('No order is opened.');
+  expect(engine.refusalReason(start, { type: 'press', txn: 0 })).toBe('No order is opened.');
   const waiting = press(opened(of, '121212'), 0, 1, 0, 1);
-  expect(engine.explain(waiting, { type: 'press', txn: 1 })).toBe('Bob waits for Ann to end.');
-  expect(engine.explain(waiting, { type: 'press', txn: 7 })).toBe('There are only 2 consoles.');
+  expect(engine.refusalReason(waiting, { type: 'press', txn: 1 })).toBe(
+    'Bob waits for Ann to end.',
+  );
+  expect(engine.refusalReason(waiting, { type: 'press', txn: 7 })).toBe(
+    'There are only 2 consoles.',
+  );
 });

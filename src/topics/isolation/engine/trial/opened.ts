@@ -1,5 +1,5 @@
 import type { Step } from '../../../../lab/engine.ts';
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { isolationEngine } from '../engine.ts';
 import { begin } from '../play.ts';
 import { unsent } from '../run.ts';
@@ -35,7 +35,7 @@ export const nextIn = (whole: Whole, opened: Opened): number | undefined =>
 export function whyNotIn(whole: Whole, opened: Opened, txn: number): string | null {
   const { state } = opened;
   const goesOn = stillPossible(whole, opened).some(({ sent }) => sent[state.sent.length] === txn);
-  return goesOn ? null : (isolationEngine.explain(state, { txn }) ?? 'It is not their turn.');
+  return goesOn ? null : (isolationEngine.refusalReason(state, { txn }) ?? 'It is not their turn.');
 }
 
 /** A press of Enter. Another than comes next in this order makes it another order. */
@@ -59,7 +59,7 @@ export function openedWords(
   const { order, state } = opened;
   if (state.sent.length === 0) {
     const names = [...order].map((digit) => inside(state, Number(digit) - 1));
-    return `One order, line by line: ${listed(names)}.`;
+    return `One order, line by line: ${formatList(names)}.`;
   }
   const { verdict } = tileOf(whole, opened);
   const isOver = nextIn(whole, opened) === undefined;

@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import type { Script } from '../statements.ts';
 import type { Cells } from '../values.ts';
 import type { Trial } from './engine.ts';
@@ -36,7 +36,7 @@ export const THEY = ['she', 'he', 'she', 'he'];
 const valuesIn = (left: string): readonly number[] =>
   left.split(' ').map((row) => Number(row.split(':')[1]));
 const inWords = (left: string): string =>
-  listed(left.split(' ').map((row) => row.replace(':', ' is ')));
+  formatList(left.split(' ').map((row) => row.replace(':', ' is ')));
 const DOCTORS = ['nobody is on call', 'one is on call', 'both are on call'];
 const nameOf = (key: string): string => key.charAt(0).toUpperCase() + key.slice(1);
 
@@ -131,7 +131,8 @@ export function storyOf({ id, own }: Pick<Trial, 'id' | 'own'>): Story {
   return {
     names: txns.map((_, txn) => `console ${txn + 1}`),
     lines: txns,
-    start: rows.length > 0 ? `At the start ${listed(rows)}.` : 'At the start the table is empty.',
+    start:
+      rows.length > 0 ? `At the start ${formatList(rows)}.` : 'At the start the table is empty.',
     ending: (left) => (left ? inWords(left) : 'no row is left'),
     number: () => '',
     harm: null,

@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { everyOrder, type Tally, tallyOf } from '../../engine/orders.ts';
 import { begin, type Config, leftOf, play } from '../../engine/play.ts';
 import { placeOf } from '../../engine/queries.ts';
@@ -126,11 +126,11 @@ const MOST_LINES = 10;
 export function* curesFor(
   config: Config,
   isWrong: (tally: Tally) => boolean,
-): Work<number, readonly Cure[]> {
+): SlicedTask<number, readonly Cure[]> {
   const played = { config, lines: linesIn(config) };
   const before = serial(config);
   const found: Cure[] = [];
-  function* tryOut(cure: Omit<Cure, 'tally'>): Work<number, void> {
+  function* tryOut(cure: Omit<Cure, 'tally'>): SlicedTask<number, void> {
     const after = serial(cure.config).map(withoutParent);
     if (after.some((left, at) => left !== before[at])) return;
     const tally = tallyOf(yield* everyOrder(cure.config));

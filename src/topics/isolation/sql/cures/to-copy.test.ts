@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { judged } from '../answer.ts';
 import { type Copied, toCopy } from './to-copy.ts';
 
@@ -23,7 +23,7 @@ DETAIL:  parameters: $1 = '100', $2 = '5512'
 LOG:  statement: COMMIT`;
 
 const copied = (text: string, system: string, level: string): Readonly<Record<string, Copied>> => {
-  const { cures, reading } = finish(judged([text], system, level));
+  const { cures, reading } = runToEnd(judged([text], system, level));
   return Object.fromEntries(cures.map((cure) => [cure.id, toCopy(cure, reading.lines)]));
 };
 
@@ -100,8 +100,8 @@ describe('a text into which the first cure was copied is right', () => {
     const { id, system } = JSON.parse(readFileSync(join(FOLDER, name), 'utf8'));
     const text = readFileSync(join(FOLDER, `${id}.txt`), 'utf8');
     const level = system.startsWith('postgresql') ? 'read-committed' : 'repeatable-read';
-    const { cures, reading } = finish(judged([text], system, level));
+    const { cures, reading } = runToEnd(judged([text], system, level));
     const next = cures[0] ? changed(text, toCopy(cures[0], reading.lines)) : null;
-    if (next) expect(finish(judged([next], system, level)), next).toMatchObject({ harmed: 0 });
+    if (next) expect(runToEnd(judged([next], system, level)), next).toMatchObject({ harmed: 0 });
   });
 });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { mainRun, unfold } from '../../../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
 import { bill } from '../../bill-scenario.ts';
 import { writeAmplification } from '../sim/amplification.ts';
 import { type BillState, sumsOf, writesOf } from './engine.ts';
 
-const frames = unfold(bill, mainRun(bill)).map(({ state }) => state as BillState);
+const frames = computeFrames(bill, createMainRun(bill)).map(({ state }) => state as BillState);
 
 test('the items add up to the store’s write amplification, in every frame', () => {
   for (const { store } of frames) {

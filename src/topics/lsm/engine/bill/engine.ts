@@ -1,4 +1,4 @@
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { simCourse } from '../sim/course.ts';
 import { simEngine } from '../sim/engine.ts';
 import { count } from '../sim/phrases.ts';
@@ -29,7 +29,7 @@ export interface BillState {
 
 type BillEvent = { readonly kind: 'flush' | 'merge' };
 
-const { engine } = engineTables<BillConfig, BillState, BillEvent>();
+const { engine } = createEngineTables<BillConfig, BillState, BillEvent>();
 
 /** Sequence number of a key's newest version that some line has written; `null` if none has. */
 function newestOf(lines: readonly BillLine[], key: number): number | null {
@@ -82,8 +82,8 @@ function next(store: SimState): { store: SimState; line: BillLine } | null {
 
 export const billEngine = engine({
   init: ({ store, key }, seed) => ({ store: simEngine.init(store, seed), key, lines: [] }),
-  *begin({ store, key }, seed) {
-    return { store: yield* simEngine.begin!(store, seed), key, lines: [] };
+  *initSliced({ store, key }, seed) {
+    return { store: yield* simEngine.initSliced!(store, seed), key, lines: [] };
   },
   actions: {
     write: {
@@ -98,7 +98,7 @@ export const billEngine = engine({
     },
   },
   events: { merge: { mark: ['A merge', 'active'] } },
-  grains: { line: 'Line of the bill' },
+  stepSizes: { line: 'Line of the bill' },
   caption,
   invariants: Object.fromEntries(
     Object.entries(simEngine.invariants).map(([name, check]) => [

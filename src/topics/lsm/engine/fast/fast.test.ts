@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { simCourse } from '../sim/course.ts';
 import { simEngine } from '../sim/engine.ts';
 import type { SimConfig, SimEvent, SimState } from '../sim/types.ts';
@@ -147,9 +147,9 @@ describe('the fast engine is the plain one', () => {
       fc.property(CONFIGS, fc.integer({ min: 0, max: 1e6 }), (drawn, seed) => {
         edits += expectSame(toConfig(drawn), seed);
       }),
-      { seed: SEED, numRuns: runsOf(300), endOnFailure: true },
+      { seed: SEED, numRuns: scaleRuns(300), endOnFailure: true },
     );
     console.info(`fast equals plain at ${edits} edits (fast-check seed ${SEED})`);
-    expect(edits).toBeGreaterThan(runsOf(8000));
+    expect(edits).toBeGreaterThan(scaleRuns(8000));
   });
 });

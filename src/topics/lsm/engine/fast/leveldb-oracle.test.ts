@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:f
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { describe, expect, test } from 'vitest';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { FAST_FOLDER } from '../../../../lab/testing/fast-folder.ts';
-import { inDepth, THOROUGH } from '../../../../lab/testing/thorough.ts';
+import { THOROUGH, thoroughOnly } from '../../../../lab/testing/thorough.ts';
 import { replayStates } from '../real/replay.ts';
 import { type NamedFile, openStore } from '../real/replay-command.ts';
 import { readDescriptors } from '../real/testing/real-store.ts';
@@ -159,14 +159,14 @@ describe('against LevelDB 1.20, the same operations', { timeout: PATIENCE }, () 
     within(disk, real.disk, 0.05);
     const own = inWords(ours.version);
     const answers = real.tables.map((table, i) => [`File ${i + 1}`, table, own[i] ?? ''] as const);
-    const same = answers.filter(([, theirs, mine]) => theirs === mine).length;
-    const comparison = { against: 'LevelDB 1.20', same, of: answers.length, answers };
-    await expect(written(comparison)).toMatchFileSnapshot('../../compared/growth.json');
-    expect(same).toBe(own.length);
+    const agreed = answers.filter(([, theirs, mine]) => theirs === mine).length;
+    const comparison = { referenceSystem: 'LevelDB 1.20', agreed, total: answers.length, answers };
+    await expect(serializeComparison(comparison)).toMatchFileSnapshot('../../compared/growth.json');
+    expect(agreed).toBe(own.length);
   });
 
   // Up to four tables as large as a memtable wait at level 0, by how fast the disk is.
-  test.each([[400, 4, 50], ...inDepth([1000, 16, 100])])(
+  test.each([[400, 4, 50], ...thoroughOnly([1000, 16, 100])])(
     'cut back after %d records, which fit into one memtable of %d MB, it stays under %d MB',
     async (records, megabytes, most) => {
       const load = listedLoad(truncatedLog(40, records, 9000), 40 * records, 16);

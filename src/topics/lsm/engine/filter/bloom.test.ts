@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { inTemporaryDirectory, openStoreAt, uniform } from '../real/testing/real-store.ts';
 import { hashOf, makeFilter, mayHold } from './bloom.ts';
 
@@ -85,10 +85,17 @@ test('the filters in a real table are ours, to the bit', async () => {
       const ours = Buffer.from([...array, probes]).toString('hex');
       return [`${keys.length} keys from ${keys[0]}`, filter.toString('hex'), ours] as const;
     });
-    const same = answers.filter(([, theirs, ours]) => theirs === ours).length;
-    expect(same).toBe(filled.length);
-    const comparison = { against: 'LevelDB 1.20', same, of: same, answers: answers.slice(0, 30) };
-    await expect(written(comparison)).toMatchFileSnapshot('../../compared/filters.json');
+    const agreed = answers.filter(([, theirs, ours]) => theirs === ours).length;
+    expect(agreed).toBe(filled.length);
+    const comparison = {
+      referenceSystem: 'LevelDB 1.20',
+      agreed,
+      total: agreed,
+      answers: answers.slice(0, 30),
+    };
+    await expect(serializeComparison(comparison)).toMatchFileSnapshot(
+      '../../compared/filters.json',
+    );
   });
 });
 

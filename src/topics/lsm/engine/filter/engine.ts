@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, whole } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { type BloomFilter, bitsOf, isSet, makeFilter, mayHold } from './bloom.ts';
 
 export const MOST_BITS = 20;
@@ -33,8 +33,8 @@ export interface FilterState {
 
 type FilterEvent = { readonly kind: 'asked' | 'in-vain' | 'looked-up' | 'rebuilt' };
 
-const { row, engine } = engineTables<FilterConfig, FilterState, FilterEvent>();
-const bitsPerKey = { bits: v.pipe(whole, v.maxValue(MOST_BITS)) };
+const { row, engine } = createEngineTables<FilterConfig, FilterState, FilterEvent>();
+const bitsPerKey = { bits: v.pipe(nonNegativeInteger, v.maxValue(MOST_BITS)) };
 
 export const keyOf = ({ config, lookup }: FilterState): string => config.lookups[lookup]!;
 const isOver = ({ config, answers }: FilterState): boolean =>
@@ -97,7 +97,7 @@ export const filterEngine = engine({
     }),
   },
   events: { 'in-vain': { mark: ['A file opened for nothing', 'danger'] } },
-  grains: { table: 'File' },
+  stepSizes: { table: 'File' },
   caption,
   invariants: {
     'a filter never hides a key': ({ config, filters }) => {

@@ -1,5 +1,5 @@
-import { engineTables } from '../../../../lab/engine-tables.ts';
-import { grouped } from '../../../../lab/words.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { megabytes } from '../sizes.ts';
 
 export { megabytes };
@@ -45,7 +45,7 @@ export interface GrownState {
 
 export type GrownEvent = { readonly kind: 'round' | 'merge' | 'by-hand' };
 
-const { engine } = engineTables<Growth, GrownState, GrownEvent>();
+const { engine } = createEngineTables<Growth, GrownState, GrownEvent>();
 
 /** What a table takes besides its one record, as `compactRange` left it in a real store. */
 const TABLE_BYTES = 205;
@@ -115,7 +115,7 @@ export const growingEngine = engine({
     merge: { mark: ['Files merged or moved down', 'active'] },
     'by-hand': { mark: ['Merged by hand', 'accent'] },
   },
-  grains: { round: 'Round' },
+  stepSizes: { round: 'Round' },
   caption: captionOf,
   invariants: {
     'files of a level do not overlap': ({ files }) => {
@@ -131,7 +131,7 @@ export const growingEngine = engine({
 
 function captionOf(state: GrownState, [event]: readonly GrownEvent[]): string {
   const { growth, round, merged } = state;
-  const records = grouped(growth.records);
+  const records = formatInteger(growth.records);
   if (round === 0)
     return `An empty store. Each round will write ${records} records, and delete all but one.`;
   if (event?.kind === 'by-hand')

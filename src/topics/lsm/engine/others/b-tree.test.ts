@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { open } from 'lmdb';
 import { expect, test } from 'vitest';
 import { drawInt, seedRandom } from '../../../../lab/random.ts';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { inTemporaryDirectory } from '../real/testing/real-store.ts';
 import { changedPages, newBTree, PAGE_BYTES, put } from './b-tree.ts';
 
@@ -75,7 +75,7 @@ test.each<[string, number, (draw: number, i: number) => number]>([
 });
 
 test('what both answered is kept for the page', async () => {
-  const same = answers.filter(([, theirs, ours]) => theirs === ours).length;
-  const comparison = { against: 'LMDB 0.9.90', same, of: answers.length, answers };
-  await expect(written(comparison)).toMatchFileSnapshot('../../compared/pages.json');
+  const agreed = answers.filter(([, theirs, ours]) => theirs === ours).length;
+  const comparison = { referenceSystem: 'LMDB 0.9.90', agreed, total: answers.length, answers };
+  await expect(serializeComparison(comparison)).toMatchFileSnapshot('../../compared/pages.json');
 });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import { megabytes } from '../grows/engine.ts';
 import type { StoreName } from '../others/stores.ts';
@@ -68,7 +68,7 @@ export interface RaceState {
 
 type RaceEvent = { readonly kind: 'written' | 'merging' };
 
-const actions = v.variant('type', [action('write')]);
+const actions = v.variant('type', [actionSchema('write')]);
 type RaceAction = ActionOf<typeof actions>;
 
 export const STORE_TITLES: Readonly<Record<StoreName, string>> = {
@@ -119,7 +119,7 @@ export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
   actions,
   init: (race) => ({ race, at: 0 }),
   enabled: ({ race, at }) => (at < race.bytes ? [{ type: 'write' }] : []),
-  explain: ({ race, at }) =>
+  refusalReason: ({ race, at }) =>
     at < race.bytes ? null : `The client stops after ${megabytes(race.bytes)}.`,
   step({ race, at }) {
     const state = { race, at: Math.min(race.bytes, at + race.step) };
@@ -134,10 +134,10 @@ export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
       return short[0] ? `${STORE_TITLES[short[0].store]} has nothing on disk.` : null;
     },
   },
-  ticks: [{ id: 'merging', label: 'A store merges all that it has', tone: 'active' }],
-  tick: ([event]) => (event?.kind === 'merging' ? event.kind : null),
-  grains: [{ id: 'write', label: 'A few megabytes' }],
-  grain: () => 0,
+  markKinds: [{ id: 'merging', label: 'A store merges all that it has', tone: 'active' }],
+  markKind: ([event]) => (event?.kind === 'merging' ? event.kind : null),
+  stepSizes: [{ id: 'write', label: 'A few megabytes' }],
+  stepSize: () => 0,
 });
 
 function captionOf(state: RaceState): string {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { THOROUGH } from '../../../../lab/testing/thorough.ts';
 import { STORE_NAMES } from '../others/stores.ts';
 import type { WorkloadSpec } from '../workloads/types.ts';
@@ -58,14 +58,14 @@ const RECORDED = '../../compared/races.json';
 test('what the figure shows is what the fast engine does', async () => {
   if (!THOROUGH) {
     const { large } = JSON.parse(readFileSync(join(import.meta.dirname, RECORDED), 'utf8'));
-    expect(large).toEqual(finish(raced(LARGE)));
+    expect(large).toEqual(runToEnd(raced(LARGE)));
     return;
   }
   const races = {
-    overwrites: finish(raced(OVERWRITES)),
-    'in-order': finish(raced(IN_ORDER)),
-    small: finish(raced(SMALL)),
-    large: finish(raced(LARGE)),
+    overwrites: runToEnd(raced(OVERWRITES)),
+    'in-order': runToEnd(raced(IN_ORDER)),
+    small: runToEnd(raced(SMALL)),
+    large: runToEnd(raced(LARGE)),
   };
   const text = `${JSON.stringify(races)}\n`;
   await expect(text).toMatchFileSnapshot(RECORDED);
@@ -73,7 +73,7 @@ test('what the figure shows is what the fast engine does', async () => {
 
 /** The figure adds files up by itself, so it is held to the counters of the run. */
 test('the lanes end where the runs end', () => {
-  const race = finish(
+  const race = runToEnd(
     raced({
       ...OVERWRITES,
       keys: 8_000,

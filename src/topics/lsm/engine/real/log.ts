@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 
 /**
  * LevelDB's LOG: a diary in words, not a format. Only the lines about the tree
@@ -178,7 +178,7 @@ export interface ReadLog {
 }
 
 /** The same in pieces; reports the characters that are read. */
-export function* readingLog(text: string): Work<number, ReadLog> {
+export function* readingLog(text: string): SlicedTask<number, ReadLog> {
   const events: LogEvent[] = [];
   let [line, reported, isStamped] = [0, 0, false];
   for (let from = 0; from < text.length; ) {

@@ -1,8 +1,8 @@
-import { type ActionOf, action } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import type { Engine, Frame } from '../../../../lab/engine.ts';
 import type { RecordedOutcome } from './window.ts';
 
-export const replayActions = action('apply');
+export const replayActions = actionSchema('apply');
 export type ReplayAction = ActionOf<typeof replayActions>;
 
 export type ReplayEvent =
@@ -14,24 +14,24 @@ export type ReplayEvent =
 /** How a replay's edits are marked and grouped, whatever engine steps through them. */
 export const replayMarks: Pick<
   Engine<never, never, ReplayAction, ReplayEvent>,
-  'ticks' | 'tick' | 'grains' | 'grain'
+  'markKinds' | 'markKind' | 'stepSizes' | 'stepSize'
 > = {
-  ticks: [
+  markKinds: [
     { id: 'flush', label: 'Flush', tone: 'soft' },
     { id: 'move', label: 'File moved', tone: 'fresh' },
     { id: 'compaction', label: 'Compaction', tone: 'active' },
     { id: 'disagree', label: 'Our picker disagrees', tone: 'danger' },
   ],
-  tick(events) {
+  markKind(events) {
     const strongest = events[events.length - 1]?.kind;
     return strongest === undefined || strongest === 'edit' ? null : strongest;
   },
-  grains: [
+  stepSizes: [
     { id: 'edit', label: 'Edit' },
     { id: 'compaction', label: 'Compaction' },
     { id: 'disagreement', label: 'Disagreement' },
   ],
-  grain(events) {
+  stepSize(events) {
     if (events.some(({ kind }) => kind === 'disagree')) return 2;
     return events.some(({ kind }) => kind === 'compaction' || kind === 'move') ? 1 : 0;
   },

@@ -279,8 +279,8 @@ describe('the replay as an engine', () => {
       const action = { type: 'apply' } as const;
       const step = replayEngine.step(state, action);
       state = step.state;
-      seen.add(replayEngine.tick(step.events));
-      grains.add(replayEngine.grain(step.events));
+      seen.add(replayEngine.markKind(step.events));
+      grains.add(replayEngine.stepSize(step.events));
       const frame = { index, action, ...step };
       for (const [label, test] of Object.entries(replayLabels)) if (test(frame)) labels.add(label);
     }

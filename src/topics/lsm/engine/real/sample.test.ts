@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { replayStates } from './replay.ts';
 import { type NamedFile, openStore, replayDirectory } from './replay-command.ts';
 
@@ -40,14 +40,14 @@ test('LevelDB’s choices and ours are kept side by side', async () => {
     ] as const;
   });
   const log = new TextDecoder().decode(files.find(({ name }) => name === 'LOG')!.bytes);
-  const same = answers.filter(([, theirs, ours]) => theirs === ours).length;
-  expect(same).toBe(answers.length);
+  const agreed = answers.filter(([, theirs, ours]) => theirs === ours).length;
+  expect(agreed).toBe(answers.length);
   await expect(
-    written({
-      against: 'LevelDB 1.20',
+    serializeComparison({
+      referenceSystem: 'LevelDB 1.20',
       date: log.slice(0, 10).replaceAll('/', '-'),
-      same,
-      of: answers.length,
+      agreed,
+      total: answers.length,
       answers,
     }),
   ).toMatchFileSnapshot('../../compared/leveldb.json');

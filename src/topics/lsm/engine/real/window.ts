@@ -73,7 +73,7 @@ export const windowEngine = defineEngine<ReplayWindow, WindowState, ReplayAction
   actions: replayActions,
   init: (window) => stateAt(window, 0, window.version, window.before),
   enabled: ({ window, at }) => (at < window.steps.length ? [APPLY] : []),
-  explain({ window, at }) {
+  refusalReason({ window, at }) {
     if (at < window.steps.length) return null;
     const { index } = window.steps.at(-1)?.outcome ?? window.before;
     return `Only the edits up to ${index} of ${window.total} are loaded.`;

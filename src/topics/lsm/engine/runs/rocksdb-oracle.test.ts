@@ -1,7 +1,7 @@
 /** Our rules against RocksDB's own choices: those recorded, and new ones where it is installed. */
 import { describe, expect, test } from 'vitest';
 import type { Comparison } from '../../../../lab/comparison.ts';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { pickFifo } from './fifo.ts';
 import { FIFO, hasDbBench, overwriteRocksDB, UNIVERSAL } from './testing/db-bench.ts';
 import recorded from './testing/rocksdb.json' with { type: 'json' };
@@ -41,16 +41,18 @@ describe('universal compaction takes the runs that RocksDB took', () => {
       const there = runs.map(([number, bytes]) => `${number} (${Math.round(bytes / 1e3)} KB)`);
       return [there.join(', '), theirs(asked), ours(asked)] as const;
     });
-    const same = answers.filter(([, theirs, mine]) => theirs === mine).length;
+    const agreed = answers.filter(([, theirs, mine]) => theirs === mine).length;
     const comparison: Comparison = {
-      against: `RocksDB ${recorded.version}`,
+      referenceSystem: `RocksDB ${recorded.version}`,
       date: recorded.date,
-      same,
-      of: answers.length,
+      agreed,
+      total: answers.length,
       answers: answers.slice(0, 60),
     };
-    await expect(written(comparison)).toMatchFileSnapshot('../../compared/universal.json');
-    expect(same).toBe(answers.length);
+    await expect(serializeComparison(comparison)).toMatchFileSnapshot(
+      '../../compared/universal.json',
+    );
+    expect(agreed).toBe(answers.length);
     expect(new Set(universal.map(([, , reason]) => reason)).size).toBe(3);
   });
 

@@ -1,7 +1,7 @@
 /** Every state that a tiny store can reach, and the shortest way to each mistake. */
 import { describe, expect, test } from 'vitest';
 import { exploreAll } from '../../../../lab/explore.ts';
-import { inDepth } from '../../../../lab/testing/thorough.ts';
+import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
 import type { BrokenRules } from '../tree/options.ts';
 import { type Bounds, boundedSim, identifySim } from './bounded.ts';
 import { tinyStore } from './breakable.ts';
@@ -12,14 +12,14 @@ function tiny(rules: BrokenRules, grain: SimConfig['grain'], keys: number): SimC
 }
 
 function search(config: SimConfig, bounds: Bounds) {
-  return exploreAll(boundedSim(bounds), config, 1, { identify: identifySim });
+  return exploreAll(boundedSim(bounds), config, 1, { stateKey: identifySim });
 }
 
 describe('every state of a tiny store keeps the invariants', () => {
   test.each<readonly [SimConfig['grain'], number, number]>([
     ['operation', 2, 2],
     ['entry', 2, 2],
-    ...inDepth(['operation', 2, 3] as const, ['operation', 1, 4] as const),
+    ...thoroughOnly(['operation', 2, 3] as const, ['operation', 1, 4] as const),
   ])('at %s grain, keys: %i, writes: %i', (grain, keys, writes) => {
     const bounds = { writes, snapshots: 1, crashes: true };
     const found = search(tiny({}, grain, keys), bounds);

@@ -9,13 +9,13 @@ interface Played {
   readonly events: readonly SimEvent[];
 }
 
-function play({ config, seed, limit }: drafts.Miniature): Played[] {
+function play({ config, seed, maxFrames }: drafts.Miniature): Played[] {
   const frames: Played[] = [{ state: simEngine.init(config, seed), events: [] }];
-  while (frames.length < limit) {
+  while (frames.length < maxFrames) {
     const { state } = frames.at(-1)!;
     const action = simCourse(state);
     if (action === null) break;
-    expect(simEngine.explain(state, action)).toBeNull();
+    expect(simEngine.refusalReason(state, action)).toBeNull();
     frames.push(simEngine.step(state, action));
   }
   return frames;
@@ -55,7 +55,7 @@ test('counts as LevelDB lays out its files, if told to', () => {
   const { config } = drafts.UNIFORM_OVERWRITES;
   const leveldb: drafts.Miniature = {
     ...drafts.UNIFORM_OVERWRITES,
-    limit: 1200,
+    maxFrames: 1200,
     config: {
       ...config,
       sizing: 'leveldb',
@@ -92,7 +92,7 @@ test('stops at the frames that a grain is about', () => {
   const kinds = (grain: number) =>
     new Set(
       play(drafts.ONE_COMPACTION)
-        .filter(({ events }) => simEngine.grain(events) >= grain)
+        .filter(({ events }) => simEngine.stepSize(events) >= grain)
         .flatMap(({ events }) => events.map(({ kind }) => kind)),
     );
   expect([...kinds(3)]).toEqual(['installed']);
@@ -104,17 +104,17 @@ test('stops at the frames that a grain is about', () => {
 test('a client in a hurry is slowed at 8 files in level 0 and stopped at 12', () => {
   const { config, seed } = drafts.STALLS;
   const hurried = { ...config, timing: { ...config.timing, slowdownMicros: 0 } };
-  const frames = play({ ...drafts.STALLS, seed, limit: 600, config: hurried });
+  const frames = play({ ...drafts.STALLS, seed, maxFrames: 600, config: hurried });
   const most = Math.max(...frames.map(({ state }) => state.version.levels[0]!.length));
   expect(most).toBe(12);
   const stopped = frames.find(({ state }) => state.stall === 'stop' && state.immutable === null)!;
   const put = { type: 'put', key: 0, bytes: 1 } as const;
-  expect(simEngine.explain(stopped.state, put)).toBe(
+  expect(simEngine.refusalReason(stopped.state, put)).toBe(
     'Level 0 has 12 files, so writes wait until a compaction finishes.',
   );
   expect(frames.at(-1)!.state.counters.stallMicros).toBeGreaterThan(0);
   // With LevelDB's sleep the background thread keeps up.
-  const slowed = play({ ...drafts.STALLS, limit: 600 });
+  const slowed = play({ ...drafts.STALLS, maxFrames: 600 });
   expect(slowed.at(-1)!.state.counters.slowdowns).toBeGreaterThan(5);
   for (const { state } of slowed) expect(state.version.levels[0]!.length).toBeLessThan(12);
 });

@@ -1,5 +1,5 @@
 import { defineEngine, type Step } from '../../../../lab/engine.ts';
-import { finish, type Work as Slices } from '../../../../lab/slices.ts';
+import { runToEnd, type SlicedTask as Slices } from '../../../../lab/slices.ts';
 import type { CompactPointers } from '../tree/types.ts';
 import { LEVELS } from '../tree/types.ts';
 import { emptyVersion } from '../tree/version.ts';
@@ -50,24 +50,24 @@ import { caption, describe } from './words.ts';
 /** The simulated store: LevelDB's rules, one step at a time. */
 export const simEngine = defineEngine<SimConfig, SimState, SimAction, SimEvent>({
   actions: simActions,
-  init: (config, seed) => finish(begin(config, seed)),
-  begin,
+  init: (config, seed) => runToEnd(initSliced(config, seed)),
+  initSliced,
   enabled,
-  explain,
+  refusalReason: explain,
   step,
   caption,
   describe,
   invariants,
-  ticks: TICKS,
-  tick,
-  grains: GRAINS,
-  grain,
+  markKinds: TICKS,
+  markKind: tick,
+  stepSizes: GRAINS,
+  stepSize: grain,
 });
 
 // A new LevelDB has used 1 and 2 for its first two MANIFESTs when it opens its first log.
 const FIRST_LOG = 3;
 
-function begin(config: SimConfig, seed: number): Slices<void, SimState> {
+function initSliced(config: SimConfig, seed: number): Slices<void, SimState> {
   return warmUp(newStore(config, seed), config.warmUp ?? 0);
 }
 

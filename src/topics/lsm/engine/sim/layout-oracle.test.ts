@@ -79,7 +79,7 @@ function writeSim(state: SimState, writes: readonly Write[]): SimState {
   for (const { key, bytes } of writes) {
     const kind = bytes === null ? 'delete' : 'put';
     const operation = { kind, key, bytes: bytes ?? 0, count: 0 } as const;
-    if (simEngine.explain(now, { type: 'operate', operation }) !== null) now = flushSim(now);
+    if (simEngine.refusalReason(now, { type: 'operate', operation }) !== null) now = flushSim(now);
     now = simEngine.step(now, { type: 'operate', operation }).state;
   }
   return now;

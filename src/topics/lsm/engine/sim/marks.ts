@@ -1,8 +1,8 @@
-import type { Grain, TickKind } from '../../../../lab/engine.ts';
+import type { MarkKind, StepSize } from '../../../../lab/engine.ts';
 import type { SimEvent } from './types.ts';
 
 /** Marks under the scrubber, weakest first. All else gets the plain one. */
-export const TICKS: readonly TickKind[] = [
+export const TICKS: readonly MarkKind[] = [
   { id: 'flush', label: 'Flush', tone: 'ink' },
   { id: 'compaction', label: 'Compaction installed', tone: 'active' },
   { id: 'stall', label: 'Writes waited', tone: 'danger' },
@@ -40,7 +40,7 @@ export function tick(events: readonly SimEvent[]): string | null {
  * Finest first. A memtable takes many operations and a flush or pick comes once
  * for each, so operations are the finer of the two.
  */
-export const GRAINS: readonly Grain[] = [
+export const GRAINS: readonly StepSize[] = [
   { id: 'entry', label: 'Entry' },
   { id: 'operation', label: 'Operation' },
   { id: 'pick', label: 'Flush or pick' },

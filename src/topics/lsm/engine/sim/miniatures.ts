@@ -11,7 +11,7 @@ export interface Miniature {
   readonly config: SimConfig;
   readonly seed: number;
   /** Frames at most. */
-  readonly limit: number;
+  readonly maxFrames: number;
   readonly course: (state: SimState, context: CourseContext) => SimAction | null;
 }
 
@@ -74,7 +74,7 @@ function uniform(operations: number, deletes: number): SimConfig['workload'] {
 /** One write at a time: log, memtable, answer; then a full memtable becomes a table. */
 export const WRITE_PATH: Miniature = {
   seed: 1,
-  limit: 80,
+  maxFrames: 80,
   course: simCourse,
   config: {
     ...BASE,
@@ -99,7 +99,7 @@ export const WRITE_PATH_CRASH: Miniature = {
   ...WRITE_PATH,
   course: (state, context) => {
     const logged = state.pending?.stage === 'logged' && state.pending.entry.seq === 10;
-    return logged && !context.deviated ? { type: 'crash' } : simCourse(state, context);
+    return logged && !context.hasDeviated ? { type: 'crash' } : simCourse(state, context);
   },
 };
 
@@ -120,7 +120,7 @@ const BATCH = 6;
  */
 export const UNIFORM_OVERWRITES: Miniature = {
   seed: 8,
-  limit: 200,
+  maxFrames: 200,
   course: inBatches(BATCH),
   config: {
     ...BASE,
@@ -145,7 +145,7 @@ export const UNIFORM_OVERWRITES: Miniature = {
 /** The same writes from a client in a hurry: level 0 grows to 8 files, and writes are slowed. */
 export const STALLS: Miniature = {
   seed: 7,
-  limit: 200,
+  maxFrames: 200,
   course: simCourse,
   config: {
     ...BASE,
@@ -161,7 +161,7 @@ export const STALLS: Miniature = {
 /** One compaction from the pick to the install, entry by entry. */
 export const ONE_COMPACTION: Miniature = {
   seed: 8,
-  limit: 64,
+  maxFrames: 64,
   course: simCourse,
   config: {
     ...BASE,
@@ -176,7 +176,7 @@ export const ONE_COMPACTION: Miniature = {
 /** Reads between writes: each looks through level 0 file by file, then once in each level. */
 export const LOOKUPS: Miniature = {
   seed: 4,
-  limit: 126,
+  maxFrames: 126,
   course: simCourse,
   config: {
     ...BASE,
@@ -206,10 +206,10 @@ const BEFORE_SNAPSHOT = 24;
  */
 export const TOMBSTONES_AND_SNAPSHOT: Miniature = {
   seed: 1,
-  limit: 120,
+  maxFrames: 120,
   course: (state, context) => {
     const { snapshots, counters, pending } = state;
-    if (!context.deviated && pending === null) {
+    if (!context.hasDeviated && pending === null) {
       const held = snapshots[0];
       if (held === undefined && state.seq === BEFORE_SNAPSHOT && counters.gets === 0)
         return { type: 'snapshot' };
@@ -243,7 +243,7 @@ export const TOMBSTONES_AND_SNAPSHOT: Miniature = {
 /** Keys in order: every table goes straight to level 2, and nothing is ever compacted. */
 export const SEQUENTIAL_LOAD: Miniature = {
   seed: 1,
-  limit: 80,
+  maxFrames: 80,
   course: simCourse,
   config: {
     ...BASE,
@@ -263,7 +263,7 @@ export const SEQUENTIAL_LOAD: Miniature = {
 /** YCSB's workload A over a store just loaded: half reads, half updates, a few keys hot. */
 export const YCSB_A: Miniature = {
   seed: 5,
-  limit: 240,
+  maxFrames: 240,
   course: simCourse,
   config: {
     ...BASE,
@@ -287,7 +287,7 @@ export function workloadMiniature(
   const grain = batch === 1 ? 'operation' : 'pick';
   return {
     seed: 1,
-    limit: frames,
+    maxFrames: frames,
     course: batch === 1 ? simCourse : inBatches(batch),
     config: {
       ...BASE,
@@ -316,7 +316,7 @@ export function listMiniature(operations: readonly ListedOperation[], keys: numb
   const buffer = Math.max(4 * largest, Math.ceil(total / MEMTABLES_TO_FILL));
   return {
     seed: 1,
-    limit: 2000,
+    maxFrames: 2000,
     course: simCourse,
     config: {
       ...BASE,

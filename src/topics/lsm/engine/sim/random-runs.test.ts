@@ -163,7 +163,7 @@ describe('every frame of random runs', () => {
         for (const draw of draws.slice(0, 120)) {
           const legal = choices(state, draw);
           for (const action of EVERY_KIND) {
-            const why = simEngine.explain(state, action);
+            const why = simEngine.refusalReason(state, action);
             if (why === null) continue;
             expect(why).toMatch(/^[A-Z].*\.$/);
             expect(() => simEngine.step(state, action)).toThrow(why);

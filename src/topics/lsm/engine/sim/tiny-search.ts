@@ -10,6 +10,6 @@ export function searchTinyStore(
   bounds: Bounds,
   keys = 1,
 ): Generator<ExploreProgress, ExploreResult<SimAction>, void> {
-  const options = { identify: identifySim, slice: 100 };
+  const options = { stateKey: identifySim, sliceSize: 100 };
   return explore(boundedSim(bounds), tinyStore(rules, keys), 1, options);
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { LabEvent } from '../../../../lab/engine.ts';
 import type { BrokenRules, TreeOptions } from '../tree/options.ts';
 import type { Decision } from '../tree/picker.ts';
@@ -241,19 +241,19 @@ export interface SimState {
  * store rotates, flushes, picks, merges and installs; anything can crash.
  */
 export const simActions = v.variant('type', [
-  action('put', { key: whole, bytes: whole }),
-  action('delete', { key: whole }),
-  action('insert'),
-  action('acknowledge'),
-  action('get', { key: whole, snapshot: v.optional(whole) }),
-  action('scan', { key: whole, count: whole }),
+  actionSchema('put', { key: nonNegativeInteger, bytes: nonNegativeInteger }),
+  actionSchema('delete', { key: nonNegativeInteger }),
+  actionSchema('insert'),
+  actionSchema('acknowledge'),
+  actionSchema('get', { key: nonNegativeInteger, snapshot: v.optional(nonNegativeInteger) }),
+  actionSchema('scan', { key: nonNegativeInteger, count: nonNegativeInteger }),
   /** One whole operation, from log to acknowledgement, in one frame. */
-  action('operate', {
+  actionSchema('operate', {
     operation: v.strictObject({
       kind: v.picklist(['put', 'delete', 'get', 'scan', 'read-modify-write']),
-      key: whole,
-      bytes: whole,
-      count: whole,
+      key: nonNegativeInteger,
+      bytes: nonNegativeInteger,
+      count: nonNegativeInteger,
     }),
   }),
   /**
@@ -261,19 +261,19 @@ export const simActions = v.variant('type', [
    * number, that many whole operations, fewer if the memtable fills, background
    * work falls due or the workload ends.
    */
-  action('next', { operations: v.optional(whole) }),
-  action('snapshot'),
-  action('release', { seq: whole }),
-  action('rotate'),
-  action('flush'),
-  action('pick'),
+  actionSchema('next', { operations: v.optional(nonNegativeInteger) }),
+  actionSchema('snapshot'),
+  actionSchema('release', { seq: nonNegativeInteger }),
+  actionSchema('rotate'),
+  actionSchema('flush'),
+  actionSchema('pick'),
   /** Merge this many entries, or all that are left. */
-  action('merge', { entries: v.union([whole, v.literal('all')]) }),
-  action('install'),
+  actionSchema('merge', { entries: v.union([nonNegativeInteger, v.literal('all')]) }),
+  actionSchema('install'),
   /** Whole background step in one frame: rotate and flush, or pick, merge and install. */
-  action('compact'),
-  action('crash'),
-  action('recover'),
+  actionSchema('compact'),
+  actionSchema('crash'),
+  actionSchema('recover'),
 ]);
 export type SimAction = ActionOf<typeof simActions>;
 

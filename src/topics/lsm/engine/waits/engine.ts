@@ -1,5 +1,5 @@
-import { engineTables } from '../../../../lab/engine-tables.ts';
-import { grouped } from '../../../../lab/words.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import type { Cause, Merge, Span, Story, Wait } from './story.ts';
 
 /** A store's LOG, and how many of the waits that are shown have come by. */
@@ -9,7 +9,7 @@ export interface WaitsState {
   readonly at: number;
 }
 
-const { engine } = engineTables<Story, WaitsState, { readonly kind: Cause }>();
+const { engine } = createEngineTables<Story, WaitsState, { readonly kind: Cause }>();
 
 /** Of a longer LOG only the longest waits are frames. */
 export const MOST_SHOWN = 150;
@@ -69,7 +69,7 @@ const UNITS = [
 export function duration(micros: number): string {
   const [, size, unit] = UNITS.find(([least]) => micros >= least) ?? UNITS[4];
   const value = micros / size;
-  return `${value < 10 ? Number(value.toPrecision(2)) : grouped(Math.round(value))} ${unit}`;
+  return `${value < 10 ? Number(value.toPrecision(2)) : formatInteger(Math.round(value))} ${unit}`;
 }
 
 /** The merge that was under way when a write began to wait. */
@@ -105,8 +105,8 @@ export const waitsEngine = engine({
     'level 0': { mark: ['For level 0', 'danger'] },
     backlog: { mark: ['For merges', 'danger'] },
   },
-  grains: { wait: 'Wait' },
-  isFixed: true,
+  stepSizes: { wait: 'Wait' },
+  isLinear: true,
   caption(state) {
     const { story } = state;
     const wait = waitIn(state);
@@ -130,19 +130,19 @@ export const waitsEngine = engine({
 });
 
 function opening({ maker, micros, flushes, merges, waits }: Story): string {
-  const did = `${grouped(flushes.length)} flushes and ${grouped(merges.length)} merges in ${duration(micros)}`;
+  const did = `${formatInteger(flushes.length)} flushes and ${formatInteger(merges.length)} merges in ${duration(micros)}`;
   if (waits.length === 0) return `The LOG of a ${maker}: ${did}. No write had to wait.`;
   // RocksDB logs its decisions, and not the writes that they hold up.
   if (maker === 'RocksDB') {
     const stops = waits.filter(({ slowed }) => !slowed).length;
     const [stopped, slowed] = [stops, waits.length - stops].map((count) =>
-      count === 1 ? 'once' : `${grouped(count)} times`,
+      count === 1 ? 'once' : `${formatInteger(count)} times`,
     );
     if (stops === 0) return `The LOG of a RocksDB: ${did}. Writes were slowed down ${slowed}.`;
     const also = stops < waits.length ? `, and slowed down ${slowed}` : '';
     return `The LOG of a RocksDB: ${did}. Writes were stopped ${stopped}${also}.`;
   }
   const sum = waits.reduce((total, { from, to }) => total + to - from, 0);
-  const often = waits.length === 1 ? 'Once' : `${grouped(waits.length)} times`;
+  const often = waits.length === 1 ? 'Once' : `${formatInteger(waits.length)} times`;
   return `The LOG of a ${maker}: ${did}. ${often} a write had to wait, ${duration(sum)} in all.`;
 }

@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { UNIFORM_LOAD } from '../fast/loads.ts';
 import { advanceFast, startFast } from '../fast/run.ts';
 import type { Story, Wait } from './story.ts';
@@ -12,7 +12,7 @@ const BETWEEN_WRITES = 1000;
  * What the LOG of a simulated LevelDB would tell if its disk were so many times slower than the
  * one that its times were measured on. The client does not mind: it writes as fast as it may.
  */
-export function* storyOf(slower: number): Work<void, Story> {
+export function* storyOf(slower: number): SlicedTask<void, Story> {
   const { timing } = UNIFORM_LOAD;
   const run = startFast(
     {

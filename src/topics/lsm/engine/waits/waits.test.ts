@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { cleanText } from '../../../../reading/text.ts';
 import { reading } from '../../reading.ts';
 import { hasDbBench, overwriteRocksDB } from '../runs/testing/db-bench.ts';
@@ -8,7 +8,7 @@ import { waitsByCause, waitsEngine } from './engine.ts';
 import type { Story } from './story.ts';
 
 const readStory = (text: string): Story =>
-  finish(reading.read(cleanText(text))).shows!.config as Story;
+  runToEnd(reading.read(cleanText(text))).visualization!.config as Story;
 
 const sample = readFileSync('public/samples/leveldb/LOG', 'utf8');
 

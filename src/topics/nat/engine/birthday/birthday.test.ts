@@ -99,9 +99,17 @@ describe('the run that a figure plays', () => {
   });
   test('says what may not be done', () => {
     const fresh = birthdayEngine.init(config, SEED);
-    expect(birthdayEngine.explain(fresh, { type: 'guess', count: 1 })).toMatch(/No port is open/);
-    expect(birthdayEngine.explain(open.state, { type: 'runs', count: 1 })).toMatch(/not over/);
-    expect(birthdayEngine.explain(fresh, { type: 'open', count: 300 })).toMatch(/256 sockets/);
-    expect(birthdayEngine.explain(fresh, { type: 'set', sockets: 0, probes: 5 })).toMatch(/1 to/);
+    expect(birthdayEngine.refusalReason(fresh, { type: 'guess', count: 1 })).toMatch(
+      /No port is open/,
+    );
+    expect(birthdayEngine.refusalReason(open.state, { type: 'runs', count: 1 })).toMatch(
+      /not over/,
+    );
+    expect(birthdayEngine.refusalReason(fresh, { type: 'open', count: 300 })).toMatch(
+      /256 sockets/,
+    );
+    expect(birthdayEngine.refusalReason(fresh, { type: 'set', sockets: 0, probes: 5 })).toMatch(
+      /1 to/,
+    );
   });
 });

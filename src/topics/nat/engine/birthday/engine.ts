@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { type ActionOf, whole } from '../../../../lab/action.ts';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
-import { grouped } from '../../../../lab/words.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { chance, PORTS } from './formula.ts';
 import { drawTrial, firstHits } from './trial.ts';
 import type { BirthdayConfig, BirthdayEvent, BirthdayState } from './types.ts';
 
-const { row, engine } = engineTables<BirthdayConfig, BirthdayState, BirthdayEvent>();
+const { row, engine } = createEngineTables<BirthdayConfig, BirthdayState, BirthdayEvent>();
 
 /** The most sockets, and the most guesses, that can be set. */
 export const MOST = { sockets: 4096, probes: 8192 } as const;
@@ -54,7 +54,7 @@ function caption(state: BirthdayState, events: readonly BirthdayEvent[]): string
   const { config, opened, tried, hits } = state;
   const [event] = events;
   if (!event || event.kind === 'set') {
-    return `B’s NAT gives every flow a port of its own, drawn from ${grouped(PORTS)}. A knows B’s address and none of them.`;
+    return `B’s NAT gives every flow a port of its own, drawn from ${formatInteger(PORTS)}. A knows B’s address and none of them.`;
   }
   switch (event.kind) {
     case 'open':
@@ -81,7 +81,7 @@ function runsWords(hits: readonly number[], { sockets, probes }: BirthdayConfig)
   return `${hits.length} runs: ${within} hit within ${probes} guesses, ${percent(within / hits.length)}. The formula says ${expected}.`;
 }
 
-const count = v.pipe(whole, v.minValue(1));
+const count = v.pipe(nonNegativeInteger, v.minValue(1));
 const fits = (chosen: number, most: number): boolean => chosen >= 1 && chosen <= most;
 const runsLeft = ({ config, hits }: BirthdayState): number => config.runs + 1 - hits.length;
 
@@ -164,13 +164,13 @@ export const birthdayEngine = engine({
     ),
   },
   events: {
-    open: { stop: 'stage' },
+    open: { stepSize: 'stage' },
     miss: { mark: ['a guess misses', 'soft'] },
-    runs: { mark: ['more runs', 'accent'], stop: 'stage' },
-    hit: { mark: ['a guess hits', 'fresh'], stop: 'stage' },
-    set: { stop: 'stage' },
+    runs: { mark: ['more runs', 'accent'], stepSize: 'stage' },
+    hit: { mark: ['a guess hits', 'fresh'], stepSize: 'stage' },
+    set: { stepSize: 'stage' },
   },
-  grains: { guess: 'Guess', stage: 'Stage' },
+  stepSizes: { guess: 'Guess', stage: 'Stage' },
   caption,
   invariants: {
     'no port is guessed twice': ({ guesses, tried }) =>

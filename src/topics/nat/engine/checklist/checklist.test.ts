@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant, type Frame } from '../../../../lab/engine.ts';
-import { labelFrames, mainRun, unfold } from '../../../../lab/timeline.ts';
+import { type Frame, findViolation } from '../../../../lab/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '../../../../lab/timeline.ts';
 import { checklistScenarios } from '../../checklist-scenarios.ts';
 import { type IcePairConfig, PLAIN_ICE } from '../ice/pair.ts';
 import { iceAgents } from '../ice/run.ts';
@@ -22,7 +22,7 @@ interface Moment {
 
 /** A sentence or more, with nothing in it that was not filled in. */
 function expectSound({ state, events }: Moment): void {
-  expect(brokenInvariant(checklistEngine, state)).toBeNull();
+  expect(findViolation(checklistEngine, state)).toBeNull();
   const caption = checklistEngine.caption(state, events);
   expect(caption).toMatch(/^[A-Z].*\.$/s);
   expect(caption).not.toMatch(/undefined|null|NaN|object/);
@@ -45,7 +45,7 @@ const eventsOf = <Kind extends ChecklistEvent['kind']>(moments: readonly Moment[
 
 describe.each(checklistScenarios)('$id', (scenario) => {
   test('has all its labels, and no more than 120 frames', () => {
-    const frames = unfold(scenario, mainRun(scenario));
+    const frames = computeFrames(scenario, createMainRun(scenario));
     expect(frames.length).toBeLessThan(120);
     expect(Object.keys(labelFrames(scenario, frames))).toEqual(Object.keys(scenario.labels));
     for (const frame of frames) expectSound(frame as Moment);
@@ -108,7 +108,7 @@ test('with two components a success thaws the pair of the same foundation', () =
 /** The frames of a scenario as it is told, and those that its labels name. */
 function told(id: string) {
   const scenario = checklistScenarios.find((s) => s.id === id)!;
-  const frames = unfold(scenario, mainRun(scenario)) as readonly ChecklistFrame[];
+  const frames = computeFrames(scenario, createMainRun(scenario)) as readonly ChecklistFrame[];
   const labels = labelFrames(scenario, frames);
   return { frames, at: (label: string) => frames[labels[label]!]! };
 }

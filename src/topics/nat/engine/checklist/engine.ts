@@ -1,5 +1,5 @@
 import type { ActionOf } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { type IcePairConfig, icePair } from '../ice/pair.ts';
 import { iceAgents, iceSettled } from '../ice/run.ts';
 import { pairOf } from '../ice/work.ts';
@@ -13,7 +13,7 @@ import { CHANGES } from './settings.ts';
 import type { ChecklistEvent, ChecklistState } from './types.ts';
 import { caption, sayPair } from './words.ts';
 
-const { row, engine } = engineTables<IcePairConfig, ChecklistState, ChecklistEvent>();
+const { row, engine } = createEngineTables<IcePairConfig, ChecklistState, ChecklistEvent>();
 
 const begun = (config: IcePairConfig, seed: number): ChecklistState => ({
   config,
@@ -60,7 +60,7 @@ function divided({ net }: ChecklistState): string | null {
 
 export const checklistEngine = engine({
   migrate,
-  changes: CHANGES,
+  legacyConfigActions: CHANGES,
   init: begun,
   actions: {
     /** The next event that is worth a frame. */
@@ -107,11 +107,11 @@ export const checklistEngine = engine({
   },
   events: {
     check: [
-      { mark: ['a triggered check is sent', 'accent'], stop: 'check' },
+      { mark: ['a triggered check is sent', 'accent'], stepSize: 'check' },
       { when: ({ cause }) => cause === 'ordinary', mark: ['an ordinary check is sent', 'ink'] },
     ],
     died: { mark: ['a check dies, or a pair fails', 'danger'] },
-    failed: { mark: ['a check dies, or a pair fails', 'danger'], stop: 'check' },
+    failed: { mark: ['a check dies, or a pair fails', 'danger'], stepSize: 'check' },
     state: [
       { when: ({ to }) => to === 'Failed', mark: ['a check dies, or a pair fails', 'danger'] },
       { when: ({ to }) => to === 'Succeeded', mark: ['a pair succeeds', 'fresh'] },
@@ -119,9 +119,9 @@ export const checklistEngine = engine({
     refuses: { mark: ['the roles are settled', 'active'] },
     role: { mark: ['the roles are settled', 'active'] },
     nominates: { mark: ['a pair is nominated, or selected', 'accent'] },
-    selected: { mark: ['a pair is nominated, or selected', 'accent'], stop: 'check' },
+    selected: { mark: ['a pair is nominated, or selected', 'accent'], stepSize: 'check' },
   },
-  grains: { change: 'Change', check: 'Check' },
+  stepSizes: { change: 'Change', check: 'Check' },
   caption,
   invariants: {
     'new checks of one side are at least Ta apart': hurried,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { findViolation } from '../../../../lab/engine.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { KIND_IDS, type KindId } from '../kinds.ts';
 import { discover, discovererIn } from './discover.ts';
 import { type DiscoveryAction, discoveryEngine } from './engine.ts';
@@ -20,7 +20,7 @@ interface Frame {
 function played(config: DiscoveryConfig, seed = SEED): readonly Frame[] {
   let state = discoveryEngine.init(config, seed);
   const frames: Frame[] = [{ state, events: [], said: discoveryEngine.caption(state, []) }];
-  while (discoveryEngine.explain(state, { type: 'next' }) === null) {
+  while (discoveryEngine.refusalReason(state, { type: 'next' }) === null) {
     const { state: next, events } = discoveryEngine.step(state, { type: 'next' });
     state = next;
     frames.push({ state, events, said: discoveryEngine.caption(state, events) });
@@ -89,10 +89,10 @@ test('an answer that is lost by hand is asked for again', () => {
     said.startsWith('The server answers from 192.0.2.2:3479'),
   );
   let { state } = discoveryEngine.step(flying!.state, { type: 'drop', packet: 'stun stun-answer' });
-  expect(discoveryEngine.explain(state, { type: 'drop', packet: 'stun stun-answer' })).toContain(
-    'not under way',
-  );
-  while (discoveryEngine.explain(state, { type: 'next' }) === null) {
+  expect(
+    discoveryEngine.refusalReason(state, { type: 'drop', packet: 'stun stun-answer' }),
+  ).toContain('not under way');
+  while (discoveryEngine.refusalReason(state, { type: 'next' }) === null) {
     state = discoveryEngine.step(state, { type: 'next' }).state;
   }
   const { tests } = discovererIn(state.net);
@@ -122,15 +122,15 @@ test(`hands in the wheels: every frame keeps the promises (${SEED})`, () => {
             ? legal.find(({ type }) => type === 'next')
             : legal[pick % legal.length];
         if (!next) break;
-        expect(discoveryEngine.explain(state, next)).toBeNull();
+        expect(discoveryEngine.refusalReason(state, next)).toBeNull();
         expect(discoveryEngine.describe(state, next)).not.toMatch(/undefined|packet \d/);
         const stepped = discoveryEngine.step(state, next);
         state = stepped.state;
-        expect(brokenInvariant(discoveryEngine, state)).toBeNull();
+        expect(findViolation(discoveryEngine, state)).toBeNull();
         expect(discoveryEngine.caption(state, stepped.events)).toMatch(/^[A-Z].*\.$/s);
         expect(discoveryEngine.caption(state, stepped.events)).not.toMatch(/undefined|NaN/);
       }
     }),
-    { numRuns: runsOf(300), seed: SEED },
+    { numRuns: scaleRuns(300), seed: SEED },
   );
 });

@@ -1,5 +1,5 @@
 import type { ActionOf } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import type { KindId } from '../kinds.ts';
 import { show } from '../net/address.ts';
 import { begin } from '../net/start.ts';
@@ -19,7 +19,7 @@ import type { DiscoveryEvent, DiscoveryState } from './types.ts';
 import { caption } from './words.ts';
 import { type DiscoveryConfig, discoveryWorld, HOME } from './world.ts';
 
-const { row, engine } = engineTables<DiscoveryConfig, DiscoveryState, DiscoveryEvent>();
+const { row, engine } = createEngineTables<DiscoveryConfig, DiscoveryState, DiscoveryEvent>();
 
 /** Another kind of NAT in front of the host, with none of the axes that were set by hand. */
 export const withKind = (
@@ -49,7 +49,7 @@ function endedTests(before: NetState, after: NetState): readonly DiscoveryEvent[
 
 export const discoveryEngine = engine({
   migrate,
-  changes: { kind: withKind },
+  legacyConfigActions: { kind: withKind },
   init,
   caption,
   actions: {
@@ -83,14 +83,14 @@ export const discoveryEngine = engine({
     ),
   },
   events: {
-    emit: { mark: ['a packet is sent', 'ink'], stop: 'packet' },
-    receive: { stop: 'packet' },
+    emit: { mark: ['a packet is sent', 'ink'], stepSize: 'packet' },
+    receive: { stepSize: 'packet' },
     map: { mark: ['a row is added', 'accent'], when: ({ opened }) => opened },
-    drop: { mark: ['a packet is dropped', 'danger'], stop: 'packet' },
-    silence: { mark: ['a test has no answer', 'danger'], stop: 'test' },
-    answered: { mark: ['a test is answered', 'fresh'], stop: 'test' },
+    drop: { mark: ['a packet is dropped', 'danger'], stepSize: 'packet' },
+    silence: { mark: ['a test has no answer', 'danger'], stepSize: 'test' },
+    answered: { mark: ['a test is answered', 'fresh'], stepSize: 'test' },
   },
-  grains: { hop: 'Hop', packet: 'Packet', test: 'Test' },
+  stepSizes: { hop: 'Hop', packet: 'Packet', test: 'Test' },
   invariants: {
     'only the last test is under way': ({ net }) => {
       const early = discovererIn(net)

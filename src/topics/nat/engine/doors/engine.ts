@@ -1,6 +1,6 @@
 import '../agents/hand.ts';
 import * as v from 'valibot';
-import { type ActionOf, action } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import { kindOf } from '../kinds.ts';
 import type { Endpoint } from '../net/address.ts';
@@ -43,7 +43,10 @@ type DoorsEvent =
   | { readonly kind: 'sent'; readonly by: Side; readonly fate: Fate }
   | { readonly kind: 'waited'; readonly shut: readonly Side[] };
 
-const actions = v.variant('type', [action('send', { by: v.picklist(SIDES) }), action('wait')]);
+const actions = v.variant('type', [
+  actionSchema('send', { by: v.picklist(SIDES) }),
+  actionSchema('wait'),
+]);
 export type DoorsAction = ActionOf<typeof actions>;
 
 /** Milliseconds of one wait. */
@@ -144,7 +147,7 @@ export const doorsEngine = defineEngine<DoorsConfig, DoorsState, DoorsAction, Do
     openSince: null,
   }),
   enabled: () => [{ type: 'send', by: 'a' }, { type: 'send', by: 'b' }, { type: 'wait' }],
-  explain: () => null,
+  refusalReason: () => null,
   step: (state, move) => (move.type === 'wait' ? wait(state) : send(state, move.by)),
   caption: captionOf,
   describe: (_state, move) =>
@@ -157,17 +160,17 @@ export const doorsEngine = defineEngine<DoorsConfig, DoorsState, DoorsAction, Do
         : null;
     },
   },
-  ticks: [
+  markKinds: [
     { id: 'in', label: 'A packet gets in', tone: 'fresh' },
     { id: 'dead', label: 'A packet is lost', tone: 'danger' },
     { id: 'shut', label: 'A door falls shut', tone: 'soft' },
   ],
-  tick: ([event]) => {
+  markKind: ([event]) => {
     if (event?.kind === 'sent') return event.fate === 'arrived' ? 'in' : 'dead';
     return event && event.shut.length > 0 ? 'shut' : null;
   },
-  grains: [{ id: 'move', label: 'Move' }],
-  grain: () => 0,
+  stepSizes: [{ id: 'move', label: 'Move' }],
+  stepSize: () => 0,
 });
 
 function captionOf(state: DoorsState, [event]: readonly DoorsEvent[]): string {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { connect } from '../connect.ts';
 import { KIND_IDS, type KindId } from '../kinds.ts';
 import { PLAIN } from '../pair.ts';
@@ -40,9 +40,9 @@ describe('both ends agree', () => {
           expect(new Set(components).size).toBe(components.length);
         }
       }),
-      { numRuns: runsOf(1500), seed: SEED },
+      { numRuns: scaleRuns(1500), seed: SEED },
     );
-    expect(ended.get('Completed Completed')).toBeGreaterThan(runsOf(700));
+    expect(ended.get('Completed Completed')).toBeGreaterThan(scaleRuns(700));
   }, 60_000);
 
   test(`and where nothing is lost, none succeeds alone (seed ${SEED})`, () => {
@@ -53,7 +53,7 @@ describe('both ends agree', () => {
         expect(b.checklist).toBe(a.checklist);
         if (config.turn) expect(a.checklist).toBe('Completed');
       }),
-      { numRuns: runsOf(600), seed: SEED },
+      { numRuns: scaleRuns(600), seed: SEED },
     );
   }, 60_000);
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { same } from '../net/address.ts';
 import { compare, formChecklist, inserted } from './checklist.ts';
 import { candidatePriority, pairPriority } from './priority.ts';
@@ -129,6 +129,6 @@ test(`random candidates: sorted, pruned, capped, one foundation waiting each (se
         }
       }
     }),
-    { numRuns: runsOf(1000), seed: SEED },
+    { numRuns: scaleRuns(1000), seed: SEED },
   );
 });

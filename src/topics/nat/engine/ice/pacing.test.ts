@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { retransmissions } from '../stun/retransmission.ts';
 import { type IcePairConfig, PLAIN_ICE } from './pair.ts';
 import { iceAgents } from './run.ts';
@@ -83,7 +83,7 @@ describe('in random runs', () => {
           }
         }
       }),
-      { numRuns: runsOf(200), seed: SEED },
+      { numRuns: scaleRuns(200), seed: SEED },
     );
   });
 
@@ -98,9 +98,9 @@ describe('in random runs', () => {
           repeated += again.length;
         }
       }),
-      { numRuns: runsOf(200), seed: SEED },
+      { numRuns: scaleRuns(200), seed: SEED },
     );
-    expect(repeated).toBeGreaterThan(runsOf(500));
+    expect(repeated).toBeGreaterThan(scaleRuns(500));
   });
 
   test(`an ordinary check waits until nothing is triggered, and no pair has two (seed ${SEED})`, () => {
@@ -121,9 +121,9 @@ describe('in random runs', () => {
           }
         }
       }),
-      { numRuns: runsOf(200), seed: SEED },
+      { numRuns: scaleRuns(200), seed: SEED },
     );
-    expect(ordinary).toBeGreaterThan(runsOf(500));
+    expect(ordinary).toBeGreaterThan(scaleRuns(500));
   });
 });
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../../../lab/random.ts';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { react } from '../agents/react.ts';
 import type { IcePayload, Packet } from '../net/types.ts';
 import { PLAIN_ICE } from './pair.ts';
@@ -89,7 +89,7 @@ test(`each transition of a pair’s state is reached, and no other (seed ${SEED}
     for (const transition of transitions) reached.add(transition);
   };
   const all = fc.sample(fc.tuple(anyConfig, anySeed), { numRuns: RUNS, seed: SEED });
-  for (const [config, seed] of all.filter((_, i) => i < runsOf(RUNS) || i === RARE)) {
+  for (const [config, seed] of all.filter((_, i) => i < scaleRuns(RUNS) || i === RARE)) {
     const { a, b } = runIce(config, seed);
     for (const { pairs } of [a, b]) {
       see(transitionsOf(pairs));

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { remade } from '../../../../lab/engine.ts';
+import { withCustomConfig } from '../../../../lab/engine.ts';
 import { encodeRun, MAX_RUN_TEXT } from '../../../../lab/link.ts';
-import { reopened } from '../../../../lab/testing/reopened.ts';
-import { mainRun } from '../../../../lab/timeline.ts';
+import { roundTripRun } from '../../../../lab/testing/round-trip.ts';
+import { createMainRun } from '../../../../lab/timeline.ts';
 import { yoursScenarios } from '../../yours-scenarios.ts';
 import { connect } from '../connect.ts';
 import { type PairConfig, pairWorld } from '../pair.ts';
@@ -87,10 +87,10 @@ test('whatever is on the line, a link holds it', async () => {
   );
   const all = [...lines, ...switched];
   for (const config of all.filter((_, i) => i % Math.ceil(all.length / 200) === 0)) {
-    const run = mainRun(remade(scenario!, { ...config, until: 600_000 }));
+    const run = createMainRun(withCustomConfig(scenario!, { ...config, until: 600_000 }));
     const text = encodeRun(run);
     expect(text.length).toBeLessThan(MAX_RUN_TEXT);
-    expect(await reopened(scenario!, run)).toEqual(run);
+    expect(await roundTripRun(scenario!, run)).toEqual(run);
   }
 });
 

@@ -2,7 +2,7 @@
 import './talker.ts';
 import * as v from 'valibot';
 import type { ActionOf } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { kindOf, kindWords } from '../kinds.ts';
 import { show } from '../net/address.ts';
 import { reasonWords } from '../net/reasons.ts';
@@ -13,7 +13,7 @@ import { PLAIN, pairWorld, RELAY, type SideId, STUN } from '../pair.ts';
 import type { TalkerState } from './talker.ts';
 import type { PathConfig, PathEvent, PathState } from './types.ts';
 
-const { row, engine } = engineTables<PathConfig, PathState, PathEvent>();
+const { row, engine } = createEngineTables<PathConfig, PathState, PathEvent>();
 
 const SIDES = ['a', 'b'] as const;
 const OTHER = { a: 'b', b: 'a' } as const;
@@ -181,7 +181,7 @@ export const pathEngine = engine({
     way: { mark: ['a way is found, or given up', 'accent'] },
     udp: { mark: ['a way is found, or given up', 'accent'] },
   },
-  grains: { message: 'Message' },
+  stepSizes: { message: 'Message' },
   caption,
   invariants: {
     'no message is heard before it was said': (state) => {

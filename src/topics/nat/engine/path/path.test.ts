@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { over, pathEngine, talkers } from './engine.ts';
 import type { PathConfig, PathEvent, PathState } from './types.ts';
 
@@ -28,7 +28,7 @@ function play(config: PathConfig, outage?: { from: number; to: number }) {
     if (due) changes = changes.slice(1);
     state = step.state;
     events.push(...step.events);
-    expect(brokenInvariant(pathEngine, state)).toBeNull();
+    expect(findViolation(pathEngine, state)).toBeNull();
     expect(pathEngine.caption(state, step.events)).toMatch(/^[A-Z].*\.$/);
   }
   return { state, events };

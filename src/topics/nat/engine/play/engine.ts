@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, whole } from '../../../../lab/action.ts';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { show } from '../net/address.ts';
 import { nameOf, tells } from '../net/reasons.ts';
 import { begin, freshTable } from '../net/start.ts';
@@ -25,7 +25,7 @@ import { CHANGES } from './settings.ts';
 import type { PlayConfig, PlayState } from './types.ts';
 import { caption } from './words.ts';
 
-const { row, engine } = engineTables<PlayConfig, PlayState, NetEvent>();
+const { row, engine } = createEngineTables<PlayConfig, PlayState, NetEvent>();
 
 const device = v.pipe(v.string(), v.maxLength(40));
 
@@ -73,7 +73,7 @@ function arriveAgain(
 
 export const playEngine = engine({
   migrate,
-  changes: CHANGES,
+  legacyConfigActions: CHANGES,
   init: begun,
   actions: {
     next: {
@@ -98,7 +98,7 @@ export const playEngine = engine({
       },
     ),
     delay: row(
-      { packet: packetKeyShape, by: whole },
+      { packet: packetKeyShape, by: nonNegativeInteger },
       {
         candidates: (state) => crossing(state).map((flight) => ({ ...flight, by: DELAY })),
         refusal({ net }, { packet, by }) {
@@ -164,9 +164,9 @@ export const playEngine = engine({
     ),
   },
   events: {
-    emit: { mark: ['a packet is sent', 'ink'], stop: 'packet' },
+    emit: { mark: ['a packet is sent', 'ink'], stepSize: 'packet' },
     receive: [
-      { stop: 'packet' },
+      { stepSize: 'packet' },
       {
         when: ({ packet }) => packet.payload.is === 'probe-answer',
         mark: ['a way is found', 'fresh'],
@@ -175,12 +175,12 @@ export const playEngine = engine({
     map: { when: ({ opened }) => opened, mark: ['a row is added', 'accent'] },
     pass: { mark: ['a filter lets a packet in', 'fresh'] },
     reboot: { mark: ['a row expires', 'soft'] },
-    expire: { mark: ['a row expires', 'soft'], stop: 'packet' },
-    drop: { mark: ['a packet is dropped', 'danger'], stop: 'packet' },
-    signal: { stop: 'packet' },
+    expire: { mark: ['a row expires', 'soft'], stepSize: 'packet' },
+    drop: { mark: ['a packet is dropped', 'danger'], stepSize: 'packet' },
+    signal: { stepSize: 'packet' },
   },
-  grains: { hop: 'Hop', packet: 'Packet' },
-  part: partOf,
+  stepSizes: { hop: 'Hop', packet: 'Packet' },
+  frameGroup: partOf,
   caption,
   invariants,
 });

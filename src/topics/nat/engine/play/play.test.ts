@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { findViolation } from '../../../../lab/engine.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { KIND_IDS } from '../kinds.ts';
 import { show } from '../net/address.ts';
 import { schedule } from '../net/step.ts';
@@ -87,7 +87,7 @@ describe('by hand', () => {
   test('a packet is lost, held back, or doubled', () => {
     const lost = playEngine.step(flying.state, { type: 'drop', packet: key });
     expect(playEngine.caption(lost.state, lost.events)).toContain('dropped by hand');
-    expect(playEngine.explain(lost.state, { type: 'drop', packet: key })).toContain(
+    expect(playEngine.refusalReason(lost.state, { type: 'drop', packet: key })).toContain(
       'not under way',
     );
     const late = playEngine.step(flying.state, { type: 'delay', packet: key, by: 100 });
@@ -246,7 +246,7 @@ test('random pairs, hands in the wheels: every frame keeps the promises, every d
   const hand = fc.array(fc.nat(1_000_000), { maxLength: 12 });
   const anySeed = fc.integer({ min: 1, max: 1 << 30 });
   const all = fc.sample(fc.tuple(config, hand, anySeed), { numRuns: RUNS, seed: SEED });
-  const examples = all.filter((_, i) => i < runsOf(RUNS) || RARE.includes(i));
+  const examples = all.filter((_, i) => i < scaleRuns(RUNS) || RARE.includes(i));
   fc.assert(
     fc.property(config, hand, anySeed, (more, picks, seed) => {
       let state = playEngine.init({ ...PLAIN, until: 20_000, rounds: 3, ...more }, seed);
@@ -256,12 +256,12 @@ test('random pairs, hands in the wheels: every frame keeps the promises, every d
         const pick = step % 5 === 4 ? left.shift() : undefined;
         const action = pick === undefined ? legal[0] : legal[pick % legal.length];
         if (!action || (action.type !== 'next' && pick === undefined)) break;
-        expect(playEngine.explain(state, action)).toBeNull();
+        expect(playEngine.refusalReason(state, action)).toBeNull();
         expect(playEngine.describe(state, action)).not.toMatch(/undefined|packet \d/);
         const next = playEngine.step(state, action);
         expect(next.state.net.now).toBeGreaterThanOrEqual(state.net.now);
         state = next.state;
-        expect(brokenInvariant(playEngine, state)).toBeNull();
+        expect(findViolation(playEngine, state)).toBeNull();
         const words = playEngine.caption(state, next.events);
         expect(words).not.toMatch(/undefined|NaN/);
         for (const event of next.events) {

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { remade } from '../../../../lab/engine.ts';
-import { mainRun, unfold } from '../../../../lab/timeline.ts';
+import { withCustomConfig } from '../../../../lab/engine.ts';
+import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
 import { yoursScenarios } from '../../yours-scenarios.ts';
 import { PLACES, USUAL } from '../own/places.ts';
 import type { PairConfig } from '../pair.ts';
 
 /** The last words about a pair. */
 function said(config: PairConfig): string {
-  const scenario = remade(yoursScenarios[0]!, { ...config, until: 600_000 });
-  const { state, events } = unfold(scenario, mainRun(scenario)).at(-1)!;
+  const scenario = withCustomConfig(yoursScenarios[0]!, { ...config, until: 600_000 });
+  const { state, events } = computeFrames(scenario, createMainRun(scenario)).at(-1)!;
   return scenario.engine.caption(state, events);
 }
 const between = (a: string, b: string): PairConfig => {
@@ -30,8 +30,8 @@ test('a pair that is left with the relay is told which device is why', () => {
 
 test('before anything is sent, each device is named', () => {
   const first = (config: PairConfig) => {
-    const scenario = remade(yoursScenarios[0]!, { ...config, until: 600_000 });
-    const { state, events } = unfold(scenario, mainRun(scenario))[0]!;
+    const scenario = withCustomConfig(yoursScenarios[0]!, { ...config, until: 600_000 });
+    const { state, events } = computeFrames(scenario, createMainRun(scenario))[0]!;
     return scenario.engine.caption(state, events);
   };
   expect(first(between('home', 'mobile-hard'))).toBe(

@@ -1,13 +1,13 @@
-import { type ActionOf, whole } from '../../../../lab/action.ts';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { bytesOf, hexOf } from '../stun/bytes.ts';
 import { type Decoded, decode, type Undecodable } from '../stun/decode.ts';
 import { checkFingerprint, checkIntegrity, shortTermKey } from '../stun/integrity.ts';
 import type { Field } from '../stun/message.ts';
 import type { ReadingConfig, ReadingEvent, ReadingState } from './types.ts';
 
-const { row, engine } = engineTables<ReadingConfig, ReadingState, ReadingEvent>();
+const { row, engine } = createEngineTables<ReadingConfig, ReadingState, ReadingEvent>();
 
 /** What a message says; a message that says nothing says where it stops making sense. */
 export const readingOf = ({ message }: ReadingState): Decoded | Undecodable =>
@@ -124,7 +124,7 @@ export const readingEngine = engine({
     },
     /** To a field, by its place. */
     field: row(
-      { field: whole },
+      { field: nonNegativeInteger },
       {
         candidates: (state) => fieldsOf(state).map((_, field) => ({ field })),
         refusal(state, { field }) {
@@ -137,7 +137,7 @@ export const readingEngine = engine({
     ),
     /** Flips one bit, counted from the highest of the first byte. */
     flip: row(
-      { bit: whole },
+      { bit: nonNegativeInteger },
       {
         // The lowest of each field.
         candidates: (state) => fieldsOf(state).map(({ to }) => ({ bit: 8 * to - 1 })),
@@ -166,10 +166,10 @@ export const readingEngine = engine({
   },
   events: {
     uncover: { mark: ['a byte is uncovered', 'active'] },
-    field: { mark: ['a field', 'ink'], stop: 'field' },
-    flip: { mark: ['a bit is flipped', 'danger'], stop: 'field' },
+    field: { mark: ['a field', 'ink'], stepSize: 'field' },
+    flip: { mark: ['a bit is flipped', 'danger'], stepSize: 'field' },
   },
-  grains: { byte: 'Byte', field: 'Field' },
+  stepSizes: { byte: 'Byte', field: 'Field' },
   caption,
   invariants: {
     'every byte is in one field': (state) => {

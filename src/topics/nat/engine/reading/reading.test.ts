@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { PASSWORD, REQUEST, RESPONSE_IPV4, RESPONSE_IPV6 } from '../stun/testing/vectors.ts';
 import { fieldsOf, readingEngine, readingOf, sealsOf } from './engine.ts';
 import type { ReadingState } from './types.ts';
@@ -9,11 +9,11 @@ const begin = (message: string) => readingEngine.init({ message, password: PASSW
 function readOn(from: ReadingState): { readonly state: ReadingState; readonly said: string[] } {
   let state = from;
   const said = [readingEngine.caption(state, [])];
-  while (readingEngine.explain(state, { type: 'next' }) === null) {
+  while (readingEngine.refusalReason(state, { type: 'next' }) === null) {
     const stepped = readingEngine.step(state, { type: 'next' });
     state = stepped.state;
     said.push(readingEngine.caption(state, stepped.events));
-    expect(brokenInvariant(readingEngine, state)).toBeNull();
+    expect(findViolation(readingEngine, state)).toBeNull();
   }
   return { state, said };
 }
@@ -33,7 +33,9 @@ describe('reading a message', () => {
     const state = begin(REQUEST);
     const last = fieldsOf(state).length - 1;
     expect(readingEngine.step(state, { type: 'field', field: last }).state.field).toBe(last);
-    expect(readingEngine.explain(state, { type: 'field', field: last + 1 })).toMatch(/fields/);
+    expect(readingEngine.refusalReason(state, { type: 'field', field: last + 1 })).toMatch(
+      /fields/,
+    );
   });
   test('of all bits there is none whose flip goes unnoticed', () => {
     for (const message of [RESPONSE_IPV4, REQUEST]) {

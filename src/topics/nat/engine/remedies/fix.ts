@@ -1,4 +1,4 @@
-import { finish, type Work } from '../../../../lab/slices.ts';
+import { runToEnd, type SlicedTask } from '../../../../lab/slices.ts';
 import { connect, type Outcome } from '../connect.ts';
 import type { PairConfig, SideId } from '../pair.ts';
 import { REMEDIES, type Remedy } from './remedies.ts';
@@ -45,7 +45,7 @@ export function isBetter(after: Outcome, before: Outcome): boolean {
  * is not enough on either, on both. Where none is enough, two of them together. A remedy works if
  * its own packets get through, and not else.
  */
-export function* fixing(config: PairConfig, seed: number): Work<void, Advice> {
+export function* fixing(config: PairConfig, seed: number): SlicedTask<void, Advice> {
   const before = connect(config, seed);
   const needed = !direct(before) || before.afterPause === 'lost';
   if (!needed) return { before, needed, works: [], fails: [] };
@@ -61,7 +61,7 @@ export function* fixing(config: PairConfig, seed: number): Work<void, Advice> {
 }
 
 /** The same at once. */
-export const fix = (config: PairConfig, seed: number): Advice => finish(fixing(config, seed));
+export const fix = (config: PairConfig, seed: number): Advice => runToEnd(fixing(config, seed));
 
 function played(
   remedy: Remedy,
@@ -93,7 +93,7 @@ function* together(
   config: PairConfig,
   before: Outcome,
   seed: number,
-): Work<void, readonly Tried[]> {
+): SlicedTask<void, readonly Tried[]> {
   const single = REMEDIES.flatMap((remedy) => {
     const sides = remedy.of === 'pair' ? [null] : (['a', 'b'] as const);
     return sides.map((side) => ({ remedy, side }));

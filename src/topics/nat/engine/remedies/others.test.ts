@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { PLACES, USUAL } from '../own/places.ts';
 import type { PairConfig } from '../pair.ts';
 import { fix } from './fix.ts';
@@ -10,7 +10,7 @@ const between = (a: string, b: string): PairConfig => {
   const put = (id: string) => PLACES.find((place) => place.id === id)!.put;
   return put(b)(put(a)(USUAL, 'a'), 'b');
 };
-const keeps = (before: PairConfig, after: PairConfig) => finish(keepsOthers(before, after, SEED));
+const keeps = (before: PairConfig, after: PairConfig) => runToEnd(keepsOthers(before, after, SEED));
 
 test('a change that turns an easy router into a hard one is no remedy', () => {
   const before = between('home', 'server');

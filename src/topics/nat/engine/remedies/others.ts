@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { connect } from '../connect.ts';
 import { PLACES } from '../own/places.ts';
 import type { PairConfig } from '../pair.ts';
@@ -12,7 +12,7 @@ export function* keepsOthers(
   before: PairConfig,
   after: PairConfig,
   seed: number,
-): Work<void, boolean> {
+): SlicedTask<void, boolean> {
   // Whoever uses IPv6 as well keeps IPv4 for the others.
   if (before.family !== after.family) return true;
   for (const other of ['a', 'b'] as const) {

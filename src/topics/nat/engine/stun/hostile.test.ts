@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { bytesOf, concat, hexOf, uint } from './bytes.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
@@ -8,7 +8,7 @@ import { ATTRIBUTES } from './registry.ts';
 import { anyMessage } from './testing/random-message.ts';
 import { REQUEST, RESPONSE_IPV4 } from './testing/vectors.ts';
 
-const STRINGS = runsOf(10_000);
+const STRINGS = scaleRuns(10_000);
 const SEED = 5769;
 /** Far above what any takes, since other work may share the machine. */
 const MOST_MILLISECONDS = 2000;
@@ -268,7 +268,7 @@ test(`${STRINGS} hostile byte strings are each read or refused (seed ${SEED})`, 
     { numRuns: STRINGS, seed: SEED },
   );
   // Both answers are common, so both were tried.
-  expect(read).toBeGreaterThan(runsOf(1000));
+  expect(read).toBeGreaterThan(scaleRuns(1000));
   expect(read).toBeLessThan(9000);
 });
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { bytesOf, hexOf } from './bytes.ts';
 import { type Decoded, decode } from './decode.ts';
 import { encode } from './encode.ts';
@@ -57,13 +57,13 @@ test('the requests with a long-term credential, told and sealed', () => {
   ).toBe(REQUEST_SHA256);
 });
 
-test(`${runsOf(1000)} random messages come back from JSON as they were (seed ${SEED})`, () => {
+test(`${scaleRuns(1000)} random messages come back from JSON as they were (seed ${SEED})`, () => {
   fc.assert(
     fc.property(anyMessage, (message) => {
       const json = JSON.parse(JSON.stringify(jsonOf(message)));
       expect(hexOf(encodeFrom(json))).toBe(hexOf(encode(message)));
     }),
-    { numRuns: runsOf(1000), seed: SEED },
+    { numRuns: scaleRuns(1000), seed: SEED },
   );
 });
 
@@ -208,6 +208,6 @@ test(`any JSON gives bytes or a sentence (seed ${SEED})`, () => {
         expect(error.message).toMatch(/\.$/);
       }
     }),
-    { numRuns: runsOf(2000), seed: SEED },
+    { numRuns: scaleRuns(2000), seed: SEED },
   );
 });

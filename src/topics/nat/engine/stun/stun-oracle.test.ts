@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as stun from 'stun';
 import { expect, test } from 'vitest';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { hexOf, numberAt, uint } from './bytes.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
@@ -18,7 +18,7 @@ import { anyMessage, plainMessage, sameAddress } from './testing/random-message.
 
 const SEED = 2100;
 /** Each way. */
-const MESSAGES = runsOf(2000);
+const MESSAGES = scaleRuns(2000);
 
 const key = shortTermKey('VOkJxbRl1RmTxUk/WvJxBt');
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { ActionOf } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { connect, type Outcome } from '../connect.ts';
 import type { Dependence } from '../net/types.ts';
 import { type PairConfig, rulesOf, type SideId, withRules } from '../pair.ts';
@@ -30,7 +30,7 @@ interface SwitchesEvent {
   readonly to: Dependence;
 }
 
-const { row, engine } = engineTables<PairConfig, SwitchesState, SwitchesEvent>();
+const { row, engine } = createEngineTables<PairConfig, SwitchesState, SwitchesEvent>();
 
 /** What a setting does, after “A’s router”. */
 export const SAYS: Readonly<Record<Axis, Readonly<Record<Dependence, string>>>> = {
@@ -75,7 +75,7 @@ export const switchesEngine = engine({
     }),
   },
   events: { set: { mark: ['A switch is set', 'ink'] } },
-  grains: { set: 'Switch' },
+  stepSizes: { set: 'Switch' },
   caption({ way }, [event]) {
     const set = event ? `Now ${routerOf(event.side)} ${SAYS[event.axis][event.to]}. ` : '';
     return `${set}${way === null || way === 'relayed' ? 'A and B do not get through to each other.' : 'A and B get through.'}`;

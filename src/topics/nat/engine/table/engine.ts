@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { ActionOf } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { connect, type Outcome } from '../connect.ts';
 import { KIND_IDS, type KindId, kindOf, kindWords } from '../kinds.ts';
 import { CIRCUMSTANCES_IDS, circumstancesOf, pairUnder } from './circumstances.ts';
@@ -19,7 +19,7 @@ import {
 } from './types.ts';
 import { caption } from './words.ts';
 
-const { row, engine } = engineTables<TableConfig, TableState, TableEvent>();
+const { row, engine } = createEngineTables<TableConfig, TableState, TableEvent>();
 const kind = v.picklist(KIND_IDS);
 
 /** As the command line has it: 256 sockets, 2,048 guesses, a hundred a second. */
@@ -147,7 +147,7 @@ export const tableEngine = engine({
     cell: { mark: ['a cell is played', 'accent'] },
     guessing: { mark: ['ports are guessed', 'active'] },
   },
-  grains: { row: 'Row' },
+  stepSizes: { row: 'Row' },
   caption,
   invariants: {
     'a cell and its mirror come to the same, but for who was first': mirrored,

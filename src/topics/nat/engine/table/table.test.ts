@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { connect } from '../connect.ts';
 import { KIND_IDS } from '../kinds.ts';
 import { fullTable } from '../testing/full-table.ts';
@@ -17,7 +17,7 @@ describe('the table', () => {
     for (const a of KIND_IDS) {
       for (const b of KIND_IDS) {
         state = tableEngine.step(state, { type: 'cell', a, b, guess: null }).state;
-        expect(brokenInvariant(tableEngine, state)).toBeNull();
+        expect(findViolation(tableEngine, state)).toBeNull();
       }
     }
     expect(state.cells).toEqual(fullTable().cells);
@@ -27,20 +27,22 @@ describe('the table', () => {
     const { state, events } = tableEngine.step(begin(), cell);
     expect(events).toEqual([{ kind: 'cell', key: cellKey(cell.a, cell.b), right: false }]);
     expect(tableEngine.caption(state, events)).toMatch(/they punch through.*You said relayed/);
-    expect(tableEngine.explain(state, cell)).toMatch(/is played/);
+    expect(tableEngine.refusalReason(state, cell)).toMatch(/is played/);
   });
   test('guessing ports changes one hard side against an easy one, and nothing else', () => {
     const before = fullTable();
-    expect(tableEngine.explain(begin(), { type: 'guessing' })).toMatch(/Not every cell/);
+    expect(tableEngine.refusalReason(begin(), { type: 'guessing' })).toMatch(/Not every cell/);
     const said: string[] = [];
     let state = before;
-    while (tableEngine.explain(state, { type: 'guessing' }) === null) {
+    while (tableEngine.refusalReason(state, { type: 'guessing' }) === null) {
       const step = tableEngine.step(state, { type: 'guessing' });
       state = step.state;
-      expect(brokenInvariant(tableEngine, state)).toBeNull();
+      expect(findViolation(tableEngine, state)).toBeNull();
       said.push(tableEngine.caption(state, step.events));
     }
-    expect(tableEngine.explain(state, { type: 'guessing' })).toBe('Ports are guessed already.');
+    expect(tableEngine.refusalReason(state, { type: 'guessing' })).toBe(
+      'Ports are guessed already.',
+    );
     const hard = new Set(['symmetric', 'linux-random']);
     for (const [key, { a, b, outcome }] of Object.entries(state.cells)) {
       const was = before.cells[key]!.outcome;
@@ -100,8 +102,10 @@ describe('circumstances', () => {
     expect(tableEngine.caption(state, events)).toMatch(
       /^From the beginning. .* over TCP.* Nothing is played yet/,
     );
-    expect(tableEngine.explain(state, { type: 'circumstances', id: 'tcp' })).toMatch(/already/);
-    expect(tableEngine.explain(state, { type: 'circumstances', id: 'plain' })).toBeNull();
+    expect(tableEngine.refusalReason(state, { type: 'circumstances', id: 'tcp' })).toMatch(
+      /already/,
+    );
+    expect(tableEngine.refusalReason(state, { type: 'circumstances', id: 'plain' })).toBeNull();
   });
   test('a row’s caption says under which it was played, and what most of it ended with', () => {
     const row = { type: 'row', a: 'symmetric' } as const;
@@ -111,12 +115,14 @@ describe('circumstances', () => {
     );
   });
   test.each(CIRCUMSTANCES_IDS)('%s: no invariant breaks', (id) => {
-    expect(brokenInvariant(tableEngine, fullTable(id))).toBeNull();
+    expect(findViolation(tableEngine, fullTable(id))).toBeNull();
   });
   test('where guessing is refused it would have changed nothing', () => {
     const birthday = { sockets: 256, probes: 2048, gap: 10 };
     const guessing = { servers: 2, birthday, rounds: 50 } as const;
-    expect(tableEngine.explain(fullTable('carrier'), { type: 'guessing' })).toMatch(/carrier/);
+    expect(tableEngine.refusalReason(fullTable('carrier'), { type: 'guessing' })).toMatch(
+      /carrier/,
+    );
     const behind = pairUnder('carrier', 'symmetric', 'port-restricted-cone');
     expect(connect({ ...behind, ...guessing }, 7).path).toBe('relayed');
     for (const { outcome, a, b } of Object.values(fullTable('ipv6').cells)) {

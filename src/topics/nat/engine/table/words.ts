@@ -1,4 +1,4 @@
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import type { Outcome } from '../connect.ts';
 import { kindOf, kindWords } from '../kinds.ts';
 import { circumstancesOf } from './circumstances.ts';
@@ -21,7 +21,7 @@ export function cellWords({ a, b, outcome, guess }: Cell): string {
   const [one, other] = [kindWords(kindOf(a)), kindWords(kindOf(b))];
   const { path, learned, firstDataAtMs, reason } = outcome;
   const seen = learned ? ', at an address that was seen on a packet, not offered' : '';
-  const after = firstDataAtMs === null ? '' : ` after ${grouped(firstDataAtMs)} ms`;
+  const after = firstDataAtMs === null ? '' : ` after ${formatInteger(firstDataAtMs)} ms`;
   const ways = {
     direct: `they talk directly${seen}`,
     punched: `they punch through${seen}`,

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StagePlay } from '../../../../player/stage.ts';
+import type { StageController } from '../../../../player/stage.ts';
 import { type KindId, kindOf } from '../../engine/kinds.ts';
 import { CIRCUMSTANCES, circumstancesOf } from '../../engine/table/circumstances.ts';
 import {
@@ -15,7 +15,7 @@ import { cellWords } from '../../engine/table/words.ts';
 /** Under which circumstances it is played, which cell is looked at, and what is expected of it. */
 interface Props {
   table: TableState;
-  play: StagePlay;
+  play: StageController;
   /** The caption, which need not be said twice. */
   says: string;
   picked: { readonly a: KindId; readonly b: KindId } | null;
@@ -35,7 +35,7 @@ function choose(side: 'a' | 'b', kind: KindId) {
 
 function begin(id: string) {
   play.act({ type: 'circumstances', id });
-  play.run('through');
+  play.playToEnd('through');
 }
 
 /** Cell by cell: each takes a moment, and a reader may stop it by going elsewhere. */

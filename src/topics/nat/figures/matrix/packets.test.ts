@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { remade } from '../../../../lab/engine.ts';
+import { withCustomConfig } from '../../../../lab/engine.ts';
 import { encodeRun, MAX_RUN_TEXT } from '../../../../lab/link.ts';
-import { reopened } from '../../../../lab/testing/reopened.ts';
+import { roundTripRun } from '../../../../lab/testing/round-trip.ts';
 import { sampleCases } from '../../../../lab/testing/thorough.ts';
-import { type Run, unfold } from '../../../../lab/timeline.ts';
+import { computeFrames, type Run } from '../../../../lab/timeline.ts';
 import { outcomeOf } from '../../engine/connect.ts';
 import { CIRCUMSTANCES_IDS } from '../../engine/table/circumstances.ts';
 import { tableEngine } from '../../engine/table/engine.ts';
@@ -17,8 +17,8 @@ const scenarioOf = ({ scenario }: Run) => scenarios.find(({ id }) => id === scen
 /** What the packets come to. */
 function endOf(run: Run): string {
   const scenario = scenarioOf(run);
-  const played = run.config ? remade(scenario, run.config) : scenario;
-  const { state } = unfold(played, run).at(-1)! as PlayFrame;
+  const played = run.config ? withCustomConfig(scenario, run.config) : scenario;
+  const { state } = computeFrames(played, run).at(-1)! as PlayFrame;
   const { path, learned } = outcomeOf(state.net, state.lastDrop);
   return `${path}${learned ? ' learned' : ''}`;
 }
@@ -34,7 +34,7 @@ describe('the packets of a cell', () => {
   });
   test('a guessed cell leads to a run that hits, too', () => {
     let state = fullTable('plain');
-    while (tableEngine.explain(state, { type: 'guessing' }) === null) {
+    while (tableEngine.refusalReason(state, { type: 'guessing' }) === null) {
       state = tableEngine.step(state, { type: 'guessing' }).state;
     }
     const guessed = Object.values(state.cells).filter(({ outcome }) => outcome.path === 'birthday');
@@ -43,7 +43,7 @@ describe('the packets of a cell', () => {
       const run = packetsOf('plain', cell, state.seed);
       const scenario = scenarioOf(run);
       expect(run.seed).toBe(scenario.seed);
-      expect(unfold(scenario, run).some(scenario.labels.hit!)).toBe(true);
+      expect(computeFrames(scenario, run).some(scenario.labels.hit!)).toBe(true);
     }
   });
   test('a link holds the run', async () => {
@@ -51,6 +51,6 @@ describe('the packets of a cell', () => {
     const run = packetsOf('tcp', cells['symmetric udp-blocked']!, seed);
     const text = encodeRun(run);
     expect(text.length).toBeLessThan(MAX_RUN_TEXT);
-    expect(await reopened(scenarioOf(run), run)).toEqual(run);
+    expect(await roundTripRun(scenarioOf(run), run)).toEqual(run);
   });
 });

@@ -33,8 +33,8 @@ const soon = ({ outcome }: Tried): string =>
     <path class="wire" d="M24 13H92" />
     <path class="wall" d="M41 1v6M41 19v6M75 1v6M75 19v6" />
     {#if !works}<path class="shut" d="M75 8v10" />{/if}
-    <g transform="translate(11 13)"><Machine head width={22} look={[1, 0]} /></g>
-    <g transform="translate(105 13)"><Machine head width={22} look={[-1, 0]} /></g>
+    <g transform="translate(11 13)"><Machine isHeadOnly width={22} gaze={[1, 0]} /></g>
+    <g transform="translate(105 13)"><Machine isHeadOnly width={22} gaze={[-1, 0]} /></g>
     <g transform="translate({works ? 84 : 62} 13)"><Packet text="" width={18} height={12} state={works ? 'moving' : 'lost'} /></g>
   </svg>
 {/snippet}

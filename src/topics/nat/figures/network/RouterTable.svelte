@@ -41,7 +41,7 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
       </thead>
       <tbody>
         {#each rows as { mapping, row } (`${mapping.id} ${row.id}`)}
-          <tr class:active={row.tone === 'active'} data-thing="row {device.id} {mapping.id} {row.id}" data-beat="2">
+          <tr class:active={row.tone === 'active'} data-shared-id="row {device.id} {mapping.id} {row.id}" data-motion-phase="2">
             <td title="{mapping.inside} is seen as {mapping.outside}">{@render address(device.firewall ? mapping.inside : portOf(mapping.outside))}</td>
             <td>
               {#if row.who}<span class="who">{row.who}</span>{/if}

@@ -1,4 +1,4 @@
-import type { Check } from '../../../../lab/rules.ts';
+import type { Condition } from '../../../../lab/rules.ts';
 import { chosenAt } from '../spec/chosen.ts';
 import { NONE, type SpecState } from '../spec/types.ts';
 import { happened } from './checks.ts';
@@ -16,13 +16,13 @@ import type { Cell } from './reasons.ts';
 import type { GameEvent, GameState, MessageName } from './types.ts';
 
 /** A message has to arrive before its reader does what it asks for. */
-export function arrives(state: GameState, name: MessageName): Check<Cell> {
+export function arrives(state: GameState, name: MessageName): Condition<Cell> {
   const message = findMessage(state, name);
   return {
     holds: message !== null && message.waiting > 0 && !message.held,
     rule: 'A message has to arrive before it can be answered.',
-    why: () => whereabouts(state, name),
-    where: [{ member: name.member, ballot: name.ballot }],
+    explainFailure: () => whereabouts(state, name),
+    places: [{ member: name.member, ballot: name.ballot }],
   };
 }
 

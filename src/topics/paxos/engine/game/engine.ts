@@ -1,4 +1,4 @@
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { invariants } from './invariants.ts';
 import { menu } from './menu.ts';
 import { actions, firstState, rules } from './rules.ts';
@@ -13,7 +13,7 @@ const AWAY = { mark: ['away', 'danger'] } as const;
  * change of the counted state is a step of the specification's own engine; where
  * messages are and who is away stands beside it.
  */
-export const gameEngine = engineTables<GameConfig, GameState, GameEvent>().engine({
+export const gameEngine = createEngineTables<GameConfig, GameState, GameEvent>().engine({
   init: firstState,
   actions,
   rules,
@@ -30,13 +30,13 @@ export const gameEngine = engineTables<GameConfig, GameState, GameEvent>().engin
     crash: AWAY,
     restart: AWAY,
     prune: AWAY,
-    ask: { mark: ['ask', 'soft'], stop: 'phase' },
+    ask: { mark: ['ask', 'soft'], stepSize: 'phase' },
     promise: { mark: ['promise', 'active'] },
-    propose: { mark: ['propose', 'ink'], stop: 'phase' },
+    propose: { mark: ['propose', 'ink'], stepSize: 'phase' },
     vote: { mark: ['vote', 'accent'] },
-    decide: { mark: ['decided', 'accent'], stop: 'phase' },
+    decide: { mark: ['decided', 'accent'], stepSize: 'phase' },
   },
-  grains: { move: 'Move', phase: 'Phase' },
+  stepSizes: { move: 'Move', phase: 'Phase' },
   caption: captionOf,
   invariants,
 });

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import { BROKEN_RULES } from '../spec/types.ts';
 
 /** The largest board that a game may be played on. */
 export const LARGEST = { acceptors: 9, values: 6, ballots: 16 } as const;
 
-const upTo = (most: number) => v.pipe(whole, v.maxValue(most));
+const upTo = (most: number) => v.pipe(nonNegativeInteger, v.maxValue(most));
 export const ballot = upTo(LARGEST.ballots - 1);
 export const member = upTo(LARGEST.acceptors - 1);
 export const value = upTo(LARGEST.values - 1);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { boardOf } from '../spec/board.ts';
 import { chosenAt } from '../spec/chosen.ts';
 import type { BrokenRule } from '../spec/types.ts';
@@ -8,7 +8,7 @@ import { rules } from './rules.ts';
 import { game } from './script.ts';
 import type { GameConfig, GameState } from './types.ts';
 
-const { refusalOf } = rules;
+const { getRefusal } = rules;
 
 const five: GameConfig = {
   board: boardOf({ acceptors: 5, values: 3, ballots: 6 }),
@@ -21,7 +21,7 @@ function play(text: string, config = five): GameState {
     const step = gameEngine.step(state, action);
     state = step.state;
     expect(gameEngine.caption(state, step.events)).toMatch(/\.$/);
-    expect(brokenInvariant(gameEngine, state)).toBeNull();
+    expect(findViolation(gameEngine, state)).toBeNull();
   }
   return state;
 }
@@ -43,7 +43,7 @@ describe('the board of three rival ballots', () => {
   const state = play(RIVALS);
 
   test('leaves R3 one colour, and says why not the others', () => {
-    const refusal = refusalOf(state, { type: 'propose', ballot: 3, value: 0 })!;
+    const refusal = getRefusal(state, { type: 'propose', ballot: 3, value: 0 })!;
     expect(refusal.title).toBe('R3 may not propose green');
     expect(refusal.rule).toBe('Copy the reported vote that has the highest ballot.');
     expect(refusal.reasons).toEqual([
@@ -57,14 +57,14 @@ describe('the board of three rival ballots', () => {
         ],
       },
     ]);
-    expect(refusalOf(state, { type: 'propose', ballot: 3, value: 1 })).toBeNull();
-    expect(refusalOf(state, { type: 'propose', ballot: 3, value: 2 })?.reasons[1]?.text).toBe(
+    expect(getRefusal(state, { type: 'propose', ballot: 3, value: 1 })).toBeNull();
+    expect(getRefusal(state, { type: 'propose', ballot: 3, value: 2 })?.reasons[1]?.text).toBe(
       'Nobody that R3 has heard voted red.',
     );
   });
 
   test('closes what was promised away', () => {
-    const refusal = refusalOf(state, { type: 'vote', ballot: 1, member: 0, value: 0 });
+    const refusal = getRefusal(state, { type: 'vote', ballot: 1, member: 0, value: 0 });
     expect(refusal?.rule).toBe('Keep the promise: never vote in an earlier ballot.');
     expect(refusal?.reasons[0]).toEqual({
       text: 'R0 promised ballot 3, so ballot 1 is closed to it.',
@@ -102,23 +102,23 @@ describe('a rule that is off', () => {
 
   test('lets a leader count promises for a ballot that it led before', () => {
     const propose = { type: 'propose', ballot: 2, value: 1 } as const;
-    expect(refusalOf(play(WON, three(null)), propose)?.rule).toBe(
+    expect(getRefusal(play(WON, three(null)), propose)?.rule).toBe(
       'Propose only when a quorum has promised.',
     );
     const late = play(WON, three('late-promises'));
-    expect(refusalOf(late, propose)).toBeNull();
+    expect(getRefusal(late, propose)).toBeNull();
     // R1 leads ballot 1, and nobody has promised it anything.
-    expect(refusalOf(late, { ...propose, ballot: 1 })).not.toBeNull();
+    expect(getRefusal(late, { ...propose, ballot: 1 })).not.toBeNull();
     const { state, events } = gameEngine.step(late, propose);
     expect(gameEngine.caption(state, events)).toContain('promises for ballot 0, which came late');
   });
 
   test('lets a member delete its votes, and only once a colour has won', () => {
     const prune = { type: 'prune', member: 0 } as const;
-    expect(refusalOf(play(WON, three(null)), prune)?.rule).toBe(
+    expect(getRefusal(play(WON, three(null)), prune)?.rule).toBe(
       'Keep promise and votes, also when a colour has won.',
     );
-    expect(refusalOf(play('ask 0\npromise 0: R0', three('prune')), prune)?.reasons[0]?.text).toBe(
+    expect(getRefusal(play('ask 0\npromise 0: R0', three('prune')), prune)?.reasons[0]?.text).toBe(
       'No colour has won yet.',
     );
     const { spec } = gameEngine.step(play(WON, three('prune')), prune).state;
@@ -127,10 +127,10 @@ describe('a rule that is off', () => {
 
   test('leaves an earlier ballot open to whoever has voted, if a vote is no promise', () => {
     const promise = { type: 'promise', ballot: 0, member: 2 } as const;
-    expect(refusalOf(play(DOWNWARDS, three(null)), promise)?.reasons[0]?.text).toBe(
+    expect(getRefusal(play(DOWNWARDS, three(null)), promise)?.reasons[0]?.text).toBe(
       'R2 voted in ballot 1, so ballot 0 is closed to it.',
     );
-    expect(refusalOf(play(DOWNWARDS, three('vote-no-promise')), promise)).toBeNull();
+    expect(getRefusal(play(DOWNWARDS, three('vote-no-promise')), promise)).toBeNull();
   });
 
   test('makes an old vote look new, if one number stands for promise and vote', () => {

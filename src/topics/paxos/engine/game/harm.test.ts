@@ -2,7 +2,7 @@ import { range } from 'd3-array';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { exploreAll } from '../../../../lab/explore.ts';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { packedSearch } from '../packed/search.ts';
 import { boardOf } from '../spec/board.ts';
 import { disagreement, isSafeForGood } from '../spec/invariants.ts';
@@ -43,7 +43,7 @@ describe('among three rivals', () => {
 
   test('an older colour is punished by the votes that are missing, three and two', () => {
     const { state } = anyway(rivals, { type: 'propose', ballot: 3, value: 0 });
-    const { moves } = finish(shortestHarm(state));
+    const { moves } = runToEnd(shortestHarm(state));
     expect(moves).toHaveLength(3 + 2);
     const end = moves!.reduce((now, move) => gameEngine.step(now, move).state, state);
     expect(disagreement(end.spec)).toContain('green is chosen in ballot 3');
@@ -51,7 +51,7 @@ describe('among three rivals', () => {
 
   test('a vote that is cast twice does no harm, and the caption says so', () => {
     const { state, events } = anyway(rivals, { type: 'vote', ballot: 2, member: 2, value: 1 });
-    expect(finish(shortestHarm(state)).moves).toBeNull();
+    expect(runToEnd(shortestHarm(state)).moves).toBeNull();
     expect(gameEngine.caption(state, events)).toContain('This time it does no harm');
   });
 
@@ -65,9 +65,13 @@ describe('among three rivals', () => {
 
   test('what is allowed needs no exception', () => {
     const allowed = { type: 'propose', ballot: 3, value: 1 } as const;
-    expect(gameEngine.explain(rivals, { type: 'anyway', move: allowed })).toContain('as it is');
+    expect(gameEngine.refusalReason(rivals, { type: 'anyway', move: allowed })).toContain(
+      'as it is',
+    );
     const beyond = { type: 'propose', ballot: 9, value: 1 } as const;
-    expect(gameEngine.explain(rivals, { type: 'anyway', move: beyond })).toContain('no ballot 9');
+    expect(gameEngine.refusalReason(rivals, { type: 'anyway', move: beyond })).toContain(
+      'no ballot 9',
+    );
   });
 });
 
@@ -80,7 +84,7 @@ test.each([
   [null, null],
 ] as const)('with the rule %s off it takes %s moves', (broken, fewest) => {
   const start = play({ ...SMALL, broken }, []);
-  expect(finish(shortestHarm(start, 1_000_000)).moves?.length ?? null).toBe(fewest);
+  expect(runToEnd(shortestHarm(start, 1_000_000)).moves?.length ?? null).toBe(fewest);
 });
 
 /** Fewest moves to two winners from a state, by the plain search of the specification. */
@@ -90,7 +94,7 @@ function plainly(from: SpecState): number | null {
     init: () => from,
     invariants: { agreement: disagreement },
   };
-  const { violation, complete } = exploreAll(engine, from.board, 0, { identify });
+  const { violation, complete } = exploreAll(engine, from.board, 0, { stateKey: identify });
   if (!violation && !complete) throw new Error('The search has not come to its end.');
   return violation?.actions.length ?? null;
 }
@@ -127,7 +131,7 @@ test('it is as long as the plain search of all positions finds it, whatever rule
   fc.assert(
     fc.property(draws, fc.nat({ max: 1000 }), (before, last) => {
       const { state } = rulesBroken(SMALL, before, last);
-      const { moves } = finish(shortestHarm(state, 1_000_000));
+      const { moves } = runToEnd(shortestHarm(state, 1_000_000));
       expect(moves?.length ?? null).toBe(plainly(state.spec));
       found[moves ? 'harm' : 'none'] += 1;
     }),
@@ -144,8 +148,8 @@ test('with three ballots it is as long as the packed search finds it, after a pr
       const proposals = state.spec.messages.filter((m) => m.type === '2a');
       const once = new Set(proposals.map(({ ballot }) => ballot)).size === proposals.length;
       fc.pre(move.type === 'propose' && once);
-      const { violation } = finish(packedSearch(three, { from: state.spec }));
-      const { moves } = finish(shortestHarm(state, 1_000_000));
+      const { violation } = runToEnd(packedSearch(three, { from: state.spec }));
+      const { moves } = runToEnd(shortestHarm(state, 1_000_000));
       expect(moves?.length ?? null).toBe(violation?.actions.length ?? null);
     }),
     { seed: 5, numRuns: 60 },
@@ -155,7 +159,7 @@ test('with three ballots it is as long as the packed search finds it, after a pr
 test('every position that keeps the rules is safe for good, all that TLC counts', () => {
   const safe = (state: SpecState) => (isSafeForGood(state) ? null : 'It is not.');
   const engine = { ...specEngine, invariants: { safe } };
-  expect(exploreAll(engine, SMALL, 0, { identify })).toMatchObject({
+  expect(exploreAll(engine, SMALL, 0, { stateKey: identify })).toMatchObject({
     distinct: 3_921,
     complete: true,
   });

@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { membersOf } from '../spec/board.ts';
 import { disagreement, isSafeForGood } from '../spec/invariants.ts';
 import { identify } from '../spec/paxos.ts';
@@ -29,7 +29,7 @@ const MOST = 12_000;
  * It plays on the table itself: a packed state knows neither lost messages nor who is away, and has
  * no room for what members have reported on so large a board.
  */
-export function* shortestHarm(start: GameState, most = MOST): Work<unknown, Harm> {
+export function* shortestHarm(start: GameState, most = MOST): SlicedTask<unknown, Harm> {
   if (isSafeForGood(start.spec)) return { moves: null, beyond: Number.POSITIVE_INFINITY };
   const distance = distanceOn(start.config.board);
   const best = new Map([[keyOf(start), 0]]);

@@ -15,7 +15,7 @@ export const ask = row(
       `${memberName(leaderOf(state, ballot))} asks for ballot ${ballot}`,
     title: (state, { ballot }) =>
       `${memberName(leaderOf(state, ballot))} may not ask for ballot ${ballot}`,
-    *needs(state, { ballot }) {
+    *conditions(state, { ballot }) {
       const leader = leaderOf(state, ballot);
       yield isBallot(state, ballot);
       yield isPresent(state, leader);
@@ -24,9 +24,9 @@ export const ask = row(
           !isAsked(state, ballot) ||
           state.post.some((l) => l.kind === '1a' && l.ballot === ballot && l.dropped),
         rule: 'Ask again only those whose message was lost.',
-        why: () =>
+        explainFailure: () =>
           `${memberName(leader)} has asked everyone for ballot ${ballot}, and no message of that was lost.`,
-        where: [{ member: leader, ballot }],
+        places: [{ member: leader, ballot }],
       };
     },
     apply(state, { ballot }) {
@@ -47,7 +47,7 @@ export const promise = row(
   {
     label: (_, { ballot, member }) => `${memberName(member)} promises ${ballot}`,
     title: (_, { ballot, member }) => `${memberName(member)} may not promise ballot ${ballot}`,
-    *needs(state, { ballot, member }) {
+    *conditions(state, { ballot, member }) {
       const leader = leaderOf(state, ballot);
       const most = state.spec.maxBal[member] ?? NONE;
       yield isBallot(state, ballot);
@@ -56,15 +56,16 @@ export const promise = row(
         holds: isAsked(state, ballot),
         formula: () => `∃ m ∈ msgs : m.type = "1a" ∧ m.bal = ${ballot}`,
         rule: 'Promise only what somebody asks for.',
-        why: () => `${memberName(leader)} leads ballot ${ballot} and has not asked for it.`,
-        where: [{ member: leader, ballot }],
+        explainFailure: () =>
+          `${memberName(leader)} leads ballot ${ballot} and has not asked for it.`,
+        places: [{ member: leader, ballot }],
       };
       yield {
         holds: ballot > most,
         formula: () => `${ballot} > maxBal[${memberName(member)}]`,
         rule: 'Promise only a higher ballot than ever before.',
-        why: () => closedWords(state, member, ballot),
-        where: [{ member, ballot: most }],
+        explainFailure: () => closedWords(state, member, ballot),
+        places: [{ member, ballot: most }],
       };
       yield arrives(state, { kind: '1a', ballot, member, value: NONE });
     },

@@ -1,4 +1,4 @@
-import type { Check } from '../../../../lab/rules.ts';
+import type { Condition } from '../../../../lab/rules.ts';
 import { allowedProposals, apply } from '../spec/rules.ts';
 import { NONE, type SpecAction } from '../spec/types.ts';
 import { answered, arrives, outcomes } from './arrivals.ts';
@@ -24,7 +24,7 @@ export const propose = row(
       `${memberName(leaderOf(state, ballot))} proposes ${valueName(value)} in ${ballot}`,
     title: (state, { ballot, value }) =>
       `${memberName(leaderOf(state, ballot))} may not propose ${valueName(value)}`,
-    *needs(state, { ballot, value }) {
+    *conditions(state, { ballot, value }) {
       const { board } = state.config;
       const leader = leaderOf(state, ballot);
       const proposed = proposedIn(state, ballot);
@@ -33,12 +33,12 @@ export const propose = row(
       yield isPresent(state, leader);
       yield {
         holds: proposed.length === 0,
-        off: board.broken === 'equivocate' && !proposed.includes(value),
+        isDisabled: board.broken === 'equivocate' && !proposed.includes(value),
         formula: () => `¬∃ m ∈ msgs : m.type = "2a" ∧ m.bal = ${ballot}`,
         rule: 'Propose one value in a ballot, once.',
-        why: () =>
+        explainFailure: () =>
           `${memberName(leader)} has proposed ${proposed.map(valueName).join(' and ')} in ballot ${ballot}.`,
-        where: [{ member: leader, ballot }],
+        places: [{ member: leader, ballot }],
       };
       const heard = heardFrom(state, ballot);
       const complete = board.quorums1.some((q) => (q & heard) === q);
@@ -46,10 +46,10 @@ export const propose = row(
       const skips = board.broken === 'skip-phase-1';
       yield {
         holds: complete && !late,
-        off: skips || (complete && late),
+        isDisabled: skips || (complete && late),
         formula: () => `∃ Q ∈ Quorum1 : ∀ a ∈ Q : a has sent "1b" in ${ballot}`,
         rule: 'Propose only when a quorum has promised.',
-        why: () => silentReasons(state, ballot),
+        explainFailure: () => silentReasons(state, ballot),
       };
       yield isCopied(state, ballot, value, skips || !complete);
     },
@@ -69,18 +69,18 @@ export const propose = row(
 );
 
 /** The rule book's own condition for a value. It is asked only where a quorum has promised. */
-function isCopied(state: GameState, ballot: number, value: number, off: boolean): Check<Cell> {
+function isCopied(state: GameState, ballot: number, value: number, off: boolean): Condition<Cell> {
   const { broken } = state.config.board;
   return {
     holds: off || proposalIn(state, ballot, value, true) !== null,
-    off: off || broken === 'ignore-votes',
+    isDisabled: off || broken === 'ignore-votes',
     formula: () =>
       `Q1bv = {} ∨ ∃ m ∈ Q1bv : m.mval = ${valueName(value)} ∧ ∀ n ∈ Q1bv : m.mbal ≥ n.mbal`,
     rule:
       broken === 'copy-any'
         ? 'Copy any vote that was reported.'
         : 'Copy the reported vote that has the highest ballot.',
-    why: () => copyReasons(state, ballot, value),
+    explainFailure: () => copyReasons(state, ballot, value),
   };
 }
 
@@ -117,7 +117,7 @@ export const vote = row(
       `${memberName(member)} votes ${valueName(value)} in ${ballot}`,
     title: (_, { ballot, member, value }) =>
       `${memberName(member)} may not vote ${valueName(value)} in ballot ${ballot}`,
-    *needs(state, { ballot, member, value }) {
+    *conditions(state, { ballot, member, value }) {
       const name = memberName(member);
       const leader = leaderOf(state, ballot);
       const [proposed] = proposedIn(state, ballot);
@@ -129,25 +129,25 @@ export const vote = row(
         formula: () =>
           `∃ m ∈ msgs : m.type = "2a" ∧ m.bal = ${ballot} ∧ m.val = ${valueName(value)}`,
         rule: 'Vote only for what the ballot’s leader proposed.',
-        why: () =>
+        explainFailure: () =>
           proposed === undefined
             ? `${memberName(leader)} has proposed nothing in ballot ${ballot}.`
             : `${memberName(leader)} proposed ${valueName(proposed)} in ballot ${ballot}.`,
-        where: [{ member: leader, ballot }],
+        places: [{ member: leader, ballot }],
       };
       yield {
         holds: !votesOf(state, member, ballot).includes(value),
         rule: 'Vote once for a proposal.',
-        why: () => `${name} has this vote on its row already.`,
-        where: [{ member, ballot }],
+        explainFailure: () => `${name} has this vote on its row already.`,
+        places: [{ member, ballot }],
       };
       yield {
         holds: ballot >= most,
-        off: state.config.board.broken === 'break-promise',
+        isDisabled: state.config.board.broken === 'break-promise',
         formula: () => `${ballot} ≥ maxBal[${name}]`,
         rule: 'Keep the promise: never vote in an earlier ballot.',
-        why: () => closedWords(state, member, ballot),
-        where: [{ member, ballot: most }],
+        explainFailure: () => closedWords(state, member, ballot),
+        places: [{ member, ballot: most }],
       };
       yield arrives(state, { kind: '2a', ballot, member, value });
     },

@@ -36,13 +36,13 @@ function* messageChecks(
   yield {
     holds: message !== null,
     rule: 'Only a message that was sent can travel.',
-    why: () => 'No such message was sent.',
+    explainFailure: () => 'No such message was sent.',
   };
   yield {
     holds: message !== null && may(message),
     rule,
-    why: () => whereabouts(state, name),
-    where: [{ member: name.member, ballot: name.ballot }],
+    explainFailure: () => whereabouts(state, name),
+    places: [{ member: name.member, ballot: name.ballot }],
   };
 }
 
@@ -50,7 +50,7 @@ function* messageChecks(
 const deliver = row(message, {
   label: (state, name) => `Deliver ${messageWords(state, name)}`,
   title,
-  *needs(state, name) {
+  *conditions(state, name) {
     yield* messageChecks(state, name, 'Only a message on its way arrives.', isUnderWay);
     yield isPresent(state, readerOf(state, name));
   },
@@ -79,7 +79,7 @@ const handling = (
   row(message, {
     label: (state, name) => `${verb} ${messageWords(state, name)}`,
     title,
-    needs: (state, name) => messageChecks(state, name, rule, may),
+    conditions: (state, name) => messageChecks(state, name, rule, may),
     apply: (state, name) => ({
       state: {
         ...state,

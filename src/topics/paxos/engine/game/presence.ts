@@ -12,12 +12,12 @@ export const crash = row(
   {
     label: (_, { member }) => `${memberName(member)} goes silent`,
     title: (_, { member }) => `${memberName(member)} cannot leave`,
-    *needs(state, { member }) {
+    *conditions(state, { member }) {
       yield isMember(state, member);
       yield {
         holds: !isAway(state, member),
         rule: 'Only who is there can leave.',
-        why: () => `${memberName(member)} is away already.`,
+        explainFailure: () => `${memberName(member)} is away already.`,
       };
     },
     apply: (state, { member }) => ({
@@ -36,18 +36,18 @@ export const restart = row(
       memory === 'lost'
         ? `${memberName(member)} may not return without its memory`
         : `${memberName(member)} cannot return`,
-    *needs(state, { member, memory }) {
+    *conditions(state, { member, memory }) {
       const name = memberName(member);
       const most = state.spec.maxBal[member];
       yield {
         holds: isAway(state, member),
         rule: 'Only who is away can return.',
-        why: () => `${name} is there.`,
+        explainFailure: () => `${name} is there.`,
       };
       yield {
         holds: memory === 'kept' || state.config.board.broken === 'amnesia',
         rule: 'Keep promise and votes where a crash cannot reach them.',
-        why: () =>
+        explainFailure: () =>
           `${name} promised ${most === NONE ? 'nothing yet' : `ballot ${most}`}, and may not forget it.`,
       };
     },
@@ -68,25 +68,25 @@ export const prune = row(
   {
     label: (_, { member }) => `${memberName(member)} deletes its votes`,
     title: (_, { member }) => `${memberName(member)} may not delete its votes`,
-    *needs(state, { member }) {
+    *conditions(state, { member }) {
       const name = memberName(member);
       yield isMember(state, member);
       yield isPresent(state, member);
       yield {
         holds: false,
-        off: state.config.board.broken === 'prune',
+        isDisabled: state.config.board.broken === 'prune',
         rule: 'Keep promise and votes, also when a colour has won.',
-        why: () => `A later leader may still ask ${name} what it voted for.`,
+        explainFailure: () => `A later leader may still ask ${name} what it voted for.`,
       };
       yield {
         holds: chosenAt(state.spec).length > 0,
         rule: 'Delete them only when a colour has won.',
-        why: () => 'No colour has won yet.',
+        explainFailure: () => 'No colour has won yet.',
       };
       yield {
         holds: state.spec.maxBal[member] !== NONE,
         rule: 'Delete only what is there.',
-        why: () => `${name} has written nothing down.`,
+        explainFailure: () => `${name} has written nothing down.`,
       };
     },
     apply: (state, { member }) => ({

@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant, IllegalAction } from '../../../../lab/engine.ts';
-import { runsOf, THOROUGH } from '../../../../lab/testing/thorough.ts';
+import { findViolation, IllegalAction } from '../../../../lab/engine.ts';
+import { scaleRuns, THOROUGH } from '../../../../lab/testing/thorough.ts';
 import { chosenAt } from '../spec/chosen.ts';
 import { specEngine } from '../spec/paxos.ts';
 import type { SpecState } from '../spec/types.ts';
@@ -21,7 +21,7 @@ import {
 import type { GameAction, GameState, MessageName } from './types.ts';
 
 const SEED = 20_261_121;
-const GAMES = runsOf(10_000);
+const GAMES = scaleRuns(10_000);
 /** Every kind of event, and each kind of move that brings it about on a fair board. */
 const EVENTS = [
   'ask by ask',
@@ -134,7 +134,7 @@ describe(`${GAMES} random games (fast-check seed ${SEED})`, () => {
           if (!before) continue;
           checkMove(before, frame);
           if (frame.state.spec !== before.spec) {
-            expect(brokenInvariant(gameEngine, frame.state)).toBeNull();
+            expect(findViolation(gameEngine, frame.state)).toBeNull();
           }
           for (const { kind } of frame.events) seen.kinds.add(`${kind} by ${frame.action!.type}`);
         }
@@ -158,7 +158,7 @@ describe(`${GAMES} random games (fast-check seed ${SEED})`, () => {
 
 /** What a move that is tried comes to: taken without a word, or refused in the same words twice. */
 function tried(state: GameState, action: GameAction): string | null {
-  const reason = gameEngine.explain(state, action);
+  const reason = gameEngine.refusalReason(state, action);
   const act = () => gameEngine.step(state, action);
   if (reason === null) {
     expect(act, JSON.stringify(action)).not.toThrow();
@@ -188,10 +188,10 @@ describe(`any action at all, legal or not (fast-check seed ${SEED})`, () => {
           }
         }
       }),
-      { seed: SEED, numRuns: runsOf(3_000) },
+      { seed: SEED, numRuns: scaleRuns(3_000) },
     );
-    expect(seen.taken).toBeGreaterThan(runsOf(1_000));
-    expect(seen.refused).toBeGreaterThan(runsOf(20_000));
+    expect(seen.taken).toBeGreaterThan(scaleRuns(1_000));
+    expect(seen.refused).toBeGreaterThan(scaleRuns(20_000));
     // Some are broken by one game in a thousand.
     if (THOROUGH) for (const rule of RULES) expect(seen.rules).toContain(rule);
   });
@@ -205,7 +205,7 @@ describe(`any action at all, legal or not (fast-check seed ${SEED})`, () => {
         const names = menu.map((action) => JSON.stringify(action));
         expect(new Set(names).size).toBe(names.length);
       }),
-      { seed: SEED, numRuns: runsOf(1_000) },
+      { seed: SEED, numRuns: scaleRuns(1_000) },
     );
   });
 });
@@ -217,11 +217,12 @@ describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
     return message !== null && message.waiting > 0 && !message.held;
   };
   const promises = (state: GameState, ballot: number, member: number) =>
-    specEngine.explain(state.spec, { type: '1b', ballot, acceptor: member }) === null &&
+    specEngine.refusalReason(state.spec, { type: '1b', ballot, acceptor: member }) === null &&
     !isAway(state, member) &&
     lies(state, { kind: '1a', ballot, member, value: -1 });
   const votes = (state: GameState, ballot: number, member: number, value: number) =>
-    specEngine.explain(state.spec, { type: '2b', ballot, acceptor: member, value }) === null &&
+    specEngine.refusalReason(state.spec, { type: '2b', ballot, acceptor: member, value }) ===
+      null &&
     !votesOf(state, member, ballot).includes(value) &&
     !isAway(state, member) &&
     lies(state, { kind: '2a', ballot, member, value });
@@ -245,7 +246,7 @@ describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
     const seen = { may: 0, not: 0 };
     const agree = (state: GameState, action: GameAction, may: boolean) => {
       seen[may ? 'may' : 'not'] += 1;
-      expect(gameEngine.explain(state, action) === null, JSON.stringify(action)).toBe(may);
+      expect(gameEngine.refusalReason(state, action) === null, JSON.stringify(action)).toBe(may);
     };
     fc.assert(
       fc.property(config, drawsOf(36), (setup, draws) => {
@@ -264,9 +265,9 @@ describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
           }
         }
       }),
-      { seed: SEED, numRuns: runsOf(1_000) },
+      { seed: SEED, numRuns: scaleRuns(1_000) },
     );
-    expect(seen.may).toBeGreaterThan(runsOf(1_000));
-    expect(seen.not).toBeGreaterThan(runsOf(10_000));
+    expect(seen.may).toBeGreaterThan(scaleRuns(1_000));
+    expect(seen.not).toBeGreaterThan(scaleRuns(10_000));
   });
 });

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { action } from '../../../../lab/action.ts';
+import { actionSchema } from '../../../../lab/action.ts';
 import type { ActionIn } from '../../../../lab/engine-tables.ts';
 import { initialState } from '../spec/rules.ts';
 import { happened, isBallot, isColour, isMember, row, rulesOf } from './checks.ts';
@@ -16,10 +16,10 @@ const { ask, promise, propose, vote } = formalActions;
 const anyway = row(
   {
     move: v.variant('type', [
-      action('ask', ask.fields),
-      action('promise', promise.fields),
-      action('propose', propose.fields),
-      action('vote', vote.fields),
+      actionSchema('ask', ask.fields),
+      actionSchema('promise', promise.fields),
+      actionSchema('propose', propose.fields),
+      actionSchema('vote', vote.fields),
     ]),
   },
   {
@@ -27,14 +27,14 @@ const anyway = row(
       `${formalActions[move.type].label(state, move as never)}, against the rule`,
     title: () => 'No rule can be broken by that',
     /** It has to be a move of this board, and one that a rule stands against. */
-    *needs(state, { move }) {
+    *conditions(state, { move }) {
       yield isBallot(state, move.ballot);
       if ('member' in move) yield isMember(state, move.member);
       if ('value' in move) yield isColour(state, move.value);
       yield {
         holds: !formalRules.isLegal(state, move),
         rule: 'Break a rule only where one stands against the move.',
-        why: () => 'The rules allow this move as it is.',
+        explainFailure: () => 'The rules allow this move as it is.',
       };
     },
     apply(state, { move }) {
@@ -60,11 +60,11 @@ const setUp = row(
     label: (_, { board: { acceptors, values, ballots } }) =>
       `Set up ${acceptors} members, ${values} colours, ${ballots} ballots`,
     title: () => 'The board cannot be changed now',
-    *needs({ post, away }) {
+    *conditions({ post, away }) {
       yield {
         holds: post.length === 0 && away === 0,
         rule: 'Set the board up before the first move.',
-        why: () => 'The game has begun.',
+        explainFailure: () => 'The game has begun.',
       };
     },
     apply: ({ config }, { board }) => ({

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, whole } from '../../../../lab/action.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { chosenAt } from '../spec/chosen.ts';
 import { disagreement } from '../spec/invariants.ts';
 import { proposalsAt, votesAt } from '../spec/messages.ts';
@@ -21,8 +21,8 @@ import {
 import type { LeaderEvent, LeaderState } from './types.ts';
 import { captionOf } from './words.ts';
 
-const { row, engine } = engineTables<Position, LeaderState, LeaderEvent>();
-const member = v.pipe(whole, v.maxValue(4));
+const { row, engine } = createEngineTables<Position, LeaderState, LeaderEvent>();
+const member = v.pipe(nonNegativeInteger, v.maxValue(4));
 const upTo2 = v.pipe(v.number(), v.safeInteger(), v.minValue(-1), v.maxValue(2));
 
 function init(position: Position): LeaderState {
@@ -53,7 +53,7 @@ export const leaderEngine = engine({
       },
     ),
     choose: row(
-      { value: v.pipe(whole, v.maxValue(2)) },
+      { value: v.pipe(nonNegativeInteger, v.maxValue(2)) },
       {
         candidates: () => Array.from({ length: BOARD.values }, (_, value) => ({ value })),
         refusal(state, { value }) {
@@ -88,7 +88,7 @@ export const leaderEngine = engine({
     vote: { mark: ['vote', 'ink'] },
     choose: { mark: ['proposal', 'accent'] },
   },
-  grains: { move: 'Move' },
+  stepSizes: { move: 'Move' },
   caption: captionOf,
   invariants: { agreement: ({ spec }) => disagreement(spec) },
 });

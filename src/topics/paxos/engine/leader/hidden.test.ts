@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { explore } from '../../../../lab/explore.ts';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { votingEngine } from '../rungs/voting.ts';
 import { boardOf } from '../spec/board.ts';
 import { specEngine } from '../spec/paxos.ts';
@@ -23,7 +23,7 @@ test('finds the votes of all positions that Voting.tla can come to, once each', 
     reached.add(votes.join());
     return null;
   };
-  const { distinct } = finish(explore({ ...votingEngine, invariants: { record } }, board, 1));
+  const { distinct } = runToEnd(explore({ ...votingEngine, invariants: { record } }, board, 1));
   // As TLC counts them.
   expect(distinct).toBe(6_752);
   expect(all.map(cells).sort()).toEqual([...reached].sort());

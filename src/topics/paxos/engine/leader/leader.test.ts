@@ -52,9 +52,9 @@ test('what does no harm on any board is what the rule of Paxos allows', () => {
 
 test('no game leads to two colours in one ballot', () => {
   const position = OWN.with(1, [0, 2, RED]) as [number, number, number][];
-  expect(leaderEngine.explain(leaderEngine.init(OWN, 0), { type: 'set-up', position })).toContain(
-    'No game',
-  );
+  expect(
+    leaderEngine.refusalReason(leaderEngine.init(OWN, 0), { type: 'set-up', position }),
+  ).toContain('No game');
 });
 
 describe('the positions of the days', () => {
@@ -94,11 +94,11 @@ test('the board that is shown was come to by the rules, but for the one proposal
       const before = replay(chosen!, position);
       const told = heardBy(before, BALLOT).map((m) => [m.acceptor, m.votedBallot, m.votedValue]);
       expect(told).toEqual(position.toSorted(([one], [other]) => one - other));
-      expect(gameEngine.explain(before, { type: 'propose', ballot: BALLOT, value })).toContain(
-        'may not',
-      );
       expect(
-        gameEngine.explain(before, {
+        gameEngine.refusalReason(before, { type: 'propose', ballot: BALLOT, value }),
+      ).toContain('may not');
+      expect(
+        gameEngine.refusalReason(before, {
           type: 'propose',
           ballot: BALLOT,
           value: ruleFor(position)[0]!,

@@ -1,4 +1,4 @@
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { membersOf } from '../spec/board.ts';
 import { chosenAt } from '../spec/chosen.ts';
 import { capital, memberName, valueName } from '../spec/words.ts';
@@ -22,7 +22,7 @@ export function captionOf(state: LeaderState, [event]: readonly LeaderEvent[]): 
       : votes;
   }
   if (winners.some(({ ballot }) => ballot === BALLOT)) {
-    return `The engine has tried all ${grouped(state.boards)} boards that fit: nobody can break it.`;
+    return `The engine has tried all ${formatInteger(state.boards)} boards that fit: nobody can break it.`;
   }
   const [{ ballot, value: old, quorum }] = winners as [(typeof winners)[0]];
   const known = state.position.map(([member]) => member);

@@ -1,4 +1,4 @@
-import { type Check, ruleTables } from '../../../../lab/rules.ts';
+import { type Condition, createRuleTables } from '../../../../lab/rules.ts';
 import { leaderOf } from './derived.ts';
 import { ballotName, memberName } from './names.ts';
 import type { LogEvent, LogState } from './types.ts';
@@ -11,26 +11,26 @@ export interface Place {
 
 export const wholeOf = (member: number): Place => ({ member, slot: null });
 
-export const { row, rulesOf } = ruleTables<LogState, LogEvent, Place>();
+export const { row, rulesOf } = createRuleTables<LogState, LogEvent, Place>();
 
-export function isRunning(state: LogState, member: number): Check<Place> {
+export function isRunning(state: LogState, member: number): Condition<Place> {
   const name = memberName(member);
   return {
     holds: state.members[member]!.up,
     formula: () => `up[${name}]`,
     rule: `${name} has to be there.`,
-    why: () => `${name} is down.`,
-    where: [wholeOf(member)],
+    explainFailure: () => `${name} is down.`,
+    places: [wholeOf(member)],
   };
 }
 
-export function isAsked(state: LogState, ballot: number, rule: string): Check<Place> {
+export function isAsked(state: LogState, ballot: number, rule: string): Condition<Place> {
   const leader = leaderOf(state, ballot);
   return {
     holds: state.terms[ballot]!.asked,
     formula: () => `asked[${ballot}]`,
     rule,
-    why: () => `${memberName(leader)} has not asked for ${ballotName(ballot)}.`,
-    where: [wholeOf(leader)],
+    explainFailure: () => `${memberName(leader)} has not asked for ${ballotName(ballot)}.`,
+    places: [wholeOf(leader)],
   };
 }

@@ -1,4 +1,4 @@
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { invariants } from './invariants.ts';
 import { menu } from './menu.ts';
 import { actions, rules } from './rules.ts';
@@ -9,7 +9,7 @@ import { captionOf } from './words.ts';
  * Multi-Paxos: Lamport's “Paxos Made Simple”, section 3. Every slot of the log is
  * an instance of Paxos, and one ballot's phase 1 serves all of them.
  */
-export const logEngine = engineTables<LogConfig, LogState, LogEvent>().engine({
+export const logEngine = createEngineTables<LogConfig, LogState, LogEvent>().engine({
   init: firstState,
   actions,
   rules,
@@ -18,14 +18,14 @@ export const logEngine = engineTables<LogConfig, LogState, LogEvent>().engine({
   events: {
     learn: { mark: ['learn', 'soft'] },
     ask: { mark: ['ask', 'soft'] },
-    promise: [{ mark: ['promise', 'active'] }, { when: ({ quorum }) => quorum, stop: 'phase' }],
+    promise: [{ mark: ['promise', 'active'] }, { when: ({ quorum }) => quorum, stepSize: 'phase' }],
     propose: { mark: ['propose', 'ink'] },
     accept: { mark: ['accept', 'accent'] },
-    chosen: { mark: ['chosen', 'fresh'], stop: 'phase' },
-    crash: { mark: ['crash', 'danger'], stop: 'phase' },
-    restart: { stop: 'phase' },
+    chosen: { mark: ['chosen', 'fresh'], stepSize: 'phase' },
+    crash: { mark: ['crash', 'danger'], stepSize: 'phase' },
+    restart: { stepSize: 'phase' },
   },
-  grains: { move: 'Move', phase: 'Phase' },
+  stepSizes: { move: 'Move', phase: 'Phase' },
   caption: captionOf,
   invariants,
 });

@@ -1,4 +1,4 @@
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import { learnt } from './changes.ts';
 import { isRunning, row, wholeOf } from './checks.ts';
 import { bestTeller, tellerOf } from './derived.ts';
@@ -7,7 +7,7 @@ import { NONE } from './types.ts';
 
 /** A member is told what was chosen in one slot, by another that knows. */
 export const learn = row(
-  { member: whole, slot: whole },
+  { member: nonNegativeInteger, slot: nonNegativeInteger },
   {
     label(state, { member, slot }) {
       const from = tellerOf(state, member, slot);
@@ -15,21 +15,21 @@ export const learn = row(
       return `${who} tells ${memberName(member)} of ${slotName(slot)}`;
     },
     title: (_, { member, slot }) => `${memberName(member)} cannot learn ${slotName(slot)}`,
-    *needs(state, { member, slot }) {
+    *conditions(state, { member, slot }) {
       const name = memberName(member);
       yield isRunning(state, member);
       yield {
         holds: state.members[member]!.known[slot] === null,
         formula: () => `known[${name}][${slot + 1}] = None`,
         rule: 'Tell a member only what it does not know.',
-        why: () => `${name} knows what ${slotName(slot)} holds.`,
-        where: [{ member, slot }],
+        explainFailure: () => `${name} knows what ${slotName(slot)} holds.`,
+        places: [{ member, slot }],
       };
       yield {
         holds: tellerOf(state, member, slot) !== NONE,
         formula: () => `∃ c ∈ Member : up[c] ∧ known[c][${slot + 1}] ≠ None`,
         rule: 'Only who knows what is chosen can tell of it.',
-        why: () => `Nobody who is there knows of a value chosen in ${slotName(slot)}.`,
+        explainFailure: () => `Nobody who is there knows of a value chosen in ${slotName(slot)}.`,
       };
     },
     apply(state, { member, slot }) {
@@ -42,11 +42,11 @@ export const learn = row(
 
 /** A member is told of all slots that the best informed of the others knows. */
 export const catchUp = row(
-  { member: whole },
+  { member: nonNegativeInteger },
   {
     label: (_, { member }) => `${memberName(member)} catches up`,
     title: (_, { member }) => `${memberName(member)} cannot catch up`,
-    *needs(state, { member }) {
+    *conditions(state, { member }) {
       const name = memberName(member);
       yield isRunning(state, member);
       yield {
@@ -54,8 +54,8 @@ export const catchUp = row(
         formula: () =>
           `∃ c ∈ Member, s ∈ Slot : up[c] ∧ known[c][s] ≠ None ∧ known[${name}][s] = None`,
         rule: 'Only who knows more can help to catch up.',
-        why: () => `Nobody who is there knows more than ${name}.`,
-        where: [wholeOf(member)],
+        explainFailure: () => `Nobody who is there knows more than ${name}.`,
+        places: [wholeOf(member)],
       };
     },
     apply(state, { member }) {

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { brokenInvariant, IllegalAction } from '../../../../lab/engine.ts';
+import { findViolation, IllegalAction } from '../../../../lab/engine.ts';
 import { appliedBy, chosenIn, currentBallot, dutiesOf } from './derived.ts';
 import { logEngine } from './engine.ts';
 import { type LogAction, rules } from './rules.ts';
 import { type LogConfig, type LogState, NO_OP, NONE } from './types.ts';
 import { nextUseful } from './useful.ts';
 
-const { refusalOf } = rules;
+const { getRefusal } = rules;
 
 const FIVE: LogConfig = {
   members: 5,
@@ -40,7 +40,7 @@ const crash = (member: number): LogAction => ({ type: 'crash', member });
 const learn = (member: number, slot: number): LogAction => ({ type: 'learn', member, slot });
 
 const reasons = (state: LogState, action: LogAction) =>
-  refusalOf(state, action)
+  getRefusal(state, action)
     ?.reasons.map((r) => r.text)
     .join(' ');
 
@@ -48,7 +48,7 @@ function reached(config: LogConfig, ...actions: readonly LogAction[]): LogState 
   return actions.reduce(
     (state, action) => {
       const next = logEngine.step(state, action).state;
-      expect(brokenInvariant(logEngine, next)).toBeNull();
+      expect(findViolation(logEngine, next)).toBeNull();
       return next;
     },
     logEngine.init(config, 0),
@@ -60,7 +60,7 @@ const LED = [ask(0), promise(0, 1), promise(0, 2)];
 describe('one phase 1 for every slot', () => {
   test('a quorum of promises opens all slots at once', () => {
     const state = reached(FIVE, ...LED, submit, submit, propose(0, 0, 'x=1'));
-    expect(logEngine.explain(state, propose(0, 1, 'y=2'))).toBeNull();
+    expect(logEngine.refusalReason(state, propose(0, 1, 'y=2'))).toBeNull();
     expect(currentBallot(state)).toBe(0);
   });
 
@@ -76,7 +76,7 @@ describe('one phase 1 for every slot', () => {
     expect(reasons(state, accept(0, 0, 2))).toBe(
       'R2 has promised ballot 1, so ballot 0 is closed to it, in every slot.',
     );
-    expect(logEngine.explain(state, accept(0, 0, 3))).toBeNull();
+    expect(logEngine.refusalReason(state, accept(0, 0, 3))).toBeNull();
   });
 });
 
@@ -190,7 +190,7 @@ test('every refusal gives its reason, and the engine throws it', () => {
     { type: 'restart', member: 1 },
   ];
   for (const action of refused) {
-    const reason = logEngine.explain(state, action);
+    const reason = logEngine.refusalReason(state, action);
     expect(reason, JSON.stringify(action)).toMatch(/^[A-Z].*\. The rule: [A-Z].*\. [A-Z].*\.$/);
     expect(() => logEngine.step(state, action)).toThrow(new IllegalAction(reason!));
   }
@@ -278,7 +278,7 @@ describe('a refusal names its rule and shows where it comes from:', () => {
   ];
   test.each(cases)('%s', (_, config, before, action, rule, cells) => {
     const state = reached(config, ...before);
-    const refused = refusalOf(state, action)!;
+    const refused = getRefusal(state, action)!;
     expect(refused.title).not.toMatch(/\.$/);
     expect(refused.rule).toMatch(rule);
     expect(refused.reasons.map((r) => r.cells)).toEqual(cells);
@@ -290,7 +290,7 @@ describe('a refusal names its rule and shows where it comes from:', () => {
       ...[...LED, submit, submit, propose(0, 0, 'x=1'), propose(0, 1, 'y=2')],
       ...[accept(0, 1, 1), crash(0), ask(1), promise(1, 2), promise(1, 3)],
     );
-    expect(refusalOf(state, propose(1, 1, 'x=1'))).toEqual({
+    expect(getRefusal(state, propose(1, 1, 'x=1'))).toEqual({
       title: 'R1 may not propose x=1 for slot 2',
       rule: 'Copy the reported vote that has the highest ballot.',
       reasons: [
@@ -302,8 +302,8 @@ describe('a refusal names its rule and shows where it comes from:', () => {
       ],
     });
     // Nothing is reported for it: Paxos Made Simple, section 3, lets the leader take new commands.
-    expect(refusalOf(state, propose(1, 0, 'x=1'))).toBeNull();
-    expect(refusalOf(state, propose(1, 0, 'y=2'))).toMatchObject({
+    expect(getRefusal(state, propose(1, 0, 'x=1'))).toBeNull();
+    expect(getRefusal(state, propose(1, 0, 'y=2'))).toMatchObject({
       rule: 'Place each command once.',
     });
   });

@@ -1,4 +1,4 @@
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import { promised, withTerm } from './changes.ts';
 import { isAsked, isRunning, row, wholeOf } from './checks.ts';
 import { leaderOf } from './derived.ts';
@@ -6,12 +6,12 @@ import { ballotName, leaderName, memberName } from './names.ts';
 
 /** The leader of a ballot asks for promises, and makes its own. */
 export const ask = row(
-  { ballot: whole },
+  { ballot: nonNegativeInteger },
   {
     label: (state, { ballot }) => `Let ${leaderName(state, ballot)} ask for ${ballotName(ballot)}`,
     title: (state, { ballot }) =>
       `${leaderName(state, ballot)} may not ask for ${ballotName(ballot)}`,
-    *needs(state, { ballot }) {
+    *conditions(state, { ballot }) {
       const leader = leaderOf(state, ballot);
       const name = memberName(leader);
       const highest = state.members[leader]!.promised;
@@ -20,16 +20,16 @@ export const ask = row(
         holds: !state.terms[ballot]!.asked,
         formula: () => `¬asked[${ballot}]`,
         rule: 'Ask for a ballot once.',
-        why: () => `${name} has asked for ${ballotName(ballot)} before.`,
-        where: [wholeOf(leader)],
+        explainFailure: () => `${name} has asked for ${ballotName(ballot)} before.`,
+        places: [wholeOf(leader)],
       };
       yield {
         holds: highest < ballot,
         formula: () => `${ballot} > promised[${name}]`,
         rule: 'Ask only with a higher ballot than ever before.',
-        why: () =>
+        explainFailure: () =>
           `${name} has promised ${ballotName(highest)}, so it has to ask with a higher one.`,
-        where: [wholeOf(leader)],
+        places: [wholeOf(leader)],
       };
     },
     apply(state, { ballot }) {
@@ -44,11 +44,11 @@ export const ask = row(
 );
 
 export const promise = row(
-  { ballot: whole, member: whole },
+  { ballot: nonNegativeInteger, member: nonNegativeInteger },
   {
     label: (_, { ballot, member }) => `${memberName(member)} promises ${ballotName(ballot)}`,
     title: (_, { ballot, member }) => `${memberName(member)} may not promise ${ballotName(ballot)}`,
-    *needs(state, { ballot, member }) {
+    *conditions(state, { ballot, member }) {
       const highest = state.members[member]!.promised;
       const name = memberName(member);
       yield isRunning(state, member);
@@ -57,11 +57,11 @@ export const promise = row(
         holds: highest < ballot,
         formula: () => `${ballot} > promised[${name}]`,
         rule: 'Promise only a higher ballot than ever before.',
-        why: () =>
+        explainFailure: () =>
           highest === ballot
             ? `${name} takes part in ${ballotName(ballot)} already.`
             : `${name} has promised ${ballotName(highest)}, so ${ballotName(ballot)} is closed to it.`,
-        where: [wholeOf(member)],
+        places: [wholeOf(member)],
       };
     },
     apply: (state, { ballot, member }) => promised(state, ballot, member),

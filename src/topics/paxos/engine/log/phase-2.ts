@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
-import type { Check, Reason } from '../../../../lab/rules.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
+import type { Condition, Reason } from '../../../../lab/rules.ts';
 import { voted, withTerm } from './changes.ts';
 import { isAsked, isRunning, type Place, row, wholeOf } from './checks.ts';
 import { dutiesOf, isPrepared, leaderOf, quorumOf, unheardIn } from './derived.ts';
@@ -17,13 +17,17 @@ import type { Ground, LogState } from './types.ts';
 
 /** The leader of a ballot proposes for one slot, and accepts it itself. */
 export const propose = row(
-  { ballot: whole, slot: whole, value: v.pipe(v.string(), v.maxLength(20)) },
+  {
+    ballot: nonNegativeInteger,
+    slot: nonNegativeInteger,
+    value: v.pipe(v.string(), v.maxLength(20)),
+  },
   {
     label: (state, { ballot, slot, value }) =>
       `${leaderName(state, ballot)} proposes ${commandName(value)} for ${slotName(slot)} in ${ballotName(ballot)}`,
     title: (state, { ballot, slot, value }) =>
       `${leaderName(state, ballot)} may not propose ${value} for ${slotName(slot)}`,
-    *needs(state, proposal) {
+    *conditions(state, proposal) {
       yield* leadingChecks(state, proposal);
       yield* slotChecks(state, proposal);
       yield* valueChecks(state, proposal);
@@ -50,35 +54,35 @@ function groundOf(state: LogState, { ballot, slot, value }: Proposal): Ground {
 }
 
 /** Whether the leader of a ballot may propose anything in it. */
-function* leadingChecks(state: LogState, { ballot }: Proposal): Iterable<Check<Place>> {
+function* leadingChecks(state: LogState, { ballot }: Proposal): Iterable<Condition<Place>> {
   const leader = leaderOf(state, ballot);
   const { promised } = state.members[leader]!;
   const name = memberName(leader);
-  const where = [wholeOf(leader)];
+  const places = [wholeOf(leader)];
   yield isRunning(state, leader);
   yield isAsked(state, ballot, 'Propose only in a ballot that was asked for.');
   yield {
     holds: state.terms[ballot]!.open,
     formula: () => `open[${ballot}]`,
     rule: 'Ask again after a crash.',
-    why: () =>
+    explainFailure: () =>
       `${name} has crashed since it asked for ${ballotName(ballot)}: it no longer leads it.`,
-    where,
+    places,
   };
   yield {
     holds: promised <= ballot,
     formula: () => `${ballot} ≥ promised[${name}]`,
     rule: 'Keep the promise: propose nothing in an earlier ballot.',
-    why: () =>
+    explainFailure: () =>
       `${name} has promised ${ballotName(promised)}, so it proposes nothing more in ${ballotName(ballot)}.`,
-    where,
+    places,
   };
   yield {
     holds: isPrepared(state, ballot),
-    off: state.config.broken === 'skip-phase-1',
+    isDisabled: state.config.broken === 'skip-phase-1',
     formula: () => `Cardinality(heard[${ballot}]) ≥ ${quorumOf(state)}`,
     rule: 'Propose only when a quorum has promised.',
-    why: () => silentReasons(state, ballot),
+    explainFailure: () => silentReasons(state, ballot),
   };
 }
 
@@ -99,36 +103,36 @@ function silentReasons(state: LogState, ballot: number): readonly Reason<Place>[
 }
 
 /** Whether a slot is open for a proposal. */
-function* slotChecks(state: LogState, { ballot, slot }: Proposal): Iterable<Check<Place>> {
+function* slotChecks(state: LogState, { ballot, slot }: Proposal): Iterable<Condition<Place>> {
   const leader = leaderOf(state, ballot);
   const proposed = state.terms[ballot]!.proposed[slot];
   const known = state.members[leader]!.known[slot];
   const name = memberName(leader);
-  const where = [{ member: leader, slot }];
+  const places = [{ member: leader, slot }];
   yield {
     holds: proposed === null,
     formula: () => `proposed[${ballot}][${slot + 1}] = None`,
     rule: 'Propose one value in a ballot and slot.',
-    why: () =>
+    explainFailure: () =>
       `${name} has proposed ${proposed} for ${slotName(slot)} in ${ballotName(ballot)}, and a ballot has one value a slot.`,
-    where,
+    places,
   };
   yield {
     holds: known === null,
     formula: () => `known[${name}][${slot + 1}] = None`,
     rule: 'Propose nothing where the outcome is known.',
-    why: () => `${name} knows that ${known} is chosen in ${slotName(slot)}.`,
-    where,
+    explainFailure: () => `${name} knows that ${known} is chosen in ${slotName(slot)}.`,
+    places,
   };
 }
 
 export const accept = row(
-  { ballot: whole, slot: whole, member: whole },
+  { ballot: nonNegativeInteger, slot: nonNegativeInteger, member: nonNegativeInteger },
   {
     label: ({ terms }, { ballot, slot, member }) =>
       `${memberName(member)} accepts ${commandName(terms[ballot]?.proposed[slot] ?? 'a value')} in ${slotName(slot)}, ${ballotName(ballot)}`,
     title: (_, { slot, member }) => `${memberName(member)} may not accept in ${slotName(slot)}`,
-    *needs(state, { ballot, slot, member }) {
+    *conditions(state, { ballot, slot, member }) {
       const { proposed, votes } = state.terms[ballot]!;
       const { promised } = state.members[member]!;
       const name = memberName(member);
@@ -137,25 +141,25 @@ export const accept = row(
         holds: proposed[slot] !== null,
         formula: () => `proposed[${ballot}][${slot + 1}] ≠ None`,
         rule: 'Accept only what the ballot’s leader proposed.',
-        why: () => `Nothing is proposed for ${slotName(slot)} in ${ballotName(ballot)}.`,
-        where: [{ member: leaderOf(state, ballot), slot }],
+        explainFailure: () => `Nothing is proposed for ${slotName(slot)} in ${ballotName(ballot)}.`,
+        places: [{ member: leaderOf(state, ballot), slot }],
       };
       yield {
         holds: ((votes[slot]! >> member) & 1) === 0,
         formula: () => `${name} ∉ votes[${ballot}][${slot + 1}]`,
         rule: 'Accept a proposal once.',
-        why: () =>
+        explainFailure: () =>
           `${name} has accepted ${proposed[slot]} in ${slotName(slot)}, ${ballotName(ballot)}.`,
-        where: [{ member, slot }],
+        places: [{ member, slot }],
       };
       yield {
         holds: promised <= ballot,
-        off: state.config.broken === 'break-promise',
+        isDisabled: state.config.broken === 'break-promise',
         formula: () => `${ballot} ≥ promised[${name}]`,
         rule: 'Keep the promise: accept nothing in an earlier ballot.',
-        why: () =>
+        explainFailure: () =>
           `${name} has promised ${ballotName(promised)}, so ${ballotName(ballot)} is closed to it, in every slot.`,
-        where: [wholeOf(member)],
+        places: [wholeOf(member)],
       };
     },
     apply(state, { ballot, slot, member }) {

@@ -1,21 +1,21 @@
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import { withMember } from './changes.ts';
 import { isRunning, row, wholeOf } from './checks.ts';
 import { leaderOf } from './derived.ts';
 import { memberName } from './names.ts';
 
 export const crash = row(
-  { member: whole },
+  { member: nonNegativeInteger },
   {
     label: (_, { member }) => `Crash ${memberName(member)}`,
     title: (_, { member }) => `${memberName(member)} cannot crash`,
-    *needs(state, { member }) {
+    *conditions(state, { member }) {
       const { crashes } = state.config;
       yield {
         holds: state.crashes < crashes,
         formula: () => `crashes < ${crashes}`,
         rule: `No more than ${crashes} crashes in a run.`,
-        why: () => 'There have been enough crashes in this run.',
+        explainFailure: () => 'There have been enough crashes in this run.',
       };
       yield isRunning(state, member);
     },
@@ -36,18 +36,18 @@ export const crash = row(
 );
 
 export const restart = row(
-  { member: whole },
+  { member: nonNegativeInteger },
   {
     label: (_, { member }) => `Restart ${memberName(member)}`,
     title: (_, { member }) => `${memberName(member)} cannot restart`,
-    *needs(state, { member }) {
+    *conditions(state, { member }) {
       const name = memberName(member);
       yield {
         holds: !state.members[member]!.up,
         formula: () => `¬up[${name}]`,
         rule: 'Only who is down can come back.',
-        why: () => `${name} is running.`,
-        where: [wholeOf(member)],
+        explainFailure: () => `${name} is running.`,
+        places: [wholeOf(member)],
       };
     },
     apply: (state, { member }) => ({

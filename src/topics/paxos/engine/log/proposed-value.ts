@@ -1,4 +1,4 @@
-import type { Check, Reason } from '../../../../lab/rules.ts';
+import type { Condition, Reason } from '../../../../lab/rules.ts';
 import type { Place } from './checks.ts';
 import {
   dutiesOf,
@@ -21,7 +21,7 @@ export interface Proposal {
 }
 
 /** What the reports, and the clients, leave the leader to propose for one slot. */
-export function* valueChecks(state: LogState, proposal: Proposal): Iterable<Check<Place>> {
+export function* valueChecks(state: LogState, proposal: Proposal): Iterable<Condition<Place>> {
   const { ballot, slot, value } = proposal;
   const { commands, broken } = state.config;
   const at = `${ballot}, ${slot + 1}`;
@@ -29,11 +29,11 @@ export function* valueChecks(state: LogState, proposal: Proposal): Iterable<Chec
     holds: value === NO_OP || commands.slice(0, state.submitted).includes(value),
     formula: () => `${quoted(value)} ∈ Range(sent) ∪ {NoOp}`,
     rule: 'Propose only what a client has sent, or a no-op.',
-    why: () => `No client has sent ${value}.`,
+    explainFailure: () => `No client has sent ${value}.`,
   };
   // Before a quorum is heard the reports do not say what has to be done.
   const early = !isPrepared(state, ballot) && broken !== 'skip-phase-1';
-  const off = early || broken === 'ignore-reports';
+  const isDisabled = early || broken === 'ignore-reports';
   const { kind } = dutiesOf(state, ballot)[slot]!;
   const votes = state.terms[ballot]!.heard.flatMap((r) => r.votes[slot] ?? []);
   const any = broken === 'copy-any';
@@ -42,31 +42,31 @@ export function* valueChecks(state: LogState, proposal: Proposal): Iterable<Chec
     : highestReport(state, ballot, slot)?.value === value;
   yield {
     holds: kind !== 'copy' || copied,
-    off,
+    isDisabled,
     formula: () =>
       `Votes(${at}) = {} ∨ ∃ u ∈ Votes(${at}) : u.val = ${quoted(value)} ∧ ∀ w ∈ Votes(${at}) : u.bal ≥ w.bal`,
     rule: any
       ? 'Copy any vote that was reported for the slot.'
       : 'Copy the reported vote that has the highest ballot.',
-    why: () => copyReasons(state, proposal),
+    explainFailure: () => copyReasons(state, proposal),
   };
   yield {
     holds: kind !== 'gap' || !placedBy(state, ballot).has(value),
-    off,
+    isDisabled,
     formula: () => `Gap(${at}) ⇒ ${quoted(value)} ∉ Placed(${ballot})`,
     rule: 'Place each command once.',
-    why: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,
+    explainFailure: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,
   };
   const fault = freeFault(state, proposal);
   yield {
     holds: fault === null,
-    off,
+    isDisabled,
     formula() {
       const next = nextCommand(state, ballot);
       const turn = next === null ? 'None' : quoted(next);
       return `Free(${at}) ⇒ FirstFree(${ballot}) = ${slot + 1} ∧ ${quoted(value)} = ${turn}`;
     },
-    ...(fault ?? { rule: 'Give new commands the free slots in order.', why: () => '' }),
+    ...(fault ?? { rule: 'Give new commands the free slots in order.', explainFailure: () => '' }),
   };
 }
 
@@ -96,23 +96,24 @@ function copyReasons(state: LogState, { ballot, slot }: Proposal): readonly Reas
 function freeFault(
   state: LogState,
   { ballot, slot, value }: Proposal,
-): Pick<Check<Place>, 'rule' | 'why' | 'where'> | null {
+): Pick<Condition<Place>, 'rule' | 'explainFailure' | 'places'> | null {
   const duties = dutiesOf(state, ballot);
   if (duties[slot]!.kind !== 'free') return null;
   const leader = leaderOf(state, ballot);
   if (value === NO_OP) {
     return {
       rule: 'Put a no-op only into a gap.',
-      why: () => `${slotName(slot, true)} is free, and a no-op only fills a gap.`,
-      where: [{ member: leader, slot }],
+      explainFailure: () => `${slotName(slot, true)} is free, and a no-op only fills a gap.`,
+      places: [{ member: leader, slot }],
     };
   }
   const first = duties.findIndex((d) => d.kind === 'free');
   if (slot !== first) {
     return {
       rule: 'Give a new command the first free slot.',
-      why: () => `${slotName(first, true)} is free too, and the slots are filled in order.`,
-      where: [{ member: leader, slot: first }],
+      explainFailure: () =>
+        `${slotName(first, true)} is free too, and the slots are filled in order.`,
+      places: [{ member: leader, slot: first }],
     };
   }
   const next = nextCommand(state, ballot);
@@ -120,13 +121,14 @@ function freeFault(
   const { commands } = state.config;
   const rule = 'Place each command once, in the order they were sent.';
   if (next !== null && commands.indexOf(value) > commands.indexOf(next)) {
-    const why = () => `${next} was sent before ${value}, and the commands are placed in order.`;
-    return { rule, why };
+    const explainFailure = () =>
+      `${next} was sent before ${value}, and the commands are placed in order.`;
+    return { rule, explainFailure };
   }
   const has = duties.findIndex((d) => d.value === value);
   return {
     rule,
-    why: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,
-    where: has < 0 ? [] : [{ member: leader, slot: has }],
+    explainFailure: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,
+    places: has < 0 ? [] : [{ member: leader, slot: has }],
   };
 }

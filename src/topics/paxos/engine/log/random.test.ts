@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
-import { runsOf } from '../../../../lab/testing/thorough.ts';
+import { findViolation } from '../../../../lab/engine.ts';
+import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { logEngine } from './engine.ts';
 import type { LogConfig } from './types.ts';
 import { nextUseful } from './useful.ts';
 
-const GAMES = runsOf(10_000);
+const GAMES = scaleRuns(10_000);
 const config: fc.Arbitrary<LogConfig> = fc.record({
   members: fc.integer({ min: 3, max: 5 }),
   slots: fc.integer({ min: 2, max: 4 }),
@@ -32,7 +32,7 @@ test(`${GAMES} random games keep every promise, and say what happens`, () => {
           if (logEngine.describe(state, action) === '') return false;
           const step = logEngine.step(state, action);
           state = step.state;
-          expect(brokenInvariant(logEngine, state)).toBeNull();
+          expect(findViolation(logEngine, state)).toBeNull();
           expect(logEngine.caption(state, step.events)).toMatch(/^[A-Z].*\.$/);
         }
         return true;

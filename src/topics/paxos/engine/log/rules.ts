@@ -1,5 +1,5 @@
 import type { ActionIn } from '../../../../lab/engine-tables.ts';
-import type { Check } from '../../../../lab/rules.ts';
+import type { Condition } from '../../../../lab/rules.ts';
 import { type Place, row, rulesOf } from './checks.ts';
 import { catchUp, learn } from './learning.ts';
 import { ask, promise } from './phase-1.ts';
@@ -12,12 +12,12 @@ const submit = row(
   {
     label: ({ config, submitted }) => `A client sends ${config.commands[submitted] ?? 'a command'}`,
     title: () => 'No client can send more',
-    *needs({ config, submitted }) {
+    *conditions({ config, submitted }) {
       yield {
         holds: submitted < config.commands.length,
         formula: () => 'Len(sent) < Len(Commands)',
         rule: 'Send each command once.',
-        why: () => 'The clients have sent all their commands.',
+        explainFailure: () => 'The clients have sent all their commands.',
       };
     },
     apply: (state) => ({
@@ -42,10 +42,10 @@ export type LogAction = ActionIn<typeof actions>;
 
 const isIndex = (value: number, length: number) =>
   Number.isInteger(value) && value >= 0 && value < length;
-const outside = (rule: string, text: string = rule): Check<Place> => ({
+const outside = (rule: string, text: string = rule): Condition<Place> => ({
   holds: false,
   rule,
-  why: () => text,
+  explainFailure: () => text,
 });
 
 export const rules = rulesOf(actions, {

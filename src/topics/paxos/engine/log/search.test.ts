@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { exploreAll } from '../../../../lab/explore.ts';
-import { inDepth } from '../../../../lab/testing/thorough.ts';
+import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
 import { logEngine } from './engine.ts';
 import type { BrokenLogRule, LogConfig, LogState } from './types.ts';
 
 /** Everything but the configuration. */
-const identify = ({ config: _, ...rest }: LogState) => JSON.stringify(rest);
+const stateKey = ({ config: _, ...rest }: LogState) => JSON.stringify(rest);
 
 const TWO = ['x=1', 'y=2'];
 const AGREEMENT = 'one value chosen in a slot';
@@ -23,13 +23,13 @@ function small(change: Partial<LogConfig>): LogConfig {
 }
 
 function search(change: Partial<LogConfig>) {
-  return exploreAll(logEngine, small(change), 0, { identify, maxStates: 1_500_000 });
+  return exploreAll(logEngine, small(change), 0, { stateKey, maxStates: 1_500_000 });
 }
 
 describe('every state of a tiny log keeps every promise', () => {
   test.each<[string, Partial<LogConfig>]>([
     ['one command, two slots', {}],
-    ...inDepth<[string, Partial<LogConfig>]>(['two commands, two slots', { commands: TWO }]),
+    ...thoroughOnly<[string, Partial<LogConfig>]>(['two commands, two slots', { commands: TWO }]),
     ['two commands, one slot, a crash', { slots: 1, commands: TWO, crashes: 1 }],
     ['one command, two slots, a crash', { crashes: 1 }],
   ])('%s', (_, change) => {
@@ -44,7 +44,7 @@ describe('a broken rule is noticed', () => {
     ['omit-votes', { commands: TWO }, AGREEMENT, 13],
     ['break-promise', { commands: TWO }, AGREEMENT, 12],
     ['apply-over-holes', { commands: TWO }, 'the same commands in the same order', 9],
-    ...inDepth<[BrokenLogRule, Partial<LogConfig>, string, number]>([
+    ...thoroughOnly<[BrokenLogRule, Partial<LogConfig>, string, number]>([
       'copy-any',
       { commands: TWO, ballots: 3 },
       AGREEMENT,

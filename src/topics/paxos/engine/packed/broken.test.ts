@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { boardOf } from '../spec/board.ts';
 import type { BrokenRule } from '../spec/types.ts';
 import { packedSearch } from './search.ts';
@@ -32,7 +32,7 @@ test.each<[BrokenRule, number]>([
   ['prune', 2],
 ])('%s, %i ballots: as TLC says', (broken, ballots) => {
   const board = boardOf({ acceptors: 3, values: 2, ballots, broken });
-  const { violation, distinct, generated, depth } = finish(packedSearch(board));
+  const { violation, distinct, generated, depth } = runToEnd(packedSearch(board));
   const found = violation ? { moves: violation.actions.length } : { generated, distinct, depth };
   expect(found).toEqual(askedOfTlc(broken, ballots));
 });

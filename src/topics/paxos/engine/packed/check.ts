@@ -1,11 +1,11 @@
 import { explore } from '../../../../lab/explore.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import {
   type CheckProgress,
   type CheckResult,
   DEFAULT_MAX_BYTES,
 } from '../../../../lab/packed/breadth-first.ts';
-import type { Work } from '../../../../lab/slices.ts';
-import { grouped } from '../../../../lab/words.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { assertBoard } from '../spec/board.ts';
 import { invariantsFor, isSound } from '../spec/invariants.ts';
 import { identify, specEngine } from '../spec/paxos.ts';
@@ -36,7 +36,7 @@ export interface Checking extends CheckOptions {
 export function checkBoard(
   board: Board,
   options: Checking = {},
-): Work<CheckProgress, CheckResult<SpecAction>> {
+): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
   assertBoard(board);
   const plain = options.plain === true || packedForm(board) === null;
   if (plain && options.symmetry) throw new RangeError('The plain search tells all names apart.');
@@ -58,24 +58,24 @@ function assertFits({ states, bytes }: Estimate): void {
 /** Two digits are all that an estimate is good for. */
 function roughly(count: number): string {
   const rounded = Number(count.toPrecision(2));
-  return rounded < 1e12 ? grouped(rounded) : rounded.toExponential().replace('e+', 'e');
+  return rounded < 1e12 ? formatInteger(rounded) : rounded.toExponential().replace('e+', 'e');
 }
 
 /** The same over the plain engine: every invariant that the board should keep. */
 function* plainSearch(
   board: Board,
   { agreement = true, maxStates, maxBytes = DEFAULT_MAX_BYTES }: CheckOptions,
-): Work<CheckProgress, CheckResult<SpecAction>> {
+): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
   const engine = { ...specEngine, invariants: agreement ? invariantsFor(board) : {} };
   const search = explore(engine, board, 0, {
-    identify,
-    slice: 50,
+    stateKey: identify,
+    sliceSize: 50,
     maxStates: Math.min(maxStates ?? Number.POSITIVE_INFINITY, Math.ceil(maxBytes / PLAIN_BYTES)),
     maxBytes,
   });
   for (;;) {
     const next = search.next();
     if (next.done) return { ...next.value, depth: next.value.levels.length };
-    yield { ...next.value, depth: next.value.depth + 1, queue: null };
+    yield { ...next.value, depth: next.value.depth + 1, queueLength: null };
   }
 }

@@ -1,4 +1,4 @@
-import { bitsFor } from '../../../../lab/packed/layout.ts';
+import { countBits } from '../../../../lab/packed/layout.ts';
 import type { Board, SpecState } from '../spec/types.ts';
 import {
   ASKED,
@@ -25,7 +25,7 @@ interface Members {
  */
 export function derivedKernel(board: Board): Kernel {
   const { acceptors, values, ballots } = board;
-  const valueBits = bitsFor(values + 1);
+  const valueBits = countBits(values + 1);
   return {
     widths: [ballots, ballots * valueBits, ...Array.from({ length: acceptors }, () => 2 * ballots)],
     encode: ({ messages }: SpecState, parts) => {

@@ -31,7 +31,7 @@ const ONE_BALLOT_STATES = 100_000;
 export function estimate(board: Board, { symmetry = false } = {}): Estimate {
   const named = STORED.includes(board.broken) ? byOneBallot(board) : bySample(board);
   const states = Math.max(1, Math.round(symmetry ? named / groupSize(board) : named));
-  const words = packedForm(board)?.layout.words ?? 8;
+  const words = packedForm(board)?.layout.wordCount ?? 8;
   return { states, bytes: states * (4 * words + OVERHEAD_BYTES) };
 }
 

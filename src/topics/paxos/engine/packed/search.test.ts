@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type ExploreOptions, exploreAll } from '../../../../lab/explore.ts';
-import { finish } from '../../../../lab/slices.ts';
-import { inDepth, runsOf } from '../../../../lab/testing/thorough.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
+import { scaleRuns, thoroughOnly } from '../../../../lab/testing/thorough.ts';
 import { type BoardSize, boardOf } from '../spec/board.ts';
 import { disagreement } from '../spec/invariants.ts';
 import { identify, specEngine } from '../spec/paxos.ts';
@@ -14,11 +14,11 @@ import { identifyUpToNames } from './testing/rename.ts';
 const SEED = 20_241;
 const SMALL: BoardSize = { acceptors: 3, values: 2, ballots: 2 };
 
-const packed = (board: Board, options: CheckOptions = {}) => finish(packedSearch(board, options));
+const packed = (board: Board, options: CheckOptions = {}) => runToEnd(packedSearch(board, options));
 
 function plain(board: Board, options: ExploreOptions<SpecState> = {}, agreement = false) {
   const invariants: typeof specEngine.invariants = agreement ? { agreement: disagreement } : {};
-  return exploreAll({ ...specEngine, invariants }, board, 1, { identify, ...options });
+  return exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: identify, ...options });
 }
 
 const sized = (size: Partial<BoardSize>) => boardOf({ ...SMALL, ...size });
@@ -29,7 +29,7 @@ describe('counts', () => {
     ['two ballots', { ballots: 2 }, [3_921, 23_563, 17]],
     ['three ballots', { ballots: 3 }, [185_369, 1_361_380, 25]],
     ['MCPaxos: one acceptor, one value', { acceptors: 1, values: 1 }, [25, 82, 9]],
-    ...inDepth<[string, Partial<BoardSize>, [number, number, number]]>([
+    ...thoroughOnly<[string, Partial<BoardSize>, [number, number, number]]>([
       'four ballots',
       { ballots: 4 },
       [8_220_065, 70_696_917, 33],
@@ -54,11 +54,14 @@ describe('counts', () => {
     expect(found).toMatchObject({ distinct, complete: true, depth: 8 * ballots + 1 });
   });
 
-  test.each([2, ...inDepth(3)])('%i ballots, level by level, as the plain search', (ballots) => {
-    const board = sized({ ballots });
-    const { levels, generated } = plain(board);
-    expect(packed(board)).toMatchObject({ levels, generated });
-  });
+  test.each([2, ...thoroughOnly(3)])(
+    '%i ballots, level by level, as the plain search',
+    (ballots) => {
+      const board = sized({ ballots });
+      const { levels, generated } = plain(board);
+      expect(packed(board)).toMatchObject({ levels, generated });
+    },
+  );
 });
 
 describe('the shortest way to two chosen values', () => {
@@ -148,10 +151,10 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
           outcomes.safe += 1;
         }
       }),
-      { seed: SEED, numRuns: runsOf(250) },
+      { seed: SEED, numRuns: scaleRuns(250) },
     );
-    expect(outcomes.violated).toBeGreaterThan(runsOf(30));
-    expect(outcomes.safe).toBeGreaterThan(runsOf(50));
+    expect(outcomes.violated).toBeGreaterThan(scaleRuns(30));
+    expect(outcomes.safe).toBeGreaterThan(scaleRuns(50));
   });
 
   test('with names that do not matter: as many as the plain search up to every renaming', () => {
@@ -159,7 +162,7 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
     const board = anyBoard({ acceptors: 3, values: 3, ballots: 2 });
     fc.assert(
       fc.property(board, (some) => {
-        const options = { identify: identifyUpToNames(some), maxStates: 300 };
+        const options = { stateKey: identifyUpToNames(some), maxStates: 300 };
         const slow = plain(some, options);
         const fast = packed(some, { symmetry: true, agreement: false, maxStates: 300 });
         sameLevels(fast.levels, slow.levels);
@@ -168,9 +171,9 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
         const { distinct, generated, levels } = slow;
         expect(fast).toMatchObject({ distinct, generated, levels, complete: true });
       }),
-      { seed: SEED, numRuns: runsOf(150) },
+      { seed: SEED, numRuns: scaleRuns(150) },
     );
-    expect(whole).toBeGreaterThan(runsOf(30));
+    expect(whole).toBeGreaterThan(scaleRuns(30));
   });
 });
 
@@ -204,7 +207,7 @@ describe('limits', () => {
       expect(value.distinct).toBeGreaterThanOrEqual(distinct);
       expect(value.generated - generated).toBeLessThan(40_000);
       expect(value.depth).toBeGreaterThanOrEqual(depth);
-      expect(value.queue!).toBeLessThanOrEqual(value.distinct);
+      expect(value.queueLength!).toBeLessThanOrEqual(value.distinct);
       ({ distinct, generated, depth } = value);
       reports += 1;
     }

@@ -1,11 +1,11 @@
 import {
-  BreadthFirst,
+  BreadthFirstSearch,
   type CheckProgress,
   type CheckResult,
   type SearchLimits,
 } from '../../../../lab/packed/breadth-first.ts';
-import { type Layout, layoutOf, pack, unpack } from '../../../../lab/packed/layout.ts';
-import type { Work } from '../../../../lab/slices.ts';
+import { type BitLayout, createLayout, pack, unpack } from '../../../../lab/packed/layout.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { assertBoard } from '../spec/board.ts';
 import { disagreement } from '../spec/invariants.ts';
 import { specEngine } from '../spec/paxos.ts';
@@ -29,15 +29,15 @@ const MOST_ACCEPTORS = 12;
 
 interface Packed {
   readonly kernel: Kernel;
-  readonly layout: Layout;
+  readonly layout: BitLayout;
 }
 
 /** How a board's states are packed, exactly; null where they are wider than 256 bits. */
 export function packedForm(board: Board): Packed | null {
   if (board.acceptors > MOST_ACCEPTORS) return null;
   const kernel = STORED.includes(board.broken) ? storedKernel(board) : derivedKernel(board);
-  const layout = layoutOf(kernel.widths);
-  return layout && layout.words <= MOST_WORDS ? { kernel, layout } : null;
+  const layout = createLayout(kernel.widths);
+  return layout && layout.wordCount <= MOST_WORDS ? { kernel, layout } : null;
 }
 
 /**
@@ -50,17 +50,17 @@ export function packedForm(board: Board): Packed | null {
 export function* packedSearch(
   board: Board,
   options: CheckOptions = {},
-): Work<CheckProgress, CheckResult<SpecAction>> {
+): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
   assertBoard(board);
   const form = packedForm(board);
   if (form === null) throw new RangeError('The states of such a board are too wide to be packed.');
   const start = options.from ?? specEngine.init(board, 0);
   const expander = new Expander(board, form, options);
-  const first = new Int32Array(form.layout.words);
+  const first = new Int32Array(form.layout.wordCount);
   expander.write(start, first);
-  const search = new BreadthFirst(form.layout.words, first, options);
+  const search = new BreadthFirstSearch(form.layout.wordCount, first, options);
   yield* search.run((states) => expander.expand(states));
-  const way = search.wayOn(specEngine, start, (state, key) => expander.write(state, key));
+  const way = search.tracePath(specEngine, start, (state, key) => expander.write(state, key));
   const message = way && disagreement(way.state);
   if (way && !message) throw new Error('The plain engine sees no disagreement there.');
   const violation = way && { invariant: 'agreement', message: message!, actions: way.actions };
@@ -69,7 +69,7 @@ export function* packedSearch(
 
 class Expander {
   readonly #kernel: Kernel;
-  readonly #layout: Layout;
+  readonly #layout: BitLayout;
   readonly #canonicalise: Canonicalise | null;
   readonly #agreement: boolean;
   /** The state being expanded, and one successor of it. */
@@ -78,7 +78,7 @@ class Expander {
   readonly #base: Int32Array;
   readonly #key: Int32Array;
   readonly #emit: Emit;
-  #states!: BreadthFirst;
+  #states!: BreadthFirstSearch;
 
   constructor(board: Board, { kernel, layout }: Packed, options: CheckOptions) {
     this.#kernel = kernel;
@@ -87,16 +87,16 @@ class Expander {
     this.#agreement = options.agreement ?? true;
     this.#parts = new Int32Array(kernel.widths.length);
     this.#changed = new Int32Array(kernel.widths.length);
-    this.#base = new Int32Array(layout.words);
-    this.#key = new Int32Array(layout.words);
+    this.#base = new Int32Array(layout.wordCount);
+    this.#key = new Int32Array(layout.wordCount);
     this.#emit = (part, value, times, ballot) => this.#visit(part, value, times, ballot);
   }
 
-  expand(states: BreadthFirst): void {
+  expand(states: BreadthFirstSearch): void {
     this.#states = states;
-    states.read(this.#base);
+    states.readCurrent(this.#base);
     unpack(this.#layout, this.#base, 0, this.#parts);
-    states.stay(this.#kernel.expand(this.#parts, this.#emit));
+    states.countSelfLoops(this.#kernel.expand(this.#parts, this.#emit));
   }
 
   #visit(part: number, value: number, times: number, ballot: number): void {
@@ -110,10 +110,10 @@ class Expander {
       this.#canonicalise(this.#changed);
       pack(this.#layout, this.#changed, key);
     }
-    if (!this.#states.reach(key, times) || ballot === NO_VOTE || !this.#agreement) return;
+    if (!this.#states.addSuccessor(key, times) || ballot === NO_VOTE || !this.#agreement) return;
     // Renaming leaves ballots as they are, so that either form of the state will do.
     if (this.#canonicalise === null) this.#change(part, value);
-    if (this.#kernel.disagrees(this.#changed, ballot)) this.#states.find();
+    if (this.#kernel.disagrees(this.#changed, ballot)) this.#states.markFound();
   }
 
   #change(part: number, value: number): void {

@@ -1,4 +1,4 @@
-import { bitsFor } from '../../../../lab/packed/layout.ts';
+import { countBits } from '../../../../lab/packed/layout.ts';
 import { leadersOf } from '../spec/board.ts';
 import { type Board, NONE, type SpecState } from '../spec/types.ts';
 import {
@@ -32,8 +32,8 @@ function placesOf({ values, ballots, broken }: Board): Places {
   const reportable = (b: number) => (later ? ballots : b);
   const report = (b: number) =>
     ballots * kinds + b + (later ? kinds * b * ballots : (kinds * b * (b - 1)) / 2);
-  const ballotBits = bitsFor(ballots + 1);
-  const valueBits = kinds > 1 ? bitsFor(values + 1) : 0;
+  const ballotBits = countBits(ballots + 1);
+  const valueBits = kinds > 1 ? countBits(values + 1) : 0;
   const memory = report(ballots);
   return {
     kinds,

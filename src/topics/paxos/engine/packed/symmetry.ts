@@ -1,4 +1,4 @@
-import { lessThan, permutations } from '../../../../lab/packed/renaming.ts';
+import { isLessThan, listPermutations } from '../../../../lab/packed/symmetry.ts';
 import { membersOf } from '../spec/board.ts';
 import type { Board, Quorum } from '../spec/types.ts';
 import { FIRST_ACCEPTOR, type Kernel } from './kernel.ts';
@@ -16,7 +16,7 @@ const MOST_LISTED = 8;
  * are not all sets of some sizes and there are more than eight acceptors.
  */
 export function canonicaliser(board: Board, kernel: Kernel): Canonicalise {
-  const renamings = permutations(board.values);
+  const renamings = listPermutations(board.values);
   const first = FIRST_ACCEPTOR;
   const count = board.acceptors;
   const orders = bySize(board) ? null : acceptorOrders(board);
@@ -24,7 +24,7 @@ export function canonicaliser(board: Board, kernel: Kernel): Canonicalise {
   const best = new Int32Array(first + count);
   const renamed = new Int32Array(first + count);
   const keepBest = (fresh: boolean): void => {
-    if (fresh || lessThan(tried, best)) best.set(tried);
+    if (fresh || isLessThan(tried, best)) best.set(tried);
   };
   return (parts) => {
     let fresh = true;
@@ -98,7 +98,7 @@ function acceptorOrders({ acceptors, quorums1, quorums2 }: Board): readonly (rea
       known.has(membersOf(quorum).reduce((set, a) => set | (1 << order[a]!), 0)),
     );
   };
-  return permutations(acceptors).filter(
+  return listPermutations(acceptors).filter(
     (order) => keeps(quorums1, order) && keeps(quorums2, order),
   );
 }

@@ -17,7 +17,7 @@ test('an even split of four is stuck only by the fifth vote', () => {
   const green = pollEngine.step(state, { type: 'cast', member: 4, value: 0 });
   expect(green.events.map((e) => e.kind)).toEqual(['cast', 'stuck']);
   expect(winnerOf(green.state)).toBe(NONE);
-  expect(pollEngine.explain(green.state, { type: 'cast', member: 4, value: 1 })).toMatch(
+  expect(pollEngine.refusalReason(green.state, { type: 'cast', member: 4, value: 1 })).toMatch(
     'R4 has voted green',
   );
 });

@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import { defineEngine, type LabEvent } from '../../../../lab/engine.ts';
 import { capital, inWords, memberName, membersNames, valueName } from '../game/names.ts';
 import { majorityOf } from '../spec/board.ts';
@@ -20,8 +20,8 @@ export interface PollState extends PollConfig {
   readonly votes: readonly number[];
 }
 
-const small = v.pipe(whole, v.maxValue(9));
-export const pollActions = action('cast', { member: small, value: small });
+const small = v.pipe(nonNegativeInteger, v.maxValue(9));
+export const pollActions = actionSchema('cast', { member: small, value: small });
 export type PollAction = ActionOf<typeof pollActions>;
 
 export interface PollEvent extends LabEvent {
@@ -58,7 +58,7 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
         ? range(state.values).map((value) => ({ type: 'cast' as const, member, value }))
         : [],
     ),
-  explain(state, { member, value }) {
+  refusalReason(state, { member, value }) {
     if (state.votes[member] === undefined) return `There is no member ${member}.`;
     if (value < 0 || value >= state.values) return `There is no value ${value}.`;
     const cast = state.votes[member];
@@ -87,14 +87,14 @@ export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEv
       return won.length > 1 ? `${won.map(valueName).join(' and ')} have both won` : null;
     },
   },
-  ticks: [
+  markKinds: [
     { id: 'cast', label: 'vote', tone: 'accent' },
     { id: 'stuck', label: 'stuck', tone: 'danger' },
     { id: 'decide', label: 'decided', tone: 'accent' },
   ],
-  tick: (events) => events.at(-1)?.kind ?? null,
-  grains: [{ id: 'move', label: 'Move' }],
-  grain: () => 0,
+  markKind: (events) => events.at(-1)?.kind ?? null,
+  stepSizes: [{ id: 'move', label: 'Move' }],
+  stepSize: () => 0,
 });
 
 function captionOf(state: PollState, events: readonly PollEvent[]): string {

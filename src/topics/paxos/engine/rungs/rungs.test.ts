@@ -13,14 +13,14 @@ test.each<[string, VotesEngine, number, [number, number, number]]>([
   ['Ballot Vote 0..1', ballotVoteEngine, 2, [761, 6_022, 7]],
   ['Ballot Vote 0..2', ballotVoteEngine, 3, [8_816, 82_435, 10]],
 ])('%s', (_, engine, ballots, counts) => {
-  const found = exploreAll(engine, board(ballots), 1, { identify: identifyVotes });
+  const found = exploreAll(engine, board(ballots), 1, { stateKey: identifyVotes });
   expect([found.distinct, found.generated, found.levels.length]).toEqual(counts);
   expect(found).toMatchObject({ complete: true, violation: null });
 });
 
 test.each([votingEngine, ballotVoteEngine])('quorums that need not meet choose two', (engine) => {
   const apart = boardOf({ acceptors: 3, values: 2, ballots: 2, quorum1: 1, quorum2: 2 });
-  const { violation } = exploreAll(engine, apart, 1, { identify: identifyVotes });
+  const { violation } = exploreAll(engine, apart, 1, { stateKey: identifyVotes });
   expect(violation?.invariant).toBe('agreement');
 });
 
@@ -29,11 +29,11 @@ test('enabled lists what explain accepts, and nothing twice', () => {
     const check = (state: VotesState): null => {
       const actions = engine.enabled(state);
       expect(new Set(actions.map((action) => JSON.stringify(action))).size).toBe(actions.length);
-      for (const action of actions) expect(engine.explain(state, action)).toBeNull();
+      for (const action of actions) expect(engine.refusalReason(state, action)).toBeNull();
       return null;
     };
     const found = exploreAll({ ...engine, invariants: { check } }, board(2), 1, {
-      identify: identifyVotes,
+      stateKey: identifyVotes,
     });
     expect(found.complete).toBe(true);
   }
@@ -78,7 +78,7 @@ describe('why a member may not vote', () => {
     [ballotVoteEngine, [], vote(0, 0, 2), 'no value 2'],
     [ballotVoteEngine, [], raise(0, 3), 'no ballot 3'],
   ])('%#', (engine, before, action, words) => {
-    const said = engine.explain(play(engine, ...before), action);
+    const said = engine.refusalReason(play(engine, ...before), action);
     if (words === null) expect(said).toBeNull();
     else expect(said).toContain(words);
   });

@@ -180,7 +180,7 @@ export function votesEngine({ cannotVote, showsSafe }: VotingRules): VotesEngine
       ),
     }),
     enabled,
-    explain: (state, action) => outOfRange(state.board, action) ?? unmet(state, action),
+    refusalReason: (state, action) => outOfRange(state.board, action) ?? unmet(state, action),
     step(state, action) {
       assertLegal(engine, state, action);
       return { state: after(state, action), events: [{ kind: action.type, action }] };
@@ -189,13 +189,13 @@ export function votesEngine({ cannotVote, showsSafe }: VotingRules): VotesEngine
       event ? `${describeVotes(event.action)}.` : 'Nobody has promised or voted yet.',
     describe: (_, action) => describeVotes(action),
     invariants: { agreement },
-    ticks: [
+    markKinds: [
       { id: 'raise', label: 'promises', tone: 'ink' },
       { id: 'vote', label: 'votes', tone: 'fresh' },
     ],
-    tick: ([event]) => event?.kind ?? null,
-    grains: [{ id: 'move', label: 'Move' }],
-    grain: () => 0,
+    markKind: ([event]) => event?.kind ?? null,
+    stepSizes: [{ id: 'move', label: 'Move' }],
+    stepSize: () => 0,
   };
   return engine;
 }

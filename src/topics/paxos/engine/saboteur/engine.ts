@@ -45,25 +45,25 @@ export const saboteurEngine = defineEngine<Board, SaboteurState, SaboteurAction,
       heard: [],
       guesses: [],
     }).state,
-  enabled: (state) => menu(state).filter((action) => explain(state, action) === null),
-  explain,
+  enabled: (state) => menu(state).filter((action) => refusalReason(state, action) === null),
+  refusalReason,
   step: perform,
   caption: captionOf,
   describe: describeAction,
   invariants: { agreement: ({ spec }) => disagreement(spec) },
-  ticks: [
+  markKinds: [
     { id: 'vote', label: 'vote', tone: 'ink' },
     { id: 'propose', label: 'proposal', tone: 'active' },
     { id: 'win', label: 'win', tone: 'accent' },
   ],
-  tick: (events) =>
+  markKind: (events) =>
     (['win', 'propose', 'vote'] as const).find((id) => events.some(({ kind }) => kind === id)) ??
     null,
-  grains: [{ id: 'move', label: 'Move' }],
-  grain: () => 0,
+  stepSizes: [{ id: 'move', label: 'Move' }],
+  stepSize: () => 0,
 });
 
-function explain(state: SaboteurState, action: SaboteurAction): string | null {
+function refusalReason(state: SaboteurState, action: SaboteurAction): string | null {
   const over = winnersIn(state) > 1;
   if (action.type === 'guess') {
     if (!over) return 'First make two colours win.';

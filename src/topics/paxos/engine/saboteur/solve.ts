@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { membersOf } from '../spec/board.ts';
 import { identify } from '../spec/paxos.ts';
 import { NONE } from '../spec/types.ts';
@@ -30,7 +30,7 @@ const SLICE = 40;
  */
 export function* fewestWords(
   start: SaboteurState,
-): Work<unknown, readonly SaboteurAction[] | null> {
+): SlicedTask<unknown, readonly SaboteurAction[] | null> {
   const awake = membersOf(start.silent).map((member): SaboteurAction => ({ type: 'wake', member }));
   const first = winnersIn(start) > 1 ? { state: start, moves: 0 } : play(start, awake);
   const best = new Map([[keyOf(first.state), first.moves]]);

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { BrokenRule, SpecState } from '../spec/types.ts';
 
 /** The rules among which the reader looks for the one that is off. */
@@ -35,18 +35,18 @@ export interface SaboteurState {
 
 const message = {
   kind: v.picklist(['promise', 'vote']),
-  ballot: v.pipe(whole, v.maxValue(7)),
-  to: v.pipe(whole, v.maxValue(6)),
+  ballot: v.pipe(nonNegativeInteger, v.maxValue(7)),
+  to: v.pipe(nonNegativeInteger, v.maxValue(6)),
 } as const;
 const machine = { member: message.to } as const;
 
 export const saboteurActions = v.variant('type', [
-  action('deliver', message),
-  action('copy', message),
-  action('lose', message),
-  action('silence', machine),
-  action('wake', machine),
-  action('guess', { rule: v.picklist(SUSPECTS) }),
+  actionSchema('deliver', message),
+  actionSchema('copy', message),
+  actionSchema('lose', message),
+  actionSchema('silence', machine),
+  actionSchema('wake', machine),
+  actionSchema('guess', { rule: v.picklist(SUSPECTS) }),
 ]);
 export type SaboteurAction = ActionOf<typeof saboteurActions>;
 

@@ -118,7 +118,7 @@ function everyState(board: Board, see: (state: SpecState) => void): void {
       return null;
     },
   };
-  exploreAll({ ...specEngine, invariants }, board, 1, { identify });
+  exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: identify });
 }
 
 test.each([

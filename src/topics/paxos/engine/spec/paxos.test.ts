@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Comparison } from '../../../../lab/comparison.ts';
 import { type ExploreResult, exploreAll } from '../../../../lab/explore.ts';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { type BoardSize, boardOf } from './board.ts';
 import { specExplain } from './explain.ts';
 import { disagreement, specInvariants } from './invariants.ts';
@@ -15,7 +15,7 @@ const SMALL: BoardSize = { acceptors: 3, values: 2, ballots: 2 };
 
 function search(size: Partial<BoardSize>, invariants: typeof specEngine.invariants) {
   const board = boardOf({ ...SMALL, ...size });
-  return exploreAll({ ...specEngine, invariants }, board, 1, { identify });
+  return exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: identify });
 }
 
 const counts = (size: Partial<BoardSize>) => search(size, specInvariants);
@@ -61,8 +61,14 @@ test('TLC counts the same states', async () => {
     answers.push([`${ballots} ${ballots === 1 ? 'ballot' : 'ballots'}`, told(found), told(ours)]);
   }
   const { date } = askedOfTlc(3);
-  const comparison = { against: 'TLC', date, same: answers.length, of: answers.length, answers };
-  await expect(written(comparison)).toMatchFileSnapshot(join(COMPARED, 'tlc.json'));
+  const comparison = {
+    referenceSystem: 'TLC',
+    date,
+    agreed: answers.length,
+    total: answers.length,
+    answers,
+  };
+  await expect(serializeComparison(comparison)).toMatchFileSnapshot(join(COMPARED, 'tlc.json'));
 });
 
 test('MCPaxos, one acceptor and one value, has the states that TLC counts', () => {
@@ -180,7 +186,7 @@ test.each([null, ...BROKEN_RULES])(
       return null;
     };
     const engine = { ...specEngine, invariants: { keep } };
-    exploreAll(engine, boardOf({ ...SMALL, broken }), 1, { identify, maxStates: 20_000 });
+    exploreAll(engine, boardOf({ ...SMALL, broken }), 1, { stateKey: identify, maxStates: 20_000 });
     const text = (actions: readonly SpecAction[]) =>
       actions.map((action) => JSON.stringify(Object.entries(action).sort())).sort();
     for (let i = 0; i < states.length; i += Math.ceil(states.length / 150)) {

@@ -35,7 +35,7 @@ export function identify({ board, maxBal, maxVBal, maxVal, messages }: SpecState
 export const specEngine: Engine<Board, SpecState, SpecAction, SpecEvent> = {
   init: initialState,
   enabled: enabledActions,
-  explain: specExplain,
+  refusalReason: specExplain,
   step(state, action) {
     assertLegal(specEngine, state, action);
     const after = apply(state, action);
@@ -44,7 +44,7 @@ export const specEngine: Engine<Board, SpecState, SpecAction, SpecEvent> = {
   caption: (state, events) => (events[0] ? captionOf(state, events[0]) : 'Nothing is sent yet.'),
   describe: (_, action) => describeAction(action),
   invariants: specInvariants,
-  ticks: [
+  markKinds: [
     { id: '1a', label: 'asks for promises', tone: 'soft' },
     { id: '1b', label: 'promises', tone: 'ink' },
     { id: '2b', label: 'votes', tone: 'fresh' },
@@ -52,10 +52,10 @@ export const specEngine: Engine<Board, SpecState, SpecAction, SpecEvent> = {
     { id: 'crash', label: 'crashes', tone: 'danger' },
     { id: 'prune', label: 'deletes', tone: 'danger' },
   ],
-  tick: ([event]) => (event && event.kind !== 'again' ? event.kind : null),
-  grains: [
+  markKind: ([event]) => (event && event.kind !== 'again' ? event.kind : null),
+  stepSizes: [
     { id: 'move', label: 'Move' },
     { id: 'leader', label: 'Leader’s move' },
   ],
-  grain: ([event]) => (event && (event.kind === '1a' || event.kind === '2a') ? 1 : 0),
+  stepSize: ([event]) => (event && (event.kind === '1a' || event.kind === '2a') ? 1 : 0),
 };

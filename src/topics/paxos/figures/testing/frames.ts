@@ -1,4 +1,4 @@
-import { labelFrames, mainRun, unfold } from '../../../../lab/timeline.ts';
+import { computeFrames, createMainRun, labelFrames } from '../../../../lab/timeline.ts';
 import { scenarios } from '../../scenarios.ts';
 import type { GameFrame } from '../board-view.ts';
 
@@ -15,7 +15,7 @@ export interface Run {
 export function runOf(id: string): Run {
   const scenario = scenarios.find((s) => s.id === id);
   if (!scenario) throw new RangeError(`There is no scenario ${id}.`);
-  const frames = unfold(scenario, mainRun(scenario)) as readonly GameFrame[];
+  const frames = computeFrames(scenario, createMainRun(scenario)) as readonly GameFrame[];
   const labels = labelFrames(scenario, frames);
   return {
     frames,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { brokenInvariant } from '../../../../lab/engine.ts';
+import { findViolation } from '../../../../lab/engine.ts';
 import { drawUnit, seedRandom } from '../../../../lab/random.ts';
 import { openTimeline } from '../../../../lab/timeline.ts';
 import { bothScenarios } from '../../both-scenarios.ts';
@@ -46,7 +46,7 @@ test.each([true, false])('on random runs the boards correspond (own entry: %s)',
       if (!action) break;
       const step = bothEngine.step(state, action);
       state = step.state;
-      expect(brokenInvariant(bothEngine, state)).toBeNull();
+      expect(findViolation(bothEngine, state)).toBeNull();
       // A term is the same wall on both boards, and whoever leads in Raft has proposed in Paxos.
       const { raft, paxos } = state;
       expect(paxos.maxBal.map((ballot) => ballot + 1)).toEqual(

@@ -36,7 +36,7 @@ export const bothEngine = defineEngine<BothConfig, BothState, BothAction, BothEv
     };
   },
   enabled: (state) => [...menu(state)].filter((action) => refusal(state, action) === null),
-  explain: refusal,
+  refusalReason: refusal,
   step(state, action) {
     const [raft, paxos] = [playRaft(state, action), playPaxos(state, action)];
     const crashed = action.type === 'crash' ? state.crashed | (1 << action.server) : state.crashed;
@@ -51,19 +51,19 @@ export const bothEngine = defineEngine<BothConfig, BothState, BothAction, BothEv
     raft: ({ raft }) => INVARIANTS.doomed(raft) ?? INVARIANTS['two-truths'](raft),
     paxos: ({ paxos }) => disagreement(paxos),
   },
-  ticks: [
+  markKinds: [
     { id: 'take', label: 'copy', tone: 'soft' },
     { id: 'answer', label: 'answer', tone: 'active' },
     { id: 'stand', label: 'stand', tone: 'ink' },
     { id: 'lead', label: 'lead', tone: 'accent' },
     { id: 'crash', label: 'crash', tone: 'danger' },
   ],
-  tick: ([event]) => event?.kind ?? null,
-  grains: [
+  markKind: ([event]) => event?.kind ?? null,
+  stepSizes: [
     { id: 'move', label: 'Move' },
     { id: 'turn', label: 'Turn' },
   ],
-  grain: ([event]) => (event?.kind === 'lead' ? 1 : 0),
+  stepSize: ([event]) => (event?.kind === 'lead' ? 1 : 0),
 });
 
 function refusal(state: BothState, action: BothAction): string | null {
@@ -82,7 +82,7 @@ function refusal(state: BothState, action: BothAction): string | null {
   if (action.type === 'stand') {
     const next = raft.servers[server]!.term;
     const taken = raft.candidacies[next]?.some(({ asked }) => asked);
-    if (!taken) return raftEngine.explain(raft, { type: 'timeout', server });
+    if (!taken) return raftEngine.refusalReason(raft, { type: 'timeout', server });
     return `Somebody stands for term ${next + 1} already, and a ballot of Paxos has one leader. ${name} has to hear of it first.`;
   }
   if ('from' in action && !isSent(state, action)) {

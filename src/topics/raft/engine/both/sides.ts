@@ -20,7 +20,7 @@ export function playRaft(
   let state = raft;
   const done: RaftEvent[] = [];
   const take = (move: RaftAction): boolean => {
-    if (raftEngine.explain(state, move) !== null) return false;
+    if (raftEngine.refusalReason(state, move) !== null) return false;
     const step = raftEngine.step(state, move);
     state = step.state;
     done.push(...step.events);
@@ -69,7 +69,7 @@ export function playPaxos(
   let state = paxos;
   const done: SpecAction[] = [];
   const take = (move: SpecAction): void => {
-    if (specEngine.explain(state, move) !== null) return;
+    if (specEngine.refusalReason(state, move) !== null) return;
     state = specEngine.step(state, move).state;
     done.push(move);
   };

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { SpecAction, SpecState } from '../../../paxos/engine/spec/types.ts';
 import type { RaftEvent, RaftState } from '../types.ts';
 
@@ -22,14 +22,22 @@ export interface BothState {
 
 export const bothActions = v.variant('type', [
   /** It asks for votes in the next term; in Paxos, for promises. */
-  action('stand', { server: whole }),
+  actionSchema('stand', { server: nonNegativeInteger }),
   /** It takes such a request. */
-  action('answer', { server: whole, term: whole, from: whole }),
+  actionSchema('answer', {
+    server: nonNegativeInteger,
+    term: nonNegativeInteger,
+    from: nonNegativeInteger,
+  }),
   /** It leads, and writes; in Paxos, it proposes, and votes for that. */
-  action('lead', { server: whole }),
+  actionSchema('lead', { server: nonNegativeInteger }),
   /** It takes what a leader has; in Paxos, it votes for what was proposed. */
-  action('take', { server: whole, term: whole, from: whole }),
-  action('crash', { server: whole }),
+  actionSchema('take', {
+    server: nonNegativeInteger,
+    term: nonNegativeInteger,
+    from: nonNegativeInteger,
+  }),
+  actionSchema('crash', { server: nonNegativeInteger }),
 ]);
 export type BothAction = ActionOf<typeof bothActions>;
 

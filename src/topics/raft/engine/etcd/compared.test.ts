@@ -1,7 +1,7 @@
 import { gunzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { recordedRun } from '../../recorded-run.ts';
 import type { Moment } from './moments.ts';
 import { replay } from './replay.ts';
@@ -33,20 +33,20 @@ function answerTo({ line, taken, nodes }: Moment, events: readonly TraceEvent[])
 }
 
 test.skipIf(!bytes)('ten real servers, event by event', async () => {
-  const { moments, compared, partings } = finish(recordedRun(bytes!));
+  const { moments, compared, partings } = runToEnd(recordedRun(bytes!));
   const events = [...readTrace(new TextDecoder().decode(gunzipSync(bytes!)))];
   const answers = moments
     .filter(({ taken }) => taken)
     .slice(0, SHOWN)
     .map((moment) => answerTo(moment, events));
   for (const [, theirs, ours] of answers) expect(ours).toBe(theirs);
-  const same = compared - partings.length;
+  const agreed = compared - partings.length;
   await expect(
-    written({
-      against: 'etcd’s Raft, ten servers',
+    serializeComparison({
+      referenceSystem: 'etcd’s Raft, ten servers',
       date: '2024-04-05',
-      same,
-      of: compared,
+      agreed,
+      total: compared,
       answers,
     }),
   ).toMatchFileSnapshot(fileOf('trace'));
@@ -69,8 +69,13 @@ test.skipIf(scripts.length === 0)('its scripts, command by command', async () =>
         found.join('\n'),
       ] as const;
     });
-  const same = played.filter((each) => each.same).length;
+  const agreed = played.filter((each) => each.same).length;
   await expect(
-    written({ against: 'etcd’s Raft at cdfbeed, its scripts', same, of: played.length, answers }),
+    serializeComparison({
+      referenceSystem: 'etcd’s Raft at cdfbeed, its scripts',
+      agreed,
+      total: played.length,
+      answers,
+    }),
   ).toMatchFileSnapshot(fileOf('scripts'));
 });

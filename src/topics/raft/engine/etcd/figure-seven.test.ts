@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { finish } from '../../../../lab/slices.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
 import { figureSeven } from './figure-seven.ts';
 import type { Moment } from './moments.ts';
 import { scriptRun } from './moments.ts';
@@ -16,7 +16,7 @@ const numbers = ({ taken, refused, nodes }: Moment, compacted: number) => ({
 });
 
 test('figure 7 goes as in etcd’s script, message by message, until all logs are equal', () => {
-  const { moments } = finish(scriptRun(keptScript('probe_and_replicate'), null));
+  const { moments } = runToEnd(scriptRun(keptScript('probe_and_replicate'), null));
   const campaign = moments.findLastIndex(({ words }) => words.startsWith('The timer of S1'));
   const own = figureSeven().moments;
   expect(own.slice(1).map((moment) => numbers(moment, 0))).toEqual(

@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { BrokenRule } from '../types.ts';
 import { type Glance, glance } from './glance.ts';
 import type { World } from './play.ts';
@@ -69,7 +69,7 @@ export function momentsOf(directive: Directive, world: World, part: number): rea
 }
 
 /** A scripted run, compared command by command with what it says. */
-export function* scriptRun(source: string, broken: BrokenRule | null): Work<number, Run> {
+export function* scriptRun(source: string, broken: BrokenRule | null): SlicedTask<number, Run> {
   const moments: Moment[] = [];
   const partings: Parting[] = [];
   let compared = 0;

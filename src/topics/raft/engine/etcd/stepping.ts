@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import type { Moment, Run } from './moments.ts';
 
@@ -14,7 +14,7 @@ export interface SteppedState {
   readonly at: number;
 }
 
-const actions = v.variant('type', [action('next')]);
+const actions = v.variant('type', [actionSchema('next')]);
 export type SteppedAction = ActionOf<typeof actions>;
 interface SteppedEvent {
   readonly kind: 'message' | 'leads' | 'other';
@@ -39,7 +39,7 @@ export const steppedEngine = defineEngine<SteppedRun, SteppedState, SteppedActio
   actions,
   init: (run) => ({ run, at: 0 }),
   enabled: ({ run, at }) => (at + 1 < run.moments.length ? [{ type: 'next' }] : []),
-  explain: ({ run, at }) => (at + 1 < run.moments.length ? null : 'The record ends here.'),
+  refusalReason: ({ run, at }) => (at + 1 < run.moments.length ? null : 'The record ends here.'),
   step({ run, at }) {
     const state = { run, at: at + 1 };
     const [before, now, after] = [run.moments[at]!, run.moments[at + 1]!, run.moments[at + 2]];
@@ -55,14 +55,14 @@ export const steppedEngine = defineEngine<SteppedRun, SteppedState, SteppedActio
   },
   describe: () => 'Go on',
   invariants: {},
-  ticks: [{ id: 'leads', label: 'a new leader', tone: 'accent' }],
-  tick: ([event]) => (event?.kind === 'leads' ? 'leads' : null),
-  isFixed: true,
-  grains: [
+  markKinds: [{ id: 'leads', label: 'a new leader', tone: 'accent' }],
+  markKind: ([event]) => (event?.kind === 'leads' ? 'leads' : null),
+  isLinear: true,
+  stepSizes: [
     { id: 'message', label: 'Message' },
     { id: 'command', label: 'Command' },
   ],
-  grain: ([event]) => (event?.last === false ? 0 : 1),
+  stepSize: ([event]) => (event?.last === false ? 0 : 1),
 });
 
 /** The record up to where ours goes another way, and there both. */

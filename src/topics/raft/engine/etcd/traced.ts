@@ -1,4 +1,4 @@
-import type { Work } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { BrokenRule } from '../types.ts';
 import { type Glance, glance } from './glance.ts';
 import { hear } from './hearing.ts';
@@ -222,7 +222,7 @@ function changesTo({ members }: Node, { prop }: TraceEvent): readonly Change[] {
 }
 
 /** A trace of real servers, compared event by event. */
-export function* traceRun(source: string, broken: BrokenRule | null): Work<number, Run> {
+export function* traceRun(source: string, broken: BrokenRule | null): SlicedTask<number, Run> {
   const followed = new Followed(broken);
   let compared = 0;
   for (const event of readTrace(source)) {

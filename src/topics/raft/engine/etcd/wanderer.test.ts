@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { mainRun, unfold } from '../../../../lab/timeline.ts';
+import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
 import { wandererScenarios } from '../../wanderer-scenarios.ts';
 import { leads, type WandererState } from './wanderer.ts';
 
 function played(id: string): readonly WandererState[] {
   const scenario = wandererScenarios.find((one) => one.id === id)!;
-  return unfold(scenario, mainRun(scenario)).map(({ state }) => state);
+  return computeFrames(scenario, createMainRun(scenario)).map(({ state }) => state);
 }
 const leadersOf = ({ nodes }: WandererState) => nodes.filter(leads).map(({ id }) => id);
 

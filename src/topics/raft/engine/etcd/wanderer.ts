@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, whole } from '../../../../lab/action.ts';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { hear } from './hearing.ts';
 import { NOBODY } from './members.ts';
 import { message, newNode } from './node.ts';
@@ -30,10 +30,10 @@ interface WandererEvent {
   readonly kind: 'leads' | 'falls' | 'other';
 }
 
-const { row, engine } = engineTables<WandererConfig, WandererState, WandererEvent>();
+const { row, engine } = createEngineTables<WandererConfig, WandererState, WandererEvent>();
 
 const IDS = [1, 2, 3];
-const server = { server: v.pipe(whole, v.minValue(1), v.maxValue(3)) };
+const server = { server: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(3)) };
 const eachServer = () => IDS.map((id) => ({ server: id }));
 const ENTRY = { type: 'EntryNormal', data: 'x', change: null, term: 0, index: 0 } as const;
 
@@ -179,7 +179,7 @@ export const wandererEngine = engine({
     leads: { mark: ['a new leader', 'accent'] },
     falls: { mark: ['the leader steps down', 'danger'] },
   },
-  grains: { move: 'Move' },
+  stepSizes: { move: 'Move' },
   caption: ({ told }) => told,
 });
 

@@ -44,7 +44,7 @@ describe.each(['voters', 'log'] as const)('a lease that the %s guard', (guard) =
       ...leaseEngine,
       invariants: { none: ({ rival }: LeaseState) => (rival === 'leads' ? 'B leads' : null) },
     };
-    const { violation } = exploreAll(engine, configOf({ guard }), 1, { identify: identifyLease });
+    const { violation } = exploreAll(engine, configOf({ guard }), 1, { stateKey: identifyLease });
     const waited = violation!.actions.filter(({ type }) => type === 'tick').length;
     expect(waited).toBe(guard === 'voters' ? 11 : 0);
   });
@@ -63,8 +63,8 @@ describe('a leader that can send heartbeats and cannot write', () => {
         reached: (state: LeaseState) => (mayAnswer(state) && isReached(state) ? 'reached' : null),
       },
     };
-    const identify = (state: LeaseState) => `${Math.min(state.now, 11)} ${identifyLease(state)}`;
-    return exploreAll(engine, lame(guard), 1, { identify }).violation?.actions;
+    const stateKey = (state: LeaseState) => `${Math.min(state.now, 11)} ${identifyLease(state)}`;
+    return exploreAll(engine, lame(guard), 1, { stateKey }).violation?.actions;
   }
 
   test('keeps a lease that the voters guard for ever: it can get back to where it began', () => {
@@ -84,7 +84,7 @@ describe('a leader that can send heartbeats and cannot write', () => {
   test('is replaced by voters when it exits, and answers nobody', () => {
     let state = leaseEngine.init(configOf({ sends: 'nothing' }), 1);
     expect(mayAnswer(state)).toBe(false);
-    expect(leaseEngine.explain(state, { type: 'send' })).toContain('exited');
+    expect(leaseEngine.refusalReason(state, { type: 'send' })).toContain('exited');
     for (const _ of Array(11)) state = leaseEngine.step(state, { type: 'tick' }).state;
     for (const type of ['stand', 'vote', 'lead'] as const)
       state = leaseEngine.step(state, { type }).state;

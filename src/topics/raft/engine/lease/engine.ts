@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { whole } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { serverName } from '../names.ts';
 
 /**
@@ -56,10 +56,10 @@ interface LeaseEvent {
   readonly kind: 'tick' | 'send' | 'take' | 'hear' | 'stand' | 'vote' | 'lead';
 }
 
-const { row, engine } = engineTables<LeaseConfig, LeaseState, LeaseEvent>();
+const { row, engine } = createEngineTables<LeaseConfig, LeaseState, LeaseEvent>();
 
 /** B or C, which are 1 and 2. */
-const member = { server: v.pipe(whole, v.minValue(1), v.maxValue(2)) };
+const member = { server: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(2)) };
 const bothMembers = () => [{ server: 1 }, { server: 2 }];
 
 const heldBy = ({ held }: LeaseState, server: number) => held[server - 1]!;
@@ -180,9 +180,9 @@ export const leaseEngine = engine({
   events: {
     send: { mark: ['message', 'soft'] },
     lead: { mark: ['lead', 'accent'] },
-    tick: { stop: 'tick' },
+    tick: { stepSize: 'tick' },
   },
-  grains: { move: 'Move', tick: 'Tick' },
+  stepSizes: { move: 'Move', tick: 'Tick' },
   caption(state) {
     const { config, now, leasedFrom } = state;
     const count = counted(now - leasedFrom, config.leaderClock);

@@ -36,7 +36,8 @@ export function lameDuckCourse(state: ReadState): ReadAction | null {
   const { now, sent, rival } = state.lease;
   const isDue = now - sent >= TICKS / 2;
   const next = HEARTBEAT.find(
-    (action) => (action.type !== 'send' || isDue) && readEngine.explain(state, action) === null,
+    (action) =>
+      (action.type !== 'send' || isDue) && readEngine.refusalReason(state, action) === null,
   );
   if (next) return next;
   return now < 2 * TICKS && rival !== 'leads' ? soonest(state.lease) : null;
@@ -75,7 +76,7 @@ function caption(state: ReadState, events: readonly ReadEvent[]): string {
 export const lameDuckEngine: typeof readEngine = {
   ...readEngine,
   caption,
-  part([event]) {
+  frameGroup([event]) {
     if (event?.type === 'tick') return 'time';
     return HEARTBEAT.some(({ type }) => type === event?.type) ? 'heartbeat' : null;
   },

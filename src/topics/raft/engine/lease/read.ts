@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action, whole } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import { serverName } from '../names.ts';
 import {
@@ -13,10 +13,10 @@ import {
 /** A lease as people set one, and somebody who reads: both in seconds, the error of clocks in percent. */
 export const readShape = v.strictObject({
   guard: v.picklist(['voters', 'log']),
-  lease: v.pipe(whole, v.minValue(1), v.maxValue(20)),
-  timeout: v.pipe(whole, v.minValue(1), v.maxValue(20)),
+  lease: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(20)),
+  timeout: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(20)),
   /** A’s clock is so much slow, and those of the others are so much fast. */
-  error: v.pipe(whole, v.maxValue(40)),
+  error: v.pipe(nonNegativeInteger, v.maxValue(40)),
   from: v.picklist(['sent', 'answered']),
   /** What A still sends when its disk is full. */
   sends: v.exactOptional(v.picklist(['heartbeats', 'nothing'])),
@@ -32,7 +32,7 @@ export interface ReadState {
   readonly answer: Answer | null;
 }
 
-const readActions = v.union([leaseEngine.actions, action('read')]);
+const readActions = v.union([leaseEngine.actions, actionSchema('read')]);
 export type ReadAction = ActionOf<typeof readActions>;
 export type ReadEvent = ReadAction & { readonly kind: string };
 
@@ -74,7 +74,7 @@ export const countedByA = ({ config, lease: { now, leasedFrom } }: ReadState): n
 /** Who wants to lead does each of it as soon as it may; it is the worst that can happen to A. */
 export function soonest(state: LeaseState): Exclude<ReadAction, { readonly type: 'read' }> {
   const may = (['stand', 'vote', 'lead'] as const).find(
-    (type) => leaseEngine.explain(state, { type }) === null,
+    (type) => leaseEngine.refusalReason(state, { type }) === null,
   );
   return { type: may ?? 'tick' };
 }
@@ -146,8 +146,8 @@ export const readEngine = defineEngine<ReadConfig, ReadState, ReadAction, ReadEv
     ...leaseEngine.enabled(lease),
     ...(config.sends === 'nothing' ? [] : [{ type: 'read' } as const]),
   ],
-  explain({ config, lease }, taken) {
-    if (taken.type !== 'read') return leaseEngine.explain(lease, taken);
+  refusalReason({ config, lease }, taken) {
+    if (taken.type !== 'read') return leaseEngine.refusalReason(lease, taken);
     return config.sends === 'nothing' ? 'A has exited, and answers nobody.' : null;
   },
   step(state, taken) {
@@ -181,11 +181,11 @@ export const readEngine = defineEngine<ReadConfig, ReadState, ReadAction, ReadEv
     }
   },
   invariants: {},
-  ticks: [
+  markKinds: [
     { id: 'lead', label: 'B leads', tone: 'accent' },
     { id: 'read', label: 'read', tone: 'danger' },
   ],
-  tick: ([event]) => (event?.kind === 'lead' || event?.kind === 'read' ? event.kind : null),
-  grains: [{ id: 'move', label: 'Move' }],
-  grain: () => 0,
+  markKind: ([event]) => (event?.kind === 'lead' || event?.kind === 'read' ? event.kind : null),
+  stepSizes: [{ id: 'move', label: 'Move' }],
+  stepSize: () => 0,
 });

@@ -36,7 +36,7 @@ export interface Stale {
 
 /** The fewest ticks and moves until a read may be stale; `null` if none ever is. All courses are tried. */
 export function untilStale(config: LeaseConfig): Stale | null {
-  const { violation, stopped } = exploreAll(leaseEngine, config, 1, { identify: identifyLease });
+  const { violation, stopped } = exploreAll(leaseEngine, config, 1, { stateKey: identifyLease });
   if (stopped) throw new RangeError(stopped);
   if (!violation) return null;
   const ticks = violation.actions.filter(({ type }) => type === 'tick').length;

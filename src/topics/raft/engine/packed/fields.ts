@@ -1,4 +1,4 @@
-import { bitsFor } from '../../../../lab/packed/layout.ts';
+import { countBits } from '../../../../lab/packed/layout.ts';
 import type { Entry, RaftConfig, RaftState, Role } from '../types.ts';
 
 /**
@@ -45,11 +45,11 @@ export class Fields {
     this.config = config;
     this.count = SERVER_FIELDS * servers + CANDIDACY_FIELDS * servers * terms;
     const stamps = config.broken === 'stamp-anew';
-    this.extraShift = bitsFor(terms * servers + 1);
-    const extraBits = stamps ? bitsFor(terms + 1) : config.members ? servers + 1 : 0;
+    this.extraShift = countBits(terms * servers + 1);
+    const extraBits = stamps ? countBits(terms + 1) : config.members ? servers + 1 : 0;
     this.entryBits = this.extraShift + extraBits;
     this.entryMask = 2 ** this.entryBits - 1;
-    this.placeBits = bitsFor(places + 1);
+    this.placeBits = countBits(places + 1);
     this.termOf = Array.from(
       { length: 2 ** this.entryBits },
       (_, entry) => this.entryOf(entry).term,
@@ -60,8 +60,8 @@ export class Fields {
       (_, i) => counted << (i * this.entryBits),
     ).reduce((all, one) => all | one);
     const log = places * this.entryBits;
-    const server = [bitsFor(terms + 1), 2, bitsFor(servers + 1), log, this.placeBits];
-    const asked = bitsFor((terms + 1) * (places + 1) + 1);
+    const server = [countBits(terms + 1), 2, countBits(servers + 1), log, this.placeBits];
+    const asked = countBits((terms + 1) * (places + 1) + 1);
     const candidacy = [asked, servers, log + 1, this.placeBits, this.placeBits * servers];
     this.widths = [
       ...Array.from({ length: servers }, () => server).flat(),

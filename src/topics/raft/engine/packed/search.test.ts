@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { drawUnit, seedRandom } from '../../../../lab/random.ts';
-import { finish, runInSlices } from '../../../../lab/slices.ts';
+import { runInSlices, runToEnd } from '../../../../lab/slices.ts';
 import { board } from '../boards.ts';
 import { raftEngine } from '../engine.ts';
 import { INVARIANT_IDS, INVARIANTS, type InvariantId } from '../invariants.ts';
@@ -12,7 +12,7 @@ import { Moves } from './moves.ts';
 import { type CheckOptions, packedSearch } from './search.ts';
 
 const search = (config: RaftConfig, options: CheckOptions = {}) =>
-  finish(packedSearch(config, options));
+  runToEnd(packedSearch(config, options));
 
 type Size = readonly [terms: number, places: number, requests: number];
 type Counts = readonly [distinct: number, generated: number, depth: number];
@@ -216,7 +216,7 @@ test('it runs in slices, reports, and can be stopped', async () => {
   expect(reports).toBeGreaterThan(3);
   const stopped = runInSlices(packedSearch(board([2, 1, 1])), {
     ...options,
-    cancelled: () => true,
+    isCancelled: () => true,
   });
   await expect(stopped).rejects.toThrow('Cancelled');
 });

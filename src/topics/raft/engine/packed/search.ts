@@ -1,11 +1,11 @@
 import {
-  BreadthFirst,
+  BreadthFirstSearch,
   type CheckProgress,
   type CheckResult,
   type SearchLimits,
 } from '../../../../lab/packed/breadth-first.ts';
-import { type Layout, layoutOf, pack, unpack } from '../../../../lab/packed/layout.ts';
-import type { Work } from '../../../../lab/slices.ts';
+import { type BitLayout, createLayout, pack, unpack } from '../../../../lab/packed/layout.ts';
+import type { SlicedTask } from '../../../../lab/slices.ts';
 import { raftEngine } from '../engine.ts';
 import { INVARIANT_IDS, INVARIANTS, type InvariantId } from '../invariants.ts';
 import { isLate } from '../menu.ts';
@@ -35,23 +35,23 @@ export interface CheckOptions extends SearchLimits, Heard {
 export function* packedSearch(
   config: RaftConfig,
   options: CheckOptions = {},
-): Work<CheckProgress, CheckResult<RaftAction>> {
+): SlicedTask<CheckProgress, CheckResult<RaftAction>> {
   if (config.members && config.broken === 'stamp-anew') {
     throw new RangeError('Where members change, no term is put on an entry anew.');
   }
   const fields = new Fields(config);
-  const layout = layoutOf(fields.widths);
+  const layout = createLayout(fields.widths);
   if (layout === null) throw new RangeError('The logs of such a board are too long to be packed.');
   const expander = new Expander(fields, layout, options);
   const start = options.from ?? raftEngine.init(config, 0);
-  const first = new Int32Array(layout.words);
+  const first = new Int32Array(layout.wordCount);
   expander.write(start, first);
-  const search = new BreadthFirst(layout.words, first, options);
+  const search = new BreadthFirstSearch(layout.wordCount, first, options);
   yield* search.run((states) => expander.expand(states));
   const enabled = (state: RaftState) =>
     raftEngine.enabled(state).filter((action) => options.late !== false || !isLate(state, action));
   const plain = { ...raftEngine, enabled };
-  const way = search.wayOn(plain, start, (state, key) => expander.write(state, key));
+  const way = search.tracePath(plain, start, (state, key) => expander.write(state, key));
   return {
     ...search.result(),
     violation: way && { ...breachOf(way.state, options), actions: way.actions },
@@ -68,16 +68,16 @@ function breachOf(state: RaftState, { invariants = INVARIANT_IDS }: CheckOptions
 
 class Expander {
   readonly #fields: Fields;
-  readonly #layout: Layout;
+  readonly #layout: BitLayout;
   readonly #tidy: ((state: Int32Array) => void) | null;
   readonly #canonicalise: ((state: Int32Array) => void) | null;
   readonly #invariants: readonly InvariantId[];
   readonly #moves: Moves;
   readonly #now: Int32Array;
   readonly #key: Int32Array;
-  #states!: BreadthFirst;
+  #states!: BreadthFirstSearch;
 
-  constructor(fields: Fields, layout: Layout, options: CheckOptions) {
+  constructor(fields: Fields, layout: BitLayout, options: CheckOptions) {
     this.#fields = fields;
     this.#layout = layout;
     this.#tidy = options.tidy ? tidier(fields, options.late) : null;
@@ -85,12 +85,12 @@ class Expander {
     this.#invariants = options.invariants ?? INVARIANT_IDS;
     this.#moves = new Moves(fields, (next) => this.#visit(next), options);
     this.#now = new Int32Array(fields.count);
-    this.#key = new Int32Array(layout.words);
+    this.#key = new Int32Array(layout.wordCount);
   }
 
-  expand(states: BreadthFirst): void {
+  expand(states: BreadthFirstSearch): void {
     this.#states = states;
-    states.read(this.#key);
+    states.readCurrent(this.#key);
     unpack(this.#layout, this.#key, 0, this.#now);
     this.#moves.expand(this.#now);
   }
@@ -101,8 +101,8 @@ class Expander {
     if (isSame(next, this.#now)) return;
     this.#canonicalise?.(next);
     pack(this.#layout, next, this.#key);
-    if (!this.#states.reach(this.#key, 1)) return;
-    if (this.#invariants.some((id) => BROKEN[id](this.#fields, next))) this.#states.find();
+    if (!this.#states.addSuccessor(this.#key, 1)) return;
+    if (this.#invariants.some((id) => BROKEN[id](this.#fields, next))) this.#states.markFound();
   }
 
   /** A state of the plain engine, packed. */

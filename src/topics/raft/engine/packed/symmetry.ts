@@ -1,4 +1,4 @@
-import { lessThan, permutations } from '../../../../lab/packed/renaming.ts';
+import { isLessThan, listPermutations } from '../../../../lab/packed/symmetry.ts';
 import { CANDIDACY, type Fields, SERVER } from './fields.ts';
 
 const { COMMIT, LOG, ROLE, TERM, VOTE } = SERVER;
@@ -10,7 +10,7 @@ const { ACKS, ASKED, BOOK, TOLD, VOTES } = CANDIDACY;
  */
 export function canonicaliser(fields: Fields): (state: Int32Array) => void {
   const { servers } = fields.config;
-  const orders = permutations(servers).map((names) => new Renaming(fields, names));
+  const orders = listPermutations(servers).map((names) => new Renaming(fields, names));
   const looks = new Int32Array(servers);
   const tried = new Int32Array(fields.count);
   const best = new Int32Array(fields.count);
@@ -22,7 +22,7 @@ export function canonicaliser(fields: Fields): (state: Int32Array) => void {
     for (const order of orders) {
       if (!order.sorts(looks)) continue;
       order.rename(state, tried);
-      if (first || lessThan(tried, best)) best.set(tried);
+      if (first || isLessThan(tried, best)) best.set(tried);
       first = false;
     }
     state.set(best);

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Comparison } from '../../../../lab/comparison.ts';
-import { finish } from '../../../../lab/slices.ts';
-import { written } from '../../../../lab/testing/comparison.ts';
+import { runToEnd } from '../../../../lab/slices.ts';
+import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { board } from '../boards.ts';
 import { packedSearch } from './search.ts';
 
@@ -39,12 +39,18 @@ test('TLC counts the same states of a specification of its own', async () => {
   ] as const;
   const asked = boards.map(([file, name, config, tidy]) => {
     const { found, date } = askedOfTlc(file);
-    const ours = finish(packedSearch(config, { tidy }));
+    const ours = runToEnd(packedSearch(config, { tidy }));
     expect(ours).toMatchObject({ ...found, violation: null });
     return { date, answer: [name, told(found), told(ours)] as const };
   });
   const answers: Comparison['answers'] = asked.map(({ answer }) => answer);
   const { date } = asked.at(-1)!;
-  const comparison = { against: 'TLC', date, same: answers.length, of: answers.length, answers };
-  await expect(written(comparison)).toMatchFileSnapshot(join(COMPARED, 'tlc.json'));
+  const comparison = {
+    referenceSystem: 'TLC',
+    date,
+    agreed: answers.length,
+    total: answers.length,
+    answers,
+  };
+  await expect(serializeComparison(comparison)).toMatchFileSnapshot(join(COMPARED, 'tlc.json'));
 });

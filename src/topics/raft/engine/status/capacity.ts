@@ -1,4 +1,4 @@
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { aboutOf, type Check, type Finding, names } from './finding.ts';
 import { alarmsOf, type Member, reportsAlarms, sizeWords } from './members.ts';
 
@@ -115,7 +115,7 @@ function suspectSizes(cluster: Parameters<Check>[0]): readonly Finding[] {
   if (some.length === 0) return [];
   const [first] = some;
   const times = Math.round(first!.dbSize! / smallest);
-  const uneven = large.length > 0 ? `, ${grouped(times)} times that of the smallest` : '';
+  const uneven = large.length > 0 ? `, ${formatInteger(times)} times that of the smallest` : '';
   const quota = usualQuotaOf(first!.dbSize!);
   const isSilent = quota !== null && !known.every(reportsAlarms);
   const usual = quota === null ? '' : `, and ${sizeWords(quota)} is a usual quota`;

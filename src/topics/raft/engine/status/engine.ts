@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, action } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import type { Finding } from './finding.ts';
 import { findingsIn } from './findings.ts';
@@ -12,7 +12,7 @@ export interface ClusterState {
   readonly said: number;
 }
 
-const actions = v.variant('type', [action('next')]);
+const actions = v.variant('type', [actionSchema('next')]);
 type ClusterAction = ActionOf<typeof actions>;
 
 export const findingOf = ({ findings, said }: ClusterState): Finding | null =>
@@ -28,7 +28,8 @@ export const clusterEngine = defineEngine<
   actions,
   init: (config) => ({ members: config.members, findings: findingsIn(config), said: 0 }),
   enabled: ({ findings, said }) => (said < findings.length ? [{ type: 'next' }] : []),
-  explain: ({ findings, said }) => (said < findings.length ? null : 'That is all that it says.'),
+  refusalReason: ({ findings, said }) =>
+    said < findings.length ? null : 'That is all that it says.',
   step(state) {
     const next = { ...state, said: state.said + 1 };
     return { state: next, events: [{ kind: findingOf(next)!.tone }] };
@@ -43,9 +44,9 @@ export const clusterEngine = defineEngine<
   },
   describe: () => 'Go on',
   invariants: {},
-  ticks: [{ id: 'bad', label: 'needs somebody', tone: 'danger' }],
-  tick: ([event]) => (event?.kind === 'bad' ? 'bad' : null),
-  isFixed: true,
-  grains: [{ id: 'finding', label: 'Finding' }],
-  grain: () => 0,
+  markKinds: [{ id: 'bad', label: 'needs somebody', tone: 'danger' }],
+  markKind: ([event]) => (event?.kind === 'bad' ? 'bad' : null),
+  isLinear: true,
+  stepSizes: [{ id: 'finding', label: 'Finding' }],
+  stepSize: () => 0,
 });

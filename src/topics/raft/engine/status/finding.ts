@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import { DEFAULT_ID, type Member } from './members.ts';
 
 /** One thing that a status tells, and what to do about it. */
@@ -26,7 +26,7 @@ export interface NamedCluster {
 export type Check = (cluster: NamedCluster) => readonly Finding[];
 
 export const names = (members: readonly Member[]): string =>
-  listed(members.map(({ endpoint }) => endpoint));
+  formatList(members.map(({ endpoint }) => endpoint));
 
 export const aboutOf = (cluster: NamedCluster, some: readonly Member[]): readonly number[] =>
   some.map((member) => cluster.members.indexOf(member));

@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import {
   aboutOf,
   type Check,
@@ -38,7 +38,7 @@ function separateClusters(cluster: NamedCluster): readonly Finding[] {
   const apart =
     first.length > second.length
       ? `${names(others)} ${others.length === 1 ? 'has another cluster_id' : 'have other cluster_ids'} than ${names(first)}`
-      : `${listed(groups.map(names))} differ in their cluster_id`;
+      : `${formatList(groups.map(names))} differ in their cluster_id`;
   const some = first.length > second.length ? names(others) : 'the other one';
   return [
     {
@@ -97,7 +97,7 @@ function differentTerms(
   }
   const terms = leaders.some(({ term }) => term === null)
     ? ''
-    : `, in terms ${listed(leaders.map(({ term }) => String(term)))}`;
+    : `, in terms ${formatList(leaders.map(({ term }) => String(term)))}`;
   const follows = members.some(
     ({ leads, term }) => leads === false && old.some((leader) => leader.term === term),
   );

@@ -1,4 +1,4 @@
-import { grouped } from '../../../../lab/words.ts';
+import { formatInteger } from '../../../../lab/format.ts';
 import { aboutOf, type Check, type Finding, isOneCluster, leadersIn, names } from './finding.ts';
 import type { Member } from './members.ts';
 
@@ -60,8 +60,8 @@ export const logs: Check = ({ members }) =>
           about: [at],
         },
         verdict: 'One member cannot keep up.',
-        says: `${member.endpoint} has ${grouped(waiting)} committed entries that it has not applied yet.`,
-        help: `Writes are saved faster than they are carried out. A slow disk or very large requests do that. At ${grouped(MOST_WAITING)} etcd refuses new ones with “too many requests”.`,
+        says: `${member.endpoint} has ${formatInteger(waiting)} committed entries that it has not applied yet.`,
+        help: `Writes are saved faster than they are carried out. A slow disk or very large requests do that. At ${formatInteger(MOST_WAITING)} etcd refuses new ones with “too many requests”.`,
       });
     }
     if (gap > 0) {
@@ -71,7 +71,7 @@ export const logs: Check = ({ members }) =>
       found.push({
         ...{ id: `log-behind-${at}`, tone: 'watch', about: [at] },
         verdict: 'One member has not caught up.',
-        says: `${member.endpoint} is ${grouped(gap)} entries behind the leader${meaning}.`,
+        says: `${member.endpoint} is ${formatInteger(gap)} entries behind the leader${meaning}.`,
         help: 'Ask again in a minute: the gap should shrink. If it does not, its disk or network is too slow for what is written.',
       });
     }

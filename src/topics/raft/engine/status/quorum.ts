@@ -1,4 +1,4 @@
-import { listed } from '../../../../lab/words.ts';
+import { formatList } from '../../../../lab/format.ts';
 import {
   aboutOf,
   type Check,
@@ -192,7 +192,7 @@ export const versions: Check = (cluster) => {
     {
       ...{ id: 'versions', tone: 'good', about: aboutOf(cluster, groups.slice(1).flat()) },
       verdict: 'The members run different versions.',
-      says: `An upgrade is half done: ${listed(groups.map((group, i) => `${names(group)} ${group.length === 1 ? 'runs' : 'run'} ${minors[i]}`))}.`,
+      says: `An upgrade is half done: ${formatList(groups.map((group, i) => `${names(group)} ${group.length === 1 ? 'runs' : 'run'} ${minors[i]}`))}.`,
       help: `That works, and the cluster behaves as ${minors[0]} until the last one is done. Go on with it, one member after the other.`,
     },
   ];

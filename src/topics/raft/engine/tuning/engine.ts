@@ -1,4 +1,4 @@
-import { engineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
 import { inTime, outageOf, type Tuning } from './advice.ts';
 
 export const PHASES = ['well', 'silent', 'stands', 'leads', 'writes'] as const;
@@ -41,7 +41,7 @@ function caption({ tuning, phase }: TuningState): string {
   }
 }
 
-const { engine } = engineTables<Tuning, TuningState, { readonly kind: Phase }>();
+const { engine } = createEngineTables<Tuning, TuningState, { readonly kind: Phase }>();
 
 /** What happens when a leader dies, and how long it takes. */
 export const tuningEngine = engine({
@@ -57,7 +57,7 @@ export const tuningEngine = engine({
     },
   },
   events: { leads: { mark: ['B leads', 'accent'] } },
-  grains: { phase: 'Phase' },
-  isFixed: true,
+  stepSizes: { phase: 'Phase' },
+  isLinear: true,
   caption,
 });

@@ -1,4 +1,4 @@
-import { assertLegal, type Engine, type LabelTest } from '../../../../../lab/engine.ts';
+import { assertLegal, type Engine, type LabelPredicate } from '../../../../../lab/engine.ts';
 import { versionDisorder } from '../../tree/version.ts';
 import { editCount } from '../edits.ts';
 import { type ReplayConfig, type ReplayState, replayNext, startReplay } from '../replay.ts';
@@ -17,8 +17,9 @@ import { captionOf } from '../replay-words.ts';
  */
 export const replayEngine: Engine<ReplayConfig, ReplayState, ReplayAction, ReplayEvent> = {
   init: (config) => startReplay(config),
-  enabled: (state) => (replayEngine.explain(state, { type: 'apply' }) === null ? [APPLY] : []),
-  explain(state) {
+  enabled: (state) =>
+    replayEngine.refusalReason(state, { type: 'apply' }) === null ? [APPLY] : [],
+  refusalReason(state) {
     const count = editCount(state.config.edits);
     return state.index < count
       ? null
@@ -50,7 +51,7 @@ export function replayCourse(state: ReplayState): ReplayAction | null {
   return state.index < editCount(state.config.edits) ? APPLY : null;
 }
 
-type ReplayLabel = LabelTest<ReplayState, ReplayAction, ReplayEvent>;
+type ReplayLabel = LabelPredicate<ReplayState, ReplayAction, ReplayEvent>;
 
 /** Frames that any replay is likely to have. */
 export const replayLabels: Readonly<Record<string, ReplayLabel>> = {

@@ -61,7 +61,7 @@ export function duel({ backoff, seed }: DuelOptions): readonly GameAction[] {
     if (next.ballot >= DUEL.board.ballots) break;
     const action = moveOf(state, next);
     let after: Leader;
-    if (gameEngine.explain(state, action) === null) {
+    if (gameEngine.refusalReason(state, action) === null) {
       moves.push(action);
       state = gameEngine.step(state, action).state;
       const gap = TICKS[next.move + 1]! - TICKS[next.move]!;
@@ -89,7 +89,7 @@ function moveOf(state: GameState, { member, favourite, ballot, move }: Leader): 
 /** Its own colour where it may choose, else the one it has to carry on. */
 function allowed(state: GameState, ballot: number, favourite: number): number {
   const action: GameAction = { type: 'propose', ballot, value: favourite };
-  return gameEngine.explain(state, action) === null ? favourite : 1 - favourite;
+  return gameEngine.refusalReason(state, action) === null ? favourite : 1 - favourite;
 }
 
 /** Overtaken: the next ballot of its own that is above the other's, now or after a wait. */

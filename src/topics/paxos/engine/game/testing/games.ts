@@ -98,7 +98,7 @@ const TRIES = 4;
 function moveFrom(state: GameState, draw: number): GameAction | null {
   for (let attempt = 0; attempt < TRIES; attempt += 1) {
     const action = suggested(state, Math.floor(draw / 5 ** attempt));
-    if (gameEngine.explain(state, action) === null) return action;
+    if (gameEngine.refusalReason(state, action) === null) return action;
   }
   return null;
 }

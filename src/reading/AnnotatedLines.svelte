@@ -1,51 +1,58 @@
 <script lang="ts">
-import type { ReadLine } from './reading.ts';
+import type { LineAnnotation } from './reading.ts';
 import type { CleanText } from './text.ts';
 
-/** Each line of a text beside its meaning. Of a long text only what matters stands open. */
+/**
+ * Lines of a text beside their meanings. A long text initially shows only causes and unknown lines.
+ */
 interface Props {
-  lines: readonly ReadLine[];
+  lines: readonly LineAnnotation[];
   text: CleanText;
 }
 const { lines, text }: Props = $props();
-/** Shorter texts stand open as a whole. */
-const SHORT = 8;
-/** Longer lists hold up a page. */
-const MOST = 500;
-const telling = $derived(lines.filter(({ how, isCause }) => how === 'unknown' || isCause));
-const shown = $derived(lines.length > SHORT ? telling.slice(0, SHORT) : lines);
-const unknown = $derived(lines.filter(({ how }) => how === 'unknown').length);
+const MAX_EXPANDED_LINES = 8;
+/** Limit on table rows, since more would block the page. */
+const MAX_ROWS = 500;
+const notableLines = $derived(
+  lines.filter(({ status, isCause }) => status === 'unknown' || isCause),
+);
+const visibleLines = $derived(
+  lines.length > MAX_EXPANDED_LINES ? notableLines.slice(0, MAX_EXPANDED_LINES) : lines,
+);
+const unknownCount = $derived(lines.filter(({ status }) => status === 'unknown').length);
 let isOpen = $state(false);
 
-/** A line as it was cleaned. Few lines are taken away, so that it stands close to its number. */
-function writtenAt(number: number): string {
+/**
+ * Returns a cleaned line by its original number. Cleaning removes few lines, so the scan is short.
+ */
+function getLineText(number: number): string {
   let at = Math.min(number, text.lines.length) - 1;
   while (at > 0 && text.lines[at]!.number > number) at -= 1;
   return text.lines[at]?.text ?? '';
 }
 </script>
 
-{#snippet table(rows: readonly ReadLine[])}
+{#snippet table(rows: readonly LineAnnotation[])}
   <table>
     <tbody>
-      {#each rows.slice(0, MOST) as { line, how, means, isCause } (line)}
-        <tr class={isCause ? 'cause' : how}>
-          <td class="text" data-line={line}>{writtenAt(line)}</td>
-          <td>{how === 'unknown' ? 'Not understood, and left out.' : means}</td>
+      {#each rows.slice(0, MAX_ROWS) as { line, status, meaning, isCause } (line)}
+        <tr class={isCause ? 'cause' : status}>
+          <td class="text" data-line={line}>{getLineText(line)}</td>
+          <td>{status === 'unknown' ? 'Not understood, and left out.' : meaning}</td>
         </tr>
       {/each}
     </tbody>
   </table>
 {/snippet}
 
-{#if shown.length > 0}{@render table(shown)}{/if}
-{#if shown.length < lines.length || text.cleaned.length > 0}
+{#if visibleLines.length > 0}{@render table(visibleLines)}{/if}
+{#if visibleLines.length < lines.length || text.removedArtefacts.length > 0}
   <details bind:open={isOpen}>
-    <summary>How each of the {lines.length} lines was read{unknown > 0 ? `: ${unknown} not understood` : ''}</summary>
-    {#if text.cleaned.length > 0}<p>Taken away before: {text.cleaned.join(', ')}.</p>{/if}
-    {#if isOpen && shown.length < lines.length}
+    <summary>How each of the {lines.length} lines was read{unknownCount > 0 ? `: ${unknownCount} not understood` : ''}</summary>
+    {#if text.removedArtefacts.length > 0}<p>Taken away before: {text.removedArtefacts.join(', ')}.</p>{/if}
+    {#if isOpen && visibleLines.length < lines.length}
       {@render table(lines)}
-      {#if lines.length > MOST}<p>And {lines.length - MOST} more.</p>{/if}
+      {#if lines.length > MAX_ROWS}<p>And {lines.length - MAX_ROWS} more.</p>{/if}
     {/if}
   </details>
 {/if}

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { grouped, listed } from './words.ts';
+import { formatInteger, formatList } from './format.ts';
 
 test('whole numbers are written as Intl writes them', () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), (count) => {
-      expect(grouped(count)).toBe(new Intl.NumberFormat('en').format(count));
+      expect(formatInteger(count)).toBe(new Intl.NumberFormat('en').format(count));
     }),
     { seed: 20261217 },
   );
@@ -14,6 +14,6 @@ test('whole numbers are written as Intl writes them', () => {
 test('lists are written as Intl writes them', () => {
   const format = new Intl.ListFormat('en', { type: 'conjunction' });
   for (const items of [[], ['a'], ['a', 'b'], ['a', 'b', 'c'], ['a', 'b', 'c', 'd']]) {
-    expect(listed(items)).toBe(format.format(items));
+    expect(formatList(items)).toBe(format.format(items));
   }
 });

@@ -2,7 +2,7 @@
 import { generate } from 'lean-qr';
 import { toSvgPath } from 'lean-qr/extras/svg';
 
-/** A code for a camera. */
+/** QR code of `text`, with `label` as its accessible name. */
 const { text, label }: { text: string; label: string } = $props();
 const code = $derived(generate(text));
 </script>

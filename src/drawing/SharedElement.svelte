@@ -1,0 +1,46 @@
+<script lang="ts">
+import type { Snippet } from 'svelte';
+
+/**
+ * Element that persists between frames: if consecutive frames contain the same `name`, it is
+ * animated from its old position to the new one.
+ */
+interface Props {
+  name: string;
+  /** Position of the centre: CSS pixels, or a percentage of the picture such as “35%”. */
+  x: number | string;
+  y: number;
+  /** Name of the shared element from which this one enters when it is new. */
+  from?: string | undefined;
+  /** Name of the shared element into which this one exits when it is removed. */
+  to?: string | undefined;
+  /** Whether the route is horizontal, then vertical, instead of straight. */
+  horizontalFirst?: boolean;
+  /** Whether the route is vertical, then horizontal, instead of straight. */
+  verticalFirst?: boolean;
+  /** Whether the element changes in the second phase of a step, after the others have moved. */
+  isDelayed?: boolean;
+  children: Snippet;
+}
+const {
+  name,
+  x,
+  y,
+  from,
+  to,
+  horizontalFirst = false,
+  verticalFirst = false,
+  isDelayed = false,
+  children,
+}: Props = $props();
+</script>
+
+<svg {x} {y} overflow="visible">
+  <g
+    data-shared-id={name}
+    data-from={from}
+    data-to={to}
+    data-route={horizontalFirst ? 'across' : verticalFirst ? 'down' : undefined}
+    data-motion-phase={isDelayed ? 2 : undefined}>{@render children()}</g
+  >
+</svg>

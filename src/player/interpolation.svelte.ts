@@ -1,0 +1,58 @@
+import { getContext, onMount, setContext } from 'svelte';
+
+/**
+ * Values of a continuous quantity, such as time or bytes, in the previous and the current frame.
+ */
+interface Tween {
+  from: number;
+  to: number;
+}
+
+/** Transition of a stage's continuous values between two frames. */
+export class Interpolation {
+  readonly tweens = new Set<Tween>();
+  /** Fraction of the transition that has elapsed, from 0 to 1. */
+  progress = $state(1);
+
+  /** Starts a transition from the current values. Call before the frame changes. */
+  begin(): void {
+    if (this.tweens.size === 0) return;
+    for (const tween of this.tweens) tween.from = tween.to;
+    this.progress = 0;
+  }
+
+  /**
+   * Returns whether the transition runs, and ends it if no value changed. Call after the update.
+   */
+  checkRunning(): boolean {
+    if (![...this.tweens].some(({ from, to }) => from !== to)) this.progress = 1;
+    return this.progress < 1;
+  }
+}
+
+const KEY = Symbol('between');
+
+export function provideInterpolation(): Interpolation {
+  return setContext(KEY, new Interpolation());
+}
+
+/**
+ * Returns a getter that interpolates a continuous value between frames. Elements positioned by it
+ * must not be shared elements, or they would be animated twice.
+ */
+export function interpolate(value: () => number): () => number {
+  const interpolation = getContext<Interpolation | undefined>(KEY);
+  if (!interpolation) return value;
+  const tween: Tween = { from: 0, to: 0 };
+  onMount(() => {
+    interpolation.tweens.add(tween);
+    return () => interpolation.tweens.delete(tween);
+  });
+  $effect(() => {
+    tween.to = value();
+  });
+  return () => {
+    const { progress } = interpolation;
+    return progress === 1 ? value() : tween.from + (value() - tween.from) * progress;
+  };
+}

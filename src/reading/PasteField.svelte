@@ -1,0 +1,83 @@
+<script lang="ts">
+import { untrack } from 'svelte';
+import AnswerView from './AnswerView.svelte';
+import ReadingStatus from './ReadingStatus.svelte';
+import { readText, type TextAnalysis } from './read-text.ts';
+import type { Answer, Grammar } from './reading.ts';
+import TextField from './TextField.svelte';
+import { TextInput } from './text-input.svelte.ts';
+
+/** Field in a figure for the output of a reader's own system, with its answer. */
+interface Props {
+  loadGrammar: () => Promise<Grammar>;
+  /** Accessible name of the field. */
+  label: string;
+  placeholder: string;
+  /** Short instruction for obtaining such a text. */
+  hint?: string;
+  /** Called with each answer, and with `null` when the field is emptied. */
+  onanswer: (answer: Answer | null) => void;
+}
+const { loadGrammar, label, placeholder, hint = '', onanswer }: Props = $props();
+
+const input = new TextInput<TextAnalysis>({
+  name: untrack(() => label),
+  analyze: async (text, options) => readText(text, await loadGrammar(), options),
+  getMaxBytes: async () => (await loadGrammar()).maxBytes,
+  onresult: (analysis) => onanswer(analysis?.answer ?? null),
+});
+
+/** Displayed analysis. While a new text is processed, the previous one stays, greyed out. */
+const analysis = $derived(input.failure ? null : (input.result ?? input.latestResult));
+
+/** Fills the field programmatically, and analyses the text. */
+export const setText = (text: string): void => input.setText(text);
+</script>
+
+<div
+  class="paste-field"
+  role="group"
+  aria-label={label}
+  data-unanswered={(!input.isEmpty && !input.result) || undefined}
+  ondragover={(event) => event.preventDefault()}
+  ondrop={(event) => {
+    event.preventDefault();
+    input.openFile(event.dataTransfer?.files[0]);
+  }}
+>
+  <div class="row">
+    <div class="field"><TextField {input} {label} {placeholder} /></div>
+    <label class="pick">
+      <input type="file" class="visually-hidden" onchange={(event) => input.openFile(event.currentTarget.files?.[0])} />
+      Open a file…
+    </label>
+    {#if hint}<span class="hint">{hint} It stays on your machine.</span>{/if}
+  </div>
+  <ReadingStatus {input} />
+  {#if analysis}
+    <div class="read" class:stale={!input.result}>
+      <AnswerView {...analysis} />
+      {#if !analysis.answer.visualization}<p class="hint">The picture does not show this case.</p>{/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .paste-field {
+    display: contents;
+  }
+  .row {
+    align-items: flex-start;
+  }
+  .field {
+    flex: 1 1 320px;
+    min-width: 0;
+  }
+  .read {
+    flex: 1 1 100%;
+    min-width: 0;
+  }
+  .stale {
+    opacity: 0.4;
+  }
+</style>
