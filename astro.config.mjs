@@ -21,7 +21,7 @@ const groups = [
   // Pages need these before any figure, and none of the others.
   {
     name: 'page',
-    test: /preload-helper|figure-registry|components\/somebody|player\/(prose|early|address|game\/best)/,
+    test: /preload-helper|figure-registry|components\/reader-presence|player\/(figure-events|early-input|page-url|game\/best)/,
     priority: 3,
   },
   { name: 'libraries', test: /\/node_modules\//, minShareCount: 10, priority: 2 },

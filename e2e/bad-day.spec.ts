@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { serveBuilt } from '../scripts/static-server.ts';
-import { KINDS } from '../src/yours/kinds.ts';
+import { TEXT_KINDS } from '../src/yours/kinds.ts';
 import { type Engine, engines } from './engines.ts';
 
 /** Paths that do not arrive, as without a network or after a new release. */
@@ -68,16 +68,16 @@ for (const [name, start] of Object.entries(engines)) {
   test(`in ${name} an answer goes with its text, also where a script does not arrive`, async () => {
     test.skip(start === null, `${name} is not installed.`);
     test.setTimeout(120_000);
-    const [lsm, raft] = KINDS;
+    const [lsm, raft] = TEXT_KINDS;
     const site = poorSite().listen(0, '127.0.0.1');
     await once(site, 'listening');
     const { port } = site.address() as AddressInfo;
     const browser: Engine = await start!();
     try {
       await browser.open(`http://127.0.0.1:${port}/yours/`);
-      expect(await browser.ask(read, raft!.specimen)).toEqual({ shown: 'raft', alert: '' });
+      expect(await browser.ask(read, raft!.sample)).toEqual({ shown: 'raft', alert: '' });
       refused = /Waits/;
-      const failed = await browser.ask(read, lsm!.specimen);
+      const failed = await browser.ask(read, lsm!.sample);
       expect(failed.shown).toBeNull();
       expect(failed.alert).toContain('could not be loaded, so nothing was judged');
       refused = null;

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import type { Page } from '@playwright/test';
-import { KINDS } from '../src/yours/kinds.ts';
+import { TEXT_KINDS } from '../src/yours/kinds.ts';
 import { expect, test } from './site.ts';
 
-const [lsm, raft, nat] = KINDS.map(({ specimen }) => specimen);
+const [lsm, raft, nat] = TEXT_KINDS.map(({ sample }) => sample);
 const RUNS = { timeout: 30_000 };
 
 /** Opens a page whose scripts arrive only once the function that it returns is called. */

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Locator, Page } from '@playwright/test';
 import fc from 'fast-check';
-import { commandIn } from '../src/player/embed/messages.ts';
+import { parseCommand } from '../src/player/embed/messages.ts';
 import { type KnownRun, subject } from './runs.ts';
 import { expect, FigureView, look as test } from './site.ts';
 
@@ -178,7 +178,7 @@ test('ten thousand other messages, and those of another window, change nothing a
     { weight: 300, arbitrary: fc.string() },
     { weight: 1, arbitrary: fc.constant('x'.repeat(500_000)) },
   );
-  const hostile = fc.sample(any, { numRuns: 10_000, seed }).filter((m) => commandIn(m) === null);
+  const hostile = fc.sample(any, { numRuns: 10_000, seed }).filter((m) => parseCommand(m) === null);
   expect(hostile.length).toBeGreaterThan(9000);
   await host.say(...hostile);
   // What is asked for after them is done, so all have come.

@@ -2,7 +2,7 @@ import { type AnyScenario, loadConfig } from '../src/lab/engine.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
 import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
 import { getTopicPath, type Topic } from '../src/lab/topic.ts';
-import { leadTo } from '../src/player/invitation.ts';
+import { getLeadIn } from '../src/player/invitation.ts';
 import { topics } from '../src/topics.ts';
 
 /** A scenario of the registry with the frames that its own engine gives it here, in Node. */
@@ -47,7 +47,7 @@ export function drawnAhead(run: KnownRun): readonly (readonly [string, number])[
   const { path, labels, last, scenario } = run;
   const labelled = Object.entries(labels).map(([label, at]) => [`${path}${label}/`, at] as const);
   const moment = labels[scenario.poster] ?? Number(scenario.poster);
-  const { from = leadTo(moment, last).from } = scenario.opening ?? {};
+  const { from = getLeadIn(moment, last).from } = scenario.opening ?? {};
   return [[path, labels[from] ?? Number(from)], ...labelled];
 }
 

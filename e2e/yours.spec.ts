@@ -1,11 +1,11 @@
-import { KINDS } from '../src/yours/kinds.ts';
+import { TEXT_KINDS } from '../src/yours/kinds.ts';
 import { expect, look as test } from './site.ts';
 
 /** Answers come from readings that are fetched when there is a text. */
 const PATIENCE = { timeout: 15_000 };
 
 test('each example is answered, with its figure', async ({ page }) => {
-  for (const { title } of KINDS) {
+  for (const { title } of TEXT_KINDS) {
     await page.goto('/yours/');
     await page.getByRole('button', { name: title }).click();
     await expect(page.getByText(`Read as ${title}`)).toBeVisible(PATIENCE);
@@ -16,7 +16,7 @@ test('each example is answered, with its figure', async ({ page }) => {
 
 test('an answer goes with its text', async ({ page }) => {
   await page.goto('/yours/');
-  await page.getByRole('button', { name: KINDS[0]!.title }).click();
+  await page.getByRole('button', { name: TEXT_KINDS[0]!.title }).click();
   const field = page.getByRole('textbox', { name: 'What your system printed' });
   await expect(page.getByText('Read as')).toBeVisible(PATIENCE);
   await page.getByRole('button', { name: 'Change the text' }).click();

@@ -59,20 +59,20 @@ test('needs no other package, and runs a command', () => {
 });
 
 const STEPS = `
-import { brokenInvariant, openTimeline, ready, topics, type Topic } from 'lockstep';
+import { findViolation, openTimeline, loadConfig, topics, type Topic } from 'lockstep';
 
 const paxos: Topic | undefined = topics.find(({ id }) => id === 'paxos');
-const scenario = await ready(paxos!.scenarios[0]!);
-const { engine, course, config, seed, limit } = scenario;
+const scenario = await loadConfig(paxos!.scenarios[0]!);
+const { engine, course, config, seed, maxFrames } = scenario;
 let state = engine.init(config, seed);
 let taken = 0;
-for (; taken + 1 < limit; taken++) {
-  const action = course(state, { taken, deviated: false });
+for (; taken + 1 < maxFrames; taken++) {
+  const action = course(state, { actionCount: taken, hasDeviated: false });
   if (action === null) break;
   state = engine.step(state, action).state;
 }
 const last: number = openTimeline(scenario).branches[0]!.frames.length - 1;
-console.log(JSON.stringify({ taken, last, broken: brokenInvariant(engine, state) }));
+console.log(JSON.stringify({ taken, last, broken: findViolation(engine, state) }));
 `;
 
 test('runs in a browser, but for the command and its server', () => {

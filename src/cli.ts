@@ -1,4 +1,4 @@
-import { run } from './cli/program.ts';
+import { runCli } from './cli/program.ts';
 
 /** `npm run lab`. The package's command `lockstep` is `package/bin.ts`. */
-process.exitCode = await run('lab', process.argv.slice(2));
+process.exitCode = await runCli('lab', process.argv.slice(2));

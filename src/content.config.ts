@@ -6,7 +6,7 @@ const source = z.object({
   title: z.string(),
   by: z.string(),
   url: z.url(),
-  /** What the article takes from it. */
+  /** Use that the article makes of the source. */
   note: z.string(),
 });
 
@@ -21,31 +21,31 @@ const articles = defineCollection({
   schema: z.object({
     title: z.string(),
     standfirst: z.string(),
-    /** The topic whose figures it uses. */
+    /** ID of the article's topic. */
     topic: z.string(),
     /** The scenario whose poster stands for the article on cards and in other sites. */
     poster: z.object({ figure: z.string(), scenario: z.string() }),
-    /** The figure above the text: quiet, a few frames before its moment. */
+    /** Figure above the text, shown with an invitation. */
     opening: z.object({
       figure: z.string(),
       scenario: z.string(),
       from: z.union([z.string(), z.number()]).optional(),
-      /** The moment, which its one button plays to. */
+      /** Key frame, to which the invitation's button plays. */
       frame: z.union([z.string(), z.number()]),
-      /** Its question and its button, where the scenario has none or others. */
-      says: z.string().optional(),
-      press: z.string().optional(),
+      /** Overrides of the scenario's invitation. */
+      prompt: z.string().optional(),
+      buttonLabel: z.string().optional(),
     }),
-    /** What people search for, by the heading under which it is explained. */
+    /** Search terms, by the heading under which they are explained. */
     terms: z.record(z.string(), z.string()).default({}),
-    /** IDs of earlier releases' headings and figures, and what has taken over their subject. */
+    /** Present ID of a heading or figure, by its ID in an earlier release. */
     formerIds: z.record(z.string(), z.string()).default({}),
     order: z.number(),
     published: z.coerce.date(),
-    /** What differs between the system described and the engine here. */
+    /** Differences between the real system and the engine. */
     decisions: z.array(decision).default([]),
     sources: z.array(source).default([]),
-    /** What the article does not rest on, and a reader may want next. */
+    /** Further reading that is not a source of the article. */
     further: z.array(source).default([]),
   }),
 });

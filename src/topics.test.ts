@@ -6,9 +6,9 @@ import { topics } from './topics.ts';
 
 /** The contract of every scenario of every topic. */
 
-/** Actions of which a scenario's what-ifs are tried. */
-const MOST_ACTIONS = 12;
-/** Labels of a store's replay, which one that agrees throughout does not reach. */
+/** Number of what-ifs that are tried in each scenario. */
+const MAX_WHAT_IFS = 12;
+/** Labels that the replay of a store without disagreements does not reach. */
 const UNREACHED = ['first-disagreement'];
 
 describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { scenarios }) => {
@@ -16,9 +16,9 @@ describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { sce
     expect(new Set(scenarios.map(({ id }) => id)).size).toBe(scenarios.length);
   });
 
-  test.each(scenarios.map((each) => [each.id, each] as const))('%s', async (_, plain) => {
-    const scenario: AnyScenario = await loadConfig(plain);
-    const { engine, labels: tests, poster } = scenario;
+  test.each(scenarios.map((each) => [each.id, each] as const))('%s', async (_, definition) => {
+    const scenario: AnyScenario = await loadConfig(definition);
+    const { engine, labels: predicates, poster } = scenario;
     const timeline = openTimeline(scenario);
     const { frames } = timeline.branches[0]!;
     const last = frames.at(-1)!;
@@ -26,12 +26,12 @@ describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { sce
     expect(next === null || frames.length === scenario.maxFrames, 'it ends').toBe(true);
 
     const labels = labelFrames(scenario, frames);
-    const named = Object.keys(tests).filter((label) => !UNREACHED.includes(label));
-    expect(Object.keys(labels)).toEqual(expect.arrayContaining(named));
+    const expectedLabels = Object.keys(predicates).filter((label) => !UNREACHED.includes(label));
+    expect(Object.keys(labels)).toEqual(expect.arrayContaining(expectedLabels));
     expect(frames[typeof poster === 'number' ? poster : labels[poster]!]).toBeDefined();
 
-    const broken = frames.flatMap(({ state }) => findViolation(engine, state)?.invariant ?? []);
-    expect([...new Set(broken)]).toEqual(scenario.expectedViolations ?? []);
+    const violations = frames.flatMap(({ state }) => findViolation(engine, state)?.invariant ?? []);
+    expect([...new Set(violations)]).toEqual(scenario.expectedViolations ?? []);
 
     for (const { state, events } of frames) {
       const caption = engine.caption(state, events);
@@ -46,7 +46,7 @@ describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { sce
 
     const middle = Math.floor(frames.length / 2);
     const { state } = frames[middle]!;
-    for (const action of engine.enabled(state).slice(0, MOST_ACTIONS)) {
+    for (const action of engine.enabled(state).slice(0, MAX_WHAT_IFS)) {
       expect(engine.describe(state, action)).not.toBe('');
       const { run } = forkBranch(timeline, 0, middle, action).branches.at(-1)!;
       expect(await roundTripRun(scenario, run)).toEqual(run);

@@ -8,5 +8,5 @@ import { nat } from './topics/nat/topic.ts';
 import { paxos } from './topics/paxos/topic.ts';
 import { raft } from './topics/raft/topic.ts';
 
-/** Every topic there is. Pages, embeds, the gallery and the tests follow from this list. */
+/** Registry of the topics. Pages, embeds, the gallery and the tests are derived from it. */
 export const topics: readonly Topic[] = [lsm, paxos, flp, crdt, nat, isolation, raft, piecesTopic];

@@ -43,7 +43,7 @@ async function modulesOf(checkout: string) {
 }
 
 export async function record(checkout: string): Promise<readonly SavedRun[]> {
-  const { topics, openTimeline, takeAction, getBranch, runOf } = await modulesOf(checkout);
+  const { topics, openTimeline, takeAction, getBranch, exportRun } = await modulesOf(checkout);
   const save = async (scenario: AnyScenario, actions: number): Promise<SavedRun> => {
     let [timeline, id] = [openTimeline(scenario), 0];
     let index = Math.floor(getBranch(timeline, id).frames.length / 2);
@@ -55,11 +55,11 @@ export async function record(checkout: string): Promise<readonly SavedRun[]> {
       index = getBranch(timeline, id).frames.length - 1;
     }
     const branch = getBranch(timeline, id);
-    const captionOf: Player['captionOf'] = ({ state, events }) =>
+    const getCaption: Player['getCaption'] = ({ state, events }) =>
       scenario.engine.caption(state, events);
     // All that the release reads of a player.
-    const player = { branch, scenario, index, captionOf } as Player;
-    const { frames, run: _, ...file } = JSON.parse(await runOf(player).text());
+    const player = { branch, scenario, index, getCaption } as Player;
+    const { frames, run: _, ...file } = JSON.parse(await exportRun(player).text());
     return { file, caption: frames[index].caption, end: frames.length - 1 };
   };
   const saved: SavedRun[] = [];

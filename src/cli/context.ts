@@ -9,7 +9,7 @@ export const nodeContext: CommandContext = {
     try {
       return path === '-' ? await buffer(process.stdin) : await readFile(path);
     } catch (error) {
-      throw new BadInput(`Cannot read ${path}: ${reasonOf(error)}.`);
+      throw new BadInput(`Cannot read ${path}: ${describeSystemError(error)}.`);
     }
   },
   listFiles: async (path) => {
@@ -17,7 +17,7 @@ export const nodeContext: CommandContext = {
       const entries = await readdir(path, { withFileTypes: true });
       return entries.filter((e) => e.isFile()).map((e) => e.name);
     } catch (error) {
-      throw new BadInput(`Cannot read the directory ${join(path)}: ${reasonOf(error)}.`);
+      throw new BadInput(`Cannot read the directory ${join(path)}: ${describeSystemError(error)}.`);
     }
   },
   now: () => performance.now(),
@@ -31,7 +31,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EADDRINUSE: 'another program does',
 };
 
-export function reasonOf(error: unknown): string {
+export function describeSystemError(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   return REASONS[code ?? ''] ?? message;
 }

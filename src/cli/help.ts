@@ -7,8 +7,10 @@ const EXAMPLES = [
   ['lsm run --scenario uniform', 'what a load costs a store'],
 ] as const;
 
-export function examplesFor(name: string): string {
+export function formatExamples(programName: string): string {
   const width = Math.max(...EXAMPLES.map(([line]) => line.length));
-  const lines = EXAMPLES.map(([line, what]) => `  ${name} ${line.padEnd(width)}  ${what}`);
-  return `\nExamples:\n${lines.join('\n')}\n\n${name} TOPIC --help lists a topic's commands, and ${name} TOPIC COMMAND --help their options.\n`;
+  const lines = EXAMPLES.map(
+    ([line, description]) => `  ${programName} ${line.padEnd(width)}  ${description}`,
+  );
+  return `\nExamples:\n${lines.join('\n')}\n\n${programName} TOPIC --help lists a topic's commands, and ${programName} TOPIC COMMAND --help their options.\n`;
 }

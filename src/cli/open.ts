@@ -4,18 +4,18 @@ import { getBranch } from '../lab/timeline.ts';
 import { BadInput, type CliCommand } from '../lab/topic.ts';
 import { findScenario } from './scenarios.ts';
 
-async function opened(text: string, site: string) {
+async function replayRunFile(text: string, site: string) {
   const file = parseRunFile(text);
   const found = findScenario(file.scenario);
   if (!found) throw new Error(describeMissingScenario(file.scenario));
-  const { topic, scenario: named } = found;
-  const { timeline, branch: id, frame } = await openRunFile(named, file);
-  // A former scenario may have had this name.
+  const { topic, scenario: definition } = found;
+  const { timeline, branch: id, frame } = await openRunFile(definition, file);
+  // The ID may have resolved to a former scenario.
   const { scenario } = timeline;
   const branch = getBranch(timeline, id);
   const { state, events } = branch.frames[frame]!;
   const parameters = createLinkParameters(branch, frame, scenario.seed);
-  const fits = (parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT;
+  const fitsInLink = (parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT;
   return {
     topic: topic.id,
     scenario: scenario.id,
@@ -24,7 +24,7 @@ async function opened(text: string, site: string) {
     caption: scenario.engine.caption(state, events),
     /** Number of the last frame. */
     end: branch.frames.length - 1,
-    address: fits ? `${site}/embed/${topic.id}/${scenario.id}/?${parameters}` : null,
+    address: fitsInLink ? `${site}/embed/${topic.id}/${scenario.id}/?${parameters}` : null,
   };
 }
 
@@ -44,7 +44,7 @@ export const openCommand: CliCommand = {
     const text = new TextDecoder().decode(await context.readFile(path));
     const site = String(input.options.site ?? 'http://localhost:4321').replace(/\/+$/, '');
     try {
-      return { output: await opened(text, site), passed: true };
+      return { output: await replayRunFile(text, site), passed: true };
     } catch (error) {
       throw new BadInput(`${path}: ${(error as Error).message}`);
     }

@@ -66,7 +66,7 @@ describe('the headless lab', () => {
     [['lsm', 'run', '--scenario', 'uniform', '--operations', '0'], /--operations takes a whole/],
     [['lsm', 'explore', '--break', 'x'], /--break takes drop-tombstones-early/],
     [['lsm', 'unknown'], /unknown command 'unknown'/],
-  ])('exits 2 on bad input and says why: %j', async (args, reason) => {
+  ])('exits 2 on bad input and names the cause: %j', async (args, reason) => {
     const { status, stdout, stderr } = await lab(...args);
     expect(status).toBe(2);
     expect(stdout).toBe('');
@@ -88,7 +88,7 @@ describe('the headless lab', () => {
     expect(document.amplification.write).toBeLessThan(28.2 * 1.06);
   });
 
-  test('explores every state, and exits 1 with the shortest way to fail', async () => {
+  test('explores every state, and exits 1 with the shortest counterexample', async () => {
     expect(await lab('lsm', 'explore', '--writes', '2')).toMatchObject({
       status: 0,
       document: { violation: null },
@@ -99,7 +99,7 @@ describe('the headless lab', () => {
   });
 
   test.each([[['--help']], [['lsm', '--help']], [['lsm', 'replay', '--help']]])(
-    'explains itself: %j',
+    'prints its help: %j',
     async (args) => {
       const { status, stdout } = await lab(...args);
       expect(status).toBe(0);
@@ -108,7 +108,7 @@ describe('the headless lab', () => {
   );
 });
 
-test('serve shows a built site, and says what is missing', async () => {
+test('serve serves a built site, and reports a missing one', async () => {
   const none = await lab('serve', scratch);
   expect(none).toMatchObject({ status: 2, stdout: '' });
   expect(none.stderr).toMatch(/There is no built site in/);

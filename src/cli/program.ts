@@ -3,31 +3,30 @@ import manifest from '../../package.json' with { type: 'json' };
 import { BadInput, type CliCommand, type CommandContext, type Topic } from '../lab/topic.ts';
 import { topics } from '../topics.ts';
 import { nodeContext } from './context.ts';
-import { examplesFor } from './help.ts';
+import { formatExamples } from './help.ts';
 import { openCommand } from './open.ts';
 import { readCommand } from './read.ts';
 import { exploreCommand, runCommand } from './scenarios.ts';
 import { addServe } from './serve.ts';
 
-/** Exit statuses. */
-const GOOD = 0;
-const CHECK_FAILED = 1;
-const BAD_INPUT = 2;
+const EXIT_SUCCESS = 0;
+const EXIT_CHECK_FAILED = 1;
+const EXIT_BAD_INPUT = 2;
 
-/** Where a command reads from and writes to. */
-export interface Surroundings {
+/** File access, standard output and standard error of a command. */
+export interface CliEnvironment {
   readonly context: CommandContext;
   out(text: string): void;
   err(text: string): void;
 }
 
-const ofThisProcess: Surroundings = {
+const processEnvironment: CliEnvironment = {
   context: nodeContext,
   out: (text) => process.stdout.write(text),
   err: (text) => process.stderr.write(text),
 };
 
-interface Invocation extends Surroundings {
+interface Invocation extends CliEnvironment {
   /** Exit status, once a command has run. */
   status: number;
 }
@@ -43,17 +42,19 @@ function addCommand(parent: Program, command: CliCommand, invocation: Invocation
     if (legacyFlag) program.addOption(new Option(legacyFlag).hideHelp());
   }
   program.action(async () => {
-    const given = program.args;
-    const named = Object.fromEntries(command.arguments.map((a, i) => [a.name, given[i] ?? '']));
-    const input = { arguments: named, options: optionsOf(program, command) };
+    const positionals = program.args;
+    const argumentsByName = Object.fromEntries(
+      command.arguments.map((a, i) => [a.name, positionals[i] ?? '']),
+    );
+    const input = { arguments: argumentsByName, options: collectOptions(program, command) };
     const result = await command.run(input, invocation.context);
     invocation.out(`${JSON.stringify(result.output)}\n`);
-    invocation.status = result.passed ? GOOD : CHECK_FAILED;
+    invocation.status = result.passed ? EXIT_SUCCESS : EXIT_CHECK_FAILED;
   });
 }
 
-/** Options by their flag as typed, where commander would camel-case them. */
-function optionsOf(program: Program, { options }: CliCommand): Record<string, string | true> {
+/** Returns option values by their flag without dashes; commander would camel-case the keys. */
+function collectOptions(program: Program, { options }: CliCommand): Record<string, string | true> {
   const values = new Map(
     program.options.map((o) => [o.long, program.getOptionValue(o.attributeName())]),
   );
@@ -65,14 +66,18 @@ function optionsOf(program: Program, { options }: CliCommand): Record<string, st
   );
 }
 
-async function addGroup(program: Program, topic: Topic, invocation: Invocation): Promise<void> {
+async function addTopicCommands(
+  program: Program,
+  topic: Topic,
+  invocation: Invocation,
+): Promise<void> {
   const commands = (await topic.commands?.()) ?? [];
   if (commands.length === 0) return;
   const group = program.command(topic.id).description(topic.title);
   for (const command of commands) addCommand(group, command, invocation);
 }
 
-async function programOf(name: string, invocation: Invocation): Promise<Program> {
+async function createProgram(name: string, invocation: Invocation): Promise<Program> {
   const program = new Program(name)
     .description(
       'Runs any engine of Lockstep without a browser. Prints one JSON document; exits 0 when good, 1 when a check failed, 2 on bad input.',
@@ -82,11 +87,11 @@ async function programOf(name: string, invocation: Invocation): Promise<Program>
     .configureOutput({
       writeOut: invocation.out,
       writeErr: invocation.err,
-      // The message is written once, by `run`.
+      // `runCli` writes the message.
       outputError: () => {},
     })
-    .addHelpText('after', examplesFor(name));
-  for (const topic of topics) await addGroup(program, topic, invocation);
+    .addHelpText('after', formatExamples(name));
+  for (const topic of topics) await addTopicCommands(program, topic, invocation);
   for (const command of [runCommand, exploreCommand, openCommand, readCommand]) {
     addCommand(program, command, invocation);
   }
@@ -95,25 +100,25 @@ async function programOf(name: string, invocation: Invocation): Promise<Program>
 }
 
 /**
- * Runs one command line, without the program's own name in `args`, and resolves with its exit
- * status. `name` is how its help calls the program.
+ * Runs a command line, and resolves with its exit status. `name` is the program's name in the help;
+ * `args` excludes it.
  */
-export async function run(
+export async function runCli(
   name: string,
   args: readonly string[],
-  surroundings = ofThisProcess,
+  environment = processEnvironment,
 ): Promise<number> {
-  const invocation = { ...surroundings, status: GOOD };
-  const program = await programOf(name, invocation);
+  const invocation = { ...environment, status: EXIT_SUCCESS };
+  const program = await createProgram(name, invocation);
   try {
     await program.parseAsync(args, { from: 'user' });
     return invocation.status;
   } catch (error) {
     const code = (error as { code?: string }).code ?? '';
-    if (code === 'commander.helpDisplayed' || code === 'commander.version') return GOOD;
-    if (code === 'commander.help') return BAD_INPUT;
+    if (code === 'commander.helpDisplayed' || code === 'commander.version') return EXIT_SUCCESS;
+    if (code === 'commander.help') return EXIT_BAD_INPUT;
     if (!(error instanceof BadInput) && !code.startsWith('commander.')) throw error;
     invocation.err(`${(error as Error).message}\n`);
-    return BAD_INPUT;
+    return EXIT_BAD_INPUT;
   }
 }

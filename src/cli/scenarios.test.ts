@@ -7,14 +7,14 @@ async function lab(...args: string[]) {
   return { status, stderr, document: stdout.startsWith('{') ? JSON.parse(stdout) : null };
 }
 
-test('any scenario is run in words, and one that breaks a promise on purpose is good', async () => {
+test('run prints the captions of any scenario, and accepts expected violations', async () => {
   const { status, document } = await lab('run', 'any-vote');
   expect(status).toBe(0);
   expect(document.captions).toHaveLength(document.frames);
   expect(document.broken[0].invariant).toBe('agreement');
 });
 
-test('a search finds the shortest run that breaks a promise, and exits 1', async () => {
+test('explore finds the shortest violation, and exits 1', async () => {
   const { rule, breaks, script } = SHORTEST[0]!;
   const { status, document } = await lab('explore', `shortest-${rule}`);
   expect(status).toBe(1);

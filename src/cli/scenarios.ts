@@ -4,7 +4,7 @@ import { computeFrames, createMainRun, labelFrames } from '../lab/timeline.ts';
 import { BadInput, type CliCommand, parseIntegerOption, type Topic } from '../lab/topic.ts';
 import { topics } from '../topics.ts';
 
-/** The scenario of that id, and its topic. */
+/** Finds a scenario and its topic by the scenario's ID; `null` if there is none. */
 export function findScenario(
   id: string,
 ): { readonly topic: Topic; readonly scenario: AnyScenario } | null {
@@ -15,7 +15,7 @@ export function findScenario(
   return null;
 }
 
-function scenarioFrom(id = ''): Promise<AnyScenario> {
+function loadScenario(id = ''): Promise<AnyScenario> {
   const found = findScenario(id);
   if (found) return loadConfig(found.scenario);
   throw new BadInput(
@@ -23,15 +23,15 @@ function scenarioFrom(id = ''): Promise<AnyScenario> {
   );
 }
 
-const SCENARIO = { name: 'scenario', summary: 'the last part of its address' };
+const SCENARIO_ARGUMENT = { name: 'scenario', summary: 'the last part of its address' };
 
 export const runCommand: CliCommand = {
   name: 'run',
   summary: 'Runs a scenario to its end, checks every frame, and prints the captions.',
-  arguments: [SCENARIO],
+  arguments: [SCENARIO_ARGUMENT],
   options: [{ flag: '--seed', value: 'n', summary: 'another seed than its own' }],
   async run(input) {
-    const scenario = await scenarioFrom(input.arguments.scenario);
+    const scenario = await loadScenario(input.arguments.scenario);
     const seed = parseIntegerOption(input, 'seed', scenario.seed, { min: 0, max: 2 ** 31 - 1 });
     const frames = computeFrames(scenario, createMainRun(scenario, seed));
     const broken = frames.flatMap(({ index, state }) => {
@@ -54,24 +54,24 @@ export const runCommand: CliCommand = {
 export const exploreCommand: CliCommand = {
   name: 'explore',
   summary: 'Searches the states that a scenario’s engine can reach, and checks each.',
-  arguments: [SCENARIO],
+  arguments: [SCENARIO_ARGUMENT],
   options: [
     { flag: '--states', value: 'n', summary: 'distinct states at most; 100000 if not given' },
     { flag: '--depth', value: 'n', summary: 'actions at most; no limit if not given' },
   ],
   async run(input, { now }) {
-    const { id, engine, config, seed } = await scenarioFrom(input.arguments.scenario);
+    const { id, engine, config, seed } = await loadScenario(input.arguments.scenario);
     const maxStates = parseIntegerOption(input, 'states', 100_000, { min: 1, max: 2_000_000 });
     const maxDepth = parseIntegerOption(input, 'depth', 10_000, { min: 1, max: 10_000 });
-    const begun = now();
+    const startTime = now();
     const { violation, ...found } = exploreAll(engine, config, seed, { maxStates, maxDepth });
     let state = engine.init(config, seed);
     const actions = violation?.actions.map((action) => {
-      const words = engine.describe(state, action);
+      const description = engine.describe(state, action);
       state = engine.step(state, action).state;
-      return words;
+      return description;
     });
-    const milliseconds = Math.round(now() - begun);
+    const milliseconds = Math.round(now() - startTime);
     const output = {
       scenario: id,
       ...found,

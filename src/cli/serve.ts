@@ -4,12 +4,12 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Command as Program } from 'commander';
 import { BadInput } from '../lab/topic.ts';
-import { reasonOf } from './context.ts';
+import { describeSystemError } from './context.ts';
 
-const PORT = 4321;
+const DEFAULT_PORT = 4321;
 
 /** The folder of the package that holds the built site, or `null` where it is not installed. */
-function installedSite(): string | null {
+function findInstalledSite(): string | null {
   try {
     return dirname(createRequire(import.meta.url).resolve('lockstep-site/package.json'));
   } catch {
@@ -18,12 +18,12 @@ function installedSite(): string | null {
 }
 
 /** The folder to serve. Throws `BadInput` where it holds no built site. */
-function siteIn(given: string | undefined): string {
-  const folder = given ?? installedSite() ?? 'dist';
+function resolveSiteFolder(folderArgument: string | undefined): string {
+  const folder = folderArgument ?? findInstalledSite() ?? 'dist';
   if (existsSync(join(folder, '404.html'))) return folder;
   throw new BadInput(
-    given
-      ? `There is no built site in ${given}: it would hold index.html and 404.html.`
+    folderArgument
+      ? `There is no built site in ${folderArgument}: it would hold index.html and 404.html.`
       : 'The site is a package of its own, lockstep-site, which is not installed here. The README of Lockstep says how to make it; or name the folder of a built site.',
   );
 }
@@ -34,20 +34,20 @@ export function addServe(program: Program, out: (text: string) => void): void {
     .command('serve')
     .description('Serves the site on this machine, until it is stopped.')
     .argument('[folder]', 'a built site; else the package lockstep-site, or dist')
-    .option('--port <n>', 'port to listen at', String(PORT))
-    .action(async (given: string | undefined, options: { readonly port: string }) => {
+    .option('--port <n>', 'port to listen at', String(DEFAULT_PORT))
+    .action(async (folderArgument: string | undefined, options: { readonly port: string }) => {
       const port = Number(options.port);
       if (!Number.isInteger(port) || port < 0 || port > 65_535) {
         throw new BadInput(`--port takes a whole number up to 65535, not ${options.port}.`);
       }
       const { serveBuilt } = await import('../../scripts/static-server.ts');
-      const server = serveBuilt(siteIn(given)).listen(port);
+      const server = serveBuilt(resolveSiteFolder(folderArgument)).listen(port);
       try {
         await once(server, 'listening');
       } catch (error) {
-        throw new BadInput(`Cannot listen at port ${port}: ${reasonOf(error)}.`);
+        throw new BadInput(`Cannot listen at port ${port}: ${describeSystemError(error)}.`);
       }
-      const { port: found } = server.address() as { readonly port: number };
-      out(`Lockstep is at http://localhost:${found}/\n`);
+      const { port: boundPort } = server.address() as { readonly port: number };
+      out(`Lockstep is at http://localhost:${boundPort}/\n`);
     });
 }

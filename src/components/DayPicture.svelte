@@ -2,7 +2,7 @@
 import Machine from '../drawing/Machine.svelte';
 import Value from '../drawing/Value.svelte';
 
-/** A leader that has three colours to choose from. */
+/** Illustration of the daily game: a leader with three values to choose from. */
 </script>
 
 <svg viewBox="8 -3 236 80" aria-hidden="true">

@@ -3,72 +3,72 @@ import { onMount, untrack } from 'svelte';
 import QrCode from '../player/QrCode.svelte';
 import { openRoom, type Room, type TalkUpdate } from '../player/room.ts';
 
-/** What an article says of one frame of a figure. */
-interface Slide {
-  /** The figure's own page, at that frame. */
+/** Slide of a presented article: a frame, with the sentence and paragraph that point to it. */
+interface TalkSlide {
+  /** URL of the frame's embed page. */
   readonly page: URL;
   readonly sentence: string;
   readonly paragraph: string;
 }
 interface Props {
-  /** The parts of sentences that point into a figure, in their order. */
+  /** Links that point to frames, in document order. */
   links: Iterable<HTMLAnchorElement>;
   onclose: () => void;
 }
 const { links, onclose }: Props = $props();
 
-const sentences = new Intl.Segmenter('en', { granularity: 'sentence' });
+const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
 
-/** The sentence of its paragraph that a link stands in. */
-function sentenceOf(link: Element, paragraph: Element): string {
+/** Returns the sentence that contains a link. */
+function findSentence(link: Element, paragraph: Element): string {
   const before = document.createRange();
   before.setStart(paragraph, 0);
   before.setEndBefore(link);
-  const found = sentences.segment(paragraph.textContent!).containing(before.toString().length);
+  const found = segmenter.segment(paragraph.textContent!).containing(before.toString().length);
   return found?.segment.trim() ?? link.textContent!;
 }
-const slides: readonly Slide[] = Array.from(
+const slides: readonly TalkSlide[] = Array.from(
   untrack(() => links),
   (link) => {
     const paragraph = link.closest('p, li')!;
     const page = new URL(link.href);
-    return { page, sentence: sentenceOf(link, paragraph), paragraph: paragraph.textContent! };
+    return { page, sentence: findSentence(link, paragraph), paragraph: paragraph.textContent! };
   },
 );
 
 let index = $state(0);
 const slide = $derived(slides[index]!);
-/** One run is one page; between its frames the figure moves. */
-const runOf = ({ page }: Slide) => page.pathname.split('/').slice(0, 4).join('/');
-const run = $derived(runOf(slide));
-const labelOf = ({ page }: Slide) => page.pathname.split('/')[4]!;
+/** Returns the embed path without the frame. Slides with the same path share one iframe. */
+const getRunPath = ({ page }: TalkSlide) => page.pathname.split('/').slice(0, 4).join('/');
+const run = $derived(getRunPath(slide));
+const getFrameLabel = ({ page }: TalkSlide) => page.pathname.split('/')[4]!;
 
-/** For phones: they follow where the host lets them, and else get the figure at this frame. */
-let coded = $state(false);
+/** Whether the QR code is shown. It links to the room if the host has rooms, else to the frame. */
+let showsQrCode = $state(false);
 let room = $state.raw<Room>();
-const address = $derived(room?.getUrl(`/follow/#${room.name}`) ?? slide.page.href);
-const follow = () =>
-  room?.send({ run, label: labelOf(slide), sentence: slide.sentence } satisfies TalkUpdate);
+const qrUrl = $derived(room?.getUrl(`/follow/#${room.name}`) ?? slide.page.href);
+const broadcastSlide = () =>
+  room?.send({ run, label: getFrameLabel(slide), sentence: slide.sentence } satisfies TalkUpdate);
 
-async function showCode() {
-  if (!coded) room ??= await openRoom();
-  coded = !coded;
-  follow();
+async function toggleQrCode() {
+  if (!showsQrCode) room ??= await openRoom();
+  showsQrCode = !showsQrCode;
+  broadcastSlide();
 }
 
 let dialog: HTMLDialogElement;
-let frame: HTMLIFrameElement | undefined = $state();
-let notes: Window | null = null;
+let iframe: HTMLIFrameElement | undefined = $state();
+let notesWindow: Window | null = null;
 
-function show(next: number) {
+function showSlide(next: number) {
   if (next < 0 || next >= slides.length) return;
-  const stays = runOf(slides[next]!) === run;
+  const isSameRun = getRunPath(slides[next]!) === run;
   index = next;
-  if (stays) {
-    frame?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: labelOf(slide) }, '*');
+  if (isSameRun) {
+    iframe?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: getFrameLabel(slide) }, '*');
   }
-  tell();
-  follow();
+  updateNotes();
+  broadcastSlide();
 }
 
 function onkeydown(event: KeyboardEvent) {
@@ -76,33 +76,33 @@ function onkeydown(event: KeyboardEvent) {
   const step = steps[event.key];
   if (!step) return;
   event.preventDefault();
-  show(index + step);
+  showSlide(index + step);
 }
 
-/** The paragraph, and what comes next, for who speaks. */
-function tell() {
-  if (!notes || notes.closed) return;
-  const { body } = notes.document;
+/** Writes the current paragraph and the next sentence into the notes window. */
+function updateNotes() {
+  if (!notesWindow || notesWindow.closed) return;
+  const { body } = notesWindow.document;
   const next = slides[index + 1]?.sentence ?? 'the end';
   body.replaceChildren(
     ...[`${index + 1} of ${slides.length}`, slide.paragraph, `Next: ${next}`].map((text) =>
-      Object.assign(notes!.document.createElement('p'), { textContent: text }),
+      Object.assign(notesWindow!.document.createElement('p'), { textContent: text }),
     ),
   );
 }
 function openNotes() {
-  notes = window.open('', 'notes', 'popup,width=640,height=720');
-  if (!notes) return;
-  notes.document.title = 'Notes';
-  notes.document.body.style.cssText = 'margin: 24px; font: 22px/1.5 system-ui';
-  notes.onkeydown = onkeydown;
-  tell();
+  notesWindow = window.open('', 'notes', 'popup,width=640,height=720');
+  if (!notesWindow) return;
+  notesWindow.document.title = 'Notes';
+  notesWindow.document.body.style.cssText = 'margin: 24px; font: 22px/1.5 system-ui';
+  notesWindow.onkeydown = onkeydown;
+  updateNotes();
 }
 
 onMount(() => {
   dialog.showModal();
   dialog.requestFullscreen?.().catch(() => {});
-  return () => notes?.close();
+  return () => notesWindow?.close();
 });
 </script>
 
@@ -110,20 +110,20 @@ onMount(() => {
 <dialog bind:this={dialog} aria-label="The article as a talk" {onclose}>
   <p class="sentence" aria-live="polite">{slide.sentence}</p>
   {#key run}
-    <iframe bind:this={frame} src="{slide.page.pathname}?view=slide" title="The figure that it is about" inert></iframe>
+    <iframe bind:this={iframe} src="{slide.page.pathname}?view=slide" title="The figure that it is about" inert></iframe>
   {/key}
-  {#if coded}
+  {#if showsQrCode}
     <figure>
-      <QrCode text={address} label="A code for {address}" />
+      <QrCode text={qrUrl} label="A code for {qrUrl}" />
       <figcaption>{room ? 'Follow on your phone' : 'On your phone'}</figcaption>
     </figure>
   {/if}
   <nav>
-    <button type="button" class="button" disabled={index === 0} onclick={() => show(index - 1)}>Back</button>
-    <button type="button" class="button main" disabled={index === slides.length - 1} onclick={() => show(index + 1)}>Next</button>
+    <button type="button" class="button" disabled={index === 0} onclick={() => showSlide(index - 1)}>Back</button>
+    <button type="button" class="button main" disabled={index === slides.length - 1} onclick={() => showSlide(index + 1)}>Next</button>
     <span>{index + 1} of {slides.length}</span>
     <button type="button" class="button" onclick={openNotes}>Notes</button>
-    <button type="button" class="button" aria-pressed={coded} onclick={showCode}>Code</button>
+    <button type="button" class="button" aria-pressed={showsQrCode} onclick={toggleQrCode}>Code</button>
     <button type="button" class="button" onclick={() => dialog.close()}>Back to the text</button>
   </nav>
 </dialog>
@@ -155,7 +155,7 @@ onMount(() => {
     text-align: center;
     text-wrap: balance;
   }
-  /* What is pressed is the talk's: a clicker would else be caught in the figure. */
+  /* The iframe takes no input, or it would capture the clicker's keys. */
   iframe {
     width: 100%;
     height: 100%;

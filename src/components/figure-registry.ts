@@ -1,28 +1,29 @@
 import type { AnyScenario } from '../lab/engine.ts';
 import type { FigureSpec } from '../player/stage.ts';
 
-/** Each figure is a file, fetched by itself, so that a page carries only those that stand on it. */
+/** Lazy loaders of the figures, so that a page fetches only those that it contains. */
 const modules = import.meta.glob<{ default: FigureSpec }>('../topics/*/figures/*.figure.ts');
 const pictures = import.meta.glob<FigureSpec['stage']>('../pieces/*/Picture.svelte', {
   import: 'default',
 });
 
-export interface FoundFigure {
+export interface ResolvedFigure {
   readonly spec: FigureSpec;
   readonly scenario: AnyScenario;
-  /** All that the figure can show, in the topic's order. */
+  /** All scenarios that the figure can show, in the topic's order. */
   readonly scenarios: readonly AnyScenario[];
 }
 
-const picturePath = (piece: string) => `../pieces/${piece}/Picture.svelte`;
-const pathOf = (topic: string, figure: string) => `../topics/${topic}/figures/${figure}.figure.ts`;
+const getPicturePath = (piece: string) => `../pieces/${piece}/Picture.svelte`;
+const getFigurePath = (topic: string, figure: string) =>
+  `../topics/${topic}/figures/${figure}.figure.ts`;
 
-/** Finds a figure and its scenario by name. Throws an `Error` naming what there is instead. */
+/** Loads a figure and its scenario by name. Throws an `Error` that lists the valid names. */
 export async function findFigure(
   topic: string,
   figure: string,
   scenario: string,
-): Promise<FoundFigure> {
+): Promise<ResolvedFigure> {
   const spec = await findSpec(topic, figure);
   const scenarios = spec.scenarios.filter((s) => s.figures.includes(figure));
   const found = scenarios.find((s) => s.id === scenario);
@@ -33,25 +34,26 @@ export async function findFigure(
   return { spec, scenario: found, scenarios };
 }
 
-/** A figure by name, whatever it is to show. Throws an `Error` naming what there is instead. */
+/** Loads a figure's definition by name. Throws an `Error` that lists the valid names. */
 export async function findSpec(topic: string, figure: string): Promise<FigureSpec> {
-  if (topic === 'pieces' || picturePath(figure) in pictures) return pieceSpec(figure);
-  const load = modules[pathOf(topic, figure)];
-  if (!load) throw new Error(`There is no figure “${figure}” in “${topic}”; ${known(topic)}`);
+  if (topic === 'pieces' || getPicturePath(figure) in pictures) return loadPieceSpec(figure);
+  const load = modules[getFigurePath(topic, figure)];
+  if (!load)
+    throw new Error(`There is no figure “${figure}” in “${topic}”; ${describeFigures(topic)}`);
   return (await load()).default;
 }
 
-/** The figure of a small piece: its picture, and the scenarios of its description. */
-async function pieceSpec(id: string): Promise<FigureSpec> {
-  const load = pictures[picturePath(id)];
+/** Builds the figure definition of a small piece. */
+async function loadPieceSpec(id: string): Promise<FigureSpec> {
+  const load = pictures[getPicturePath(id)];
   if (!load) throw new Error(`There is no piece “${id}”.`);
   const [stage, { pieces }] = await Promise.all([load(), import('../pieces/pieces.ts')]);
-  const { title, scenarios, panel = 0 } = pieces.find((piece) => piece.id === id)!;
-  return { title, stage, scenarios, panelHeight: panel };
+  const { title, scenarios, panelHeight = 0 } = pieces.find((piece) => piece.id === id)!;
+  return { title, stage, scenarios, panelHeight };
 }
 
-function known(topic: string): string {
-  const [start, end] = pathOf(topic, '*').split('*') as [string, string];
+function describeFigures(topic: string): string {
+  const [start, end] = getFigurePath(topic, '*').split('*') as [string, string];
   const names = Object.keys(modules)
     .filter((path) => path.startsWith(start))
     .map((path) => path.slice(start.length, -end.length));

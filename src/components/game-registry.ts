@@ -1,6 +1,6 @@
 import type { AnyChallenge } from '../lab/challenge.ts';
 
-/** Each topic's games are a file, fetched where one of them is played. */
+/** Lazy loaders of each topic's games. */
 const modules = import.meta.glob<{ challenges: readonly AnyChallenge[] }>(
   '../topics/*/challenges.ts',
 );

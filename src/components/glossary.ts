@@ -1,23 +1,25 @@
 import type { CollectionEntry } from 'astro:content';
 import { slug } from 'github-slugger';
 
-/** A term as an article explains it: see `Term.astro`. */
-export interface Explained {
+/** Term that an article defines with `Term.astro`, with the article's short title. */
+export interface GlossaryEntry {
   readonly term: string;
-  readonly says: string;
+  readonly definition: string;
   readonly href: string;
   readonly article: string;
 }
 
-const TERM = /<Term says="([^"]+)">([^<]+)<\/Term>/g;
+const TERM = /<Term definition="([^"]+)">([^<]+)<\/Term>/g;
 
-export function glossaryOf(articles: readonly CollectionEntry<'articles'>[]): readonly Explained[] {
+export function buildGlossary(
+  articles: readonly CollectionEntry<'articles'>[],
+): readonly GlossaryEntry[] {
   return articles
     .flatMap(({ id, body = '', data }) =>
-      [...body.matchAll(TERM)].map(([, says, term]) => ({
-        // As it stands inside a sentence.
+      [...body.matchAll(TERM)].map(([, definition, term]) => ({
+        // A term at the start of a sentence loses its article and its capital.
         term: term!.replace(/^A /, '').replace(/^[A-Z](?=[a-z]+ [a-z])/, (a) => a.toLowerCase()),
-        says: says!,
+        definition: definition!,
         href: `/articles/${id}/#term-${slug(term!)}`,
         article: data.title.split(':')[0]!,
       })),

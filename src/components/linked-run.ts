@@ -1,13 +1,13 @@
 import { type AnyScenario, loadConfig } from '../lab/engine.ts';
-import type { FoundFigure } from './figure-registry.ts';
+import type { ResolvedFigure } from './figure-registry.ts';
 
-/** What a link to a run in an article leads to, or why it cannot be followed, in words. */
+/** Scenario that a link into an article denotes, or a notice why the link cannot be followed. */
 export interface LinkedRun {
   readonly scenario?: AnyScenario;
   readonly notice?: string;
 }
 
-const refused = (reason: string): LinkedRun => ({
+const createRefusal = (reason: string): LinkedRun => ({
   notice: `This link could not be followed: ${reason}.`,
 });
 
@@ -15,25 +15,25 @@ const refused = (reason: string): LinkedRun => ({
  * Finds the scenario of a link such as `?figure=punch&scenario=two-cones&v=1&f=17`, its configuration
  * loaded. Where the figure in `mount` cannot show it, the page is left for the scenario's own.
  */
-export async function linkedRun(
+export async function resolveLinkedRun(
   mount: Element,
   topic: string,
   link: URLSearchParams,
-  { scenario, scenarios }: FoundFigure,
+  { scenario, scenarios }: ResolvedFigure,
 ): Promise<LinkedRun> {
   const figure = link.get('figure')!;
   const id = link.get('scenario');
   const isNamed = mount.contains(document.getElementById(figure));
-  if (id === null && !isNamed) return refused(`there is no figure “${figure}” here`);
-  const shown = id === null ? scenario : scenarios.find((s) => s.id === id);
-  if (isNamed && shown) return { scenario: await loadConfig(shown) };
+  if (id === null && !isNamed) return createRefusal(`there is no figure “${figure}” here`);
+  const target = id === null ? scenario : scenarios.find((s) => s.id === id);
+  if (isNamed && target) return { scenario: await loadConfig(target) };
   const page = new URL(`/embed/${topic}/${encodeURIComponent(id!)}/`, location.href);
-  // Without a connection the browser says so itself.
+  // Offline, the navigation below shows the browser's own error.
   const exists = await fetch(page, { method: 'HEAD' }).then(
     ({ ok }) => ok,
     () => true,
   );
-  if (!exists) return refused(`there is no run called “${id}”`);
+  if (!exists) return createRefusal(`there is no run called “${id}”`);
   for (const [name, value] of link)
     if (name !== 'figure' && name !== 'scenario') page.searchParams.set(name, value);
   location.replace(page);

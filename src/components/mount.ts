@@ -1,43 +1,49 @@
-import { pageAddress } from '../player/address.ts';
-import { type FrameNews, onFrame, onRequest, requestFrame, type Wanted } from '../player/prose.ts';
+import {
+  type FrameChange,
+  type FrameRequest,
+  onFrameChange,
+  onRequest,
+  requestFrame,
+} from '../player/figure-events.ts';
+import { getPageUrl } from '../player/page-url.ts';
 import { findFigure } from './figure-registry.ts';
-import { bring } from './fold.ts';
-import { fetching, somebody } from './somebody.ts';
-import type { Mount } from './start-figure.ts';
+import { prefetchAllowed, readerPresent } from './reader-presence.ts';
+import type { MountData } from './start-figure.ts';
+import { pinFigure } from './sticky-figure.ts';
 
-/** How near a figure must be before it starts. */
-const NEAR = '600px 0px';
-/** Figures that do not run yet, and how each is started; starting twice is starting once. */
-const waiting = new Map<string, () => Promise<void>>();
+/** Margin around the viewport within which figures are hydrated. */
+const START_MARGIN = '600px 0px';
+/** Idempotent start functions of the figures that are not hydrated yet, by ID. */
+const starters = new Map<string, () => Promise<void>>();
 
 /**
- * The mount of the figure that a link to a run in this page names, by its id or a former one. A
- * page that has no such figure lets its first one answer.
+ * Finds the figure that the URL names by its present or a former ID. Falls back to the first
+ * figure, which shows the notice.
  */
-function linkedMount(): Element | null {
-  const figure = pageAddress().searchParams.get('figure');
+function findLinkedMount(): Element | null {
+  const figure = getPageUrl().searchParams.get('figure');
   if (figure === null) return null;
   const named = document.getElementById(figure)?.closest('[data-mount]');
   return named ?? document.querySelector('[data-mount]');
 }
-const linked = linkedMount();
+const linkedMount = findLinkedMount();
 
-/** What a figure needs is fetched when it is near, and all at once. */
-async function start(element: Element, mount: Mount): Promise<void> {
-  const [{ startFigure }, found] = await Promise.all([
+/** Fetches a figure's modules in parallel, and hydrates it. */
+async function start(element: Element, mount: MountData): Promise<void> {
+  const [{ startFigure }, resolved] = await Promise.all([
     import('./start-figure.ts'),
     findFigure(mount.topic, mount.figure, mount.scenario),
   ]);
-  await startFigure(element, mount, found, element === linked);
-  waiting.delete(mount.id);
+  await startFigure(element, mount, resolved, element === linkedMount);
+  starters.delete(mount.id);
 }
 
-function mountOf(element: Element): Mount {
-  return JSON.parse((element as HTMLElement).dataset.mount!) as Mount;
+function parseMount(element: Element): MountData {
+  return JSON.parse((element as HTMLElement).dataset.mount!) as MountData;
 }
 
-/** A press on a pointing sentence, or on an answer, moves its figure and brings it. */
-function follow(event: MouseEvent): void {
+/** Handles a click on a pointing sentence or an answer: pins its figure and requests the frame. */
+function onPointerClick(event: MouseEvent): void {
   const pointer = (event.target as Element).closest<HTMLElement>(
     'a[data-points], button[data-points]',
   );
@@ -45,16 +51,17 @@ function follow(event: MouseEvent): void {
   const { points: figure, frame, scenario } = pointer.dataset;
   if (!document.getElementById(figure!)) return;
   event.preventDefault();
-  bring(figure!, pointer);
+  pinFigure(figure!, pointer);
   requestFrame({ figure: figure!, frame: frame!, scenario });
 }
 
-/** Lights up the sentences that point to where a figure now stands. */
-function light({ figure, scenario, labels, index }: FrameNews): void {
+/** Highlights the sentences that point to a figure's current frame. */
+function highlightSentences({ figure, scenario, labels, index }: FrameChange): void {
   for (const pointer of document.querySelectorAll<HTMLElement>(`a[data-points="${figure}"]`)) {
-    const { frame, scenario: own } = pointer.dataset;
-    const here = own === scenario && (labels.includes(frame!) || frame === String(index));
-    if (here) pointer.setAttribute('aria-current', 'true');
+    const { frame, scenario: pointerScenario } = pointer.dataset;
+    const isCurrent =
+      pointerScenario === scenario && (labels.includes(frame!) || frame === String(index));
+    if (isCurrent) pointer.setAttribute('aria-current', 'true');
     else pointer.removeAttribute('aria-current');
   }
 }
@@ -64,39 +71,39 @@ const observer = new IntersectionObserver(
     for (const entry of entries) {
       if (!entry.isIntersecting) continue;
       observer.unobserve(entry.target);
-      waiting.get(mountOf(entry.target).id)?.();
+      starters.get(parseMount(entry.target).id)?.();
     }
   },
-  { rootMargin: NEAR },
+  { rootMargin: START_MARGIN },
 );
 for (const element of document.querySelectorAll<HTMLElement>('[data-mount]')) {
-  const mount = mountOf(element);
+  const mount = parseMount(element);
   let started: Promise<void> | undefined;
-  waiting.set(mount.id, () => {
+  starters.set(mount.id, () => {
     started ??= start(element, mount);
     return started;
   });
-  // Out of sight in another page's frame, nothing is ever said to be near. Whether it is to wait
-  // until it is seen is for that page to say, with the frame's own `loading`.
-  if (window.parent !== window) waiting.get(mount.id)!();
-  else somebody.then(() => observer.observe(element));
+  // An off-screen iframe gets no intersection events, so an embedded figure starts at once. The
+  // host page can defer it with the iframe's `loading` attribute.
+  if (window.parent !== window) starters.get(mount.id)!();
+  else readerPresent.then(() => observer.observe(element));
 }
-if (linked) waiting.get(mountOf(linked).id)!();
-document.addEventListener('click', follow);
-/** What figures that do not run yet have been asked for last. */
-const asked = new Map<string, Wanted>();
-// Such a figure starts first, and is then asked again; what is only read does not undo a press.
-onRequest((wanted) => {
-  const { figure, quiet } = wanted;
-  const run = waiting.get(figure);
-  if (!run || (quiet && asked.get(figure)?.quiet === false)) return;
-  asked.set(figure, { ...wanted, quiet: quiet ?? false });
+if (linkedMount) starters.get(parseMount(linkedMount).id)!();
+document.addEventListener('click', onPointerClick);
+/** Latest request for each figure that is not hydrated yet. */
+const pendingRequests = new Map<string, FrameRequest>();
+// The request is repeated after hydration. One caused by scrolling does not replace a click.
+onRequest((request) => {
+  const { figure, isFromScroll } = request;
+  const run = starters.get(figure);
+  if (!run || (isFromScroll && pendingRequests.get(figure)?.isFromScroll === false)) return;
+  pendingRequests.set(figure, { ...request, isFromScroll: isFromScroll ?? false });
   run().then(() => {
-    const last = asked.get(figure);
-    asked.delete(figure);
+    const last = pendingRequests.get(figure);
+    pendingRequests.delete(figure);
     if (last) requestFrame(last);
   });
 });
-onFrame(light);
-const later = document.querySelector<HTMLTemplateElement>('template#later');
-fetching.then(() => later?.replaceWith(later.content));
+onFrameChange(highlightSentences);
+const deferredPreloads = document.querySelector<HTMLTemplateElement>('template#later');
+prefetchAllowed.then(() => deferredPreloads?.replaceWith(deferredPreloads.content));

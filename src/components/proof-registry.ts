@@ -1,8 +1,8 @@
 import type { Comparison, Proof } from '../lab/comparison.ts';
 import { pieces } from '../pieces/pieces.ts';
 
-/** What each topic's engine is held against, with the files that the tests' own runs have left. */
-const told = import.meta.glob<readonly Proof[]>('../topics/*/proofs.ts', {
+/** Proof definitions, by the path of each topic's `proofs.ts`. */
+const definitions = import.meta.glob<readonly Proof[]>('../topics/*/proofs.ts', {
   eager: true,
   import: 'proofs',
 });
@@ -11,23 +11,24 @@ const files = import.meta.glob<Comparison>('../topics/*/compared/*.json', {
   import: 'default',
 });
 
-const ofPieces = import.meta.glob<Comparison>('../pieces/*/compared.json', {
+const pieceFiles = import.meta.glob<Comparison>('../pieces/*/compared.json', {
   eager: true,
   import: 'default',
 });
 
-export interface FoundProof extends Omit<Proof, 'comparisonFiles'> {
+/** Proof with its comparison files loaded, and the URL of its page. */
+export interface ResolvedProof extends Omit<Proof, 'comparisonFiles'> {
   readonly topic: string;
   readonly href: string;
   readonly countText: string;
   readonly comparisonFiles: readonly Comparison[];
 }
 
-function find(topic: string, proof: Proof): FoundProof {
+function resolveProof(topic: string, proof: Proof): ResolvedProof {
   const comparisonFiles = proof.comparisonFiles.map((name) => {
     const file =
       files[`../topics/${topic}/compared/${name}.json`] ??
-      ofPieces[`../pieces/${name}/compared.json`];
+      pieceFiles[`../pieces/${name}/compared.json`];
     if (!file) throw new Error(`${topic} has no compared/${name}.json, which “${proof.id}” names.`);
     return file;
   });
@@ -42,20 +43,29 @@ function find(topic: string, proof: Proof): FoundProof {
   };
 }
 
-export const proofs: readonly FoundProof[] = [
-  ...Object.entries(told).flatMap(([path, known]) => {
+export const proofs: readonly ResolvedProof[] = [
+  ...Object.entries(definitions).flatMap(([path, topicProofs]) => {
     const topic = path.split('/')[2]!;
-    return known.map((proof) => find(topic, proof));
+    return topicProofs.map((proof) => resolveProof(topic, proof));
   }),
   ...pieces.flatMap(({ id, title, proof }) =>
-    proof ? [find('pieces', { ...proof, id, title, comparisonFiles: [id], figures: [id] })] : [],
+    proof
+      ? [resolveProof('pieces', { ...proof, id, title, comparisonFiles: [id], figures: [id] })]
+      : [],
   ),
 ];
 
-/** What a figure's engine is held against in a scenario, if anything. */
-export function proofOf(topic: string, figure: string, scenario: string): FoundProof | undefined {
-  const own = proofs.filter((proof) => proof.topic === topic && proof.figures.includes(figure));
+/** Finds the proof for a scenario of a figure. One that names the scenario has priority. */
+export function findProof(
+  topic: string,
+  figure: string,
+  scenario: string,
+): ResolvedProof | undefined {
+  const candidates = proofs.filter(
+    (proof) => proof.topic === topic && proof.figures.includes(figure),
+  );
   return (
-    own.find(({ scenarios }) => scenarios?.includes(scenario)) ?? own.find((p) => !p.scenarios)
+    candidates.find(({ scenarios }) => scenarios?.includes(scenario)) ??
+    candidates.find((p) => !p.scenarios)
   );
 }

@@ -2,52 +2,52 @@ import { flushSync, hydrate } from 'svelte';
 import { loadConfig } from '../lab/engine.ts';
 import { runInSlices, yieldToEventLoop } from '../lab/slices.ts';
 import { openTimelineSliced } from '../lab/timeline.ts';
-import { pageAddress } from '../player/address.ts';
 import Figure from '../player/Figure.svelte';
 import type { Invitation } from '../player/invitation.ts';
+import { getPageUrl } from '../player/page-url.ts';
 import { Player } from '../player/player.svelte.ts';
 import type { FigureSpec } from '../player/stage.ts';
-import type { FoundFigure } from './figure-registry.ts';
+import type { ResolvedFigure } from './figure-registry.ts';
 import type { LinkedRun } from './linked-run.ts';
 
-/** What `Figure.astro` wrote beside each picture it rendered. */
-export interface Mount {
+/** Props that `Figure.astro` serialises into the `data-mount` attribute. */
+export interface MountData {
   readonly topic: string;
+  /** Name of the kind of figure. */
   readonly figure: string;
   readonly scenario: string;
   readonly frame?: number | string;
+  /** Element ID of the figure. */
   readonly id: string;
+  /** Number of the figure in its article; absent if it has none. */
   readonly number?: number;
   readonly controls: 'full' | 'min' | 'none';
   readonly invitation?: Invitation;
 }
 
-/**
- * Makes a figure that was rendered when the site was built run. `linked` says whether the page's
- * address is a link to a run in this figure.
- */
+/** Hydrates a prerendered figure. `isLinked`: whether the page's URL links to a run in it. */
 export async function startFigure(
   element: Element,
-  mount: Mount,
-  found: FoundFigure,
-  linked: boolean,
+  mount: MountData,
+  resolved: ResolvedFigure,
+  isLinked: boolean,
 ): Promise<void> {
-  const { spec, scenario, scenarios } = found;
-  const address = pageAddress().searchParams;
-  const opened = await loadConfig(scenario);
-  const link = linked || isEmbed() ? linkOf(address, mount) : undefined;
+  const { spec, scenario, scenarios } = resolved;
+  const searchParams = getPageUrl().searchParams;
+  const loadedScenario = await loadConfig(scenario);
+  const link = isLinked || isEmbed() ? getLinkParameters(searchParams, mount) : undefined;
   const inArticle = link && !isEmbed();
   const run: LinkedRun = inArticle
-    ? await (await import('./linked-run.ts')).linkedRun(element, mount.topic, link, found)
+    ? await (await import('./linked-run.ts')).resolveLinkedRun(element, mount.topic, link, resolved)
     : {};
-  const following = link && !run.notice ? { link, linked: run.scenario ?? opened } : {};
-  // In between, a slow machine can answer its reader.
-  const timeline = await runInSlices(openTimelineSliced(opened));
+  const linkProps = link && !run.notice ? { link, linked: run.scenario ?? loadedScenario } : {};
+  // Yielding between the steps keeps a slow device responsive.
+  const timeline = await runInSlices(openTimelineSliced(loadedScenario));
   await yieldToEventLoop();
-  const player = new Player({ scenario: opened, frame: mount.frame, timeline });
+  const player = new Player({ scenario: loadedScenario, frame: mount.frame, timeline });
   await yieldToEventLoop();
-  const joined = isEmbed() && (window.parent !== window || asksForMore(address));
-  const embed = joined ? embedOf(mount.topic, spec, address) : undefined;
+  const needsBridge = isEmbed() && (window.parent !== window || hasEmbedParameters(searchParams));
+  const embed = needsBridge ? createEmbedConnector(mount.topic, spec, searchParams) : undefined;
   hydrate(Figure, {
     target: element,
     props: {
@@ -55,38 +55,43 @@ export async function startFigure(
       player,
       spec,
       scenarios,
-      ...following,
+      ...linkProps,
       ...(embed && { embed }),
     },
   });
-  // From here on it hears what is asked of it.
+  // Flushing registers the figure's listeners for frame requests.
   flushSync();
   if (run.notice) player.notice = run.notice;
 }
 
 function isEmbed(): boolean {
-  return pageAddress().pathname.startsWith('/embed/');
+  return getPageUrl().pathname.startsWith('/embed/');
 }
 
-/** What an address can ask for beside a state. A figure that is asked for it is never quiet. */
-const MORE = ['from', 'to', 'view', 'steps', 'autoplay', 'print'];
-const asksForMore = (address: URLSearchParams) => MORE.some((name) => address.has(name));
+/** URL parameters that need the embed bridge. They also suppress the invitation. */
+const EMBED_PARAMETERS = ['from', 'to', 'view', 'steps', 'autoplay', 'print'];
+const hasEmbedParameters = (searchParams: URLSearchParams) =>
+  EMBED_PARAMETERS.some((name) => searchParams.has(name));
 
-/** Joins a figure with what is around it; fetched only where there is something. */
-function embedOf(topic: string, { stage }: FigureSpec, address: URLSearchParams) {
+/** Creates the lazy connector between a figure and its host page. */
+function createEmbedConnector(topic: string, { stage }: FigureSpec, searchParams: URLSearchParams) {
   return async (player: Player, root: HTMLElement) => {
     const bridge = await import('../player/embed/bridge.svelte.ts');
-    const embedded = { player, root, topic, stage, address };
-    await bridge.prepare(embedded);
-    return { connect: () => bridge.connect(embedded) };
+    const embedded = { player, root, topic, stage, searchParams };
+    await bridge.applyParameters(embedded);
+    return { connect: () => bridge.connectHost(embedded) };
   };
 }
 
-/** The parameters of a link to a state, or nothing where the address has none. */
-function linkOf(address: URLSearchParams, mount: Mount): URLSearchParams | undefined {
-  const has = ['f', 'a', 'v', 'controls'].some((name) => address.has(name));
-  if (!has && !asksForMore(address)) return undefined;
-  // A frame that has a page of its own is what that page is asked for.
-  if (isEmbed() && !mount.invitation && !address.has('f')) address.set('f', String(mount.frame));
-  return address;
+/** Returns the URL parameters if they select a state; otherwise `undefined`. */
+function getLinkParameters(
+  searchParams: URLSearchParams,
+  mount: MountData,
+): URLSearchParams | undefined {
+  const hasState = ['f', 'a', 'v', 'controls'].some((name) => searchParams.has(name));
+  if (!hasState && !hasEmbedParameters(searchParams)) return undefined;
+  // The page of a labelled frame defaults to that frame.
+  if (isEmbed() && !mount.invitation && !searchParams.has('f'))
+    searchParams.set('f', String(mount.frame));
+  return searchParams;
 }

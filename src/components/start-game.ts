@@ -4,7 +4,7 @@ import { GamePlayer } from '../player/game/game-player.svelte.ts';
 import { findSpec } from './figure-registry.ts';
 import { findChallenge } from './game-registry.ts';
 
-/** Makes the game run that `Game.astro` wrote. */
+/** Hydrates the game that `Game.astro` prerendered. */
 const target = document.querySelector<HTMLElement>('[data-game]')!;
 const { id, ...game } = JSON.parse(target.dataset.game!);
 const challenge = await findChallenge(game.topic, id);

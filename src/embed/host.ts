@@ -1,13 +1,13 @@
 /**
- * `<lockstep-figure topic="lsm" scenario="crash" frame="rotated">`: a figure on somebody else's
- * page. It is an iframe that follows the figure's height, with commands and events in place of
+ * `<lockstep-figure topic="lsm" scenario="crash" frame="rotated">`: custom element for third-party
+ * pages. Wraps an iframe that follows the figure's height, with methods and events instead of
  * messages. Served as /embed/host.js, at most 2 kB gzipped; docs/embedding.md is the contract.
  */
 
-/** Attributes that stand in the figure's address, and what they are called there. */
+/** URL parameter of the iframe, by attribute name. */
 const PARAMETERS = {
   frame: 'f',
-  /** What was done instead, as Share writes it. */
+  /** Encoded run, as Share writes it. */
   run: 'a',
   from: 'from',
   to: 'to',
@@ -20,10 +20,10 @@ const PARAMETERS = {
   print: 'print',
 };
 
-/** Those that a running figure is told; any other change loads it anew. */
-const TOLD = ['theme', 'motion'];
+/** Attributes that are sent to a running figure as a `set` command instead of reloading it. */
+const LIVE_ATTRIBUTES = ['theme', 'motion'];
 
-interface Command {
+interface HostCommand {
   readonly type: string;
   readonly [payload: string]: unknown;
 }
@@ -37,36 +37,36 @@ export class LockstepFigure extends HTMLElement {
     ...Object.keys(PARAMETERS),
   ];
 
-  #frame?: HTMLIFrameElement;
-  /** Commands wait here until the figure can hear them; `null` once it does. */
-  #waiting: Command[] | null = [];
+  #iframe?: HTMLIFrameElement;
+  /** Commands queued until the figure is ready; `null` from then on. */
+  #queue: HostCommand[] | null = [];
 
   connectedCallback(): void {
-    addEventListener('message', this.#hear);
-    this.#waiting = [];
-    if (this.#frame) {
+    addEventListener('message', this.#onMessage);
+    this.#queue = [];
+    if (this.#iframe) {
       // A frame that is moved in its document loads again, from the address it first had.
-      for (const name of ['frame', ...TOLD]) {
+      for (const name of ['frame', ...LIVE_ATTRIBUTES]) {
         this.attributeChangedCallback(name, null, this.getAttribute(name));
       }
       return;
     }
     // A copy of an element brings its frame along.
-    this.#frame = this.querySelector('iframe') ?? this.#make();
-    // What else stood in the element, a link or a picture, was for readers without this script.
-    if (!this.contains(this.#frame)) this.replaceChildren(this.#frame);
+    this.#iframe = this.querySelector('iframe') ?? this.#createIframe();
+    // Existing children are the fallback for readers without this script.
+    if (!this.contains(this.#iframe)) this.replaceChildren(this.#iframe);
   }
 
   disconnectedCallback(): void {
-    removeEventListener('message', this.#hear);
+    removeEventListener('message', this.#onMessage);
   }
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
-    if (!this.#frame || before === value) return;
-    if (name === 'title') this.#name(this.#frame);
+    if (!this.#iframe || before === value) return;
+    if (name === 'title') this.#setTitle(this.#iframe);
     else if (name === 'frame' && value !== null) this.goto(value);
-    else if (TOLD.includes(name)) this.#send({ type: 'set', [name]: value ?? 'auto' });
-    else this.#load(this.#frame);
+    else if (LIVE_ATTRIBUTES.includes(name)) this.#send({ type: 'set', [name]: value ?? 'auto' });
+    else this.#load(this.#iframe);
   }
 
   /** Steps forward, or back where `by` is below zero. */
@@ -84,7 +84,7 @@ export class LockstepFigure extends HTMLElement {
     this.#send({ type: 'pause' });
   }
 
-  #make(): HTMLIFrameElement {
+  #createIframe(): HTMLIFrameElement {
     const frame = document.createElement('iframe');
     frame.loading = 'lazy';
     frame.allow = 'fullscreen; clipboard-write';
@@ -99,46 +99,46 @@ export class LockstepFigure extends HTMLElement {
     // Without the attribute, the site that this script came from; a bundle has none.
     const site = this.getAttribute('site') ?? import.meta.url;
     if (!site) throw new Error('<lockstep-figure> needs the attribute site="https://…".');
-    const address = new URL(
+    const url = new URL(
       `/embed/${path.map((part) => encodeURIComponent(part ?? '')).join('/')}/`,
       site,
     );
     for (const [name, parameter] of Object.entries(PARAMETERS)) {
       const value = this.getAttribute(name);
       // `steps` and `autoplay` may stand without a value.
-      if (value !== null) address.searchParams.set(parameter, value || '1');
+      if (value !== null) url.searchParams.set(parameter, value || '1');
     }
-    // A page that is dark, or light, whatever its reader's system says.
+    // A host page with a fixed colour scheme overrides the system's.
     const { colorScheme } = getComputedStyle(this);
     if (!this.hasAttribute('theme') && /^(light|dark)$/.test(colorScheme)) {
-      address.searchParams.set('theme', colorScheme);
+      url.searchParams.set('theme', colorScheme);
     }
-    this.#waiting = [];
-    frame.src = address.href;
-    this.#name(frame);
+    this.#queue = [];
+    frame.src = url.href;
+    this.#setTitle(frame);
   }
 
-  #name(frame: HTMLIFrameElement): void {
+  #setTitle(frame: HTMLIFrameElement): void {
     frame.title = this.title || `Figure: ${this.getAttribute('scenario')}`;
   }
 
-  #send(command: Command): void {
-    if (this.#waiting) this.#waiting.push(command);
-    else this.#frame!.contentWindow?.postMessage({ lockstep: 1, ...command }, '*');
+  #send(command: HostCommand): void {
+    if (this.#queue) this.#queue.push(command);
+    else this.#iframe!.contentWindow?.postMessage({ lockstep: 1, ...command }, '*');
   }
 
-  #hear = ({ source, data }: MessageEvent): void => {
-    // Not the origin: that of a sandboxed frame is the word "null".
-    if (data?.lockstep !== 1 || !source || source !== this.#frame?.contentWindow) return;
+  #onMessage = ({ source, data }: MessageEvent): void => {
+    // The check uses `source`, since the origin of a sandboxed frame is "null".
+    if (data?.lockstep !== 1 || !source || source !== this.#iframe?.contentWindow) return;
     const { lockstep: _, type, ...detail } = data;
     if (type === 'resize') {
-      this.#frame!.style.height = `${+detail.height}px`;
+      this.#iframe!.style.height = `${+detail.height}px`;
       return;
     }
     if (type === 'ready') {
-      const waited = this.#waiting ?? [];
-      this.#waiting = null;
-      for (const command of waited) this.#send(command);
+      const queued = this.#queue ?? [];
+      this.#queue = null;
+      for (const command of queued) this.#send(command);
     }
     if (['ready', 'frame', 'edge', 'error'].includes(type)) {
       this.dispatchEvent(new CustomEvent(`lockstep-${type}`, { detail, bubbles: true }));

@@ -1,14 +1,14 @@
 /**
- * Joins figures to a reveal.js deck: `Reveal.initialize({ plugins: [Lockstep] })`, or
- * `Lockstep(deck)` for one that runs already. Served as /embed/reveal.js, about 1 kB gzipped;
+ * Connects figures to a reveal.js deck: `Reveal.initialize({ plugins: [Lockstep] })`, or
+ * `Lockstep(deck)` for a running one. Served as /embed/reveal.js, about 1 kB gzipped;
  * docs/embedding.md is the contract.
  *
- * Each frame that a figure has yet to show becomes a fragment of its slide, one that is not seen.
- * So the deck itself counts them: keys, clicker, touch, vertical slides, overview, speaker view
- * and progress need nothing of their own, and a slide that is come back to stands at its end.
+ * Each remaining frame of a figure becomes an invisible fragment of its slide. Keys, clicker,
+ * touch, vertical slides, overview, speaker view and progress therefore work natively, and a slide
+ * that is entered backwards shows its last frame.
  */
 
-/** What is used of a deck, by the names of reveal.js 6. */
+/** Subset of the API of reveal.js 6. */
 export interface Deck {
   getRevealElement(): HTMLElement;
   getCurrentSlide(): HTMLElement;
@@ -21,8 +21,8 @@ export interface Deck {
   isPrintView(): boolean;
   isSpeakerNotes(): boolean;
 }
-/** What a figure says: docs/embedding.md has the shapes. */
-interface Told {
+/** Message from a figure, as specified in docs/embedding.md. */
+interface FigureMessage {
   readonly type: string;
   readonly last: number;
   readonly f: number;
@@ -30,64 +30,68 @@ interface Told {
   readonly atEnd: boolean;
   readonly dir: 'next' | 'prev';
 }
-/** Does what is asked of one figure: to hear it, or else to show what the deck says. */
-type Figure = (told?: Told) => void;
-type Frame = HTMLIFrameElement & { lockstep?: Figure };
+/** Handles a figure's message. Without one, synchronises the figure with the deck. */
+type MessageHandler = (message?: FigureMessage) => void;
+type FigureIframe = HTMLIFrameElement & { lockstep?: MessageHandler };
 
-/** In ms. After that a figure that does not show what it was asked for follows its reader. */
-const PATIENCE = 1000;
+/** Time after which an unconfirmed `goto` is abandoned, and the deck follows the figure. */
+const GOTO_TIMEOUT_MS = 1000;
 
-const ask = (frame: Frame, type: string, f?: number | string) =>
+const sendCommand = (frame: FigureIframe, type: string, f?: number | string) =>
   frame.contentWindow!.postMessage({ lockstep: 1, type, f }, '*');
 
-function join(deck: Deck): void {
+function connectDeck(deck: Deck): void {
   const root = deck.getRevealElement();
-  const each = (act: (frame: Frame) => void) => root.querySelectorAll<Frame>('iframe').forEach(act);
-  const show = () =>
-    each((frame) => {
+  const forEachIframe = (act: (frame: FigureIframe) => void) =>
+    root.querySelectorAll<FigureIframe>('iframe').forEach(act);
+  const syncFigures = () =>
+    forEachIframe((frame) => {
       const { src } = frame.dataset;
       // In its speaker's view reveal.js leaves these frames empty.
-      const left = deck.isSpeakerNotes() && frame.closest('section') === deck.getCurrentSlide();
-      if (left && src && !frame.src) frame.src = src;
+      const needsSource =
+        deck.isSpeakerNotes() && frame.closest('section') === deck.getCurrentSlide();
+      if (needsSource && src && !frame.src) frame.src = src;
       frame.lockstep?.();
     });
   let calls: string[] = [];
-  const hear = ({ source, data }: MessageEvent) => {
-    // What the speaker's window asked of its preview is asked again once there are fragments.
+  const onMessage = ({ source, data }: MessageEvent) => {
+    // Calls from the speaker window to its preview are replayed once the fragments exist.
     if (deck.isSpeakerNotes() && /setState|"next"/.test(data)) {
       calls = /setState/.test(data) ? [data] : [...calls, data];
     }
     if (data?.lockstep !== 1) return;
-    each((frame) => {
+    forEachIframe((frame) => {
       if (frame.contentWindow !== source) return;
       if (data.type === 'ready' && !frame.lockstep) {
-        frame.lockstep = follow(deck, frame, data);
+        frame.lockstep = createHandler(deck, frame, data);
         for (const call of calls) postMessage(call);
       }
       frame.lockstep?.(data);
     });
   };
-  deck.on('slidechanged', show);
-  deck.on('fragmentshown', show);
-  deck.on('fragmenthidden', show);
-  if (deck.isPrintView()) each(print);
+  deck.on('slidechanged', syncFigures);
+  deck.on('fragmentshown', syncFigures);
+  deck.on('fragmenthidden', syncFigures);
+  if (deck.isPrintView()) forEachIframe(prepareForPrint);
   else {
-    addEventListener('message', hear);
-    // Where the stops are named, a press counts before the figure is there.
-    const count = () =>
-      each((frame) => stopsOf(frame) && marksOf(deck, frame, stopsOf(frame)!.length));
-    if (deck.isReady()) count();
-    else deck.on('ready', count);
-    // One that was ready before the deck was says so once more.
-    each((frame) => ask(frame, 'report'));
+    addEventListener('message', onMessage);
+    // With explicit stops, fragments exist before the figure loads, so early presses count.
+    const createNamedStops = () =>
+      forEachIframe(
+        (frame) => getStops(frame) && createFragments(deck, frame, getStops(frame)!.length),
+      );
+    if (deck.isReady()) createNamedStops();
+    else deck.on('ready', createNamedStops);
+    // A figure that was ready before the deck repeats its `ready` message.
+    forEachIframe((frame) => sendCommand(frame, 'report'));
   }
 }
 
 /**
- * On paper a figure is the picture that its page was served with: what is not on the screen does
- * not run. So each is fetched, and one that opens at a label from the address of that frame.
+ * Prepares a figure for print. Off-screen figures do not run, so each is loaded eagerly, and one
+ * that opens at a label uses that frame's prerendered page.
  */
-function print(frame: HTMLIFrameElement): void {
+function prepareForPrint(frame: HTMLIFrameElement): void {
   frame.loading = 'eager';
   frame.src = (frame.dataset.src ?? frame.src).replace(
     /(?<=embed.*)\?.*\bf=([a-z][\w-]*)/,
@@ -95,88 +99,95 @@ function print(frame: HTMLIFrameElement): void {
   );
 }
 
-/** `data-stops="label 23"` goes on to these, and an empty one to none; without it, to every frame. */
-const stopsOf = (frame: Frame) =>
+/** Parses `data-stops="label 23"`. Without the attribute every frame is a stop: `undefined`. */
+const getStops = (frame: FigureIframe) =>
   frame.closest<HTMLElement>('[data-stops]')?.dataset.stops?.split(' ').filter(Boolean);
 
-/** The fragments that stand for a figure's steps. */
-function marksOf(deck: Deck, frame: Frame, count: number): Element {
-  const made = frame.nextElementSibling;
-  if (made?.matches('datalist')) return made;
+/** Returns the container of the fragments for a figure's steps, creating it if needed. */
+function createFragments(deck: Deck, frame: FigureIframe, count: number): Element {
+  const existing = frame.nextElementSibling;
+  if (existing?.matches('datalist')) return existing;
   const slide = frame.closest('section')!;
   const isCurrent = deck.getCurrentSlide() === slide;
-  // A slide that the deck has passed, or has come back to, stands at its end.
+  // A slide that was passed, or entered backwards, has all fragments visible.
   const past = isCurrent ? deck.getPreviousSlide()?.closest('.future') : slide.closest('.past');
   // An element that no browser draws, whatever the slide's layout.
-  const marks = document.createElement('datalist');
-  marks.innerHTML = `<i class="fragment${past ? ' visible' : ''}"></i>`.repeat(count);
-  frame.after(marks);
-  // Those of several figures come in the figures' order.
-  for (const mark of slide.querySelectorAll<HTMLElement>('datalist>i')) {
-    delete mark.dataset.fragmentIndex;
+  const fragments = document.createElement('datalist');
+  fragments.innerHTML = `<i class="fragment${past ? ' visible' : ''}"></i>`.repeat(count);
+  frame.after(fragments);
+  // The indices are reset, so that fragments of several figures follow document order.
+  for (const fragment of slide.querySelectorAll<HTMLElement>('datalist>i')) {
+    delete fragment.dataset.fragmentIndex;
   }
-  // The deck counts again.
+  // This makes reveal.js index the fragments again.
   deck.navigateFragment();
-  return marks;
+  return fragments;
 }
 
-function follow(deck: Deck, frame: HTMLIFrameElement, { last, f: start }: Told): Figure {
+function createHandler(
+  deck: Deck,
+  frame: HTMLIFrameElement,
+  { last, f: start }: FigureMessage,
+): MessageHandler {
   const slide = frame.closest('section')!;
   const isCurrent = () => deck.getCurrentSlide() === slide;
-  const stops = stopsOf(frame);
-  const marks = marksOf(deck, frame, stops?.length ?? last - start);
-  const { children } = marks;
-  const seen = () => marks.querySelectorAll('.visible').length;
-  const wanted = () => (seen() && stops?.[seen() - 1]) || `${start + seen()}`;
-  /** Number and label of the frame that it shows. */
-  let at: unknown[] = [];
-  /** Until when it is waited for, after it was asked for a frame; 0 once it is there. */
-  let until = 0;
+  const stops = getStops(frame);
+  const fragments = createFragments(deck, frame, stops?.length ?? last - start);
+  const { children } = fragments;
+  const countVisible = () => fragments.querySelectorAll('.visible').length;
+  const getTarget = () =>
+    (countVisible() && stops?.[countVisible() - 1]) || `${start + countVisible()}`;
+  /** Index and label of the figure's current frame. */
+  let position: unknown[] = [];
+  /** Deadline of the pending `goto`; 0 if none is pending. */
+  let deadline = 0;
 
-  const show = () => {
-    // Keys that go to a figure out of sight are lost to the deck. The deck itself has it pause.
+  const syncFigure = () => {
+    // A hidden figure with the focus would swallow the deck's keys. The deck pauses it itself.
     if (!isCurrent()) frame.blur();
-    else if (until || !at.includes(wanted())) {
-      until = Date.now() + PATIENCE;
-      ask(frame, 'goto', wanted());
+    else if (deadline || !position.includes(getTarget())) {
+      deadline = Date.now() + GOTO_TIMEOUT_MS;
+      sendCommand(frame, 'goto', getTarget());
     }
   };
 
-  /** Moved by its reader: the deck's next step is from there. */
-  const moved = ({ f, label, atEnd }: Told) => {
-    at = [`${f}`, label];
-    // Of the steps that are on their way, only the last one counts; or it can go no further.
-    const there = at.includes(wanted()) || (atEnd && +wanted() > f);
-    if (!there && Date.now() < until) return;
-    until = 0;
-    const step = stops ? stops.findIndex((stop) => at.includes(stop)) + 1 : Math.max(f - start, 0);
+  /** Moves the deck to the fragment that matches the figure's frame. */
+  const onFrameChange = ({ f, label, atEnd }: FigureMessage) => {
+    position = [`${f}`, label];
+    // Only the latest pending `goto` counts, unless the figure has reached its end.
+    const hasArrived = position.includes(getTarget()) || (atEnd && +getTarget() > f);
+    if (!hasArrived && Date.now() < deadline) return;
+    deadline = 0;
+    const step = stops
+      ? stops.findIndex((stop) => position.includes(stop)) + 1
+      : Math.max(f - start, 0);
     // A clip, or another branch, may end earlier.
-    while (!stops && atEnd && children.length > step) marks.lastChild!.remove();
+    while (!stops && atEnd && children.length > step) fragments.lastChild!.remove();
     if (children[0] && isCurrent() && (step || !stops)) {
       const first = +(children[0] as HTMLElement).dataset.fragmentIndex!;
       deck.navigateFragment(first + step - 1);
     }
   };
 
-  return (told) => {
-    if (!told) return show();
-    const { type, dir } = told;
-    if (type === 'frame') moved(told);
+  return (message) => {
+    if (!message) return syncFigure();
+    const { type, dir } = message;
+    if (type === 'frame') onFrameChange(message);
     if (type === 'edge') deck[dir === 'next' ? dir : 'prev']();
     if (type === 'ready') {
-      at = [];
-      show();
+      position = [];
+      syncFigure();
     }
   };
 }
 
-/** What reveal.js takes in its `plugins`. */
+/** Entry of the `plugins` option of reveal.js. */
 export interface Plugin {
   readonly id: string;
   init(deck: Deck): void;
 }
 
 export default function lockstep(deck?: Deck): Plugin {
-  if (deck) join(deck);
-  return { id: 'lockstep', init: join };
+  if (deck) connectDeck(deck);
+  return { id: 'lockstep', init: connectDeck };
 }

@@ -3,13 +3,13 @@ import { openTimeline } from '../lab/timeline.ts';
 import { gameEngine } from '../topics/paxos/engine/game/engine.ts';
 import { chosenAt } from '../topics/paxos/engine/spec/chosen.ts';
 import { disagreement } from '../topics/paxos/engine/spec/invariants.ts';
-import { type Attempt, losing, refused } from './attempt.ts';
-import { shortestLoss } from './shortest-loss.ts';
+import { type Attempt, createLosingAttempt, createRefusedAttempt } from './attempt.ts';
+import { findShortestLoss } from './shortest-loss.ts';
 
-const loss = shortestLoss();
-const framesOf = (attempt: Attempt) => openTimeline(attempt).branches[0]!.frames;
-const lost = framesOf(losing(loss));
-const safe = framesOf(refused(loss));
+const loss = findShortestLoss();
+const getFrames = (attempt: Attempt) => openTimeline(attempt).branches[0]!.frames;
+const lost = getFrames(createLosingAttempt(loss));
+const safe = getFrames(createRefusedAttempt(loss));
 
 test('the home page’s game is the shortest, and the engine allows each of its moves', () => {
   expect(loss.moves).toHaveLength(17);
@@ -31,5 +31,5 @@ test('with the rule back, the move that lost it is refused, and nothing is lost'
   expect(state).toBe(safe[at - 1]!.state);
   expect(safe.filter(({ state }) => disagreement(state.spec) !== null)).toEqual([]);
   // TLC counts as many positions of this board: src/topics/paxos/engine/spec.
-  expect(loss.positions).toBe(185_369);
+  expect(loss.stateCount).toBe(185_369);
 });

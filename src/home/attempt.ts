@@ -7,51 +7,58 @@ import type {
   GameState,
 } from '../topics/paxos/engine/game/types.ts';
 import { played } from '../topics/paxos/played.ts';
-import { tell } from './tell.ts';
+import { createCaption } from './captions.ts';
 
-/** The smallest board on which anybody misses the rule. */
+/** Smallest Paxos configuration in which disabling `DISABLED_RULE` loses a value. */
 export const BOARD = { acceptors: 3, values: 2, ballots: 3 } as const;
-/** Off, a leader may pass on any vote that it hears of, and not the newest alone. */
-export const RULE = 'copy-any';
+/**
+ * Fault that lets a leader propose any reported vote instead of the one with the highest ballot.
+ */
+export const DISABLED_RULE = 'copy-any';
 
-/** What the search found. */
-export interface Loss {
+/** Result of the searches behind the home page's game. */
+export interface LossSearchResult {
   /** The shortest game in which a saved value is lost while the rule is off. */
   readonly moves: readonly GameAction[];
-  /** How many positions there are with every rule on; nothing is lost in any. */
-  readonly positions: number;
+  /** Number of reachable states with all rules on, none of which loses a value. */
+  readonly stateCount: number;
 }
 
-/** A move that was tried, and that the rules do not allow. */
-export interface Refusal {
+/** Event for an illegal move. */
+export interface RefusalEvent {
   readonly kind: 'refuse';
   readonly action: GameAction;
 }
-export type AttemptEvent = GameEvent | Refusal;
+export type AttemptEvent = GameEvent | RefusalEvent;
+/** Scenario of the home page's game. */
 export type Attempt = Scenario<GameConfig, GameState, GameAction, AttemptEvent>;
 
-/** The game with a referee: who breaks a rule has had a turn, in which nothing happened. */
-const refereed: Attempt['engine'] = {
+/**
+ * Paxos engine in which an illegal move is a frame with a `refuse` event and an unchanged state.
+ */
+const lenientEngine: Attempt['engine'] = {
   ...gameEngine,
   refusalReason: () => null,
   step: (state, action) =>
     gameEngine.refusalReason(state, action) === null
       ? gameEngine.step(state, action)
       : { state, events: [{ kind: 'refuse', action }] },
-  caption: tell,
+  caption: createCaption,
   markKinds: [{ id: 'turn', label: 'turn', tone: 'accent' }],
   markKind: (events) =>
     events.some(({ kind }) => kind === 'decide' || kind === 'refuse') ? 'turn' : null,
 };
 
-/** The found game, with the rule that it needs off. */
-export function losing({ moves }: Loss): Attempt {
-  return attempt('off', moves);
+/** Creates the scenario that plays the counterexample with the rule off. */
+export function createLosingAttempt({ moves }: LossSearchResult): Attempt {
+  return createAttempt('off', moves);
 }
 
-/** The same with every rule on, up to the refusal; then on with what may be done instead. */
-export function refused({ moves }: Loss): Attempt {
-  const config = { ...attempt('on', []).config };
+/**
+ * Creates the scenario with all rules on: the same moves up to the refusal, then the legal ones.
+ */
+export function createRefusedAttempt({ moves }: LossSearchResult): Attempt {
+  const config = { ...createAttempt('on', []).config };
   let state = gameEngine.init(config, 0);
   const allowed: GameAction[] = [];
   for (const move of moves) {
@@ -60,18 +67,18 @@ export function refused({ moves }: Loss): Attempt {
       allowed.push(move);
       continue;
     }
-    const instead = gameEngine.enabled(state).find((other) => other.type === move.type)!;
-    const value = 'value' in instead ? instead.value : -1;
+    const legalMove = gameEngine.enabled(state).find((other) => other.type === move.type)!;
+    const value = 'value' in legalMove ? legalMove.value : -1;
     const rest = moves.slice(allowed.length + 1);
     const others = rest.map((later) => ('value' in later ? { ...later, value } : later));
-    return attempt('on', [...allowed, move, instead, ...(others as GameAction[])]);
+    return createAttempt('on', [...allowed, move, legalMove, ...(others as GameAction[])]);
   }
   throw new Error('Every rule is on, and no move was refused.');
 }
 
-function attempt(rule: 'on' | 'off', moves: readonly GameAction[]): Attempt {
-  const broken = rule === 'off' ? RULE : null;
-  return defineScenario(refereed, {
+function createAttempt(rule: 'on' | 'off', moves: readonly GameAction[]): Attempt {
+  const broken = rule === 'off' ? DISABLED_RULE : null;
+  return defineScenario(lenientEngine, {
     // Two of the three take turns as leaders, so that the third can be the slow one.
     ...played({ board: { ...BOARD, broken }, leaders: 2, moves }),
     id: `rule-${rule}`,

@@ -7,18 +7,20 @@ import Nat from './topics/Nat.svelte';
 import Paxos from './topics/Paxos.svelte';
 import Raft from './topics/Raft.svelte';
 
-interface Board {
-  readonly wit: string;
+interface TopicCard {
+  readonly tagline: string;
   readonly drawing: Component;
 }
 
-/** What a topic’s board shows and says; one that is not here has its article’s standfirst. */
-export const boards: Readonly<Record<string, Board>> = {
-  lsm: { wit: 'Why your data is written six times', drawing: Lsm },
-  paxos: { wit: 'Agreement is a board game', drawing: Paxos },
-  flp: { wit: 'Slow or dead? Nobody can tell', drawing: Flp },
-  crdt: { wit: 'Two people type in the same place', drawing: Crdt },
-  nat: { wit: 'The packet that dies to open the door', drawing: Nat },
-  isolation: { wit: 'Twenty orders, two of them right', drawing: Isolation },
-  raft: { wit: 'On three of five, and still lost', drawing: Raft },
+/**
+ * Tagline and illustration by topic ID. A topic without an entry shows its article's standfirst.
+ */
+export const boards: Readonly<Record<string, TopicCard>> = {
+  lsm: { tagline: 'Why your data is written six times', drawing: Lsm },
+  paxos: { tagline: 'Agreement is a board game', drawing: Paxos },
+  flp: { tagline: 'Slow or dead? Nobody can tell', drawing: Flp },
+  crdt: { tagline: 'Two people type in the same place', drawing: Crdt },
+  nat: { tagline: 'The packet that dies to open the door', drawing: Nat },
+  isolation: { tagline: 'Twenty orders, two of them right', drawing: Isolation },
+  raft: { tagline: 'On three of five, and still lost', drawing: Raft },
 };

@@ -1,41 +1,42 @@
-export interface Pastime {
+export interface IdleAnimation {
+  /** Index of the machine. */
   readonly member: number;
-  readonly does: 'blink' | 'glance';
+  readonly kind: 'blink' | 'glance';
 }
 
-const BLINK = 130;
-const GLANCE = 900;
-/** Every so many times it is a glance. */
-const GLANCES = 7;
+const BLINK_MS = 130;
+const GLANCE_MS = 900;
+/** Every nth animation is a glance. */
+const GLANCE_PERIOD = 7;
 
 /**
- * Lets machines blink in turn, each every 5 to 9 seconds, and now and then one glance aside.
- * Returns what ends it.
+ * Makes machines blink in turn, each every 5 to 9 seconds, with an occasional glance. Returns the
+ * function that stops it.
  */
-export function idle(
-  machines: number,
-  isWatched: () => boolean,
-  show: (now: Pastime | null) => void,
+export function startIdleAnimations(
+  machineCount: number,
+  shouldAnimate: () => boolean,
+  show: (animation: IdleAnimation | null) => void,
 ): () => void {
   let timer: ReturnType<typeof setTimeout>;
   let turn = 0;
-  const wait = () => {
+  const schedule = () => {
     const seconds = 5 + 4 * Math.random();
-    timer = setTimeout(act, (seconds * 1000) / machines);
+    timer = setTimeout(animate, (seconds * 1000) / machineCount);
   };
-  const act = () => {
-    if (!isWatched()) return wait();
+  const animate = () => {
+    if (!shouldAnimate()) return schedule();
     turn += 1;
-    const does = turn % GLANCES === 0 ? 'glance' : 'blink';
-    show({ member: turn % machines, does });
+    const kind = turn % GLANCE_PERIOD === 0 ? 'glance' : 'blink';
+    show({ member: turn % machineCount, kind });
     timer = setTimeout(
       () => {
         show(null);
-        wait();
+        schedule();
       },
-      does === 'blink' ? BLINK : GLANCE,
+      kind === 'blink' ? BLINK_MS : GLANCE_MS,
     );
   };
-  wait();
+  schedule();
   return () => clearTimeout(timer);
 }

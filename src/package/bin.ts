@@ -1,4 +1,4 @@
-import { run } from '../cli/program.ts';
+import { runCli } from '../cli/program.ts';
 
 /** The package's command, `lockstep`. */
-process.exitCode = await run('lockstep', process.argv.slice(2));
+process.exitCode = await runCli('lockstep', process.argv.slice(2));

@@ -1,4 +1,4 @@
-/** `lockstep`: the topics with their scenarios and engines, and what plays a run of them. */
+/** `lockstep`: the topics with their scenarios and engines, and the functions that compute runs. */
 export {
   type AnyScenario,
   type CourseContext,

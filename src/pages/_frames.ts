@@ -12,7 +12,7 @@ async function listLabels(definition: AnyScenario): Promise<readonly string[]> {
 }
 
 /** Embed pages: one for each scenario, and one for each of its labelled frames. */
-export async function framePages() {
+export async function listFramePages() {
   const pages = [];
   for (const topic of topics) {
     for (const scenario of topic.scenarios) {

@@ -2,7 +2,7 @@
 import type { StageProps } from '../player/stage.ts';
 import { pieces } from './pieces.ts';
 
-/** The choices of a piece. Only its page shows them, in the place of the figure's button. */
+/** Answer buttons of a piece. Only the piece's page shows them, instead of the figure's button. */
 const { scenario, controller }: Pick<StageProps, 'scenario' | 'controller'> = $props();
 const piece = $derived(pieces.find(({ id }) => id === scenario.figures[0]));
 </script>

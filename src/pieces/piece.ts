@@ -10,63 +10,60 @@ import {
 
 /** One figure with a page of its own, `/pieces/<id>/`. */
 export interface Piece {
-  /** Also the name of its folder and of its figure. */
+  /** Name of the piece's folder and figure, and last segment of its URL. */
   readonly id: string;
   readonly title: string;
-  /** Its question, below the title. */
+  /** Question shown below the title. */
   readonly question: string;
-  /** Topic of the article that it belongs to. */
+  /** ID of the topic whose article the piece belongs to. */
   readonly topic: string;
-  /** Topic that lists its scenarios and is part of their addresses, `pieces` unless given. */
+  /** ID of the topic in the URLs of the piece's scenarios. Default: `pieces`. */
   readonly listedIn: string;
-  /**
-   * Answers to the question that its first run opens with, and the action that each one means: the
-   * engine takes it or says why not. On the page of the piece they are the buttons.
-   */
+  /** Action of each answer button, by label. The engine takes or refuses it. */
   readonly choices?: Readonly<Record<string, unknown>>;
-  /** Whether the button of its question breaks something, and is red. */
-  readonly harmful?: true;
-  /** What its reader knows afterwards, in a sentence. */
+  /** Whether the opening button injects a fault, and is therefore red. */
+  readonly isDestructive?: true;
+  /** Main takeaway, in one sentence. */
   readonly lesson: string;
-  /** Why to read its article next, in a sentence or two. */
-  readonly next: string;
-  /** ID of the piece to go on with, for a reader who knows that article. */
+  /** Teaser for the topic's article, in a sentence or two. */
+  readonly articleTeaser: string;
+  /** ID of another piece to recommend. */
   readonly alternative?: string;
-  /** Height of the panel below its controls, in CSS pixels; none if absent. */
-  readonly panel?: number;
-  /** Its first scenario has the piece's own ID. */
+  /** Height of the panel below the controls, in CSS pixels. Default: 0. */
+  readonly panelHeight?: number;
+  /** Scenarios of the piece. Its page opens the first. */
   readonly scenarios: readonly AnyScenario[];
   /** The comparison in `compared.json`. */
   readonly proof?: Omit<Proof, 'id' | 'comparisonFiles' | 'figures' | 'title'>;
 }
 
-type Run<Config, State, Action, Event extends LabEvent> = Omit<
+type PieceScenario<Config, State, Action, Event extends LabEvent> = Omit<
   Scenario<Config, State, Action, Event>,
   'id' | 'engine' | 'figures' | 'seed' | 'maxFrames' | 'title' | 'summary'
 > &
   Partial<Pick<Scenario<Config, State, Action, Event>, 'seed' | 'maxFrames' | 'title' | 'summary'>>;
 
-const LIMIT = 100;
+const DEFAULT_MAX_FRAMES = 100;
 
-/** The label of the frame after so many actions. */
-export const after =
+/** Creates the label predicate for the frame after a number of actions. */
+export const afterActions =
   (actions: number) =>
   ({ index }: { readonly index: number }): boolean =>
     index === actions;
 
-/** A scripted course in parts, and the frame at the end of each as a label. */
-export function inParts<Action>(parts: Readonly<Record<string, readonly Action[]>>) {
+/** Creates a scripted course from named parts, with a label at the end of each. */
+export function createLabelledCourse<Action>(parts: Readonly<Record<string, readonly Action[]>>) {
   const actions: Action[] = [];
-  const labels: Record<string, ReturnType<typeof after>> = {};
+  const labels: Record<string, ReturnType<typeof afterActions>> = {};
   for (const [label, part] of Object.entries(parts)) {
     actions.push(...part);
-    labels[label] = after(actions.length);
+    labels[label] = afterActions(actions.length);
   }
   return { course: createScriptedCourse(actions), labels };
 }
 
-/** Defines a piece by its engine and its runs, by ID; the first is the piece's own. */
-export function piece<Config, State, Action, Event extends LabEvent>({
+/** Defines a piece from its engine and its scenarios (`runs`) by ID. */
+export function definePiece<Config, State, Action, Event extends LabEvent>({
   engine,
   runs,
   ...rest
@@ -74,12 +71,12 @@ export function piece<Config, State, Action, Event extends LabEvent>({
   readonly listedIn?: string;
   readonly choices?: NoInfer<Readonly<Record<string, Action>>>;
   readonly engine: PlayableEngine<Config, State, Action, Event>;
-  readonly runs: NoInfer<Readonly<Record<string, Run<Config, State, Action, Event>>>>;
+  readonly runs: NoInfer<Readonly<Record<string, PieceScenario<Config, State, Action, Event>>>>;
 }): Piece {
   const { id: figure, title, question: summary } = rest;
   const scenarios = Object.entries(runs).map(([id, run], at) =>
     defineScenario(engine, {
-      ...{ title, summary, maxFrames: LIMIT, isVariant: at > 0 },
+      ...{ title, summary, maxFrames: DEFAULT_MAX_FRAMES, isVariant: at > 0 },
       ...run,
       id,
       figures: [figure],

@@ -3,7 +3,7 @@ import { fastPaxos } from './fast-paxos/piece.ts';
 import type { Piece } from './piece.ts';
 import { twoPhaseCommit } from './two-phase-commit/piece.ts';
 
-/** Every small piece there is. Its page, embeds, cards and tests follow from this list. */
+/** Registry of the small pieces. Their pages, embeds, cards and tests are derived from it. */
 export const pieces: readonly Piece[] = [twoPhaseCommit, fastPaxos];
 
 export const piecesTopic: Topic = {

@@ -3,56 +3,56 @@ import type { Player } from './player.svelte.ts';
 
 interface Props {
   player: Player;
-  /** Whether the picture says itself why something may not be done. */
-  answered: boolean;
-  /** Instead of what has happened, while nothing has. */
-  says: string | undefined;
+  /** Whether the stage shows refusals itself. */
+  stageExplainsRefusals: boolean;
+  /** Invitation text that replaces the caption until the first interaction. */
+  prompt: string | undefined;
 }
-const { player, answered, says }: Props = $props();
+const { player, stageExplainsRefusals, prompt }: Props = $props();
 
-/** Long enough that a reader who scrubs, or writes, hears only where they stop. */
-const SCRUB_SILENCE = 600;
-const STEP_SILENCE = 80;
-let spoken = $state('');
-let first = true;
+/** Debounce of the live region, so that scrubbing or typing announces only the final frame. */
+const SCRUB_DEBOUNCE_MS = 600;
+const STEP_DEBOUNCE_MS = 80;
+let announcement = $state('');
+let isFirstRun = true;
 
 $effect(() => {
-  const { mode, index, last, caption, broken, quiet } = player;
+  const { mode, index, last, caption, violation, isUnannounced } = player;
   if (mode === 'playing') return;
-  if (first) {
-    first = false;
+  if (isFirstRun) {
+    isFirstRun = false;
     return;
   }
-  // Emptied, so that the same words are news again when somebody asks for them.
-  if (quiet) {
-    spoken = '';
+  // Clearing the live region lets the same text be announced again later.
+  if (isUnannounced) {
+    announcement = '';
     return;
   }
-  const goesOn = mode === 'scrubbing' || document.activeElement?.matches('textarea');
-  const wait = goesOn ? SCRUB_SILENCE : STEP_SILENCE;
+  const isContinuous = mode === 'scrubbing' || document.activeElement?.matches('textarea');
+  const delay = isContinuous ? SCRUB_DEBOUNCE_MS : STEP_DEBOUNCE_MS;
   const timer = setTimeout(() => {
-    const failure = broken ? ` Broken: ${broken}` : '';
-    spoken = `Frame ${index} of ${last}. ${caption}${failure}`;
-  }, wait);
+    const failure = violation ? ` Broken: ${violation}` : '';
+    announcement = `Frame ${index} of ${last}. ${caption}${failure}`;
+  }, delay);
   return () => clearTimeout(timer);
 });
 </script>
 
 <div class="caption">
   <span class="count">{`${player.index} of ${player.last}`}</span>
-  <!-- For the eye what has happened is told when it has; below, it is spoken at once. -->
+  <!-- The visible caption changes after the motion; the live region below does not wait for it. -->
   {#key player.caption}<p data-shared-id="words" class="words">{player.caption}</p>{/key}
-  {#if says}<p class="says">{says}</p>{/if}
-  {#if player.broken}
-    <p class="notice"><strong>Broken:</strong> {player.broken}</p>
+  {#if prompt}<p class="says">{prompt}</p>{/if}
+  {#if player.violation}
+    <p class="notice"><strong>Broken:</strong> {player.violation}</p>
   {/if}
   {#if player.notice}
     <p class="notice" role="alert">{player.notice}</p>
   {/if}
-  {#if player.refused}
-    <p class={answered ? 'visually-hidden' : 'notice'} role="alert">{player.refused.reason}</p>
+  {#if player.refusedAction}
+    <p class={stageExplainsRefusals ? 'visually-hidden' : 'notice'} role="alert">{player.refusedAction.reason}</p>
   {/if}
-  <p class="visually-hidden" aria-live="polite">{spoken}</p>
+  <p class="visually-hidden" aria-live="polite">{announcement}</p>
 </div>
 
 <style>
@@ -124,7 +124,7 @@ $effect(() => {
       font-size: 17px;
       line-height: 24px;
     }
-    /* Two lines of each have room. */
+    /* Caption and notice have space for two lines each. */
     .notice {
       margin-top: 0;
     }

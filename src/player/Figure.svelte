@@ -3,83 +3,86 @@ import { onMount, tick, untrack } from 'svelte';
 import Panel from '../drawing/Panel.svelte';
 import { PanelOutlet, setPanelOutlet } from '../drawing/panel-outlet.svelte.ts';
 import type { AnyScenario } from '../lab/engine.ts';
-import { besideBranch } from './beside.ts';
 import Caption from './Caption.svelte';
-import { passOn, takeRun } from './drop.ts';
-import { repeatEarly } from './early.ts';
-import Head, { type Opened } from './Head.svelte';
+import { getComparableBranches } from './comparable-branches.ts';
+import { forwardDrop, interceptRunFile } from './drop.ts';
+import { replayEarlyInput } from './early-input.ts';
+import Head, { type HeaderPanel } from './FigureHeader.svelte';
+import { announceFrame, onFigureRequest } from './figure-events.ts';
 import type { Invitation } from './invitation.ts';
 import { handleKey } from './keys.ts';
 import { Navigation } from './navigation.ts';
-import { playIn } from './play.ts';
 import type { Player } from './player.svelte.ts';
-import { announceFrame, onGoto } from './prose.ts';
 import StageFrame from './StageFrame.svelte';
 import type { FigureSpec } from './stage.ts';
+import { createStageController } from './stage-controller.ts';
 import Transport from './Transport.svelte';
 
 interface Props {
   spec: FigureSpec;
-  /** At the frame that it opens with. */
+  /** Player, already at the initial frame. */
   player: Player;
-  /** Those the reader can choose from. */
+  /** Scenarios of the scenario menu. */
   scenarios: readonly AnyScenario[];
   topic: string;
-  /** Its id in the page, which prose and links point to. */
+  /** Element ID, to which sentences and links point. */
   id: string;
   number?: number;
   controls?: 'full' | 'min' | 'none';
-  /** Where it is to be quiet until somebody presses it. */
+  /** Invitation shown until the first interaction; if absent, all controls show at once. */
   invitation?: Invitation | undefined;
-  /** Address parameters of a link to one of its states, and the scenario they are about. */
+  /** URL parameters of a link to open after hydration. */
   link?: URLSearchParams;
-  linked?: AnyScenario;
-  /** On a page of its own: what joins it with the page around that. */
+  /** Scenario to which `link` refers. Default: the player's. */
+  linkedScenario?: AnyScenario;
+  /** Connector to the host page; present on embed pages. */
   embed?: (player: Player, root: HTMLElement) => Promise<{ connect(): void }>;
 }
 const props: Props = $props();
-// A figure is made for one scenario; the reader changes it through the player.
+// The props never change; another scenario is opened through the player.
 const { player, spec, topic, id, number, controls = 'full' } = untrack(() => ({ ...props }));
 
 let root = $state() as HTMLElement;
-let panel = $state<Opened>(null);
-const opening = untrack(() => [player.scenario, player.branchId, player.index] as const);
-const place = setPanelOutlet(new PanelOutlet());
-let compared = $state<number | null>(null);
+let panel = $state<HeaderPanel>(null);
+const initialPosition = untrack(() => [player.scenario, player.branchId, player.index] as const);
+const outlet = setPanelOutlet(new PanelOutlet());
+let comparedId = $state<number | null>(null);
 let expanded = $state(false);
 let hydrated = $state(false);
-/** Whether the reader has taken it into their own hands, or a link has led to a frame of it. */
+/** Whether the reader has interacted with the figure, or a link has selected a frame. */
 let touched = $state(untrack(() => props.invitation === undefined));
-/** What it says while it is quiet. */
-const invitation = $derived(touched || !player.fresh ? undefined : props.invitation);
+/** Invitation while it is shown; else `undefined`. */
+const invitation = $derived(touched || !player.isUntouched ? undefined : props.invitation);
 
-/** Picture and caption alone: an address may ask for that of a page that was built with all. */
+/** Whether all controls are hidden, by the prop or by the URL parameter `controls=none`. */
 const bare = $derived(
   controls === 'none' || (hydrated && document.documentElement.dataset.controls === 'none'),
 );
-const others = $derived(besideBranch(player.timeline, player.branchId, props.scenarios));
-const opposite = $derived(others.find(({ id }) => id === compared) ?? null);
+const comparableBranches = $derived(
+  getComparableBranches(player.timeline, player.branchId, props.scenarios),
+);
+const comparedBranch = $derived(comparableBranches.find(({ id }) => id === comparedId) ?? null);
 
-/** How fast a step is shown. Where a link leads, a figure stands from the start. */
+/** Playback rate of a step's motion; 0 while scrubbing and while a link is opened. */
 const speed = $derived.by(() => {
   if (!hydrated || player.mode === 'scrubbing') return 0;
-  return player.mode === 'playing' ? player.pace : 1;
+  return player.mode === 'playing' ? player.playbackRate : 1;
 });
 
 const navigation = new Navigation({
   player,
   scenarios: () => props.scenarios,
-  exchange(open) {
-    compared = null;
-    const held = root.contains(document.activeElement) && document.activeElement;
+  switchScenario(open) {
+    comparedId = null;
+    const focused = root.contains(document.activeElement) && document.activeElement;
     open();
-    // The button that led here may be gone, and the keys would go nowhere.
-    if (held) void tick().then(() => held.isConnected || root.focus({ preventScroll: true }));
+    // If the focused button was removed, the figure takes the focus.
+    if (focused) void tick().then(() => focused.isConnected || root.focus({ preventScroll: true }));
   },
 });
 const openScenario: Navigation['open'] = (...scenario) => navigation.open(...scenario);
 const openFile = (file: File) => navigation.openFile(file);
-const controller = playIn(player, openScenario);
+const controller = createStageController(player, openScenario);
 
 async function toggleExpanded() {
   expanded = !expanded;
@@ -90,42 +93,43 @@ async function toggleExpanded() {
 
 $effect(() => {
   if (!expanded) return;
-  // Fetched when it is expanded: few figures are.
-  const shrinking = import('./embed/slide.ts').then(({ fillScreen }) => fillScreen(root));
-  return () => void shrinking.then((end) => end());
+  // Loaded lazily, since few figures are expanded.
+  const zooming = import('./embed/slide.ts').then(({ fillScreen }) => fillScreen(root));
+  return () => void zooming.then((end) => end());
 });
 
 function compareNext() {
-  const after = others.findIndex((b) => b.id === compared) + 1;
-  compared = others[after]?.id ?? null;
+  const after = comparableBranches.findIndex((b) => b.id === comparedId) + 1;
+  comparedId = comparableBranches[after]?.id ?? null;
 }
 
-/** What a reader does before a link is followed would be undone by it, so it is done after that. */
-async function begin() {
+/** Opens the link and connects the host, then replays early input, which the link would undo. */
+async function initialize() {
   if (props.link) touched = true;
   try {
-    if (props.link) await navigation.followLink(props.linked ?? player.scenario, props.link);
+    if (props.link)
+      await navigation.followLink(props.linkedScenario ?? player.scenario, props.link);
   } finally {
     const embedded = await props.embed?.(player, root);
     hydrated = true;
     await tick();
     embedded?.connect();
-    repeatEarly(root);
+    replayEarlyInput(root);
   }
 }
-const wait = (event: Event) => !hydrated && event.stopPropagation();
+const blockEarlyClick = (event: Event) => !hydrated && event.stopPropagation();
 
 onMount(() => {
-  begin();
-  const stopGoto = onGoto(id, (wanted) => navigation.follow(wanted));
-  const rest = () => player.mode === 'playing' && player.send({ type: 'PAUSE' });
-  const onHide = () => document.hidden && rest();
+  initialize();
+  const stopGoto = onFigureRequest(id, (request) => navigation.handleRequest(request));
+  const pause = () => player.mode === 'playing' && player.send({ type: 'PAUSE' });
+  const onHide = () => document.hidden && pause();
   const onFullscreen = () => {
     if (document.fullscreenElement !== root) expanded = false;
   };
   document.addEventListener('visibilitychange', onHide);
   root.addEventListener('fullscreenchange', onFullscreen);
-  const observer = new IntersectionObserver(([entry]) => !entry?.isIntersecting && rest());
+  const observer = new IntersectionObserver(([entry]) => !entry?.isIntersecting && pause());
   observer.observe(root);
   return () => {
     stopGoto();
@@ -141,48 +145,46 @@ $effect(() => {
     figure: id,
     scenario: player.scenario.id,
     index: player.index,
-    labels: player.labelsHere,
+    labels: player.currentLabels,
   });
 });
 
-/** A press anywhere else than on its one button shows all that there is. */
+/** Dismisses the invitation at any click except on its button. */
 function onclick({ target }: Event) {
   if (!invitation || !(target as Element).closest('.main')) touched = true;
 }
 
-function accept() {
+function onMainButton() {
   if (invitation) {
     player.send({ type: 'PLAY_TO', frame: invitation.to });
     touched = true;
   } else if (player.index < player.last) player.send({ type: 'STEP' });
-  else again();
+  else restart();
 }
 
-/** Opens what this run leads to, and plays that on once everything stands where it does there. */
-async function leadOn() {
+/** Opens the follow-up scenario, and plays it after the transition. */
+async function openNextScenario() {
   const { scenario: id, from } = player.scenario.next!;
   await openScenario(props.scenarios.find((s) => s.id === id)!, [], from);
-  if (player.index < player.last) player.send({ type: 'PLAY_TO', frame: player.last, rests: true });
+  if (player.index < player.last)
+    player.send({ type: 'PLAY_TO', frame: player.last, delayFirstStep: true });
 }
 
-/**
- * Back to the question that it opened with, where it had one; else to the start, or to where the
- * reader's own branch begins.
- */
-function again() {
-  const [scenario, branchId, frame] = opening;
-  const same = player.scenario === scenario && player.branchId === branchId;
-  const asked = props.invitation && !props.link && same;
+/** Returns to the invitation's frame if there was one; else to the start of the clip or branch. */
+function restart() {
+  const [scenario, branchId, frame] = initialPosition;
+  const isInitialBranch = player.scenario === scenario && player.branchId === branchId;
+  const returnsToInvitation = props.invitation && !props.link && isInitialBranch;
   const start = Math.max(player.first, player.branch.forkAt);
-  player.send({ type: 'GOTO', frame: asked ? frame : start });
+  player.send({ type: 'GOTO', frame: returnsToInvitation ? frame : start });
 }
 
 function onkeydown(event: KeyboardEvent) {
-  // Enter on its one button is a press like any other, and comes as a click.
+  // Enter or Space on the invitation's button is handled as its click.
   const accepts = /^(Enter| )$/.test(event.key) && (event.target as Element).closest('.main');
   if (event.key !== 'Tab' && !accepts) touched = true;
   handleKey(event, player, {
-    help: () => (panel = panel === 'keys' ? null : 'keys'),
+    toggleHelp: () => (panel = panel === 'keys' ? null : 'keys'),
     escape: () => {
       if (panel || player.mode === 'branching') {
         panel = null;
@@ -218,14 +220,14 @@ function onkeydown(event: KeyboardEvent) {
   data-mode={player.mode}
   {onkeydown}
   {onclick}
-  ondragover={passOn}
-  ondragleave={passOn}
+  ondragover={forwardDrop}
+  ondragleave={forwardDrop}
   ondropcapture={(event) => {
     touched = true;
-    takeRun(event, openFile);
+    interceptRunFile(event, openFile);
   }}
-  ondrop={passOn}
-  onclickcapture={wait}
+  ondrop={forwardDrop}
+  onclickcapture={blockEarlyClick}
 >
   {#if controls === 'full'}
     <Head
@@ -234,10 +236,10 @@ function onkeydown(event: KeyboardEvent) {
       title={spec.title}
       scenarios={props.scenarios}
       {panel}
-      formal={spec.loadFormalView !== undefined}
+      hasFormalView={spec.loadFormalView !== undefined}
       {expanded}
-      comparing={opposite !== null}
-      alone={others.length === 0}
+      comparing={comparedBranch !== null}
+      isOnlyBranch={comparableBranches.length === 0}
       onscenario={openScenario}
       onpanel={(name) => (panel = panel === name ? null : name)}
       oncompare={compareNext}
@@ -254,10 +256,10 @@ function onkeydown(event: KeyboardEvent) {
           {root}
           {id}
           scenarios={props.scenarios}
-          comparing={opposite !== null}
-          alone={others.length === 0}
+          comparing={comparedBranch !== null}
+          isOnlyBranch={comparableBranches.length === 0}
           {expanded}
-          extra={spec.loadMoreControls}
+          loadExtraControls={spec.loadMoreControls}
           onscenario={openScenario}
           onfile={openFile}
           onlist={() => (panel = 'list')}
@@ -278,23 +280,23 @@ function onkeydown(event: KeyboardEvent) {
     {/if}
   {/if}
 
-  <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} {speed} play={bare ? undefined : controller} />
+  <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} {speed} controller={bare ? undefined : controller} />
   {#if panel === 'formal' && spec.loadFormalView}
     {#await spec.loadFormalView() then { default: Formal }}
       <div class="formal"><Formal frame={player.frame} frames={player.frames} scenario={player.scenario} {controller} /></div>
     {/await}
   {/if}
-  <Caption {player} answered={spec.explainsRefusals ?? false} says={invitation?.says} />
-  {#if opposite}
-    {#await import('./Opposite.svelte') then { default: Opposite }}
-      <Opposite {player} branch={opposite} stage={spec.stage} />
+  <Caption {player} stageExplainsRefusals={spec.explainsRefusals ?? false} prompt={invitation?.prompt} />
+  {#if comparedBranch}
+    {#await import('./ComparedBranch.svelte') then { default: ComparedBranch }}
+      <ComparedBranch {player} branch={comparedBranch} stage={spec.stage} />
     {/await}
   {/if}
 
   {#if controls !== 'none'}
     <footer>
-      <Transport {player} {controls} {hydrated} press={invitation?.press} onstep={accept} onnext={leadOn} />
-      <!-- Below what is pressed, which stays where it is. -->
+      <Transport {player} {controls} {hydrated} buttonLabel={invitation?.buttonLabel} onstep={onMainButton} onnext={openNextScenario} />
+      <!-- Tabs come below the buttons, so that these do not move. -->
       {#if player.timeline.branches.length > 1}
         {#await import('./Tabs.svelte') then { default: Tabs }}
           <Tabs {player} />
@@ -311,7 +313,7 @@ function onkeydown(event: KeyboardEvent) {
     {@const Controls = spec.controls}
     <Controls open={openScenario} frame={player.frame} {controller} />
   {/if}
-  {#if place.panel}<Panel>{@render place.panel()}</Panel>{/if}
+  {#if outlet.panel}<Panel>{@render outlet.panel()}</Panel>{/if}
 </section>
 
 <style>
@@ -342,7 +344,7 @@ function onkeydown(event: KeyboardEvent) {
   footer {
     background: var(--well);
   }
-  /* Quiet: a picture, a sentence and a button. Each part keeps its place, so that nothing jumps. */
+  /* Invitation: picture, sentence and one button. Hidden parts keep their space. */
   @media screen {
     :global(html[data-js]:not([data-controls])) .inviting {
       :global(:is(.tools, .transport :not(.main, :has(.main)), .picture :is(.small, .detail), .figure-controls:not(:has([type='file'], .paste)))) {
@@ -356,7 +358,7 @@ function onkeydown(event: KeyboardEvent) {
         background: none;
       }
     }
-    /* What is told by scrolling alone does not push the text that is being read. */
+    /* Frames set by scrolling must not move the text below. */
     :global(html[data-js] .article) .untouched > :global(.panel) {
       display: none;
     }

@@ -3,9 +3,9 @@ import type { Player } from './player.svelte.ts';
 
 const { player }: { player: Player } = $props();
 /** Rows added at a time, so that a long run opens without a pause. */
-const PAGE = 200;
-let shown = $state(PAGE);
-const rows = $derived(player.frames.slice(0, shown));
+const PAGE_SIZE = 200;
+let visibleCount = $state(PAGE_SIZE);
+const rows = $derived(player.frames.slice(0, visibleCount));
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex: a region that scrolls must be reachable by keyboard -->
@@ -17,14 +17,14 @@ const rows = $derived(player.frames.slice(0, shown));
       {#each rows as frame (frame.index)}
         <tr aria-current={frame.index === player.index ? 'true' : undefined}>
           <td><button type="button" onclick={() => player.send({ type: 'GOTO', frame: frame.index })}>{frame.index}</button></td>
-          <td>{player.captionOf(frame)}</td>
+          <td>{player.getCaption(frame)}</td>
         </tr>
       {/each}
     </tbody>
   </table>
-  {#if shown < player.frames.length}
-    <button type="button" class="rest" onclick={() => (shown += PAGE)}>
-      Show {Math.min(PAGE, player.frames.length - shown)} more of {player.frames.length}
+  {#if visibleCount < player.frames.length}
+    <button type="button" class="rest" onclick={() => (visibleCount += PAGE_SIZE)}>
+      Show {Math.min(PAGE_SIZE, player.frames.length - visibleCount)} more of {player.frames.length}
     </button>
   {/if}
 </div>

@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { AnyScenario } from '../lab/engine.ts';
-import Pace from './Pace.svelte';
+import PlaybackControls from './PlaybackControls.svelte';
 import type { Player } from './player.svelte.ts';
 import ScenarioMenu from './ScenarioMenu.svelte';
 import type { FigureSpec } from './stage.ts';
@@ -10,23 +10,23 @@ interface Props {
   root: HTMLElement;
   id: string;
   scenarios: readonly AnyScenario[];
-  /** The figure's own rarer controls. */
-  extra: FigureSpec['loadMoreControls'];
+  /** Loads the figure-specific controls. */
+  loadExtraControls: FigureSpec['loadMoreControls'];
   comparing: boolean;
-  /** There is nothing to compare with. */
-  alone: boolean;
+  /** Whether there is no other branch to compare with. */
+  isOnlyBranch: boolean;
   expanded: boolean;
   onscenario: (scenario: AnyScenario) => Promise<void>;
   onfile: (file: File) => void;
   onlist: () => void;
   onkeys: () => void;
-  /** Where it has a formal view. */
+  /** Opens the formal view; `undefined` if the figure has none. */
   onformal: (() => void) | undefined;
   oncompare: () => void;
   onexpand: () => void;
 }
 const p: Props = $props();
-let said = $state('');
+let status = $state('');
 let picker: HTMLInputElement;
 
 function onpick({ currentTarget: input }: Event & { currentTarget: HTMLInputElement }) {
@@ -39,15 +39,18 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
   const name = `${p.id}-${p.player.scenario.id}-${p.player.index}.${kind}`;
   try {
     // Loaded when asked for: few readers export.
-    const { pictureOf, pngOf, runOf, save } = await import('./export.ts');
-    if (kind === 'json') save(name, runOf(p.player));
+    const { exportSvg, exportPng, exportRun, downloadFile } = await import('./export.ts');
+    if (kind === 'json') downloadFile(name, exportRun(p.player));
     else {
-      const svg = await pictureOf(p.root, p.player.caption);
-      save(name, kind === 'svg' ? new Blob([svg], { type: 'image/svg+xml' }) : await pngOf(svg));
+      const svg = await exportSvg(p.root, p.player.caption);
+      downloadFile(
+        name,
+        kind === 'svg' ? new Blob([svg], { type: 'image/svg+xml' }) : await exportPng(svg),
+      );
     }
-    said = `Saved ${name}.`;
+    status = `Saved ${name}.`;
   } catch (error) {
-    said = `Could not export: ${error instanceof Error ? error.message : error}`;
+    status = `Could not export: ${error instanceof Error ? error.message : error}`;
   }
 }
 </script>
@@ -55,10 +58,10 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
 <div class="panel">
   <div class="narrow">
     <ScenarioMenu player={p.player} scenarios={p.scenarios} onscenario={p.onscenario} />
-    <button type="button" class="button" aria-pressed={p.comparing} disabled={p.alone} onclick={p.oncompare}>Compare branches</button>
+    <button type="button" class="button" aria-pressed={p.comparing} disabled={p.isOnlyBranch} onclick={p.oncompare}>Compare branches</button>
     {#if p.onformal}<button type="button" class="button" onclick={p.onformal}>Formal view</button>{/if}
     <button type="button" class="button" aria-pressed={p.expanded} onclick={p.onexpand}>{p.expanded ? 'Shrink' : 'Expand'}</button>
-    <Pace player={p.player} />
+    <PlaybackControls player={p.player} />
   </div>
   <div>
     <button type="button" class="button" onclick={p.onlist}>Show as list</button>
@@ -69,9 +72,9 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
     <input type="file" accept=".json" hidden bind:this={picker} onchange={onpick} />
     <button type="button" class="button" onclick={p.onkeys}>Keys</button>
   </div>
-  <p role="status">{said}</p>
-  {#if p.extra}
-    {#await p.extra() then { default: Extra }}
+  <p role="status">{status}</p>
+  {#if p.loadExtraControls}
+    {#await p.loadExtraControls() then { default: Extra }}
       <Extra open={p.onscenario} />
     {/await}
   {/if}

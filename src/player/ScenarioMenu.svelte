@@ -9,15 +9,15 @@ interface Props {
   onscenario: (scenario: AnyScenario) => void;
 }
 const { player, scenarios, onscenario }: Props = $props();
-/** Until the page runs nobody can choose, and a page holds many such menus. */
+/** Options are rendered after hydration only, which keeps the HTML of an article small. */
 let mounted = $state(false);
 onMount(() => {
   mounted = true;
 });
-const known = $derived(mounted && scenarios.some((s) => s.id === player.scenario.id));
-/** The value of the option for what a reader has brought or set: it is none of the scenarios. */
-const OWN = '';
-const value = $derived(player.scenario.hasCustomConfig ? OWN : player.scenario.id);
+const isListed = $derived(mounted && scenarios.some((s) => s.id === player.scenario.id));
+/** Option value for a custom configuration. */
+const CUSTOM_OPTION = '';
+const value = $derived(player.scenario.hasCustomConfig ? CUSTOM_OPTION : player.scenario.id);
 
 function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
   const chosen = scenarios.find((s) => s.id === event.currentTarget.value);
@@ -25,9 +25,9 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 }
 </script>
 
-{#if scenarios.length > 1 || !known}
+{#if scenarios.length > 1 || !isListed}
   <select aria-label="Scenario" {value} {onchange}>
-    {#if player.scenario.hasCustomConfig}<option value={OWN}>Yours</option>{:else if !known}<option value={player.scenario.id}>{player.scenario.title}</option>{/if}
+    {#if player.scenario.hasCustomConfig}<option value={CUSTOM_OPTION}>Yours</option>{:else if !isListed}<option value={player.scenario.id}>{player.scenario.title}</option>{/if}
     {#each mounted ? scenarios : [] as scenario (scenario.id)}
       <option value={scenario.id}>{scenario.title}</option>
     {/each}

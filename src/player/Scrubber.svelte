@@ -4,48 +4,48 @@ import type { Player } from './player.svelte.ts';
 
 const { player, hydrated }: { player: Player; hydrated: boolean } = $props();
 
-/** With more frames than this, a groove takes the holes' place. */
-const HOLES = 80;
-/** With more turns than this they would touch each other, and the commonest kinds are left out. */
-const TURNS = 60;
-const share = (index: number) =>
+/** Number of frames above which a continuous track replaces the dots. */
+const MAX_DOTS = 80;
+/** Number of marks above which they would overlap, so that the most frequent kinds are omitted. */
+const MAX_MARKS = 60;
+const getPercent = (index: number) =>
   player.last === player.first ? 0 : ((index - player.first) / (player.last - player.first)) * 100;
 
-/** Frame numbers of the turns, by the kinds to which the engine gives a colour. */
-const turns = $derived.by(() => {
-  const found = new Map<string, number[]>();
+/** Indices of the frames with a coloured kind of mark. */
+const markedFrames = $derived.by(() => {
+  const framesByKind = new Map<string, number[]>();
   const { engine } = player.scenario;
   for (const { events, index } of player.frames.slice(player.first, player.last + 1)) {
     const kind = engine.markKinds.find(({ id }: MarkKind) => id === engine.markKind(events));
     if (!kind || kind.tone === 'soft' || kind.tone === 'ink') continue;
-    found.set(kind.id, [...(found.get(kind.id) ?? []), index]);
+    framesByKind.set(kind.id, [...(framesByKind.get(kind.id) ?? []), index]);
   }
-  const shown = new Set<number>();
-  for (const indices of [...found.values()].toSorted((a, b) => a.length - b.length)) {
-    if (shown.size + indices.length <= TURNS) for (const index of indices) shown.add(index);
+  const visible = new Set<number>();
+  for (const indices of [...framesByKind.values()].toSorted((a, b) => a.length - b.length)) {
+    if (visible.size + indices.length <= MAX_MARKS) for (const index of indices) visible.add(index);
   }
-  return shown;
+  return visible;
 });
 const marks = $derived.by(() => {
   const count = player.last - player.first + 1;
-  const all = Array.from({ length: count <= HOLES ? count : 0 }, (_, i) => player.first + i);
-  return count <= HOLES ? all : [...turns].toSorted((a, b) => a - b);
+  const all = Array.from({ length: count <= MAX_DOTS ? count : 0 }, (_, i) => player.first + i);
+  return count <= MAX_DOTS ? all : [...markedFrames].toSorted((a, b) => a - b);
 });
 </script>
 
 <div class="scrubber">
   {#if player.branch.parent !== null}
-    <div class="fork" style:left="{share(player.branch.forkAt)}%" title="Forked at frame {player.branch.forkAt}"></div>
+    <div class="fork" style:left="{getPercent(player.branch.forkAt)}%" title="Forked at frame {player.branch.forkAt}"></div>
   {/if}
   {#if hydrated}
     <svg class="holes" aria-hidden="true">
-      {#if player.last - player.first >= HOLES}
+      {#if player.last - player.first >= MAX_DOTS}
         <rect class="groove" width="100%" y="-3" height="6" rx="3" />
-        <rect class="groove done" width="{share(player.index)}%" y="-3" height="6" rx="3" />
+        <rect class="groove done" width="{getPercent(player.index)}%" y="-3" height="6" rx="3" />
       {/if}
       {#each marks as index (index)}
-        <svg x="{share(index)}%" overflow="visible" class:done={index <= player.index}>
-          {#if turns.has(index)}<path d="M0-6.500 6.500 0 0 6.500-6.500 0z" />{:else}<circle r="3.500" />{/if}
+        <svg x="{getPercent(index)}%" overflow="visible" class:done={index <= player.index}>
+          {#if markedFrames.has(index)}<path d="M0-6.500 6.500 0 0 6.500-6.500 0z" />{:else}<circle r="3.500" />{/if}
         </svg>
       {/each}
     </svg>

@@ -2,19 +2,21 @@
 import { formatInteger } from '../lab/format.ts';
 import type { TimedCheck, TimedProgress } from '../lab/search-service.ts';
 
-/** The count as it climbs, and in the end how many positions lie how deep. */
+/** Chart of a search: states over time while it runs, then states by depth. */
 interface Props {
   history: readonly TimedProgress[];
   result: TimedCheck | null;
   busy: boolean;
 }
 const { history, result, busy }: Props = $props();
-const now = $derived(result ?? history.at(-1) ?? null);
-const speed = $derived(now && now.seconds > 0 ? now.distinct / now.seconds : 0);
+const latest = $derived(result ?? history.at(-1) ?? null);
+const statesPerSecond = $derived(
+  latest && latest.seconds > 0 ? latest.distinct / latest.seconds : 0,
+);
 const WIDTH = 180;
 const HEIGHT = 34;
 
-const climb = $derived.by(() => {
+const progressPath = $derived.by(() => {
   const last = history.at(-1);
   if (!last || history.length < 2) return '';
   return history
@@ -27,10 +29,10 @@ const climb = $derived.by(() => {
 });
 const bars = $derived.by(() => {
   if (!result) return [];
-  const most = Math.max(...result.levels);
+  const maxCount = Math.max(...result.levels);
   const width = WIDTH / result.levels.length;
   return result.levels.map((count, i) => {
-    const height = Math.max(1, (count / most) * (HEIGHT - 2));
+    const height = Math.max(1, (count / maxCount) * (HEIGHT - 2));
     return { x: i * width, width: Math.max(1, width - 1), height, count };
   });
 });
@@ -38,10 +40,10 @@ const bars = $derived.by(() => {
 
 <div class="meter">
   <p aria-live={busy ? 'off' : 'polite'}>
-    <span class="number">{formatInteger(now?.distinct ?? 0)}</span> positions,
-    <span class="number">{formatInteger(now?.generated ?? 0)}</span> moves tried, depth
-    <span class="number">{now?.depth ?? 0}</span>
-    {#if speed > 0}<span class="speed">{formatInteger(speed)} positions a second</span>{/if}
+    <span class="number">{formatInteger(latest?.distinct ?? 0)}</span> positions,
+    <span class="number">{formatInteger(latest?.generated ?? 0)}</span> moves tried, depth
+    <span class="number">{latest?.depth ?? 0}</span>
+    {#if statesPerSecond > 0}<span class="speed">{formatInteger(statesPerSecond)} positions a second</span>{/if}
   </p>
   <svg width={WIDTH} height={HEIGHT} role="img" aria-label={result ? 'Positions by number of moves' : 'Positions found so far'}>
     {#if result}
@@ -49,7 +51,7 @@ const bars = $derived.by(() => {
         <rect class="bar" x={bar.x} y={HEIGHT - bar.height} width={bar.width} height={bar.height}><title>{i} moves: {formatInteger(bar.count)}</title></rect>
       {/each}
     {:else}
-      <path d={climb} />
+      <path d={progressPath} />
     {/if}
   </svg>
   {#if result}<p class="soft">positions by number of moves</p>{/if}

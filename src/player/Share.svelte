@@ -1,8 +1,8 @@
 <script lang="ts">
 import { createLinkParameters, MAX_RUN_TEXT } from '../lab/link.ts';
-import { pageAddress } from './address.ts';
-import { snippetsFor } from './embed/snippets.ts';
-import Files from './Files.svelte';
+import { createSnippets } from './embed/snippets.ts';
+import FileDownloads from './FileDownloads.svelte';
+import { getPageUrl } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
 
 interface Props {
@@ -11,23 +11,23 @@ interface Props {
   id: string;
 }
 const { player, topic, id }: Props = $props();
-let copied = $state('');
+let status = $state('');
 
-/** The last frame that a link can lead to: what was searched for is there after a press. */
+/** Last frame that a link can open. A search result is not stored in links. */
 const last = $derived(player.scenario.isSearchResult ? 0 : player.last);
 const index = $derived(Math.min(player.index, last));
 const parameters = $derived(createLinkParameters(player.branch, index, player.scenario.seed));
 const tooLong = $derived((parameters.get('a')?.length ?? 0) > MAX_RUN_TEXT);
-const local = $derived(player.scenario.id.startsWith('local'));
-const linked = $derived(!local && !tooLong);
+const isLocalFile = $derived(player.scenario.id.startsWith('local'));
+const fitsInLink = $derived(!isLocalFile && !tooLong);
 
 const link = $derived.by(() => {
-  const url = pageAddress();
-  // A figure that stands in no page of its own accord, such as a reader's case.
-  if (!document.getElementById(id)?.closest('[data-mount]')) return addressOf(index).href;
+  const url = getPageUrl();
+  // A figure created at run time, such as a reader's case, links to its embed page.
+  if (!document.getElementById(id)?.closest('[data-mount]')) return getFrameUrl(index).href;
   if (url.pathname.startsWith('/embed/')) {
     // Another scenario may have been chosen on its page.
-    if (!local) url.pathname = `/embed/${topic}/${player.scenario.id}/`;
+    if (!isLocalFile) url.pathname = `/embed/${topic}/${player.scenario.id}/`;
     url.search = parameters.toString();
     url.hash = '';
     return url.href;
@@ -38,14 +38,14 @@ const link = $derived.by(() => {
   url.hash = id;
   return url.href;
 });
-/** By mail, with the state in it. */
-const objection = $derived.by(() => {
+/** `mailto:` URL for a correction, with the link in its body. */
+const feedbackUrl = $derived.by(() => {
   const subject = encodeURIComponent(`${player.scenario.title}, frame ${index}`);
   const body = encodeURIComponent(`${link}\n\n`);
-  return `mailto:objections@${pageAddress().hostname}?subject=${subject}&body=${body}`;
+  return `mailto:objections@${getPageUrl().hostname}?subject=${subject}&body=${body}`;
 });
-/** A label stays right when a run changes, and a number may not. */
-const nameOf = (frame: number): string | number =>
+/** Returns a frame's label, which survives changes of the run, or else its index. */
+const getFrameName = (frame: number): string | number =>
   Object.keys(player.labels).find((label) => player.labels[label] === frame) ?? frame;
 /** Frames at which a slide is to stop. */
 let stops = $state<readonly number[]>([]);
@@ -53,61 +53,61 @@ const toggle = (frame: number) => {
   const others = stops.filter((stop) => stop !== frame);
   stops = others.length < stops.length ? others : [...stops, frame].toSorted((a, b) => a - b);
 };
-const offered = $derived(
+const stopCandidates = $derived(
   [...new Set([...Object.values(player.labels), index, ...stops])]
     .filter((frame) => frame <= last)
     .toSorted((a, b) => a - b),
 );
 
-/** In CSS pixels, where the site does not say how high a figure is. */
-const HEIGHT = 640;
-let height = $state(HEIGHT);
+/** Height used if the oEmbed response is unavailable. */
+const DEFAULT_HEIGHT_PX = 640;
+let height = $state(DEFAULT_HEIGHT_PX);
 $effect(() => {
-  if (local) return;
-  // The site has worked it out for pages that embed a figure by its address.
+  if (isLocalFile) return;
+  // The oEmbed response has the height measured at build time.
   fetch(`/oembed/${topic}/${player.scenario.id}.json`)
-    .then((answer) => answer.json())
+    .then((response) => response.json())
     .then((oembed) => (height = oembed.height))
-    .catch(() => (height = HEIGHT));
+    .catch(() => (height = DEFAULT_HEIGHT_PX));
 });
 
 const snippets = $derived.by(() => {
   const [first = index, ...later] = stops;
   const state = new URLSearchParams(parameters);
-  state.set('f', String(nameOf(first)));
-  return snippetsFor({
-    origin: pageAddress().origin,
+  state.set('f', String(getFrameName(first)));
+  return createSnippets({
+    origin: getPageUrl().origin,
     topic,
     scenario: player.scenario.id,
     title: player.scenario.title,
     parameters: state,
-    stops: stops.length === 0 ? null : later.map(nameOf),
+    stops: stops.length === 0 ? null : later.map(getFrameName),
     height,
   });
 });
-/** Its own page on the site, at a frame of this run. */
-function addressOf(frame: number): URL {
-  const address = new URL(`/embed/${topic}/${player.scenario.id}/`, pageAddress());
-  address.search = parameters.toString();
-  address.searchParams.set('f', String(nameOf(Math.min(frame, last))));
-  return address;
+/** Returns the embed URL of a frame of this run. */
+function getFrameUrl(frame: number): URL {
+  const url = new URL(`/embed/${topic}/${player.scenario.id}/`, getPageUrl());
+  url.search = parameters.toString();
+  url.searchParams.set('f', String(getFrameName(Math.min(frame, last))));
+  return url;
 }
 
 let form = $state('element');
-const snippet = $derived(snippets.find(({ id: own }) => own === form) ?? snippets[0]!);
+const snippet = $derived(snippets.find(({ id: snippetId }) => snippetId === form) ?? snippets[0]!);
 
 async function copy(
-  what: string,
+  subject: string,
   text: string,
   field: HTMLInputElement | HTMLTextAreaElement | null,
 ) {
   try {
     await navigator.clipboard.writeText(text);
-    copied = `${what} copied.`;
+    status = `${subject} copied.`;
   } catch {
     // Frames without clipboard permission still let a reader copy by hand.
     field?.select();
-    copied = `${what} selected. Press Ctrl+C or ⌘C to copy it.`;
+    status = `${subject} selected. Press Ctrl+C or ⌘C to copy it.`;
   }
 }
 let linkField: HTMLInputElement | null = $state(null);
@@ -115,7 +115,7 @@ let codeField: HTMLTextAreaElement | null = $state(null);
 </script>
 
 <div class="panel">
-  {#if local}
+  {#if isLocalFile}
     <p>This run comes from a file on your machine, so no link can hold it. Keep that file: it opens the run again. “Export run as JSON”, under More, lists what happened.</p>
   {:else if tooLong}
     <p>This run is too long for a link. The page below holds all of it, and so does “Export run as JSON” under More.</p>
@@ -128,15 +128,15 @@ let codeField: HTMLTextAreaElement | null = $state(null);
   {/if}
   <fieldset>
     <legend>For slides: the moments to stop at. Move the figure to add another one.</legend>
-    {#each offered as frame (frame)}
-      <label class="stop"><input type="checkbox" checked={stops.includes(frame)} onchange={() => toggle(frame)} /> {String(nameOf(frame)).replaceAll('-', ' ')}</label>
+    {#each stopCandidates as frame (frame)}
+      <label class="stop"><input type="checkbox" checked={stops.includes(frame)} onchange={() => toggle(frame)} /> {String(getFrameName(frame)).replaceAll('-', ' ')}</label>
     {/each}
   </fieldset>
-  {#if linked}
+  {#if fitsInLink}
     <div class="forms">
       <label for="{id}-embed">The figure for your own page or slides, at this frame, as</label>
       <select bind:value={form} aria-label="Form">
-        {#each snippets as { id: own, title: name } (own)}<option value={own}>{name}</option>{/each}
+        {#each snippets as { id: snippetId, title: name } (snippetId)}<option value={snippetId}>{name}</option>{/each}
       </select>
     </div>
     <div class="row">
@@ -152,10 +152,10 @@ let codeField: HTMLTextAreaElement | null = $state(null);
     </div>
   {/if}
   {#if location.protocol !== 'file:'}
-    <Files {player} {id} {stops} addressOf={local ? null : addressOf} {linked} names={stops.map(nameOf)} tell={(words) => (copied = words)} />
+    <FileDownloads {player} {id} {stops} getFrameUrl={isLocalFile ? null : getFrameUrl} {fitsInLink} stopNames={stops.map(getFrameName)} onstatus={(message) => (status = message)} />
   {/if}
-  <p>Is something here wrong? <a href={objection}>Tell us</a>; the link goes with it.</p>
-  <p class="done" role="status">{copied}</p>
+  <p>Is something here wrong? <a href={feedbackUrl}>Tell us</a>; the link goes with it.</p>
+  <p class="done" role="status">{status}</p>
 </div>
 
 <style>

@@ -11,15 +11,15 @@ interface Props {
   frame: AnyFrame;
   frames: readonly AnyFrame[];
   scenario: AnyScenario;
-  play?: StageController | undefined;
-  /** How fast a step is shown; at 0 the new frame simply stands. */
+  controller?: StageController | undefined;
+  /** Playback rate of a step's motion; 0 disables it. */
   speed?: number;
 }
-const { stage: Stage, frame, frames, scenario, play, speed = 1 }: Props = $props();
+const { stage: Stage, frame, frames, scenario, controller, speed = 1 }: Props = $props();
 let element: HTMLElement;
-/** Over more steps than these at once, nobody could follow what went where. */
-const FOLLOWED = 3;
-const between = provideInterpolation();
+/** Longer jumps are not animated. */
+const MAX_ANIMATED_STEPS = 3;
+const interpolation = provideInterpolation();
 let motion: Motion | undefined;
 let last = untrack(() => ({ frame, scenario }));
 $effect.pre(() => {
@@ -29,14 +29,17 @@ $effect.pre(() => {
   untrack(() => {
     motion?.finish();
     const [first, last] = [from.frame.index, next.frame.index].toSorted((a, b) => a - b);
-    // What a run leads to has the same board, which goes back to where the two part.
-    const onward = from.scenario.next;
-    const led = onward?.scenario === next.scenario.id && onward.from === next.frame.index;
-    if ((next.scenario !== from.scenario && !led) || first === last) return;
-    const way = frames.slice(first! + 1, last! + 1);
-    const steps = way.filter((frame, i) => !continuesGroup(scenario, frame, way[i + 1])).length;
-    if ((steps > FOLLOWED && !led) || speed === 0) return;
-    motion?.prepare({ speed, back: next.frame.index < from.frame.index });
+    // A follow-up scenario has the same picture, which is animated back to where the runs diverge.
+    const followUp = from.scenario.next;
+    const isFollowUp =
+      followUp?.scenario === next.scenario.id && followUp.from === next.frame.index;
+    if ((next.scenario !== from.scenario && !isFollowUp) || first === last) return;
+    const passedFrames = frames.slice(first! + 1, last! + 1);
+    const steps = passedFrames.filter(
+      (frame, i) => !continuesGroup(scenario, frame, passedFrames[i + 1]),
+    ).length;
+    if ((steps > MAX_ANIMATED_STEPS && !isFollowUp) || speed === 0) return;
+    motion?.prepare({ speed, isReverse: next.frame.index < from.frame.index });
   });
 });
 $effect(() => {
@@ -44,13 +47,13 @@ $effect(() => {
   motion?.play();
 });
 onMount(() => {
-  motion = new Motion(element, between);
+  motion = new Motion(element, interpolation);
   return () => motion?.finish();
 });
 </script>
 
 <div class="stage" bind:this={element}>
-  <Stage {frame} {frames} {scenario} controller={play} />
+  <Stage {frame} {frames} {scenario} {controller} />
 </div>
 
 <style>
@@ -66,13 +69,13 @@ onMount(() => {
     overflow: visible;
     font-family: var(--sans);
   }
-  /* As weak as can be: a picture's own classes say what else a text may be. */
+  /* Minimal specificity, so that a picture's own classes win. */
   :global(:where(svg.picture, .gone svg) text) {
     fill: var(--ink);
   }
   /*
-   * State is in the class of a thing, and shows when it has arrived: after `ARRIVED` of a step.
-   * Not of groups and spans, whose parts inherit it and would wait twice.
+   * A changed class takes effect at `TRAVEL_END` of a step. Groups and spans are excluded, since
+   * their children inherit the style and would be delayed twice.
    */
   :global(.stage :is([data-turning], [data-turning] *):not(g, tspan)) {
     transition: 60ms linear 390ms allow-discrete;

@@ -10,7 +10,7 @@ function onkeydown(event: KeyboardEvent) {
   const { branches } = player.timeline;
   const at = branches.findIndex((b) => b.id === player.branchId);
   const next = branches[(at + step + branches.length) % branches.length]!;
-  player.show(next.id);
+  player.showBranch(next.id);
   const list = event.currentTarget as HTMLElement;
   queueMicrotask(() => list.querySelector<HTMLElement>('[aria-selected=true]')?.focus());
 }
@@ -25,7 +25,7 @@ function onkeydown(event: KeyboardEvent) {
         role="tab"
         aria-selected={selected}
         tabindex={selected ? 0 : -1}
-        onclick={() => player.show(branch.id)}
+        onclick={() => player.showBranch(branch.id)}
       >
         {#if branch.parent !== null}<Icon name="fork" />{/if}
         {branch.title}
@@ -34,7 +34,7 @@ function onkeydown(event: KeyboardEvent) {
     {/each}
   </div>
   {#if player.branchId !== 0}
-    <button type="button" class="close" onclick={() => player.close(player.branchId)}>
+    <button type="button" class="close" onclick={() => player.closeBranch(player.branchId)}>
       <Icon name="close" /> Close this branch
     </button>
   {/if}

@@ -1,6 +1,6 @@
 <script lang="ts">
 import Icon from './Icon.svelte';
-import Pace from './Pace.svelte';
+import PlaybackControls from './PlaybackControls.svelte';
 import type { Player } from './player.svelte.ts';
 import Scrubber from './Scrubber.svelte';
 
@@ -8,22 +8,22 @@ interface Props {
   player: Player;
   controls: 'full' | 'min' | 'none';
   hydrated: boolean;
-  /** What Step is called while it is the only button. */
-  press: string | undefined;
+  /** Label of the main button during the invitation; otherwise `undefined`. */
+  buttonLabel: string | undefined;
   onstep: () => void;
-  /** What the scenario leads to is opened. */
+  /** Opens the follow-up scenario. */
   onnext: () => void;
 }
-const { player, controls, hydrated, press, onstep, onnext }: Props = $props();
+const { player, controls, hydrated, buttonLabel, onstep, onnext }: Props = $props();
 
 const ended = $derived(player.index === player.last && player.first < player.last);
 const playing = $derived(player.mode === 'playing');
 const next = $derived(ended && player.branchId === 0 ? player.scenario.next : undefined);
 </script>
 
-<div class="transport" class:min={controls === 'min'} class:alone={press} class:leading={next}>
+<div class="transport" class:min={controls === 'min'} class:alone={buttonLabel} class:leading={next}>
   <div class="buttons">
-    <button type="button" class="button main" onclick={onstep} disabled={player.first === player.last}>{press ?? (ended ? 'Again' : 'Step')}</button>
+    <button type="button" class="button main" onclick={onstep} disabled={player.first === player.last}>{buttonLabel ?? (ended ? 'Again' : 'Step')}</button>
     <button type="button" class="button" onclick={() => player.send({ type: 'BACK' })} disabled={player.index === player.first}>Back</button>
     <button type="button" class="button play" onclick={() => player.send({ type: 'TOGGLE' })}>{playing ? 'Pause' : 'Play'}</button>
     <button type="button" class="button first" aria-label="First frame" onclick={() => player.send({ type: 'FIRST' })}>
@@ -35,7 +35,7 @@ const next = $derived(ended && player.branchId === 0 ? player.scenario.next : un
     <div class="onward"><button type="button" class="button main" onclick={onnext}>{next.buttonLabel}</button></div>
   {:else if controls === 'full'}
     <div class="extras">
-      <div class="pace"><Pace {player} /></div>
+      <div class="pace"><PlaybackControls {player} /></div>
       {#if !player.scenario.engine.isLinear}
         <button
           type="button"
@@ -122,7 +122,7 @@ const next = $derived(ended && player.branchId === 0 ? player.scenario.next : un
       flex: 3;
       white-space: normal;
     }
-    /* One button, as wide as the two rows are that it stands for, and as low as the second. */
+    /* The invitation's button spans both rows, and aligns with the second. */
     .alone {
       min-height: 116px;
       align-content: end;

@@ -19,7 +19,7 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
   </p>
   <div class="choices">
     {#each choices as choice, i (i)}
-      <button type="button" onclick={choice.take}>{choice.words}</button>
+      <button type="button" onclick={choice.take}>{choice.label}</button>
     {/each}
     <button type="button" class="leave" onclick={() => player.send({ type: 'DISMISS' })}>Leave it as it is</button>
   </div>

@@ -1,36 +1,40 @@
-import { dropAgain } from './early.ts';
+import { createDropEvent } from './early-input.ts';
 
-type FigureDrag = DragEvent & { readonly currentTarget: HTMLElement };
+type FigureDragEvent = DragEvent & { readonly currentTarget: HTMLElement };
 
-/** What reads files of its own in a figure, if anything: a field for texts, or all controls. */
-const readerIn = (figure: HTMLElement): Element | null =>
+/** Finds the part of a figure that accepts files: a paste field, or controls with a file input. */
+const findDropTarget = (figure: HTMLElement): Element | null =>
   figure.querySelector('.paste-field') ?? figure.querySelector('.figure-controls:has([type=file])');
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean =>
   dataTransfer?.types.includes('Files') ?? false;
 
 /**
- * A file may be dropped anywhere on a figure: controls that read files are given it. Elsewhere the
- * browser would leave the page and open the file instead.
+ * Forwards a drag event anywhere on a figure to the part that accepts files, and keeps the browser
+ * from navigating to the file.
  */
-export function passOn(event: FigureDrag): void {
-  const controls = readerIn(event.currentTarget);
+export function forwardDrop(event: FigureDragEvent): void {
+  const controls = findDropTarget(event.currentTarget);
   if (controls?.contains(event.target as Node)) return;
   if (controls || hasFiles(event)) event.preventDefault();
   controls?.dispatchEvent(new DragEvent(event.type, event));
 }
 
-/** While a file that is no run is handed to the controls. */
-let handing = false;
+/** Guard against intercepting a drop that is being dispatched again. */
+let isRedispatching = false;
 
 /**
- * Takes a file that is dropped on a figure to `open`, before any other part of the figure is
- * given it: every file where the figure reads none of its own, and else exported runs.
+ * Passes a dropped file to `open` if it is an exported run, or if the figure accepts no other
+ * files. Runs in the capture phase.
  */
-export async function takeRun(event: FigureDrag, open: (file: File) => void): Promise<void> {
+export async function interceptRunFile(
+  event: FigureDragEvent,
+  open: (file: File) => void,
+): Promise<void> {
   const [file, ...others] = event.dataTransfer?.files ?? [];
-  const controls = readerIn(event.currentTarget);
-  if (!file || handing || (controls && (others.length > 0 || !/\.json$/i.test(file.name)))) return;
+  const controls = findDropTarget(event.currentTarget);
+  if (!file || isRedispatching || (controls && (others.length > 0 || !/\.json$/i.test(file.name))))
+    return;
   event.preventDefault();
   event.stopPropagation();
   if (!controls) {
@@ -44,7 +48,7 @@ export async function takeRun(event: FigureDrag, open: (file: File) => void): Pr
     open(file);
     return;
   }
-  handing = true;
-  controls.dispatchEvent(dropAgain(file));
-  handing = false;
+  isRedispatching = true;
+  controls.dispatchEvent(createDropEvent(file));
+  isRedispatching = false;
 }

@@ -1,5 +1,4 @@
-/** As a `data:` address. */
-export async function inlined(content: Blob): Promise<string> {
+export async function readAsDataUrl(content: Blob): Promise<string> {
   const reader = new FileReader();
   const read = new Promise((resolve, reject) => {
     reader.onload = resolve;
@@ -10,21 +9,21 @@ export async function inlined(content: Blob): Promise<string> {
   return reader.result as string;
 }
 
-/** Styles with the fonts in them that they call by an address. */
-export async function withFonts(styles: string): Promise<string> {
-  const found = styles.matchAll(/url\("?((?:https?:\/\/[^/")]+)?\/[^")]+)"?\)/g);
-  const addresses = new Set(Array.from(found, ([, address]) => address!));
+/** Replaces the font URLs of a style sheet by data URLs. */
+export async function inlineFonts(styles: string): Promise<string> {
+  const matches = styles.matchAll(/url\("?((?:https?:\/\/[^/")]+)?\/[^")]+)"?\)/g);
+  const urls = new Set(Array.from(matches, ([, url]) => url!));
   let text = styles;
-  for (const address of addresses) {
-    const answer = await fetch(address);
-    if (!answer.ok) throw new Error(`A font could not be fetched: ${address}, ${answer.status}.`);
-    text = text.replaceAll(address, await inlined(await answer.blob()));
+  for (const url of urls) {
+    const response = await fetch(url);
+    if (!response.ok) throw new Error(`A font could not be fetched: ${url}, ${response.status}.`);
+    text = text.replaceAll(url, await readAsDataUrl(await response.blob()));
   }
   return text;
 }
 
-/** Of the page's fonts, those in which the texts are set, to be carried elsewhere. */
-export function fontsOf(texts: Iterable<Element>): Promise<string> {
+/** Returns self-contained `@font-face` rules for the upright fonts that the elements use. */
+export function collectFontFaces(texts: Iterable<Element>): Promise<string> {
   const used = Array.from(texts, (text) => getComputedStyle(text).fontFamily).join();
   const rules = [...document.styleSheets]
     .flatMap((sheet) => [...sheet.cssRules])
@@ -33,5 +32,5 @@ export function fontsOf(texts: Iterable<Element>): Promise<string> {
       const family = rule.style.getPropertyValue('font-family').replaceAll(/^["']|["']$/g, '');
       return used.includes(family) && rule.style.getPropertyValue('font-style') !== 'italic';
     });
-  return withFonts(rules.map(({ cssText }) => cssText).join(''));
+  return inlineFonts(rules.map(({ cssText }) => cssText).join(''));
 }

@@ -1,7 +1,6 @@
 /**
- * What a figure draws in HTML, over its picture or beside it, as SVG: boxes with their colours, and
- * words, line by line where they stand. An exported picture needs it, since HTML within an SVG is not
- * drawn everywhere.
+ * Converts the HTML over and beside a picture to SVG rectangles and lines of text. Exports need it,
+ * since not every viewer renders HTML inside SVG.
  */
 
 interface Clip {
@@ -14,75 +13,98 @@ interface Clip {
 const NAMESPACE = 'http://www.w3.org/2000/svg';
 const px = Number.parseFloat;
 
-function drawn(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
-  const made = document.createElementNS(NAMESPACE, name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, String(value));
-  return made;
+function createSvgElement(
+  name: string,
+  attributes: Readonly<Record<string, string | number>>,
+): SVGElement {
+  const result = document.createElementNS(NAMESPACE, name);
+  for (const [key, value] of Object.entries(attributes)) result.setAttribute(key, String(value));
+  return result;
 }
 
-const isClear = (colour: string): boolean => /^transparent$|^rgba.*,\s*0\)$|\/\s*0\)$/.test(colour);
+const isTransparent = (colour: string): boolean =>
+  /^transparent$|^rgba.*,\s*0\)$|\/\s*0\)$/.test(colour);
 
-const meet = (a: Clip, b: Clip): Clip => ({
+const intersect = (a: Clip, b: Clip): Clip => ({
   left: Math.max(a.left, b.left),
   top: Math.max(a.top, b.top),
   right: Math.min(a.right, b.right),
   bottom: Math.min(a.bottom, b.bottom),
 });
 
-/** A line round a box, by so many pixels outside of it. */
-function frameOf(box: Clip, rx: number, outside: number, stroke: string, wide: number): SVGElement {
+/** Creates the outline of a box, `outset` pixels outside it. */
+function createOutline(
+  box: Clip,
+  rx: number,
+  outset: number,
+  stroke: string,
+  thickness: number,
+): SVGElement {
   const at = {
-    x: box.left - outside,
-    y: box.top - outside,
-    width: box.right - box.left + 2 * outside,
-    height: box.bottom - box.top + 2 * outside,
+    x: box.left - outset,
+    y: box.top - outset,
+    width: box.right - box.left + 2 * outset,
+    height: box.bottom - box.top + 2 * outset,
   };
-  return drawn('rect', { ...at, rx, fill: 'none', stroke, 'stroke-width': wide });
+  return createSvgElement('rect', { ...at, rx, fill: 'none', stroke, 'stroke-width': thickness });
 }
 
 const SIDES = ['top', 'right', 'bottom', 'left'] as const;
 
-function bordersOf(box: Clip, rx: number, style: CSSStyleDeclaration): readonly SVGElement[] {
+function convertBorders(box: Clip, rx: number, style: CSSStyleDeclaration): readonly SVGElement[] {
   const sides = SIDES.map((name) => {
-    const of = (what: string) => style.getPropertyValue(`border-${name}-${what}`);
-    return { name, wide: of('style') === 'none' ? 0 : px(of('width')), fill: of('color') };
+    const getBorder = (property: string) => style.getPropertyValue(`border-${name}-${property}`);
+    return {
+      name,
+      thickness: getBorder('style') === 'none' ? 0 : px(getBorder('width')),
+      fill: getBorder('color'),
+    };
   });
-  const seen = sides.filter(({ wide, fill }) => wide > 0 && !isClear(fill));
-  const [first] = seen;
+  const visible = sides.filter(({ thickness, fill }) => thickness > 0 && !isTransparent(fill));
+  const [first] = visible;
   if (!first) return [];
-  const { wide, fill } = first;
-  if (seen.length === 4 && seen.every((side) => side.wide === wide && side.fill === fill))
-    return [frameOf(box, rx, -wide / 2, fill, wide)];
-  return seen.map(({ name, wide, fill }) => {
-    const lies = name === 'top' || name === 'bottom';
-    const x = name === 'right' ? box.right - wide : box.left;
-    const y = name === 'bottom' ? box.bottom - wide : box.top;
-    const width = lies ? box.right - box.left : wide;
-    return drawn('rect', { x, y, width, height: lies ? wide : box.bottom - box.top, fill });
+  const { thickness, fill } = first;
+  if (
+    visible.length === 4 &&
+    visible.every((side) => side.thickness === thickness && side.fill === fill)
+  )
+    return [createOutline(box, rx, -thickness / 2, fill, thickness)];
+  return visible.map(({ name, thickness, fill }) => {
+    const isHorizontal = name === 'top' || name === 'bottom';
+    const x = name === 'right' ? box.right - thickness : box.left;
+    const y = name === 'bottom' ? box.bottom - thickness : box.top;
+    const width = isHorizontal ? box.right - box.left : thickness;
+    return createSvgElement('rect', {
+      x,
+      y,
+      width,
+      height: isHorizontal ? thickness : box.bottom - box.top,
+      fill,
+    });
   });
 }
 
-/** The looks of a box, as far as it is seen. */
-function boxOf(whole: Clip, style: CSSStyleDeclaration, clip: Clip): readonly SVGElement[] {
-  const box = meet(whole, clip);
+/** Converts the background, borders and outline of the visible part of a box. */
+function convertBox(whole: Clip, style: CSSStyleDeclaration, clip: Clip): readonly SVGElement[] {
+  const box = intersect(whole, clip);
   const [width, height] = [box.right - box.left, box.bottom - box.top];
   if (width <= 0 || height <= 0) return [];
   const rx = px(style.borderTopLeftRadius) || 0;
-  const made = [...bordersOf(box, rx, style)];
+  const result = [...convertBorders(box, rx, style)];
   const { backgroundColor: fill, outlineStyle, outlineColor } = style;
-  if (!isClear(fill))
-    made.unshift(drawn('rect', { x: box.left, y: box.top, width, height, rx, fill }));
-  if (outlineStyle !== 'none' && !isClear(outlineColor)) {
-    const wide = px(style.outlineWidth);
-    made.push(frameOf(box, rx + wide / 2, wide / 2, outlineColor, wide));
+  if (!isTransparent(fill))
+    result.unshift(createSvgElement('rect', { x: box.left, y: box.top, width, height, rx, fill }));
+  if (outlineStyle !== 'none' && !isTransparent(outlineColor)) {
+    const thickness = px(style.outlineWidth);
+    result.push(createOutline(box, rx + thickness / 2, thickness / 2, outlineColor, thickness));
   }
-  return made;
+  return result;
 }
 
-/** A text by the lines that it is broken into. */
-function linesOf(text: Text): readonly { readonly words: string; readonly box: DOMRect }[] {
+/** Splits a text node into its rendered lines. */
+function splitLines(text: Text): readonly { readonly content: string; readonly box: DOMRect }[] {
   const range = document.createRange();
-  const lines: { words: string; box: DOMRect }[] = [];
+  const lines: { content: string; box: DOMRect }[] = [];
   let at = 0;
   for (const letter of text.data) {
     range.setStart(text, at);
@@ -91,76 +113,76 @@ function linesOf(text: Text): readonly { readonly words: string; readonly box: D
     const box = range.getBoundingClientRect();
     const last = lines.at(-1);
     if (box.width === 0) continue;
-    if (last && Math.abs(last.box.top - box.top) < 2) last.words += letter;
-    else if (letter.trim() !== '') lines.push({ words: letter, box });
+    if (last && Math.abs(last.box.top - box.top) < 2) last.content += letter;
+    else if (letter.trim() !== '') lines.push({ content: letter, box });
   }
   return lines;
 }
 
 const measure = new OffscreenCanvas(1, 1).getContext('2d')!;
 
-function wordsOf(text: Text, style: CSSStyleDeclaration, clip: Clip): readonly SVGElement[] {
-  if (isClear(style.color) || text.data.trim() === '') return [];
+function convertText(text: Text, style: CSSStyleDeclaration, clip: Clip): readonly SVGElement[] {
+  if (isTransparent(style.color) || text.data.trim() === '') return [];
   measure.font = style.font;
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } =
     measure.measureText('x');
-  return linesOf(text).flatMap(({ words, box }) => {
+  return splitLines(text).flatMap(({ content, box }) => {
     const middle = (box.top + box.bottom) / 2;
     if (middle < clip.top || middle > clip.bottom || box.left >= clip.right) return [];
     const y = middle + (ascent - descent) / 2;
-    const made = drawn('text', { x: box.left, y, 'xml:space': 'preserve' });
+    const result = createSvgElement('text', { x: box.left, y, 'xml:space': 'preserve' });
     const { color, fontFamily, fontSize, fontWeight, letterSpacing } = style;
-    Object.assign(made.style, { fill: color, fontFamily, fontSize, fontWeight, letterSpacing });
-    made.textContent = words;
-    return [made];
+    Object.assign(result.style, { fill: color, fontFamily, fontSize, fontWeight, letterSpacing });
+    result.textContent = content;
+    return [result];
   });
 }
 
-/** The text of a field is nowhere in the page, so it is laid out in its place for a moment. */
-function asText(field: HTMLTextAreaElement): HTMLElement {
+/** Creates a temporary element that mirrors a text area, whose own text has no measurable nodes. */
+function mirrorTextArea(field: HTMLTextAreaElement): HTMLElement {
   const copy = document.createElement('div');
   const { x, y, width, height } = field.getBoundingClientRect();
   const { font, color, padding, letterSpacing, overflowWrap } = getComputedStyle(field);
-  const looks = { font, color, padding, letterSpacing, overflowWrap, whiteSpace: 'pre-wrap' };
-  const place = { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
+  const textStyle = { font, color, padding, letterSpacing, overflowWrap, whiteSpace: 'pre-wrap' };
+  const position = { left: `${x}px`, top: `${y}px`, width: `${width}px`, height: `${height}px` };
   const box = { position: 'fixed', boxSizing: 'border-box', overflow: 'hidden' };
-  Object.assign(copy.style, looks, place, box);
+  Object.assign(copy.style, textStyle, position, box);
   copy.textContent = field.value;
   document.body.append(copy);
   copy.scrollTop = field.scrollTop;
   return copy;
 }
 
-function partsOf(element: Element, clip: Clip): readonly SVGElement[] {
+function convertElement(element: Element, clip: Clip): readonly SVGElement[] {
   if (!(element instanceof HTMLElement) || !element.checkVisibility({ opacityProperty: true }))
     return [];
   const style = getComputedStyle(element);
   if (style.visibility === 'hidden') return [];
   const box = element.getBoundingClientRect();
-  // A box around the picture lies behind it, and has no looks of its own.
-  const made = element.querySelector('svg.picture') ? [] : [...boxOf(box, style, clip)];
+  // An ancestor of the picture is skipped, since its background would cover the picture.
+  const result = element.querySelector('svg.picture') ? [] : [...convertBox(box, style, clip)];
   for (const pseudo of ['::before', '::after']) {
-    const own = getComputedStyle(element, pseudo);
-    if (own.content === 'none' || own.position !== 'absolute') continue;
-    const [left, top] = [box.left + px(own.left), box.top + px(own.top)];
-    const [right, bottom] = [left + px(own.width), top + px(own.height)];
-    made.push(...boxOf({ left, top, right, bottom }, own, clip));
+    const pseudoStyle = getComputedStyle(element, pseudo);
+    if (pseudoStyle.content === 'none' || pseudoStyle.position !== 'absolute') continue;
+    const [left, top] = [box.left + px(pseudoStyle.left), box.top + px(pseudoStyle.top)];
+    const [right, bottom] = [left + px(pseudoStyle.width), top + px(pseudoStyle.height)];
+    result.push(...convertBox({ left, top, right, bottom }, pseudoStyle, clip));
   }
-  const inner = style.overflowX === 'visible' ? clip : meet(clip, box);
+  const inner = style.overflowX === 'visible' ? clip : intersect(clip, box);
   if (element instanceof HTMLTextAreaElement) {
-    const copy = asText(element);
-    made.push(...partsOf(copy, inner));
+    const copy = mirrorTextArea(element);
+    result.push(...convertElement(copy, inner));
     copy.remove();
-    return made;
+    return result;
   }
   for (const child of element.childNodes) {
-    if (child instanceof Text) made.push(...wordsOf(child, style, inner));
-    else if (child instanceof Element) made.push(...partsOf(child, inner));
+    if (child instanceof Text) result.push(...convertText(child, style, inner));
+    else if (child instanceof Element) result.push(...convertElement(child, inner));
   }
-  return made;
+  return result;
 }
 
-/** All of it in the window's own pixels; empty where a figure draws nothing in HTML. */
-export function htmlLayer(sheet: Element): readonly SVGElement[] {
-  return partsOf(sheet, sheet.getBoundingClientRect());
+/** Converts the HTML in a sheet to SVG elements in viewport coordinates. */
+export function convertHtmlToSvg(sheet: Element): readonly SVGElement[] {
+  return convertElement(sheet, sheet.getBoundingClientRect());
 }

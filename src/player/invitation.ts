@@ -1,22 +1,21 @@
-/**
- * What a figure says before anybody has touched it: one sentence, and one button that does what it
- * says. It stands a little before its moment, and the button plays up to that.
- */
+/** Initial presentation of a figure: one sentence, and one button that plays to the key frame. */
 export interface Invitation {
-  readonly says: string;
-  /** On the button. */
-  readonly press: string;
-  /** The frame that the button plays to. */
+  readonly prompt: string;
+  readonly buttonLabel: string;
+  /** Index of the frame that the button plays to. */
   readonly to: number;
 }
 
-/** Few enough frames to be watched, and enough to see the moment come. */
-const LEAD = 4;
+/** Number of frames before the key frame at which a figure opens. */
+const LEAD_IN_FRAMES = 4;
 
-/** Where a figure opens for a moment, and how far its button plays. */
-export function leadTo(
-  moment: number,
+/** Returns the indices of an invitation's initial frame and of the frame that it plays to. */
+export function getLeadIn(
+  keyFrame: number,
   last: number,
 ): { readonly from: number; readonly to: number } {
-  return { from: Math.max(0, moment - LEAD), to: moment > 0 ? moment : Math.min(LEAD, last) };
+  return {
+    from: Math.max(0, keyFrame - LEAD_IN_FRAMES),
+    to: keyFrame > 0 ? keyFrame : Math.min(LEAD_IN_FRAMES, last),
+  };
 }

@@ -3,7 +3,7 @@ import { createActor, waitFor } from 'xstate';
 import { Cancelled } from '../lab/slices.ts';
 import { jobMachine, type Task } from './job.ts';
 
-function startedJob(connect?: () => Promise<never>) {
+function startJob(connect?: () => Promise<never>) {
   const cancel = vi.fn();
   const connected = vi.fn(
     connect ?? (async () => ({ api: { cancel }, thread: 'page' as const, close() {} })),
@@ -12,21 +12,21 @@ function startedJob(connect?: () => Promise<never>) {
   return { job, cancel, connected };
 }
 
-/** Work that ends when it is told to, and reports when it is told to. */
-function heldTask() {
-  const held = Promise.withResolvers<void>();
+/** Creates a task whose end and progress the test controls. */
+function createManualTask() {
+  const completion = Promise.withResolvers<void>();
   const begun = Promise.withResolvers<Parameters<Task>>();
   const task: Task = (...input) => {
     begun.resolve(input);
-    return held.promise;
+    return completion.promise;
   };
-  return { task, begun: begun.promise, finish: held.resolve, fail: held.reject };
+  return { task, begun: begun.promise, finish: completion.resolve, fail: completion.reject };
 }
 
 describe('a long job', () => {
-  test('connects, reports on the way, and is done', async () => {
-    const { job } = startedJob();
-    const { task, begun, finish } = heldTask();
+  test('connects, reports progress, and is done', async () => {
+    const { job } = startJob();
+    const { task, begun, finish } = createManualTask();
     expect(job.getSnapshot().value).toBe('idle');
     job.send({ type: 'START', task });
     expect(job.getSnapshot().value).toEqual({ busy: 'connecting' });
@@ -40,17 +40,17 @@ describe('a long job', () => {
   });
 
   test('fails with the error of its work', async () => {
-    const { job } = startedJob();
-    const { task, fail } = heldTask();
+    const { job } = startJob();
+    const { task, fail } = createManualTask();
     job.send({ type: 'START', task });
     fail(new Error('bad block'));
     const { context } = await waitFor(job, (snapshot) => snapshot.matches('failed'));
     expect(context.error?.message).toBe('bad block');
   });
 
-  test('is cancelled at once, and its service hears of it', async () => {
-    const { job, cancel } = startedJob();
-    const { task, begun } = heldTask();
+  test('is cancelled at once, together with its service', async () => {
+    const { job, cancel } = startJob();
+    const { task, begun } = createManualTask();
     job.send({ type: 'START', task });
     const [, report, signal] = await begun;
     job.send({ type: 'CANCEL' });
@@ -62,7 +62,7 @@ describe('a long job', () => {
   });
 
   test('never runs where it is cancelled while it connects', async () => {
-    const { job } = startedJob();
+    const { job } = startJob();
     const task = vi.fn();
     job.send({ type: 'START', task });
     job.send({ type: 'CANCEL' });
@@ -71,9 +71,9 @@ describe('a long job', () => {
     expect(task).not.toHaveBeenCalled();
   });
 
-  test('gives way to the next', async () => {
-    const { job, cancel } = startedJob();
-    const [first, second] = [heldTask(), heldTask()];
+  test('is cancelled by the next', async () => {
+    const { job, cancel } = startJob();
+    const [first, second] = [createManualTask(), createManualTask()];
     job.send({ type: 'START', task: first.task });
     const [, , signal] = await first.begun;
     job.send({ type: 'START', task: second.task });
@@ -87,7 +87,7 @@ describe('a long job', () => {
   });
 
   test('connects anew after a connection that failed', async () => {
-    const { job, connected } = startedJob(() => Promise.reject(new Error('offline')));
+    const { job, connected } = startJob(() => Promise.reject(new Error('offline')));
     for (const times of [1, 2]) {
       job.send({ type: 'START', task: async () => {} });
       await waitFor(job, (snapshot) => snapshot.matches('failed'));

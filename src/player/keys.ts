@@ -1,16 +1,16 @@
 import type { Player } from './player.svelte.ts';
 
 interface KeyActions {
-  help(): void;
-  /** True when there was something to leave. */
+  toggleHelp(): void;
+  /** Closes what is open. Returns whether anything was. */
   escape(): boolean;
 }
 
-/** Elements that use the keys themselves: their own meaning wins. What moves by arrows says `data-arrows`. */
-export function takesKey(target: EventTarget | null, key: string): boolean {
+/** Tests whether the event's target handles a key itself. `data-arrows` claims the arrow keys. */
+export function handlesKeyItself(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof Element)) return false;
   if (target.matches('input:not([type=range]), textarea, select')) return key !== 'Escape';
-  // A slider that is not the figure's own moves by them.
+  // Sliders other than the scrubber keep their native keys.
   if (target.matches('[type=range]') && !target.closest('.scrubber')) {
     return /^(Arrow|Home|End|Page)/.test(key);
   }
@@ -18,20 +18,17 @@ export function takesKey(target: EventTarget | null, key: string): boolean {
   return target.closest('[role=tablist], [data-arrows]') !== null && key.startsWith('Arrow');
 }
 
-/**
- * The figure's keys. Those handled go no further, so that a deck or a page that
- * listens to the same keys does not act as well; all others pass.
- */
+/** Handles a figure's shortcuts, and stops their propagation so that a deck does not react too. */
 export function handleKey(event: KeyboardEvent, player: Player, actions: KeyActions): void {
   if (event.altKey || event.ctrlKey || event.metaKey) return;
-  if (takesKey(event.target, event.key)) return;
-  const handled = act(event.key, player, actions);
+  if (handlesKeyItself(event.target, event.key)) return;
+  const handled = runShortcut(event.key, player, actions);
   if (!handled) return;
   event.preventDefault();
   event.stopPropagation();
 }
 
-function act(key: string, player: Player, actions: KeyActions): boolean {
+function runShortcut(key: string, player: Player, actions: KeyActions): boolean {
   switch (key) {
     case 'ArrowRight':
       player.send({ type: 'STEP' });
@@ -49,7 +46,7 @@ function act(key: string, player: Player, actions: KeyActions): boolean {
       player.send({ type: 'TOGGLE' });
       return true;
     case '?':
-      actions.help();
+      actions.toggleHelp();
       return true;
     case 'Escape':
       return actions.escape();

@@ -71,12 +71,12 @@ describe('the player', () => {
 
   test('rests for a beat first where it is asked to', () => {
     const { clock, send, at } = start();
-    expect(send({ type: 'PLAY_TO', frame: 3, rests: true })).toBe('playing 0');
+    expect(send({ type: 'PLAY_TO', frame: 3, delayFirstStep: true })).toBe('playing 0');
     clock.increment(800);
     expect(at()).toBe('playing 1');
   });
 
-  test('a long way takes six seconds, and leaves the speed that was chosen', () => {
+  test('a long stretch takes six seconds, and keeps the chosen speed', () => {
     const { actor, clock, send, at } = start(100);
     send({ type: 'PLAY_TO', frame: 90 });
     const wait = (ms: number) => {
@@ -89,7 +89,7 @@ describe('the player', () => {
     expect(actor.getSnapshot().context.speed).toBe(1);
   });
 
-  test('a grain makes Step, Back and Play halt at its stops only', () => {
+  test('a step size makes Step, Back and Play halt at its stops only', () => {
     const { clock, send, at } = start(10, [0, 4, 7, 10]);
     expect(send('STEP', 'STEP')).toBe('paused 7');
     expect(send({ type: 'GOTO', frame: 6 }, 'BACK')).toBe('paused 4');

@@ -1,15 +1,14 @@
 import { assign, createMachine } from 'xstate';
 
-/** Frames a second at speed 1. */
-const BEATS_PER_SECOND = 1.25;
-/** Nobody waits longer than this, in seconds, for what one button has promised. */
-const PATIENCE = 6;
+/** Playback rate at speed 1. */
+const FRAMES_PER_SECOND = 1.25;
+/** Longest duration of `PLAY_TO`; longer stretches play faster. */
+const MAX_PLAY_SECONDS = 6;
 export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
 /**
- * What the player knows: where it stands among the frames, never what is in
- * them. `stops` are the frames that Step and Back halt at, ascending, for the
- * grain the reader chose; first and last frame are always among them.
+ * Playback position, as frame indices. `stops` are those at which Step and Back halt for the
+ * current step size, ascending, and always include `first` and `last`.
  */
 export interface PlayerContext {
   readonly frame: number;
@@ -17,19 +16,19 @@ export interface PlayerContext {
   readonly last: number;
   readonly stops: readonly number[];
   readonly speed: number;
-  /** Where playing rests, once, and how fast it goes there. */
-  readonly until: { readonly frame: number; readonly speed: number } | null;
+  /** Frame at which `PLAY_TO` pauses, with the minimum speed to reach it in time; else `null`. */
+  readonly playTarget: { readonly frame: number; readonly speed: number } | null;
 }
 
 export type PlayerEvent =
   | { readonly type: 'STEP' | 'BACK' | 'FIRST' | 'LAST' | 'PLAY' | 'PAUSE' | 'TOGGLE' }
-  /** Steps at once, or after a beat, and plays on to a frame ahead. */
-  | { readonly type: 'PLAY_TO'; readonly frame: number; readonly rests?: true }
+  /** Plays up to a later frame. The first step is immediate unless `delayFirstStep` is set. */
+  | { readonly type: 'PLAY_TO'; readonly frame: number; readonly delayFirstStep?: true }
   | { readonly type: 'GOTO'; readonly frame: number }
   | { readonly type: 'SCRUB'; readonly frame: number }
   | { readonly type: 'SCRUB_END' }
   | { readonly type: 'SPEED'; readonly speed: number }
-  /** Other frames to stand on: another branch, scenario or grain. */
+  /** Replaces the range and the stops, for another branch, scenario or step size. */
   | {
       readonly type: 'LOAD';
       readonly frame: number;
@@ -37,41 +36,40 @@ export type PlayerEvent =
       readonly last: number;
       readonly stops: readonly number[];
     }
-  /** Open and leave the choice of another action. */
+  /** Opens and closes the what-if menu. */
   | { readonly type: 'WHAT_IF' | 'DISMISS' };
 
-/** The states by name. */
+/** State of the machine. `settling` is transient; in `branching` the what-if menu is open. */
 export type PlayerMode = 'settling' | 'paused' | 'playing' | 'scrubbing' | 'ended' | 'branching';
 
-export function nextStop({ stops, frame, last }: PlayerContext): number {
+export function getNextStop({ stops, frame, last }: PlayerContext): number {
   return stops.find((s) => s > frame) ?? last;
 }
 
-export function previousStop({ stops, frame, first }: PlayerContext): number {
+export function getPreviousStop({ stops, frame, first }: PlayerContext): number {
   return stops.findLast((s) => s < frame) ?? first;
 }
 
-/** How fast it plays, which is not always what the reader has chosen. */
-export const paceOf = ({ speed, until }: PlayerContext): number =>
-  Math.max(speed, until?.speed ?? 0);
+/** Returns the effective speed: the chosen one, or more during a long `PLAY_TO`. */
+export const getPlaybackRate = ({ speed, playTarget }: PlayerContext): number =>
+  Math.max(speed, playTarget?.speed ?? 0);
 
 const clamp = (frame: number, { first, last }: Pick<PlayerContext, 'first' | 'last'>) =>
   Math.max(first, Math.min(last, Math.round(frame)));
 
 /**
- * Paused, playing, scrubbing, ended or branching. Time comes only from the
- * actor's clock, so that a test can hold it. Engine state is never in here.
- * Not by `setup`, which brings to every page all that a machine could do.
+ * State machine of playback. It holds no engine state, and takes time only from the actor's clock,
+ * which tests replace. XState's `setup` is avoided, since it would enlarge every page's bundle.
  */
 export const playerMachine = createMachine(
   {
     types: {} as {
       context: PlayerContext;
       events: PlayerEvent;
-      input: Omit<PlayerContext, 'speed' | 'until'> & { speed?: number };
+      input: Omit<PlayerContext, 'speed' | 'playTarget'> & { speed?: number };
     },
     id: 'player',
-    context: ({ input }) => ({ speed: 1, until: null, ...input }),
+    context: ({ input }) => ({ speed: 1, playTarget: null, ...input }),
     initial: 'settling',
     on: {
       STEP: { target: '.settling', actions: 'advance' },
@@ -84,8 +82,8 @@ export const playerMachine = createMachine(
       SPEED: { actions: 'setSpeed' },
       WHAT_IF: '.branching',
       PLAY_TO: [
-        { guard: 'rests', target: '.playing', actions: 'setUntil' },
-        { target: '.playing', actions: ['setUntil', 'advance'] },
+        { guard: 'delaysFirstStep', target: '.playing', actions: 'setPlayTarget' },
+        { target: '.playing', actions: ['setPlayTarget', 'advance'] },
       ],
     },
     states: {
@@ -94,8 +92,8 @@ export const playerMachine = createMachine(
       },
       paused: {
         on: {
-          PLAY: { target: 'playing', actions: 'forgetUntil' },
-          TOGGLE: { target: 'playing', actions: 'forgetUntil' },
+          PLAY: { target: 'playing', actions: 'clearPlayTarget' },
+          TOGGLE: { target: 'playing', actions: 'clearPlayTarget' },
         },
       },
       playing: {
@@ -121,8 +119,8 @@ export const playerMachine = createMachine(
       ended: {
         // Play at the end starts over, as players do.
         on: {
-          PLAY: { target: 'playing', actions: ['forgetUntil', 'rewind'] },
-          TOGGLE: { target: 'playing', actions: ['forgetUntil', 'rewind'] },
+          PLAY: { target: 'playing', actions: ['clearPlayTarget', 'rewind'] },
+          TOGGLE: { target: 'playing', actions: ['clearPlayTarget', 'rewind'] },
         },
       },
       branching: {
@@ -132,25 +130,26 @@ export const playerMachine = createMachine(
   },
   {
     delays: {
-      beat: ({ context }) => 1000 / (BEATS_PER_SECOND * paceOf(context)),
+      beat: ({ context }) => 1000 / (FRAMES_PER_SECOND * getPlaybackRate(context)),
     },
     guards: {
-      rests: ({ event }) => event.type === 'PLAY_TO' && event.rests === true,
+      delaysFirstStep: ({ event }) => event.type === 'PLAY_TO' && event.delayFirstStep === true,
       atLast: ({ context }) => context.frame >= context.last,
-      hasArrived: ({ context: { frame, until } }) => until !== null && frame >= until.frame,
+      hasArrived: ({ context: { frame, playTarget } }) =>
+        playTarget !== null && frame >= playTarget.frame,
     },
     actions: {
-      setUntil: assign({
-        until: ({ context, event }) => {
+      setPlayTarget: assign({
+        playTarget: ({ context, event }) => {
           if (event.type !== 'PLAY_TO') return null;
           const { frame } = event;
           const ahead = context.stops.filter((stop) => stop > context.frame && stop <= frame);
-          return { frame, speed: ahead.length / (BEATS_PER_SECOND * PATIENCE) };
+          return { frame, speed: ahead.length / (FRAMES_PER_SECOND * MAX_PLAY_SECONDS) };
         },
       }),
-      forgetUntil: assign({ until: null }),
-      advance: assign({ frame: ({ context }) => nextStop(context) }),
-      retreat: assign({ frame: ({ context }) => previousStop(context) }),
+      clearPlayTarget: assign({ playTarget: null }),
+      advance: assign({ frame: ({ context }) => getNextStop(context) }),
+      retreat: assign({ frame: ({ context }) => getPreviousStop(context) }),
       rewind: assign({ frame: ({ context }) => context.first }),
       finish: assign({ frame: ({ context }) => context.last }),
       move: assign({

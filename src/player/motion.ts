@@ -1,51 +1,50 @@
 import type { Interpolation } from './interpolation.svelte.ts';
 import {
-  isAlike,
-  layOver,
+  canMorph,
+  createExitLayer,
+  type ElementSnapshot,
+  type ElementSnapshots,
+  getShiftInto,
+  getShiftTo,
+  isUnmoved,
+  measureSharedElements,
   type Shift,
-  shiftInto,
-  shiftTo,
-  stays,
-  type Thing,
-  type Things,
-  thingsIn,
-} from './things.ts';
+} from './shared-elements.ts';
 
 /**
- * The way between two frames. The page holds the new frame from the start; what is played over
- * it, with the browser's own animations, sets out from where everything stood in the old one.
- * A stage only gives its parts names:
+ * Animation between two frames (FLIP). The DOM holds the new frame from the start, and Web
+ * Animations move each shared element from its old position. A stage only sets attributes:
  *
- * - `data-shared-id="packet-7"`: the same name in both frames is the same thing, and it travels.
- * - `data-from="hat-2"`: a new thing sets out from that one; else it appears after the others.
- * - `data-to="wall-4"`: a thing that is gone ends there; else it fades.
- * - `data-route="across"`: it goes as a wire runs, across and then up or down; `"down"` the other way round.
- * - `data-motion-phase="2"`: it is a consequence, and moves and changes in the last part of the step.
+ * - `data-shared-id="packet-7"`: an element with the same ID in both frames travels.
+ * - `data-from="hat-2"`: a new element enters from that one; by default it fades in last.
+ * - `data-to="wall-4"`: a removed element exits into that one; by default it fades out.
+ * - `data-route="across"`: horizontal, then vertical; `"down"`: vertical, then horizontal.
+ * - `data-motion-phase="2"`: the element moves and changes in the last part of the step.
  *
- * A thing keeps the look of its old class until it has arrived: see the styles of `StageFrame`.
- * Things are never in one another. What lies behind others is always there, and its class says
- * whether it shows: what is gone is drawn over all the rest while it fades.
+ * An element keeps the style of its old class until it has arrived (see `StageFrame`). Shared
+ * elements must not be nested. Removed elements fade above all others, so backgrounds should stay
+ * in the DOM and be hidden by their class.
  */
 
-/** Milliseconds from frame to frame. Every animation takes as long, so that any can be held. */
-const STEP = 600;
-/** How far into a step things set out, and when they have arrived. */
-const SET_OUT = 0.12;
-const ARRIVED = 0.65;
-type Part = readonly [start: number, end: number];
-const WAY: Part = [SET_OUT, ARRIVED];
-const OUTCOME: Part = [ARRIVED, 1];
+/** Duration of a step. All animations have it, so that they can be paused at the same time. */
+const STEP_MS = 600;
+/** Fractions of a step at which elements start and stop moving. */
+const TRAVEL_START = 0.12;
+const TRAVEL_END = 0.65;
+type Phase = readonly [start: number, end: number];
+const TRAVEL_PHASE: Phase = [TRAVEL_START, TRAVEL_END];
+const OUTCOME_PHASE: Phase = [TRAVEL_END, 1];
 
-/** How a frame is reached. */
-export interface Pace {
-  /** 1 for a reader's own step. */
+/** Speed and direction of a step's animation. */
+export interface StepPlayback {
+  /** Playback rate; 1 for a manual step. */
   readonly speed: number;
-  /** The same way backwards: what came of it is undone first. */
-  readonly back: boolean;
+  /** Whether the animation runs in reverse. */
+  readonly isReverse: boolean;
 }
 
-/** Whether anybody would see it, and wants to. */
-export function isWatched(figure: Element): boolean {
+/** Tests whether a figure is visible and motion is enabled. */
+export function shouldAnimate(figure: Element): boolean {
   const { top, bottom } = figure.getBoundingClientRect();
   return (
     bottom > 0 &&
@@ -56,145 +55,161 @@ export function isWatched(figure: Element): boolean {
   );
 }
 
-const keyframe = ({ x, y, form }: Shift): Keyframe => ({ translate: `${x}px ${y}px`, ...form });
+const toKeyframe = ({ x, y, geometry }: Shift): Keyframe => ({
+  translate: `${x}px ${y}px`,
+  ...geometry,
+});
 const isSame = (a: Shift, b: Shift) =>
-  Math.hypot(a.x - b.x, a.y - b.y) < 0.5 && JSON.stringify(a.form) === JSON.stringify(b.form);
-const REST: Shift = { x: 0, y: 0 };
+  Math.hypot(a.x - b.x, a.y - b.y) < 0.5 &&
+  JSON.stringify(a.geometry) === JSON.stringify(b.geometry);
+const NO_SHIFT: Shift = { x: 0, y: 0 };
 
-/** An element may have been handed on to another thing, and shows that one now. */
-const isNamed = ({ element }: Thing, name: string) => element.dataset.sharedId === name;
+/** Tests whether an element still has an ID: Svelte may have reused it for another. */
+const hasSharedId = ({ element }: ElementSnapshot, name: string) =>
+  element.dataset.sharedId === name;
 
 export class Motion {
   readonly #stage: HTMLElement;
-  readonly #between: Interpolation;
-  #pace: Pace = { speed: 1, back: false };
-  #before: Things | null = null;
-  #film: Animation[] = [];
-  /** Things of another class than before, which they show when they have arrived. */
-  #turning: Element[] = [];
-  /** Holds what is gone from the picture for as long as it can still be seen. */
-  #gone: Element | null = null;
+  readonly #interpolation: Interpolation;
+  #playback: StepPlayback = { speed: 1, isReverse: false };
+  #before: ElementSnapshots | null = null;
+  #animations: Animation[] = [];
+  /** Elements whose class changed, which takes effect on arrival. */
+  #restyled: Element[] = [];
+  /** Layer with the removed elements during their exit. */
+  #exitLayer: Element | null = null;
 
-  constructor(stage: HTMLElement, between: Interpolation) {
+  constructor(stage: HTMLElement, interpolation: Interpolation) {
     this.#stage = stage;
-    this.#between = between;
+    this.#interpolation = interpolation;
   }
 
-  /** Before an update: notes where everything is. */
-  prepare(pace: Pace): void {
+  /** Measures the shared elements. Call before the DOM is updated. */
+  prepare(playback: StepPlayback): void {
     const figure = this.#stage.parentElement!;
-    if (!isWatched(figure)) return;
-    this.#pace = pace;
-    this.#before = thingsIn(figure);
-    this.#between.begin();
+    if (!shouldAnimate(figure)) return;
+    this.#playback = playback;
+    this.#before = measureSharedElements(figure);
+    this.#interpolation.begin();
   }
 
-  /** After it: everything is back where it was, and sets out. */
+  /** Starts the animations from the measured positions. Call after the DOM is updated. */
   play(): void {
     const before = this.#before;
     if (!before) return;
     this.#before = null;
-    this.#turn(before);
-    const now = thingsIn(this.#stage.parentElement!);
-    // What a style sheet has hidden is not seen to go.
-    const gone = [...before.values()].filter(
+    this.#enableTransitions(before);
+    const now = measureSharedElements(this.#stage.parentElement!);
+    // Elements hidden by CSS get no exit animation.
+    const removed = [...before.values()].filter(
       ({ element, box }) => !element.isConnected && box.width + box.height > 0,
     );
-    if (gone.length > 0) this.#gone = layOver(this.#stage, gone);
-    const travels = this.#pace.back ? this.#tell(now, before) : this.#tell(before, now);
-    this.#run(this.#between.checkRunning() || travels);
+    if (removed.length > 0) this.#exitLayer = createExitLayer(this.#stage, removed);
+    const travels = this.#playback.isReverse
+      ? this.#animateAll(now, before)
+      : this.#animateAll(before, now);
+    this.#startPlayback(this.#interpolation.checkRunning() || travels);
   }
 
-  /** At once, wherever it is. */
+  /** Ends all animations immediately. */
   finish(): void {
     this.#before = null;
-    for (const animation of this.#film) animation.cancel();
-    this.#film = [];
-    this.#gone?.remove();
-    this.#gone = null;
-    for (const element of this.#turning) element.removeAttribute('data-turning');
-    this.#turning = [];
-    this.#between.progress = 1;
+    for (const animation of this.#animations) animation.cancel();
+    this.#animations = [];
+    this.#exitLayer?.remove();
+    this.#exitLayer = null;
+    for (const element of this.#restyled) element.removeAttribute('data-turning');
+    this.#restyled = [];
+    this.#interpolation.progress = 1;
   }
 
-  /** Asks for transitions, before the browser has seen the new classes. */
-  #turn(before: Things): void {
-    for (const { element, state } of before.values()) {
-      if (!element.isConnected || element.getAttribute('class') === state) continue;
+  /** Enables CSS transitions before the browser computes the styles of the new classes. */
+  #enableTransitions(before: ElementSnapshots): void {
+    for (const { element, className } of before.values()) {
+      if (!element.isConnected || element.getAttribute('class') === className) continue;
       element.setAttribute('data-turning', '');
-      this.#turning.push(element);
+      this.#restyled.push(element);
     }
   }
 
-  /** Plays what leads from one frame to the next. Whether anything travels. */
-  #tell(earlier: Things, later: Things): boolean {
+  /** Creates the animations from one frame to the next. Returns whether any element travels. */
+  #animateAll(earlier: ElementSnapshots, later: ElementSnapshots): boolean {
     let travels = false;
     for (const [name, end] of later) {
       const start = earlier.get(name);
       if (start) travels = this.#travel(name, start, end) || travels;
-      else if (isNamed(end, name)) travels = this.#enter(end, earlier, later) || travels;
+      else if (hasSharedId(end, name)) travels = this.#enter(end, earlier, later) || travels;
     }
     for (const [name, start] of earlier) {
-      if (later.has(name) || !isNamed(start, name)) continue;
+      if (later.has(name) || !hasSharedId(start, name)) continue;
       travels = this.#leave(start, earlier, later) || travels;
     }
     return travels;
   }
 
-  #travel(name: string, start: Thing, end: Thing): boolean {
-    if (stays(start, end)) return false;
-    const here = this.#pace.back ? start : end;
-    const drawn =
-      start.element === end.element ? [here] : [start, end].filter((t) => isNamed(t, name));
+  #travel(name: string, start: ElementSnapshot, end: ElementSnapshot): boolean {
+    if (isUnmoved(start, end)) return false;
+    const current = this.#playback.isReverse ? start : end;
+    const snapshots =
+      start.element === end.element ? [current] : [start, end].filter((t) => hasSharedId(t, name));
     let travels = false;
-    for (const thing of drawn) {
-      const [from, to] = [shiftTo(thing, start), shiftTo(thing, end)];
+    for (const snapshot of snapshots) {
+      const [from, to] = [getShiftTo(snapshot, start), getShiftTo(snapshot, end)];
       if (isSame(from, to)) continue;
-      this.#go(thing, from, to, isAlike(start, end) ? undefined : [ARRIVED, ARRIVED]);
-      travels ||= thing.element.dataset.motionPhase !== '2';
+      this.#move(snapshot, from, to, canMorph(start, end) ? undefined : [TRAVEL_END, TRAVEL_END]);
+      travels ||= snapshot.element.dataset.motionPhase !== '2';
     }
-    // Drawn anew, it is the old one until it has arrived.
-    if (drawn.length > 1) {
-      this.#shoot(start.element, { opacity: 1 }, { opacity: 0 }, [ARRIVED, ARRIVED]);
-      this.#shoot(end.element, { opacity: 0 }, { opacity: 1 }, [ARRIVED, ARRIVED]);
+    // If the element was recreated, the old node is shown until arrival.
+    if (snapshots.length > 1) {
+      this.#animate(start.element, { opacity: 1 }, { opacity: 0 }, [TRAVEL_END, TRAVEL_END]);
+      this.#animate(end.element, { opacity: 0 }, { opacity: 1 }, [TRAVEL_END, TRAVEL_END]);
     }
     return travels;
   }
 
-  #enter(thing: Thing, earlier: Things, later: Things): boolean {
-    const { from = '' } = thing.element.dataset;
+  #enter(snapshot: ElementSnapshot, earlier: ElementSnapshots, later: ElementSnapshots): boolean {
+    const { from = '' } = snapshot.element.dataset;
     const source = earlier.get(from) ?? later.get(from);
     if (!source) {
-      this.#shoot(thing.element, { opacity: 0 }, {}, OUTCOME);
+      this.#animate(snapshot.element, { opacity: 0 }, {}, OUTCOME_PHASE);
       return false;
     }
-    this.#go(thing, shiftInto(thing, source.box), REST);
-    this.#shoot(thing.element, { opacity: 0 }, { opacity: 1 }, [SET_OUT / 2, SET_OUT]);
+    this.#move(snapshot, getShiftInto(snapshot, source.box), NO_SHIFT);
+    this.#animate(snapshot.element, { opacity: 0 }, { opacity: 1 }, [
+      TRAVEL_START / 2,
+      TRAVEL_START,
+    ]);
     return true;
   }
 
-  #leave(thing: Thing, earlier: Things, later: Things): boolean {
-    const { to = '', motionPhase: beat } = thing.element.dataset;
+  #leave(snapshot: ElementSnapshot, earlier: ElementSnapshots, later: ElementSnapshots): boolean {
+    const { to = '', motionPhase } = snapshot.element.dataset;
     const target = later.get(to) ?? earlier.get(to);
-    if (target) this.#go(thing, REST, shiftInto(thing, target.box));
-    const waits = target || beat === '2';
-    const part: Part = waits ? [ARRIVED, ARRIVED + 0.1] : [SET_OUT, ARRIVED / 2];
-    this.#shoot(thing.element, { opacity: 1 }, { opacity: 0 }, part);
+    if (target) this.#move(snapshot, NO_SHIFT, getShiftInto(snapshot, target.box));
+    const waits = target || motionPhase === '2';
+    const phase: Phase = waits ? [TRAVEL_END, TRAVEL_END + 0.1] : [TRAVEL_START, TRAVEL_END / 2];
+    this.#animate(snapshot.element, { opacity: 1 }, { opacity: 0 }, phase);
     return target !== undefined;
   }
 
-  #go({ element }: Thing, from: Shift, to: Shift, at?: Part): void {
-    const part = at ?? (element.dataset.motionPhase === '2' ? OUTCOME : WAY);
+  #move({ element }: ElementSnapshot, from: Shift, to: Shift, at?: Phase): void {
+    const phase = at ?? (element.dataset.motionPhase === '2' ? OUTCOME_PHASE : TRAVEL_PHASE);
     const corners: Record<string, Keyframe> = {
       across: { translate: `${to.x}px ${from.y}px` },
       down: { translate: `${from.x}px ${to.y}px` },
     };
     const corner = corners[element.dataset.route ?? ''];
-    this.#shoot(element, keyframe(from), keyframe(to), part, corner);
+    this.#animate(element, toKeyframe(from), toKeyframe(to), phase, corner);
   }
 
-  /** Stands still but in one part of the step. */
-  #shoot(element: Element, from: Keyframe, to: Keyframe, [start, end]: Part, via?: Keyframe): void {
+  /** Animates an element during one phase of the step, and holds it otherwise. */
+  #animate(
+    element: Element,
+    from: Keyframe,
+    to: Keyframe,
+    [start, end]: Phase,
+    via?: Keyframe,
+  ): void {
     const frames: Keyframe[] = [
       { ...from, offset: 0 },
       { ...from, offset: start, easing: 'ease-in-out' },
@@ -202,27 +217,29 @@ export class Motion {
       { ...to, offset: end },
       { ...to, offset: 1 },
     ];
-    const direction = this.#pace.back ? 'reverse' : 'normal';
-    this.#film.push(element.animate(frames, { duration: STEP, fill: 'both', direction }));
+    const direction = this.#playback.isReverse ? 'reverse' : 'normal';
+    this.#animations.push(element.animate(frames, { duration: STEP_MS, fill: 'both', direction }));
   }
 
-  #run(travels: boolean): void {
-    const { speed, back } = this.#pace;
-    this.#shoot(this.#stage, {}, {}, WAY);
-    const clock = this.#film.at(-1)!;
+  #startPlayback(travels: boolean): void {
+    const { speed, isReverse } = this.#playback;
+    this.#animate(this.#stage, {}, {}, TRAVEL_PHASE);
+    const clock = this.#animations.at(-1)!;
     clock.onfinish = () => this.finish();
-    const looks = this.#transitions();
-    // Nobody waits for what does not travel; and on the way back its end is the beginning.
-    if (back || !travels) for (const look of looks) look.currentTime = ARRIVED * STEP;
-    if (!back && !travels) for (const shot of this.#film) shot.currentTime = ARRIVED * STEP;
-    this.#film.push(...looks);
-    for (const animation of this.#film) animation.playbackRate = speed * (back ? 2 : 1);
-    if (this.#between.progress < 1) this.#follow(clock);
+    const transitions = this.#transitions();
+    // The travel phase is skipped if nothing travels. In reverse, classes change first.
+    if (isReverse || !travels)
+      for (const transition of transitions) transition.currentTime = TRAVEL_END * STEP_MS;
+    if (!isReverse && !travels)
+      for (const animation of this.#animations) animation.currentTime = TRAVEL_END * STEP_MS;
+    this.#animations.push(...transitions);
+    for (const animation of this.#animations) animation.playbackRate = speed * (isReverse ? 2 : 1);
+    if (this.#interpolation.progress < 1) this.#driveInterpolation(clock);
   }
 
-  /** Of what turns into another look. Asked once: each question has the page styled. */
+  /** Lists the running class transitions in one query, since each query forces a style pass. */
   #transitions(): readonly Animation[] {
-    if (this.#turning.length === 0) return [];
+    if (this.#restyled.length === 0) return [];
     const all = this.#stage.parentElement!.getAnimations({ subtree: true });
     return all.filter((animation) => {
       const { target } = animation.effect as KeyframeEffect;
@@ -230,13 +247,16 @@ export class Motion {
     });
   }
 
-  /** What runs keeps to the same clock, so that it can be held as well. */
-  #follow(clock: Animation): void {
-    if (!this.#film.includes(clock)) return;
+  /** Drives interpolated values from the clock animation, so that they pause with it. */
+  #driveInterpolation(clock: Animation): void {
+    if (!this.#animations.includes(clock)) return;
     const progress = clock.effect?.getComputedTiming().progress ?? 1;
-    const way = Math.min(1, Math.max(0, (progress - SET_OUT) / (ARRIVED - SET_OUT)));
-    const eased = way * way * (3 - 2 * way);
-    this.#between.progress = this.#pace.back ? 1 - eased : eased;
-    requestAnimationFrame(() => this.#follow(clock));
+    const travelled = Math.min(
+      1,
+      Math.max(0, (progress - TRAVEL_START) / (TRAVEL_END - TRAVEL_START)),
+    );
+    const eased = travelled * travelled * (3 - 2 * travelled);
+    this.#interpolation.progress = this.#playback.isReverse ? 1 - eased : eased;
+    requestAnimationFrame(() => this.#driveInterpolation(clock));
   }
 }

@@ -6,16 +6,16 @@ import {
   openRunSliced,
   openTimelineSliced,
 } from '../lab/timeline.ts';
-import { isSavedPage } from './address.ts';
+import type { FrameRequest } from './figure-events.ts';
+import { isOfflinePage } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
-import type { Wanted } from './prose.ts';
 
 interface Options {
   readonly player: Player;
   /** Scenarios that the figure can show. */
   readonly scenarios: () => readonly AnyScenario[];
-  /** Wraps the exchange of one scenario for another. */
-  readonly exchange: (open: () => void) => void;
+  /** Wrapper around the replacement of the scenario, which has to call `open`. */
+  readonly switchScenario: (open: () => void) => void;
 }
 
 /** Opens scenarios, links and saved runs in a player; the latest request counts. */
@@ -23,39 +23,43 @@ export class Navigation {
   readonly #options: Options;
   /** Number of requests so far: a scenario that is slow to fetch must not replace a later one. */
   #requests = 0;
-  /** Presses whose scenario is being fetched; scrolling does not undo them. */
+  /** Number of clicked requests whose scenario is loading. Scrolling does not override them. */
   #pending = 0;
 
   constructor(options: Options) {
     this.#options = options;
   }
 
-  async open(chosen: AnyScenario, deviations: readonly Deviation[] = [], frame = 0): Promise<void> {
+  async open(
+    definition: AnyScenario,
+    deviations: readonly Deviation[] = [],
+    frame = 0,
+  ): Promise<void> {
     const request = ++this.#requests;
-    const scenario = await loadConfig(chosen);
+    const scenario = await loadConfig(definition);
     const main = await runInSlices(openTimelineSliced(scenario));
     const timeline = await runInSlices(
       openRunSliced(main, { ...createMainRun(scenario), deviations }),
     );
     if (request !== this.#requests) return;
     const opened = { timeline, branch: timeline.nextId - 1, frame, notice: null };
-    this.#options.exchange(() => this.#options.player.open({ scenario, opened }));
+    this.#options.switchScenario(() => this.#options.player.open({ scenario, opened }));
   }
 
   /** Shows a frame that a sentence points to, of this scenario or of another one. */
-  async follow({ frame, scenario: id, quiet = false }: Wanted): Promise<void> {
-    if (quiet && this.#pending > 0) return;
+  async handleRequest({ frame, scenario: id, isFromScroll = false }: FrameRequest): Promise<void> {
+    if (isFromScroll && this.#pending > 0) return;
     this.#requests += 1;
     const { player, scenarios } = this.#options;
     const other = scenarios().find((scenario) => scenario.id === id);
     if (other && (other.id !== player.scenario.id || player.scenario.hasCustomConfig)) {
-      this.#pending += quiet ? 0 : 1;
+      this.#pending += isFromScroll ? 0 : 1;
       await this.open(other);
-      this.#pending -= quiet ? 0 : 1;
+      this.#pending -= isFromScroll ? 0 : 1;
       if (player.scenario.id !== other.id) return;
     }
     player.goto(frame);
-    player.quiet = quiet;
+    player.isUnannounced = isFromScroll;
   }
 
   async followLink(scenario: AnyScenario, link: URLSearchParams): Promise<void> {
@@ -63,7 +67,7 @@ export class Navigation {
     const base = scenario === player.scenario ? player.timeline : undefined;
     // Fetched only where there is a link to follow.
     const { FILE_LIMITS, LINK_LIMITS, openLink } = await import('../lab/link.ts');
-    const limits = isSavedPage() ? FILE_LIMITS : LINK_LIMITS;
+    const limits = isOfflinePage() ? FILE_LIMITS : LINK_LIMITS;
     player.open({ scenario, opened: await openLink(scenario, link, { limits, base }) });
   }
 

@@ -3,39 +3,39 @@ import { type JugEvent, jugsScenario as scenario } from '../lab/testing/jugs.ts'
 import { Player } from './player.svelte.ts';
 import { SharedBranch } from './shared-branch.ts';
 
-test('what is picked out ends with the next move, and is no concern of another figure', () => {
+test('a selection ends with the next move, and belongs to one player', () => {
   const [one, other] = [new Player({ scenario }), new Player({ scenario })];
   one.select('jug', 1);
-  expect(one.selected).toEqual({ jug: 1 });
-  expect(other.selected).toEqual({});
+  expect(one.selection).toEqual({ jug: 1 });
+  expect(other.selection).toEqual({});
   one.send({ type: 'STEP' });
-  expect(one.selected).toEqual({});
+  expect(one.selection).toEqual({});
   one.select('jug', 0);
   one.select('jug', null);
-  expect(one.selected).toEqual({});
+  expect(one.selection).toEqual({});
 });
 
-test('a move that is refused leaves it picked out, and one that is made does not', () => {
+test('a refused move keeps the selection, and a legal one clears it', () => {
   const player = new Player({ scenario });
   player.select('jug', 1);
   player.act({ do: 'empty', jug: 'huge' });
-  expect(player.refused?.reason).toBe('There is no huge jug.');
-  expect(player.selected).toEqual({ jug: 1 });
+  expect(player.refusedAction?.reason).toBe('There is no huge jug.');
+  expect(player.selection).toEqual({ jug: 1 });
   player.choices[0]!.take();
-  expect(player.selected).toEqual({});
+  expect(player.selection).toEqual({});
 });
 
 /** The frames at which Step halts, from the first on. */
-function halts(player: Player): readonly number[] {
-  const found: number[] = [];
+function collectStops(player: Player): readonly number[] {
+  const indices: number[] = [];
   while (player.index < player.last) {
     player.send({ type: 'STEP' });
-    found.push(player.index);
+    indices.push(player.index);
   }
-  return found;
+  return indices;
 }
 
-test('frames of one part are one step, which ends at a label as well', () => {
+test('frames of one group are one step, which also ends at a label', () => {
   const { engine } = scenario;
   const frameGroup = (events: readonly JugEvent[]) =>
     events.some((e) => e.kind === 'fill') ? 'fill' : null;
@@ -46,33 +46,33 @@ test('frames of one part are one step, which ends at a label as well', () => {
   );
   expect(inside.length).toBeGreaterThan(1);
   const grouped = { ...plain, engine: { ...engine, frameGroup } };
-  const stops = halts(new Player({ scenario: grouped }));
+  const stops = collectStops(new Player({ scenario: grouped }));
   expect(stops).toEqual(kinds.flatMap((_, i) => (i > 0 && !inside.includes(i) ? [i] : [])));
   const labels = { here: ({ index }: { readonly index: number }) => index === inside[0] };
-  expect(halts(new Player({ scenario: { ...grouped, labels } }))).toContain(inside[0]);
+  expect(collectStops(new Player({ scenario: { ...grouped, labels } }))).toContain(inside[0]);
   // The scrubber still reaches each frame.
   const player = new Player({ scenario: grouped });
   player.send({ type: 'SCRUB', frame: inside[1]! });
   expect(player.index).toBe(inside[1]);
 });
 
-test('a branch that others write as well is followed from its end alone', () => {
+test('a shared branch moves the player only from its last frame', () => {
   const player = new Player({ scenario, frame: 1 });
-  const together = new SharedBranch(player);
-  const next = () => scenario.engine.enabled(together.lastFrame.state)[0]!;
+  const shared = new SharedBranch(player);
+  const next = () => scenario.engine.enabled(shared.lastFrame.state)[0]!;
   const first = next();
-  together.setActions([first]);
-  expect(player.frame).toBe(together.lastFrame);
-  const written = [first, next()];
-  together.setActions(written);
-  expect(player.frame).toBe(together.lastFrame);
+  shared.setActions([first]);
+  expect(player.frame).toBe(shared.lastFrame);
+  const actions = [first, next()];
+  shared.setActions(actions);
+  expect(player.frame).toBe(shared.lastFrame);
   player.send({ type: 'BACK' });
   const { index } = player;
-  together.setActions([...written, next()]);
+  shared.setActions([...actions, next()]);
   expect(player.index).toBe(index);
   player.send({ type: 'LAST' });
-  expect(player.frame).toBe(together.lastFrame);
-  player.show(0);
-  together.setActions(written);
+  expect(player.frame).toBe(shared.lastFrame);
+  player.showBranch(0);
+  shared.setActions(actions);
   expect(player.branchId).toBe(0);
 });

@@ -7,21 +7,21 @@ import {
   openRunFile,
   parseRunFile,
 } from '../lab/run-file.ts';
-import { pageAddress } from './address.ts';
+import { getPageUrl } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
 
 /** Whether a file begins like an exported run. */
 export const isSavedRun = async (file: File): Promise<boolean> =>
   hasRunFileHeader(await file.slice(0, 100).text());
 
-/** Opens a run that a reader has exported, or says in the figure why it cannot be opened. */
+/** Opens an exported run in a player, or sets the player's notice to the reason why it cannot. */
 export async function openSavedRun(
   player: Player,
   file: File,
   scenarios: readonly AnyScenario[],
 ): Promise<void> {
   try {
-    const opened = await openedFrom(file, scenarios);
+    const opened = await loadRunFile(file, scenarios);
     player.open({ scenario: opened.timeline.scenario, opened });
   } catch (error) {
     player.notice = (error as Error).message;
@@ -29,25 +29,25 @@ export async function openSavedRun(
 }
 
 /**
- * The run of a file, for a figure that shows these scenarios. Rejects with an `Error` in words; for
- * a run of another figure they name the page that opens it.
+ * Replays the run of a file. Rejects with an `Error` worded for the reader; for a run of another
+ * figure it names the page that opens it.
  */
-async function openedFrom(file: File, scenarios: readonly AnyScenario[]): Promise<OpenedLink> {
+async function loadRunFile(file: File, scenarios: readonly AnyScenario[]): Promise<OpenedLink> {
   assertRunFileSize(file.size);
   const saved = parseRunFile(await file.text());
   const scenario = scenarios.find(({ id }) => id === saved.scenario);
   if (scenario) return openRunFile(scenario, saved);
-  const topic = await topicOf(saved.scenario);
+  const topic = await fetchTopicId(saved.scenario);
   if (!topic) throw new Error(describeMissingScenario(saved.scenario));
-  const page = new URL(`/embed/${topic}/${saved.scenario}/`, pageAddress());
+  const page = new URL(`/embed/${topic}/${saved.scenario}/`, getPageUrl());
   throw new Error(`The run is of another figure. This page opens it: ${page}`);
 }
 
-/** Asks the site, since a page carries only its own topics. */
-async function topicOf(scenario: string): Promise<string | undefined> {
+/** Fetches the topic ID of a scenario, since a page bundles only its own topics. */
+async function fetchTopicId(scenario: string): Promise<string | undefined> {
   try {
-    const answer = await fetch(new URL('/embed/scenarios.json', pageAddress()));
-    const topics: Readonly<Record<string, string>> = await answer.json();
+    const response = await fetch(new URL('/embed/scenarios.json', getPageUrl()));
+    const topics: Readonly<Record<string, string>> = await response.json();
     return Object.hasOwn(topics, scenario) ? topics[scenario] : undefined;
   } catch {
     return undefined;

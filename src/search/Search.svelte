@@ -1,45 +1,45 @@
 <script lang="ts">
 import { onMount } from 'svelte';
-import { type Found, type Page, sorted } from './results.ts';
+import { groupResults, type PagefindResult, type SearchResults } from './results.ts';
 
-/** Pages that are looked at for an answer; the index has their order, each page's text is fetched. */
-const MOST = 40;
-interface Index {
+/** Number of top results whose text is fetched. */
+const MAX_RESULTS = 40;
+interface PagefindIndex {
   init(): Promise<void>;
-  /** `null` where another search has begun since. */
+  /** Resolves with `null` if a newer search has started. */
   debouncedSearch(
     text: string,
-  ): Promise<{ readonly results: readonly { data(): Promise<Page> }[] } | null>;
+  ): Promise<{ readonly results: readonly { data(): Promise<PagefindResult> }[] } | null>;
 }
 
-let wanted = $state('');
-let found = $state<Found | null>(null);
-let problem = $state(false);
-let index: Index;
+let query = $state('');
+let results = $state<SearchResults | null>(null);
+let hasFailed = $state(false);
+let index: PagefindIndex;
 
-async function look() {
-  const address = wanted ? `?q=${encodeURIComponent(wanted)}` : location.pathname;
-  history.replaceState(null, '', address);
-  if (wanted.trim() === '') {
-    found = null;
+async function search() {
+  const url = query ? `?q=${encodeURIComponent(query)}` : location.pathname;
+  history.replaceState(null, '', url);
+  if (query.trim() === '') {
+    results = null;
     return;
   }
-  const answer = await index.debouncedSearch(wanted);
-  if (answer === null) return;
-  const pages = answer.results.slice(0, MOST).map((result) => result.data());
-  found = sorted(await Promise.all(pages), wanted);
+  const response = await index.debouncedSearch(query);
+  if (response === null) return;
+  const pages = response.results.slice(0, MAX_RESULTS).map((result) => result.data());
+  results = groupResults(await Promise.all(pages), query);
 }
 
 onMount(async () => {
-  wanted = new URLSearchParams(location.search).get('q') ?? '';
+  query = new URLSearchParams(location.search).get('q') ?? '';
   try {
-    // It is made from the pages, so it is there only in a site that has been built.
+    // Pagefind's index exists only in a built site.
     const path = '/pagefind/pagefind.js';
     index = await import(/* @vite-ignore */ path);
     await index.init();
-    await look();
+    await search();
   } catch {
-    problem = true;
+    hasFailed = true;
   }
 });
 </script>
@@ -47,26 +47,26 @@ onMount(async () => {
 <form role="search" onsubmit={(event) => event.preventDefault()}>
   <h1><label for="q">What are you looking for?</label></h1>
   <!-- svelte-ignore a11y_autofocus -->
-  <input id="q" type="search" autocomplete="off" autofocus placeholder="tombstone, hole punching, quorum …" bind:value={wanted} oninput={look} />
+  <input id="q" type="search" autocomplete="off" autofocus placeholder="tombstone, hole punching, quorum …" bind:value={query} oninput={search} />
 </form>
 <div aria-live="polite">
-  {#if problem}
+  {#if hasFailed}
     <p>The search did not load. The <a href="/glossary/">glossary</a> has every term, and <a href="/figures/">all figures</a> stand on one page.</p>
-  {:else if found && found.texts.length + found.figures.length === 0}
-    <p>Nothing here says “{wanted}”. If it happened to you, <a href="/yours/">paste what your system printed</a>; the <a href="/glossary/">glossary</a> lists the terms that are explained.</p>
-  {:else if found}
-    {#each found.texts as { title, hits } (title)}
+  {:else if results && results.texts.length + results.figures.length === 0}
+    <p>Nothing here says “{query}”. If it happened to you, <a href="/yours/">paste what your system printed</a>; the <a href="/glossary/">glossary</a> lists the terms that are explained.</p>
+  {:else if results}
+    {#each results.texts as { title, hits } (title)}
       <h2>{title}</h2>
       <ul>
-        {#each hits as { title: place, url, excerpt } (url)}
-          <li><a href={url}>{place}</a><p>{@html excerpt}</p></li>
+        {#each hits as { title: sectionTitle, url, excerpt } (url)}
+          <li><a href={url}>{sectionTitle}</a><p>{@html excerpt}</p></li>
         {/each}
       </ul>
     {/each}
-    {#if found.figures.length > 0}
+    {#if results.figures.length > 0}
       <h2>Figures</h2>
       <ul class="figures">
-        {#each found.figures as { title, url, excerpt } (url)}
+        {#each results.figures as { title, url, excerpt } (url)}
           <li><a href={url}>{title}</a><p>{@html excerpt}</p></li>
         {/each}
       </ul>

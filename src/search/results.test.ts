@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { type Page, sorted } from './results.ts';
+import { groupResults, type PagefindResult } from './results.ts';
 
-const page = (url: string, excerpt: string): Page => {
+const page = (url: string, excerpt: string): PagefindResult => {
   return { url, excerpt, meta: { title: url }, sub_results: [{ title: 'Here', url, excerpt }] };
 };
 
 test('of a run the best frame is shown, and below the texts', () => {
-  const found = sorted(
+  const results = groupResults(
     [
       page('/embed/nat/ice/end/', 'a <mark>relay</mark>'),
       page('/articles/nat-traversal/', 'the <mark>relays</mark>'),
@@ -14,15 +14,15 @@ test('of a run the best frame is shown, and below the texts', () => {
     ],
     'relay',
   );
-  expect(found.texts.map(({ title }) => title)).toEqual(['/articles/nat-traversal/']);
-  expect(found.figures.map(({ url }) => url)).toEqual(['/embed/nat/ice/end/']);
+  expect(results.texts.map(({ title }) => title)).toEqual(['/articles/nat-traversal/']);
+  expect(results.figures.map(({ url }) => url)).toEqual(['/embed/nat/ice/end/']);
 });
 
-test('what only begins with the same letter is not what was looked for', () => {
+test('a match of the first letter alone is dropped', () => {
   const pages = [
     page('/articles/a/', 'types <mark>X</mark> between'),
     page('/b/', '<mark>“Merged”</mark>'),
   ];
-  expect(sorted(pages, 'xyzzyx').texts).toEqual([]);
-  expect(sorted(pages, 'merging').texts).toHaveLength(1);
+  expect(groupResults(pages, 'xyzzyx').texts).toEqual([]);
+  expect(groupResults(pages, 'merging').texts).toHaveLength(1);
 });

@@ -1,5 +1,5 @@
-/** What of Pagefind's answers is used: https://pagefind.app/docs/api/ */
-export interface Page {
+/** Subset of a Pagefind result: https://pagefind.app/docs/api/ */
+export interface PagefindResult {
   readonly url: string;
   readonly meta: { readonly title?: string };
   readonly excerpt: string;
@@ -9,38 +9,39 @@ export interface Page {
 export interface Hit {
   readonly title: string;
   readonly url: string;
-  /** HTML in which nothing but `mark` stands: what was looked for. */
+  /** HTML whose only elements are `mark`s around the matches. */
   readonly excerpt: string;
 }
 
-export interface Found {
+/** Hits in text pages, grouped by page, and hits in figures. */
+export interface SearchResults {
   readonly texts: readonly { readonly title: string; readonly hits: readonly Hit[] }[];
   readonly figures: readonly Hit[];
 }
 
-const PLACES = 3;
-const FIGURES = 12;
+const MAX_HITS_PER_PAGE = 3;
+const MAX_FIGURES = 12;
 
-const ALIKE = 3;
-/** Pagefind answers a word that stands nowhere with what begins like it, down to one letter. */
-function isMeant(excerpt: string, wanted: string): boolean {
-  const starts = wanted.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+const MIN_PREFIX_LENGTH = 3;
+/** Rejects Pagefind's fallback matches, which may share only the first letter with the query. */
+function matchesQuery(excerpt: string, query: string): boolean {
+  const queryWords = query.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const marked = [...excerpt.matchAll(/<mark>[^<\p{L}\p{N}]*([^<]+)/gu)];
-  return starts.some((word) =>
-    marked.some(([, found]) => found!.toLowerCase().startsWith(word.slice(0, ALIKE))),
+  return queryWords.some((word) =>
+    marked.some(([, match]) => match!.toLowerCase().startsWith(word.slice(0, MIN_PREFIX_LENGTH))),
   );
 }
 
-/** Articles with their places, and below them figures: of each run the best frame alone. */
-export function sorted(pages: readonly Page[], wanted: string): Found {
+/** Groups results into text pages and figures, keeping the best frame of each scenario. */
+export function groupResults(pages: readonly PagefindResult[], query: string): SearchResults {
   const figures = new Map<string, Hit>();
   const texts = [];
   for (const { url, meta, excerpt, sub_results } of pages) {
-    if (!isMeant(excerpt, wanted)) continue;
+    if (!matchesQuery(excerpt, query)) continue;
     const title = meta.title ?? url;
     const run = /^\/embed\/[^/]+\/[^/]+\//.exec(url)?.[0];
-    if (run === undefined) texts.push({ title, hits: sub_results.slice(0, PLACES) });
+    if (run === undefined) texts.push({ title, hits: sub_results.slice(0, MAX_HITS_PER_PAGE) });
     else if (!figures.has(run)) figures.set(run, { title, url, excerpt });
   }
-  return { texts, figures: [...figures.values()].slice(0, FIGURES) };
+  return { texts, figures: [...figures.values()].slice(0, MAX_FIGURES) };
 }

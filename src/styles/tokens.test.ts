@@ -15,30 +15,30 @@ const tokens = new Map(
 );
 
 const GROUNDS = ['paper', 'board', 'card', 'well'];
-const named = (pattern: RegExp) => [...tokens.keys()].filter((name) => pattern.test(name));
-const all = (names: readonly string[], grounds: readonly string[]) =>
+const findTokens = (pattern: RegExp) => [...tokens.keys()].filter((name) => pattern.test(name));
+const createPairs = (names: readonly string[], grounds: readonly string[]) =>
   names.flatMap((name) => grounds.map((ground) => [name, ground] as const));
 
-/** Text on what it stands on: names say what belongs together. */
+/** Pairs of text and background colours, matched by their names. */
 const TEXT = [
-  ...all(['ink', 'soft', 'accent', ...named(/-ink$/)], GROUNDS),
-  ...all(['ink'], named(/-wash$/)),
-  ...named(/-ink$/).map((ink) => [ink, ink.replace('-ink', '-wash')] as const),
-  ...named(/^on-(?!value)/).map((on) => [on, on.slice('on-'.length)] as const),
-  ...all(['on-value'], ['green', 'blue', 'red']),
+  ...createPairs(['ink', 'soft', 'accent', ...findTokens(/-ink$/)], GROUNDS),
+  ...createPairs(['ink'], findTokens(/-wash$/)),
+  ...findTokens(/-ink$/).map((ink) => [ink, ink.replace('-ink', '-wash')] as const),
+  ...findTokens(/^on-(?!value)/).map((on) => [on, on.slice('on-'.length)] as const),
+  ...createPairs(['on-value'], ['green', 'blue', 'red']),
   ['eye', 'tile'] as const,
 ].filter(([, ground]) => tokens.has(ground));
-const OUTLINES = all(['edge', 'wall', 'tile', 'accent', ...named(/-line$/)], GROUNDS);
+const OUTLINES = createPairs(['edge', 'wall', 'tile', 'accent', ...findTokens(/-line$/)], GROUNDS);
 
 test.each([
   ['text', 4.5, TEXT],
   ['outlines', 3, OUTLINES],
-] as const)('%s can be told from what is behind, by %d to 1', (_, least, pairs) => {
+] as const)('%s contrast with their background by %d to 1', (_, minRatio, pairs) => {
   expect(pairs.length).toBeGreaterThan(15);
   const faint = pairs.flatMap(([name, ground]) =>
     (['light', 'dark'] as const).flatMap((theme) => {
       const ratio = wcagContrast(tokens.get(name)![theme], tokens.get(ground)![theme]);
-      return ratio < least ? [`${name} on ${ground}, ${theme}: ${ratio.toFixed(2)}`] : [];
+      return ratio < minRatio ? [`${name} on ${ground}, ${theme}: ${ratio.toFixed(2)}`] : [];
     }),
   );
   expect(faint).toEqual([]);
@@ -47,7 +47,7 @@ test.each([
 test('no component has a colour of its own', () => {
   const root = join(import.meta.dirname, '..');
   // A browser's own frame takes its colour from a page's head, where there are no tokens.
-  const own = globSync('**/*.{svelte,astro,css}', { cwd: root })
+  const literalColours = globSync('**/*.{svelte,astro,css}', { cwd: root })
     .filter((file) => !/tokens\.css$|^layouts/.test(file))
     .flatMap((file) => {
       const text = readFileSync(join(root, file), 'utf8');
@@ -57,5 +57,5 @@ test('no component has a colour of its own', () => {
         .filter(([, colour]) => !/^#\d{3,}$/.test(colour!))
         .map(([, colour]) => `${file}: ${colour}`);
     });
-  expect(own).toEqual([]);
+  expect(literalColours).toEqual([]);
 });

@@ -1,46 +1,46 @@
 <script lang="ts">
 import type { CaseFigure } from './find-answer.ts';
-import { isShort, linkTo } from './text-link.ts';
+import { createTextLink, isShortEnough } from './text-link.ts';
 
-/** A link that holds the text, or, where it is too long for one, a page of its own. */
+/** Shares a text as a link, or as an offline page if it is too long for one. */
 interface Props {
   text: string;
   as: string | null;
   figure: CaseFigure | null;
 }
 const { text, as, figure }: Props = $props();
-const link = $derived(linkTo({ text, as }));
-let says = $state('');
+const link = $derived(createTextLink({ text, as }));
+let status = $state('');
 
 async function copy(): Promise<void> {
   try {
     await navigator.clipboard.writeText(link.href);
-    says = 'Copied.';
+    status = 'Copied.';
   } catch {
-    // Where a page may not write there, its own address can be copied by hand.
+    // Without clipboard permission the URL can be copied from the address bar.
     history.replaceState(null, '', link);
-    says = 'It is this page’s address now.';
+    status = 'It is this page’s address now.';
   }
 }
 
 async function savePage(): Promise<void> {
-  says = 'Making it …';
+  status = 'Making it …';
   try {
-    const [{ takeAlong }, { save }] = await Promise.all([
-      import('../player/embed/take-along.ts'),
+    const [{ createOfflinePage }, { downloadFile }] = await Promise.all([
+      import('../player/embed/offline-page.ts'),
       import('../player/export.ts'),
     ]);
-    save('your-case.html', await takeAlong(link, figure ? [figure.name] : []));
-    says = 'It goes to your downloads.';
+    downloadFile('your-case.html', await createOfflinePage(link, figure ? [figure.name] : []));
+    status = 'It goes to your downloads.';
   } catch (error) {
-    says = `It could not be made. ${(error as Error).message}`;
+    status = `It could not be made. ${(error as Error).message}`;
   }
 }
 </script>
 
-{#if isShort(link)}
+{#if isShortEnough(link)}
   <button type="button" onclick={copy}>Copy a link with this text</button>
 {:else}
   <button type="button" onclick={savePage}>Save a page with this text</button>
 {/if}
-{#if says}<span role="status">{says}</span>{/if}
+{#if status}<span role="status">{status}</span>{/if}

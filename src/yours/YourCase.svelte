@@ -1,45 +1,46 @@
 <script lang="ts">
 import { onMount, tick } from 'svelte';
-import { pageAddress } from '../player/address.ts';
-import { repeatEarly } from '../player/early.ts';
+import { replayEarlyInput } from '../player/early-input.ts';
 import Figure from '../player/Figure.svelte';
+import { getPageUrl } from '../player/page-url.ts';
 import AnswerView from '../reading/AnswerView.svelte';
 import ReadingStatus from '../reading/ReadingStatus.svelte';
 import TextField from '../reading/TextField.svelte';
 import { TextInput } from '../reading/text-input.svelte.ts';
-import type { FoundAnswer } from './find-answer.ts';
-import { KINDS } from './kinds.ts';
+import type { CaseResult } from './find-answer.ts';
+import { TEXT_KINDS } from './kinds.ts';
+import SampleTexts from './SampleTexts.svelte';
 import ShareCase from './ShareCase.svelte';
-import Specimens from './Specimens.svelte';
 
-/** One field for whatever a reader's system printed, and what a colleague would say to it. */
+/** Field for any supported system output, with its answer and figure. */
 
 let root: HTMLElement;
-let field = $state<TextField<FoundAnswer>>();
+let field = $state<TextField<CaseResult>>();
 /** The kind that a reader chose for a text. */
-let chosen = $state.raw<{ readonly text: string; readonly as: string } | null>(null);
+let kindOverride = $state.raw<{ readonly text: string; readonly as: string } | null>(null);
 let isEditing = $state(false);
 let notice = $state('');
-/** The text that stood in the field before, for which the address may be. */
-let before = '';
+/** Previous text of the field, which the URL may still contain. */
+let previousText = '';
 
-const input = new TextInput<FoundAnswer>({
+const input = new TextInput<CaseResult>({
   name: 'your case',
   analyze: async (text, options) =>
-    (await import('./find-answer.ts')).findAnswer(text, as(), options),
+    (await import('./find-answer.ts')).findAnswer(text, getForcedKind(), options),
   getMaxBytes: async () => (await import('../readings.ts')).getMaxTextBytes(),
 });
-const as = (): string | null => (chosen?.text === input.text ? chosen.as : null);
-const found = $derived(input.result);
-const answered = $derived(found?.answered ?? null);
+const getForcedKind = (): string | null =>
+  kindOverride?.text === input.text ? kindOverride.as : null;
+const result = $derived(input.result);
+const answered = $derived(result?.caseAnswer ?? null);
 const isOpen = $derived(!answered || isEditing);
 
-function choose(kind: string): void {
-  chosen = { text: input.text, as: kind };
+function chooseKind(kind: string): void {
+  kindOverride = { text: input.text, as: kind };
   input.analyze();
 }
 
-async function edit(): Promise<void> {
+async function toggleEditing(): Promise<void> {
   isEditing = !isEditing;
   await tick();
   if (isEditing) field?.focusEnd();
@@ -52,30 +53,30 @@ function onpaste(event: ClipboardEvent): void {
 }
 
 async function openLinked(): Promise<void> {
-  if (!pageAddress().hash.includes('text=')) return;
-  const { linkedText } = await import('./text-link.ts');
+  if (!getPageUrl().hash.includes('text=')) return;
+  const { parseTextLink } = await import('./text-link.ts');
   try {
-    const found = linkedText();
-    if (!found) return;
-    if (found.as) chosen = { text: found.text, as: found.as };
-    before = found.text;
-    input.setText(found.text);
+    const linked = parseTextLink();
+    if (!linked) return;
+    if (linked.as) kindOverride = { text: linked.text, as: linked.as };
+    previousText = linked.text;
+    input.setText(linked.text);
   } catch (error) {
     notice = (error as Error).message;
   }
 }
 
-/** The address holds a text only as long as it stands in the field. */
+/** Removes the text from the URL once the field changes. */
 $effect(() => {
   const { text } = input;
-  const isOther = before !== '' && text !== before;
-  before = text;
+  const isOther = previousText !== '' && text !== previousText;
+  previousText = text;
   if (isOther && location.hash.includes('text=')) history.replaceState(null, '', location.pathname);
 });
 
 onMount(async () => {
   await openLinked();
-  repeatEarly(root);
+  replayEarlyInput(root);
 });
 </script>
 
@@ -96,12 +97,12 @@ onMount(async () => {
   {#if answered}
     <div class="bar">
       <span>Read as <b>{answered.kind.title}, {answered.answer.lines.length} lines</b></span>
-      <select aria-label="It is something else" onchange={(event) => choose(event.currentTarget.value)}>
+      <select aria-label="It is something else" onchange={(event) => chooseKind(event.currentTarget.value)}>
         <option selected disabled>It is something else</option>
-        {#each KINDS.filter((kind) => kind !== answered.kind) as { id, title } (id)}<option value={id}>{title}</option>{/each}
+        {#each TEXT_KINDS.filter((kind) => kind !== answered.kind) as { id, title } (id)}<option value={id}>{title}</option>{/each}
       </select>
-      <button type="button" class="end" onclick={edit}>{isEditing ? 'Hide the text' : 'Change the text'}</button>
-      <ShareCase text={input.text} as={as()} figure={answered.figure} />
+      <button type="button" class="end" onclick={toggleEditing}>{isEditing ? 'Hide the text' : 'Change the text'}</button>
+      <ShareCase text={input.text} as={getForcedKind()} figure={answered.figure} />
     </div>
   {/if}
   <h1 class:visually-hidden={answered}>What happened to you?</h1>
@@ -122,18 +123,18 @@ onMount(async () => {
         <Figure spec={figure.spec} player={figure.player} scenarios={figure.spec.scenarios} topic={kind.id} id="your-case" />
       {/key}
     {/if}
-  {:else if found && found.kinds.length > 0}
+  {:else if result && result.kinds.length > 0}
     <h2>Which of these is it?</h2>
     <p class="choice">
-      {#each found.kinds as { id, title } (id)}
-        <button type="button" class="button" onclick={() => choose(id)}>{title}</button>
+      {#each result.kinds as { id, title } (id)}
+        <button type="button" class="button" onclick={() => chooseKind(id)}>{title}</button>
       {/each}
     </p>
-  {:else if found}
+  {:else if result}
     <h2>This is nothing I know.</h2>
     <p>So nothing was judged.</p>
   {/if}
-  {#if !answered}<Specimens take={(text) => input.setText(text)} />{/if}
+  {#if !answered}<SampleTexts onselect={(text) => input.setText(text)} />{/if}
 </div>
 
 <style>

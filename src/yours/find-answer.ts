@@ -6,7 +6,7 @@ import type { FigureSpec } from '../player/stage.ts';
 import type { TextAnalysis } from '../reading/read-text.ts';
 import type { Answer } from '../reading/reading.ts';
 import { readAnyText } from '../readings.ts';
-import { KINDS, type Kind } from './kinds.ts';
+import { TEXT_KINDS, type TextKind } from './kinds.ts';
 
 /** A figure that shows a case, without the controls that its own page has. */
 export interface CaseFigure {
@@ -16,20 +16,20 @@ export interface CaseFigure {
 }
 
 export interface CaseAnswer extends TextAnalysis {
-  readonly kind: Kind;
+  readonly kind: TextKind;
   readonly figure: CaseFigure | null;
 }
 
-export interface FoundAnswer {
-  /** The kinds that know lines of the text, the most probable first. */
-  readonly kinds: readonly Kind[];
-  /** `null` until a kind is clear. */
-  readonly answered: CaseAnswer | null;
+export interface CaseResult {
+  /** Kinds whose grammar matches some line, most probable first. */
+  readonly kinds: readonly TextKind[];
+  /** Analysis with its figure; `null` if no kind dominates. */
+  readonly caseAnswer: CaseAnswer | null;
 }
 
-const kindOf = (wanted: string): Kind => KINDS.find(({ id }) => id === wanted)!;
+const getKind = (kindId: string): TextKind => TEXT_KINDS.find(({ id }) => id === kindId)!;
 
-async function figureOf(kind: Kind, { visualization }: Answer): Promise<CaseFigure | null> {
+async function createFigure(kind: TextKind, { visualization }: Answer): Promise<CaseFigure | null> {
   if (!visualization) return null;
   const { controls: _, ...spec } = await findSpec(kind.id, kind.figure);
   const scenario = spec.scenarios.find(({ id }) => id === visualization.scenario);
@@ -43,12 +43,12 @@ async function figureOf(kind: Kind, { visualization }: Answer): Promise<CaseFigu
 
 export async function findAnswer(
   text: string,
-  as: string | null,
+  forcedKind: string | null,
   options: TaskOptions<number>,
-): Promise<FoundAnswer> {
-  const { kinds, analysis } = await readAnyText(text, as, options);
-  if (!analysis) return { kinds: kinds.map(kindOf), answered: null };
-  const kind = kindOf(analysis.kind);
-  const answered = { ...analysis, kind, figure: await figureOf(kind, analysis.answer) };
-  return { kinds: kinds.map(kindOf), answered };
+): Promise<CaseResult> {
+  const { kinds, analysis } = await readAnyText(text, forcedKind, options);
+  if (!analysis) return { kinds: kinds.map(getKind), caseAnswer: null };
+  const kind = getKind(analysis.kind);
+  const caseAnswer = { ...analysis, kind, figure: await createFigure(kind, analysis.answer) };
+  return { kinds: kinds.map(getKind), caseAnswer };
 }

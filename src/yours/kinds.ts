@@ -1,31 +1,31 @@
-/** A kind of text that “Your case” reads, with an example that is answered when it is pressed. */
-export interface Kind {
+/** Kind of text that the page `/yours/` analyses. */
+export interface TextKind {
   /** The topic's id. */
   readonly id: string;
-  /** The figure that shows it. */
+  /** Name of the figure that shows the case. */
   readonly figure: string;
-  /** The section that explains it: in its article, by its id. */
+  /** Anchor of the explaining section in the topic's article. */
   readonly section: string;
   readonly title: string;
-  /** The question that it answers. */
-  readonly asks: string;
-  readonly specimen: string;
-  /** The part of the example that it is recognised by. */
-  readonly mark: string;
-  /** Whether its long lines are shown whole. */
+  /** Question that the analysis answers. */
+  readonly question: string;
+  readonly sample: string;
+  /** Characteristic substring of the sample, shown in bold. */
+  readonly highlight: string;
+  /** Whether long lines of the sample wrap instead of being cut. */
   readonly wraps?: true;
 }
 
-export const KINDS: readonly Kind[] = [
+export const TEXT_KINDS: readonly TextKind[] = [
   {
     id: 'lsm',
     figure: 'Waits',
     section: 'why-do-writes-stall',
     title: 'A store’s log',
-    asks: 'Why do writes stall?',
-    mark: 'Stopping writes',
+    question: 'Why do writes stall?',
+    highlight: 'Stopping writes',
     wraps: true,
-    specimen: `2026/12/24-09:14:02.118432 7f1c [WARN] [default] Stopping writes because we have 36 level-0 files
+    sample: `2026/12/24-09:14:02.118432 7f1c [WARN] [default] Stopping writes because we have 36 level-0 files
 2026/12/24-09:14:09.482210 7f1c [WARN] [default] Stalling writes because we have 24 level-0 files rate 16777216`,
   },
   {
@@ -33,9 +33,9 @@ export const KINDS: readonly Kind[] = [
     figure: 'Cluster',
     section: 'what-to-do-on-monday',
     title: 'etcdctl',
-    asks: 'How many may still fail?',
-    mark: 'ENDPOINT',
-    specimen: `+-----------------+------------------+---------+---------+-----------+------------+-----------+------------+--------------------+--------+
+    question: 'How many may still fail?',
+    highlight: 'ENDPOINT',
+    sample: `+-----------------+------------------+---------+---------+-----------+------------+-----------+------------+--------------------+--------+
 |    ENDPOINT     |        ID        | VERSION | DB SIZE | IS LEADER | IS LEARNER | RAFT TERM | RAFT INDEX | RAFT APPLIED INDEX | ERRORS |
 +-----------------+------------------+---------+---------+-----------+------------+-----------+------------+--------------------+--------+
 | 192.0.2.4:2379  | 1f0c5e79b1d2f486 |  3.5.29 |   38 MB |      true |      false |         7 |     480213 |             480213 |        |
@@ -48,9 +48,9 @@ export const KINDS: readonly Kind[] = [
     figure: 'Yours',
     section: 'it-does-not-connect-what-would-fix-it',
     title: 'netcheck, SDP',
-    asks: 'Why do they not connect?',
-    mark: 'MappingVariesByDestIP: true',
-    specimen: `Report:
+    question: 'Why do they not connect?',
+    highlight: 'MappingVariesByDestIP: true',
+    sample: `Report:
 	* UDP: true
 	* IPv4: yes, 203.0.113.7:41641
 	* IPv6: no, but OS has support
@@ -62,9 +62,9 @@ export const KINDS: readonly Kind[] = [
     figure: 'Yours',
     section: 'what-to-do-on-monday',
     title: 'SQL',
-    asks: 'Do two of these collide?',
-    mark: 'SELECT stock',
-    specimen: `BEGIN;
+    question: 'Do two of these collide?',
+    highlight: 'SELECT stock',
+    sample: `BEGIN;
 SELECT stock FROM items WHERE id = 7;
 -- if stock > 0:
 UPDATE items SET stock = stock - 1 WHERE id = 7;

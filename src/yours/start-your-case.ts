@@ -1,5 +1,5 @@
 import { hydrate } from 'svelte';
 import YourCase from './YourCase.svelte';
 
-/** Makes the field run, from the HTML that stands there. */
+/** Hydrates the prerendered field. */
 hydrate(YourCase, { target: document.querySelector('[data-your-case]')! });

@@ -1,9 +1,9 @@
 import { MAX_RUN_TEXT } from '../lab/link.ts';
 import { packText, unpackText } from '../lab/packed-text.ts';
-import { pageAddress } from '../player/address.ts';
+import { getPageUrl } from '../player/page-url.ts';
 
-/** In bytes: a deflated text may grow to many times its size. */
-const MOST = 4e6;
+/** Limit on the inflated text, which may be many times the size of the link. */
+const MAX_TEXT_BYTES = 4e6;
 
 /** A text that an address holds, and the kind that it is read as, if one was chosen. */
 export interface LinkedText {
@@ -11,23 +11,23 @@ export interface LinkedText {
   readonly as: string | null;
 }
 
-/** After `#`, so that no server gets it. */
-export function linkTo({ text, as }: LinkedText): URL {
-  const address = pageAddress();
-  address.hash = new URLSearchParams({ ...(as && { as }), text: packText(text) }).toString();
-  return address;
+/** Creates a link with the text in its fragment, which is not sent to the server. */
+export function createTextLink({ text, as }: LinkedText): URL {
+  const url = getPageUrl();
+  url.hash = new URLSearchParams({ ...(as && { as }), text: packText(text) }).toString();
+  return url;
 }
 
 /** Whether mail clients and chats keep a link whole. */
-export const isShort = (link: URL): boolean => link.hash.length <= MAX_RUN_TEXT;
+export const isShortEnough = (link: URL): boolean => link.hash.length <= MAX_RUN_TEXT;
 
-/** The text that this page's address holds, or `null`. Throws an `Error` in words. */
-export function linkedText(): LinkedText | null {
-  const parameters = new URLSearchParams(pageAddress().hash.slice(1));
+/** Decodes the text in this page's URL; `null` if there is none. Throws if it is damaged. */
+export function parseTextLink(): LinkedText | null {
+  const parameters = new URLSearchParams(getPageUrl().hash.slice(1));
   const packed = parameters.get('text');
   if (packed === null) return null;
   try {
-    return { text: unpackText(packed, MOST), as: parameters.get('as') };
+    return { text: unpackText(packed, MAX_TEXT_BYTES), as: parameters.get('as') };
   } catch {
     throw new Error('The text in this link is damaged or cut short.');
   }

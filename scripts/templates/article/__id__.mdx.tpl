@@ -7,8 +7,8 @@ opening:
   figure: __Name__
   scenario: uneven
   frame: full
-  says: A producer makes items faster than a consumer takes them.
-  press: Fill the buffer
+  prompt: A producer makes items faster than a consumer takes them.
+  buttonLabel: Fill the buffer
 order: __order__
 published: __date__
 decisions:
@@ -22,6 +22,6 @@ Open with the moment where intuition fails. This draft has a bounded buffer in i
 
 ## The first thing to see
 
-A producer makes items and a consumer takes them, and between them is a buffer with four places. As long as <Point topic="__id__" scenario="uneven" figure="buffer" frame="first-taken">items leave as fast as they come</Point>, the buffer is hardly needed. Then the producer runs ahead, and <Point topic="__id__" scenario="uneven" figure="buffer" frame="full">the buffer is full</Point>: from here on it decides who waits.
+A producer makes items and a consumer takes them, and between them is a buffer with four places. As long as <Point topic="__id__" scenario="uneven" figureId="buffer" frame="first-taken">items leave as fast as they come</Point>, the buffer is hardly needed. Then the producer runs ahead, and <Point topic="__id__" scenario="uneven" figureId="buffer" frame="full">the buffer is full</Point>: from here on it decides who waits.
 
 <Figure topic="__id__" figure="__Name__" scenario="uneven" id="buffer" frame="first-put" />

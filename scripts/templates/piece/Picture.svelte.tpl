@@ -22,6 +22,6 @@ const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
     <SharedElement name="token" x={at(state.holder)} y={142}><Packet text="token" /></SharedElement>
   {/snippet}
   {#snippet panel()}
-    <Choices {scenario} play={controller} />
+    <Choices {scenario} {controller} />
   {/snippet}
 </Stage>

@@ -1,6 +1,6 @@
 import { createScriptedCourse } from '../../lab/engine.ts';
 import { createEngineTables } from '../../lab/engine-tables.ts';
-import { after, piece } from '../piece.ts';
+import { afterActions, definePiece } from '../piece.ts';
 
 /** A token that travels round a ring of machines: the example to replace by your own. */
 interface Config {
@@ -15,15 +15,15 @@ export interface State extends Config {
 type Event = { readonly kind: 'passed' | 'wrote' };
 
 const { engine } = createEngineTables<Config, State, Event>();
-const nameOf = (machine: number): string => String.fromCharCode(65 + machine);
+const getName = (machine: number): string => String.fromCharCode(65 + machine);
 
 export const ringEngine = engine({
   init: ({ machines }) => ({ machines, holder: 0, writes: Array(machines).fill(0) }),
   actions: {
     write: {
       refusal: ({ writes, holder }) =>
-        writes[holder]! < 2 ? null : `${nameOf(holder)} has written enough.`,
-      label: ({ holder }) => `${nameOf(holder)} writes`,
+        writes[holder]! < 2 ? null : `${getName(holder)} has written enough.`,
+      label: ({ holder }) => `${getName(holder)} writes`,
       apply: (state) => ({
         state: {
           ...state,
@@ -33,7 +33,7 @@ export const ringEngine = engine({
       }),
     },
     pass: {
-      label: ({ holder }) => `${nameOf(holder)} passes the token on`,
+      label: ({ holder }) => `${getName(holder)} passes the token on`,
       apply: (state) => ({
         state: { ...state, holder: (state.holder + 1) % state.machines },
         events: [{ kind: 'passed' }],
@@ -43,20 +43,20 @@ export const ringEngine = engine({
   events: { wrote: { mark: ['a write', 'fresh'] } },
   stepSizes: { step: 'Step' },
   caption({ holder, writes, machines }, [event]) {
-    if (event?.kind === 'wrote') return `${nameOf(holder)} writes: ${writes[holder]} so far.`;
-    if (event) return `${nameOf(holder)} has the token, and may write.`;
+    if (event?.kind === 'wrote') return `${getName(holder)} writes: ${writes[holder]} so far.`;
+    if (event) return `${getName(holder)} has the token, and may write.`;
     return `${machines} machines share one token. Only the one that has it may write.`;
   },
 });
 
-export const __name__ = piece({
+export const __name__ = definePiece({
   id: '__id__',
   title: __TITLE__,
   question: 'Three machines, one token. Who may write?',
   topic: 'raft',
   choices: { Write: { type: 'write' }, 'Pass the token on': { type: 'pass' } },
   lesson: 'Whoever has the token may write, and nobody else.',
-  next: 'A leader that is elected does without a token.',
+  articleTeaser: 'A leader that is elected does without a token.',
   engine: ringEngine,
   runs: {
     '__id__': {
@@ -68,7 +68,7 @@ export const __name__ = piece({
         { type: 'pass' },
         { type: 'write' },
       ]),
-      labels: { first: after(1), end: after(5) },
+      labels: { first: afterActions(1), end: afterActions(5) },
       opening: {
         from: 0,
         prompt: 'A has the token. What does it do first?',

@@ -1,6 +1,6 @@
 import type { CommandContext } from '../../lab/topic.ts';
 import { nodeContext } from '../context.ts';
-import { run } from '../program.ts';
+import { runCli } from '../program.ts';
 
 /** Runs a command line in this process, and keeps what it prints. */
 export async function runCaptured(
@@ -8,7 +8,7 @@ export async function runCaptured(
   context: Partial<CommandContext> = {},
 ): Promise<{ readonly status: number; readonly stdout: string; readonly stderr: string }> {
   let [stdout, stderr] = ['', ''];
-  const status = await run('lab', args, {
+  const status = await runCli('lab', args, {
     context: { ...nodeContext, ...context },
     out: (text) => {
       stdout += text;

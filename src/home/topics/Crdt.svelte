@@ -1,7 +1,7 @@
 <script lang="ts">
 import Letter from '../../drawing/Letter.svelte';
 
-/** What two people typed, each in one go, and how some algorithms merge it. */
+/** Two concurrently typed words, which some algorithms interleave. */
 const typed = ['bread', 'cakes'];
 const merged = [...typed[0]!].flatMap((letter, i) => [
   { letter: typed[1]!.charAt(i), author: 1 },

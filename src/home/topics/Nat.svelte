@@ -2,7 +2,7 @@
 import Machine from '../../drawing/Machine.svelte';
 import Packet from '../../drawing/Packet.svelte';
 
-/** A packet on its way from one guarded machine to the other, through the hole that it made. */
+/** Illustration of a packet between two hosts behind NATs, passing the hole that it punched. */
 </script>
 
 <svg viewBox="0 5 208 109" aria-hidden="true">

@@ -1,7 +1,7 @@
 <script lang="ts">
 import Machine from '../../drawing/Machine.svelte';
 
-/** Three of five machines hold one entry, and another holds a newer one: who will lead? */
+/** Five servers: three hold one entry, and another holds a newer one. */
 const machines = [
   { x: 24, look: 0.8, tone: 'blue' },
   { x: 64, look: 0.8, tone: 'blue' },

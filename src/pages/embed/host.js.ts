@@ -1,5 +1,5 @@
 import source from '../../embed/host.ts?raw';
-import { script } from '../../embed/script.ts';
+import { compileScript } from '../../embed/script.ts';
 
-/** The element `<lockstep-figure>` for other people's pages, at an address that stays. */
-export const GET = () => script('host.ts', source);
+/** The custom element `<lockstep-figure>`, at a stable URL. */
+export const GET = () => compileScript('host.ts', source);

@@ -1,5 +1,5 @@
 import source from '../../embed/reveal.ts?raw';
-import { script } from '../../embed/script.ts';
+import { compileScript } from '../../embed/script.ts';
 
-/** What joins figures to a reveal.js deck, at an address that stays. */
-export const GET = () => script('reveal.ts', source);
+/** The reveal.js plugin, at a stable URL. */
+export const GET = () => compileScript('reveal.ts', source);

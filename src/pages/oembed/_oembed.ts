@@ -4,8 +4,8 @@ import { loadMainTimeline } from '../../components/main-timeline.ts';
 import type { StageController } from '../../player/stage.ts';
 
 /**
- * A response of type `rich`, as https://oembed.com §2.3.4 has it. It is a file, so it cannot
- * heed `maxwidth`: the frame that it holds takes whatever width there is.
+ * Response of type `rich` (https://oembed.com, §2.3.4). As a static file it ignores `maxwidth`; its
+ * iframe takes the available width.
  */
 export interface OEmbed {
   readonly type: 'rich';
@@ -13,7 +13,7 @@ export interface OEmbed {
   readonly title: string;
   readonly provider_name: string;
   readonly provider_url: string;
-  /** Seconds. */
+  /** Cache lifetime, in seconds. */
   readonly cache_age: number;
   readonly html: string;
   readonly width: number;
@@ -23,28 +23,28 @@ export interface OEmbed {
   readonly thumbnail_height: number;
 }
 
-interface Wanted {
+interface OEmbedRequest {
   readonly site: URL;
-  /** Of what was asked for: the scenario, or its article. */
+  /** Title of the requested scenario or article. */
   readonly title: string;
   readonly topic: string;
   readonly figure: string;
   readonly scenario: string;
-  /** The label or number of the frame that it opens at. */
+  /** Label or index of the initial frame. */
   readonly frame?: number | string;
 }
 
 const WIDTH = 960;
-/** Head, caption of two lines, buttons, and the space around the picture. */
-const FURNITURE = 240;
-/** A row of controls that is a figure's own. */
-const CONTROLS = 80;
-const A_DAY = 86_400;
-/** Where a picture says its height. */
-const SHEET = /class="sheet[^>]*height: ?([\d.]+)px/;
+/** Height of header, two-line caption, buttons and padding. */
+const CHROME_HEIGHT_PX = 240;
+/** Height of a row of figure-specific controls. */
+const CONTROLS_HEIGHT_PX = 80;
+const DAY_SECONDS = 86_400;
+/** Pattern that extracts the picture's height from rendered HTML. */
+const SHEET_HEIGHT = /class="sheet[^>]*height: ?([\d.]+)px/;
 
-/** A picture that can be played in is larger, and it can be in a frame. */
-const PLAY: StageController = {
+/** Controller for measuring: an embedded picture is interactive, and then may be taller. */
+const INERT_CONTROLLER: StageController = {
   act: () => {},
   refusedAction: null,
   selection: {},
@@ -54,8 +54,8 @@ const PLAY: StageController = {
   goToFrame: () => {},
 };
 
-/** Text as an attribute's value between double quotes. */
-function escaped(text: string): string {
+/** Escapes text for a double-quoted attribute. */
+function escapeAttribute(text: string): string {
   return text
     .replaceAll('&', '&amp;')
     .replaceAll('"', '&quot;')
@@ -63,40 +63,40 @@ function escaped(text: string): string {
     .replaceAll('>', '&gt;');
 }
 
-/** A figure with the run that it opens with, and whose picture it is. */
-async function drawnOf(topic: string, figure: string, id: string) {
-  const { spec, scenario: plain } = await findFigure(topic, figure, id);
-  const { scenario, branches } = await loadMainTimeline(plain);
+/** Loads a figure's definition, and the frames of its scenario. */
+async function loadFigure(topic: string, figure: string, id: string) {
+  const { spec, scenario: definition } = await findFigure(topic, figure, id);
+  const { scenario, branches } = await loadMainTimeline(definition);
   return { topic, spec, scenario, frames: branches[0]!.frames };
 }
 
-type Drawn = Awaited<ReturnType<typeof drawnOf>>;
+type LoadedFigure = Awaited<ReturnType<typeof loadFigure>>;
 
-/** By topic and scenario: pages of one scenario are many, and its figure is as high in each. */
-const known = new Map<string, Promise<Drawn & { readonly height: number }>>();
+/** Measured figures by topic and scenario. All frame pages of a scenario have the same height. */
+const cache = new Map<string, Promise<LoadedFigure & { readonly height: number }>>();
 
-function measured(topic: string, figure: string, id: string) {
+function getMeasuredFigure(topic: string, figure: string, id: string) {
   const key = `${topic}/${id}`;
-  const found =
-    known.get(key) ??
-    drawnOf(topic, figure, id).then((drawn) => ({ ...drawn, height: heightOf(drawn) }));
-  known.set(key, found);
-  return found;
+  const entry =
+    cache.get(key) ??
+    loadFigure(topic, figure, id).then((loaded) => ({ ...loaded, height: measureHeight(loaded) }));
+  cache.set(key, entry);
+  return entry;
 }
 
-/** Pixels that a figure takes at full width: it is drawn once, and the picture measured. */
-function heightOf({ topic, spec, scenario, frames }: Drawn): number {
-  const props = { frame: frames[0]!, frames, scenario, controller: PLAY };
+/** Returns a figure's height at full width, in CSS pixels, by rendering it once. */
+function measureHeight({ topic, spec, scenario, frames }: LoadedFigure): number {
+  const props = { frame: frames[0]!, frames, scenario, controller: INERT_CONTROLLER };
   const { body } = render(spec.stage, { props });
-  const [, height] = SHEET.exec(body) ?? [];
+  const [, height] = SHEET_HEIGHT.exec(body) ?? [];
   if (!height) throw new Error(`${topic}/${scenario.id}: its figure says no height.`);
-  const controls = spec.controls ? CONTROLS : 0;
-  return Math.ceil(Number(height)) + FURNITURE + controls + (spec.panelHeight ?? 0);
+  const controls = spec.controls ? CONTROLS_HEIGHT_PX : 0;
+  return Math.ceil(Number(height)) + CHROME_HEIGHT_PX + controls + (spec.panelHeight ?? 0);
 }
 
-export async function oembedOf(wanted: Wanted): Promise<OEmbed> {
-  const { site, title, topic, figure, scenario, frame } = wanted;
-  const { height, ...drawn } = await measured(topic, figure, scenario);
+export async function createOEmbed(request: OEmbedRequest): Promise<OEmbed> {
+  const { site, title, topic, figure, scenario, frame } = request;
+  const { height, ...loaded } = await getMeasuredFigure(topic, figure, scenario);
   const source = new URL(`/embed/${topic}/${scenario}/`, site);
   if (frame !== undefined) source.searchParams.set('f', String(frame));
   return {
@@ -105,12 +105,12 @@ export async function oembedOf(wanted: Wanted): Promise<OEmbed> {
     title,
     provider_name: 'Lockstep',
     provider_url: new URL('/', site).href,
-    cache_age: A_DAY,
-    // WordPress gives a frame its true height only where a quoted link stands before it, and shows
-    // that link until then. It takes the style away; everybody else keeps it.
+    cache_age: DAY_SECONDS,
+    // WordPress resizes an iframe only if a blockquote with a link precedes it, and shows that link
+    // meanwhile. It strips the style; other hosts keep it.
     html:
-      `<blockquote style="display:none"><a href="${escaped(source.href)}">${escaped(title)}</a></blockquote>` +
-      `<iframe src="${escaped(source.href)}" title="${escaped(drawn.scenario.title)}" ` +
+      `<blockquote style="display:none"><a href="${escapeAttribute(source.href)}">${escapeAttribute(title)}</a></blockquote>` +
+      `<iframe src="${escapeAttribute(source.href)}" title="${escapeAttribute(loaded.scenario.title)}" ` +
       `width="${WIDTH}" height="${height}" loading="lazy" ` +
       `style="width:100%;aspect-ratio:${WIDTH}/${height};border:0" ` +
       'allow="fullscreen; clipboard-write" sandbox="allow-scripts allow-popups allow-downloads"></iframe>',

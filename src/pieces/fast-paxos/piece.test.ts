@@ -3,11 +3,11 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { exploreAll } from '../../lab/explore.ts';
 import { thoroughOnly } from '../../lab/testing/thorough.ts';
 import {
-  chosenIn,
   type FastAction,
   type FastConfig,
   type FastState,
   fastEngine,
+  listChosen,
   NONE,
 } from './piece.ts';
 
@@ -25,12 +25,12 @@ const sent: readonly FastAction[] = [
 ];
 const split = [...sent, vote(0, GREEN), vote(1, GREEN), vote(2, BLUE), vote(3, BLUE), ask];
 
-const after = (config: FastConfig, actions: readonly FastAction[]): FastState =>
+const applyActions = (config: FastConfig, actions: readonly FastAction[]): FastState =>
   actions.reduce(
     (state, action) => fastEngine.step(state, action).state,
     fastEngine.init(config, 0),
   );
-const proposable = (state: FastState) =>
+const listProposable = (state: FastState) =>
   [GREEN, BLUE].filter((value) => fastEngine.refusalReason(state, propose(value)) === null);
 
 describe('after a collision the leader may propose', () => {
@@ -40,8 +40,10 @@ describe('after a collision the leader may propose', () => {
     ['any colour, once it has heard all four', split, [0, 1, 2, 3], [GREEN, BLUE]],
     ['the only one reported', [...sent, vote(0, GREEN), ask], [0, 1, 2], [GREEN]],
     ['any colour, if nobody has voted', [...sent, ask], [0, 1, 2], [GREEN, BLUE]],
-  ])('%s', (_, actions, heard, values) => {
-    expect(proposable(after(FOUR, [...actions, ...heard.map(promise)]))).toEqual(values);
+  ])('%s', (_, actions, promised, values) => {
+    expect(listProposable(applyActions(FOUR, [...actions, ...promised.map(promise)]))).toEqual(
+      values,
+    );
   });
 });
 
@@ -49,10 +51,7 @@ const stateKey = ({ config: _, ...rest }: FastState) => JSON.stringify(rest);
 const search = (change: Partial<FastConfig>, engine = fastEngine) =>
   exploreAll(engine, { ...FOUR, ...change }, 0, { stateKey });
 
-/**
- * The paper’s condition O4, word for word: there is a fast quorum of which all members that were
- * heard have voted for the value.
- */
+/** Condition O4 of the paper: some fast quorum's members that promised all voted for the value. */
 function mayBeChosen({ config, members }: FastState, value: number): boolean {
   const everyone = range(config.members);
   const quorums = range(2 ** config.members)
@@ -105,13 +104,13 @@ describe('in every state', () => {
       const [values] = [reported.length === 1 ? reported : possible, free].filter(
         (each) => each.length > 0,
       );
-      expect(proposable(state), stateKey(state)).toEqual(values ?? []);
+      expect(listProposable(state), stateKey(state)).toEqual(values ?? []);
     }
   });
 });
 
 /** Two fast quorums and a classic one have a member in common. */
-const meet = (members: number, fastQuorum: number, quorum: number) =>
+const quorumsIntersect = (members: number, fastQuorum: number, quorum: number) =>
   2 * fastQuorum + quorum > 2 * members;
 
 test.each([3, ...thoroughOnly(4)])(
@@ -120,7 +119,7 @@ test.each([3, ...thoroughOnly(4)])(
     for (const [fastQuorum, quorum] of cross(range(1, members + 1), range(1, members + 1))) {
       const { violation, complete } = search({ members, fastQuorum, quorum });
       const sizes = `${fastQuorum} and ${quorum} of ${members}`;
-      expect(violation === null, sizes).toBe(meet(members, fastQuorum, quorum));
+      expect(violation === null, sizes).toBe(quorumsIntersect(members, fastQuorum, quorum));
       expect(complete || violation !== null).toBe(true);
     }
   },
@@ -141,7 +140,7 @@ describe('two colours win, in the fewest moves,', () => {
   test('if the leader may propose any colour', () => {
     const isFree = ({ members, proposed }: FastState) =>
       proposed[1] === NONE && members.filter(({ promises }) => promises[1]).length >= 3;
-    const careless: typeof fastEngine = {
+    const faultyEngine: typeof fastEngine = {
       ...fastEngine,
       enabled: (state) => [
         ...fastEngine.enabled(state).filter(({ type }) => type !== 'propose'),
@@ -152,17 +151,17 @@ describe('two colours win, in the fewest moves,', () => {
           ? { state: { ...state, proposed: state.proposed.with(1, action.value) }, events: [] }
           : fastEngine.step(state, action),
     };
-    const { violation } = search({}, careless);
+    const { violation } = search({}, faultyEngine);
     expect(violation?.actions).toHaveLength(14);
   });
 });
 
 test('a colour that has won is not said to be in doubt', () => {
   const won = [...sent, vote(0, GREEN), vote(1, GREEN), vote(2, GREEN), vote(3, BLUE), ask];
-  const state = after(FOUR, [...won, promise(0), promise(1), promise(2)]);
-  const { state: heard, events } = fastEngine.step(state, promise(3));
-  expect(fastEngine.caption(heard, events)).toContain(
+  const state = applyActions(FOUR, [...won, promise(0), promise(1), promise(2)]);
+  const { state: promised, events } = fastEngine.step(state, promise(3));
+  expect(fastEngine.caption(promised, events)).toContain(
     'Green has R0, R1 and R2: it has been chosen',
   );
-  expect(chosenIn(heard)).toEqual([[0, GREEN]]);
+  expect(listChosen(promised)).toEqual([[0, GREEN]]);
 });

@@ -4,7 +4,7 @@ import type { Comparison } from '../../lab/comparison.ts';
 import { exploreAll } from '../../lab/explore.ts';
 import { serializeComparison } from '../../lab/testing/comparison.ts';
 import { openTimeline } from '../../lab/timeline.ts';
-import { type CommitState, commitEngine, isLocked, knownWithout, twoPhaseCommit } from './piece.ts';
+import { type CommitState, commitEngine, inferOutcome, isLocked, twoPhaseCommit } from './piece.ts';
 
 /** Distinct states and depth that TLC prints for TwoPhase.tla, tlaplus/Examples@32a32c7. */
 const TLC = [
@@ -16,7 +16,7 @@ const TLC = [
 
 test('it has as many states as TLC finds', async () => {
   const answers = TLC.map(([participants, states, depth]): Comparison['answers'][number] => {
-    const found = exploreAll(commitEngine, { participants, fails: false }, 1);
+    const found = exploreAll(commitEngine, { participants, canFail: false }, 1);
     // TLC counts the first state as depth 1.
     const ours = `${found.distinct} states, depth ${found.depth + 1}`;
     return [`${participants} participants`, `${states} states, depth ${depth}`, ours];
@@ -33,28 +33,29 @@ test('it has as many states as TLC finds', async () => {
   await expect(serializeComparison(comparison)).toMatchFileSnapshot(file);
 });
 
-/** What a coordinator leaves behind that falls silent there. */
-function left(state: CommitState): 'nothing' | 'a question' | 'locked rows' {
+/** Classifies the outcome of a coordinator failure in a state. */
+function classifyFailure(state: CommitState): 'nothing' | 'a question' | 'locked rows' {
   if (!isLocked(state)) return 'nothing';
-  return knownWithout(state) ? 'a question' : 'locked rows';
+  return inferOutcome(state) ? 'a question' : 'locked rows';
 }
 
-test('of 288 states, 17 leave rows locked with nobody who knows', () => {
+test('of 288 states, 17 block the participants', () => {
   const states = new Map<string, CommitState>();
-  exploreAll(commitEngine, { participants: 3, fails: false }, 1, {
+  exploreAll(commitEngine, { participants: 3, canFail: false }, 1, {
     stateKey(state) {
       const id = JSON.stringify(state);
       states.set(id, state);
       return id;
     },
   });
-  const count = (wanted: string) => [...states.values()].filter((s) => left(s) === wanted).length;
+  const count = (outcome: string) =>
+    [...states.values()].filter((s) => classifyFailure(s) === outcome).length;
   expect([count('nothing'), count('a question'), count('locked rows')]).toEqual([73, 198, 17]);
 });
 
 test('of the eleven moments of a commit, nine leave locked rows, and five of these for good', () => {
   const { frames } = openTimeline(twoPhaseCommit.scenarios[1]!).branches[0]!;
-  const all = frames.map(({ state }) => left(state));
+  const all = frames.map(({ state }) => classifyFailure(state));
   expect(all).toHaveLength(11);
   expect(all.filter((each) => each !== 'nothing')).toHaveLength(9);
   expect(all.filter((each) => each === 'locked rows')).toHaveLength(5);

@@ -3,21 +3,23 @@ import { nonNegativeInteger } from '../../lab/action.ts';
 import { createScriptedCourse } from '../../lab/engine.ts';
 import { createEngineTables } from '../../lab/engine-tables.ts';
 import { formatList } from '../../lab/format.ts';
-import { after, piece } from '../piece.ts';
+import { afterActions, definePiece } from '../piece.ts';
 
 export interface CommitConfig {
   readonly participants: number;
   /** Whether the coordinator can fail; `TwoPhase.tla` has no failures. */
-  readonly fails: boolean;
+  readonly canFail: boolean;
 }
 
 export interface CommitState {
   readonly config: CommitConfig;
   readonly participants: readonly ('working' | 'promised' | 'committed' | 'aborted')[];
-  /** Participants whose promise has been sent, and those whose promise has arrived. */
+  /** By participant: whether its yes vote was sent. */
   readonly sent: readonly boolean[];
+  /** By participant: whether the coordinator has received its yes vote. */
   readonly arrived: readonly boolean[];
   readonly decision: 'commit' | 'abort' | null;
+  /** Whether the coordinator has failed. */
   readonly isSilent: boolean;
 }
 type CommitEvent = {
@@ -26,26 +28,30 @@ type CommitEvent = {
 };
 
 const { row, engine } = createEngineTables<CommitConfig, CommitState, CommitEvent>();
-const one = { participant: nonNegativeInteger };
-const nameOf = (participant: number): string => String.fromCharCode(65 + participant);
+const PARTICIPANT = { participant: nonNegativeInteger };
+const getName = (participant: number): string => String.fromCharCode(65 + participant);
 const SILENT = 'The coordinator is silent.';
-const set = (state: CommitState, participant: number, phase: CommitState['participants'][number]) =>
-  state.participants.with(participant, phase);
+const setPhase = (
+  state: CommitState,
+  participant: number,
+  phase: CommitState['participants'][number],
+) => state.participants.with(participant, phase);
 
-/** What a participant could find out from the others; `null` if each of them has only promised. */
-export function knownWithout({ participants }: CommitState): 'committed' | 'aborted' | null {
+/** Returns the outcome of the cooperative termination protocol; `null` if all are uncertain. */
+export function inferOutcome({ participants }: CommitState): 'committed' | 'aborted' | null {
   if (participants.includes('committed')) return 'committed';
   return participants.some((phase) => phase !== 'promised') ? 'aborted' : null;
 }
+/** Tests whether some participant has voted yes and still holds its locks. */
 export const isLocked = ({ participants }: CommitState): boolean =>
   participants.includes('promised');
 
-/** A participant answers the coordinator once. */
-const onlyOnce = (
+/** Refuses a second vote of a participant. */
+const refuseSecondVote = (
   { participants }: CommitState,
   { participant }: { readonly participant: number },
 ): string | null =>
-  participants[participant] === 'working' ? null : `${nameOf(participant)} has answered already.`;
+  participants[participant] === 'working' ? null : `${getName(participant)} has answered already.`;
 
 export const commitEngine = engine({
   init: (config) => ({
@@ -58,33 +64,33 @@ export const commitEngine = engine({
   }),
   indexBounds: ({ participants }) => ({ participant: participants.length }),
   actions: {
-    promise: row(one, {
-      refusal: onlyOnce,
-      label: (_, { participant }) => `${nameOf(participant)} promises to commit`,
+    promise: row(PARTICIPANT, {
+      refusal: refuseSecondVote,
+      label: (_, { participant }) => `${getName(participant)} promises to commit`,
       apply: (state, { participant }) => ({
         state: {
           ...state,
-          participants: set(state, participant, 'promised'),
+          participants: setPhase(state, participant, 'promised'),
           sent: state.sent.with(participant, true),
         },
         events: [{ kind: 'promised', participant }],
       }),
     }),
-    refuse: row(one, {
-      refusal: onlyOnce,
-      label: (_, { participant }) => `${nameOf(participant)} refuses`,
+    refuse: row(PARTICIPANT, {
+      refusal: refuseSecondVote,
+      label: (_, { participant }) => `${getName(participant)} refuses`,
       apply: (state, { participant }) => ({
-        state: { ...state, participants: set(state, participant, 'aborted') },
+        state: { ...state, participants: setPhase(state, participant, 'aborted') },
         events: [{ kind: 'refused', participant }],
       }),
     }),
-    hear: row(one, {
+    hear: row(PARTICIPANT, {
       refusal({ sent, arrived, decision, isSilent }, { participant }) {
         if (isSilent) return SILENT;
         if (!sent[participant] || arrived[participant]) return 'No promise is on its way.';
         return decision ? 'The decision has been made.' : null;
       },
-      label: (_, { participant }) => `The promise of ${nameOf(participant)} arrives`,
+      label: (_, { participant }) => `The promise of ${getName(participant)} arrives`,
       apply: (state, { participant }) => ({
         state: { ...state, arrived: state.arrived.with(participant, true) },
         events: [{ kind: 'arrived', participant }],
@@ -94,9 +100,9 @@ export const commitEngine = engine({
       { decision: v.picklist(['commit', 'abort']) },
       {
         candidates: () => [{ decision: 'commit' }, { decision: 'abort' }] as const,
-        refusal({ arrived, decision: made, isSilent }, { decision }) {
+        refusal({ arrived, decision: previousDecision, isSilent }, { decision }) {
           if (isSilent) return SILENT;
-          if (made) return 'The decision has been made.';
+          if (previousDecision) return 'The decision has been made.';
           return decision === 'abort' || arrived.every(Boolean) ? null : 'A promise is missing.';
         },
         label: (_, { decision }) => `The coordinator decides to ${decision}`,
@@ -106,20 +112,20 @@ export const commitEngine = engine({
         }),
       },
     ),
-    learn: row(one, {
+    learn: row(PARTICIPANT, {
       refusal({ decision, participants, isSilent }, { participant }) {
         if (isSilent) return SILENT;
         const end = decision === 'commit' ? 'committed' : 'aborted';
         if (!decision) return 'Nothing has been decided.';
         return participants[participant] === end
-          ? `${nameOf(participant)} knows it already.`
+          ? `${getName(participant)} knows it already.`
           : null;
       },
-      label: (_, { participant }) => `The decision reaches ${nameOf(participant)}`,
+      label: (_, { participant }) => `The decision reaches ${getName(participant)}`,
       apply: (state, { participant }) => ({
         state: {
           ...state,
-          participants: set(
+          participants: setPhase(
             state,
             participant,
             state.decision === 'commit' ? 'committed' : 'aborted',
@@ -128,25 +134,25 @@ export const commitEngine = engine({
         events: [{ kind: 'learnt', participant }],
       }),
     }),
-    /** Ends everything that the coordinator does, its letters included. */
+    /** Fails the coordinator. Its messages in transit are lost. */
     silence: {
-      refusal: ({ config, isSilent }) => (config.fails && !isSilent ? null : SILENT),
+      refusal: ({ config, isSilent }) => (config.canFail && !isSilent ? null : SILENT),
       label: () => 'The coordinator falls silent',
       apply: (state) => ({ state: { ...state, isSilent: true }, events: [{ kind: 'silent' }] }),
     },
-    /** A promised participant takes over what another one knows; if one is still working, both abort. */
-    ask: row(one, {
+    /** Cooperative termination: adopts a peer's outcome. If a peer has not voted, both abort. */
+    ask: row(PARTICIPANT, {
       refusal(state, { participant }) {
         if (!state.isSilent) return 'The coordinator will tell.';
         if (state.participants[participant] !== 'promised')
-          return `${nameOf(participant)} is not waiting.`;
-        return knownWithout(state) ? null : 'Each of the others says: I don’t know either.';
+          return `${getName(participant)} is not waiting.`;
+        return inferOutcome(state) ? null : 'Each of the others says: I don’t know either.';
       },
-      label: (_, { participant }) => `${nameOf(participant)} asks the others`,
+      label: (_, { participant }) => `${getName(participant)} asks the others`,
       apply(state, { participant }) {
-        const known = knownWithout(state)!;
+        const outcome = inferOutcome(state)!;
         const participants = state.participants.map((phase, each) =>
-          each === participant || (known === 'aborted' && phase === 'working') ? known : phase,
+          each === participant || (outcome === 'aborted' && phase === 'working') ? outcome : phase,
         );
         return { state: { ...state, participants }, events: [{ kind: 'asked', participant }] };
       },
@@ -161,24 +167,24 @@ export const commitEngine = engine({
   },
   stepSizes: { step: 'Step' },
   caption(state, [event]) {
-    const who = nameOf(event?.participant ?? 0);
+    const name = getName(event?.participant ?? 0);
     switch (event?.kind) {
       case 'promised':
-        return `${who} promises to commit. From here on it cannot go back, and keeps its rows locked.`;
+        return `${name} promises to commit. From here on it cannot go back, and keeps its rows locked.`;
       case 'refused':
-        return `${who} refuses, and is done.`;
+        return `${name} refuses, and is done.`;
       case 'arrived':
-        return `The promise of ${who} arrives.`;
+        return `The promise of ${name} arrives.`;
       case 'decided':
         return `The coordinator decides to ${state.decision}, and writes it down.`;
       case 'learnt':
-        return `${who} learns the decision, and unlocks its rows.`;
+        return `${name} learns the decision, and unlocks its rows.`;
       case 'asked':
-        return `${who} asks the others, and one of them can tell: it has ${state.participants[event.participant!]}.`;
+        return `${name} asks the others, and one of them can tell: it has ${state.participants[event.participant!]}.`;
       case 'silent':
-        return silenceWords(state);
+        return describeFailure(state);
       default:
-        return `${formatList(state.participants.map((_, each) => nameOf(each)))} each have a part of one change. All of them shall commit it, or none.`;
+        return `${formatList(state.participants.map((_, each) => getName(each)))} each have a part of one change. All of them shall commit it, or none.`;
     }
   },
   invariants: {
@@ -189,9 +195,9 @@ export const commitEngine = engine({
   },
 });
 
-function silenceWords(state: CommitState): string {
+function describeFailure(state: CommitState): string {
   if (!isLocked(state)) return 'The coordinator falls silent. Nobody has to wait for it.';
-  return knownWithout(state)
+  return inferOutcome(state)
     ? 'The coordinator falls silent. Whoever has promised can ask the others, and one of them can tell.'
     : 'The coordinator falls silent. All have promised. Each can ask the others, and each will hear: I don’t know either.';
 }
@@ -199,22 +205,23 @@ function silenceWords(state: CommitState): string {
 const ALL = [0, 1, 2];
 const promises = ALL.map((participant) => ({ type: 'promise', participant }) as const);
 const arrivals = ALL.map((participant) => ({ type: 'hear', participant }) as const);
-const config = { participants: ALL.length, fails: true };
-export const twoPhaseCommit = piece({
+const config = { participants: ALL.length, canFail: true };
+export const twoPhaseCommit = definePiece({
   id: 'two-phase-commit',
   title: 'Two-phase commit: who is left waiting',
   question: 'Everybody has promised. The one who decides is gone.',
   topic: 'flp',
-  harmful: true,
+  isDestructive: true,
   lesson: 'A promise can’t be taken back, and who knows the answer is gone.',
-  next: 'The coordinator looks dead, and may only be slow. No protocol can tell the two apart.',
-  panel: 76,
+  articleTeaser:
+    'The coordinator looks dead, and may only be slow. No protocol can tell the two apart.',
+  panelHeight: 76,
   engine: commitEngine,
   runs: {
     'two-phase-commit': {
       config,
       course: createScriptedCourse([...promises, ...arrivals, { type: 'silence' }]),
-      labels: { promised: after(3), silent: after(7) },
+      labels: { promised: afterActions(3), silent: afterActions(7) },
       opening: {
         from: 6,
         prompt: 'All three have promised. What if the one who decides falls silent now?',
@@ -233,7 +240,7 @@ export const twoPhaseCommit = piece({
         { type: 'decide', decision: 'commit' },
         ...ALL.map((participant) => ({ type: 'learn', participant }) as const),
       ]),
-      labels: { decided: after(7), done: after(10) },
+      labels: { decided: afterActions(7), done: afterActions(10) },
       poster: 'done',
     },
   },

@@ -1,10 +1,10 @@
 <script lang="ts">
 import type { Component } from 'svelte';
 import type { Player } from '../player.svelte.ts';
-import Still from '../Still.svelte';
+import StaticStage from '../StaticStage.svelte';
 import type { StageProps } from '../stage.ts';
 
-/** On paper: every frame that has a label, one below the other. */
+/** Print layout with all labelled frames, one below the other. */
 const { player, stage }: { player: Player; stage: Component<StageProps> } = $props();
 const labelled = $derived(
   [...new Set(Object.values(player.labels))]
@@ -17,8 +17,8 @@ const labelled = $derived(
   {#each labelled as index (index)}
     {@const frame = player.frames[index]!}
     <figure>
-      <Still {stage} {frame} frames={player.frames} scenario={player.scenario} />
-      <figcaption>{index} of {player.last} &ensp; {player.captionOf(frame)}</figcaption>
+      <StaticStage {stage} {frame} frames={player.frames} scenario={player.scenario} />
+      <figcaption>{index} of {player.last} &ensp; {player.getCaption(frame)}</figcaption>
     </figure>
   {/each}
 </div>

@@ -1,89 +1,94 @@
 import { type Component, mount, tick } from 'svelte';
 import { resolveFrame } from '../../lab/timeline.ts';
-import { takesKey } from '../keys.ts';
+import { handlesKeyItself } from '../keys.ts';
 import type { Player } from '../player.svelte.ts';
 import type { StageProps } from '../stage.ts';
-import { type Command, commandIn, type Slide, type Told } from './messages.ts';
+import {
+  type FigureMessage,
+  type HostCommand,
+  parseCommand,
+  type RevealEvent,
+} from './messages.ts';
 
-/** For frames whose height is theirs, by what an address calls them. Most pages need none. */
+/** Lazy layouts for iframes of fixed height, by the value of the URL parameter `view`. */
 const LAYOUTS: Readonly<Record<string, () => Promise<(root: HTMLElement) => void>>> = {
   slide: async () => (await import('./slide.ts')).fillFrame,
   fit: async () => (await import('./slide.ts')).fitFrame,
 };
 
-/** A figure that stands in a frame, or by itself on a page of its own. */
-export interface Embedded {
+/** Figure on an embed page, inside an iframe or not. */
+export interface EmbedContext {
   readonly player: Player;
   readonly root: HTMLElement;
   readonly topic: string;
   readonly stage: Component<StageProps>;
-  /** Of the page: from, to, view, steps, stops, autoplay and print. */
-  readonly address: URLSearchParams;
+  /** Parameters of the page's URL: from, to, view, steps, stops, autoplay and print. */
+  readonly searchParams: URLSearchParams;
 }
 
-const framed = (): boolean => window.parent !== window;
+const isFramed = (): boolean => window.parent !== window;
 
-/** Any page may be around it, and what is told is no secret: nothing is known of who reads it. */
-function tell(message: Told): void {
-  if (framed()) window.parent.postMessage({ lockstep: 1, ...message }, '*');
+/** Posts a message to the host, of any origin: messages contain nothing about the reader. */
+function postToHost(message: FigureMessage): void {
+  if (isFramed()) window.parent.postMessage({ lockstep: 1, ...message }, '*');
 }
 
-/** Joins a figure with the page around it, once it shows what its address asks for. */
-export function connect(embedded: Embedded): void {
-  listen(embedded);
-  report(embedded);
-  keys(embedded);
-  autoplay(embedded);
+/** Connects a figure to its host page. Call after its link has been opened. */
+export function connectHost(context: EmbedContext): void {
+  listenToHost(context);
+  startReporting(context);
+  bindKeys(context);
+  autoplay(context);
 }
 
-/** What an address asks for beside a state: some of the frames, or all that have a label on paper. */
-export async function prepare(embedded: Embedded): Promise<void> {
-  const { player, root, stage, address } = embedded;
-  clip(embedded);
-  if (address.get('print') !== 'strip') return;
+/** Applies the URL parameters for clipping and for the print layout. */
+export async function applyParameters(context: EmbedContext): Promise<void> {
+  const { player, root, stage, searchParams } = context;
+  applyClip(context);
+  if (searchParams.get('print') !== 'strip') return;
   const { default: Strip } = await import('./Strip.svelte');
   mount(Strip, { target: root.parentElement!, props: { player, stage } });
   document.documentElement.dataset.print = 'strip';
 }
 
-/** What a link could not do, the page around it hears too. */
-function clip(embedded: Embedded): void {
-  const { player, address } = embedded;
+/** Clips the run, and reports an invalid link, clip or stop to the host. */
+function applyClip(context: EmbedContext): void {
+  const { player, searchParams } = context;
   const { notice } = player;
-  if (notice) tell({ type: 'error', code: 'link', message: notice });
-  const [from, to] = [address.get('from'), address.get('to')];
+  if (notice) postToHost({ type: 'error', code: 'link', message: notice });
+  const [from, to] = [searchParams.get('from'), searchParams.get('to')];
   try {
     if (from !== null || to !== null) player.clipTo(from, to);
-    stopsOf(embedded);
+    resolveStops(context);
   } catch (error) {
     const { message } = error as Error;
-    address.delete('stops');
+    searchParams.delete('stops');
     player.notice = `It cannot be cut: ${message}. Here are all frames instead.`;
-    tell({ type: 'error', code: 'frame', message });
+    postToHost({ type: 'error', code: 'frame', message });
   }
 }
 
-/** Says what it is and where it stands, from now on with each frame, and how large it is. */
-function report(embedded: Embedded): void {
-  introduce(embedded);
+/** Sends `ready`, and from then on each change of frame and height. */
+function startReporting(context: EmbedContext): void {
+  reportReady(context);
   $effect.root(() => {
-    $effect(() => tellFrame(embedded.player));
+    $effect(() => reportFrame(context.player));
   });
-  const layout = LAYOUTS[embedded.address.get('view') ?? ''];
+  const layout = LAYOUTS[context.searchParams.get('view') ?? ''];
   if (layout) {
-    // It has no height of its own.
-    layout().then((layOut) => layOut(embedded.root));
+    // The host determines the height.
+    layout().then((layOut) => layOut(context.root));
     return;
   }
-  const tellHeight = resized(embedded.root);
-  // Out of sight nothing is observed, and a page that hears of it late moves under its reader.
-  tellHeight();
-  new ResizeObserver(tellHeight).observe(embedded.root);
+  const reportHeight = createHeightReporter(context.root);
+  // Off-screen iframes get no resize events, and a late height would shift the host page.
+  reportHeight();
+  new ResizeObserver(reportHeight).observe(context.root);
 }
 
-function introduce({ player, root, topic }: Embedded): void {
+function reportReady({ player, root, topic }: EmbedContext): void {
   const { width, height } = root.getBoundingClientRect();
-  tell({
+  postToHost({
     type: 'ready',
     topic,
     scenario: player.scenario.id,
@@ -94,183 +99,187 @@ function introduce({ player, root, topic }: Embedded): void {
   });
 }
 
-function tellFrame(player: Player): void {
-  tell({
+function reportFrame(player: Player): void {
+  postToHost({
     type: 'frame',
     f: player.index,
-    label: player.labelsHere[0] ?? null,
+    label: player.currentLabels[0] ?? null,
     caption: player.caption,
     atStart: player.index === player.first,
     atEnd: player.index === player.last,
   });
 }
 
-/** Smaller changes come from the frame's own following, and would go on for ever. */
-const LEAST = 2;
+/**
+ * Smallest height change that is reported. Resizing the iframe causes smaller ones, which would
+ * loop.
+ */
+const MIN_HEIGHT_CHANGE_PX = 2;
 
-function resized(root: HTMLElement): () => void {
-  let told = 0;
-  // WordPress gives each frame a secret, and hears of no height without it.
+function createHeightReporter(root: HTMLElement): () => void {
+  let reportedHeight = 0;
+  // WordPress ignores a height without the secret that it gave the iframe.
   const secret = /[#&?]secret=(\w+)/.exec(location.hash)?.[1];
-  const tellHeight = () => {
+  const reportHeight = () => {
     const height = Math.ceil(root.getBoundingClientRect().bottom + window.scrollY);
-    if (Math.abs(height - told) < LEAST) return;
-    told = height;
-    tell({ type: 'resize', height });
-    // What hosts that know Embedly's frames listen for.
-    if (framed()) {
-      const said = { context: 'iframe.resize', height, src: location.href };
-      window.parent.postMessage(said, '*');
+    if (Math.abs(height - reportedHeight) < MIN_HEIGHT_CHANGE_PX) return;
+    reportedHeight = height;
+    postToHost({ type: 'resize', height });
+    // Resize message of Embedly's protocol.
+    if (isFramed()) {
+      const message = { context: 'iframe.resize', height, src: location.href };
+      window.parent.postMessage(message, '*');
       if (secret) window.parent.postMessage({ message: 'height', value: height, secret }, '*');
     }
   };
-  // Its script may come after the figure, and then asks.
+  // WordPress's script may load after the figure, and then requests the height.
   window.addEventListener('message', ({ source, data }) => {
     if (!secret || source !== window.parent || data?.message !== 'ready') return;
-    told = 0;
-    tellHeight();
+    reportedHeight = 0;
+    reportHeight();
   });
-  return tellHeight;
+  return reportHeight;
 }
 
-/** Does what the page around it asks for; what comes from anywhere else is not looked at. */
-function listen(embedded: Embedded): void {
+/** Executes commands of the parent window, and ignores all other sources. */
+function listenToHost(context: EmbedContext): void {
   window.addEventListener('message', ({ source, data }) => {
-    if (!framed() || source !== window.parent) return;
-    const command = commandIn(data);
-    if (command) obey(embedded, command);
+    if (!isFramed() || source !== window.parent) return;
+    const command = parseCommand(data);
+    if (command) executeCommand(context, command);
   });
 }
 
-function obey(embedded: Embedded, command: Command | Slide): void {
-  const { player, address } = embedded;
+function executeCommand(context: EmbedContext, command: HostCommand | RevealEvent): void {
+  const { player, searchParams } = context;
   if (command === 'slide:start') {
-    if (mayPlay(address)) player.send({ type: 'PLAY' });
+    if (mayAutoplay(searchParams)) player.send({ type: 'PLAY' });
   } else if (command === 'slide:stop') player.send({ type: 'PAUSE' });
   else if (command.type === 'goto') goto(player, command.f);
   else if (command.type === 'step') step(player, command.by);
   else if (command.type === 'play') player.send({ type: 'PLAY' });
   else if (command.type === 'pause') player.send({ type: 'PAUSE' });
-  else if (command.type === 'set') set(command);
+  else if (command.type === 'set') applySettings(command);
   else {
-    introduce(embedded);
-    tellFrame(player);
+    reportReady(context);
+    reportFrame(player);
   }
 }
 
-/** `auto` is what the reader's own system says. */
-function set(wanted: Extract<Command, { type: 'set' }>): void {
+/** Sets theme and motion. `auto` restores the system's preference. */
+function applySettings(settings: Extract<HostCommand, { type: 'set' }>): void {
   const { dataset } = document.documentElement;
   for (const name of ['theme', 'motion'] as const) {
-    const value = wanted[name];
+    const value = settings[name];
     if (value === 'auto') delete dataset[name];
     else if (value) dataset[name] = value;
   }
 }
 
-function goto(player: Player, wanted: number | string): void {
+function goto(player: Player, indexOrLabel: number | string): void {
   try {
-    const frame = resolveFrame(player.timeline, player.branchId, String(wanted));
+    const frame = resolveFrame(player.timeline, player.branchId, String(indexOrLabel));
     player.send({ type: 'GOTO', frame });
   } catch (error) {
-    tell({ type: 'error', code: 'frame', message: (error as Error).message });
+    postToHost({ type: 'error', code: 'frame', message: (error as Error).message });
   }
 }
 
-/** By the reader's grain, as a press of Step does. */
+/** Steps by the current step size; backwards if `by` is negative. */
 function step(player: Player, by: number): void {
-  const most = Math.min(Math.abs(by), player.frames.length);
-  for (let i = 0; i < most; i += 1) player.send({ type: by > 0 ? 'STEP' : 'BACK' });
+  const count = Math.min(Math.abs(by), player.frames.length);
+  for (let i = 0; i < count; i += 1) player.send({ type: by > 0 ? 'STEP' : 'BACK' });
 }
 
-/** Whether it may move without having been asked by its reader. */
-function mayPlay(address: URLSearchParams): boolean {
-  const still =
+/** Tests whether autoplay is requested and permitted. */
+function mayAutoplay(searchParams: URLSearchParams): boolean {
+  const isMotionOff =
     matchMedia('(prefers-reduced-motion: reduce)').matches ||
     document.documentElement.dataset.motion === 'off';
-  return address.get('autoplay') === '1' && !still && !document.hidden;
+  return searchParams.get('autoplay') === '1' && !isMotionOff && !document.hidden;
 }
 
-/** Plays once, when it is first seen. */
-function autoplay({ player, root, address }: Embedded): void {
-  if (address.get('autoplay') !== '1') return;
+/** Starts autoplay when the figure first becomes visible. */
+function autoplay({ player, root, searchParams }: EmbedContext): void {
+  if (searchParams.get('autoplay') !== '1') return;
   const observer = new IntersectionObserver(([entry]) => {
     if (!entry?.isIntersecting) return;
     observer.disconnect();
-    // The figure's own observer stops what is not seen, and may be told after this one.
-    void tick().then(() => mayPlay(address) && player.send({ type: 'PLAY' }));
+    // The figure's own observer pauses hidden figures, and may be notified after this one.
+    void tick().then(() => mayAutoplay(searchParams) && player.send({ type: 'PLAY' }));
   });
   observer.observe(root);
 }
 
-const STEPS: Readonly<Record<string, 'next' | 'prev'>> = {
+const KEY_DIRECTIONS: Readonly<Record<string, 'next' | 'prev'>> = {
   ArrowRight: 'next',
   PageDown: 'next',
   ArrowLeft: 'prev',
   PageUp: 'prev',
 };
 
-/** The frames at which a clicker stops: those that the address names, or else every one. */
-function stopsOf({ player, address }: Embedded): readonly number[] {
-  const names = address.get('stops')?.split(' ') ?? [];
+/** Resolves the URL parameter `stops` to frame indices; empty if it is absent. */
+function resolveStops({ player, searchParams }: EmbedContext): readonly number[] {
+  const names = searchParams.get('stops')?.split(' ') ?? [];
   return names.map((name) => resolveFrame(player.timeline, player.branchId, name));
 }
 
-/** Steps as a clicker does, and says so where there is nothing left on that side. */
-function turn(embedded: Embedded, dir: 'next' | 'prev'): void {
-  const { player, address } = embedded;
-  const stops = stopsOf(embedded);
+/** Goes to the adjacent stop, or sends `edge` if there is none. */
+function goToAdjacentStop(context: EmbedContext, dir: 'next' | 'prev'): void {
+  const { player, searchParams } = context;
+  const stops = resolveStops(context);
   const frame =
     dir === 'next'
       ? stops.find((stop) => stop > player.index)
       : stops.findLast((stop) => stop < player.index);
   const end = dir === 'next' ? player.last : player.first;
-  if (address.has('stops') ? frame === undefined : player.index === end) {
-    tell({ type: 'edge', dir });
+  if (searchParams.has('stops') ? frame === undefined : player.index === end) {
+    postToHost({ type: 'edge', dir });
   } else if (frame !== undefined) player.send({ type: 'GOTO', frame });
   else player.send({ type: dir === 'next' ? 'STEP' : 'BACK' });
 }
 
-/** In CSS pixels: less is a tap. */
-const SWIPE = 48;
+/** Shorter movements are taps. */
+const MIN_SWIPE_PX = 48;
 
-/** With `steps=1` a swipe steps as well, and on a page of its own a press anywhere on a slide. */
-function touches(embedded: Embedded): void {
+/** Steps on a swipe, and on any press if the page is a slide outside an iframe. */
+function bindPointer(context: EmbedContext): void {
   let start: PointerEvent | undefined;
   window.addEventListener('pointerdown', (event) => {
     start = event;
   });
   window.addEventListener('pointerup', ({ clientX, clientY, pointerType, target }) => {
     if (!start || (target as Element).closest('a, button, input, select')) return;
-    const [across, down] = [clientX - start.clientX, clientY - start.clientY];
-    const swiped = Math.abs(across) >= SWIPE && Math.abs(across) > 2 * Math.abs(down);
-    if (swiped && pointerType !== 'mouse') turn(embedded, across < 0 ? 'next' : 'prev');
-    else if (!framed() && embedded.address.get('view') === 'slide') turn(embedded, 'next');
+    const [dx, dy] = [clientX - start.clientX, clientY - start.clientY];
+    const swiped = Math.abs(dx) >= MIN_SWIPE_PX && Math.abs(dx) > 2 * Math.abs(dy);
+    if (swiped && pointerType !== 'mouse') goToAdjacentStop(context, dx < 0 ? 'next' : 'prev');
+    else if (!isFramed() && context.searchParams.get('view') === 'slide')
+      goToAdjacentStop(context, 'next');
   });
 }
 
-/** Gives the keys back with Escape; and with `steps=1` steps, and hands over at its ends. */
-function keys(embedded: Embedded): void {
-  const { root, address } = embedded;
-  const steps = address.get('steps') === '1';
-  if (steps) touches(embedded);
+/** Returns the focus to the host on Escape. With `steps=1`, handles the clicker's keys. */
+function bindKeys(context: EmbedContext): void {
+  const { root, searchParams } = context;
+  const steps = searchParams.get('steps') === '1';
+  if (steps) bindPointer(context);
   const onstep = (event: KeyboardEvent) => {
-    const dir = STEPS[event.key];
-    const chord = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-    if (!steps || !dir || chord || takesKey(event.target, event.key)) return;
+    const dir = KEY_DIRECTIONS[event.key];
+    const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
+    if (!steps || !dir || hasModifier || handlesKeyItself(event.target, event.key)) return;
     event.preventDefault();
     event.stopPropagation();
-    turn(embedded, dir);
+    goToAdjacentStop(context, dir);
   };
   const onescape = (event: KeyboardEvent) => {
-    if (event.key !== 'Escape' || event.defaultPrevented || !framed()) return;
+    if (event.key !== 'Escape' || event.defaultPrevented || !isFramed()) return;
     (document.activeElement as HTMLElement | null)?.blur();
     window.parent.focus();
   };
-  // Before the figure's own keys; and where nothing of the figure has the focus, too.
+  // Capturing on the window precedes the figure's handler, and needs no focus in the figure.
   window.addEventListener('keydown', onstep, { capture: true });
   window.addEventListener('keydown', onescape);
-  if (!framed()) return;
+  if (!isFramed()) return;
   root.dataset.framed = '';
   root.setAttribute('aria-description', 'Escape gives the keys back to the page around it.');
 }

@@ -1,4 +1,4 @@
-import type { Slide } from './as-on-slide.ts';
+import type { RenderedSlide } from './slide-rendering.ts';
 
 /** Each slide on a page of its own, as large as that of a projector. */
 const STYLE = `
@@ -15,9 +15,12 @@ const STYLE = `
     .handout a { color: inherit; font-size: 12pt }
   }`;
 
-/** Hands a figure's slides to the browser's printer, which makes a PDF too: with text, not pixels. */
-export async function printSlides(slides: readonly Slide[], root: HTMLElement): Promise<void> {
-  // As on the screen: on paper the site’s own colours are others.
+/** Opens the print dialog with one slide a page. A resulting PDF has real text. */
+export async function printSlides(
+  slides: readonly RenderedSlide[],
+  root: HTMLElement,
+): Promise<void> {
+  // The screen's colours are kept, since the print style sheet changes them.
   const { backgroundColor, color } = getComputedStyle(root);
   const pages = slides.map(({ picture, caption, link }) => {
     const page = document.createElement('figure');

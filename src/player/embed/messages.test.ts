@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { commandIn } from './messages.ts';
+import { parseCommand } from './messages.ts';
 
 const SEED = 20_261_121;
 
-describe('what a page around a figure may say', () => {
+describe('commands of a host page', () => {
   test.each([
     [{ lockstep: 1, type: 'goto', f: 3 }],
     [{ lockstep: 1, type: 'report' }],
@@ -16,10 +16,10 @@ describe('what a page around a figure may say', () => {
     ['slide:start'],
     ['slide:stop'],
   ])('%j', (message) => {
-    expect(commandIn(message)).toEqual(message);
+    expect(parseCommand(message)).toEqual(message);
   });
-  test('more than is asked for is left out', () => {
-    expect(commandIn({ lockstep: 1, type: 'play', loudly: true })).toEqual({
+  test('unknown fields are dropped', () => {
+    expect(parseCommand({ lockstep: 1, type: 'play', loudly: true })).toEqual({
       lockstep: 1,
       type: 'play',
     });
@@ -41,11 +41,11 @@ describe('what a page around a figure may say', () => {
     ['slide:next'],
     [null],
     [[]],
-  ])('%j is nothing to it', (message) => {
-    expect(commandIn(message)).toBeNull();
+  ])('%j is ignored', (message) => {
+    expect(parseCommand(message)).toBeNull();
   });
-  test('nor is anything at all, however large or strange', () => {
-    const near = fc.record(
+  test('arbitrary data is a known command or ignored', () => {
+    const nearMisses = fc.record(
       {
         lockstep: fc.constantFrom(1, 1, 1, 2, '1', null),
         type: fc.constantFrom('goto', 'step', 'set', 'report', 'play ', 'ready', '__proto__'),
@@ -56,27 +56,27 @@ describe('what a page around a figure may say', () => {
       { requiredKeys: [] },
     );
     const huge = fc.integer({ min: 1, max: 200_000 }).map((n) => 'slide:start'.repeat(n / 11 + 1));
-    const said = fc.oneof(
-      near,
+    const messages = fc.oneof(
+      nearMisses,
       fc.anything({ withBigInt: true, withMap: true }),
       fc.string(),
       huge,
     );
     fc.assert(
-      fc.property(said, (message) => {
-        const command = commandIn(message);
+      fc.property(messages, (message) => {
+        const command = parseCommand(message);
         if (command === null || typeof command === 'string') return;
         expect(['goto', 'step', 'set', 'play', 'pause', 'report']).toContain(command.type);
       }),
       { numRuns: 10_000, seed: SEED },
     );
   });
-  test('nor what throws when it is looked at', () => {
-    const mine = Object.defineProperty({ lockstep: 1 }, 'type', {
+  test('an object with a throwing getter is ignored', () => {
+    const throwing = Object.defineProperty({ lockstep: 1 }, 'type', {
       get: () => {
         throw new Error('boo');
       },
     });
-    expect(commandIn(mine)).toBeNull();
+    expect(parseCommand(throwing)).toBeNull();
   });
 });

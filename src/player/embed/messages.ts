@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 
-/** What a figure in a frame tells the page around it. The contract: docs/embedding.md. */
-export type Told =
+/** Message from an embedded figure to its host; `f` is a frame index. See docs/embedding.md. */
+export type FigureMessage =
   | {
       readonly type: 'ready';
       readonly topic: string;
       readonly scenario: string;
-      /** How many there are. */
+      /** Number of frames in the branch. */
       readonly frames: number;
       readonly f: number;
-      /** The last one that is shown: of a part, its end. */
+      /** Index of the last frame, or of the clip's end. */
       readonly last: number;
-      /** Width by height. */
+      /** Width divided by height. */
       readonly ratio: number;
     }
   | {
@@ -22,27 +22,26 @@ export type Told =
       readonly atStart: boolean;
       readonly atEnd: boolean;
     }
-  /** In CSS pixels. */
+  /** New height of the figure, in CSS pixels. */
   | { readonly type: 'resize'; readonly height: number }
-  /** It was stepped past an end. */
+  /** Attempt to step past the first or last stop. */
   | { readonly type: 'edge'; readonly dir: 'next' | 'prev' }
   | { readonly type: 'error'; readonly code: 'link' | 'frame'; readonly message: string };
 
-/** Longer ones are no label of ours. */
-const LONGEST = 100;
+const MAX_LABEL_LENGTH = 100;
 const frame = v.union([
   v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
-  v.pipe(v.string(), v.minLength(1), v.maxLength(LONGEST)),
+  v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_LABEL_LENGTH)),
 ]);
 
-const command = v.variant('type', [
+const commandSchema = v.variant('type', [
   v.object({ lockstep: v.literal(1), type: v.literal('goto'), f: frame }),
   v.object({
     lockstep: v.literal(1),
     type: v.literal('step'),
     by: v.pipe(v.number(), v.safeInteger()),
   }),
-  // Whoever comes late asks for what was said at the start.
+  // Requests `ready` and `frame` again, for a host that connects late.
   v.object({ lockstep: v.literal(1), type: v.literal('report') }),
   v.object({ lockstep: v.literal(1), type: v.literal('play') }),
   v.object({ lockstep: v.literal(1), type: v.literal('pause') }),
@@ -54,20 +53,20 @@ const command = v.variant('type', [
   }),
 ]);
 
-/** What the page around it may ask for. */
-export type Command = v.InferOutput<typeof command>;
+/** Message from the host page to an embedded figure. */
+export type HostCommand = v.InferOutput<typeof commandSchema>;
 
-/** reveal.js says these of a slide that is come to and left, as plain strings. */
-export type Slide = 'slide:start' | 'slide:stop';
+/** Strings that reveal.js posts to the iframes of a slide when it is entered and left. */
+export type RevealEvent = 'slide:start' | 'slide:stop';
 
-/** A message that means something here; `null` for every other. Never throws. */
-export function commandIn(data: unknown): Command | Slide | null {
+/** Validates untrusted message data; `null` if it is no command. Never throws. */
+export function parseCommand(data: unknown): HostCommand | RevealEvent | null {
   if (data === 'slide:start' || data === 'slide:stop') return data;
   try {
-    const read = v.safeParse(command, data);
-    return read.success ? read.output : null;
+    const parsed = v.safeParse(commandSchema, data);
+    return parsed.success ? parsed.output : null;
   } catch {
-    // An object whose properties throw when they are read is none of ours.
+    // A getter of the data has thrown.
     return null;
   }
 }

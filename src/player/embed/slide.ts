@@ -1,66 +1,73 @@
-/** In CSS pixels: a slide is laid out for this width, and then as large as its frame allows. */
-const WIDTH = 960;
-/** For a figure that would be too high for that: its parts stand side by side. */
-const WIDE = 1440;
+/** Layout width of a slide, which is then scaled to its iframe. */
+const WIDTH_PX = 960;
+/** Layout width for a tall figure, whose parts then stand side by side. */
+const WIDE_WIDTH_PX = 1440;
 
-/** Makes a figure fill its frame as a slide does: picture and caption whole, nothing to scroll. */
+/** Scales a figure to fill its iframe, with picture and caption whole and no scrolling. */
 export function fillFrame(root: HTMLElement): void {
-  let width = WIDTH;
-  const lay = () => {
+  let width = WIDTH_PX;
+  const layOut = () => {
     const { offsetHeight: height } = root;
-    if (width === WIDTH && height * window.innerWidth > 1.4 * width * window.innerHeight) {
-      width = WIDE;
+    if (width === WIDTH_PX && height * window.innerWidth > 1.4 * width * window.innerHeight) {
+      width = WIDE_WIDTH_PX;
     }
     root.style.width = `${width}px`;
     root.style.scale = String(
       Math.min(window.innerWidth / width, window.innerHeight / root.offsetHeight),
     );
   };
-  lay();
-  new ResizeObserver(lay).observe(root);
-  window.addEventListener('resize', lay);
+  layOut();
+  new ResizeObserver(layOut).observe(root);
+  window.addEventListener('resize', layOut);
 }
 
 /**
- * Enlarges a figure that has the screen to itself, so that the last row can read it: picture,
- * caption and controls fill the window, and what is below them is scrolled to.
+ * Zooms a full-screen figure so that picture, caption and controls fill the viewport. Returns the
+ * function that undoes it.
  */
 export function fillScreen(root: HTMLElement): () => void {
-  return shrink(root, () => window.innerWidth / WIDTH, 1, root.querySelector('footer')!);
+  return zoomToFit(root, () => window.innerWidth / WIDTH_PX, 1, root.querySelector('footer')!);
 }
 
-/** Smaller than that, words are not read any more. */
-const LEAST = 0.65;
+/** Zoom below which text is illegible. */
+const MIN_ZOOM = 0.65;
 
-/** Makes a figure as small as a frame asks that has a height of its own and cannot follow. */
+/** Shrinks a figure to fit an iframe of fixed height. */
 export function fitFrame(root: HTMLElement): void {
-  shrink(root, () => 1, LEAST, root);
+  zoomToFit(root, () => 1, MIN_ZOOM, root);
 }
 
-/** Begins with one size and takes a smaller one until `end` is in the window. Returns what ends it. */
-function shrink(root: HTMLElement, most: () => number, least: number, end: Element): () => void {
+/**
+ * Reduces the zoom from its maximum until `end` is in the viewport. Returns the cleanup function.
+ */
+function zoomToFit(
+  root: HTMLElement,
+  getMaxZoom: () => number,
+  minZoom: number,
+  end: Element,
+): () => void {
   let zoom = 1;
-  const set = (to: number) => {
-    zoom = Math.max(least, to);
+  const setZoom = (to: number) => {
+    zoom = Math.max(minZoom, to);
     root.style.zoom = String(zoom);
   };
-  /** It only ever gives way, or two sizes could take turns. */
-  const give = () => {
+  /** Only reduces the zoom, since two values could otherwise alternate. */
+  const reduceZoom = () => {
     const { top } = root.getBoundingClientRect();
     const height = end.getBoundingClientRect().bottom - top + root.scrollTop * zoom;
-    if (height > window.innerHeight + 1) set((zoom * window.innerHeight) / height);
+    if (height > window.innerHeight + 1) setZoom((zoom * window.innerHeight) / height);
   };
-  const observer = new ResizeObserver(give);
-  const begin = () => {
-    set(most());
-    give();
+  const observer = new ResizeObserver(reduceZoom);
+  const resetZoom = () => {
+    setZoom(getMaxZoom());
+    reduceZoom();
   };
-  begin();
+  resetZoom();
   observer.observe(root.querySelector('.stage')!);
-  window.addEventListener('resize', begin);
+  window.addEventListener('resize', resetZoom);
   return () => {
     observer.disconnect();
-    window.removeEventListener('resize', begin);
+    window.removeEventListener('resize', resetZoom);
     root.style.zoom = '';
   };
 }

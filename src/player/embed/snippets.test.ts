@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { type Shown, snippetsFor } from './snippets.ts';
+import { createSnippets, type FigureState } from './snippets.ts';
 
-const shown: Shown = {
+const figure: FigureState = {
   origin: 'https://lockstep.example',
   topic: 'nat',
   scenario: 'two-cones',
@@ -10,33 +10,35 @@ const shown: Shown = {
   stops: ['dies', 23],
   height: 516,
 };
-const textOf = (id: string, more: Partial<Shown> = {}) =>
-  snippetsFor({ ...shown, ...more }).find((s) => s.id === id)?.text;
+const getSnippet = (id: string, overrides: Partial<FigureState> = {}) =>
+  createSnippets({ ...figure, ...overrides }).find((s) => s.id === id)?.text;
 
 test('an iframe has the state in its address', () => {
-  expect(textOf('iframe')).toContain(
+  expect(getSnippet('iframe')).toContain(
     'src="https://lockstep.example/embed/nat/two-cones/?v=1&amp;f=7&amp;a=eJy_-&amp;view=fit"',
   );
-  expect(textOf('iframe')).toContain('title="A “cone” &amp; another"');
+  expect(getSnippet('iframe')).toContain('title="A “cone” &amp; another"');
 });
 
 test('an element has it in its attributes, and its script beside it', () => {
-  const text = textOf('element')!;
+  const text = getSnippet('element')!;
   expect(text).toContain('src="https://lockstep.example/embed/host.js"');
   expect(text).toContain('scenario="two-cones" frame="7" run="eJy_-" title=');
-  expect(textOf('element', { parameters: new URLSearchParams({ f: '0' }) })).not.toContain('run=');
+  expect(getSnippet('element', { parameters: new URLSearchParams({ f: '0' }) })).not.toContain(
+    'run=',
+  );
 });
 
 test('a slide of reveal.js steps it', () => {
-  expect(textOf('reveal')).toMatch(
+  expect(getSnippet('reveal')).toMatch(
     / view="slide" steps data-stops="dies 23"><\/lockstep-figure>\n<\/section>/,
   );
-  expect(textOf('reveal', { stops: null })).toMatch(/ steps><\/lockstep-figure>/);
-  expect(textOf('reveal')).toContain("from 'https://lockstep.example/embed/reveal.js'");
+  expect(getSnippet('reveal', { stops: null })).toMatch(/ steps><\/lockstep-figure>/);
+  expect(getSnippet('reveal')).toContain("from 'https://lockstep.example/embed/reveal.js'");
 });
 
 test('a slide of Slidev has its script with it, and the frames as its clicks', () => {
-  const text = textOf('slidev')!;
+  const text = getSnippet('slidev')!;
   expect(text).toMatch(/^---\n\n# A “cone” &amp; another\n\n<iframe ref="figure"/);
   expect(text).toContain('&amp;f=7&amp;a=eJy_-&amp;view=slide&amp;steps=1"');
   // A slide whose figure does not run yet has no clicks.
@@ -48,14 +50,14 @@ test('a slide of Slidev has its script with it, and the frames as its clicks', (
 });
 
 test('a slide with one moment has nothing to step, and one of Marp knows its stops', () => {
-  expect(textOf('reveal', { stops: [] })).toMatch(/ steps data-stops=""><\/lockstep-figure>/);
-  expect(textOf('marp', { stops: [] })).toContain('&amp;view=slide"');
-  expect(textOf('marp', { stops: null })).toContain('&amp;view=slide&amp;steps=1"');
-  expect(textOf('marp')).toContain('&amp;steps=1&amp;stops=dies+23"');
-  expect(textOf('slidev', { stops: [] })).toContain('const stops = []');
+  expect(getSnippet('reveal', { stops: [] })).toMatch(/ steps data-stops=""><\/lockstep-figure>/);
+  expect(getSnippet('marp', { stops: [] })).toContain('&amp;view=slide"');
+  expect(getSnippet('marp', { stops: null })).toContain('&amp;view=slide&amp;steps=1"');
+  expect(getSnippet('marp')).toContain('&amp;steps=1&amp;stops=dies+23"');
+  expect(getSnippet('slidev', { stops: [] })).toContain('const stops = []');
 });
 
 test('what is HTML is JSX as well, and has the figure’s own height', () => {
-  for (const id of ['iframe', 'marp']) expect(textOf(id)).not.toMatch(/style=|class=/);
-  expect(textOf('iframe')).toContain('width="100%" height="516"');
+  for (const id of ['iframe', 'marp']) expect(getSnippet(id)).not.toMatch(/style=|class=/);
+  expect(getSnippet('iframe')).toContain('width="100%" height="516"');
 });

@@ -1,84 +1,85 @@
-/** A state of a figure, as it is to stand elsewhere. */
-export interface Shown {
-  /** The site's own address, without a slash at its end. */
+/** State of a figure to embed. */
+export interface FigureState {
+  /** Origin of the site, without a trailing slash. */
   readonly origin: string;
   readonly topic: string;
   readonly scenario: string;
   readonly title: string;
-  /** As a link has them: `v`, `f`, and `a` for what was done instead. */
+  /** Link parameters: version `v`, frame `f` and encoded run `a`. */
   readonly parameters: URLSearchParams;
-  /** Labels and numbers of the frames to which a slide goes on; `null` for each that is left. */
+  /** Labels or indices of the further frames at which a slide stops; `null` for every frame. */
   readonly stops: readonly (string | number)[] | null;
-  /** In CSS pixels, of the figure in a column of text. */
+  /** Height of the figure in a text column, in CSS pixels. */
   readonly height: number;
 }
 
-/** A form in which a figure can be put somewhere, and what to copy for it. */
+/** Embed code (`text`) for one kind of host, with its menu title. */
 export interface Snippet {
   readonly id: string;
   readonly title: string;
   readonly text: string;
 }
 
-const attribute = (text: string): string =>
+const escapeAttribute = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
 
-const address = ({ origin, topic, scenario, parameters }: Shown): string =>
+const getEmbedUrl = ({ origin, topic, scenario, parameters }: FigureState): string =>
   `${origin}/embed/${topic}/${scenario}/?${parameters}`;
 
-/** What each frame may do, and what Quarto needs to leave it as it is. Valid as JSX too. */
-const ALLOWED =
+/**
+ * Permissions of the iframe, and the attribute that keeps Quarto from inlining it. Valid JSX too.
+ */
+const IFRAME_ATTRIBUTES =
   'data-external="1" allow="fullscreen; clipboard-write" sandbox="allow-scripts allow-popups allow-downloads"';
 
-function iframe(shown: Shown, more = '', height = shown.height): string {
-  const source = attribute(`${address(shown)}${more}`);
-  return `<iframe src="${source}" title="${attribute(shown.title)}" width="100%" height="${height}" frameborder="0" loading="lazy" ${ALLOWED}></iframe>`;
+function formatIframe(figure: FigureState, suffix = '', height = figure.height): string {
+  const source = escapeAttribute(`${getEmbedUrl(figure)}${suffix}`);
+  return `<iframe src="${source}" title="${escapeAttribute(figure.title)}" width="100%" height="${height}" frameborder="0" loading="lazy" ${IFRAME_ATTRIBUTES}></iframe>`;
 }
 
-/** Its attributes are called as they are in `src/embed/host.ts`. */
-function element({ topic, scenario, title, parameters }: Shown, more = ''): string {
+/** Formats the custom element of `src/embed/host.ts`. */
+function formatElement({ topic, scenario, title, parameters }: FigureState, suffix = ''): string {
   const run = parameters.get('a');
   const state = `frame="${parameters.get('f')}"${run ? ` run="${run}"` : ''}`;
-  return `<lockstep-figure topic="${topic}" scenario="${scenario}" ${state} title="${attribute(title)}"${more}></lockstep-figure>`;
+  return `<lockstep-figure topic="${topic}" scenario="${scenario}" ${state} title="${escapeAttribute(title)}"${suffix}></lockstep-figure>`;
 }
 
-const host = (origin: string): string => `${origin}/embed/host.js`;
+const getHostScriptUrl = (origin: string): string => `${origin}/embed/host.js`;
 
-function reveal(shown: Shown): string {
-  const { origin, title, stops } = shown;
+function formatRevealSlide(figure: FigureState): string {
+  const { origin, title, stops } = figure;
   const steps = stops === null ? ' steps' : ` steps data-stops="${stops.join(' ')}"`;
   return `<section>
-  <h2>${attribute(title)}</h2>
-  ${element(shown, ` view="slide"${steps}`)}
+  <h2>${escapeAttribute(title)}</h2>
+  ${formatElement(figure, ` view="slide"${steps}`)}
 </section>
 <script type="module">
   // In a deck that imports Reveal, lockstep() goes among its plugins instead.
-  import '${host(origin)}';
+  import '${getHostScriptUrl(origin)}';
   import lockstep from '${origin}/embed/reveal.js';
   Reveal.registerPlugin(lockstep());
 </script>`;
 }
 
 /**
- * A slide's clicks are its stops, or the frames that are left. Not lazy: a slide that is reached
- * knows its clicks only if its figure runs by then. As high as a slide of Slidev's default size
- * has room for.
+ * Formats a Slidev slide of default size, with a click for each stop. The iframe is not lazy, since
+ * clicks are registered only once the figure runs.
  */
-function slidev(shown: Shown): string {
-  const source = attribute(`${address(shown)}&view=slide&steps=1`);
-  const title = attribute(shown.title);
+function formatSlidevSlide(figure: FigureState): string {
+  const source = escapeAttribute(`${getEmbedUrl(figure)}&view=slide&steps=1`);
+  const title = escapeAttribute(figure.title);
   return `---
 
 # ${title}
 
-<iframe ref="figure" src="${source}" title="${title}" width="100%" height="390" frameborder="0" ${ALLOWED}></iframe>
+<iframe ref="figure" src="${source}" title="${title}" width="100%" height="390" frameborder="0" ${IFRAME_ATTRIBUTES}></iframe>
 
 <script setup>
 // What begins with a $ is there on every slide of Slidev.
 import { onMounted, onUnmounted, ref, watch } from 'vue'
 
 const figure = ref()
-const stops = ${JSON.stringify(shown.stops)}
+const stops = ${JSON.stringify(figure.stops)}
 let first
 function show() {
   figure.value.contentWindow.postMessage(
@@ -99,35 +100,35 @@ watch($clicks, show)
 `;
 }
 
-/** Marp leaves out what is not text, unless it is run with `--html`. */
-function marp(shown: Shown): string {
-  const { stops } = shown;
+/** Formats a Marp slide, which needs `marp --html`. */
+function formatMarpSlide(figure: FigureState): string {
+  const { stops } = figure;
   const named = stops === null ? '' : `&stops=${stops.join('+')}`;
   return `---
 
-# ${shown.title}
+# ${figure.title}
 
 <!-- marp --html deck.md -->
-${iframe(shown, `&view=slide${stops?.length === 0 ? '' : `&steps=1${named}`}`, 480)}
+${formatIframe(figure, `&view=slide${stops?.length === 0 ? '' : `&steps=1${named}`}`, 480)}
 `;
 }
 
-/** Everything that can be copied, each to work as it is. */
-export function snippetsFor(shown: Shown): readonly Snippet[] {
-  const { origin } = shown;
+/** Creates the embed codes for all supported hosts. */
+export function createSnippets(figure: FigureState): readonly Snippet[] {
+  const { origin } = figure;
   return [
     {
       id: 'element',
       title: 'element, for a page of your own',
-      text: `<script type="module" src="${host(origin)}"></script>\n${element(shown)}`,
+      text: `<script type="module" src="${getHostScriptUrl(origin)}"></script>\n${formatElement(figure)}`,
     },
     {
       id: 'iframe',
       title: 'iframe, where scripts are taken out',
-      text: iframe(shown, '&view=fit'),
+      text: formatIframe(figure, '&view=fit'),
     },
-    { id: 'reveal', title: 'reveal.js slide', text: reveal(shown) },
-    { id: 'slidev', title: 'Slidev slide', text: slidev(shown) },
-    { id: 'marp', title: 'Marp slide', text: marp(shown) },
+    { id: 'reveal', title: 'reveal.js slide', text: formatRevealSlide(figure) },
+    { id: 'slidev', title: 'Slidev slide', text: formatSlidevSlide(figure) },
+    { id: 'marp', title: 'Marp slide', text: formatMarpSlide(figure) },
   ];
 }

@@ -3,11 +3,11 @@ import { onMount, tick, untrack } from 'svelte';
 import { assertWon, formatMoves, getGameStatus } from '../../lab/challenge.ts';
 import { Cancelled } from '../../lab/slices.ts';
 import { getBranch } from '../../lab/timeline.ts';
-import { repeatEarly } from '../early.ts';
+import { replayEarlyInput } from '../early-input.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { FigureSpec, StageController } from '../stage.ts';
-import { keepResult } from './best.ts';
-import { dayInWords, ofDay } from './day.ts';
+import { storeResult } from './best.ts';
+import { formatDay, pickDailyGame } from './day.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 import Pegs from './Pegs.svelte';
 
@@ -17,9 +17,9 @@ interface Props {
   topic: string;
   /** The slug of the topic's article. */
   article: string;
-  /** Where to go after this game. */
+  /** Next game of the topic; `null` after the last. */
   next: { readonly title: string; readonly path: string } | null;
-  /** Where every day has a game of its own: what each begins with, in turn. */
+  /** Set-up actions of a daily game, in rotation. */
   days?: readonly unknown[];
 }
 const props: Props = $props();
@@ -27,40 +27,40 @@ const { player, spec, topic } = untrack(() => ({ ...props }));
 const { challenge } = player;
 const { par, goalPhrase } = challenge;
 
-/** How long a step is shown: a search would get into its way. */
+/** Duration of a step's motion, which a search would disturb. */
 const STEP_MS = 700;
-/** How long words are left to be read: a while, and a while for each letter. */
-const readingTime = (words: string) => 900 + 22 * words.length;
+/** Returns the reading time of a caption, in milliseconds. */
+const getReadingTime = (caption: string) => 900 + 22 * caption.length;
 let root: HTMLElement;
 let board = $state() as HTMLElement;
-let running = $state(false);
-/** The moves of the game that a link has brought. */
-let sent = $state<number | null>(null);
-/** The day whose game it is, in words; empty where games are for all days. */
+let isHydrated = $state(false);
+/** Number of moves in a game opened from a link; otherwise `null`. */
+let sharedMoves = $state<number | null>(null);
+/** Formatted date of a daily game; otherwise empty. */
 let date = $state('');
-/** Whether the engine plays on to the goal by itself. */
-let showing = $state(false);
-/** Whether it looks for a move that was asked for. */
-let thinking = $state(false);
+/** Whether the solution is being played automatically. */
+let isDemonstrating = $state(false);
+/** Whether a hint is being computed. */
+let isSearching = $state(false);
 
-const moves = $derived(player.standing.moves);
-const won = $derived(player.standing.outcome === 'won');
-const over = $derived(won || player.lost);
-const finished = $derived(won && !player.watching);
-/** Whether the engine has won, and its last move says how. */
-const ended = $derived(challenge.answersAreFinal && player.standing.outcome === 'lost');
+const moves = $derived(player.status.moves);
+const won = $derived(player.status.outcome === 'won');
+const over = $derived(won || player.isLost);
+const finished = $derived(won && !player.isReplay);
+/** Whether a game with final answers is lost, which its last caption explains. */
+const isRefuted = $derived(challenge.answersAreFinal && player.status.outcome === 'lost');
 
 const remark = $derived.by(() => {
   if (challenge.answersAreFinal) return player.caption;
   if (moves > par) return `It can be done in ${par}.`;
-  return player.helped || player.watching
+  return player.usedHint || player.isReplay
     ? `No game is shorter.`
     : 'That is par: no game is shorter.';
 });
 
-const play: StageController = {
+const controller: StageController = {
   act: (action) => {
-    showing = false;
+    isDemonstrating = false;
     player.act(action);
   },
   refusedAction: null,
@@ -72,69 +72,70 @@ const play: StageController = {
 };
 
 /**
- * After each move either the engine makes the next, or it looks whether there still is a way; to
- * somebody who answers a question that would tell whether the answer was right.
+ * After each move, plays the engine's next move or checks that the game can still be won. The check
+ * is skipped if answers are final, since it would reveal whether one was right.
  */
 $effect(() => {
-  const { frame, watching, replying } = player;
-  if (!running || watching || over) return;
-  const wait = showing || replying ? readingTime(player.captionOf(frame)) : STEP_MS;
+  const { frame, isReplay, isEnginesTurn } = player;
+  if (!isHydrated || isReplay || over) return;
+  const wait =
+    isDemonstrating || isEnginesTurn ? getReadingTime(player.getCaption(frame)) : STEP_MS;
   const timer = setTimeout(() => {
-    if (replying) player.reply();
-    else if (showing) showMove();
-    else if (!challenge.answersAreFinal) player.look().catch(() => {});
+    if (isEnginesTurn) player.reply();
+    else if (isDemonstrating) playHint();
+    else if (!challenge.answersAreFinal) player.findSolution().catch(() => {});
   }, wait);
   return () => clearTimeout(timer);
 });
 $effect(() => {
   if (!finished) return;
-  showing = false;
+  isDemonstrating = false;
   if (!challenge.findDailyPositions)
-    keepResult(`${topic}/${challenge.id}`, { moves, helped: untrack(() => player.helped) });
+    storeResult(`${topic}/${challenge.id}`, { moves, helped: untrack(() => player.usedHint) });
 });
 
-/** Whoever moves while the engine still thinks has cancelled it. */
-async function showMove() {
-  thinking = true;
-  await player.showMove().catch((error) => {
+/** Plays a hint. A move of the player during the search cancels it. */
+async function playHint() {
+  isSearching = true;
+  await player.playHint().catch((error) => {
     if (!(error instanceof Cancelled)) player.notice = `The engine cannot look: ${error.message}`;
   });
-  thinking = false;
+  isSearching = false;
 }
 
-function show() {
-  showing = !showing;
-  if (showing) showMove();
+function toggleDemonstration() {
+  isDemonstrating = !isDemonstrating;
+  if (isDemonstrating) playHint();
 }
-/** From its beginning, if it has been seen to its end. What is explained takes longer to read. */
-function watch() {
+/** Toggles the replay of a shared game, from the start if it has ended. */
+function toggleReplay() {
   if (challenge.answersAreFinal) player.send({ type: 'SPEED', speed: 0.5 });
-  if (won) player.send({ type: 'GOTO', frame: player.start });
+  if (won) player.send({ type: 'GOTO', frame: player.startIndex });
   player.send({ type: 'TOGGLE' });
 }
 function undo() {
-  showing = false;
+  isDemonstrating = false;
   player.undo();
 }
 async function restart() {
-  showing = false;
-  sent = null;
+  isDemonstrating = false;
+  sharedMoves = null;
   player.restart();
   await tick();
   board.focus();
 }
 
-/** The game that the address holds, if any. What is wrong with it is said, and nothing else happens. */
-async function follow(address: URLSearchParams) {
+/** Opens the shared game of a link. An invalid one only sets a notice. */
+async function openSharedGame(searchParams: URLSearchParams) {
   const { openLink } = await import('../../lab/link.ts');
-  const opened = await openLink(challenge.scenario, address);
+  const opened = await openLink(challenge.scenario, searchParams);
   try {
     if (opened.notice) throw new Error(opened.notice);
     const { frames } = getBranch(opened.timeline, opened.branch);
     assertWon(challenge, frames);
-    player.watch(opened);
+    player.openReplay(opened);
     date = '';
-    sent = getGameStatus(challenge, frames).moves;
+    sharedMoves = getGameStatus(challenge, frames).moves;
   } catch (error) {
     const reason = (error as Error).message;
     player.notice = opened.notice ?? `This link holds no game that can be replayed. ${reason}`;
@@ -142,39 +143,39 @@ async function follow(address: URLSearchParams) {
 }
 
 onMount(async () => {
-  const address = new URLSearchParams(location.search);
+  const searchParams = new URLSearchParams(location.search);
   if (props.days) {
     const now = new Date();
-    player.begin(ofDay(now, props.days));
-    date = dayInWords(now);
+    player.startDailyGame(pickDailyGame(now, props.days));
+    date = formatDay(now);
   }
-  if (address.has('a') || address.has('v')) await follow(address);
-  running = true;
+  if (searchParams.has('a') || searchParams.has('v')) await openSharedGame(searchParams);
+  isHydrated = true;
   await tick();
-  repeatEarly(root);
+  replayEarlyInput(root);
 });
 </script>
 
-<!-- Before a link is followed, a press would be undone by it. -->
-<div class="game" class:of-the-day={challenge.findDailyPositions} data-running={running || undefined} bind:this={root} onclickcapture={(event) => !running && event.stopPropagation()}>
+<!-- Clicks are deferred until the link is opened, which would undo them. -->
+<div class="game" class:of-the-day={challenge.findDailyPositions} data-running={isHydrated || undefined} bind:this={root} onclickcapture={(event) => !isHydrated && event.stopPropagation()}>
   <p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>
 
   <section class="board" tabindex="-1" aria-label="The board" bind:this={board}>
-    <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} play={player.watching ? undefined : play} speed={running ? 1 : 0} />
+    <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} controller={player.isReplay ? undefined : controller} speed={isHydrated ? 1 : 0} />
 
     <div class="said" aria-live="polite">
       {#if player.notice}
         <p class="notice">{player.notice}</p>
-      {:else if sent !== null && player.index === player.start}
-        <p><strong>{goalPhrase.past} in {formatMoves(sent)}, par {par}.</strong> Somebody has sent you this game. Watch it, or try it yourself first.</p>
+      {:else if sharedMoves !== null && player.index === player.startIndex}
+        <p><strong>{goalPhrase.past} in {formatMoves(sharedMoves)}, par {par}.</strong> Somebody has sent you this game. Watch it, or try it yourself first.</p>
       {:else if won}
         <p class="result">{goalPhrase.past} in {formatMoves(moves)}</p>
         <p>{remark} <strong>{challenge.debrief.lesson}</strong></p>
-      {:else if ended}
+      {:else if isRefuted}
         <p><strong>You have lost.</strong> {player.caption}</p>
-      {:else if player.lost}
+      {:else if player.isLost}
         <p><strong>Nobody can do it from here.</strong> The engine has looked at every way on. {challenge.answersAreFinal ? 'Try again.' : 'Undo a move or two, or try again.'}</p>
-      {:else if player.index <= player.start}
+      {:else if player.index <= player.startIndex}
         <p>{#if date}<strong>{date}.</strong>{/if} {challenge.initialCaption ?? 'Begin anywhere, or let the engine show you a game.'}</p>
       {:else}
         <p>{player.caption}</p>
@@ -184,21 +185,21 @@ onMount(async () => {
     <div class="tray">
       <p class="count"><span>{formatMoves(moves)}, par {par}</span> <Pegs {par} {moves} /></p>
       <div class="buttons">
-        {#if player.watching}
+        {#if player.isReplay}
           <button type="button" class="button" onclick={restart}>Play it yourself</button>
-          <button type="button" class="button main" onclick={watch}>
+          <button type="button" class="button main" onclick={toggleReplay}>
             {player.mode === 'playing' ? 'Pause' : won ? 'Watch it again' : 'Watch it'}
           </button>
         {:else if challenge.answersAreFinal && !over}
-          <button type="button" class="button main" onclick={() => (player.replying ? player.reply() : showMove())}>{player.replying ? 'Go on' : 'Show me'}</button>
+          <button type="button" class="button main" onclick={() => (player.isEnginesTurn ? player.reply() : playHint())}>{player.isEnginesTurn ? 'Go on' : 'Show me'}</button>
         {:else}
           {#if !challenge.answersAreFinal}<button type="button" class="button" disabled={player.index === 0} onclick={undo}>Undo</button>{/if}
           {#if !over}
             <button type="button" class="button" disabled={player.index === 0} onclick={restart}>Try again</button>
-            <button type="button" class="button" disabled={showing || thinking} onclick={showMove}>Hint</button>
-            <button type="button" class="button main" onclick={show}>{showing ? 'Pause' : 'Show me'}</button>
+            <button type="button" class="button" disabled={isDemonstrating || isSearching} onclick={playHint}>Hint</button>
+            <button type="button" class="button main" onclick={toggleDemonstration}>{isDemonstrating ? 'Pause' : 'Show me'}</button>
           {:else}
-            <button type="button" class="button main" onclick={restart}>{won && player.helped ? 'Now you try' : 'Try again'}</button>
+            <button type="button" class="button main" onclick={restart}>{won && player.usedHint ? 'Now you try' : 'Try again'}</button>
           {/if}
         {/if}
       </div>
@@ -226,7 +227,7 @@ onMount(async () => {
     color: var(--ink);
     font-family: var(--sans);
   }
-  /* What else can be looked at would push the buttons off the screen. */
+  /* Secondary content would push the buttons off the screen. */
   .board :global(.panel .aside) {
     display: none;
   }
@@ -283,7 +284,7 @@ onMount(async () => {
   :global(html:not([data-js])) .tray {
     display: none;
   }
-  /* Which board it is, only the reader's day can tell. */
+  /* The board depends on the reader's date, so it is hidden until hydration. */
   :global(html[data-js]) .of-the-day:not([data-running]) .board > * {
     visibility: hidden;
   }

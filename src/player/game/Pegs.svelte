@@ -1,5 +1,5 @@
 <script lang="ts">
-/** A hole for each move of par, filled as far as the game has come; past par, more of them. */
+/** Row of `par` dots, of which `moves` are filled. Moves beyond par add dots. */
 const { par, moves = par }: { par: number; moves?: number } = $props();
 const holes = $derived(Array.from({ length: Math.max(par, moves) }, (_, i) => i));
 </script>

@@ -7,23 +7,23 @@ import type { GamePlayer } from './game-player.svelte.ts';
 interface Props {
   player: GamePlayer;
   topic: string;
-  /** Of the day whose game it was; else empty. */
+  /** Formatted date of a daily game; otherwise empty. */
   date: string;
   /** The slug of the topic's article. */
   article: string;
   next: { readonly title: string; readonly path: string } | null;
-  /** What holds the picture. */
+  /** Element that contains the picture. */
   board: HTMLElement;
 }
 const { player, topic, date, article, next, board }: Props = $props();
 const { challenge } = untrack(() => player);
 const { debrief, goalPhrase, par } = challenge;
-let said = $state('');
+let status = $state('');
 let field = $state<HTMLTextAreaElement>();
 
 const title = $derived(date ? `${challenge.title}, ${date}` : challenge.title);
-const moves = $derived(player.standing.moves);
-/** The run as far as it has been played: what was undone is nobody's business. */
+const moves = $derived(player.status.moves);
+/** Link parameters of the run up to the current frame, without undone moves. */
 const parameters = $derived.by(() => {
   const { branch, index } = player;
   const deviations = branch.run.deviations.filter(({ at }) => at < index);
@@ -35,13 +35,13 @@ const link = $derived.by(() => {
   if ((parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT) url.search = parameters.toString();
   return url.href;
 });
-const feats = $derived(
-  `${goalPhrase.past} in ${formatMoves(moves)}${player.helped ? ', with help' : ''}`,
+const achievement = $derived(
+  `${goalPhrase.past} in ${formatMoves(moves)}${player.usedHint ? ', with help' : ''}`,
 );
 const text = $derived(
   [
     `Lockstep: ${title}`,
-    `${feats}, par ${par}`,
+    `${achievement}, par ${par}`,
     challenge.shareText(player.frame.state),
     link,
   ].join('\n'),
@@ -50,26 +50,26 @@ const text = $derived(
 async function copy() {
   try {
     await navigator.clipboard.writeText(text);
-    said = 'Copied.';
+    status = 'Copied.';
   } catch {
     field?.select();
-    said = 'Selected. Press Ctrl+C or ⌘C to copy it.';
+    status = 'Selected. Press Ctrl+C or ⌘C to copy it.';
   }
 }
 
 async function savePicture() {
   try {
-    const [{ save }, { resultPicture }] = await Promise.all([
+    const [{ downloadFile }, { renderResultPicture }] = await Promise.all([
       import('../export.ts'),
       import('./result-picture.ts'),
     ]);
     const headline = [goalPhrase.past, `in ${formatMoves(moves)}`];
     const lines = [`Par is ${par}.`, title];
     const name = `${topic}-${challenge.id}-${moves}.png`;
-    save(name, await resultPicture(board, { headline, lines, moves, par }));
-    said = `Saved ${name}.`;
+    downloadFile(name, await renderResultPicture(board, { headline, lines, moves, par }));
+    status = `Saved ${name}.`;
   } catch (error) {
-    said = `Could not save it: ${error instanceof Error ? error.message : error}`;
+    status = `Could not save it: ${error instanceof Error ? error.message : error}`;
   }
 }
 </script>
@@ -86,7 +86,7 @@ async function savePicture() {
     <p class="buttons">
       <button type="button" class="button" onclick={copy}>Copy</button>
       <button type="button" class="button" onclick={savePicture}>Save a picture</button>
-      <span role="status">{said}</span>
+      <span role="status">{status}</span>
     </p>
   </div>
 </section>
@@ -117,7 +117,7 @@ async function savePicture() {
     background: var(--card);
     color: var(--ink);
     font: 14px / 1.5 var(--mono);
-    /* The address is long, and nobody reads it. */
+    /* The long URL is not wrapped. */
     white-space: pre;
     resize: none;
   }

@@ -9,41 +9,43 @@ import { runInSlices } from '../../lab/slices.ts';
 import { type AnyFrame, getBranch } from '../../lab/timeline.ts';
 import { Player } from '../player.svelte.ts';
 
-/** A player who has a goal: moves are counted, and the engine may answer them. */
+/** Player for a challenge: counts moves, plays the engine's replies, and finds hints. */
 export class GamePlayer extends Player {
   readonly challenge: AnyChallenge;
-  /** Whether the engine has made a move of this game for the player. */
-  helped = $state(false);
-  /** Whether it is somebody else's game that stands here, to be looked at alone. */
-  watching = $state(false);
-  /** The last frame from which every way on was looked at, and none led to the goal. */
-  #dead = $state.raw<AnyFrame | null>(null);
-  /** What this game begins with, before the player's own first move. */
-  #opening: unknown = null;
-  #search: { readonly from: AnyFrame; readonly way: Promise<readonly unknown[] | null> } | null =
-    null;
-  /** The last way that was found. */
-  #found: { readonly from: AnyFrame; readonly way: readonly unknown[] } | null = null;
+  /** Whether a hint was used in this game. */
+  usedHint = $state(false);
+  /** Whether a shared game is shown, read-only. */
+  isReplay = $state(false);
+  /** Latest frame from which the solver found no solution. */
+  #unwinnableFrame = $state.raw<AnyFrame | null>(null);
+  /** Set-up action of a daily position; `null` if there is none. */
+  #setupAction: unknown = null;
+  #search: {
+    readonly from: AnyFrame;
+    readonly solution: Promise<readonly unknown[] | null>;
+  } | null = null;
+  /** Latest solution, with the frame from which it starts. */
+  #latestSolution: { readonly from: AnyFrame; readonly solution: readonly unknown[] } | null = null;
 
   constructor(challenge: AnyChallenge) {
     super({ scenario: challenge.scenario });
     this.challenge = challenge;
   }
 
-  readonly standing = $derived.by(() =>
+  readonly status = $derived.by(() =>
     getGameStatus(this.challenge, this.frames.slice(0, this.index + 1)),
   );
   /** Whether the goal is known to be out of reach. */
-  get lost(): boolean {
-    return this.standing.outcome === 'lost' || this.#dead === this.frame;
+  get isLost(): boolean {
+    return this.status.outcome === 'lost' || this.#unwinnableFrame === this.frame;
   }
 
-  /** The frame that the player's own first move is made from. */
-  get start(): number {
-    return this.#opening === null ? 0 : 1;
+  /** Index of the frame at which the player makes the first move. */
+  get startIndex(): number {
+    return this.#setupAction === null ? 0 : 1;
   }
   /** Whether the next move is the engine's own. */
-  get replying(): boolean {
+  get isEnginesTurn(): boolean {
     return isReplying(this.challenge, this.frame.state);
   }
 
@@ -55,77 +57,79 @@ export class GamePlayer extends Player {
 
   #take(action: unknown): void {
     super.act(action);
-    while (this.replying && !this.challenge.answersAreFinal) this.reply();
+    while (this.isEnginesTurn && !this.challenge.answersAreFinal) this.reply();
   }
 
-  /** The engine's next move. */
+  /** Plays the engine's reply. */
   reply(): void {
     super.act(this.challenge.reply!(this.frame.state));
   }
 
-  /** One move back, with what the engine answered to it. */
+  /** Undoes the last move and the replies to it. */
   undo(): void {
     do this.send({ type: 'BACK' });
-    while (this.index > 0 && this.replying);
+    while (this.index > 0 && this.isEnginesTurn);
   }
 
-  /** Begins anew with what a day has set up. */
-  begin(opening: unknown): void {
-    this.#opening = opening;
+  /** Restarts with the set-up action of a daily position. */
+  startDailyGame(setupAction: unknown): void {
+    this.#setupAction = setupAction;
     this.restart();
   }
 
   restart(): void {
     this.open({ scenario: this.challenge.scenario });
-    if (this.#opening !== null) super.act(this.#opening);
-    this.helped = false;
-    this.watching = false;
+    if (this.#setupAction !== null) super.act(this.#setupAction);
+    this.usedHint = false;
+    this.isReplay = false;
   }
 
-  /** Puts somebody else's game on the board, where that began. */
-  watch(opened: OpenedLink): void {
+  /** Opens a shared game at its start, read-only. */
+  openReplay(opened: OpenedLink): void {
     const { challenge } = this;
     const [first, second] = getBranch(opened.timeline, opened.branch).frames;
     const isSetUp =
       challenge.findDailyPositions && getGameStatus(challenge, [first!, second!]).moves === 0;
-    this.#opening = isSetUp ? second!.action : null;
-    this.open({ scenario: this.challenge.scenario, opened: { ...opened, frame: this.start } });
-    this.watching = true;
+    this.#setupAction = isSetUp ? second!.action : null;
+    this.open({ scenario: this.challenge.scenario, opened: { ...opened, frame: this.startIndex } });
+    this.isReplay = true;
   }
 
-  /** The shortest way on from here, searched for once; to look from elsewhere ends that search. */
-  look(): Promise<readonly unknown[] | null> {
+  /** Finds a shortest solution from the current frame, once. A call at another frame cancels it. */
+  findSolution(): Promise<readonly unknown[] | null> {
     const { frame } = this;
-    if (this.#search?.from !== frame) this.#search = { from: frame, way: this.#find(frame) };
-    return this.#search.way;
+    if (this.#search?.from !== frame) this.#search = { from: frame, solution: this.#solve(frame) };
+    return this.#search.solution;
   }
 
-  async #find(frame: AnyFrame): Promise<readonly unknown[] | null> {
-    const rest = this.#restAt(frame);
+  async #solve(frame: AnyFrame): Promise<readonly unknown[] | null> {
+    const rest = this.#getRemainingSolution(frame);
     if (rest) return rest;
     const solve = await this.challenge.loadSolver();
     const isCancelled = () => this.#search?.from !== frame;
-    const way = await runInSlices(solve(frame.state), { isCancelled });
-    if (way === null) this.#dead = frame;
-    else this.#found = { from: frame, way };
-    return way;
+    const solution = await runInSlices(solve(frame.state), { isCancelled });
+    if (solution === null) this.#unwinnableFrame = frame;
+    else this.#latestSolution = { from: frame, solution };
+    return solution;
   }
 
-  /** What is left of the last way that was found, where the game has gone along it until here. */
-  #restAt({ index }: AnyFrame): readonly unknown[] | null {
-    if (!this.#found) return null;
-    const { from, way } = this.#found;
-    const [start, ...gone] = this.frames.slice(from.index, index + 1);
-    const isSame = gone.every(({ action }, i) => JSON.stringify(action) === JSON.stringify(way[i]));
-    return start === from && isSame ? way.slice(gone.length) : null;
+  /** Returns the rest of the latest solution if the game has followed it; else `null`. */
+  #getRemainingSolution({ index }: AnyFrame): readonly unknown[] | null {
+    if (!this.#latestSolution) return null;
+    const { from, solution } = this.#latestSolution;
+    const [start, ...playedFrames] = this.frames.slice(from.index, index + 1);
+    const isSame = playedFrames.every(
+      ({ action }, i) => JSON.stringify(action) === JSON.stringify(solution[i]),
+    );
+    return start === from && isSame ? solution.slice(playedFrames.length) : null;
   }
 
-  /** Makes the next move of a shortest way, unless the player has made one meanwhile. */
-  async showMove(): Promise<void> {
+  /** Plays the next move of a shortest solution, unless the player has moved meanwhile. */
+  async playHint(): Promise<void> {
     const { frame } = this;
-    const way = await this.look();
-    if (!way || this.frame !== frame) return;
-    this.#take(way[0]);
-    this.helped = true;
+    const solution = await this.findSolution();
+    if (!solution || this.frame !== frame) return;
+    this.#take(solution[0]);
+    this.usedHint = true;
   }
 }

@@ -50,7 +50,7 @@ test('whoever starts at the beginning meets A’s probe within three presses', (
   const scenario = playScenarios.find(({ id }) => id === 'hard-and-easy')!;
   const player = new Player({ scenario });
   for (let press = 0; press < 3; press += 1) player.send({ type: 'STEP' });
-  expect(player.labelsHere).toEqual(['a-sends']);
+  expect(player.currentLabels).toEqual(['a-sends']);
 });
 
 describe('moments of the scenarios', () => {

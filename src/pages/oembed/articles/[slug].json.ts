@@ -2,7 +2,7 @@ import { getCollection } from 'astro:content';
 import type { APIContext, InferGetStaticPropsType } from 'astro';
 import { getScenario } from '../../../lab/topic.ts';
 import { topics } from '../../../topics.ts';
-import { oembedOf } from '../_oembed.ts';
+import { createOEmbed } from '../_oembed.ts';
 
 export async function getStaticPaths() {
   const entries = await getCollection('articles');
@@ -11,12 +11,12 @@ export async function getStaticPaths() {
 
 type Props = InferGetStaticPropsType<typeof getStaticPaths>;
 
-/** An article cannot be framed; what stands for it elsewhere is the figure on its picture. */
+/** An article cannot be framed, so its response embeds its poster figure. */
 export async function GET({ props, site }: APIContext<Props>) {
   const { title, topic: id, poster } = props;
   const topic = topics.find((t) => t.id === id);
   if (!topic) throw new Error(`“${title}” names a topic that is not there: ${id}.`);
-  const answer = await oembedOf({
+  const answer = await createOEmbed({
     site: site!,
     title,
     topic: id,

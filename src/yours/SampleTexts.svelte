@@ -1,19 +1,19 @@
 <script lang="ts">
-import { KINDS } from './kinds.ts';
+import { TEXT_KINDS } from './kinds.ts';
 
-/** The kinds of text that are read, each with an example that is answered when it is pressed. */
-const { take }: { readonly take: (text: string) => void } = $props();
+/** Supported kinds of text, each with a sample that is analysed when pressed. */
+const { onselect }: { readonly onselect: (text: string) => void } = $props();
 </script>
 
 <section aria-label="What is read here">
   <p>It reads these. Press one to see an answer.</p>
   <div>
-    {#each KINDS as { id, title, asks, specimen, mark, wraps } (id)}
-      {@const [before, after] = specimen.split(mark, 2)}
-      <button type="button" onclick={() => take(specimen)}>
-        <code class:wraps>{before}<b>{mark}</b>{after}</code>
+    {#each TEXT_KINDS as { id, title, question, sample, highlight, wraps } (id)}
+      {@const [before, after] = sample.split(highlight, 2)}
+      <button type="button" onclick={() => onselect(sample)}>
+        <code class:wraps>{before}<b>{highlight}</b>{after}</code>
         <strong>{title}</strong>
-        <span>{asks}</span>
+        <span>{question}</span>
       </button>
     {/each}
   </div>

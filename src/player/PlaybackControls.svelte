@@ -2,22 +2,22 @@
 import { SPEEDS } from './machine.ts';
 import type { Player } from './player.svelte.ts';
 
-/** How fast a run is played, and how far a step goes. */
+/** Controls of playback speed and step size. */
 const { player }: { player: Player } = $props();
-const grains = $derived(player.scenario.engine.stepSizes);
+const stepSizes = $derived(player.scenario.engine.stepSizes);
 
-function nextSpeed() {
+function cycleSpeed() {
   const at = SPEEDS.indexOf(player.speed as (typeof SPEEDS)[number]);
   player.send({ type: 'SPEED', speed: SPEEDS[(at + 1) % SPEEDS.length]! });
 }
 </script>
 
-<button type="button" class="button" aria-label="Speed {player.speed} times; press for the next" onclick={nextSpeed}>
+<button type="button" class="button" aria-label="Speed {player.speed} times; press for the next" onclick={cycleSpeed}>
   {player.speed}×
 </button>
-{#if grains.length > 1}
-  <select class="button" aria-label="Step by" value={player.grain} onchange={(e) => player.setGrain(Number(e.currentTarget.value))}>
-    {#each grains as grain, i (grain.id)}<option value={i}>{grain.label}</option>{/each}
+{#if stepSizes.length > 1}
+  <select class="button" aria-label="Step by" value={player.stepSize} onchange={(e) => player.setStepSize(Number(e.currentTarget.value))}>
+    {#each stepSizes as stepSize, i (stepSize.id)}<option value={i}>{stepSize.label}</option>{/each}
   </select>
 {/if}
 

@@ -1,36 +1,41 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
 import { formatInteger } from '../lab/format.ts';
-import { repeatEarly } from '../player/early.ts';
+import { replayEarlyInput } from '../player/early-input.ts';
 import { Player } from '../player/player.svelte.ts';
 import Scrubber from '../player/Scrubber.svelte';
 import StageFrame from '../player/StageFrame.svelte';
-import { type Attempt, type Loss, losing, refused } from './attempt.ts';
-import ToyStage from './ToyStage.svelte';
+import {
+  type Attempt,
+  createLosingAttempt,
+  createRefusedAttempt,
+  type LossSearchResult,
+} from './attempt.ts';
+import HomeGameStage from './HomeGameStage.svelte';
 
 /** The game on the home page: it opens where a write is saved, and plays until it is lost. */
-const loss: Loss = $props();
+const loss: LossSearchResult = $props();
 
-const off = untrack(() => losing(loss));
-const player = new Player({ scenario: off, frame: 'saved' });
+const ruleOffScenario = untrack(() => createLosingAttempt(loss));
+const player = new Player({ scenario: ruleOffScenario, frame: 'saved' });
 let root: HTMLElement;
-let touched = $state(false);
+let hasStarted = $state(false);
 const playing = $derived(player.mode === 'playing');
-/** Whether the last move has been read, and what it comes to is said. */
-let judged = $state(false);
+/** Whether the last caption's reading time is over, so that the verdict is shown. */
+let showsVerdict = $state(false);
 const phase = $derived.by(() => {
-  if (!touched) return 'quiet';
-  if (!judged) return 'game';
-  return player.scenario === off ? 'lost' : 'safe';
+  if (!hasStarted) return 'quiet';
+  if (!showsVerdict) return 'game';
+  return player.scenario === ruleOffScenario ? 'lost' : 'safe';
 });
-const MAIN = {
+const BUTTON_LABELS = {
   quiet: 'Lose the data',
   game: 'Step',
   lost: 'Put the rule back',
   safe: 'Start again',
 } as const;
 
-const [headline, words] = $derived.by(() => {
+const [headline, text] = $derived.by(() => {
   if (phase === 'lost') {
     return [
       `Lost in ${player.last} moves`,
@@ -38,7 +43,7 @@ const [headline, words] = $derived.by(() => {
     ];
   }
   if (phase === 'safe') {
-    const positions = formatInteger(loss.positions);
+    const positions = formatInteger(loss.stateCount);
     return [
       'b is still there.',
       ` With the rule on, nobody can lose it: the engine has looked at all ${positions} positions.`,
@@ -47,48 +52,48 @@ const [headline, words] = $derived.by(() => {
   return ['', player.caption];
 });
 
-/** How long a caption stands while the game plays by itself, in seconds. */
-const reading = $derived(0.4 + 0.135 * player.caption.split(' ').length);
+/** Display time of a caption during playback. */
+const readingSeconds = $derived(0.4 + 0.135 * player.caption.split(' ').length);
 $effect(() => {
   // The player’s own pace is 1.25 frames a second.
-  if (playing) player.send({ type: 'SPEED', speed: 0.8 / reading });
+  if (playing) player.send({ type: 'SPEED', speed: 0.8 / readingSeconds });
 });
 $effect(() => {
-  judged = false;
+  showsVerdict = false;
   if (player.index < player.last) return;
-  const timer = setTimeout(() => (judged = true), reading * 1000);
+  const timer = setTimeout(() => (showsVerdict = true), readingSeconds * 1000);
   return () => clearTimeout(timer);
 });
 
-/** Who presses in a row means the button that was there, so a new one is deaf for a moment. */
-let deafUntil = 0;
+/** Time until which presses are ignored, so that a double press does not hit a new button. */
+let ignorePressesUntil = 0;
 $effect(() => {
-  deafUntil = performance.now() + (phase === 'quiet' ? 0 : 400);
+  ignorePressesUntil = performance.now() + (phase === 'quiet' ? 0 : 400);
 });
-function press() {
-  if (performance.now() < deafUntil) return;
-  if (phase === 'lost') play(refused(loss), 'asked');
-  else if (phase !== 'game') play(off, 'saved');
+function onMainButton() {
+  if (performance.now() < ignorePressesUntil) return;
+  if (phase === 'lost') play(createRefusedAttempt(loss), 'asked');
+  else if (phase !== 'game') play(ruleOffScenario, 'saved');
   else if (player.index < player.last) player.send({ type: 'STEP' });
-  else judged = true;
+  else showsVerdict = true;
 }
 
 function play(scenario: Attempt, from: string) {
   player.open({ scenario, frame: from });
-  // A hole for each move, and none for the time before the first.
+  // The scrubber has a mark for each move, and none for frame 0.
   player.clipTo('1', null);
-  touched = true;
+  hasStarted = true;
   player.send({ type: 'STEP' });
   player.send({ type: 'PLAY' });
 }
 
 onMount(() => {
-  const rest = () => player.mode === 'playing' && player.send({ type: 'PAUSE' });
-  const onHide = () => document.hidden && rest();
-  const observer = new IntersectionObserver(([entry]) => !entry?.isIntersecting && rest());
+  const pause = () => player.mode === 'playing' && player.send({ type: 'PAUSE' });
+  const onHide = () => document.hidden && pause();
+  const observer = new IntersectionObserver(([entry]) => !entry?.isIntersecting && pause());
   observer.observe(root);
   document.addEventListener('visibilitychange', onHide);
-  repeatEarly(root);
+  replayEarlyInput(root);
   return () => {
     observer.disconnect();
     document.removeEventListener('visibilitychange', onHide);
@@ -100,28 +105,28 @@ onMount(() => {
 <section class="toy" aria-label="A game to lose" data-phase={phase} data-frame={player.index} bind:this={root}>
   <div class="caption">
     <div class="words" aria-live="polite">
-      {#key words}
-        <p data-shared-id="words"><strong>{headline}</strong>{#each words.split(/\b([gb])\b/) as part, i (i)}{#if i % 2}<b>{part}</b>{:else}{part}{/if}{/each}</p>
+      {#key text}
+        <p data-shared-id="words"><strong>{headline}</strong>{#each text.split(/\b([gb])\b/) as part, i (i)}{#if i % 2}<b>{part}</b>{:else}{part}{/if}{/each}</p>
       {/key}
     </div>
     <div class="presses">
-      <button type="button" class="button main" class:danger={phase === 'quiet'} onclick={press}>{MAIN[phase]}</button>
+      <button type="button" class="button main" class:danger={phase === 'quiet'} onclick={onMainButton}>{BUTTON_LABELS[phase]}</button>
       {#if phase === 'safe'}
         <a class="button" href="/play/">Play it yourself</a>
-      {:else if touched}
+      {:else if hasStarted}
         <button type="button" class="button" disabled={player.index === player.first} onclick={() => player.send({ type: 'BACK' })}>Back</button>
       {/if}
     </div>
   </div>
   <StageFrame
-    stage={ToyStage}
+    stage={HomeGameStage}
     frame={player.frame}
     frames={player.frames}
     scenario={player.scenario}
     speed={player.mode === 'scrubbing' ? 0 : 1}
   />
   <div class="moves">
-    {#if touched}
+    {#if hasStarted}
       <span>move</span>
       <div class="pegs"><Scrubber {player} hydrated /></div>
       <span>{player.index} of {player.last}</span>
@@ -213,7 +218,7 @@ onMount(() => {
       min-height: var(--lines);
       font-size: 20px;
     }
-    /* There are no pegs yet, so the words have their room as well. */
+    /* The scrubber is still hidden, so the text may use its space. */
     [data-phase="quiet"] .words {
       justify-content: center;
       min-height: calc(var(--lines) + 44px);

@@ -1,6 +1,6 @@
 <script lang="ts" module>
-/** What is opened below a figure's head. */
-export type Opened = 'share' | 'more' | 'list' | 'keys' | 'formal' | null;
+/** Panel that is open below a figure's header; `null` if none is. */
+export type HeaderPanel = 'share' | 'more' | 'list' | 'keys' | 'formal' | null;
 </script>
 
 <script lang="ts">
@@ -14,13 +14,12 @@ interface Props {
   number: number | undefined;
   title: string;
   scenarios: readonly AnyScenario[];
-  panel: Opened;
-  /** Whether it has a formal view. */
-  formal: boolean;
+  panel: HeaderPanel;
+  hasFormalView: boolean;
   expanded: boolean;
   comparing: boolean;
-  /** There is nothing to compare with. */
-  alone: boolean;
+  /** Whether there is no other branch to compare with. */
+  isOnlyBranch: boolean;
   onscenario: (scenario: AnyScenario) => void;
   onpanel: (panel: 'share' | 'more' | 'formal') => void;
   oncompare: () => void;
@@ -40,11 +39,11 @@ const p: Props = $props();
       class="wide"
       type="button"
       aria-pressed={p.comparing}
-      disabled={p.alone}
-      title={p.alone ? 'Try a what-if first: there is nothing to compare with yet.' : undefined}
+      disabled={p.isOnlyBranch}
+      title={p.isOnlyBranch ? 'Try a what-if first: there is nothing to compare with yet.' : undefined}
       onclick={p.oncompare}>Compare</button
     >
-    {#if p.formal}
+    {#if p.hasFormalView}
       <button class="wide" type="button" aria-expanded={p.panel === 'formal'} onclick={() => p.onpanel('formal')}>Formal</button>
     {/if}
     <button type="button" aria-expanded={p.panel === 'share'} onclick={() => p.onpanel('share')}>Share</button>
@@ -110,7 +109,7 @@ const p: Props = $props();
     opacity: 0.55;
     cursor: default;
   }
-  /* The name comes first; what has no room beside it is under More as well. */
+  /* The name has priority; the hidden tools are also in the More panel. */
   @container (max-width: 899px) {
     .wide:not(.menu) {
       display: none;

@@ -13,7 +13,7 @@ interface Props {
   stage: Component<StageProps>;
 }
 const { player, branch, stage }: Props = $props();
-// The figure's panel is about the branch that is shown; of this one there is the picture.
+// A separate outlet discards this stage's panel: only the current branch shows one.
 setPanelOutlet(new PanelOutlet());
 const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length - 1)]!);
 </script>
@@ -21,7 +21,7 @@ const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length
 <div class="opposite">
   <p class="which">{branch.title}, at the same frame</p>
   <StageFrame {stage} {frame} frames={branch.frames} scenario={player.scenario} />
-  <p class="said">{player.captionOf(frame)}</p>
+  <p class="said">{player.getCaption(frame)}</p>
 </div>
 
 <style>

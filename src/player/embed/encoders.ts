@@ -8,16 +8,16 @@ import {
 } from 'mediabunny';
 import { Encoder } from 'modern-gif';
 
-/** Makes a file of what is on a canvas, picture by picture. */
-interface Reel {
-  /** Pictures in a second, while something moves. */
+/** Encoder of successive canvas contents into a video file. */
+interface FrameEncoder {
+  /** Images per second during motion. */
   readonly rate: number;
-  /** Shows what is on the canvas for so many seconds. */
+  /** Appends the canvas's content for a duration. */
   add(seconds: number): Promise<void>;
   end(): Promise<Blob>;
 }
 
-async function mp4(canvas: HTMLCanvasElement): Promise<Reel> {
+async function createMp4Encoder(canvas: HTMLCanvasElement): Promise<FrameEncoder> {
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'av1'], canvas);
   if (!codec) throw new Error('This browser cannot write films.');
   const rate = 15;
@@ -25,13 +25,13 @@ async function mp4(canvas: HTMLCanvasElement): Promise<Reel> {
   const source = new CanvasSource(canvas, { codec, quality: QUALITY_HIGH });
   output.addVideoTrack(source, { frameRate: rate });
   await output.start();
-  let pictures = 0;
+  let frameCount = 0;
   return {
     rate,
     async add(seconds) {
-      // Of what stands still as many as of what moves, which programs that cut films rely on.
-      const end = pictures + Math.round(seconds * rate);
-      for (; pictures < end; pictures += 1) await source.add(pictures / rate, 1 / rate);
+      // Still images are repeated, since video editors rely on a constant frame rate.
+      const end = frameCount + Math.round(seconds * rate);
+      for (; frameCount < end; frameCount += 1) await source.add(frameCount / rate, 1 / rate);
     },
     async end() {
       await output.finalize();
@@ -40,8 +40,10 @@ async function mp4(canvas: HTMLCanvasElement): Promise<Reel> {
   };
 }
 
-/** Smaller, since it is not packed as well, and is seen in a column of text. */
-async function gif(canvas: HTMLCanvasElement): Promise<Reel> {
+/**
+ * Creates a GIF encoder at half the size, since GIF compresses badly and is shown in a text column.
+ */
+async function createGifEncoder(canvas: HTMLCanvasElement): Promise<FrameEncoder> {
   const [width, height] = [canvas.width / 2, canvas.height / 2];
   const small = Object.assign(document.createElement('canvas'), { width, height });
   const context = small.getContext('2d', { willReadFrequently: true })!;
@@ -57,4 +59,5 @@ async function gif(canvas: HTMLCanvasElement): Promise<Reel> {
   };
 }
 
-export const REELS = { mp4, gif };
+/** Factories of encoders by file format. */
+export const ENCODERS = { mp4: createMp4Encoder, gif: createGifEncoder };

@@ -7,101 +7,105 @@ import { chosenAt } from '../topics/paxos/engine/spec/chosen.ts';
 import { disagreement } from '../topics/paxos/engine/spec/invariants.ts';
 import { NONE } from '../topics/paxos/engine/spec/types.ts';
 import type { AttemptEvent } from './attempt.ts';
-import { letterOf } from './tell.ts';
+import { getValueLetter } from './captions.ts';
 
 type Proposal = Extract<GameAction, { type: 'propose' }>;
 type AttemptFrame = Frame<GameState, GameAction, AttemptEvent>;
 
-/** Where a piece lies: in a machine’s memory, on the wire below it, or beside that. */
+/** Position of a token: in a machine, on the wire below it, or beside the wire. */
 type Place = 'memory' | 'wire' | 'beside';
 
-/** A value or a question, which has one name for as long as it is there. */
-export interface Piece {
+/** Drawn value or prepare request. `name` is its shared element ID. */
+export interface Token {
   readonly name: string;
+  /** Index of the machine at which the token is drawn. */
   readonly member: number;
   readonly place: Place;
-  /** None for a question. */
+  /** Colour of the value; `null` for a prepare request. */
   readonly colour: Colour | null;
-  readonly lost?: boolean;
-  /** The piece or machine that it came from, and where it ends. */
+  readonly isLost?: boolean;
+  /** Shared elements from which the token enters, and into which it exits. */
   readonly from?: string;
   readonly to?: string;
-  /** The member that it came from along the wire. */
+  /** Index of the machine that sent the token. */
   readonly sender?: number;
 }
 
-export interface ToyView {
+export interface HomeGameView {
   readonly machines: readonly {
     readonly silent: boolean;
-    readonly look: readonly [number, number];
+    readonly gaze: readonly [number, number];
   }[];
-  /** Who leads a round that is still open. */
+  /** Index of the open ballot's leader; `null` if no ballot is open. */
   readonly leader: number | null;
-  readonly pieces: readonly Piece[];
+  readonly tokens: readonly Token[];
+  /** Text alternative of the picture. */
   readonly label: string;
 }
 
-const colourOf = (value: number) => valueName(value) as Colour;
-const heldBy = (member: number, value: number) => `value ${value} of ${member}`;
+const getColour = (value: number) => valueName(value) as Colour;
+const getTokenName = (member: number, value: number) => `value ${value} of ${member}`;
 
-/** What a frame looks like, read off the engine’s state and what has just happened. */
-export function toyView({ state, events }: AttemptFrame): ToyView {
+/** Derives the picture of a frame from its state and events. */
+export function createHomeGameView({ state, events }: AttemptFrame): HomeGameView {
   const { maxVal } = state.spec;
   const members = maxVal.map((_, member) => member);
-  const ballot = latestBallot(state);
+  const ballot = getLatestBallot(state);
   const open = isOpen(state, ballot);
   const refused = events.find((event) => event.kind === 'refuse');
-  const memories = members
+  const storedTokens = members
     .filter((member) => maxVal[member] !== NONE)
-    .map((member) => inMemory(member, maxVal[member]!));
-  const pieces = [
-    ...memories,
-    ...members.flatMap((member) => fallen(state, member)),
-    ...(open ? onTheWay(state, ballot) : []),
-    ...(refused?.action.type === 'propose' ? [stopped(state, refused.action)] : []),
+    .map((member) => createStoredToken(member, maxVal[member]!));
+  const tokens = [
+    ...storedTokens,
+    ...members.flatMap((member) => listLostTokens(state, member)),
+    ...(open ? listTokensInTransit(state, ballot) : []),
+    ...(refused?.action.type === 'propose' ? [createRefusedToken(state, refused.action)] : []),
   ];
   return {
     machines: members.map((member) => ({
       silent: isSilent(state, ballot, member),
-      look: lookOf(member, focusOf(state, events)),
+      gaze: getGaze(member, getFocus(state, events)),
     })),
     leader: open ? leaderOf(state, ballot) : null,
-    pieces,
-    label: labelOf(state, ballot, members),
+    tokens,
+    label: describeMachines(state, ballot, members),
   };
 }
 
-function latestBallot({ spec }: GameState): number {
+function getLatestBallot({ spec }: GameState): number {
   return Math.max(NONE, ...spec.messages.map((m) => m.ballot));
 }
 
-function inMemory(member: number, value: number): Piece {
-  return { name: heldBy(member, value), member, place: 'memory', colour: colourOf(value) };
+function createStoredToken(member: number, value: number): Token {
+  return { name: getTokenName(member, value), member, place: 'memory', colour: getColour(value) };
 }
 
-/** Whether the latest round goes on. When a value is saved, all is at rest; a lost one is no end. */
+/** Tests whether a ballot is in progress: it has chosen nothing, or agreement is violated. */
 function isOpen({ spec }: GameState, ballot: number): boolean {
   if (ballot === NONE) return false;
   return !chosenAt(spec).some((chosen) => chosen.ballot === ballot) || disagreement(spec) !== null;
 }
 
-/** What had been saved, and is held no longer by a machine that voted for it. */
-function fallen({ spec }: GameState, member: number): readonly Piece[] {
+/** Lists the chosen values that a member voted for and no longer holds. */
+function listLostTokens({ spec }: GameState, member: number): readonly Token[] {
   return chosenAt(spec)
     .filter(({ value, quorum }) => value !== spec.maxVal[member] && quorum & (1 << member))
-    .map(({ value }) => ({ ...inMemory(member, value), place: 'beside', lost: true }));
+    .map(({ value }) => ({ ...createStoredToken(member, value), place: 'beside', isLost: true }));
 }
 
-/** Who has not answered by the time that the others were enough. Slow or dead looks the same. */
+/** Tests whether a member has not promised although the leader already has a quorum. */
 function isSilent(state: GameState, ballot: number, member: number): boolean {
   if (!isOpen(state, ballot)) return false;
-  const heard = heardFrom(state, ballot);
-  const enough = state.config.board.quorums1.some((quorum) => (quorum & heard) === quorum);
-  return enough && (heard & (1 << member)) === 0;
+  const promisedMask = heardFrom(state, ballot);
+  const hasQuorum = state.config.board.quorums1.some(
+    (quorum) => (quorum & promisedMask) === quorum,
+  );
+  return hasQuorum && (promisedMask & (1 << member)) === 0;
 }
 
-/** Of the latest ballot: questions, the answers to them, or what the leader sends out after that. */
-function onTheWay(state: GameState, ballot: number): readonly Piece[] {
+/** Lists a ballot's messages in transit: prepare requests, promises or proposals. */
+function listTokensInTransit(state: GameState, ballot: number): readonly Token[] {
   const leader = leaderOf(state, ballot);
   const waiting = state.post.filter(
     (l) => l.ballot === ballot && l.member !== leader && l.waiting > 0,
@@ -112,16 +116,17 @@ function onTheWay(state: GameState, ballot: number): readonly Piece[] {
   const proposals = waiting.filter(({ kind }) => kind === '2a');
   if (proposals.length > 0) {
     return proposals.map(({ member, value }) => {
-      const known = state.spec.maxVal[member] === value;
+      const isAlreadyHeld = state.spec.maxVal[member] === value;
       const [answer] = answers.filter(({ votedValue }) => votedValue === value);
-      const own = state.spec.maxVal[leader] === value;
+      const isLeadersValue = state.spec.maxVal[leader] === value;
       return {
-        ...inMemory(member, value),
+        ...createStoredToken(member, value),
         place: 'wire',
-        // What it holds already is confirmed, and no second piece.
-        ...(known && { name: `again to ${member}`, to: heldBy(member, value) }),
+        // A proposal of the value that the member already holds merges into that token.
+        ...(isAlreadyHeld && { name: `again to ${member}`, to: getTokenName(member, value) }),
         sender: leader,
-        from: own || !answer ? heldBy(leader, value) : `answer of ${answer.acceptor}`,
+        from:
+          isLeadersValue || !answer ? getTokenName(leader, value) : `answer of ${answer.acceptor}`,
       };
     });
   }
@@ -140,28 +145,34 @@ function onTheWay(state: GameState, ballot: number): readonly Piece[] {
       name: `answer of ${acceptor}`,
       member: leader,
       place: 'beside' as const,
-      colour: colourOf(votedValue),
-      from: heldBy(acceptor, votedValue),
+      colour: getColour(votedValue),
+      from: getTokenName(acceptor, votedValue),
       sender: acceptor,
     })),
   ];
 }
 
-/** What a leader would have sent. */
-function stopped(state: GameState, { ballot, value }: Proposal): Piece {
+/** Creates the token of a refused proposal. */
+function createRefusedToken(state: GameState, { ballot, value }: Proposal): Token {
   const leader = leaderOf(state, ballot);
-  const from = heldBy(leader, value);
-  return { ...inMemory(leader, value), name: 'stopped', place: 'wire', lost: true, from };
+  const from = getTokenName(leader, value);
+  return {
+    ...createStoredToken(leader, value),
+    name: 'stopped',
+    place: 'wire',
+    isLost: true,
+    from,
+  };
 }
 
 interface Focus {
   readonly member: number;
-  /** From the eyes at 0 down to the wire at 1. */
+  /** Vertical direction, from 0 (eye level) to 1 (the wire). */
   readonly depth: number;
 }
 
-/** What everybody looks at. */
-function focusOf(state: GameState, events: readonly AttemptEvent[]): Focus | null {
+/** Returns the point at which all machines gaze. */
+function getFocus(state: GameState, events: readonly AttemptEvent[]): Focus | null {
   const [event] = events;
   if (!event) return null;
   const action = event.kind === 'refuse' ? event.action : { ...event, type: event.kind };
@@ -179,17 +190,17 @@ function focusOf(state: GameState, events: readonly AttemptEvent[]): Focus | nul
   }
 }
 
-function lookOf(member: number, focus: Focus | null): readonly [number, number] {
+function getGaze(member: number, focus: Focus | null): readonly [number, number] {
   if (!focus) return [0, 0];
-  const away = focus.member - member;
-  return [Math.sign(away) * 0.9, away === 0 ? focus.depth : focus.depth * 0.7];
+  const distance = focus.member - member;
+  return [Math.sign(distance) * 0.9, distance === 0 ? focus.depth : focus.depth * 0.7];
 }
 
-function labelOf(state: GameState, ballot: number, members: readonly number[]): string {
+function describeMachines(state: GameState, ballot: number, members: readonly number[]): string {
   const { maxVal } = state.spec;
   return members
     .map((member) => {
-      const holds = maxVal[member] === NONE ? 'nothing' : letterOf(maxVal[member]!);
+      const holds = maxVal[member] === NONE ? 'nothing' : getValueLetter(maxVal[member]!);
       const silent = isSilent(state, ballot, member) ? ', and is silent' : '';
       return `${memberName(member)} holds ${holds}${silent}.`;
     })

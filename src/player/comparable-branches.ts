@@ -1,0 +1,20 @@
+import type { AnyScenario } from '../lab/engine.ts';
+import { type Branch, openTimeline, type Timeline } from '../lab/timeline.ts';
+
+/** ID for the run of another scenario. A timeline's own branches are numbered from 0. */
+const FOREIGN_BRANCH_ID = -1;
+
+/** Lists the branches other than `id`, and the main line of the scenario's `compareWith`. */
+export function getComparableBranches(
+  { branches, scenario }: Timeline,
+  id: number,
+  scenarios: readonly AnyScenario[],
+): readonly Branch[] {
+  const others = branches.filter((branch) => branch.id !== id);
+  const counterpart = scenarios.find((each) => each.id === scenario.compareWith);
+  if (!counterpart) return others;
+  return [
+    ...others,
+    { ...openTimeline(counterpart).branches[0]!, id: FOREIGN_BRANCH_ID, title: counterpart.title },
+  ];
+}

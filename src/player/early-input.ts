@@ -1,0 +1,55 @@
+/** Input event that was recorded before hydration. */
+interface EarlyInput {
+  readonly type: 'click' | 'input' | 'change' | 'drop';
+  readonly target: Element;
+  /** Value of the field after the event. */
+  readonly value?: string;
+  readonly checked?: boolean;
+  readonly inputType?: string;
+  /** Dropped file. */
+  readonly file?: File;
+}
+
+declare global {
+  interface Window {
+    /** Events recorded by the inline script of `EarlyInput.astro`. */
+    early: EarlyInput[];
+  }
+}
+
+/** Creates a synthetic drop event, since the original's files are unavailable after dispatch. */
+export function createDropEvent(file: File): DragEvent {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(file);
+  return new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true });
+}
+
+/** Controls that react natively, so that a replayed click would undo the change. */
+const NATIVE_CONTROLS = 'input, select, textarea, label';
+
+function replayInput({ type, target, value, checked, inputType, file }: EarlyInput): void {
+  if (type === 'drop') {
+    if (file) target.dispatchEvent(createDropEvent(file));
+  } else if (type === 'click') {
+    if (target.closest(NATIVE_CONTROLS)) return;
+    target.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  } else {
+    const field = target as HTMLInputElement;
+    // Hydration may have reset the value.
+    if (field.type !== 'file' && field.value !== value) field.value = value!;
+    if (field.checked !== checked) field.checked = checked!;
+    field.dispatchEvent(new InputEvent(type, { bubbles: true, ...(inputType && { inputType }) }));
+  }
+}
+
+/** Replays in order the input that `root` received before hydration, and ends its recording. */
+export function replayEarlyInput(root: HTMLElement): void {
+  root.dataset.answers = '';
+  const inputs = window.early.filter(({ target }) => root.contains(target));
+  window.early = window.early.filter((input) => !inputs.includes(input));
+  // Only a field's last input event matters.
+  const isLast = ({ type, target }: EarlyInput, i: number) =>
+    type !== 'input' ||
+    !inputs.slice(i + 1).some((next) => next.type === type && next.target === target);
+  inputs.filter(isLast).forEach(replayInput);
+}

@@ -1,0 +1,7 @@
+/** Returns the URL of this page on the site. An offline page returns the URL it was saved from. */
+export function getPageUrl(): URL {
+  return new URL(document.documentElement.dataset.address ?? location.href);
+}
+
+/** Tests whether this page is a saved offline file. */
+export const isOfflinePage = (): boolean => document.documentElement.dataset.address !== undefined;

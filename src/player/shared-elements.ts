@@ -1,0 +1,184 @@
+/** Measurement of an element with `data-shared-id`; `box` is in viewport coordinates. */
+export interface ElementSnapshot {
+  readonly element: HTMLElement | SVGElement;
+  readonly parent: Element;
+  readonly box: DOMRect;
+  /** Transform from the parent's units to the viewport; `null` for HTML elements. */
+  readonly matrix: DOMMatrix | null;
+  /** Ratio of viewport pixels to layout pixels, which differs from 1 on a scaled slide. */
+  readonly scale: number;
+  /** Value of the `class` attribute. */
+  readonly className: string | null;
+  /** Path data; `null` unless the element is a path. */
+  readonly d: string | null;
+}
+/** Snapshots by shared ID. */
+export type ElementSnapshots = ReadonlyMap<string, ElementSnapshot>;
+
+/** Translation in the parent's units, with the size or path data at that position. */
+export interface Shift {
+  readonly x: number;
+  readonly y: number;
+  readonly geometry?: Keyframe;
+}
+
+const SHARED_ELEMENTS = ':scope > :is(.stage, .caption, .panel) [data-shared-id]';
+
+const getScale = (figure: Element): number =>
+  figure.getBoundingClientRect().width / (figure as HTMLElement).offsetWidth || 1;
+
+/** Measures all shared elements of a figure. Writes nothing, so that layout is computed once. */
+export function measureSharedElements(figure: Element): ElementSnapshots {
+  const matrices = new Map<Element, DOMMatrix | null>();
+  const snapshots = new Map<string, ElementSnapshot>();
+  const scale = getScale(figure);
+  for (const element of figure.querySelectorAll<HTMLElement | SVGElement>(SHARED_ELEMENTS)) {
+    const parent = element.parentElement!;
+    let matrix = matrices.get(parent);
+    if (matrix === undefined) {
+      matrix = parent instanceof SVGGraphicsElement ? parent.getScreenCTM() : null;
+      matrices.set(parent, matrix);
+    }
+    const box = element.getBoundingClientRect();
+    const d = element instanceof SVGPathElement ? element.getAttribute('d') : null;
+    const className = element.getAttribute('class');
+    snapshots.set(element.dataset.sharedId!, { element, parent, box, matrix, scale, className, d });
+  }
+  return snapshots;
+}
+
+/** Tests whether two snapshots have the same node, box and path. */
+export function isUnmoved(a: ElementSnapshot, b: ElementSnapshot): boolean {
+  const isSame = (side: 'x' | 'y' | 'width' | 'height') =>
+    Math.abs(a.box[side] - b.box[side]) < 0.1;
+  return (
+    a.element === b.element && a.d === b.d && (['x', 'y', 'width', 'height'] as const).every(isSame)
+  );
+}
+
+/** Returns the smallest offset after which one interval contains the other. */
+function getOffset(from: number, to: number, start: number, end: number): number {
+  const [first, last] = [start - from, end - to];
+  if (first * last <= 0) return 0;
+  return Math.abs(first) < Math.abs(last) ? first : last;
+}
+
+const getPathCommands = ({ d }: ElementSnapshot) => d?.replaceAll(/[^a-z]/gi, '');
+
+/** Tests whether two paths have the same commands, so that they can be interpolated. */
+export const canMorph = (a: ElementSnapshot, b: ElementSnapshot): boolean =>
+  getPathCommands(a) === getPathCommands(b);
+
+/** Tests whether path data can be animated. Otherwise a path is only translated. */
+const supportsPathAnimation = (): boolean => CSS.supports('d', 'path("M0 0")');
+
+/**
+ * Computes the shift to another snapshot. Text that only grows stays; a rectangle also takes the
+ * other's size, and a path its data.
+ */
+export function getShiftTo(
+  { element, box, matrix, scale, d }: ElementSnapshot,
+  other: ElementSnapshot,
+): Shift {
+  const [scaleX, scaleY] = [matrix?.a || scale, matrix?.d || scale];
+  const target = other.box;
+  if (element instanceof SVGRectElement) {
+    const width = element.width.baseVal.value + (target.width - box.width) / scaleX;
+    const height = element.height.baseVal.value + (target.height - box.height) / scaleY;
+    const geometry = { width: `${Math.max(0, width)}px`, height: `${Math.max(0, height)}px` };
+    return { x: (target.x - box.x) / scaleX, y: (target.y - box.y) / scaleY, geometry };
+  }
+  if (d !== null && matrix && other.d !== null && other.matrix && supportsPathAnimation()) {
+    const [x, y] = [(other.matrix.e - matrix.e) / scaleX, (other.matrix.f - matrix.f) / scaleY];
+    return { x, y, geometry: { d: `path("${other.d}")` } };
+  }
+  return {
+    x: getOffset(box.left, box.right, target.left, target.right) / scaleX,
+    y: getOffset(box.top, box.bottom, target.top, target.bottom) / scaleY,
+  };
+}
+
+/** Computes the shift to the centre of a box, except on an axis on which the box contains it. */
+export function getShiftInto({ box, matrix, scale }: ElementSnapshot, target: DOMRect): Shift {
+  const x = target.x + target.width / 2 - box.x - box.width / 2;
+  const y = target.y + target.height / 2 - box.y - box.height / 2;
+  return {
+    x: box.left >= target.left && box.right <= target.right ? 0 : x / (matrix?.a || scale),
+    y: box.top >= target.top && box.bottom <= target.bottom ? 0 : y / (matrix?.d || scale),
+  };
+}
+
+/** Properties that may depend on an element's ancestors, and would change in the exit layer. */
+const FROZEN_PROPERTIES = [
+  'color',
+  'background-color',
+  'fill',
+  'stroke',
+  'stroke-width',
+  'stroke-dasharray',
+  'opacity',
+  'text-anchor',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'line-height',
+];
+
+/** Reattaches removed elements temporarily, and inlines their computed styles. */
+function freezeStyles(stage: HTMLElement, removed: readonly ElementSnapshot[]): void {
+  for (const { element, parent, matrix } of removed) {
+    const picture = matrix ? stage.querySelector('svg') : stage;
+    (parent.isConnected ? parent : picture)?.append(element);
+  }
+  const parts = removed.flatMap(({ element }) => [
+    element,
+    ...element.querySelectorAll<SVGElement>('*'),
+  ]);
+  const styles = parts.map((part) => {
+    const style = getComputedStyle(part);
+    return FROZEN_PROPERTIES.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');
+  });
+  for (const [i, part] of parts.entries()) part.style.cssText += `;${styles[i]}`;
+}
+
+/** Appends a layer to the stage that shows removed elements at their former positions. */
+export function createExitLayer(
+  stage: HTMLElement,
+  removed: readonly ElementSnapshot[],
+): HTMLElement {
+  const { left, top } = stage.getBoundingClientRect();
+  freezeStyles(stage, removed);
+  const layer = document.createElement('div');
+  layer.className = 'gone';
+  layer.inert = true;
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  // Percentages stay relative to the picture's width.
+  svg.style.width = `${stage.querySelector('svg.picture')?.clientWidth}px`;
+  layer.append(svg);
+  for (const { element, box, matrix, scale } of removed) {
+    if (matrix) {
+      const wrapper = document.createElementNS('http://www.w3.org/2000/svg', 'g');
+      const { a, b, c, d, e, f } = matrix;
+      const units = [a, b, c, d, e - left, f - top].map((length) => length / scale);
+      wrapper.setAttribute('transform', `matrix(${units.join(' ')})`);
+      wrapper.append(element);
+      svg.append(wrapper);
+    } else {
+      const wrapper = document.createElement('div');
+      // Buttons and tables look as they did in the panel.
+      wrapper.className = 'panel';
+      const lengths = {
+        left: box.x - left,
+        top: box.y - top,
+        width: box.width,
+        height: box.height,
+      };
+      for (const [name, length] of Object.entries(lengths))
+        wrapper.style.setProperty(name, `${length / scale}px`);
+      wrapper.append(element);
+      layer.append(wrapper);
+    }
+  }
+  stage.append(layer);
+  return layer;
+}

@@ -1,0 +1,33 @@
+import type { Player } from './player.svelte.ts';
+import type { StageController } from './stage.ts';
+
+/** Creates the controller through which a stage operates its player. */
+export function createStageController(
+  player: Player,
+  open: StageController['open'],
+): StageController {
+  return {
+    act: (action) => player.act(action),
+    configure: (config) => player.configure(config),
+    get lastAction() {
+      return player.lastAction;
+    },
+    replaceLastAction: (action) => player.replaceLastAction(action),
+    get refusedAction() {
+      return player.refusedAction;
+    },
+    get selection() {
+      return player.selection;
+    },
+    select: (category, index) => player.select(category, index),
+    open,
+    createSharedBranch: async () => new (await import('./shared-branch.ts')).SharedBranch(player),
+    playToEnd: (mode) => {
+      // Playing would clear the reason of a refusal, and restart a branch that is at its end.
+      if (player.refusedAction !== null || player.index === player.last) return;
+      if (mode === 'through') player.send({ type: 'PLAY_TO', frame: player.last });
+      else player.send({ type: mode === 'play' ? 'PLAY' : 'LAST' });
+    },
+    goToFrame: (frame) => player.send({ type: 'GOTO', frame }),
+  };
+}
