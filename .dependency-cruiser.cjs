@@ -1,4 +1,4 @@
-/** Who may import whom. ARCHITECTURE.md says why. */
+/** Import rules between the layers of ARCHITECTURE.md. */
 const ENGINE = '^src/topics/[^/]+/engine/';
 const TESTS = '\\.test\\.ts$|/testing/';
 
@@ -8,7 +8,7 @@ module.exports = {
       name: 'no-cycles',
       severity: 'error',
       from: {},
-      // What is imported for its types, or when it is asked for, closes no circle at load.
+      // Type-only and dynamic imports form no cycle at load time.
       to: {
         circular: true,
         viaOnly: { dependencyTypesNot: ['type-only', 'dynamic-import'] },

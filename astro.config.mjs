@@ -2,8 +2,8 @@ import mdx from '@astrojs/mdx';
 import sitemap from '@astrojs/sitemap';
 import svelte from '@astrojs/svelte';
 import { defineConfig } from 'astro/config';
-import { arrange } from './scripts/arrange.ts';
 import { headers } from './scripts/headers.ts';
+import { arrange } from './scripts/optimize-html.ts';
 import { searchIndex } from './scripts/search-index.ts';
 
 /**

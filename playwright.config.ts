@@ -8,7 +8,7 @@ export default defineConfig({
   testDir: 'e2e',
   outputDir: '.cache/browser-tests',
   fullyParallel: true,
-  // On two cores: they also wait for pictures to move.
+  // More workers than cores, since tests also wait for playback.
   workers: 3,
   // Node strips types itself, which is faster than Playwright's Babel.
   build: { external: ['**/src/**'] },

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
 import { topics } from '../src/topics.ts';
-import { fieldsOf, resultsOf } from './document.ts';
-import { argumentsOf } from './invocations.ts';
-import { scriptsOf } from './npm-scripts.ts';
+import { collectFieldTypes, collectResults } from './document.ts';
+import { splitArguments } from './invocations.ts';
+import { describeScripts } from './npm-scripts.ts';
 import type { RecordedCommands, RecordedInvocation } from './recorders/commands.ts';
 
 /** Results of d334b5a that a later release has corrected, and why. */
@@ -22,25 +22,25 @@ const CORRECTED = [
   },
 ];
 
-/** In d334b5a it served the built site, which `preview` does in both. */
+/** In d334b5a `start` served the built site, which `preview` does in both releases. */
 const START = { start: 'serves the site live' };
 
 async function invoke(line: string): Promise<RecordedInvocation> {
-  const { status, stdout } = await runCaptured(argumentsOf(line));
+  const { status, stdout } = await runCaptured(splitArguments(line));
   const document = /^[[{]/.test(stdout) ? JSON.parse(stdout) : {};
-  return { status, fields: fieldsOf(document), results: resultsOf(document) };
+  return { status, fields: collectFieldTypes(document), results: collectResults(document) };
 }
 
 const invoked = new Map<string, Promise<RecordedInvocation>>();
-/** Both releases have most lines in common. */
+/** Memoises `invoke`, since the releases share most command lines. */
 function invokeOnce(line: string): Promise<RecordedInvocation> {
   const result = invoked.get(line) ?? invoke(line);
   invoked.set(line, result);
   return result;
 }
 
-/** The words by which today's command line takes a command's arguments and flags. */
-async function flagsOf(command: string): Promise<readonly (string | undefined)[]> {
+/** Lists the flags that a command accepts today, legacy ones included. */
+async function listFlags(command: string): Promise<readonly (string | undefined)[]> {
   const [id, name] = command.split(' ');
   const commands = await topics.find((topic) => topic.id === id)?.commands?.();
   const options = commands?.find((each) => each.name === name)?.options ?? [];
@@ -61,13 +61,13 @@ describe.each(['d334b5a', 'c00b88f'])('what worked with %s', (commit) => {
     expect(now.results).toMatchObject(Object.fromEntries(results));
   });
 
-  test.each(Object.entries(recorded.commands))('flags of lab %s', async (command, words) => {
-    const flags = words.split(' ').filter((word) => word.startsWith('--'));
+  test.each(Object.entries(recorded.commands))('flags of lab %s', async (command, signature) => {
+    const flags = signature.split(' ').filter((word) => word.startsWith('--'));
     const names = flags.map((flag) => flag.replace(/=.*/, ''));
-    expect(await flagsOf(command)).toEqual(expect.arrayContaining(names));
+    expect(await listFlags(command)).toEqual(expect.arrayContaining(names));
   });
 
   test('npm scripts', () => {
-    expect(scriptsOf(manifest.scripts)).toMatchObject({ ...recorded.scripts, ...START });
+    expect(describeScripts(manifest.scripts)).toMatchObject({ ...recorded.scripts, ...START });
   });
 });

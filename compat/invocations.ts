@@ -81,7 +81,7 @@ export const INVOCATIONS: readonly string[] = [
 ];
 
 /** The arguments of a command line, with the names of files in this repository made absolute. */
-export const argumentsOf = (line: string): readonly string[] =>
+export const splitArguments = (line: string): readonly string[] =>
   line
     .split(' ')
     .map((word) =>

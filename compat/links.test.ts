@@ -14,27 +14,30 @@ import type { RecordedLink } from './recorders/links.ts';
 
 type Scenario = readonly [key: string, links: readonly RecordedLink[]];
 
-const recorded = <Value>(
+const readRecord = <Value>(
   commit: Release,
   part: string,
 ): Readonly<Record<string, readonly Value[]>> =>
   JSON.parse(readFileSync(new URL(`./${commit}/${part}.json`, import.meta.url), 'utf8'));
 
-/** How many links of a scenario may show something else. */
-const changedIn = (commit: Release, key: string): number =>
+/** Counts the links of a scenario that are known to differ. */
+const countChangedLinks = (commit: Release, key: string): number =>
   commit === 'd334b5a' ? CHANGED_LINKS.reduce((sum, { links }) => sum + (links[key] ?? 0), 0) : 0;
 
-const kindOf = (action: { readonly type?: string } | null) => action && (action.type ?? 'press');
+const getActionType = (action: { readonly type?: string } | null) =>
+  action && (action.type ?? 'press');
 
-/** What a frame shows today, in the form of the record. */
-const seen = (topic: string, { action, state }: AnyFrame) =>
-  JSON.parse(JSON.stringify({ action: kindOf(action), facts: FACTS[topic]!(state as never) }));
+/** Projects a frame into the format of the record. */
+const projectFrame = (topic: string, { action, state }: AnyFrame) =>
+  JSON.parse(
+    JSON.stringify({ action: getActionType(action), facts: FACTS[topic]!(state as never) }),
+  );
 
 /**
- * Of every scenario the first frame and the last, and of every topic one link of each combination of
- * changes. The thorough tests open all.
+ * Samples each scenario's first and last plain link, and one link of each combination of deviations
+ * in a topic. A thorough run keeps all.
  */
-function shareOf(scenarios: readonly Scenario[]): readonly Scenario[] {
+function sampleLinks(scenarios: readonly Scenario[]): readonly Scenario[] {
   if (THOROUGH) return scenarios;
   const known = new Set<string>();
   const isNew = (key: string, { changes }: RecordedLink) => {
@@ -49,32 +52,44 @@ function shareOf(scenarios: readonly Scenario[]): readonly Scenario[] {
 }
 
 describe.each(RELEASES)('links of %s', (commit) => {
-  const byScenario = shareOf(Object.entries(recorded<RecordedLink>(commit, 'links')));
+  const byScenario = sampleLinks(Object.entries(readRecord<RecordedLink>(commit, 'links')));
   test.each(byScenario)('%s', async (key, links) => {
     const [topic, id] = key.split('/');
-    const listed = topics.find((t) => t.id === topic)!.scenarios.find((s) => s.id === id);
-    expect(listed, `${key} is a scenario`).toBeDefined();
-    const scenario = await loadConfig(listed!);
+    const definition = topics.find((t) => t.id === topic)!.scenarios.find((s) => s.id === id);
+    expect(definition, `${key} is a scenario`).toBeDefined();
+    const scenario = await loadConfig(definition!);
     const base = openTimeline(scenario);
     // A change of the configuration was an action, and led to what is the first frame today.
-    const begins = new Set([null, ...Object.keys(scenario.engine.legacyConfigActions ?? {})]);
-    const others: unknown[] = [];
+    const initialActions = new Set([
+      null,
+      ...Object.keys(scenario.engine.legacyConfigActions ?? {}),
+    ]);
+    const mismatches: unknown[] = [];
     for (const { link, action, shows, ends } of links) {
       const opened = await openLink(scenario, new URLSearchParams(link), { base });
       const { frames } = getBranch(opened.timeline, opened.branch);
-      const now = [seen(topic!, frames[opened.frame]!), ends && seen(topic!, frames.at(-1)!).facts];
-      const then = [{ action: begins.has(action) ? null : action, facts: shows }, ends];
-      if (opened.notice === null && isDeepStrictEqual(now, then)) continue;
-      others.push([link, opened.notice, ...[now, then].map((side) => JSON.stringify(side))]);
+      const actual = [
+        projectFrame(topic!, frames[opened.frame]!),
+        ends && projectFrame(topic!, frames.at(-1)!).facts,
+      ];
+      const expected = [{ action: initialActions.has(action) ? null : action, facts: shows }, ends];
+      if (opened.notice === null && isDeepStrictEqual(actual, expected)) continue;
+      mismatches.push([
+        link,
+        opened.notice,
+        ...[actual, expected].map((side) => JSON.stringify(side)),
+      ]);
     }
-    const changed = changedIn(commit, key);
-    const least = THOROUGH ? changed : 0;
-    expect(others.length, others.slice(0, 3).flat().join('\n')).toBeLessThanOrEqual(changed);
-    expect(others.length).toBeGreaterThanOrEqual(least);
+    const changed = countChangedLinks(commit, key);
+    const minMismatches = THOROUGH ? changed : 0;
+    expect(mismatches.length, mismatches.slice(0, 3).flat().join('\n')).toBeLessThanOrEqual(
+      changed,
+    );
+    expect(mismatches.length).toBeGreaterThanOrEqual(minMismatches);
   });
 });
 
-const games = Object.entries(recorded<RecordedGame>('c00b88f', 'games'));
+const games = Object.entries(readRecord<RecordedGame>('c00b88f', 'games'));
 test.each(games)('a result of %s is replayed', async (key, results) => {
   const [topic, id] = key.split('/');
   const challenge = topics.find((t) => t.id === topic)!.challenges!.find((c) => c.id === id)!;

@@ -1,4 +1,4 @@
-/** What the programs do that npm scripts end in. */
+/** Purpose of each program that ends an npm script. */
 const PURPOSES: Readonly<Record<string, string>> = {
   'astro dev': 'serves the site live',
   'node scripts/serve.ts': 'serves the built site',
@@ -10,19 +10,19 @@ const PURPOSES: Readonly<Record<string, string>> = {
 };
 
 /** The last program of a script, through the scripts that it runs in turn. */
-function programOf(scripts: Readonly<Record<string, string>>, name: string): string {
+function resolveProgram(scripts: Readonly<Record<string, string>>, name: string): string {
   const last = scripts[name]!.split('&&').at(-1)!.trim();
   const next = /^npm run (?:-s )?([\w:-]+)$/.exec(last)?.[1];
-  return next ? programOf(scripts, next) : last;
+  return next ? resolveProgram(scripts, next) : last;
 }
 
-/** What each npm script does, in a word or by the name of its program. */
-export const scriptsOf = (
+/** Maps each npm script to its purpose, or else to its last program. */
+export const describeScripts = (
   scripts: Readonly<Record<string, string>>,
 ): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.keys(scripts).map((name) => {
-      const program = programOf(scripts, name);
+      const program = resolveProgram(scripts, name);
       return [name, PURPOSES[program] ?? program];
     }),
   );

@@ -25,7 +25,7 @@ interface Recorder {
 const PARTS = ['links', 'games', 'saved-runs', 'addresses', 'commands'];
 const here = fileURLToPath(new URL('.', import.meta.url));
 
-function cloneOf(commit: string): string {
+function cloneCommit(commit: string): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-'));
   const run = (command: string, ...args: string[]) =>
     execFileSync(command, args, { cwd: folder, stdio: 'inherit' });
@@ -44,7 +44,7 @@ if (!commit || parts.some((part) => !PARTS.includes(part))) {
   console.error(`Usage: npm run record -- <commit> [${PARTS.join('|')} …] [--checkout DIR]`);
   process.exit(2);
 }
-const checkout = values.checkout ?? cloneOf(commit);
+const checkout = values.checkout ?? cloneCommit(commit);
 try {
   mkdirSync(join(here, commit), { recursive: true });
   for (const part of parts.length > 0 ? parts : PARTS) {

@@ -3,39 +3,39 @@ import { describe, expect, test } from 'vitest';
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
 import type { SavedRun } from './recorders/saved-runs.ts';
 
-/** What `lab open` answers for a file with this content. */
+/** Runs `lab open` on a file with this content. */
 async function open(content: string) {
   const readFile = async () => new TextEncoder().encode(content);
   const { status, stdout, stderr } = await runCaptured(['open', 'run.json'], { readFile });
   return { status, document: stdout && JSON.parse(stdout), error: stderr };
 }
 
-/** How d334b5a said what a later release says in other words. */
-const reworded = (caption: string): string =>
+/** Converts a caption of d334b5a to its present wording. */
+const updateWording = (caption: string): string =>
   caption.replace('B’s data reaches A. A and B are through,', 'A and B meet,');
 
-const recordedWith = (commit: string): readonly SavedRun[] =>
+const readSavedRuns = (commit: string): readonly SavedRun[] =>
   JSON.parse(readFileSync(new URL(`${commit}/saved-runs.json`, import.meta.url), 'utf8'));
 
 /**
  * Frames of a run before a reader last changed its configuration. The run begins with that today,
  * and its frames are numbered from there.
  */
-const LEFT_OUT: Readonly<Record<string, number>> = {
+const FRAME_OFFSETS: Readonly<Record<string, number>> = {
   'd334b5a hard-and-hard': 53,
   'c00b88f hard-and-hard': 104,
 };
 
 describe.each(['d334b5a', 'c00b88f'])('runs that %s has saved', (commit) => {
-  test.each(recordedWith(commit))('$file.scenario', async ({ file, caption, end }) => {
+  test.each(readSavedRuns(commit))('$file.scenario', async ({ file, caption, end }) => {
     const { status, document } = await open(JSON.stringify(file));
-    const leftOut = LEFT_OUT[`${commit} ${file.scenario}`] ?? 0;
+    const offset = FRAME_OFFSETS[`${commit} ${file.scenario}`] ?? 0;
     expect(status).toBe(0);
     expect(document).toMatchObject({
       scenario: file.scenario,
-      frame: (file.frame as number) - leftOut,
-      caption: reworded(caption),
-      end: end - leftOut,
+      frame: (file.frame as number) - offset,
+      caption: updateWording(caption),
+      end: end - offset,
     });
     // Some are too long for a link.
     expect(document.address === null).toBe((file.text as string).length > 1500);
@@ -43,7 +43,7 @@ describe.each(['d334b5a', 'c00b88f'])('runs that %s has saved', (commit) => {
 });
 
 describe('a file that is no such run is refused with its cause', () => {
-  const [{ file }] = recordedWith('c00b88f') as readonly [SavedRun];
+  const [{ file }] = readSavedRuns('c00b88f') as readonly [SavedRun];
   const text = file.text as string;
   test.each([
     ['an empty file', '', /is no exported run/],
@@ -57,16 +57,20 @@ describe('a file that is no such run is refused with its cause', () => {
     ['a run of another file', JSON.stringify({ ...file, scenario: 'local' }), /from another file/],
     [
       'another scenario’s run',
-      JSON.stringify({ ...file, scenario: 'doctors', text: recordedWith('c00b88f')[1]!.file.text }),
+      JSON.stringify({
+        ...file,
+        scenario: 'doctors',
+        text: readSavedRuns('c00b88f')[1]!.file.text,
+      }),
       /not an action of this figure/,
     ],
     ['17 MB', `{"lockstep":1,"text":"${'A'.repeat(17e6)}"}`, /larger than 16 MB/],
   ])('%s', async (_, content, cause) => {
-    const begun = performance.now();
+    const startTime = performance.now();
     const { status, error } = await open(content);
     expect(status).toBe(2);
     expect(error).toMatch(/^run\.json: /);
     expect(error).toMatch(cause);
-    expect(performance.now() - begun).toBeLessThan(2000);
+    expect(performance.now() - startTime).toBeLessThan(2000);
   });
 });

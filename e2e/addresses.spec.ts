@@ -1,15 +1,15 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type GroupedAddresses, listAddresses } from '../compat/addresses.ts';
-import { parseRedirects, redirectFor } from '../scripts/redirects-file.ts';
+import { parseRedirects, resolveRedirect } from '../scripts/redirects-file.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
 import { getScenario } from '../src/lab/topic.ts';
 import { topics } from '../src/topics.ts';
-import { knownRun } from './runs.ts';
-import { expect, look as test } from './site.ts';
+import { loadRun } from './runs.ts';
+import { expect, sharedPageTest as test } from './site.ts';
 
-/** What `npm run record -- <commit> addresses` has kept of a release. */
-interface Recorded {
+/** Record of `npm run record -- <commit> addresses`. */
+interface AddressRecord {
   readonly addresses: GroupedAddresses;
   /** IDs that links point at, by page. */
   readonly hashes: Readonly<Record<string, string>>;
@@ -22,16 +22,16 @@ const releases = readdirSync('compat')
   .filter(({ path }) => existsSync(path))
   .map(({ commit, path }) => ({
     commit,
-    recorded: JSON.parse(readFileSync(path, 'utf8')) as Recorded,
+    recorded: JSON.parse(readFileSync(path, 'utf8')) as AddressRecord,
   }));
 
 const fileAt = (address: string) => join('dist', address.replace(/\/$/, '/index.html'));
 const textAt = (address: string) => readFileSync(fileAt(address), 'utf8');
 const redirects = parseRedirects(textAt('/_redirects'));
 
-/** What is wrong with the answer to an address of an earlier release, or `null`. */
-function faultAt(address: string): string | null {
-  const moved = redirectFor(redirects, address);
+/** Describes how the response to a released URL is wrong; `null` if it is right. */
+function findFault(address: string): string | null {
+  const moved = resolveRedirect(redirects, address);
   // Cloudflare Pages follows a redirect even where there is a file.
   if (moved && existsSync(fileAt(address))) return 'a redirect hides the file';
   const found = moved ?? address;
@@ -48,7 +48,7 @@ function faultAt(address: string): string | null {
 }
 
 /** Each pair of a figure and a scenario that a release's links could open in an article. */
-const pairsOf = ({ runs }: Recorded) =>
+const listPairs = ({ runs }: AddressRecord) =>
   Object.entries(runs).flatMap(([page, figures]) =>
     Object.entries(figures).flatMap(([ids, scenarios]) =>
       ids
@@ -57,14 +57,14 @@ const pairsOf = ({ runs }: Recorded) =>
     ),
   );
 /** An article, and then perhaps another page, on a busy machine. */
-const PATIENCE = { timeout: 20_000 };
-const topicOf = (page: string) => topics.find(({ article }) => page === `/articles/${article}/`)!;
+const NAVIGATION_TIMEOUT = { timeout: 20_000 };
+const getTopic = (page: string) => topics.find(({ article }) => page === `/articles/${article}/`)!;
 
 for (const { commit, recorded } of releases) {
   test(`every address of ${commit} is answered with what it stood for`, () => {
     const addresses = listAddresses(recorded.addresses);
     expect(addresses.length).toBeGreaterThan(1000);
-    const faults = addresses.map((address) => [address, faultAt(address)] as const);
+    const faults = addresses.map((address) => [address, findFault(address)] as const);
     expect(faults.filter(([, fault]) => fault !== null)).toEqual([]);
   });
 
@@ -80,8 +80,8 @@ for (const { commit, recorded } of releases) {
   });
 
   test(`every run that a link of ${commit} could open in an article has a page`, () => {
-    const gone = pairsOf(recorded).filter(
-      ({ page, scenario }) => !existsSync(fileAt(`/embed/${topicOf(page).id}/${scenario}/`)),
+    const gone = listPairs(recorded).filter(
+      ({ page, scenario }) => !existsSync(fileAt(`/embed/${getTopic(page).id}/${scenario}/`)),
     );
     expect(gone).toEqual([]);
   });
@@ -90,29 +90,31 @@ for (const { commit, recorded } of releases) {
 /** A figure that has a successor, two whose scenario only its own page can show, and one returned. */
 const KINDS = ['walls two-firewalls', 'typing shopping-lists', 'bytes answer', 'cube cube-commit'];
 const pairs = releases
-  .flatMap(({ recorded }) => pairsOf(recorded))
+  .flatMap(({ recorded }) => listPairs(recorded))
   .filter(({ figure, scenario }) => THOROUGH || KINDS.includes(`${figure} ${scenario}`));
 const links = new Map(pairs.map((pair) => [Object.values(pair).join(' '), pair]));
 
 for (const { page: path, figure, scenario } of links.values()) {
   test(`${path}#${figure} opens ${scenario}, whichever figure shows it today`, async ({ page }) => {
-    const topic = topicOf(path);
-    const run = await knownRun(topic, getScenario(topic, scenario));
+    const topic = getTopic(path);
+    const run = await loadRun(topic, getScenario(topic, scenario));
     const frame = Math.min(3, run.last);
     const search = `v=1&f=${frame}&theme=dark`;
     await page.goto(`${path}?figure=${figure}&scenario=${scenario}&${search}#${figure}`);
     const shown = page.locator(`.figure[data-ready][data-frame="${frame}"] .words`);
-    await expect(shown.getByText(run.captionAt(frame), { exact: true })).toBeInViewport(PATIENCE);
+    await expect(shown.getByText(run.captionAt(frame), { exact: true })).toBeInViewport(
+      NAVIGATION_TIMEOUT,
+    );
     const address = new URL(page.url());
     if (address.pathname !== path) expect(address.search).toBe(`?${search}`);
   });
 }
 
-test('a link to a run that there never was says so, and opens no other one', async ({
+test('a link to an unknown run shows a notice, and opens no other run', async ({
   page,
-  noise,
+  pageErrors,
 }) => {
-  noise.allow(/404/);
+  pageErrors.allow(/404/);
   const unknown = [
     ['/articles/causal-trees-vs-fugue/?figure=typing&scenario=nonsense&v=1&f=5#typing', 'nonsense'],
     ['/articles/nat-traversal/?figure=nowhere&v=1&f=5#nowhere', 'nowhere'],

@@ -1,7 +1,7 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { decode } from '../src/topics/nat/engine/stun/decode.ts';
 import { encodeFrom } from '../src/topics/nat/engine/stun/json.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 /** A browser asks two STUN servers of this machine, which play the router in front of it. */
 
@@ -23,11 +23,11 @@ async function stunServer(port: number): Promise<Socket> {
   return socket;
 }
 
-for (const { second, says } of [
-  { second: 50_001, says: 'An easy router' },
-  { second: 50_002, says: 'A hard router' },
+for (const { second, verdict } of [
+  { second: 50_001, verdict: 'An easy router' },
+  { second: 50_002, verdict: 'A hard router' },
 ]) {
-  test(`two servers that see the ports 50001 and ${second}: ${says}`, async ({ page }) => {
+  test(`two servers that see the ports 50001 and ${second}: ${verdict}`, async ({ page }) => {
     const servers = await Promise.all([stunServer(50_001), stunServer(second)]);
     const [one, two] = servers.map((server) => server.address().port);
     const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
@@ -36,7 +36,7 @@ for (const { second, says } of [
       .getByLabel('STUN servers')
       .fill(`stun:127.0.0.1:${one} stun:localhost:${two}`);
     await figure.press('Ask them');
-    await expect(figure.root.locator('.answer')).toContainText(says, { timeout: 15_000 });
+    await expect(figure.root.locator('.answer')).toContainText(verdict, { timeout: 15_000 });
     for (const server of servers) server.close();
   });
 }

@@ -4,21 +4,21 @@ import { expect } from './site.ts';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
-/** In both themes; of the dark one only what colours decide, since all else is the same page. */
-export async function clean(page: Page, where: string): Promise<void> {
-  expect(await violations(page, TAGS), where).toEqual([]);
+/** Expects no violation of axe's rules in the light theme, and of its contrast rule in the dark. */
+export async function expectAccessible(page: Page, label: string): Promise<void> {
+  expect(await findViolations(page, TAGS), label).toEqual([]);
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
-  expect(await violations(page, ['color-contrast']), `${where}, dark`).toEqual([]);
+  expect(await findViolations(page, ['color-contrast']), `${label}, dark`).toEqual([]);
   await page.emulateMedia({ colorScheme: 'light' });
 }
 
-/** By rules, or by tags of rules. */
-async function violations(page: Page, runOnly: string[]): Promise<readonly object[]> {
+/** Runs the rules with the given IDs or tags. */
+async function findViolations(page: Page, runOnly: string[]): Promise<readonly object[]> {
   // Once a page: the checker is half a megabyte of script.
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   return page.evaluate(async (runOnly) => {
-    // What is in a frame is a page that is asked for itself.
+    // Framed pages have their own tests.
     const options = { runOnly, iframes: false, resultTypes: ['violations' as const] };
     const { violations } = await (window as unknown as { axe: typeof axe }).axe.run(options);
     return violations.map(({ id, help, nodes }) => ({

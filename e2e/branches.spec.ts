@@ -1,14 +1,14 @@
-import { subject } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { loadDefaultRun } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 test('a what-if forks the run, keeps the old future as a tab, and marks where it forked', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const fork = Math.floor(run.last / 3);
   const figure = await FigureView.open(page, `${run.path}?f=${fork}`);
   const words = await figure.takeFirstChoice();
-  await figure.isAt(fork + 1);
+  await figure.expectFrame(fork + 1);
   await expect(figure.tabs).toHaveCount(2);
   await expect(figure.tabs.nth(0)).toHaveText('Main line');
   await expect(figure.tabs.nth(1)).toContainText(words);
@@ -22,7 +22,7 @@ test('a what-if forks the run, keeps the old future as a tab, and marks where it
 
   // The main line is as it was.
   await figure.tabs.nth(0).click();
-  await figure.isAt(fork + 1);
+  await figure.expectFrame(fork + 1);
   await expect(figure.caption).toHaveText(run.captionAt(fork + 1));
   await expect(figure.root.locator('.fork')).toHaveCount(0);
 
@@ -34,12 +34,12 @@ test('a what-if forks the run, keeps the old future as a tab, and marks where it
 
   await figure.press('Close this branch');
   await expect(figure.tabs).toHaveCount(0);
-  await figure.isAt(fork + 1);
+  await figure.expectFrame(fork + 1);
   await expect(figure.caption).toHaveText(run.captionAt(fork + 1));
 });
 
 test('a what-if of a what-if, and closing the first closes both', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=4`);
   await figure.takeFirstChoice();
   await figure.press('Step');
@@ -51,7 +51,7 @@ test('a what-if of a what-if, and closing the first closes both', async ({ page 
 });
 
 test('Compare shows the other branch at the same frame', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const fork = Math.floor(run.last / 3);
   const figure = await FigureView.open(page, `${run.path}?f=${fork}`);
   const compare = figure.button('Compare');
@@ -70,7 +70,7 @@ test('Compare shows the other branch at the same frame', async ({ page }) => {
 });
 
 test('leaving the choice changes nothing, and focus is not lost', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=7`);
   const open = figure.button('What if…');
   await open.click();
@@ -80,19 +80,19 @@ test('leaving the choice changes nothing, and focus is not lost', async ({ page 
   await page.keyboard.press('Escape');
   await expect(choices).toHaveCount(0);
   await expect(figure.root).toBeFocused();
-  await figure.isAt(7);
+  await figure.expectFrame(7);
   await expect(figure.tabs).toHaveCount(0);
 });
 
 test('choosing another scenario starts it from its first frame', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=9`);
   const menu = figure.root.getByLabel('Scenario');
   const other = run.topic.scenarios.find(
     (s) => s.id !== run.scenario.id && s.figures.includes(run.scenario.figures[0]!),
   )!;
   await menu.selectOption(other.id);
-  await figure.isAt(0);
+  await figure.expectFrame(0);
   const { engine, config, seed } = other;
   await expect(figure.caption).toHaveText(engine.caption(engine.init(config, seed), []));
 });

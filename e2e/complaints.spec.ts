@@ -1,9 +1,8 @@
-import { expect, FigureView, look as test } from './site.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 const field = (figure: FigureView, name: string) => figure.root.getByRole('textbox', { name });
 
-/** What Share gives for the state that is shown. */
-async function linkOf(figure: FigureView): Promise<string> {
+async function getShareLink(figure: FigureView): Promise<string> {
   await figure.press('Share');
   return figure.root.getByLabel(/^A link to frame/).inputValue();
 }
@@ -13,17 +12,17 @@ test('nothing answers before the guess, and then all five do', async ({ page }) 
   await expect(figure.picture).not.toContainText('uworld');
   await expect(figure.picture).not.toContainText('fault');
   await figure.press('hello beautiful world');
-  await figure.isAt(2);
+  await figure.expectFrame(2);
   await expect(figure.picture).toContainText('You wanted');
   for (const library of ['Loro', 'Diamond Types', 'a Yjs text', 'a Yjs list', 'Automerge'])
     await expect(figure.picture).toContainText(library);
   await expect(figure.caption).toContainText('Ben never saw it');
-  // Somebody who follows the link sees what was guessed.
-  const again = await FigureView.open(page, await linkOf(figure));
-  await expect(again.picture).toContainText('hello beautiful world');
+  // The link includes the guess.
+  const reopened = await FigureView.open(page, await getShareLink(figure));
+  await expect(reopened.picture).toContainText('hello beautiful world');
 });
 
-test('a case of one’s own is merged, read in another way, and held by a link', async ({ page }) => {
+test('a custom case is merged, reinterpreted, and stored in a link', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/same-repair/?f=0');
   await figure.press('Type my own case');
   await figure.press('Merge them');
@@ -38,9 +37,9 @@ test('a case of one’s own is merged, read in another way, and held by a link',
   await expect(figure.caption).toContainText('“then”');
   await figure.press('Whole words were typed');
   await expect(figure.picture).toContainText('theten');
-  const again = await FigureView.open(page, await linkOf(figure));
-  await expect(again.picture).toContainText('theten');
-  await expect(again.picture).toContainText('Ada makes it “ten”');
+  const reopened = await FigureView.open(page, await getShareLink(figure));
+  await expect(reopened.picture).toContainText('theten');
+  await expect(reopened.picture).toContainText('Ada makes it “ten”');
 });
 
 test('a link with a case that cannot be merged is refused', async ({ page }) => {

@@ -2,21 +2,21 @@ import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { encodeRun } from '../src/lab/link.ts';
 import { type Column, PRESETS } from '../src/topics/crdt/engine/testing/presets.ts';
-import { alert, pressed, toEnd } from './paxos.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { goToEnd, locateAlert, pressControl } from './paxos.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
-/** What a reader does with texts: types into both, syncs, swaps ids, deletes wrongly, opens a recording. */
+/** Interaction with the CRDT figures: typing, syncing, swapping IDs, deletion rules and traces. */
 
 const editor = (figure: FigureView, name: string): Locator =>
   figure.root.getByLabel(`${name}’s text`);
 
-/** What an algorithm’s line in the picture reads, put together from its pieces. */
-const textOf = async (figure: FigureView, algorithm: number): Promise<string> =>
+/** Returns an algorithm’s merged text from the picture. */
+const getMergedText = async (figure: FigureView, algorithm: number): Promise<string> =>
   (await figure.picture.locator(`[data-shared-id^="${algorithm} "] text`).allTextContents()).join(
     '',
   );
 
-/** The two hear nothing of each other, so that what is typed stays where it is typed. */
+/** Opens a blank session with the two replicas disconnected. */
 async function openOffline(page: Page): Promise<FigureView> {
   const figure = await FigureView.open(page, '/embed/crdt/blank/');
   await connection(figure).click();
@@ -35,8 +35,8 @@ async function typeBackwards({ page }: FigureView, field: Locator, word: string)
   }
 }
 
-/** Longer than what is taken back in one go. */
-const PAUSE = 850;
+/** Pause that ends an undo group. */
+const UNDO_PAUSE_MS = 850;
 
 test.describe('the editors', () => {
   test('two words typed backwards are kept by Fugue and shuffled by a causal tree', async ({
@@ -68,7 +68,7 @@ test.describe('the editors', () => {
     await expect(ben).toHaveValue('one! two');
     await expect(figure.tabs).toHaveCount(2);
     // A word is one step.
-    expect(await figure.at()).toBeLessThanOrEqual(6);
+    expect(await figure.getFrame()).toBeLessThanOrEqual(6);
   });
 
   test('undo goes back key by key after pauses, and by the word without', async ({ page }) => {
@@ -77,14 +77,14 @@ test.describe('the editors', () => {
     await ada.click();
     for (const key of ['c', 'a', 't', 'Backspace']) {
       await page.keyboard.press(key);
-      await page.waitForTimeout(PAUSE);
+      await page.waitForTimeout(UNDO_PAUSE_MS);
     }
     for (const text of ['cat', 'ca', 'c', '']) {
       await page.keyboard.press('ControlOrMeta+z');
       await expect(ada).toHaveValue(text);
     }
     await page.keyboard.type('tea and');
-    await page.waitForTimeout(PAUSE);
+    await page.waitForTimeout(UNDO_PAUSE_MS);
     await page.keyboard.type(' jam');
     await page.keyboard.press('ControlOrMeta+z');
     await expect(ada).toHaveValue('tea and');
@@ -118,7 +118,7 @@ test.describe('the editors', () => {
     await expect(ben).toHaveValue('tenthe\nmilk');
   });
 
-  test('a caret stays with its letter when somebody else writes', async ({ page }) => {
+  test('a caret stays with its letter during a remote edit', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/crdt/blank/');
     const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
     await ada.click();
@@ -131,7 +131,7 @@ test.describe('the editors', () => {
     await ada.focus();
     await page.keyboard.type('h');
     await expect(ben).toHaveValue('It is a chat');
-    // What was deleted comes back with the caret behind it.
+    // Undo restores deleted text with the caret after it.
     await page.keyboard.press('ControlOrMeta+Home');
     await page.keyboard.press('ControlOrMeta+Delete');
     await expect(ben).toHaveValue(/^ ?is a chat$/);
@@ -182,14 +182,14 @@ test.describe('the editors', () => {
   test('a composed word is typed when it is finished', async ({ page, context }) => {
     const figure = await openOffline(page);
     await editor(figure, 'Ada').click();
-    const before = await figure.at();
+    const before = await figure.getFrame();
     const client = await context.newCDPSession(page);
     const composed = { text: 'か', selectionStart: 1, selectionEnd: 1 };
     await client.send('Input.imeSetComposition', composed);
-    await figure.isAt(before);
+    await figure.expectFrame(before);
     await client.send('Input.insertText', { text: '仮名' });
     await expect(figure.caption).toContainText('仮名');
-    await figure.isAt(before + 1);
+    await figure.expectFrame(before + 1);
   });
 });
 
@@ -212,7 +212,7 @@ for (const [scenario, preset] of SHOWN) {
     // Two trees stand over a list of all texts; elsewhere each algorithm has a line in the picture.
     if ((await figure.picture.locator('text.lane').count()) > 0) {
       for (const [i, column] of COLUMNS.entries())
-        expect(await textOf(figure, i)).toBe(texts[column]);
+        expect(await getMergedText(figure, i)).toBe(texts[column]);
       return;
     }
     await expect(editor(figure, 'Ada')).toHaveValue(texts[COLUMNS[0]!]);
@@ -223,14 +223,14 @@ for (const [scenario, preset] of SHOWN) {
 
 test('swapped ids swap what ties decide, and the table has every order', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/backward-swapped/merged/');
-  expect(await textOf(figure, 0)).toBe('cbarkeeasd');
-  await pressed(figure, 'order-10');
+  expect(await getMergedText(figure, 0)).toBe('cbarkeeasd');
+  await pressControl(figure, 'order-10');
   await expect(figure.caption).toContainText('bcraekaeds');
-  expect(await textOf(figure, 0)).toBe('bcraekaeds');
+  expect(await getMergedText(figure, 0)).toBe('bcraekaeds');
   await expect(figure.root.locator('table')).toContainText('breadcakes');
 });
 
-test('each step of a merge is said, and marked in the list', async ({ page }) => {
+test('each step of a merge has a caption, and is marked in the list', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/merge-fugue/offline/');
   await figure.press('Step');
   await expect(figure.caption).toHaveText('Ben’s “m” reaches Ada. The left origin is the start.');
@@ -257,14 +257,14 @@ test('the tree of another algorithm is shown in place of the second', async ({ p
   await expect(figure.button('Show its tree: Fugue')).toBeVisible();
 });
 
-test('a wrong way to delete is searched for its shortest failure, and played', async ({ page }) => {
+test('the shortest failure of a faulty deletion rule is found and played', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/crdt/delete-drop-children/');
   await figure.press('Find the shortest failure');
   const play = figure.root.getByRole('button', { name: /^Play it/ }).first();
   await expect(play).toBeVisible({ timeout: 60_000 });
   await play.click();
-  await toEnd(figure);
-  await figure.isAt(3);
+  await goToEnd(figure);
+  await figure.expectFrame(3);
   await expect(figure.notice).toContainText('Broken');
 });
 
@@ -281,8 +281,8 @@ test.describe('a recording', () => {
     const figure = await FigureView.open(page, '/embed/crdt/long-text/');
     await figure.root.getByLabel('Open a trace…').setInputFiles(file(trace));
     await expect(figure.root.getByRole('status').first()).toContainText('the very text');
-    await figure.isAt(0);
-    await toEnd(figure);
+    await figure.expectFrame(0);
+    await goToEnd(figure);
     const field = figure.root.getByLabel('The text, to be typed in');
     await expect(field).toHaveValue('hello');
     await field.focus();
@@ -294,13 +294,13 @@ test.describe('a recording', () => {
     await expect(field).toHaveValue('hello');
   });
 
-  test('that is none says what is wrong, and leaves the figure as it is', async ({ page }) => {
+  test('that is invalid shows an error, and leaves the figure unchanged', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/crdt/long-text/half/');
-    const before = await figure.at();
+    const before = await figure.getFrame();
     const bad = { ...trace, txns: [...txns, { patches: [[99, 0, '?']] }] };
     await figure.root.getByLabel('Open a trace…').setInputFiles(file(bad));
-    await expect(alert(figure)).toContainText('Transaction 5');
-    await figure.isAt(before);
+    await expect(locateAlert(figure)).toContainText('Transaction 5');
+    await figure.expectFrame(before);
   });
 });
 
@@ -311,7 +311,7 @@ test.describe('what a reader writes in both texts', () => {
     await figure.root.getByRole('textbox', { name: 'Ada' }).fill('iced tea');
     await figure.root.getByRole('textbox', { name: 'Ben' }).fill('the');
     await figure.press('Merge these');
-    await toEnd(figure);
+    await goToEnd(figure);
     await expect(figure.caption).toContainText('Both have “iced the”');
   });
 

@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
-import { stepOut, walk } from './decks.ts';
-import { textOfPages } from './pdf-text.ts';
-import { knownRun, listed, subject } from './runs.ts';
+import { stepOutOfFigure, stepThroughTalk } from './decks.ts';
+import { extractPageTexts } from './pdf-text.ts';
+import { loadDefaultRun, loadRun, scenarioPages } from './runs.ts';
 import { expect, FigureView, holdScripts, test } from './site.ts';
 
 /** The talk of examples/slides/reveal on the real reveal.js, from another origin than the site. */
@@ -28,27 +28,27 @@ test.afterAll(() => {
   server?.close();
 });
 
-const FRAMES_OF = 'section.present iframe';
-const figureOf = (page: Page) => page.frameLocator(FRAMES_OF).locator('section.figure');
+const CURRENT_IFRAMES = 'section.present iframe';
+const locateFigure = (page: Page) => page.frameLocator(CURRENT_IFRAMES).locator('section.figure');
 
-/** The slide, from 1, and the frame that its figure shows. */
-async function standsAt(page: Page, slide: number, frame?: number): Promise<void> {
+/** Expects a slide number, from 1, and the frame index of its figure. */
+async function expectPosition(page: Page, slide: number, frame?: number): Promise<void> {
   await expect(page.locator('.slides > section').nth(slide - 1)).toHaveClass(/present/);
   if (frame === undefined) return;
-  const figure = figureOf(page);
+  const figure = locateFigure(page);
   await expect(figure).toHaveAttribute('data-ready', 'true', { timeout: 15_000 });
   await expect(figure).toHaveAttribute('data-frame', String(frame));
 }
 
-/** Opens a slide, from 1, and waits until the deck knows its figure. */
+/** Opens a slide, from 1, and waits for its figure's fragments. */
 async function open(page: Page, slide: number, frame: number, query = ''): Promise<void> {
   await page.goto(`${talk}${query}#/${slide - 1}`);
-  await standsAt(page, slide, frame);
+  await expectPosition(page, slide, frame);
   await expect(page.locator('section.present .fragment').first()).toBeAttached();
 }
 
-/** A page of a test's own beside the talk, with the talk's reveal.js at hand. */
-function serveToo(path: string, html: string): void {
+/** Serves an additional page beside the talk. */
+function servePage(path: string, html: string): void {
   server.prependListener('request', (request, response) => {
     if (request.url !== path) return;
     response.setHeader('Content-Type', 'text/html;charset=utf-8');
@@ -58,8 +58,8 @@ function serveToo(path: string, html: string): void {
 
 test('keys walk through every figure and on, and all the way back', async ({ page }) => {
   await page.goto(talk);
-  await walk(page, async (slide, frame) => {
-    await standsAt(page, slide, frame);
+  await stepThroughTalk(page, async (slide, frame) => {
+    await expectPosition(page, slide, frame);
     if (frame !== undefined) {
       await expect(page.locator('section.present .fragment').first()).toBeAttached();
     }
@@ -69,36 +69,36 @@ test('keys walk through every figure and on, and all the way back', async ({ pag
 test('quick presses of the clicker are all counted', async ({ page }) => {
   await open(page, 4, 13);
   for (let i = 0; i < 4; i += 1) await page.keyboard.press('PageDown');
-  await standsAt(page, 4, 17);
+  await expectPosition(page, 4, 17);
   await page.keyboard.press('PageDown');
-  await standsAt(page, 5, 39);
+  await expectPosition(page, 5, 39);
 });
 
-test('a deck that is joined after its figures are ready hears of them all the same', async ({
+test('a deck that connects after its figures are ready still gets their fragments', async ({
   page,
 }) => {
   const plain = await (await fetch(talk)).text();
   const late = plain
     .replace('[Notes, Lockstep]', '[Notes]')
     .replace('Reveal.initialize({', 'window.join = () => Lockstep(Reveal); $&');
-  serveToo('/late.html', late);
+  servePage('/late.html', late);
   await page.goto(`${talk}late.html#/3`);
-  await standsAt(page, 4, 13);
+  await expectPosition(page, 4, 13);
   await expect(page.locator('section.present .fragment')).toHaveCount(0);
   await page.evaluate(() => (window as unknown as { join(): void }).join());
   await expect(page.locator('section.present .fragment').first()).toBeAttached();
   await page.keyboard.press('PageDown');
-  await standsAt(page, 4, 14);
+  await expectPosition(page, 4, 14);
 });
 
 test('the slide that Share offers works in a deck as it is', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=5`);
   await figure.press('Share');
   await figure.root.getByLabel('Form').selectOption('reveal');
   const slide = await figure.root.getByLabel(/for your own page/).inputValue();
   const parts = 'node_modules/reveal.js/dist';
-  serveToo(
+  servePage(
     '/shared.html',
     `<!doctype html><link rel="icon" href="data:,"><title>A deck</title>
     <link rel="stylesheet" href="${parts}/reveal.css">
@@ -109,14 +109,14 @@ test('the slide that Share offers works in a deck as it is', async ({ page }) =>
   );
   await page.goto(`${talk}shared.html`);
   await page.keyboard.press('PageDown');
-  await standsAt(page, 2, 5);
+  await expectPosition(page, 2, 5);
   await expect(page.locator('section.present .fragment').first()).toBeAttached();
   await expect(page.locator('section.present iframe')).toBeInViewport({ ratio: 0.98 });
   await page.keyboard.press('PageDown');
-  await standsAt(page, 2, 6);
+  await expectPosition(page, 2, 6);
   await page.keyboard.press('PageUp');
   await page.keyboard.press('PageUp');
-  await standsAt(page, 1);
+  await expectPosition(page, 1);
 });
 
 test('presses before a figure is there are counted, where its stops are named', async ({
@@ -124,7 +124,7 @@ test('presses before a figure is there are counted, where its stops are named', 
   baseURL: site,
 }) => {
   const parts = 'node_modules/reveal.js/dist';
-  serveToo(
+  servePage(
     '/slow.html',
     `<!doctype html><link rel="icon" href="data:,"><title>A deck</title>
     <link rel="stylesheet" href="${parts}/reveal.css">
@@ -143,19 +143,19 @@ test('presses before a figure is there are counted, where its stops are named', 
   await expect(page.locator('section.present .fragment')).toHaveCount(2);
   for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
   arrive();
-  const { topic, scenario } = listed.find(({ path }) => path === '/embed/nat/two-cones/')!;
-  const run = await knownRun(topic, scenario);
-  await standsAt(page, 1, run.labels.enters);
+  const { topic, scenario } = scenarioPages.find(({ path }) => path === '/embed/nat/two-cones/')!;
+  const run = await loadRun(topic, scenario);
+  await expectPosition(page, 1, run.labels.enters);
 });
 
 test('a slide that is come back to without having been seen stands at its end', async ({
   page,
 }) => {
   await page.goto(`${talk}#/4`);
-  await standsAt(page, 5, 39);
+  await expectPosition(page, 5, 39);
   for (const frame of [17, 16, 15]) {
     await page.keyboard.press('PageUp');
-    await standsAt(page, 4, frame);
+    await expectPosition(page, 4, frame);
   }
 });
 
@@ -163,38 +163,38 @@ test('the deck follows a reader who steps the figure, and takes over at its end'
   page,
 }) => {
   await open(page, 4, 13);
-  await figureOf(page).press('ArrowRight');
-  await standsAt(page, 4, 14);
+  await locateFigure(page).press('ArrowRight');
+  await expectPosition(page, 4, 14);
   await expect(page.locator('section.present .fragment.visible')).toHaveCount(1);
-  await stepOut(page, (slide, frame) => standsAt(page, slide, frame));
+  await stepOutOfFigure(page, (slide, frame) => expectPosition(page, slide, frame));
 });
 
 test('past its first frame a figure with the focus hands back to the deck', async ({ page }) => {
   await open(page, 4, 13);
-  await figureOf(page).press('PageUp');
-  await standsAt(page, 3, 93);
+  await locateFigure(page).press('PageUp');
+  await expectPosition(page, 3, 93);
 });
 
 test('Escape gives the keys of a figure back to the deck', async ({ page }) => {
   await open(page, 2, 1);
-  await figureOf(page).focus();
+  await locateFigure(page).focus();
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
   await page.keyboard.press('Escape');
   await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   await page.keyboard.press('ArrowRight');
-  await standsAt(page, 2, 3);
+  await expectPosition(page, 2, 3);
 });
 
 test('in the overview keys go from slide to slide and leave figures alone', async ({ page }) => {
   await open(page, 2, 1);
   await page.keyboard.press('PageDown');
-  await standsAt(page, 2, 3);
+  await expectPosition(page, 2, 3);
   await page.keyboard.press('o');
   await page.keyboard.press('ArrowRight');
-  await standsAt(page, 3);
+  await expectPosition(page, 3);
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('o');
-  await standsAt(page, 2, 33);
+  await expectPosition(page, 2, 33);
 });
 
 test('a figure that is left stops playing', async ({ page }) => {
@@ -208,13 +208,13 @@ test('a figure that is left stops playing', async ({ page }) => {
   await page.evaluate(() => {
     location.hash = '#/5';
   });
-  await standsAt(page, 6);
+  await expectPosition(page, 6);
   await expect(figure).not.toHaveAttribute('data-mode', 'playing');
 });
 
-test('<lockstep-figure> follows its attributes and says what happens in it', async ({ page }) => {
+test('<lockstep-figure> follows its attributes and dispatches events', async ({ page }) => {
   await open(page, 2, 1);
-  const heard = await page.evaluate(async () => {
+  const details = await page.evaluate(async () => {
     const figure = document.querySelector('lockstep-figure') as HTMLElement & {
       step(by?: number): void;
       goto(f: number | string): void;
@@ -226,31 +226,36 @@ test('<lockstep-figure> follows its attributes and says what happens in it', asy
         });
       });
     const all: unknown[] = [];
-    let said = next('frame');
+    let received = next('frame');
     figure.step(2);
-    all.push((await said).f);
-    said = next('frame');
+    all.push((await received).f);
+    received = next('frame');
     figure.setAttribute('frame', 'rotated');
-    all.push((await said).label);
-    said = next('error');
+    all.push((await received).label);
+    received = next('error');
     figure.goto('nowhere');
-    all.push((await said).code);
-    // Moved in its document it loads anew, and what is asked meanwhile waits.
+    all.push((await received).code);
+    // Moving the element reloads its iframe; commands are queued meanwhile.
     const ready = next('ready');
     figure.parentElement!.append(figure);
     figure.setAttribute('theme', 'dark');
     all.push((await ready).frames);
     return all;
   });
-  expect(heard.slice(1)).toEqual(['rotated', 'frame', 46]);
-  await expect(page.frameLocator(FRAMES_OF).locator('html')).toHaveAttribute('data-theme', 'dark');
-  const { inside, outside } = await heights(page);
+  expect(details.slice(1)).toEqual(['rotated', 'frame', 46]);
+  await expect(page.frameLocator(CURRENT_IFRAMES).locator('html')).toHaveAttribute(
+    'data-theme',
+    'dark',
+  );
+  const { inside, outside } = await measureHeights(page);
   expect(Math.abs(inside - outside)).toBeLessThanOrEqual(2);
 });
 
-async function heights(page: Page) {
-  const inside = await figureOf(page).evaluate((root) => root.getBoundingClientRect().height);
-  const outside = await page.locator(FRAMES_OF).evaluate((f) => (f as HTMLElement).offsetHeight);
+async function measureHeights(page: Page) {
+  const inside = await locateFigure(page).evaluate((root) => root.getBoundingClientRect().height);
+  const outside = await page
+    .locator(CURRENT_IFRAMES)
+    .evaluate((f) => (f as HTMLElement).offsetHeight);
   return { inside, outside };
 }
 
@@ -259,37 +264,37 @@ test('the speaker view shows the frame on the screen and the one that comes next
 }) => {
   await open(page, 2, 1);
   await page.keyboard.press('PageDown');
-  await standsAt(page, 2, 3);
+  await expectPosition(page, 2, 3);
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
   const preview = (name: string) =>
-    speaker.frameLocator(`#${name}-slide > iframe`).frameLocator(FRAMES_OF);
-  const shows = (name: string, frame: number) =>
+    speaker.frameLocator(`#${name}-slide > iframe`).frameLocator(CURRENT_IFRAMES);
+  const expectPreview = (name: string, frame: number) =>
     expect(preview(name).locator('section.figure')).toHaveAttribute('data-frame', String(frame), {
       timeout: 20_000,
     });
-  // What comes next is there from the next step on: reveal.js does not wait for that preview.
-  await shows('current', 3);
+  // reveal.js does not wait for the upcoming preview, which is right from the next step on.
+  await expectPreview('current', 3);
   await page.keyboard.press('PageDown');
-  await standsAt(page, 2, 19);
-  await shows('current', 19);
-  await shows('upcoming', 24);
+  await expectPosition(page, 2, 19);
+  await expectPreview('current', 19);
+  await expectPreview('upcoming', 24);
   // The clicker may be plugged into the machine that shows the notes.
   await speaker.keyboard.press('PageDown');
-  await standsAt(page, 2, 24);
-  await shows('current', 24);
+  await expectPosition(page, 2, 24);
+  await expectPreview('current', 24);
   await speaker.close();
   await page.keyboard.press('PageUp');
-  await standsAt(page, 2, 19);
+  await expectPosition(page, 2, 19);
 });
 
 test('the speaker view has frames too that reveal.js loads late', async ({ page }) => {
   await open(page, 3, 44);
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
-  const preview = speaker.frameLocator('#current-slide > iframe').frameLocator(FRAMES_OF);
+  const preview = speaker.frameLocator('#current-slide > iframe').frameLocator(CURRENT_IFRAMES);
   const figure = preview.locator('section.figure');
   await expect(figure).toHaveAttribute('data-ready', 'true', { timeout: 20_000 });
   await page.keyboard.press('PageDown');
-  const shown = figureOf(page);
+  const shown = locateFigure(page);
   await expect(shown).not.toHaveAttribute('data-frame', '44');
   await expect(figure).toHaveAttribute('data-frame', (await shown.getAttribute('data-frame'))!);
   await speaker.close();
@@ -314,21 +319,19 @@ test('the talk prints with every figure in it', async ({ page }) => {
     await expect(inside.locator('.caption')).toContainText(number);
   }
   const pdf = await page.pdf({ preferCSSPageSize: true, printBackground: true });
-  const texts = await textOfPages(pdf);
+  const texts = await extractPageTexts(pdf);
   expect(texts).toHaveLength(6);
   for (const [slide, number, end] of printed) {
     for (const words of [number, end]) expect(texts[slide - 1]).toContain(words);
   }
 });
 
-test('what the last slide says is what the gauges of the figure before it read', async ({
-  page,
-}) => {
+test('the numbers on the last slide equal the gauges of the previous figure', async ({ page }) => {
   await page.goto(`${talk}#/5`);
-  const said = await page.locator('.prices b').allTextContents();
+  const received = await page.locator('.prices b').allTextContents();
   await page.keyboard.press('PageUp');
-  await standsAt(page, 5, 170);
-  for (const number of said) {
-    await expect(figureOf(page)).toContainText(number.replace('×', ''));
+  await expectPosition(page, 5, 170);
+  for (const number of received) {
+    await expect(locateFigure(page)).toContainText(number.replace('×', ''));
   }
 });

@@ -8,9 +8,9 @@ import { promisify } from 'node:util';
 import type { FrameLocator, Locator, Page } from '@playwright/test';
 import sirv from 'sirv';
 import { findBrowser } from '../scripts/browser.mjs';
-import { stepOut, walk } from './decks.ts';
-import { textOfPages } from './pdf-text.ts';
-import { subject } from './runs.ts';
+import { stepOutOfFigure, stepThroughTalk } from './decks.ts';
+import { extractPageTexts } from './pdf-text.ts';
+import { loadDefaultRun } from './runs.ts';
 import { expect, FigureView, test } from './site.ts';
 
 /** The talk of examples/slides/slidev, built by the real Slidev, from another origin than the site. */
@@ -30,7 +30,7 @@ const SOURCES = [
   'package.json',
   'package-lock.json',
 ];
-const changed = (file: string): number =>
+const getModifiedTime = (file: string): number =>
   existsSync(new URL(file, FOLDER)) ? statSync(new URL(file, FOLDER)).mtimeMs : 0;
 
 async function listen(server: Server): Promise<string> {
@@ -42,7 +42,7 @@ let server: Server;
 let talk: string;
 test.beforeAll(async ({ baseURL }) => {
   test.setTimeout(180_000);
-  if (changed('dist/index.html') < Math.max(...SOURCES.map(changed))) {
+  if (getModifiedTime('dist/index.html') < Math.max(...SOURCES.map(getModifiedTime))) {
     execFileSync('npm', ['run', 'build'], { cwd: fileURLToPath(FOLDER), stdio: 'pipe' });
   }
   const { serveTalk } = await import(new URL('serve.mjs', FOLDER).href);
@@ -54,58 +54,60 @@ test.afterAll(() => {
   server?.close();
 });
 
-test.beforeEach(({ noise }) => {
+test.beforeEach(({ pageErrors }) => {
   // Slidev asks that the screen stay on, which a browser without a screen denies.
-  noise.allow(/Wake Lock permission request denied/);
+  pageErrors.allow(/Wake Lock permission request denied/);
 });
 
-const slideOf = (page: Page, slide: number): Locator =>
+const locateSlide = (page: Page, slide: number): Locator =>
   page.locator(`#slideshow [data-slidev-no="${slide}"]`);
 const framed = (around: Locator): FrameLocator => around.frameLocator('iframe');
-const figureOf = (around: Locator): Locator => framed(around).locator('section.figure');
+const locateFigure = (around: Locator): Locator => framed(around).locator('section.figure');
 
-async function shows(around: Locator, frame: number): Promise<void> {
-  await expect(figureOf(around)).toHaveAttribute('data-ready', 'true', { timeout: 15_000 });
-  await expect(figureOf(around)).toHaveAttribute('data-frame', String(frame));
+async function expectFrame(around: Locator, frame: number): Promise<void> {
+  await expect(locateFigure(around)).toHaveAttribute('data-ready', 'true', { timeout: 15_000 });
+  await expect(locateFigure(around)).toHaveAttribute('data-frame', String(frame));
 }
 
-/** The slide, from 1, and the frame that its figure shows. */
-async function standsAt(page: Page, slide: number, frame?: number): Promise<void> {
-  await expect(slideOf(page, slide)).toBeVisible();
-  if (frame !== undefined) await shows(slideOf(page, slide), frame);
+/** Expects a slide number, from 1, and the frame index of its figure. */
+async function expectPosition(page: Page, slide: number, frame?: number): Promise<void> {
+  await expect(locateSlide(page, slide)).toBeVisible();
+  if (frame !== undefined) await expectFrame(locateSlide(page, slide), frame);
 }
 
 /** Opens a slide, from 1, at a click, and waits for its figure. */
 async function open(page: Page, slide: number, frame?: number, clicks = 0): Promise<void> {
   await page.goto(`${talk}#/${slide}?clicks=${clicks}`);
-  await standsAt(page, slide, frame);
+  await expectPosition(page, slide, frame);
 }
 
 test('keys walk through every figure and on, and all the way back', async ({ page }) => {
-  const asked = new Set<string>();
-  page.on('request', (request) => asked.add(new URL(request.url()).origin));
+  const requestedOrigins = new Set<string>();
+  page.on('request', (request) => requestedOrigins.add(new URL(request.url()).origin));
   await page.goto(talk);
-  await walk(page, (slide, frame) => standsAt(page, slide, frame));
+  await stepThroughTalk(page, (slide, frame) => expectPosition(page, slide, frame));
   // Fonts and icons are the deck's own, and figures the site's.
   expect(
-    [...asked].filter((origin) => !/^(http:\/\/(localhost|127\.0\.0\.1):|null)/.test(origin)),
+    [...requestedOrigins].filter(
+      (origin) => !/^(http:\/\/(localhost|127\.0\.0\.1):|null)/.test(origin),
+    ),
   ).toEqual([]);
 });
 
 test('quick presses of the clicker are all counted', async ({ page }) => {
   await open(page, 4, 13);
   for (let i = 0; i < 4; i += 1) await page.keyboard.press('PageDown');
-  await standsAt(page, 4, 17);
+  await expectPosition(page, 4, 17);
   await page.keyboard.press('PageDown');
-  await standsAt(page, 5, 39);
+  await expectPosition(page, 5, 39);
 });
 
 test('presses that come before the figure runs are counted as well', async ({ page }) => {
   await page.goto(`${talk}#/4`);
   // Slidev shows a slide before what is on it has been loaded.
-  await slideOf(page, 4).locator('iframe').waitFor();
+  await locateSlide(page, 4).locator('iframe').waitFor();
   for (let i = 0; i < 3; i += 1) await page.keyboard.press('PageDown');
-  await standsAt(page, 4, 16);
+  await expectPosition(page, 4, 16);
 });
 
 test('a slide is opened at a click, and one that is come back to stands at its end', async ({
@@ -113,10 +115,10 @@ test('a slide is opened at a click, and one that is come back to stands at its e
 }) => {
   await open(page, 5, 65, 1);
   await page.keyboard.press('PageUp');
-  await standsAt(page, 5, 39);
+  await expectPosition(page, 5, 39);
   for (const frame of [17, 16, 15]) {
     await page.keyboard.press('PageUp');
-    await standsAt(page, 4, frame);
+    await expectPosition(page, 4, frame);
   }
 });
 
@@ -124,42 +126,42 @@ test('the deck follows a reader who steps the figure, and takes over at its end'
   page,
 }) => {
   await open(page, 4, 13);
-  await figureOf(slideOf(page, 4)).press('ArrowRight');
-  await standsAt(page, 4, 14);
+  await locateFigure(locateSlide(page, 4)).press('ArrowRight');
+  await expectPosition(page, 4, 14);
   await expect(page).toHaveURL(/#\/4\?clicks=1$/);
-  await stepOut(page, (slide, frame) => standsAt(page, slide, frame));
+  await stepOutOfFigure(page, (slide, frame) => expectPosition(page, slide, frame));
 });
 
 test('Escape gives the keys of a figure back to the deck', async ({ page }) => {
   await open(page, 2, 1);
-  await figureOf(slideOf(page, 2)).focus();
+  await locateFigure(locateSlide(page, 2)).focus();
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
   await page.keyboard.press('Escape');
   await expect.poll(() => page.evaluate(() => document.activeElement?.tagName)).toBe('BODY');
   await page.keyboard.press('ArrowRight');
-  await standsAt(page, 2, 3);
+  await expectPosition(page, 2, 3);
 });
 
-test('a figure has a sandbox around it, and the deck hears no other window', async ({ page }) => {
+test('a figure is sandboxed, and the deck ignores messages of other windows', async ({ page }) => {
   await open(page, 4, 14, 1);
-  const figure = slideOf(page, 4).locator('iframe');
+  const figure = locateSlide(page, 4).locator('iframe');
   await expect(figure).toHaveAttribute('sandbox', 'allow-scripts allow-popups');
-  expect(await figureOf(slideOf(page, 4)).evaluate(() => origin)).toBe('null');
+  expect(await locateFigure(locateSlide(page, 4)).evaluate(() => origin)).toBe('null');
   await page.evaluate(() => {
     postMessage({ lockstep: 1, type: 'ready', f: 0, last: 90 }, '*');
     postMessage({ lockstep: 1, type: 'edge', dir: 'next' }, '*');
   });
   for (const frame of [15, 16, 17]) {
     await page.keyboard.press('PageDown');
-    await standsAt(page, 4, frame);
+    await expectPosition(page, 4, frame);
   }
   await page.keyboard.press('PageDown');
-  await standsAt(page, 5, 39);
+  await expectPosition(page, 5, 39);
 });
 
 test('a figure that is left stops playing', async ({ page }) => {
   await open(page, 2, 1);
-  const figure = figureOf(slideOf(page, 2));
+  const figure = locateFigure(locateSlide(page, 2));
   await page.evaluate(() => {
     const frame = document.querySelector<HTMLIFrameElement>('[data-slidev-no="2"] iframe')!;
     frame.contentWindow!.postMessage({ lockstep: 1, type: 'play' }, '*');
@@ -168,7 +170,7 @@ test('a figure that is left stops playing', async ({ page }) => {
   await page.evaluate(() => {
     location.hash = '#/6';
   });
-  await standsAt(page, 6);
+  await expectPosition(page, 6);
   await expect(figure).not.toHaveAttribute('data-mode', 'playing');
 });
 
@@ -179,20 +181,20 @@ test('the presenter’s window steps the figures of the audience’s, and shows 
   await open(page, 2, 1);
   const presenter = await context.newPage();
   await presenter.goto(`${talk}#/presenter/2`);
-  await standsAt(presenter, 2, 1);
+  await expectPosition(presenter, 2, 1);
   const upcoming = presenter.locator('[data-slidev-no="2"]').last();
   for (const [now, later] of [
     [3, 19],
     [19, 24],
   ] as const) {
     await presenter.keyboard.press('PageDown');
-    await standsAt(presenter, 2, now);
-    await standsAt(page, 2, now);
-    await shows(upcoming, later);
+    await expectPosition(presenter, 2, now);
+    await expectPosition(page, 2, now);
+    await expectFrame(upcoming, later);
   }
   await presenter.keyboard.press('PageUp');
-  await standsAt(presenter, 2, 3);
-  await standsAt(page, 2, 3);
+  await expectPosition(presenter, 2, 3);
+  await expectPosition(page, 2, 3);
 });
 
 test('a figure is as large as its slide has room for, and nothing of it is cut off', async ({
@@ -206,11 +208,11 @@ test('a figure is as large as its slide has room for, and nothing of it is cut o
     [5, 170, 3],
   ] as const) {
     await open(page, slide, last, clicks);
-    const box = (await slideOf(page, slide).locator('iframe').boundingBox())!;
+    const box = (await locateSlide(page, slide).locator('iframe').boundingBox())!;
     expect(box.y).toBeGreaterThan(100);
     expect(box.width).toBeGreaterThan(1150);
     expect(box.y + box.height).toBeLessThan(700);
-    const hidden = await figureOf(slideOf(page, slide)).evaluate(
+    const hidden = await locateFigure(locateSlide(page, slide)).evaluate(
       (root) => root.getBoundingClientRect().bottom - innerHeight,
     );
     expect(hidden, `slide ${slide}`).toBeLessThanOrEqual(1);
@@ -230,7 +232,7 @@ test('Slidev’s own exporter prints a page for each stop of each figure', async
     cwd: fileURLToPath(FOLDER),
     env: { ...process.env, VITE_LOCKSTEP_SITE: baseURL },
   });
-  const pages = await textOfPages(readFileSync(file));
+  const pages = await extractPageTexts(readFileSync(file));
   const frames = pages.map((text) => /(\d+) of \d+/.exec(text)?.[1] ?? '');
   expect(frames.join(' ').trim()).toBe('1 3 19 24 32 33 44 58 74 93 13 14 15 16 17 39 65 108 170');
   expect(pages).toHaveLength(21);
@@ -247,7 +249,7 @@ test('Slidev’s own exporter prints a page for each stop of each figure', async
 });
 
 /** Builds a deck that has nothing but what was copied, and serves it. */
-async function deckWith(code: string): Promise<{ url: string; close: () => void }> {
+async function buildDeck(code: string): Promise<{ url: string; close: () => void }> {
   const folder = fileURLToPath(new URL('.cache/copied/', FOLDER));
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
@@ -270,35 +272,35 @@ async function deckWith(code: string): Promise<{ url: string; close: () => void 
 test('the slide that Share offers works as it is in a deck that has nothing else', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const start = run.last - 3;
   const shared = await FigureView.open(page, `${run.path}?f=${start}`);
   await shared.press('Share');
   await shared.root.getByLabel('Form').selectOption('slidev');
   const code = await shared.root.getByLabel(/for your own page/).inputValue();
-  const { url, close } = await deckWith(code);
+  const { url, close } = await buildDeck(code);
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto(url);
-  await expect(slideOf(page, 1)).toBeVisible();
+  await expect(locateSlide(page, 1)).toBeVisible();
   await page.keyboard.press('PageDown');
-  await standsAt(page, 2, start);
+  await expectPosition(page, 2, start);
   // All of it can be seen, caption and all, without scrolling.
-  const box = (await slideOf(page, 2).locator('iframe').boundingBox())!;
+  const box = (await locateSlide(page, 2).locator('iframe').boundingBox())!;
   expect(box.width).toBeGreaterThan(500);
   expect(box.y + box.height).toBeLessThan(720);
   const hidden = () =>
-    figureOf(slideOf(page, 2)).evaluate(
+    locateFigure(locateSlide(page, 2)).evaluate(
       (root) => root.getBoundingClientRect().bottom - innerHeight,
     );
   await expect.poll(hidden).toBeLessThanOrEqual(1);
   for (const frame of [start + 1, start + 2, start + 3]) {
     await page.keyboard.press('PageDown');
-    await standsAt(page, 2, frame);
+    await expectPosition(page, 2, frame);
     expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
   }
   await page.keyboard.press('PageDown');
-  await standsAt(page, 3);
+  await expectPosition(page, 3);
   await page.keyboard.press('PageUp');
-  await standsAt(page, 2, start + 3);
+  await expectPosition(page, 2, start + 3);
   close();
 });

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect } from './site.ts';
 
 /** Waits until a deck stands at a slide, from 1, whose figure shows a frame. */
-type Arrive = (slide: number, frame?: number) => Promise<void>;
+type ExpectPosition = (slide: number, frame?: number) => Promise<void>;
 
 /** Each step of the talk that both decks hold: the slide, and the frame that its figure shows. */
 const STEPS: readonly (readonly [slide: number, frame?: number])[] = [
@@ -15,35 +15,35 @@ const STEPS: readonly (readonly [slide: number, frame?: number])[] = [
 ];
 
 /** A clicker's key and a keyboard's take turns. */
-const FORTH = ['PageDown', 'ArrowRight'];
-const BACK = ['PageUp', 'ArrowLeft'];
+const NEXT_KEYS = ['PageDown', 'ArrowRight'];
+const PREVIOUS_KEYS = ['PageUp', 'ArrowLeft'];
 
-/** Through the talk, and all the way back. No figure takes the focus. */
-export async function walk(page: Page, arrive: Arrive): Promise<void> {
+/** Steps through the talk and back, and expects that no figure takes the focus. */
+export async function stepThroughTalk(page: Page, expectPosition: ExpectPosition): Promise<void> {
   for (const [i, [slide, frame]] of STEPS.entries()) {
-    await arrive(slide, frame);
+    await expectPosition(slide, frame);
     expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
-    await page.keyboard.press(FORTH[i % 2]!);
+    await page.keyboard.press(NEXT_KEYS[i % 2]!);
   }
   for (const [i, [slide, frame]] of STEPS.toReversed().entries()) {
-    await arrive(slide, frame);
-    await page.keyboard.press(BACK[i % 2]!);
+    await expectPosition(slide, frame);
+    await page.keyboard.press(PREVIOUS_KEYS[i % 2]!);
   }
-  await arrive(1);
+  await expectPosition(1);
 }
 
 /** From a figure that has the focus, at the second of its frames, out of its slide and back in. */
-export async function stepOut(page: Page, arrive: Arrive): Promise<void> {
+export async function stepOutOfFigure(page: Page, expectPosition: ExpectPosition): Promise<void> {
   for (const frame of [15, 16, 17]) {
     await page.keyboard.press('PageDown');
-    await arrive(4, frame);
+    await expectPosition(4, frame);
   }
   // Past the figure's end, with the focus still in it, the deck goes on and has the keys again.
   await page.keyboard.press('PageDown');
-  await arrive(5, 39);
+  await expectPosition(5, 39);
   await page.keyboard.press('PageDown');
-  await arrive(5, 65);
+  await expectPosition(5, 65);
   await page.keyboard.press('PageUp');
   await page.keyboard.press('PageUp');
-  await arrive(4, 17);
+  await expectPosition(4, 17);
 }

@@ -4,7 +4,7 @@ import { TEXT_KINDS } from '../src/yours/kinds.ts';
 import { expect, test } from './site.ts';
 
 const [lsm, raft, nat] = TEXT_KINDS.map(({ sample }) => sample);
-const RUNS = { timeout: 30_000 };
+const HYDRATION_TIMEOUT = { timeout: 30_000 };
 
 /** Opens a page whose scripts arrive only once the function that it returns is called. */
 async function openWithoutScripts(page: Page, path: string): Promise<() => void> {
@@ -28,7 +28,7 @@ for (const [path, label, text, answer] of [
     const release = await openWithoutScripts(page, path);
     await page.getByRole('textbox', { name: label }).fill(text);
     release();
-    await expect(page.locator('.answer')).toContainText(answer, RUNS);
+    await expect(page.locator('.answer')).toContainText(answer, HYDRATION_TIMEOUT);
   });
 }
 
@@ -41,7 +41,7 @@ for (const [path, label] of [
     const field = page.getByRole('textbox', { name: label });
     await field.fill('begin;\nupdate accounts set balance = 1 where id = 3;\ncommit;');
     release();
-    await expect(page.locator('.figure[data-ready]')).toBeVisible(RUNS);
+    await expect(page.locator('.figure[data-ready]')).toBeVisible(HYDRATION_TIMEOUT);
     await expect(field).toHaveValue(/id = 3/);
   });
 }
@@ -55,11 +55,11 @@ test('a file that is dropped on a figure before it runs is read', async ({ page 
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
     await session.send('Input.dispatchDragEvent', { type, ...at, data });
   release();
-  await expect(page.locator('.answer')).toContainText('77 times', RUNS);
+  await expect(page.locator('.answer')).toContainText('77 times', HYDRATION_TIMEOUT);
 });
 
-test('a page whose script does not arrive says so', async ({ page, noise }) => {
-  noise.allow(/_astro/);
+test('a page whose script fails to load shows a notice', async ({ page, pageErrors }) => {
+  pageErrors.allow(/_astro/);
   await page.route(/_astro\/page\..*\.js/, (route) => route.fulfill({ status: 404 }));
   await page.goto('/yours/');
   await expect(page.getByRole('alert')).toContainText('did not load');

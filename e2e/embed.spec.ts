@@ -1,25 +1,25 @@
-import { subject } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { loadDefaultRun } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 test('controls=min leaves buttons and scrubber, controls=none only picture and caption', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   let figure = await FigureView.open(page, `${run.path}?controls=min`);
   await expect(figure.button(/Step/)).toBeVisible();
   await expect(figure.button('Share')).toBeHidden();
   await expect(figure.button('What if…')).toBeHidden();
   await figure.press('Step');
-  await figure.isAt(1);
+  await figure.expectFrame(1);
   figure = await FigureView.open(page, `${run.path}?controls=none&f=2`);
-  await figure.isAt(2);
+  await figure.expectFrame(2);
   await expect(figure.picture).toBeVisible();
   await expect(figure.caption).toHaveText(run.captionAt(2));
   await expect(figure.root.getByRole('button').filter({ visible: true })).toHaveCount(0);
-  // The keys still work for whoever has the focus.
+  // Keys still work while the figure has the focus.
   await figure.root.focus();
   await page.keyboard.press('ArrowRight');
-  await figure.isAt(3);
+  await figure.expectFrame(3);
   figure = await FigureView.open(page, `${run.path}?controls=nonsense`);
   await expect(figure.button('What if…')).toBeVisible();
 });
@@ -27,7 +27,7 @@ test('controls=min leaves buttons and scrubber, controls=none only picture and c
 test('theme=dark and theme=light win over the system, anything else follows it', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const lightness = () =>
     page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
   const seen: Record<string, string> = {};
@@ -49,10 +49,10 @@ test('theme=dark and theme=light win over the system, anything else follows it',
 test('an element shows the site that it names, and not the one its script is from', async ({
   page,
   baseURL,
-  noise,
+  pageErrors,
 }) => {
   // The host page is one of the site's, whose policy forbids frames of other origins.
-  noise.allow(/Framing 'http:\/\/127\.0\.0\.1/);
+  pageErrors.allow(/Framing 'http:\/\/127\.0\.0\.1/);
   await page.goto('/about/');
   const other = baseURL!.replace('localhost', '127.0.0.1');
   const source = await page.evaluate(

@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { subject } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { loadDefaultRun } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
-/** A picture as it is seen: its pixels, and by how much it begins beside the first of them. */
-interface Seen {
+/** Screenshot in Base64, with the picture's offset in it. */
+interface Screenshot {
   readonly png: string;
-  readonly beside: readonly [x: number, y: number];
+  readonly offset: readonly [x: number, y: number];
 }
 
-/** How much an exported picture differs from it in the worst cell of 24 by 24 pixels, from 0 to 1. */
-function difference(page: Page, svg: string, seen: Seen): Promise<number> {
+/** Returns the difference, from 0 to 1, of an export and a screenshot in the worst 24 px cell. */
+function measureDifference(page: Page, svg: string, seen: Screenshot): Promise<number> {
   return page.evaluate(
-    async ([svg, { png, beside }, CELL]) => {
+    async ([svg, { png, offset }, CELL]) => {
       const load = async (src: string) => {
         const image = Object.assign(new Image(), { src });
         await image.decode();
@@ -27,7 +27,7 @@ function difference(page: Page, svg: string, seen: Seen): Promise<number> {
         context.drawImage(image, left, top);
         return context.getImageData(0, 0, width, height).data;
       };
-      const pixels = [pixelsOf(shot, 0, 0), pixelsOf(made, x + beside[0], y + beside[1])];
+      const pixels = [pixelsOf(shot, 0, 0), pixelsOf(made, x + offset[0], y + offset[1])];
       // Letters may stand a pixel higher or lower, so what counts is how dark each cell is.
       const cells = new Map<number, number>();
       for (let i = 0; i < width * height; i++) {
@@ -59,15 +59,15 @@ for (const path of [
     const sheet = figure.root.locator('.stage .sheet').filter({ visible: true }).first();
     const [from, at] = [(await sheet.boundingBox())!, (await figure.picture.boundingBox())!];
     const shot = await sheet.screenshot({ animations: 'disabled' });
-    const beside = [at.x - Math.floor(from.x), at.y - Math.floor(from.y)] as const;
-    const seen: Seen = { png: shot.toString('base64'), beside };
+    const offset = [at.x - Math.floor(from.x), at.y - Math.floor(from.y)] as const;
+    const seen: Screenshot = { png: shot.toString('base64'), offset };
     await figure.press('More');
-    const file = await figure.saved('Export SVG');
+    const file = await figure.download('Export SVG');
     const svg = readFileSync(await file.path(), 'utf8');
     const wordless = svg.replaceAll(/<text[\s\S]*?<\/text>/g, '');
     const [right, wrong] = [
-      await difference(page, svg, seen),
-      await difference(page, wordless, seen),
+      await measureDifference(page, svg, seen),
+      await measureDifference(page, wordless, seen),
     ];
     expect(right, 'to what it is without words').toBeLessThan(wrong / 4);
   });
@@ -76,16 +76,16 @@ for (const path of [
 test('PNG is 1,920 pixels wide and not blank, and JSON holds every action and caption', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=12`);
   await figure.takeFirstChoice();
   await figure.press('More');
-  const png = readFileSync(await (await figure.saved('Export PNG')).path());
+  const png = readFileSync(await (await figure.download('Export PNG')).path());
   expect(png.subarray(1, 4).toString()).toBe('PNG');
   expect(png.readUInt32BE(16)).toBe(1920);
   expect(png.readUInt32BE(20)).toBeGreaterThan(300);
   expect(png.length).toBeGreaterThan(20_000);
-  const json = await figure.saved('Export run as JSON');
+  const json = await figure.download('Export run as JSON');
   const document = JSON.parse(readFileSync(await json.path(), 'utf8'));
   expect(document).toMatchObject({ lockstep: 1, scenario: run.scenario.id, frame: 13 });
   expect(document.run.deviations).toHaveLength(1);
@@ -95,7 +95,7 @@ test('PNG is 1,920 pixels wide and not blank, and JSON holds every action and ca
 });
 
 test('the list has every frame with its caption, and moves the figure', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   await figure.press('More');
   await figure.press('Show as list');
@@ -104,7 +104,7 @@ test('the list has every frame with its caption, and moves the figure', async ({
   await expect(rows).toHaveCount(Math.min(200, run.frames.length));
   await expect(rows.nth(7)).toContainText(run.captionAt(7));
   await list.getByRole('button', { name: '7', exact: true }).click();
-  await figure.isAt(7);
+  await figure.expectFrame(7);
   await expect(rows.nth(7)).toHaveAttribute('aria-current', 'true');
   if (run.frames.length > 200) {
     await list.getByRole('button', { name: /^Show \d+ more/ }).click();
@@ -113,7 +113,7 @@ test('the list has every frame with its caption, and moves the figure', async ({
 });
 
 test('Expand fills the window, and Escape and Shrink give it back', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   await page.setViewportSize({ width: 1920, height: 1080 });
   const figure = await FigureView.open(page, run.path);
   const step = figure.button('Step');

@@ -4,15 +4,15 @@ import { strFromU8, unzipSync } from 'fflate';
 import sharp from 'sharp';
 import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
-import { textOfPages } from './pdf-text.ts';
-import { knownRun, listed } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { extractPageTexts } from './pdf-text.ts';
+import { loadRun, scenarioPages } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
-/** What Share makes for who has no network, or PowerPoint. */
+/** Downloads of the Share panel: offline page, PowerPoint, PDF, video and GIF. */
 
-async function downloaded(figure: FigureView, name: string): Promise<string> {
+async function downloadFile(figure: FigureView, name: string): Promise<string> {
   const [file] = await Promise.all([
     figure.page.waitForEvent('download', { timeout: 60_000 }),
     figure.press(name),
@@ -20,14 +20,14 @@ async function downloaded(figure: FigureView, name: string): Promise<string> {
   return file.path();
 }
 
-const LARGEST = 1.5e6;
+const MAX_PAGE_LENGTH = 1.5e6;
 
-type Chosen = Awaited<ReturnType<typeof chosen>>;
+type StopSelection = Awaited<ReturnType<typeof selectStops>>;
 
-/** A figure of which two moments are to be taken along. */
-async function chosen(page: Page) {
-  const known = listed.find(({ path }) => path === '/embed/nat/two-cones/')!;
-  const run = await knownRun(known.topic, known.scenario);
+/** Opens a figure's Share panel, and selects two stops. */
+async function selectStops(page: Page) {
+  const known = scenarioPages.find(({ path }) => path === '/embed/nat/two-cones/')!;
+  const run = await loadRun(known.topic, known.scenario);
   const figure = await FigureView.open(page, `${run.path}?f=2`);
   await figure.press('Share');
   for (const label of ['dies', 'enters'])
@@ -38,7 +38,7 @@ async function chosen(page: Page) {
 test('a figure runs from one file without a network', async ({ page, browser }) => {
   test.setTimeout(90_000);
   const context = await browser.newContext({ offline: true });
-  const alone = await context.newPage();
+  const offlinePage = await context.newPage();
   const wrong: string[] = [];
   context.on('console', (message) => message.type() === 'error' && wrong.push(message.text()));
   context.on('weberror', (error) => wrong.push(error.error().message));
@@ -50,55 +50,55 @@ test('a figure runs from one file without a network', async ({ page, browser }) 
   for (const { scenario, path } of runs) {
     const figure = await FigureView.open(page, `${path}?f=${scenario.poster}`);
     await figure.press('Share');
-    const html = readFileSync(await downloaded(figure, 'Page'), 'utf8');
-    expect(html.length, path).toBeLessThan(LARGEST);
+    const html = readFileSync(await downloadFile(figure, 'Page'), 'utf8');
+    expect(html.length, path).toBeLessThan(MAX_PAGE_LENGTH);
     const name = test.info().outputPath('figure.html');
     writeFileSync(name, html);
-    await alone.goto(`file://${name}`);
-    const taken = new FigureView(alone);
+    await offlinePage.goto(`file://${name}`);
+    const taken = new FigureView(offlinePage);
     await expect(taken.root, path).toHaveAttribute('data-ready', 'true');
-    await taken.isAt(await figure.at());
+    await taken.expectFrame(await figure.getFrame());
     await taken.root.press('End');
-    await taken.isAt(Number(await figure.slider.getAttribute('max')));
+    await taken.expectFrame(Number(await figure.slider.getAttribute('max')));
     expect(wrong, path).toEqual([]);
   }
   await context.close();
 });
 
 test('a file with moments is a slide that stops at them', async ({ page, browser }) => {
-  const { figure } = await chosen(page);
+  const { figure } = await selectStops(page);
   const name = test.info().outputPath('slide.html');
-  writeFileSync(name, readFileSync(await downloaded(figure, 'Page')));
-  const alone = await browser.newPage({ offline: true });
-  await alone.goto(`file://${name}`);
-  const slide = new FigureView(alone);
+  writeFileSync(name, readFileSync(await downloadFile(figure, 'Page')));
+  const offlinePage = await browser.newPage({ offline: true });
+  await offlinePage.goto(`file://${name}`);
+  const slide = new FigureView(offlinePage);
   await expect(slide.root).toHaveAttribute('data-ready', 'true');
-  const dies = await slide.at();
+  const dies = await slide.getFrame();
   await expect(slide.button('Step')).toBeHidden();
-  await alone.keyboard.press('PageDown');
+  await offlinePage.keyboard.press('PageDown');
   await expect(slide.root).not.toHaveAttribute('data-frame', String(dies));
-  const enters = await slide.at();
-  await alone.keyboard.press('PageDown');
-  await slide.isAt(enters);
-  await alone.keyboard.press('PageUp');
-  await slide.isAt(dies);
+  const enters = await slide.getFrame();
+  await offlinePage.keyboard.press('PageDown');
+  await slide.expectFrame(enters);
+  await offlinePage.keyboard.press('PageUp');
+  await slide.expectFrame(dies);
   await slide.picture.click();
-  await slide.isAt(enters);
-  await alone.close();
+  await slide.expectFrame(enters);
+  await offlinePage.close();
 });
 
 test('PowerPoint gets a slide for each moment, with its caption and notes', async ({ page }) => {
-  const { figure } = await chosen(page);
-  const parts = unzipSync(readFileSync(await downloaded(figure, 'PowerPoint')));
+  const { figure } = await selectStops(page);
+  const parts = unzipSync(readFileSync(await downloadFile(figure, 'PowerPoint')));
   const named = (pattern: RegExp) => Object.keys(parts).filter((name) => pattern.test(name));
   expect(named(/^ppt\/slides\/slide\d+\.xml$/)).toHaveLength(2);
   expect(named(/^ppt\/media\/.+\.png$/)).toHaveLength(2);
   const textOf = (name: string) => strFromU8(parts[name]!).replaceAll(/<[^>]+>/g, ' ');
   expect(strFromU8(parts['ppt/slides/slide1.xml']!)).not.toContain('"000000"');
-  await figure.isAt(2);
+  await figure.expectFrame(2);
   for (const [i, label] of ['dies', 'enters'].entries()) {
     await page.goto(`/embed/nat/two-cones/?f=${label}`);
-    await figure.ready();
+    await figure.waitUntilReady();
     const caption = (await figure.caption.textContent())!;
     expect(textOf(`ppt/slides/slide${i + 1}.xml`)).toContain(caption);
     const notes = textOf(`ppt/notesSlides/notesSlide${i + 1}.xml`);
@@ -108,14 +108,14 @@ test('PowerPoint gets a slide for each moment, with its caption and notes', asyn
 });
 
 test('what is printed is a page for each moment, with its words as text', async ({ page }) => {
-  const { figure, run, first, last } = await chosen(page);
+  const { figure, run, first, last } = await selectStops(page);
   await page.evaluate(() => {
     window.print = () => document.body.setAttribute('data-printed', '');
   });
   await figure.press('PDF');
   await expect(page.locator('body')).toHaveAttribute('data-printed', '');
   const file = await page.pdf({ preferCSSPageSize: true, printBackground: true });
-  const pages = await textOfPages(file);
+  const pages = await extractPageTexts(file);
   expect(pages).toHaveLength(2);
   for (const [i, frame] of [first, last].entries()) {
     const text = pages[i]!.replaceAll(/\s+/g, ' ');
@@ -127,8 +127,8 @@ test('what is printed is a page for each moment, with its words as text', async 
   await expect(page.locator('.handout')).toHaveCount(0);
 });
 
-/** How long a film from moment to moment takes. */
-function secondsOf({ run, first, last }: Chosen) {
+/** Returns the expected duration of a video between the stops. */
+function getExpectedDuration({ run, first, last }: StopSelection) {
   // Words of a caption take a quarter of a second each; a step takes one, of which 0.6 s it moves.
   const read = (at: number) => 1 + 0.25 * run.captionAt(at).split(' ').length;
   return { read, seconds: read(first) + read(last) + (last - first) - 0.4 };
@@ -136,12 +136,12 @@ function secondsOf({ run, first, last }: Chosen) {
 
 test('a GIF moves as long as the film, and is small enough for a README', async ({ page }) => {
   test.setTimeout(120_000);
-  const moments = await chosen(page);
-  const file = await downloaded(moments.figure, 'GIF');
+  const moments = await selectStops(page);
+  const file = await downloadFile(moments.figure, 'GIF');
   const { width, delay } = await sharp(file, { animated: true }).metadata();
   expect(width).toBe(960);
   const total = delay!.reduce((sum, pause) => sum + pause, 0) / 1000;
-  expect(Math.abs(total - secondsOf(moments).seconds)).toBeLessThan(0.5);
+  expect(Math.abs(total - getExpectedDuration(moments).seconds)).toBeLessThan(0.5);
   expect(statSync(file).size).toBeLessThan(3e6);
 });
 
@@ -149,14 +149,14 @@ test('a film goes from moment to moment, and each is seen until its caption is r
   page,
 }) => {
   test.setTimeout(120_000);
-  const moments = await chosen(page);
+  const moments = await selectStops(page);
   const { figure, first } = moments;
-  const film = readFileSync(await downloaded(figure, 'Film')).toString('base64');
-  await figure.isAt(2);
-  const { read, seconds } = secondsOf(moments);
+  const film = readFileSync(await downloadFile(figure, 'Film')).toString('base64');
+  await figure.expectFrame(2);
+  const { read, seconds } = getExpectedDuration(moments);
   // The site itself plays no films, and its policy forbids it.
-  const cinema = await page.context().newPage();
-  const seen = await cinema.evaluate(
+  const videoPage = await page.context().newPage();
+  const seen = await videoPage.evaluate(
     async ([film, times]) => {
       const video = document.createElement('video');
       video.muted = true;

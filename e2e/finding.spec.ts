@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { articles, galleries, listed } from './runs.ts';
-import { expect, look as test } from './site.ts';
+import { articles, galleries, scenarioPages } from './runs.ts';
+import { expect, sharedPageTest as test } from './site.ts';
 
-const built = (path: string) => readFileSync(join('dist', path, 'index.html'), 'utf8');
+const readBuiltPage = (path: string) => readFileSync(join('dist', path, 'index.html'), 'utf8');
 
-/** What people type into a search engine, and the page that has the answer. */
-const SEARCHED = {
+/** Search terms, by the slug of the article that has to contain them. */
+const SEARCH_TERMS = {
   'lsm-compaction': ['LSM compaction', 'write amplification', 'write-ahead log', 'tombstones'],
   'paxos-board-game': ['Paxos', 'quorum', 'Multi-Paxos', 'Raft'],
   'causal-trees-vs-fugue': ['CRDT', 'Fugue', 'Yjs', 'Automerge'],
@@ -15,8 +15,8 @@ const SEARCHED = {
 };
 
 test('words that people search for stand where search engines look', () => {
-  for (const [article, words] of Object.entries(SEARCHED)) {
-    const html = built(`articles/${article}`);
+  for (const [article, words] of Object.entries(SEARCH_TERMS)) {
+    const html = readBuiltPage(`articles/${article}`);
     const places = html.matchAll(
       /<title>([^<]+)|name="description" content="([^"]+)|<h[123][^>]*>([^<]+)|<nav class="contents"[\s\S]*?<\/nav>/g,
     );
@@ -27,11 +27,11 @@ test('words that people search for stand where search engines look', () => {
 
 test('a link to any page shows a picture elsewhere', () => {
   const paths = ['', 'about', 'glossary', 'play', 'proofs', ...articles, ...galleries];
-  for (const path of [...paths, listed[0]!.path]) {
-    expect(built(path), path).toMatch(/property="og:image" content="https:[^"]+\.png"/);
+  for (const path of [...paths, scenarioPages[0]!.path]) {
+    expect(readBuiltPage(path), path).toMatch(/property="og:image" content="https:[^"]+\.png"/);
   }
-  const { topic, scenario, path } = listed[0]!;
-  expect(built(path)).toContain(`/cards/${topic.id}/${scenario.id}.png"`);
+  const { topic, scenario, path } = scenarioPages[0]!;
+  expect(readBuiltPage(path)).toContain(`/cards/${topic.id}/${scenario.id}.png"`);
 });
 
 test('the search finds places in articles, figures and terms', async ({ page }) => {

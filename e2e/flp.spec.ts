@@ -1,8 +1,8 @@
 import type { Locator } from '@playwright/test';
-import { alert, linkOf, part, pressed } from './paxos.ts';
-import { expect, FigureView, startAll, look as test } from './site.ts';
+import { getShareLink, locateAlert, locateControl, pressControl } from './paxos.ts';
+import { expect, FigureView, hydrateAll, sharedPageTest as test } from './site.ts';
 
-/** What a reader does as the scheduler: takes steps, guesses first, asks why, closes a loop, edits the model. */
+/** Interaction with the FLP figures: scheduling, predictions, proofs, loops and model changes. */
 
 const CRITICAL = '/embed/flp/slow-or-dead/critical/';
 const GAME = '/embed/flp/lasso/';
@@ -14,13 +14,13 @@ const chip = (figure: FigureView, words: RegExp): Locator =>
 test.describe('the scheduler', () => {
   test('steps by a press: along the run, and off it onto a branch', async ({ page }) => {
     const figure = await FigureView.open(page, CRITICAL);
-    await figure.isAt(3);
+    await figure.expectFrame(3);
     await chip(figure, /^\(p0, V1\) vote arrives then only 1 can be decided/).click();
-    await figure.isAt(4);
+    await figure.expectFrame(4);
     await expect(figure.tabs).toHaveCount(0);
     await figure.press('Back');
     await chip(figure, /^\(p0, ∅\) times out then only 0 can be decided/).click();
-    await figure.isAt(4);
+    await figure.expectFrame(4);
     await expect(figure.tabs).toHaveCount(2);
     await expect(figure.caption).toContainText('0');
     await expect(figure.root).toContainText('output');
@@ -28,27 +28,27 @@ test.describe('the scheduler', () => {
 
   test('hides what can be decided, so that one can guess first', async ({ page }) => {
     const figure = await FigureView.open(page, CRITICAL);
-    await pressed(figure, 'hide');
+    await pressControl(figure, 'hide');
     await expect(chip(figure, /^\(p0, V1\) vote arrives$/)).toBeVisible();
     await expect(figure.root).not.toContainText('critical');
-    await pressed(figure, 'hide');
+    await pressControl(figure, 'hide');
     await expect(figure.root).toContainText('critical');
   });
 
-  test('plays the shortest way to a decision, and a picked configuration has its own', async ({
+  test('plays the shortest run to a decision, also from a selected configuration', async ({
     page,
   }) => {
     const figure = await FigureView.open(page, '/embed/flp/slow-or-dead/');
     await expect(figure.root).toContainText('Why both?');
     await figure.root.locator('[data-name^="why-"], [data-name^="play-"]').first().click();
-    await expect.poll(() => figure.at()).toBeGreaterThan(0);
+    await expect.poll(() => figure.getFrame()).toBeGreaterThan(0);
     await expect(figure.caption).toContainText(/decides|aborts|commits/);
   });
 
   test('stops one process and no second one', async ({ page }) => {
     const figure = await FigureView.open(page, CRITICAL);
-    await pressed(figure, 'stop-0');
-    await figure.isAt(4);
+    await pressControl(figure, 'stop-0');
+    await figure.expectFrame(4);
     await expect(figure.caption).toContainText('nobody is told');
     await expect(figure.root.locator('[data-name^="stop-"]')).toHaveCount(0);
     // The one event that could have settled it is gone.
@@ -59,12 +59,12 @@ test.describe('the scheduler', () => {
     page,
   }) => {
     const figure = await FigureView.open(page, CRITICAL);
-    await part(figure, 'chip-0').focus();
+    await locateControl(figure, 'chip-0').focus();
     await page.keyboard.press('ArrowDown');
-    await expect(part(figure, 'chip-1')).toBeFocused();
-    await figure.isAt(3);
+    await expect(locateControl(figure, 'chip-1')).toBeFocused();
+    await figure.expectFrame(3);
     await page.keyboard.press('Enter');
-    await figure.isAt(4);
+    await figure.expectFrame(4);
     await expect(figure.caption).toContainText('p0');
   });
 });
@@ -78,7 +78,7 @@ test.describe('the graph', () => {
     await expect(figure.root).toContainText('V(C) = {0, 1}: C is bivalent');
     await expect(figure.root).toContainText('by (p2, ∅) from C');
     await figure.root.locator('.formal').getByRole('button', { name: '(p0, ∅)' }).click();
-    await figure.isAt(4);
+    await figure.expectFrame(4);
     await expect(figure.root).toContainText('V(C) = {0}: C is 0-valent');
   });
 });
@@ -92,56 +92,54 @@ test.describe('the game', () => {
     for (let frame = 4; frame <= 9; frame += 1) {
       await expect(figure.root).not.toContainText('A fair loop');
       await figure.press(/Step/);
-      await figure.isAt(frame);
+      await figure.expectFrame(frame);
     }
     await expect(figure.root).toContainText('A fair loop: nobody ever decides');
     await expect(figure.root).toContainText('6 steps');
 
-    await pressed(figure, 'stage');
+    await pressControl(figure, 'stage');
     await expect(figure.tabs).toHaveCount(2);
-    const at = await figure.at();
-    const reopened = await FigureView.open(await context.newPage(), await linkOf(figure));
-    await reopened.isAt(at);
+    const at = await figure.getFrame();
+    const reopened = await FigureView.open(await context.newPage(), await getShareLink(figure));
+    await reopened.expectFrame(at);
     await expect(reopened.caption).toHaveText((await figure.caption.textContent())!);
     await expect(reopened.tabs).toHaveCount(2);
   });
 
-  test('shows the step that lost it, and stopping whoever took it leaves all waiting', async ({
-    page,
-  }) => {
+  test('shows the deciding step, and crashing its process blocks the others', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/flp/last-vote/one-missing/');
     await expect(figure.root).not.toContainText('can be decided');
     await figure.press(/Step/);
     await expect(figure.root).toContainText('The step that settled it was p0’s');
     await expect(figure.root).toContainText('(p0, V1) vote arrives');
-    await pressed(figure, 'stop-before');
+    await pressControl(figure, 'stop-before');
     await expect(figure.root).toContainText('All wait for p0.');
     await expect(figure.tabs).toHaveCount(2);
   });
 
-  test('says what is still possible only when asked, and counts how often', async ({ page }) => {
+  test('reveals the valency only on request, and counts the requests', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/flp/last-vote/one-missing/');
-    await pressed(figure, 'hint');
+    await pressControl(figure, 'hint');
     await expect(figure.root).toContainText('Here 0 and 1 can both be decided. One hint so far.');
   });
 
   test('lets the adversary play for as long as one likes, and it stays open', async ({ page }) => {
     const figure = await FigureView.open(page, GAME);
     for (let stage = 0; stage < 8; stage += 1) {
-      const before = await figure.at();
-      await pressed(figure, 'stage');
-      await expect.poll(() => figure.at()).toBeGreaterThan(before);
+      const before = await figure.getFrame();
+      await pressControl(figure, 'stage');
+      await expect.poll(() => figure.getFrame()).toBeGreaterThan(before);
     }
     await expect(figure.root).not.toContainText(/p\d has decided/);
   });
 });
 
 test.describe('the edited model', () => {
-  test('does not let the living be suspected, and says why', async ({ page }) => {
+  test('refuses to suspect a live process, with the reason', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/flp/hatch-deadlines/precommit/');
     await chip(figure, /^p2 not allowed now/).click();
-    await figure.isAt(4);
-    await expect(alert(figure).or(figure.notice).first()).toContainText('on its way');
+    await figure.expectFrame(4);
+    await expect(locateAlert(figure).or(figure.notice).first()).toContainText('on its way');
     await expect(figure.root).toContainText('352');
   });
 
@@ -156,8 +154,8 @@ test('the article starts all its figures, and a sentence moves the one it speaks
   page,
 }) => {
   await page.goto('/articles/flp-bivalence/');
-  await startAll(page);
+  await hydrateAll(page);
   const figure = new FigureView(page, 'marks');
   await page.getByRole('link', { name: 'one step leads to commit' }).click();
-  await figure.isAt(3);
+  await figure.expectFrame(3);
 });

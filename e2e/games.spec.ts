@@ -3,11 +3,11 @@ import { encodeRun } from '../src/lab/link.ts';
 import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { createMainRun } from '../src/lab/timeline.ts';
 import { challenges } from '../src/topics/paxos/challenges.ts';
-import { clean } from './axe.ts';
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './site.ts';
 
 const GAME = '/play/paxos/nobody-asks/';
-/** Green wins ballot 0, and nobody tells R1. */
+/** Shortest solution: green is chosen in ballot 0, and R1 proposes blue without phase 1. */
 const SHORTEST = [
   'propose-0-0-green',
   'vote-0-0-green',
@@ -50,9 +50,7 @@ test('a game is counted to its end, its best is kept, and its link replays it', 
   await expect(board).toContainText('0 moves, par 6');
 });
 
-test('where nobody can win any more, the game says so, and a move can be taken back', async ({
-  page,
-}) => {
+test('an unwinnable game is reported, and a move can be undone', async ({ page }) => {
   await open(page, GAME);
   await play(page, ['propose-0-0-green', 'propose-1-1-green', 'propose-2-2-green']);
   await expect(page.getByText('Nobody can do it from here.')).toBeVisible();
@@ -61,7 +59,7 @@ test('where nobody can win any more, the game says so, and a move can be taken b
   await expect(page.getByText('2 moves, par 6')).toBeVisible();
 });
 
-test('the largest button plays a game to its end, and says what it teaches', async ({ page }) => {
+test('the largest button plays a game to its end, and shows its lesson', async ({ page }) => {
   await page.clock.install();
   await open(page, GAME);
   await press(page, 'Show me');
@@ -72,34 +70,35 @@ test('the largest button plays a game to its end, and says what it teaches', asy
   await expect(page.getByText('6 moves, par 6')).toBeVisible();
 });
 
-/** The moves of a game as its link would hold them, whether they may be made or not. */
-const holding = (actions: readonly unknown[]) => {
+/** Encodes moves for a link, legal or not. */
+const encodeMoves = (actions: readonly unknown[]) => {
   const deviations = actions.map((action, at) => ({ at, action }));
   return encodeRun({ ...createMainRun(challenges[0]!.scenario), deviations });
 };
 const propose = { type: 'propose', ballot: 0, value: 0 };
-const HOSTILE: Readonly<Record<string, readonly [search: string, says: string]>> = {
+const HOSTILE: Readonly<Record<string, readonly [search: string, notice: string]>> = {
   garbage: ['a=%25%00garbage', 'its text is damaged or cut short'],
   'a later format': ['v=<img src=x onerror=alert(1)>', 'its format is version <img src=x onerro'],
   'a text that is too long': [`a=${'A'.repeat(3000)}`, 'it is longer than 1500 characters'],
-  'a move of another figure': [`a=${holding([{ type: 'explode' }])}`, 'is not an action of this'],
+  'a move of another figure': [
+    `a=${encodeMoves([{ type: 'explode' }])}`,
+    'is not an action of this',
+  ],
   'a move that is not allowed': [
-    `a=${holding([{ type: 'vote', ballot: 0, member: 0, value: 0 }])}`,
+    `a=${encodeMoves([{ type: 'vote', ballot: 0, member: 0, value: 0 }])}`,
     'R0 may not vote green',
   ],
   'a board with other rules': [
-    `a=${holding([{ type: 'set-up', board: { ...challenges[1]!.scenario.config.board } }])}`,
+    `a=${encodeMoves([{ type: 'set-up', board: { ...challenges[1]!.scenario.config.board } }])}`,
     'That is no move of this game.',
   ],
-  'a game that is not won': [`a=${holding([propose])}`, 'The game in it is not won.'],
+  'a game that is not won': [`a=${encodeMoves([propose])}`, 'The game in it is not won.'],
 };
-test('a link that holds no game changes nothing, and the page says what is wrong with it', async ({
-  page,
-}) => {
-  for (const [what, [search, says]] of Object.entries(HOSTILE)) {
+test('an invalid link changes nothing, and shows the reason', async ({ page }) => {
+  for (const [what, [search, notice]] of Object.entries(HOSTILE)) {
     await test.step(what, async () => {
       await open(page, `${GAME}?${search}`);
-      await expect(page.locator('.notice')).toContainText(says);
+      await expect(page.locator('.notice')).toContainText(notice);
       await expect(page.getByText('0 moves, par 6')).toBeVisible();
       await expect(page.locator('main img')).toHaveCount(0);
       await play(page, SHORTEST.slice(0, 1));
@@ -147,12 +146,12 @@ test.describe('on a phone', () => {
       await expect(page.getByText('Your result, to send on')).toBeVisible();
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(wide).toBe(390);
-      await clean(page, id);
+      await expectAccessible(page, id);
     });
   }
 });
 
-/** Blue wins ballot 1, and R2 is told of the older green first. */
+/** Solution in which blue is chosen in ballot 1, and R2 receives the older green vote first. */
 const SABOTAGE = [
   ...['promise-0-0', 'promise-0-1', 'vote-0-0', 'machine-0', 'machine-0'],
   ...['promise-1-1', 'promise-1-2', 'vote-1-1', 'vote-1-2', 'machine-1', 'machine-1'],
@@ -198,7 +197,7 @@ for (const [width, height] of [
     }
     await expect(page.getByText('Which rule was off?')).toBeInViewport();
     await expect(page.locator('[data-name="guess-lower-overwrites"]')).toBeInViewport({ ratio: 1 });
-    await clean(page, 'the saboteur');
+    await expectAccessible(page, 'the saboteur');
   });
 }
 

@@ -4,15 +4,15 @@ import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
-import { articles, knownRun, listed } from './runs.ts';
-import { expect, FigureView, startAll, test } from './site.ts';
+import { articles, loadRun, scenarioPages } from './runs.ts';
+import { expect, FigureView, hydrateAll, test } from './site.ts';
 
 /** The headers that the site is served with: what they allow works, and what they forbid does not. */
 
 /** Notes every breach of the policy in every frame of a page, from before its first script on. */
 async function watchPolicy(page: Page): Promise<() => readonly string[]> {
-  const breaches: string[] = [];
-  await page.exposeFunction('breach', (words: string) => breaches.push(words));
+  const violations: string[] = [];
+  await page.exposeFunction('breach', (words: string) => violations.push(words));
   await page.addInitScript(() => {
     document.addEventListener('securitypolicyviolation', (event) => {
       const { effectiveDirective, blockedURI, sourceFile, lineNumber } = event;
@@ -22,22 +22,21 @@ async function watchPolicy(page: Page): Promise<() => readonly string[]> {
   });
   page.on('console', (message) => {
     if (/Content.Security.Policy|Permissions.Policy/i.test(message.text()))
-      breaches.push(message.text());
+      violations.push(message.text());
   });
-  return () => breaches;
+  return () => violations;
 }
 
-const [first] = listed;
-const replay = listed.find(({ scenario }) => scenario.figures[0] === 'Replay')!;
+const [first] = scenarioPages;
+const replay = scenarioPages.find(({ scenario }) => scenario.figures[0] === 'Replay')!;
 /** One of each kind of page. */
 const KINDS = ['/', '/about/', '/slides/', `/figures/${first!.topic.id}/`, '/404.html'];
 
 test('no page of any kind breaks the policy that it is served with', async ({ page }) => {
   test.setTimeout(90_000);
-  const breaches = await watchPolicy(page);
-  const labels = Object.keys((await knownRun(first!.topic, first!.scenario)).labels);
-  // Of the others the console would speak: each kind of figure and each article runs in a test
-  // that fails where it does.
+  const violations = await watchPolicy(page);
+  const labels = Object.keys((await loadRun(first!.topic, first!.scenario)).labels);
+  // Other figures and articles run in tests that fail on the console error of a violation.
   const embeds = sampleCases(topics).map(
     ({ id, scenarios }) => `/embed/${id}/${scenarios.at(-1)!.id}/`,
   );
@@ -52,15 +51,15 @@ test('no page of any kind breaks the policy that it is served with', async ({ pa
     expect(policy, path).toMatch(
       /^default-src 'self' \S+; object-src 'none'; .*script-src 'self' \S+ 'wasm-unsafe-eval' 'sha256-/,
     );
-    if (!articles.includes(path)) await startAll(page);
-    expect(breaches(), path).toEqual([]);
+    if (!articles.includes(path)) await hydrateAll(page);
+    expect(violations(), path).toEqual([]);
   }
 });
 
 test('a worker, a fetched store and an exported picture are within the policy', async ({
   page,
 }) => {
-  const breaches = await watchPolicy(page);
+  const violations = await watchPolicy(page);
   let figure = await FigureView.open(page, replay.path);
   await figure.press('More');
   const [picture] = await Promise.all([page.waitForEvent('download'), figure.press('Export PNG')]);
@@ -70,15 +69,15 @@ test('a worker, a fetched store and an exported picture are within the policy', 
   await figure.press('Check every position');
   await worker;
   await expect(figure.root.locator('.meter .number').first()).toHaveText(/\d/);
-  expect(breaches()).toEqual([]);
+  expect(violations()).toEqual([]);
 });
 
 test('the policy is in force: a script that was put into a page does not run', async ({
   page,
-  noise,
+  pageErrors,
 }) => {
-  noise.allow(/Content Security Policy|a\.png csp/);
-  const breaches = await watchPolicy(page);
+  pageErrors.allow(/Content Security Policy|a\.png csp/);
+  const violations = await watchPolicy(page);
   await page.goto('/about/');
   await page.evaluate(() => {
     const script = document.createElement('script');
@@ -86,13 +85,13 @@ test('the policy is in force: a script that was put into a page does not run', a
     document.head.append(script);
     document.body.insertAdjacentHTML('beforeend', '<img src="https://elsewhere.example/a.png">');
   });
-  await expect.poll(() => breaches().join('\n')).toContain('script-src-elem: inline');
-  await expect.poll(() => breaches().join('\n')).toContain('img-src: https://elsewhere.example');
+  await expect.poll(() => violations().join('\n')).toContain('script-src-elem: inline');
+  await expect.poll(() => violations().join('\n')).toContain('img-src: https://elsewhere.example');
   expect(await page.evaluate(() => 'foreign' in window)).toBe(false);
 });
 
 /** A page of another site that holds frames, in what surrounds them. */
-async function foreign(html: string): Promise<{ server: Server; address: string }> {
+async function serveForeignPage(html: string): Promise<{ server: Server; address: string }> {
   const server = createServer((_, response) => {
     response.setHeader('Content-Type', 'text/html');
     response.end(`<!doctype html><link rel="icon" href="data:,"><title>Elsewhere</title>${html}`);
@@ -101,16 +100,21 @@ async function foreign(html: string): Promise<{ server: Server; address: string 
   return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
 }
 
-const frameOf = (src: string, more = '') => `<iframe src="${src}" ${more}></iframe>`;
+const formatIframe = (src: string, more = '') => `<iframe src="${src}" ${more}></iframe>`;
 const SANDBOX = 'sandbox="allow-scripts allow-popups"';
 
-test('another site can frame a figure, and no other page', async ({ page, baseURL, noise }) => {
-  noise.allow(/frame-ancestors|X-Frame-Options|ERR_BLOCKED_BY_RESPONSE|chrome-error/);
+test('another site can frame a figure, and no other page', async ({
+  page,
+  baseURL,
+  pageErrors,
+}) => {
+  pageErrors.allow(/frame-ancestors|X-Frame-Options|ERR_BLOCKED_BY_RESPONSE|chrome-error/);
   const closed = ['/', '/about/', articles[0]!, '/figures/', '/404.html'];
-  const { server, address } = await foreign(
-    [frameOf(`${baseURL}${first!.path}`), ...closed.map((path) => frameOf(baseURL + path))].join(
-      '',
-    ),
+  const { server, address } = await serveForeignPage(
+    [
+      formatIframe(`${baseURL}${first!.path}`),
+      ...closed.map((path) => formatIframe(baseURL + path)),
+    ].join(''),
   );
   try {
     await page.goto(address);
@@ -139,13 +143,13 @@ test('a deck that is opened from disk frames a figure, and so does a sandboxed p
   page,
   baseURL,
 }, info) => {
-  const frame = frameOf(`${baseURL}${first!.path}`, SANDBOX);
+  const frame = formatIframe(`${baseURL}${first!.path}`, SANDBOX);
   const deck = info.outputPath('deck.html');
   writeFileSync(deck, `<!doctype html><title>Slides</title>${frame}`);
   await page.goto(`file://${deck}`);
   const inDeck = page.frameLocator('iframe').locator('section.figure');
   await expect(inDeck).toHaveAttribute('data-ready', 'true');
-  const { server, address } = await foreign(
+  const { server, address } = await serveForeignPage(
     `<iframe sandbox="allow-scripts" srcdoc='${frame}'></iframe>`,
   );
   try {
@@ -158,7 +162,9 @@ test('a deck that is opened from disk frames a figure, and so does a sandboxed p
 });
 
 test('what a sandboxed figure opens in a window is shown', async ({ page, baseURL, context }) => {
-  const { server, address } = await foreign(frameOf(`${baseURL}${first!.path}`, SANDBOX));
+  const { server, address } = await serveForeignPage(
+    formatIframe(`${baseURL}${first!.path}`, SANDBOX),
+  );
   try {
     await page.goto(address);
     const frame = page.frames()[1]!;

@@ -4,18 +4,19 @@ import { expect, test } from './site.ts';
 test.use({ reducedMotion: 'no-preference' });
 
 const LOSE = 'Lose the data';
-const toy = (page: Page) => page.getByRole('region', { name: 'A game to lose' });
-const picture = (page: Page) => toy(page).locator('svg.picture');
-const button = (page: Page, name: string) => toy(page).getByRole('button', { name, exact: true });
+const homeGame = (page: Page) => page.getByRole('region', { name: 'A game to lose' });
+const picture = (page: Page) => homeGame(page).locator('svg.picture');
+const button = (page: Page, name: string) =>
+  homeGame(page).getByRole('button', { name, exact: true });
 const press = (page: Page, name: string) => button(page, name).click();
-const isAt = (page: Page, phase: string, frame: number) =>
-  expect(toy(page).and(page.locator(`[data-phase="${phase}"]`))).toHaveAttribute(
+const expectPhase = (page: Page, phase: string, frame: number) =>
+  expect(homeGame(page).and(page.locator(`[data-phase="${phase}"]`))).toHaveAttribute(
     'data-frame',
     String(frame),
   );
 
-/** How often a machine blinks or looks elsewhere, in so many seconds. */
-async function moves(page: Page, seconds: number): Promise<number> {
+/** Counts the idle animations within a number of seconds. */
+async function countIdleAnimations(page: Page, seconds: number): Promise<number> {
   const eyes = picture(page);
   await eyes.evaluate((picture) => {
     const seen = new MutationObserver(() => {
@@ -72,10 +73,10 @@ test('machines move by themselves within 10 seconds, and only where they are see
   await page.setViewportSize({ width: 390, height: 500 });
   await page.clock.install();
   await page.goto('/');
-  expect(await moves(page, 10)).toBeGreaterThan(0);
+  expect(await countIdleAnimations(page, 10)).toBeGreaterThan(0);
   await page.locator('.site-foot').scrollIntoViewIfNeeded();
   await page.clock.runFor(1000);
-  expect(await moves(page, 30)).toBe(0);
+  expect(await countIdleAnimations(page, 30)).toBe(0);
 });
 
 test('one button loses the data in 12 seconds, puts the rule back, and cannot lose it again', async ({
@@ -83,17 +84,19 @@ test('one button loses the data in 12 seconds, puts the rule back, and cannot lo
 }) => {
   await page.clock.install();
   await page.goto('/');
-  await isAt(page, 'quiet', 11);
+  await expectPhase(page, 'quiet', 11);
   await press(page, LOSE);
   await page.clock.runFor(12_000);
-  await isAt(page, 'lost', 17);
-  await expect(toy(page)).toContainText('Lost in 17 moves');
+  await expectPhase(page, 'lost', 17);
+  await expect(homeGame(page)).toContainText('Lost in 17 moves');
   await press(page, 'Put the rule back');
   await page.clock.runFor(5000);
-  await expect(toy(page)).toContainText('R0 tries to send its old g, and is stopped: b is newer');
+  await expect(homeGame(page)).toContainText(
+    'R0 tries to send its old g, and is stopped: b is newer',
+  );
   await page.clock.runFor(12_000);
-  await isAt(page, 'safe', 18);
-  await expect(toy(page)).toContainText('b is still there');
+  await expectPhase(page, 'safe', 18);
+  await expect(homeGame(page)).toContainText('b is still there');
 });
 
 test('the game stops when it is scrolled away, and goes on by steps and pegs', async ({ page }) => {
@@ -101,57 +104,55 @@ test('the game stops when it is scrolled away, and goes on by steps and pegs', a
   await page.goto('/');
   await press(page, LOSE);
   await page.locator('.site-foot').scrollIntoViewIfNeeded();
-  await expect(toy(page)).not.toBeInViewport();
-  const at = Number(await toy(page).getAttribute('data-frame'));
+  await expect(homeGame(page)).not.toBeInViewport();
+  const at = Number(await homeGame(page).getAttribute('data-frame'));
   await page.waitForTimeout(2500);
-  await isAt(page, 'game', at);
+  await expectPhase(page, 'game', at);
   await press(page, 'Step');
-  await isAt(page, 'game', at + 1);
+  await expectPhase(page, 'game', at + 1);
   await press(page, 'Back');
-  await isAt(page, 'game', at);
+  await expectPhase(page, 'game', at);
   // There is a hole for each of the 17 moves; this is the third.
-  const holes = toy(page).locator('.holes > svg');
+  const holes = homeGame(page).locator('.holes > svg');
   await expect(holes).toHaveCount(17);
   const third = (await holes.nth(2).locator('circle').boundingBox())!;
   await page.mouse.click(third.x + third.width / 2, third.y + third.height / 2);
-  await isAt(page, 'game', 3);
+  await expectPhase(page, 'game', 3);
 });
 
-test('the game is played with the keyboard alone, and nothing moves for who wants that', async ({
+test('the game is played with the keyboard alone, and respects reduced motion', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.clock.install();
   await page.goto('/');
-  expect(await moves(page, 30)).toBe(0);
-  const main = toy(page).getByRole('button').first();
+  expect(await countIdleAnimations(page, 30)).toBe(0);
+  const main = homeGame(page).getByRole('button').first();
   await main.focus();
   for (let frame = 12; frame <= 17; frame++) {
     await page.keyboard.press('Enter');
-    await isAt(page, 'game', frame);
+    await expectPhase(page, 'game', frame);
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     await page.clock.runFor(450);
   }
   await page.keyboard.press('Enter');
-  await isAt(page, 'lost', 17);
+  await expectPhase(page, 'lost', 17);
   await expect(main).toBeFocused();
   await page.keyboard.press('Tab');
   await expect(button(page, 'Back')).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('ArrowLeft');
-  await isAt(page, 'game', 16);
+  await expectPhase(page, 'game', 16);
 });
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('the home page says what is saved, and offers nothing that would not answer', async ({
-    page,
-  }) => {
+  test('the home page shows the saved value, and no inactive control', async ({ page }) => {
     await page.goto('/');
-    await expect(toy(page)).toContainText('Your write is b. Two of three machines hold it');
+    await expect(homeGame(page)).toContainText('Your write is b. Two of three machines hold it');
     await expect(picture(page)).toHaveAccessibleName(/R1 holds b\. R2 holds b\./);
-    await expect(toy(page).getByRole('button')).toHaveCount(0);
+    await expect(homeGame(page).getByRole('button')).toHaveCount(0);
     const topic = page.getByRole('link', { name: /^Paxos/ });
     await expect(topic).toHaveAttribute('href', /^\/articles\/paxos/);
   });

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { linkOf } from './paxos.ts';
+import { getShareLink } from './paxos.ts';
 import { expect, FigureView, test } from './site.ts';
 
 /** A reader's own transactions: pasted, answered, mended and sent on. */
@@ -27,7 +27,7 @@ test('pasted SQL is answered at once, and what mends it is written into it', asy
   await expect(figure.caption).toContainText('In 18 of 20 orders the slot is booked twice.');
   const before = fetched.length;
   await paste(consoleOf(figure, 1), WALLET);
-  // Whoever pastes one has two of them at once.
+  // One pasted transaction fills both consoles.
   await expect(consoleOf(figure, 2)).toHaveValue(WALLET);
   await expect(figure.caption).toContainText(
     'In 18 of 20 timings, balance of wallet 1 goes from 100 to −100',
@@ -44,7 +44,7 @@ test('pasted SQL is answered at once, and what mends it is written into it', asy
   await cure(figure, 'One statement').click();
   await expect(consoleOf(figure, 1)).toHaveValue(WALLET);
 
-  const link = await linkOf(figure);
+  const link = await getShareLink(figure);
   const opened = await FigureView.open(page, link);
   await expect(consoleOf(opened, 2)).toHaveValue(WALLET);
 });
@@ -60,10 +60,10 @@ test('a changed line is answered', async ({ page }) => {
   await expect(figure.caption).toContainText('In 18 of 20');
 });
 
-test('the nearest way to the accident is played, and the text is there again', async ({ page }) => {
+test('the nearest anomalous schedule is played, and the text is restored', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   await figure.press('Play it');
-  // It goes on by itself.
+  // The schedule plays automatically.
   await expect(figure.caption).toContainText('explains that', { timeout: 20_000 });
   await figure.press('All orders');
   await expect(consoleOf(figure, 1)).toHaveValue(/^begin;\nselect id from bookings/);

@@ -1,20 +1,20 @@
-import { expect, FigureView, look as test } from './site.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
-/** What a reader does with two consoles: opens an order, leaves it for another, breaks a rule. */
+/** Interaction with the isolation figures: opening and changing schedules, and breaking a rule. */
 
 const TRIED = '/embed/isolation/doctors/tried/';
 
 test('a tile opens its order, and one press brings all tiles back', async ({ page }) => {
   const figure = await FigureView.open(page, TRIED);
   await figure.press('Watch one go wrong');
-  await figure.isAt(21);
+  await figure.expectFrame(21);
   await expect(figure.caption).toHaveText(
     'One order, line by line: Ann, Ann, Bob, Bob, Bob, and Ann.',
   );
   await figure.root.press('End');
   await expect(figure.caption).toContainText('In the end nobody is on call');
   await figure.press('All orders');
-  await figure.isAt(20);
+  await figure.expectFrame(20);
   await expect(figure.button('Watch one go wrong')).toBeVisible();
 });
 
@@ -33,7 +33,7 @@ test('what the other width has is not seen while tiles step back', async ({ page
   expect(seen).not.toContain('narrow');
 });
 
-test('whoever presses a console out of turn goes over to another order', async ({ page }) => {
+test('pressing a console out of turn switches to another schedule', async ({ page }) => {
   const figure = await FigureView.open(page, TRIED);
   const tile = (order: string) => page.locator(`.wide [data-name=order-${order}]`);
   await tile('111222').click();
@@ -56,7 +56,7 @@ test('on a phone, too, one press brings all tiles back', async ({ page }) => {
   const back = figure.button('All orders');
   await expect(back).toBeInViewport({ ratio: 1 });
   await back.click();
-  await figure.isAt(20);
+  await figure.expectFrame(20);
 });
 
 test('a game counts how often the console changes', async ({ page }) => {

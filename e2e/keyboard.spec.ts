@@ -1,10 +1,10 @@
-import { articles, subject } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { articles, loadDefaultRun } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 test('with the keyboard alone: reach the figure, step, jump, play, read the keys, leave', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   for (
     let i = 0;
@@ -18,17 +18,17 @@ test('with the keyboard alone: reach the figure, step, jump, play, read the keys
   expect(outline).toBe('solid');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowRight');
-  await figure.isAt(2);
+  await figure.expectFrame(2);
   await page.keyboard.press('ArrowLeft');
-  await figure.isAt(1);
+  await figure.expectFrame(1);
   await page.keyboard.press('End');
-  await figure.isAt(run.last);
+  await figure.expectFrame(run.last);
   await page.keyboard.press('Home');
-  await figure.isAt(0);
+  await figure.expectFrame(0);
   await page.keyboard.press('Space');
-  await figure.mode('playing');
+  await figure.expectMode('playing');
   await page.keyboard.press('Space');
-  await figure.mode('paused');
+  await figure.expectMode('paused');
   await page.keyboard.press('?');
   await expect(figure.root.getByText('The keys work while the figure has focus')).toBeVisible();
   await page.keyboard.press('Escape');
@@ -51,28 +51,29 @@ test('with the keyboard alone: reach the figure, step, jump, play, read the keys
 });
 
 test('a button keeps Space for itself, and the arrows still step', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   await figure.button(/Step/).focus();
   await page.keyboard.press('Space');
-  await figure.isAt(1);
+  await figure.expectFrame(1);
   await page.keyboard.press('ArrowRight');
-  await figure.isAt(2);
+  await figure.expectFrame(2);
 });
 
-test('keys that it handles stay inside, all others pass, and without focus it hears none', async ({
+test('handled keys do not propagate, others do, and without focus none is handled', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   await page.evaluate(() => {
-    const heard: string[] = [];
-    Object.assign(window, { heard });
+    const received: string[] = [];
+    Object.assign(window, { received });
     window.addEventListener('keydown', (e) =>
-      heard.push(`${e.key}${e.defaultPrevented ? '!' : ''}`),
+      received.push(`${e.key}${e.defaultPrevented ? '!' : ''}`),
     );
   });
-  const heard = () => page.evaluate(() => (window as unknown as { heard: string[] }).heard);
+  const received = () =>
+    page.evaluate(() => (window as unknown as { received: string[] }).received);
   await figure.root.focus();
   for (const key of [
     'ArrowRight',
@@ -85,23 +86,30 @@ test('keys that it handles stay inside, all others pass, and without focus it he
   ]) {
     await page.keyboard.press(key);
   }
-  expect(await heard()).toEqual(['j', 'PageDown', 'Control', 'ArrowRight', 'ArrowDown', 'Enter']);
+  expect(await received()).toEqual([
+    'j',
+    'PageDown',
+    'Control',
+    'ArrowRight',
+    'ArrowDown',
+    'Enter',
+  ]);
   await page.evaluate(() => (document.activeElement as HTMLElement).blur());
-  const before = await figure.at();
+  const before = await figure.getFrame();
   for (const key of ['ArrowRight', 'End', 'Space']) await page.keyboard.press(key);
-  expect(await figure.at()).toBe(before);
-  await figure.mode('paused');
+  expect(await figure.getFrame()).toBe(before);
+  await figure.expectMode('paused');
 });
 
 test('a figure takes no focus when the page loads', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   await FigureView.open(page, `${run.path}?f=3`);
   expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
   await page.goto(articles[0]!);
   await new FigureView(
     page,
     (await page.locator('section.figure').first().getAttribute('id'))!,
-  ).ready();
+  ).waitUntilReady();
   expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
 });
 
@@ -117,44 +125,47 @@ test('the skip link leads to the text', async ({ page }) => {
 test('captions are spoken once per stop: silent while playing, and only where a scrub rests', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   await page.goto(run.path);
   const figure = new FigureView(page);
-  await figure.ready();
-  await expect(figure.spoken).toHaveText('');
+  await figure.waitUntilReady();
+  await expect(figure.liveRegion).toHaveText('');
   await FigureView.open(page, run.path);
   await figure.press('Step');
-  await expect(figure.spoken).toHaveText(`Frame 1 of ${run.last}. ${run.captionAt(1)}`);
+  await expect(figure.liveRegion).toHaveText(`Frame 1 of ${run.last}. ${run.captionAt(1)}`);
   await page.evaluate(() => {
     const live = document.querySelector('[aria-live=polite]')!;
-    const said: string[] = [];
-    Object.assign(window, { said });
-    new MutationObserver(() => said.push(live.textContent!)).observe(live, {
+    const announcements: string[] = [];
+    Object.assign(window, { announcements: announcements });
+    new MutationObserver(() => announcements.push(live.textContent!)).observe(live, {
       childList: true,
       characterData: true,
       subtree: true,
     });
   });
-  const said = () => page.evaluate(() => (window as unknown as { said: string[] }).said);
+  const announcements = () =>
+    page.evaluate(() => (window as unknown as { announcements: string[] }).announcements);
   await figure.press(/^Speed/);
   await figure.press(/^Speed/);
   await figure.press('Play');
   await page.waitForTimeout(1_200);
-  expect(await figure.at()).toBeGreaterThan(3);
-  expect(await said()).toEqual([]);
+  expect(await figure.getFrame()).toBeGreaterThan(3);
+  expect(await announcements()).toEqual([]);
   await figure.press('Pause');
-  const paused = await figure.at();
-  await expect(figure.spoken).toHaveText(
+  const paused = await figure.getFrame();
+  await expect(figure.liveRegion).toHaveText(
     `Frame ${paused} of ${run.last}. ${run.captionAt(paused)}`,
   );
-  const soFar = (await said()).length;
+  const soFar = (await announcements()).length;
   const box = (await figure.slider.boundingBox())!;
   await page.mouse.move(box.x + 9, box.y + 14);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width * 0.7, box.y + 14, { steps: 15 });
-  expect((await said()).length).toBe(soFar);
+  expect((await announcements()).length).toBe(soFar);
   await page.mouse.up();
-  const rest = await figure.at();
-  await expect(figure.spoken).toHaveText(`Frame ${rest} of ${run.last}. ${run.captionAt(rest)}`);
-  expect((await said()).length).toBe(soFar + 1);
+  const rest = await figure.getFrame();
+  await expect(figure.liveRegion).toHaveText(
+    `Frame ${rest} of ${run.last}. ${run.captionAt(rest)}`,
+  );
+  expect((await announcements()).length).toBe(soFar + 1);
 });

@@ -1,29 +1,29 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { thoroughOnly } from '../src/lab/testing/thorough.ts';
-import { clean } from './axe.ts';
-import { jumpsOf } from './eyes.ts';
-import { clippedTexts, sideways, smallTexts } from './legible.ts';
-import { type KnownRun, knownRun, representatives, sampledKinds } from './runs.ts';
-import { expect, FigureView, look } from './site.ts';
+import { expectAccessible } from './axe.ts';
+import { findClippedTexts, findSmallTexts, measureHorizontalOverflow } from './legible.ts';
+import { findJumps } from './motion-probe.ts';
+import { type ExpectedRun, listRepresentatives, loadRun, sampledKinds } from './runs.ts';
+import { expect, FigureView, sharedPageTest } from './site.ts';
 
-/** Rows of a figure's own beside its picture, which are not measured ahead: the most there are. */
-const BESIDE = 60;
+/** Tolerance for figure-specific rows, which the oEmbed height does not measure. */
+const HEIGHT_TOLERANCE_PX = 60;
 /** The table of all pairs of NATs stands under its picture, and scrolls. */
-const SCROLLS = 'nat/matrix';
+const SCROLLING_SCENARIO = 'nat/matrix';
 
-/** From its first frame to its last, by the keys, and to some in between. */
-async function runsThrough(figure: FigureView, run: KnownRun): Promise<void> {
+/** Expects the right caption at the first frame, the last, and in between. */
+async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<void> {
   await expect(figure.caption).toHaveText(run.captionAt(0));
   await figure.root.focus();
   await figure.page.keyboard.press('End');
-  await figure.isAt(run.last);
+  await figure.expectFrame(run.last);
   await expect(figure.caption).toHaveText(run.captionAt(run.last));
-  await figure.mode('ended');
+  await figure.expectMode('ended');
   for (const share of [0.5, ...thoroughOnly(0.25, 0.75)]) {
     const frame = Math.round(run.last * share);
     await figure.slider.fill(String(frame));
-    await figure.isAt(frame);
+    await figure.expectFrame(frame);
     await expect(figure.caption).toHaveText(run.captionAt(frame));
     // Some are worked out before they can be drawn.
     await expect
@@ -33,19 +33,23 @@ async function runsThrough(figure: FigureView, run: KnownRun): Promise<void> {
 }
 
 /** No word is too small, cut or outside; most frames are looked at in the narrowest window. */
-async function fits(figure: FigureView, frames: readonly number[], moment: number): Promise<void> {
+async function expectLegible(
+  figure: FigureView,
+  frames: readonly number[],
+  moment: number,
+): Promise<void> {
   const { page } = figure;
   const faults = async () => ({
-    small: await smallTexts(page),
-    clipped: await clippedTexts(page),
-    sideways: await sideways(page),
+    small: await findSmallTexts(page),
+    clipped: await findClippedTexts(page),
+    sideways: await measureHorizontalOverflow(page),
   });
   // A wide layout is at its tightest at 600 px.
   for (const width of [320, 600, 1280]) {
     await page.setViewportSize({ width, height: 900 });
     for (const frame of width === 320 ? [...frames, moment] : [moment]) {
       await figure.slider.fill(String(frame));
-      await figure.isAt(frame);
+      await figure.expectFrame(frame);
       // The picture lays itself out anew once its new width is known.
       await expect
         .poll(faults, `at ${width} px, frame ${frame}`)
@@ -54,10 +58,10 @@ async function fits(figure: FigureView, frames: readonly number[], moment: numbe
   }
 }
 
-/** Its exported picture needs nothing of the page that it comes from. */
-async function standsAlone(figure: FigureView): Promise<void> {
+/** Expects an exported SVG that does not depend on the page. */
+async function expectSelfContainedExport(figure: FigureView): Promise<void> {
   await figure.press('More');
-  const file = await figure.saved('Export SVG');
+  const file = await figure.download('Export SVG');
   expect(file.suggestedFilename()).toMatch(/^[\w-]+-\d+\.svg$/);
   const svg = readFileSync(await file.path(), 'utf8');
   const found = await figure.page.evaluate(async (text) => {
@@ -91,8 +95,8 @@ async function standsAlone(figure: FigureView): Promise<void> {
   expect(found.height).toBeGreaterThan(100);
 }
 
-/** On a slide it is whole, and has nothing to press. */
-async function isASlide(page: Page, path: string): Promise<void> {
+/** Expects the slide view to show picture and caption whole, without buttons. */
+async function expectSlideView(page: Page, path: string): Promise<void> {
   await page.setViewportSize({ width: 912, height: 513 });
   await page.goto(`${path}&view=slide`);
   const figure = new FigureView(page);
@@ -102,34 +106,36 @@ async function isASlide(page: Page, path: string): Promise<void> {
   await expect(figure.root.getByRole('button').filter({ visible: true })).toHaveCount(0);
 }
 
-for (const { topic, scenario, path } of representatives(1)) {
+for (const { topic, scenario, path } of listRepresentatives(1)) {
   const id = `${topic.id}/${scenario.id}`;
-  look(`${id} runs, moves, fits and is accessible`, async ({ page }) => {
-    const run = await knownRun(topic, scenario);
+  sharedPageTest(`${id} runs, moves, fits and is accessible`, async ({ page }) => {
+    const run = await loadRun(topic, scenario);
     const poster = run.labels[scenario.poster] ?? 0;
     await page.setViewportSize({ width: 960, height: 700 });
     await page.goto(`${path}?f=0`);
     const figure = new FigureView(page);
     await expect(figure.root).toHaveAttribute('data-ready', 'true');
-    if (id !== SCROLLS) {
+    if (id !== SCROLLING_SCENARIO) {
       const { height } = (await figure.root.boundingBox())!;
       const given = JSON.parse(readFileSync(`dist/oembed/${id}.json`, 'utf8')).height;
-      expect(Math.abs(height - given), 'as high as hosts are told').toBeLessThan(BESIDE);
+      expect(Math.abs(height - given), 'as high as hosts are told').toBeLessThan(
+        HEIGHT_TOLERANCE_PX,
+      );
     }
-    await figure.wake();
-    await runsThrough(figure, run);
+    await figure.dismissInvitation();
+    await expectCaptions(figure, run);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    expect(await jumpsOf(page, run), 'what does not set out from where it stood').toEqual([]);
+    expect(await findJumps(page, run), 'what does not set out from where it stood').toEqual([]);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await fits(figure, [0, run.last], poster);
-    await clean(page, path);
+    await expectLegible(figure, [0, run.last], poster);
+    await expectAccessible(page, path);
   });
 }
 
 for (const { topic, scenario, path } of sampledKinds) {
-  look(`${topic.id}/${scenario.id} is exported and is a slide`, async ({ page }) => {
+  sharedPageTest(`${topic.id}/${scenario.id} is exported and is a slide`, async ({ page }) => {
     const poster = `${path}?f=${scenario.poster}`;
-    await standsAlone(await FigureView.open(page, poster));
-    await isASlide(page, poster);
+    await expectSelfContainedExport(await FigureView.open(page, poster));
+    await expectSlideView(page, poster);
   });
 }

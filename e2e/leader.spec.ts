@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { clean } from './axe.ts';
+import { expectAccessible } from './axe.ts';
 import { expect, test } from './site.ts';
 
 const BOARD_ONE = '/play/paxos/leader-in-the-fog/';
@@ -12,7 +12,7 @@ async function open(page: Page, path: string): Promise<void> {
 }
 const board = (page: Page) => page.getByRole('region', { name: 'The board' });
 const choose = (page: Page, value: number) => page.locator(`[data-name="choose-${value}"]`).click();
-/** The board in words, without what is said below it. */
+/** Returns the board's text alternative, without the caption. */
 const position = async (page: Page) =>
   (await page.locator('.board svg.picture').getAttribute('aria-label'))!.replace(/^.*\?/, '');
 const result = async (page: Page) => page.getByLabel('Your result, to send on').inputValue();
@@ -70,7 +70,7 @@ test('the picture of a result has the whole board', async ({ page }) => {
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save a picture' }).click();
   const png = (await readFile(await (await saving).path())).toString('base64');
-  // How much red differs along the right edge of the board's part: what is cut off would reach it.
+  // Clipped content would vary the red channel along the board's right edge.
   const contrast = await page.evaluate(async (data) => {
     const image = Object.assign(new Image(), { src: `data:image/png;base64,${data}` });
     await image.decode();
@@ -103,7 +103,7 @@ for (const [width, height] of [
     await expect(page.locator('.board :focus')).toHaveCount(1);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
     await expect(page.getByRole('button', { name: 'Try again' })).toBeInViewport();
-    await clean(page, 'the leader');
+    await expectAccessible(page, 'the leader');
   });
 }
 

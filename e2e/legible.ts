@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test';
 
-/** Text smaller than this is not read; on paper 5.9 pt is. */
-const SMALLEST_TEXT = 12;
-export const SMALLEST_ON_PAPER = 7.9;
+/** Smallest legible font sizes. The size for print equals 5.9 pt. */
+const MIN_FONT_PX = 12;
+export const MIN_PRINT_FONT_PX = 7.9;
 
 /** Every text of a visible picture that is drawn too small, with its size in CSS pixels. */
-export function smallTexts(page: Page, smallest = SMALLEST_TEXT): Promise<string[]> {
+export function findSmallTexts(page: Page, smallest = MIN_FONT_PX): Promise<string[]> {
   return page.evaluate((smallest) => {
     const found: string[] = [];
     for (const text of document.querySelectorAll<SVGTextElement>('svg.picture text')) {
-      const drawn = text.getScreenCTM();
-      if (!drawn || text.getClientRects().length === 0) continue;
+      const matrix = text.getScreenCTM();
+      if (!matrix || text.getClientRects().length === 0) continue;
       for (const piece of [text, ...text.querySelectorAll('tspan')]) {
         const size =
-          Number.parseFloat(getComputedStyle(piece).fontSize) * Math.hypot(drawn.a, drawn.b);
+          Number.parseFloat(getComputedStyle(piece).fontSize) * Math.hypot(matrix.a, matrix.b);
         if (size < smallest - 0.05 && piece.textContent?.trim()) {
           found.push(`${size.toFixed(1)} px: ${piece.textContent}`);
         }
@@ -23,11 +23,11 @@ export function smallTexts(page: Page, smallest = SMALLEST_TEXT): Promise<string
   }, smallest);
 }
 
-export const sideways = (page: Page) =>
+export const measureHorizontalOverflow = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 
-/** Pictures whose words leave the drawing or run into each other's line. */
-export function clippedTexts(page: Page): Promise<string[]> {
+/** Lists up to five texts that extend beyond their figure's left or right edge. */
+export function findClippedTexts(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
     for (const text of document.querySelectorAll<SVGTextElement>('.figure svg.picture text')) {

@@ -1,25 +1,25 @@
 import { encodeRun } from '../src/lab/link.ts';
-import { articles, subject } from './runs.ts';
+import { articles, loadDefaultRun } from './runs.ts';
 import { expect, FigureView, test } from './site.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-async function copiedLink(figure: FigureView): Promise<string> {
+async function copyLink(figure: FigureView): Promise<string> {
   await figure.press('Share');
   await figure.press('Copy link');
   await expect(figure.root.getByText('Link copied.')).toBeVisible();
   return figure.page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** What two views of one state must have in common: all that is drawn and said. */
-async function shown(figure: FigureView) {
+/** Captures everything that two views of the same state must share. */
+async function captureView(figure: FigureView) {
   return {
-    frame: await figure.at(),
+    frame: await figure.getFrame(),
     of: await figure.slider.getAttribute('max'),
     caption: await figure.caption.textContent(),
     tabs: await figure.tabs.allTextContents(),
     selected: await figure.root.getByRole('tab', { selected: true }).allTextContents(),
-    picture: await figure.drawn(),
+    picture: await figure.serializePicture(),
   };
 }
 
@@ -27,17 +27,17 @@ test('a copied link opens the same frame of the same branch, on an embed page', 
   page,
   context,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=10`);
   await figure.takeFirstChoice();
   for (let i = 0; i < 3; i++) await figure.press('Step');
-  const link = await copiedLink(figure);
-  const before = await shown(figure);
+  const link = await copyLink(figure);
+  const before = await captureView(figure);
   expect(before.frame).toBe(14);
   const other = await context.newPage();
   const reopened = await FigureView.open(other, link);
   await expect(reopened.tabs).toHaveCount(2);
-  expect(await shown(reopened)).toEqual(before);
+  expect(await captureView(reopened)).toEqual(before);
 });
 
 // Links of every scenario are opened without a browser (`compat`).
@@ -48,35 +48,35 @@ for (const path of articles.slice(0, 2)) {
     await page.goto(path);
     const id = (await page.locator('section.figure').first().getAttribute('id'))!;
     const figure = new FigureView(page, id);
-    await figure.ready();
+    await figure.waitUntilReady();
     await figure.root.press('Home');
     for (let i = 0; i < 2; i++) await figure.press('Step');
     await figure.takeFirstChoice();
-    // Where the run's course ends with what one did oneself, there is nothing to step to.
+    // The run may end with the deviation, which leaves no step.
     if (await figure.button('Step').isVisible()) await figure.press('Step');
-    await figure.ready();
-    const link = await copiedLink(figure);
+    await figure.waitUntilReady();
+    const link = await copyLink(figure);
     expect(new URL(link).pathname).toBe(path);
-    const before = await shown(figure);
+    const before = await captureView(figure);
     const reopened = await FigureView.open(await context.newPage(), link, id);
     await expect(reopened.tabs).toHaveCount(2);
-    expect(await shown(reopened)).toEqual(before);
+    expect(await captureView(reopened)).toEqual(before);
     await expect(reopened.root).toBeInViewport();
   });
 }
 
 test('a link by label opens the frame of that name', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   for (const [label, frame] of Object.entries(run.labels).slice(0, 2)) {
     const figure = await FigureView.open(page, `${run.path}?v=1&f=${label}`);
-    await figure.isAt(frame);
+    await figure.expectFrame(frame);
     await expect(figure.caption).toHaveText(run.captionAt(frame));
     await expect(figure.notice).toHaveCount(0);
   }
 });
 
-test('each bad link opens the first frame and says what is wrong with it', async ({ page }) => {
-  const run = await subject();
+test('each bad link opens the first frame with the reason', async ({ page }) => {
+  const run = await loadDefaultRun();
   const { id, seed } = run.scenario;
   const good = encodeRun({
     scenario: id,
@@ -103,23 +103,23 @@ test('each bad link opens the first frame and says what is wrong with it', async
     const figure = await FigureView.open(page, `${run.path}?${search}`);
     await expect(figure.notice, search).toHaveText(words);
     await expect(figure.notice).toHaveText(/could not be followed/);
-    await figure.isAt(0);
+    await figure.expectFrame(0);
     await expect(figure.caption).toHaveText(run.captionAt(0));
   }
   const past = await FigureView.open(page, `${run.path}?v=1&f=${run.last + 1}`);
   await expect(past.notice).toHaveText(/the run ends at frame/);
-  await past.isAt(run.last);
+  await past.expectFrame(run.last);
   // The notice goes with the next step.
   const figure = await FigureView.open(page, `${run.path}?v=9`);
   await figure.press('Step');
-  await figure.isAt(1);
+  await figure.expectFrame(1);
   await expect(figure.notice).toHaveCount(0);
 });
 
 test('an action that breaks the engine’s rules is refused in the engine’s words', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const { engine, id, seed } = run.scenario;
   // The first action of the run that was not yet legal at its start.
   const later = run.frames.find(
@@ -129,11 +129,11 @@ test('an action that breaks the engine’s rules is refused in the engine’s wo
   const text = encodeRun({ scenario: id, seed, deviations: [{ at: 0, action: later.action }] });
   const figure = await FigureView.open(page, `${run.path}?v=1&f=1&a=${text}`);
   await expect(figure.notice).toContainText(reason.replace(/\.$/, ''));
-  await figure.isAt(0);
+  await figure.expectFrame(0);
 });
 
 test('the embed code holds the frame and the branch, and its address works', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=5`);
   await figure.takeFirstChoice();
   await figure.press('Share');
@@ -142,6 +142,6 @@ test('the embed code holds the frame and the branch, and its address works', asy
   const source = /src="([^"]+)"/.exec(code)![1]!.replaceAll('&amp;', '&');
   const caption = (await figure.caption.textContent())!;
   const opened = await FigureView.open(page, source);
-  await opened.isAt(6);
+  await opened.expectFrame(6);
   await expect(opened.caption).toHaveText(caption);
 });

@@ -1,7 +1,7 @@
 import { truncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
-/** What a reader brings to the first topic's figures: a rule to break, operations to run. */
+/** Interaction with the LSM figures: breaking a rule, and running custom operations. */
 
 test.describe('break a rule', () => {
   for (const [rule, steps] of [
@@ -9,16 +9,16 @@ test.describe('break a rule', () => {
     ['Skip the log', 3],
     ['Ignore snapshots', 11],
   ] as const) {
-    test(`${rule}: the shortest way to fail is found and plays`, async ({ page }) => {
+    test(`${rule}: the shortest counterexample is found and played`, async ({ page }) => {
       const figure = await FigureView.open(page, '/embed/lsm/resurrected/');
       await figure.root.getByLabel('Switch off a rule').selectOption({ label: rule });
       await figure.press('Find the shortest way to fail');
       await expect(figure.root.getByRole('status').filter({ hasText: 'fewest' })).toContainText(
         `Broken after ${steps} steps`,
       );
-      await figure.isAt(0);
+      await figure.expectFrame(0);
       for (let i = 0; i < steps; i++) await figure.press('Step');
-      await figure.isAt(steps);
+      await figure.expectFrame(steps);
       await expect(figure.notice.first()).toHaveText(/Broken: .*[^.]\.$/);
     });
   }
@@ -46,7 +46,7 @@ test('a workload of one’s own runs, and a bad line is named by its number', as
   await field.fill(text.join('\n'));
   await expect(figure.root.getByText(/^Line 7, which is left out: "putt"/)).toBeVisible();
   await expect(figure.root.getByText('the beginning of 40 operations over 13 keys')).toBeVisible();
-  await figure.isAt(0);
+  await figure.expectFrame(0);
   await figure.press('Step');
   await expect(figure.caption).toContainText('Put 0');
   await figure.press('More');
@@ -91,7 +91,7 @@ test('a bet starts the race, and a load of one’s own is given to all eight sto
   });
   await expect(figure.root.getByText('"upsert" is not an operation')).toBeVisible();
   await figure.press('Let all eight run');
-  // They are 2.7 MB, of which a log keeps all.
+  // The operations write 2.7 MB, all of which a log keeps.
   await expect(async () => {
     await figure.root.press('End');
     await expect(figure.caption).toContainText('have alive: 3 MB', { timeout: 1_000 });
@@ -102,7 +102,7 @@ test('a bet starts the race, and a load of one’s own is given to all eight sto
   await expect(figure.root).not.toHaveAttribute('data-frame', '60');
 });
 
-test('a log that is cut back sooner leaves less, and its deletes say what they wait for', async ({
+test('a log that is truncated sooner leaves less, and its tombstones are explained', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/lsm/cut-back/');
@@ -116,9 +116,7 @@ test('a log that is cut back sooner leaves less, and its deletes say what they w
   await expect(figure.caption).toContainText('It grows no more', { timeout: 15_000 });
 });
 
-test('what a store printed says what its writes waited for, until the text changes', async ({
-  page,
-}) => {
+test('a pasted log is analysed for write stalls, until the text changes', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/lsm/waits/');
   const field = figure.root.getByRole('textbox', { name: 'What your store printed' });
   const sample = /77 times a write had to wait/;

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { openEyes } from './eyes.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { installMotionProbe } from './motion-probe.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -11,19 +11,19 @@ const EXAMPLES = [
   'crdt/backward',
   'nat/two-cones',
 ];
-const moving = (page: Page) => page.evaluate(() => document.getAnimations().length);
+const countAnimations = (page: Page) => page.evaluate(() => document.getAnimations().length);
 
 for (const example of EXAMPLES) {
-  test(`${example}: the way back begins where everything stood, and nothing is left behind`, async ({
+  test(`${example}: a step back starts from the previous positions, and leaves nothing behind`, async ({
     page,
   }) => {
     await FigureView.open(page, `/embed/${example}/`);
-    await page.evaluate(openEyes);
+    await page.evaluate(installMotionProbe);
     const [found, left] = await page.evaluate(async () => {
-      const { things, press, goTo, hold, jumps } = window.eyes;
+      const { measureElements, press, goTo, pauseAtStart, listMoved } = window.motionProbe;
       const { dataset } = document.documentElement;
       /** All that is there, in whatever order attributes and classes are written. */
-      const drawnNow = () =>
+      const serializeStage = () =>
         [...document.querySelectorAll('section.figure .stage *')]
           .map(({ localName, attributes }) => {
             const own = [...attributes].map(({ name, value }) => [
@@ -39,16 +39,16 @@ for (const example of EXAMPLES) {
         dataset.motion = 'off';
         await goTo(frame);
         await press('ArrowLeft');
-        const drawn = drawnNow();
+        const drawn = serializeStage();
         await goTo(frame);
-        const before = things();
+        const before = measureElements();
         delete dataset.motion;
         await press('ArrowLeft');
-        hold();
-        found.push(...jumps(before, things()));
+        pauseAtStart();
+        found.push(...listMoved(before, measureElements()));
         for (const animation of document.getAnimations()) animation.finish();
         await new Promise((done) => setTimeout(done, 100));
-        if (drawnNow() !== drawn) left.push(`something at frame ${frame - 1}`);
+        if (serializeStage() !== drawn) left.push(`something at frame ${frame - 1}`);
         if (document.getAnimations().length > 0) left.push(`motion at frame ${frame - 1}`);
       }
       return [found, left];
@@ -66,19 +66,19 @@ for (const example of EXAMPLES) {
     for (const view of ['slide', 'screen']) {
       const figure = await FigureView.open(page, `/embed/${example}/?f=0&view=${view}`);
       if (view === 'screen') await figure.press('Expand');
-      await page.evaluate(openEyes);
+      await page.evaluate(installMotionProbe);
       const { gone, found } = await page.evaluate(async () => {
-        const { things, press, hold, jumps, placeOf } = window.eyes;
+        const { measureElements, press, pauseAtStart, listMoved, getBox } = window.motionProbe;
         const found: string[] = [];
         let gone = 0;
         for (let frame = 0; frame < 20; frame += 1) {
-          const before = things();
+          const before = measureElements();
           await press('ArrowRight');
-          hold();
+          pauseAtStart();
           const left = [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')];
           gone += left.length;
-          const now = new Map(left.map((element) => [element.dataset.sharedId!, placeOf(element)]));
-          found.push(...jumps(before, now).map((name) => `${frame}: ${name}`));
+          const now = new Map(left.map((element) => [element.dataset.sharedId!, getBox(element)]));
+          found.push(...listMoved(before, now).map((name) => `${frame}: ${name}`));
           for (const animation of document.getAnimations()) animation.finish();
           await new Promise((done) => setTimeout(done, 20));
         }
@@ -92,38 +92,38 @@ for (const example of EXAMPLES) {
 
 test('a second step finishes the first, and a jump over many frames is none', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/two-cones/');
-  await page.evaluate(openEyes);
+  await page.evaluate(installMotionProbe);
   const states = await page.evaluate(async () => {
-    await window.eyes.press('ArrowRight');
+    await window.motionProbe.press('ArrowRight');
     const first = document.getAnimations();
-    window.eyes.hold();
-    await window.eyes.press('ArrowRight');
+    window.motionProbe.pauseAtStart();
+    await window.motionProbe.press('ArrowRight');
     return first.map(({ playState }) => playState);
   });
   expect(new Set(states)).toEqual(new Set(['idle']));
   await figure.root.press('End');
-  expect(await moving(page)).toBe(0);
+  expect(await countAnimations(page)).toBe(0);
 });
 
 test('nothing moves for a reader who wants no motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const figure = await FigureView.open(page, '/embed/nat/two-doors/');
-  await page.evaluate(openEyes);
-  await page.evaluate(() => window.eyes.press('ArrowRight'));
-  await figure.isAt(1);
-  expect(await moving(page)).toBe(0);
+  await page.evaluate(installMotionProbe);
+  await page.evaluate(() => window.motionProbe.press('ArrowRight'));
+  await figure.expectFrame(1);
+  expect(await countAnimations(page)).toBe(0);
 });
 
 test('the words for the ear are there at once, and those for the eye when it has happened', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/nat/two-doors/');
-  await page.evaluate(openEyes);
+  await page.evaluate(installMotionProbe);
   await page.evaluate(async () => {
-    await window.eyes.press('ArrowRight');
-    window.eyes.hold();
+    await window.motionProbe.press('ArrowRight');
+    window.motionProbe.pauseAtStart();
   });
-  await expect(figure.spoken).toContainText('Frame 1 of');
+  await expect(figure.liveRegion).toContainText('Frame 1 of');
   await expect(figure.caption).toHaveCSS('opacity', '0');
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) animation.finish();

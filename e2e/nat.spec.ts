@@ -1,11 +1,11 @@
 import { RESPONSE_IPV6 } from '../src/topics/nat/engine/stun/testing/vectors.ts';
-import { linkOf, pressed, toEnd } from './paxos.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { getShareLink, goToEnd, pressControl } from './paxos.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
 
-/** What a reader does with NATs: chooses them, loses packets, guesses, and takes bytes apart. */
+/** Interaction with the NAT figures: device choice, packet loss, port guessing and STUN bytes. */
 
-const inFront = (figure: FigureView, side: string) =>
+const locateNatMenu = (figure: FigureView, side: string) =>
   figure.root.getByLabel(`In front of ${side}`, { exact: true });
 
 test.describe('the network', () => {
@@ -13,12 +13,12 @@ test.describe('the network', () => {
     page,
   }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/');
-    await inFront(figure, 'B').selectOption('symmetric');
+    await locateNatMenu(figure, 'B').selectOption('symmetric');
     await expect(figure.tabs).toHaveCount(2);
-    await toEnd(figure);
+    await goToEnd(figure);
     await expect(figure.caption).toContainText(/gives up|No way was found/);
-    await inFront(figure, 'A').selectOption('restricted-cone');
-    await toEnd(figure);
+    await locateNatMenu(figure, 'A').selectOption('restricted-cone');
+    await goToEnd(figure);
     await expect(figure.caption).toContainText('at an address that nobody had offered');
     // The runs before it stay, and can be set beside it.
     await expect(figure.tabs).toHaveText([
@@ -28,7 +28,7 @@ test.describe('the network', () => {
     ]);
     await figure.press('Compare');
     await expect(figure.root.locator('.opposite')).toContainText('Main line, at the same frame');
-    await inFront(figure, 'A').selectOption('port-restricted-cone');
+    await locateNatMenu(figure, 'A').selectOption('port-restricted-cone');
     await expect(figure.tabs).toHaveCount(3);
     await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
   });
@@ -39,34 +39,30 @@ test.describe('the network', () => {
     const figure = await FigureView.open(page, '/embed/nat/a-minute-late/end/');
     await figure.press('What if…');
     await figure.press('Give them a relay');
-    await figure.isAt(0);
-    await toEnd(figure);
+    await figure.expectFrame(0);
+    await goToEnd(figure);
     await expect(figure.caption).toContainText('over the relay');
-    const link = new URL(await linkOf(figure));
+    const link = new URL(await getShareLink(figure));
     const again = await FigureView.open(page, link.pathname + link.search);
     await expect(again.tabs).toHaveText(['Main line', 'Give them a relay']);
     await expect(again.caption).toContainText('over the relay');
   });
 
-  test('what would fix a pair is told of that pair alone, which is there again as it was', async ({
-    page,
-  }) => {
+  test('remedies apply to one pair, which can be restored', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/');
-    await inFront(figure, 'B').selectOption('symmetric');
-    await toEnd(figure);
+    await locateNatMenu(figure, 'B').selectOption('symmetric');
+    await goToEnd(figure);
     await figure.press('What would fix it?');
     await figure.press('With the remedy');
     await expect(figure.caption).toContainText('A and B meet', { timeout: 15_000 });
     await figure.press('As it is');
-    await expect(inFront(figure, 'B')).toHaveValue('symmetric');
+    await expect(locateNatMenu(figure, 'B')).toHaveValue('symmetric');
     await expect(figure.caption).toContainText('No way was found', { timeout: 15_000 });
-    await inFront(figure, 'B').selectOption('full-cone');
+    await locateNatMenu(figure, 'B').selectOption('full-cone');
     await expect(figure.button('As it is')).toHaveCount(0);
   });
 
-  test('a packet that is pressed is lost, and a row that is pressed lets nobody in', async ({
-    page,
-  }) => {
+  test('a pressed packet is lost, and a pressed mapping expires', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/two-cones/a-sends/');
     await figure.press('Step');
     await figure.press('Step');
@@ -105,35 +101,35 @@ test.describe('the network', () => {
     await expect(figure.caption).toContainText('at an address that nobody had offered');
   });
 
-  test('who sends first is set by a slider', async ({ page }) => {
+  test('a slider sets the first sender', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/linux-first/');
     await figure.root.getByRole('slider', { name: 'Who sends first' }).fill('2');
     await expect(figure.root.locator('.lead')).toContainText('B sends 100 ms before A');
-    await toEnd(figure);
+    await goToEnd(figure);
     await expect(figure.caption).not.toContainText('punched holes');
   });
 });
 
-/** They open at their end, in a tab of their own. */
-async function packetsOf(figure: FigureView, address: RegExp): Promise<FigureView> {
+/** Opens a cell's packets in a new tab, at the last frame. */
+async function openPackets(figure: FigureView, address: RegExp): Promise<FigureView> {
   const tab = figure.page.context().waitForEvent('page');
   await figure.press('See its packets');
   const page = await tab;
   await page.waitForURL(address);
   const opened = new FigureView(page);
-  await opened.ready();
+  await opened.waitUntilReady();
   return opened;
 }
 
 test('a cell is guessed, played, and opened packet by packet', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/matrix/');
-  await pressed(figure, 'cell-5-3');
+  await pressControl(figure, 'cell-5-3');
   await figure.press('relayed');
   await expect(figure.caption).toContainText('they punch through');
   await expect(figure.caption).toContainText('You said relayed');
-  const opened = await packetsOf(figure, /two-cones/);
-  await expect(inFront(opened, 'A')).toHaveValue('symmetric');
-  await expect(inFront(opened, 'B')).toHaveValue('restricted-cone');
+  const opened = await openPackets(figure, /two-cones/);
+  await expect(locateNatMenu(opened, 'A')).toHaveValue('symmetric');
+  await expect(locateNatMenu(opened, 'B')).toHaveValue('restricted-cone');
 });
 
 test('a cell that is left with the relay is opened with one, whatever the circumstances', async ({
@@ -141,11 +137,11 @@ test('a cell that is left with the relay is opened with one, whatever the circum
 }) => {
   const figure = await FigureView.open(page, '/embed/nat/matrix/');
   await figure.root.getByRole('combobox', { name: 'Circumstances' }).selectOption('IPv6');
-  await toEnd(figure);
-  await pressed(figure, 'cell-1-9');
-  const opened = await packetsOf(figure, /ipv6/);
-  await expect(inFront(opened, 'B')).toHaveValue('udp-blocked');
-  await toEnd(opened);
+  await goToEnd(figure);
+  await pressControl(figure, 'cell-1-9');
+  const opened = await openPackets(figure, /ipv6/);
+  await expect(locateNatMenu(opened, 'B')).toHaveValue('udp-blocked');
+  await goToEnd(opened);
   await expect(opened.caption).toContainText('over the relay');
   // The server that is drawn is the one that is talked to.
   await expect(opened.picture.getByText('relay', { exact: true })).toBeVisible();
@@ -153,12 +149,12 @@ test('a cell that is left with the relay is opened with one, whatever the circum
 
 test('ports are guessed cell by cell, and the page answers meanwhile', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/matrix/all/?f=all');
-  const cells = await figure.at();
+  const cells = await figure.getFrame();
   await expectNoLongTask(page, async () => {
     await figure.press('Guess ports too');
     await expect(figure.caption).toContainText('12 more cells need no relay', { timeout: 30_000 });
   });
-  expect(await figure.at()).toBeGreaterThan(cells + 20);
+  expect(await figure.getFrame()).toBeGreaterThan(cells + 20);
   await expect(figure.button('Guess ports too')).toBeDisabled();
   await figure.press('Back');
   await expect(figure.button('Guess ports too')).toBeEnabled();
@@ -184,7 +180,7 @@ test('a message of the reader’s own is read byte by byte', async ({ page }) =>
   await field.fill(RESPONSE_IPV6.replaceAll(/(..)/g, '$1 '));
   await field.press('Enter');
   await expect(figure.caption).toContainText('A STUN message of 92 bytes');
-  await toEnd(figure);
+  await goToEnd(figure);
   await expect(figure.root).toContainText('Fingerprint holds');
   await figure.root
     .getByRole('button', { name: /^X-Address/ })
@@ -197,7 +193,7 @@ test('a message of the reader’s own is read byte by byte', async ({ page }) =>
 test('more sockets are met sooner', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/birthday/');
   await figure.press('1024');
-  await toEnd(figure);
+  await goToEnd(figure);
   await expect(figure.caption).toContainText('500 runs');
   await expect(figure.root.getByRole('button', { name: '1024' })).toHaveAttribute(
     'aria-pressed',
@@ -209,7 +205,7 @@ test('without UDP the talk goes back to the relay', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/upgrade/directly/');
   await figure.press('Stop UDP at A');
   await expect(figure.tabs).toHaveCount(2);
-  await toEnd(figure);
+  await goToEnd(figure);
   await expect(figure.picture).toContainText('A: no UDP');
   await expect(figure.root).not.toContainText('A 14 of B’s 14');
 });
@@ -219,14 +215,14 @@ test('ICE without a TURN server is a run beside the one with it', async ({ page 
   await expect(figure.caption).toContainText('A selects relay → learned');
   await figure.press('TURN server');
   await expect(figure.tabs).toHaveText(['Main line', 'Without a TURN server']);
-  await toEnd(figure);
+  await goToEnd(figure);
   await expect(figure.caption).toContainText('its checklist has failed');
 });
 
 test('what stands in front of a host is found out, whatever it is', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/discover-cone/verdict/');
   await expect(figure.root).toContainText('the mapping is endpoint-independent');
-  // What testers disagree about: the kernel gave both answers.
+  // NAT testers disagree on this router, and the kernel gave both results.
   await figure.root.getByLabel('The router is').selectOption('Linux, open INPUT');
   await expect(figure.root).toContainText('calls the same router symmetric', { timeout: 20_000 });
   await expect(figure.root).toContainText('the mapping is endpoint-independent');
@@ -252,7 +248,7 @@ test('a pasted test is read, and what would fix the connection is played', async
   await expect(figure.root.getByRole('button', { name: 'With the remedy' })).toBeVisible();
 });
 
-test('a text that tells nothing of the router takes the former one out of the picture', async ({
+test('a text without facts about the router removes the previous one from the picture', async ({
   page,
 }) => {
   const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
@@ -270,7 +266,7 @@ test.describe('a line of devices between two peers', () => {
 
   test('each switch changes the answer, and a link holds them', async ({ page }) => {
     const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
-    await toEnd(figure);
+    await goToEnd(figure);
     await expect(figure.caption).toContainText(
       'B’s phone company opens another port for each peer',
     );

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { articles, listed } from './runs.ts';
-import { expect, look as test } from './site.ts';
+import { articles, scenarioPages } from './runs.ts';
+import { expect, sharedPageTest as test } from './site.ts';
 
-/** What https://oembed.com §2.3.4 requires of a rich response, and the rest of what it knows. */
+/** Schema of a rich response, with its optional fields (https://oembed.com, §2.3.4). */
 const pixels = v.pipe(v.number(), v.integer(), v.minValue(1));
 const text = v.pipe(v.string(), v.minLength(1));
 const address = v.pipe(v.string(), v.url(), v.startsWith('https://'));
@@ -39,17 +39,17 @@ const filesUnder = (folder: string, extension: string): string[] =>
     .filter((name) => name.endsWith(extension))
     .map((name) => join('/', folder, name));
 const fileAt = (path: string) => join(DIST, decodeURIComponent(path).replace(/\/$/, '/index.html'));
-const isThere = (url: string) => existsSync(fileAt(new URL(url).pathname));
+const existsInSite = (url: string) => existsSync(fileAt(new URL(url).pathname));
 
 /** Every file of the site, as it was built. */
-const answers = () =>
+const readResponses = () =>
   filesUnder('oembed', '.json').map((path) => ({
     path,
     answer: v.parse(Rich, JSON.parse(readFileSync(fileAt(path), 'utf8')), { message: path }),
   }));
 
 test('each page of a figure and each article has a file that the specification calls valid', () => {
-  const found = answers().map(({ path }) => path);
+  const found = readResponses().map(({ path }) => path);
   const wanted = [
     ...filesUnder('embed', '/index.html').map((path) =>
       path.replace(/^\/embed(.+)\/index.html$/, '/oembed$1.json'),
@@ -60,8 +60,8 @@ test('each page of a figure and each article has a file that the specification c
 });
 
 test('each names a scenario’s card as its thumbnail', async () => {
-  const cards = listed.map(({ path }) => path.replace(/^\/embed(.+)\/$/, '/cards$1.png'));
-  for (const { path, answer } of answers()) {
+  const cards = scenarioPages.map(({ path }) => path.replace(/^\/embed(.+)\/$/, '/cards$1.png'));
+  for (const { path, answer } of readResponses()) {
     expect(cards, path).toContain(new URL(answer.thumbnail_url!).pathname);
   }
 });
@@ -69,7 +69,7 @@ test('each names a scenario’s card as its thumbnail', async () => {
 test('what a host is to write into its page is a hidden link and a frame, of a page that is there', async ({
   page,
 }) => {
-  const all = answers();
+  const all = readResponses();
   const parsed = await page.evaluate(
     (texts) =>
       texts.map((html) => {
@@ -88,8 +88,8 @@ test('what a host is to write into its page is a hidden link and a frame, of a p
   );
   for (const [i, { path, answer }] of all.entries()) {
     const { src, title, rest } = parsed[i]!;
-    expect(isThere(src), src).toBe(true);
-    const framed = listed.find((run) => run.path === new URL(src).pathname)!;
+    expect(existsInSite(src), src).toBe(true);
+    const framed = scenarioPages.find((run) => run.path === new URL(src).pathname)!;
     expect(title).toBe(framed.scenario.title);
     if (!path.startsWith('/oembed/articles/')) expect(answer.title).toBe(framed.scenario.title);
     expect(rest, path).toEqual({
@@ -108,7 +108,7 @@ test('what a host is to write into its page is a hidden link and a frame, of a p
 
 test('each embedded page and each article leads to its file', () => {
   const pages = [...filesUnder('embed', '.html'), ...filesUnder('articles', '.html')];
-  expect(pages.length).toBeGreaterThan(listed.length);
+  expect(pages.length).toBeGreaterThan(scenarioPages.length);
   for (const path of pages) {
     const html = readFileSync(join(DIST, path), 'utf8');
     const tags = [...html.matchAll(/<link[^>]*type="application\/json\+oembed"[^>]*>/g)];
@@ -117,7 +117,7 @@ test('each embedded page and each article leads to its file', () => {
     expect(tag).toMatch(/\brel="alternate"/);
     expect(tag).toMatch(/\btitle="[^"]+"/);
     const [, href] = /\bhref="([^"]+)"/.exec(tag)!;
-    expect(isThere(href!), `${path}: ${href}`).toBe(true);
+    expect(existsInSite(href!), `${path}: ${href}`).toBe(true);
     const own = path.replace(/^\/embed|\/index.html$/g, '');
     expect(new URL(href!).pathname, path).toBe(`/oembed${own}.json`);
   }

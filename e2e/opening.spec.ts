@@ -1,7 +1,7 @@
-import { articles, listed, subject } from './runs.ts';
-import { expect, FigureView, holdScripts, showUp, look as test } from './site.ts';
+import { articles, loadDefaultRun, scenarioPages } from './runs.ts';
+import { expect, FigureView, holdScripts, simulateReader, sharedPageTest as test } from './site.ts';
 
-/** What a stranger meets first: a quiet figure, before its moment, with one thing to press. */
+/** Invitation of a figure: a frame before the key frame, with one button. */
 
 const SCREENS = [
   { width: 1280, height: 720 },
@@ -14,7 +14,7 @@ for (const path of articles) {
     const opening = new FigureView(page, 'opening');
     const button = opening.root.getByRole('button').filter({ visible: true }).last();
     await page.goto(path);
-    await showUp(page);
+    await simulateReader(page);
     await expect(opening.root).toHaveAttribute('data-ready', 'true');
     for (const screen of SCREENS) {
       await page.setViewportSize(screen);
@@ -23,45 +23,45 @@ for (const path of articles) {
       await expect(opening.root.locator('p.says')).toBeInViewport({ ratio: 0.99 });
       await expect(button).toBeInViewport({ ratio: 0.99 });
     }
-    const before = await opening.at();
+    const before = await opening.getFrame();
     await expect(opening.button('Share')).toBeHidden();
     await button.click();
     await expect(opening.root).not.toHaveAttribute('data-frame', String(before));
     await expect(opening.root).toHaveAttribute('data-mode', /paused|ended/, { timeout: 12_000 });
     await expect(opening.caption).toBeVisible();
-    // It rests at its moment, and goes on from there as any figure does.
-    const moment = await opening.at();
+    // The figure pauses at its key frame, and then steps normally.
+    const moment = await opening.getFrame();
     await opening.press('Back');
-    await opening.isAt(moment - 1);
-    // Its end leads back to the question, not to frames that nobody has spoken of.
+    await opening.expectFrame(moment - 1);
+    // “Again” returns to the invitation's frame instead of frame 0.
     await opening.root.press('End');
     await opening.press('Again');
-    await opening.isAt(before);
+    await opening.expectFrame(before);
   });
 }
 
 test('a figure wakes by a press beside its button, by a key and by a link', async ({ page }) => {
-  const { path, last } = await subject();
+  const { path, last } = await loadDefaultRun();
   const figure = new FigureView(page);
   const quiet = async () => {
     await page.goto(path);
-    await figure.ready();
+    await figure.waitUntilReady();
     await expect(figure.root).toHaveClass(/inviting/);
     await expect(figure.slider).toBeHidden();
   };
   await quiet();
-  const opened = await figure.at();
+  const opened = await figure.getFrame();
   await figure.picture.click();
   await expect(figure.slider).toBeVisible();
-  await figure.isAt(opened);
+  await figure.expectFrame(opened);
   await quiet();
   await figure.root.press('ArrowRight');
-  await figure.isAt(opened + 1);
+  await figure.expectFrame(opened + 1);
   await expect(figure.slider).toBeVisible();
   await page.goto(`${path}?f=${last}`);
-  await figure.ready();
+  await figure.waitUntilReady();
   await expect(figure.root).not.toHaveClass(/inviting/);
-  await figure.isAt(last);
+  await figure.expectFrame(last);
 });
 
 test('what is pressed before the scripts have come is answered when they have', async ({
@@ -73,13 +73,13 @@ test('what is pressed before the scripts have come is answered when they have', 
   await opening.root.getByRole('button').filter({ visible: true }).last().click();
   await expect(opening.root).not.toHaveAttribute('data-ready');
   arrive();
-  await opening.mode('playing');
+  await opening.expectMode('playing');
 });
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
   test('a figure is a whole picture with its caption', async ({ page }) => {
-    await page.goto(listed[0]!.path);
+    await page.goto(scenarioPages[0]!.path);
     const figure = new FigureView(page);
     await expect(figure.caption).toBeVisible();
     await expect(figure.root.locator('p.says')).toBeHidden();

@@ -1,4 +1,4 @@
-import { linkOf, part, pressed } from './paxos.ts';
+import { getShareLink, locateControl, pressControl } from './paxos.ts';
 import { expect, FigureView, test } from './site.ts';
 
 /** A reader's own protocol: written, beaten, sent on, and kept from reaching anything. */
@@ -13,24 +13,24 @@ test('a changed protocol is beaten, and its link holds the text and runs nothing
   // p1 is never to take over.
   const text = (await editor(figure).inputValue()).replace('me.p === 1 &&', 'me.p === 4 &&');
   await editor(figure).fill(text);
-  await pressed(figure, 'beat');
+  await pressControl(figure, 'beat');
   await expect(figure.root.locator('.verdict')).toContainText('All wait for p0');
   await expect(figure.caption).toContainText('they cannot decide without p0');
-  const link = await linkOf(figure);
+  const link = await getShareLink(figure);
   const workers: unknown[] = [];
   page.on('worker', (worker) => workers.push(worker));
   const opened = await FigureView.open(page, link);
   await expect(editor(opened)).toHaveValue(text);
   await expect(opened.root.locator('.verdict')).toHaveText('');
   expect(workers).toEqual([]);
-  await pressed(opened, 'beat');
+  await pressControl(opened, 'beat');
   await expect(opened.root.locator('.verdict')).toContainText('All wait for p0');
 });
 
-test('what is wrong is said under the text, and its line is marked', async ({ page }) => {
+test('an error is shown under the text, and its line is marked', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   await editor(figure).fill('function step(me, message) {\n  me.decide(7)\n}');
-  await pressed(figure, 'beat');
+  await pressControl(figure, 'beat');
   await expect(figure.root.getByRole('alert')).toContainText('Line 2: p0 decides 7');
   await expect(figure.root.locator('li.wrong')).toHaveText('  me.decide(7)');
 });
@@ -54,14 +54,14 @@ test('a protocol reaches neither network nor storage nor page', async ({ page })
     "me.send.constructor('return self')()",
   ]) {
     await editor(figure).fill(`function step(me, message) {\n  ${attempt}\n}`);
-    await pressed(figure, 'beat');
+    await pressControl(figure, 'beat');
     await expect(figure.root.getByRole('alert'), attempt).toContainText(
       /^Line 2: .*(not|no function)/,
     );
   }
   // A module asked for by name is never there.
   await editor(figure).fill("function step(me) {\n  import('/stolen')\n  me.decide(0)\n}");
-  await pressed(figure, 'beat');
+  await pressControl(figure, 'beat');
   await expect(figure.root.locator('.verdict')).toContainText('It always decides 0');
   expect(asked.filter((url) => url.includes('stolen'))).toEqual([]);
   expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
@@ -73,8 +73,8 @@ test('a step that nothing inside can stop is stopped from outside', async ({ pag
   await editor(figure).fill(
     'function step(me) {\n  Array.prototype.indexOf.call({ length: 2 ** 53 }, 1)\n}',
   );
-  await pressed(figure, 'beat');
+  await pressControl(figure, 'beat');
   const alert = figure.root.getByRole('alert');
   await expect(alert).toContainText('does not come to an end', { timeout: 6_000 });
-  await expect(part(figure, 'beat')).toBeEnabled();
+  await expect(locateControl(figure, 'beat')).toBeEnabled();
 });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { sampleCases } from '../src/lab/testing/thorough.ts';
-import { linkOf, toEnd } from './paxos.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { getShareLink, goToEnd } from './paxos.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
 
 /** The checker: every position of a board, a rule switched off, and the game that it finds. */
@@ -102,17 +102,17 @@ test.describe('every position of a small board', () => {
       await expect(verdict(figure)).toContainText(`Two colours win after ${found}, the fewest`, {
         timeout: 20_000,
       });
-      await figure.isAt(1);
+      await figure.expectFrame(1);
       await expect(figure.tabs).toHaveCount(2);
       await expect(figure.caption).toContainText('The board is set up.');
       await expect(figure.notice).toHaveCount(0);
-      await toEnd(figure);
+      await goToEnd(figure);
       // The board is set up first.
-      await figure.isAt(moves + 1);
+      await figure.expectFrame(moves + 1);
       await expect(figure.notice).toHaveText(/Broken: .*[^.]\.$/);
-      const link = await linkOf(figure);
+      const link = await getShareLink(figure);
       const reopened = await FigureView.open(await context.newPage(), link);
-      await reopened.isAt(moves + 1);
+      await reopened.expectFrame(moves + 1);
       await expect(reopened.notice).toContainText('Broken:');
       await expect(reopened.caption).toHaveText((await figure.caption.textContent())!);
     });

@@ -1,22 +1,22 @@
 import type { Page } from '@playwright/test';
-import { alert, linkOf, part, pressed, toEnd } from './paxos.ts';
-import { test as apart, expect, FigureView, look as test } from './site.ts';
+import { getShareLink, goToEnd, locateAlert, locateControl, pressControl } from './paxos.ts';
+import { test as apart, expect, FigureView, sharedPageTest as test } from './site.ts';
 
-/** What a reader does on the Paxos boards: play, be refused, look through a member’s eyes, lose a message. */
+/** Interaction with the Paxos boards: moves, refusals, a member's view, and message loss. */
 
 const QUORUM = '/embed/paxos/three-rivals/quorum/';
-/** The frame of that label: R3 has heard R0, R2 and itself. */
+/** Frame index of that label: R3 has promises from R0, R2 and itself. */
 const AT_QUORUM = 17;
 const ARTICLE = '/articles/paxos-board-game/';
 
-/** All that is drawn and said of a state. */
-async function shown(figure: FigureView) {
+/** Captures the picture, caption and position of a figure. */
+async function captureView(figure: FigureView) {
   return {
-    frame: await figure.at(),
+    frame: await figure.getFrame(),
     of: await figure.slider.getAttribute('max'),
     caption: await figure.caption.textContent(),
     tabs: await figure.tabs.allTextContents(),
-    picture: await figure.drawn(),
+    picture: await figure.serializePicture(),
   };
 }
 
@@ -25,38 +25,38 @@ test.describe('a move on the board', () => {
     page,
   }) => {
     const figure = await FigureView.open(page, QUORUM);
-    await figure.isAt(AT_QUORUM);
-    await pressed(figure, 'pick-0');
+    await figure.expectFrame(AT_QUORUM);
+    await pressControl(figure, 'pick-0');
     await expect(figure.root).toContainText('R3 may not propose green');
     await expect(figure.root).toContainText('R2 reports blue in ballot 2: the highest.');
-    await expect(alert(figure)).toContainText('The rule: Copy the reported vote');
-    await figure.isAt(AT_QUORUM);
+    await expect(locateAlert(figure)).toContainText('The rule: Copy the reported vote');
+    await figure.expectFrame(AT_QUORUM);
     await expect(figure.tabs).toHaveCount(0);
 
     // The one that may is the run’s own next move.
-    await pressed(figure, 'pick-1');
-    await figure.isAt(AT_QUORUM + 1);
+    await pressControl(figure, 'pick-1');
+    await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(0);
-    await expect(alert(figure)).toHaveCount(0);
+    await expect(locateAlert(figure)).toHaveCount(0);
     await expect(figure.root).not.toContainText('R3 may not propose green');
   });
 
-  test('can be made against the rule, and the shortest way to two winners is played', async ({
+  test('can be forced against the rule, and the shortest run to two chosen values is played', async ({
     page,
   }) => {
     const figure = await FigureView.open(page, QUORUM);
-    await pressed(figure, 'pick-0');
-    await pressed(figure, 'anyway');
+    await pressControl(figure, 'pick-0');
+    await pressControl(figure, 'anyway');
     await expect(figure.tabs.nth(1)).toContainText('R3 proposes green in 3, against the rule');
     // Three votes for green, and the two that blue lacks.
     await expect(figure.caption).toContainText('have both won', { timeout: 20_000 });
-    await figure.isAt(AT_QUORUM + 1 + 3 + 2);
+    await figure.expectFrame(AT_QUORUM + 1 + 3 + 2);
     await expect(figure.root).toBeFocused();
 
-    // A promise that nobody has asked for binds nobody else.
+    // An unrequested promise does not constrain other members.
     const other = await FigureView.open(page, QUORUM);
-    await pressed(other, 'cell-1-4');
-    await pressed(other, 'anyway');
+    await pressControl(other, 'cell-1-4');
+    await pressControl(other, 'anyway');
     await expect(other.caption).toContainText('This time it does no harm');
     await expect(other.root).toContainText('two colours never win');
   });
@@ -66,29 +66,29 @@ test.describe('a move on the board', () => {
     context,
   }) => {
     const figure = await FigureView.open(page, QUORUM);
-    await pressed(figure, 'cell-1-2');
-    await figure.isAt(AT_QUORUM + 1);
+    await pressControl(figure, 'cell-1-2');
+    await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(2);
     await expect(figure.tabs.nth(1)).toContainText('R1 votes blue in 2');
-    await pressed(figure, 'cell-4-2');
-    await figure.isAt(AT_QUORUM + 2);
+    await pressControl(figure, 'cell-4-2');
+    await figure.expectFrame(AT_QUORUM + 2);
     await expect(figure.tabs).toHaveCount(2);
     await expect(figure.caption).toContainText('blue has won');
     await expect(figure.slider).toHaveAttribute('max', String(AT_QUORUM + 2));
 
     // Going back keeps what was played, and playing it again makes nothing new.
     await figure.press('Back');
-    await figure.isAt(AT_QUORUM + 1);
+    await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(2);
-    await pressed(figure, 'cell-4-2');
-    await figure.isAt(AT_QUORUM + 2);
+    await pressControl(figure, 'cell-4-2');
+    await figure.expectFrame(AT_QUORUM + 2);
     await expect(figure.tabs).toHaveCount(2);
 
-    const link = await linkOf(figure);
+    const link = await getShareLink(figure);
     const reopened = await FigureView.open(await context.newPage(), link);
-    await reopened.isAt(AT_QUORUM + 2);
+    await reopened.expectFrame(AT_QUORUM + 2);
     await figure.press('Share');
-    expect(await shown(reopened)).toEqual(await shown(figure));
+    expect(await captureView(reopened)).toEqual(await captureView(figure));
   });
 
   test('by keyboard alone: the arrows go from cell to cell, Enter plays, outside they step', async ({
@@ -99,33 +99,33 @@ test.describe('a move on the board', () => {
     await figure.root.focus();
     for (let i = 0; i < 20 && (await here()) !== 'cell-0-0'; i += 1)
       await page.keyboard.press('Tab');
-    await expect(part(figure, 'cell-0-0')).toBeFocused();
+    await expect(locateControl(figure, 'cell-0-0')).toBeFocused();
     await expect(figure.root.locator('[data-name^="cell-"][tabindex="0"]')).toHaveCount(1);
     for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) {
       await page.keyboard.press(key);
     }
-    await expect(part(figure, 'cell-1-2')).toBeFocused();
-    await figure.isAt(AT_QUORUM);
+    await expect(locateControl(figure, 'cell-1-2')).toBeFocused();
+    await figure.expectFrame(AT_QUORUM);
     for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
-    await expect(alert(figure)).toContainText('R0 may not vote blue in ballot 2');
+    await expect(locateAlert(figure)).toContainText('R0 may not vote blue in ballot 2');
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await figure.isAt(AT_QUORUM + 1);
+    await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(2);
-    await expect(part(figure, 'cell-1-2')).toBeFocused();
+    await expect(locateControl(figure, 'cell-1-2')).toBeFocused();
     // Tab leaves the board with one press, wherever in it one was.
     await page.keyboard.press('Tab');
     expect((await here()) ?? '').not.toMatch(/^cell-/);
     await figure.root.focus();
     await page.keyboard.press('ArrowLeft');
-    await figure.isAt(AT_QUORUM);
+    await figure.expectFrame(AT_QUORUM);
   });
 
   test('made with a pointer leaves the arrow keys to the figure', async ({ page }) => {
     const figure = await FigureView.open(page, QUORUM);
-    await pressed(figure, 'cell-1-2');
+    await pressControl(figure, 'cell-1-2');
     await page.keyboard.press('ArrowLeft');
-    await figure.isAt(AT_QUORUM);
+    await figure.expectFrame(AT_QUORUM);
   });
 });
 
@@ -134,14 +134,14 @@ test.describe('by touch', () => {
 
   apart('a cell and a message can be pressed, and a message is large enough', async ({ page }) => {
     const figure = await FigureView.open(page, QUORUM);
-    await part(figure, 'cell-1-2').tap();
-    await figure.isAt(AT_QUORUM + 1);
+    await locateControl(figure, 'cell-1-2').tap();
+    await figure.expectFrame(AT_QUORUM + 1);
     await expect(figure.tabs).toHaveCount(2);
     const message = figure.root.getByRole('button', { name: /^R4 vote blue in 2.*deliver/ });
     const box = (await message.boundingBox())!;
     expect(box.height).toBeGreaterThanOrEqual(43.5);
     await message.tap();
-    await figure.isAt(AT_QUORUM + 2);
+    await figure.expectFrame(AT_QUORUM + 2);
     await expect(figure.caption).toContainText('blue has won');
   });
 });
@@ -150,46 +150,46 @@ test.describe('in the fog', () => {
   test('a machine shows what it knows, and pressed again the whole table', async ({ page }) => {
     const fog = await FigureView.open(page, '/embed/paxos/by-letter/decided/');
     await expect(fog.root).toContainText('nobody at the table knows it');
-    const before = await fog.drawn();
-    await pressed(fog, 'machine-3');
+    const before = await fog.serializePicture();
+    await pressControl(fog, 'machine-3');
     await expect(fog.root).toContainText('What R3 knows');
     await expect(fog.root).toContainText('R3 has promised nothing.');
-    expect(await fog.drawn()).not.toEqual(before);
-    await pressed(fog, 'machine-3');
-    expect(await fog.drawn()).toEqual(before);
+    expect(await fog.serializePicture()).not.toEqual(before);
+    await pressControl(fog, 'machine-3');
+    expect(await fog.serializePicture()).toEqual(before);
   });
 
   test('a message can be held, let go, copied, delivered or lost, and a held one waits', async ({
     page,
   }) => {
     const figure = await FigureView.open(page, '/embed/paxos/by-letter/known/');
-    const start = await figure.at();
+    const start = await figure.getFrame();
     const message = 'promise-1-0';
     const take = (tool: string) => figure.root.getByText(tool, { exact: true }).click();
-    const copies = part(figure, message).locator('.copies');
+    const copies = locateControl(figure, message).locator('.copies');
     await take('hold');
-    await pressed(figure, message);
-    await figure.isAt(start + 1);
+    await pressControl(figure, message);
+    await figure.expectFrame(start + 1);
     await expect(figure.caption).toContainText('is held back');
     await take('deliver');
-    await pressed(figure, message);
-    await expect(alert(figure)).toContainText('on its way arrives.');
-    await figure.isAt(start + 1);
+    await pressControl(figure, message);
+    await expect(locateAlert(figure)).toContainText('on its way arrives.');
+    await figure.expectFrame(start + 1);
     await take('hold');
-    await pressed(figure, message);
+    await pressControl(figure, message);
     await expect(figure.caption).toContainText('is on its way again');
     await take('copy');
-    await pressed(figure, message);
+    await pressControl(figure, message);
     await expect(copies).toHaveText('×2');
     await take('deliver');
-    await pressed(figure, message);
+    await pressControl(figure, message);
     await expect(figure.caption).toContainText('R0 promises ballot 1');
     await expect(copies).toHaveCount(0);
     await take('lose');
-    await pressed(figure, message);
+    await pressControl(figure, message);
     await expect(figure.caption).toContainText('is lost. Nobody is told.');
-    await expect(part(figure, message)).toHaveCount(0);
-    await figure.isAt(start + 5);
+    await expect(locateControl(figure, message)).toHaveCount(0);
+    await figure.expectFrame(start + 5);
     await expect(figure.tabs).toHaveCount(2);
   });
 });
@@ -200,7 +200,7 @@ test.describe('in the article', () => {
 
   async function running(page: Page, id: string): Promise<FigureView> {
     const figure = new FigureView(page, id);
-    await figure.ready();
+    await figure.waitUntilReady();
     return figure;
   }
 
@@ -214,7 +214,7 @@ test.describe('in the article', () => {
       figure.root.locator('[data-name="ballot-2"][aria-pressed=true]');
     // The sentence beside it may change its scenario until it is touched.
     await expect(async () => {
-      await pressed(board, 'ballot-2');
+      await pressControl(board, 'ballot-2');
       await expect(mark(board)).toHaveCount(1, { timeout: 1000 });
     }).toPass();
     await expect(mark(closing)).toHaveCount(0);
@@ -225,10 +225,10 @@ test.describe('in the article', () => {
 
 test('two leaders who wait decide in the end, and two who do not never do', async ({ page }) => {
   const waiting = await FigureView.open(page, '/embed/paxos/duel-backoff/');
-  await toEnd(waiting);
+  await goToEnd(waiting);
   await expect(waiting.root).toContainText('Green has won');
   const duel = await FigureView.open(page, '/embed/paxos/duel/');
-  await toEnd(duel);
+  await goToEnd(duel);
   await expect(duel.root).toContainText('R1 may propose blue');
 });
 
@@ -240,7 +240,7 @@ test('the formal view names the step, and the one conjunct that a refused one br
   const formal = figure.root.locator('.formal');
   await expect(formal).toContainText('Phase1b(R2), m.bal = 3');
   await expect(formal.getByLabel('does not hold')).toHaveCount(0);
-  await pressed(figure, 'pick-0');
+  await pressControl(figure, 'pick-0');
   await expect(formal).toContainText('Phase2a(3, green) was tried, and is not enabled.');
   await expect(formal.getByLabel('does not hold')).toHaveCount(1);
 });
@@ -251,34 +251,36 @@ test('a set of the quorums can be changed before the first move, and not after',
   const quorums = await FigureView.open(page, '/embed/paxos/flexible-quorums/');
   await expect(quorums.root).toContainText('All 3 pairs meet.');
   await quorums.root.getByText('Which sets are enough').click();
-  await pressed(quorums, 'quorums1-0-2');
-  await quorums.isAt(1);
+  await pressControl(quorums, 'quorums1-0-2');
+  await quorums.expectFrame(1);
   await expect(quorums.root).toContainText('1 of 3 pairs share nobody.');
   await expect(quorums.root).toContainText('R0 and R1 can promise while R2');
   const begun = await FigureView.open(page, '/embed/paxos/flexible-quorums/heard/');
   await begun.root.getByText('Which sets are enough').click();
-  await pressed(begun, 'quorums1-0-2');
-  await expect(alert(begun)).toContainText('The rule: Set the board up before the first move.');
+  await pressControl(begun, 'quorums1-0-2');
+  await expect(locateAlert(begun)).toContainText(
+    'The rule: Set the board up before the first move.',
+  );
 });
 
 test('a vote in the one column, and a second one is refused', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/paxos/split-vote/');
-  await pressed(figure, 'cast-0-2');
-  await figure.isAt(1);
+  await pressControl(figure, 'cast-0-2');
+  await figure.expectFrame(1);
   await expect(figure.tabs).toHaveCount(0);
-  await pressed(figure, 'cast-1-0');
-  await figure.isAt(2);
+  await pressControl(figure, 'cast-1-0');
+  await figure.expectFrame(2);
   await expect(figure.tabs).toHaveCount(2);
-  await pressed(figure, 'cast-1-1');
-  await figure.isAt(2);
-  await expect(alert(figure)).toContainText('R1');
+  await pressControl(figure, 'cast-1-1');
+  await figure.expectFrame(2);
+  await expect(locateAlert(figure)).toContainText('R1');
 });
 
 test('the log takes another turn where a reader chooses one', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/paxos/multi-paxos/');
   await figure.press('Step');
   const words = await figure.takeFirstChoice();
-  await figure.isAt(2);
+  await figure.expectFrame(2);
   await expect(figure.tabs.nth(1)).toContainText(words);
   await expect(figure.picture).toBeVisible();
 });
@@ -286,17 +288,17 @@ test('the log takes another turn where a reader chooses one', async ({ page }) =
 test('a press in the log is played, or answered with the rule it breaks', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/paxos/multi-paxos/');
   for (let i = 0; i < 24; i++) await figure.press('Step');
-  await pressed(figure, 'cell-1-3');
-  await figure.isAt(24);
-  await expect(alert(figure)).toContainText(
+  await pressControl(figure, 'cell-1-3');
+  await figure.expectFrame(24);
+  await expect(locateAlert(figure)).toContainText(
     'R1 may not propose x=4 for slot 4. The rule: Propose only when a quorum has promised.',
   );
   await expect(figure.root).toContainText('R1 has heard 1 of the 3 promises');
-  await pressed(figure, 'cell-4-6');
-  await figure.isAt(25);
+  await pressControl(figure, 'cell-4-6');
+  await figure.expectFrame(25);
   await expect(figure.tabs).toHaveCount(2);
   await expect(figure.root).toContainText('R4 promises ballot 1 for every slot');
-  await pressed(figure, 'submit');
+  await pressControl(figure, 'submit');
   await expect(figure.root).toContainText('A client sends');
   await figure.root.getByRole('button', { name: 'Formal' }).click();
   await expect(figure.root).toContainText('Len(sent) < Len(Commands)');
@@ -309,20 +311,20 @@ test('a press in Fast Paxos is played, or answered with the reason against it', 
   for (let i = 0; i < 8; i++) await figure.press('Step');
   const button = (name: string) => figure.root.getByRole('button', { name });
   await button('R0, 0: why nothing can be done').click();
-  await figure.isAt(8);
-  await expect(alert(figure)).toContainText('R0 has voted for green in ballot 0');
+  await figure.expectFrame(8);
+  await expect(locateAlert(figure)).toContainText('R0 has voted for green in ballot 0');
   for (const member of ['R1', 'R0', 'R2']) await button(`${member} promises ballot 1`).click();
-  await figure.isAt(11);
+  await figure.expectFrame(11);
   await button('R1 proposes blue in ballot 1').click();
-  await expect(alert(figure)).toContainText('so R1 may not propose blue');
+  await expect(locateAlert(figure)).toContainText('so R1 may not propose blue');
   await button('R1 proposes green in ballot 1').click();
-  await figure.isAt(12);
+  await figure.expectFrame(12);
 });
 
-test('a game that somebody has written down is played as far as it is legal', async ({ page }) => {
+test('a game in text form is played as far as it is legal', async ({ page }) => {
   const board = await FigureView.open(page, '/embed/paxos/three-rivals/quorum/');
   await board.press('More');
-  // A report about ScyllaDB: who has voted in ballot 1 gets a message of ballot 0.
+  // From a ScyllaDB report: an acceptor that voted in ballot 1 receives a message of ballot 0.
   const text = `board 3 members, 2 colours, 4 ballots
     ask 0\n promise 0: R0 R1\n ask 1\n promise 1: R0 R1\n propose 1 blue\n vote 1: R1 R2
     propose 0 green\n vote 0: R2`;

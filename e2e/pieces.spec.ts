@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { pieces } from '../src/pieces/pieces.ts';
 import { topics } from '../src/topics.ts';
-import { clean } from './axe.ts';
-import { sideways } from './legible.ts';
-import { knownRun } from './runs.ts';
-import { expect, FigureView, holdScripts, showUp, look as test } from './site.ts';
+import { expectAccessible } from './axe.ts';
+import { measureHorizontalOverflow } from './legible.ts';
+import { loadRun } from './runs.ts';
+import { expect, FigureView, holdScripts, simulateReader, sharedPageTest as test } from './site.ts';
 
 /** The page of a small piece: a question first, and everything else once it is answered. */
 
@@ -13,7 +13,7 @@ const SCREENS = [{ width: 1280, height: 720 }, PHONE];
 /** CSS pixels from the top of the page, on a phone. */
 const BUTTONS_END = 650;
 
-/** What is pressed to answer the question, and what stands below the figure. */
+/** Locates the buttons that answer the question. */
 const answers = (page: Page) => page.locator('#piece :is(.choices button, footer .main):visible');
 const rest = (page: Page) => page.locator('.piece > :is(p, aside, footer)');
 
@@ -29,7 +29,7 @@ for (const piece of pieces) {
       await page.setViewportSize(screen);
       await page.goto(path);
       const figure = new FigureView(page, 'piece');
-      await figure.ready();
+      await figure.waitUntilReady();
       await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
       await expect(figure.root.locator('p.says')).toBeInViewport({ ratio: 0.99 });
       const last = answers(page).last();
@@ -37,7 +37,7 @@ for (const piece of pieces) {
       const { y, height } = (await last.boundingBox())!;
       if (screen === PHONE) expect(y + height).toBeLessThanOrEqual(BUTTONS_END);
       await expect(rest(page).filter({ visible: true })).toHaveCount(0);
-      await clean(page, `${id}, quiet`);
+      await expectAccessible(page, `${id}, quiet`);
 
       await last.click();
       await expect(page.getByText(lesson)).toBeVisible();
@@ -45,22 +45,22 @@ for (const piece of pieces) {
       await expect(figure.slider).toBeVisible();
       await expect(figure.button('Share')).toBeVisible();
       await expect(page.getByRole('button', { name: 'Just tell me' })).toBeHidden();
-      expect(await sideways(page)).toBe(0);
-      await clean(page, `${id}, answered`);
+      expect(await measureHorizontalOverflow(page)).toBe(0);
+      await expectAccessible(page, `${id}, answered`);
     }
   });
 
-  test(`${id} tells the answer to a reader who does not want to guess`, async ({ page }) => {
-    const run = await knownRun(topic, scenarios[0]!);
+  test(`${id} reveals the answer without a guess`, async ({ page }) => {
+    const run = await loadRun(topic, scenarios[0]!);
     const moment = run.labels[run.scenario.poster]!;
     const arrive = await holdScripts(page);
     await page.goto(path, { waitUntil: 'commit' });
     // A press before the scripts have arrived counts too.
     await page.getByRole('button', { name: 'Just tell me' }).click();
     arrive();
-    await showUp(page);
+    await simulateReader(page);
     const figure = new FigureView(page, 'piece');
-    await figure.isAt(moment);
+    await figure.expectFrame(moment);
     await expect(figure.caption).toHaveText(run.captionAt(moment));
     await expect(figure.root).toBeFocused();
     await expect(page.getByText(lesson)).toBeVisible();
@@ -69,13 +69,13 @@ for (const piece of pieces) {
   test(`each answer to the question of ${id} is taken or refused by its engine`, async ({
     page,
   }) => {
-    const { scenario, frames, labels } = await knownRun(topic, scenarios[0]!);
+    const { scenario, frames, labels } = await loadRun(topic, scenarios[0]!);
     const from = scenario.opening!.from!;
     const { state } = frames[labels[from] ?? Number(from)]!;
     for (const [answer, action] of Object.entries(piece.choices ?? {})) {
       await page.goto(path);
       const figure = new FigureView(page, 'piece');
-      await figure.ready();
+      await figure.waitUntilReady();
       await answers(page).getByText(answer, { exact: true }).click();
       const refusal = scenario.engine.refusalReason(state, action);
       if (refusal) await expect(figure.notice).toHaveText(refusal);
@@ -90,13 +90,13 @@ for (const piece of pieces) {
     test.skip(scenarios.length === 1, 'It has one run.');
     await page.goto(path);
     const figure = new FigureView(page, 'piece');
-    await figure.ready();
+    await figure.waitUntilReady();
     await answers(page).first().click();
-    const changed = await knownRun(topic, scenarios.at(-1)!);
+    const changed = await loadRun(topic, scenarios.at(-1)!);
     await page.getByRole('button', { name: 'Try it' }).click();
     await expect(figure.caption).toHaveText(changed.captionAt(0));
     await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
-    // What has no room beside the picture is under More.
+    // Tools without space beside the picture are in the More panel.
     await figure.press('More');
     await expect(figure.button('Compare branches')).toBeVisible();
     await expect(figure.button('Expand')).toBeVisible();

@@ -1,4 +1,4 @@
-import { scan } from './codes.ts';
+import { scanQrCode } from './qr-code.ts';
 import { expect, test } from './site.ts';
 
 test('an article is presented sentence by sentence, each with its frame', async ({ page }) => {
@@ -6,7 +6,7 @@ test('an article is presented sentence by sentence, each with its frame', async 
   await page.route('/rooms/', (route) => route.fulfill({ status: 200 }));
   await page.goto('/articles/nat-traversal/');
   const links = page.locator('.article a.points');
-  const told = await links.evaluateAll((all) =>
+  const sentences = await links.evaluateAll((all) =>
     all.map((link) => ({
       words: link.textContent!,
       paragraph: link.closest('p, li')!.textContent!,
@@ -16,8 +16,8 @@ test('an article is presented sentence by sentence, each with its frame', async 
   const talk = page.getByRole('dialog', { name: 'The article as a talk' });
   await page.getByRole('button', { name: 'Present' }).click();
   const figure = talk.frameLocator('iframe').locator('section.figure');
-  for (const [i, { words, paragraph, page: own }] of told.slice(0, 6).entries()) {
-    await expect(talk).toContainText(`${i + 1} of ${told.length}`);
+  for (const [i, { words, paragraph, page: own }] of sentences.slice(0, 6).entries()) {
+    await expect(talk).toContainText(`${i + 1} of ${sentences.length}`);
     await expect(talk.locator('.sentence')).toContainText(words);
     expect(paragraph).toContain((await talk.locator('.sentence').textContent())!);
     await expect(figure).toHaveAttribute('data-ready', 'true');
@@ -27,18 +27,18 @@ test('an article is presented sentence by sentence, each with its frame', async 
     await page.keyboard.press('PageDown');
   }
   await page.keyboard.press('PageUp');
-  await expect(talk).toContainText(`6 of ${told.length}`);
+  await expect(talk).toContainText(`6 of ${sentences.length}`);
   await talk.getByRole('button', { name: 'Code' }).click();
-  const sixth = new URL(told[5]!.page, page.url()).href;
-  expect(await scan(talk.getByRole('img', { name: sixth }))).toBe(sixth);
+  const sixth = new URL(sentences[5]!.page, page.url()).href;
+  expect(await scanQrCode(talk.getByRole('img', { name: sixth }))).toBe(sixth);
   const [notes] = await Promise.all([
     page.waitForEvent('popup'),
     talk.getByRole('button', { name: 'Notes' }).click(),
   ]);
-  await expect(notes.locator('body')).toContainText(told[5]!.paragraph);
+  await expect(notes.locator('body')).toContainText(sentences[5]!.paragraph);
   await notes.keyboard.press('PageDown');
-  await expect(talk).toContainText(`7 of ${told.length}`);
-  await expect(notes.locator('body')).toContainText(told[6]!.paragraph);
+  await expect(talk).toContainText(`7 of ${sentences.length}`);
+  await expect(notes.locator('body')).toContainText(sentences[6]!.paragraph);
   await talk.getByRole('button', { name: 'Back to the text' }).click();
   await expect(talk).toHaveCount(0);
   await expect(page.getByRole('button', { name: 'Present' })).toBeFocused();
@@ -52,7 +52,7 @@ test('a phone follows the talk from sentence to sentence, and can play by itself
   await page.getByRole('button', { name: 'Present' }).click();
   const talk = page.getByRole('dialog', { name: 'The article as a talk' });
   await talk.getByRole('button', { name: 'Code' }).click();
-  const address = new URL(await scan(talk.getByRole('img', { name: /code for/ })));
+  const address = new URL(await scanQrCode(talk.getByRole('img', { name: /code for/ })));
   expect(address.pathname).toBe('/follow/');
   const phone = await browser.newPage({ viewport: { width: 390, height: 844 } });
   await phone.goto(address.href);
@@ -73,10 +73,10 @@ test('a phone follows the talk from sentence to sentence, and can play by itself
   await phone.close();
 });
 
-test('who only listens to a talk cannot speak in it', async ({ request }) => {
+test('posting to a room needs its key', async ({ request }) => {
   const { name, key } = await (await request.post('/rooms/')).json();
-  const say = (by: string) => request.post(`/rooms/${name}?key=${by}`, { data: '{}' });
-  expect((await say('')).status()).toBe(403);
-  expect((await say(key)).status()).toBe(204);
+  const post = (by: string) => request.post(`/rooms/${name}?key=${by}`, { data: '{}' });
+  expect((await post('')).status()).toBe(403);
+  expect((await post(key)).status()).toBe(204);
   expect((await request.post('/rooms/nothere?key=x')).status()).toBe(404);
 });

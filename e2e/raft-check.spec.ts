@@ -1,5 +1,5 @@
-import { linkOf, toEnd } from './paxos.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { getShareLink, goToEnd } from './paxos.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
 
 /** Every position of three machines, searched from the board of Raft. */
@@ -31,12 +31,12 @@ test('with a rule off the shortest loss is there to step, and a link holds it', 
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/gone/');
   await figure.press(CHECK);
   await expect(verdict(figure)).toContainText('After 18 moves, the fewest', { timeout: 30_000 });
-  await figure.isAt(0);
-  await toEnd(figure);
-  await figure.isAt(18);
+  await figure.expectFrame(0);
+  await goToEnd(figure);
+  await figure.expectFrame(18);
   await expect(figure.notice).toContainText('leads without b, which is saved');
-  const link = await linkOf(figure);
+  const link = await getShareLink(figure);
   const reopened = await FigureView.open(await context.newPage(), link);
-  await reopened.isAt(18);
+  await reopened.expectFrame(18);
   await expect(reopened.notice).toContainText('leads without b, which is saved');
 });

@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { linkOf } from './paxos.ts';
+import { getShareLink } from './paxos.ts';
 import { expect, FigureView, test } from './site.ts';
 
-/** What readers bring to Raft: a recorded run, and what etcdctl says of their cluster. */
+/** Custom input of the Raft figures: recorded runs, and output of etcdctl. */
 
 const COMPARED = 'src/topics/raft/compared';
 const trace = readFileSync(`${COMPARED}/etcd/trace.ndjson.gz`);
-const named = (name: string, buffer: Buffer) => ({ name, mimeType: 'text/plain', buffer });
+const createUpload = (name: string, buffer: Buffer) => ({ name, mimeType: 'text/plain', buffer });
 const file = (figure: FigureView) => figure.root.locator('input[type=file]');
 
 test('a trace of real servers is stepped, and sent nowhere', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/seven-logs/');
   const sent: string[] = [];
   page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
-  await file(figure).setInputFiles(named('mine.ndjson.gz', trace));
+  await file(figure).setInputFiles(createUpload('mine.ndjson.gz', trace));
   await expect(figure.root.getByRole('status')).toContainText('mine.ndjson.gz: all 300 steps');
   await expect(figure.caption).toContainText('The timer of S2 runs out');
   await figure.press('Step');
@@ -24,16 +24,14 @@ test('a trace of real servers is stepped, and sent nowhere', async ({ page }) =>
   expect(sent).toEqual([]);
 });
 
-test('a run that goes another way opens where it does, and a wrong line is named', async ({
-  page,
-}) => {
+test('a diverging run opens at the divergence, and an invalid line is named', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/seven-logs/');
   const lines = gunzipSync(trace).toString().split('\n');
   const changed = lines.with(112, lines[112]!.replace('"index":6', '"index":7'));
-  await file(figure).setInputFiles(named('other.ndjson', Buffer.from(changed.join('\n'))));
+  await file(figure).setInputFiles(createUpload('other.ndjson', Buffer.from(changed.join('\n'))));
   await expect(figure.caption).toContainText('At line 113 the two part.');
   await file(figure).setInputFiles(
-    named('torn.ndjson', Buffer.from(lines.join('\n').slice(0, 9_000))),
+    createUpload('torn.ndjson', Buffer.from(lines.join('\n').slice(0, 9_000))),
   );
   await expect(figure.root.getByRole('alert')).toContainText(/^Line \d+ is no JSON/);
   await expect(figure.caption).toContainText('At line 113 the two part.');
@@ -66,7 +64,7 @@ test('a pasted status is answered, and a link holds it', async ({ page }) => {
   await expect(figure.caption).toContainText('only 2 of 4 voters answer');
   await figure.press('Step');
   await expect(figure.caption).toHaveText('10.0.0.11 and 10.0.0.12 did not answer.');
-  const opened = await FigureView.open(page, await linkOf(figure));
+  const opened = await FigureView.open(page, await getShareLink(figure));
   await expect(opened.caption).toHaveText('10.0.0.11 and 10.0.0.12 did not answer.');
 });
 
@@ -90,7 +88,7 @@ test('a lease that the clocks allow makes the old leader ask first', async ({ pa
   await expect(figure.root).toContainText('= 7.3 s');
 });
 
-test('whoever asks first does not unseat the leader', async ({ page }) => {
+test('with pre-vote a returning server does not depose the leader', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/wanderer/answered/');
   await expect(figure.caption).toContainText('so S1 leads no more');
   await figure.press('Ask first (PreVote)');

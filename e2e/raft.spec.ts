@@ -1,27 +1,30 @@
-import { expect, FigureView, look, test } from './site.ts';
+import { expect, FigureView, sharedPageTest, test } from './site.ts';
 
 /** Two runs of one board, with a rule off and on, and how a reader gets from one to the other. */
 
-look('with the rule back, what was lost sets out from where it lies', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
-  const moved = await figure.root.evaluate(async (root) => {
-    const topOfEntry = () =>
-      root.querySelector('[data-shared-id="entry 1-0-1 1"]')!.getBoundingClientRect().top;
-    const before = topOfEntry();
-    root.querySelector<HTMLElement>('.onward button')!.click();
-    while (root.dataset.frame !== '19') await new Promise((done) => setTimeout(done));
-    for (const animation of document.getAnimations()) {
-      animation.pause();
-      animation.currentTime = 0;
-    }
-    return topOfEntry() - before;
-  });
-  // It lies 62 px below its place, and is drawn a little thicker there.
-  expect(Math.abs(moved)).toBeLessThan(6);
-});
+sharedPageTest(
+  'with the rule back, what was lost sets out from where it lies',
+  async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
+    const moved = await figure.root.evaluate(async (root) => {
+      const topOfEntry = () =>
+        root.querySelector('[data-shared-id="entry 1-0-1 1"]')!.getBoundingClientRect().top;
+      const before = topOfEntry();
+      root.querySelector<HTMLElement>('.onward button')!.click();
+      while (root.dataset.frame !== '19') await new Promise((done) => setTimeout(done));
+      for (const animation of document.getAnimations()) {
+        animation.pause();
+        animation.currentTime = 0;
+      }
+      return topOfEntry() - before;
+    });
+    // The lost entry lies 62 px below its slot, and is drawn slightly thicker there.
+    expect(Math.abs(moved)).toBeLessThan(6);
+  },
+);
 
-look('Compare sets the run with the rule on beside the one without', async ({ page }) => {
+sharedPageTest('Compare sets the run with the rule on beside the one without', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
   await figure.press('Compare');
   const opposite = figure.root.locator('.opposite');
@@ -32,13 +35,16 @@ look('Compare sets the run with the rule on beside the one without', async ({ pa
   await expect(opposite).toHaveCount(0);
 });
 
-look('by keyboard, the one button of a quiet figure plays as far as by mouse', async ({ page }) => {
-  await page.goto('/embed/raft/who-may-lead/');
-  const figure = new FigureView(page);
-  await figure.ready();
-  await figure.button('Let A and C ask for votes').press('Enter');
-  await figure.isAt(18);
-});
+sharedPageTest(
+  'by keyboard, the one button of a quiet figure plays as far as by mouse',
+  async ({ page }) => {
+    await page.goto('/embed/raft/who-may-lead/');
+    const figure = new FigureView(page);
+    await figure.waitUntilReady();
+    await figure.button('Let A and C ask for votes').press('Enter');
+    await figure.expectFrame(18);
+  },
+);
 
 test('a leader who calls a write saved too early sees it written over, and then keeps it in par', async ({
   page,
@@ -61,7 +67,7 @@ test('a leader who calls a write saved too early sees it written over, and then 
     await press(move);
     await goOn.click();
   }
-  // Nobody is left who would vote for E.
+  // No remaining server would vote for E.
   await press('C-take-3');
   await press('A-save-3');
   await expect(board).toContainText('Kept the data in 4 moves');
@@ -73,7 +79,7 @@ test('a leader who calls a write saved too early sees it written over, and then 
 test.describe('on a phone', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 700 } });
 
-  /** With it, the machines have most to choose from. */
+  /** Moves after which the servers have the most actions. */
   const MOVES = ['A-stand', 'B-vote-A', 'C-vote-A', 'B-stand', 'D-vote-B', 'A-lead'];
 
   test('whatever a machine may do can be hit with a finger, and stays in one screen', async ({
@@ -97,10 +103,10 @@ test.describe('on a phone', () => {
   });
 });
 
-look('who puts the rule back by keyboard goes on by keyboard', async ({ page }) => {
+sharedPageTest('who puts the rule back by keyboard goes on by keyboard', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
   await figure.button('Put the rule back').press('Enter');
   await expect(figure.button('Try to lose it')).toBeVisible({ timeout: 20_000 });
   await page.keyboard.press('Home');
-  await figure.isAt(0);
+  await figure.expectFrame(0);
 });

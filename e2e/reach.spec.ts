@@ -1,38 +1,38 @@
 import type { Page } from '@playwright/test';
 import { topics } from '../src/topics.ts';
-import { clean } from './axe.ts';
-import { SMALLEST_ON_PAPER, sideways, smallTexts } from './legible.ts';
-import { textOfPages } from './pdf-text.ts';
+import { expectAccessible } from './axe.ts';
+import { findSmallTexts, MIN_PRINT_FONT_PX, measureHorizontalOverflow } from './legible.ts';
+import { extractPageTexts } from './pdf-text.ts';
 import {
   articles,
-  drawnAhead,
-  knownRun,
-  listed,
-  plainPages,
+  listPrerenderedFrames,
+  loadDefaultRun,
+  loadRun,
   sampledKinds,
-  subject,
+  scenarioPages,
+  sitePages,
 } from './runs.ts';
-import { expect, FigureView, look, startAll, test } from './site.ts';
+import { expect, FigureView, hydrateAll, sharedPageTest, test } from './site.ts';
 
 test.describe('narrow and wide', () => {
-  for (const path of [...plainPages, '/404.html']) {
-    look(
+  for (const path of [...sitePages, '/404.html']) {
+    sharedPageTest(
       `${path} fits at 320 px and at twice the text size, and axe finds nothing`,
       async ({ page }) => {
-        look.setTimeout(90_000);
+        sharedPageTest.setTimeout(90_000);
         const { width, height } = page.viewportSize()!;
         await page.setViewportSize({ width: 320, height: 640 });
         await page.goto(path);
-        await startAll(page);
-        expect(await sideways(page)).toBe(0);
+        await hydrateAll(page);
+        expect(await measureHorizontalOverflow(page)).toBe(0);
         // A picture that has just started lays itself out once its width is known.
-        await expect.poll(() => smallTexts(page)).toEqual([]);
+        await expect.poll(() => findSmallTexts(page)).toEqual([]);
         // 200 % zoom of a 1280 px window leaves 640 CSS pixels.
         await page.setViewportSize({ width: 640, height: 450 });
-        expect(await sideways(page)).toBe(0);
-        await expect.poll(() => smallTexts(page)).toEqual([]);
+        expect(await measureHorizontalOverflow(page)).toBe(0);
+        await expect.poll(() => findSmallTexts(page)).toEqual([]);
         const larger = await page.addStyleTag({ content: 'html { font-size: 200% }' });
-        expect(await sideways(page)).toBe(0);
+        expect(await measureHorizontalOverflow(page)).toBe(0);
         await larger.evaluate((style) => (style as Element).remove());
         await page.setViewportSize({ width, height });
         // Every kind of picture is judged on its own page, which takes a fraction of the time.
@@ -41,7 +41,7 @@ test.describe('narrow and wide', () => {
           // One that waits for its reader shows no more than a button.
           if (first?.matches('.figure')) (first as HTMLElement).click();
         });
-        await clean(page, path);
+        await expectAccessible(page, path);
       },
     );
   }
@@ -51,10 +51,10 @@ test.describe('by touch', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
   test('taps step, fork and scrub, and every target is 44 px or more', async ({ page }) => {
-    const run = await subject();
+    const run = await loadDefaultRun();
     const figure = await FigureView.open(page, run.path);
     await figure.button(/Step/).tap();
-    await figure.isAt(1);
+    await figure.expectFrame(1);
     await figure.button('More').tap();
     await figure.button('What if…').tap();
     const choices = figure.root.getByRole('group', { name: 'What if' });
@@ -84,7 +84,7 @@ test.describe('by touch', () => {
     const box = (await figure.slider.boundingBox())!;
     await page.touchscreen.tap(box.x + box.width / 2, box.y + box.height / 2);
     const half = Number(await figure.slider.getAttribute('max')) / 2;
-    expect(Math.abs((await figure.at()) - half)).toBeLessThan(half * 0.1);
+    expect(Math.abs((await figure.getFrame()) - half)).toBeLessThan(half * 0.1);
   });
 
   test('links and buttons of the pages are 24 px or more apart', async ({ page }) => {
@@ -110,24 +110,27 @@ test.describe('with reduced motion', () => {
   // The figures of a topic share their styles.
   for (const { id, scenarios } of topics) {
     const path = `/embed/${id}/${scenarios[0]!.id}/`;
-    look(`nothing moves on ${path}, by the system’s wish or by motion=off`, async ({ page }) => {
-      await page.emulateMedia({ reducedMotion: 'reduce' });
-      await FigureView.open(page, path);
-      expect(await moving(page)).toEqual([]);
-      await page.emulateMedia({ reducedMotion: 'no-preference' });
-      await FigureView.open(page, `${path}?motion=off`);
-      expect(await moving(page), 'motion=off').toEqual([]);
-    });
+    sharedPageTest(
+      `nothing moves on ${path}, by the system’s wish or by motion=off`,
+      async ({ page }) => {
+        await page.emulateMedia({ reducedMotion: 'reduce' });
+        await FigureView.open(page, path);
+        expect(await moving(page)).toEqual([]);
+        await page.emulateMedia({ reducedMotion: 'no-preference' });
+        await FigureView.open(page, `${path}?motion=off`);
+        expect(await moving(page), 'motion=off').toEqual([]);
+      },
+    );
   }
 });
 
 test.describe('without JavaScript', () => {
-  look.use({ javaScriptEnabled: false });
+  sharedPageTest.use({ javaScriptEnabled: false });
 
   for (const { topic, scenario } of sampledKinds) {
-    look(`${topic.id}/${scenario.id} is a picture with a caption`, async ({ page }) => {
-      const run = await knownRun(topic, scenario);
-      const [address, frame] = drawnAhead(run)[0]!;
+    sharedPageTest(`${topic.id}/${scenario.id} is a picture with a caption`, async ({ page }) => {
+      const run = await loadRun(topic, scenario);
+      const [address, frame] = listPrerenderedFrames(run)[0]!;
       await page.goto(address);
       const figure = new FigureView(page);
       await expect(figure.picture).toBeVisible();
@@ -139,14 +142,14 @@ test.describe('without JavaScript', () => {
       await expect(page.getByRole('link', { name: 'The article explains it.' })).toBeVisible();
       for (const width of [320, 600, 768, 1280]) {
         await page.setViewportSize({ width, height: 800 });
-        expect(await sideways(page), `at ${width} px`).toBe(0);
-        expect(await smallTexts(page), `at ${width} px`).toEqual([]);
+        expect(await measureHorizontalOverflow(page), `at ${width} px`).toBe(0);
+        expect(await findSmallTexts(page), `at ${width} px`).toEqual([]);
       }
     });
   }
 
-  for (const path of plainPages) {
-    look(`${path} reads as it is`, async ({ page }) => {
+  for (const path of sitePages) {
+    sharedPageTest(`${path} reads as it is`, async ({ page }) => {
       await page.goto(path);
       for (const figure of await page.locator('section.figure').all()) {
         await expect(figure.locator('svg.picture').filter({ visible: true })).toHaveCount(1);
@@ -158,8 +161,8 @@ test.describe('without JavaScript', () => {
   }
 });
 
-for (const path of [...articles, listed[0]!.path]) {
-  look(`${path} is printed whole, with nothing to press`, async ({ page }) => {
+for (const path of [...articles, scenarioPages[0]!.path]) {
+  sharedPageTest(`${path} is printed whole, with nothing to press`, async ({ page }) => {
     await page.goto(path);
     await page.emulateMedia({ media: 'print' });
     await page.setViewportSize({ width: 718, height: 1000 });
@@ -171,10 +174,10 @@ for (const path of [...articles, listed[0]!.path]) {
       const { width } = (await figure.boundingBox())!;
       expect(width).toBeLessThanOrEqual(718);
     }
-    expect(await smallTexts(page, SMALLEST_ON_PAPER), path).toEqual([]);
+    expect(await findSmallTexts(page, MIN_PRINT_FONT_PX), path).toEqual([]);
     await expect(page.locator('.site-head').filter({ visible: true })).toHaveCount(0);
     const letters = (text: string) => text.replaceAll(/\s/g, '');
-    const pages = (await textOfPages(await page.pdf({ format: 'A4' }))).map(letters);
+    const pages = (await extractPageTexts(await page.pdf({ format: 'A4' }))).map(letters);
     for (const text of pages.slice(0, -1)) expect(text.length, path).toBeGreaterThan(300);
     // A figure's name, its picture and its caption are on one page.
     const named = await page

@@ -18,21 +18,22 @@ import {
   growManifest,
 } from '../src/topics/lsm/engine/real/testing/manifest-writer.ts';
 import { truncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
-import { listed } from './runs.ts';
+import { scenarioPages } from './runs.ts';
 import { expect, FigureView, test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
 
 /** The figure that opens a reader's own store, whatever scenario it stands on. */
-const { path } = listed.find(({ scenario }) => scenario.figures[0] === 'Replay')!;
+const { path } = scenarioPages.find(({ scenario }) => scenario.figures[0] === 'Replay')!;
 const SAMPLE = 'public/samples/leveldb/MANIFEST-000002';
 
-const named = (buffer: Buffer, name = 'MANIFEST-000005') => ({
+const createUpload = (buffer: Buffer, name = 'MANIFEST-000005') => ({
   name,
   mimeType: 'application/octet-stream',
   buffer,
 });
-/** What its MANIFEST tells of its past: it is there when a store is open. */
-const past = (figure: FigureView) => figure.root.getByText(/edits since the store was last opened/);
+/** Locates the summary of the MANIFEST's history, present while a store is open. */
+const locateHistory = (figure: FigureView) =>
+  figure.root.getByText(/edits since the store was last opened/);
 const finding = (figure: FigureView) =>
   figure.root.getByRole('status').filter({ hasText: /^This \w+ store/ });
 const files = (figure: FigureView) =>
@@ -42,16 +43,16 @@ test('a MANIFEST of one’s own opens, and only on this machine', async ({ page 
   const figure = await FigureView.open(page, path);
   const sent: string[] = [];
   page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
-  await files(figure).setInputFiles(named(readFileSync(SAMPLE)));
-  await expect(past(figure)).toContainText('MANIFEST-000005');
-  // What is deleted cannot be known from it alone, and the page says what would tell.
+  await files(figure).setInputFiles(createUpload(readFileSync(SAMPLE)));
+  await expect(locateHistory(figure)).toContainText('MANIFEST-000005');
+  // A MANIFEST alone does not show deleted data; the page names the files that would.
   await expect(finding(figure)).toHaveText(/ store is \d+\sMB large\.$/);
   await expect(figure.root).toContainText('Open the whole folder');
-  // It opens on its newest tree, and its past is behind it.
+  // A store opens at its newest version.
   const last = Number(await figure.slider.getAttribute('max'));
-  await figure.isAt(last);
+  await figure.expectFrame(last);
   await figure.press('Back');
-  await figure.isAt(last - 1);
+  await figure.expectFrame(last - 1);
   await expect(figure.picture).toBeVisible();
   await figure.press('Share');
   await expect(figure.root).toContainText('no link can hold it');
@@ -67,7 +68,7 @@ test('a MANIFEST cut short or damaged shows what comes before, and names file an
   flipped[at]! ^= 0xff;
   for (const bytes of [whole.subarray(0, at), flipped]) {
     const figure = await FigureView.open(page, path);
-    await files(figure).setInputFiles(named(bytes));
+    await files(figure).setInputFiles(createUpload(bytes));
     const failure = figure.root.locator('.figure-controls .failure').first();
     await expect(failure).toContainText(
       /MANIFEST-000005, byte \d+: .+\. What comes before it is shown\./,
@@ -77,7 +78,7 @@ test('a MANIFEST cut short or damaged shows what comes before, and names file an
     expect(offset).toBeLessThanOrEqual(at);
     expect(offset).toBeGreaterThan(at - 40_000);
     await figure.press('Back');
-    await figure.isAt(Number(await figure.slider.getAttribute('max')) - 1);
+    await figure.expectFrame(Number(await figure.slider.getAttribute('max')) - 1);
   }
 });
 
@@ -95,14 +96,14 @@ test('files that are no MANIFEST are refused in words, and the figure keeps what
     [noise, 'holiday.jpg'],
   ];
   for (const [bytes, name] of foreign) {
-    await files(figure).setInputFiles(named(bytes, name));
+    await files(figure).setInputFiles(createUpload(bytes, name));
     const alert = figure.root.locator('.figure-controls').getByRole('alert');
     await expect(alert).toContainText(/No edit could be read|There is no|no MANIFEST/i);
     if (name.startsWith('MANIFEST') && bytes.length > 0)
       await expect(alert).toContainText(/byte \d+/);
-    await figure.isAt(1);
+    await figure.expectFrame(1);
     await figure.press('Step');
-    await figure.isAt(2);
+    await figure.expectFrame(2);
     await figure.press('Back');
   }
 });
@@ -112,7 +113,7 @@ test('an order of keys that is not known is named', async ({ page }) => {
   const bytes = encodeManifest([
     { comparator: 'rocksdb.Other', pointers: [], deleted: [], added: [] },
   ]);
-  await files(figure).setInputFiles(named(Buffer.from(bytes)));
+  await files(figure).setInputFiles(createUpload(Buffer.from(bytes)));
   await expect(figure.root.locator('.figure-controls')).toContainText('ordered by rocksdb.Other');
 });
 
@@ -194,7 +195,7 @@ test('a browser’s profile opens, with IndexedDB among its stores', async ({
 });
 
 /** A MANIFEST of so many bytes, on disk: what Playwright hands over is decoded in a task of the page's own. */
-function manifestOf(bytes: number): string {
+function writeManifest(bytes: number): string {
   const folder = join('.cache', 'e2e', `${bytes}-bytes`);
   const file = join(folder, 'MANIFEST-000005');
   if (!existsSync(file)) {
@@ -207,7 +208,7 @@ function manifestOf(bytes: number): string {
 test.describe('ten megabytes', () => {
   let big: string;
   test.beforeAll(() => {
-    big = manifestOf(10_000_000);
+    big = writeManifest(10_000_000);
   });
 
   test('open with progress, no long task on the page, and a figure that steps', async ({
@@ -224,7 +225,7 @@ test.describe('ten megabytes', () => {
     });
     await expectNoLongTask(page, async () => {
       await files(figure).setInputFiles(big);
-      await expect(past(figure)).toBeVisible({ timeout: 60_000 });
+      await expect(locateHistory(figure)).toBeVisible({ timeout: 60_000 });
     });
     const shares = await page.evaluate(() => (window as unknown as { shares: number[] }).shares);
     expect(new Set(shares).size, 'progress moves').toBeGreaterThan(3);
@@ -243,7 +244,7 @@ test.describe('ten megabytes', () => {
     await figure.press('Cancel');
     await expect(figure.root.getByRole('alert').filter({ hasText: 'Cancelled' })).toBeVisible();
     await expect(figure.root.getByRole('progressbar')).toHaveCount(0);
-    await figure.isAt(1);
+    await figure.expectFrame(1);
     await expect(figure.caption).toHaveText(caption);
   });
 });
@@ -253,14 +254,14 @@ test('where there can be no worker, the page reads the file itself, in slices', 
 }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
   const figure = await FigureView.open(page, path);
-  const file = manifestOf(2_000_000);
+  const file = writeManifest(2_000_000);
   await expectNoLongTask(page, async () => {
     await files(figure).setInputFiles(file);
-    await expect(past(figure)).toBeVisible({ timeout: 30_000 });
+    await expect(locateHistory(figure)).toBeVisible({ timeout: 30_000 });
   });
 });
 
-test('a real store that is nearly empty is told so, and how small a merge would leave it', async ({
+test('a nearly empty real store is reported, with its size after a full compaction', async ({
   page,
 }) => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-large-'));
@@ -286,7 +287,7 @@ test('a real store that is nearly empty is told so, and how small a merge would 
 
     const figure = await FigureView.open(page, path);
     await figure.root.locator('input[webkitdirectory]').setInputFiles(folder);
-    // It is small enough to be counted unasked.
+    // A store this small is counted automatically.
     const large = Math.round(before / 1e6);
     await expect(finding(figure)).toHaveText(
       `This LevelDB store is ${large} MB large, and all but 9 KB of it is deleted.`,
@@ -296,12 +297,12 @@ test('a real store that is nearly empty is told so, and how small a merge would 
     await figure.press('Show me');
     await expect(figure.caption).toContainText('Everything is merged.', { timeout: 15_000 });
     await expect(figure.picture).toBeInViewport({ ratio: 1 });
-    const told = /About (\d+) KB are left/.exec((await figure.caption.textContent())!);
+    const estimate = /About (\d+) KB are left/.exec((await figure.caption.textContent())!);
 
     await store.open();
     await store.compactRange('', '~');
     await store.close();
-    expect(Number(told![1])).toBe(Math.round(bytesOf(tables()) / 1e3));
+    expect(Number(estimate![1])).toBe(Math.round(bytesOf(tables()) / 1e3));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

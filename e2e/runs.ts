@@ -5,8 +5,8 @@ import { getTopicPath, type Topic } from '../src/lab/topic.ts';
 import { getLeadIn } from '../src/player/invitation.ts';
 import { topics } from '../src/topics.ts';
 
-/** A scenario of the registry with the frames that its own engine gives it here, in Node. */
-export interface KnownRun {
+/** Main run of a scenario, computed in Node as the expectation for its embed page at `path`. */
+export interface ExpectedRun {
   readonly topic: Topic;
   readonly scenario: AnyScenario;
   readonly path: string;
@@ -16,10 +16,10 @@ export interface KnownRun {
   captionAt(frame: number): string;
 }
 
-const unfolded = new Map<string, Promise<KnownRun>>();
+const cache = new Map<string, Promise<ExpectedRun>>();
 
-async function know(topic: Topic, plain: AnyScenario): Promise<KnownRun> {
-  const scenario = await loadConfig(plain);
+async function computeRun(topic: Topic, definition: AnyScenario): Promise<ExpectedRun> {
+  const scenario = await loadConfig(definition);
   const frames = computeFrames(scenario, createMainRun(scenario));
   return {
     topic,
@@ -35,24 +35,24 @@ async function know(topic: Topic, plain: AnyScenario): Promise<KnownRun> {
   };
 }
 
-export function knownRun(topic: Topic, scenario: AnyScenario): Promise<KnownRun> {
+export function loadRun(topic: Topic, scenario: AnyScenario): Promise<ExpectedRun> {
   const key = `${topic.id}/${scenario.id}`;
-  const known = unfolded.get(key) ?? know(topic, scenario);
-  unfolded.set(key, known);
-  return known;
+  const run = cache.get(key) ?? computeRun(topic, scenario);
+  cache.set(key, run);
+  return run;
 }
 
-/** The frames of a run that have pages of their own: the one it opens with, and each with a label. */
-export function drawnAhead(run: KnownRun): readonly (readonly [string, number])[] {
+/** Lists the path and frame index of each prerendered page of a run. */
+export function listPrerenderedFrames(run: ExpectedRun): readonly (readonly [string, number])[] {
   const { path, labels, last, scenario } = run;
   const labelled = Object.entries(labels).map(([label, at]) => [`${path}${label}/`, at] as const);
-  const moment = labels[scenario.poster] ?? Number(scenario.poster);
-  const { from = getLeadIn(moment, last).from } = scenario.opening ?? {};
+  const keyFrame = labels[scenario.poster] ?? Number(scenario.poster);
+  const { from = getLeadIn(keyFrame, last).from } = scenario.opening ?? {};
   return [[path, labels[from] ?? Number(from)], ...labelled];
 }
 
 /** Every scenario's page, known without running an engine. */
-export const listed = topics.flatMap((topic) =>
+export const scenarioPages = topics.flatMap((topic) =>
   topic.scenarios.map((scenario) => ({
     topic,
     scenario,
@@ -60,30 +60,30 @@ export const listed = topics.flatMap((topic) =>
   })),
 );
 
-/** The first few scenarios of each kind of figure: what tests look at that would tell the same of more. */
-export function representatives(each: number): typeof listed {
-  const seen = new Map<string, number>();
-  return listed.filter(({ topic, scenario }) => {
+/** Lists the first `count` scenarios of each kind of figure. */
+export function listRepresentatives(count: number): typeof scenarioPages {
+  const counts = new Map<string, number>();
+  return scenarioPages.filter(({ topic, scenario }) => {
     const kind = `${topic.id}/${scenario.figures[0]}`;
-    seen.set(kind, (seen.get(kind) ?? 0) + 1);
-    return seen.get(kind)! <= each;
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+    return counts.get(kind)! <= count;
   });
 }
 
 /** For checks of code that all figures share: one kind of each topic; all kinds in a thorough run. */
-export const sampledKinds = representatives(1).filter(
+export const sampledKinds = listRepresentatives(1).filter(
   ({ topic }, index, all) => THOROUGH || topic !== all[index - 1]?.topic,
 );
 
-/** The run that tests of the player use: the first one that there is. */
-export function subject(): Promise<KnownRun> {
+/** Loads the run that tests of the player use: the first of the registry. */
+export function loadDefaultRun(): Promise<ExpectedRun> {
   const [topic] = topics;
-  return knownRun(topic!, topic!.scenarios[0]!);
+  return loadRun(topic!, topic!.scenarios[0]!);
 }
 
 export const articles = [...new Set(topics.filter(({ article }) => article).map(getTopicPath))];
-/** Those of the other topics are made the same way. */
+/** Gallery pages. One topic represents all. */
 export const galleries = ['/figures/', `/figures/${topics[0]!.id}/`];
 const proofs = ['/proofs/', '/proofs/lsm/leveldb/'];
-const found = ['/about/', '/glossary/', '/play/', '/slides/', ...proofs];
-export const plainPages = ['/', ...galleries, ...found, ...articles];
+const otherPages = ['/about/', '/glossary/', '/play/', '/slides/', ...proofs];
+export const sitePages = ['/', ...galleries, ...otherPages, ...articles];

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
-import { expect, FigureView, look as test } from './site.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 /** Runs that a reader has exported as JSON, opened again in a figure. */
 
-const chosen = (name: string, text: string) => ({
+const createUpload = (name: string, text: string) => ({
   name,
   mimeType: 'application/json',
   buffer: Buffer.from(text),
@@ -23,9 +23,9 @@ async function drop(target: Locator, name: string, text: string): Promise<void> 
   await target.dispatchEvent('drop', { dataTransfer });
 }
 
-async function exported(figure: FigureView): Promise<string> {
+async function exportRun(figure: FigureView): Promise<string> {
   await figure.press('More');
-  return readFileSync(await (await figure.saved('Export run as JSON')).path(), 'utf8');
+  return readFileSync(await (await figure.download('Export run as JSON')).path(), 'utf8');
 }
 
 test('an exported run is dropped on another scenario of its figure, or chosen there', async ({
@@ -33,13 +33,13 @@ test('an exported run is dropped on another scenario of its figure, or chosen th
 }) => {
   const first = await FigureView.open(page, '/embed/nat/two-cones/?f=5');
   await first.takeFirstChoice();
-  const [caption, at] = [await first.caption.textContent(), await first.at()];
-  const run = await exported(first);
+  const [caption, at] = [await first.caption.textContent(), await first.getFrame()];
+  const run = await exportRun(first);
 
   const figure = await FigureView.open(page, '/embed/nat/hard-and-hard/');
   await drop(figure.picture, 'run.json', run);
   await expect(figure.caption).toHaveText(caption!);
-  await figure.isAt(at);
+  await figure.expectFrame(at);
   await expect(figure.tabs).toHaveCount(2);
 
   const again = await FigureView.open(page, '/embed/nat/two-cones/');
@@ -49,14 +49,14 @@ test('an exported run is dropped on another scenario of its figure, or chosen th
       page.waitForEvent('filechooser'),
       again.press('Open an exported run…'),
     ]);
-    await chooser.setFiles(chosen('run.json', text));
+    await chooser.setFiles(createUpload('run.json', text));
   };
   await choose(run);
   await expect(again.caption).toHaveText(caption!);
   await choose(run.slice(0, 900));
   await expect(again.notice).toContainText('damaged or cut short');
   await expect(again.caption, 'the run stays').toHaveText(caption!);
-  // Where a figure reads no files, any file is taken for a run.
+  // A figure without a file input treats any file as a run.
   await drop(again.picture, 'notes.txt', 'Milk');
   await expect(again.notice).toContainText('The file is no exported run');
 });
@@ -64,7 +64,7 @@ test('an exported run is dropped on another scenario of its figure, or chosen th
 test('a figure that reads files goes on to, and names the page for a run of another one', async ({
   page,
 }) => {
-  const run = await exported(await FigureView.open(page, '/embed/nat/two-cones/?f=5'));
+  const run = await exportRun(await FigureView.open(page, '/embed/nat/two-cones/?f=5'));
   const figure = await FigureView.open(page, '/embed/raft/seven-logs/');
   await drop(figure.root.getByRole('group', { name: 'Open a recorded run' }), 'run.json', run);
   await expect(figure.notice).toContainText(/another figure.*\/embed\/nat\/two-cones\//);

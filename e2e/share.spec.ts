@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { subject } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { loadDefaultRun } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 /** A page of another site that has nothing but what was copied, in a column of text. */
 async function pageWith(code: string): Promise<{ readonly url: string; readonly server: Server }> {
@@ -19,7 +19,7 @@ for (const form of ['iframe', 'element']) {
   test(`the code for an ${form} shows the same state on another site, as it is`, async ({
     page,
   }) => {
-    const run = await subject();
+    const run = await loadDefaultRun();
     const figure = await FigureView.open(page, `${run.path}?f=5`);
     await figure.takeFirstChoice();
     const caption = (await figure.caption.textContent())!;

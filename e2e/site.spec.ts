@@ -1,29 +1,35 @@
-import { articles, plainPages, subject } from './runs.ts';
-import { expect, FigureView, look, scrollTo, test } from './site.ts';
+import { articles, loadDefaultRun, sitePages } from './runs.ts';
+import { expect, FigureView, scrollTo, sharedPageTest, test } from './site.ts';
 
-look('an address that is not there says so with the site’s own page', async ({ page, noise }) => {
-  noise.allow(/404/);
-  const answer = await page.goto('/no/such/page/');
-  expect(answer?.status()).toBe(404);
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    'There is no page at this address',
-  );
-  await expect(page.locator('meta[name=robots]')).toHaveAttribute('content', 'noindex');
-});
+sharedPageTest(
+  'an address that is not there says so with the site’s own page',
+  async ({ page, pageErrors }) => {
+    pageErrors.allow(/404/);
+    const answer = await page.goto('/no/such/page/');
+    expect(answer?.status()).toBe(404);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+      'There is no page at this address',
+    );
+    await expect(page.locator('meta[name=robots]')).toHaveAttribute('content', 'noindex');
+  },
+);
 
-look('articles say that they are articles, and have a card for their preview', async ({ page }) => {
-  for (const path of articles) {
-    await page.goto(path);
-    await expect(page.locator('meta[property="og:type"]')).toHaveAttribute('content', 'article');
-    const url = await page.locator('meta[property="og:url"]').getAttribute('content');
-    expect(new URL(url!).pathname).toBe(path);
-    const image = await page.locator('meta[property="og:image"]').getAttribute('content');
-    // It is drawn for a release.
-    expect(new URL(image!).pathname).toBe(path.replace(/^\/articles(.+)\/$/, '/cards$1.png'));
-  }
-});
+sharedPageTest(
+  'articles say that they are articles, and have a card for their preview',
+  async ({ page }) => {
+    for (const path of articles) {
+      await page.goto(path);
+      await expect(page.locator('meta[property="og:type"]')).toHaveAttribute('content', 'article');
+      const url = await page.locator('meta[property="og:url"]').getAttribute('content');
+      expect(new URL(url!).pathname).toBe(path);
+      const image = await page.locator('meta[property="og:image"]').getAttribute('content');
+      // The card itself is rendered by `npm run release`.
+      expect(new URL(image!).pathname).toBe(path.replace(/^\/articles(.+)\/$/, '/cards$1.png'));
+    }
+  },
+);
 
-look(
+sharedPageTest(
   'the feed and the sitemap are well formed and hold every article',
   async ({ page, request }) => {
     await page.goto('/about/');
@@ -55,7 +61,7 @@ look(
     expect(index.malformed).toBeNull();
     const map = await read(index.links[0]!);
     expect(map).toMatchObject({ malformed: null, root: 'urlset' });
-    for (const path of plainPages) expect(map.links).toContain(path);
+    for (const path of sitePages) expect(map.links).toContain(path);
     expect(map.links.some((path) => path.startsWith('/embed/') || path.includes('404'))).toBe(
       false,
     );
@@ -95,7 +101,7 @@ test('the theme goes round, is kept, and is there before the first paint', async
   expect(await page.evaluate(() => localStorage.getItem('theme'))).toBeNull();
 });
 
-look(
+sharedPageTest(
   'pages ask no other site for anything, and set code in their own font',
   async ({ page, baseURL }) => {
     const foreign: string[] = [];
@@ -103,7 +109,7 @@ look(
       if (!request.url().startsWith(baseURL!) && !/^(data|blob):/.test(request.url()))
         foreign.push(request.url());
     });
-    for (const path of [...plainPages, (await subject()).path]) {
+    for (const path of [...sitePages, (await loadDefaultRun()).path]) {
       await page.goto(path, { waitUntil: 'load' });
       const others = await page
         .locator('code, kbd, samp, pre')
@@ -120,7 +126,7 @@ look(
   },
 );
 
-look('a pointing sentence is lit while its figure stands there', async ({ page }) => {
+sharedPageTest('a pointing sentence is lit while its figure stands there', async ({ page }) => {
   await page.goto(articles[0]!);
   const pointer = page.locator('a[data-points]').filter({ visible: true }).first();
   await scrollTo(pointer, 0.7);
@@ -128,12 +134,12 @@ look('a pointing sentence is lit while its figure stands there', async ({ page }
   await expect(pointer).toHaveAttribute('aria-current', 'true');
   const figure = new FigureView(page, (await pointer.getAttribute('data-points'))!);
   await figure.root.focus();
-  await page.keyboard.press((await figure.at()) === 0 ? 'ArrowRight' : 'ArrowLeft');
+  await page.keyboard.press((await figure.getFrame()) === 0 ? 'ArrowRight' : 'ArrowLeft');
   await expect(pointer).not.toHaveAttribute('aria-current');
 });
 
 for (const path of articles) {
-  look(`a prediction in ${path} answers what its figure then shows`, async ({ page }) => {
+  sharedPageTest(`a prediction in ${path} answers what its figure then shows`, async ({ page }) => {
     await page.goto(path);
     for (const box of await page.locator('[data-predict]').all()) {
       const details = box.locator('details');

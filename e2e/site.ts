@@ -11,96 +11,101 @@ import {
   type WebError,
 } from '@playwright/test';
 
-/** What a page said or missed while a test ran. A test that expects some of it says so. */
-export class Noise {
-  readonly heard: string[] = [];
+/**
+ * Console errors and warnings, uncaught exceptions and failed requests of a test. A test declares
+ * those that it expects with `allow`.
+ */
+export class PageErrors {
+  readonly messages: string[] = [];
   readonly #allowed: RegExp[] = [];
 
   allow(pattern: RegExp): void {
     this.#allowed.push(pattern);
   }
   get unexpected(): readonly string[] {
-    return this.heard.filter((line) => !this.#allowed.some((pattern) => pattern.test(line)));
+    return this.messages.filter((line) => !this.#allowed.some((pattern) => pattern.test(line)));
   }
-  /** Until the function that it returns is called. */
+  /** Starts recording, and returns the function that stops it. */
   listen(context: BrowserContext): () => void {
-    const said = (message: ConsoleMessage) => {
+    const onConsole = (message: ConsoleMessage) => {
       if (!['error', 'warning'].includes(message.type())) return;
-      this.heard.push(`console ${message.type()}: ${message.text()} (${message.location().url})`);
+      this.messages.push(
+        `console ${message.type()}: ${message.text()} (${message.location().url})`,
+      );
     };
-    const thrown = (error: WebError) => this.heard.push(`uncaught: ${error.error().message}`);
-    const answered = (response: Response) => {
-      if (response.status() >= 400) this.heard.push(`${response.status()} ${response.url()}`);
+    const onError = (error: WebError) => this.messages.push(`uncaught: ${error.error().message}`);
+    const onResponse = (response: Response) => {
+      if (response.status() >= 400) this.messages.push(`${response.status()} ${response.url()}`);
     };
-    const failed = (request: Request) => {
-      const why = request.failure()?.errorText ?? '';
-      // Leaving a page while it loads aborts what it was fetching, and where no scripts run what a
-      // page preloads is refused. A policy that refuses a script says so in the console as well.
-      if (why !== 'net::ERR_ABORTED' && !/\.js csp$/.test(`${request.url()} ${why}`))
-        this.heard.push(`failed: ${request.url()} ${why}`);
+    const onRequestFailed = (request: Request) => {
+      const reason = request.failure()?.errorText ?? '';
+      // Navigation aborts pending requests, and preloads fail without JavaScript. A real violation
+      // of the security policy is also logged to the console.
+      if (reason !== 'net::ERR_ABORTED' && !/\.js csp$/.test(`${request.url()} ${reason}`))
+        this.messages.push(`failed: ${request.url()} ${reason}`);
     };
-    context.on('console', said).on('weberror', thrown);
-    context.on('response', answered).on('requestfailed', failed);
+    context.on('console', onConsole).on('weberror', onError);
+    context.on('response', onResponse).on('requestfailed', onRequestFailed);
     return () => {
-      context.off('console', said).off('weberror', thrown);
-      context.off('response', answered).off('requestfailed', failed);
+      context.off('console', onConsole).off('weberror', onError);
+      context.off('response', onResponse).off('requestfailed', onRequestFailed);
     };
   }
 }
 
 /** Fails every test whose page logs an error or a warning, or misses a file. */
-export const test = base.extend<{ noise: Noise }>({
-  noise: [
+export const test = base.extend<{ pageErrors: PageErrors }>({
+  pageErrors: [
     async ({ context }, use) => {
-      const noise = new Noise();
-      const stop = noise.listen(context);
-      await use(noise);
+      const pageErrors = new PageErrors();
+      const stop = pageErrors.listen(context);
+      await use(pageErrors);
       stop();
-      expect(noise.unexpected, 'the console and the network stay quiet').toEqual([]);
+      expect(pageErrors.unexpected, 'the console and the network stay quiet').toEqual([]);
     },
     { auto: true },
   ],
 });
 export { expect };
 
-/** With JavaScript, and without. */
-type KeptPages = Map<boolean | undefined, Page>;
+/** Reused pages, by whether JavaScript is enabled. */
+type SharedPages = Map<boolean | undefined, Page>;
 
 /**
- * The same on a page that stays open from test to test, since to open one takes longer than most
- * tests do: a browser process, scripts to fetch and to compile. It goes back to its first size,
- * media and an empty address; a test that leaves more behind, in storage say, takes `test`.
+ * Variant of `test` that reuses one page, since opening one takes longer than most tests. Viewport,
+ * media and URL are reset; a test that leaves more behind, such as storage, uses `test`.
  */
-export const look = test.extend<object, { kept: KeptPages }>({
-  kept: [
-    // The first argument has to be taken apart; there is nothing in it that this needs.
+export const sharedPageTest = test.extend<object, { sharedPages: SharedPages }>({
+  sharedPages: [
+    // Playwright requires a destructured first argument.
     async ({ browserName: _ }, use) => {
-      const kept: KeptPages = new Map();
-      await use(kept);
-      for (const page of kept.values()) await page.context().close();
+      const sharedPages: SharedPages = new Map();
+      await use(sharedPages);
+      for (const page of sharedPages.values()) await page.context().close();
     },
     { scope: 'worker' },
   ],
-  context: async ({ browser, kept, javaScriptEnabled }, use) => {
-    const page = kept.get(javaScriptEnabled) ?? (await (await browser.newContext()).newPage());
-    kept.set(javaScriptEnabled, page);
+  context: async ({ browser, sharedPages, javaScriptEnabled }, use) => {
+    const page =
+      sharedPages.get(javaScriptEnabled) ?? (await (await browser.newContext()).newPage());
+    sharedPages.set(javaScriptEnabled, page);
     await use(page.context());
     for (const other of page.context().pages()) if (other !== page) await other.close();
   },
-  page: async ({ context, kept, viewport, javaScriptEnabled, reducedMotion }, use) => {
-    const page = kept.get(javaScriptEnabled) ?? (await context.newPage());
+  page: async ({ context, sharedPages, viewport, javaScriptEnabled, reducedMotion }, use) => {
+    const page = sharedPages.get(javaScriptEnabled) ?? (await context.newPage());
     if (viewport) await page.setViewportSize(viewport);
     await page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion });
     await page.mouse.move(0, 0);
     await use(page);
     await page.unrouteAll({ behavior: 'ignoreErrors' });
-    // What it still does is this test's noise.
+    // Errors during unloading still belong to this test.
     await page.goto('about:blank');
   },
 });
 
-/** A figure waits for its reader to do something; a test need not wait as well. */
-export async function showUp(page: Page): Promise<void> {
+/** Dispatches the first input, for which figures wait before they hydrate. */
+export async function simulateReader(page: Page): Promise<void> {
   await page.evaluate(() => window.dispatchEvent(new Event('pointermove')));
 }
 
@@ -115,30 +120,33 @@ export async function holdScripts(page: Page): Promise<() => void> {
 }
 
 /** Starts every figure of a page, by scrolling to it. */
-export async function startAll(page: Page): Promise<void> {
-  await showUp(page);
+export async function hydrateAll(page: Page): Promise<void> {
+  await simulateReader(page);
   for (const mount of await page.locator('[data-mount]').all()) {
     await mount.scrollIntoViewIfNeeded();
-    await expect(mount.locator('section.figure')).toHaveAttribute('data-ready', 'true', PATIENCE);
+    await expect(mount.locator('section.figure')).toHaveAttribute(
+      'data-ready',
+      'true',
+      HYDRATION_TIMEOUT,
+    );
   }
 }
 
 /**
- * Scrolls until a sentence begins at a share of the window's height, and the page has answered: a
- * figure may fold over what was scrolled to, which a reader would see before pressing anything.
+ * Scrolls a sentence to a fraction of the viewport's height, and waits for a figure to be pinned.
  */
-export async function scrollTo(sentence: Locator, share: number): Promise<void> {
+export async function scrollTo(sentence: Locator, fraction: number): Promise<void> {
   await sentence.evaluate(async (element, at) => {
     const { top } = element.getClientRects()[0]!;
     window.scrollBy({ top: top - at * window.innerHeight, behavior: 'instant' });
     for (let i = 0; i < 2; i++) await new Promise((done) => requestAnimationFrame(done));
-  }, share);
+  }, fraction);
 }
 
 /** A figure far down in an article starts after those that it has been scrolled past. */
-const PATIENCE = { timeout: 20_000 };
+const HYDRATION_TIMEOUT = { timeout: 20_000 };
 
-/** One figure of a page, by what a reader can see and press. */
+/** Page object of one figure. */
 export class FigureView {
   readonly page: Page;
   readonly root: Locator;
@@ -147,30 +155,29 @@ export class FigureView {
     this.root = page.locator(`section.figure#${id}`);
   }
 
-  /** Goes to a page and waits until its figure runs and shows all that it has. */
+  /** Opens a page, waits for its figure to hydrate, and dismisses the invitation. */
   static async open(page: Page, path: string, id?: string): Promise<FigureView> {
-    // By itself a figure's own page is quiet, and opens before its moment.
+    // Without parameters an embed page opens at its invitation's frame.
     await page.goto(/^\/embed\/[^/?]+\/[^/?]+\/$/.test(path) ? `${path}?f=0` : path);
     const figure = new FigureView(page, id);
-    await figure.ready();
-    await figure.wake();
+    await figure.waitUntilReady();
+    await figure.dismissInvitation();
     return figure;
   }
-  /** A press beside everything ends its being quiet. */
-  async wake(): Promise<void> {
+  async dismissInvitation(): Promise<void> {
     await this.root.dispatchEvent('click');
     await expect(this.root).not.toHaveClass(/inviting/);
   }
-  async ready(): Promise<void> {
-    await showUp(this.page);
-    const place = this.root.locator('xpath=..');
-    await place.scrollIntoViewIfNeeded();
-    await expect(this.root).toHaveAttribute('data-ready', 'true', PATIENCE);
-    // It may have become lower, and stand folded beside the text.
+  async waitUntilReady(): Promise<void> {
+    await simulateReader(this.page);
+    const mount = this.root.locator('xpath=..');
+    await mount.scrollIntoViewIfNeeded();
+    await expect(this.root).toHaveAttribute('data-ready', 'true', HYDRATION_TIMEOUT);
+    // Hydration may shrink the figure, so that it is pinned.
     await expect(async () => {
-      await place.scrollIntoViewIfNeeded();
+      await mount.scrollIntoViewIfNeeded();
       await this.page.waitForTimeout(50);
-      await expect(place).not.toHaveClass(/folded/, { timeout: 200 });
+      await expect(mount).not.toHaveClass(/folded/, { timeout: 200 });
     }).toPass({ timeout: 10_000 });
   }
   get caption(): Locator {
@@ -179,19 +186,19 @@ export class FigureView {
   get notice(): Locator {
     return this.root.locator('.caption .notice');
   }
-  get spoken(): Locator {
+  get liveRegion(): Locator {
     return this.root.locator('[aria-live=polite]');
   }
   get picture(): Locator {
     return this.root.locator('.stage svg.picture').filter({ visible: true }).first();
   }
-  /** All that is drawn, element by element; in which order it got its attributes says nothing. */
-  drawn(): Promise<readonly string[]> {
+  /** Serialises the picture's elements, with sorted attributes. */
+  serializePicture(): Promise<readonly string[]> {
     return this.picture.evaluate((picture) =>
       [...picture.querySelectorAll('*')].map((element) => {
         const attributes = [...element.attributes].map(({ name, value }) => `${name}="${value}"`);
-        const words = element.children.length === 0 ? element.textContent : '';
-        return `${element.tagName} ${attributes.sort().join(' ')} ${words}`;
+        const text = element.children.length === 0 ? element.textContent : '';
+        return `${element.tagName} ${attributes.sort().join(' ')} ${text}`;
       }),
     );
   }
@@ -210,26 +217,26 @@ export class FigureView {
   async press(name: string | RegExp): Promise<void> {
     await this.button(name).click();
   }
-  /** Presses what gives a file, and returns that. */
-  async saved(name: string): Promise<Download> {
+  /** Presses a button, and returns the download that it starts. */
+  async download(name: string): Promise<Download> {
     const [download] = await Promise.all([this.page.waitForEvent('download'), this.press(name)]);
     return download;
   }
-  async isAt(frame: number): Promise<void> {
+  async expectFrame(frame: number): Promise<void> {
     await expect(this.root).toHaveAttribute('data-frame', String(frame));
   }
-  async mode(mode: string): Promise<void> {
+  async expectMode(mode: string): Promise<void> {
     await expect(this.root).toHaveAttribute('data-mode', mode);
   }
-  async at(): Promise<number> {
+  async getFrame(): Promise<number> {
     return Number(await this.root.getAttribute('data-frame'));
   }
   /** Takes the first what-if on offer and returns its words. */
   async takeFirstChoice(): Promise<string> {
     await this.press('What if…');
     const choice = this.root.getByRole('group', { name: 'What if' }).getByRole('button').first();
-    const words = (await choice.textContent())!.trim();
+    const text = (await choice.textContent())!.trim();
     await choice.click();
-    return words;
+    return text;
   }
 }

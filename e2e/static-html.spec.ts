@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { drawnAhead, knownRun, listed, plainPages } from './runs.ts';
-import { expect, look as test } from './site.ts';
+import { listPrerenderedFrames, loadRun, scenarioPages, sitePages } from './runs.ts';
+import { expect, sharedPageTest as test } from './site.ts';
 
 /** Checks of the HTML as it is served, before any script runs. The site is crawled once for all. */
 
@@ -46,9 +46,11 @@ async function crawl(roots: readonly string[]) {
 }
 
 async function inspectSite(page: Page) {
-  const runs = await Promise.all(listed.map(({ topic, scenario }) => knownRun(topic, scenario)));
+  const runs = await Promise.all(
+    scenarioPages.map(({ topic, scenario }) => loadRun(topic, scenario)),
+  );
   const frames = runs.flatMap((run) =>
-    drawnAhead(run).map(([path, frame]) => ({ path, caption: run.captionAt(frame) })),
+    listPrerenderedFrames(run).map(([path, frame]) => ({ path, caption: run.captionAt(frame) })),
   );
   await page.goto('/about/');
   const roots = ['/', '/404.html', ...frames.map(({ path }) => path)];
@@ -57,9 +59,9 @@ async function inspectSite(page: Page) {
 
 let site: Awaited<ReturnType<typeof inspectSite>>;
 test.describe.configure({ mode: 'default', timeout: 240_000 });
-test.beforeEach(async ({ page, noise }) => {
+test.beforeEach(async ({ page, pageErrors }) => {
   // The first test reports missing files, with the pages that link to them.
-  noise.allow(/404/);
+  pageErrors.allow(/404/);
   site ??= await inspectSite(page);
 });
 
@@ -78,7 +80,7 @@ test('every link, picture, script and style of every page exists', () => {
     return status >= 400 || (id !== '' && !ids.includes(id));
   });
   expect(broken).toEqual([]);
-  expect(plainPages.filter((path) => site.resources[path]?.status !== 200)).toEqual([]);
+  expect(sitePages.filter((path) => site.resources[path]?.status !== 200)).toEqual([]);
 });
 
 test('every pointing sentence links to a rendered frame', () => {
@@ -97,7 +99,7 @@ test('every labelled frame is rendered with its caption', () => {
 });
 
 test('each page has its own title, description, canonical address and preview', () => {
-  const paths = [...plainPages, ...listed.map(({ path }) => path)];
+  const paths = [...sitePages, ...scenarioPages.map(({ path }) => path)];
   for (const path of paths) {
     expect(site.resources[path], path).toMatchObject({
       lang: 'en',

@@ -1,19 +1,19 @@
 import type { Page } from '@playwright/test';
 import { expect } from './site.ts';
 
-/** 50 where nothing else runs, as the bench measures; on a busy machine any task is longer. */
-const SOME_MS = 150;
-/** The part of the whole that one task may take: work done on the page in one piece is nearly all of it. */
-const PART = 1 / 3;
+/** Task duration that always passes: three times the usual 50 ms, for busy machines. */
+const ALLOWED_TASK_MS = 150;
+/** Fraction of the total time that one task may take. Unsliced work takes nearly all of it. */
+const MAX_TASK_FRACTION = 1 / 3;
 
-/** The longest task of the page's own while something was done, and all of that time, in milliseconds. */
-interface Busy {
+/** Longest main-thread task and total duration of an action, in milliseconds. */
+interface TaskTimes {
   readonly longest: number;
   readonly elapsed: number;
 }
 
 /** Does something and watches the page's main thread meanwhile. */
-async function watch(page: Page, act: () => Promise<void>): Promise<Busy> {
+async function measureTasks(page: Page, act: () => Promise<void>): Promise<TaskTimes> {
   await page.evaluate(() => {
     const tasks: number[] = [];
     const observer = new PerformanceObserver((list) => {
@@ -40,8 +40,8 @@ async function watch(page: Page, act: () => Promise<void>): Promise<Busy> {
  * it. Both are measured in one run, so that a machine that is slow or busy lengthens both.
  */
 export async function expectNoLongTask(page: Page, act: () => Promise<void>): Promise<void> {
-  const { longest, elapsed } = await watch(page, act);
+  const { longest, elapsed } = await measureTasks(page, act);
   expect(longest, `the longest task, of ${elapsed} ms in all`).toBeLessThan(
-    Math.max(SOME_MS, elapsed * PART),
+    Math.max(ALLOWED_TASK_MS, elapsed * MAX_TASK_FRACTION),
   );
 }

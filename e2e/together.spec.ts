@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { scan } from './codes.ts';
+import { scanQrCode } from './qr-code.ts';
 import { expect, FigureView, test } from './site.ts';
 
 /** One text in two places, written in at once: what each types is there in both, and whole. */
@@ -62,7 +62,7 @@ test('two tabs write in one text at once', async ({ page }) => {
   const [ada, ben] = await openTab(page);
   await writeAtOnce(ada, ben);
   const text = await textOf(ada).inputValue();
-  // Whoever loads the page again finds everything there, and goes on.
+  // A reloaded tab gets the whole text, and can continue.
   await ben.figure.page.reload();
   await expect(textOf(ben)).toHaveValue(text);
   await textOf(ben).focus();
@@ -83,7 +83,7 @@ test('another device writes in it by one code where the host has rooms', async (
   // Ada is offline there, and is connected first.
   const figure = await FigureView.open(page, '/embed/crdt/hut-weekend/apart/');
   await figure.press('Another device');
-  const address = await scan(page.getByRole('img', { name: /^A code for/ }));
+  const address = await scanQrCode(page.getByRole('img', { name: /^A code for/ }));
   const phone = await browser.newPage(PHONE);
   await phone.goto(address);
   const there = new FigureView(phone);
@@ -97,20 +97,20 @@ test('another device writes in it by one code where the host has rooms', async (
 test('elsewhere two devices talk directly, after a code there and one back', async ({
   page,
   browser,
-  noise,
+  pageErrors,
 }) => {
   test.setTimeout(SECONDS * 1000 + 60_000);
   // A host that only has files.
-  noise.allow(/\/rooms\//);
+  pageErrors.allow(/\/rooms\//);
   await page.route('/rooms/', (route) => route.fulfill({ status: 404 }));
   const figure = await FigureView.open(page, '/embed/crdt/hut-weekend/merged/');
   await figure.press('Another device');
-  const address = await scan(page.getByRole('img', { name: /^A code for/ }));
+  const address = await scanQrCode(page.getByRole('img', { name: /^A code for/ }));
   const phone = await browser.newPage(PHONE);
   await phone.goto(address);
   const answer = phone.getByRole('img', { name: 'The answer' });
   await expect(answer).toBeVisible();
-  // What the camera of the first device sees.
+  // The first device's camera is fed this screenshot.
   const seen = `data:image/png;base64,${(await answer.screenshot()).toString('base64')}`;
   await page.evaluate(async (url) => {
     const canvas = Object.assign(document.createElement('canvas'), { width: 640, height: 480 });

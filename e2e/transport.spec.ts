@@ -1,23 +1,23 @@
-import { subject } from './runs.ts';
-import { expect, FigureView, look as test } from './site.ts';
+import { loadDefaultRun } from './runs.ts';
+import { expect, FigureView, sharedPageTest as test } from './site.ts';
 
 test('step and back move by one frame, and the caption is the engine’s', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
-  await figure.isAt(0);
+  await figure.expectFrame(0);
   await expect(figure.button('Back')).toBeDisabled();
   for (const frame of [1, 2, 3]) {
     await figure.press('Step');
-    await figure.isAt(frame);
+    await figure.expectFrame(frame);
     await expect(figure.caption).toHaveText(run.captionAt(frame));
   }
   await figure.press('Back');
-  await figure.isAt(2);
+  await figure.expectFrame(2);
   await expect(figure.caption).toHaveText(run.captionAt(2));
 });
 
 test('the scrubber follows a drag and stays where it is let go', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   const box = (await figure.slider.boundingBox())!;
   const y = box.y + box.height / 2;
@@ -26,13 +26,13 @@ test('the scrubber follows a drag and stays where it is let go', async ({ page }
   const seen = new Set<number>();
   for (const share of [0.2, 0.4, 0.6]) {
     await page.mouse.move(box.x + box.width * share, y, { steps: 4 });
-    seen.add(await figure.at());
-    await figure.mode('scrubbing');
+    seen.add(await figure.getFrame());
+    await figure.expectMode('scrubbing');
   }
   expect(seen.size).toBe(3);
   await page.mouse.up();
-  await figure.mode('paused');
-  const frame = await figure.at();
+  await figure.expectMode('paused');
+  const frame = await figure.getFrame();
   expect(frame / run.last).toBeGreaterThan(0.55);
   expect(frame / run.last).toBeLessThan(0.65);
   await expect(figure.caption).toHaveText(run.captionAt(frame));
@@ -41,48 +41,48 @@ test('the scrubber follows a drag and stays where it is let go', async ({ page }
 test('the scrubber has the slider’s own keys, a value in words, and no step of two', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   await figure.slider.focus();
   await page.keyboard.press('ArrowRight');
-  await figure.isAt(1);
+  await figure.expectFrame(1);
   await expect(figure.slider).toHaveAttribute(
     'aria-valuetext',
     `1 of ${run.last}. ${run.captionAt(1)}`,
   );
   await page.keyboard.press('PageUp');
-  expect(await figure.at()).toBeGreaterThan(1);
+  expect(await figure.getFrame()).toBeGreaterThan(1);
   await page.keyboard.press('End');
-  await figure.isAt(run.last);
+  await figure.expectFrame(run.last);
   await page.keyboard.press('Home');
-  await figure.isAt(0);
+  await figure.expectFrame(0);
 });
 
 test('play goes on by itself, pauses, ends at the last frame and starts over from there', async ({
   page,
 }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=${run.last - 3}`);
-  await figure.isAt(run.last - 3);
+  await figure.expectFrame(run.last - 3);
   await figure.press('Play');
-  await figure.mode('playing');
-  await expect.poll(() => figure.at()).toBeGreaterThan(run.last - 3);
+  await figure.expectMode('playing');
+  await expect.poll(() => figure.getFrame()).toBeGreaterThan(run.last - 3);
   await figure.press('Pause');
-  await figure.mode('paused');
-  const paused = await figure.at();
+  await figure.expectMode('paused');
+  const paused = await figure.getFrame();
   await page.waitForTimeout(1_000);
-  await figure.isAt(paused);
+  await figure.expectFrame(paused);
   await figure.press(/^Speed/);
   await figure.press('Play');
-  await figure.mode('ended');
-  await figure.isAt(run.last);
+  await figure.expectMode('ended');
+  await figure.expectFrame(run.last);
   await figure.press('Play');
-  await figure.mode('playing');
-  expect(await figure.at()).toBeLessThan(5);
+  await figure.expectMode('playing');
+  expect(await figure.getFrame()).toBeLessThan(5);
 });
 
 test('speed goes round, and play keeps to it', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   const speed = figure.button(/^Speed/);
   await expect(speed).toHaveText('1×');
@@ -96,11 +96,11 @@ test('speed goes round, and play keeps to it', async ({ page }) => {
   await figure.press('Play');
   // Ten frames a second at 8×; at 1× there would be two at most.
   await page.waitForTimeout(1_500);
-  expect(await figure.at()).toBeGreaterThan(6);
+  expect(await figure.getFrame()).toBeGreaterThan(6);
 });
 
 test('a coarser grain steps to its own stops', async ({ page }) => {
-  const run = await subject();
+  const run = await loadDefaultRun();
   const { engine } = run.scenario;
   const figure = await FigureView.open(page, run.path);
   const select = figure.root.getByLabel('Step by');
@@ -109,30 +109,30 @@ test('a coarser grain steps to its own stops', async ({ page }) => {
   const stops = run.frames.filter((f) => f.index > 0 && engine.stepSize(f.events) >= grain);
   for (const stop of stops.slice(0, 3)) {
     await figure.press('Step');
-    await figure.isAt(stop.index);
+    await figure.expectFrame(stop.index);
   }
   await figure.press('Back');
-  await figure.isAt(stops[1]!.index);
+  await figure.expectFrame(stops[1]!.index);
   await select.selectOption('0');
   await figure.press('Step');
-  await figure.isAt(stops[1]!.index + 1);
+  await figure.expectFrame(stops[1]!.index + 1);
 });
 
-test('a figure that nobody sees does not play on', async ({ page }) => {
-  const run = await subject();
+test('an off-screen figure pauses', async ({ page }) => {
+  const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
   await figure.press('Play');
-  await figure.mode('playing');
+  await figure.expectMode('playing');
   await page.evaluate(() => {
     Object.defineProperty(document, 'hidden', { configurable: true, get: () => true });
     document.dispatchEvent(new Event('visibilitychange'));
   });
-  await figure.mode('paused');
+  await figure.expectMode('paused');
   await page.evaluate(() => Reflect.deleteProperty(document, 'hidden'));
   await figure.press('Play');
-  await figure.mode('playing');
+  await figure.expectMode('playing');
   await page.evaluate(() => {
     document.body.style.paddingTop = '3000px';
   });
-  await figure.mode('paused');
+  await figure.expectMode('paused');
 });

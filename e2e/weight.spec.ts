@@ -1,14 +1,14 @@
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { Response } from '@playwright/test';
-import { articles, plainPages, subject } from './runs.ts';
+import { articles, loadDefaultRun, sitePages } from './runs.ts';
 import { expect, test } from './site.ts';
 
-/** Compressed, in bytes. What counts beside these is how soon a figure runs: `npm run lighthouse`. */
-const HTML = 150_000;
-const EARLY_SCRIPTS = 112_000;
-/** What comes before a page is painted; the rest waits for that, or for its reader. */
-const FIRST_SCRIPTS = 12_000;
-const FIRST = /(?:rel="modulepreload" href|type="module" src)="([^"]+)"/g;
+/** Limits after Brotli compression. `npm run lighthouse` measures the time until a figure runs. */
+const MAX_HTML_BYTES = 150_000;
+const MAX_EARLY_SCRIPT_BYTES = 112_000;
+/** Limit on the scripts that load before the first paint. */
+const MAX_FIRST_SCRIPT_BYTES = 12_000;
+const FIRST_SCRIPT_URL = /(?:rel="modulepreload" href|type="module" src)="([^"]+)"/g;
 
 /** Compression at the best quality is slow, and only needed where a quick one exceeds the limit. */
 function expectSmaller(text: string, limit: number, path: string): void {
@@ -26,8 +26,8 @@ test('a page is light, and brings the scripts of its first figure alone before a
   await page.addInitScript(() => {
     IntersectionObserver.prototype.observe = () => {};
   });
-  const { path: embed } = await subject();
-  for (const path of [...plainPages, embed]) {
+  const { path: embed } = await loadDefaultRun();
+  for (const path of [...sitePages, embed]) {
     const scripts = new Set<string>();
     // A figure in a frame is a page of its own.
     const collect = (answer: Response) => {
@@ -38,15 +38,15 @@ test('a page is light, and brings the scripts of its first figure alone before a
     page.on('response', collect);
     const html = await (await page.goto(path, { waitUntil: 'networkidle' }))!.text();
     page.off('response', collect);
-    expectSmaller(html, HTML, path);
+    expectSmaller(html, MAX_HTML_BYTES, path);
     // Asked for again: a browser does not keep what it has run.
     const textOf = async (file: string) => (await page.request.get(file)).text();
     const fetchAll = async (some: Iterable<string>) =>
       (await Promise.all(Array.from(some, textOf))).join('\n');
-    expectSmaller(await fetchAll(scripts), EARLY_SCRIPTS, path);
+    expectSmaller(await fetchAll(scripts), MAX_EARLY_SCRIPT_BYTES, path);
     if (![...articles, '/', embed].includes(path)) continue;
-    const first = [...html.matchAll(FIRST)].map(([, file]) => file!);
+    const first = [...html.matchAll(FIRST_SCRIPT_URL)].map(([, file]) => file!);
     expect(first.length, path).toBeGreaterThan(0);
-    expectSmaller(await fetchAll(first), FIRST_SCRIPTS, path);
+    expectSmaller(await fetchAll(first), MAX_FIRST_SCRIPT_BYTES, path);
   }
 });

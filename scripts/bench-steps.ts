@@ -20,10 +20,10 @@ const timeSteps = (page: Page): Promise<number[]> =>
     const button = document.querySelector<HTMLButtonElement>('.transport .main')!;
     const times: number[] = [];
     for (let i = 0; i < steps; i += 1) {
-      const begun = performance.now();
+      const startTime = performance.now();
       button.click();
       for (let turn = 0; turn < 8; turn += 1) await Promise.resolve();
-      times.push(performance.now() - begun);
+      times.push(performance.now() - startTime);
       await new Promise((resolve) => requestAnimationFrame(resolve));
     }
     return times.sort((a, b) => a - b);
@@ -41,15 +41,15 @@ export async function stepTimes(): Promise<readonly StepTimes[]> {
   });
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
-    const found: StepTimes[] = [];
+    const results: StepTimes[] = [];
     for (const topic of topics) {
       const path = `${topic.id}/${topic.scenarios[0]!.id}`;
       await page.goto(`http://127.0.0.1:${port}/embed/${path}/?f=0`);
       await page.locator('section[data-ready]').waitFor();
       const times = await timeSteps(page);
-      found.push({ path, median: times[STEPS / 2]!, p95: times[Math.floor(STEPS * 0.95)]! });
+      results.push({ path, median: times[STEPS / 2]!, p95: times[Math.floor(STEPS * 0.95)]! });
     }
-    return found;
+    return results;
   } finally {
     await browser.close();
     server.close();

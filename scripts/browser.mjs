@@ -17,7 +17,7 @@ const PATHS = [
 ];
 
 /** The browser that Playwright brought, or `null`. */
-function playwrightsOwn() {
+function findPlaywrightChromium() {
   try {
     const { chromium } = createRequire(import.meta.url)('@playwright/test');
     const path = chromium.executablePath();
@@ -27,26 +27,26 @@ function playwrightsOwn() {
   }
 }
 
-function pathOf(name) {
+function findProgram(name) {
   const { status, stdout } = spawnSync('which', [name], { encoding: 'utf8' });
   return status === 0 ? stdout.trim() : null;
 }
 
-const onSystem = () =>
-  NAMES.map(pathOf).find(Boolean) ?? PATHS.find((path) => existsSync(path)) ?? null;
+const findSystemChromium = () =>
+  NAMES.map(findProgram).find(Boolean) ?? PATHS.find((path) => existsSync(path)) ?? null;
 
 /**
- * Where a Chromium is, and whose it is: Playwright's own first, since it is the
- * version that Playwright was tested with. `null` where there is none.
+ * Returns the path and source of a Chromium, or `null`. Prefers Playwright's own, the version that
+ * Playwright was tested with.
  */
 export function findBrowser() {
-  const own = playwrightsOwn();
+  const own = findPlaywrightChromium();
   if (own) return { path: own, from: "Playwright's own" };
-  const system = onSystem();
+  const system = findSystemChromium();
   return system ? { path: system, from: 'the system' } : null;
 }
 
-/** Runs a command to its end; only what it says of errors is heard. */
+/** Runs a command with only standard error shown, and resolves with its exit status. */
 export function run(command, args, options = {}) {
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { stdio: ['ignore', 'ignore', 'inherit'], ...options });
@@ -55,7 +55,7 @@ export function run(command, args, options = {}) {
   });
 }
 
-/** What Debian has for the tests: a program of each package, and the package. */
+/** Debian packages for the tests, by a program that each provides. */
 const DEBIAN = {
   'chromium-headless-shell': 'chromium-headless-shell',
   'firefox-esr': 'firefox-esr',
@@ -63,38 +63,38 @@ const DEBIAN = {
   Xvfb: 'xvfb',
 };
 
-/** What cannot even be started is one way of not working. */
-const attempt = (...call) => run(...call).catch(() => null);
+/** Runs a command; resolves with `null` if it cannot be started. */
+const tryRun = (...call) => run(...call).catch(() => null);
 
-async function installFromDebian(say) {
-  const missing = Object.keys(DEBIAN).filter((program) => !pathOf(program));
+async function installFromDebian(log) {
+  const missing = Object.keys(DEBIAN).filter((program) => !findProgram(program));
   if (missing.length === 0 || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return;
   const packages = missing.map((program) => DEBIAN[program]);
-  say(`Installing ${packages.join(', ')} with apt-get …`);
-  await attempt('apt-get', ['update', '-q'], { timeout: 300_000 });
+  log(`Installing ${packages.join(', ')} with apt-get …`);
+  await tryRun('apt-get', ['update', '-q'], { timeout: 300_000 });
   // One by one: what an older Debian lacks must not keep the others away.
   for (const name of packages) {
     const install = ['install', '-y', '-q', '--no-install-recommends', name];
-    await attempt('apt-get', install, { timeout: 900_000 });
+    await tryRun('apt-get', install, { timeout: 900_000 });
   }
 }
 
 /** Firefox, and what drives WebKit: those of the system, since Playwright drives only its own. */
-export function findOthers() {
-  const webkit = pathOf('Xvfb') && pathOf('WebKitWebDriver');
-  return { firefox: pathOf('firefox-esr') ?? pathOf('firefox'), webkit };
+export function findOtherBrowsers() {
+  const webkit = findProgram('Xvfb') && findProgram('WebKitWebDriver');
+  return { firefox: findProgram('firefox-esr') ?? findProgram('firefox'), webkit };
 }
 
 /**
- * Finds the browsers or installs them, and says what it did. Without a Chromium it throws, in
- * words; of the other engines only their own tests are left out.
+ * Finds or installs the browsers, and logs the result. Throws without a Chromium; the absence of
+ * another browser only skips its tests.
  */
-export async function ensureBrowsers(say) {
-  await installFromDebian(say);
+export async function ensureBrowsers(log) {
+  await installFromDebian(log);
   if (!findBrowser()) {
-    say('No Chromium found. Asking Playwright to install its own …');
+    log('No Chromium found. Asking Playwright to install its own …');
     const download = ['playwright', 'install', '--with-deps', 'chromium'];
-    await attempt('npx', download, { timeout: 300_000 });
+    await tryRun('npx', download, { timeout: 300_000 });
   }
   const found = findBrowser();
   if (!found) {
@@ -102,13 +102,13 @@ export async function ensureBrowsers(say) {
       'No Chromium or Chrome was found, and none could be installed. Install one by hand and run this again.',
     );
   }
-  say(`Chromium: ${found.path} (${found.from}).`);
-  for (const [engine, path] of Object.entries(findOthers()))
-    say(path ? `${engine}: ${path}.` : `No ${engine} was found: its tests are left out.`);
+  log(`Chromium: ${found.path} (${found.from}).`);
+  for (const [engine, path] of Object.entries(findOtherBrowsers()))
+    log(path ? `${engine}: ${path}.` : `No ${engine} was found: its tests are left out.`);
   return found.path;
 }
 
-/** Switches that keep it quiet, without a search for a graphics card, and that root needs. */
+/** Chromium flags: no background traffic, no GPU, and no sandbox as root. */
 export const BROWSER_ARGS = [
   '--disable-background-networking',
   '--disable-component-update',

@@ -17,45 +17,53 @@ import { serveBuilt } from './static-server.ts';
 const ROOT = join(import.meta.dirname, '..');
 const DIST = join(ROOT, 'dist');
 const CACHE = join(ROOT, '.cache', 'cards');
-/** Pixels: what Open Graph asks for. */
+/** Size that Open Graph recommends, in pixels. */
 const SIZE = { width: 1200, height: 630 };
 
 interface Card {
-  /** Below `dist/cards`, without an ending. */
+  /** Path below `dist/cards`, without extension. */
   readonly name: string;
   /** The built page whose picture it shows. */
   readonly path: string;
   readonly title: string;
-  /** Of a game: the moves that are counted before it is drawn; none where it asks a question. */
+  /** Number of moves played before a game's screenshot; 0 if its answers are final. */
   readonly moves?: number;
 }
 
 /** The page of the frame that stands for a scenario: its poster's, or its first one's. */
-function posterPage(topic: string, scenario: string): string {
-  const known = topics.find(({ id }) => id === topic)!.scenarios.find(({ id }) => id === scenario)!;
-  const labelled = join('embed', topic, scenario, String(known.poster), 'index.html');
+function getPosterPage(topic: string, scenario: string): string {
+  const definition = topics
+    .find(({ id }) => id === topic)!
+    .scenarios.find(({ id }) => id === scenario)!;
+  const labelled = join('embed', topic, scenario, String(definition.poster), 'index.html');
   return existsSync(join(DIST, labelled)) ? labelled : join('embed', topic, scenario, 'index.html');
 }
 
-const meta = (html: string, name: string): string =>
+const readOpenGraph = (html: string, name: string): string =>
   new RegExp(`<meta property="og:${name}" content="([^"]*)"`).exec(html)?.[1] ?? '';
 
-function cards(): readonly Card[] {
+function listCards(): readonly Card[] {
   const scenarios = topics.flatMap(({ id, scenarios: all }) =>
-    all.map((s) => ({ name: `${id}/${s.id}`, path: posterPage(id, s.id), title: s.title })),
+    all.map((s) => ({ name: `${id}/${s.id}`, path: getPosterPage(id, s.id), title: s.title })),
   );
   const articles = topics.flatMap(({ article }) => {
     if (!article) return [];
     const html = readFileSync(join(DIST, 'articles', article, 'index.html'), 'utf8');
     const [, topic, scenario] = /data-card="([^/"]+)\/([^"]+)"/.exec(html)!;
-    return [{ name: article, path: posterPage(topic!, scenario!), title: meta(html, 'title') }];
+    return [
+      {
+        name: article,
+        path: getPosterPage(topic!, scenario!),
+        title: readOpenGraph(html, 'title'),
+      },
+    ];
   });
   const home = {
     name: 'home',
     path: 'index.html',
     title: 'Learn how distributed systems work by trying to break them',
   };
-  // Well on its way, and not yet won.
+  // A game is shown after two thirds of its par.
   const games = topics.flatMap(({ id, challenges = [] }) =>
     challenges.map(({ id: game, goalPhrase, par, title, answersAreFinal }) => ({
       name: `play/${id}/${game}`,
@@ -109,15 +117,15 @@ async function draw(context: BrowserContext, origin: string, card: Card, to: str
     heading.innerHTML = title;
     const picture = [...document.querySelectorAll<SVGSVGElement>('svg.picture')].at(-1)!;
     // Pictures are laid out by the width of the element around them.
-    const room = document.createElement('div');
-    room.className = 'room';
-    room.append(picture.closest('.parts') ?? picture);
-    frame.append(heading, room);
+    const container = document.createElement('div');
+    container.className = 'room';
+    container.append(picture.closest('.parts') ?? picture);
+    frame.append(heading, container);
     document.body.append(frame);
     // Names stand beside a picture, outside its box.
-    const names = Math.max(0, Math.ceil(-picture.getBBox().x));
-    if (names > 0)
-      picture.style.cssText = `margin-left: ${names}px; width: calc(100% - ${names}px)`;
+    const labelMargin = Math.max(0, Math.ceil(-picture.getBBox().x));
+    if (labelMargin > 0)
+      picture.style.cssText = `margin-left: ${labelMargin}px; width: calc(100% - ${labelMargin}px)`;
     return document.fonts.ready.then(() => undefined);
   }, card);
   // The first picture of a new window may still have that window's own height.
@@ -127,7 +135,7 @@ async function draw(context: BrowserContext, origin: string, card: Card, to: str
 }
 
 /** A picture's place in the cache: the same for the same page, but for the names of its scripts. */
-function cached({ path, title }: Card): string {
+function getCachePath({ path, title }: Card): string {
   const html = readFileSync(join(DIST, path), 'utf8').replaceAll(/\/_astro\/[^"]+\.js/g, '');
   return join(
     CACHE,
@@ -135,9 +143,9 @@ function cached({ path, title }: Card): string {
   );
 }
 
-const wanted = cards();
+const allCards = listCards();
 mkdirSync(CACHE, { recursive: true });
-const missing = wanted.filter((card) => !existsSync(cached(card)));
+const missing = allCards.filter((card) => !existsSync(getCachePath(card)));
 if (missing.length > 0) {
   const server = serveBuilt(DIST);
   await new Promise<void>((resolve) => server.listen(0, resolve));
@@ -145,17 +153,17 @@ if (missing.length > 0) {
   const executablePath = await ensureBrowsers((text: string) => console.log(text));
   const browser = await chromium.launch({ args: BROWSER_ARGS, executablePath });
   const context = await browser.newContext({ viewport: SIZE });
-  const left = missing.values();
+  const queue = missing.values();
   const work = async () => {
-    for (const card of left) await draw(context, origin, card, cached(card));
+    for (const card of queue) await draw(context, origin, card, getCachePath(card));
   };
   await Promise.all([work(), work()]);
   await browser.close();
   server.close();
 }
-for (const card of wanted) {
+for (const card of allCards) {
   const to = join(DIST, 'cards', `${card.name}.png`);
   mkdirSync(dirname(to), { recursive: true });
-  copyFileSync(cached(card), to);
+  copyFileSync(getCachePath(card), to);
 }
-console.log(`${wanted.length} cards in dist/cards, ${missing.length} of them drawn anew.`);
+console.log(`${allCards.length} cards in dist/cards, ${missing.length} of them drawn anew.`);

@@ -12,14 +12,14 @@ export interface HeaderRule {
 export function parseHeaders(text: string): readonly HeaderRule[] {
   const rules: { pattern: string; headers: [string, string][] }[] = [];
   for (const [i, line] of text.split('\n').entries()) {
-    const words = line.trim();
-    if (!words || words.startsWith('#')) continue;
-    if (/^\//.test(line)) rules.push({ pattern: words, headers: [] });
+    const trimmed = line.trim();
+    if (!trimmed || trimmed.startsWith('#')) continue;
+    if (/^\//.test(line)) rules.push({ pattern: trimmed, headers: [] });
     else {
-      const [, name, value] = /^([\w-]+):\s*(.+)$/.exec(words) ?? [];
+      const [, name, value] = /^([\w-]+):\s*(.+)$/.exec(trimmed) ?? [];
       const rule = rules.at(-1);
-      if (!rule || !name || !value || line === words) {
-        throw new Error(`Line ${i + 1} of _headers is no path and no header: ${words}`);
+      if (!rule || !name || !value || line === trimmed) {
+        throw new Error(`Line ${i + 1} of _headers is no path and no header: ${trimmed}`);
       }
       rule.headers.push([name, value]);
     }
@@ -27,32 +27,31 @@ export function parseHeaders(text: string): readonly HeaderRule[] {
   return rules;
 }
 
-export function matches({ pattern }: HeaderRule, path: string): boolean {
+export function matchesPath({ pattern }: HeaderRule, path: string): boolean {
   return pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : path === pattern;
 }
 
 /**
- * The headers of a path, by their names in lower case. One that a rule gives twice is a list. Of
- * two rules that give the same one the hosts disagree: at Netlify the later counts, at Cloudflare
- * both do, joined by a comma. The rules of this site come to the same either way.
+ * Returns the headers of a path, by lower-case name. Repeats within a rule are joined. Between
+ * rules Netlify takes the last and Cloudflare joins them; this site's rules work with both.
  */
-export function headersFor(
+export function resolveHeaders(
   rules: readonly HeaderRule[],
   path: string,
   host: 'netlify' | 'cloudflare' = 'netlify',
 ): ReadonlyMap<string, string> {
-  const found = new Map<string, string>();
-  for (const rule of rules.filter((r) => matches(r, path))) {
-    const own = new Map<string, string>();
+  const resolved = new Map<string, string>();
+  for (const rule of rules.filter((r) => matchesPath(r, path))) {
+    const ruleHeaders = new Map<string, string>();
     const add = (to: Map<string, string>, name: string, value: string) => {
       const before = to.get(name);
       to.set(name, before === undefined ? value : `${before}, ${value}`);
     };
-    for (const [name, value] of rule.headers) add(own, name.toLowerCase(), value);
-    for (const [name, value] of own) {
-      if (host === 'cloudflare') add(found, name, value);
-      else found.set(name, value);
+    for (const [name, value] of rule.headers) add(ruleHeaders, name.toLowerCase(), value);
+    for (const [name, value] of ruleHeaders) {
+      if (host === 'cloudflare') add(resolved, name, value);
+      else resolved.set(name, value);
     }
   }
-  return found;
+  return resolved;
 }

@@ -1,16 +1,16 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { hashesOf, patternsOf, writtenOut } from './headers.ts';
-import { headersFor, parseHeaders } from './headers-file.ts';
+import { hashInlineScripts, listPagePatterns, renderHeaders } from './headers.ts';
+import { parseHeaders, resolveHeaders } from './headers-file.ts';
 
 const POLICY = 'content-security-policy';
 const template = readFileSync('public/_headers', 'utf8');
 const files = ['index.html', '404.html', 'about/index.html', 'embed/a/b/index.html'];
 const SITE = 'https://lockstep.example';
-const written = writtenOut(template, files, ["'sha256-one'"], SITE);
+const written = renderHeaders(template, files, ["'sha256-one'"], SITE);
 const rules = parseHeaders(written);
-const at = (path: string, host?: 'netlify' | 'cloudflare') => headersFor(rules, path, host);
+const at = (path: string, host?: 'netlify' | 'cloudflare') => resolveHeaders(rules, path, host);
 
 test('a script in a page is named by its hash, once; data and files are not', () => {
   const code = '\n  a < b;\n';
@@ -19,12 +19,12 @@ test('a script in a page is named by its hash, once; data and files are not', ()
     `<script>${code}</script><script type="module" src="/x.js"></script>`,
     `<script type="application/ld+json">{}</script><script type="module">${code}</script>`,
   ];
-  expect(hashesOf(pages)).toEqual([`'sha256-${hash}'`]);
-  expect(hashesOf(['<script data-src="x">b</script>'])).toHaveLength(1);
+  expect(hashInlineScripts(pages)).toEqual([`'sha256-${hash}'`]);
+  expect(hashInlineScripts(['<script data-src="x">b</script>'])).toHaveLength(1);
 });
 
 test('every page has a rule but the embedded figures', () => {
-  expect(patternsOf(files)).toEqual(['/', '/404', '/404.html', '/about/*', '/index.html']);
+  expect(listPagePatterns(files)).toEqual(['/', '/404', '/404.html', '/about/*', '/index.html']);
 });
 
 test('the template is written out whole', () => {
@@ -76,17 +76,17 @@ test('what sandboxed frames and other sites fetch may be fetched by anyone', () 
 
 test('it stays within what Cloudflare Pages reads', () => {
   const many = Array.from({ length: 12 }, (_, i) => `'sha256-${String(i).repeat(44)}'`);
-  const text = writtenOut(template, files, many, SITE);
+  const text = renderHeaders(template, files, many, SITE);
   expect(parseHeaders(text).length).toBeLessThan(100);
   for (const line of text.split('\n')) expect(line.length).toBeLessThan(2000);
 });
 
 test('of two rules for a path the later counts at Netlify, and both do at Cloudflare', () => {
   const two = parseHeaders('/*\n  A: 1\n  a: 2\n# why\n/x/*\n  # and this\n  A: 3\n');
-  expect([...headersFor(two, '/x/y')]).toEqual([['a', '3']]);
-  expect([...headersFor(two, '/y')]).toEqual([['a', '1, 2']]);
-  expect([...headersFor(two, '/x/y', 'cloudflare')]).toEqual([['a', '1, 2, 3']]);
-  expect([...headersFor(parseHeaders('/x\n  A: 1:2'), '/x')]).toEqual([['a', '1:2']]);
+  expect([...resolveHeaders(two, '/x/y')]).toEqual([['a', '3']]);
+  expect([...resolveHeaders(two, '/y')]).toEqual([['a', '1, 2']]);
+  expect([...resolveHeaders(two, '/x/y', 'cloudflare')]).toEqual([['a', '1, 2, 3']]);
+  expect([...resolveHeaders(parseHeaders('/x\n  A: 1:2'), '/x')]).toEqual([['a', '1:2']]);
 });
 
 test('a line that is neither path nor header is named', () => {

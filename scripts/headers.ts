@@ -10,12 +10,11 @@ import type { AstroIntegration } from 'astro';
  */
 
 /**
- * What a page may do. All else is forbidden, and nothing comes from another site. Beside 'self'
- * stands the site's own address: a sandboxed frame has no origin, and WebKit then takes 'self' for
- * nothing, so that figures on other people's pages would not start (WebKit bug 316847).
+ * Content Security Policy. The site's origin is added beside 'self', which WebKit matches with
+ * nothing in a sandboxed frame, so that embedded figures would not start (WebKit bug 316847).
  */
 const DIRECTIVES: Readonly<Record<string, string>> = {
-  // Firefox asks this one whether a script may be fetched ahead.
+  // Firefox checks prefetches against this directive.
   'default-src': "'self'",
   'object-src': "'none'",
   'media-src': "'none'",
@@ -38,23 +37,23 @@ const DIRECTIVES: Readonly<Record<string, string>> = {
 };
 
 const INLINE = /<script(?![^>]*\ssrc=)([^>]*)>([\s\S]*?)<\/script>/g;
-/** Data in a script element does not run, and needs no leave to. */
+/** JSON in a script element is not executed, and needs no hash. */
 const DATA = /\btype="application\/(ld\+)?json"/;
 
-/** The scripts that stand in pages, as a policy names them: in order, each once. */
-export function hashesOf(pages: Iterable<string>): readonly string[] {
-  const found = new Set<string>();
+/** Returns the sorted, distinct policy hashes of the pages' inline scripts. */
+export function hashInlineScripts(pages: Iterable<string>): readonly string[] {
+  const hashes = new Set<string>();
   for (const html of pages) {
     for (const [, attributes, code] of html.matchAll(INLINE)) {
       if (DATA.test(attributes!)) continue;
-      found.add(`'sha256-${createHash('sha256').update(code!).digest('base64')}'`);
+      hashes.add(`'sha256-${createHash('sha256').update(code!).digest('base64')}'`);
     }
   }
-  return [...found].toSorted();
+  return [...hashes].toSorted();
 }
 
 /** Patterns for all pages but the embedded figures: each page at the root, and each folder. */
-export function patternsOf(files: readonly string[]): readonly string[] {
+export function listPagePatterns(files: readonly string[]): readonly string[] {
   const patterns = files.flatMap((file) => {
     const [top, ...rest] = file.split(/[\\/]/);
     if (rest.length > 0) return top === 'embed' ? [] : [`/${top}/*`];
@@ -64,16 +63,16 @@ export function patternsOf(files: readonly string[]): readonly string[] {
   return [...new Set(patterns)].toSorted();
 }
 
-/** The file for hosts, out of the one in `public/`. `files` are the pages' paths below dist/. */
-export function writtenOut(
+/** Expands the template `public/_headers`. `files` are the pages' paths below dist/. */
+export function renderHeaders(
   template: string,
   files: readonly string[],
   hashes: readonly string[],
   site: string,
 ): string {
-  const own = `'self' ${new URL(site).origin}`;
+  const selfSources = `'self' ${new URL(site).origin}`;
   const policy = Object.entries(DIRECTIVES)
-    .map(([name, sources]) => `${name} ${sources.replace("'self'", own)}`.trim())
+    .map(([name, sources]) => `${name} ${sources.replace("'self'", selfSources)}`.trim())
     .join('; ')
     .replace('{hashes}', hashes.join(' '));
   return template
@@ -81,7 +80,7 @@ export function writtenOut(
     .filter((line) => !line.trimStart().startsWith('#'))
     .join('\n')
     .replace(/^\/\{page\}\n((?:[ \t]+.*\n)*)/m, (_, headers: string) =>
-      patternsOf(files)
+      listPagePatterns(files)
         .map((pattern) => `${pattern}\n${headers}`)
         .join('\n'),
     )
@@ -106,7 +105,7 @@ export function headers(): AstroIntegration {
         const pages = files.map((file) => readFileSync(join(root, file), 'utf8'));
         const path = join(root, '_headers');
         const template = readFileSync(path, 'utf8');
-        writeFileSync(path, writtenOut(template, files, hashesOf(pages), site));
+        writeFileSync(path, renderHeaders(template, files, hashInlineScripts(pages), site));
       },
     },
   };

@@ -11,14 +11,19 @@ import { serveBuilt } from './static-server.ts';
  * figure of each topic, of what `npm run build` made; or on the paths it is given. Exits 1 where
  * a score is too low.
  */
-const LEAST = { performance: 95, accessibility: 100, 'best-practices': 100, seo: 100 } as const;
+const MIN_SCORES = {
+  performance: 95,
+  accessibility: 100,
+  'best-practices': 100,
+  seo: 100,
+} as const;
 /** Odd, so that there is one in the middle. */
 const RUNS = 3;
-type Category = keyof typeof LEAST;
+type Category = keyof typeof MIN_SCORES;
 
-const asked = process.argv.slice(2);
-const paths = asked.length
-  ? asked
+const pathArguments = process.argv.slice(2);
+const paths = pathArguments.length
+  ? pathArguments
   : [
       '/',
       ...new Set(topics.map(getTopicPath)),
@@ -33,14 +38,14 @@ const chrome = await launch({
   ...(chromePath ? { chromePath } : {}),
 });
 
-let good = true;
+let passed = true;
 try {
-  for (const path of paths) good = report(path, await measure(path)) && good;
+  for (const path of paths) passed = report(path, await measure(path)) && passed;
 } finally {
   chrome.kill();
   server.close();
 }
-process.exit(good ? 0 : 1);
+process.exit(passed ? 0 : 1);
 
 type Report = NonNullable<Awaited<ReturnType<typeof lighthouse>>>['lhr'];
 
@@ -51,7 +56,7 @@ async function measure(path: string): Promise<Report> {
     const result = await lighthouse(`http://localhost:${port}${path}`, {
       port: chrome.port,
       logLevel: 'error',
-      onlyCategories: Object.keys(LEAST),
+      onlyCategories: Object.keys(MIN_SCORES),
     });
     if (!result) throw new Error(`Lighthouse gave no result for ${path}.`);
     reports.push(result.lhr);
@@ -62,10 +67,10 @@ async function measure(path: string): Promise<Report> {
 
 /** Prints a page's scores, and what cost points; true where all are high enough. */
 function report(path: string, { categories, audits }: Report): boolean {
-  const scores = (Object.keys(LEAST) as Category[]).map((id) => ({
+  const scores = (Object.keys(MIN_SCORES) as Category[]).map((id) => ({
     id,
     score: Math.round((categories[id]?.score ?? 0) * 100),
-    least: LEAST[id],
+    least: MIN_SCORES[id],
   }));
   console.log(`${path}  ${scores.map(({ id, score }) => `${id} ${score}`).join('  ')}`);
   const metrics = [

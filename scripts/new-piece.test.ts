@@ -7,7 +7,7 @@ import { findViolation } from '../src/lab/engine.ts';
 import { computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
 import type { Piece } from '../src/pieces/piece.ts';
 import { newPiece } from './new-piece.ts';
-import { Refused } from './scaffold.ts';
+import { InvalidRequest } from './scaffold.ts';
 
 const project = join(import.meta.dirname, '..');
 const TITLE = 'Who’s "next"?';
@@ -53,5 +53,5 @@ test('its picture compiles without a warning, and its files are formatted', () =
 });
 
 test('an ID that is taken is refused', () => {
-  expect(() => newPiece(root, 'two-phase-commit')).toThrow(Refused);
+  expect(() => newPiece(root, 'two-phase-commit')).toThrow(InvalidRequest);
 });

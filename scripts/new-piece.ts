@@ -7,33 +7,37 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  camel,
+  addRegistryEntry,
   checkId,
   checkTitle,
-  filled,
-  literal,
-  type Made,
-  start,
-  titleOf,
-  withEntry,
+  renderTemplate,
+  runScaffold,
+  type ScaffoldResult,
+  toCamelCase,
+  toStringLiteral,
+  toTitle,
   writeAll,
 } from './scaffold.ts';
 
 const REGISTRY = join('src', 'pieces', 'pieces.ts');
 const LIST = /^(export const pieces: readonly Piece\[\] = \[)([^\]]*)\];$/m;
 
-/** Makes the piece under `root`. Throws `Refused`, having written nothing. */
-export function newPiece(root: string, id: string, title: string = titleOf(id)): Made {
+/** Creates the piece under `root`. Throws `InvalidRequest` before writing anything. */
+export function newPiece(root: string, id: string, title: string = toTitle(id)): ScaffoldResult {
   const folder = join('src', 'pieces', id);
   checkId(root, 'piece', id, [folder]);
   checkTitle(title);
   const source = readFileSync(join(root, REGISTRY), 'utf8');
-  const registered = withEntry(source, LIST, camel(id), `./${id}/piece.ts`);
-  const files = filled('piece', folder, { id, name: camel(id), TITLE: literal(title) });
+  const registered = addRegistryEntry(source, LIST, toCamelCase(id), `./${id}/piece.ts`);
+  const files = renderTemplate('piece', folder, {
+    id,
+    name: toCamelCase(id),
+    TITLE: toStringLiteral(title),
+  });
   writeAll(root, new Map([...files, [REGISTRY, registered]]));
-  return { id, title, made: [...files.keys()].sort(), changed: [REGISTRY] };
+  return { id, title, createdFiles: [...files.keys()].sort(), changedFiles: [REGISTRY] };
 }
 
 if (import.meta.main) {
-  start('npm run new-piece <id> ["Title"]', newPiece);
+  runScaffold('npm run new-piece <id> ["Title"]', newPiece);
 }

@@ -16,7 +16,7 @@ import { findViolation } from '../src/lab/engine.ts';
 import { computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
 import type { Topic } from '../src/lab/topic.ts';
 import { newTopic } from './new-topic.ts';
-import { Refused } from './scaffold.ts';
+import { InvalidRequest } from './scaffold.ts';
 
 const project = join(import.meta.dirname, '..');
 const cache = join(project, '.cache');
@@ -74,11 +74,11 @@ describe('a new topic', () => {
       files.map((name) => join(folder, name)),
       options,
     );
-    const wrong = ts.getPreEmitDiagnostics(program).map((d) => ({
+    const diagnostics = ts.getPreEmitDiagnostics(program).map((d) => ({
       file: d.file?.fileName,
       message: ts.flattenDiagnosticMessageText(d.messageText, ' '),
     }));
-    expect(wrong).toEqual([]);
+    expect(diagnostics).toEqual([]);
   });
 
   test('has a figure that compiles without a warning', () => {
@@ -109,7 +109,7 @@ describe('a new topic', () => {
     expect(status, stdout + stderr).toBe(0);
   });
 
-  test('runs: every frame keeps every promise, and every label has its frame', async () => {
+  test('runs without violations, and reaches every label', async () => {
     const topic = (await open('topic.ts')).raftLogTopic as Topic;
     expect(topic).toMatchObject({ id: 'raft-log', title: 'Raft’s log, "explained"' });
     for (const scenario of topic.scenarios) {
@@ -149,10 +149,10 @@ describe('a request that cannot be met', () => {
     ['lsm', 'src/topics/lsm already exists'],
     ['raft-log', 'src/topics/raft-log already exists'],
     ['lsm-compaction', 'content/lsm-compaction.mdx already exists'],
-  ])('%j is refused in words, and nothing changes', (id, words) => {
+  ])('%j is refused in words, and nothing changes', (id, message) => {
     const before = snapshot(root);
-    expect(() => newTopic(root, id)).toThrow(Refused);
-    expect(() => newTopic(root, id)).toThrow(words);
+    expect(() => newTopic(root, id)).toThrow(InvalidRequest);
+    expect(() => newTopic(root, id)).toThrow(message);
     expect(() => newTopic(root, id)).toThrow(JSON.stringify(id));
     expect(snapshot(root)).toEqual(before);
   });
@@ -161,11 +161,11 @@ describe('a request that cannot be met', () => {
     ['', 'empty'],
     ['a\nb', 'cannot be printed'],
     ['a'.repeat(81), '81 characters'],
-  ])('the title %j is refused too', (title, words) => {
-    expect(() => newTopic(root, 'paxos', title)).toThrow(words);
+  ])('the title %j is refused too', (title, message) => {
+    expect(() => newTopic(root, 'paxos', title)).toThrow(message);
   });
 
-  test('the command says so and exits with 2', () => {
+  test('the command prints the reason and exits with 2', () => {
     const script = join(project, 'scripts', 'new-topic.ts');
     const { status, stderr } = spawnSync(process.execPath, [script, 'No'], { encoding: 'utf8' });
     expect(stderr).toContain('"No" is not a topic');

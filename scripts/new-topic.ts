@@ -7,16 +7,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
-  camel,
+  addRegistryEntry,
   checkId,
   checkTitle,
-  filled,
-  literal,
-  type Made,
-  pascal,
-  start,
-  titleOf,
-  withEntry,
+  renderTemplate,
+  runScaffold,
+  type ScaffoldResult,
+  toCamelCase,
+  toPascalCase,
+  toStringLiteral,
+  toTitle,
   writeAll,
 } from './scaffold.ts';
 
@@ -32,31 +32,31 @@ function nextOrder(root: string): number {
   return Math.max(0, ...orders) + 1;
 }
 
-/** Makes the topic under `root`. Throws `Refused`, having written nothing. */
-export function newTopic(root: string, id: string, title: string = titleOf(id)): Made {
+/** Creates the topic under `root`. Throws `InvalidRequest` before writing anything. */
+export function newTopic(root: string, id: string, title: string = toTitle(id)): ScaffoldResult {
   const article = join('content', `${id}.mdx`);
   checkId(root, 'topic', id, [join('src', 'topics', id), article]);
   checkTitle(title);
-  const name = `${camel(id)}Topic`;
+  const name = `${toCamelCase(id)}Topic`;
   const source = readFileSync(join(root, REGISTRY), 'utf8');
-  const registered = withEntry(source, LIST, name, `./topics/${id}/topic.ts`);
+  const registered = addRegistryEntry(source, LIST, name, `./topics/${id}/topic.ts`);
   const values = {
     id,
-    name: camel(id),
-    Name: pascal(id),
-    TITLE_CODE: literal(title),
+    name: toCamelCase(id),
+    Name: toPascalCase(id),
+    TITLE_CODE: toStringLiteral(title),
     TITLE_YAML: JSON.stringify(title),
     order: String(nextOrder(root)),
     date: new Date().toISOString().slice(0, 10),
   };
   const files = new Map([
-    ...filled('topic', join('src', 'topics', id), values),
-    ...filled('article', 'content', values),
+    ...renderTemplate('topic', join('src', 'topics', id), values),
+    ...renderTemplate('article', 'content', values),
   ]);
   writeAll(root, new Map([...files, [REGISTRY, registered]]));
-  return { id, title, made: [...files.keys()].sort(), changed: [REGISTRY] };
+  return { id, title, createdFiles: [...files.keys()].sort(), changedFiles: [REGISTRY] };
 }
 
 if (import.meta.main) {
-  start('npm run new-topic <id> ["Title"]', newTopic);
+  runScaffold('npm run new-topic <id> ["Title"]', newTopic);
 }

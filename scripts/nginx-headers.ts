@@ -7,11 +7,11 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type HeaderRule, headersFor, parseHeaders } from './headers-file.ts';
-import { parseRedirects, patternOf, type RedirectRule } from './redirects-file.ts';
+import { type HeaderRule, parseHeaders, resolveHeaders } from './headers-file.ts';
+import { parseRedirects, type RedirectRule, toPattern } from './redirects-file.ts';
 
 /** nginx asks for the path of the file that it serves, so a folder's first page is at its end. */
-function regexOf({ pattern }: HeaderRule): string {
+function toRegex({ pattern }: HeaderRule): string {
   const plain = pattern.replace(/\*$/, '').replaceAll(/[.+?^${}()|[\]\\]/g, '\\$&');
   if (pattern.endsWith('*')) return `^${plain}`;
   return pattern.endsWith('/') ? `^${plain}(index\\.html)?$` : `^${plain}$`;
@@ -27,14 +27,14 @@ export function nginxHeaders(rules: readonly HeaderRule[]): string {
   const names = new Set(rules.flatMap((rule) => rule.headers.map(([name]) => name)));
   const parts = [...names].map((name) => {
     const variable = `$lockstep_${name.toLowerCase().replaceAll('-', '_')}`;
-    const valueIn = (rule: HeaderRule) =>
-      headersFor([{ ...rule, pattern: '/*' }], '/').get(name.toLowerCase());
+    const getValue = (rule: HeaderRule) =>
+      resolveHeaders([{ ...rule, pattern: '/*' }], '/').get(name.toLowerCase());
     // The first that matches counts here; at Netlify it is the last.
     const lines = rules.toReversed().flatMap((rule) => {
-      const value = valueIn(rule);
+      const value = getValue(rule);
       if (value === undefined) return [];
       return [
-        rule.pattern === '/*' ? `  default "${value}";` : `  "~${regexOf(rule)}" "${value}";`,
+        rule.pattern === '/*' ? `  default "${value}";` : `  "~${toRegex(rule)}" "${value}";`,
       ];
     });
     return `map $uri ${variable} {\n${lines.join('\n')}\n}\nadd_header ${name} ${variable} always;\n`;
@@ -44,7 +44,7 @@ export function nginxHeaders(rules: readonly HeaderRule[]): string {
 
 /** The variable `$lockstep_moved`: where the thing at a path has gone, or empty. */
 export function nginxRedirects(rules: readonly RedirectRule[]): string {
-  const lines = rules.map((rule) => `  "~${patternOf(rule)}" "${rule.to.replaceAll(':', '$')}";`);
+  const lines = rules.map((rule) => `  "~${toPattern(rule)}" "${rule.to.replaceAll(':', '$')}";`);
   return `map $uri $lockstep_moved {\n${lines.join('\n')}\n}\n`;
 }
 

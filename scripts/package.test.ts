@@ -17,7 +17,7 @@ import { THOROUGH } from '../src/lab/testing/thorough.ts';
 /** A project elsewhere, in which the package is unpacked as npm does it. */
 let project = '';
 const installed = () => join(project, 'node_modules', 'lockstep');
-const MOST_BYTES = 2e6;
+const MAX_BYTES = 2e6;
 
 /** The machine's own Node, which may be older than the project's. */
 const PATH = process.env.PATH!.split(delimiter).filter((folder) => !/node_modules/.test(folder));
@@ -39,7 +39,7 @@ beforeAll(() => {
   mkdirSync(installed(), { recursive: true });
   execFileSync('npm', ['pack', '--silent', '--pack-destination', project]);
   const [archive] = run('ls').match(/\S+\.tgz/)!;
-  expect(statSync(join(project, archive)).size).toBeLessThan(MOST_BYTES);
+  expect(statSync(join(project, archive)).size).toBeLessThan(MAX_BYTES);
   run('tar', '-xzf', archive, '--strip-components=1', '-C', installed());
   writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
 });

@@ -7,7 +7,7 @@ import { dts } from 'rolldown-plugin-dts';
 
 /** Builds what the npm package holds, `lib/`: a command, three entry points and their types. */
 const root = fileURLToPath(new URL('..', import.meta.url));
-const from = (name: string) => join(root, 'src', 'package', `${name}.ts`);
+const getEntryPath = (name: string) => join(root, 'src', 'package', `${name}.ts`);
 const folder = join(root, process.argv[2] ?? 'lib');
 
 /** Puts each worker beside the module that starts it, where a bundler of the package finds it. */
@@ -23,7 +23,7 @@ const workers: Plugin = {
 };
 
 /** Licence texts of the packages that modules come from, by the package's name. */
-function licencesOf(modules: readonly string[]): ReadonlyMap<string, string> {
+function collectLicences(modules: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const path of modules) {
     const [, home, name] = /^(.*\/node_modules\/((?:@[^/]+\/)?[^/]+))\//.exec(path) ?? [];
@@ -49,14 +49,14 @@ async function write(options: InputOptions, banner?: string): Promise<readonly s
   return output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
 }
 
-/** What a page or a deck bundles. Its own address says nothing of the site there. */
+/** Entry points for pages and decks. In their bundles `import.meta.url` is not the site's URL. */
 const forPages: InputOptions = {
-  input: { element: from('element'), reveal: from('reveal') },
+  input: { element: getEntryPath('element'), reveal: getEntryPath('reveal') },
   transform: { target: 'es2022', define: { 'import.meta.url': '""' } },
 };
 /** The command and the engines share their modules, so all but Node's own must run in a browser. */
 const forNode: InputOptions = {
-  input: { index: from('index'), bin: from('bin') },
+  input: { index: getEntryPath('index'), bin: getEntryPath('bin') },
   platform: 'browser',
   external: [/^node:/, ...builtinModules],
   transform: { target: 'node20' },
@@ -66,9 +66,9 @@ rmSync(folder, { recursive: true, force: true });
 const modules = await write(forNode, '#!/usr/bin/env node');
 await write(forPages);
 await write({
-  input: [from('index'), from('element'), from('reveal')],
+  input: [getEntryPath('index'), getEntryPath('element'), getEntryPath('reveal')],
   plugins: [dts({ generator: 'oxc', dtsOnly: true })],
 });
-const licences = Array.from(licencesOf(modules), ([name, text]) => `${name}\n\n${text}\n`);
+const licences = Array.from(collectLicences(modules), ([name, text]) => `${name}\n\n${text}\n`);
 writeFileSync(join(folder, 'LICENSES.txt'), licences.sort().join(`\n${'-'.repeat(72)}\n\n`));
 console.log(`${basename(folder)}/ is built.`);

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseRedirects, patternOf, redirectFor } from './redirects-file.ts';
+import { parseRedirects, resolveRedirect, toPattern } from './redirects-file.ts';
 
 test('a rule matches a whole path, and keeps the names in it', () => {
   const rules = parseRedirects('# why\n/a/:topic/:name /b/:topic.png 301\n/a.png /c 301\n');
-  expect(redirectFor(rules, '/a/nat/dies.dark.png')).toBe('/b/nat.png');
-  expect(redirectFor(rules, '/a.png')).toBe('/c');
+  expect(resolveRedirect(rules, '/a/nat/dies.dark.png')).toBe('/b/nat.png');
+  expect(resolveRedirect(rules, '/a.png')).toBe('/c');
   for (const path of ['/a/nat', '/a/nat/dies/more', '/x/a.png', '/a-png'])
-    expect(redirectFor(rules, path), path).toBeNull();
+    expect(resolveRedirect(rules, path), path).toBeNull();
 });
 
 test('a line that is no rule is named', () => {
@@ -17,6 +17,6 @@ test('a line that is no rule is named', () => {
 
 test('the rules stay within what Cloudflare Pages reads: 100 with names in them', () => {
   const rules = parseRedirects(readFileSync('public/_redirects', 'utf8'));
-  expect(rules.filter((rule) => patternOf(rule).includes('(?<')).length).toBeLessThan(100);
+  expect(rules.filter((rule) => toPattern(rule).includes('(?<')).length).toBeLessThan(100);
   expect(rules.length).toBeLessThan(2000);
 });

@@ -17,15 +17,15 @@ export function parseRedirects(text: string): readonly RedirectRule[] {
 }
 
 /** A regular expression for the paths that a rule matches, each `:name` a group of that name. */
-export function patternOf({ from }: RedirectRule): string {
+export function toPattern({ from }: RedirectRule): string {
   const escaped = from.replaceAll('.', '\\.');
   return `^${escaped.replaceAll(/:([a-z]+)/g, '(?<$1>[^/]+)')}$`;
 }
 
 /** The path to which the first matching rule leads, or `null`. */
-export function redirectFor(rules: readonly RedirectRule[], path: string): string | null {
+export function resolveRedirect(rules: readonly RedirectRule[], path: string): string | null {
   for (const rule of rules) {
-    const match = new RegExp(patternOf(rule)).exec(path);
+    const match = new RegExp(toPattern(rule)).exec(path);
     if (match) return rule.to.replaceAll(/:([a-z]+)/g, (_, name) => match.groups![name]!);
   }
   return null;

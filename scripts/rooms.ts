@@ -3,49 +3,55 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { networkInterfaces } from 'node:os';
 import { text } from 'node:stream/consumers';
 
-/** Who holds its key speaks; whoever knows its name listens, and first hears what was said last. */
+/**
+ * Broadcast channel: posting needs the key, listening only the name. New listeners get the latest
+ * message first.
+ */
 interface Room {
   readonly key: string;
   readonly listeners: Set<ServerResponse>;
-  last: string | undefined;
+  lastMessage: string | undefined;
 }
 
-const MOST_ROOMS = 1000;
+const MAX_ROOMS = 1000;
 /** Enough for a long text that two write on two devices. */
-const MOST_BYTES = 65_536;
+const MAX_MESSAGE_BYTES = 65_536;
 
 /**
- * Lets phones follow a talk, and two devices write one text: `POST /rooms/` opens a room and answers `{ name, key, host }`,
- * `POST /rooms/NAME?key=KEY` tells its text to all who have `GET /rooms/NAME` open as an
- * event stream. Says whether the request was one of these.
+ * Creates the handler of rooms, for talks and shared editing. `POST /rooms/` creates a room and
+ * returns `{ name, key, host }`; `POST /rooms/NAME?key=KEY` broadcasts its body to the event
+ * streams of `GET /rooms/NAME`. The handler returns whether it took the request.
  */
-export function serveRooms(): (request: IncomingMessage, response: ServerResponse) => boolean {
+export function createRoomHandler(): (
+  request: IncomingMessage,
+  response: ServerResponse,
+) => boolean {
   const rooms = new Map<string, Room>();
 
   function open(response: ServerResponse) {
     const [oldest] = rooms.keys();
-    if (rooms.size >= MOST_ROOMS) rooms.delete(oldest!);
+    if (rooms.size >= MAX_ROOMS) rooms.delete(oldest!);
     const name = randomBytes(4).toString('hex');
     const key = randomBytes(16).toString('hex');
-    rooms.set(name, { key, listeners: new Set(), last: undefined });
+    rooms.set(name, { key, listeners: new Set(), lastMessage: undefined });
     response.writeHead(201, { 'Content-Type': 'application/json' });
-    response.end(JSON.stringify({ name, key, host: outside() }));
+    response.end(JSON.stringify({ name, key, host: getLanAddress() }));
   }
 
-  async function say(room: Room, request: IncomingMessage, response: ServerResponse) {
-    if (Number(request.headers['content-length'] ?? Infinity) > MOST_BYTES) {
+  async function broadcast(room: Room, request: IncomingMessage, response: ServerResponse) {
+    if (Number(request.headers['content-length'] ?? Infinity) > MAX_MESSAGE_BYTES) {
       response.writeHead(413).end();
       return;
     }
     // An event ends with its line.
-    room.last = (await text(request)).replaceAll(/[\r\n]+/g, ' ');
-    for (const listener of room.listeners) listener.write(`data: ${room.last}\n\n`);
+    room.lastMessage = (await text(request)).replaceAll(/[\r\n]+/g, ' ');
+    for (const listener of room.listeners) listener.write(`data: ${room.lastMessage}\n\n`);
     response.writeHead(204).end();
   }
 
-  function listen({ listeners, last }: Room, response: ServerResponse) {
+  function listen({ listeners, lastMessage }: Room, response: ServerResponse) {
     response.writeHead(200, { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' });
-    response.write(last === undefined ? ':\n\n' : `data: ${last}\n\n`);
+    response.write(lastMessage === undefined ? ':\n\n' : `data: ${lastMessage}\n\n`);
     listeners.add(response);
     response.on('close', () => listeners.delete(response));
   }
@@ -59,13 +65,13 @@ export function serveRooms(): (request: IncomingMessage, response: ServerRespons
     else if (!room) response.writeHead(404).end();
     else if (request.method === 'GET') listen(room, response);
     else if (searchParams.get('key') !== room.key) response.writeHead(403).end();
-    else void say(room, request, response);
+    else void broadcast(room, request, response);
     return true;
   };
 }
 
 /** This machine's address for others in its network. */
-function outside(): string | undefined {
+function getLanAddress(): string | undefined {
   const all = Object.values(networkInterfaces()).flat();
   return all.find((one) => one?.family === 'IPv4' && !one.internal)?.address;
 }

@@ -3,9 +3,16 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { close, createIndex } from 'pagefind';
 
-/** Of a figure its name and caption are found, not what is written in its picture and on buttons. */
-const NOT_TEXT = ['.stage', '.figure > header', '.figure footer', '.panel', '.sheet', '.says'];
-const NOT_READ = [
+/** Parts of a figure that are not indexed, which leaves its name and caption. */
+const EXCLUDED_IN_FIGURES = [
+  '.stage',
+  '.figure > header',
+  '.figure footer',
+  '.panel',
+  '.sheet',
+  '.says',
+];
+const EXCLUDED_IN_PAGES = [
   '.article .figure-mount',
   '.contents',
   '.next',
@@ -23,7 +30,7 @@ export function searchIndex(): AstroIntegration {
       'astro:build:done': async ({ dir, logger }) => {
         const root = fileURLToPath(dir);
         const { index, errors } = await createIndex({
-          excludeSelectors: [...NOT_TEXT, ...NOT_READ],
+          excludeSelectors: [...EXCLUDED_IN_FIGURES, ...EXCLUDED_IN_PAGES],
         });
         if (!index) throw new Error(`The search index could not be begun: ${errors.join('; ')}`);
         const { page_count, errors: unread } = await index.addDirectory({ path: root });
@@ -31,8 +38,9 @@ export function searchIndex(): AstroIntegration {
           outputPath: join(root, 'pagefind'),
         });
         await close();
-        const wrong = [...unread, ...unwritten];
-        if (wrong.length > 0) throw new Error(`The search index is not whole: ${wrong.join('; ')}`);
+        const failures = [...unread, ...unwritten];
+        if (failures.length > 0)
+          throw new Error(`The search index is not whole: ${failures.join('; ')}`);
         logger.info(`${page_count} pages can be searched.`);
       },
     },

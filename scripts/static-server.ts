@@ -3,9 +3,9 @@ import { createServer, type Server, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import compression from '@polka/compression';
 import sirv from 'sirv';
-import { headersFor, parseHeaders } from './headers-file.ts';
-import { parseRedirects, redirectFor } from './redirects-file.ts';
-import { serveRooms } from './rooms.ts';
+import { parseHeaders, resolveHeaders } from './headers-file.ts';
+import { parseRedirects, resolveRedirect } from './redirects-file.ts';
+import { createRoomHandler } from './rooms.ts';
 
 /**
  * Serves the built site as a static host would: compressed, with the headers of `_headers` and the
@@ -18,38 +18,38 @@ export function serveBuilt(root: string): Server {
     existsSync(join(root, name)) ? readFileSync(join(root, name), 'utf8') : '';
   const rules = parseHeaders(read('_headers'));
   const redirects = parseRedirects(read('_redirects'));
-  const missing = readFileSync(join(root, '404.html'));
+  const notFoundPage = readFileSync(join(root, '404.html'));
   const compress = compression({ threshold: 512, mimes: /text|javascript|json|xml|svg/i });
   const setHeaders = (response: ServerResponse, pathname: string) => {
-    const here = `'self' http://${response.req.headers.host}`;
-    for (const [name, value] of headersFor(rules, pathname))
-      response.setHeader(name, value.replaceAll(/'self' https?:[^ ;]+/g, here));
+    const selfSources = `'self' http://${response.req.headers.host}`;
+    for (const [name, value] of resolveHeaders(rules, pathname))
+      response.setHeader(name, value.replaceAll(/'self' https?:[^ ;]+/g, selfSources));
   };
-  const refuse = (response: ServerResponse, pathname: string) => {
+  const sendNotFound = (response: ServerResponse, pathname: string) => {
     setHeaders(response, pathname);
     response.writeHead(404, { 'Content-Type': 'text/html;charset=utf-8' });
-    response.end(missing);
+    response.end(notFoundPage);
   };
   const files = sirv(root, {
     etag: true,
     dotfiles: false,
     onNoMatch: (request, response) => {
-      const path = pathOf(request.url);
-      const to = redirectFor(redirects, path);
-      if (to === null) refuse(response, path);
+      const path = getPathname(request.url);
+      const to = resolveRedirect(redirects, path);
+      if (to === null) sendNotFound(response, path);
       else response.writeHead(301, { Location: to + request.url!.slice(path.length) }).end();
     },
     setHeaders,
   });
-  const inRoom = serveRooms();
+  const handleRoom = createRoomHandler();
   return createServer((request, response) => {
-    if (inRoom(request, response)) return;
+    if (handleRoom(request, response)) return;
     compress(request, response, () => {
-      const pathname = pathOf(request.url);
-      if (['/_headers', '/_redirects'].includes(pathname)) refuse(response, pathname);
+      const pathname = getPathname(request.url);
+      if (['/_headers', '/_redirects'].includes(pathname)) sendNotFound(response, pathname);
       else files(request, response);
     });
   });
 }
 
-const pathOf = (url = '/'): string => url.replace(/[?#].*/, '');
+const getPathname = (url = '/'): string => url.replace(/[?#].*/, '');

@@ -15,12 +15,12 @@ import { serveBuilt } from './static-server.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const TALK = join(ROOT, 'examples', 'slides', 'reveal');
-/** Of a slide, in CSS pixels. */
+/** Size of a slide, in CSS pixels. */
 const SIZE = { width: 1280, height: 720 };
-/** Of its picture, in pixels: twice as wide as it is shown. */
+/** Width of a screenshot, in pixels: twice the displayed width. */
 const WIDTH = 640;
 /** Each slide and how many steps into it. */
-const SHOWN = [
+const SHOTS = [
   [1, 0],
   [2, 2],
   [3, 0],
@@ -34,7 +34,12 @@ async function listen(server: Server): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-async function shoot(page: Page, talk: string, slide: number, steps: number): Promise<Buffer> {
+async function takeScreenshot(
+  page: Page,
+  talk: string,
+  slide: number,
+  steps: number,
+): Promise<Buffer> {
   await page.goto('about:blank');
   await page.goto(`${talk}/#/${slide - 1}`);
   if ((await page.locator('section.present iframe').count()) > 0) {
@@ -63,8 +68,8 @@ try {
   const page = await browser.newPage({ viewport: SIZE, reducedMotion: 'reduce' });
   const folder = join(ROOT, 'public', 'slides');
   mkdirSync(folder, { recursive: true });
-  for (const [slide, steps] of SHOWN) {
-    const picture = await shoot(page, talk, slide, steps);
+  for (const [slide, steps] of SHOTS) {
+    const picture = await takeScreenshot(page, talk, slide, steps);
     writeFileSync(join(folder, `talk-${slide}.png`), picture);
     console.log(`public/slides/talk-${slide}.png: ${(picture.length / 1000).toFixed(0)} kB`);
   }

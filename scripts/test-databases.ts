@@ -1,11 +1,11 @@
 import { begin, type Config, leftOf, play } from '../src/topics/isolation/engine/play.ts';
 import { systemOf } from '../src/topics/isolation/engine/systems/levels.ts';
 import { mariadb, mysql } from './databases/innodb.ts';
-import { comparedPasted } from './databases/pasted.ts';
+import { comparePastedSql } from './databases/pasted.ts';
 import { postgresql } from './databases/postgresql.ts';
-import { drawMeeting } from './databases/random.ts';
+import { drawTestCase } from './databases/random.ts';
 import type { Database } from './databases/servers.ts';
-import { playedOn } from './databases/small.ts';
+import { runOnDatabase } from './databases/small.ts';
 import { sqlite } from './databases/sqlite.ts';
 
 /**
@@ -16,15 +16,15 @@ import { sqlite } from './databases/sqlite.ts';
  */
 const RUNS = 100;
 
-function here(config: Config, order: readonly number[]): string {
+function runOnEngine(config: Config, order: readonly number[]): string {
   const { trace, state } = play(begin(config), order);
   return `${trace.join(' ')} | ${leftOf(state)}`;
 }
 
-/** Where two are set free together, a database may answer now so and now otherwise. */
+/** Attempts per case: sessions that are unblocked together may run in either order. */
 const TRIES = 4;
 
-async function compared(database: Database, seed: number, runs: number): Promise<number> {
+async function compareSmallCases(database: Database, seed: number, runs: number): Promise<number> {
   const { system } = database;
   const consoles = await Promise.all([0, 1, 2].map(() => database.connect()));
   let differences = 0;
@@ -32,20 +32,20 @@ async function compared(database: Database, seed: number, runs: number): Promise
   for (const level of [...levels, { id: 'mixed', title: 'Each at a level of its own' }]) {
     let same = 0;
     for (let each = seed; each < seed + runs; each++) {
-      const { order, ...meeting } = drawMeeting(each, !lacks.includes('row locks'));
-      const mixed = meeting.txns.map((_, txn) => levels[(each + txn) % levels.length]!.id);
+      const { order, ...testCase } = drawTestCase(each, !lacks.includes('row locks'));
+      const mixed = testCase.txns.map((_, txn) => levels[(each + txn) % levels.length]!.id);
       const own = level.id === 'mixed' ? { levels: mixed } : {};
-      const config: Config = { ...meeting, system, level: level.id, ...own };
-      const ours = here(config, order);
+      const config: Config = { ...testCase, system, level: level.id, ...own };
+      const ours = runOnEngine(config, order);
       const theirs = new Set<string>();
       for (let left = TRIES; left > 0 && !theirs.has(ours); left--) {
-        theirs.add(await playedOn(database, consoles, config, order));
+        theirs.add(await runOnDatabase(database, consoles, config, order));
       }
       if (theirs.has(ours)) {
         same += 1;
         continue;
       }
-      const lines = meeting.txns.map((txn, at) => `  ${at + 1}: ${txn.join(' / ')}`);
+      const lines = testCase.txns.map((txn, at) => `  ${at + 1}: ${txn.join(' / ')}`);
       const digits = order.map((txn) => txn + 1).join('');
       console.log(`${level.title}, seed ${each}, order ${digits}\n${lines.join('\n')}`);
       console.log(`  there: ${[...theirs].join('\n     or: ')}\n  here:  ${ours}`);
@@ -58,23 +58,23 @@ async function compared(database: Database, seed: number, runs: number): Promise
 }
 
 async function main(): Promise<number> {
-  const given = process.argv.slice(2);
-  const [seed = Date.now() % 1_000_000, runs = RUNS] = given.filter(Number).map(Number);
-  const named = given.filter((word) => !Number(word)).map((word) => word.toLowerCase());
+  const args = process.argv.slice(2);
+  const [seed = Date.now() % 1_000_000, runs = RUNS] = args.filter(Number).map(Number);
+  const serverNames = args.filter((word) => !Number(word)).map((word) => word.toLowerCase());
   console.log(`From seed ${seed}:`);
   let differences = 0;
   for (const server of [sqlite, postgresql, mariadb, mysql]) {
-    if (named.length > 0 && !named.includes(server.title.toLowerCase())) continue;
-    const why = server.missing();
-    if (why) {
-      console.log(`${server.title} is skipped: ${why}.`);
+    if (serverNames.length > 0 && !serverNames.includes(server.title.toLowerCase())) continue;
+    const skipReason = server.getSkipReason();
+    if (skipReason) {
+      console.log(`${server.title} is skipped: ${skipReason}.`);
       continue;
     }
     const database = await server.start();
     try {
-      differences += await compared(database, seed, runs);
+      differences += await compareSmallCases(database, seed, runs);
       // SQLite has none of the locks that people write.
-      if (server !== sqlite) differences += await comparedPasted(database, seed, runs);
+      if (server !== sqlite) differences += await comparePastedSql(database, seed, runs);
     } finally {
       await database.stop();
     }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { slowestFiles } from './test-reports.ts';
+import { formatSlowestFiles } from './test-reports.ts';
 
 test('the slowest files come first, and no more than asked for', () => {
   const files = [
@@ -7,7 +7,7 @@ test('the slowest files come first, and no more than asked for', () => {
     { path: 'e2e/b.spec.ts', seconds: 101.04 },
     { path: 'src/c.test.ts', seconds: 7 },
   ];
-  expect(slowestFiles(files, 2).split('\n')).toEqual([
+  expect(formatSlowestFiles(files, 2).split('\n')).toEqual([
     '  101.0 s  e2e/b.spec.ts',
     '    7.0 s  src/c.test.ts',
   ]);

@@ -68,20 +68,20 @@ export function readPlaywrightReport(path: string): TestReport | null {
       failed: report.stats.unexpected,
       files: report.suites.map((suite) => ({
         path: join('e2e', suite.file),
-        seconds: durationOf(suite) / 1000,
+        seconds: sumDurations(suite) / 1000,
       })),
     }
   );
 }
 
-function durationOf({ specs, suites = [] }: PlaywrightSuite): number {
+function sumDurations({ specs, suites = [] }: PlaywrightSuite): number {
   const results = specs.flatMap(({ tests }) => tests.flatMap((test) => test.results));
   const own = results.reduce((sum, { duration }) => sum + duration, 0);
-  return suites.reduce((sum, suite) => sum + durationOf(suite), own);
+  return suites.reduce((sum, suite) => sum + sumDurations(suite), own);
 }
 
 /** The files that took longest, one a line. */
-export function slowestFiles(files: readonly TestFile[], count: number): string {
+export function formatSlowestFiles(files: readonly TestFile[], count: number): string {
   return files
     .toSorted((a, b) => b.seconds - a.seconds)
     .slice(0, count)

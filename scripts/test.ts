@@ -2,43 +2,40 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import {
+  formatSlowestFiles,
   readPlaywrightReport,
   readVitestReport,
-  slowestFiles,
   type TestFile,
   type TestReport,
 } from './test-reports.ts';
 
-/**
- * Everything that must hold, in the order of what is cheapest to learn. Checks
- * count as one test each; unit and browser tests count one by one.
- */
-interface Stage {
+/** Step of `npm test`. A static check counts as one test; test runners report their own counts. */
+interface CheckStep {
   readonly name: string;
   readonly command: readonly string[];
-  /** Reads the report that the stage has written; `null` where it has not. */
+  /** Reads the step's report; `null` if it wrote none. */
   readonly report?: () => TestReport | null;
-  /** Stages that must have passed. */
+  /** Names of the steps that must have passed. */
   readonly needs?: readonly string[];
 }
-interface Ended {
+interface StepResult {
   readonly status: number | null;
-  readonly said: string;
+  readonly output: string;
 }
 
 const reports = join('.cache', 'reports');
 const unitReport = join(reports, 'unit.json');
 const browserReport = join(reports, 'browser.json');
 
-/** Waits for other machines, most of the time, and only what opens a browser needs it. */
-const browsers: Stage = {
+/** Mostly downloads, so it runs beside the checks that need no browser. */
+const browsers: CheckStep = {
   name: 'browsers and the example talk',
   command: ['node', 'scripts/setup.mjs'],
 };
-/** What the checks of types read. */
-const sync: Stage = { name: 'types of the content', command: ['astro', 'sync'] };
-/** Each takes one core, and none needs what another leaves behind. The longest come first. */
-const checks: readonly Stage[] = [
+/** Generates the content types that the type checks read. */
+const sync: CheckStep = { name: 'types of the content', command: ['astro', 'sync'] };
+/** Independent single-core checks, longest first. */
+const checks: readonly CheckStep[] = [
   { name: 'build', command: ['astro', 'build'] },
   {
     name: 'types',
@@ -63,85 +60,91 @@ const checks: readonly Stage[] = [
     command: ['knip', '--production', '--files', '--exports', '--no-progress'],
   },
 ];
-const unitTests: Stage = {
+const unitTests: CheckStep = {
   name: 'unit tests',
   command: ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile=${unitReport}`],
   report: () => readVitestReport(unitReport),
 };
-const cards: Stage = {
+const cards: CheckStep = {
   name: 'cards of articles',
   command: ['node', 'scripts/cards.ts', 'articles'],
   needs: ['build', browsers.name],
 };
-const browserTests: Stage = {
+const browserTests: CheckStep = {
   name: 'browser tests',
-  // On a busy machine a test may wait too long; twice is a fault.
+  // One retry tolerates a time-out on a busy machine.
   command: ['playwright', 'test', '--retries=1'],
   report: () => readPlaywrightReport(browserReport),
   needs: ['build', browsers.name],
 };
 
-/** What it says comes as it says it, or, with others beside it, all at once when it is over. */
-function execute([command, ...args]: readonly string[], beside: boolean): Promise<Ended> {
+/** Runs a command. The output of a concurrent one is buffered instead of streamed. */
+function execute(
+  [command, ...args]: readonly string[],
+  isConcurrent: boolean,
+): Promise<StepResult> {
   return new Promise((resolve, reject) => {
     const child = spawn(join('node_modules', '.bin', command!), args, {
-      stdio: beside ? ['ignore', 'pipe', 'pipe'] : 'inherit',
-      // Many of them start programs of the same modules again and again.
+      stdio: isConcurrent ? ['ignore', 'pipe', 'pipe'] : 'inherit',
+      // The steps load the same modules many times.
       env: { ...process.env, NODE_COMPILE_CACHE: join('.cache', 'node') },
     });
-    const said: Buffer[] = [];
-    child.stdout?.on('data', (part) => said.push(part));
-    child.stderr?.on('data', (part) => said.push(part));
+    const output: Buffer[] = [];
+    child.stdout?.on('data', (part) => output.push(part));
+    child.stderr?.on('data', (part) => output.push(part));
     child.on('error', reject);
-    child.on('close', (status) => resolve({ status, said: Buffer.concat(said).toString() }));
+    child.on('close', (status) => resolve({ status, output: Buffer.concat(output).toString() }));
   });
 }
 
-async function run(stage: Stage, beside = false): Promise<TestReport> {
+async function run(step: CheckStep, isConcurrent = false): Promise<TestReport> {
   const started = performance.now();
-  if (!beside) console.log(`\n── ${stage.name}`);
-  const { status, said } = await execute(stage.command, beside);
-  if (beside) console.log(`\n── ${stage.name}\n${said}`);
-  const good = status === 0;
+  if (!isConcurrent) console.log(`\n── ${step.name}`);
+  const { status, output } = await execute(step.command, isConcurrent);
+  if (isConcurrent) console.log(`\n── ${step.name}\n${output}`);
+  const succeeded = status === 0;
   const seconds = ((performance.now() - started) / 1000).toFixed(1);
-  console.log(`── ${stage.name}: ${good ? 'passed' : `FAILED (status ${status})`} in ${seconds} s`);
-  const report = stage.report?.() ?? { passed: +good, failed: +!good, files: [] };
-  // A runner can fail without a failed test: a file that does not load, say.
-  return good || report.failed > 0 ? report : { ...report, failed: 1 };
+  console.log(
+    `── ${step.name}: ${succeeded ? 'passed' : `FAILED (status ${status})`} in ${seconds} s`,
+  );
+  const report = step.report?.() ?? { passed: +succeeded, failed: +!succeeded, files: [] };
+  // A runner can fail without a failed test, such as when a file does not load.
+  return succeeded || report.failed > 0 ? report : { ...report, failed: 1 };
 }
 
 rmSync(reports, { recursive: true, force: true });
-// What svelte-check has written of a component that is gone would still be checked.
+// Stale output of svelte-check for a deleted component would still be checked.
 rmSync('.svelte-check', { recursive: true, force: true });
 mkdirSync(reports, { recursive: true });
 const failures = new Set<string>();
 let passed = 0;
 let failed = 0;
 const files: TestFile[] = [];
-function count({ name }: Stage, report: TestReport): void {
+function recordReport({ name }: CheckStep, report: TestReport): void {
   passed += report.passed;
   failed += report.failed;
   files.push(...report.files);
   if (report.failed > 0) failures.add(name);
 }
 
-const arriving = run(browsers, true).then((report) => count(browsers, report));
-count(sync, await run(sync));
-const left = [...checks];
-async function work(): Promise<void> {
-  for (let stage = left.shift(); stage; stage = left.shift()) count(stage, await run(stage, true));
+const browsersReady = run(browsers, true).then((report) => recordReport(browsers, report));
+recordReport(sync, await run(sync));
+const queue = [...checks];
+async function drainQueue(): Promise<void> {
+  for (let step = queue.shift(); step; step = queue.shift())
+    recordReport(step, await run(step, true));
 }
-await Promise.all([work(), work()]);
-async function runIfPossible(stage: Stage, beside = false): Promise<void> {
-  if (stage.needs) await arriving;
-  if (stage.needs?.some((name) => failures.has(name))) {
-    console.log(`\n── ${stage.name}: not run, because it needs ${stage.needs.join(' and ')}`);
+await Promise.all([drainQueue(), drainQueue()]);
+async function runIfPossible(step: CheckStep, isConcurrent = false): Promise<void> {
+  if (step.needs) await browsersReady;
+  if (step.needs?.some((name) => failures.has(name))) {
+    console.log(`\n── ${step.name}: not run, because it needs ${step.needs.join(' and ')}`);
     failed += 1;
-  } else count(stage, await run(stage, beside));
+  } else recordReport(step, await run(step, isConcurrent));
 }
 await Promise.all([runIfPossible(unitTests), runIfPossible(cards, true)]);
 await runIfPossible(browserTests);
-console.log(`\nSlowest test files:\n${slowestFiles(files, 10)}`);
+console.log(`\nSlowest test files:\n${formatSlowestFiles(files, 10)}`);
 if (failures.size > 0) console.log(`\nFailed: ${[...failures].join(', ')}`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exit(failed > 0 ? 1 : 0);

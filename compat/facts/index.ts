@@ -7,8 +7,8 @@ import { paxosFacts } from './paxos.ts';
 import { raftFacts } from './raft.ts';
 
 /**
- * What a state says in terms that outlive its type: texts, votes, files, packets. Recorded links
- * are compared by these, so that a renamed field or a reworded caption changes nothing.
+ * Projections of a state that outlive its type, by topic: texts, votes, files, packets. Recorded
+ * links are compared by these, so that a renamed field or a reworded caption changes nothing.
  */
 export const FACTS: Readonly<Record<string, (state: never) => unknown>> = {
   crdt: crdtFacts,

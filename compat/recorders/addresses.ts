@@ -21,29 +21,32 @@ const PICTURE = /(?:og:image" content|"thumbnail_url"\s*:\s*)=?\s*"https?:\/\/[^
 const TARGET = /<(?:h[1-6]|dfn|ul)\b[^>]* id="([^"]+)"/g;
 const MOUNT = /data-mount="([^"]+)"/g;
 
-const unescaped = (text: string): string =>
+const unescapeHtml = (text: string): string =>
   text
     .replaceAll(/&(?:quot|#34);/g, '"')
     .replaceAll('&#39;', "'")
     .replaceAll('&amp;', '&');
 
 /** Figures of a page that have the Share panel, from which links to their runs come. */
-const figuresOf = (html: string): readonly Mount[] =>
+const parseFigures = (html: string): readonly Mount[] =>
   [...html.matchAll(MOUNT)]
-    .map(([, json]): Mount => JSON.parse(unescaped(json!)))
+    .map(([, json]): Mount => JSON.parse(unescapeHtml(json!)))
     .filter(({ controls }) => controls === 'full');
 
 /** IDs of the scenarios that each figure of a page can show, by the figures' ids. */
-function runsOf(figures: readonly Mount[], topics: readonly Topic[]): Record<string, string> {
-  const scenariosOf = ({ topic, figure }: Mount) =>
+function listScenariosByFigure(
+  figures: readonly Mount[],
+  topics: readonly Topic[],
+): Record<string, string> {
+  const listScenarios = ({ topic, figure }: Mount) =>
     topics
       .find(({ id }) => id === topic)!
       .scenarios.filter((scenario) => scenario.figures.includes(figure))
       .map(({ id }) => id)
       .join(' ');
-  const alike = Map.groupBy(figures, scenariosOf);
+  const groups = Map.groupBy(figures, listScenarios);
   return Object.fromEntries(
-    [...alike].map(([scenarios, some]) => [some.map(({ id }) => id).join(' '), scenarios]),
+    [...groups].map(([scenarios, some]) => [some.map(({ id }) => id).join(' '), scenarios]),
   );
 }
 
@@ -68,11 +71,11 @@ export async function record(checkout: string): Promise<unknown> {
     for (const [, picture] of text.matchAll(PICTURE)) addresses.add(picture!);
     if (!path.endsWith('/index.html') || path.startsWith('/embed/')) continue;
     const page = path.replace('index.html', '');
-    const figures = figuresOf(text);
+    const figures = parseFigures(text);
     const targets = [...text.matchAll(TARGET)].map(([, id]) => id!);
     const ids = [...targets, ...figures.map(({ id }) => id)];
     if (ids.length > 0) hashes[page] = ids.join(' ');
-    if (figures.length > 0) runs[page] = runsOf(figures, topics);
+    if (figures.length > 0) runs[page] = listScenariosByFigure(figures, topics);
   }
   return { addresses: groupAddresses([...addresses]), hashes, runs };
 }

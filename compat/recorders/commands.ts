@@ -2,52 +2,57 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Topic } from '../../src/lab/topic.ts';
-import { fieldsOf, resultsOf } from '../document.ts';
-import { argumentsOf, INVOCATIONS } from '../invocations.ts';
-import { scriptsOf } from '../npm-scripts.ts';
+import { collectFieldTypes, collectResults } from '../document.ts';
+import { INVOCATIONS, splitArguments } from '../invocations.ts';
+import { describeScripts } from '../npm-scripts.ts';
 
-/** What a release's command line and its npm scripts gave to their users. */
+/** Recorded behaviour of a release's command line and npm scripts. */
 export interface RecordedCommands {
-  /** What each npm script does. */
+  /** Purpose of each npm script. */
   readonly scripts: Readonly<Record<string, string>>;
   /** Arguments and flags by command, with the names of their values. */
   readonly commands: Readonly<Record<string, string>>;
   readonly runs: Readonly<Record<string, RecordedInvocation>>;
 }
+/** Exit status of a command line, with the types and values of its output by path. */
 export interface RecordedInvocation {
   readonly status: number;
   readonly fields?: Readonly<Record<string, string>>;
   readonly results?: Readonly<Record<string, unknown>>;
 }
 
-async function commandsOf(checkout: string): Promise<Readonly<Record<string, string>>> {
+async function listCommands(checkout: string): Promise<Readonly<Record<string, string>>> {
   const { topics }: { topics: readonly Topic[] } = await import(join(checkout, 'src/topics.ts'));
-  const found: Record<string, string> = {};
+  const signatures: Record<string, string> = {};
   for (const { id, commands } of topics) {
-    for (const { name, arguments: given, options } of (await commands?.()) ?? []) {
-      const words = given.map((argument) =>
+    for (const { name, arguments: positionals, options } of (await commands?.()) ?? []) {
+      const words = positionals.map((argument) =>
         argument.optional ? `[${argument.name}]` : argument.name,
       );
       const flags = options.map(({ flag, value }) => (value === null ? flag : `${flag}=${value}`));
-      found[`${id} ${name}`] = [...words, ...flags].join(' ');
+      signatures[`${id} ${name}`] = [...words, ...flags].join(' ');
     }
   }
-  return found;
+  return signatures;
 }
 
 function invoke(checkout: string, line: string): RecordedInvocation {
   const { status, stdout } = spawnSync(
     join(checkout, 'node_modules/.bin/node'),
-    ['src/cli.ts', ...argumentsOf(line)],
+    ['src/cli.ts', ...splitArguments(line)],
     { cwd: checkout, encoding: 'utf8', maxBuffer: 1e9 },
   );
   if (!/^[[{]/.test(stdout)) return { status: status! };
   const document = JSON.parse(stdout);
-  return { status: status!, fields: fieldsOf(document), results: resultsOf(document) };
+  return {
+    status: status!,
+    fields: collectFieldTypes(document),
+    results: collectResults(document),
+  };
 }
 
 /** Whether a release has the command of a line, its flags and its arguments. */
-function has(commands: Readonly<Record<string, string>>, line: string): boolean {
+function supportsLine(commands: Readonly<Record<string, string>>, line: string): boolean {
   const [topic, name, ...words] = line.split(' ');
   const command = commands[`${topic} ${name}`];
   if (command === undefined) {
@@ -64,10 +69,10 @@ function has(commands: Readonly<Record<string, string>>, line: string): boolean 
 
 export async function record(checkout: string): Promise<RecordedCommands> {
   const manifest = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-  const commands = await commandsOf(checkout);
-  const lines = INVOCATIONS.filter((line) => has(commands, line));
+  const commands = await listCommands(checkout);
+  const lines = INVOCATIONS.filter((line) => supportsLine(commands, line));
   return {
-    scripts: scriptsOf(manifest.scripts),
+    scripts: describeScripts(manifest.scripts),
     commands,
     runs: Object.fromEntries(lines.map((line) => [line, invoke(checkout, line)])),
   };

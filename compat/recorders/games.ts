@@ -5,7 +5,7 @@ import type * as Slices from '../../src/lab/slices.ts';
 import type * as Timelines from '../../src/lab/timeline.ts';
 import type { Topic } from '../../src/lab/topic.ts';
 
-/** A result that somebody can have sent: a won game as a link, and its moves. */
+/** Shared result of a won game: its link, and its number of moves. */
 export interface RecordedGame {
   readonly link: string;
   readonly moves: number;
@@ -15,7 +15,7 @@ export interface RecordedGame {
 /** By topic and game; none where the commit had no games. */
 export type RecordedGames = Readonly<Record<string, readonly RecordedGame[]>>;
 
-/** Of games with a position for each day, so many are solved. */
+/** Number of positions that are solved of a daily game. */
 const DAYS = 3;
 
 export async function record(checkout: string): Promise<RecordedGames> {
@@ -23,7 +23,7 @@ export async function record(checkout: string): Promise<RecordedGames> {
   const { topics }: { topics: readonly Topic[] } = await load('topics.ts');
   const games: Record<string, readonly RecordedGame[]> = {};
   if (topics.every(({ challenges = [] }) => challenges.length === 0)) return games;
-  const code: Code = {
+  const code: ReleaseModules = {
     challenge: await load('lab/challenge.ts'),
     link: await load('lab/link.ts'),
     slices: await load('lab/slices.ts'),
@@ -31,22 +31,22 @@ export async function record(checkout: string): Promise<RecordedGames> {
   };
   for (const { id, challenges = [] } of topics) {
     for (const challenge of challenges) {
-      games[`${id}/${challenge.id}`] = await resultsOf(code, challenge);
+      games[`${id}/${challenge.id}`] = await solveChallenge(code, challenge);
       console.log(`${id}/${challenge.id} solved.`);
     }
   }
   return games;
 }
 
-interface Code {
+interface ReleaseModules {
   readonly challenge: typeof Challenges;
   readonly link: typeof Link;
   readonly slices: typeof Slices;
   readonly timeline: typeof Timelines;
 }
 
-async function resultsOf(
-  { challenge: { getGameStatus }, link, slices, timeline }: Code,
+async function solveChallenge(
+  { challenge: { getGameStatus }, link, slices, timeline }: ReleaseModules,
   challenge: Challenges.AnyChallenge,
 ): Promise<readonly RecordedGame[]> {
   const { scenario, par } = challenge;
@@ -55,8 +55,8 @@ async function resultsOf(
     ? (await challenge.findDailyPositions()).slice(0, DAYS).map((o) => [o])
     : [[]];
   return openings.map((opening) => {
-    const begun = opening.map((action, at) => ({ at, action }));
-    const run = { ...timeline.createMainRun(scenario), deviations: begun };
+    const setup = opening.map((action, at) => ({ at, action }));
+    const run = { ...timeline.createMainRun(scenario), deviations: setup };
     const { state } = timeline.computeFrames(scenario, run).at(-1)!;
     const actions = [...opening, ...slices.runToEnd(solve(state))!];
     const deviations = actions.map((action, at) => ({ at, action }));

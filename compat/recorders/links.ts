@@ -6,15 +6,15 @@ import type * as Timelines from '../../src/lab/timeline.ts';
 import type { Topic } from '../../src/lab/topic.ts';
 import { FACTS } from '../facts/index.ts';
 import { pressed } from './pressed.ts';
-import { type Draw, drawFrom, poolOf, sampleOf } from './sample.ts';
+import { collectValues, createDraw, type Draw, sampleValue } from './sample.ts';
 
 /** A link as a commit wrote it, and what that commit's own code showed there. */
 export interface RecordedLink {
-  /** The address parameters. */
+  /** Query string of the link. */
   readonly link: string;
-  /** The shapes of the changes that it holds. */
+  /** Shape of each deviation's action (`getActionShape`). */
   readonly changes: readonly string[];
-  /** The frame that is shown, of how many, and the kind of action that led to it. */
+  /** Index of the linked frame, number of frames, and type of the frame's action. */
   readonly frame: number;
   readonly frames: number;
   readonly action: string | null;
@@ -26,8 +26,8 @@ export interface RecordedLink {
 /** By topic and scenario. */
 export type RecordedLinks = Readonly<Record<string, readonly RecordedLink[]>>;
 
-/** The commit's own core. */
-interface Code {
+/** Core modules, imported from the release's checkout. */
+interface ReleaseModules {
   readonly engine: typeof Engine;
   readonly link: typeof Link;
   readonly timeline: typeof Timelines;
@@ -36,24 +36,24 @@ interface Code {
 /** Actions that are tried in a scenario to find one of each kind. */
 const TRIES = 400;
 /** Runs with a second change, at most, in one scenario. */
-const MOST_PAIRS = 6;
+const MAX_PAIRS = 6;
 
 /** The type of an action, and the names of its lists that are not empty: `edit remove`. */
-const shapeOf = (action: unknown): string =>
+const getActionShape = (action: unknown): string =>
   [
-    kindOf(action),
+    getActionType(action),
     ...Object.entries(action ?? {}).flatMap(([name, value]) =>
       Array.isArray(value) && value.length > 0 ? [name] : [],
     ),
   ].join(' ');
 
-const kindOf = (action: unknown): string =>
+const getActionType = (action: unknown): string =>
   (action as { readonly type?: string } | null)?.type ?? (action ? 'press' : 'none');
 
 export async function record(checkout: string): Promise<string> {
   const load = (path: string) => import(join(checkout, 'src', path));
   const { topics }: { topics: readonly Topic[] } = await load('topics.ts');
-  const code: Code = {
+  const code: ReleaseModules = {
     engine: await load('lab/engine.ts'),
     link: await load('lab/link.ts'),
     timeline: await load('lab/timeline.ts'),
@@ -64,7 +64,7 @@ export async function record(checkout: string): Promise<string> {
   const lines: string[] = [];
   for (const { id, scenarios } of topics) {
     for (const scenario of scenarios) {
-      const links = await linksOf(code, id, scenario, scenarios).catch((error: Error) => {
+      const links = await recordScenario(code, id, scenario, scenarios).catch((error: Error) => {
         console.warn(`${id}/${scenario.id} left out: ${error.message}`);
         return [];
       });
@@ -76,36 +76,36 @@ export async function record(checkout: string): Promise<string> {
   return `{\n ${lines.join(',\n ')}\n}`;
 }
 
-async function linksOf(
-  code: Code,
+async function recordScenario(
+  code: ReleaseModules,
   topic: string,
-  listed: Engine.AnyScenario,
+  definition: Engine.AnyScenario,
   siblings: readonly Engine.AnyScenario[],
 ): Promise<RecordedLink[]> {
-  const scenario = await code.engine.loadConfig(listed);
+  const scenario = await code.engine.loadConfig(definition);
   const main = code.timeline.openTimeline(scenario);
   const plain = main.branches[0]!;
   const last = plain.frames.length - 1;
   const labelled = Object.values(code.timeline.labelFrames(scenario, plain.frames));
   const frames = new Set([...labelled.slice(0, 2), Math.floor(last / 2), last]);
-  const links = [...frames].map((frame) => linkTo(code, topic, scenario, plain, frame));
-  const draw = drawFrom(1 + links.length + last);
-  const found = [
-    ...(await whatIfs(code, topic, scenario, main, draw)),
-    ...remakes(code, scenario, siblings),
+  const links = [...frames].map((frame) => recordLink(code, topic, scenario, plain, frame));
+  const draw = createDraw(1 + links.length + last);
+  const branches = [
+    ...(await sampleWhatIfs(code, topic, scenario, main, draw)),
+    ...sampleCustomConfigs(code, scenario, siblings),
   ];
-  for (const [i, branch] of found.entries()) {
+  for (const [i, branch] of branches.entries()) {
     const at = branch.run.deviations.at(-1)?.at ?? branch.frames.length - 2;
     const end = branch.frames.length - 1;
-    // What the change brought about, or, every third time, something later.
+    // Links to the frame after the deviation, or every third time to a later one.
     const frame = i % 3 === 2 ? Math.min(end, at + 1 + draw(end - at)) : at + 1;
-    links.push(linkTo(code, topic, scenario, branch, frame));
+    links.push(recordLink(code, topic, scenario, branch, frame));
   }
   return links.filter(({ link }) => link.length <= code.link.MAX_RUN_TEXT);
 }
 
-function linkTo(
-  { link }: Code,
+function recordLink(
+  { link }: ReleaseModules,
   topic: string,
   scenario: Engine.AnyScenario,
   branch: Timelines.Branch,
@@ -116,30 +116,30 @@ function linkTo(
   const end = branch.frames.at(-1)!;
   return {
     link: String(link.createLinkParameters(branch, index, scenario.seed)),
-    changes: branch.run.deviations.map(({ action }) => shapeOf(action)),
+    changes: branch.run.deviations.map(({ action }) => getActionShape(action)),
     frame: index,
     frames: branch.frames.length,
-    action: frame.action && kindOf(frame.action),
+    action: frame.action && getActionType(frame.action),
     shows: facts(frame.state),
     ...(end !== frame && branch.parent !== null && { ends: facts(end.state) }),
   };
 }
 
 /** Runs with one change of each kind of action, and some with a second change after the first. */
-async function whatIfs(
-  { timeline }: Code,
+async function sampleWhatIfs(
+  { timeline }: ReleaseModules,
   topic: string,
   scenario: Engine.AnyScenario,
   main: Timelines.Timeline,
   draw: Draw,
 ): Promise<readonly Timelines.Branch[]> {
-  const schema = await actionsOf(scenario);
+  const schema = await loadActionSchema(scenario);
   const { engine } = scenario;
-  const found = new Map<string, Timelines.Branch>();
+  const branches = new Map<string, Timelines.Branch>();
   for (let i = 0; i < TRIES; i++) {
-    const earlier = [...found.values()];
+    const earlier = [...branches.values()];
     const pairs = earlier.filter(({ run }) => run.deviations.length > 1).length;
-    const grows = i % 4 === 3 && earlier.length > 0 && pairs < MOST_PAIRS;
+    const grows = i % 4 === 3 && earlier.length > 0 && pairs < MAX_PAIRS;
     const parent = grows ? earlier[draw(earlier.length)]! : null;
     const base = parent ? { ...main, branches: [main.branches[0]!, parent] } : main;
     const from = parent ?? main.branches[0]!;
@@ -150,28 +150,28 @@ async function whatIfs(
     const action =
       i % 2 === 0 && menu.length > 0
         ? menu[draw(menu.length)]
-        : sampleOf(schema, poolOf(state), draw);
-    const kind = `${parent ? `${shapeOf(parent.run.deviations[0]!.action)}, then ` : ''}${shapeOf(action)}`;
-    if (found.has(kind) || !v.safeParse(schema, action).success) continue;
+        : sampleValue(schema, collectValues(state), draw);
+    const kind = `${parent ? `${getActionShape(parent.run.deviations[0]!.action)}, then ` : ''}${getActionShape(action)}`;
+    if (branches.has(kind) || !v.safeParse(schema, action).success) continue;
     try {
       const next = timeline.forkBranch({ ...base, nextId: i + 1 }, from.id, at, action);
-      found.set(kind, next.branches.at(-1)!);
+      branches.set(kind, next.branches.at(-1)!);
     } catch {
-      // It is not legal there, or names something that does not exist.
+      // The action is illegal there, or refers to something that does not exist.
     }
   }
-  return [...found.values()];
+  return [...branches.values()];
 }
 
 /** Before an engine had its actions' schema, a scenario loaded it. */
-async function actionsOf(scenario: Engine.AnyScenario): Promise<v.GenericSchema> {
+async function loadActionSchema(scenario: Engine.AnyScenario): Promise<v.GenericSchema> {
   const loaded = scenario as unknown as { actionSchema?: () => Promise<v.GenericSchema> };
   return (await loaded.actionSchema?.()) ?? scenario.engine.actions;
 }
 
 /** Runs with configurations that a reader can make: those of the engine's other scenarios. */
-function remakes(
-  { engine, timeline }: Code,
+function sampleCustomConfigs(
+  { engine, timeline }: ReleaseModules,
   scenario: Engine.AnyScenario,
   siblings: readonly Engine.AnyScenario[],
 ): readonly Timelines.Branch[] {

@@ -27,8 +27,8 @@ const RUNS = [
 ] as const;
 
 /** The modules of a release that take actions and save a run. */
-async function modulesOf(checkout: string) {
-  // What draws pictures measures letters as soon as it is loaded; nothing is drawn here.
+async function loadModules(checkout: string) {
+  // The exporter creates a canvas when it is imported, which Node lacks.
   Object.assign(globalThis, {
     OffscreenCanvas: class {
       getContext = () => ({});
@@ -43,7 +43,7 @@ async function modulesOf(checkout: string) {
 }
 
 export async function record(checkout: string): Promise<readonly SavedRun[]> {
-  const { topics, openTimeline, takeAction, getBranch, exportRun } = await modulesOf(checkout);
+  const { topics, openTimeline, takeAction, getBranch, exportRun } = await loadModules(checkout);
   const save = async (scenario: AnyScenario, actions: number): Promise<SavedRun> => {
     let [timeline, id] = [openTimeline(scenario), 0];
     let index = Math.floor(getBranch(timeline, id).frames.length / 2);

@@ -95,7 +95,7 @@ for (const name of asked.length > 0 ? asked : Object.keys(PLACES)) {
   const { files, build, page: path } = PLACES[name];
   const folder = join(OUT, name);
   rmSync(folder, { recursive: true, force: true });
-  // Its own, as a stock project has it: what this folder's says is not for the tools.
+  // Each tool gets the stock configuration of a project instead of inheriting this folder's.
   const own = { 'package.json': '{ "private": true }' };
   for (const [file, text] of Object.entries({ ...own, ...files })) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Connection, type Database, Refused } from './servers.ts';
+import { type Connection, type Database, TransactionAborted } from './servers.ts';
 
-/** Longer than PostgreSQL takes to look for a ring of waits. */
-const QUIET_MS = 12;
+/** Polling interval; longer than PostgreSQL's `deadlock_timeout`. */
+const POLL_MS = 12;
 
 const snapshotIsolation = (value: 'ON' | 'OFF'): string =>
   `SET SESSION innodb_snapshot_isolation = ${value}`;
@@ -31,55 +31,55 @@ const BEGIN: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Sends the lines of one transaction, and follows what the server answers. */
+/** Client session that sends the lines of one transaction, and records their results. */
 export abstract class Terminal {
   readonly txn: number;
   protected readonly connection: Connection;
-  readonly #place: string;
+  readonly #systemAndLevel: string;
   #line = 0;
-  #answered: Promise<void> | null = null;
-  over = false;
+  #pending: Promise<void> | null = null;
+  isEnded = false;
   /** Whether a line has no answer yet. */
   busy = false;
-  /** What came of the last line, as in the engine's traces. */
-  shown: string | null = null;
+  /** Result of the last line, as a token of the engine's traces; `null` before the first. */
+  lastResult: string | null = null;
 
-  /** `place` is a system and its level: `sqlite-3 deferred`. */
-  constructor(txn: number, connection: Connection, place: string) {
+  /** `systemAndLevel` is a key such as `sqlite-3 deferred`. */
+  constructor(txn: number, connection: Connection, systemAndLevel: string) {
     this.txn = txn;
     this.connection = connection;
-    this.#place = place;
+    this.#systemAndLevel = systemAndLevel;
   }
 
-  /** Sends a line, and gives what stands behind the console's number in a trace. */
+  /** Sends a line, and resolves with its trace token without the transaction's number. */
   protected abstract send(line: number): Promise<string>;
 
-  protected async end(how: 'commit' | 'rollback'): Promise<void> {
-    await this.connection.ask(how);
-    this.over = true;
+  protected async end(statement: 'commit' | 'rollback'): Promise<void> {
+    await this.connection.query(statement);
+    this.isEnded = true;
   }
 
-  press(): void {
-    this.#answered = this.#press();
+  sendNextLine(): void {
+    this.#pending = this.#runLine();
   }
 
-  /** Ends what is still open, once its last line has an answer. */
-  async leave(): Promise<void> {
-    await this.#answered;
-    if (!this.over) await this.end('rollback');
+  /** Awaits the pending line, then rolls back if the transaction is open. */
+  async close(): Promise<void> {
+    await this.#pending;
+    if (!this.isEnded) await this.end('rollback');
   }
 
-  async #press(): Promise<void> {
+  async #runLine(): Promise<void> {
     this.busy = true;
-    const who = this.txn + 1;
+    const txnNumber = this.txn + 1;
     try {
       if (this.#line === 0) {
-        for (const sql of BEGIN[this.#place]!) await this.connection.ask(sql);
+        for (const sql of BEGIN[this.#systemAndLevel]!) await this.connection.query(sql);
       }
-      this.shown = `${who}${await this.send(this.#line)}`;
+      this.lastResult = `${txnNumber}${await this.send(this.#line)}`;
       this.#line += 1;
     } catch (error) {
-      this.shown = `${who}!${error instanceof Refused ? error.why : (error as Error).message}`;
+      this.lastResult = `${txnNumber}!${error instanceof TransactionAborted ? error.reason : (error as Error).message}`;
       await this.end('rollback');
     } finally {
       this.busy = false;
@@ -87,48 +87,51 @@ export abstract class Terminal {
   }
 }
 
-/** Everybody has an answer, or waits for a lock and goes on waiting. */
-async function quiet(database: Database, terminals: readonly Terminal[]): Promise<void> {
-  for (let same = 0; same < 2; ) {
-    await sleep(same === 0 ? 1 : QUIET_MS);
+/** Waits until each session is idle or stably blocked on a lock. */
+async function waitUntilSettled(database: Database, terminals: readonly Terminal[]): Promise<void> {
+  for (let stablePolls = 0; stablePolls < 2; ) {
+    await sleep(stablePolls === 0 ? 1 : POLL_MS);
     const busy = terminals.filter((terminal) => terminal.busy).length;
     if (busy === 0) return;
-    same = (await database.waiting()) === busy ? same + 1 : 0;
+    stablePolls = (await database.countWaiting()) === busy ? stablePolls + 1 : 0;
   }
 }
 
-/** Lets each press Enter in turn. Who has to wait follows as soon as it can go on. */
-export async function pressed(
+/**
+ * Sends lines in an order of transaction indices, and returns the trace. A blocked session's lines
+ * are deferred until it is free.
+ */
+export async function runSchedule(
   database: Database,
   terminals: readonly Terminal[],
   order: readonly number[],
 ): Promise<readonly string[]> {
   const trace: string[] = [];
-  /** Those whose line has no answer yet, the longest wait first. */
+  /** Blocked sessions, longest wait first. */
   let waiting: readonly Terminal[] = [];
-  const press = async (terminal: Terminal): Promise<void> => {
-    terminal.press();
-    await quiet(database, terminals);
-    const told = [terminal, ...waiting.filter(({ busy }) => !busy)];
-    const isVictim = ({ busy, shown }: Terminal) => !busy && shown?.endsWith('!deadlock');
-    const victims = terminals.filter((each) => told.includes(each) && isVictim(each));
-    for (const { busy, shown, txn } of new Set([...victims, ...told])) {
-      trace.push(busy ? `${txn + 1}~` : shown!);
+  const advance = async (terminal: Terminal): Promise<void> => {
+    terminal.sendNextLine();
+    await waitUntilSettled(database, terminals);
+    const reporting = [terminal, ...waiting.filter(({ busy }) => !busy)];
+    const isVictim = ({ busy, lastResult }: Terminal) => !busy && lastResult?.endsWith('!deadlock');
+    const victims = terminals.filter((each) => reporting.includes(each) && isVictim(each));
+    for (const { busy, lastResult, txn } of new Set([...victims, ...reporting])) {
+      trace.push(busy ? `${txn + 1}~` : lastResult!);
     }
     waiting = [...waiting, terminal].filter(({ busy }) => busy);
   };
-  let late: readonly Terminal[] = [];
-  const free = ({ busy, over }: Terminal) => !busy && !over;
+  let deferred: readonly Terminal[] = [];
+  const isReady = ({ busy, isEnded }: Terminal) => !busy && !isEnded;
   for (const txn of order) {
     const terminal = terminals[txn]!;
-    if (free(terminal)) await press(terminal);
-    else if (!terminal.over) late = [...late, terminal];
-    for (let next = late.find(free); next; next = late.find(free)) {
-      late = late.toSpliced(late.indexOf(next), 1);
-      await press(next);
+    if (isReady(terminal)) await advance(terminal);
+    else if (!terminal.isEnded) deferred = [...deferred, terminal];
+    for (let next = deferred.find(isReady); next; next = deferred.find(isReady)) {
+      deferred = deferred.toSpliced(deferred.indexOf(next), 1);
+      await advance(next);
     }
   }
   // A busy server may count a wait that is over, so that the line after it was never sent.
-  await Promise.all(terminals.map((terminal) => terminal.leave()));
+  await Promise.all(terminals.map((terminal) => terminal.close()));
   return trace;
 }

@@ -3,35 +3,35 @@ import { chownSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { createConnection } from 'mariadb';
 import {
-  answering,
+  createHome,
   type Database,
-  homeFor,
   isRoot,
-  refused,
-  runs,
+  rethrowAsAbort,
+  retryUntilReady,
   type Server,
+  superviseServer,
 } from './servers.ts';
 
-/** MariaDB and MySQL are started and asked alike. */
+/** Differences between MariaDB and MySQL as servers. */
 interface Product {
   readonly title: string;
   readonly system: Database['system'];
-  /** Whose the server's files are. */
+  /** System user that owns the server's files. */
   readonly user: string;
   readonly program: string;
   /** Fills the empty folder of the data. */
-  init(where: readonly string[], user: string): void;
+  init(dataFlags: readonly string[], user: string): void;
   readonly flags: readonly string[];
 }
 
 async function start({ title, system, user, program, init, flags }: Product): Promise<Database> {
-  const home = homeFor(user);
+  const home = createHome(user);
   const { folder, uid, gid } = home;
   const [data, socketPath] = [join(folder, 'data'), join(folder, 'socket')];
   mkdirSync(data);
   chownSync(data, uid, gid);
-  const where = ['--no-defaults', `--datadir=${data}`];
-  init(where, user);
+  const dataFlags = ['--no-defaults', `--datadir=${data}`];
+  init(dataFlags, user);
   const common = [
     `--user=${user}`,
     `--socket=${socketPath}`,
@@ -40,10 +40,10 @@ async function start({ title, system, user, program, init, flags }: Product): Pr
     '--innodb-flush-log-at-trx-commit=0',
   ];
   const options = { cwd: folder, stdio: 'ignore' } as const;
-  const stop = runs(spawn(program, [...where, ...common, ...flags], options), home);
+  const stop = superviseServer(spawn(program, [...dataFlags, ...common, ...flags], options), home);
   const client = () =>
     createConnection({ socketPath, user: 'root', bigIntAsNumber: true, decimalAsNumber: true });
-  const monitor = await answering(client);
+  const monitor = await retryUntilReady(client);
   await monitor.query('CREATE DATABASE lockstep');
   return {
     system,
@@ -52,14 +52,14 @@ async function start({ title, system, user, program, init, flags }: Product): Pr
       const connection = await client();
       await connection.query('USE lockstep');
       return {
-        async ask(text) {
-          const found = await connection.query(text).catch(refused);
+        async query(text) {
+          const found = await connection.query(text).catch(rethrowAsAbort);
           return { rows: Array.isArray(found) ? found : [], changed: found.affectedRows ?? 0 };
         },
         close: () => connection.end(),
       };
     },
-    async waiting() {
+    async countWaiting() {
       const rows = await monitor.query(`SHOW GLOBAL STATUS LIKE 'Innodb_row_lock_current_waits'`);
       return Number(rows[0].Value);
     },
@@ -75,19 +75,19 @@ const MARIADB: Product = {
   system: 'mariadb-10.11',
   user: 'mysql',
   program: '/usr/sbin/mariadbd',
-  init(where, user) {
+  init(dataFlags, user) {
     const more = [`--user=${user}`, '--auth-root-authentication-method=normal', '--skip-test-db'];
-    execFileSync('/usr/bin/mariadb-install-db', [...where, ...more], { stdio: 'pipe' });
+    execFileSync('/usr/bin/mariadb-install-db', [...dataFlags, ...more], { stdio: 'pipe' });
   },
   flags: [],
 };
 
 export const mariadb: Server = {
   title: MARIADB.title,
-  missing() {
+  getSkipReason() {
     if (!isRoot()) return 'this needs root, to run the server as its own user';
-    const isThere = existsSync(MARIADB.program);
-    return isThere ? null : 'it is not installed; Debian’s package is mariadb-server';
+    const isInstalled = existsSync(MARIADB.program);
+    return isInstalled ? null : 'it is not installed; Debian’s package is mariadb-server';
   },
   start: () => start(MARIADB),
 };
@@ -101,8 +101,8 @@ const MYSQL: Product = {
   system: 'mysql-9',
   user: 'nobody',
   program: join(FOLDER, 'bin/mysqld'),
-  init(where, user) {
-    const flags = [...where, ...WITHOUT_DISK, `--user=${user}`, '--initialize-insecure'];
+  init(dataFlags, user) {
+    const flags = [...dataFlags, ...WITHOUT_DISK, `--user=${user}`, '--initialize-insecure'];
     execFileSync(MYSQL.program, flags, { stdio: 'pipe' });
   },
   flags: [...WITHOUT_DISK, '--mysqlx=OFF'],
@@ -119,10 +119,10 @@ function hasMicromamba(): boolean {
 
 export const mysql: Server = {
   title: MYSQL.title,
-  missing() {
+  getSkipReason() {
     if (!isRoot()) return 'this needs root, to run the server as its own user';
-    const isThere = existsSync(MYSQL.program) || hasMicromamba();
-    return isThere ? null : 'it is installed from conda-forge by micromamba, which is not here';
+    const isInstalled = existsSync(MYSQL.program) || hasMicromamba();
+    return isInstalled ? null : 'it is installed from conda-forge by micromamba, which is not here';
   },
   async start() {
     if (!existsSync(MYSQL.program)) {

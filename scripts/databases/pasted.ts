@@ -17,37 +17,37 @@ import { rowsLeft } from '../../src/topics/isolation/engine/world.ts';
 import type { Line } from '../../src/topics/isolation/sql/program.ts';
 import { type Reading, readingOf } from '../../src/topics/isolation/sql/reading.ts';
 import type { KnownTable } from '../../src/topics/isolation/sql/tables.ts';
-import { pressed, Terminal } from './consoles.ts';
-import { type Dice, diceOf, drawOrder } from './random.ts';
+import { runSchedule, Terminal } from './consoles.ts';
+import { createRandomSource, drawOrder, type RandomSource } from './random.ts';
 import { COLUMNS, type ColumnType, drawPasted, drawValue } from './random-sql.ts';
 import type { Connection, Database } from './servers.ts';
 
 const isNumber = (value: unknown): boolean => /^-?\d+(\.\d+)?$/.test(String(value));
 
 /** Clients give decimals as texts, and some give booleans as numbers. */
-const plainValue = (found: unknown): Value =>
+const normalizeValue = (found: unknown): Value =>
   typeof found === 'boolean' || isNumber(found) ? Number(found) : ((found as Value) ?? null);
 
-const inWords = (values: readonly unknown[]): string =>
-  values.map((value) => plainValue(value) ?? '').join(',');
+const formatRow = (values: readonly unknown[]): string =>
+  values.map((value) => normalizeValue(value) ?? '').join(',');
 
-/** What a program fills in: all but the answers of queries inside the statement. */
+/** Tests whether the application computes an expression. Results of subqueries are excluded. */
 const isFilledIn = (part: Expression): boolean =>
   part.kind === 'given' && !(part.by.kind === 'name' && part.by.name.startsWith('inner '));
 
-const expressionsOf = (query: Query): readonly Expression[] => {
+const listExpressions = (query: Query): readonly Expression[] => {
   if (query.kind === 'lock') return [];
   const sets = query.kind === 'insert' ? query.cells : query.kind === 'change' ? query.sets : {};
   return [...(query.where ? [query.where] : []), ...Object.values(sets)];
 };
 
 /** The statement with what the program has computed in its place. */
-function filledIn(query: Query, known: Cells): Query {
+function bindParameters(query: Query, variables: Cells): Query {
   if (query.kind === 'lock') return query;
   const filled = (expression: Expression): Expression =>
     replaced(expression, (part) =>
       isFilledIn(part)
-        ? { kind: 'value', value: evaluate(part, { ...programScope(known), names: {} }) }
+        ? { kind: 'value', value: evaluate(part, { ...programScope(variables), names: {} }) }
         : undefined,
     );
   const all = (sets: Readonly<Record<string, Expression>>) =>
@@ -61,7 +61,7 @@ function filledIn(query: Query, known: Cells): Query {
 class PastedTerminal extends Terminal {
   readonly #lines: readonly Line[];
   readonly #tables: readonly KnownTable[];
-  readonly #known: Record<string, Value> = {};
+  readonly #variables: Record<string, Value> = {};
 
   constructor({ tables, lines }: Reading, txn: number, connection: Connection, place: string) {
     super(txn, connection, place);
@@ -72,20 +72,20 @@ class PastedTerminal extends Terminal {
   protected async send(line: number): Promise<string> {
     const { text, statements } = this.#lines[line]!;
     const statement = statements.at(-1)!;
-    if (statement.kind === 'guard' && !holds(statement.holds, programScope(this.#known)))
+    if (statement.kind === 'guard' && !holds(statement.holds, programScope(this.#variables)))
       return '-';
-    const does = statement.kind === 'guard' ? statement.does : statement;
-    if (does.kind === 'commit' || does.kind === 'rollback') {
-      await this.end(does.kind);
+    const effect = statement.kind === 'guard' ? statement.does : statement;
+    if (effect.kind === 'commit' || effect.kind === 'rollback') {
+      await this.end(effect.kind);
       return '';
     }
-    const query = queryIn(does)!;
-    const isWhole = !expressionsOf(query).some((each) => [...partsOf(each)].some(isFilledIn));
-    const sql = isWhole ? text : sqlOf(filledIn(query, this.#known));
-    const { rows, changed } = await this.connection.ask(sql);
+    const query = queryIn(effect)!;
+    const isWhole = !listExpressions(query).some((each) => [...partsOf(each)].some(isFilledIn));
+    const sql = isWhole ? text : sqlOf(bindParameters(query, this.#variables));
+    const { rows, changed } = await this.connection.query(sql);
     if (query.kind === 'select') return `=${this.#read(query, rows)}`;
     // MySQL counts 2 where an insert has changed the row that was there.
-    this.#known.changed = query.kind === 'insert' ? Math.min(changed, 1) : changed;
+    this.#variables.changed = query.kind === 'insert' ? Math.min(changed, 1) : changed;
     return '';
   }
 
@@ -102,17 +102,17 @@ class PastedTerminal extends Terminal {
       return values.map((value, at) => (isOwn(names[at]!) ? null : value));
     });
     // Without an order, the program takes the row with the lowest key.
-    const keyOf = (row: readonly unknown[]) =>
+    const getKey = (row: readonly unknown[]) =>
       placeOf(
         table,
-        key.map((column) => plainValue(row[names.indexOf(column)])),
+        key.map((column) => normalizeValue(row[names.indexOf(column)])),
       ).key;
-    if (order.length === 0) found.sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+    if (order.length === 0) found.sort((a, b) => (getKey(a) < getKey(b) ? -1 : 1));
     for (const [at, name] of names.entries()) {
-      if (found.length > 0) this.#known[name] = plainValue(found[0]![at]);
+      if (found.length > 0) this.#variables[name] = normalizeValue(found[0]![at]);
     }
-    this.#known.found = rows.length;
-    return found.map(inWords).sort().join('|') || 'none';
+    this.#variables.found = rows.length;
+    return found.map(formatRow).sort().join('|') || 'none';
   }
 }
 
@@ -124,31 +124,32 @@ const TYPES: Readonly<Record<ColumnType, readonly [postgresql: string, mysql: st
 };
 
 /** A table as the reading has it. Without a key, it numbers its rows, and the number is not compared. */
-function createdBy({ name, key, columns }: KnownTable, isMysql: boolean): string {
+function formatCreateTable({ name, key, columns }: KnownTable, isMysql: boolean): string {
   const own = columns.map((column) => `${column} ${TYPES[COLUMNS[column]!][isMysql ? 1 : 0]}`);
   const number = isMysql ? 'int auto_increment primary key' : 'serial primary key';
   const keyed = key.length > 0 ? `primary key (${key.join(', ')})` : `id ${number}`;
   return `CREATE TABLE ${name} (${[...own, keyed].join(', ')})`;
 }
 
-const quoted = (value: Value): string => (typeof value === 'string' ? `'${value}'` : String(value));
+const quoteValue = (value: Value): string =>
+  typeof value === 'string' ? `'${value}'` : String(value);
 
-async function fill(connection: Connection, reading: Reading, rows: readonly StartRow[]) {
+async function fillTables(connection: Connection, reading: Reading, rows: readonly StartRow[]) {
   const isMysql = !reading.config.system.startsWith('postgresql');
   for (const table of reading.tables) {
-    await connection.ask(`DROP TABLE IF EXISTS ${table.name}`);
-    await connection.ask(createdBy(table, isMysql));
+    await connection.query(`DROP TABLE IF EXISTS ${table.name}`);
+    await connection.query(formatCreateTable(table, isMysql));
     // PostgreSQL scans a table in the order in which its rows came.
     const own = rows.filter((row) => row.table === table.name);
     for (const { value } of own.toSorted((a, b) => (a.key < b.key ? -1 : 1))) {
-      const values = Object.values(value).map(quoted).join(', ');
+      const values = Object.values(value).map(quoteValue).join(', ');
       const columns = Object.keys(value).join(', ');
-      await connection.ask(`INSERT INTO ${table.name} (${columns}) VALUES (${values})`);
+      await connection.query(`INSERT INTO ${table.name} (${columns}) VALUES (${values})`);
     }
   }
 }
 
-function drawRows(dice: Dice, { name, key, columns }: KnownTable): readonly StartRow[] {
+function drawRows(dice: RandomSource, { name, key, columns }: KnownTable): readonly StartRow[] {
   const rows = Array.from({ length: dice.draw(1, 4) }, (_, at): StartRow => {
     const value = Object.fromEntries(columns.map((column) => [column, drawValue(dice, column)]));
     const own = key.length > 0 ? key.map((column) => value[column]!) : [`~0.${at}`];
@@ -158,37 +159,40 @@ function drawRows(dice: Dice, { name, key, columns }: KnownTable): readonly Star
 }
 
 /** Answers by value, and the rows of each in one order. */
-const comparable = (trace: readonly string[]): string =>
+const normalizeTrace = (trace: readonly string[]): string =>
   trace
     .map((token) => {
-      const [who, answers] = token.split('=');
-      if (!answers) return who;
-      const rows = answers.split('|').map((row) => inWords(row.split(',').map(truthAsNumber)));
-      return `${who}=${rows.sort().join('|')}`;
+      const [prefix, answers] = token.split('=');
+      if (!answers) return prefix;
+      const rows = answers.split('|').map((row) => formatRow(row.split(',').map(truthAsNumber)));
+      return `${prefix}=${rows.sort().join('|')}`;
     })
     .join(' ');
 
 const truthAsNumber = (text: string): string =>
   text === 'true' ? '1' : text === 'false' ? '0' : text;
 
-const leftIn = (tables: readonly KnownTable[], rowsOf: (table: KnownTable) => readonly Cells[]) =>
+const formatTables = (
+  tables: readonly KnownTable[],
+  getRows: (table: KnownTable) => readonly Cells[],
+) =>
   tables
     .map((table) => {
-      const rows = rowsOf(table).map((row) => inWords(table.columns.map((each) => row[each])));
+      const rows = getRows(table).map((row) => formatRow(table.columns.map((each) => row[each])));
       return `${table.name}: ${rows.sort().join(' | ')}`;
     })
     .join('; ');
 
-function playedHere(reading: Reading, config: Config, order: readonly number[]): string {
+function runOnEngine(reading: Reading, config: Config, order: readonly number[]): string {
   const { trace, state } = play(begin(config), order);
   const rows = rowsLeft(state);
-  const left = leftIn(reading.tables, ({ name }) =>
+  const left = formatTables(reading.tables, ({ name }) =>
     rows.filter(({ table }) => table === name).map(({ value }) => value),
   );
-  return `${comparable(trace)} | ${left}`;
+  return `${normalizeTrace(trace)} | ${left}`;
 }
 
-async function playedThere(
+async function runOnDatabase(
   database: Database,
   consoles: readonly Connection[],
   reading: Reading,
@@ -196,16 +200,16 @@ async function playedThere(
   order: readonly number[],
 ): Promise<string> {
   const [first] = consoles;
-  await fill(first!, { ...reading, config: { ...reading.config, system } }, script!.rows);
+  await fillTables(first!, { ...reading, config: { ...reading.config, system } }, script!.rows);
   const terminals = reading.lines.map(
     (_, txn) => new PastedTerminal(reading, txn, consoles[txn]!, `${system} ${level}`),
   );
-  const trace = await pressed(database, terminals, order);
+  const trace = await runSchedule(database, terminals, order);
   const rows = new Map<string, readonly Cells[]>();
   for (const { name } of reading.tables) {
-    rows.set(name, (await first!.ask(`SELECT * FROM ${name}`)).rows as readonly Cells[]);
+    rows.set(name, (await first!.query(`SELECT * FROM ${name}`)).rows as readonly Cells[]);
   }
-  return `${comparable(trace)} | ${leftIn(reading.tables, ({ name }) => rows.get(name)!)}`;
+  return `${normalizeTrace(trace)} | ${formatTables(reading.tables, ({ name }) => rows.get(name)!)}`;
 }
 
 /** `select *` names its columns, so that answers can be compared. */
@@ -225,11 +229,11 @@ function withColumns(reading: Reading, rows: readonly StartRow[]): Config {
   return { ...config, script: { ...config.script!, program, rows } };
 }
 
-/** Where two are set free together, a database may answer now so and now otherwise. */
+/** Attempts per case: sessions that are unblocked together may run in either order. */
 const TRIES = 3;
 
 /** Plays random pairs of pasted transactions at every level, and counts those that differ. */
-export async function comparedPasted(
+export async function comparePastedSql(
   database: Database,
   seed: number,
   runs: number,
@@ -239,7 +243,7 @@ export async function comparedPasted(
   const { levels } = systemOf(system)!;
   const same = new Map(levels.map(({ title }) => [title, 0]));
   for (let each = seed; each < seed + runs; each++) {
-    const dice = diceOf(each);
+    const dice = createRandomSource(each);
     const text = drawPasted(dice, system !== 'postgresql-15');
     try {
       const reading = runToEnd(readingOf([text], system, levels[0]!.id));
@@ -248,21 +252,23 @@ export async function comparedPasted(
       const order = drawOrder(dice, lines);
       for (const { id: level, title } of levels) {
         const config = { ...withColumns(reading, rows), level };
-        const here = playedHere(reading, config, order);
-        const there = new Set<string>();
-        for (let left = TRIES; left > 0 && !there.has(here); left--) {
-          there.add(await playedThere(database, consoles, reading, config, order));
+        const engineResult = runOnEngine(reading, config, order);
+        const databaseResults = new Set<string>();
+        for (let left = TRIES; left > 0 && !databaseResults.has(engineResult); left--) {
+          databaseResults.add(await runOnDatabase(database, consoles, reading, config, order));
         }
-        if (there.has(here)) {
+        if (databaseResults.has(engineResult)) {
           same.set(title, same.get(title)! + 1);
           continue;
         }
         const digits = order.map((txn) => txn + 1).join('');
-        const start = leftIn(reading.tables, ({ name }) =>
+        const start = formatTables(reading.tables, ({ name }) =>
           rows.filter(({ table }) => table === name).map(({ value }) => value),
         );
         console.log(`${title}, pasted text of seed ${each}, order ${digits}, ${start}\n${text}`);
-        console.log(`  there: ${[...there].join('\n     or: ')}\n  here:  ${here}`);
+        console.log(
+          `  there: ${[...databaseResults].join('\n     or: ')}\n  here:  ${engineResult}`,
+        );
       }
     } catch (error) {
       if (!(error instanceof Misread)) throw error;

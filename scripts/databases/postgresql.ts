@@ -3,19 +3,19 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import postgres from 'postgres';
 import {
-  answering,
+  createHome,
   type Database,
-  homeFor,
   isRoot,
-  refused,
-  runs,
+  rethrowAsAbort,
+  retryUntilReady,
   type Server,
+  superviseServer,
 } from './servers.ts';
 
 const VERSIONS = '/usr/lib/postgresql';
 
 async function startPostgresql(): Promise<Database> {
-  const home = homeFor('postgres');
+  const home = createHome('postgres');
   const { folder, uid, gid } = home;
   const bin = join(VERSIONS, readdirSync(VERSIONS).sort().at(-1)!, 'bin');
   const data = join(folder, 'data');
@@ -26,7 +26,7 @@ async function startPostgresql(): Promise<Database> {
     unix_socket_directories: folder,
     fsync: 'off',
     autovacuum: 'off',
-    // Whoever closes a ring of waits is the one who finds it, if all others have looked before.
+    // With a short time-out, the session that closes a wait cycle detects the deadlock.
     deadlock_timeout: '5ms',
     // A table of three rows is read by its index only if nothing else is allowed.
     enable_seqscan: 'off',
@@ -39,25 +39,25 @@ async function startPostgresql(): Promise<Database> {
     cwd: folder,
     stdio: 'ignore',
   });
-  const stop = runs(server, home);
+  const stop = superviseServer(server, home);
   const client = () =>
     postgres({ host: folder, user: 'postgres', database: 'postgres', max: 1, onnotice: () => {} });
   const monitor = client();
-  const version = await answering(() => monitor`SHOW server_version`);
+  const version = await retryUntilReady(() => monitor`SHOW server_version`);
   return {
     system: 'postgresql-15',
     version: `PostgreSQL ${version[0]!.server_version}`,
     async connect() {
       const sql = client();
       return {
-        async ask(text) {
-          const rows = await sql.unsafe(text).simple().catch(refused);
+        async query(text) {
+          const rows = await sql.unsafe(text).simple().catch(rethrowAsAbort);
           return { rows: [...rows], changed: rows.count };
         },
         close: () => sql.end(),
       };
     },
-    async waiting() {
+    async countWaiting() {
       const rows =
         await monitor`SELECT count(*)::int AS n FROM pg_stat_activity WHERE wait_event_type = 'Lock'`;
       return rows[0]!.n;
@@ -71,7 +71,7 @@ async function startPostgresql(): Promise<Database> {
 
 export const postgresql: Server = {
   title: 'PostgreSQL',
-  missing() {
+  getSkipReason() {
     if (!isRoot()) return 'this needs root, to run the server as its own user';
     return existsSync(VERSIONS) ? null : 'it is not installed; Debian’s package is postgresql';
   },

@@ -4,17 +4,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** What a statement gave: the rows that it found, or how many it changed. */
-export interface Answer {
+/** Rows that a statement returned, and the number that it changed. */
+export interface QueryResult {
   /** Columns stand in the order of the query. */
   readonly rows: readonly Readonly<Record<string, unknown>>[];
   readonly changed: number;
 }
 
-/** A console: what is asked here waits for nobody but the locks of others. */
+/** Client connection with its own session. */
 export interface Connection {
-  /** Rejects with `Refused` where the database ends the transaction. */
-  ask(sql: string): Promise<Answer>;
+  /** Rejects with `TransactionAborted` if the database ends the transaction. */
+  query(sql: string): Promise<QueryResult>;
   close(): Promise<void>;
 }
 
@@ -23,29 +23,31 @@ export interface Database {
   readonly system: 'postgresql-15' | 'mariadb-10.11' | 'mysql-9' | 'sqlite-3';
   readonly version: string;
   connect(): Promise<Connection>;
-  /** How many wait for a lock at this moment. */
-  waiting(): Promise<number>;
+  /** Counts the sessions that wait for a lock. */
+  countWaiting(): Promise<number>;
   stop(): Promise<void>;
 }
 
-/** A server of one kind, as far as it can be had here. */
+/** Kind of database server that can be started. */
 export interface Server {
   readonly title: string;
   /** Why it cannot be started here, or `null`. */
-  missing(): string | null;
+  getSkipReason(): string | null;
   start(): Promise<Database>;
 }
 
-/** `why` is in the engine's words: `serialize`, `deadlock`, `duplicate`, `changed`, `locked`. */
-export class Refused extends Error {
-  readonly why: string;
-  constructor(why: string) {
-    super(`The database ended the transaction: ${why}.`);
-    this.why = why;
+/**
+ * Abort by the database. `reason` is the engine's: `serialize`, `deadlock`, `duplicate` and so on.
+ */
+export class TransactionAborted extends Error {
+  readonly reason: string;
+  constructor(reason: string) {
+    super(`The database ended the transaction: ${reason}.`);
+    this.reason = reason;
   }
 }
 
-const WHY: Readonly<Record<string, string>> = {
+const ABORT_REASONS: Readonly<Record<string, string>> = {
   '40001': 'serialize',
   '40P01': 'deadlock',
   '23505': 'duplicate',
@@ -59,12 +61,12 @@ const WHY: Readonly<Record<string, string>> = {
   ER_LOCK_WAIT_TIMEOUT: 'locked',
 };
 
-export function refused(error: unknown): never {
-  const why = WHY[(error as { code?: string }).code ?? ''];
-  throw why ? new Refused(why) : error;
+export function rethrowAsAbort(error: unknown): never {
+  const reason = ABORT_REASONS[(error as { code?: string }).code ?? ''];
+  throw reason ? new TransactionAborted(reason) : error;
 }
 
-export interface Home {
+export interface ServerHome {
   readonly folder: string;
   readonly uid: number;
   readonly gid: number;
@@ -73,7 +75,7 @@ export interface Home {
 export const isRoot = (): boolean => process.getuid?.() === 0;
 
 /** An empty folder that belongs to the server's own user. */
-export function homeFor(user: string): Home {
+export function createHome(user: string): ServerHome {
   const id = (which: string) => Number(execFileSync('id', [which, user], { encoding: 'utf8' }));
   const [uid, gid] = [id('-u'), id('-g')];
   const folder = mkdtempSync(join(tmpdir(), `lockstep-${user}-`));
@@ -81,28 +83,28 @@ export function homeFor(user: string): Home {
   return { folder, uid, gid };
 }
 
-/** Whatever happens, no server and no folder of ours outlives this process. */
-export function runs(server: ChildProcess, { folder }: Home): () => Promise<void> {
+/** Returns the function that stops a server and removes its folder, which also happens on exit. */
+export function superviseServer(server: ChildProcess, { folder }: ServerHome): () => Promise<void> {
   const clear = () => {
     if (server.exitCode === null) server.kill('SIGKILL');
     rmSync(folder, { recursive: true, force: true });
   };
   process.on('exit', clear);
   return async () => {
-    const gone = new Promise((resolve) => server.once('exit', resolve));
+    const exited = new Promise((resolve) => server.once('exit', resolve));
     // PostgreSQL takes this for a fast shutdown, and the others for a clean one.
     server.kill(server.spawnfile.endsWith('postgres') ? 'SIGINT' : 'SIGTERM');
-    await gone;
+    await exited;
     process.off('exit', clear);
     clear();
   };
 }
 
-/** Asks again until the server answers. */
-export async function answering<Result>(ask: () => Promise<Result>): Promise<Result> {
+/** Retries a request for ten seconds, until the server responds. */
+export async function retryUntilReady<Result>(query: () => Promise<Result>): Promise<Result> {
   for (let left = 100; ; left--) {
     try {
-      return await ask();
+      return await query();
     } catch (error) {
       if (left === 0) throw error;
       await sleep(100);

@@ -4,7 +4,7 @@ import { parseTransaction } from '../../src/topics/isolation/engine/language/par
 import { sqlOf } from '../../src/topics/isolation/engine/language/sql.ts';
 import type { Statement } from '../../src/topics/isolation/engine/language/statements.ts';
 import type { Config } from '../../src/topics/isolation/engine/play.ts';
-import { pressed, Terminal } from './consoles.ts';
+import { runSchedule, Terminal } from './consoles.ts';
 import type { Connection, Database } from './servers.ts';
 
 /** A row of the small language's table. */
@@ -25,7 +25,7 @@ const KEYS: Readonly<Record<Database['system'], string>> = {
 class SmallTerminal extends Terminal {
   readonly #system: string;
   readonly #program: readonly (readonly Statement[])[];
-  readonly #known: Record<string, number | null> = {};
+  readonly #variables: Record<string, number | null> = {};
 
   constructor(config: Config, txn: number, connection: Connection) {
     super(txn, connection, `${config.system} ${config.levels?.[txn] ?? config.level}`);
@@ -37,12 +37,13 @@ class SmallTerminal extends Terminal {
     const answers: string[] = [];
     let held = true;
     for (const each of this.#program[line]!) {
-      if (this.over) break;
-      const does =
-        each.kind !== 'guard' || holds(computed(each.holds), programScope(this.#known))
+      if (this.isEnded) break;
+      const effect =
+        each.kind !== 'guard' || holds(computed(each.holds), programScope(this.#variables))
           ? each
           : null;
-      if (does) answers.push(...(await this.#perform(does.kind === 'guard' ? does.does : does)));
+      if (effect)
+        answers.push(...(await this.#perform(effect.kind === 'guard' ? effect.does : effect)));
       else held = false;
     }
     return `${answers.length > 0 ? `=${answers.join(',')}` : ''}${held ? '' : '-'}`;
@@ -54,41 +55,41 @@ class SmallTerminal extends Terminal {
       await this.end(statement.kind);
       return [];
     }
-    const sql = sqlOf(statement, this.#system, this.#known);
-    const { rows: found, changed } = await this.connection.ask(sql);
+    const sql = sqlOf(statement, this.#system, this.#variables);
+    const { rows: found, changed } = await this.connection.query(sql);
     const rows = found as readonly Row[];
-    const known = this.#known;
+    const variables = this.#variables;
     if (statement.kind !== 'select') {
-      known.changed = changed;
+      variables.changed = changed;
       return [];
     }
     if (statement.keys) {
-      for (const key of statement.keys) known[key] = rows.find(({ k }) => k === key)?.v ?? null;
-      return [statement.keys.map((key) => known[key] ?? 'none').join(',')];
+      for (const key of statement.keys) variables[key] = rows.find(({ k }) => k === key)?.v ?? null;
+      return [statement.keys.map((key) => variables[key] ?? 'none').join(',')];
     }
-    known.n = rows.length;
-    known.s = rows.reduce((sum, { v }) => sum + v, 0);
+    variables.n = rows.length;
+    variables.s = rows.reduce((sum, { v }) => sum + v, 0);
     const texts = rows.map(({ k, v }) => `${k}:${v}`).sort();
     return [texts.join(',') || 'none'];
   }
 }
 
-/** Presses Enter at real consoles in an order, and says what they showed and what was left. */
-export async function playedOn(
+/** Runs a schedule on a database, and returns its trace and final rows as one line. */
+export async function runOnDatabase(
   database: Database,
   consoles: readonly Connection[],
   config: Config,
   order: readonly number[],
 ): Promise<string> {
   const [first] = consoles;
-  await first!.ask('DROP TABLE IF EXISTS t');
-  await first!.ask(`CREATE TABLE t (k ${KEYS[database.system]} PRIMARY KEY, v INTEGER NOT NULL)`);
+  await first!.query('DROP TABLE IF EXISTS t');
+  await first!.query(`CREATE TABLE t (k ${KEYS[database.system]} PRIMARY KEY, v INTEGER NOT NULL)`);
   for (const [k, v] of Object.entries(config.start)) {
-    await first!.ask(`INSERT INTO t (k, v) VALUES ('${k}', ${v})`);
+    await first!.query(`INSERT INTO t (k, v) VALUES ('${k}', ${v})`);
   }
   const terminals = config.txns.map((_, txn) => new SmallTerminal(config, txn, consoles[txn]!));
-  const trace = await pressed(database, terminals, order);
-  const { rows } = await first!.ask('SELECT k, v FROM t');
+  const trace = await runSchedule(database, terminals, order);
+  const { rows } = await first!.query('SELECT k, v FROM t');
   const left = rows.map(({ k, v }) => `${k}:${v}`).sort();
   return `${trace.join(' ')} | ${left.join(' ')}`;
 }

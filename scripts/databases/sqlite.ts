@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { type Answer, type Database, Refused, type Server } from './servers.ts';
+import { type Database, type QueryResult, type Server, TransactionAborted } from './servers.ts';
 
 /** SQLite's codes for a lock that is taken, a snapshot that is old, and a key that is there. */
-const [BUSY, STALE, TWICE] = [5, 517, 1555];
+const [BUSY, STALE, DUPLICATE_KEY] = [5, 517, 1555];
 
-/** SQLite comes with Node. It does not wait: who is refused asks again whenever somebody has ended. */
+/** Starts Node's SQLite. Lock waits are emulated by retrying after each commit or rollback. */
 async function startSqlite(): Promise<Database> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-sqlite-'));
   const monitor = new DatabaseSync(join(folder, 'data'));
@@ -20,24 +20,24 @@ async function startSqlite(): Promise<Database> {
     async connect() {
       const database = new DatabaseSync(join(folder, 'data'), { timeout: 0 });
       return {
-        async ask(text) {
+        async query(text) {
           for (;;) {
             try {
-              const rows = database.prepare(text).all() as Answer['rows'];
+              const rows = database.prepare(text).all() as QueryResult['rows'];
               const { changed } = database.prepare('SELECT changes() AS changed').get()!;
               if (/^(commit|rollback)$/i.test(text)) {
                 const free = waiting;
                 waiting = [];
-                for (const again of free) again();
+                for (const retry of free) retry();
               }
               return { rows, changed: Number(changed) };
             } catch (error) {
               const { errcode } = error as { errcode?: number };
-              if (errcode === STALE) throw new Refused('stale');
-              if (errcode === TWICE) throw new Refused('duplicate');
+              if (errcode === STALE) throw new TransactionAborted('stale');
+              if (errcode === DUPLICATE_KEY) throw new TransactionAborted('duplicate');
               if (errcode !== BUSY) throw error;
-              await new Promise<void>((again) => {
-                waiting = [...waiting, again];
+              await new Promise<void>((retry) => {
+                waiting = [...waiting, retry];
               });
             }
           }
@@ -45,7 +45,7 @@ async function startSqlite(): Promise<Database> {
         close: async () => database.close(),
       };
     },
-    waiting: async () => waiting.length,
+    countWaiting: async () => waiting.length,
     async stop() {
       monitor.close();
       rmSync(folder, { recursive: true, force: true });
@@ -53,4 +53,4 @@ async function startSqlite(): Promise<Database> {
   };
 }
 
-export const sqlite: Server = { title: 'SQLite', missing: () => null, start: startSqlite };
+export const sqlite: Server = { title: 'SQLite', getSkipReason: () => null, start: startSqlite };

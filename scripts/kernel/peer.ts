@@ -3,18 +3,18 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 
 /**
- * A peer on a real socket, told what to do by lines of JSON on its input, answering in the same
- * way: `node peer.ts IP PORT`. It asks servers how it is seen, and probes as the engine's does.
+ * Peer on a real socket, controlled by lines of JSON on standard input and output: `node peer.ts IP
+ * PORT`. Discovers its reflexive addresses and punches holes like the engine's peer.
  */
 interface Endpoint {
   readonly ip: string;
   readonly port: number;
 }
-type Order =
+type PeerCommand =
   | { readonly do: 'ask'; readonly servers: readonly Endpoint[] }
   /** The test of RFC 3489 §10.1, with a server and its other address and port. */
   | { readonly do: 'classify'; readonly server: Endpoint; readonly other: Endpoint }
-  /** To call the other by TCP, from the same port. */
+  /** TCP simultaneous open, from the same local port. */
   | {
       readonly do: 'call';
       readonly to: Endpoint;
@@ -25,7 +25,7 @@ type Order =
   | {
       readonly do: 'probe';
       readonly to: readonly Endpoint[];
-      /** Routers that the first round may pass; `null` for as many as usual. */
+      /** Time to live of the first round; `null` for the default. */
       readonly ttl: number | null;
       readonly waits: number;
       readonly rounds: number;
@@ -38,7 +38,7 @@ const seen: string[] = [];
 let answered: Endpoint | null = null;
 let data: Endpoint | null = null;
 
-const say = (what: unknown) => process.stdout.write(`${JSON.stringify(what)}\n`);
+const reply = (message: unknown) => process.stdout.write(`${JSON.stringify(message)}\n`);
 const send = (text: string, to: Endpoint) => socket.send(text, to.port, to.ip);
 const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
@@ -52,10 +52,10 @@ socket.on('message', (message: Buffer, { address, port: from }: RemoteInfo) => {
     send('data', at);
   } else if (text === 'data') data ??= at;
 });
-// What a router answers to a probe that died is no failure of ours.
+// ICMP errors for dropped probes are expected.
 socket.on('error', () => {});
 
-async function ask(servers: readonly Endpoint[]): Promise<void> {
+async function discoverAddresses(servers: readonly Endpoint[]): Promise<void> {
   seen.length = 0;
   for (const server of servers) {
     const before = seen.length;
@@ -63,75 +63,80 @@ async function ask(servers: readonly Endpoint[]): Promise<void> {
     for (let waited = 0; waited < 20 && seen.length === before; waited += 1) await pause(10);
     if (seen.length === before) seen.push('');
   }
-  say({ seen });
+  reply({ seen });
 }
 
-/** How a server sees this socket, or nothing where no answer comes. */
-async function asked(wish: 'here' | 'port' | 'both', server: Endpoint): Promise<string | null> {
+/** Requests this socket's reflexive address from a server; `null` after a time-out. */
+async function requestBinding(
+  changeRequest: 'here' | 'port' | 'both',
+  server: Endpoint,
+): Promise<string | null> {
   seen.length = 0;
-  send(wish, server);
+  send(changeRequest, server);
   for (let waited = 0; waited < 40 && seen.length === 0; waited += 1) await pause(10);
   return seen[0] ?? null;
 }
 
-async function classify({ server, other }: Extract<Order, { do: 'classify' }>): Promise<string> {
-  const mapped = await asked('here', server);
+async function classify({
+  server,
+  other,
+}: Extract<PeerCommand, { do: 'classify' }>): Promise<string> {
+  const mapped = await requestBinding('here', server);
   if (!mapped) return 'UDP blocked';
-  const anybody = await asked('both', server);
-  if (mapped === `${ip}:${port}`) return anybody ? 'open internet' : 'symmetric UDP firewall';
-  if (anybody) return 'full cone';
-  if ((await asked('here', other)) !== mapped) return 'symmetric';
-  return (await asked('port', server)) ? 'restricted cone' : 'port restricted cone';
+  const unfiltered = await requestBinding('both', server);
+  if (mapped === `${ip}:${port}`) return unfiltered ? 'open internet' : 'symmetric UDP firewall';
+  if (unfiltered) return 'full cone';
+  if ((await requestBinding('here', other)) !== mapped) return 'symmetric';
+  return (await requestBinding('port', server)) ? 'restricted cone' : 'port restricted cone';
 }
 
-/** As many routers as a packet passes where nothing else is said. */
-const USUAL_TTL = 64;
+const DEFAULT_TTL = 64;
 
-async function probe({ to, ttl, waits, rounds, interval }: Extract<Order, { do: 'probe' }>) {
+async function probe({ to, ttl, waits, rounds, interval }: Extract<PeerCommand, { do: 'probe' }>) {
   answered = null;
   data = null;
   await pause(waits);
   for (let round = 0; round < rounds && !answered && !data; round += 1) {
-    socket.setTTL(round === 0 && ttl !== null ? ttl : USUAL_TTL);
+    socket.setTTL(round === 0 && ttl !== null ? ttl : DEFAULT_TTL);
     for (const each of to) if (each.ip) send('probe', each);
     await pause(interval);
   }
   await pause(2 * interval);
-  say({ answered, data });
+  reply({ answered, data });
 }
 
-/** One SYN, or as many as the kernel sends in that time. */
-function reached(to: Endpoint, patience: number): Promise<boolean> {
+/** Attempts a TCP connection, and resolves with whether it was established in time. */
+function tryConnect(to: Endpoint, timeoutMs: number): Promise<boolean> {
   return new Promise((done) => {
     const { ip: host, port: at } = to;
-    const calling = connect({ host, port: at, localAddress: ip, localPort: Number(port) });
-    const over = (through: boolean) => {
+    const connection = connect({ host, port: at, localAddress: ip, localPort: Number(port) });
+    const finish = (through: boolean) => {
       clearTimeout(timer);
-      if (!through) calling.destroy();
+      if (!through) connection.destroy();
       done(through);
     };
-    const timer = setTimeout(() => over(false), patience);
-    calling.on('connect', () => over(true));
-    calling.on('error', () => over(false));
+    const timer = setTimeout(() => finish(false), timeoutMs);
+    connection.on('connect', () => finish(true));
+    connection.on('error', () => finish(false));
   });
 }
 
-async function call({ to, waits, rounds, interval }: Extract<Order, { do: 'call' }>) {
+async function call({ to, waits, rounds, interval }: Extract<PeerCommand, { do: 'call' }>) {
   await pause(waits);
   let through = false;
   for (let round = 0; round < rounds && !through; round += 1) {
-    [through] = await Promise.all([reached(to, interval), pause(interval)]);
+    [through] = await Promise.all([tryConnect(to, interval), pause(interval)]);
   }
-  say({ through });
+  reply({ through });
 }
 
 socket.bind(Number(port), ip, () => {
-  say({ ready: true });
+  reply({ ready: true });
   createInterface({ input: process.stdin }).on('line', (line) => {
-    const order = JSON.parse(line) as Order;
-    if (order.do === 'ask') void ask(order.servers);
-    else if (order.do === 'probe') void probe(order);
-    else if (order.do === 'call') void call(order);
-    else void classify(order).then((verdict) => say({ verdict }));
+    const command = JSON.parse(line) as PeerCommand;
+    if (command.do === 'ask') void discoverAddresses(command.servers);
+    else if (command.do === 'probe') void probe(command);
+    else if (command.do === 'call') void call(command);
+    else void classify(command).then((verdict) => reply({ verdict }));
   });
 });

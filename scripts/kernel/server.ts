@@ -1,34 +1,34 @@
 import { createSocket, type Socket } from 'node:dgram';
 
 /**
- * Tells everybody how it sees them: `node server.ts IP PORT [IP PORT …]`. Asked to, it answers
- * from elsewhere: “port” from another port of the same address, “both” from another address.
+ * STUN-like server that returns a sender's address: `node server.ts IP PORT [IP PORT …]`. The
+ * request “port” is answered from another port, and “both” also from another address.
  */
-interface End {
+interface Listener {
   readonly ip: string;
   readonly port: number;
   readonly socket: Socket;
 }
 
 const args = process.argv.slice(2);
-const ends: readonly End[] = Array.from({ length: args.length / 2 }, (_, i) => ({
+const listeners: readonly Listener[] = Array.from({ length: args.length / 2 }, (_, i) => ({
   ip: args[2 * i]!,
   port: Number(args[2 * i + 1]),
   socket: createSocket('udp4'),
 }));
 
-function answersFrom(asked: End, wish: string): End {
-  const elsewhere = ends.find(
-    ({ ip, port }) => port !== asked.port && (ip !== asked.ip) === (wish === 'both'),
+function pickResponder(receiver: Listener, changeRequest: string): Listener {
+  const alternate = listeners.find(
+    ({ ip, port }) => port !== receiver.port && (ip !== receiver.ip) === (changeRequest === 'both'),
   );
-  return wish === 'here' ? asked : (elsewhere ?? asked);
+  return changeRequest === 'here' ? receiver : (alternate ?? receiver);
 }
 
-for (const end of ends) {
-  end.socket.on('message', (message, { address, port }) => {
-    const { socket } = answersFrom(end, message.toString());
+for (const listener of listeners) {
+  listener.socket.on('message', (message, { address, port }) => {
+    const { socket } = pickResponder(listener, message.toString());
     socket.send(`seen ${address}:${port}`, port, address);
   });
-  end.socket.bind(end.port, end.ip);
+  listener.socket.bind(listener.port, listener.ip);
 }
 process.stdout.write('ready\n');

@@ -1,5 +1,2 @@
-/**
- * Where the figures come from. `serve.mjs` puts another site in its place when it serves the
- * built talk; this has to stay one string for that.
- */
+/** Origin of the figures. Must stay one string, which `serve.mjs` replaces in the built talk. */
 export const SITE: string = import.meta.env.VITE_LOCKSTEP_SITE || 'http://localhost:4321';

@@ -1,34 +1,34 @@
 import type { Page } from '@playwright/test';
 import { sampleCases } from '../src/lab/testing/thorough.ts';
 import { articles } from './runs.ts';
-import { expect, look } from './site.ts';
+import { expect, sharedPageTest } from './site.ts';
 
 /** A window of a laptop, and a phone's with the browser's own bars. */
-const WINDOWS = [
+const VIEWPORTS = [
   { width: 1280, height: 720 },
   { width: 390, height: 700 },
 ];
 
-/** Checks that run in the page: a question from outside takes as long as several frames. */
-interface Reading {
+/** Checks that run in the page, since a round trip takes several animation frames. */
+interface ReadingProbe {
   frames(count: number): Promise<void>;
-  /** Frame by frame, for five seconds at most. */
+  /** Polls a condition at each animation frame, for five seconds at most. */
   until(holds: () => boolean): Promise<boolean>;
   /** Scrolls until a sentence begins at a share of the window's height. */
   scrollTo(sentence: HTMLElement, share: number): Promise<void>;
   /** Scrolls until a sentence is the last one that has passed the line at which it is read. */
   read(sentence: HTMLElement): Promise<void>;
   isCurrent(sentence: HTMLElement): boolean;
-  /** What is not whole on the screen, of a sentence and the figure that it points to. */
-  hidden(sentence: HTMLElement): readonly string[];
+  /** Lists which of sentence, picture and caption are not fully visible. */
+  listHiddenParts(sentence: HTMLElement): readonly string[];
 }
 declare global {
   interface Window {
-    reading: Reading;
+    reading: ReadingProbe;
   }
 }
 
-function installReading(): void {
+function installReadingProbe(): void {
   const frames = async (count: number) => {
     for (let i = 0; i < count; i++) await new Promise((done) => requestAnimationFrame(done));
   };
@@ -63,7 +63,7 @@ function installReading(): void {
       }
     },
     isCurrent: (sentence) => sentence.getAttribute('aria-current') === 'true',
-    hidden(sentence) {
+    listHiddenParts(sentence) {
       const figure = document.getElementById(sentence.dataset.points!)!;
       const stage = figure.querySelector('.stage')!.getBoundingClientRect();
       const shown = (selector: string) =>
@@ -88,8 +88,8 @@ function installReading(): void {
 /** Scrolls to a sentence of each figure as a reader does, and lists those without their picture. */
 function readEach(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
-    const { read, until, isCurrent, scrollTo, hidden } = window.reading;
-    const wrong: string[] = [];
+    const { read, until, isCurrent, scrollTo, listHiddenParts } = window.reading;
+    const faults: string[] = [];
     const seen = new Set<string | undefined>();
     for (const sentence of document.querySelectorAll<HTMLElement>('.article a[data-points]')) {
       if (!sentence.checkVisibility() || seen.has(sentence.dataset.points)) continue;
@@ -97,11 +97,13 @@ function readEach(page: Page): Promise<string[]> {
       await read(sentence);
       const isShown = await until(() => isCurrent(sentence));
       await scrollTo(sentence, 0.7);
-      const isWhole = await until(() => hidden(sentence).length === 0);
+      const isWhole = await until(() => listHiddenParts(sentence).length === 0);
       if (!isShown || !isWhole)
-        wrong.push(`${sentence.textContent}: shown ${isShown}, hidden ${hidden(sentence)}`);
+        faults.push(
+          `${sentence.textContent}: shown ${isShown}, hidden ${listHiddenParts(sentence)}`,
+        );
     }
-    return wrong;
+    return faults;
   });
 }
 
@@ -111,11 +113,11 @@ function readEach(page: Page): Promise<string[]> {
  */
 function pressEach(page: Page): Promise<string[]> {
   return page.evaluate(async () => {
-    const { frames, scrollTo, until, isCurrent, hidden } = window.reading;
-    const wrong: string[] = [];
+    const { frames, scrollTo, until, isCurrent, listHiddenParts } = window.reading;
+    const faults: string[] = [];
     const all = [...document.querySelectorAll<HTMLElement>('.article a[data-points]')];
     for (const [i, sentence] of all.filter((one) => one.checkVisibility()).entries()) {
-      // Sent away, a figure may be higher in its place, and the sentence elsewhere.
+      // Unpinning may change the figure's height, and move the sentence.
       for (const key of ['Escape', null]) {
         await scrollTo(sentence, [0.15, 0.4, 0.8][i % 3]!);
         if (key) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
@@ -129,44 +131,47 @@ function pressEach(page: Page): Promise<string[]> {
       // In its place a picture that is not drawn anew yet may become higher, and push the text down.
       const isPushed = at.top > window.innerHeight - at.height;
       // Above a sentence high up there is no room for all of a picture.
-      const covered = hidden(sentence).filter(
+      const covered = listHiddenParts(sentence).filter(
         (part) => part === 'caption' || (part === 'sentence' && !isPushed),
       );
       const figure = document.getElementById(sentence.dataset.points!)!;
-      // A frame may be there to show a broken promise; nothing else may be wrong with it.
+      // A frame may show a violation on purpose; any other notice is a fault.
       const notices = [...figure.querySelectorAll('.notice')]
         .map((notice) => notice.textContent!)
         .filter((notice) => !notice.startsWith('Broken:'));
       const scrolled = window.scrollY - before;
       if (scrolled || !isShown || covered.length > 0 || notices.length > 0) {
         const found = { scrolled, isShown, covered, notices };
-        wrong.push(`${sentence.textContent}: ${JSON.stringify(found)}`);
+        faults.push(`${sentence.textContent}: ${JSON.stringify(found)}`);
       }
     }
-    return wrong;
+    return faults;
   });
 }
 
-for (const viewport of WINDOWS) {
+for (const viewport of VIEWPORTS) {
   // The narrower window has less room for both figure and sentence.
   const isNarrow = viewport.width < 600;
   for (const path of isNarrow ? articles : sampleCases(articles)) {
-    look.describe(`${path} at ${viewport.width} × ${viewport.height}`, () => {
-      look.use({ viewport });
+    sharedPageTest.describe(`${path} at ${viewport.width} × ${viewport.height}`, () => {
+      sharedPageTest.use({ viewport });
 
-      look('a sentence has its picture beside it, when read and when pressed', async ({ page }) => {
-        look.setTimeout(90_000);
-        await page.goto(path);
-        await page.evaluate(installReading);
-        expect(await readEach(page)).toEqual([]);
-        if (isNarrow) expect(await pressEach(page)).toEqual([]);
-      });
+      sharedPageTest(
+        'a sentence has its picture beside it, when read and when pressed',
+        async ({ page }) => {
+          sharedPageTest.setTimeout(90_000);
+          await page.goto(path);
+          await page.evaluate(installReadingProbe);
+          expect(await readEach(page)).toEqual([]);
+          if (isNarrow) expect(await pressEach(page)).toEqual([]);
+        },
+      );
     });
   }
 }
 
-/** Whether what has the focus is hidden, as a whole, by something that it is no part of. */
-function covered(page: Page): Promise<string | null> {
+/** Describes the focused element if another covers it; else `null`. */
+function findCoveredFocus(page: Page): Promise<string | null> {
   return page.evaluate(() => {
     const focused = document.activeElement!;
     const { left, top, right, bottom } = focused.getClientRects()[0]!;
@@ -177,13 +182,13 @@ function covered(page: Page): Promise<string | null> {
   });
 }
 
-// Which room a folded figure leaves is not for an article to decide.
+// The uncovered area does not depend on the article.
 for (const path of articles.slice(0, 2)) {
-  look(`nothing that takes the keys in ${path} is covered`, async ({ page }) => {
-    await page.setViewportSize(WINDOWS[0]!);
+  sharedPageTest(`nothing that takes the keys in ${path} is covered`, async ({ page }) => {
+    await page.setViewportSize(VIEWPORTS[0]!);
     await page.goto(path);
     const sentence = page.locator('.article a[data-points]').filter({ visible: true }).nth(5);
-    await page.evaluate(installReading);
+    await page.evaluate(installReadingProbe);
     await sentence.evaluate(async (element) => {
       await window.reading.read(element as HTMLElement);
       await window.reading.scrollTo(element as HTMLElement, 0.2);
@@ -192,7 +197,7 @@ for (const path of articles.slice(0, 2)) {
     await sentence.focus();
     for (const key of [...Array(30).fill('Tab'), ...Array(45).fill('Shift+Tab')]) {
       await page.keyboard.press(key);
-      await expect.poll(() => covered(page), { timeout: 2000 }).toBeNull();
+      await expect.poll(() => findCoveredFocus(page), { timeout: 2000 }).toBeNull();
     }
   });
 }

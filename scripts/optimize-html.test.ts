@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Chunk, withImports, withPrefetch, withStylesFirst } from './arrange.ts';
+import { addPrefetchLinks, addPreloadLinks, type Chunk, hoistStyles } from './optimize-html.ts';
 
 const chunk = (fileName: string, module: string | null, ...imports: string[]): Chunk => ({
   fileName,
@@ -21,21 +21,21 @@ test('what the first figure needs is named once, right before it', () => {
   const links = ['start.js', 'shared.js', 'map.js', 'engine.js']
     .map((file) => `<link rel="prefetch" href="/${file}">`)
     .join('');
-  expect(withPrefetch(`<p>Read.</p>${first}</div>${second}</div>`, chunks)).toBe(
+  expect(addPrefetchLinks(`<p>Read.</p>${first}</div>${second}</div>`, chunks)).toBe(
     `<p>Read.</p><template id="later">${links}</template>${first}</div>${second}</div>`,
   );
 });
 
 test('a page without a figure stays as it is; a figure without a script stops the build', () => {
-  expect(withPrefetch('<p>Read.</p>', chunks)).toBe('<p>Read.</p>');
-  expect(() => withPrefetch(place('lsm', 'Merge'), chunks)).toThrow(
+  expect(addPrefetchLinks('<p>Read.</p>', chunks)).toBe('<p>Read.</p>');
+  expect(() => addPrefetchLinks(place('lsm', 'Merge'), chunks)).toThrow(
     'No script was built for /src/topics/lsm/figures/Merge.figure.ts.',
   );
 });
 
 test('styles of components stand in the head, in their order', () => {
   const style = (name: string) => `<style id="svelte-${name}">.${name} { color: red; }</style>`;
-  expect(withStylesFirst(`<head></head><p>${style('a')}A</p>${style('b')}<p>B</p>`)).toBe(
+  expect(hoistStyles(`<head></head><p>${style('a')}A</p>${style('b')}<p>B</p>`)).toBe(
     `<head>${style('a')}${style('b')}</head><p>A</p><p>B</p>`,
   );
 });
@@ -45,5 +45,5 @@ test('what a script imports is fetched together with it', () => {
   const links = ['engine.js', 'shared.js'].map(
     (file) => `<link rel="modulepreload" href="/${file}">`,
   );
-  expect(withImports(page, chunks)).toBe(page.replace('</head>', `${links.join('')}</head>`));
+  expect(addPreloadLinks(page, chunks)).toBe(page.replace('</head>', `${links.join('')}</head>`));
 });

@@ -3,46 +3,46 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import puppeteer, { type KeyInput, type LaunchOptions } from 'puppeteer-core';
 import { Builder, Key, Origin } from 'selenium-webdriver';
-import { BROWSER_ARGS, findBrowser, findOthers } from '../scripts/browser.mjs';
+import { BROWSER_ARGS, findBrowser, findOtherBrowsers } from '../scripts/browser.mjs';
 
 /**
- * A browser of any engine with one page. Of Firefox and WebKit Playwright drives only builds of
- * its own, which cannot be had everywhere, so each is driven by what is kept for that.
+ * Driver of a browser with one page. Playwright drives only its own builds of Firefox and WebKit,
+ * which are not available everywhere, so Puppeteer and WebDriver are used.
  */
-export interface Engine {
+export interface BrowserDriver {
   open(url: string): Promise<void>;
-  /** Runs a function in the page. It sees nothing but its argument, which is sent as JSON. */
-  ask<A, R>(task: (argument: A) => Promise<R>, argument: A): Promise<R>;
+  /** Runs a function in the page, without its closure. The argument is sent as JSON. */
+  evaluate<A, R>(task: (argument: A) => Promise<R>, argument: A): Promise<R>;
   click(x: number, y: number): Promise<void>;
-  /** A key by the name that its event has. */
+  /** Presses a key, named as in `KeyboardEvent.key`. */
   press(key: string): Promise<void>;
-  /** What the browser has complained of, where it can be heard. */
-  readonly complaints: readonly string[];
+  /** Console errors, warnings and uncaught exceptions. Always empty for WebKit. */
+  readonly errors: readonly string[];
   close(): Promise<void>;
 }
 
 const SIZE = { width: 1280, height: 900 };
 
-async function launch(options: LaunchOptions): Promise<Engine> {
+async function launch(options: LaunchOptions): Promise<BrowserDriver> {
   const browser = await puppeteer.launch(options);
   const page = await browser.newPage();
   await page.setViewport(SIZE);
-  const complaints: string[] = [];
-  page.on('pageerror', (error) => complaints.push(String(error)));
+  const errors: string[] = [];
+  page.on('pageerror', (error) => errors.push(String(error)));
   page.on('console', (message) => {
-    if (['error', 'warn'].includes(message.type())) complaints.push(message.text());
+    if (['error', 'warn'].includes(message.type())) errors.push(message.text());
   });
   return {
-    complaints,
+    errors,
     open: async (url) => void (await page.goto(url)),
-    ask: (task, argument) => page.evaluate(task as never, argument) as never,
+    evaluate: (task, argument) => page.evaluate(task as never, argument) as never,
     click: (x, y) => page.mouse.click(x, y),
     press: (key) => page.keyboard.press(key as KeyInput),
     close: () => browser.close(),
   };
 }
 
-async function freePort(): Promise<number> {
+async function findFreePort(): Promise<number> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as { port: number };
@@ -50,14 +50,14 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** It cannot do without a screen, so it gets one that nobody sees. */
-async function webkit(program: string): Promise<Engine> {
+/** Starts WebKit on a virtual display, since it has no headless mode. */
+async function launchWebKit(program: string): Promise<BrowserDriver> {
   const size = `${SIZE.width}x${SIZE.height}x24`;
   const screen = spawn('Xvfb', ['-displayfd', '3', '-screen', '0', size, '-nolisten', 'tcp'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
   const [display] = await once(screen.stdio[3]!, 'data');
-  const port = await freePort();
+  const port = await findFreePort();
   const server = spawn(program, [`--port=${port}`], {
     // Compositing would emulate a GPU in software.
     env: {
@@ -72,7 +72,7 @@ async function webkit(program: string): Promise<Engine> {
       .usingServer(`http://127.0.0.1:${port}`)
       .withCapabilities({ browserName: 'MiniBrowser' })
       .build();
-  // It listens a moment after it has started.
+  // The driver accepts connections only shortly after its start.
   const driver = await start().catch(async () => {
     await new Promise((done) => setTimeout(done, 2000));
     return start();
@@ -83,9 +83,9 @@ async function webkit(program: string): Promise<Engine> {
     .window()
     .setRect({ x: 0, y: 0, ...SIZE });
   return {
-    complaints: [],
+    errors: [],
     open: (url) => driver.get(url),
-    ask: async (task, argument) => {
+    evaluate: async (task, argument) => {
       // The page's own policy forbids to make a function out of text there.
       const script = `const [argument, done] = arguments;
         (${task})(argument).then((value) => done({ value }), (error) => done({ error: String(error) }));`;
@@ -110,12 +110,12 @@ async function webkit(program: string): Promise<Engine> {
   };
 }
 
-const found = findOthers();
+const installed = findOtherBrowsers();
 const chromium = { executablePath: findBrowser()?.path ?? '', args: BROWSER_ARGS };
-const firefox = { browser: 'firefox', executablePath: found.firefox ?? '' } as const;
-/** Engines by name, each with what starts it, or `null` where it is not installed. */
-export const engines: Readonly<Record<string, (() => Promise<Engine>) | null>> = {
+const firefox = { browser: 'firefox', executablePath: installed.firefox ?? '' } as const;
+/** Launchers by browser name; `null` if the browser is not installed. */
+export const browserLaunchers: Readonly<Record<string, (() => Promise<BrowserDriver>) | null>> = {
   Chromium: () => launch(chromium),
-  Firefox: found.firefox ? () => launch(firefox) : null,
-  WebKit: found.webkit ? () => webkit(found.webkit!) : null,
+  Firefox: installed.firefox ? () => launch(firefox) : null,
+  WebKit: installed.webkit ? () => launchWebKit(installed.webkit!) : null,
 };

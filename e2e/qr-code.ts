@@ -2,8 +2,8 @@ import type { Locator } from '@playwright/test';
 import decode from 'qr/decode.js';
 import sharp from 'sharp';
 
-/** What a code on the screen says to a camera. */
-export async function scan(code: Locator): Promise<string> {
+/** Decodes a QR code from a screenshot. */
+export async function scanQrCode(code: Locator): Promise<string> {
   const picture = sharp(await code.screenshot())
     .ensureAlpha()
     .raw();

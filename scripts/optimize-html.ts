@@ -5,10 +5,9 @@ import type { AstroIntegration } from 'astro';
 import type { ResolvedConfig } from 'vite';
 
 /**
- * Puts what a page needs in the order in which it is needed. Styles of its figures stand in the
- * head, since each one that comes later has the whole page styled again. Scripts of its first
- * figure are fetched when the page has been read in: they are wanted at the first press, and a
- * browser would find them one after the other, a round trip each.
+ * Post-processes the built pages. Component styles move into the head, since each later one
+ * restyles the whole page. The first figure's scripts are prefetched after loading, since the
+ * browser would otherwise discover them one round trip at a time.
  */
 
 /** A file of the built site's scripts, with those that it imports. */
@@ -23,44 +22,48 @@ const FIRST_FIGURE = /<div class="figure-mount[^>]*data-mount="([^"]*)"/;
 const PAGE_SCRIPT = /<script type="module" src="\/([^"]+)"/g;
 const COMPONENT_STYLE = /<style id="svelte-[^>]*>[^<]*<\/style>/g;
 
-/** A file with all that it imports, and what that imports. */
-function importsOf(chunks: readonly Chunk[], file: string, found = new Set<string>()): string[] {
-  if (found.has(file)) return [];
-  found.add(file);
+/** Lists a file and its transitive imports. */
+function collectImports(
+  chunks: readonly Chunk[],
+  file: string,
+  visited = new Set<string>(),
+): string[] {
+  if (visited.has(file)) return [];
+  visited.add(file);
   for (const name of chunks.find(({ fileName }) => fileName === file)?.imports ?? []) {
-    importsOf(chunks, name, found);
+    collectImports(chunks, name, visited);
   }
-  return [...found];
+  return [...visited];
 }
 
 /** Files that hold the wanted modules, with all that these import. */
-function filesOf(chunks: readonly Chunk[], modules: readonly string[]): readonly string[] {
+function listChunkFiles(chunks: readonly Chunk[], modules: readonly string[]): readonly string[] {
   const files = modules.flatMap((module) => {
     const chunk = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(module));
     if (!chunk) throw new Error(`No script was built for ${module}.`);
-    return importsOf(chunks, chunk.fileName);
+    return collectImports(chunks, chunk.fileName);
   });
   return [...new Set(files)];
 }
 
-/** The page with links to what its first figure needs, which `mount.ts` lets the browser see. */
-export function withPrefetch(html: string, chunks: readonly Chunk[]): string {
-  const [place, mount] = FIRST_FIGURE.exec(html) ?? [];
-  if (!place) return html;
+/** Adds a template with prefetch links for the first figure, which `mount.ts` activates. */
+export function addPrefetchLinks(html: string, chunks: readonly Chunk[]): string {
+  const [mountTag, mount] = FIRST_FIGURE.exec(html) ?? [];
+  if (!mountTag) return html;
   const { topic, figure } = JSON.parse(mount!.replaceAll(/&(quot|#34);/g, '"'));
   const picture = `/src/pieces/${figure}/Picture.svelte`;
-  const own = chunks.some(({ facadeModuleId }) => facadeModuleId?.endsWith(picture))
+  const figureModules = chunks.some(({ facadeModuleId }) => facadeModuleId?.endsWith(picture))
     ? [picture, '/src/pieces/pieces.ts']
     : [`/src/topics/${topic}/figures/${figure}.figure.ts`];
-  const files = filesOf(chunks, ['/src/components/start-figure.ts', ...own]);
+  const files = listChunkFiles(chunks, ['/src/components/start-figure.ts', ...figureModules]);
   const links = files.map((file) => `<link rel="prefetch" href="/${file}">`).join('');
-  return html.replace(place, () => `<template id="later">${links}</template>${place}`);
+  return html.replace(mountTag, () => `<template id="later">${links}</template>${mountTag}`);
 }
 
-/** The page with links to what its scripts import: they are fetched together with them. */
-export function withImports(html: string, chunks: readonly Chunk[]): string {
+/** Adds preload links for the imports of the page's scripts. */
+export function addPreloadLinks(html: string, chunks: readonly Chunk[]): string {
   const scripts = [...html.matchAll(PAGE_SCRIPT)].map(([, file]) => file!);
-  const files = scripts.flatMap((file) => importsOf(chunks, file));
+  const files = scripts.flatMap((file) => collectImports(chunks, file));
   const links = [...new Set(files)].filter((file) => !scripts.includes(file));
   return html.replace(
     '</head>',
@@ -68,8 +71,8 @@ export function withImports(html: string, chunks: readonly Chunk[]): string {
   );
 }
 
-/** The page with the styles of its components in its head. */
-export function withStylesFirst(html: string): string {
+/** Moves the styles of components into the head. */
+export function hoistStyles(html: string): string {
   const styles: string[] = [];
   const rest = html.replaceAll(COMPONENT_STYLE, (style) => {
     styles.push(style);
@@ -89,8 +92,8 @@ export function arrange(): AstroIntegration {
             if (file.type === 'chunk') chunks.push(file as unknown as Chunk);
           }
         };
-        // So few files need no lists of each other, which a figure taken along could not follow; and
-        // Astro has an opinion on this, which comes after that of its configuration.
+        // Vite's preload lists would break offline pages. Astro overrides this option, so it is set
+        // after the configuration is resolved.
         const configResolved = ({ environments }: ResolvedConfig) => {
           environments.client!.build.modulePreload = false;
         };
@@ -107,7 +110,7 @@ export function arrange(): AstroIntegration {
           if (!file.endsWith('.html')) continue;
           const path = join(root, file);
           const html = readFileSync(path, 'utf8');
-          writeFileSync(path, withStylesFirst(withImports(withPrefetch(html, chunks), chunks)));
+          writeFileSync(path, hoistStyles(addPreloadLinks(addPrefetchLinks(html, chunks), chunks)));
         }
       },
     },

@@ -3,11 +3,11 @@ import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { sampleCases, THOROUGH } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
-import { type Engine, engines } from './engines.ts';
-import { articles, knownRun, representatives } from './runs.ts';
+import { type BrowserDriver, browserLaunchers } from './browsers.ts';
+import { articles, listRepresentatives, loadRun } from './runs.ts';
 
-/** What stands on a figure, and where it is. */
-interface Seen {
+/** Scenario, frame indices and caption of a figure after it was stepped. */
+interface StepResult {
   readonly topic: string;
   readonly scenario: string;
   readonly from: number;
@@ -19,7 +19,7 @@ interface Seen {
 const STEPS = THOROUGH ? 3 : 1;
 
 /** Starts every figure of an article and steps each a few times, by its own button. */
-async function stepAll(steps: number): Promise<Seen[]> {
+async function stepAll(steps: number): Promise<StepResult[]> {
   const until = async (holds: () => boolean, what: string) => {
     for (let i = 0; !holds(); i++) {
       if (i === 600) throw new Error(`Waited for ${what}.`);
@@ -27,11 +27,11 @@ async function stepAll(steps: number): Promise<Seen[]> {
     }
   };
   dispatchEvent(new Event('pointermove'));
-  const seen: Seen[] = [];
+  const results: StepResult[] = [];
   for (const mount of document.querySelectorAll<HTMLElement>('[data-mount]')) {
     mount.scrollIntoView({ behavior: 'instant' });
     const figure = mount.querySelector<HTMLElement>('section.figure')!;
-    // Who takes it into their own hands is not led by the text any more.
+    // A figure that was operated no longer follows the text.
     figure.dispatchEvent(new Event('pointerdown', { bubbles: true }));
     await until(() => figure.dataset.ready === 'true', `${figure.id} to run`);
     figure.click();
@@ -46,13 +46,13 @@ async function stepAll(steps: number): Promise<Seen[]> {
     }
     const { topic, scenario } = JSON.parse(mount.dataset.mount!);
     const caption = figure.querySelector('.caption .words')!.textContent!;
-    seen.push({ topic, scenario, from, frame: at(), last: Number(slider.max), caption });
+    results.push({ topic, scenario, from, frame: at(), last: Number(slider.max), caption });
   }
-  return seen;
+  return results;
 }
 
 /** Puts figures of a site into sandboxed frames, one after the other, and asks each for a step. */
-async function frameAll({ site, paths }: { site: string; paths: string[] }) {
+async function stepInSandbox({ site, paths }: { site: string; paths: string[] }) {
   const shown: { f: number; caption: string }[] = [];
   for (const path of paths) {
     const frame = document.createElement('iframe');
@@ -78,8 +78,8 @@ async function frameAll({ site, paths }: { site: string; paths: string[] }) {
   return shown;
 }
 
-/** A page of another site, with a figure that takes a clicker's steps. It notes what it hears. */
-const host = (
+/** Creates a foreign host page with a figure, which records its key presses and messages. */
+const createHostPage = (
   figure: string,
 ) => `<!doctype html><link rel="icon" href="data:,"><title>Slides</title>
   <body style="margin:0" data-keys="" data-news=""><script>
@@ -93,11 +93,11 @@ const host = (
     sandbox="allow-scripts allow-popups"></iframe>`;
 
 /** Opens a page of another site with the first figure that there is. */
-async function visit(browser: Engine, site: string): Promise<void> {
-  const [first] = representatives(1);
+async function openHostPage(browser: BrowserDriver, site: string): Promise<void> {
+  const [first] = listRepresentatives(1);
   const server = createServer((_, response) => {
     response.setHeader('Content-Type', 'text/html');
-    response.end(host(`${site}${first!.path}?steps=1&from=0&to=2`));
+    response.end(createHostPage(`${site}${first!.path}?steps=1&from=0&to=2`));
   });
   await new Promise<void>((done) => server.listen(0, '127.0.0.1', done));
   const { port } = server.address() as AddressInfo;
@@ -105,26 +105,26 @@ async function visit(browser: Engine, site: string): Promise<void> {
   server.close();
 }
 
-for (const [name, start] of Object.entries(engines)) {
+for (const [name, start] of Object.entries(browserLaunchers)) {
   test.describe(name, () => {
     test.describe.configure({ mode: 'serial', timeout: 240_000 });
     test.skip(start === null, `${name} is not installed.`);
-    let browser: Engine;
+    let browser: BrowserDriver;
     test.beforeAll(async () => {
       browser = await start!();
     });
     test.afterAll(() => browser?.close());
-    test.afterEach(() => expect(browser.complaints).toEqual([]));
+    test.afterEach(() => expect(browser.errors).toEqual([]));
 
-    // In Chromium every other test is about them.
+    // The other browser tests cover the articles in Chromium.
     for (const path of name === 'Chromium' ? [] : articles) {
       test(`every figure of ${path} steps as it does elsewhere`, async ({ baseURL }) => {
         await browser.open(`${baseURL}${path}`);
-        const all = await browser.ask(stepAll, STEPS);
+        const all = await browser.evaluate(stepAll, STEPS);
         expect(all.length).toBeGreaterThan(3);
         for (const { topic, scenario, from, frame, last, caption } of all) {
           const { scenarios } = topics.find(({ id }) => id === topic)!;
-          const run = await knownRun(
+          const run = await loadRun(
             topics.find(({ id }) => id === topic)!,
             scenarios.find(({ id }) => id === scenario)!,
           );
@@ -139,15 +139,15 @@ for (const [name, start] of Object.entries(engines)) {
     test('figures run in sandboxed frames of another site, and answer it alone', async ({
       baseURL,
     }) => {
-      await visit(browser, baseURL!);
+      await openHostPage(browser, baseURL!);
       // The restrictions of a sandbox concern the player, which all figures share.
-      const kinds = sampleCases(representatives(1));
+      const kinds = sampleCases(listRepresentatives(1));
       const paths = kinds.map(({ path }) => path);
-      const shown = await browser.ask(frameAll, { site: baseURL!, paths });
+      const shown = await browser.evaluate(stepInSandbox, { site: baseURL!, paths });
       for (const [i, { topic, scenario }] of kinds.entries()) {
-        const run = await knownRun(topic, scenario);
+        const run = await loadRun(topic, scenario);
         const { f, caption } = shown[i]!;
-        // Where an engine says what belongs together, one step goes over all of it.
+        // With frame groups one step may pass several frames.
         if (!scenario.engine.frameGroup) expect(f, paths[i]).toBe(Math.min(1, run.last));
         expect(caption, paths[i]).toBe(run.captionAt(f));
       }
@@ -156,16 +156,16 @@ for (const [name, start] of Object.entries(engines)) {
     test('a click into a figure gives it the keys, and Escape gives them back', async ({
       baseURL,
     }) => {
-      await visit(browser, baseURL!);
-      const heard = () => browser.ask(async () => ({ ...document.body.dataset }), null);
+      await openHostPage(browser, baseURL!);
+      const readHostLog = () => browser.evaluate(async () => ({ ...document.body.dataset }), null);
       const ready = expect.objectContaining({ news: expect.stringContaining('ready0') });
-      await expect.poll(heard, { timeout: 30_000 }).toEqual(ready);
+      await expect.poll(readHostLog, { timeout: 30_000 }).toEqual(ready);
       await browser.press('x');
       await browser.click(60, 40);
       for (const key of ['PageDown', 'ArrowRight', 'PageDown', 'Escape', 'b'])
         await browser.press(key);
-      await expect.poll(heard).toEqual({
-        // Those in between are the figure's.
+      await expect.poll(readHostLog).toEqual({
+        // The keys between these two went to the figure.
         keys: 'x b ',
         news: expect.stringMatching(/^\S+ (frame0 )?frame1 frame2 edgenext $/),
       });

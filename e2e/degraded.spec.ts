@@ -4,16 +4,16 @@ import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
 import { serveBuilt } from '../scripts/static-server.ts';
 import { TEXT_KINDS } from '../src/yours/kinds.ts';
-import { type Engine, engines } from './engines.ts';
+import { type BrowserDriver, browserLaunchers } from './browsers.ts';
 
-/** Paths that do not arrive, as without a network or after a new release. */
-let refused: RegExp | null = null;
+/** Paths that fail with 503, as without a network or after a new release. */
+let failingPaths: RegExp | null = null;
 
 /** The built site, whose pages may start no worker and no WebAssembly. */
-function poorSite(): Server {
+function createRestrictedSite(): Server {
   const site = serveBuilt('dist');
   return createServer((request, response) => {
-    if (refused?.test(request.url!)) {
+    if (failingPaths?.test(request.url!)) {
       response.writeHead(503).end();
       return;
     }
@@ -29,10 +29,10 @@ function poorSite(): Server {
 }
 
 /**
- * Puts a text into the field of `/yours/`, or with `null` has the same one read again, and gives
- * what stands there then.
+ * Enters a text into `/yours/`, or retries with `null`, and returns the kind of answer and the
+ * alert.
  */
-async function read(text: string | null): Promise<{ shown: string | null; alert: string }> {
+async function analyzeText(text: string | null): Promise<{ shown: string | null; alert: string }> {
   const find = <E extends HTMLElement>(selector: string) => document.querySelector<E>(selector);
   const until = async (holds: () => unknown) => {
     for (let i = 0; i < 400 && !holds(); i++) await new Promise((done) => setTimeout(done, 50));
@@ -61,32 +61,37 @@ async function read(text: string | null): Promise<{ shown: string | null; alert:
   };
 }
 
-const shownKind = async (): Promise<string | undefined> =>
+const getAnswerKind = async (): Promise<string | undefined> =>
   document.querySelector<HTMLElement>('[data-shown]')?.dataset.shown;
 
-for (const [name, start] of Object.entries(engines)) {
+for (const [name, start] of Object.entries(browserLaunchers)) {
   test(`in ${name} an answer goes with its text, also where a script does not arrive`, async () => {
     test.skip(start === null, `${name} is not installed.`);
     test.setTimeout(120_000);
     const [lsm, raft] = TEXT_KINDS;
-    const site = poorSite().listen(0, '127.0.0.1');
+    const site = createRestrictedSite().listen(0, '127.0.0.1');
     await once(site, 'listening');
     const { port } = site.address() as AddressInfo;
-    const browser: Engine = await start!();
+    const browser: BrowserDriver = await start!();
     try {
       await browser.open(`http://127.0.0.1:${port}/yours/`);
-      expect(await browser.ask(read, raft!.sample)).toEqual({ shown: 'raft', alert: '' });
-      refused = /Waits/;
-      const failed = await browser.ask(read, lsm!.sample);
+      expect(await browser.evaluate(analyzeText, raft!.sample)).toEqual({
+        shown: 'raft',
+        alert: '',
+      });
+      failingPaths = /Waits/;
+      const failed = await browser.evaluate(analyzeText, lsm!.sample);
       expect(failed.shown).toBeNull();
       expect(failed.alert).toContain('could not be loaded, so nothing was judged');
-      refused = null;
+      failingPaths = null;
       // Firefox fetches a script that failed only for a page that is loaded again.
       if (name === 'Firefox')
-        await browser.ask(async () => setTimeout(() => location.reload()), null);
-      else expect(await browser.ask(read, null)).toEqual({ shown: 'lsm', alert: '' });
+        await browser.evaluate(async () => setTimeout(() => location.reload()), null);
+      else expect(await browser.evaluate(analyzeText, null)).toEqual({ shown: 'lsm', alert: '' });
       await expect
-        .poll(() => browser.ask(shownKind, null).catch(() => 'on its way'), { timeout: 30_000 })
+        .poll(() => browser.evaluate(getAnswerKind, null).catch(() => 'on its way'), {
+          timeout: 30_000,
+        })
         .toBe('lsm');
     } finally {
       await browser.close();
