@@ -136,7 +136,7 @@ test('captions are spoken once per stop: silent while playing, and only where a 
   await page.evaluate(() => {
     const live = document.querySelector('[aria-live=polite]')!;
     const announcements: string[] = [];
-    Object.assign(window, { announcements: announcements });
+    Object.assign(window, { announcements });
     new MutationObserver(() => announcements.push(live.textContent!)).observe(live, {
       childList: true,
       characterData: true,
