@@ -12,7 +12,7 @@ import { searchIndex } from './scripts/search-index.ts';
  */
 const topicOf = (id) => {
   // An opening figure that stands by itself needs none of what the others share.
-  if (/\/lsm\/(engine\/grows|growing-scenarios)/.test(id)) return 'growth';
+  if (/\/lsm\/(engine\/space-growth|space-growth-scenarios)/.test(id)) return 'growth';
   // What reads SQL needs a parser, which is fetched when there is some.
   if (/\/isolation\/sql\/(?!texts|parameters|begin-at|cures)/.test(id)) return 'sql';
   return /\/src\/topics\/(\w+)\//.exec(id)?.[1] ?? null;

@@ -1,4 +1,4 @@
-import { truncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
+import { generateTruncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
 import { expect, FigureView, look as test } from './site.ts';
 
 /** What a reader brings to the first topic's figures: a rule to break, operations to run. */
@@ -59,7 +59,7 @@ test('a long workload is run to its end beside the figure, as LevelDB ends it', 
 }) => {
   const figure = await FigureView.open(page, '/embed/lsm/uniform/');
   await figure.press('More');
-  const lines = truncatedLog(40, 1000, 9000).map(
+  const lines = generateTruncatedLog(40, 1000, 9000).map(
     ({ op, key, bytes }) => `${op},${String(key).padStart(16, '0')},${op === 'put' ? bytes : ''}`,
   );
   await figure.root.getByLabel('Open a file…').setInputFiles({

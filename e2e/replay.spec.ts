@@ -12,12 +12,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
-import { orderOf } from '../src/topics/lsm/engine/real/key-order.ts';
+import { getKeyOrder } from '../src/topics/lsm/engine/real/key-order.ts';
 import {
   encodeManifest,
-  growManifest,
+  generateManifest,
 } from '../src/topics/lsm/engine/real/testing/manifest-writer.ts';
-import { truncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
+import { generateTruncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
 import { listed } from './runs.ts';
 import { expect, FigureView, test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
@@ -148,8 +148,8 @@ test('keys of IndexedDB are ordered as the browser orders them', async ({ page }
     };
     return all.map((a) => all.map((b) => indexedDB.cmp(real(a), real(b))));
   }, JSON.stringify(keys));
-  const { sortable } = orderOf('idb_cmp1');
-  const ours = keys.map((key) => sortable(Uint8Array.of(0, 1, 1, 1, ...encoded(key))));
+  const { toSortKey } = getKeyOrder('idb_cmp1');
+  const ours = keys.map((key) => toSortKey(Uint8Array.of(0, 1, 1, 1, ...encoded(key))));
   expect(ours.map((a) => ours.map((b) => Number(a > b) - Number(a < b)))).toEqual(theirs);
 });
 
@@ -199,7 +199,7 @@ function manifestOf(bytes: number): string {
   const file = join(folder, 'MANIFEST-000005');
   if (!existsSync(file)) {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(file, growManifest(bytes, 1));
+    writeFileSync(file, generateManifest(bytes, 1));
   }
   return file;
 }
@@ -275,7 +275,7 @@ test('a real store that is nearly empty is told so, and how small a merge would 
     });
     await store.open();
     // A log that is cut back to its newest record, six times over.
-    for (const { op, key, bytes } of truncatedLog(6, 200, 9000)) {
+    for (const { op, key, bytes } of generateTruncatedLog(6, 200, 9000)) {
       const name = String(key).padStart(8, '0');
       if (op === 'put') await store.put(name, new Uint8Array(bytes).fill(key));
       else await store.del(name);

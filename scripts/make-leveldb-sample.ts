@@ -10,15 +10,15 @@
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { drawInt } from '../src/lab/random.ts';
-import { latin1 } from '../src/topics/lsm/engine/real/coding.ts';
+import { decodeLatin1 } from '../src/topics/lsm/engine/real/coding.ts';
 import { type ReplayState, replayStates } from '../src/topics/lsm/engine/real/replay.ts';
 import {
   type NamedFile,
   openStore,
   replayDirectory,
 } from '../src/topics/lsm/engine/real/replay-command.ts';
-import { latin1Bytes } from '../src/topics/lsm/engine/real/testing/byte-writer.ts';
-import { type Load, makeStore } from '../src/topics/lsm/engine/real/testing/real-store.ts';
+import { encodeLatin1 } from '../src/topics/lsm/engine/real/testing/byte-writer.ts';
+import { createLoadedStore, type Load } from '../src/topics/lsm/engine/real/testing/real-store.ts';
 
 const FOLDER = join(import.meta.dirname, '..', 'public', 'samples', 'leveldb');
 
@@ -40,26 +40,26 @@ const load: Load = {
   maxFileBytes: 1 << 20,
   seed: 2,
   choose(index, random) {
-    if (index < SEQUENTIAL) return [{ key: 8_000 + index * 8, remove: false }, random];
+    if (index < SEQUENTIAL) return [{ key: 8_000 + index * 8, isDelete: false }, random];
     const [offset, middle] = drawInt(random, 0, 999);
     const [chance, after] = drawInt(middle, 0, 9);
     const drift = index - SEQUENTIAL;
     if (drift < DRIFTING) {
-      return [{ key: Math.floor((drift * KEYS) / DRIFTING) + offset, remove: false }, after];
+      return [{ key: Math.floor((drift * KEYS) / DRIFTING) + offset, isDelete: false }, after];
     }
     const burst = Math.floor(index / 250);
-    return [{ key: ((burst * 7919) % KEYS) + offset, remove: chance === 0 }, after];
+    return [{ key: ((burst * 7919) % KEYS) + offset, isDelete: chance === 0 }, after];
   },
 };
 
 /** Thread numbers are the machine's own and no reader's business; nor are paths. */
 function withoutMachine(file: NamedFile): NamedFile {
   if (file.name !== 'LOG') return file;
-  const lines = latin1(file.bytes)
+  const lines = decodeLatin1(file.bytes)
     .split('\n')
     .filter((line) => !/ \S*\/\S+\/\S*/.test(line.slice('2026/01/01-'.length)))
     .map((line) => line.replace(/^(\S+) [0-9a-f]+ /, '$1 1 '));
-  return { name: file.name, bytes: latin1Bytes(lines.join('\n')) };
+  return { name: file.name, bytes: encodeLatin1(lines.join('\n')) };
 }
 
 /** Whether a sample has at least one of each thing worth seeing. */
@@ -73,13 +73,13 @@ function showsEverything(files: readonly NamedFile[]): boolean {
     shows(({ kind, taken }) => kind === 'compaction' && taken?.level === 1) &&
     shows(({ decision }) => decision?.expansion === 'taken') &&
     shows(({ decision }) => decision?.wrapped === true) &&
-    shows(({ judgement }) => (judgement?.late.length ?? 0) > 0)
+    shows(({ judgement }) => (judgement?.lateFlushNumbers.length ?? 0) > 0)
   );
 }
 
 async function makeSample(attempts: number): Promise<readonly NamedFile[]> {
   for (let attempt = 0; attempt < attempts; attempt++) {
-    const files = (await makeStore(load)).files.map(withoutMachine);
+    const files = (await createLoadedStore(load)).files.map(withoutMachine);
     if (showsEverything(files)) return files;
   }
   throw new Error(`none of ${attempts} stores showed everything that the sample is for`);

@@ -1,15 +1,22 @@
-import type { BillState } from '../../src/topics/lsm/engine/bill/engine.ts';
 import type { FilterState } from '../../src/topics/lsm/engine/filter/engine.ts';
-import type { GrownState } from '../../src/topics/lsm/engine/grows/engine.ts';
 import type { RaceState } from '../../src/topics/lsm/engine/race/engine.ts';
 import type { ReplayState } from '../../src/topics/lsm/engine/real/replay.ts';
 import type { SimState } from '../../src/topics/lsm/engine/sim/types.ts';
-import type { WaitsState } from '../../src/topics/lsm/engine/waits/engine.ts';
+import type { SpaceGrowthState } from '../../src/topics/lsm/engine/space-growth/engine.ts';
+import type { StallState } from '../../src/topics/lsm/engine/stalls/engine.ts';
+import type { WriteCostState } from '../../src/topics/lsm/engine/write-costs/engine.ts';
 
-type State = SimState | BillState | FilterState | GrownState | RaceState | ReplayState | WaitsState;
+type State =
+  | SimState
+  | WriteCostState
+  | FilterState
+  | SpaceGrowthState
+  | RaceState
+  | ReplayState
+  | StallState;
 
 /** The tree's files by level, what is in memory, the merge in progress and the last read. */
-function storeFacts({ version, memtable, seq, job, read, crashed, snapshots }: SimState) {
+function storeFacts({ version, memtable, seq, job, lastRead, isCrashed, snapshots }: SimState) {
   return {
     files: version.levels.map((level) => level.length).join(' '),
     newest: Math.max(...version.levels.flat().map(({ number }) => number)),
@@ -18,9 +25,11 @@ function storeFacts({ version, memtable, seq, job, read, crashed, snapshots }: S
       .join(' '),
     memtable: memtable.entries.length,
     sequence: seq,
-    job: job && (job.kind === 'flush' ? 'flush' : `merge ${job.read}/${job.total}`),
-    read: read && `${read.kind} ${read.key}: ${read.steps.map((s) => s.outcome).join(' ')}`,
-    crashed,
+    job: job && (job.kind === 'flush' ? 'flush' : `merge ${job.readEntries}/${job.totalEntries}`),
+    read:
+      lastRead &&
+      `${lastRead.kind} ${lastRead.key}: ${lastRead.steps.map((s) => s.outcome).join(' ')}`,
+    crashed: isCrashed,
     snapshots,
   };
 }
@@ -30,19 +39,25 @@ export function lsmFacts(state: State): unknown {
   if ('store' in state) {
     return {
       key: state.key,
-      writes: state.lines.map(({ into, written }) => `${into}: ${written}`),
+      writes: state.tableWrites.map(
+        ({ outputLevel, writtenBytes }) => `${outputLevel}: ${writtenBytes}`,
+      ),
     };
   }
   if ('filters' in state) {
-    const { bitsPerKey, lookup, answers } = state;
-    return { bitsPerKey, lookup, answers };
+    const { bitsPerKey, lookupIndex, probeResults } = state;
+    return { bitsPerKey, lookup: lookupIndex, answers: probeResults };
   }
   if ('growth' in state) {
-    return { round: state.round, files: state.files.map(({ number }) => number), disk: state.disk };
+    return {
+      round: state.round,
+      files: state.files.map(({ number }) => number),
+      disk: state.diskBytesHistory,
+    };
   }
-  if ('race' in state) return { written: state.at, load: state.race.load };
+  if ('race' in state) return { written: state.userBytes, load: state.race.load };
   if ('totals' in state) {
     return { edit: state.index, kind: state.kind, agree: state.totals.agree };
   }
-  return { shown: state.shown.map(({ from, to }) => [from, to]), at: state.at };
+  return { shown: state.selectedStalls.map(({ from, to }) => [from, to]), at: state.position };
 }

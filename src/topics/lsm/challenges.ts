@@ -1,12 +1,12 @@
 import type { Challenge } from '../../lab/challenge.ts';
 import { defineScenario, findViolation } from '../../lab/engine.ts';
-import { BREAKABLE, type BreakableRule, tinyStore } from './engine/sim/breakable.ts';
+import { type BreakableRule, createTinyConfig, RULE_EXPERIMENTS } from './engine/sim/breakable.ts';
 import { simEngine } from './engine/sim/engine.ts';
-import { replyOf } from './engine/sim/tiny-game.ts';
+import { getAutomaticAction } from './engine/sim/tiny-game.ts';
 import type { SimAction, SimState } from './engine/sim/types.ts';
 import pars from './pars.json' with { type: 'json' };
 
-interface Told {
+interface ChallengeOptions {
   readonly id: keyof typeof pars;
   readonly title: string;
   readonly rule: BreakableRule;
@@ -16,9 +16,9 @@ interface Told {
   readonly debrief: Challenge<SimState, SimAction>['debrief'];
 }
 
-/** Breaking a promise of a tiny store that leaves out one rule. */
-function careless({ rule, ...told }: Told): Challenge<SimState, SimAction> {
-  const { rules, bounds } = BREAKABLE[rule];
+/** Creates a game whose goal is to violate an invariant of a tiny store with one rule disabled. */
+function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimState, SimAction> {
+  const { rules, bounds } = RULE_EXPERIMENTS[rule];
   const moves: readonly SimAction['type'][] = [
     'operate',
     'rotate',
@@ -27,12 +27,12 @@ function careless({ rule, ...told }: Told): Challenge<SimState, SimAction> {
     ...(bounds.crashes ? (['crash'] as const) : []),
   ];
   return {
-    ...told,
+    ...options,
     scenario: defineScenario(simEngine, {
-      id: told.id,
-      title: told.title,
-      summary: told.rules,
-      config: tinyStore(rules),
+      id: options.id,
+      title: options.title,
+      summary: options.rules,
+      config: createTinyConfig(rules),
       course: () => null,
       maxFrames: 60,
       figures: ['TinyStore'],
@@ -40,14 +40,14 @@ function careless({ rule, ...told }: Told): Challenge<SimState, SimAction> {
     }),
     figure: 'TinyStore',
     isWon: (state) => findViolation(simEngine, state) !== null,
-    par: pars[told.id],
+    par: pars[options.id],
     refusalReason: ({ seq, snapshots }, { type }) => {
       if (!moves.includes(type)) return 'That is no move of this game.';
       if (type === 'operate' && seq > bounds.writes) return 'This game has no more writes.';
       return type === 'snapshot' && snapshots.length > 0 ? 'One snapshot is enough.' : null;
     },
-    reply: replyOf,
-    loadSolver: async () => (await import('./solve.ts')).fewestSteps(moves, bounds.writes),
+    reply: getAutomaticAction,
+    loadSolver: async () => (await import('./solve.ts')).createSolver(moves, bounds.writes),
     shareText,
   };
 }
@@ -65,7 +65,7 @@ function shareText({ version }: SimState): string {
 }
 
 export const challenges: readonly Challenge<SimState, SimAction>[] = [
-  careless({
+  createChallenge({
     id: 'lost-answer',
     title: 'A store without a log',
     rule: 'skip-log',
@@ -79,7 +79,7 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
       section: 'the-memtable-and-the-moment-of-the-answer',
     },
   }),
-  careless({
+  createChallenge({
     id: 'changed-past',
     title: 'A merge that forgets its readers',
     rule: 'ignore-snapshots',
@@ -94,7 +94,7 @@ export const challenges: readonly Challenge<SimState, SimAction>[] = [
       section: 'snapshots-deletes-under-a-reader',
     },
   }),
-  careless({
+  createChallenge({
     id: 'key-returns',
     title: 'A delete that is dropped too early',
     rule: 'drop-tombstones-early',

@@ -13,40 +13,50 @@ import {
 } from '../../lab/topic.ts';
 import { assertSize, Unreadable } from '../../reading/reading.ts';
 import { cleanText, decodeText } from '../../reading/text.ts';
-import { listedLoad, SEQUENTIAL_LOAD, UNIFORM_LOAD, ZIPF_LIKE_LOAD } from './engine/fast/loads.ts';
+import {
+  createListConfig,
+  SEQUENTIAL_LOAD,
+  UNIFORM_LOAD,
+  ZIPF_LIKE_LOAD,
+} from './engine/fast/loads.ts';
 import type { FastResult } from './engine/fast/types.ts';
 import { runStore, STORE_NAMES, type StoreName } from './engine/others/stores.ts';
-import { Census } from './engine/real/census.ts';
-import { BYTEWISE, orderOf } from './engine/real/key-order.ts';
-import type { Break } from './engine/real/log-format.ts';
-import { mergeEverything } from './engine/real/merge-everything.ts';
-import { outlookOf } from './engine/real/outlook.ts';
+import { forecastCompaction } from './engine/real/forecast.ts';
+import { simulateFullCompaction } from './engine/real/full-compaction.ts';
+import { BYTEWISE_COMPARATOR, getKeyOrder } from './engine/real/key-order.ts';
+import type { ReadError } from './engine/real/log-format.ts';
 import { type ReplayState, replayStates } from './engine/real/replay.ts';
 import {
-  isDescriptor,
+  isMetadataFile,
   type NamedFile,
   openStore,
   replayDirectory,
 } from './engine/real/replay-command.ts';
-import { tableNumber } from './engine/real/table-name.ts';
+import { StoreScanner } from './engine/real/store-scanner.ts';
+import { parseTableNumber } from './engine/real/table-name.ts';
 import {
   readAmplification,
   spaceAmplification,
   writeAmplification,
   writeAmplificationWithLog,
 } from './engine/sim/amplification.ts';
-import { BREAKABLE, BREAKABLE_RULES } from './engine/sim/breakable.ts';
+import { BREAKABLE_RULES, RULE_EXPERIMENTS } from './engine/sim/breakable.ts';
 import { simEngine } from './engine/sim/engine.ts';
 import { searchTinyStore } from './engine/sim/tiny-search.ts';
 import type { SimConfig, SimState } from './engine/sim/types.ts';
-import { totalBytes } from './engine/tree/version.ts';
-import { type CsvWorkload, readingCsv } from './operations/csv.ts';
-import { unpack } from './operations/packed.ts';
-import { operationsReading } from './operations/reading.ts';
-import { changesOf, findingWords, nextWords, whyWords } from './store-words.ts';
+import { sumFileBytes } from './engine/tree/version.ts';
+import { type CsvWorkload, parseCsv } from './operations/csv.ts';
+import { unpackOperations } from './operations/packed.ts';
+import { operationsGrammar } from './operations/reading.ts';
+import {
+  describeNextCompaction,
+  explainSize,
+  formatHeadline,
+  listRemedies,
+} from './store-report.ts';
 import { lsm } from './topic.ts';
 
-const replay: CliCommand = {
+const replayCommand: CliCommand = {
   name: 'replay',
   summary: 'Replays a LevelDB directory and compares every compaction with what our picker takes.',
   arguments: [
@@ -72,17 +82,20 @@ const replay: CliCommand = {
 /** Refuses a folder without a MANIFEST that can be read, with the cause. */
 function assertManifest(
   dir: string,
-  { manifest, problems = [] }: { readonly manifest: unknown; readonly problems?: readonly Break[] },
+  {
+    manifest,
+    problems = [],
+  }: { readonly manifest: unknown; readonly problems?: readonly ReadError[] },
 ): void {
   if (manifest !== null) return;
   const reasons = problems.map((p) => `${p.file} at byte ${p.offset}: ${p.reason}`);
   throw new BadInput(`No readable MANIFEST in ${dir}: ${reasons.join('; ')}.`);
 }
 
-const explaining: CliCommand = {
+const explainCommand: CliCommand = {
   name: 'explain',
   summary: 'Says what a store is, which level is nearest to its limit, and what that will rewrite.',
-  arguments: replay.arguments,
+  arguments: replayCommand.arguments,
   options: [
     { flag: '--count', value: null, summary: 'read its tables too, and say what of it is alive' },
   ],
@@ -91,37 +104,37 @@ const explaining: CliCommand = {
     const store = openStore(await readDescriptors(dir, context));
     assertManifest(dir, store);
     const last = [...replayStates(store.config)].at(-1)!;
-    const census = input.options.count === true ? await countTables(dir, last, context) : null;
-    const contents = census?.result() ?? null;
-    const outlook = outlookOf(last, census?.logBytes);
-    const order = orderOf(store.manifest?.comparator ?? BYTEWISE);
-    const merged = census && mergeEverything(last, census, order);
-    const words = [findingWords(outlook, contents), nextWords(outlook)];
-    if (contents) words.splice(1, 0, whyWords(outlook, contents));
-    const changes = contents && changesOf(outlook, contents, merged);
-    // Each table's own counts are for the picture.
+    const scanner = input.options.count === true ? await scanTables(dir, last, context) : null;
+    const contents = scanner?.getContents() ?? null;
+    const forecast = forecastCompaction(last, scanner?.logBytes);
+    const order = getKeyOrder(store.manifest?.comparator ?? BYTEWISE_COMPARATOR);
+    const fullCompaction = scanner && simulateFullCompaction(last, scanner, order);
+    const words = [formatHeadline(forecast, contents), describeNextCompaction(forecast)];
+    if (contents) words.splice(1, 0, explainSize(forecast, contents));
+    const changes = contents && listRemedies(forecast, contents, fullCompaction);
+    // Per-table counts are used only by the figure.
     const { tables: _, ...counts } = contents ?? { tables: null };
-    const output = { ...outlook, ...(contents && { contents: counts, changes }), words };
+    const output = { ...forecast, ...(contents && { contents: counts, changes }), words };
     return { output, passed: true };
   },
 };
 
-async function countTables(dir: string, { version }: ReplayState, context: CommandContext) {
-  const census = new Census();
+async function scanTables(dir: string, { version }: ReplayState, context: CommandContext) {
+  const scanner = new StoreScanner();
   const all = await context.listFiles(dir);
-  const names = new Map(all.map((name) => [tableNumber(name), name]));
+  const names = new Map(all.map((name) => [parseTableNumber(name), name]));
   for (const [level, tables] of version.levels.entries())
     for (const { number } of tables) {
       const name = names.get(number);
-      if (name) census.add(name, level, await context.readFile(`${dir}/${name}`));
+      if (name) scanner.addTable(name, level, await context.readFile(`${dir}/${name}`));
     }
   for (const name of all.filter((each) => each.endsWith('.log')))
-    census.addLog(name, await context.readFile(`${dir}/${name}`));
-  return census;
+    scanner.addLog(name, await context.readFile(`${dir}/${name}`));
+  return scanner;
 }
 
 async function readDescriptors(dir: string, context: CommandContext): Promise<NamedFile[]> {
-  const names = (await context.listFiles(dir)).filter(isDescriptor);
+  const names = (await context.listFiles(dir)).filter(isMetadataFile);
   return Promise.all(
     names.map(async (name) => ({ name, bytes: await context.readFile(`${dir}/${name}`) })),
   );
@@ -134,7 +147,7 @@ const LOADS: Readonly<Record<string, SimConfig>> = {
   'leveldb-sequential': SEQUENTIAL_LOAD,
 };
 
-const run: CliCommand = {
+const runCommand: CliCommand = {
   name: 'run',
   summary: 'Runs a scenario to its end and prints counters, amplifications and levels.',
   arguments: [],
@@ -163,7 +176,7 @@ const run: CliCommand = {
   ],
   async run(input, context) {
     const { csv } = input.options;
-    const strategy = strategyOption(input);
+    const strategy = parseStrategyOption(input);
     if (typeof csv === 'string') return runCsv(csv, context, strategy);
     const id = input.options.scenario ?? (input.options.strategy && 'leveldb-uniform');
     if (typeof id !== 'string') throw new BadInput('--scenario is missing.');
@@ -172,30 +185,36 @@ const run: CliCommand = {
     if (scenario && scenario.engine !== simEngine) {
       throw new BadInput(`${id} replays a real store; use lsm replay for those.`);
     }
-    const own = scenario?.seed ?? 1;
-    const seed = parseIntegerOption(input, 'seed', own, { min: 0, max: 2 ** 31 - 1 });
-    const config = withOperations(load ?? scenario?.config, input);
+    const defaultSeed = scenario?.seed ?? 1;
+    const seed = parseIntegerOption(input, 'seed', defaultSeed, { min: 0, max: 2 ** 31 - 1 });
+    const config = withOperationCount(load ?? scenario?.config, input);
     const { operations, strategy: chosen } = input.options;
     if (scenario && operations === undefined && chosen === undefined) {
-      const end = lastState({ ...scenario, config }, seed);
-      return { output: { scenario: id, seed, engine: 'plain', ...report(end) }, passed: true };
+      const end = computeFinalState({ ...scenario, config }, seed);
+      return {
+        output: { scenario: id, seed, engine: 'plain', ...createRunReport(end) },
+        passed: true,
+      };
     }
-    const end = report(runStore(strategy, config, seed));
+    const end = createRunReport(runStore(strategy, config, seed));
     return { output: { scenario: id, strategy, seed, engine: 'fast', ...end }, passed: true };
   },
 };
 
-const strategyOption = (input: CommandInput): StoreName =>
+const parseStrategyOption = (input: CommandInput): StoreName =>
   parseChoiceOption(input, 'strategy', STORE_NAMES) ?? 'leveled';
 
-/** Operations from a table; what it was read from need not be kept while they run. */
+/**
+ * Parses a CSV file of operations. A separate function, so that the text can be freed before the
+ * run.
+ */
 function readOperations(file: string, bytes: Uint8Array): CsvWorkload {
   try {
-    assertSize(bytes.length, operationsReading);
+    assertSize(bytes.length, operationsGrammar);
   } catch (error) {
     throw error instanceof Unreadable ? new BadInput(`${file}: ${error.message}`) : error;
   }
-  const { workload, errors } = runToEnd(readingCsv(cleanText(decodeText(bytes)).lines));
+  const { workload, errors } = runToEnd(parseCsv(cleanText(decodeText(bytes)).lines));
   const [error] = errors;
   if (error) throw new BadInput(`${file}, line ${error.line}: ${error.message}.`);
   if (workload.keys === 0) throw new BadInput(`${file} has no operation in it.`);
@@ -208,19 +227,22 @@ async function runCsv(
   strategy: StoreName,
 ): Promise<CommandResult> {
   const { operations, keys, keyBytes } = readOperations(file, await context.readFile(file));
-  const end = report(runStore(strategy, listedLoad(unpack(operations), keys, keyBytes), 1));
+  const end = createRunReport(
+    runStore(strategy, createListConfig(unpackOperations(operations), keys, keyBytes), 1),
+  );
   const count = operations.ops.length;
   const output = { csv: file, operations: count, strategy, engine: 'fast', ...end };
   return { output, passed: true };
 }
 
-function lastState(scenario: AnyScenario, seed: number): SimState {
+function computeFinalState(scenario: AnyScenario, seed: number): SimState {
   return computeFrames(scenario, createMainRun(scenario, seed)).at(-1)!.state as SimState;
 }
 
-function report({ counters, version }: Pick<FastResult, 'counters' | 'version'>) {
+function createRunReport({ counters, version }: Pick<FastResult, 'counters' | 'version'>) {
+  const { userBytes, walBytes, flushBytes, ...otherCounters } = counters;
   return {
-    counters,
+    counters: { user: userBytes, wal: walBytes, flush: flushBytes, ...otherCounters },
     diskPeak: counters.peakBytes,
     amplification: {
       write: writeAmplification(counters),
@@ -228,11 +250,11 @@ function report({ counters, version }: Pick<FastResult, 'counters' | 'version'>)
       space: spaceAmplification(counters),
       read: readAmplification(counters),
     },
-    levels: version.levels.map((files) => ({ files: files.length, bytes: totalBytes(files) })),
+    levels: version.levels.map((files) => ({ files: files.length, bytes: sumFileBytes(files) })),
   };
 }
 
-function withOperations(config: SimConfig, input: CommandInput): SimConfig {
+function withOperationCount(config: SimConfig, input: CommandInput): SimConfig {
   if (input.options.operations === undefined) return config;
   const { workload } = config;
   const operations = parseIntegerOption(input, 'operations', 0, { min: 1, max: 10_000_000 });
@@ -246,7 +268,7 @@ function withOperations(config: SimConfig, input: CommandInput): SimConfig {
   };
 }
 
-const exploring: CliCommand = {
+const exploreCommand: CliCommand = {
   name: 'explore',
   summary: 'Visits every state that a tiny store can reach, with or without one rule broken.',
   arguments: [],
@@ -269,16 +291,18 @@ const exploring: CliCommand = {
       crashes: input.options['without-crashes'] !== true,
     };
     const keys = parseIntegerOption(input, 'keys', 1, { min: 1, max: 4 });
-    const begun = context.now();
-    const found = runToEnd(searchTinyStore(rule ? BREAKABLE[rule].rules : {}, bounds, keys));
-    if (found.stopped !== null) throw new BadInput(`The search did not end: ${found.stopped}`);
-    const { distinct, generated, depth, levels, violation } = found;
+    const startedAt = context.now();
+    const result = runToEnd(
+      searchTinyStore(rule ? RULE_EXPERIMENTS[rule].rules : {}, bounds, keys),
+    );
+    if (result.stopped !== null) throw new BadInput(`The search did not end: ${result.stopped}`);
+    const { distinct, generated, depth, levels, violation } = result;
     const output = {
       distinct,
       generated,
       depth,
       levels,
-      seconds: (context.now() - begun) / 1000,
+      seconds: (context.now() - startedAt) / 1000,
       violation: violation && {
         invariant: violation.invariant,
         message: violation.message,
@@ -289,4 +313,9 @@ const exploring: CliCommand = {
   },
 };
 
-export const commands: readonly CliCommand[] = [replay, explaining, run, exploring];
+export const commands: readonly CliCommand[] = [
+  replayCommand,
+  explainCommand,
+  runCommand,
+  exploreCommand,
+];

@@ -1,35 +1,39 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
-import { bitsOf, makeFilter, mayHold } from './engine/filter/bloom.ts';
+import { createBloomFilter, getProbeBits, mayContain } from './engine/filter/bloom.ts';
 import { type FilterConfig, filterCourse, filterEngine } from './engine/filter/engine.ts';
 
-const TABLES = 7;
-const KEYS = 12;
-const BITS = 10;
+const TABLE_COUNT = 7;
+const KEYS_PER_TABLE = 12;
+const BITS_PER_KEY = 10;
 
-const tables = Array.from({ length: TABLES }, (_, table) =>
-  Array.from({ length: KEYS }, (_, i) => `user${100 + i * TABLES + table}`),
+const tables = Array.from({ length: TABLE_COUNT }, (_, table) =>
+  Array.from({ length: KEYS_PER_TABLE }, (_, i) => `user${100 + i * TABLE_COUNT + table}`),
 );
 
-/** Whether a key's bits lie far enough apart to be told from each other in a picture. */
+/** Whether a key's bits lie far enough apart to be distinguished in the figure. */
 function isSpread(key: string): boolean {
-  const bits = bitsOf(key, makeFilter(tables[0]!, BITS)).sort((a, b) => a - b);
+  const bits = getProbeBits(key, createBloomFilter(tables[0]!, BITS_PER_KEY)).sort((a, b) => a - b);
   return bits.every((bit, i) => i === 0 || bit - bits[i - 1]! > 3);
 }
 
-/** The first user that no table has, and for whom one filter still says “maybe”: found, not rolled. */
-function unlucky(): string {
-  const filters = tables.map((keys) => makeFilter(keys, BITS));
+/** Searches for the first absent key that is a false positive in exactly one filter. */
+function findFalsePositiveKey(): string {
+  const filters = tables.map((keys) => createBloomFilter(keys, BITS_PER_KEY));
   for (let i = 1000; ; i++) {
-    const at = filters.flatMap((filter, table) => (mayHold(filter, `user${i}`) ? [table] : []));
+    const at = filters.flatMap((filter, table) => (mayContain(filter, `user${i}`) ? [table] : []));
     const [only, another] = at;
-    if (only! > 1 && only! < TABLES - 1 && another === undefined && isSpread(`user${i}`))
+    if (only! > 1 && only! < TABLE_COUNT - 1 && another === undefined && isSpread(`user${i}`))
       return `user${i}`;
   }
 }
 
-const config: FilterConfig = { tables, bitsPerKey: BITS, lookups: [tables[4]![7]!, unlucky()] };
+const config: FilterConfig = {
+  tables,
+  bitsPerKey: BITS_PER_KEY,
+  lookups: [tables[4]![7]!, findFalsePositiveKey()],
+};
 
-export const filters: AnyScenario = defineScenario(filterEngine, {
+export const filterScenario: AnyScenario = defineScenario(filterEngine, {
   id: 'filters',
   title: 'Seven files, and one that has the key',
   summary:
@@ -38,10 +42,10 @@ export const filters: AnyScenario = defineScenario(filterEngine, {
   course: filterCourse,
   maxFrames: 60,
   labels: {
-    'first-no': ({ state }) => state.answers.length === 1,
-    found: ({ state }) => state.answers.at(-1) === 'found',
-    'in-vain': ({ state }) => state.answers.at(-1) === 'in vain',
-    end: ({ state }) => state.lookup === 1 && state.answers.length === TABLES,
+    'first-no': ({ state }) => state.probeResults.length === 1,
+    found: ({ state }) => state.probeResults.at(-1) === 'found',
+    'in-vain': ({ state }) => state.probeResults.at(-1) === 'in vain',
+    end: ({ state }) => state.lookupIndex === 1 && state.probeResults.length === TABLE_COUNT,
   },
   opening: {
     from: 0,

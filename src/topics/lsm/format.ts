@@ -1,6 +1,6 @@
 const UNITS = ['B', 'KB', 'MB', 'GB', 'TB'] as const;
 
-/** 1,536 as "1.5 KB"; binary thousands, as LevelDB's own options count. */
+/** Formats bytes in powers of 1,024, as LevelDB's options count: 1,536 as "1.5 KB". */
 export function formatBytes(bytes: number): string {
   let value = bytes;
   let unit = 0;
@@ -11,8 +11,8 @@ export function formatBytes(bytes: number): string {
   return `${formatNumber(value)} ${UNITS[unit]}`;
 }
 
-/** "9.1 of 10 MB": both in the unit of the second. */
-export function formatShare(bytes: number, target: number): string {
+/** Formats a size against its target, both in the target's unit: "9.1 of 10 MB". */
+export function formatUsage(bytes: number, target: number): string {
   let divisor = 1;
   let unit = 0;
   while (target / divisor >= 1000 && unit < UNITS.length - 1) {
@@ -22,12 +22,12 @@ export function formatShare(bytes: number, target: number): string {
   return `${formatNumber(bytes / divisor)} of ${formatNumber(target / divisor)} ${UNITS[unit]}`;
 }
 
-/** Two figures where it is small, whole where it is large: 9.1, 64, 0.35. */
+/** Formats with two significant digits below 10, else as an integer: 0.35, 9.1, 64. */
 export function formatNumber(value: number): string {
   return value >= 10 ? value.toFixed(0) : String(Number(value.toPrecision(2)));
 }
 
-/** "×" after a ratio, or a dash where there is none yet. */
+/** Formats a ratio with "×"; a dash for `null` or a non-finite value. */
 export function formatRatio(value: number | null): string {
   if (value === null || !Number.isFinite(value)) return '–';
   return `${value >= 10 ? value.toFixed(1) : value.toFixed(2)}×`;

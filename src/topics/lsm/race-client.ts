@@ -1,7 +1,7 @@
 import { type Connection, connectWorker } from '../../lab/worker-service.ts';
 import type { RaceService } from './race-service.ts';
 
-/** The race service: in a worker where there can be one, else here. */
+/** Connects to the race service in a worker, or on the main thread as a fallback. */
 export function connectRace(): Promise<Connection<RaceService>> {
   return connectWorker<RaceService>(
     () => new Worker(new URL('./race.worker.ts', import.meta.url), { type: 'module' }),

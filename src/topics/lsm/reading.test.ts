@@ -3,160 +3,167 @@ import { runToEnd } from '../../lab/slices.ts';
 import type { Answer } from '../../reading/reading.ts';
 import { loadPastedCases } from '../../reading/testing/cases.ts';
 import { cleanText, decodeText } from '../../reading/text.ts';
-import type { Story } from './engine/waits/story.ts';
+import type { StallTimeline } from './engine/stalls/timeline.ts';
 import { reading } from './reading.ts';
 
 const answerTo = (text: string): Answer => runToEnd(reading.read(cleanText(text)));
 
-/** By the case’s id: what is said, advised and named as missing, and what would be wrong. */
+/** Patterns that the answer to a pasted case must match, and one that it must not. */
 interface Expected {
-  readonly says: RegExp;
+  readonly summary: RegExp;
   readonly advice?: RegExp;
   readonly missing?: RegExp;
-  readonly never?: RegExp;
+  readonly forbidden?: RegExp;
 }
 
 const HOW_LONG = /Cumulative stall/;
 
 const EXPECTED: Readonly<Record<string, Expected>> = {
   'stop-l0': {
-    says: /^All writes stood still .*level 0 had 36 files.*merging is too slow/,
+    summary: /^All writes stood still .*level 0 had 36 files.*merging is too slow/,
     advice: /max_background_jobs[\s\S]*write_buffer_size/,
     missing: HOW_LONG,
-    never: /LevelDB/,
+    forbidden: /LevelDB/,
   },
   'stall-pending': {
-    says: /slowed down to as little as 2\.1 MB a second.*37 MB.*soft limit/,
+    summary: /slowed down to as little as 2\.1 MB a second.*37 MB.*soft limit/,
     missing: HOW_LONG,
-    never: /6 times|six/i,
+    forbidden: /6 times|six/i,
   },
   'stall-two-families': {
-    says: /events: .*70 GB.*index: .*stopped.*36 files.*holds up the whole database/,
+    summary: /events: .*70 GB.*index: .*stopped.*36 files.*holds up the whole database/,
     missing: HOW_LONG,
   },
-  'grep-prompt': { says: /16 KB a second, which is almost a stop.*level 0/, missing: HOW_LONG },
+  'grep-prompt': { summary: /16 KB a second, which is almost a stop.*level 0/, missing: HOW_LONG },
   'grep-count': {
-    says: /1,304 lines.*12 lines.*Stopping writes.*not writes/,
+    summary: /1,304 lines.*12 lines.*Stopping writes.*not writes/,
     missing: /cause.*times.*lines themselves/,
   },
   osquery: {
-    says: /slowed down.*15 of 16 memtables were full/,
+    summary: /slowed down.*15 of 16 memtables were full/,
     advice: /osquery[\s\S]*--rocksdb_write_buffer/,
     missing: HOW_LONG,
   },
-  'docker-json': { says: /^All writes stood still.*memtables were full/, missing: HOW_LONG },
+  'docker-json': { summary: /^All writes stood still.*memtables were full/, missing: HOW_LONG },
   'stats-stalled': {
-    says: /86\.7 %.*level 0.*177 times for full memtables.*5\.8 times/,
+    summary: /86\.7 %.*level 0.*177 times for full memtables.*5\.8 times/,
     advice: /max_background_jobs/,
-    never: /LevelDB/,
+    forbidden: /LevelDB/,
   },
   'stats-healthy': {
-    says: /^No write ever had to wait \(0\.0 percent\)/,
+    summary: /^No write ever had to wait \(0\.0 percent\)/,
     missing: /longer load/,
-    never: /Raise/,
+    forbidden: /Raise/,
   },
   'stats-one-row': {
-    says: /^Level 0 has 4 files.*score 1\.0/,
+    summary: /^Level 0 has 4 files.*score 1\.0/,
     missing: /other levels/,
-    never: /had to wait|stood still/,
+    forbidden: /had to wait|stood still/,
   },
   'db-stats-only': {
-    says: /85\.2 % .*lately 65 %/,
+    summary: /85\.2 % .*lately 65 %/,
     missing: /Stalls\(count\).*Write Stall \(count\)/,
-    never: /level 0|memtable/,
+    forbidden: /level 0|memtable/,
   },
   'stalls-count': {
-    says: /^All 246 stalls were for full memtables.*level 0 and the backlog are fine/,
+    summary: /^All 246 stalls were for full memtables.*level 0 and the backlog are fine/,
     advice: /max_write_buffer_number/,
     missing: HOW_LONG,
   },
   'head-and-stalls': {
-    says: /slowed down, and 47 seconds later they stopped.*level 0/,
+    summary: /slowed down, and 47 seconds later they stopped.*level 0/,
     missing: /When writes went on/,
-    never: /-\d/,
+    forbidden: /-\d/,
   },
   'events-around-a-stop': {
-    says: /stopped.*level 0 had 9 files.*29 ms after the stop a merge had made room/,
-    never: /LevelDB/,
+    summary: /stopped.*level 0 had 9 files.*29 ms after the stop a merge had made room/,
+    forbidden: /LevelDB/,
   },
-  'chat-broken-json': { says: /stood still.*9 files.*29 ms after the stop a merge/ },
+  'chat-broken-json': { summary: /stood still.*9 files.*29 ms after the stop a merge/ },
   'old-rocksdb-no-events': {
-    says: /^No write had to wait.*RocksDB.*4 files of level 0 with 9.*2\.6 seconds and wrote 92 MB/,
+    summary:
+      /^No write had to wait.*RocksDB.*4 files of level 0 with 9.*2\.6 seconds and wrote 92 MB/,
     missing: /other times/,
-    never: /LevelDB|years|hours/,
+    forbidden: /LevelDB|years|hours/,
   },
   'leveldb-l0': {
-    says: /^A write stood still for 0\.9 seconds.*12 files/,
+    summary: /^A write stood still for 0\.9 seconds.*12 files/,
     advice: /one thread[\s\S]*write_buffer_size.*merging itself gets no faster/,
     missing: /only slowed down.*does not log it/,
   },
   'leveldb-memtable': {
-    says: /waited 6 times.*memtable was full.*usual under a burst/,
+    summary: /waited 6 times.*memtable was full.*usual under a burst/,
     advice: /write_buffer_size/,
     missing: /anybody noticed/,
-    never: /level 0/,
+    forbidden: /level 0/,
   },
   'leveldb-one-line': {
-    says: /^A write stood still because level 0 had 12 files/,
+    summary: /^A write stood still because level 0 had 12 files/,
     missing: /^When, and for how long/,
-    never: /\b0 ms/,
+    forbidden: /\b0 ms/,
   },
-  'chromium-indexeddb': { says: /^No write had to wait.*Chromium.*4 flushes and 2 merges/ },
+  'chromium-indexeddb': { summary: /^No write had to wait.*Chromium.*4 flushes and 2 merges/ },
   'chromium-local-storage': {
-    says: /^No write had to wait.*Chromium.*opened, and read its log back/,
+    summary: /^No write had to wait.*Chromium.*opened, and read its log back/,
     missing: /LOG\.old/,
   },
   'goleveldb-log': {
-    says: /^241 writes were delayed, 0\.6 seconds in all/,
+    summary: /^241 writes were delayed, 0\.6 seconds in all/,
     advice: /WriteBuffer/,
     missing: /rest of the day/,
   },
   'goleveldb-stats': {
-    says: /23 seconds in all.*None stands still now.*79 MB came in and 926 MB were written, 12 times/,
+    summary:
+      /23 seconds in all.*None stands still now.*79 MB came in and 926 MB were written, 12 times/,
     missing: /Since when/,
   },
   'leveldb-stats-property': {
-    says: /^68 MB came in and 614 MB were written, 9 times/,
+    summary: /^68 MB came in and 614 MB were written, 9 times/,
     missing: /Whether writes waited.*LOG/,
-    never: /No write had to wait/,
+    forbidden: /No write had to wait/,
   },
   'geth-compacting': {
-    says: /stands still.*2 minutes at least/,
+    summary: /stands still.*2 minutes at least/,
     advice: /^Let it run/,
     missing: /How much is left/,
-    never: /chaindata|delete|remove/,
+    forbidden: /chaindata|delete|remove/,
   },
   'rocksdb-no-space': {
-    says: /^RocksDB found no space left on the disk/,
+    summary: /^RocksDB found no space left on the disk/,
     advice: /Free space/,
     missing: /df -h/,
-    never: /\.sst|max_|write_buffer/,
+    forbidden: /\.sst|max_|write_buffer/,
   },
   'two-machines': {
-    says: /2 separate databases.*node-a: All writes stood still.*node-b: Writes were slowed down/,
+    summary:
+      /2 separate databases.*node-a: All writes stood still.*node-b: Writes were slowed down/,
     missing: HOW_LONG,
   },
   'postgres-log': {
-    says: /PostgreSQL.*no log of RocksDB, LevelDB or goleveldb/,
-    never: /memtable/,
+    summary: /PostgreSQL.*no log of RocksDB, LevelDB or goleveldb/,
+    forbidden: /memtable/,
   },
-  'more-threads': { says: /^No write waits here/, missing: /“Stalling”/, never: /had to wait/ },
+  'more-threads': {
+    summary: /^No write waits here/,
+    missing: /“Stalling”/,
+    forbidden: /had to wait/,
+  },
   'goleveldb-paused': {
-    says: /^A write stands still at this moment/,
+    summary: /^A write stands still at this moment/,
     advice: /^Let it run/,
     missing: /how long already/,
-    never: /No write/,
+    forbidden: /No write/,
   },
-  'nbsp-crlf': { says: /^All writes stood still because 2 of 2 memtables/, missing: HOW_LONG },
+  'nbsp-crlf': { summary: /^All writes stood still because 2 of 2 memtables/, missing: HOW_LONG },
   'cassandra-compactionstats': {
-    says: /Cassandra.*214 merges wait.*stops no write/,
+    summary: /Cassandra.*214 merges wait.*stops no write/,
     missing: /grows/,
-    never: /stood still/,
+    forbidden: /stood still/,
   },
 };
 
 /** Docker’s wrapping is taken away before a line is read. */
-const factsOf = ({ inside, ...facts }: Readonly<Record<string, unknown>>) =>
+const normalizeFacts = ({ inside, ...facts }: Readonly<Record<string, unknown>>) =>
   inside === 'docker' ? facts : { ...facts, ...(inside ? { inside } : {}) };
 
 const cases = loadPastedCases('lsm');
@@ -164,11 +171,11 @@ const cases = loadPastedCases('lsm');
 test.runIf(cases.length > 0).each(cases)('$id', ({ id, bytes, facts }) => {
   const { summary, advice, missing, ...answer } = answerTo(decodeText(bytes));
   const expected = EXPECTED[id]!;
-  expect(answer.facts).toMatchObject(factsOf(facts));
-  expect(summary).toMatch(expected.says);
+  expect(answer.facts).toMatchObject(normalizeFacts(facts));
+  expect(summary).toMatch(expected.summary);
   expect(advice.join('\n')).toMatch(expected.advice ?? /^/);
   expect(missing.join('\n')).toMatch(expected.missing ?? /^/);
-  if (expected.never) expect([summary, ...advice].join('\n')).not.toMatch(expected.never);
+  if (expected.forbidden) expect([summary, ...advice].join('\n')).not.toMatch(expected.forbidden);
 });
 
 const WORDS = /\S+/g;
@@ -236,11 +243,11 @@ test.each([
     '07:01:34.498098 table@compaction error I·1 "write /x/000123.ldb: no space left on device"',
     /^goleveldb found no space left/,
   ],
-])('%s', (_, text, says) => {
-  expect(answerTo(text).summary).toMatch(says);
+])('%s', (_, text, pattern) => {
+  expect(answerTo(text).summary).toMatch(pattern);
 });
 
-test('a stall whose cause is cut off is told without one', () => {
+test('a stall line with a truncated cause is reported without a cause', () => {
   const { summary, missing, advice } = answerTo(
     `${AT}[WARN] [default] Stopping writes because we ha`,
   );
@@ -249,7 +256,7 @@ test('a stall whose cause is cut off is told without one', () => {
   expect(missing[0]).toContain('The whole line would tell');
 });
 
-test('a failure that is not understood leaves no calm verdict', () => {
+test('an unrecognised error line suppresses a healthy verdict', () => {
   const calm = `${AT}Level-0 table #5: started\n${AT}Level-0 table #5: 99 bytes OK`;
   expect(answerTo(calm).summary).toContain('No write had to wait');
   const { summary, missing } = answerTo(`${calm}\n${AT}[ERROR] something new has happened`);
@@ -257,9 +264,9 @@ test('a failure that is not understood leaves no calm verdict', () => {
   expect(missing[0]).toContain('line 3');
 });
 
-test('a text without a known line leads to the lines that would tell', () => {
+test('a text without recognised lines yields a grep hint', () => {
   const { summary, missing, facts } = answerTo('the database is slow since monday');
-  expect({ says: summary, facts }).toEqual({ says: null, facts: {} });
+  expect({ summary, facts }).toEqual({ summary: null, facts: {} });
   expect(missing[0]).toContain('grep -E');
 });
 
@@ -296,7 +303,7 @@ test('a wait that had not ended with the text is shown up to its end', () => {
     stall('01:00', 'index', 'Stalling'),
     stall('03:00', 'index', 'Stopping'),
   ].join('\n');
-  const story = answerTo(text).visualization!.config as Story;
+  const story = answerTo(text).visualization!.config as StallTimeline;
   expect(story.waits.map(({ from, to, isOpen = false }) => [from / 6e7, to / 6e7, isOpen])).toEqual(
     [
       [0, 3, true],

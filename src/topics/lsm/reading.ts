@@ -1,14 +1,14 @@
 import { annotateOtherLine, type Grammar, type LineAnnotation } from '../../reading/reading.ts';
-import { addItem, answerTo, newFindings } from './reading/answer.ts';
-import { isNewestFirst, readAt, readLine } from './reading/line.ts';
-import { isMerging } from './reading/others.ts';
+import { addParsedLine, buildAnswer, createFindings } from './reading/answer.ts';
+import { isNewestFirst, parseLine, parseWrappedLine } from './reading/line.ts';
+import { isLsmRelated } from './reading/other-programs.ts';
 
-/** Lines that are read before the page can answer again. */
-const BATCH = 50;
-/** Words of a line that may matter, though it is not understood. */
-const DOUBTFUL = /\berror|\bfatal|corrupt|\bstall|stopped|no space|read-only|\bpanic/i;
-const MOST_DOUBTS = 5;
+const LINES_PER_SLICE = 50;
+/** Keywords that make an unrecognised line worth reporting. */
+const SUSPICIOUS_LINE = /\berror|\bfatal|corrupt|\bstall|stopped|no space|read-only|\bpanic/i;
+const MAX_SUSPICIOUS_LINES = 5;
 
+/** Diagnoses write stalls from pasted logs and statistics of RocksDB, LevelDB and goleveldb. */
 export const reading: Grammar = {
   samples: [
     {
@@ -26,44 +26,49 @@ export const reading: Grammar = {
   ],
   maxBytes: 60e6,
   recognises({ text }) {
-    const item = readLine(text)?.item;
-    return item !== undefined && isMerging(item);
+    const item = parseLine(text)?.content;
+    return item !== undefined && isLsmRelated(item);
   },
   *read(text) {
     const isReversed = isNewestFirst(text.lines);
     const lines = isReversed ? text.lines.toReversed() : text.lines;
-    const findings = newFindings();
-    const readLines: LineAnnotation[] = [];
-    for (let i = 0, since = 0; i < lines.length; since++) {
+    const findings = createFindings();
+    const annotations: LineAnnotation[] = [];
+    for (let i = 0, iteration = 0; i < lines.length; iteration++) {
       const line = lines[i]!;
-      const { found, pieces } = line.text === '' ? { found: null, pieces: 1 } : readAt(lines, i);
-      if (found) {
-        addItem(findings, found, line.number);
-        const { fact, means } = found.item;
-        readLines.push({ line: line.number, status: fact ? 'read' : 'idle', meaning: means });
-        for (const { number } of lines.slice(i + 1, i + pieces))
-          readLines.push({
+      const { parsed, lineCount } =
+        line.text === '' ? { parsed: null, lineCount: 1 } : parseWrappedLine(lines, i);
+      if (parsed) {
+        addParsedLine(findings, parsed, line.number);
+        const { fact, meaning } = parsed.content;
+        annotations.push({ line: line.number, status: fact ? 'read' : 'idle', meaning });
+        for (const { number } of lines.slice(i + 1, i + lineCount))
+          annotations.push({
             line: number,
             status: 'read',
             meaning: `the rest of line ${line.number}`,
           });
-      } else if (findings.pattern && /^\d+$/.test(line.text)) {
-        // What grep -c prints for a single file.
-        findings.matches.push({ file: 'The file', count: Number(line.text) });
-        readLines.push({ line: line.number, status: 'read', meaning: 'how many lines there are' });
+      } else if (findings.grepPattern && /^\d+$/.test(line.text)) {
+        // Output of `grep -c` for a single file.
+        findings.grepCounts.push({ file: 'The file', count: Number(line.text) });
+        annotations.push({
+          line: line.number,
+          status: 'read',
+          meaning: 'how many lines there are',
+        });
       } else if (line.text !== '') {
         const other = annotateOtherLine(line);
-        readLines.push(other);
+        annotations.push(other);
         if (
           other.status === 'unknown' &&
-          DOUBTFUL.test(line.text) &&
-          findings.doubts.length < MOST_DOUBTS
+          SUSPICIOUS_LINE.test(line.text) &&
+          findings.suspiciousLines.length < MAX_SUSPICIOUS_LINES
         )
-          findings.doubts.push({ line: line.number, text: line.text });
+          findings.suspiciousLines.push({ line: line.number, text: line.text });
       }
-      i += pieces;
-      if (since % BATCH === 0) yield i / lines.length;
+      i += lineCount;
+      if (iteration % LINES_PER_SLICE === 0) yield i / lines.length;
     }
-    return yield* answerTo(findings, isReversed ? readLines.reverse() : readLines);
+    return yield* buildAnswer(findings, isReversed ? annotations.reverse() : annotations);
   },
 };

@@ -5,17 +5,17 @@ import { type ReplayWindow, windowCourse, windowEngine } from './engine/real/win
 /** Edits of a reader's own store that a page holds at once. */
 export const WINDOW_EDITS = 400;
 
-const shape = {
+const SCENARIO_DEFAULTS = {
   course: windowCourse,
   seed: 0,
   maxFrames: 2_000,
   figures: ['Replay'],
 };
 
-/** A store of the reader's own. No link can hold it. */
-export function windowScenario(window: ReplayWindow): AnyScenario {
+/** Creates a scenario for a window of the reader's store. It cannot be shared as a link. */
+export function createWindowScenario(window: ReplayWindow): AnyScenario {
   return defineScenario(windowEngine, {
-    ...shape,
+    ...SCENARIO_DEFAULTS,
     id: 'local',
     title: `${window.source}, yours`,
     summary: 'A LevelDB store from your own machine.',
@@ -25,13 +25,13 @@ export function windowScenario(window: ReplayWindow): AnyScenario {
 }
 
 /** The sample that ships with the site: what a real LevelDB wrote about its own work. */
-export const sample = defineScenario(windowEngine, {
-  ...shape,
+export const sampleReplayScenario = defineScenario(windowEngine, {
+  ...SCENARIO_DEFAULTS,
   id: 'real-store',
   title: 'A real LevelDB store',
   summary:
     'Every flush and compaction that a real LevelDB recorded, and what our picker says before each.',
-  load: readSample,
+  load: loadSample,
   opening: {
     prompt: 'A real LevelDB is about to merge. Would our engine take the same files?',
     buttonLabel: 'Compare them',
@@ -39,13 +39,13 @@ export const sample = defineScenario(windowEngine, {
   labels: {
     ...outcomeLabels,
     'first-wide': (frame) => (frame.state.taken?.files.flat().length ?? 0) >= 10,
-    end: ({ state }) => state.at === state.window.steps.length,
+    end: ({ state }) => state.stepIndex === state.window.steps.length,
   },
   poster: 'first-wide',
 });
 
-/** As it was recorded, so that a page need not parse a MANIFEST to draw its first frame. */
-async function readSample(): Promise<ReplayWindow> {
+/** Loads the recorded replay, so that a page need not parse a MANIFEST for its first frame. */
+async function loadSample(): Promise<ReplayWindow> {
   const { default: recorded } = await import('./recorded/Replay.recorded.ts');
   return recorded as unknown as ReplayWindow;
 }

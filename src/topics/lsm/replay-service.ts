@@ -1,68 +1,70 @@
 import { Cancelled, runInSlices, yieldToEventLoop } from '../../lab/slices.ts';
 import { Service } from '../../lab/worker-service.ts';
-import { listedLoad } from './engine/fast/loads.ts';
-import { advanceFast, fastResult, startFast } from './engine/fast/run.ts';
+import { createListConfig } from './engine/fast/loads.ts';
+import { advanceFastRun, getFastResult, startFastRun } from './engine/fast/run.ts';
 import type { FastRun } from './engine/fast/state.ts';
 import type { FastResult } from './engine/fast/types.ts';
-import { Census, type Contents } from './engine/real/census.ts';
-import { BYTEWISE, orderOf } from './engine/real/key-order.ts';
-import type { Break } from './engine/real/log-format.ts';
-import { type Merged, mergeEverything } from './engine/real/merge-everything.ts';
-import { type Outlook, outlookOf } from './engine/real/outlook.ts';
+import { type CompactionForecast, forecastCompaction } from './engine/real/forecast.ts';
+import { type FullCompaction, simulateFullCompaction } from './engine/real/full-compaction.ts';
+import { BYTEWISE_COMPARATOR, getKeyOrder } from './engine/real/key-order.ts';
+import type { ReadError } from './engine/real/log-format.ts';
 import { recordWindow } from './engine/real/record-window.ts';
 import { type ReplayState, replayNext, replayStates } from './engine/real/replay.ts';
 import {
-  isDescriptor,
+  isMetadataFile,
   isTooLarge,
   type NamedFile,
   openStoreInSteps,
-  type ReplayDocument,
+  type ReplayReport,
 } from './engine/real/replay-command.ts';
-import { tableNumber } from './engine/real/table-name.ts';
+import { type StoreContents, StoreScanner } from './engine/real/store-scanner.ts';
+import { parseTableNumber } from './engine/real/table-name.ts';
 import type { ReplayWindow } from './engine/real/window.ts';
-import { totalBytes } from './engine/tree/version.ts';
+import { sumFileBytes } from './engine/tree/version.ts';
 import type { CsvWorkload } from './operations/csv.ts';
-import { unpack } from './operations/packed.ts';
+import { unpackOperations } from './operations/packed.ts';
 
 /** Edits between two states kept to start a window from. */
 const CHECKPOINT_EDITS = 500;
 
 export interface ReplayProgress {
-  readonly doing: string;
+  readonly label: string;
   /** 0 to 1. */
-  readonly share: number;
+  readonly fraction: number;
 }
 
-/** What a page learns of a store at once; the edits themselves come in windows. */
+/** Totals of a replayed store; the edits themselves are fetched in windows. */
 export interface StoreSummary {
+  /** Name of the MANIFEST file. */
   readonly source: string;
   readonly edits: number;
   readonly flushes: number;
   readonly compactions: number;
   readonly moves: number;
+  /** Number of compactions and moves for which our picker chose the same inputs. */
   readonly agree: number;
-  /** Compactions that were begun for reads, and by hand. */
+  /** Numbers of seek compactions and of manual compactions. */
   readonly seeks: number;
   readonly manual: number;
   /** Edits, from 1, at which our picker would have chosen otherwise. */
-  readonly disagree: readonly number[];
-  readonly log: boolean;
-  readonly maxFileBytes: ReplayDocument['maxFileBytes'];
-  readonly problems: readonly Break[];
-  /** The comparator that its keys are ordered by, if it is not known here. */
-  readonly foreignOrder: string | null;
-  /** What it is, and what it does next, of its newest tree. */
-  readonly outlook: Outlook;
+  readonly disagreeingEdits: readonly number[];
+  readonly hasLog: boolean;
+  readonly maxFileBytes: ReplayReport['maxFileBytes'];
+  readonly problems: readonly ReadError[];
+  /** Name of the store's comparator if it is not implemented; else `null`. */
+  readonly unsupportedComparator: string | null;
+  /** Size and next compaction of the current version. */
+  readonly forecast: CompactionForecast;
 }
 
-/** What lies in a store, and what a merge of everything would make of it. */
-export interface Counted {
-  readonly contents: Contents;
-  readonly merged: Merged | null;
+/** Contents of a store, and the simulated full compaction if one is possible. */
+export interface ScanResult {
+  readonly contents: StoreContents;
+  readonly fullCompaction: FullCompaction | null;
 }
 
-/** How a load leaves a store: files by level, all of their bytes, and what each byte has cost. */
-export interface WorkloadEnd {
+/** Final state of a run: file count by level, total table bytes, and write amplification. */
+export interface WorkloadSummary {
   readonly levels: readonly number[];
   readonly bytes: number;
   readonly writeAmplification: number | null;
@@ -75,19 +77,22 @@ export interface WorkloadEnd {
  */
 export class ReplayService extends Service {
   #last: ReplayState | null = null;
-  #states: ReplayState[] = [];
+  #checkpoints: ReplayState[] = [];
   #source = '';
   #edits = 0;
-  #order = orderOf(BYTEWISE);
+  #order = getKeyOrder(BYTEWISE_COMPARATOR);
 
-  /** Reads and replays a store. Rejects with `Cancelled`, or never for what the bytes hold. */
+  /**
+   * Reads and replays a store. Rejects with `Cancelled`; malformed files are reported in
+   * `problems`.
+   */
   async open(
     files: readonly File[],
     onProgress: (progress: ReplayProgress) => unknown = () => {},
   ): Promise<StoreSummary> {
     const isCancelled = this.beginTask();
     const named: NamedFile[] = [];
-    for (const file of files.filter((f) => isDescriptor(f.name))) {
+    for (const file of files.filter((f) => isMetadataFile(f.name))) {
       const { name, size } = file;
       if (isTooLarge(name, size)) named.push({ name, size, bytes: new Uint8Array() });
       else named.push({ name, bytes: new Uint8Array(await file.arrayBuffer()) });
@@ -95,19 +100,19 @@ export class ReplayService extends Service {
     const store = await runInSlices(openStoreInSteps(named), {
       isCancelled,
       onProgress: ({ stage, done, total }) =>
-        onProgress({ doing: `Reading the ${stage}`, share: done / Math.max(1, total) }),
+        onProgress({ label: `Reading the ${stage}`, fraction: done / Math.max(1, total) }),
     });
     const total = store.manifest?.count ?? 0;
-    const replayed = await runInSlices(replayKeeping(replayStates(store.config)), {
+    const replayed = await runInSlices(replayWithCheckpoints(replayStates(store.config)), {
       isCancelled,
       onProgress: (edit) =>
-        onProgress({ doing: 'Asking the picker', share: edit / Math.max(1, total) }),
+        onProgress({ label: 'Asking the picker', fraction: edit / Math.max(1, total) }),
     });
     this.#last = replayed.last;
-    this.#states = replayed.checkpoints;
+    this.#checkpoints = replayed.checkpoints;
     this.#edits = total;
     this.#source = store.manifest?.file ?? '';
-    this.#order = orderOf(store.manifest?.comparator ?? BYTEWISE);
+    this.#order = getKeyOrder(store.manifest?.comparator ?? BYTEWISE_COMPARATOR);
     const logs = files.filter(({ name }) => name.endsWith('.log'));
     const { totals } = replayed.last;
     return {
@@ -119,12 +124,12 @@ export class ReplayService extends Service {
       agree: totals.agree,
       seeks: totals.seek,
       manual: totals.manual,
-      disagree: replayed.disagree,
-      log: store.hasLog,
+      disagreeingEdits: replayed.disagree,
+      hasLog: store.hasLog,
       maxFileBytes: store.maxFileBytes,
       problems: store.problems,
-      foreignOrder: store.foreignOrder,
-      outlook: outlookOf(
+      unsupportedComparator: store.unsupportedComparator,
+      forecast: forecastCompaction(
         replayed.last,
         logs.reduce((sum, { size }) => sum + size, 0),
       ),
@@ -132,80 +137,82 @@ export class ReplayService extends Service {
   }
 
   /**
-   * Counts the tables of the store that is open: what of it is alive, which deletes wait, and what
-   * a merge of everything would leave. Rejects with `Cancelled`.
+   * Scans the tables and logs of the open store, and simulates a full compaction. Rejects with
+   * `Cancelled`.
    */
-  async count(
+  async scanTables(
     files: readonly File[],
     onProgress: (progress: ReplayProgress) => unknown,
-  ): Promise<Counted> {
+  ): Promise<ScanResult> {
     const cancelled = this.beginTask();
-    const census = new Census();
-    const tables = this.#last?.version.levels.flatMap((own, level) =>
-      own.map(({ number }) => [number, level] as const),
+    const scanner = new StoreScanner();
+    const tables = this.#last?.version.levels.flatMap((levelFiles, level) =>
+      levelFiles.map(({ number }) => [number, level] as const),
     );
-    const named = new Map(files.map((file) => [tableNumber(file.name), file]));
+    const named = new Map(files.map((file) => [parseTableNumber(file.name), file]));
     for (const [i, [number, level]] of (tables ?? []).entries()) {
       if (cancelled()) throw new Cancelled();
-      if (census.isFull) break;
+      if (scanner.isFull) break;
       const file = named.get(number);
       if (!file) continue;
-      await onProgress({ doing: 'Counting what is alive', share: i / tables!.length });
-      census.add(file.name, level, new Uint8Array(await file.arrayBuffer()));
+      await onProgress({ label: 'Counting what is alive', fraction: i / tables!.length });
+      scanner.addTable(file.name, level, new Uint8Array(await file.arrayBuffer()));
       await yieldToEventLoop();
     }
     for (const file of files.filter(({ name }) => name.endsWith('.log')))
-      census.addLog(file.name, new Uint8Array(await file.arrayBuffer()));
-    const merged = this.#last && mergeEverything(this.#last, census, this.#order);
-    return { contents: census.result(), merged };
+      scanner.addLog(file.name, new Uint8Array(await file.arrayBuffer()));
+    const fullCompaction = this.#last && simulateFullCompaction(this.#last, scanner, this.#order);
+    return { contents: scanner.getContents(), fullCompaction };
   }
 
   /**
-   * What a reader's own operations leave in a LevelDB in which nothing is set. Reports the share that
-   * is done, and rejects with `Cancelled`.
+   * Runs a CSV workload with LevelDB's default options. Reports the fraction done; rejects with
+   * `Cancelled`.
    */
-  async endOf(
+  async runWorkload(
     { operations, keys, keyBytes }: CsvWorkload,
     onProgress: (share: number) => unknown,
-  ): Promise<WorkloadEnd> {
+  ): Promise<WorkloadSummary> {
     const isCancelled = this.beginTask();
-    const run = startFast(listedLoad(unpack(operations), keys, keyBytes), 1);
-    const { version, writeAmplification } = await runInSlices(advancing(run), {
+    const run = startFastRun(createListConfig(unpackOperations(operations), keys, keyBytes), 1);
+    const { version, writeAmplification } = await runInSlices(runSliced(run), {
       isCancelled,
       onProgress: (done) => onProgress(done / operations.ops.length),
     });
     return {
       levels: version.levels.map((files) => files.length),
-      bytes: totalBytes(version.levels.flat()),
+      bytes: sumFileBytes(version.levels.flat()),
       writeAmplification,
     };
   }
 
   /** The window that begins after `first` edits, or as near before it as there is one. */
-  async window(first: number, count: number): Promise<ReplayWindow> {
+  async getWindow(first: number, scanTables: number): Promise<ReplayWindow> {
     const start = Math.max(0, Math.min(first, this.#edits - 1));
-    let state = this.#states[Math.floor(start / CHECKPOINT_EDITS)];
+    let state = this.#checkpoints[Math.floor(start / CHECKPOINT_EDITS)];
     if (!state) throw new Error('No store is open.');
     while (state.index < start) state = replayNext(state);
-    return recordWindow(this.#source, state, this.#edits, count);
+    return recordWindow(this.#source, state, this.#edits, scanTables);
   }
 }
 
-/** Operations that are run between two reports. */
-const BATCH = 500;
+const OPERATIONS_PER_SLICE = 500;
 
-function* advancing(run: FastRun): Generator<number, FastResult, void> {
-  for (let done = 0; !advanceFast(run, BATCH); done += BATCH) yield done;
-  return fastResult(run);
+function* runSliced(run: FastRun): Generator<number, FastResult, void> {
+  for (let done = 0; !advanceFastRun(run, OPERATIONS_PER_SLICE); done += OPERATIONS_PER_SLICE)
+    yield done;
+  return getFastResult(run);
 }
 
-interface Replayed {
+interface CheckpointedReplay {
   readonly checkpoints: ReplayState[];
   readonly disagree: number[];
   readonly last: ReplayState;
 }
 
-function* replayKeeping(states: Iterable<ReplayState>): Generator<number, Replayed, void> {
+function* replayWithCheckpoints(
+  states: Iterable<ReplayState>,
+): Generator<number, CheckpointedReplay, void> {
   const checkpoints: ReplayState[] = [];
   const disagree: number[] = [];
   let last: ReplayState | undefined;

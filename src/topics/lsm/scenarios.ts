@@ -5,8 +5,7 @@ import {
   type LabelPredicate,
   type Question,
 } from '../../lab/engine.ts';
-import { bill } from './bill-scenario.ts';
-import { resurrected } from './broken-scenario.ts';
+import { resurrectionScenario } from './counterexample-scenario.ts';
 import { simEngine } from './engine/sim/engine.ts';
 import {
   LOOKUPS,
@@ -18,21 +17,22 @@ import {
   WRITE_PATH,
   WRITE_PATH_CRASH,
   YCSB_A,
-} from './engine/sim/miniatures.ts';
+} from './engine/sim/presets.ts';
 import type { SimAction, SimEvent, SimState, Table } from './engine/sim/types.ts';
-import type { Decision } from './engine/tree/picker.ts';
-import { overlappingFiles, totalBytes } from './engine/tree/version.ts';
-import { filters } from './filter-scenario.ts';
-import { growingScenarios } from './growing-scenarios.ts';
+import type { CompactionPick } from './engine/tree/picker.ts';
+import { findOverlappingFiles, sumFileBytes } from './engine/tree/version.ts';
+import { filterScenario } from './filter-scenario.ts';
 import { raceScenarios } from './race-scenarios.ts';
-import { sample } from './replay-scenario.ts';
-import { sampleWaits } from './waits-scenario.ts';
+import { sampleReplayScenario } from './replay-scenario.ts';
+import { spaceGrowthScenarios } from './space-growth-scenarios.ts';
+import { stallScenario } from './stall-scenario.ts';
 import { workloadScenarios } from './workload-scenarios.ts';
+import { writeCostScenario } from './write-cost-scenario.ts';
 
 type SimFrame = Frame<SimState, SimAction, SimEvent>;
 type Label = LabelPredicate<SimState, SimAction, SimEvent>;
 
-const has =
+const hasEvent =
   (kind: SimEvent['kind']): Label =>
   (frame: SimFrame) =>
     frame.events.some((e) => e.kind === kind);
@@ -46,9 +46,9 @@ const readsKey =
     events.some((e) => e.kind === 'read' && e.trace.key === key && e.trace.steps.length === places);
 
 /** The key whose whole life the uniform run shows, and the version of it that the run writes. */
-const FOLLOWED = { key: 217, seq: 2588 };
+const TRACKED_ENTRY = { key: 217, seq: 2588 };
 
-const isFollowed = (entry: { readonly seq: number }) => entry.seq === FOLLOWED.seq;
+const isTracked = (entry: { readonly seq: number }) => entry.seq === TRACKED_ENTRY.seq;
 
 /** A merge writes the followed version to a level, having read it above or in that level. */
 const rewrittenInto =
@@ -58,18 +58,20 @@ const rewrittenInto =
       (e) =>
         e.kind === 'installed' &&
         e.decision.level + 1 === level &&
-        e.decision.inputs[from === 'above' ? 0 : 1].some((t) => t.entries.some(isFollowed)) &&
-        e.outputs.some((t) => t.entries.some(isFollowed)),
+        e.decision.inputs[from === 'above' ? 0 : 1].some((t) => t.entries.some(isTracked)) &&
+        e.outputs.some((t) => t.entries.some(isTracked)),
     );
 
 /** Bytes of the level below that a file of level 1 overlaps. */
 function overlapBelow({ version }: SimState, file: Table): number {
-  const below = overlappingFiles(version, 2, file.smallest.user, file.largest.user);
-  return totalBytes(below);
+  const below = findOverlappingFiles(version, 2, file.smallest.user, file.largest.user);
+  return sumFileBytes(below);
 }
 
-/** Ways to choose a file of level 1, each of which some store uses. In key order. */
-function waysToChoose(state: SimState): readonly { number: number; words: string }[] {
+/**
+ * Lists the level-1 files that the picking heuristics of various stores would choose, in key order.
+ */
+function listCandidateFiles(state: SimState): readonly { number: number; label: string }[] {
   const files = state.version.levels[1]!;
   const pointer = state.pointers[1]?.user ?? -1;
   const cheapest = files.reduce((a, b) =>
@@ -77,52 +79,54 @@ function waysToChoose(state: SimState): readonly { number: number; words: string
   );
   const oldest = files.reduce((a, b) => (b.number < a.number ? b : a));
   const next = files.find((f) => f.largest.user > pointer) ?? files[0]!;
-  const ways = [
+  const candidates = [
     { file: next, why: 'the next after the one taken last' },
     { file: files[0]!, why: 'the first in key order' },
     { file: cheapest, why: 'the one that overlaps least below' },
     { file: oldest, why: 'the oldest' },
     { file: files.at(-1)!, why: 'the last in key order' },
   ];
-  return ways
-    .filter(({ file }, i) => ways.findIndex((w) => w.file === file) === i)
+  return candidates
+    .filter(({ file }, i) => candidates.findIndex((w) => w.file === file) === i)
     .sort((a, b) => files.indexOf(a.file) - files.indexOf(b.file))
-    .map(({ file, why }) => ({ number: file.number, words: `#${file.number}, ${why}` }));
+    .map(({ file, why }) => ({ number: file.number, label: `#${file.number}, ${why}` }));
 }
 
-const nextFile: SimQuestion = {
+const nextFileQuestion: SimQuestion = {
   text: 'Level 1 is over its target again. Which of its files will the store push down?',
   at: 'level-1-refilled',
   reveal: 'level-1-turn',
-  choices: ({ state }) => waysToChoose(state).map((way) => way.words),
+  choices: ({ state }) => listCandidateFiles(state).map((candidate) => candidate.label),
   answer: ({ state, events }) => {
     const picked = events.find((e) => e.kind === 'picked');
     if (picked?.kind !== 'picked') return '';
     const before = { ...state, pointers: pointersBefore(state, picked.decision) };
-    const ways = waysToChoose(before);
-    return ways.find((way) => way.number === picked.decision.seed.number)?.words ?? '';
+    const candidates = listCandidateFiles(before);
+    return (
+      candidates.find((candidate) => candidate.number === picked.decision.seed.number)?.label ?? ''
+    );
   },
 };
 
-/** Files of level 1 that the next pick passes over, because their turn has been. */
-function filesBeforePointer({ version, pointers }: SimState): number {
+/** Counts the level-1 files that the next pick skips. */
+function countFilesBeforePointer({ version, pointers }: SimState): number {
   const pointer = pointers[1]?.user ?? -1;
   return version.levels[1]!.findIndex((f) => f.largest.user > pointer);
 }
 
-function isMidLevelPick({ version }: SimState, { level, seed }: Decision<Table>): boolean {
+function isMidLevelPick({ version }: SimState, { level, seed }: CompactionPick<Table>): boolean {
   return level === 1 && version.levels[1]!.findIndex((f) => f.number === seed.number) > 0;
 }
 
 /** A pick moves its level's pointer; the question was asked before it did. */
-function pointersBefore(state: SimState, decision: Decision<Table>): SimState['pointers'] {
+function pointersBefore(state: SimState, decision: CompactionPick<Table>): SimState['pointers'] {
   const { level, seed } = decision;
   const files = state.version.levels[level]!;
   const earlier = files[files.findIndex((f) => f.number === seed.number) - 1];
   return state.pointers.map((p, i) => (i === level ? (earlier?.largest ?? null) : p));
 }
 
-const FATES = {
+const TOMBSTONE_CHOICES = {
   dropped: 'It is dropped, with everything it hides',
   deeper: 'It is kept, because a deeper level may hold the key',
   snapshot: 'It is kept, because a snapshot may still need what it deletes',
@@ -132,21 +136,23 @@ const meetsTombstone: Label = ({ events }) =>
   events.some((e) => e.kind === 'merged' && e.last.entry.type === 'delete');
 
 /** The merge drops a tombstone because no deeper level needs it. */
-const tombstoneGone: Label = ({ events }) =>
+const dropsTombstone: Label = ({ events }) =>
   events.some(
     (e) => e.kind === 'merged' && !e.last.fate.kept && e.last.fate.why === 'tombstone-at-base',
   );
 
-const tombstoneFate: SimQuestion = {
+const tombstoneQuestion: SimQuestion = {
   text: 'Four files of level 0 are about to be merged. What becomes of the first tombstone that the merge meets?',
   at: 'picked',
   reveal: 'tombstone-met',
-  choices: () => Object.values(FATES),
+  choices: () => Object.values(TOMBSTONE_CHOICES),
   answer: ({ state, events }) => {
     const merged = events.find((e) => e.kind === 'merged');
-    if (merged?.kind !== 'merged' || !merged.last.fate.kept) return FATES.dropped;
+    if (merged?.kind !== 'merged' || !merged.last.fate.kept) return TOMBSTONE_CHOICES.dropped;
     const held = state.snapshots[0];
-    return held !== undefined && merged.last.entry.seq > held ? FATES.snapshot : FATES.deeper;
+    return held !== undefined && merged.last.entry.seq > held
+      ? TOMBSTONE_CHOICES.snapshot
+      : TOMBSTONE_CHOICES.deeper;
   },
 };
 
@@ -157,20 +163,20 @@ export const scenarios: readonly AnyScenario[] = [
     title: 'Uniform overwrites',
     summary:
       'Random overwrites over the whole key space: every level 0 compaction meets all of level 1.',
-    config: { ...UNIFORM_OVERWRITES.config, followed: FOLLOWED.key },
-    questions: { 'next-file': nextFile },
+    config: { ...UNIFORM_OVERWRITES.config, trackedKey: TRACKED_ENTRY.key },
+    questions: { 'next-file': nextFileQuestion },
     labels: {
-      'key-put': ({ state }) => state.memtable.entries.some(isFollowed),
+      'key-put': ({ state }) => state.memtable.entries.some(isTracked),
       'key-flushed': ({ events }) =>
-        events.some((e) => e.kind === 'flushed' && e.table.entries.some(isFollowed)),
+        events.some((e) => e.kind === 'flushed' && e.table.entries.some(isTracked)),
       'fourth-file': ({ state, events }) =>
         state.version.levels[0]!.length === 4 && events.some((e) => e.kind === 'flushed'),
-      'first-pick': has('picked'),
+      'first-pick': hasEvent('picked'),
       'half-merged': ({ state }) =>
         state.job?.kind === 'compaction' &&
         state.job.decision.level === 0 &&
-        state.job.read >= state.job.total * 0.4,
-      'level-0-installed': has('installed'),
+        state.job.readEntries >= state.job.totalEntries * 0.4,
+      'level-0-installed': hasEvent('installed'),
       'key-in-level-1': rewrittenInto(1, 'above'),
       'level-1-pick': ({ events }) =>
         events.some((e) => e.kind === 'picked' && e.decision.level === 1),
@@ -178,7 +184,7 @@ export const scenarios: readonly AnyScenario[] = [
         events.some((e) => e.kind === 'picked' && e.decision.expanded.length > 0),
       'level-1-refilled': ({ state, events }) =>
         events.some((e) => e.kind === 'installed' && e.decision.level === 0) &&
-        filesBeforePointer(state) > 0,
+        countFilesBeforePointer(state) > 0,
       'level-1-turn': ({ state, events }) =>
         events.some((e) => e.kind === 'picked' && isMidLevelPick(state, e.decision)),
       'key-in-level-2': rewrittenInto(2, 'above'),
@@ -198,10 +204,10 @@ export const scenarios: readonly AnyScenario[] = [
     title: 'The write path, one write at a time',
     summary: 'Log, memtable, answer; then a full memtable becomes a table.',
     labels: {
-      'first-logged': has('logged'),
-      'first-ack': has('acknowledged'),
-      rotated: has('rotated'),
-      flushed: has('flushed'),
+      'first-logged': hasEvent('logged'),
+      'first-ack': hasEvent('acknowledged'),
+      rotated: hasEvent('rotated'),
+      flushed: hasEvent('flushed'),
     },
     figures: ['WritePath', 'KeyMap'],
     poster: 'rotated',
@@ -212,12 +218,12 @@ export const scenarios: readonly AnyScenario[] = [
     title: 'The write-ahead log: a crash before the answer',
     summary: 'The store dies with a write logged and not yet acknowledged, and recovers.',
     labels: {
-      'first-logged': has('logged'),
-      'first-ack': has('acknowledged'),
-      rotated: has('rotated'),
-      flushed: has('flushed'),
-      crashed: has('crashed'),
-      recovered: has('recovered'),
+      'first-logged': hasEvent('logged'),
+      'first-ack': hasEvent('acknowledged'),
+      rotated: hasEvent('rotated'),
+      flushed: hasEvent('flushed'),
+      crashed: hasEvent('crashed'),
+      recovered: hasEvent('recovered'),
     },
     opening: {
       prompt:
@@ -253,17 +259,18 @@ export const scenarios: readonly AnyScenario[] = [
     title: 'One compaction, entry by entry',
     summary: 'Every entry of one merge: which version is kept, which is dropped, and why.',
     labels: {
-      picked: has('picked'),
+      picked: hasEvent('picked'),
       'first-dropped': (frame) =>
         frame.events.some((e) => e.kind === 'merged' && !e.last.fate.kept),
       'tombstone-kept': ({ events }) =>
         events.some(
           (e) => e.kind === 'merged' && e.last.fate.kept && e.last.entry.type === 'delete',
         ),
-      'tombstone-at-base': tombstoneGone,
+      'tombstone-at-base': dropsTombstone,
       middle: (frame) =>
-        frame.state.job?.kind === 'compaction' && frame.state.job.read * 2 >= frame.state.job.total,
-      installed: has('installed'),
+        frame.state.job?.kind === 'compaction' &&
+        frame.state.job.readEntries * 2 >= frame.state.job.totalEntries,
+      installed: hasEvent('installed'),
     },
     opening: {
       prompt: 'Five files hold several versions of the same keys. Which of them does a merge keep?',
@@ -277,14 +284,14 @@ export const scenarios: readonly AnyScenario[] = [
     id: 'tombstones',
     title: 'Deletes under a snapshot',
     summary: 'A snapshot holds old versions back; once it is released, the next merge drops them.',
-    questions: { 'tombstone-fate': tombstoneFate },
+    questions: { 'tombstone-fate': tombstoneQuestion },
     labels: {
-      snapshot: has('snapshot-taken'),
-      picked: has('picked'),
+      snapshot: hasEvent('snapshot-taken'),
+      picked: hasEvent('picked'),
       'tombstone-met': meetsTombstone,
-      installed: has('installed'),
-      released: has('snapshot-released'),
-      'tombstone-dropped': tombstoneGone,
+      installed: hasEvent('installed'),
+      released: hasEvent('snapshot-released'),
+      'tombstone-dropped': dropsTombstone,
     },
     opening: {
       prompt: 'A reader holds a snapshot, and then key 1 is deleted. May a merge forget it?',
@@ -299,7 +306,7 @@ export const scenarios: readonly AnyScenario[] = [
     title: 'Writes in key order',
     summary: 'Every table goes straight to level 2, and nothing is ever compacted.',
     labels: {
-      'first-flush': has('flushed'),
+      'first-flush': hasEvent('flushed'),
       late: (frame) => frame.state.version.levels[2]!.length >= 12,
     },
     opening: {
@@ -315,7 +322,7 @@ export const scenarios: readonly AnyScenario[] = [
     title: 'Write stalls: a client in a hurry',
     summary:
       'Writes come faster than they can be merged: level 0 grows to 8 files, and writes are slowed.',
-    labels: { slowed: has('slowed'), stopped: has('waited') },
+    labels: { slowed: hasEvent('slowed'), stopped: hasEvent('waited') },
     opening: {
       prompt: 'Writes come faster than they can be merged. What gives way?',
       buttonLabel: 'Write on',
@@ -328,16 +335,16 @@ export const scenarios: readonly AnyScenario[] = [
     id: 'ycsb-a',
     title: 'YCSB A: half reads, a few hot keys',
     summary: 'Half reads, half updates over a store just loaded, and a few keys get most of both.',
-    labels: { 'first-read': has('read'), 'first-flush': has('flushed') },
+    labels: { 'first-read': hasEvent('read'), 'first-flush': hasEvent('flushed') },
     figures: ['KeyMap', 'Decision'],
     poster: 'first-flush',
   }),
   ...workloadScenarios,
-  resurrected,
-  sample,
-  bill,
-  filters,
-  sampleWaits,
-  ...growingScenarios,
+  resurrectionScenario,
+  sampleReplayScenario,
+  writeCostScenario,
+  filterScenario,
+  stallScenario,
+  ...spaceGrowthScenarios,
   ...raceScenarios,
 ];

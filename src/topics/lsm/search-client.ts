@@ -1,7 +1,7 @@
 import { type Connection, connectWorker } from '../../lab/worker-service.ts';
 import type { SearchService } from './search-service.ts';
 
-/** The search service: in a worker where there can be one, else here. */
+/** Connects to the search service in a worker, or on the main thread as a fallback. */
 export function connectSearch(): Promise<Connection<SearchService>> {
   return connectWorker<SearchService>(
     () => new Worker(new URL('./search.worker.ts', import.meta.url), { type: 'module' }),

@@ -1,14 +1,14 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { simEngine } from './engine/sim/engine.ts';
-import { WORKLOAD_KEYS, workloadMiniature } from './engine/sim/miniatures.ts';
+import { createWorkloadPreset, WORKLOAD_KEYS } from './engine/sim/presets.ts';
 
-type Published = Parameters<typeof workloadMiniature>[0];
+type GeneratedWorkload = Parameters<typeof createWorkloadPreset>[0];
 
-interface Entry {
+interface WorkloadVariant {
   readonly id: string;
   readonly title: string;
   readonly summary: string;
-  readonly workload: Published;
+  readonly workload: GeneratedWorkload;
   /** Frames at most, and client operations in each. */
   readonly frames?: number;
   readonly batch?: number;
@@ -17,8 +17,14 @@ interface Entry {
 const writes = (
   distribution: 'zipf-like' | 'clustered' | 'uniform',
   deletes: number,
-): Published => ({ kind: 'writes', distribution, deletes, operations: 6_000, valueBytes: 0 });
-const ycsb = (workload: 'A' | 'B' | 'C' | 'D' | 'E' | 'F'): Published => ({
+): GeneratedWorkload => ({
+  kind: 'writes',
+  distribution,
+  deletes,
+  operations: 6_000,
+  valueBytes: 0,
+});
+const ycsb = (workload: 'A' | 'B' | 'C' | 'D' | 'E' | 'F'): GeneratedWorkload => ({
   kind: 'ycsb',
   workload,
   operations: 6_000,
@@ -27,7 +33,7 @@ const ycsb = (workload: 'A' | 'B' | 'C' | 'D' | 'E' | 'F'): Published => ({
 const bench = (
   benchmark: 'fillseq' | 'fillrandom' | 'overwrite',
   operations = 6_000,
-): Published => ({
+): GeneratedWorkload => ({
   kind: 'db_bench',
   benchmark,
   operations,
@@ -35,7 +41,7 @@ const bench = (
 });
 
 /** The published workloads, each as its source defines it, over 400 keys. */
-const ENTRIES: readonly Entry[] = [
+const VARIANTS: readonly WorkloadVariant[] = [
   {
     id: 'zipf-like',
     title: 'Writes to a few hot keys',
@@ -111,22 +117,29 @@ const ENTRIES: readonly Entry[] = [
   },
 ];
 
-const FRAMES = 240;
-const BATCH = 5;
+const DEFAULT_MAX_FRAMES = 240;
+const DEFAULT_OPERATIONS_PER_FRAME = 5;
 /** Far enough into a run for every level to have something in it. */
-const POSTER = 100;
+const POSTER_FRAME = 100;
 
 const FIGURES = ['KeyMap', 'Decision', 'Merge'];
 
-export const workloadScenarios: readonly AnyScenario[] = ENTRIES.map(
-  ({ id, title, summary, workload, frames = FRAMES, batch = BATCH }) =>
+export const workloadScenarios: readonly AnyScenario[] = VARIANTS.map(
+  ({
+    id,
+    title,
+    summary,
+    workload,
+    frames = DEFAULT_MAX_FRAMES,
+    batch = DEFAULT_OPERATIONS_PER_FRAME,
+  }) =>
     defineScenario(simEngine, {
-      ...workloadMiniature(workload, frames, batch),
+      ...createWorkloadPreset(workload, frames, batch),
       id,
       title,
       summary,
       figures: FIGURES,
       isVariant: true,
-      poster: POSTER,
+      poster: POSTER_FRAME,
     }),
 );

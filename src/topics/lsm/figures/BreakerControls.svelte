@@ -3,40 +3,43 @@ import type { AnyScenario } from '../../../lab/engine.ts';
 import type { ExploreProgress, ExploreResult } from '../../../lab/explore.ts';
 import { formatInteger } from '../../../lab/format.ts';
 import { Job } from '../../../player/job.svelte.ts';
-import { brokenScenario } from '../broken-scenario.ts';
-import { BREAKABLE, type BreakableRule } from '../engine/sim/breakable.ts';
+import { createCounterexampleScenario } from '../counterexample-scenario.ts';
+import { type BreakableRule, RULE_EXPERIMENTS } from '../engine/sim/breakable.ts';
 import type { SimAction } from '../engine/sim/types.ts';
 import { connectSearch } from '../search-client.ts';
 import type { SearchService } from '../search-service.ts';
 
 const { open }: { open: (scenario: AnyScenario) => void } = $props();
 
-const rules = Object.entries(BREAKABLE) as [BreakableRule, { title: string }][];
+const rules = Object.entries(RULE_EXPERIMENTS) as [BreakableRule, { title: string }][];
 let rule = $state<BreakableRule>('drop-tombstones-early');
 let verdict = $state<string | null>(null);
 const job = new Job<ExploreProgress, SearchService>(connectSearch);
 
-function search(broken: boolean) {
+function search(isRuleDisabled: boolean) {
   verdict = null;
   job.start(
-    (service, report) => service.search(rule, broken, report),
+    (service, report) => service.search(rule, isRuleDisabled, report),
     (result) => {
-      verdict = verdictOf(result, broken);
-      if (result.violation) open(brokenScenario(rule, result.violation.actions, `local-${rule}`));
+      verdict = describeResult(result, isRuleDisabled);
+      if (result.violation)
+        open(createCounterexampleScenario(rule, result.violation.actions, `local-${rule}`));
     },
   );
 }
 
-function verdictOf(result: ExploreResult<SimAction>, broken: boolean): string {
-  const seen = `${formatInteger(result.distinct)} states`;
+function describeResult(result: ExploreResult<SimAction>, isRuleDisabled: boolean): string {
+  const stateCount = `${formatInteger(result.distinct)} states`;
   if (result.violation) {
     const steps = result.violation.actions.length;
-    return `Broken after ${steps} steps, the fewest there can be: ${result.violation.message}. The search saw ${seen}.`;
+    return `Broken after ${steps} steps, the fewest there can be: ${result.violation.message}. The search saw ${stateCount}.`;
   }
-  const kept = broken ? 'No promise is broken' : 'With every rule kept, no promise is broken';
+  const kept = isRuleDisabled
+    ? 'No promise is broken'
+    : 'With every rule kept, no promise is broken';
   return result.complete
-    ? `${kept} in any of the ${seen} there are.`
-    : `${result.stopped} Until then: ${seen}.`;
+    ? `${kept} in any of the ${stateCount} there are.`
+    : `${result.stopped} Until then: ${stateCount}.`;
 }
 </script>
 

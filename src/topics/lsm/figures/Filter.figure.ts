@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { filters } from '../filter-scenario.ts';
+import { filterScenario } from '../filter-scenario.ts';
 import FilterStage from './FilterStage.svelte';
 
 export default {
   title: 'Bloom filters',
   panelHeight: 60,
   stage: FilterStage,
-  scenarios: [filters],
+  scenarios: [filterScenario],
 } satisfies FigureSpec;

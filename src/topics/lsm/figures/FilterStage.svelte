@@ -2,67 +2,75 @@
 import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { type BloomFilter, bitsOf, isSet, makeFilter, mayHold } from '../engine/filter/bloom.ts';
+import {
+  type BloomFilter,
+  createBloomFilter,
+  getProbeBits,
+  isBitSet,
+  mayContain,
+} from '../engine/filter/bloom.ts';
 import {
   type FilterState,
-  keyOf,
-  MOST_BITS,
-  THOUSAND,
-  vainShare,
+  getLookupKey,
+  MAX_BITS_PER_KEY,
+  measureFalsePositiveRate,
+  SAMPLE_KEYS,
 } from '../engine/filter/engine.ts';
 
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as FilterState);
-const key = $derived(keyOf(now));
-const share = $derived.by(() => {
-  if (now.bitsPerKey === 0) return 1;
-  const filter = makeFilter(THOUSAND, now.bitsPerKey);
-  return vainShare((each) => mayHold(filter, each));
+const filterState = $derived(frame.state as FilterState);
+const key = $derived(getLookupKey(filterState));
+const falsePositiveRate = $derived.by(() => {
+  if (filterState.bitsPerKey === 0) return 1;
+  const filter = createBloomFilter(SAMPLE_KEYS, filterState.bitsPerKey);
+  return measureFalsePositiveRate((each) => mayContain(filter, each));
 });
-let others = $state<string | null>(null);
+let comparisonText = $state<string | null>(null);
 
 const TOP = 38;
 const STEP = 40;
 const HEIGHT = 24;
-/** The bits' share of the width; what became of a file stands behind them. */
-const BITS = 0.84;
+/** The rest of the width holds the probe result. */
+const BITS_WIDTH_FRACTION = 0.84;
 
-const sizeOf = ({ array }: BloomFilter) => array.length * 8;
+const countBits = ({ array }: BloomFilter) => array.length * 8;
 /** All bits that are set, or all that are not, as one shape: one unit of width for each bit. */
-function shapeOf(filter: BloomFilter, set: boolean): string {
-  return Array.from({ length: sizeOf(filter) }, (_, bit) =>
-    isSet(filter, bit) === set ? `M${bit} 0h.8v1h-.8z` : '',
+function buildBitsPath(filter: BloomFilter, set: boolean): string {
+  return Array.from({ length: countBits(filter) }, (_, bit) =>
+    isBitSet(filter, bit) === set ? `M${bit} 0h.8v1h-.8z` : '',
   ).join('');
 }
-const perCent = (part: number) =>
+const formatPercent = (part: number) =>
   `${part >= 0.1 ? Math.round(100 * part) : Number((100 * part).toPrecision(2))} %`;
 
 /** Fetched when they are asked for: few readers compare filters. */
 async function compare() {
-  const { binaryFuse, blockedBloom } = await import('../engine/filter/others.ts');
-  const line = blockedBloom(THOUSAND, Math.max(1, now.bitsPerKey));
-  const fuse = binaryFuse(THOUSAND);
-  others = `With all bits of a key in one line of the processor’s cache, as in RocksDB, it is ${perCent(vainShare(line.mayHold))}. A binary fuse filter takes ${fuse.bitsPerKey.toFixed(0)} bits for each key, and errs for ${perCent(vainShare(fuse.mayHold))}.`;
+  const { createBinaryFuseFilter, createBlockedBloomFilter } = await import(
+    '../engine/filter/alternative-filters.ts'
+  );
+  const line = createBlockedBloomFilter(SAMPLE_KEYS, Math.max(1, filterState.bitsPerKey));
+  const fuse = createBinaryFuseFilter(SAMPLE_KEYS);
+  comparisonText = `With all bits of a key in one line of the processor’s cache, as in RocksDB, it is ${formatPercent(measureFalsePositiveRate(line.mayContain))}. A binary fuse filter takes ${fuse.bitsPerKey.toFixed(0)} bits for each key, and errs for ${formatPercent(measureFalsePositiveRate(fuse.mayContain))}.`;
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + now.filters.length * STEP - 8} hasLaneNames>
+<Stage label={scenario.engine.caption(filterState, frame.events)} height={TOP + filterState.filters.length * STEP - 8} hasLaneNames>
   {#snippet picture()}
     <text class="key" x="0" y="16">{key}?</text>
-    {#each now.filters as filter, i (i)}
+    {#each filterState.filters as filter, i (i)}
       {@const y = TOP + i * STEP}
-      {@const answer = now.answers[i]}
-      {@const asked = i === now.answers.length - 1}
+      {@const answer = filterState.probeResults[i]}
+      {@const asked = i === filterState.probeResults.length - 1}
       <text class="lane" x="-12" y={y + 17} text-anchor="end">file {i + 1}</text>
       {#if filter}
-        <svg {y} width={toPercent(BITS)} height={HEIGHT} viewBox="0 0 {sizeOf(filter)} 1" preserveAspectRatio="none">
-          <path class="well" d={shapeOf(filter, false)} />
-          <path class="set" d={shapeOf(filter, true)} />
+        <svg {y} width={toPercent(BITS_WIDTH_FRACTION)} height={HEIGHT} viewBox="0 0 {countBits(filter)} 1" preserveAspectRatio="none">
+          <path class="well" d={buildBitsPath(filter, false)} />
+          <path class="set" d={buildBitsPath(filter, true)} />
         </svg>
         {#if answer}
-          {#each new Set(bitsOf(key, filter)) as bit (bit)}
-            {@const full = isSet(filter, bit)}
-            <rect class="probe" class:full class:asked x={toPercent((BITS * bit) / sizeOf(filter))} width={toPercent((BITS * 0.8) / sizeOf(filter))} y={y - 5} height={HEIGHT + 10} />
+          {#each new Set(getProbeBits(key, filter)) as bit (bit)}
+            {@const full = isBitSet(filter, bit)}
+            <rect class="probe" class:full class:asked x={toPercent((BITS_WIDTH_FRACTION * bit) / countBits(filter))} width={toPercent((BITS_WIDTH_FRACTION * 0.8) / countBits(filter))} y={y - 5} height={HEIGHT + 10} />
           {/each}
         {/if}
       {:else}
@@ -75,11 +83,11 @@ async function compare() {
     <div class="dial">
       <label>
         Bits for each key
-        <input type="range" min="0" max={MOST_BITS} value={now.bitsPerKey} onchange={(event) => { others = null; controller?.act({ type: 'rebuild', bits: Number(event.currentTarget.value) }); }} />
-        <strong>{now.bitsPerKey}</strong>
+        <input type="range" min="0" max={MAX_BITS_PER_KEY} value={filterState.bitsPerKey} onchange={(event) => { comparisonText = null; controller?.act({ type: 'rebuild', bits: Number(event.currentTarget.value) }); }} />
+        <strong>{filterState.bitsPerKey}</strong>
       </label>
-      <p>Of 10,000 keys that no file has, {perCent(share)} would open a file in vain.</p>
-      {#if others}<p role="status">{others}</p>{:else}<button type="button" class="button" onclick={compare}>Other filters</button>{/if}
+      <p>Of 10,000 keys that no file has, {formatPercent(falsePositiveRate)} would open a file in vain.</p>
+      {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<button type="button" class="button" onclick={compare}>Other filters</button>{/if}
     </div>
   {/snippet}
 </Stage>

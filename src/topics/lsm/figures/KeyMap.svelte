@@ -6,21 +6,21 @@ import SharedElement from '../../../drawing/SharedElement.svelte';
 import Sparkline from '../../../drawing/Sparkline.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import {
-  fileLane,
   type Lane,
-  LEAST,
-  layOut,
+  layOutFile,
+  layOutLanes,
+  type MapExtent,
   type MapFile,
-  type MapRoom,
   type MapView,
+  MIN_FILE_WIDTH,
 } from './map-view.ts';
 
 interface Props {
   view: MapView;
-  room: MapRoom;
-  /** The picture in words, for those who do not see it. */
+  extent: MapExtent;
+  /** Accessible description of the figure. */
   label: string;
-  /** Which colours to explain. */
+  /** Tones to list in the legend. */
   legend?: readonly (keyof typeof LEGEND)[];
 }
 const LEGEND = {
@@ -29,14 +29,15 @@ const LEGEND = {
   fresh: 'being written',
   danger: 'tombstone',
 } as const;
-const { view, room, label, legend = ['active', 'calm', 'fresh', 'danger'] }: Props = $props();
+const { view, extent, label, legend = ['active', 'calm', 'fresh', 'danger'] }: Props = $props();
 
-const layout = $derived(layOut(room));
+const layout = $derived(layOutLanes(extent));
 /** A file never vanishes, and leaves its neighbour a gap. */
-const widthOf = ({ from, to }: MapFile) => toPercent(Math.max(to - from - 0.0015, LEAST));
+const getFileWidth = ({ from, to }: MapFile) =>
+  toPercent(Math.max(to - from - 0.0015, MIN_FILE_WIDTH));
 const middle = ({ y, height }: Lane) => y + height / 2;
-/** Shares of the key space from which on a file has room for its number. */
-const NAMED = 0.09;
+/** Fraction of the key space that a file needs to show its number. */
+const MIN_LABELLED_WIDTH = 0.09;
 </script>
 
 {#snippet name(text: string, note: string, { y }: Lane)}
@@ -48,27 +49,27 @@ const NAMED = 0.09;
   <Block
     name="file-{file.number}"
     from="immutable"
-    x={toPercent(Math.min(file.from, 1 - LEAST))}
+    x={toPercent(Math.min(file.from, 1 - MIN_FILE_WIDTH))}
     y={at.y}
-    width={widthOf(file)}
+    width={getFileWidth(file)}
     height={at.height}
     tone={file.tone}
   />
 {/snippet}
 
-{#snippet drawWords(file: MapFile, at: Lane)}
-  {#if at.height >= 11 && file.to - file.from > NAMED}
+{#snippet drawLabels(file: MapFile, at: Lane)}
+  {#if at.height >= 11 && file.to - file.from > MIN_LABELLED_WIDTH}
     <text class="number detail {file.tone}" data-shared-id="number-{file.number}" x={toPercent(file.from)} dx="5" y={middle(at) + 4}>
       {file.tone === 'fresh' ? 'new ' : ''}#{file.number}
     </text>
   {/if}
-  {#if file.visit}
+  {#if file.probe}
     <SharedElement name="visit-{file.number}" x={toPercent(view.key!.at)} y={middle(at)} isDelayed>
-      <circle class="visit" class:found={file.visit.found} r="8" />
-      <text class="order" class:found={file.visit.found} y="4.500" text-anchor="middle">{file.visit.order}</text>
+      <circle class="visit" class:found={file.probe.isHit} r="8" />
+      <text class="order" class:found={file.probe.isHit} y="4.500" text-anchor="middle">{file.probe.order}</text>
     </SharedElement>
-  {:else if file.spot != null}
-    <SharedElement name="spot-{file.number}" x={toPercent(file.spot)} y={middle(at)}>
+  {:else if file.keyMarker != null}
+    <SharedElement name="spot-{file.number}" x={toPercent(file.keyMarker)} y={middle(at)}>
       <path class="spot detail" d="M0-6.500 6 0 0 6.500-6 0z" />
     </SharedElement>
   {/if}
@@ -94,44 +95,44 @@ const NAMED = 0.09;
         <rect class="well" width="100%" y={layout.merge.y} height={layout.merge.height} rx="2" />
       {/if}
       {#each view.ticks as tick, i (tick.at)}
-        <text class="small mono" class:second={i === 1} x={toPercent(tick.at)} y={layout.axis + 8} text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}>{tick.text}</text>
+        <text class="small mono" class:second={i === 1} x={toPercent(tick.at)} y={layout.axisY + 8} text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}>{tick.text}</text>
       {/each}
       {#if view.key}
-        <line class="followed detail" x1={toPercent(view.key.at)} x2={toPercent(view.key.at)} y1="0" y2={layout.axis + 14} />
-        <text class="key detail" x={toPercent(view.key.at)} y={layout.axis + 28} text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}>{view.key.text}</text>
+        <line class="followed detail" x1={toPercent(view.key.at)} x2={toPercent(view.key.at)} y1="0" y2={layout.axisY + 14} />
+        <text class="key detail" x={toPercent(view.key.at)} y={layout.axisY + 28} text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}>{view.key.text}</text>
       {/if}
       {#each view.memory as lane, i (lane.name)}
         {@const at = layout.memory[i]!}
         {#each lane.marks as { seq, at: share, deleted, touched } (seq)}
           <line class="entry" class:deleted class:touched data-shared-id="entry-{seq}" x1={toPercent(share)} x2={toPercent(share)} y1={at.y + 4} y2={at.y + at.height - 4} />
         {/each}
-        {#if lane.visit}
+        {#if lane.probe}
           <SharedElement name="visit-{lane.name}" x={toPercent(view.key?.at ?? 0)} y={middle(at)} isDelayed>
-            <circle class="visit" class:found={lane.visit.found} r="8" />
-            <text class="order" class:found={lane.visit.found} y="4.500" text-anchor="middle">{lane.visit.order}</text>
+            <circle class="visit" class:found={lane.probe.isHit} r="8" />
+            <text class="order" class:found={lane.probe.isHit} y="4.500" text-anchor="middle">{lane.probe.order}</text>
           </SharedElement>
         {/if}
       {/each}
-      {#each view.levels.slice(0, room.levels) as { level, files, waiting } (level)}
-        {@const laneOf = (file: MapFile, row: number) => fileLane(layout.levels[level]!, file, level === 0 ? row : null, room)}
+      {#each view.levels.slice(0, extent.levels) as { level, files, tombstoneNote } (level)}
+        {@const laneOf = (file: MapFile, row: number) => layOutFile(layout.levels[level]!, file, level === 0 ? row : null, extent)}
         {#each files as file, row (file.number)}{@render drawFile(file, laneOf(file, row))}{/each}
-        {#each files as file, row (file.number)}{@render drawWords(file, laneOf(file, row))}{/each}
-        {#if waiting}
-          <text class="waiting" data-shared-id="waiting-{level}" x="4" y={layout.levels[level]!.y + 6}>{waiting}</text>
+        {#each files as file, row (file.number)}{@render drawLabels(file, laneOf(file, row))}{/each}
+        {#if tombstoneNote}
+          <text class="waiting" data-shared-id="waiting-{level}" x="4" y={layout.levels[level]!.y + 6}>{tombstoneNote}</text>
         {/if}
       {/each}
       {#if layout.merge && view.merge}
         {@const at = { y: layout.merge.y, height: layout.merge.height - 3 }}
         {#each view.merge.outputs as file (file.number)}
           {@render drawFile(file, at)}
-          {@render drawWords(file, at)}
+          {@render drawLabels(file, at)}
         {/each}
-        {#if view.merge.reached < 0.7}
-          <text class="said detail" data-shared-id="merged" x={toPercent(view.merge.reached)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
+        {#if view.merge.progress < 0.7}
+          <text class="said detail" data-shared-id="merged" x={toPercent(view.merge.progress)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
         {/if}
       {/if}
       {#if view.cursor !== null}
-        <line class="cursor" data-shared-id="cursor" x1={toPercent(view.cursor)} x2={toPercent(view.cursor)} y1={layout.levels[0]!.y - 4} y2={layout.axis - 10} />
+        <line class="cursor" data-shared-id="cursor" x1={toPercent(view.cursor)} x2={toPercent(view.cursor)} y1={layout.levels[0]!.y - 4} y2={layout.axisY - 10} />
       {/if}
   {/snippet}
   {#snippet panel()}
@@ -174,7 +175,7 @@ const NAMED = 0.09;
     font-size: 13px;
     font-weight: 700;
     fill: var(--danger-ink);
-    /* It stands on files where there are some. */
+    /* The outline keeps the text legible over files. */
     paint-order: stroke;
     stroke: var(--board);
     stroke-width: 3px;

@@ -5,32 +5,32 @@ import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import KeyMap from './KeyMap.svelte';
-import { layOut } from './map-view.ts';
-import { mergeView } from './merge-view.ts';
-import { type SimFrame, simRoom, simView } from './sim-view.ts';
+import { layOutLanes } from './map-view.ts';
+import { buildMergeView } from './merge-view.ts';
+import { buildSimView, getSimExtent, type SimFrame } from './sim-view.ts';
 
 const { frame, frames, scenario }: StageProps = $props();
 const run = $derived(frames as readonly SimFrame[]);
-const view = $derived(mergeView(frame as SimFrame, run[frame.index - 1]?.state ?? null));
+const view = $derived(buildMergeView(frame as SimFrame, run[frame.index - 1]?.state ?? null));
 const label = $derived(scenario.engine.caption(frame.state, frame.events));
 
 const TOP = 16;
-const CELL = 24;
-/** A handful of entries would look lost any wider. */
-const LEAST = 14;
-/** From this many places on there is no room for their numbers. */
-const CROWDED = 34;
+const CELL_HEIGHT_PX = 24;
+/** Keeps the cells of a small merge from growing too wide. */
+const MIN_SLOTS = 14;
+/** Sequence numbers are hidden from this many slots on. */
+const MAX_LABELLED_SLOTS = 34;
 const step = $derived(Math.min(42, Math.floor(280 / (view?.rows.length ?? 1))));
-const unit = $derived(1 / Math.max(LEAST, view?.places ?? 1));
+const unit = $derived(1 / Math.max(MIN_SLOTS, view?.slots ?? 1));
 const columns = $derived(new Map(view?.columns.map((column) => [column.key, column])));
-const at = (key: number, place = 0) => unit * ((columns.get(key)?.first ?? 0) + place);
-const widthOf = (key: number) => unit * (columns.get(key)?.places ?? 1);
-const rowY = (i: number) => TOP + i * step + (view?.rows[i]?.output ? 8 : 0);
-const bottom = $derived(view ? rowY(view.rows.length - 1) + CELL : 0);
-/** Names of keys that do not touch each other: every one, or every second, fifth … */
-const every = $derived([1, 2, 5, 10, 20, 50].find((n) => n * unit >= 0.045) ?? 100);
+const at = (key: number, place = 0) => unit * ((columns.get(key)?.firstSlot ?? 0) + place);
+const getColumnWidth = (key: number) => unit * (columns.get(key)?.slots ?? 1);
+const rowY = (i: number) => TOP + i * step + (view?.rows[i]?.isOutput ? 8 : 0);
+const bottom = $derived(view ? rowY(view.rows.length - 1) + CELL_HEIGHT_PX : 0);
+/** Every nth key is labelled, so that labels do not overlap. */
+const labelInterval = $derived([1, 2, 5, 10, 20, 50].find((n) => n * unit >= 0.045) ?? 100);
 /** As high as the key map that it takes turns with, so that nothing below it moves. */
-const height = $derived(Math.max(bottom + 30, layOut(simRoom(run)).height));
+const height = $derived(Math.max(bottom + 30, layOutLanes(getSimExtent(run)).height));
 const id = $props.id();
 </script>
 
@@ -41,23 +41,23 @@ const id = $props.id();
         <rect class="well" width="5" height="5" />
         <line class="hatch" y2="5" />
       </pattern>
-      {#if view.current !== null}
-        <rect data-shared-id="now" class="now" x={toPercent(at(view.current))} y={TOP - 12} width={toPercent(widthOf(view.current))} height={bottom - TOP + 18} rx="4" />
+      {#if view.currentKey !== null}
+        <rect data-shared-id="now" class="now" x={toPercent(at(view.currentKey))} y={TOP - 12} width={toPercent(getColumnWidth(view.currentKey))} height={bottom - TOP + 18} rx="4" />
       {/if}
       {#each view.rows as row, i (row.name)}
         {@const y = rowY(i)}
-        {#if row.output}<line class="rule" x1="-112" x2="100%" y1={y - 9} y2={y - 9} />{/if}
+        {#if row.isOutput}<line class="rule" x1="-112" x2="100%" y1={y - 9} y2={y - 9} />{/if}
         <text class="lane" x="-12" y={y + 12} text-anchor="end">{row.name}</text>
         <text class="small note" x="-12" y={y + 26} text-anchor="end">{row.note}</text>
         {#each row.files as file (file.number)}
-          <rect class="file" x={toPercent(at(file.from))} y={y - 3} width={toPercent(at(file.to) - at(file.from) + widthOf(file.to))} height={CELL + 6} rx="3" />
+          <rect class="file" x={toPercent(at(file.from))} y={y - 3} width={toPercent(at(file.to) - at(file.from) + getColumnWidth(file.to))} height={CELL_HEIGHT_PX + 6} rx="3" />
         {/each}
         {#each row.cells as cell (cell.seq)}
-          <SharedElement name="{row.output ? 'kept' : 'read'} {cell.seq}" from="read {cell.seq}" x={toPercent(at(cell.key, cell.place))} {y}>
-            <g class="cell {cell.state}" class:output={row.output}>
-              <rect width={toPercent(unit * 0.93)} height={CELL} rx="2" style:fill={cell.state === 'dropped' ? `url(#${id})` : undefined} />
-              {#if cell.deleted}<rect class="grave" x="2" y={CELL - 4} width={toPercent(unit * 0.8)} height="2.500" />{/if}
-              {#if view.places < CROWDED}<text class="detail" x={toPercent(unit * 0.465)} y="16.500" text-anchor="middle">{cell.seq}</text>{/if}
+          <SharedElement name="{row.isOutput ? 'kept' : 'read'} {cell.seq}" from="read {cell.seq}" x={toPercent(at(cell.key, cell.versionIndex))} {y}>
+            <g class="cell {cell.state}" class:output={row.isOutput}>
+              <rect width={toPercent(unit * 0.93)} height={CELL_HEIGHT_PX} rx="2" style:fill={cell.state === 'dropped' ? `url(#${id})` : undefined} />
+              {#if cell.isTombstone}<rect class="grave" x="2" y={CELL_HEIGHT_PX - 4} width={toPercent(unit * 0.8)} height="2.500" />{/if}
+              {#if view.slots < MAX_LABELLED_SLOTS}<text class="detail" x={toPercent(unit * 0.465)} y="16.500" text-anchor="middle">{cell.seq}</text>{/if}
             </g>
           </SharedElement>
         {/each}
@@ -66,21 +66,21 @@ const id = $props.id();
         {/if}
       {/each}
       {#each view.columns as { key }, i (key)}
-        {#if key === view.current || (i % every === 0 && Math.abs(at(key) - at(view.current ?? -1)) > 0.07)}
-          <text class="axis" class:here={key === view.current} x={toPercent(at(key) + widthOf(key) / 2)} y={bottom + 22} text-anchor="middle">{key}</text>
+        {#if key === view.currentKey || (i % labelInterval === 0 && Math.abs(at(key) - at(view.currentKey ?? -1)) > 0.07)}
+          <text class="axis" class:here={key === view.currentKey} x={toPercent(at(key) + getColumnWidth(key) / 2)} y={bottom + 22} text-anchor="middle">{key}</text>
         {/if}
       {/each}
       <text class="small" x="-12" y={bottom + 22} text-anchor="end">key</text>
     {/snippet}
     {#snippet panel()}
       <div class="verdict">
-        <p class:bad={!view.verdict.good}><strong>{view.verdict.title}.</strong> {view.verdict.lines.join('. ')}</p>
+        <p class:bad={!view.verdict.isPositive}><strong>{view.verdict.title}.</strong> {view.verdict.lines.join('. ')}</p>
         <Facts facts={view.tallies} />
       </div>
     {/snippet}
   </Stage>
 {:else}
-  <KeyMap view={simView(frame as SimFrame, run)} room={simRoom(run)} {label} />
+  <KeyMap view={buildSimView(frame as SimFrame, run)} extent={getSimExtent(run)} {label} />
 {/if}
 
 <style>

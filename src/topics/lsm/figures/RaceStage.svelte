@@ -2,45 +2,50 @@
 import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { megabytes } from '../engine/grows/engine.ts';
-import { type RaceState, STORE_TITLES, standings, toldOf } from '../engine/race/engine.ts';
-import type { Standing } from '../engine/race/standing.ts';
-import RaceOwn from './RaceOwn.svelte';
-import { HOW, tiersOf, verdict, waitedWords } from './race-view.ts';
+import {
+  getLaneSnapshots,
+  type RaceState,
+  STORE_TITLES,
+  selectCaptionLanes,
+} from '../engine/race/engine.ts';
+import type { LaneSnapshot } from '../engine/race/lane-snapshot.ts';
+import { formatDecimalBytes } from '../engine/space-growth/engine.ts';
+import CustomRaceForm from './CustomRaceForm.svelte';
+import { formatStalls, layOutFiles, STORE_DESCRIPTIONS, summarizeWinners } from './race-view.ts';
 
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as RaceState);
-const lanes = $derived(standings(now));
-const told = $derived(toldOf(now, lanes));
-const started = $derived(now.at > 0);
-const most = $derived(Math.max(...lanes.map(({ peak }) => peak)));
+const raceState = $derived(frame.state as RaceState);
+const lanes = $derived(getLaneSnapshots(raceState));
+const captionLanes = $derived(selectCaptionLanes(raceState, lanes));
+const started = $derived(raceState.userBytes > 0);
+const highestPeak = $derived(Math.max(...lanes.map(({ peak }) => peak)));
 let bet = $state<number | null>(null);
 
-/** Where the lanes are, in CSS pixels; a curve ends at so many bytes. */
+/** Lane geometry, in CSS pixels. */
 const TOP = 24;
 const STEP = $derived(Math.min(60, Math.floor((338 - TOP) / lanes.length)));
 const HEIGHT = $derived(STEP - 14);
-/** What the files take of the width. */
-const FILES = 0.2;
+const FILES_WIDTH_FRACTION = 0.2;
 const ceiling = $derived(
-  1.1 * Math.max(...now.race.lanes.map(({ counters }) => counters.peakBytes)),
+  1.1 * Math.max(...raceState.race.lanes.map(({ counters }) => counters.peakBytes)),
 );
 
 const id = $props.id();
-const across = (at: number) => at / now.race.bytes;
-const up = (bytes: number) => HEIGHT * (1 - bytes / ceiling);
-const times = ({ written }: Standing) => `${(written / Math.max(1, now.at)).toFixed(1)}×`;
-const lineOf = ({ curve }: Standing) =>
-  `M${curve.map(([at, disk]) => `${(100 * across(at)).toFixed(2)} ${up(disk).toFixed(1)}`).join('L')}`;
+const toX = (at: number) => at / raceState.race.bytes;
+const toY = (bytes: number) => HEIGHT * (1 - bytes / ceiling);
+const formatWriteAmplification = ({ written }: LaneSnapshot) =>
+  `${(written / Math.max(1, raceState.userBytes)).toFixed(1)}×`;
+const buildCurvePath = ({ diskHistory }: LaneSnapshot) =>
+  `M${diskHistory.map(([at, disk]) => `${(100 * toX(at)).toFixed(2)} ${toY(disk).toFixed(1)}`).join('L')}`;
 
-/** Under the name of a lane. */
-function noteOf({ store, lost }: Standing, lane: number): string {
-  if (lost > 0) return `${Math.round((100 * lost) / now.race.keys)} % lost`;
-  return bet === lane ? 'your bet' : HOW[store].maker;
+/** Returns the text under a lane's name. */
+function formatLaneNote({ store, lostKeys }: LaneSnapshot, lane: number): string {
+  if (lostKeys > 0) return `${Math.round((100 * lostKeys) / raceState.race.keys)} % lost`;
+  return bet === lane ? 'your bet' : STORE_DESCRIPTIONS[store].origin;
 }
 
-/** The frame nearest to a moment. */
-const showAt = (at: number) => controller?.goToFrame(Math.round(at / now.race.step));
+/** Goes to the frame nearest to a count of client bytes. */
+const showAt = (at: number) => controller?.goToFrame(Math.round(at / raceState.race.step));
 
 function betOn(lane: number): void {
   bet = lane;
@@ -48,7 +53,7 @@ function betOn(lane: number): void {
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + lanes.length * STEP} hasLaneNames>
+<Stage label={scenario.engine.caption(raceState, frame.events)} height={TOP + lanes.length * STEP} hasLaneNames>
   {#snippet picture()}
     {#if started}
       <text class="small wide" y="12">files, newest on top</text>
@@ -59,27 +64,27 @@ function betOn(lane: number): void {
     {#each lanes as lane, i (lane.store)}
       {@const y = TOP + i * STEP}
       {#if !started}<line class="choice" stroke-width={STEP - 16} x1="-112" x2="101%" y1={y + HEIGHT / 2 - 8} y2={y + HEIGHT / 2 - 8} />{/if}
-      {#if started && told.includes(lane)}<line class="told" stroke-width={STEP - 4} x1="-112" x2="101%" y1={y + STEP / 2 - 7} y2={y + STEP / 2 - 7} />{/if}
+      {#if started && captionLanes.includes(lane)}<line class="told" stroke-width={STEP - 4} x1="-112" x2="101%" y1={y + STEP / 2 - 7} y2={y + STEP / 2 - 7} />{/if}
       {#if i > 0 && started}<line class="rule" x1="-112" x2="101%" y1={y - 7} y2={y - 7} />{/if}
       <text class="lane" x="-12" y={y + HEIGHT / 2 - 3} text-anchor="end">{STORE_TITLES[lane.store]}</text>
-      {#if started}<text class={lane.lost > 0 ? 'lost' : 'small'} x="-12" y={y + HEIGHT / 2 + 13} text-anchor="end">{noteOf(lane, i)}</text>{/if}
+      {#if started}<text class={lane.lostKeys > 0 ? 'lost' : 'small'} x="-12" y={y + HEIGHT / 2 + 13} text-anchor="end">{formatLaneNote(lane, i)}</text>{/if}
       {#if started}
-        {#each tiersOf(lane, ceiling, HEIGHT) as block (block.name)}
-          <rect class="wide {block.tone}" data-shared-id="{lane.store}-{block.name}" x={toPercent(FILES * block.from)} width={toPercent(FILES * block.width)} y={y + block.y} height={block.height} />
+        {#each layOutFiles(lane, ceiling, HEIGHT) as block (block.name)}
+          <rect class="wide {block.tone}" data-shared-id="{lane.store}-{block.name}" x={toPercent(FILES_WIDTH_FRACTION * block.from)} width={toPercent(FILES_WIDTH_FRACTION * block.width)} y={y + block.y} height={block.height} />
         {/each}
         <symbol id="{id}-{i}" viewBox="0 0 100 {HEIGHT}" preserveAspectRatio="none">
-          <path class="area" d="{lineOf(lane)}V{HEIGHT}H0z" />
-          <path class="alive" d="M0 {up(now.race.alive)}H100" />
-          <path class="curve" d={lineOf(lane)} />
-          <path class="now" d="M{100 * across(now.at)} 0V{HEIGHT}" />
-          <path class="peak" d="M{100 * across(lane.peakAt)} {up(lane.peak)}h0" />
+          <path class="area" d="{buildCurvePath(lane)}V{HEIGHT}H0z" />
+          <path class="alive" d="M0 {toY(raceState.race.alive)}H100" />
+          <path class="curve" d={buildCurvePath(lane)} />
+          <path class="now" d="M{100 * toX(raceState.userBytes)} 0V{HEIGHT}" />
+          <path class="peak" d="M{100 * toX(lane.peakAt)} {toY(lane.peak)}h0" />
         </symbol>
         <use class="wide" href="#{id}-{i}" x="23%" {y} width="50%" height={HEIGHT} />
         <use class="narrow" href="#{id}-{i}" {y} width="70%" height={HEIGHT} />
-        <text class="number wide" x="86%" y={y + HEIGHT / 2 + 5} text-anchor="end">{times(lane)}</text>
-        <text class="number" class:worst={lane.peak === most} x="100%" y={y + HEIGHT / 2 + 5} text-anchor="end">{megabytes(lane.peak)}</text>
+        <text class="number wide" x="86%" y={y + HEIGHT / 2 + 5} text-anchor="end">{formatWriteAmplification(lane)}</text>
+        <text class="number" class:worst={lane.peak === highestPeak} x="100%" y={y + HEIGHT / 2 + 5} text-anchor="end">{formatDecimalBytes(lane.peak)}</text>
       {:else}
-        <text x="14" y={y + HEIGHT / 2 - 3}>{HOW[lane.store].short}</text>
+        <text x="14" y={y + HEIGHT / 2 - 3}>{STORE_DESCRIPTIONS[lane.store].tagline}</text>
       {/if}
     {/each}
   {/snippet}
@@ -99,18 +104,18 @@ function betOn(lane: number): void {
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if controller}<RaceOwn play={controller} />{/if}
-    {#if now.at === now.race.bytes}<p>{verdict(lanes)}</p>{/if}
+    {#if controller}<CustomRaceForm {controller} />{/if}
+    {#if raceState.userBytes === raceState.race.bytes}<p>{summarizeWinners(lanes)}</p>{/if}
     <table>
       <thead><tr><th scope="col">Store</th><th scope="col">Largest merge</th><th scope="col">Writes waited</th><th scope="col">Files per lookup</th><th scope="col">What it does</th></tr></thead>
       <tbody>
         {#each lanes as lane (lane.store)}
           <tr>
             <th scope="row">{STORE_TITLES[lane.store]}</th>
-            <td>{#if lane.largest === 0}none{:else if controller}<button type="button" onclick={() => showAt(lane.largestAt)}>{megabytes(lane.largest)}</button>{:else}{megabytes(lane.largest)}{/if}</td>
-            <td>{waitedWords(lane.waits)}</td>
-            <td>{HOW[lane.store].places(lane)}</td>
-            <td>{HOW[lane.store].long}</td>
+            <td>{#if lane.largestCompactionBytes === 0}none{:else if controller}<button type="button" onclick={() => showAt(lane.largestCompactionAt)}>{formatDecimalBytes(lane.largestCompactionBytes)}</button>{:else}{formatDecimalBytes(lane.largestCompactionBytes)}{/if}</td>
+            <td>{formatStalls(lane.stalls)}</td>
+            <td>{STORE_DESCRIPTIONS[lane.store].countFilesPerLookup(lane)}</td>
+            <td>{STORE_DESCRIPTIONS[lane.store].explanation}</td>
           </tr>
         {/each}
       </tbody>

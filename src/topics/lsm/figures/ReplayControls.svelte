@@ -6,159 +6,164 @@ import { Cancelled } from '../../../lab/slices.ts';
 import { type Connection } from '../../../lab/worker-service.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { FigureControlsProps } from '../../../player/stage.ts';
-import { tableNumber } from '../engine/real/table-name.ts';
-import { type ReplayWindow, untilNow } from '../engine/real/window.ts';
-import { megabytes } from '../engine/sizes.ts';
+import { parseTableNumber } from '../engine/real/table-name.ts';
+import { appendCurrentFrame, type ReplayWindow } from '../engine/real/window.ts';
+import { formatDecimalBytes } from '../engine/sizes.ts';
 import { connectReplay } from '../replay-client.ts';
-import { WINDOW_EDITS, windowScenario } from '../replay-scenario.ts';
-import type { Counted, ReplayProgress, ReplayService, StoreSummary } from '../replay-service.ts';
-import { findingWords } from '../store-words.ts';
-import StoreAnswer from './StoreAnswer.svelte';
-import StorePast from './StorePast.svelte';
-import { dropped, picked, type StoreFolder, storesIn } from './store-folders.ts';
+import { createWindowScenario, WINDOW_EDITS } from '../replay-scenario.ts';
+import type { ReplayProgress, ReplayService, ScanResult, StoreSummary } from '../replay-service.ts';
+import { formatHeadline } from '../store-report.ts';
+import StoreHistory from './StoreHistory.svelte';
+import StoreReport from './StoreReport.svelte';
+import {
+  findStores,
+  locatePickedFiles,
+  readDroppedEntries,
+  type StoreFolder,
+} from './store-folders.ts';
 
 const { open, controller, frame }: FigureControlsProps = $props();
 
-/** Tables of so many bytes are counted in a second or two, so nobody has to ask for it. */
-const COUNTED_AT_ONCE = 64e6;
+/** Stores up to this size are scanned without a click, which takes a second or two. */
+const MAX_AUTO_SCAN_BYTES = 64e6;
 
 let service: Connection<ReplayService>['api'];
 let summary = $state.raw<StoreSummary | null>(null);
-/** All that were in the folder, and the one that is shown. */
+/** All stores found in the folder. */
 let stores = $state.raw<readonly StoreFolder[]>([]);
-let chosen = $state(0);
-let counted = $state.raw<Counted | null>(null);
-let counting = $state(false);
-/** Its newest edits, and those that are shown. */
-let newest: ReplayWindow;
-let shown = $state.raw<ReplayWindow | null>(null);
-let over = $state(false);
+let storeIndex = $state(0);
+let scan = $state.raw<ScanResult | null>(null);
+let isScanning = $state(false);
+/** Window of the store's most recent edits. */
+let latestWindow: ReplayWindow;
+let visibleWindow = $state.raw<ReplayWindow | null>(null);
+let isDragOver = $state(false);
 let finding = $state<HTMLElement>();
 const job = new Job<ReplayProgress, ReplayService>(connectReplay);
-const progress = $derived(job.progress ?? { doing: 'Opening', share: 0 });
+const progress = $derived(job.progress ?? { label: 'Opening', fraction: 0 });
 const hasTables = $derived(
-  stores[chosen]?.files.some(({ name }) => tableNumber(name) !== null) ?? false,
+  stores[storeIndex]?.files.some(({ name }) => parseTableNumber(name) !== null) ?? false,
 );
 
 /** The answer stands below the figure's controls, and over the panel that the stage has there. */
-const place = getPanelOutlet();
-let below = $state.raw<Snippet | undefined>();
-let hide: (() => void) | undefined;
-onDestroy(() => hide?.());
+const outlet = getPanelOutlet();
+let stagePanel = $state.raw<Snippet | undefined>();
+let unregisterPanel: (() => void) | undefined;
+onDestroy(() => unregisterPanel?.());
 
-/** Reads a folder, and opens one of the stores in it: the largest, if nothing else is said. */
+/** Reads a folder and opens the store at index `at`; by default the largest. */
 function openStores(read: () => Promise<readonly StoreFolder[]>, at = 0) {
   const work = async (api: typeof service, report: (progress: ReplayProgress) => void) => {
     const all = await read();
-    const found = await api.open(all[at]!.files, report);
-    if (found.edits === 0) {
-      throw new Error(['No edit could be read.', ...found.problems.map(problemWords)].join(' '));
+    const result = await api.open(all[at]!.files, report);
+    if (result.edits === 0) {
+      throw new Error(['No edit could be read.', ...result.problems.map(formatProblem)].join(' '));
     }
-    const window = await api.window(found.edits - WINDOW_EDITS, WINDOW_EDITS);
-    return { api, found, all, window };
+    const window = await api.getWindow(result.edits - WINDOW_EDITS, WINDOW_EDITS);
+    return { api, found: result, all, window };
   };
-  counting = false;
-  job.start(work, ({ api, found, all, window }) => {
+  isScanning = false;
+  job.start(work, ({ api, found: result, all, window }) => {
     service = api;
     stores = all;
-    chosen = at;
-    summary = found;
-    counted = null;
-    newest = untilNow(window, found.outlook.next?.files ?? []);
-    if (!hide) {
-      below = place.panel;
-      hide = place.register(answer);
+    storeIndex = at;
+    summary = result;
+    scan = null;
+    latestWindow = appendCurrentFrame(window, result.forecast.next?.files ?? []);
+    if (!unregisterPanel) {
+      stagePanel = outlet.panel;
+      unregisterPanel = outlet.register(answer);
     }
-    display(newest, newest.steps.length);
-    if (hasTables && found.outlook.bytes <= COUNTED_AT_ONCE) count();
+    display(latestWindow, latestWindow.steps.length);
+    if (hasTables && result.forecast.bytes <= MAX_AUTO_SCAN_BYTES) scanTables();
   });
 }
 
 function display(window: ReplayWindow, at = 0): Promise<void> {
-  shown = window;
-  const tables = { ...counted?.contents.tables, ...counted?.merged?.tables };
-  return open(windowScenario({ ...window, counted: tables }), [], at);
+  visibleWindow = window;
+  const tables = { ...scan?.contents.tables, ...scan?.fullCompaction?.tables };
+  return open(createWindowScenario({ ...window, tableCounts: tables }), [], at);
 }
 
-function count() {
-  counting = true;
+function scanTables() {
+  isScanning = true;
   job.start(
-    (api, report) => api.count(stores[chosen]!.files, report),
-    (found) => {
-      counted = found;
-      display(shown!, frame?.index);
+    (api, report) => api.scanTables(stores[storeIndex]!.files, report),
+    (result) => {
+      scan = result;
+      display(visibleWindow!, frame?.index);
     },
   );
 }
 
-/** Shows the edits from one on; the newest ones are here already. */
+/** Shows the window that starts after `from` edits; the latest window needs no fetch. */
 async function show(from: number) {
-  const last = newest.before.index;
-  if (from >= last) await display(newest, from - last);
-  else await display(await service.window(Math.max(0, from), WINDOW_EDITS));
+  const last = latestWindow.before.index;
+  if (from >= last) await display(latestWindow, from - last);
+  else await display(await service.getWindow(Math.max(0, from), WINDOW_EDITS));
 }
 
-/** Plays a merge of everything, after the newest edit. */
-async function showMerge() {
-  const steps = [...newest.steps, ...counted!.merged!.steps];
-  await display({ ...newest, steps }, newest.steps.length);
+/** Plays the simulated full compaction after the latest edit. */
+async function playFullCompaction() {
+  const steps = [...latestWindow.steps, ...scan!.fullCompaction!.steps];
+  await display({ ...latestWindow, steps }, latestWindow.steps.length);
   finding?.scrollIntoView({ block: 'nearest' });
   controller?.playToEnd('play');
 }
 
-/** No line ends between a number and its unit. */
-const together = (words: string) => words.replaceAll(/(\d) (?=[KMG]B)/g, '$1\u00a0');
-const problemWords = (p: StoreSummary['problems'][number]) =>
+/** Puts a no-break space between a number and its unit. */
+const bindUnits = (text: string) => text.replaceAll(/(\d) (?=[KMG]B)/g, '$1\u00a0');
+const formatProblem = (p: StoreSummary['problems'][number]) =>
   `${p.file}, byte ${p.offset}: ${p.reason}.`;
 
 function onpick(event: Event & { currentTarget: HTMLInputElement }) {
-  const files = picked(event.currentTarget.files ?? []);
+  const files = locatePickedFiles(event.currentTarget.files ?? []);
   event.currentTarget.value = '';
-  if (files.length > 0) openStores(async () => storesIn(files));
+  if (files.length > 0) openStores(async () => findStores(files));
 }
 
 function ondrop(event: DragEvent) {
   event.preventDefault();
-  over = false;
+  isDragOver = false;
   const items = [...(event.dataTransfer?.items ?? [])];
-  // Entries must be asked for at once: the list is emptied when the handler gives way.
+  // Entries must be read synchronously: the list is emptied when the handler returns.
   const entries = items.map((item) => item.webkitGetAsEntry()).filter((entry) => entry !== null);
-  openStores(async () => storesIn(await dropped(entries)));
+  openStores(async () => findStores(await readDroppedEntries(entries)));
 }
 </script>
 
 {#snippet answer()}
   {#if summary}
-    <StoreAnswer
-      outlook={summary.outlook}
-      {counted}
-      progress={counting && job.busy ? progress.share : null}
-      count={hasTables ? count : undefined}
-      cancel={() => job.cancel()}
-      show={showMerge}
+    <StoreReport
+      forecast={summary.forecast}
+      {scan}
+      progress={isScanning && job.busy ? progress.fraction : null}
+      onscan={hasTables ? scanTables : undefined}
+      oncancel={() => job.cancel()}
+      onplay={playFullCompaction}
     />
-    <StorePast store={summary} first={shown?.before.index ?? 0} {show} />
+    <StoreHistory store={summary} first={visibleWindow?.before.index ?? 0} {show} />
   {/if}
-  {@render below?.()}
+  {@render stagePanel?.()}
 {/snippet}
 
 <div
   class="figure-controls"
-  class:over
+  class:over={isDragOver}
   class:opened={summary}
   role="group"
   aria-label="Open a store"
   ondragover={(e) => {
     e.preventDefault();
-    over = true;
+    isDragOver = true;
   }}
-  ondragleave={() => (over = false)}
+  ondragleave={() => (isDragOver = false)}
   {ondrop}
 >
   <div class="row">
     {#if stores.length > 1}
-      <select aria-label="{formatInteger(stores.length)} stores are in this folder" value={chosen} onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}>
-        {#each stores as { name, bytes }, i (name)}<option value={i}>{name}, {megabytes(bytes)}</option>{/each}
+      <select aria-label="{formatInteger(stores.length)} stores are in this folder" value={storeIndex} onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}>
+        {#each stores as { name, bytes }, i (name)}<option value={i}>{name}, {formatDecimalBytes(bytes)}</option>{/each}
       </select>
     {:else if summary}
       <code>{stores[0]?.name || summary.source}</code>
@@ -173,10 +178,10 @@ function ondrop(event: DragEvent) {
     </label>
     <span class="hint">{summary ? 'It is read here, and sent nowhere.' : 'or drop it here: LevelDB, RocksDB, or a whole browser profile. It stays on your machine.'}</span>
   </div>
-  {#if job.busy && !counting}
+  {#if job.busy && !isScanning}
     <div class="row">
-      <progress max="1" value={progress.share} aria-label={progress.doing}></progress>
-      <span>{progress.doing} …</span>
+      <progress max="1" value={progress.fraction} aria-label={progress.label}></progress>
+      <span>{progress.label} …</span>
       <button type="button" onclick={() => job.cancel()}>Cancel</button>
     </div>
   {/if}
@@ -187,12 +192,12 @@ function ondrop(event: DragEvent) {
     </p>
   {/if}
   {#if summary}
-    <p bind:this={finding} class="finding" role="status">{together(findingWords(summary.outlook, counted?.contents ?? null))}</p>
-    {#if summary.foreignOrder}
-      <p>Its keys are ordered by {summary.foreignOrder}, which is not known here. Its files stand in the order of their bytes.</p>
+    <p bind:this={finding} class="finding" role="status">{bindUnits(formatHeadline(summary.forecast, scan?.contents ?? null))}</p>
+    {#if summary.unsupportedComparator}
+      <p>Its keys are ordered by {summary.unsupportedComparator}, which is not known here. Its files stand in the order of their bytes.</p>
     {/if}
     {#each summary.problems as problem (problem.file + problem.offset)}
-      <p class="failure">{problemWords(problem)}{problem.offset > 0 ? ' What comes before it is shown.' : ''}</p>
+      <p class="failure">{formatProblem(problem)}{problem.offset > 0 ? ' What comes before it is shown.' : ''}</p>
     {/each}
   {/if}
 </div>
@@ -234,7 +239,7 @@ function ondrop(event: DragEvent) {
     }
     p.finding {
       font-size: 22px;
-      /* What is counted makes it longer, and moves nothing. */
+      /* Reserves room for the longer text after a scan. */
       min-height: 3.45em;
     }
   }

@@ -16,7 +16,7 @@ const remove: SimAction = {
   type: 'operate',
   operation: { kind: 'delete', key: 0, bytes: 0, count: 0 },
 };
-const MOVES: readonly (readonly [name: string, words: string, action: SimAction])[] = [
+const MOVES: readonly (readonly [name: string, label: string, action: SimAction])[] = [
   ['write', 'Write the key', put],
   ['delete', 'Delete it', remove],
   ['flush', 'Write the memtable to disk', { type: 'rotate' }],
@@ -25,21 +25,21 @@ const MOVES: readonly (readonly [name: string, words: string, action: SimAction]
   ['crash', 'Pull the plug', { type: 'crash' }],
 ];
 const { rules } = $derived(state.config);
-/** Only what this game is about: readers, or crashes. */
-const possible = $derived(
+/** Snapshots and crashes are offered only if the disabled rule concerns them. */
+const offeredMoves = $derived(
   MOVES.filter(
     ([name]) =>
       (name !== 'snapshot' || rules.ignoreSnapshots) && (name !== 'crash' || rules.skipLog),
   ),
 );
-const can = (action: SimAction) => props.scenario.engine.refusalReason(state, action) === null;
+const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state, action) === null;
 </script>
 
-<WriteStage {...props} least={LANES}>
+<WriteStage {...props} minLanes={LANES}>
   {#snippet moves()}
     <div class="moves">
-      {#each possible as [name, words, action] (name)}
-        <button type="button" class="button" data-name={name} disabled={!props.controller || !can(action)} onclick={() => props.controller?.act(action)}>{words}</button>
+      {#each offeredMoves as [name, label, action] (name)}
+        <button type="button" class="button" data-name={name} disabled={!props.controller || !isLegal(action)} onclick={() => props.controller?.act(action)}>{label}</button>
       {/each}
     </div>
   {/snippet}

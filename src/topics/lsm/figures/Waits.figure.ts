@@ -1,5 +1,5 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { sampleWaits } from '../waits-scenario.ts';
+import { stallScenario } from '../stall-scenario.ts';
 import WaitsControls from './WaitsControls.svelte';
 import WaitsStage from './WaitsStage.svelte';
 
@@ -8,5 +8,5 @@ export default {
   panelHeight: 185,
   stage: WaitsStage,
   controls: WaitsControls,
-  scenarios: [sampleWaits],
+  scenarios: [stallScenario],
 } satisfies FigureSpec;

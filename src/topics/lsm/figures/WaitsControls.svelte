@@ -5,24 +5,24 @@ import { Job } from '../../../player/job.svelte.ts';
 import type { FigureControlsProps } from '../../../player/stage.ts';
 import PasteField from '../../../reading/PasteField.svelte';
 import type { Answer } from '../../../reading/reading.ts';
-import { sampleWaits } from '../waits-scenario.ts';
+import { stallScenario } from '../stall-scenario.ts';
 
 const { open }: FigureControlsProps = $props();
 const job = new Job();
-/** So many times slower than the disk that the engine's times were measured on. */
-const DISKS = [1, 4, 20, 60];
+/** Factors relative to the disk of `MEASURED_TIMING`. */
+const DISK_SLOWDOWNS = [1, 4, 20, 60];
 /** Whether the picture shows the reader's own store. */
-let isOwn = false;
+let showsPastedLog = false;
 
 const loadGrammar = async () => (await import('../reading.ts')).reading;
 
 async function slowDown(times: number) {
-  const { storyOf } = await import('../engine/waits/slow-disk.ts');
+  const { simulateSlowDisk } = await import('../engine/stalls/slow-disk.ts');
   job.start(
-    (_, __, signal) => runInSlices(storyOf(times), { isCancelled: () => signal.aborted }),
-    (story) => {
-      isOwn = false;
-      open(withCustomConfig(sampleWaits, story));
+    (_, __, signal) => runInSlices(simulateSlowDisk(times), { isCancelled: () => signal.aborted }),
+    (timeline) => {
+      showsPastedLog = false;
+      open(withCustomConfig(stallScenario, timeline));
     },
   );
 }
@@ -30,10 +30,11 @@ async function slowDown(times: number) {
 /** Without a picture of the reader's own store the sample takes its place again. */
 function show(answer: Answer | null) {
   job.cancel();
-  const shown = answer?.visualization;
-  if (shown) open(withCustomConfig(sampleWaits, shown.config), [], Number(shown.frame));
-  else if (isOwn) open(sampleWaits);
-  isOwn = Boolean(shown);
+  const visualization = answer?.visualization;
+  if (visualization)
+    open(withCustomConfig(stallScenario, visualization.config), [], Number(visualization.frame));
+  else if (showsPastedLog) open(stallScenario);
+  showsPastedLog = Boolean(visualization);
 }
 </script>
 
@@ -50,7 +51,7 @@ function show(answer: Answer | null) {
       Or simulate a disk
       <select onchange={(event) => slowDown(Number(event.currentTarget.value))}>
         <option selected disabled>…</option>
-        {#each DISKS as times (times)}<option value={times}>{times === 1 ? 'as fast as ours' : `${times} times slower`}</option>{/each}
+        {#each DISK_SLOWDOWNS as times (times)}<option value={times}>{times === 1 ? 'as fast as ours' : `${times} times slower`}</option>{/each}
       </select>
     </label>
   </div>

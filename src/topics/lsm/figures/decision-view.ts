@@ -1,10 +1,11 @@
 import type { SimState, Table } from '../engine/sim/types.ts';
-import { compactionScores, type Decision } from '../engine/tree/picker.ts';
-import { levelBytes, maxBytesForLevel, totalBytes } from '../engine/tree/version.ts';
-import { formatBytes, formatShare } from '../format.ts';
-import { mergeOf, type SimFrame } from './sim-view.ts';
+import { type CompactionPick, computeScores } from '../engine/tree/picker.ts';
+import { getLevelBytes, maxBytesForLevel, sumFileBytes } from '../engine/tree/version.ts';
+import { formatBytes, formatUsage } from '../format.ts';
+import { getCompactionJob, type SimFrame } from './sim-view.ts';
 
-export type Role =
+/** Role of a file in a compaction pick; `seed` is the start file. Also a CSS class. */
+export type FileRole =
   | 'seed'
   | 'overlapping'
   | 'expanded'
@@ -13,69 +14,78 @@ export type Role =
   | 'grandparent'
   | 'none';
 
-export interface RoleFile {
+/** File with its key range as fractions of the key space. */
+export interface PickFile {
   readonly number: number;
   readonly from: number;
   readonly to: number;
-  readonly role: Role;
+  readonly role: FileRole;
 }
 
 export interface ScoreBar {
   readonly level: number;
   readonly score: number;
-  /** "5 of 4 files", "176 of 160 KB". */
+  /** Size of the level against its target: "5 of 4 files", "176 of 160 KB". */
   readonly note: string;
-  readonly chosen: boolean;
+  readonly isPicked: boolean;
 }
 
 export interface DecisionView {
   readonly scores: readonly ScoreBar[];
-  /** The levels that the decision looked at; none while nothing is due. */
+  /** The level with the highest score, the next one, and the grandparent level if it has files. */
   readonly lanes: readonly {
     readonly level: number;
-    readonly what: string;
-    readonly files: readonly RoleFile[];
+    readonly label: string;
+    readonly files: readonly PickFile[];
   }[];
-  /** Where the level's pointer stood before the pick, as a share of the key space. */
+  /**
+   * Compact pointer before the pick, as a fraction of the key space; `null` without pointer or
+   * pick.
+   */
   readonly pointer: number | null;
+  /** Key range of all inputs, as fractions; `null` without a pick. */
   readonly range: { readonly from: number; readonly to: number } | null;
-  /** The rules in the order they were applied, each with what it said. */
-  readonly rules: readonly { readonly name: string; readonly said: string }[];
+  /** Picker rules in order of application, each with its result. */
+  readonly rules: readonly { readonly name: string; readonly text: string }[];
 }
 
 /** The decision that a frame is about, or the scores alone where none is due. */
-export function decisionView(
+export function buildDecisionView(
   { state, events, index }: SimFrame,
   frames: readonly SimFrame[],
 ): DecisionView {
   const picked = events.find((e) => e.kind === 'picked');
-  const decision = picked?.kind === 'picked' ? picked.decision : (mergeOf(state)?.decision ?? null);
+  const decision =
+    picked?.kind === 'picked' ? picked.decision : (getCompactionJob(state)?.decision ?? null);
   const keys = state.config.keys;
   // A merge shows the decision it carries out; the version is still the one picked from.
-  const scores = scoreBars(state, decision);
+  const scores = buildScoreBars(state, decision);
   if (!decision) {
-    // Where the pointer stands would give away which file is next.
+    // The pointer is hidden, since it would reveal which file is next.
     return {
       scores,
-      lanes: lanesOf(state, leader(scores).level, () => 'none'),
+      lanes: buildLanes(state, findHighestScore(scores).level, () => 'none'),
       pointer: null,
       range: null,
-      rules: idleRules(scores, state),
+      rules: describeIdleRules(scores, state),
     };
   }
-  const before = pointerBefore(decision, frames, index);
+  const before = findPointerBeforePick(decision, frames, index);
   return {
     scores,
-    lanes: lanesOf(state, decision.level, (table) => roleOf(table, decision)),
+    lanes: buildLanes(state, decision.level, (table) => getRole(table, decision)),
     pointer: before === null ? null : before / keys,
-    range: rangeOfInputs(decision, keys),
-    rules: rulesOf(state, decision, before),
+    range: getInputRange(decision, keys),
+    rules: describeRules(state, decision, before),
   };
 }
 
-function scoreBars(state: SimState, decision: Decision<Table> | null): readonly ScoreBar[] {
+function buildScoreBars(
+  state: SimState,
+  decision: CompactionPick<Table> | null,
+): readonly ScoreBar[] {
   const { options } = state.config;
-  const scores = decision?.scores ?? compactionScores(state.version, options);
+  const scores = decision?.scores ?? computeScores(state.version, options);
   const deepest = Math.max(
     1,
     state.version.levels.findLastIndex((f) => f.length > 0),
@@ -86,14 +96,14 @@ function scoreBars(state: SimState, decision: Decision<Table> | null): readonly 
     note:
       level === 0
         ? `${state.version.levels[0]!.length} of ${options.level0Trigger} files`
-        : formatShare(levelBytes(state.version, level), maxBytesForLevel(level, options)),
-    chosen: decision?.level === level,
+        : formatUsage(getLevelBytes(state.version, level), maxBytesForLevel(level, options)),
+    isPicked: decision?.level === level,
   }));
 }
 
 /** The pointer as it stood before the pick: the frame that picked replaced it. */
-function pointerBefore(
-  decision: Decision<Table>,
+function findPointerBeforePick(
+  decision: CompactionPick<Table>,
   frames: readonly SimFrame[],
   index: number,
 ): number | null {
@@ -104,7 +114,7 @@ function pointerBefore(
   return null;
 }
 
-function roleOf(table: Table, decision: Decision<Table>): Role {
+function getRole(table: Table, decision: CompactionPick<Table>): FileRole {
   const within = (files: readonly Table[]) => files.some((f) => f.number === table.number);
   if (table.number === decision.seed.number) return 'seed';
   if (within(decision.expanded)) return 'expanded';
@@ -115,15 +125,15 @@ function roleOf(table: Table, decision: Decision<Table>): Role {
   return 'none';
 }
 
-function lanesOf(
+function buildLanes(
   state: SimState,
   level: number,
-  role: (table: Table) => Role,
+  role: (table: Table) => FileRole,
 ): DecisionView['lanes'] {
   const { keys } = state.config;
-  const lane = (at: number, what: string) => ({
+  const lane = (at: number, label: string) => ({
     level: at,
-    what,
+    label,
     files: (state.version.levels[at] ?? []).map((table) => ({
       number: table.number,
       from: table.smallest.user / keys,
@@ -136,7 +146,7 @@ function lanesOf(
   return below.files.length > 0 ? [...lanes, below] : lanes;
 }
 
-function rangeOfInputs({ inputs }: Decision<Table>, keys: number): DecisionView['range'] {
+function getInputRange({ inputs }: CompactionPick<Table>, keys: number): DecisionView['range'] {
   const files = inputs.flat();
   return {
     from: Math.min(...files.map((f) => f.smallest.user)) / keys,
@@ -144,67 +154,67 @@ function rangeOfInputs({ inputs }: Decision<Table>, keys: number): DecisionView[
   };
 }
 
-const names = (files: readonly Table[]) => files.map((f) => `#${f.number}`).join(', ');
+const formatFileNumbers = (files: readonly Table[]) => files.map((f) => `#${f.number}`).join(', ');
 
-const leader = (scores: readonly ScoreBar[]) =>
+const findHighestScore = (scores: readonly ScoreBar[]) =>
   scores.reduce((a, b) => (b.score > a.score ? b : a));
 
-/** Where nothing is picked yet, what each rule will ask. */
-function idleRules(scores: readonly ScoreBar[], state: SimState): DecisionView['rules'] {
-  const best = leader(scores);
+/** Describes the rules in general terms, for frames without a pick. */
+function describeIdleRules(scores: readonly ScoreBar[], state: SimState): DecisionView['rules'] {
+  const best = findHighestScore(scores);
   const { maxFileBytes } = state.config.options;
   return [
     {
       name: 'Score',
-      said:
+      text:
         best.score >= 1
           ? `L${best.level} leads with ${best.score.toFixed(2)} and will be compacted next.`
           : `The highest is L${best.level}’s ${best.score.toFixed(2)}. Below 1 nothing is compacted.`,
     },
     {
       name: 'File',
-      said: 'In level 0 all that overlap; elsewhere one, and which one is seen when it is picked.',
+      text: 'In level 0 all that overlap; elsewhere one, and which one is seen when it is picked.',
     },
-    { name: 'Below', said: 'Every overlapping file of the next level, whole.' },
-    { name: 'Expansion', said: 'More files of the level, if that adds none below.' },
+    { name: 'Below', text: 'Every overlapping file of the next level, whole.' },
+    { name: 'Expansion', text: 'More files of the level, if that adds none below.' },
     {
       name: 'Output',
-      said: `Files of ${formatBytes(maxFileBytes)}, cut sooner over too much of the level beneath.`,
+      text: `Files of ${formatBytes(maxFileBytes)}, cut sooner over too much of the level beneath.`,
     },
   ];
 }
 
-function rulesOf(
+function describeRules(
   state: SimState,
-  decision: Decision<Table>,
+  decision: CompactionPick<Table>,
   pointer: number | null,
 ): DecisionView['rules'] {
   const { level, scores, seed, wrapped, overlapping, inputs, boundary } = decision;
   const rules = [
     {
       name: 'Score',
-      said: `L${level} has the highest score, ${scores[level]!.toFixed(2)}, and it is at least 1.`,
+      text: `L${level} has the highest score, ${scores[level]!.toFixed(2)}, and it is at least 1.`,
     },
-    { name: 'File', said: fileRule(level, seed, wrapped, pointer, overlapping) },
+    { name: 'File', text: describeFileRule(level, seed, wrapped, pointer, overlapping) },
     {
       name: 'Below',
-      said:
+      text:
         inputs[1].length === 0
           ? `No file of L${level + 1} overlaps.`
-          : `Every overlapping file of L${level + 1}, whole: ${names(inputs[1])}.`,
+          : `Every overlapping file of L${level + 1}, whole: ${formatFileNumbers(inputs[1])}.`,
     },
-    { name: 'Expansion', said: expansionRule(decision) },
+    { name: 'Expansion', text: describeExpansionRule(decision) },
   ];
   if (boundary.length > 0) {
     rules.push({
       name: 'Boundary',
-      said: `${names(boundary)} shares a key with an input, so it comes too.`,
+      text: `${formatFileNumbers(boundary)} shares a key with an input, so it comes too.`,
     });
   }
-  return [...rules, { name: 'Output', said: outputRule(state, decision) }];
+  return [...rules, { name: 'Output', text: describeOutputRule(state, decision) }];
 }
 
-function fileRule(
+function describeFileRule(
   level: number,
   seed: Table,
   wrapped: boolean,
@@ -223,10 +233,10 @@ function fileRule(
     : `#${seed.number} is the first that ends after the pointer at key ${pointer}.`;
 }
 
-function expansionRule({ expansion, expanded, level }: Decision<Table>): string {
+function describeExpansionRule({ expansion, expanded, level }: CompactionPick<Table>): string {
   switch (expansion) {
     case 'taken':
-      return `${names(expanded)} of L${level} fits in without adding a file below.`;
+      return `${formatFileNumbers(expanded)} of L${level} fits in without adding a file below.`;
     case 'too large':
       return `More of L${level} would fit, but all inputs together would pass 25 file sizes.`;
     case 'needs more below':
@@ -236,9 +246,9 @@ function expansionRule({ expansion, expanded, level }: Decision<Table>): string 
   }
 }
 
-function outputRule(state: SimState, decision: Decision<Table>): string {
+function describeOutputRule(state: SimState, decision: CompactionPick<Table>): string {
   const { options } = state.config;
-  const weight = formatBytes(totalBytes(decision.grandparents));
+  const weight = formatBytes(sumFileBytes(decision.grandparents));
   if (decision.trivialMove) {
     return `One file and nothing below it, with only ${weight} beneath: it moves unread.`;
   }

@@ -1,22 +1,24 @@
 /**
- * What the key map draws, whatever it came from: the simulator, or the replay of
- * a real store. Positions are shares of the key space, 0 to 1.
+ * View model of the key map, built from the simulator or from a replay. Positions are fractions of
+ * the key space, 0 to 1.
  */
 export interface MapView {
+  /** Labels of the key axis. */
   readonly ticks: readonly { readonly at: number; readonly text: string }[];
   /** The memtable, and the immutable one where there is one. */
   readonly memory: readonly MemoryLane[];
   readonly levels: readonly LevelLane[];
   readonly merge: MergeLane | null;
-  /** Where the merge stands. */
+  /** Position of the merge cursor; `null` if no merge is running. */
   readonly cursor: number | null;
   /** A key that is followed or looked up. */
   readonly key: { readonly at: number; readonly text: string } | null;
   readonly gauges: readonly Gauge[];
-  /** What the store will do next, or what came of a question, and why. */
+  /** Panel note: the store's next step, or the picker's verdict in a replay. */
   readonly next: { readonly title: string; readonly text: string } | null;
 }
 
+/** Colour of a file: at rest, compaction input, newly written, or tombstones only. */
 export type Tone = 'calm' | 'active' | 'fresh' | 'danger';
 
 export interface MapFile {
@@ -25,21 +27,26 @@ export interface MapFile {
   readonly to: number;
   readonly bytes: number;
   readonly tone: Tone;
-  /** It holds a version of the key in view, at this place. */
-  readonly spot?: number | null;
-  /** A read came here as its nth place, from 1, and found something or not. */
-  readonly visit?: Visit | null;
+  /** Position of the highlighted key, if the file holds a version of it. */
+  readonly keyMarker?: number | null;
+  /** Set if this frame's read probed the file. */
+  readonly probe?: ReadProbe | null;
 }
 
-export interface Visit {
+/** Probe of a memtable or table by a read. `order` counts from 1; a tombstone is a hit too. */
+export interface ReadProbe {
   readonly order: number;
-  readonly found: boolean;
+  readonly isHit: boolean;
 }
 
 export interface MemoryLane {
   readonly name: string;
   readonly note: string;
-  readonly visit: Visit | null;
+  readonly probe: ReadProbe | null;
+  /**
+   * One mark per entry. `deleted` means a tombstone; `touched`, the key just written or
+   * highlighted.
+   */
   readonly marks: readonly {
     readonly seq: number;
     readonly at: number;
@@ -52,39 +59,39 @@ export interface LevelLane {
   readonly level: number;
   readonly note: string;
   readonly files: readonly MapFile[];
-  /** What waits in it to be merged. */
-  readonly waiting?: string | null;
+  /** Label with the number of tombstones in the level. */
+  readonly tombstoneNote?: string | null;
 }
 
 export interface MergeLane {
   readonly note: string;
   readonly outputs: readonly MapFile[];
-  /** How far the merge has come, as a share of the key space. */
-  readonly reached: number;
+  /** Position that the merge has reached, as a fraction of the key space. */
+  readonly progress: number;
   readonly text: string;
 }
 
+/** Metric in the panel, with its formatted value and a sparkline. */
 export interface Gauge {
   readonly name: string;
   readonly value: string;
-  /** From the first frame to this one. */
+  /** Sparkline values from the first frame to the current one. */
   readonly series: readonly number[];
 }
 
-/** How much room a run needs, so that stepping through it moves nothing else. */
-export interface MapRoom {
-  readonly memory: number;
-  /** Level-0 rows. */
-  readonly rows: number;
+/** Maxima over all frames of a run, so that the layout stays fixed while stepping. */
+export interface MapExtent {
+  readonly memoryLanes: number;
+  readonly level0Rows: number;
   /** Levels drawn, level 0 included. */
   readonly levels: number;
-  readonly merge: boolean;
+  readonly hasMergeLane: boolean;
   /** Whether some frame keeps a key in view, which is named under the axis. */
-  readonly key: boolean;
-  /** The most bytes that any one drawn file packs into a whole key space: it fills its lane. */
+  readonly hasKeyLabel: boolean;
+  /** Bytes per whole key space at which a file is drawn at full lane height. */
   readonly density: number;
-  /** Of a lane, in CSS pixels, where more than the picture has to fit the screen. */
-  readonly most?: number;
+  /** In CSS pixels; 30 by default. */
+  readonly maxLaneHeight?: number;
 }
 
 export interface Lane {
@@ -92,56 +99,58 @@ export interface Lane {
   readonly height: number;
 }
 
-/** Where the lanes are, in CSS pixels from the top; across, everything is a share of the keys. */
+/** Vertical positions of the lanes, in CSS pixels from the top. */
 export interface MapLayout {
   readonly memory: readonly Lane[];
   readonly levels: readonly Lane[];
   readonly merge: Lane | null;
   /** The foot of the last lane: keys are written below it. */
-  readonly axis: number;
+  readonly axisY: number;
   readonly height: number;
 }
 
-const GAP = 16;
-const MEMORY = 22;
-/** No picture is higher, whatever a run fills. */
-const MOST = 334;
+const LANE_GAP_PX = 16;
+const MEMORY_LANE_HEIGHT_PX = 22;
+const MAX_HEIGHT_PX = 334;
 
 /** Lanes become lower where there are many, so that the picture fits one screen with its text. */
-export function layOut(room: MapRoom): MapLayout {
-  const foot = room.key ? 42 : 24;
-  const lanes = room.levels + (room.merge ? 1 : 0);
-  const left = MOST - foot - room.memory * (MEMORY + GAP) - lanes * GAP;
+export function layOutLanes(extent: MapExtent): MapLayout {
+  const foot = extent.hasKeyLabel ? 42 : 24;
+  const lanes = extent.levels + (extent.hasMergeLane ? 1 : 0);
+  const left =
+    MAX_HEIGHT_PX -
+    foot -
+    extent.memoryLanes * (MEMORY_LANE_HEIGHT_PX + LANE_GAP_PX) -
+    lanes * LANE_GAP_PX;
   // Level 0 has its files one above the other, and gets as much as two others.
-  const each = Math.min(room.most ?? 30, Math.floor(left / (lanes + 1)));
+  const each = Math.min(extent.maxLaneHeight ?? 30, Math.floor(left / (lanes + 1)));
   let y = 2;
   const take = (height: number): Lane => {
     const lane = { y, height };
-    y += height + GAP;
+    y += height + LANE_GAP_PX;
     return lane;
   };
-  const memory = Array.from({ length: room.memory }, () => take(MEMORY));
-  const levels = Array.from({ length: room.levels }, (_, i) => take(i === 0 ? each * 2 : each));
-  const merge = room.merge ? take(each) : null;
-  return { memory, levels, merge, axis: y, height: y + foot };
+  const memory = Array.from({ length: extent.memoryLanes }, () => take(MEMORY_LANE_HEIGHT_PX));
+  const levels = Array.from({ length: extent.levels }, (_, i) => take(i === 0 ? each * 2 : each));
+  const merge = extent.hasMergeLane ? take(each) : null;
+  return { memory, levels, merge, axisY: y, height: y + foot };
 }
 
-/** The least that a file is drawn wide, as a share of the keys. */
-export const LEAST = 0.003;
+/** Minimum drawn width, as a fraction of the key space. */
+export const MIN_FILE_WIDTH = 0.003;
 
 /** A file's place in its lane: a row of its own in level 0; below, its area is its bytes. */
-export function fileLane(lane: Lane, file: MapFile, row: number | null, room: MapRoom): Lane {
+export function layOutFile(lane: Lane, file: MapFile, row: number | null, extent: MapExtent): Lane {
   if (row !== null) {
-    const step = Math.min(15, lane.height / Math.max(1, room.rows));
+    const step = Math.min(15, lane.height / Math.max(1, extent.level0Rows));
     return { y: lane.y + row * step, height: Math.max(2, step - 4) };
   }
-  const share = file.to - file.from || LEAST;
-  const height = Math.max(4, Math.min(1, file.bytes / share / room.density) * (lane.height - 3));
+  const share = file.to - file.from || MIN_FILE_WIDTH;
+  const height = Math.max(4, Math.min(1, file.bytes / share / extent.density) * (lane.height - 3));
   return { y: lane.y + lane.height - 3 - height, height };
 }
 
-/** At most this many points, evenly drawn from the frames up to one. */
-const POINTS = 48;
+const MAX_SERIES_POINTS = 48;
 
 /** A gauge's history: the value at evenly spaced frames from the first to `index`. */
 export function sampleSeries<F>(
@@ -149,7 +158,7 @@ export function sampleSeries<F>(
   index: number,
   value: (frame: F) => number | null,
 ): number[] {
-  const steps = Math.min(POINTS, index);
+  const steps = Math.min(MAX_SERIES_POINTS, index);
   const series: number[] = [];
   for (let i = 0; i <= steps; i++) {
     const at = steps === 0 ? 0 : Math.round((i / steps) * index);

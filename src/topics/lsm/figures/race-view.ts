@@ -1,99 +1,103 @@
 import { formatList } from '../../../lab/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
-import { type RacedFile, STORE_TITLES, type Waits } from '../engine/race/engine.ts';
-import type { Standing } from '../engine/race/standing.ts';
+import { type LaneFile, STORE_TITLES, type StallTotals } from '../engine/race/engine.ts';
+import type { LaneSnapshot } from '../engine/race/lane-snapshot.ts';
 import { formatNumber } from '../format.ts';
 
-interface Told {
-  /** Whose store it is, or what is special about it. */
-  readonly maker: string;
-  readonly short: string;
-  readonly long: string;
+interface StoreDescription {
+  /** System or company that the design comes from. */
+  readonly origin: string;
+  readonly tagline: string;
+  readonly explanation: string;
   /** Tables that a get may have to look into. */
-  places(standing: Standing): number;
+  countFilesPerLookup(snapshot: LaneSnapshot): number;
 }
 
-const every = ({ files }: Standing): number => files.length;
-const byLevel = ({ files }: Standing): number =>
+const countAllFiles = ({ files }: LaneSnapshot): number => files.length;
+const countSortedRuns = ({ files }: LaneSnapshot): number =>
   files.filter(({ level }) => level === 0).length +
   new Set(files.flatMap(({ level }) => (level > 0 ? [level] : []))).size;
 
-export const HOW: Readonly<Record<StoreName, Told>> = {
+export const STORE_DESCRIPTIONS: Readonly<Record<StoreName, StoreDescription>> = {
   leveled: {
-    maker: 'LevelDB',
-    short: 'merges a few files at a time',
-    long: 'Merges one file at a time with what lies under it.',
-    places: byLevel,
+    origin: 'LevelDB',
+    tagline: 'merges a few files at a time',
+    explanation: 'Merges one file at a time with what lies under it.',
+    countFilesPerLookup: countSortedRuns,
   },
   lazy: {
-    maker: 'lsm-tree',
-    short: 'merges fours into one large file',
-    long: 'Merges four new files into one large file that holds the rest.',
-    places: every,
+    origin: 'lsm-tree',
+    tagline: 'merges fours into one large file',
+    explanation: 'Merges four new files into one large file that holds the rest.',
+    countFilesPerLookup: countAllFiles,
   },
   universal: {
-    maker: 'RocksDB',
-    short: 'merges neighbours of like size',
-    long: 'Merges new files with older ones of like size, at times with all.',
-    places: every,
+    origin: 'RocksDB',
+    tagline: 'merges neighbours of like size',
+    explanation: 'Merges new files with older ones of like size, at times with all.',
+    countFilesPerLookup: countAllFiles,
   },
   'size-tiered': {
-    maker: 'Cassandra',
-    short: 'merges any four of like size',
-    long: 'Waits until there are four files of like size, and merges those.',
-    places: every,
+    origin: 'Cassandra',
+    tagline: 'merges any four of like size',
+    explanation: 'Waits until there are four files of like size, and merges those.',
+    countFilesPerLookup: countAllFiles,
   },
   fifo: {
-    maker: 'RocksDB',
-    short: 'never merges: drops the oldest',
-    long: 'Never merges. When there is no room, the oldest go.',
-    places: every,
+    origin: 'RocksDB',
+    tagline: 'never merges: drops the oldest',
+    explanation: 'Never merges. When there is no room, the oldest go.',
+    countFilesPerLookup: countAllFiles,
   },
   'b-tree': {
-    maker: 'LMDB',
-    short: 'changes records in their page',
-    long: 'Keeps records sorted in pages of 4 KB, and writes each page anew in which one has changed.',
-    places: () => 1,
+    origin: 'LMDB',
+    tagline: 'changes records in their page',
+    explanation:
+      'Keeps records sorted in pages of 4 KB, and writes each page anew in which one has changed.',
+    countFilesPerLookup: () => 1,
   },
   bitcask: {
-    maker: 'Riak',
-    short: 'a log, and an index in memory',
-    long: 'Appends each record, and remembers the place of every key. All keys have to fit into memory.',
-    places: () => 1,
+    origin: 'Riak',
+    tagline: 'a log, and an index in memory',
+    explanation:
+      'Appends each record, and remembers the place of every key. All keys have to fit into memory.',
+    countFilesPerLookup: () => 1,
   },
   jungle: {
-    maker: 'eBay',
-    short: 'appends to B-trees in levels',
-    long: 'Has levels, as an LSM tree, and appends to a table until two thirds of it are dead.',
-    places: ({ files }) => new Set(files.map(({ level }) => level)).size,
+    origin: 'eBay',
+    tagline: 'appends to B-trees in levels',
+    explanation:
+      'Has levels, as an LSM tree, and appends to a table until two thirds of it are dead.',
+    countFilesPerLookup: ({ files }) => new Set(files.map(({ level }) => level)).size,
   },
 };
 
-const duration = (milliseconds: number): string =>
+const formatMillis = (milliseconds: number): string =>
   milliseconds < 1000 ? `${milliseconds} ms` : `${formatNumber(milliseconds / 1000)} s`;
 
-export const waitedWords = ({ all, longest }: Waits): string =>
-  all === 0 ? 'never' : `${duration(all)} in all, ${duration(longest)} at most`;
+export const formatStalls = ({ all, longest }: StallTotals): string =>
+  all === 0 ? 'never' : `${formatMillis(all)} in all, ${formatMillis(longest)} at most`;
 
-/** Who did best in what, among those that have lost nothing. */
-export function verdict(lanes: readonly Standing[]): string {
-  const safe = lanes.filter(({ lost }) => lost === 0);
-  const least = (of: (lane: Standing) => number) => safe.reduce((a, b) => (of(b) < of(a) ? b : a));
-  const title = ({ store }: Standing) => STORE_TITLES[store];
-  const patient = least(({ waits }) => waits.all);
+/** Names the best store for bytes written, peak disk and stalls, among those that lost no keys. */
+export function summarizeWinners(lanes: readonly LaneSnapshot[]): string {
+  const lossless = lanes.filter(({ lostKeys }) => lostKeys === 0);
+  const minBy = (of: (lane: LaneSnapshot) => number) =>
+    lossless.reduce((a, b) => (of(b) < of(a) ? b : a));
+  const title = ({ store }: LaneSnapshot) => STORE_TITLES[store];
+  const leastStalled = minBy(({ stalls }) => stalls.all);
   const parts = [
-    `${title(least(({ written }) => written))} has written least`,
-    `${title(least(({ peak }) => peak))} needed the least disk`,
-    // Where some never waited, there is nobody to be named.
-    ...(patient.waits.all > 0 ? [`${title(patient)} made its client wait least`] : []),
+    `${title(minBy(({ written }) => written))} has written least`,
+    `${title(minBy(({ peak }) => peak))} needed the least disk`,
+    // Stalls are omitted if some store had none.
+    ...(leastStalled.stalls.all > 0 ? [`${title(leastStalled)} made its client wait least`] : []),
   ];
   return `For this load, ${formatList(parts)}.`;
 }
 
-export interface TierBlock {
+export interface FileBlock {
   readonly name: string;
   readonly tone: 'calm' | 'active' | 'fresh';
-  /** Shares of the width. */
+  /** Left edge and width, as fractions of the lane's width; `y` and `height` are in pixels. */
   readonly from: number;
   readonly width: number;
   readonly y: number;
@@ -101,27 +105,31 @@ export interface TierBlock {
 }
 
 /**
- * The files of a store one upon the other, each as high as its bytes ask; `full` bytes fill a
- * lane. From level 1 down the files of a leveled store share a row, since none overlaps another.
+ * Stacks a store's files with heights proportional to size; `fullScaleBytes` fill the lane.
+ * Disjoint files of a level below 0 share a row.
  */
-export function tiersOf(standing: Standing, full: number, height: number): TierBlock[] {
-  const blocks: TierBlock[] = [];
-  const rows = rowsOf(standing);
+export function layOutFiles(
+  snapshot: LaneSnapshot,
+  fullScaleBytes: number,
+  height: number,
+): FileBlock[] {
+  const blocks: FileBlock[] = [];
+  const rows = groupIntoRows(snapshot);
   const gap = Math.min(1, height / (3 * rows.length));
-  const scale = (height - rows.length * gap) / full;
+  const scale = (height - rows.length * gap) / fullScaleBytes;
   let y = 0;
-  const row = (files: readonly RacedFile[]) => {
+  const row = (files: readonly LaneFile[]) => {
     const bytes = files.reduce((sum, each) => sum + each.bytes, 0);
     const high = Math.max(1.5 * gap, bytes * scale);
     for (const { number, from, to } of files) {
-      const tone = standing.merging?.files.has(number) ? 'active' : 'calm';
+      const tone = snapshot.compaction?.files.has(number) ? 'active' : 'calm';
       const width = Math.max(0.005, to - from - 0.005);
       blocks.push({ name: String(number), tone, from, width, y, height: high });
     }
     y += high + gap;
   };
   for (const files of rows) row(files);
-  const writes = standing.merging?.writes ?? 0;
+  const writes = snapshot.compaction?.outputBytes ?? 0;
   if (writes > 0)
     blocks.push({
       name: 'new',
@@ -134,12 +142,12 @@ export function tiersOf(standing: Standing, full: number, height: number): TierB
   return blocks;
 }
 
-function rowsOf({ store, files }: Standing): (readonly RacedFile[])[] {
+function groupIntoRows({ store, files }: LaneSnapshot): (readonly LaneFile[])[] {
   const levels = [...new Set(files.map(({ level }) => level))].sort();
   return levels.flatMap((level) => {
-    const own = files.filter((file) => file.level === level);
+    const levelFiles = files.filter((file) => file.level === level);
     return (store === 'leveled' || store === 'jungle') && level > 0
-      ? [own]
-      : own.map((file) => [file]);
+      ? [levelFiles]
+      : levelFiles.map((file) => [file]);
   });
 }

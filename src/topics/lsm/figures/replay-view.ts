@@ -2,14 +2,14 @@ import type { Frame } from '../../../lab/engine.ts';
 import { formatInteger } from '../../../lab/format.ts';
 import type { RealFile } from '../engine/real/version-edit.ts';
 import type { ReplayWindow, WindowState } from '../engine/real/window.ts';
-import { OPTIONS_OF, type TreeOptions } from '../engine/tree/options.ts';
+import { DEFAULT_OPTIONS, type TreeOptions } from '../engine/tree/options.ts';
 import type { Version } from '../engine/tree/types.ts';
-import { maxBytesForLevel, totalBytes } from '../engine/tree/version.ts';
+import { maxBytesForLevel, sumFileBytes } from '../engine/tree/version.ts';
 import { formatBytes, formatRatio } from '../format.ts';
 import {
   type LevelLane,
+  type MapExtent,
   type MapFile,
-  type MapRoom,
   type MapView,
   type MergeLane,
   sampleSeries,
@@ -23,21 +23,21 @@ export type ReplayFrame = Frame<WindowState, unknown, { readonly kind: string }>
  * drawn from the rank of its smallest key to the rank of its largest, among all
  * first and last keys of the files in these frames.
  */
-interface Scale {
-  readonly at: ReadonlyMap<string, number>;
-  readonly room: MapRoom;
+interface KeyScale {
+  readonly positionByKey: ReadonlyMap<string, number>;
+  readonly extent: MapExtent;
 }
 
-const scales = new WeakMap<readonly ReplayFrame[], Scale>();
+const scales = new WeakMap<readonly ReplayFrame[], KeyScale>();
 
-function scaleOf(frames: readonly ReplayFrame[]): Scale {
-  const known = scales.get(frames);
-  if (known) return known;
+function getKeyScale(frames: readonly ReplayFrame[]): KeyScale {
+  const cached = scales.get(frames);
+  if (cached) return cached;
   const files = new Map<number, RealFile>();
-  let rows = 0;
+  let level0Rows = 0;
   let levels = 2;
   for (const { state } of frames) {
-    rows = Math.max(rows, state.version.levels[0]!.length);
+    level0Rows = Math.max(level0Rows, state.version.levels[0]!.length);
     state.version.levels.forEach((level, i) => {
       if (level.length > 0) levels = Math.max(levels, i + 1);
       for (const file of level) files.set(file.number, file);
@@ -46,46 +46,61 @@ function scaleOf(frames: readonly ReplayFrame[]): Scale {
   const bounds = [...files.values()].flatMap((f) => [f.smallest.user, f.largest.user]);
   const keys = [...new Set(bounds)].sort((a, b) => (a < b ? -1 : 1));
   const last = Math.max(1, keys.length - 1);
-  const at = new Map(keys.map((key, i) => [key, i / last]));
+  const positionByKey = new Map(keys.map((key, i) => [key, i / last]));
   const densities = [...files.values()]
-    .map((f) => f.bytes / Math.max(1e-6, at.get(f.largest.user)! - at.get(f.smallest.user)!))
+    .map(
+      (f) =>
+        f.bytes /
+        Math.max(1e-6, positionByKey.get(f.largest.user)! - positionByKey.get(f.smallest.user)!),
+    )
     .sort((a, b) => a - b);
   const density = densities[Math.floor(densities.length * 0.6)] ?? 1;
-  // A reader's own store has an answer beside its picture, so that is lower.
-  const most = frames[0]?.state.window.counted ? 18 : 30;
-  const scale = { at, room: { memory: 0, rows, levels, merge: true, key: false, density, most } };
+  // Lanes are lower for the reader's own store, to leave room for its report.
+  const maxLaneHeight = frames[0]?.state.window.tableCounts ? 18 : 30;
+  const scale = {
+    positionByKey,
+    extent: {
+      memoryLanes: 0,
+      level0Rows,
+      levels,
+      hasMergeLane: true,
+      hasKeyLabel: false,
+      density,
+      maxLaneHeight,
+    },
+  };
   scales.set(frames, scale);
   return scale;
 }
 
-export function replayRoom(frames: readonly ReplayFrame[]): MapRoom {
-  return scaleOf(frames).room;
+export function getReplayExtent(frames: readonly ReplayFrame[]): MapExtent {
+  return getKeyScale(frames).extent;
 }
 
 /**
  * A flush is drawn with its file in place. A compaction is drawn on the tree it
  * was picked from, its inputs marked, with the files that replace them beneath.
  */
-export function replayView(frame: ReplayFrame, frames: readonly ReplayFrame[]): MapView {
+export function buildReplayView(frame: ReplayFrame, frames: readonly ReplayFrame[]): MapView {
   const { state } = frame;
-  const { at } = scaleOf(frames);
+  const { positionByKey } = getKeyScale(frames);
   const before = state.taken ? (frames[frame.index - 1]?.state.version ?? null) : null;
   const version = before ?? state.version;
-  const fileOf = (file: RealFile, tone: Tone): MapFile => ({
+  const toMapFile = (file: RealFile, tone: Tone): MapFile => ({
     number: file.number,
-    from: at.get(file.smallest.user) ?? 0,
-    to: at.get(file.largest.user) ?? 1,
+    from: positionByKey.get(file.smallest.user) ?? 0,
+    to: positionByKey.get(file.largest.user) ?? 1,
     bytes: file.bytes,
     tone,
   });
-  const taken = new Set(state.taken?.files.flat() ?? state.upcoming);
+  const taken = new Set(state.taken?.files.flat() ?? state.nextInputs);
   const added = new Set(state.added);
-  const { counted = {} } = state.window;
-  const toneOf = (file: RealFile): Tone => {
+  const { tableCounts = {} } = state.window;
+  const getTone = (file: RealFile): Tone => {
     if (taken.has(file.number)) return 'active';
     if (!before && added.has(file.number)) return 'fresh';
-    const own = counted[file.number];
-    return own && own.deletes > 0 && own.deletes === own.entries ? 'danger' : 'calm';
+    const counts = tableCounts[file.number];
+    return counts && counts.deletes > 0 && counts.deletes === counts.entries ? 'danger' : 'calm';
   };
   return {
     ticks: [
@@ -94,56 +109,58 @@ export function replayView(frame: ReplayFrame, frames: readonly ReplayFrame[]): 
     ],
     memory: [],
     levels: version.levels.map((files, level) => ({
-      ...lane(level, files, OPTIONS_OF[state.window.maker], (f) => fileOf(f, toneOf(f))),
-      waiting: waitingIn(files, counted),
+      ...buildLevelLane(level, files, DEFAULT_OPTIONS[state.window.maker], (f) =>
+        toMapFile(f, getTone(f)),
+      ),
+      tombstoneNote: formatTombstoneNote(files, tableCounts),
     })),
     merge: before
-      ? mergeLane(state, (file) => fileOf(file, 'fresh'))
-      : state.upcoming
-        ? REST
+      ? buildMergeLane(state, (file) => toMapFile(file, 'fresh'))
+      : state.nextInputs
+        ? IDLE_MERGE_LANE
         : null,
     cursor: null,
     key: null,
-    gauges: gauges(frame, frames),
-    next: { title: 'our picker', text: verdictOf(state) },
+    gauges: buildGauges(frame, frames),
+    next: { title: 'our picker', text: describeVerdict(state) },
   };
 }
 
-function lane(
+function buildLevelLane(
   level: number,
   files: Version<RealFile>['levels'][number],
   options: TreeOptions,
   draw: (f: RealFile) => MapFile,
 ): LevelLane {
   const ordered = level === 0 ? files.toSorted((a, b) => a.number - b.number) : files;
-  const full = Math.round((100 * totalBytes(files)) / maxBytesForLevel(level, options));
+  const full = Math.round((100 * sumFileBytes(files)) / maxBytesForLevel(level, options));
   const note = level === 0 ? `${files.length} of ${options.level0Trigger} files` : `${full} % full`;
   return { level, note, files: ordered.map(draw) };
 }
 
 /** Deletes in a level, where all of its tables have been counted. */
-function waitingIn(
+function formatTombstoneNote(
   files: Version<RealFile>['levels'][number],
-  counted: NonNullable<ReplayWindow['counted']>,
+  tableCounts: NonNullable<ReplayWindow['tableCounts']>,
 ): string | null {
-  const deletes = files.reduce((sum, { number }) => sum + (counted[number]?.deletes ?? NaN), 0);
+  const deletes = files.reduce((sum, { number }) => sum + (tableCounts[number]?.deletes ?? NaN), 0);
   return deletes > 0 ? `${formatInteger(deletes)} deletes, waiting` : null;
 }
 
-/** A store that is not open merges nothing, whatever there is to do. */
-const REST: MergeLane = { note: 'none now', outputs: [], reached: 1, text: '' };
+/** Merge lane of the current-tree frame: a closed store runs no compaction. */
+const IDLE_MERGE_LANE: MergeLane = { note: 'none now', outputs: [], progress: 1, text: '' };
 
-function mergeLane(state: WindowState, draw: (file: RealFile) => MapFile): MergeLane | null {
+function buildMergeLane(state: WindowState, draw: (file: RealFile) => MapFile): MergeLane | null {
   if (!state.taken) return null;
   const { level, into } = state.taken;
   const outputs = (state.version.levels[into] ?? [])
     .filter((file) => state.added.includes(file.number))
     .map(draw);
   const note = `L${level} → L${into}`;
-  return { note, outputs, reached: outputs.at(-1)?.to ?? 0, text: '' };
+  return { note, outputs, progress: outputs.at(-1)?.to ?? 0, text: '' };
 }
 
-function verdictOf(state: WindowState): string {
+function describeVerdict(state: WindowState): string {
   if (state.taken === null || state.judgement === null) {
     return 'Before each compaction our picker says what it would take.';
   }
@@ -153,9 +170,9 @@ function verdictOf(state: WindowState): string {
     : (state.judgement.why ?? '');
 }
 
-function gauges(frame: ReplayFrame, frames: readonly ReplayFrame[]): MapView['gauges'] {
+function buildGauges(frame: ReplayFrame, frames: readonly ReplayFrame[]): MapView['gauges'] {
   const { totals } = frame.state;
-  const asked = totals.agree + totals.disagree;
+  const comparedPicks = totals.agree + totals.disagree;
   const amplification = ({ state }: ReplayFrame) =>
     state.totals.flushBytes === 0
       ? null
@@ -163,7 +180,7 @@ function gauges(frame: ReplayFrame, frames: readonly ReplayFrame[]): MapView['ga
   return [
     {
       name: 'same choice',
-      value: `${totals.agree} of ${asked}`,
+      value: `${totals.agree} of ${comparedPicks}`,
       series: sampleSeries(frames, frame.index, ({ state }) => state.totals.agree),
     },
     {

@@ -5,7 +5,7 @@ import {
   spaceAmplification,
   writeAmplification,
 } from '../engine/sim/amplification.ts';
-import { find, NEWEST } from '../engine/sim/entries.ts';
+import { findEntry, MAX_SEQ } from '../engine/sim/entries.ts';
 import type {
   CompactionJob,
   Entry,
@@ -14,69 +14,74 @@ import type {
   SimState,
   Table,
 } from '../engine/sim/types.ts';
-import { compactionScores } from '../engine/tree/picker.ts';
-import { formatRatio, formatShare } from '../format.ts';
+import { computeScores } from '../engine/tree/picker.ts';
+import { formatRatio, formatUsage } from '../format.ts';
 import {
   type Gauge,
   type LevelLane,
+  type MapExtent,
   type MapFile,
-  type MapRoom,
   type MapView,
   type MemoryLane,
   type MergeLane,
+  type ReadProbe,
   sampleSeries,
   type Tone,
-  type Visit,
 } from './map-view.ts';
 
 export type SimFrame = Frame<SimState, unknown, SimEvent>;
 
-/** The merge that is under way, also while a flush interrupts it. */
-export function mergeOf({ job }: SimState): CompactionJob | null {
+/** The merge that is running, also while a flush interrupts it. */
+export function getCompactionJob({ job }: SimState): CompactionJob | null {
   if (job === null) return null;
-  return job.kind === 'compaction' ? job : job.paused;
+  return job.kind === 'compaction' ? job : job.pausedCompaction;
 }
 
-const share = (key: number, state: SimState) => key / state.config.keys;
+const toKeyFraction = (key: number, state: SimState) => key / state.config.keys;
 
 /** The key that a frame keeps in view: one that is read, else the scenario's own. */
-interface KeyInView {
+interface KeyHighlight {
   readonly key: number | null;
-  /** Of its newest version, which alone is marked; `null` where any is. */
-  readonly newest: number | null;
-  readonly visits: ReadonlyMap<string, Visit>;
+  /** Only this version is marked; `null` marks any version. */
+  readonly newestSeq: number | null;
+  readonly probes: ReadonlyMap<string, ReadProbe>;
 }
 
-function keyInView({ state, events }: SimFrame, focus: number | null): KeyInView {
-  const visits = new Map<string, Visit>();
+function getKeyHighlight({ state, events }: SimFrame, focus: number | null): KeyHighlight {
+  const probes = new Map<string, ReadProbe>();
   const read = events.find((event) => event.kind === 'read');
-  if (read?.kind !== 'read') return { key: focus, newest: newestOf(state, focus), visits };
+  if (read?.kind !== 'read') return { key: focus, newestSeq: findNewestSeq(state, focus), probes };
   read.trace.steps.forEach((step, i) => {
     const place = step.place === 'table' ? `table ${step.file}` : step.place;
-    visits.set(place, { order: i + 1, found: step.outcome !== 'absent' });
+    probes.set(place, { order: i + 1, isHit: step.outcome !== 'absent' });
   });
-  return { key: read.trace.key, newest: null, visits };
+  return { key: read.trace.key, newestSeq: null, probes };
 }
 
 /** Sequence number of a key's newest version, wherever it is. */
-function newestOf(state: SimState, key: number | null): number | null {
+function findNewestSeq(state: SimState, key: number | null): number | null {
   if (key === null) return null;
   const memory = [state.memtable.entries, state.immutable?.memtable.entries ?? []];
   const lists = [...memory, ...state.version.levels.flat().map(({ entries }) => entries)];
-  return Math.max(0, ...lists.map((entries) => find(entries, key, NEWEST)?.seq ?? 0));
+  return Math.max(0, ...lists.map((entries) => findEntry(entries, key, MAX_SEQ)?.seq ?? 0));
 }
 
-function fileOf(table: Table, tone: Tone, state: SimState, view: KeyInView | null = null): MapFile {
-  const version = view?.key == null ? null : find(table.entries, view.key, NEWEST);
-  const held = version !== null && (view?.newest ?? version.seq) === version.seq;
+function toMapFile(
+  table: Table,
+  tone: Tone,
+  state: SimState,
+  highlight: KeyHighlight | null = null,
+): MapFile {
+  const version = highlight?.key == null ? null : findEntry(table.entries, highlight.key, MAX_SEQ);
+  const held = version !== null && (highlight?.newestSeq ?? version.seq) === version.seq;
   return {
     number: table.number,
-    from: share(table.smallest.user, state),
-    to: share(table.largest.user + 1, state),
+    from: toKeyFraction(table.smallest.user, state),
+    to: toKeyFraction(table.largest.user + 1, state),
     bytes: table.bytes,
     tone,
-    spot: held ? share(version.key + 0.5, state) : null,
-    visit: view?.visits.get(`table ${table.number}`) ?? null,
+    keyMarker: held ? toKeyFraction(version.key + 0.5, state) : null,
+    probe: highlight?.probes.get(`table ${table.number}`) ?? null,
   };
 }
 
@@ -91,7 +96,7 @@ function newFiles(events: readonly SimEvent[]): ReadonlySet<number> {
   return numbers;
 }
 
-function touchedKey(events: readonly SimEvent[]): number | null {
+function findWrittenKey(events: readonly SimEvent[]): number | null {
   for (const event of events) {
     if (event.kind === 'logged' || event.kind === 'inserted' || event.kind === 'acknowledged') {
       return event.entry.key;
@@ -100,43 +105,43 @@ function touchedKey(events: readonly SimEvent[]): number | null {
   return null;
 }
 
-function memoryLane(
+function buildMemoryLane(
   name: 'memtable' | 'immutable',
   memtable: MemTable,
   state: SimState,
   key: number | null,
-  view: KeyInView,
+  highlight: KeyHighlight,
 ): MemoryLane {
   return {
     name,
-    visit: view.visits.get(name) ?? null,
-    note: formatShare(memtable.bytes, state.config.options.writeBufferBytes),
+    probe: highlight.probes.get(name) ?? null,
+    note: formatUsage(memtable.bytes, state.config.options.writeBufferBytes),
     marks: memtable.entries.map((entry) => ({
       seq: entry.seq,
-      at: share(entry.key + 0.5, state),
+      at: toKeyFraction(entry.key + 0.5, state),
       deleted: entry.type === 'delete',
-      touched: entry.key === key || entry.key === view.key,
+      touched: entry.key === key || entry.key === highlight.key,
     })),
   };
 }
 
-function levelNote(level: number, files: readonly Table[], state: SimState): string {
+function formatLevelFill(level: number, files: readonly Table[], state: SimState): string {
   const { level0Trigger, level1Bytes, levelMultiplier } = state.config.options;
   if (level === 0) return `${files.length} of ${level0Trigger} files`;
   const target = level1Bytes * levelMultiplier ** (level - 1);
-  return formatShare(
+  return formatUsage(
     files.reduce((sum, { bytes }) => sum + bytes, 0),
     target,
   );
 }
 
-function levelLanes(
+function buildLevelLanes(
   state: SimState,
   events: readonly SimEvent[],
-  view: KeyInView,
+  highlight: KeyHighlight,
 ): readonly LevelLane[] {
   const merging = new Set(
-    mergeOf(state)
+    getCompactionJob(state)
       ?.decision.inputs.flat()
       .map((t) => t.number),
   );
@@ -146,56 +151,58 @@ function levelLanes(
     const ordered = level === 0 ? files.toSorted((a, b) => a.number - b.number) : files;
     return {
       level,
-      note: levelNote(level, files, state),
+      note: formatLevelFill(level, files, state),
       files: ordered.map((table) => {
         const tone = merging.has(table.number)
           ? 'active'
           : fresh.has(table.number)
             ? 'fresh'
             : 'calm';
-        return fileOf(table, tone, state, view);
+        return toMapFile(table, tone, state, highlight);
       }),
     };
   });
 }
 
-function mergeLane(
+function buildMergeLane(
   state: SimState,
   events: readonly SimEvent[],
-  view: KeyInView,
+  highlight: KeyHighlight,
 ): MergeLane | null {
-  const job = mergeOf(state);
+  const job = getCompactionJob(state);
   if (job === null) return null;
   const { level } = job.decision;
-  const outputs = job.outputs.map((table) => fileOf(table, 'fresh', state, view));
-  const first = job.building[0];
-  const last = job.building.at(-1);
-  if (first && last && job.buildingNumber !== null) {
+  const outputs = job.outputs.map((table) => toMapFile(table, 'fresh', state, highlight));
+  const first = job.openEntries[0];
+  const last = job.openEntries.at(-1);
+  if (first && last && job.openFileNumber !== null) {
     outputs.push({
-      number: job.buildingNumber,
-      from: share(first.key, state),
-      to: share(last.key + 1, state),
-      bytes: job.buildingBytes,
+      number: job.openFileNumber,
+      from: toKeyFraction(first.key, state),
+      to: toKeyFraction(last.key + 1, state),
+      bytes: job.openBytes,
       tone: 'fresh',
     });
   }
-  const reached = job.last ? share(job.last.entry.key + 1, state) : (outputs.at(-1)?.to ?? 0);
-  return { note: `L${level} → L${level + 1}`, outputs, reached, text: mergeText(job, events) };
+  const progress = job.last
+    ? toKeyFraction(job.last.entry.key + 1, state)
+    : (outputs.at(-1)?.to ?? 0);
+  return { note: `L${level} → L${level + 1}`, outputs, progress, text: describeMerge(job, events) };
 }
 
-function mergeText(job: CompactionJob, events: readonly SimEvent[]): string {
+function describeMerge(job: CompactionJob, events: readonly SimEvent[]): string {
   const merged = events.find((event) => event.kind === 'merged');
-  if (merged?.kind !== 'merged') return `${job.total} entries to merge`;
-  if (merged.entries === 1) return entryText(merged.last.entry, merged.kept === 1);
+  if (merged?.kind !== 'merged') return `${job.totalEntries} entries to merge`;
+  if (merged.entries === 1) return describeEntry(merged.last.entry, merged.kept === 1);
   const dropped = merged.shadowed + merged.tombstones;
   return `${merged.kept} kept, ${dropped} dropped`;
 }
 
-function entryText(entry: Entry, kept: boolean): string {
+function describeEntry(entry: Entry, kept: boolean): string {
   return `key ${entry.key} · seq ${entry.seq} ${kept ? 'kept' : 'dropped'}`;
 }
 
-function gauges(frame: SimFrame, frames: readonly SimFrame[]): readonly Gauge[] {
+function buildGauges(frame: SimFrame, frames: readonly SimFrame[]): readonly Gauge[] {
   const all = [
     ['write amp', writeAmplification],
     ['space amp', spaceAmplification],
@@ -223,57 +230,61 @@ function keyTicks({ config }: SimState): MapView['ticks'] {
   }));
 }
 
-function nextStep(state: SimState): string {
-  if (state.crashed) return 'Recovery reads the log and rebuilds the memtable.';
-  const job = mergeOf(state);
-  if (job) return `The merge has ${job.total - job.read} of ${job.total} entries to go.`;
+function describeNextStep(state: SimState): string {
+  if (state.isCrashed) return 'Recovery reads the log and rebuilds the memtable.';
+  const job = getCompactionJob(state);
+  if (job)
+    return `The merge has ${job.totalEntries - job.readEntries} of ${job.totalEntries} entries to go.`;
   if (state.immutable) return 'The immutable memtable waits to be flushed.';
-  const scores = compactionScores(state.version, state.config.options);
+  const scores = computeScores(state.version, state.config.options);
   const best = scores.indexOf(Math.max(...scores));
   const verdict = scores[best]! >= 1 ? 'so it is compacted' : 'so nothing is compacted';
   return `The highest score is L${best}’s, ${scores[best]!.toFixed(2)}, ${verdict}.`;
 }
 
-export function simView(frame: SimFrame, frames: readonly SimFrame[]): MapView {
+export function buildSimView(frame: SimFrame, frames: readonly SimFrame[]): MapView {
   const { state, events } = frame;
-  const view = keyInView(frame, state.config.followed ?? null);
-  const key = touchedKey(events);
-  const memory = [memoryLane('memtable', state.memtable, state, key, view)];
+  const highlight = getKeyHighlight(frame, state.config.trackedKey ?? null);
+  const key = findWrittenKey(events);
+  const memory = [buildMemoryLane('memtable', state.memtable, state, key, highlight)];
   if (state.immutable) {
-    memory.push(memoryLane('immutable', state.immutable.memtable, state, null, view));
+    memory.push(buildMemoryLane('immutable', state.immutable.memtable, state, null, highlight));
   }
-  const merge = mergeLane(state, events, view);
+  const merge = buildMergeLane(state, events, highlight);
   return {
     ticks: keyTicks(state),
     memory,
-    levels: levelLanes(state, events, view),
+    levels: buildLevelLanes(state, events, highlight),
     merge,
-    cursor: merge && merge.reached > 0 && merge.reached <= 1 ? merge.reached : null,
-    key: view.key === null ? null : { at: share(view.key + 0.5, state), text: `key ${view.key}` },
-    gauges: gauges(frame, frames),
-    next: { title: 'next step', text: nextStep(state) },
+    cursor: merge && merge.progress > 0 && merge.progress <= 1 ? merge.progress : null,
+    key:
+      highlight.key === null
+        ? null
+        : { at: toKeyFraction(highlight.key + 0.5, state), text: `key ${highlight.key}` },
+    gauges: buildGauges(frame, frames),
+    next: { title: 'next step', text: describeNextStep(state) },
   };
 }
 
-const rooms = new WeakMap<readonly SimFrame[], MapRoom>();
+const extentCache = new WeakMap<readonly SimFrame[], MapExtent>();
 
-/** The room that a whole run needs. Worked out once for each list of frames. */
-export function simRoom(frames: readonly SimFrame[]): MapRoom {
-  const known = rooms.get(frames);
-  if (known) return known;
-  let rows = 0;
+/** Returns the layout maxima of a run, cached per list of frames. */
+export function getSimExtent(frames: readonly SimFrame[]): MapExtent {
+  const cached = extentCache.get(frames);
+  if (cached) return cached;
+  let level0Rows = 0;
   let levels = 2;
-  let memory = 1;
-  let merge = false;
-  let key = frames[0]!.state.config.followed !== undefined;
+  let memoryLanes = 1;
+  let hasMergeLane = false;
+  let hasKeyLabel = frames[0]!.state.config.trackedKey !== undefined;
   let density = 0;
   for (const { state, events } of frames) {
-    if (events.some((event) => event.kind === 'read')) key = true;
-    rows = Math.max(rows, state.version.levels[0]!.length);
+    if (events.some((event) => event.kind === 'read')) hasKeyLabel = true;
+    level0Rows = Math.max(level0Rows, state.version.levels[0]!.length);
     const deepest = state.version.levels.findLastIndex((files) => files.length > 0);
     levels = Math.max(levels, deepest + 1);
-    if (state.immutable) memory = 2;
-    if (mergeOf(state)) merge = true;
+    if (state.immutable) memoryLanes = 2;
+    if (getCompactionJob(state)) hasMergeLane = true;
     for (const files of state.version.levels.slice(1)) {
       for (const file of files) {
         const span = (file.largest.user - file.smallest.user + 1) / state.config.keys;
@@ -281,18 +292,25 @@ export function simRoom(frames: readonly SimFrame[]): MapRoom {
       }
     }
   }
-  const room = { memory, rows, levels, merge, key, density: typicalDensity(frames, density) };
-  rooms.set(frames, room);
-  return room;
+  const extent = {
+    memoryLanes,
+    level0Rows,
+    levels,
+    hasMergeLane,
+    hasKeyLabel,
+    density: typicalDensity(frames, density),
+  };
+  extentCache.set(frames, extent);
+  return extent;
 }
 
 /** One file packed into very few keys would flatten all others: half the files fill their lane. */
-function typicalDensity(frames: readonly SimFrame[], most: number): number {
+function typicalDensity(frames: readonly SimFrame[], maxDensity: number): number {
   const last = frames.at(-1)!.state;
   const all = last.version.levels
     .slice(1)
     .flat()
     .map((f) => f.bytes / ((f.largest.user - f.smallest.user + 1) / last.config.keys))
     .sort((a, b) => a - b);
-  return all[Math.floor(all.length / 2)] ?? (most || 1);
+  return all[Math.floor(all.length / 2)] ?? (maxDensity || 1);
 }

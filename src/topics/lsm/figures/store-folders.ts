@@ -1,39 +1,43 @@
 /** A folder with a store in it, as a reader has picked or dropped it. */
 export interface StoreFolder {
-  /** Its path from what was picked; empty where single files were. */
+  /** Path relative to the selection; empty if single files were picked. */
   readonly name: string;
   readonly files: readonly File[];
-  /** Of its tables and logs. */
+  /** Total size of the tables and write-ahead logs. */
   readonly bytes: number;
 }
 
-interface Placed {
+interface LocatedFile {
   readonly folder: string;
   readonly file: File;
 }
 
-/** All that a store's folder may hold that says something of it. */
-const OF_STORE = /^(CURRENT|MANIFEST-\d+|LOG(\.old.*)?|IDENTITY|OPTIONS-\d+|\d+\.(ldb|sst|log))$/;
-const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
+const STORE_FILE_NAME =
+  /^(CURRENT|MANIFEST-\d+|LOG(\.old.*)?|IDENTITY|OPTIONS-\d+|\d+\.(ldb|sst|log))$/;
+const getFolder = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 
-/** What has been picked, with the folders that the browser tells of it. */
-export const picked = (files: Iterable<File>): readonly Placed[] =>
-  Array.from(files, (file) => ({ folder: folderOf(file.webkitRelativePath), file }));
+/** Pairs the files of a file input with their folders. */
+export const locatePickedFiles = (files: Iterable<File>): readonly LocatedFile[] =>
+  Array.from(files, (file) => ({ folder: getFolder(file.webkitRelativePath), file }));
 
-/** What has been dropped: files, or folders with all that is in them. */
-export async function dropped(entries: readonly FileSystemEntry[]): Promise<readonly Placed[]> {
+/** Lists the files of a drag and drop, descending into folders. */
+export async function readDroppedEntries(
+  entries: readonly FileSystemEntry[],
+): Promise<readonly LocatedFile[]> {
   const found = await Promise.all(
-    entries.map((entry) => (entry.isFile ? placed(entry as FileSystemFileEntry) : inside(entry))),
+    entries.map((entry) =>
+      entry.isFile ? readFileEntry(entry as FileSystemFileEntry) : readDirectoryEntry(entry),
+    ),
   );
   return found.flat();
 }
 
-async function placed(entry: FileSystemFileEntry): Promise<readonly Placed[]> {
+async function readFileEntry(entry: FileSystemFileEntry): Promise<readonly LocatedFile[]> {
   const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
-  return [{ folder: folderOf(entry.fullPath).slice(1), file }];
+  return [{ folder: getFolder(entry.fullPath).slice(1), file }];
 }
 
-async function inside(folder: FileSystemEntry): Promise<readonly Placed[]> {
+async function readDirectoryEntry(folder: FileSystemEntry): Promise<readonly LocatedFile[]> {
   const reader = (folder as FileSystemDirectoryEntry).createReader();
   const entries: FileSystemEntry[] = [];
   for (;;) {
@@ -44,16 +48,18 @@ async function inside(folder: FileSystemEntry): Promise<readonly Placed[]> {
     entries.push(...batch);
   }
   // A browser's profile has tens of thousands of other files.
-  return dropped(entries.filter((entry) => entry.isDirectory || OF_STORE.test(entry.name)));
+  return readDroppedEntries(
+    entries.filter((entry) => entry.isDirectory || STORE_FILE_NAME.test(entry.name)),
+  );
 }
 
 /** The stores among files, the largest first. Files without a MANIFEST beside them count as one. */
-export function storesIn(files: readonly Placed[]): readonly StoreFolder[] {
+export function findStores(files: readonly LocatedFile[]): readonly StoreFolder[] {
   const folders = Map.groupBy(files, ({ folder }) => folder);
-  const all = Array.from(folders, ([name, own]) => {
-    const inIt = own.map(({ file }) => file);
-    const data = inIt.filter((file) => /\.(ldb|sst|log)$/.test(file.name));
-    return { name, files: inIt, bytes: data.reduce((sum, { size }) => sum + size, 0) };
+  const all = Array.from(folders, ([name, members]) => {
+    const folderFiles = members.map(({ file }) => file);
+    const data = folderFiles.filter((file) => /\.(ldb|sst|log)$/.test(file.name));
+    return { name, files: folderFiles, bytes: data.reduce((sum, { size }) => sum + size, 0) };
   });
   const stores = all.filter((folder) => folder.files.some(({ name }) => /^MANIFEST-/.test(name)));
   const found = stores.toSorted((a, b) => b.bytes - a.bytes);

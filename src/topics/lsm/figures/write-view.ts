@@ -8,13 +8,13 @@ export interface WriteCell {
   readonly id: string;
   readonly key: number;
   readonly seq: number;
-  readonly deleted: boolean;
-  /** Touched by this frame. */
-  readonly touched: boolean;
-  /** Written but not yet acknowledged: readers do not see it. */
+  readonly isTombstone: boolean;
+  /** Whether an event of this frame concerns the entry. */
+  readonly isHighlighted: boolean;
+  /** Whether the write is still pending, and so invisible to reads. */
   readonly unacknowledged: boolean;
-  /** Where a read found what it looked for. */
-  readonly found: boolean;
+  /** Whether this frame's read found its key here. */
+  readonly isReadHit: boolean;
 }
 
 export interface WriteLane {
@@ -22,117 +22,121 @@ export interface WriteLane {
   readonly name: string;
   readonly note: string;
   readonly cells: readonly WriteCell[];
-  /** In memory: lost in a crash. */
+  /** Whether the lane is in memory, and so lost in a crash. */
   readonly volatile: boolean;
-  /** In which order a read looked here, from 1; `null` if it did not. */
-  readonly visited: number | null;
+  /** Position among the probes of this frame's read, from 1; `null` if the lane was not probed. */
+  readonly probeOrder: number | null;
 }
 
 export interface WriteView {
   readonly lanes: readonly WriteLane[];
-  readonly crashed: boolean;
+  readonly isCrashed: boolean;
+  /** Formatted counters for the panel. */
   readonly facts: readonly { readonly name: string; readonly value: string }[];
 }
 
-interface Marks {
-  readonly touched: ReadonlySet<number>;
-  readonly pending: number | null;
-  readonly visits: ReadonlyMap<string, number>;
-  readonly found: { readonly lane: string; readonly key: number } | null;
+interface Highlights {
+  readonly seqs: ReadonlySet<number>;
+  readonly pendingSeq: number | null;
+  readonly probeOrderByLane: ReadonlyMap<string, number>;
+  readonly hit: { readonly lane: string; readonly key: number } | null;
 }
 
 /** A log and memtable side by side with the tables they turn into. */
-export function writeView({ state, events }: SimFrame): WriteView {
-  const marks = marksOf(state, events);
-  const memory = state.crashed ? [] : state.memtable.entries;
+export function buildWriteView({ state, events }: SimFrame): WriteView {
+  const highlights = collectHighlights(state, events);
+  const memory = state.isCrashed ? [] : state.memtable.entries;
   const lanes = [
-    lane('log', `log ${state.wal.number}`, 'on disk, in order', state.wal.entries, marks),
-    { ...lane('memtable', 'memtable', memoryNote(state), memory, marks), volatile: true },
+    buildLane('log', `log ${state.wal.number}`, 'on disk, in order', state.wal.entries, highlights),
+    {
+      ...buildLane('memtable', 'memtable', describeMemTable(state), memory, highlights),
+      volatile: true,
+    },
   ];
   if (state.immutable) {
     const { wal, memtable } = state.immutable;
     const note = `its log is ${wal.number}`;
     lanes.push({
-      ...lane('immutable', 'immutable', note, memtable.entries, marks),
+      ...buildLane('immutable', 'immutable', note, memtable.entries, highlights),
       volatile: true,
     });
   } else {
-    lanes.push({ ...lane('immutable', 'immutable', 'none', [], marks), volatile: true });
+    lanes.push({ ...buildLane('immutable', 'immutable', 'none', [], highlights), volatile: true });
   }
   state.version.levels.forEach((files, level) => {
     const ordered = level === 0 ? files.toSorted((a, b) => b.number - a.number) : files;
-    for (const table of ordered) lanes.push(tableLane(table, level, marks));
+    for (const table of ordered) lanes.push(buildTableLane(table, level, highlights));
   });
-  return { lanes, crashed: state.crashed, facts: factsOf(state) };
+  return { lanes, isCrashed: state.isCrashed, facts: formatCounters(state) };
 }
 
-function memoryNote(state: SimState): string {
-  if (state.crashed) return 'lost';
+function describeMemTable(state: SimState): string {
+  if (state.isCrashed) return 'lost';
   const entries = state.memtable.entries.length;
   if (entries === 0) return 'in memory, empty';
   return `in memory, ${entries === 1 ? '1 entry' : `${entries} entries`}`;
 }
 
-function marksOf(state: SimState, events: readonly SimEvent[]): Marks {
-  const touched = new Set<number>();
-  const visits = new Map<string, number>();
-  let found: Marks['found'] = null;
+function collectHighlights(state: SimState, events: readonly SimEvent[]): Highlights {
+  const seqs = new Set<number>();
+  const probeOrderByLane = new Map<string, number>();
+  let hit: Highlights['hit'] = null;
   for (const event of events) {
-    if ('entry' in event) touched.add(event.entry.seq);
+    if ('entry' in event) seqs.add(event.entry.seq);
     if (event.kind === 'flushed' || event.kind === 'flush-started') {
-      for (const entry of event.table.entries) touched.add(entry.seq);
+      for (const entry of event.table.entries) seqs.add(entry.seq);
     }
     if (event.kind !== 'read') continue;
     event.trace.steps.forEach((step, i) => {
       const id = step.place === 'table' ? `table-${step.file}` : step.place;
-      visits.set(id, i + 1);
-      if (step.outcome !== 'absent') found = { lane: id, key: event.trace.key };
+      probeOrderByLane.set(id, i + 1);
+      if (step.outcome !== 'absent') hit = { lane: id, key: event.trace.key };
     });
   }
-  return { touched, visits, found, pending: state.pending?.entry.seq ?? null };
+  return { seqs, probeOrderByLane, hit, pendingSeq: state.pending?.entry.seq ?? null };
 }
 
-function lane(
+function buildLane(
   id: string,
   name: string,
   note: string,
   entries: readonly Entry[],
-  marks: Marks,
+  highlights: Highlights,
 ): WriteLane {
   return {
     id,
     name,
     note,
     volatile: false,
-    visited: marks.visits.get(id) ?? null,
+    probeOrder: highlights.probeOrderByLane.get(id) ?? null,
     cells: entries.map(({ key, seq, type }) => ({
       id: `${id}-${seq}`,
       key,
       seq,
-      deleted: type === 'delete',
-      touched: marks.touched.has(seq),
-      unacknowledged: seq === marks.pending,
-      found: marks.found?.lane === id && marks.found.key === key,
+      isTombstone: type === 'delete',
+      isHighlighted: highlights.seqs.has(seq),
+      unacknowledged: seq === highlights.pendingSeq,
+      isReadHit: highlights.hit?.lane === id && highlights.hit.key === key,
     })),
   };
 }
 
-function tableLane(table: Table, level: number, marks: Marks): WriteLane {
-  return lane(
+function buildTableLane(table: Table, level: number, highlights: Highlights): WriteLane {
+  return buildLane(
     `table-${table.number}`,
     `#${table.number}`,
     `table, level ${level}`,
     table.entries,
-    marks,
+    highlights,
   );
 }
 
-function factsOf(state: SimState): WriteView['facts'] {
+function formatCounters(state: SimState): WriteView['facts'] {
   const { counters } = state;
   return [
     { name: 'answered', value: `${counters.puts + counters.deletes}` },
-    { name: 'logged', value: formatBytes(counters.wal) },
-    { name: 'flushed', value: formatBytes(counters.flush) },
+    { name: 'logged', value: formatBytes(counters.walBytes) },
+    { name: 'flushed', value: formatBytes(counters.flushBytes) },
     { name: 'write amp', value: formatRatio(writeAmplification(counters)) },
   ];
 }

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../lab/slices.ts';
 import { cleanText } from '../../../reading/text.ts';
 import type { SimConfig } from '../engine/sim/types.ts';
-import { readingCsv } from './csv.ts';
-import { unpack } from './packed.ts';
-import { csvScenario } from './scenario.ts';
+import { parseCsv } from './csv.ts';
+import { unpackOperations } from './packed.ts';
+import { createCsvScenario } from './scenario.ts';
 
 function parseWorkloadCsv(text: string) {
-  const { workload, errors } = runToEnd(readingCsv(cleanText(text).lines));
-  return { ...workload, operations: unpack(workload.operations), errors };
+  const { workload, errors } = runToEnd(parseCsv(cleanText(text).lines));
+  return { ...workload, operations: unpackOperations(workload.operations), errors };
 }
 
 describe('a workload from CSV', () => {
@@ -78,7 +78,7 @@ describe('a workload from CSV', () => {
     expect(errors.map(({ line }) => line)).toEqual([3]);
   });
 
-  test('says where a quote is not closed', () => {
+  test('reports the line of an unclosed quote', () => {
     const { operations, errors } = parseWorkloadCsv('put,1,1\nput,"2,1\n');
     expect(operations).toHaveLength(1);
     expect(errors).toEqual([{ line: 2, message: expect.stringContaining('quoted field') }]);
@@ -192,15 +192,15 @@ describe('a workload from CSV', () => {
 
 test('a picture of many operations has no more keys than it shows', () => {
   const rows = Array.from({ length: 5000 }, (_, i) => `put,user${9999 - i},10`);
-  const { workload } = runToEnd(readingCsv(cleanText(rows.join('\n')).lines));
-  const { keys, workload: shown } = csvScenario(workload).config as SimConfig;
+  const { workload } = runToEnd(parseCsv(cleanText(rows.join('\n')).lines));
+  const { keys, workload: preview } = createCsvScenario(workload).config as SimConfig;
   expect([workload.keys, keys]).toEqual([5000, 2000]);
-  expect(shown).toMatchObject({ operations: expect.objectContaining({ length: 2000 }) });
+  expect(preview).toMatchObject({ operations: expect.objectContaining({ length: 2000 }) });
 });
 
-test('each line has its meaning, so that a number that was read wrongly shows', () => {
+test('annotates each line with its parsed operation', () => {
   const text = 'My load\nop;key;valueBytes\nput;apple;1.000\nputt;fig;1\nscan;apple;20\nget;apple;';
-  const { lines } = runToEnd(readingCsv(cleanText(text).lines));
+  const { lines } = runToEnd(parseCsv(cleanText(text).lines));
   expect(lines.map(({ line, status, meaning }) => [line, status, meaning])).toEqual([
     [1, 'idle', 'above the operations'],
     [2, 'idle', 'above the operations'],

@@ -4,10 +4,10 @@ import type { SlicedTask } from '../../../lab/slices.ts';
 import { annotateOtherLine, type LineAnnotation } from '../../../reading/reading.ts';
 import type { Line } from '../../../reading/text.ts';
 import type { ListedOperation } from '../engine/workloads/types.ts';
-import { formOf, operationIn, type TableForm } from './columns.ts';
-import { type KeySpace, numberKeys } from './key-numbers.ts';
+import { type CsvDialect, detectDialect, parseOperationName } from './columns.ts';
+import { assignKeyNumbers, type KeySpace } from './key-numbers.ts';
 import { OPERATION_NAMES, type PackedOperations } from './packed.ts';
-import { type GroupSign, readWholeNumber } from './whole-number.ts';
+import { parseWholeNumber, type ThousandsSeparator } from './whole-number.ts';
 
 /** One row that could not be read, and why. */
 export interface CsvError {
@@ -19,23 +19,20 @@ export interface CsvWorkload extends KeySpace {
   readonly operations: PackedOperations;
 }
 
-export interface ReadTable {
+export interface CsvParseResult {
   readonly workload: CsvWorkload;
   /** Every row that is not among the operations, in order; blank ones aside. */
   readonly errors: readonly CsvError[];
-  /** What the first lines mean, and every line that was not understood. */
+  /** Annotations of the first lines and of every unparsed line. */
   readonly lines: readonly LineAnnotation[];
 }
 
-const MOST_BYTES = 2 ** 30;
-/** Lines in which the form of the table is looked for. */
-const BEGINNING = 50;
-/** Lines that are parsed before the page can answer again. */
-const BATCH = 500;
-/** So many rows that are no operations, and more than there are operations, are another text. */
-const MOST_ERRORS = 1_000;
-/** Operations that are listed line by line. */
-const MOST_LISTED = 1_000;
+const MAX_VALUE_BYTES = 2 ** 30;
+const DIALECT_SAMPLE_LINES = 50;
+const LINES_PER_SLICE = 500;
+/** Parsing stops at this many errors if they outnumber the operations: the text is no workload. */
+const MAX_ERRORS = 1_000;
+const MAX_ANNOTATED_OPERATIONS = 1_000;
 
 interface Row {
   readonly line: Line;
@@ -44,12 +41,12 @@ interface Row {
 }
 
 /** Rows of a table, some hundred lines at a time; a quoted cell may span several lines. */
-function* batchesIn(
+function* parseRowBatches(
   lines: readonly Line[],
-  { delimiter, headLines }: TableForm,
+  { delimiter, headerLineCount }: CsvDialect,
 ): Generator<readonly Row[], void, void> {
-  for (let from = headLines; from < lines.length; ) {
-    const batch = lines.slice(from, from + BATCH);
+  for (let from = headerLineCount; from < lines.length; ) {
+    const batch = lines.slice(from, from + LINES_PER_SLICE);
     const text = batch.map((line) => line.text).join('\n');
     const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
     const rows: Row[] = [];
@@ -62,9 +59,9 @@ function* batchesIn(
     if (errors.some(({ code }) => code === 'MissingQuotes')) {
       rows.pop();
       // The quoted cell may end below this batch, if it does not fill one by itself.
-      const goesOn = last > 0 && from + BATCH < lines.length;
-      if (!goesOn) rows.push({ line: batch[last]!, cells: null });
-      from += goesOn ? last : last + 1;
+      const mayContinue = last > 0 && from + LINES_PER_SLICE < lines.length;
+      if (!mayContinue) rows.push({ line: batch[last]!, cells: null });
+      from += mayContinue ? last : last + 1;
     } else from += batch.length;
     yield rows;
   }
@@ -75,54 +72,55 @@ function* batchesIn(
  * length of its value, for a scan the number of keys. Where a row names the columns, they may stand
  * in any order among others. Reports the share that is done.
  */
-export function* readingCsv(lines: readonly Line[]): SlicedTask<number, ReadTable> {
-  const form = formOf(lines.slice(0, BEGINNING).map(({ text }) => text));
-  // Several, since a map that grows moves all of its keys in one task.
-  const places = Array.from({ length: 16 }, () => new Map<string, number>());
+export function* parseCsv(lines: readonly Line[]): SlicedTask<number, CsvParseResult> {
+  const dialect = detectDialect(lines.slice(0, DIALECT_SAMPLE_LINES).map(({ text }) => text));
+  // Sharded, since a growing map rehashes all its keys in one task.
+  const keyIndexShards = Array.from({ length: 16 }, () => new Map<string, number>());
   const names: string[] = [];
   const ops: number[] = [];
   const keys: number[] = [];
   const sizes: number[] = [];
   const errors: CsvError[] = [];
-  const readLines = headLines(lines, form);
-  for (const rows of batchesIn(lines, form)) {
+  const annotations = annotateHeader(lines, dialect);
+  for (const rows of parseRowBatches(lines, dialect)) {
     for (const { line, cells } of rows) {
-      const row = cells ? readRow(cells, form) : 'a quoted field is not closed';
+      const row = cells ? readRow(cells, dialect) : 'a quoted field is not closed';
       if (row === null) continue;
       if (typeof row === 'string') {
         const other = annotateOtherLine(line);
-        readLines.push(other);
+        annotations.push(other);
         if (other.status === 'unknown') errors.push({ line: line.number, message: row });
         continue;
       }
-      const known = places[row.name.charCodeAt(row.name.length - 1) % places.length]!;
+      const known =
+        keyIndexShards[row.name.charCodeAt(row.name.length - 1) % keyIndexShards.length]!;
       let key = known.get(row.name);
       if (key === undefined) {
         key = names.push(row.name) - 1;
         known.set(row.name, key);
       }
-      if (ops.length < MOST_LISTED)
-        readLines.push({ line: line.number, status: 'read', meaning: meaningOf(row) });
+      if (ops.length < MAX_ANNOTATED_OPERATIONS)
+        annotations.push({ line: line.number, status: 'read', meaning: describeOperation(row) });
       ops.push(OPERATION_NAMES.indexOf(row.op));
       keys.push(key);
       sizes.push(row.bytes);
     }
-    if (errors.length >= MOST_ERRORS && errors.length > ops.length) break;
+    if (errors.length >= MAX_ERRORS && errors.length > ops.length) break;
     yield (rows.at(-1)?.line.number ?? 0) / lines.length;
   }
-  const { numbers, ...space } = yield* numberKeys(names);
+  const { numbers, ...space } = yield* assignKeyNumbers(names);
   const packed = new Uint32Array(keys);
   yield 1;
   for (let i = 0; i < packed.length; i++) packed[i] = numbers[packed[i]!]!;
   yield 1;
   const operations = { ops: new Uint8Array(ops), keys: packed, bytes: new Uint32Array(sizes) };
-  return { workload: { ...space, operations }, errors, lines: readLines };
+  return { workload: { ...space, operations }, errors, lines: annotations };
 }
 
 /** Lines above the operations: titles, and the names of the columns. */
-const headLines = (lines: readonly Line[], form: TableForm): LineAnnotation[] =>
+const annotateHeader = (lines: readonly Line[], dialect: CsvDialect): LineAnnotation[] =>
   lines
-    .slice(0, form.headLines)
+    .slice(0, dialect.headerLineCount)
     .filter(({ text }) => text !== '')
     .map(({ number: line }) => ({ line, status: 'idle', meaning: 'above the operations' }));
 
@@ -132,42 +130,42 @@ interface NamedOperation {
   readonly bytes: number;
 }
 
-function meaningOf({ op, name, bytes }: NamedOperation): string {
+function describeOperation({ op, name, bytes }: NamedOperation): string {
   if (op === 'put') return `put ${name}, ${formatInteger(bytes)} bytes`;
   return op === 'scan' ? `scan ${formatInteger(bytes)} keys from ${name}` : `${op} ${name}`;
 }
 
 /** A row's operation, or what is wrong with it; `null` where it is blank. */
-function readRow(cells: readonly string[], form: TableForm): NamedOperation | string | null {
-  const { columns, named } = form;
+function readRow(cells: readonly string[], dialect: CsvDialect): NamedOperation | string | null {
+  const { columns, headerColumnCount } = dialect;
   const filled = cells.findLastIndex((cell) => cell.trim() !== '') + 1;
   if (filled === 0) return null;
-  if (filled > (named ?? 3))
-    return named === null
+  if (filled > (headerColumnCount ?? 3))
+    return headerColumnCount === null
       ? `there are ${filled} columns, and only op, key and valueBytes are known without a row that names them`
-      : `there are ${filled} columns, and only ${named} have a name`;
+      : `there are ${filled} columns, and only ${headerColumnCount} have a name`;
   const [op, name, size] = [columns.op, columns.key, columns.size].map(
     (column) => cells[column]?.trim() ?? '',
   ) as [string, string, string];
-  const known = operationIn(op);
+  const known = parseOperationName(op);
   if (known === undefined)
     return op === ''
       ? 'the operation is missing'
       : `"${op.slice(0, 80)}" is not an operation: use put, delete, get or scan`;
   if (name === '') return 'the key is missing';
-  const bytes = readSize(known, size, form);
+  const bytes = readSize(known, size, dialect);
   return typeof bytes === 'string' ? bytes : { op: known, name, bytes };
 }
 
 /** Spreadsheets write semicolons where the comma is the decimal sign. */
-const GROUP_SIGNS: Readonly<Record<string, GroupSign>> = { ',': ',', ';': '.' };
+const GROUP_SIGNS: Readonly<Record<string, ThousandsSeparator>> = { ',': ',', ';': '.' };
 
 function readSize(
   op: ListedOperation['op'],
   size: string,
-  { delimiter, columns }: TableForm,
+  { delimiter, columns }: CsvDialect,
 ): number | string {
-  const value = readWholeNumber(size, GROUP_SIGNS[delimiter] ?? null);
+  const value = parseWholeNumber(size, GROUP_SIGNS[delimiter] ?? null);
   if (op === 'get' || op === 'delete')
     return size === '' || value === 0 ? 0 : `a ${op} has no value, and this one has "${size}"`;
   const what = op === 'put' ? 'length of the value' : 'number of keys to scan';
@@ -178,7 +176,7 @@ function readSize(
     return `the ${what}, "${size}", can be ${digits} or a fraction: write ${digits} if it is that`;
   }
   const least = op === 'put' ? 0 : 1;
-  return value >= least && value <= MOST_BYTES
+  return value >= least && value <= MAX_VALUE_BYTES
     ? value
     : `the ${what} must be a whole number of at least ${least}, not "${size}"`;
 }

@@ -4,14 +4,14 @@ export const OPERATION_NAMES = ['put', 'delete', 'get', 'scan'] as const;
 
 /** Operations in columns: a million of them take 9 MB, and reach a worker at once. */
 export interface PackedOperations {
-  /** Places in `OPERATION_NAMES`. */
+  /** Indices into `OPERATION_NAMES`. */
   readonly ops: Uint8Array;
   readonly keys: Uint32Array;
   readonly bytes: Uint32Array;
 }
 
-/** The first so many operations, or all. */
-export const unpack = (
+/** Converts the first `count` operations to objects. */
+export const unpackOperations = (
   { ops, keys, bytes }: PackedOperations,
   count = ops.length,
 ): readonly ListedOperation[] =>

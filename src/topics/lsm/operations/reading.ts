@@ -1,14 +1,14 @@
 import { formatInteger } from '../../../lab/format.ts';
 import type { SlicedTask } from '../../../lab/slices.ts';
 import type { Answer, Grammar } from '../../../reading/reading.ts';
-import { operationIn } from './columns.ts';
-import { type CsvError, readingCsv } from './csv.ts';
+import { parseOperationName } from './columns.ts';
+import { type CsvError, parseCsv } from './csv.ts';
 
-/** Rows that are named; the others are counted. */
-const MOST_NAMED = 5;
-function errorWords(errors: readonly CsvError[]): readonly string[] {
+/** Further errors are only counted. */
+const MAX_LISTED_ERRORS = 5;
+function formatErrors(errors: readonly CsvError[]): readonly string[] {
   const named = errors
-    .slice(0, MOST_NAMED)
+    .slice(0, MAX_LISTED_ERRORS)
     .map(({ line, message }) => `Line ${line}, which is left out: ${message}.`);
   const more = errors.length - named.length;
   return more > 0
@@ -17,13 +17,13 @@ function errorWords(errors: readonly CsvError[]): readonly string[] {
 }
 
 /** Operations on a store that a reader brings as a table; the figure runs them. */
-export const operationsReading: Grammar = {
+export const operationsGrammar: Grammar = {
   samples: [{ name: 'Operations', text: 'op,key,valueBytes\nput,apple,1000\nget,apple,' }],
   // Some four million operations.
   maxBytes: 100e6,
-  recognises: ({ text }) => operationIn(text.split(/[,;\t|]/)[0] ?? '') !== undefined,
+  recognises: ({ text }) => parseOperationName(text.split(/[,;\t|]/)[0] ?? '') !== undefined,
   *read(text): SlicedTask<number, Answer> {
-    const { workload, errors, lines } = yield* readingCsv(text.lines);
+    const { workload, errors, lines } = yield* parseCsv(text.lines);
     const { operations, keys } = workload;
     const count = operations.ops.length;
     const counts = `${formatInteger(count)} ${count === 1 ? 'operation' : 'operations'} over ${formatInteger(keys)} ${keys === 1 ? 'key' : 'keys'}`;
@@ -35,7 +35,7 @@ export const operationsReading: Grammar = {
       facts: { operations: count, keys },
       lines,
       missing: [
-        ...errorWords(errors),
+        ...formatErrors(errors),
         ...(count === 0 ? ['What to run: a line for each operation, such as put,apple,1000.'] : []),
       ],
       visualization: count === 0 ? null : { scenario: 'local-csv', config: workload, frame: 0 },

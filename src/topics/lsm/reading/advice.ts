@@ -1,7 +1,7 @@
-import type { Cause, Story } from '../engine/waits/story.ts';
-import type { Store } from './store.ts';
+import type { StallCause, StallTimeline } from '../engine/stalls/timeline.ts';
+import type { StoreEvidence } from './store.ts';
 
-type Advice = Readonly<Record<Cause, readonly string[]>>;
+type Advice = Readonly<Record<StallCause, readonly string[]>>;
 
 const MORE_JOBS =
   'Raise max_background_jobs (2 by default), so that more threads merge, if the processor and the disk have room for them.';
@@ -28,7 +28,7 @@ const OSQUERY: readonly string[] = [
   'osquery’s hidden flag --rocksdb_write_buffer allows more memtables, each of which takes memory.',
 ];
 
-/** Its limits of 8 and 12 files in level 0 are constants (db/dbformat.h). */
+/** LevelDB's limits of 8 and 12 files in level 0 are constants (db/dbformat.h). */
 const LEVELDB: Advice = {
   memtable: [
     'A larger write_buffer_size (4 MB by default; writeBufferSize in Node) makes such waits rarer. It takes memory, and opening the store has more log to read.',
@@ -48,21 +48,24 @@ const GOLEVELDB: readonly string[] = [
   'WriteL0SlowdownTrigger and WriteL0PauseTrigger (8 and 12 files) can be raised for a short burst only: reads get slower with every file in level 0.',
 ];
 
-/** What can be changed about a wait, by the store that has it. */
-export const OPTIONS: Readonly<Record<Story['maker'], Advice>> = {
+/** Tuning advice by implementation and stall cause. */
+export const STALL_ADVICE: Readonly<Record<StallTimeline['maker'], Advice>> = {
   RocksDB: ROCKSDB,
   LevelDB: LEVELDB,
   'simulated LevelDB': LEVELDB,
   goleveldb: { memtable: GOLEVELDB, 'level 0': GOLEVELDB, backlog: GOLEVELDB },
 };
 
-/** What can be changed about waits with these causes, in the options of the program that has them. */
-export function adviceFor(store: Store, causes: Iterable<Cause>): readonly string[] {
-  if (store.inside === 'osquery') return OSQUERY;
-  if (store.maker === 'LevelDB' && store.inMilliseconds) return [CHROMIUM];
-  const advice = OPTIONS[store.maker];
+/**
+ * Returns tuning advice for the causes, in the options of the store or of the program that embeds
+ * it.
+ */
+export function getAdvice(store: StoreEvidence, causes: Iterable<StallCause>): readonly string[] {
+  if (store.hostProgram === 'osquery') return OSQUERY;
+  if (store.implementation === 'LevelDB' && store.hasMillisecondStamp) return [CHROMIUM];
+  const advice = STALL_ADVICE[store.implementation];
   const all = [...causes];
   // The last ones are for rare cases, and too much where there are several causes.
-  const most = all.length > 1 ? 2 : 3;
-  return [...new Set(all.flatMap((cause) => advice[cause].slice(0, most)))];
+  const maxPerCause = all.length > 1 ? 2 : 3;
+  return [...new Set(all.flatMap((cause) => advice[cause].slice(0, maxPerCause)))];
 }

@@ -1,105 +1,106 @@
 import type { Line } from '../../../reading/text.ts';
-import { readGoLevelDB } from './goleveldb.ts';
-import { type Item, item } from './item.ts';
-import { readLevelDB } from './leveldb.ts';
-import { readOthers } from './others.ts';
-import { readError, readPartOfRocksDB, readRocksDB } from './rocksdb.ts';
-import { type StampedLine, splitStamp, withoutLabel } from './source.ts';
-import { readStatistics } from './statistics.ts';
+import { parseGoLevelDBLine } from './goleveldb.ts';
+import { parseLevelDBLine } from './leveldb.ts';
+import { createContent, type LineContent } from './line-content.ts';
+import { parseOtherProgramLine } from './other-programs.ts';
+import { parseError, parsePartialStall, parseRocksDBLine } from './rocksdb.ts';
+import { type StampedLine, splitStamp, stripSourcePrefix } from './source.ts';
+import { parseStatisticsLine } from './statistics.ts';
 
-/** What a line says, and the store and the time that it says it of. */
-export interface ReadItem {
-  readonly item: Item;
+/** Content of a line, with its source and timestamp. */
+export interface ParsedLine {
+  readonly content: LineContent;
   readonly line: StampedLine;
-  /** In microseconds: of goleveldb since midnight, else since 1970. */
+  /** Microseconds since midnight for goleveldb, else since 1970; `null` without a timestamp. */
   readonly at: number | null;
 }
 
-/** Longer ones are no lines of a log, but for RocksDB’s events. */
-const LONGEST = 5_000;
+/** Longer lines are parsed only as RocksDB's, whose events can exceed this. */
+const MAX_LINE_CHARS = 5_000;
 /** Options of RocksDB’s tables, in the head of its LOG. */
 const OPTION = /^ {2,4}[a-z]\w+ ?: ?\S*$/;
 /** Failures that are not understood. */
 const SEVERE = /\[(?:ERROR|FATAL)\]|IO error: /;
 
-function itemIn(line: StampedLine): Pick<ReadItem, 'item' | 'at'> | null {
+function parseContent(line: StampedLine): Pick<ParsedLine, 'content' | 'at'> | null {
   const { body, at } = line;
-  const logged = readRocksDB(body) ?? (body.length > LONGEST ? null : readLevelDB(body));
-  if (logged) return { item: logged, at };
-  if (body.length > LONGEST) return null;
+  const logged =
+    parseRocksDBLine(body) ?? (body.length > MAX_LINE_CHARS ? null : parseLevelDBLine(body));
+  if (logged) return { content: logged, at };
+  if (body.length > MAX_LINE_CHARS) return null;
   if (at !== null) {
-    const error = readError(body);
-    return error && { item: error, at };
+    const error = parseError(body);
+    return error && { content: error, at };
   }
-  const go = readGoLevelDB(body);
+  const go = parseGoLevelDBLine(body);
   if (go) return go;
-  const other = readStatistics(body) ?? readOthers(body);
-  if (other) return { item: other, at };
-  // Without a stamp only RocksDB's own marks tell whose error it is.
-  const error = readError(body);
-  return error?.maker ? { item: error, at } : null;
+  const other = parseStatisticsLine(body) ?? parseOtherProgramLine(body);
+  if (other) return { content: other, at };
+  // Without a timestamp, an error is attributed only if it has RocksDB's markers.
+  const error = parseError(body);
+  return error?.implementation ? { content: error, at } : null;
 }
 
-/** Reads a line that is whole; `null` where it is not known, or is cut off. */
-export function readLine(text: string): ReadItem | null {
+/** Parses a complete line; `null` if it is unrecognised or truncated. */
+export function parseLine(text: string): ParsedLine | null {
   const line = splitStamp(text);
-  const found = itemIn(line);
-  if (found) return { ...found, line };
-  const bare = line.at === null ? withoutLabel(line) : null;
-  const inner = bare && itemIn(bare);
+  const parsed = parseContent(line);
+  if (parsed) return { ...parsed, line };
+  const bare = line.at === null ? stripSourcePrefix(line) : null;
+  const inner = bare && parseContent(bare);
   return inner ? { ...inner, line: bare! } : null;
 }
 
-/** Reads what is left of a line of which no whole can be made. */
-function readRest(text: string): ReadItem | null {
+/** Fallback for a line that could not be parsed whole or rejoined. */
+function parsePartialLine(text: string): ParsedLine | null {
   const line = splitStamp(text);
-  const part = readPartOfRocksDB(line.body);
-  if (part) return { item: part, line, at: line.at };
-  if (OPTION.test(text)) return { item: item(null, 'an option of the store'), line, at: null };
+  const part = parsePartialStall(line.body);
+  if (part) return { content: part, line, at: line.at };
+  if (OPTION.test(text))
+    return { content: createContent(null, 'an option of the store'), line, at: null };
   if (line.at === null || SEVERE.test(line.body)) return null;
-  return { item: item(null, 'another line of the LOG'), line, at: line.at };
+  return { content: createContent(null, 'another line of the LOG'), line, at: line.at };
 }
 
 /** Lines of a store that matter, and are long enough to be broken. */
-const BREAKABLE =
+const WRAPPABLE_LINE =
   /\d{4}\/\d\d\/\d\d-\d\d:|writes because|\bstalls? ?(?:\(count\))?: |\b(?:db|memdb|table)@/i;
 /** Pieces into which a chat or a terminal may have broken a line. */
-const MOST_PIECES = 30;
-const MOST_PIECES_OF_TEXT = 5;
+const MAX_EVENT_FRAGMENTS = 30;
+const MAX_TEXT_FRAGMENTS = 5;
 
 /**
- * Reads the line at an index, together with the ones below it where it has been broken: those have
- * no time, and mean nothing by themselves.
+ * Parses the line at an index. If it was wrapped, rejoins it with the following lines that have no
+ * timestamp and do not parse alone. `lineCount` is the number of lines consumed.
  */
-export function readAt(
+export function parseWrappedLine(
   lines: readonly Line[],
   index: number,
-): { readonly found: ReadItem | null; readonly pieces: number } {
+): { readonly parsed: ParsedLine | null; readonly lineCount: number } {
   const { text } = lines[index]!;
-  const whole = readLine(text);
-  if (whole) return { found: whole, pieces: 1 };
-  if (BREAKABLE.test(text)) {
+  const whole = parseLine(text);
+  if (whole) return { parsed: whole, lineCount: 1 };
+  if (WRAPPABLE_LINE.test(text)) {
     let joined = text;
-    const most = text.includes('EVENT_LOG') ? MOST_PIECES : MOST_PIECES_OF_TEXT;
-    for (let pieces = 2; pieces <= most; pieces++) {
-      const next = lines[index + pieces - 1]?.text;
-      if (!next || splitStamp(next).at !== null || readLine(next)) break;
+    const maxFragments = text.includes('EVENT_LOG') ? MAX_EVENT_FRAGMENTS : MAX_TEXT_FRAGMENTS;
+    for (let lineCount = 2; lineCount <= maxFragments; lineCount++) {
+      const next = lines[index + lineCount - 1]?.text;
+      if (!next || splitStamp(next).at !== null || parseLine(next)) break;
       // A blank at the end of a line is gone by now.
-      const found = readLine(joined + next) ?? readLine(`${joined} ${next}`);
-      if (found) return { found, pieces };
+      const parsed = parseLine(joined + next) ?? parseLine(`${joined} ${next}`);
+      if (parsed) return { parsed, lineCount };
       joined += next;
     }
   }
-  return { found: readRest(text), pieces: 1 };
+  return { parsed: parsePartialLine(text), lineCount: 1 };
 }
 
-/** Times that are looked at to tell the order of a text. */
-const SAMPLE = 200;
+const ORDER_SAMPLE_LINES = 200;
 
 /** Whether most lines are older than the one above them, as log viewers list them. */
 export function isNewestFirst(lines: readonly Line[]): boolean {
   let [before, older, newer] = [0, 0, 0];
-  for (const { text } of lines.slice(0, SAMPLE)) {
+  for (const { text } of lines.slice(0, ORDER_SAMPLE_LINES)) {
     const { at } = splitStamp(text);
     if (at === null) continue;
     if (before > 0 && at < before) older += 1;

@@ -1,5 +1,5 @@
-import { type Item, item, type StallCounts } from './item.ts';
-import { counted } from './words.ts';
+import { formatCount } from './format.ts';
+import { createContent, type LineContent, type StallCounts } from './line-content.ts';
 
 const ROCKSDB_ROW =
   /^\s*(?:L(\d)|(Sum)|(Int))\s+(\d+)\/(\d+)\s+[\d.]+(?: [KMGT]?B)?\s+([\d.]+)((?:\s+[\d.]+){7})\s/;
@@ -7,11 +7,11 @@ const PRIORITY_ROW = /^\s*(?:Low|High|User|Bottom)\s+\d+\/\d+\s/;
 const LEVELDB_ROW = /^\s*([0-6])\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+)\s+(\d+)$/;
 const GOLEVELDB_ROW =
   /^\s*(\d+|Total)\s*\|\s*(\d+)\s*\|\s*[\d.]+\s*\|\s*[\d.]+\s*\|\s*[\d.]+\s*\|\s*([\d.]+)\s*\|?$/;
-const SHARE = /(Cumulative|Interval) stall: ([\d:.]+) H:M:S, ([\d.]+) percent/;
+const STALL_TIME = /(Cumulative|Interval) stall: ([\d:.]+) H:M:S, ([\d.]+) percent/;
 const FAMILY = /\*\* Compaction Stats \[(.+)\] \*\*/;
 
-/** Headings and figures of a statistics table that say nothing about waits. */
-const REST =
+/** Headings and figures of a statistics table that are irrelevant to stalls. */
+const IRRELEVANT_LINE =
   /^\s*(?:Compactions$|Level\s+(?:Files|\|)|Priority\s+Files|\*\* |Uptime\(secs\)|Flush\(GB\)|AddFile\(|Cumulative (?!stall)|Interval (?!stall)|Estimated pending|Blob file count|Block cache |Count: |Min: |Percentiles: |[[(] *\d+, +\d+ [\])]|File Read Latency|rocksdb\.[\w.-]+ (?:COUNT|P50))/;
 
 /** Names of both forms: `Stalls(count)` until RocksDB 8.0, and `Write Stall (count)`. */
@@ -30,7 +30,7 @@ const COUNTERS: Readonly<Record<string, keyof StallCounts>> = {
   'pending-compaction-bytes-stops': 'pendingStops',
 };
 
-function countsIn(text: string): StallCounts | null {
+function parseStallCounts(text: string): StallCounts | null {
   const line = /(?:Stalls\(count\):|Write Stall \(count\):)(.*)/.exec(text)?.[1];
   if (!line) return null;
   const counts: Partial<Record<keyof StallCounts, number>> = {};
@@ -43,24 +43,28 @@ function countsIn(text: string): StallCounts | null {
   return Object.keys(counts).length === 6 ? (counts as StallCounts) : null;
 }
 
-function rocksRow(text: string): Item | null {
+function parseRocksDBRow(text: string): LineContent | null {
   const [, level, sum, interval, files, , score, columns = ''] = ROCKSDB_ROW.exec(text) ?? [];
   if (!files) return null;
-  if (interval) return item('RocksDB', 'the last interval by itself');
-  const times = Number(columns.trim().split(/\s+/).at(-1));
+  if (interval) return createContent('RocksDB', 'the last interval by itself');
+  const factor = Number(columns.trim().split(/\s+/).at(-1));
   if (sum) {
-    const means = `each byte is written ${times} times`;
-    return item('RocksDB', means, { kind: 'amplification', times });
+    const meaning = `each byte is written ${factor} times`;
+    return createContent('RocksDB', meaning, { kind: 'amplification', factor });
   }
-  return item('RocksDB', `level ${level} has ${counted(Number(files), 'file')}, score ${score}`, {
-    kind: 'row',
-    level: Number(level),
-    files: Number(files),
-    score: Number(score),
-  });
+  return createContent(
+    'RocksDB',
+    `level ${level} has ${formatCount(Number(files), 'file')}, score ${score}`,
+    {
+      kind: 'row',
+      level: Number(level),
+      files: Number(files),
+      score: Number(score),
+    },
+  );
 }
 
-function otherRow(text: string): Item | null {
+function parseLevelDBRow(text: string): LineContent | null {
   const go = GOLEVELDB_ROW.exec(text);
   const [, level, files, written] = go ?? [];
   const row = go
@@ -68,47 +72,53 @@ function otherRow(text: string): Item | null {
     : LEVELDB_ROW.exec(text)?.filter((_, i) => [1, 2, 6].includes(i));
   if (!row) return null;
   const maker = go ? 'goleveldb' : 'LevelDB';
-  if (row[0] === 'Total') return item(maker, 'the sum of all levels');
+  if (row[0] === 'Total') return createContent(maker, 'the sum of all levels');
   const fact = {
     kind: 'row',
     level: Number(row[0]),
     files: Number(row[1]),
-    written: Number(row[2]),
+    writtenMb: Number(row[2]),
   } as const;
-  const means = `level ${fact.level} has ${counted(fact.files, 'file')}, ${fact.written} MB were written to it`;
-  return item(maker, means, fact);
+  const meaning = `level ${fact.level} has ${formatCount(fact.files, 'file')}, ${fact.writtenMb} MB were written to it`;
+  return createContent(maker, meaning, fact);
 }
 
 /** A line of the tables that RocksDB, LevelDB and goleveldb print about themselves. */
-export function readStatistics(text: string): Item | null {
-  const row = rocksRow(text) ?? otherRow(text);
+export function parseStatisticsLine(text: string): LineContent | null {
+  const row = parseRocksDBRow(text) ?? parseLevelDBRow(text);
   if (row) return row;
-  const [, of, time = '', percent] = SHARE.exec(text) ?? [];
+  const [, of, time = '', percent] = STALL_TIME.exec(text) ?? [];
   if (of) {
     const isAll = of === 'Cumulative';
-    return item(
+    return createContent(
       'RocksDB',
       `writes waited ${percent} % of ${isAll ? 'the time' : 'the last interval'}`,
       {
-        kind: 'share',
-        of: isAll ? 'all' : 'interval',
+        kind: 'stall-time',
+        period: isAll ? 'all' : 'interval',
         time,
         percent: Number(percent),
       },
     );
   }
-  const counts = countsIn(text);
+  const counts = parseStallCounts(text);
   if (counts) {
     const sum = Object.values(counts).reduce((a, b) => a + b, 0);
-    return item('RocksDB', `${counted(sum, 'stall')} by cause`, { kind: 'counts', counts });
+    return createContent('RocksDB', `${formatCount(sum, 'stall')} by cause`, {
+      kind: 'counts',
+      counts,
+    });
   }
   const family = FAMILY.exec(text)?.[1];
-  if (family) return item('RocksDB', `the column family ${family}`, { kind: 'family', family });
+  if (family)
+    return createContent('RocksDB', `the column family ${family}`, { kind: 'family', family });
   const uptime = /^Uptime\(secs\): ([\d.]+) total/.exec(text)?.[1];
   if (uptime)
-    return item('RocksDB', `open for ${uptime} seconds`, {
+    return createContent('RocksDB', `open for ${uptime} seconds`, {
       kind: 'uptime',
       seconds: Number(uptime),
     });
-  return REST.test(text) || PRIORITY_ROW.test(text) ? item(null, 'a part of the statistics') : null;
+  return IRRELEVANT_LINE.test(text) || PRIORITY_ROW.test(text)
+    ? createContent(null, 'a part of the statistics')
+    : null;
 }

@@ -1,19 +1,31 @@
-import type { Cause } from '../engine/waits/story.ts';
-import type { Fact, LevelRow, Maker, Stall, StallCounts } from './item.ts';
-import type { ReadItem } from './line.ts';
-import { addDelay, addToTimeline, afterMidnight, newTimeline, type Timeline } from './timeline.ts';
-import { goMicros } from './words.ts';
+import type { StallCause } from '../engine/stalls/timeline.ts';
+import { parseGoDuration } from './format.ts';
+import type { ParsedLine } from './line.ts';
+import type {
+  Fact,
+  LevelRow,
+  StallCounts,
+  StallFact,
+  StoreImplementation,
+} from './line-content.ts';
+import {
+  addDelay,
+  addToTimeline,
+  createTimelineDraft,
+  type TimelineDraft,
+  unwrapTimeOfDay,
+} from './timeline.ts';
 
 /** Stall lines of one column family with one cause. */
 export interface StallGroup {
   readonly family: string;
-  readonly cause: Cause | null;
-  lines: number;
-  /** The largest of them. */
+  readonly cause: StallCause | null;
+  lineCount: number;
+  /** Largest reported number of level-0 files, full memtables or pending bytes, by the cause. */
   amount: number;
   /** The worst line: a stop before a slowdown, then the one with the largest amount. */
   worst: { readonly line: number; readonly isStop: boolean; readonly amount: number };
-  most: number | undefined;
+  maxMemtables: number | undefined;
   /** Times of the first slowdown and the first stop, where the lines have them. */
   slowedAt: number | null;
   stoppedAt: number | null;
@@ -22,159 +34,172 @@ export interface StallGroup {
 /** RocksDB’s statistics of one column family; later ones take the place of earlier ones. */
 export interface FamilyStatistics {
   readonly levels: Map<number, LevelRow>;
-  times?: number;
+  writeAmplification?: number;
   counts?: StallCounts;
-  /** The line of the counts. */
+  /** Number of the line that `counts` came from. */
   line?: number;
 }
 
-/** What has been read of one store. */
-export interface Store {
+/** Data accumulated from the lines of one store. Every `line` is a line number of the input. */
+export interface StoreEvidence {
   /** Host or folder; empty where no line names one. */
   readonly source: string;
-  readonly maker: Maker;
-  readonly timeline: Timeline;
-  readonly groups: Map<string, StallGroup>;
-  /** Different ones in their order, in bytes a second. */
-  readonly rates: Set<number>;
+  readonly implementation: StoreImplementation;
+  readonly timeline: TimelineDraft;
+  readonly stallGroups: Map<string, StallGroup>;
+  /** Distinct rates in order of appearance, in bytes per second. */
+  readonly delayedWriteRates: Set<number>;
+  /** Statistics by column family name. */
   readonly families: Map<string, FamilyStatistics>;
+  /** LevelDB's “waiting” lines by cause: their count, and the number of the first. */
   readonly waitLines: Readonly<
     Record<'memtable' | 'level 0', { count: number; first: number | null }>
   >;
   readonly errors: {
-    readonly isFull: boolean;
-    readonly words: string;
+    readonly isDiskFull: boolean;
+    readonly text: string;
     readonly line: number;
   }[];
-  /** The program around it, where its lines show one. */
-  inside: string;
-  inMilliseconds: boolean;
+  /** Program that embeds the store, such as osquery; empty if none was detected. */
+  hostProgram: string;
+  hasMillisecondStamp: boolean;
   version: string | null;
-  family: string;
-  hasRelief: boolean;
-  isOpened: boolean;
-  delays: number;
+  currentFamily: string;
+  /** Whether RocksDB logged “Increasing compaction threads”. */
+  hasIncreasedThreads: boolean;
+  hasRecoveredLog: boolean;
+  delayCount: number;
   delayMicros: number;
-  /** As goleveldb writes it; empty where several lines have one. */
+  /** Go duration of the only delay line; empty if there are several, `null` if none. */
   delayTime: string | null;
   longestDelay: { readonly micros: number; readonly line: number } | null;
-  paused: {
+  /** Latest value of goleveldb's property `leveldb.writedelay`. */
+  writeDelayStats: {
     readonly count: number;
     readonly time: string;
-    readonly is: boolean;
+    readonly isPaused: boolean;
     readonly line: number;
   } | null;
-  share: { readonly time: string; readonly percent: number; readonly line: number } | null;
-  interval: { readonly percent: number; readonly line: number } | null;
-  uptime: number | null;
-  /** Lines of geth, and the minutes of the first and the last. */
+  cumulativeStall: {
+    readonly time: string;
+    readonly percent: number;
+    readonly line: number;
+  } | null;
+  intervalStall: { readonly percent: number; readonly line: number } | null;
+  uptimeSeconds: number | null;
+  /** geth's “Database compacting” warnings: their count, and the first and last time in minutes. */
   geth: { lines: number; first: number | null; last: number | null; line: number } | null;
 }
 
-export const newStore = (source: string, maker: Maker): Store => ({
+export const createStoreEvidence = (
+  source: string,
+  implementation: StoreImplementation,
+): StoreEvidence => ({
   source,
-  maker,
-  timeline: newTimeline(),
-  groups: new Map(),
-  rates: new Set(),
+  implementation,
+  timeline: createTimelineDraft(),
+  stallGroups: new Map(),
+  delayedWriteRates: new Set(),
   families: new Map(),
   waitLines: { memtable: { count: 0, first: null }, 'level 0': { count: 0, first: null } },
   errors: [],
-  inside: '',
-  inMilliseconds: false,
+  hostProgram: '',
+  hasMillisecondStamp: false,
   version: null,
-  family: '',
-  hasRelief: false,
-  isOpened: false,
-  delays: 0,
+  currentFamily: '',
+  hasIncreasedThreads: false,
+  hasRecoveredLog: false,
+  delayCount: 0,
   delayMicros: 0,
   delayTime: null,
   longestDelay: null,
-  paused: null,
-  share: null,
-  interval: null,
-  uptime: null,
+  writeDelayStats: null,
+  cumulativeStall: null,
+  intervalStall: null,
+  uptimeSeconds: null,
   geth: null,
 });
 
-/** More are not told, and a LOG can have thousands. */
-const MOST_ERRORS = 3;
-const MOST_RATES = 50;
+/** Caps on what is kept, since a LOG can have thousands. */
+const MAX_ERRORS = 3;
+const MAX_RATES = 50;
 
-function addStall(store: Store, fact: Stall, at: number | null, line: number): void {
-  const { family, cause, action, amount, most, rate } = fact;
+function addStall(store: StoreEvidence, fact: StallFact, at: number | null, line: number): void {
+  const { family, cause, action, amount, maxMemtables, rate } = fact;
   const isStop = action === 'stop';
   const key = `${family}\n${cause}`;
-  let group = store.groups.get(key);
+  let group = store.stallGroups.get(key);
   if (!group) {
     group = {
       family,
       cause,
-      lines: 0,
+      lineCount: 0,
       amount,
       worst: { line, isStop, amount },
-      most,
+      maxMemtables,
       slowedAt: null,
       stoppedAt: null,
     };
-    store.groups.set(key, group);
+    store.stallGroups.set(key, group);
   }
-  group.lines += 1;
+  group.lineCount += 1;
   group.amount = Math.max(group.amount, amount);
   const { worst } = group;
   if (isStop === worst.isStop ? amount > worst.amount : isStop)
     group.worst = { line, isStop, amount };
-  group.most = most ?? group.most;
+  group.maxMemtables = maxMemtables ?? group.maxMemtables;
   if (isStop) group.stoppedAt ??= at;
   else group.slowedAt ??= at;
-  if (rate !== undefined && store.rates.size < MOST_RATES) store.rates.add(rate);
+  if (rate !== undefined && store.delayedWriteRates.size < MAX_RATES)
+    store.delayedWriteRates.add(rate);
 }
 
-function statisticsOf({ families, family }: Store): FamilyStatistics {
-  const known = families.get(family) ?? { levels: new Map() };
-  families.set(family, known);
-  return known;
+function getFamilyStatistics({ families, currentFamily }: StoreEvidence): FamilyStatistics {
+  const statistics = families.get(currentFamily) ?? { levels: new Map() };
+  families.set(currentFamily, statistics);
+  return statistics;
 }
 
-function addGeth(store: Store, minute: number | null, line: number): void {
+function addGeth(store: StoreEvidence, minute: number | null, line: number): void {
   store.geth ??= { lines: 0, first: minute, last: minute, line };
   store.geth.lines += 1;
   store.geth.last = minute ?? store.geth.last;
 }
 
-function addDelayLine(store: Store, time: string, count: number, line: number): number {
-  const micros = goMicros(time);
-  store.delays += count;
+function addDelayLine(store: StoreEvidence, time: string, count: number, line: number): number {
+  const micros = parseGoDuration(time);
+  store.delayCount += count;
   store.delayMicros += micros;
   store.delayTime = store.delayTime === null ? time : '';
   if (micros > (store.longestDelay?.micros ?? -1)) store.longestDelay = { micros, line };
   return micros;
 }
 
-/** Adds what the line with a number says to its store. */
+/** Adds a parsed line to its store's evidence. */
 export function addToStore(
-  store: Store,
-  { item: { fact }, line: { body, inMilliseconds, thread }, at }: ReadItem,
+  store: StoreEvidence,
+  { content: { fact }, line: { body, hasMillisecondStamp, thread }, at }: ParsedLine,
   line: number,
 ): void {
-  if (inMilliseconds) store.inMilliseconds = true;
-  const time = at !== null && store.maker === 'goleveldb' ? afterMidnight(at, store.timeline) : at;
+  if (hasMillisecondStamp) store.hasMillisecondStamp = true;
+  const time =
+    at !== null && store.implementation === 'goleveldb' ? unwrapTimeOfDay(at, store.timeline) : at;
   if (time !== null) addToTimeline(store.timeline, fact, { at: time, thread, line });
   if (!fact) return;
   switch (fact.kind) {
     case 'stall':
-      if (/\brocksdb\.cpp:\d+\] RocksDB:/.test(body)) store.inside = 'osquery';
+      if (/\brocksdb\.cpp:\d+\] RocksDB:/.test(body)) store.hostProgram = 'osquery';
       addStall(store, fact, at, line);
       return;
     case 'wait':
       store.waitLines[fact.cause].count += 1;
       store.waitLines[fact.cause].first ??= line;
       return;
-    case 'relief':
-      store.hasRelief = true;
+    case 'more-threads':
+      store.hasIncreasedThreads = true;
       return;
     case 'opened':
-      store.isOpened = true;
+      store.hasRecoveredLog = true;
       return;
     case 'version':
       store.version = fact.version;
@@ -185,7 +210,7 @@ export function addToStore(
       return;
     }
     case 'error':
-      if (store.errors.length < MOST_ERRORS) store.errors.push({ ...fact, line });
+      if (store.errors.length < MAX_ERRORS) store.errors.push({ ...fact, line });
       return;
     case 'geth':
       addGeth(store, fact.minute, line);
@@ -195,28 +220,28 @@ export function addToStore(
   }
 }
 
-function addStatistic(store: Store, fact: Fact, line: number): void {
+function addStatistic(store: StoreEvidence, fact: Fact, line: number): void {
   switch (fact.kind) {
     case 'family':
-      store.family = fact.family;
+      store.currentFamily = fact.family;
       return;
     case 'row':
-      statisticsOf(store).levels.set(fact.level, fact);
+      getFamilyStatistics(store).levels.set(fact.level, fact);
       return;
     case 'amplification':
-      statisticsOf(store).times = fact.times;
+      getFamilyStatistics(store).writeAmplification = fact.factor;
       return;
     case 'counts':
-      Object.assign(statisticsOf(store), { counts: fact.counts, line });
+      Object.assign(getFamilyStatistics(store), { counts: fact.counts, line });
       return;
     case 'uptime':
-      store.uptime = fact.seconds;
+      store.uptimeSeconds = fact.seconds;
       return;
     case 'paused':
-      store.paused = { ...fact, line };
+      store.writeDelayStats = { ...fact, line };
       return;
-    case 'share':
-      if (fact.of === 'all') store.share = { ...fact, line };
-      else store.interval = { percent: fact.percent, line };
+    case 'stall-time':
+      if (fact.period === 'all') store.cumulativeStall = { ...fact, line };
+      else store.intervalStall = { percent: fact.percent, line };
   }
 }

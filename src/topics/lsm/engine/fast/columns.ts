@@ -1,17 +1,20 @@
 import type { Columns, FastFile } from './types.ts';
 
-export function pack(valueBytes: number, put: boolean): number {
-  return valueBytes * 2 + (put ? 1 : 0);
+/**
+ * Packs a value's length and the entry type into one number: twice the length, plus one for a put.
+ */
+export function packValue(valueBytes: number, isPut: boolean): number {
+  return valueBytes * 2 + (isPut ? 1 : 0);
 }
 
-/** Room for entries that are still being gathered. */
+/** Preallocated parallel arrays of entries; `values` holds results of `packValue`. */
 export interface ColumnBuffer {
   keys: Uint32Array;
   seqs: Uint32Array;
   values: Uint32Array;
 }
 
-export function columnBuffer(size: number): ColumnBuffer {
+export function createColumnBuffer(size: number): ColumnBuffer {
   return {
     keys: new Uint32Array(size),
     seqs: new Uint32Array(size),
@@ -19,17 +22,17 @@ export function columnBuffer(size: number): ColumnBuffer {
   };
 }
 
-/** The same entries with room for `size`. */
-export function grown(buffer: ColumnBuffer, size: number): ColumnBuffer {
+/** Returns the buffer, or a larger copy if it has room for fewer than `size` entries. */
+export function ensureCapacity(buffer: ColumnBuffer, size: number): ColumnBuffer {
   if (buffer.keys.length >= size) return buffer;
-  const larger = columnBuffer(Math.max(size, 2 * buffer.keys.length));
+  const larger = createColumnBuffer(Math.max(size, 2 * buffer.keys.length));
   larger.keys.set(buffer.keys);
   larger.seqs.set(buffer.seqs);
   larger.values.set(buffer.values);
   return larger;
 }
 
-export function slice(columns: Columns, from: number, to: number): Columns {
+export function sliceColumns(columns: Columns, from: number, to: number): Columns {
   return {
     keys: columns.keys.slice(from, to),
     seqs: columns.seqs.slice(from, to),
@@ -37,53 +40,55 @@ export function slice(columns: Columns, from: number, to: number): Columns {
   };
 }
 
-export function fastFile(number: number, bytes: number, columns: Columns): FastFile {
-  let [oldest, newest] = [Number.POSITIVE_INFINITY, 0];
+export function createFastFile(number: number, bytes: number, columns: Columns): FastFile {
+  let [minSeq, maxSeq] = [Number.POSITIVE_INFINITY, 0];
   for (const seq of columns.seqs) {
-    if (seq < oldest) oldest = seq;
-    if (seq > newest) newest = seq;
+    if (seq < minSeq) minSeq = seq;
+    if (seq > maxSeq) maxSeq = seq;
   }
   return {
     number,
     bytes,
-    smallest: internalKeyAt(columns, 0),
-    largest: internalKeyAt(columns, columns.keys.length - 1),
-    oldest,
-    newest,
+    smallest: getInternalKey(columns, 0),
+    largest: getInternalKey(columns, columns.keys.length - 1),
+    minSeq,
+    maxSeq,
     columns,
   };
 }
 
-function internalKeyAt({ keys, seqs, values }: Columns, at: number): FastFile['smallest'] {
+function getInternalKey({ keys, seqs, values }: Columns, at: number): FastFile['smallest'] {
   return { user: keys[at]!, seq: seqs[at]!, type: values[at]! % 2 === 1 ? 'put' : 'delete' };
 }
 
 /**
- * Entries in order of writing, sorted as a table: key ascending, newest first.
- * Key and age share one double, 31 and 22 bits wide, so that a native sort does.
+ * Sorts entries from write order into table order: key ascending, newest first. Key and age share
+ * one double, 31 and 22 bits wide, so that a native sort suffices.
  */
-export function sorted(written: Columns, count: number): Columns {
-  if (count > MOST_SORTED) throw new RangeError(`a memtable of ${count} entries is too large`);
+export function sortColumns(unsorted: Columns, count: number): Columns {
+  if (count > MAX_SORTED_ENTRIES)
+    throw new RangeError(`a memtable of ${count} entries is too large`);
   const order = new Float64Array(count);
-  for (let i = 0; i < count; i++) order[i] = written.keys[i]! * MOST_SORTED + (count - 1 - i);
+  for (let i = 0; i < count; i++)
+    order[i] = unsorted.keys[i]! * MAX_SORTED_ENTRIES + (count - 1 - i);
   order.sort();
-  const out = columnBuffer(count);
+  const out = createColumnBuffer(count);
   for (let i = 0; i < count; i++) {
-    const from = count - 1 - (order[i]! % MOST_SORTED);
-    out.keys[i] = written.keys[from]!;
-    out.seqs[i] = written.seqs[from]!;
-    out.values[i] = written.values[from]!;
+    const from = count - 1 - (order[i]! % MAX_SORTED_ENTRIES);
+    out.keys[i] = unsorted.keys[from]!;
+    out.seqs[i] = unsorted.seqs[from]!;
+    out.values[i] = unsorted.values[from]!;
   }
   return out;
 }
 
 /** Keys must stay below 2^31 for this to fit a double exactly. */
-const MOST_SORTED = 2 ** 22;
+const MAX_SORTED_ENTRIES = 2 ** 22;
 
-/** Two sorted tables as one. */
+/** Merges two sorted tables, keeping every version. */
 export function mergePair(a: Columns, b: Columns): Columns {
   const [aCount, bCount] = [a.keys.length, b.keys.length];
-  const out = columnBuffer(aCount + bCount);
+  const out = createColumnBuffer(aCount + bCount);
   let i = 0;
   let j = 0;
   for (let to = 0; to < aCount + bCount; to++) {
@@ -100,7 +105,7 @@ export function mergePair(a: Columns, b: Columns): Columns {
   return out;
 }
 
-/** Several sorted tables as one, pair by pair so that none is copied more than log n times. */
+/** Merges sorted tables pairwise, so that no entry is copied more than log n times. */
 export function mergeAll(tables: readonly Columns[]): Columns {
   let round = tables;
   while (round.length > 1) {
@@ -111,13 +116,13 @@ export function mergeAll(tables: readonly Columns[]): Columns {
     }
     round = next;
   }
-  return round[0] ?? columnBuffer(0);
+  return round[0] ?? createColumnBuffer(0);
 }
 
-/** Disjoint sorted tables one after another. */
+/** Concatenates sorted tables with disjoint, ascending key ranges. */
 export function concatenate(tables: readonly Columns[]): Columns {
   if (tables.length === 1) return tables[0]!;
-  const out = columnBuffer(tables.reduce((sum, { keys }) => sum + keys.length, 0));
+  const out = createColumnBuffer(tables.reduce((sum, { keys }) => sum + keys.length, 0));
   let at = 0;
   for (const { keys, seqs, values } of tables) {
     out.keys.set(keys, at);

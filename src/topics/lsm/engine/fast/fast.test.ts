@@ -17,7 +17,7 @@ function records(version: Version<FileRecord>): FileRecord[][] {
   );
 }
 
-/** Where the plain engine stands after each version edit. */
+/** Returns the state of the frame-based engine after each version edit. */
 function plainEdits(config: SimConfig, seed: number): { states: SimState[]; last: SimState } {
   const states: SimState[] = [];
   let state = simEngine.init(config, seed);
@@ -134,13 +134,13 @@ function toConfig(drawn: Draw): SimConfig {
       backgroundBytesPerMicro: drawn.rate,
       deleteMicros: drawn.deleteMicros,
     },
-    checked: false,
+    hasReferenceModel: false,
   };
 }
 
 type Draw = typeof CONFIGS extends fc.Arbitrary<infer T> ? T : never;
 
-describe('the fast engine is the plain one', () => {
+describe('the fast engine matches the frame-based engine', () => {
   test('at every version edit, for random configurations', () => {
     let edits = 0;
     fc.assert(

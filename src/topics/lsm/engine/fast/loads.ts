@@ -32,8 +32,8 @@ export const MEASURED_TIMING: Timing = {
   deleteMicros: 550,
 };
 
-/** Loads that a real LevelDB was measured under; keys and values as there. */
-function load(workload: WorkloadSpec, keys: number, writeBufferBytes: number): SimConfig {
+/** Creates the configuration that a real LevelDB was measured under. */
+function createConfig(workload: WorkloadSpec, keys: number, writeBufferBytes: number): SimConfig {
   return {
     options: { ...LEVELDB_OPTIONS, writeBufferBytes, maxFileBytes: 1 << 20 },
     // LevelDB 1.20 has no boundary rule.
@@ -45,22 +45,22 @@ function load(workload: WorkloadSpec, keys: number, writeBufferBytes: number): S
     filterBits: 10,
     grain: 'entry',
     timing: MEASURED_TIMING,
-    checked: false,
+    hasReferenceModel: false,
   };
 }
 
-/** Operations of somebody's own, in a LevelDB as it is if nobody sets anything. */
-export function listedLoad(
+/** Creates a configuration that runs a list of operations with LevelDB's default options. */
+export function createListConfig(
   operations: readonly ListedOperation[],
   keys: number,
   keyBytes: number,
 ): SimConfig {
-  const { options, ...rest } = load({ kind: 'list', operations }, keys, 4 << 20);
+  const { options, ...rest } = createConfig({ kind: 'list', operations }, keys, 4 << 20);
   return { ...rest, keyBytes, options: { ...options, maxFileBytes: 2 << 20 } };
 }
 
 /** 80,000 writes of 410 bytes to 40,000 keys, chosen uniformly; 64 KiB memtables. */
-export const UNIFORM_LOAD: SimConfig = load(
+export const UNIFORM_LOAD: SimConfig = createConfig(
   {
     kind: 'writes',
     distribution: 'uniform',
@@ -73,7 +73,7 @@ export const UNIFORM_LOAD: SimConfig = load(
 );
 
 /** 80,000 writes of 1 KB to as many keys, half of them to a sixteenth; 256 KiB memtables. */
-export const ZIPF_LIKE_LOAD: SimConfig = load(
+export const ZIPF_LIKE_LOAD: SimConfig = createConfig(
   {
     kind: 'writes',
     distribution: 'zipf-like',
@@ -86,7 +86,7 @@ export const ZIPF_LIKE_LOAD: SimConfig = load(
 );
 
 /** 40,000 writes of 1 KB in key order; 256 KiB memtables. */
-export const SEQUENTIAL_LOAD: SimConfig = load(
+export const SEQUENTIAL_LOAD: SimConfig = createConfig(
   {
     kind: 'writes',
     distribution: 'sequential',

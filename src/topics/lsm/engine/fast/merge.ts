@@ -1,59 +1,60 @@
 import {
   addToLayout,
   EMPTY_LAYOUT,
-  finishedBytes,
+  getFinishedBytes,
   type LayoutRules,
   type MutableLayout,
 } from '../sim/layout.ts';
-import { columnBuffer, slice } from './columns.ts';
+import { createColumnBuffer, sliceColumns } from './columns.ts';
 import type { Columns } from './types.ts';
 
-/** One table that a merge wrote; its number is given when its turn on the clock comes. */
-export interface Output {
+/** Output table of a merge. It gets its file number when the simulated clock reaches it. */
+export interface MergeOutput {
   readonly columns: Columns;
   readonly bytes: number;
-  /** Entries read before the one that opened it. */
-  readonly opened: number;
+  /** Index of the input entry that opened this table. */
+  readonly firstInputIndex: number;
 }
 
 export interface MergeResult {
-  readonly total: number;
-  readonly kept: number;
-  readonly written: number;
-  readonly outputs: readonly Output[];
-  /** Bytes handled after each entry read: what the simulated clock goes by. */
-  readonly work: Float64Array;
+  readonly inputEntries: number;
+  readonly keptEntries: number;
+  readonly writtenBytes: number;
+  readonly outputs: readonly MergeOutput[];
+  /** Bytes read plus written up to and including each input entry; drives the simulated clock. */
+  readonly cumulativeBytes: Float64Array;
 }
 
-/** What a merge needs beside its entries. */
 export interface MergeRules {
   readonly layout: LayoutRules;
   readonly maxFileBytes: number;
   /** Whether a tombstone hides nothing that is left elsewhere. */
-  obsolete(key: number, seq: number): boolean;
-  /** Where an output must end though it is not full; anywhere, unless told. */
+  isTombstoneObsolete(key: number, seq: number): boolean;
+  /** Rule that ends an output before it is full; if absent, only the size limit does. */
   readonly cut?: OutputCut;
 }
 
-/** Asks before each entry whether the output must end there. */
+/** Stateful rule that decides before an entry whether the current output table must end. */
 export interface OutputCut {
-  /** Takes note of an entry; returns the first key that has to be noted again. */
-  next(key: number, seq: number): number;
-  /** Whether the output must end before the entry noted last. Asking resets it. */
-  cut(): boolean;
+  /** Advances to an entry; returns the next key at which it must be called again. */
+  advance(key: number, seq: number): number;
+  /**
+   * Whether the output must end before the entry last passed to `advance`. Resets the count if so.
+   */
+  shouldCut(): boolean;
 }
 
-interface Building {
+interface OutputBuilder {
   readonly buffer: { keys: Uint32Array; seqs: Uint32Array; values: Uint32Array };
   readonly layout: MutableLayout;
-  readonly outputs: Output[];
+  readonly outputs: MergeOutput[];
   from: number;
   to: number;
-  opened: number;
-  written: number;
+  firstInputIndex: number;
+  writtenBytes: number;
 }
 
-const NO_CUT: OutputCut = { next: () => Number.POSITIVE_INFINITY, cut: () => false };
+const NO_CUT: OutputCut = { advance: () => Number.POSITIVE_INFINITY, shouldCut: () => false };
 
 /**
  * A whole merge at once, by the rules that `sim/merge.ts` applies one entry at
@@ -62,60 +63,60 @@ const NO_CUT: OutputCut = { next: () => Number.POSITIVE_INFINITY, cut: () => fal
  */
 export function mergeColumns(input: Columns, rules: MergeRules): MergeResult {
   const { keys, seqs, values } = input;
-  const total = keys.length;
-  const work = new Float64Array(total);
-  const building = newBuilding(total);
-  const { layout, buffer } = building;
+  const inputEntries = keys.length;
+  const cumulativeBytes = new Float64Array(inputEntries);
+  const builder = createOutputBuilder(inputEntries);
+  const { layout, buffer } = builder;
   const { layout: sizes, maxFileBytes, cut = NO_CUT } = rules;
   const overhead = sizes.keyBytes + (sizes.sizing === 'leveldb' ? 8 : 0);
-  // The first entry is noted too: grandparents before it do not count.
+  // The first entry is passed to `advance` too: grandparents before it do not count.
   let nextStop = -1;
   let previous = -1;
-  let done = 0;
-  for (let i = 0; i < total; i++) {
+  let processedBytes = 0;
+  for (let i = 0; i < inputEntries; i++) {
     const key = keys[i]!;
     const seq = seqs[i]!;
     const value = values[i]!;
-    done += overhead + (value >>> 1);
+    processedBytes += overhead + (value >>> 1);
     if (key >= nextStop) {
-      nextStop = cut.next(key, seq);
-      if (cut.cut() && building.to > building.from) finishOutput(building, sizes);
+      nextStop = cut.advance(key, seq);
+      if (cut.shouldCut() && builder.to > builder.from) finishOutput(builder, sizes);
     }
-    if (key !== previous && (value % 2 === 1 || !rules.obsolete(key, seq))) {
-      if (building.to === building.from) building.opened = i;
-      buffer.keys[building.to] = key;
-      buffer.seqs[building.to] = seq;
-      buffer.values[building.to] = value;
-      building.to++;
+    if (key !== previous && (value % 2 === 1 || !rules.isTombstoneObsolete(key, seq))) {
+      if (builder.to === builder.from) builder.firstInputIndex = i;
+      buffer.keys[builder.to] = key;
+      buffer.seqs[builder.to] = seq;
+      buffer.values[builder.to] = value;
+      builder.to++;
       addToLayout(layout, sizes, key, seq, value % 2 === 1 ? 'put' : 'delete', value >>> 1);
-      done += overhead + (value >>> 1);
-      if (layout.offset >= maxFileBytes) finishOutput(building, sizes);
+      processedBytes += overhead + (value >>> 1);
+      if (layout.offset >= maxFileBytes) finishOutput(builder, sizes);
     }
     previous = key;
-    work[i] = done;
+    cumulativeBytes[i] = processedBytes;
   }
-  if (building.to > building.from) finishOutput(building, sizes);
-  const { outputs, written, to } = building;
-  return { total, kept: to, written, outputs, work };
+  if (builder.to > builder.from) finishOutput(builder, sizes);
+  const { outputs, writtenBytes, to } = builder;
+  return { inputEntries, keptEntries: to, writtenBytes, outputs, cumulativeBytes };
 }
 
-function newBuilding(total: number): Building {
+function createOutputBuilder(total: number): OutputBuilder {
   return {
-    buffer: columnBuffer(total),
+    buffer: createColumnBuffer(total),
     layout: { ...EMPTY_LAYOUT },
     outputs: [],
     from: 0,
     to: 0,
-    opened: 0,
-    written: 0,
+    firstInputIndex: 0,
+    writtenBytes: 0,
   };
 }
 
-function finishOutput(building: Building, rules: LayoutRules): void {
-  const { buffer, from, to, opened, layout } = building;
-  const bytes = finishedBytes(layout, rules);
-  building.outputs.push({ columns: slice(buffer, from, to), bytes, opened });
-  building.written += bytes;
-  building.from = to;
+function finishOutput(builder: OutputBuilder, rules: LayoutRules): void {
+  const { buffer, from, to, firstInputIndex, layout } = builder;
+  const bytes = getFinishedBytes(layout, rules);
+  builder.outputs.push({ columns: sliceColumns(buffer, from, to), bytes, firstInputIndex });
+  builder.writtenBytes += bytes;
+  builder.from = to;
   Object.assign(layout, EMPTY_LAYOUT);
 }

@@ -5,32 +5,32 @@ import {
   writeAmplificationWithLog,
 } from '../sim/amplification.ts';
 import { NO_COUNTERS } from '../sim/counters.ts';
-import { layoutRules } from '../sim/entries.ts';
-import { logBytesAfter } from '../sim/layout.ts';
+import { getLayoutRules } from '../sim/entries.ts';
+import { getLogBytesAfterWrite } from '../sim/layout.ts';
 import type { Operation, SimConfig } from '../sim/types.ts';
-import { LEVELS } from '../tree/types.ts';
-import { emptyVersion } from '../tree/version.ts';
+import { NUM_LEVELS } from '../tree/types.ts';
+import { createEmptyVersion } from '../tree/version.ts';
 import { initWorkload, nextOperation } from '../workloads/generate.ts';
 import type { WorkloadSpec } from '../workloads/types.ts';
-import { backgroundStep, isDue } from './background.ts';
+import { isBackgroundDue, runBackgroundStep } from './background.ts';
 import { findNewest } from './columns.ts';
-import { leveled } from './leveled.ts';
-import { insert, newMemTable } from './memtable.ts';
+import { leveledStrategy } from './leveled.ts';
+import { createMemTable, insertEntry } from './memtable.ts';
 import {
+  assignOutputNumbers,
   copyCounters,
-  type FastMerge,
+  type FastCompaction,
   type FastRun,
-  hasWork,
-  isFull,
+  hasBackgroundWork,
+  isMemTableFull,
   isWrite,
-  numberOutputs,
-  writeWaits,
+  isWriteStalled,
 } from './state.ts';
-import type { Strategy } from './strategy.ts';
+import type { CompactionStrategy } from './strategy.ts';
 import type { FastFile, FastResult } from './types.ts';
 
 // As in the simulator: a new LevelDB opens its first log as number 3.
-const FIRST_LOG = 3;
+const FIRST_LOG_NUMBER = 3;
 
 /**
  * Starts a long run. It takes the decisions that the simulator's course takes
@@ -38,42 +38,46 @@ const FIRST_LOG = 3;
  * entries in typed arrays and merges a compaction at once. It knows neither
  * snapshots nor crashes. Keys must be below 2^31.
  */
-export function startFast(config: SimConfig, seed: number, strategy: Strategy = leveled): FastRun {
+export function startFastRun(
+  config: SimConfig,
+  seed: number,
+  strategy: CompactionStrategy = leveledStrategy,
+): FastRun {
   if (config.keys > 2 ** 31) throw new RangeError(`too many keys: ${config.keys}`);
-  const layout = layoutRules(config);
+  const layout = getLayoutRules(config);
   const { workload } = config;
   const reads = hasReads(workload);
-  const begun = nextOperation(workload, config.keys, initWorkload(workload, config.keys, seed));
+  const first = nextOperation(workload, config.keys, initWorkload(workload, config.keys, seed));
   return {
     config,
     strategy,
     layout,
-    reads,
+    hasReads: reads,
     clock: 0,
     backgroundClock: 0,
-    workload: begun.state,
-    next: begun.operation,
+    workload: first.state,
+    nextOperation: first.operation,
     seq: 0,
-    nextFile: FIRST_LOG + 1,
+    nextFile: FIRST_LOG_NUMBER + 1,
     logBytes: 0,
-    memtable: newMemTable(layout, reads),
+    memtable: createMemTable(layout, reads),
     immutable: null,
-    version: emptyVersion<FastFile>(),
+    version: createEmptyVersion<FastFile>(),
     needsCompaction: false,
-    pointers: Array.from({ length: LEVELS }, () => null),
-    merge: null,
+    pointers: Array.from({ length: NUM_LEVELS }, () => null),
+    compaction: null,
     flush: null,
-    live: new Uint32Array(config.keys),
-    newest: new Uint32Array(config.keys),
+    liveBytesByKey: new Uint32Array(config.keys),
+    newestSeqByKey: new Uint32Array(config.keys),
     lostKeys: 0,
-    longestWait: 0,
+    longestStallMicros: 0,
     counters: {
       ...NO_COUNTERS,
       compactionRead: [...NO_COUNTERS.compactionRead],
       compactionWritten: [...NO_COUNTERS.compactionWritten],
     },
     edits: [],
-    times: { flushes: [], merges: [], waits: [] },
+    timeline: { flushes: [], compactions: [], stalls: [] },
   };
 }
 
@@ -83,32 +87,32 @@ function hasReads(workload: WorkloadSpec): boolean {
   return workload.kind !== 'db_bench';
 }
 
-/** Goes on for so many operations, or to the end. Whether the run is over. */
-export function advanceFast(run: FastRun, operations: number): boolean {
+/** Runs up to `operations` client operations. Returns whether the run has ended. */
+export function advanceFastRun(run: FastRun, operations: number): boolean {
   let left = operations;
   for (;;) {
-    if (isDue(run)) {
-      backgroundStep(run);
-    } else if (run.next === null || writeWaits(run)) {
-      if (!hasWork(run)) return true;
-      backgroundStep(run);
-    } else if (isFull(run) && isWrite(run.next)) {
-      rotate(run);
+    if (isBackgroundDue(run)) {
+      runBackgroundStep(run);
+    } else if (run.nextOperation === null || isWriteStalled(run)) {
+      if (!hasBackgroundWork(run)) return true;
+      runBackgroundStep(run);
+    } else if (isMemTableFull(run) && isWrite(run.nextOperation)) {
+      rotateMemTable(run);
     } else {
       if (left-- <= 0) return false;
-      operate(run, run.next);
+      applyOperation(run, run.nextOperation);
     }
   }
 }
 
-/** A run from beginning to end. */
+/** Runs the whole workload with leveled compaction. */
 export function runFast(config: SimConfig, seed: number): FastResult {
-  const run = startFast(config, seed);
-  advanceFast(run, Number.POSITIVE_INFINITY);
-  return fastResult(run);
+  const run = startFastRun(config, seed);
+  advanceFastRun(run, Number.POSITIVE_INFINITY);
+  return getFastResult(run);
 }
 
-export function fastResult(run: FastRun): FastResult {
+export function getFastResult(run: FastRun): FastResult {
   const counters = copyCounters(run.counters);
   return {
     counters,
@@ -120,42 +124,41 @@ export function fastResult(run: FastRun): FastResult {
     edits: run.edits,
     clock: run.clock,
     backgroundClock: run.backgroundClock,
-    longestWait: run.longestWait,
+    longestStallMicros: run.longestStallMicros,
   };
 }
 
-/** `sim/background.ts` has the same, in frames. */
-function rotate(run: FastRun): void {
-  if (!hasWork(run)) run.backgroundClock = Math.max(run.backgroundClock, run.clock);
-  if (run.merge !== null) catchUp(run, run.merge);
+/** Makes the memtable immutable, as `sim/background.ts` does. */
+function rotateMemTable(run: FastRun): void {
+  if (!hasBackgroundWork(run)) run.backgroundClock = Math.max(run.backgroundClock, run.clock);
+  if (run.compaction !== null) catchUpCompaction(run, run.compaction);
   run.immutable = run.memtable;
-  run.memtable = newMemTable(run.layout, run.reads);
+  run.memtable = createMemTable(run.layout, run.hasReads);
   run.logBytes = 0;
   run.nextFile++;
 }
 
 /**
- * Where the merge has got to by now: the first entry whose end lies after the
- * client's time. The outputs opened so far take their numbers before anything
- * else does.
+ * Advances the compaction to the first entry that ends after the client's clock. Outputs opened so
+ * far take their file numbers before anything else does.
  */
-function catchUp(run: FastRun, merge: FastMerge): void {
-  const { work, total } = merge.result;
+function catchUpCompaction(run: FastRun, compaction: FastCompaction): void {
+  const { cumulativeBytes, inputEntries } = compaction.result;
   const rate = run.config.timing.backgroundBytesPerMicro;
-  const endOf = (done: number): number =>
-    merge.begun + (done === 0 ? 0 : Math.floor(work[done - 1]! / rate));
+  const getEndTime = (done: number): number =>
+    compaction.startedAt + (done === 0 ? 0 : Math.floor(cumulativeBytes[done - 1]! / rate));
   let low = 0;
-  let high = total;
+  let high = inputEntries;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (endOf(middle) > run.clock) high = middle;
+    if (getEndTime(middle) > run.clock) high = middle;
     else low = middle + 1;
   }
-  run.backgroundClock = endOf(low);
-  numberOutputs(run, merge, low);
+  run.backgroundClock = getEndTime(low);
+  assignOutputNumbers(run, compaction, low);
 }
 
-function operate(run: FastRun, operation: Operation): void {
+function applyOperation(run: FastRun, operation: Operation): void {
   const { kind, key } = operation;
   if (kind === 'scan') {
     run.counters.scans++;
@@ -166,52 +169,52 @@ function operate(run: FastRun, operation: Operation): void {
   if (kind === 'put' || kind === 'read-modify-write') write(run, key, true, operation.bytes);
   const { config } = run;
   const { operation: next, state } = nextOperation(config.workload, config.keys, run.workload);
-  run.next = next;
+  run.nextOperation = next;
   run.workload = state;
 }
 
-function write(run: FastRun, key: number, put: boolean, valueBytes: number): void {
+function write(run: FastRun, key: number, isPut: boolean, valueBytes: number): void {
   const { config, counters, layout } = run;
   const { timing, options, rules } = config;
   if (run.version.levels[0]!.length >= options.level0Slowdown) {
     const from = run.clock;
     run.clock += timing.slowdownMicros;
-    run.times.waits.push({ from, to: run.clock, cause: 'level 0', slowed: true });
+    run.timeline.stalls.push({ from, to: run.clock, cause: 'level 0', slowed: true });
     counters.slowdowns++;
     counters.stallMicros += timing.slowdownMicros;
-    run.longestWait = Math.max(run.longestWait, timing.slowdownMicros);
+    run.longestStallMicros = Math.max(run.longestStallMicros, timing.slowdownMicros);
   }
   run.clock += timing.writeMicros;
   if (!rules.skipLog) {
-    const bytes = logBytesAfter(run.logBytes, layout, put ? 'put' : 'delete', valueBytes);
-    counters.wal += bytes - run.logBytes;
+    const bytes = getLogBytesAfterWrite(run.logBytes, layout, isPut ? 'put' : 'delete', valueBytes);
+    counters.walBytes += bytes - run.logBytes;
     run.logBytes = bytes;
   }
   run.seq++;
-  insert(run.memtable, layout, key, run.seq, put, valueBytes);
-  if (run.newest[key] === 0 && run.live[key] !== 0) run.lostKeys--;
-  run.newest[key] = run.seq;
-  counters.user += config.keyBytes + valueBytes;
-  const live = put ? config.keyBytes + valueBytes : 0;
-  counters.liveBytes += live - run.live[key]!;
-  run.live[key] = live;
-  if (put) counters.puts++;
+  insertEntry(run.memtable, layout, key, run.seq, isPut, valueBytes);
+  if (run.newestSeqByKey[key] === 0 && run.liveBytesByKey[key] !== 0) run.lostKeys--;
+  run.newestSeqByKey[key] = run.seq;
+  counters.userBytes += config.keyBytes + valueBytes;
+  const live = isPut ? config.keyBytes + valueBytes : 0;
+  counters.liveBytes += live - run.liveBytesByKey[key]!;
+  run.liveBytesByKey[key] = live;
+  if (isPut) counters.puts++;
   else counters.deletes++;
 }
 
-/** Counts what a get touches, in the order in which `sim/read.ts` looks. */
+/** Counts the memtables and tables that a get probes, in the order of `sim/read.ts`. */
 function get(run: FastRun, key: number): void {
   const { counters } = run;
   run.clock += run.config.timing.writeMicros;
   counters.gets++;
   counters.filesTouched++;
-  if (run.memtable.newest!.has(key)) return;
+  if (run.memtable.newestByKey!.has(key)) return;
   if (run.immutable !== null) {
     counters.filesTouched++;
-    if (run.immutable.newest!.has(key)) return;
+    if (run.immutable.newestByKey!.has(key)) return;
   }
-  for (let level = 0; level < LEVELS; level++) {
-    for (const { columns } of tablesAt(run.version.levels[level]!, level, key)) {
+  for (let level = 0; level < NUM_LEVELS; level++) {
+    for (const { columns } of findCandidateTables(run.version.levels[level]!, level, key)) {
       counters.filesTouched++;
       counters.tablesRead++;
       if (findNewest(columns, key) >= 0) return;
@@ -220,7 +223,11 @@ function get(run: FastRun, key: number): void {
 }
 
 /** Tables of a level that may hold a key, newest first: below level 0 at most one. */
-function tablesAt(files: readonly FastFile[], level: number, key: number): readonly FastFile[] {
+function findCandidateTables(
+  files: readonly FastFile[],
+  level: number,
+  key: number,
+): readonly FastFile[] {
   if (level === 0)
     return files
       .filter(({ smallest, largest }) => smallest.user <= key && key <= largest.user)

@@ -4,19 +4,24 @@ import type { CompactPointers, Version } from '../tree/types.ts';
 import type { WorkloadState } from '../workloads/types.ts';
 import type { FastMemTable } from './memtable.ts';
 import type { MergeResult } from './merge.ts';
-import type { Plan, Strategy } from './strategy.ts';
+import type { CompactionPlan, CompactionStrategy } from './strategy.ts';
 import type { FastEdit, FastFile } from './types.ts';
 
-export interface FastMerge {
-  readonly plan: Plan;
+/**
+ * Running compaction. Its result is computed at the pick and installed when the clock reaches its
+ * end.
+ */
+export interface FastCompaction {
+  readonly plan: CompactionPlan;
   readonly result: MergeResult;
-  /** The client's bytes when it began. */
-  readonly user: number;
-  /** When it was picked, and when it began with the flushes that interrupted it taken out. */
-  readonly picked: number;
-  begun: number;
-  /** Numbers of the outputs opened so far. */
-  readonly numbers: number[];
+  /** Bytes that the client had written at the pick. */
+  readonly userBytesAtStart: number;
+  /** Simulated time of the pick, in microseconds. */
+  readonly pickedAt: number;
+  /** `pickedAt` plus the duration of the flushes that interrupted the compaction. */
+  startedAt: number;
+  /** File numbers of the outputs opened so far. */
+  readonly outputNumbers: number[];
 }
 
 export interface FastFlush {
@@ -29,18 +34,20 @@ export type MutableCounters = { -readonly [K in keyof Counters]: Counters[K] } &
   compactionWritten: number[];
 };
 
-/** A run under way. Unlike the simulator's frames it changes as it goes. */
+/** Mutable state of a run of the fast engine. Clocks are in simulated microseconds. */
 export interface FastRun {
   readonly config: SimConfig;
-  readonly strategy: Strategy;
+  readonly strategy: CompactionStrategy;
   readonly layout: LayoutRules;
-  readonly reads: boolean;
+  readonly hasReads: boolean;
   clock: number;
   backgroundClock: number;
   workload: WorkloadState;
-  next: Operation | null;
+  nextOperation: Operation | null;
   seq: number;
+  /** Next unused file number. */
   nextFile: number;
+  /** Size of the current write-ahead log. */
   logBytes: number;
   memtable: FastMemTable;
   immutable: FastMemTable | null;
@@ -48,32 +55,33 @@ export interface FastRun {
   /** Whether the strategy has anything to do, for the version as it is. */
   needsCompaction: boolean;
   pointers: CompactPointers<number>;
-  merge: FastMerge | null;
+  compaction: FastCompaction | null;
   flush: FastFlush | null;
   /** Bytes of each key's newest version; 0 if it is deleted. */
-  readonly live: Uint32Array;
-  /** Sequence number of each key's newest version, until that is dropped. */
-  readonly newest: Uint32Array;
+  readonly liveBytesByKey: Uint32Array;
+  /** Sequence number of each key's newest version; 0 if there is none or its file was dropped. */
+  readonly newestSeqByKey: Uint32Array;
+  /** Number of live keys whose newest version was in a dropped file. */
   lostKeys: number;
-  longestWait: number;
+  longestStallMicros: number;
   readonly counters: MutableCounters;
   readonly edits: FastEdit[];
-  readonly times: Times;
+  readonly timeline: RunTimeline;
 }
 
-/** From one moment to another, in simulated microseconds. */
+/** Time interval on the simulated clock, in microseconds. */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** When the background thread worked, and when the client waited for it. */
-export interface Times {
+/** Intervals of background jobs and write stalls. `slowed` marks a slowdown rather than a stop. */
+export interface RunTimeline {
   readonly flushes: Span[];
-  readonly merges: (Span & {
+  readonly compactions: (Span & {
     readonly files: readonly (readonly [level: number, files: number])[];
   })[];
-  readonly waits: (Span & { readonly cause: 'memtable' | 'level 0'; readonly slowed?: true })[];
+  readonly stalls: (Span & { readonly cause: 'memtable' | 'level 0'; readonly slowed?: true })[];
 }
 
 export function copyCounters(counters: MutableCounters): Counters {
@@ -84,27 +92,37 @@ export function copyCounters(counters: MutableCounters): Counters {
   };
 }
 
-export function hasWork(run: FastRun): boolean {
-  return run.merge !== null || run.flush !== null || run.immutable !== null || run.needsCompaction;
+export function hasBackgroundWork(run: FastRun): boolean {
+  return (
+    run.compaction !== null || run.flush !== null || run.immutable !== null || run.needsCompaction
+  );
 }
 
 export function isWrite({ kind }: Operation): boolean {
   return kind !== 'get' && kind !== 'scan';
 }
 
-export function isFull({ memtable, config }: FastRun): boolean {
+export function isMemTableFull({ memtable, config }: FastRun): boolean {
   return memtable.count > 0 && memtable.bytes > config.options.writeBufferBytes;
 }
 
 /** Whether the next operation is a write that has to wait for the background thread. */
-export function writeWaits(run: FastRun): boolean {
-  if (run.next === null || !isFull(run) || !isWrite(run.next)) return false;
+export function isWriteStalled(run: FastRun): boolean {
+  if (run.nextOperation === null || !isMemTableFull(run) || !isWrite(run.nextOperation))
+    return false;
   return run.immutable !== null || run.version.levels[0]!.length >= run.config.options.level0Stop;
 }
 
-/** Numbers the outputs that the first `done` entries opened. */
-export function numberOutputs(run: FastRun, merge: FastMerge, done: number): void {
-  const { outputs } = merge.result;
-  while (merge.numbers.length < outputs.length && outputs[merge.numbers.length]!.opened < done)
-    merge.numbers.push(run.nextFile++);
+/** Assigns file numbers to the outputs that the first `mergedEntries` entries opened. */
+export function assignOutputNumbers(
+  run: FastRun,
+  compaction: FastCompaction,
+  mergedEntries: number,
+): void {
+  const { outputs } = compaction.result;
+  while (
+    compaction.outputNumbers.length < outputs.length &&
+    outputs[compaction.outputNumbers.length]!.firstInputIndex < mergedEntries
+  )
+    compaction.outputNumbers.push(run.nextFile++);
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { listedLoad } from './loads.ts';
-import { advanceFast } from './run.ts';
+import { createListConfig } from './loads.ts';
+import { advanceFastRun } from './run.ts';
 import { runStrategy, STRATEGIES, type StrategyName, startStrategy } from './strategies.ts';
 
 const NAMES = Object.keys(STRATEGIES) as StrategyName[];
 const KEYS = 3000;
 
 const load = (deletes: number) => {
-  const plain = listedLoad([], KEYS, 16);
+  const plain = createListConfig([], KEYS, 16);
   return {
     ...plain,
     options: { ...plain.options, writeBufferBytes: 64 << 10 },
@@ -21,18 +21,18 @@ const load = (deletes: number) => {
   } as const;
 };
 
-/** Whatever is merged with what: a reader finds what was written last, or the key was dropped. */
+/** Under every strategy a read returns the last write, unless the key's file was dropped. */
 test.each(NAMES)('%s keeps the newest version of every key, and counts those it drops', (name) => {
   for (const deletes of [0, 0.3]) {
     const run = startStrategy(name, load(deletes), 7);
-    advanceFast(run, Number.POSITIVE_INFINITY);
+    advanceFastRun(run, Number.POSITIVE_INFINITY);
     const found = new Map<number, { seq: number; put: boolean }>();
     const tables = run.version.levels.flat().map(({ columns }) => columns);
-    const { written, count } = run.memtable;
+    const { entries, count } = run.memtable;
     const fresh = {
-      keys: written.keys.slice(0, count),
-      seqs: written.seqs.slice(0, count),
-      values: written.values.slice(0, count),
+      keys: entries.keys.slice(0, count),
+      seqs: entries.seqs.slice(0, count),
+      values: entries.values.slice(0, count),
     };
     for (const { keys, seqs, values } of [...tables, fresh])
       for (const [i, key] of keys.entries())
@@ -40,10 +40,10 @@ test.each(NAMES)('%s keeps the newest version of every key, and counts those it 
           found.set(key, { seq: seqs[i]!, put: values[i]! % 2 === 1 });
     let missing = 0;
     for (let key = 0; key < KEYS; key++) {
-      const alive = run.live[key]! > 0;
+      const alive = run.liveBytesByKey[key]! > 0;
       const version = found.get(key);
-      if (alive && run.newest[key] === 0) missing++;
-      else if (alive) expect(version).toEqual({ seq: run.newest[key], put: true });
+      if (alive && run.newestSeqByKey[key] === 0) missing++;
+      else if (alive) expect(version).toEqual({ seq: run.newestSeqByKey[key], put: true });
       // A deleted key may be found dead, or not at all; never alive, unless its delete was dropped.
       else if (name !== 'fifo') expect(version?.put ?? false).toBe(false);
     }
@@ -54,7 +54,7 @@ test.each(NAMES)('%s keeps the newest version of every key, and counts those it 
 
 /** ScyllaDB gives about 4 for size-tiered and 10 for leveled; these loads are small, the order is the same. */
 test('size-tiered writes least of those that lose nothing, and needs most disk', () => {
-  const plain = listedLoad([], 48_000, 16);
+  const plain = createListConfig([], 48_000, 16);
   const config = {
     ...plain,
     workload: {

@@ -3,66 +3,71 @@ import { pickLazyLeveling } from '../runs/lazy-leveling.ts';
 import { pickSizeTiered, SIZE_TIERED_OPTIONS } from '../runs/size-tiered.ts';
 import { pickUniversal, UNIVERSAL_OPTIONS } from '../runs/universal.ts';
 import type { SimConfig } from '../sim/types.ts';
-import { LEVELDB_OPTIONS, OPTIONS_OF, type TreeOptions } from '../tree/options.ts';
-import { leveled } from './leveled.ts';
-import { advanceFast, fastResult, startFast } from './run.ts';
+import { DEFAULT_OPTIONS, LEVELDB_OPTIONS, type TreeOptions } from '../tree/options.ts';
+import { leveledStrategy } from './leveled.ts';
+import { advanceFastRun, getFastResult, startFastRun } from './run.ts';
 import type { FastRun } from './state.ts';
-import { ofRuns, type Strategy } from './strategy.ts';
+import { type CompactionStrategy, createSortedRunStrategy } from './strategy.ts';
 import type { FastResult } from './types.ts';
 
-/** Files in level 0 that make writes wait; where a strategy keeps all files there, many more. */
-type Waits = Pick<TreeOptions, 'level0Slowdown' | 'level0Stop'>;
-const NEVER: Waits = {
+/** Level-0 file counts that slow down and stop writes; higher where all files stay in level 0. */
+type StallTriggers = Pick<TreeOptions, 'level0Slowdown' | 'level0Stop'>;
+const NO_STALLS: StallTriggers = {
   level0Slowdown: Number.POSITIVE_INFINITY,
   level0Stop: Number.POSITIVE_INFINITY,
 };
-const { level0Slowdown, level0Stop } = OPTIONS_OF.RocksDB;
+const { level0Slowdown, level0Stop } = DEFAULT_OPTIONS.RocksDB;
 
-interface Known {
-  readonly waits: Waits;
-  strategyFor(options: TreeOptions): Strategy;
+interface StrategyDefinition {
+  readonly stallTriggers: StallTriggers;
+  createStrategy(options: TreeOptions): CompactionStrategy;
 }
 
-/** FIFO keeps this many memtables; in RocksDB it is a number of bytes, 1 GiB unless told. */
+/** FIFO's size limit in memtables. RocksDB's is in bytes, 1 GiB by default. */
 const FIFO_MEMTABLES = 15;
 
-/** The strategies that can be raced, with the values that their makers give them. */
+/** Compaction strategies by name, with the defaults of the systems that they come from. */
 export const STRATEGIES = {
-  leveled: { waits: LEVELDB_OPTIONS, strategyFor: () => leveled },
+  leveled: { stallTriggers: LEVELDB_OPTIONS, createStrategy: () => leveledStrategy },
   lazy: {
-    waits: NEVER,
-    strategyFor: ({ writeBufferBytes }) =>
-      ofRuns((levels) => pickLazyLeveling(levels, { ratio: 4, runBytes: writeBufferBytes })),
+    stallTriggers: NO_STALLS,
+    createStrategy: ({ writeBufferBytes }) =>
+      createSortedRunStrategy((levels) =>
+        pickLazyLeveling(levels, { ratio: 4, runBytes: writeBufferBytes }),
+      ),
   },
   universal: {
-    waits: { level0Slowdown, level0Stop },
-    strategyFor: () => ofRuns((levels) => pickUniversal(levels, UNIVERSAL_OPTIONS)),
+    stallTriggers: { level0Slowdown, level0Stop },
+    createStrategy: () =>
+      createSortedRunStrategy((levels) => pickUniversal(levels, UNIVERSAL_OPTIONS)),
   },
   'size-tiered': {
-    waits: NEVER,
+    stallTriggers: NO_STALLS,
     // Cassandra's tables begin above the 50 MB under which all share a bucket; these never would.
-    strategyFor: () =>
-      ofRuns((levels) => pickSizeTiered(levels, { ...SIZE_TIERED_OPTIONS, minSSTableBytes: 0 })),
+    createStrategy: () =>
+      createSortedRunStrategy((levels) =>
+        pickSizeTiered(levels, { ...SIZE_TIERED_OPTIONS, minSSTableBytes: 0 }),
+      ),
   },
   fifo: {
-    waits: NEVER,
-    strategyFor: ({ writeBufferBytes }) =>
-      ofRuns((levels) => pickFifo(levels, FIFO_MEMTABLES * writeBufferBytes)),
+    stallTriggers: NO_STALLS,
+    createStrategy: ({ writeBufferBytes }) =>
+      createSortedRunStrategy((levels) => pickFifo(levels, FIFO_MEMTABLES * writeBufferBytes)),
   },
-} as const satisfies Readonly<Record<string, Known>>;
+} as const satisfies Readonly<Record<string, StrategyDefinition>>;
 
 export type StrategyName = keyof typeof STRATEGIES;
 
-/** Starts a store that is kept in order in one of these ways. */
+/** Starts a fast run with the named compaction strategy. */
 export function startStrategy(name: StrategyName, config: SimConfig, seed: number): FastRun {
-  const { waits, strategyFor }: Known = STRATEGIES[name];
-  const { level0Slowdown, level0Stop } = waits;
+  const { stallTriggers, createStrategy }: StrategyDefinition = STRATEGIES[name];
+  const { level0Slowdown, level0Stop } = stallTriggers;
   const options = { ...config.options, level0Slowdown, level0Stop };
-  return startFast({ ...config, options }, seed, strategyFor(options));
+  return startFastRun({ ...config, options }, seed, createStrategy(options));
 }
 
 export function runStrategy(name: StrategyName, config: SimConfig, seed: number): FastResult {
   const run = startStrategy(name, config, seed);
-  advanceFast(run, Number.POSITIVE_INFINITY);
-  return fastResult(run);
+  advanceFastRun(run, Number.POSITIVE_INFINITY);
+  return getFastResult(run);
 }

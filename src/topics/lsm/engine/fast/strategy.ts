@@ -1,53 +1,60 @@
-import type { RunLevels, RunTask } from '../runs/types.ts';
+import type { RunCompaction, RunLevels } from '../runs/types.ts';
 import { mergeAll } from './columns.ts';
 import { type MergeResult, mergeColumns } from './merge.ts';
 import type { FastRun } from './state.ts';
 import type { FastFile } from './types.ts';
 
-/** What the background thread does next with some files, each named with its level. */
-export interface Plan {
-  /** `move` takes a file to another level, unread; `drop` deletes files with all that is in them. */
+/** Next background job, with its input files and their levels. */
+export interface CompactionPlan {
+  /** `move` changes a file's level without rewriting it; `drop` deletes files with their data. */
   readonly kind: 'merge' | 'move' | 'drop';
   readonly files: readonly (readonly [level: number, file: FastFile])[];
-  readonly into: number;
-  /** What a merge will write. */
+  readonly outputLevel: number;
+  /** Precomputed output; present only for `merge`. */
   readonly result?: MergeResult;
 }
 
-/** How a store keeps its tables in order. */
-export interface Strategy {
-  /** The level of a new table. */
+/** Compaction policy: picks the level of a flushed table and the next compaction. */
+export interface CompactionStrategy {
+  /** Returns the level for a flushed table. */
   placeFlush(run: FastRun, file: FastFile): number;
-  /** Whether there is anything to be done, for the files as they are. */
+  /** Whether the current version needs a compaction. */
   isDue(run: FastRun): boolean;
-  /** What is done next; asked only when something is due. */
-  plan(run: FastRun): Plan;
+  /** Picks the next compaction. Call only if `isDue`. */
+  plan(run: FastRun): CompactionPlan;
 }
 
-/** A strategy that merges whole runs, each of them one file. */
-export function ofRuns(pick: (levels: RunLevels<FastFile>) => RunTask<FastFile> | null): Strategy {
+/** Creates a strategy from a picker of whole sorted runs, each of which is one file. */
+export function createSortedRunStrategy(
+  pick: (levels: RunLevels<FastFile>) => RunCompaction<FastFile> | null,
+): CompactionStrategy {
   const next = ({ version }: FastRun) =>
-    pick(version.levels.map((files) => [...files].sort((a, b) => b.newest - a.newest)));
+    pick(version.levels.map((files) => [...files].sort((a, b) => b.maxSeq - a.maxSeq)));
   return {
     placeFlush: () => 0,
     isDue: (run) => next(run) !== null,
     plan(run) {
-      const { kind, inputs, into } = next(run)!;
-      const files = run.version.levels.flatMap((own, level) =>
-        own.filter((file) => inputs.includes(file)).map((file) => [level, file] as const),
+      const { kind, inputs, outputLevel } = next(run)!;
+      const files = run.version.levels.flatMap((levelFiles, level) =>
+        levelFiles.filter((file) => inputs.includes(file)).map((file) => [level, file] as const),
       );
-      return { kind, files, into, ...(kind === 'merge' && { result: mergeRuns(run, inputs) }) };
+      return {
+        kind,
+        files,
+        outputLevel,
+        ...(kind === 'merge' && { result: mergeRuns(run, inputs) }),
+      };
     },
   };
 }
 
-/** A tombstone goes as soon as every run that is not taken is younger than it. */
+/** Merges runs, dropping each tombstone that is older than every run outside the inputs. */
 function mergeRuns({ version, layout }: FastRun, inputs: readonly FastFile[]): MergeResult {
   const others = version.levels.flat().filter((file) => !inputs.includes(file));
-  const oldest = Math.min(...others.map((file) => file.oldest));
+  const oldest = Math.min(...others.map((file) => file.minSeq));
   return mergeColumns(mergeAll(inputs.map(({ columns }) => columns)), {
     layout,
     maxFileBytes: Number.POSITIVE_INFINITY,
-    obsolete: (_, seq) => seq < oldest,
+    isTombstoneObsolete: (_, seq) => seq < oldest,
   });
 }

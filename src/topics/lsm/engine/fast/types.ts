@@ -12,7 +12,7 @@ export interface Columns {
   readonly values: Uint32Array;
 }
 
-/** `oldest` and `newest` are the lowest and highest sequence number in it. */
+/** SSTable of the fast engine: metadata, range of sequence numbers, and entries. */
 export interface FastFile extends FileMeta<number>, SortedRun {
   readonly columns: Columns;
 }
@@ -20,7 +20,7 @@ export interface FastFile extends FileMeta<number>, SortedRun {
 /** A file as a MANIFEST records it. */
 export type FileRecord = FileMeta<number>;
 
-/** One version edit, and where the run stood once it was applied. */
+/** One version edit, with the clocks and counters after it was applied. */
 export interface FastEdit {
   readonly kind: 'flush' | 'compaction' | 'move' | 'drop';
   /** Level of a flush's table, or of a compaction's upper inputs. */
@@ -31,12 +31,12 @@ export interface FastEdit {
   readonly clock: number;
   readonly backgroundClock: number;
   readonly counters: Counters;
-  /** The client's bytes when a merge began to write what this edit installs. */
-  readonly begun?: number;
-  /** Keys whose newest version was dropped, and which nobody has written since. */
-  readonly lost: number;
-  /** The longest that one write has waited so far, in simulated microseconds. */
-  readonly longestWait: number;
+  /** Bytes that the client had written when the compaction started; absent for other kinds. */
+  readonly userBytesAtStart?: number;
+  /** Number of keys whose newest version was dropped and that have not been written since. */
+  readonly lostKeys: number;
+  /** Longest single write stall so far. */
+  readonly longestStallMicros: number;
 }
 
 export interface FastResult {
@@ -45,11 +45,11 @@ export interface FastResult {
   readonly writeAmplificationWithLog: number | null;
   readonly spaceAmplification: number | null;
   readonly readAmplification: number | null;
-  /** Files by level, as they stand. */
+  /** Final files by level. */
   readonly version: Version<FileRecord>;
   readonly edits: readonly FastEdit[];
   readonly clock: number;
   readonly backgroundClock: number;
-  /** The longest that one write has waited, in simulated microseconds. */
-  readonly longestWait: number;
+  /** Longest single write stall of the run. */
+  readonly longestStallMicros: number;
 }

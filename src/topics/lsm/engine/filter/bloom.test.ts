@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { inTemporaryDirectory, openStoreAt, uniform } from '../real/testing/real-store.ts';
-import { hashOf, makeFilter, mayHold } from './bloom.ts';
+import { createBloomFilter, hashBytes, mayContain } from './bloom.ts';
 
 /** The values of LevelDB's own test (util/hash_test.cc). */
 test.each<[number[], number, number]>([
@@ -13,13 +13,13 @@ test.each<[number[], number, number]>([
   [[0xe2, 0x99, 0xa5], 0xbc9f1d34, 0x323c078f],
   [[0xe1, 0x80, 0xb9, 0x32], 0xbc9f1d34, 0xed21633a],
 ])('the hash of %j', (bytes, seed, hash) => {
-  expect(hashOf(Uint8Array.from(bytes), seed)).toBe(hash);
+  expect(hashBytes(Uint8Array.from(bytes), seed)).toBe(hash);
 });
 
 const name = (key: number): string => String(key).padStart(16, '0');
 
 /** Every filter of a real table, and the keys of the blocks that it stands for. */
-function filtersOf(table: Buffer): { filter: Buffer; keys: string[] }[] {
+function readFilters(table: Buffer): { filter: Buffer; keys: string[] }[] {
   const varint = (from: number): [value: number, next: number] => {
     let value = 0;
     for (let at = from, shift = 1; ; at++, shift *= 128) {
@@ -76,12 +76,12 @@ test('the filters in a real table are ours, to the bit', async () => {
     await store.close();
     const tables = (await readdir(path)).filter((file) => /\.(ldb|sst)$/.test(file));
     const all = await Promise.all(
-      tables.map(async (file) => filtersOf(await readFile(join(path, file)))),
+      tables.map(async (file) => readFilters(await readFile(join(path, file)))),
     );
     const filled = all.flat().filter(({ keys }) => keys.length > 0);
     expect(filled.length).toBeGreaterThan(20);
     const answers = filled.map(({ filter, keys }) => {
-      const { array, probes } = makeFilter(keys, 10);
+      const { array, probes } = createBloomFilter(keys, 10);
       const ours = Buffer.from([...array, probes]).toString('hex');
       return [`${keys.length} keys from ${keys[0]}`, filter.toString('hex'), ours] as const;
     });
@@ -104,15 +104,15 @@ test.each([
   [5, 0.0919],
   [10, 0.00844],
   [16, 0.00046],
-])('with %d bits for each key, %d of missing keys are looked for in vain', (bits, expected) => {
-  const filter = makeFilter(
+])('with %d bits per key, the false-positive rate is %d', (bits, expected) => {
+  const filter = createBloomFilter(
     Array.from({ length: 10_000 }, (_, i) => name(i)),
     bits,
   );
-  const asked = 200_000;
-  let vain = 0;
-  for (let key = 0; key < asked; key++) if (mayHold(filter, name(1e6 + key))) vain++;
+  const lookups = 200_000;
+  let falsePositives = 0;
+  for (let key = 0; key < lookups; key++) if (mayContain(filter, name(1e6 + key))) falsePositives++;
   // A fifth more or less: the hash does not spread decimals quite evenly.
-  expect(vain / asked).toBeGreaterThan(0.8 * expected);
-  expect(vain / asked).toBeLessThan(1.2 * expected);
+  expect(falsePositives / lookups).toBeGreaterThan(0.8 * expected);
+  expect(falsePositives / lookups).toBeLessThan(1.2 * expected);
 });

@@ -1,41 +1,37 @@
-/**
- * LevelDB's Bloom filter, bit by bit (util/bloom.cc, util/hash.cc): each key sets a few bits of an
- * array. Whoever finds one of a key's bits empty knows that the key was never added.
- */
+/** LevelDB's Bloom filter, bit-exact (util/bloom.cc, util/hash.cc). */
 export interface BloomFilter {
-  /** Eight bits in each, the lowest first. */
+  /** Bit array, least significant bit of each byte first. */
   readonly array: Uint8Array;
-  /** Bits that each key sets, and that are looked at for it. */
+  /** Number of bits that are set and tested per key (k). */
   readonly probes: number;
 }
 
 const SEED = 0xbc9f1d34;
-const MIX = 0xc6a4a793;
-/** Fewer keys get a longer array than they ask for. */
-const LEAST_BITS = 64;
+const HASH_MULTIPLIER = 0xc6a4a793;
+const MIN_FILTER_BITS = 64;
 
 const encoder = new TextEncoder();
 
 /** `Hash`, which is much like MurmurHash: four bytes at a time, then those that are left. */
-export function hashOf(bytes: Uint8Array, seed = SEED): number {
-  let hash = (seed ^ Math.imul(bytes.length, MIX)) >>> 0;
+export function hashBytes(bytes: Uint8Array, seed = SEED): number {
+  let hash = (seed ^ Math.imul(bytes.length, HASH_MULTIPLIER)) >>> 0;
   let at = 0;
   for (; at + 4 <= bytes.length; at += 4) {
     const word =
       bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24);
-    hash = Math.imul(hash + word, MIX) >>> 0;
+    hash = Math.imul(hash + word, HASH_MULTIPLIER) >>> 0;
     hash ^= hash >>> 16;
   }
   if (at === bytes.length) return hash >>> 0;
   let rest = 0;
   for (let i = bytes.length - 1; i >= at; i--) rest = (rest << 8) | bytes[i]!;
-  hash = Math.imul(hash + rest, MIX) >>> 0;
+  hash = Math.imul(hash + rest, HASH_MULTIPLIER) >>> 0;
   return (hash ^ (hash >>> 24)) >>> 0;
 }
 
-/** Which bits of a filter belong to a key; the same one may come twice. */
-export function bitsOf(key: string, { array, probes }: BloomFilter): number[] {
-  let hash = hashOf(encoder.encode(key));
+/** Returns the bit positions of a key in a filter; a position may repeat. */
+export function getProbeBits(key: string, { array, probes }: BloomFilter): number[] {
+  let hash = hashBytes(encoder.encode(key));
   const step = ((hash >>> 17) | (hash << 15)) >>> 0;
   return Array.from({ length: probes }, () => {
     const bit = hash % (array.length * 8);
@@ -44,18 +40,18 @@ export function bitsOf(key: string, { array, probes }: BloomFilter): number[] {
   });
 }
 
-export const isSet = ({ array }: BloomFilter, bit: number): boolean =>
+export const isBitSet = ({ array }: BloomFilter, bit: number): boolean =>
   (array[bit >> 3]! & (1 << (bit & 7))) !== 0;
 
 /** `false` if the key was never added; `true` if it was, or if others have set the same bits. */
-export const mayHold = (filter: BloomFilter, key: string): boolean =>
-  bitsOf(key, filter).every((bit) => isSet(filter, bit));
+export const mayContain = (filter: BloomFilter, key: string): boolean =>
+  getProbeBits(key, filter).every((bit) => isBitSet(filter, bit));
 
-export function makeFilter(keys: readonly string[], bitsPerKey: number): BloomFilter {
+export function createBloomFilter(keys: readonly string[], bitsPerKey: number): BloomFilter {
   const probes = Math.min(30, Math.max(1, Math.floor(bitsPerKey * 0.69)));
-  const bits = Math.max(LEAST_BITS, keys.length * bitsPerKey);
+  const bits = Math.max(MIN_FILTER_BITS, keys.length * bitsPerKey);
   const filter = { array: new Uint8Array(Math.ceil(bits / 8)), probes };
   for (const key of keys)
-    for (const bit of bitsOf(key, filter)) filter.array[bit >> 3]! |= 1 << (bit & 7);
+    for (const bit of getProbeBits(key, filter)) filter.array[bit >> 3]! |= 1 << (bit & 7);
   return filter;
 }

@@ -1,53 +1,62 @@
 import * as v from 'valibot';
 import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { type BloomFilter, bitsOf, isSet, makeFilter, mayHold } from './bloom.ts';
+import {
+  type BloomFilter,
+  createBloomFilter,
+  getProbeBits,
+  isBitSet,
+  mayContain,
+} from './bloom.ts';
 
-export const MOST_BITS = 20;
+export const MAX_BITS_PER_KEY = 20;
 
 export interface FilterConfig {
-  /** Keys of each table, in the order in which the tables are asked. */
+  /** Keys of each table, in probe order. */
   readonly tables: readonly (readonly string[])[];
   readonly bitsPerKey: number;
-  /** What is looked up, one after the other. */
+  /** Keys to look up, in order. */
   readonly lookups: readonly string[];
 }
 
-/** What asking a table came to. */
-export type Answer =
-  /** A bit was empty: the key cannot be there, and the table stays shut. */
+/** Result of probing one table. The figure shows these values as text. */
+export type ProbeResult =
+  /** The filter rules the key out, so the table is not read. */
   | 'no'
-  /** Every bit was set by other keys: the table is opened for nothing. */
+  /** False positive: the table is read and does not hold the key. */
   | 'in vain'
   | 'found';
 
 export interface FilterState {
   readonly config: FilterConfig;
   readonly bitsPerKey: number;
-  /** `null` where there are no filters. */
+  /** Filter of each table; all `null` if `bitsPerKey` is 0. */
   readonly filters: readonly (BloomFilter | null)[];
-  readonly lookup: number;
-  /** One for each table that was asked in this lookup. */
-  readonly answers: readonly Answer[];
+  readonly lookupIndex: number;
+  /** One result per table probed so far in the current lookup. */
+  readonly probeResults: readonly ProbeResult[];
 }
 
 type FilterEvent = { readonly kind: 'asked' | 'in-vain' | 'looked-up' | 'rebuilt' };
 
 const { row, engine } = createEngineTables<FilterConfig, FilterState, FilterEvent>();
-const bitsPerKey = { bits: v.pipe(nonNegativeInteger, v.maxValue(MOST_BITS)) };
+const bitsPerKey = { bits: v.pipe(nonNegativeInteger, v.maxValue(MAX_BITS_PER_KEY)) };
 
-export const keyOf = ({ config, lookup }: FilterState): string => config.lookups[lookup]!;
-const isOver = ({ config, answers }: FilterState): boolean =>
-  answers.length === config.tables.length || answers.at(-1) === 'found';
+export const getLookupKey = ({ config, lookupIndex }: FilterState): string =>
+  config.lookups[lookupIndex]!;
+const isLookupFinished = ({ config, probeResults }: FilterState): boolean =>
+  probeResults.length === config.tables.length || probeResults.at(-1) === 'found';
 
-function filtersFor(config: FilterConfig, bitsPerKey: number): FilterState['filters'] {
-  return config.tables.map((keys) => (bitsPerKey === 0 ? null : makeFilter(keys, bitsPerKey)));
+function buildFilters(config: FilterConfig, bitsPerKey: number): FilterState['filters'] {
+  return config.tables.map((keys) =>
+    bitsPerKey === 0 ? null : createBloomFilter(keys, bitsPerKey),
+  );
 }
 
-function answerOf(state: FilterState): Answer {
-  const [table, key] = [state.answers.length, keyOf(state)];
+function probeNextTable(state: FilterState): ProbeResult {
+  const [table, key] = [state.probeResults.length, getLookupKey(state)];
   const filter = state.filters[table]!;
-  if (filter && !mayHold(filter, key)) return 'no';
+  if (filter && !mayContain(filter, key)) return 'no';
   return state.config.tables[table]!.includes(key) ? 'found' : 'in vain';
 }
 
@@ -55,31 +64,34 @@ export const filterEngine = engine({
   init: (config) => ({
     config,
     bitsPerKey: config.bitsPerKey,
-    filters: filtersFor(config, config.bitsPerKey),
-    lookup: 0,
-    answers: [],
+    filters: buildFilters(config, config.bitsPerKey),
+    lookupIndex: 0,
+    probeResults: [],
   }),
   actions: {
-    /** The next table's filter, and the table if need be. */
+    /** Probes the next table's filter, and reads the table on a match. */
     ask: {
-      refusal: (state) => (isOver(state) ? 'This lookup is over.' : null),
+      refusal: (state) => (isLookupFinished(state) ? 'This lookup is over.' : null),
       label: () => 'Ask the next file',
       apply(state) {
-        const answer = answerOf(state);
+        const answer = probeNextTable(state);
         const kind = answer === 'in vain' ? 'in-vain' : 'asked';
-        return { state: { ...state, answers: [...state.answers, answer] }, events: [{ kind }] };
+        return {
+          state: { ...state, probeResults: [...state.probeResults, answer] },
+          events: [{ kind }],
+        };
       },
     },
     'look-up': {
-      refusal: ({ config, lookup }) =>
-        lookup + 1 < config.lookups.length ? null : 'There is no other key to look up.',
+      refusal: ({ config, lookupIndex }) =>
+        lookupIndex + 1 < config.lookups.length ? null : 'There is no other key to look up.',
       label: () => 'Look up another key',
       apply: (state) => ({
-        state: { ...state, lookup: state.lookup + 1, answers: [] },
+        state: { ...state, lookupIndex: state.lookupIndex + 1, probeResults: [] },
         events: [{ kind: 'looked-up' }],
       }),
     },
-    /** All filters anew, with so many bits for each key. */
+    /** Rebuilds all filters with another number of bits per key. */
     rebuild: row(bitsPerKey, {
       candidates: () => [0, 5, 10, 16].map((bits) => ({ bits })),
       refusal: (state, { bits }) =>
@@ -89,8 +101,8 @@ export const filterEngine = engine({
         state: {
           ...state,
           bitsPerKey: bits,
-          filters: filtersFor(state.config, bits),
-          answers: [],
+          filters: buildFilters(state.config, bits),
+          probeResults: [],
         },
         events: [{ kind: 'rebuilt' }],
       }),
@@ -102,7 +114,7 @@ export const filterEngine = engine({
   invariants: {
     'a filter never hides a key': ({ config, filters }) => {
       for (const [i, keys] of config.tables.entries()) {
-        const hidden = keys.find((key) => filters[i] && !mayHold(filters[i], key));
+        const hidden = keys.find((key) => filters[i] && !mayContain(filters[i], key));
         if (hidden) return `Table ${i + 1} holds ${hidden}, and its filter says that it does not.`;
       }
       return null;
@@ -111,10 +123,10 @@ export const filterEngine = engine({
 });
 
 function caption(state: FilterState, [event]: readonly FilterEvent[]): string {
-  const { answers, filters, bitsPerKey } = state;
-  const key = keyOf(state);
-  const file = answers.length;
-  const answer = answers.at(-1);
+  const { probeResults, filters, bitsPerKey } = state;
+  const key = getLookupKey(state);
+  const file = probeResults.length;
+  const answer = probeResults.at(-1);
   if (event?.kind === 'rebuilt')
     return bitsPerKey === 0
       ? 'Without filters every file has to be opened.'
@@ -125,7 +137,7 @@ function caption(state: FilterState, [event]: readonly FilterEvent[]): string {
   if (!filter)
     return `File ${file} has no filter, so it is opened. ${answer === 'found' ? 'The key is there.' : 'The key is not there.'}`;
   if (answer === 'no') {
-    const empty = bitsOf(key, filter).findIndex((bit) => !isSet(filter, bit)) + 1;
+    const empty = getProbeBits(key, filter).findIndex((bit) => !isBitSet(filter, bit)) + 1;
     return `File ${file}: bit ${empty} of ${filter.probes} is empty. If the key were there, it would be set. The file stays shut.`;
   }
   const all = `File ${file}: all ${filter.probes} bits are set, so it is opened.`;
@@ -134,16 +146,16 @@ function caption(state: FilterState, [event]: readonly FilterEvent[]): string {
     : `${all} The key is not there: other keys had set those bits. This is a false positive.`;
 }
 
-/** Table by table, and then the next key. */
+/** Default next action: probe table by table, then look up the next key. */
 export const filterCourse = (state: FilterState): ActionOf<typeof filterEngine.actions> | null =>
   filterEngine.enabled(state).find(({ type }) => type !== 'rebuild') ?? null;
 
-/** Of so many keys that were never added, the share for which a filter says “maybe”. */
-export function vainShare(mayHold: (key: string) => boolean): number {
-  const asked = 10_000;
-  let vain = 0;
-  for (let i = 0; i < asked; i++) if (mayHold(`nobody${i}`)) vain++;
-  return vain / asked;
+/** Returns the fraction of 10,000 absent keys that pass a filter's membership test. */
+export function measureFalsePositiveRate(test: (key: string) => boolean): number {
+  const lookups = 10_000;
+  let falsePositives = 0;
+  for (let i = 0; i < lookups; i++) if (test(`nobody${i}`)) falsePositives++;
+  return falsePositives / lookups;
 }
 
-export const THOUSAND: readonly string[] = Array.from({ length: 1000 }, (_, i) => `user${i}`);
+export const SAMPLE_KEYS: readonly string[] = Array.from({ length: 1000 }, (_, i) => `user${i}`);

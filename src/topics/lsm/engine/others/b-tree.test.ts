@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { drawInt, seedRandom } from '../../../../lab/random.ts';
 import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { inTemporaryDirectory } from '../real/testing/real-store.ts';
-import { changedPages, newBTree, PAGE_BYTES, put } from './b-tree.ts';
+import { countDirtyPages, createBTree, PAGE_BYTES, put } from './b-tree.ts';
 
 const KEY_BYTES = 16;
 const name = (key: number) => Buffer.from(String(key).padStart(KEY_BYTES, '0'));
 
-/** Bytes that this process has handed to the system to write; Linux alone tells. */
+/** Returns the bytes that this process has passed to write calls; `null` except on Linux. */
 function writtenBytes(): number | null {
   try {
     return Number(/wchar: (\d+)/.exec(readFileSync('/proc/self/io', 'utf8'))![1]);
@@ -18,7 +18,7 @@ function writtenBytes(): number | null {
   }
 }
 
-const answers: [asked: string, theirs: string, ours: string][] = [];
+const answers: [question: string, theirs: string, ours: string][] = [];
 
 test.each<[string, number, (draw: number, i: number) => number]>([
   ['records of 1,000 bytes', 984, (draw) => draw],
@@ -37,7 +37,7 @@ test.each<[string, number, (draw: number, i: number) => number]>([
       cache: false,
       noSync: true,
     });
-    const ours = newBTree(KEY_BYTES, valueBytes);
+    const ours = createBTree(KEY_BYTES, valueBytes);
     const value = Buffer.alloc(valueBytes);
     const written = new Set<number>();
     let random = seedRandom(20_261_220);
@@ -56,17 +56,18 @@ test.each<[string, number, (draw: number, i: number) => number]>([
       for (const key of keys) written.add(key);
       const { treeLeafPageCount, treeBranchPageCount, treeDepth, overflowPages } =
         real.getStats() as Record<string, number>;
-      const told = (...[leaves, branches, depth, own]: (number | undefined)[]) =>
-        `${leaves} leaves, ${branches} branches, ${depth} deep${own ? `, ${own} for values` : ''}`;
-      const theirs = told(treeLeafPageCount, treeBranchPageCount, treeDepth, overflowPages);
-      const own = written.size * ours.ownPages;
-      const mine = told(ours.leaves, ours.branches, ours.depth, own);
+      const formatStats = (...[leaves, branches, depth, overflow]: (number | undefined)[]) =>
+        `${leaves} leaves, ${branches} branches, ${depth} deep${overflow ? `, ${overflow} for values` : ''}`;
+      const theirs = formatStats(treeLeafPageCount, treeBranchPageCount, treeDepth, overflowPages);
+      const overflow = written.size * ours.overflowPagesPerValue;
+      const mine = formatStats(ours.leafPages, ours.branchPages, ours.depth, overflow);
       answers.push([`${transaction * 2500} ${what}`, theirs, mine]);
       expect(mine).toBe(theirs);
       if (before === null || after === null) continue;
-      // It also writes its list of free pages, and other tests of this process may write meanwhile.
-      const values = new Set(keys).size * ours.ownPages;
-      const pages = (after - before) / PAGE_BYTES - values - changedPages(ours.root, transaction);
+      // LMDB also writes its free list, and other tests of this process may write meanwhile.
+      const values = new Set(keys).size * ours.overflowPagesPerValue;
+      const pages =
+        (after - before) / PAGE_BYTES - values - countDirtyPages(ours.root, transaction);
       expect(pages).toBeGreaterThanOrEqual(0);
       expect(pages).toBeLessThan(40);
     }
@@ -74,7 +75,7 @@ test.each<[string, number, (draw: number, i: number) => number]>([
   });
 });
 
-test('what both answered is kept for the page', async () => {
+test('the comparison matches the recorded file', async () => {
   const agreed = answers.filter(([, theirs, ours]) => theirs === ours).length;
   const comparison = { referenceSystem: 'LMDB 0.9.90', agreed, total: answers.length, answers };
   await expect(serializeComparison(comparison)).toMatchFileSnapshot('../../compared/pages.json');

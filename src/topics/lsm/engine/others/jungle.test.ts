@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { listedLoad } from '../fast/loads.ts';
+import { createListConfig } from '../fast/loads.ts';
 import type { FastEdit } from '../fast/types.ts';
 import type { SimConfig } from '../sim/types.ts';
 import type { WorkloadSpec } from '../workloads/types.ts';
@@ -14,7 +14,7 @@ function run(
   distribution: Extract<WorkloadSpec, { kind: 'writes' }>['distribution'],
   count: number,
 ) {
-  const plain = listedLoad([], KEYS, 16);
+  const plain = createListConfig([], KEYS, 16);
   const config: SimConfig = {
     ...plain,
     options: { ...plain.options, writeBufferBytes: 1 << 20 },
@@ -35,9 +35,9 @@ test('new keys are appended once, and nothing is merged', () => {
   const { edits, counters } = run('sequential', KEYS);
   expect(merges(edits)).toHaveLength(0);
   // A place takes 34 bytes of a page of 4 KB, so that the index is a small part.
-  expect(counters.flush / (KEYS * WRITTEN)).toBeGreaterThan(1);
-  expect(counters.flush / (KEYS * WRITTEN)).toBeLessThan(1.1);
-  expect(counters.tableBytes).toBe(counters.flush);
+  expect(counters.flushBytes / (KEYS * WRITTEN)).toBeGreaterThan(1);
+  expect(counters.flushBytes / (KEYS * WRITTEN)).toBeLessThan(1.1);
+  expect(counters.tableBytes).toBe(counters.flushBytes);
 });
 
 test('a table is merged or written anew only when two thirds of it are dead', () => {

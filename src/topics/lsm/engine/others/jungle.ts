@@ -1,41 +1,41 @@
 import type { FastResult } from '../fast/types.ts';
 import type { SimConfig } from '../sim/types.ts';
-import { type BTree, changedPages, newBTree, PAGE_BYTES, put } from './b-tree.ts';
-import { Ledger, type PlainFile } from './ledger.ts';
+import { type AddedFile, StoreAccounting } from './accounting.ts';
+import { type BTree, countDirtyPages, createBTree, PAGE_BYTES, put } from './b-tree.ts';
 
 /** Names and values as in Jungle (include/libjungle/db_config.h). */
 const NUM_L0_PARTITIONS = 4;
 const MIN_NUM_TABLES_PER_LEVEL = 8;
 const COMPACTION_FACTOR = 3;
-/** In log files, which hold 4 MiB: 16 MiB, and 1 GiB. */
+/** Both sizes count log files of 4 MiB: 16 MiB and 1 GiB. */
 const MIN_FILE_SIZE_TO_COMPACT = 4;
 const MAX_L0_TABLE_SIZE = 256;
-/** As many may wait to be appended to their tables before the client is held back. */
+/** Number of unflushed log files above which the client is throttled. */
 const THROTTLING_NUM_LOG_FILES_SOFT = 16;
 /** Lengths, time, sequence number and checksum of a record (ForestDB, `DocioHandle::appendDoc_Docio`). */
 const HEADER_BYTES = 16 + 4 + 8 + 4;
-/** Of a record in its file. */
-const PLACE_BYTES = 8;
+/** Size of an index value, which is a record's offset in its file. */
+const RECORD_OFFSET_BYTES = 8;
 
 /** A file that is only appended to: records, and the pages of a B+tree that finds them. */
 interface Table {
   readonly level: 0 | 1;
-  /** Keys that belong into it, from and to before; in level 0, all with its hash. */
+  /** Key range, `to` exclusive. Level-0 tables are hash partitions and span all keys. */
   readonly from: number;
   readonly to: number;
   /** The newest record of each key here: its bytes, or 0 for a delete. */
   readonly records: Map<number, number>;
   readonly index: BTree;
-  /** Changes with each append, so that the books can tell how large it was when. */
+  /** File number. Changes with each append, so that edits record the size over time. */
   number: number;
   appends: number;
   bytes: number;
-  newest: number;
+  liveRecordBytes: number;
 }
 
-/** What would be left of a table that is written anew (ForestDB, `estimateSpaceUsedInternal`). */
-const alive = ({ newest, index }: Table): number =>
-  newest + (index.leaves + index.branches) * PAGE_BYTES;
+/** Returns a table's size after a rewrite (ForestDB, `estimateSpaceUsedInternal`). */
+const estimateLiveBytes = ({ liveRecordBytes, index }: Table): number =>
+  liveRecordBytes + (index.leafPages + index.branchPages) * PAGE_BYTES;
 
 /**
  * Jungle: levels as in an LSM tree, but each table is an append-only B+tree. A merge appends the
@@ -45,155 +45,168 @@ const alive = ({ newest, index }: Table): number =>
  */
 export function runJungle(config: SimConfig, seed: number): FastResult {
   const store = new Jungle(config);
-  for (const { key, bytes } of store.ledger.writes(seed)) store.write(key, bytes);
+  for (const { key, bytes } of store.accounting.generateWrites(seed)) store.write(key, bytes);
   return store.close();
 }
 
 class Jungle {
-  readonly ledger: Ledger;
+  readonly accounting: StoreAccounting;
   readonly #config: SimConfig;
   readonly #level0: Table[];
   #level1: Table[] = [];
-  /** Of level 0, while they are appended to level 1. */
-  #leaving: Table[] = [];
-  #memory = new Map<number, number>();
-  #flushed = 0;
-  #next = 1;
+  /** Level-0 tables that are being merged into level 1. */
+  #compactingTables: Table[] = [];
+  #memtable = new Map<number, number>();
+  #userBytesAtFlush = 0;
+  #nextFileNumber = 1;
 
   constructor(config: SimConfig) {
     this.#config = config;
-    this.ledger = new Ledger(config);
-    this.#level0 = Array.from({ length: NUM_L0_PARTITIONS }, () => this.#table(0, 0, config.keys));
+    this.accounting = new StoreAccounting(config);
+    this.#level0 = Array.from({ length: NUM_L0_PARTITIONS }, () =>
+      this.#createTable(0, 0, config.keys),
+    );
   }
 
   write(key: number, bytes: number): void {
-    this.#memory.set(key, bytes);
-    if (this.ledger.user - this.#flushed >= this.#config.options.writeBufferBytes) this.#flush();
+    this.#memtable.set(key, bytes);
+    if (this.accounting.userBytes - this.#userBytesAtFlush >= this.#config.options.writeBufferBytes)
+      this.#flush();
   }
 
   close(): FastResult {
-    if (this.#memory.size > 0) this.#flush();
-    this.ledger.settle(Number.POSITIVE_INFINITY);
-    return this.ledger.result();
+    if (this.#memtable.size > 0) this.#flush();
+    this.accounting.finishDueJobs(Number.POSITIVE_INFINITY);
+    return this.accounting.getResult();
   }
 
-  #table(level: Table['level'], from: number, to: number): Table {
-    const index = newBTree(this.#config.keyBytes, PLACE_BYTES);
+  #createTable(level: Table['level'], from: number, to: number): Table {
+    const index = createBTree(this.#config.keyBytes, RECORD_OFFSET_BYTES);
     const records = new Map<number, number>();
-    return { level, from, to, records, index, number: 0, appends: 0, bytes: 0, newest: 0 };
+    return { level, from, to, records, index, number: 0, appends: 0, bytes: 0, liveRecordBytes: 0 };
   }
 
-  /** Appends records and what changed of the index, and says how many bytes that took. */
+  /** Appends records and dirty index pages; returns the bytes written. */
   #append(table: Table, records: Iterable<readonly [key: number, bytes: number]>): number {
     const before = table.bytes;
     table.appends++;
     const sizeOf = (bytes: number) => HEADER_BYTES + (bytes || this.#config.keyBytes);
     for (const [key, bytes] of records) {
       const old = table.records.get(key);
-      table.newest += sizeOf(bytes) - (old === undefined ? 0 : sizeOf(old));
+      table.liveRecordBytes += sizeOf(bytes) - (old === undefined ? 0 : sizeOf(old));
       table.records.set(key, bytes);
       table.bytes += sizeOf(bytes);
       put(table.index, key, table.appends);
     }
-    table.bytes += changedPages(table.index.root, table.appends) * PAGE_BYTES;
+    table.bytes += countDirtyPages(table.index.root, table.appends) * PAGE_BYTES;
     return table.bytes - before;
   }
 
-  /** Books an append to some tables, and the end of others. */
-  #book(written: number, grown: readonly Table[], gone: readonly Table[], begun?: number): void {
-    const removed = [...gone, ...grown].map(({ number }) => number).filter((number) => number > 0);
-    const added = grown.map((table): PlainFile => {
-      table.number = this.#next++;
+  /** Records an edit that appends to some tables and removes others. */
+  #recordEdit(
+    written: number,
+    appendedTables: readonly Table[],
+    removedTables: readonly Table[],
+    userBytesAtStart?: number,
+  ): void {
+    const removed = [...removedTables, ...appendedTables]
+      .map(({ number }) => number)
+      .filter((number) => number > 0);
+    const added = appendedTables.map((table): AddedFile => {
+      table.number = this.#nextFileNumber++;
       const { number, bytes, level, from, to } = table;
       return { number, bytes, level, keys: [from, to - 1] };
     });
-    const all = [...this.#level0, ...this.#level1, ...this.#leaving];
+    const all = [...this.#level0, ...this.#level1, ...this.#compactingTables];
     const bytes = all.reduce((sum, table) => sum + table.bytes, 0);
-    this.ledger.disk(bytes, bytes + gone.reduce((sum, table) => sum + table.bytes, 0));
-    this.ledger.book(written, removed, added, begun);
+    this.accounting.setDiskBytes(
+      bytes,
+      bytes + removedTables.reduce((sum, table) => sum + table.bytes, 0),
+    );
+    this.accounting.recordEdit(written, removed, added, userBytesAtStart);
   }
 
   #flush(): void {
     const parts: [number, number][][] = this.#level0.map(() => []);
-    for (const record of this.#memory) parts[record[0] % NUM_L0_PARTITIONS]!.push(record);
-    const grown = this.#level0.filter((_, i) => parts[i]!.length > 0);
+    for (const record of this.#memtable) parts[record[0] % NUM_L0_PARTITIONS]!.push(record);
+    const appendedTables = this.#level0.filter((_, i) => parts[i]!.length > 0);
     const written = this.#level0.map((table, i) =>
       parts[i]!.length > 0 ? this.#append(table, parts[i]!) : 0,
     );
-    this.ledger.write(sum(written), THROTTLING_NUM_LOG_FILES_SOFT);
-    this.#book(sum(written), grown, []);
-    this.#memory = new Map();
-    this.#flushed = this.ledger.user;
-    if (this.ledger.isIdle) this.#choose();
+    this.accounting.writeBuffer(sum(written), THROTTLING_NUM_LOG_FILES_SOFT);
+    this.#recordEdit(sum(written), appendedTables, []);
+    this.#memtable = new Map();
+    this.#userBytesAtFlush = this.accounting.userBytes;
+    if (this.accounting.isIdle) this.#pickCompaction();
   }
 
-  /** What has to be done next, as `chkL0CompactCond` and `chkLPCompactCond` decide it. */
-  #choose(): void {
+  /** Starts the next compaction, as `chkL0CompactCond` and `chkLPCompactCond` choose it. */
+  #pickCompaction(): void {
     const log = this.#config.options.writeBufferBytes;
-    const stale = (table: Table) =>
+    const isStale = (table: Table) =>
       table.bytes > MIN_FILE_SIZE_TO_COMPACT * log &&
-      table.bytes > COMPACTION_FACTOR * alive(table);
+      table.bytes > COMPACTION_FACTOR * estimateLiveBytes(table);
     const below = sum(this.#level1.map(({ bytes }) => bytes));
     const full = this.#level0.find(
       (table) =>
-        alive(table) > MAX_L0_TABLE_SIZE * log ||
-        (stale(table) && table.bytes * NUM_L0_PARTITIONS > below),
+        estimateLiveBytes(table) > MAX_L0_TABLE_SIZE * log ||
+        (isStale(table) && table.bytes * NUM_L0_PARTITIONS > below),
     );
     if (full) {
       this.#mergeDown(full);
       return;
     }
-    const ratio = (table: Table) => table.bytes / alive(table);
-    const dead = this.#level1.filter(stale).sort((a, b) => ratio(b) - ratio(a))[0];
+    const ratio = (table: Table) => table.bytes / estimateLiveBytes(table);
+    const dead = this.#level1.filter(isStale).sort((a, b) => ratio(b) - ratio(a))[0];
     if (dead) this.#rewrite(dead);
   }
 
   #mergeDown(full: Table): void {
-    this.#level0[this.#level0.indexOf(full)] = this.#table(0, 0, this.#config.keys);
-    this.#leaving = [full];
-    this.#begin(2 * alive(full), (begun) => {
-      this.#leaving = [];
+    this.#level0[this.#level0.indexOf(full)] = this.#createTable(0, 0, this.#config.keys);
+    this.#compactingTables = [full];
+    this.#startJob(2 * estimateLiveBytes(full), (userBytesAtStart) => {
+      this.#compactingTables = [];
       const keys = [...full.records.keys()].sort((a, b) => a - b);
-      if (this.#level1.length === 0) this.#level1 = this.#divided(keys);
-      const grown: Table[] = [];
+      if (this.#level1.length === 0) this.#level1 = this.#createLevel1Tables(keys);
+      const appendedTables: Table[] = [];
       let written = 0;
       for (const table of this.#level1) {
-        const own = keys.filter((key) => key >= table.from && key < table.to);
-        if (own.length === 0) continue;
+        const keysInRange = keys.filter((key) => key >= table.from && key < table.to);
+        if (keysInRange.length === 0) continue;
         written += this.#append(
           table,
-          own.map((key) => [key, full.records.get(key)!]),
+          keysInRange.map((key) => [key, full.records.get(key)!]),
         );
-        grown.push(table);
+        appendedTables.push(table);
       }
-      this.#book(written, grown, [full], begun);
+      this.#recordEdit(written, appendedTables, [full], userBytesAtStart);
     });
   }
 
-  /** Tables for the first records of level 1, with as many keys each. */
-  #divided(keys: readonly number[]): Table[] {
+  /** Creates the first tables of level 1, with equal shares of the keys. */
+  #createLevel1Tables(keys: readonly number[]): Table[] {
     const borders = Array.from(
       { length: MIN_NUM_TABLES_PER_LEVEL - 1 },
       (_, i) => keys[Math.floor(((i + 1) * keys.length) / MIN_NUM_TABLES_PER_LEVEL)]!,
     );
     const ends = [...new Set([0, ...borders, this.#config.keys])];
-    return ends.slice(1).map((to, i) => this.#table(1, ends[i]!, to));
+    return ends.slice(1).map((to, i) => this.#createTable(1, ends[i]!, to));
   }
 
   #rewrite(dead: Table): void {
-    this.#begin(2 * alive(dead), (begun) => {
-      const anew = this.#table(1, dead.from, dead.to);
+    this.#startJob(2 * estimateLiveBytes(dead), (userBytesAtStart) => {
+      const replacement = this.#createTable(1, dead.from, dead.to);
       const newest = [...dead.records].filter(([, bytes]) => bytes > 0).sort(([a], [b]) => a - b);
-      const written = this.#append(anew, newest);
-      this.#level1[this.#level1.indexOf(dead)] = anew;
-      this.#book(written, [anew], [dead], begun);
+      const written = this.#append(replacement, newest);
+      this.#level1[this.#level1.indexOf(dead)] = replacement;
+      this.#recordEdit(written, [replacement], [dead], userBytesAtStart);
     });
   }
 
-  #begin(work: number, finish: (begun: number) => void): void {
-    this.ledger.begin(work, (begun) => {
-      finish(begun);
-      this.#choose();
+  #startJob(work: number, finish: (userBytesAtStart: number) => void): void {
+    this.accounting.startJob(work, (userBytesAtStart) => {
+      finish(userBytesAtStart);
+      this.#pickCompaction();
     });
   }
 }

@@ -5,14 +5,17 @@ import { runBTree } from './b-tree-store.ts';
 import { runBitcask } from './bitcask.ts';
 import { runJungle } from './jungle.ts';
 
-const OTHERS = { 'b-tree': runBTree, bitcask: runBitcask, jungle: runJungle } as const;
+const NON_LSM_STORES = { 'b-tree': runBTree, bitcask: runBitcask, jungle: runJungle } as const;
 
-/** Every store that can be given the same writes: LSM trees by their strategy, and others. */
-export type StoreName = StrategyName | keyof typeof OTHERS;
+/** Store model that can run a workload: an LSM tree by its strategy, or a non-LSM store. */
+export type StoreName = StrategyName | keyof typeof NON_LSM_STORES;
 
-export const STORE_NAMES = [...Object.keys(STRATEGIES), ...Object.keys(OTHERS)] as StoreName[];
+export const STORE_NAMES = [
+  ...Object.keys(STRATEGIES),
+  ...Object.keys(NON_LSM_STORES),
+] as StoreName[];
 
 export const runStore = (name: StoreName, config: SimConfig, seed: number): FastResult =>
-  name in OTHERS
-    ? OTHERS[name as keyof typeof OTHERS](config, seed)
+  name in NON_LSM_STORES
+    ? NON_LSM_STORES[name as keyof typeof NON_LSM_STORES](config, seed)
     : runStrategy(name as StrategyName, config, seed);

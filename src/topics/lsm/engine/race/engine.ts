@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
-import { megabytes } from '../grows/engine.ts';
 import type { StoreName } from '../others/stores.ts';
-import { type Standing, standingOf } from './standing.ts';
+import { formatDecimalBytes } from '../space-growth/engine.ts';
+import { getLaneSnapshot, type LaneSnapshot } from './lane-snapshot.ts';
 
-/** A table and the keys that it reaches over, as shares of all. */
-export interface RacedFile {
+/** Table file. `from` and `to` are its key range as fractions of the key space. */
+export interface LaneFile {
   readonly number: number;
   readonly level: number;
   readonly bytes: number;
@@ -14,26 +14,30 @@ export interface RacedFile {
   readonly to: number;
 }
 
-/** Something that a store finished: a flush, a merge, a move or a deletion of whole files. */
+/** Completed flush, compaction, move or drop. The keys are those of `compared/races.json`. */
 export interface LaneEdit {
-  /** Bytes that the client had written by then, and when a merge began. */
+  /** Bytes that the client had written at completion. */
   readonly at: number;
+  /** Bytes that the client had written at the start; compactions only. */
   readonly begun?: number;
+  /** Numbers of the removed files. */
   readonly removed: readonly number[];
-  readonly added: readonly RacedFile[];
-  /** Bytes of tables that it wrote. */
+  readonly added: readonly LaneFile[];
+  /** Table bytes written by this edit. */
   readonly written: number;
-  /** Keys that are gone since then, though nobody deleted them. */
+  /** Number of live keys lost so far with dropped files; absent if none. */
   readonly lost?: number;
-  /** Simulated milliseconds that writes have waited by then: all of them, and the longest. */
-  readonly waits?: Waits;
+  /** Write stalls so far; absent if none. */
+  readonly waits?: StallTotals;
 }
 
-export interface Waits {
+/** Total and longest write stall, in simulated milliseconds. */
+export interface StallTotals {
   readonly all: number;
   readonly longest: number;
 }
 
+/** Recorded history of one store in a race. */
 export interface Lane {
   readonly store: StoreName;
   readonly edits: readonly LaneEdit[];
@@ -45,15 +49,17 @@ export interface Lane {
   };
 }
 
-/** One load, and what became of it under each store (`record.ts`). */
+/** Results of one workload on several stores, recorded by `record.ts`. */
 export interface Race {
-  /** What the client does, such as “random overwrites”. */
+  /** Description of the workload, such as “random overwrites”. */
   readonly load: string;
-  /** What the captions compare: the most that was on disk, or all that was written. */
+  /** Metric that captions compare: peak disk usage or bytes written. */
   readonly by: 'peak' | 'written';
+  /** Size of the key space. */
   readonly keys: number;
-  /** Of all that the client writes, and of what it could read in the end. */
+  /** Total bytes that the client writes. */
   readonly bytes: number;
+  /** Bytes of live data at the end. */
   readonly alive: number;
   /** Client bytes from one frame to the next. */
   readonly step: number;
@@ -63,7 +69,7 @@ export interface Race {
 export interface RaceState {
   readonly race: Race;
   /** Bytes that the client has written. */
-  readonly at: number;
+  readonly userBytes: number;
 }
 
 type RaceEvent = { readonly kind: 'written' | 'merging' };
@@ -82,11 +88,11 @@ export const STORE_TITLES: Readonly<Record<StoreName, string>> = {
   jungle: 'Jungle',
 };
 
-export const standings = ({ race, at }: RaceState): readonly Standing[] =>
-  race.lanes.map((lane) => standingOf(lane, at));
+export const getLaneSnapshots = ({ race, userBytes }: RaceState): readonly LaneSnapshot[] =>
+  race.lanes.map((lane) => getLaneSnapshot(lane, userBytes));
 
-/** Why a store costs what it costs, after its name. */
-const BECAUSE: Readonly<Record<StoreName, string>> = {
+/** Caption phrase that follows a store's name and explains its cost. */
+const COST_REASONS: Readonly<Record<StoreName, string>> = {
   leveled: 'merges a few files at a time',
   lazy: 'writes its one large file anew each time',
   universal: 'merges everything from time to time',
@@ -97,40 +103,50 @@ const BECAUSE: Readonly<Record<StoreName, string>> = {
   jungle: 'appends to its tables',
 };
 
-/** So many times what is alive: a merge that reads as much is one of nearly everything. */
-const LARGE = 1.3;
+/** Input size, as a multiple of the live data, above which a compaction counts as major. */
+const MAJOR_COMPACTION_RATIO = 1.3;
 
-/** Jungle appends to its old files, so that none has to wait for a new one to be whole. */
-const isLarge = ({ store, merging }: Standing, { alive }: Race): boolean =>
-  store !== 'jungle' && merging !== null && merging.reads > LARGE * alive;
+/**
+ * Excludes Jungle, which appends in place and so keeps no old files until new ones are complete.
+ */
+const isInMajorCompaction = ({ store, compaction }: LaneSnapshot, { alive }: Race): boolean =>
+  store !== 'jungle' &&
+  compaction !== null &&
+  compaction.inputBytes > MAJOR_COMPACTION_RATIO * alive;
 
-/** The stores that a frame's caption is about: one that merges all it has, or two that differ most. */
-export function toldOf(state: RaceState, all = standings(state)): readonly Standing[] {
-  const large = all.find((each) => isLarge(each, state.race));
+/** Returns the lanes that the caption mentions: one in a major compaction, or the two extremes. */
+export function selectCaptionLanes(
+  state: RaceState,
+  all = getLaneSnapshots(state),
+): readonly LaneSnapshot[] {
+  const large = all.find((each) => isInMajorCompaction(each, state.race));
   if (large) return [large];
   const merging = all.filter(({ store }) => store !== 'fifo');
   const { by } = state.race;
-  const most = merging.reduce((a, b) => (b[by] > a[by] ? b : a));
-  const least = merging.reduce((a, b) => (b[by] < a[by] ? b : a));
-  return most === least ? [] : [most, least];
+  const highest = merging.reduce((a, b) => (b[by] > a[by] ? b : a));
+  const lowest = merging.reduce((a, b) => (b[by] < a[by] ? b : a));
+  return highest === lowest ? [] : [highest, lowest];
 }
 
 export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
   actions,
-  init: (race) => ({ race, at: 0 }),
-  enabled: ({ race, at }) => (at < race.bytes ? [{ type: 'write' }] : []),
-  refusalReason: ({ race, at }) =>
-    at < race.bytes ? null : `The client stops after ${megabytes(race.bytes)}.`,
-  step({ race, at }) {
-    const state = { race, at: Math.min(race.bytes, at + race.step) };
-    const large = standings(state).some((each) => isLarge(each, race));
+  init: (race) => ({ race, userBytes: 0 }),
+  enabled: ({ race, userBytes }) => (userBytes < race.bytes ? [{ type: 'write' }] : []),
+  refusalReason: ({ race, userBytes }) =>
+    userBytes < race.bytes ? null : `The client stops after ${formatDecimalBytes(race.bytes)}.`,
+  step({ race, userBytes }) {
+    const state = { race, userBytes: Math.min(race.bytes, userBytes + race.step) };
+    const large = getLaneSnapshots(state).some((each) => isInMajorCompaction(each, race));
     return { state, events: [{ kind: large ? 'merging' : 'written' }] };
   },
-  caption: captionOf,
-  describe: ({ race }) => `Write ${megabytes(race.step)} more`,
+  caption: formatCaption,
+  describe: ({ race }) => `Write ${formatDecimalBytes(race.step)} more`,
   invariants: {
-    'what is alive fits on the disk': ({ race, at }) => {
-      const short = at < race.bytes ? [] : standings({ race, at }).filter((s) => s.disk === 0);
+    'what is alive fits on the disk': ({ race, userBytes }) => {
+      const short =
+        userBytes < race.bytes
+          ? []
+          : getLaneSnapshots({ race, userBytes }).filter((s) => s.diskBytes === 0);
       return short[0] ? `${STORE_TITLES[short[0].store]} has nothing on disk.` : null;
     },
   },
@@ -140,20 +156,21 @@ export const raceEngine = defineEngine<Race, RaceState, RaceAction, RaceEvent>({
   stepSize: () => 0,
 });
 
-function captionOf(state: RaceState): string {
-  const { race, at } = state;
-  if (at === 0)
-    return `${race.lanes.length} empty stores. Each will get the same ${megabytes(race.bytes)} of ${race.load}.`;
-  const [first, second] = toldOf(state);
+function formatCaption(state: RaceState): string {
+  const { race, userBytes } = state;
+  if (userBytes === 0)
+    return `${race.lanes.length} empty stores. Each will get the same ${formatDecimalBytes(race.bytes)} of ${race.load}.`;
+  const [first, second] = selectCaptionLanes(state);
   if (!first) return 'The first records are still in memory.';
-  if (first.merging && !second) {
-    const { reads, writes } = first.merging;
-    return `${STORE_TITLES[first.store]} merges ${megabytes(reads)} at once. Its old files stay until the new ones are whole, which takes ${megabytes(writes)} more so far.`;
+  if (first.compaction && !second) {
+    const { inputBytes, outputBytes } = first.compaction;
+    return `${STORE_TITLES[first.store]} merges ${formatDecimalBytes(inputBytes)} at once. Its old files stay until the new ones are whole, which takes ${formatDecimalBytes(outputBytes)} more so far.`;
   }
-  const why = ({ store }: Standing) => `${STORE_TITLES[store]} ${BECAUSE[store]}`;
-  const times = ({ written }: Standing) => `${(written / at).toFixed(1)} times`;
-  return `${why(first)}: ${megabytes(first.peak)} at most, each byte written ${times(first)}. ${why(second!)}: ${megabytes(second!.peak)}, and ${times(second!)}.`;
+  const why = ({ store }: LaneSnapshot) => `${STORE_TITLES[store]} ${COST_REASONS[store]}`;
+  const times = ({ written }: LaneSnapshot) => `${(written / userBytes).toFixed(1)} times`;
+  return `${why(first)}: ${formatDecimalBytes(first.peak)} at most, each byte written ${times(first)}. ${why(second!)}: ${formatDecimalBytes(second!.peak)}, and ${times(second!)}.`;
 }
 
-export const raceCourse = ({ race, at }: RaceState): RaceAction | null =>
-  at < race.bytes ? { type: 'write' } : null;
+/** Default next action; `null` once the workload has ended. */
+export const raceCourse = ({ race, userBytes }: RaceState): RaceAction | null =>
+  userBytes < race.bytes ? { type: 'write' } : null;

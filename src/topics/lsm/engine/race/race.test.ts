@@ -5,8 +5,8 @@ import { runToEnd } from '../../../../lab/slices.ts';
 import { THOROUGH } from '../../../../lab/testing/thorough.ts';
 import { STORE_NAMES } from '../others/stores.ts';
 import type { WorkloadSpec } from '../workloads/types.ts';
-import { raceCourse, raceEngine, standings } from './engine.ts';
-import { type RaceLoad, raced } from './record.ts';
+import { getLaneSnapshots, raceCourse, raceEngine } from './engine.ts';
+import { type RaceSpec, runRace } from './record.ts';
 
 const KEY_BYTES = 16;
 const writes = (
@@ -21,7 +21,7 @@ const writes = (
   deletes: 0,
 });
 
-const OVERWRITES: RaceLoad = {
+const OVERWRITES: RaceSpec = {
   load: 'random overwrites',
   keys: 48_000,
   keyBytes: KEY_BYTES,
@@ -31,7 +31,7 @@ const OVERWRITES: RaceLoad = {
   by: 'peak',
 };
 /** The same in a tenth of the size, with an LSM tree beside what is none. */
-const SMALL: RaceLoad = {
+const SMALL: RaceSpec = {
   ...OVERWRITES,
   load: 'records of 100 bytes, written over again and again',
   keys: 120_000,
@@ -40,13 +40,13 @@ const SMALL: RaceLoad = {
   stores: ['leveled', 'b-tree', 'bitcask', 'jungle'],
   by: 'written',
 };
-const LARGE: RaceLoad = {
+const LARGE: RaceSpec = {
   ...SMALL,
   load: 'records of 1,000 bytes, written over again and again',
   keys: 12_000,
   workload: writes('uniform', 60_000, 1000),
 };
-const IN_ORDER: RaceLoad = {
+const IN_ORDER: RaceSpec = {
   ...OVERWRITES,
   load: 'new records in the order of their keys',
   keys: 240_000,
@@ -55,26 +55,26 @@ const IN_ORDER: RaceLoad = {
 
 const RECORDED = '../../compared/races.json';
 
-test('what the figure shows is what the fast engine does', async () => {
+test('the recorded races match the fast engine', async () => {
   if (!THOROUGH) {
     const { large } = JSON.parse(readFileSync(join(import.meta.dirname, RECORDED), 'utf8'));
-    expect(large).toEqual(runToEnd(raced(LARGE)));
+    expect(large).toEqual(runToEnd(runRace(LARGE)));
     return;
   }
   const races = {
-    overwrites: runToEnd(raced(OVERWRITES)),
-    'in-order': runToEnd(raced(IN_ORDER)),
-    small: runToEnd(raced(SMALL)),
-    large: runToEnd(raced(LARGE)),
+    overwrites: runToEnd(runRace(OVERWRITES)),
+    'in-order': runToEnd(runRace(IN_ORDER)),
+    small: runToEnd(runRace(SMALL)),
+    large: runToEnd(runRace(LARGE)),
   };
   const text = `${JSON.stringify(races)}\n`;
   await expect(text).toMatchFileSnapshot(RECORDED);
 }, 60_000);
 
 /** The figure adds files up by itself, so it is held to the counters of the run. */
-test('the lanes end where the runs end', () => {
+test('the final lane snapshots match the counters of the runs', () => {
   const race = runToEnd(
-    raced({
+    runRace({
       ...OVERWRITES,
       keys: 8_000,
       workload: writes('uniform', 40_000, 1000),
@@ -84,13 +84,13 @@ test('the lanes end where the runs end', () => {
   let state = raceEngine.init(race, 1);
   for (let next = raceCourse(state); next; next = raceCourse(state))
     state = raceEngine.step(state, next).state;
-  const all = standings(state);
+  const all = getLaneSnapshots(state);
   expect(all).toHaveLength(8);
-  for (const [i, { disk, files, curve }] of all.entries()) {
+  for (const [i, { diskBytes, files, diskHistory }] of all.entries()) {
     const { counters } = race.lanes[i]!;
-    expect(disk).toBe(counters.tableBytes);
+    expect(diskBytes).toBe(counters.tableBytes);
     expect(files.reduce((sum, { bytes }) => sum + bytes, 0)).toBe(counters.tableBytes);
     expect(all[i]!.written).toBe(counters.written);
-    expect(curve.every(([at], k) => k === 0 || at >= curve[k - 1]![0])).toBe(true);
+    expect(diskHistory.every(([at], k) => k === 0 || at >= diskHistory[k - 1]![0])).toBe(true);
   }
 });

@@ -1,4 +1,4 @@
-import { listedLoad } from '../fast/loads.ts';
+import { createListConfig } from '../fast/loads.ts';
 import type { FastEdit, FastResult } from '../fast/types.ts';
 import { runStore, type StoreName } from '../others/stores.ts';
 import { tableBytesWritten } from '../sim/amplification.ts';
@@ -7,45 +7,45 @@ import type { TreeOptions } from '../tree/options.ts';
 import type { WorkloadSpec } from '../workloads/types.ts';
 import type { Lane, LaneEdit, Race } from './engine.ts';
 
-const FRAMES = 60;
+const FRAME_COUNT = 60;
 
-/** What is raced: the same operations for every store. */
-export interface RaceLoad {
-  /** In words that follow “240 MB of”. */
+/** Workload and settings that every store of a race is run with. */
+export interface RaceSpec {
+  /** Description of the workload, worded to follow “240 MB of”. */
   readonly load: string;
   readonly keys: number;
   readonly keyBytes: number;
   readonly workload: WorkloadSpec;
-  /** What each may keep in memory before it writes it out; its other sizes are in proportion. */
+  /** Write buffer size; file and level sizes are scaled in proportion. */
   readonly memoryBytes: number;
   readonly stores: readonly StoreName[];
-  /** What the captions compare. */
+  /** Metric that captions compare. */
   readonly by: Race['by'];
-  /** So many times slower than the disk that all times were measured on. */
-  readonly diskSlower?: number;
-  /** How much larger each level is than the one above, in a leveled store; 10 unless told. */
+  /** Factor by which the disk is slower than that of `MEASURED_TIMING`; 1 by default. */
+  readonly diskSlowdown?: number;
+  /** Size ratio of adjacent levels in a leveled store; 10 by default. */
   readonly levelMultiplier?: number;
 }
 
-/** Gives a load to one store after the other. */
-export function* raced(load: RaceLoad): Generator<StoreName, Race, void> {
-  const { keys, keyBytes, workload, memoryBytes, diskSlower = 1 } = load;
-  const plain = listedLoad([], keys, keyBytes);
-  const options = scaled(plain.options, memoryBytes / plain.options.writeBufferBytes);
+/** Runs the workload on each store in turn, yielding each store's name when it finishes. */
+export function* runRace(load: RaceSpec): Generator<StoreName, Race, void> {
+  const { keys, keyBytes, workload, memoryBytes, diskSlowdown = 1 } = load;
+  const defaults = createListConfig([], keys, keyBytes);
+  const options = scaleOptions(defaults.options, memoryBytes / defaults.options.writeBufferBytes);
   const { levelMultiplier = options.levelMultiplier } = load;
-  const { backgroundBytesPerMicro } = plain.timing;
+  const { backgroundBytesPerMicro } = defaults.timing;
   const config: SimConfig = {
-    ...plain,
+    ...defaults,
     options: { ...options, levelMultiplier },
-    timing: { ...plain.timing, backgroundBytesPerMicro: backgroundBytesPerMicro / diskSlower },
+    timing: { ...defaults.timing, backgroundBytesPerMicro: backgroundBytesPerMicro / diskSlowdown },
     workload,
   };
   const lanes: Lane[] = [];
   let [bytes, alive] = [0, 0];
   for (const store of load.stores) {
     const result = runStore(store, config, 1);
-    lanes.push(laneOf(store, result, keys));
-    ({ user: bytes, liveBytes: alive } = result.counters);
+    lanes.push(toLane(store, result, keys));
+    ({ userBytes: bytes, liveBytes: alive } = result.counters);
     yield store;
   }
   return {
@@ -54,13 +54,13 @@ export function* raced(load: RaceLoad): Generator<StoreName, Race, void> {
     keys,
     bytes,
     alive,
-    step: Math.ceil(bytes / FRAMES),
+    step: Math.ceil(bytes / FRAME_COUNT),
     lanes,
   };
 }
 
-/** A store with all of its sizes in proportion, so that a smaller one behaves as a large one does. */
-function scaled(options: TreeOptions, factor: number): TreeOptions {
+/** Scales all byte sizes by one factor, so that a small store behaves like a large one. */
+function scaleOptions(options: TreeOptions, factor: number): TreeOptions {
   const { writeBufferBytes, maxFileBytes, level1Bytes } = options;
   return {
     ...options,
@@ -70,13 +70,13 @@ function scaled(options: TreeOptions, factor: number): TreeOptions {
   };
 }
 
-function laneOf(store: StoreName, result: FastResult, keys: number): Lane {
+function toLane(store: StoreName, result: FastResult, keys: number): Lane {
   let before = 0;
   const edits = result.edits.map((edit) => {
     const total = tableBytesWritten(edit.counters);
     const written = total - before;
     before = total;
-    return editOf(edit, written, keys);
+    return toLaneEdit(edit, written, keys);
   });
   const { counters } = result;
   return {
@@ -90,8 +90,8 @@ function laneOf(store: StoreName, result: FastResult, keys: number): Lane {
   };
 }
 
-function editOf(
-  { counters, begun, deleted, added, lost, longestWait }: FastEdit,
+function toLaneEdit(
+  { counters, userBytesAtStart, deleted, added, lostKeys, longestStallMicros }: FastEdit,
   written: number,
   keys: number,
 ): LaneEdit {
@@ -104,16 +104,19 @@ function editOf(
     to: share(file.largest.user + 1),
   }));
   return {
-    at: counters.user,
-    ...(begun !== undefined && { begun }),
+    at: counters.userBytes,
+    ...(userBytesAtStart !== undefined && { begun: userBytesAtStart }),
     removed: deleted.map(({ number }) => number),
     added: files,
     written,
-    ...(lost > 0 && { lost }),
-    ...(longestWait > 0 && {
-      waits: { all: milliseconds(counters.stallMicros), longest: milliseconds(longestWait) },
+    ...(lostKeys > 0 && { lost: lostKeys }),
+    ...(longestStallMicros > 0 && {
+      waits: {
+        all: toMilliseconds(counters.stallMicros),
+        longest: toMilliseconds(longestStallMicros),
+      },
     }),
   };
 }
 
-const milliseconds = (micros: number): number => Math.round(micros / 1000);
+const toMilliseconds = (micros: number): number => Math.round(micros / 1000);

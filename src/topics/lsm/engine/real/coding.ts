@@ -1,7 +1,6 @@
 /**
- * LevelDB's ways of writing numbers and byte strings (util/coding.cc). Numbers
- * are JavaScript's: above 2^53 they lose their last bits, which no file number,
- * size or sequence number of a real store has reached.
+ * Decoder of LevelDB's varints and byte strings (util/coding.cc). Numbers above 2^53 lose their
+ * last bits; no file number, size or sequence number of a real store has reached that.
  */
 export class ByteReader {
   readonly bytes: Uint8Array;
@@ -12,12 +11,12 @@ export class ByteReader {
     this.position = position;
   }
 
-  get done(): boolean {
+  get isAtEnd(): boolean {
     return this.position >= this.bytes.length;
   }
 
-  /** `null`, where it stood, if the bytes end first or run past 64 bits. */
-  varint(): number | null {
+  /** Returns `null` without advancing if the varint is truncated or exceeds 64 bits. */
+  readVarint(): number | null {
     let value = 0;
     let scale = 1;
     for (let at = this.position; at < this.bytes.length && at < this.position + 10; at++) {
@@ -32,18 +31,18 @@ export class ByteReader {
     return null;
   }
 
-  /** So many bytes; `null` if there are fewer. */
-  take(length: number): Uint8Array | null {
+  /** Returns `null` if fewer than `length` bytes remain. */
+  readBytes(length: number): Uint8Array | null {
     if (length > this.bytes.length - this.position) return null;
     this.position += length;
     return this.bytes.subarray(this.position - length, this.position);
   }
 
-  /** Bytes preceded by their length; `null`, where it stood, if they do not fit. */
-  slice(): Uint8Array | null {
+  /** Returns `null` without advancing if the bytes are truncated. */
+  readLengthPrefixed(): Uint8Array | null {
     const start = this.position;
-    const length = this.varint();
-    const bytes = length === null ? null : this.take(length);
+    const length = this.readVarint();
+    const bytes = length === null ? null : this.readBytes(length);
     if (bytes === null) this.position = start;
     return bytes;
   }
@@ -57,7 +56,7 @@ export function readFixed(bytes: Uint8Array, offset: number, width: number): num
 }
 
 /** One character per byte, so that string order is byte order. */
-export function latin1(bytes: Uint8Array): string {
+export function decodeLatin1(bytes: Uint8Array): string {
   // TextDecoder's "latin1" is windows-1252, which moves 27 of the characters.
   let text = '';
   for (let i = 0; i < bytes.length; i += 4096)

@@ -9,10 +9,10 @@ export const BLOCK_BYTES = 32768;
 /** Checksum (4), length (2), fragment type (1). */
 export const HEADER_BYTES = 7;
 
-export const FRAGMENT = { full: 1, first: 2, middle: 3, last: 4 } as const;
+export const FRAGMENT_TYPE = { full: 1, first: 2, middle: 3, last: 4 } as const;
 
-/** Where and why a file could not be read further. Everything before it has been. */
-export interface Break {
+/** Position and reason at which parsing a file stopped. Everything before it was read. */
+export interface ReadError {
   readonly file: string;
   /** Byte offset of the fragment, field or end of file that is at fault. */
   readonly offset: number;
@@ -27,8 +27,8 @@ export interface LogRecord {
   readonly payload: Uint8Array;
 }
 
-/** What one fragment's checksum covers: its type, then its bytes (util/crc32c.h, `Mask`). */
-export function maskedChecksum(typeAndPayload: Uint8Array): number {
+/** Returns the masked CRC-32C of a fragment's type and payload (util/crc32c.h, `Mask`). */
+export function computeMaskedChecksum(typeAndPayload: Uint8Array): number {
   const crc = crc32c(typeAndPayload);
   return (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0;
 }
@@ -42,14 +42,14 @@ interface Fragment {
 
 /**
  * The records from `from`, which must be a record's start, up to the end or the
- * first break. LevelDB's reader (db/log_reader.cc) skips damage and reads on;
+ * first error. LevelDB's reader (db/log_reader.cc) skips damage and reads on;
  * a tree that lacks one edit is wrong from there on, so this one stops.
  */
 export function* readRecords(
   file: string,
   bytes: Uint8Array,
   from = 0,
-): Generator<LogRecord, Break | null, void> {
+): Generator<LogRecord, ReadError | null, void> {
   let position = from;
   for (;;) {
     const pieces: Fragment[] = [];
@@ -59,12 +59,12 @@ export function* readRecords(
         if (pieces.length === 0) return null;
         return { file, offset: bytes.length, reason: 'the file ends between two fragments' };
       }
-      const reason = 'reason' in fragment ? fragment.reason : misplaced(fragment, pieces);
+      const reason = 'reason' in fragment ? fragment.reason : checkFragmentOrder(fragment, pieces);
       if (reason !== null) return { file, offset: fragment.start, reason };
       position = (fragment as Fragment).end;
       pieces.push(fragment as Fragment);
     } while (!endsRecord(pieces[pieces.length - 1]!));
-    yield { start: pieces[0]!.start, end: position, payload: joined(pieces) };
+    yield { start: pieces[0]!.start, end: position, payload: joinFragments(pieces) };
   }
 }
 
@@ -72,7 +72,7 @@ const isUnwritten = (bytes: Uint8Array, from: number): boolean =>
   bytes[from] === 0 && bytes.subarray(from).every((byte) => byte === 0);
 
 function endsRecord(fragment: Fragment): boolean {
-  return fragment.type === FRAGMENT.full || fragment.type === FRAGMENT.last;
+  return fragment.type === FRAGMENT_TYPE.full || fragment.type === FRAGMENT_TYPE.last;
 }
 
 /** The fragment at or after a position, skipping a block's unused tail; `null` at a clean end. */
@@ -93,7 +93,7 @@ function readFragment(
   if (end > blockEnd)
     return { start, reason: `a record of ${length} bytes would cross the end of its block` };
   if (end > bytes.length) return { start, reason: 'the file ends inside a record' };
-  if (maskedChecksum(bytes.subarray(start + 6, end)) !== readFixed(bytes, start, 4))
+  if (computeMaskedChecksum(bytes.subarray(start + 6, end)) !== readFixed(bytes, start, 4))
     return { start, reason: 'the checksum does not match the record' };
   return { type, start, end, payload: bytes.subarray(start + HEADER_BYTES, end) };
 }
@@ -102,22 +102,24 @@ function readFragment(
  * `null` if the fragment may come after those so far. An early LevelDB could
  * leave an empty first fragment at the end of a block and then begin again.
  */
-function misplaced(fragment: Fragment, before: readonly Fragment[]): string | null {
-  const inside = before.some((piece) => piece.payload.length > 0 || piece.type !== FRAGMENT.first);
+function checkFragmentOrder(fragment: Fragment, before: readonly Fragment[]): string | null {
+  const inside = before.some(
+    (piece) => piece.payload.length > 0 || piece.type !== FRAGMENT_TYPE.first,
+  );
   const started = before.length > 0;
   switch (fragment.type) {
-    case FRAGMENT.full:
-    case FRAGMENT.first:
+    case FRAGMENT_TYPE.full:
+    case FRAGMENT_TYPE.first:
       return inside ? 'a record begins before the last one has ended' : null;
-    case FRAGMENT.middle:
-    case FRAGMENT.last:
+    case FRAGMENT_TYPE.middle:
+    case FRAGMENT_TYPE.last:
       return started ? null : 'a fragment has no beginning';
     default:
       return `fragment type ${fragment.type} is unknown`;
   }
 }
 
-function joined(pieces: readonly Fragment[]): Uint8Array {
+function joinFragments(pieces: readonly Fragment[]): Uint8Array {
   if (pieces.length === 1) return pieces[0]!.payload;
   const whole = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.payload.length, 0));
   let at = 0;

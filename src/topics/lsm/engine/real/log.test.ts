@@ -30,27 +30,27 @@ test.each([
   ],
   [
     "Manual compaction at level-1 from (begin) .. (end); will stop at 'k' @ 5 : 1",
-    { kind: 'manual', level: 1, merges: true },
+    { kind: 'manual', level: 1, hasInputs: true },
   ],
   [
     'Manual compaction at level-0 from (begin) .. (end); will stop at (end)',
-    { kind: 'manual', level: 0, merges: false },
+    { kind: 'manual', level: 0, hasInputs: false },
   ],
   ['compacted to: files[ 1 2 0 0 0 0 0 ]', { kind: 'summary', levels: [1, 2, 0, 0, 0, 0, 0] }],
   ['Delete type=2 #5', { kind: 'deleted', type: 'table', file: 5 }],
   ['Delete type=0 #3', { kind: 'deleted', type: 'log', file: 3 }],
   ['Recovering log #14', { kind: 'recovering', log: 14 }],
-  ['Current memtable full; waiting...', { kind: 'stalled', by: 'memtable' }],
-  ['Too many L0 files; waiting...', { kind: 'stalled', by: 'level 0' }],
-])('reads %s', (words, fact) => {
-  expect(parseLog(`${STAMP}${words}\n`)).toEqual([
+  ['Current memtable full; waiting...', { kind: 'stalled', cause: 'memtable' }],
+  ['Too many L0 files; waiting...', { kind: 'stalled', cause: 'level 0' }],
+])('reads %s', (message, fact) => {
+  expect(parseLog(`${STAMP}${message}\n`)).toEqual([
     {
       line: 1,
       micros: Date.UTC(2026, 10, 21, 1, 46, 30) * 1000 + 254019,
       ...fact,
     },
   ]);
-  expect(parseLog(words)).toEqual([{ line: 1, micros: null, ...fact }]);
+  expect(parseLog(message)).toEqual([{ line: 1, micros: null, ...fact }]);
 });
 
 test('Chromium’s logger writes milliseconds', () => {
@@ -64,11 +64,11 @@ test.each([
   'Compacting 4@0 + 3',
   'Compaction error: IO error',
   '',
-])('skips %j', (words) => {
-  expect(parseLog(`${STAMP}${words}`)).toEqual([]);
+])('skips %j', (message) => {
+  expect(parseLog(`${STAMP}${message}`)).toEqual([]);
 });
 
-test('counts lines, and skips those it does not know', () => {
+test('numbers lines, and skips unrecognised ones', () => {
   const text = `${STAMP}Reusing MANIFEST\r\n\n${STAMP}Delete type=2 #5\r\nDelete type=2 #6`;
   expect(parseLog(text).map(({ line }) => line)).toEqual([3, 4]);
 });

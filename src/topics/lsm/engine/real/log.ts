@@ -1,20 +1,19 @@
 import type { SlicedTask } from '../../../../lab/slices.ts';
 
 /**
- * LevelDB's LOG: a diary in words, not a format. Only the lines about the tree
- * are read (db/db_impl.cc, db/version_set.cc); the rest, and lines cut short,
- * are skipped.
+ * Parsed line of LevelDB's info log (LOG), which is free text. Only lines about the tree are parsed
+ * (db/db_impl.cc, db/version_set.cc); others and truncated ones are skipped.
  */
-export type LogEvent = LogTime & LogFact;
+export type LogEvent = LogPosition & LogMessage;
 
-interface LogTime {
-  /** Counted from 1 in the text given. */
+interface LogPosition {
+  /** Line number, from 1. */
   readonly line: number;
   /** Microseconds since 1970 on the clock of the store's own time zone; `null` if not stamped. */
   readonly micros: number | null;
 }
 
-export type LogFact =
+export type LogMessage =
   /** A pick has been made and its merge begins. */
   | { readonly kind: 'compacting'; readonly level: number; readonly files: FileCounts }
   | {
@@ -28,7 +27,7 @@ export type LogFact =
   | {
       readonly kind: 'generated';
       readonly file: number;
-      /** Of the merge's upper inputs: the table itself goes one deeper. */
+      /** Input level of the compaction; the table goes one deeper. -1 before LevelDB 1.20. */
       readonly level: number;
       readonly keys: number;
       readonly bytes: number;
@@ -41,19 +40,19 @@ export type LogFact =
       readonly levels: readonly number[];
     }
   | { readonly kind: 'expanding'; readonly level: number; readonly files: FileCounts }
-  /** `compactRange` asks for the merge that follows, if there is anything to merge. */
-  | { readonly kind: 'manual'; readonly level: number; readonly merges: boolean }
+  /** `compactRange` requests the next compaction, if it has inputs. */
+  | { readonly kind: 'manual'; readonly level: number; readonly hasInputs: boolean }
   /** Files by level after a merge, or after one that failed. */
   | { readonly kind: 'summary'; readonly levels: readonly number[] }
   | { readonly kind: 'deleted'; readonly type: FileType; readonly file: number }
   | { readonly kind: 'recovering'; readonly log: number }
   /** A write waited: for the flush of a full memtable, or for level 0 to shrink. */
-  | { readonly kind: 'stalled'; readonly by: 'memtable' | 'level 0' };
+  | { readonly kind: 'stalled'; readonly cause: 'memtable' | 'level 0' };
 
-/** Inputs at the level and at the one beneath it. */
+/** Number of input files at a compaction's level and at the next one. */
 export type FileCounts = readonly [number, number];
 
-/** What LevelDB calls a file's type (db/filename.h). */
+/** LevelDB's `FileType` (db/filename.h). */
 export type FileType = 'log' | 'lock' | 'table' | 'descriptor' | 'current' | 'temp' | 'info log';
 
 const FILE_TYPES: readonly FileType[] = [
@@ -67,30 +66,30 @@ const FILE_TYPES: readonly FileType[] = [
 ];
 
 interface Pattern {
-  readonly words: RegExp;
-  fact(groups: readonly string[]): LogFact | null;
+  readonly regex: RegExp;
+  parse(groups: readonly string[]): LogMessage | null;
 }
 
 const PATTERNS: readonly Pattern[] = [
   {
-    words: /^Level-0 table #(\d+): started$/,
-    fact: ([file]) => ({ kind: 'flush-started', file: Number(file) }),
+    regex: /^Level-0 table #(\d+): started$/,
+    parse: ([file]) => ({ kind: 'flush-started', file: Number(file) }),
   },
   {
-    words: /^Level-0 table #(\d+): (\d+) bytes OK$/,
-    fact: ([file, bytes]) => ({ kind: 'flushed', file: Number(file), bytes: Number(bytes) }),
+    regex: /^Level-0 table #(\d+): (\d+) bytes OK$/,
+    parse: ([file, bytes]) => ({ kind: 'flushed', file: Number(file), bytes: Number(bytes) }),
   },
   {
-    words: /^Compacting (\d+)@(\d+) \+ (\d+)@\d+ files$/,
-    fact: ([upper, level, lower]) => ({
+    regex: /^Compacting (\d+)@(\d+) \+ (\d+)@\d+ files$/,
+    parse: ([upper, level, lower]) => ({
       kind: 'compacting',
       level: Number(level),
       files: [Number(upper), Number(lower)],
     }),
   },
   {
-    words: /^Compacted (\d+)@(\d+) \+ (\d+)@\d+ files => (\d+) bytes$/,
-    fact: ([upper, level, lower, bytes]) => ({
+    regex: /^Compacted (\d+)@(\d+) \+ (\d+)@\d+ files => (\d+) bytes$/,
+    parse: ([upper, level, lower, bytes]) => ({
       kind: 'compacted',
       level: Number(level),
       files: [Number(upper), Number(lower)],
@@ -99,8 +98,8 @@ const PATTERNS: readonly Pattern[] = [
   },
   {
     // Versions before 1.20 do not name the level.
-    words: /^Generated table #(\d+)(?:@(\d+))?: (\d+) keys, (\d+) bytes$/,
-    fact: ([file, level, keys, bytes]) => ({
+    regex: /^Generated table #(\d+)(?:@(\d+))?: (\d+) keys, (\d+) bytes$/,
+    parse: ([file, level, keys, bytes]) => ({
       kind: 'generated',
       file: Number(file),
       level: level === undefined ? -1 : Number(level),
@@ -109,18 +108,18 @@ const PATTERNS: readonly Pattern[] = [
     }),
   },
   {
-    words: /^Moved #(\d+) to level-(\d+) (\d+) bytes OK: files\[ ([\d ]+) \]$/,
-    fact: ([file, level, bytes, levels]) => ({
+    regex: /^Moved #(\d+) to level-(\d+) (\d+) bytes OK: files\[ ([\d ]+) \]$/,
+    parse: ([file, level, bytes, levels]) => ({
       kind: 'moved',
       file: Number(file),
       level: Number(level),
       bytes: Number(bytes),
-      levels: counts(levels),
+      levels: parseCounts(levels),
     }),
   },
   {
-    words: /^Expanding@(\d+) \d+\+\d+ \(.*\) to (\d+)\+(\d+) \(.*\)$/,
-    fact: ([level, upper, lower]) => ({
+    regex: /^Expanding@(\d+) \d+\+\d+ \(.*\) to (\d+)\+(\d+) \(.*\)$/,
+    parse: ([level, upper, lower]) => ({
       kind: 'expanding',
       level: Number(level),
       files: [Number(upper), Number(lower)],
@@ -128,35 +127,39 @@ const PATTERNS: readonly Pattern[] = [
   },
   {
     // A real last key is quoted and numbered, so these words mean that there is none.
-    words: /^Manual compaction at level-(\d+) from .*; will stop at (.*)$/,
-    fact: ([level, stop]) => ({ kind: 'manual', level: Number(level), merges: stop !== '(end)' }),
+    regex: /^Manual compaction at level-(\d+) from .*; will stop at (.*)$/,
+    parse: ([level, stop]) => ({
+      kind: 'manual',
+      level: Number(level),
+      hasInputs: stop !== '(end)',
+    }),
   },
   {
-    words: /^compacted to: files\[ ([\d ]+) \]$/,
-    fact: ([levels]) => ({ kind: 'summary', levels: counts(levels) }),
+    regex: /^compacted to: files\[ ([\d ]+) \]$/,
+    parse: ([levels]) => ({ kind: 'summary', levels: parseCounts(levels) }),
   },
   {
-    words: /^Delete type=(\d+) #(\d+)$/,
-    fact([type, file]) {
+    regex: /^Delete type=(\d+) #(\d+)$/,
+    parse([type, file]) {
       const name = FILE_TYPES[Number(type)];
       return name === undefined ? null : { kind: 'deleted', type: name, file: Number(file) };
     },
   },
   {
-    words: /^Recovering log #(\d+)$/,
-    fact: ([log]) => ({ kind: 'recovering', log: Number(log) }),
+    regex: /^Recovering log #(\d+)$/,
+    parse: ([log]) => ({ kind: 'recovering', log: Number(log) }),
   },
   {
-    words: /^Current memtable full; waiting\.\.\.$/,
-    fact: () => ({ kind: 'stalled', by: 'memtable' }),
+    regex: /^Current memtable full; waiting\.\.\.$/,
+    parse: () => ({ kind: 'stalled', cause: 'memtable' }),
   },
   {
-    words: /^Too many L0 files; waiting\.\.\.$/,
-    fact: () => ({ kind: 'stalled', by: 'level 0' }),
+    regex: /^Too many L0 files; waiting\.\.\.$/,
+    parse: () => ({ kind: 'stalled', cause: 'level 0' }),
   },
 ];
 
-function counts(text: string | undefined): readonly number[] {
+function parseCounts(text: string | undefined): readonly number[] {
   return (text ?? '').trim().split(/ +/).map(Number);
 }
 
@@ -168,53 +171,52 @@ const STAMP = /^(\d{4})\/(\d\d)\/(\d\d)-(\d\d):(\d\d):(\d\d)\.(\d{6}|\d{3}) +[0-
 /** goleveldb writes the time of the day alone. */
 const GOLEVELDB_STAMP = /^\d\d:\d\d:\d\d\.\d{6} \w+@\w+ /;
 
-/** Characters that are read between two reports. */
-const REPORT_LENGTH = 1 << 18;
+const PROGRESS_INTERVAL_CHARS = 1 << 18;
 
-export interface ReadLog {
+export interface ParsedLog {
   readonly events: readonly LogEvent[];
-  /** Whether any line has a stamp, so that there is a LOG, whoever wrote it. */
-  readonly isStamped: boolean;
+  /** Whether any line has a timestamp of LevelDB, RocksDB or goleveldb. */
+  readonly hasTimestamps: boolean;
 }
 
-/** The same in pieces; reports the characters that are read. */
-export function* readingLog(text: string): SlicedTask<number, ReadLog> {
+/** Parses a LOG, yielding the number of characters read so far. */
+export function* parseLogSliced(text: string): SlicedTask<number, ParsedLog> {
   const events: LogEvent[] = [];
-  let [line, reported, isStamped] = [0, 0, false];
+  let [line, reported, hasTimestamps] = [0, 0, false];
   for (let from = 0; from < text.length; ) {
     const newline = text.indexOf('\n', from);
     const to = newline < 0 ? text.length : newline;
     line++;
-    const written = text.slice(from, to).trimEnd();
-    isStamped ||= STAMP.test(written) || GOLEVELDB_STAMP.test(written);
-    const event = parseLine(written, line);
+    const lineText = text.slice(from, to).trimEnd();
+    hasTimestamps ||= STAMP.test(lineText) || GOLEVELDB_STAMP.test(lineText);
+    const event = parseLine(lineText, line);
     if (event !== null) events.push(event);
     from = to + 1;
-    if (from - reported >= REPORT_LENGTH) {
+    if (from - reported >= PROGRESS_INTERVAL_CHARS) {
       reported = from;
       yield from;
     }
   }
-  return { events, isStamped };
+  return { events, hasTimestamps };
 }
 
 function parseLine(text: string, line: number): LogEvent | null {
   const stamp = STAMP.exec(text);
-  const fact = parseFact(stamp === null ? text : text.slice(stamp[0].length));
-  return fact && { line, micros: stamp === null ? null : microsOf(stamp), ...fact };
+  const fact = parseLogMessage(stamp === null ? text : text.slice(stamp[0].length));
+  return fact && { line, micros: stamp === null ? null : parseTimestampMicros(stamp), ...fact };
 }
 
-/** What a line says after its stamp. */
-export function parseFact(words: string): LogFact | null {
+/** Parses the text after a line's timestamp; `null` if it is not recognised. */
+export function parseLogMessage(text: string): LogMessage | null {
   for (const pattern of PATTERNS) {
-    const found = pattern.words.exec(words);
-    if (found !== null) return pattern.fact(found.slice(1));
+    const found = pattern.regex.exec(text);
+    if (found !== null) return pattern.parse(found.slice(1));
   }
   return null;
 }
 
 /** Microseconds since 1970 of a stamp’s six fields and its fraction, in the store’s own time zone. */
-export function microsOf(stamp: RegExpExecArray): number {
+export function parseTimestampMicros(stamp: RegExpExecArray): number {
   const [year, month, day, hour, minute, second] = stamp.slice(1, 7).map(Number) as [
     number,
     number,

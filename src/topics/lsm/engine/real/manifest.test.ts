@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
-import { latin1 } from './coding.ts';
+import { decodeLatin1 } from './coding.ts';
 import { BLOCK_BYTES, readRecords } from './log-format.ts';
-import { editAt, scanManifest } from './manifest.ts';
-import { latin1Bytes } from './testing/byte-writer.ts';
+import { decodeEditAt, scanManifest } from './manifest.ts';
+import { encodeLatin1 } from './testing/byte-writer.ts';
 import {
+  createInitialEdit,
   encodeManifest,
   encodeVersionEdit,
-  growEdits,
-  growManifest,
+  generateEdits,
+  generateManifest,
   LogWriter,
-  openingEdit,
 } from './testing/manifest-writer.ts';
 import { readManifest } from './testing/parse.ts';
 import { decodeVersionEdit, type VersionEdit } from './version-edit.ts';
 
 const key = fc.record({
-  user: fc.uint8Array({ maxLength: 40 }).map(latin1),
+  user: fc.uint8Array({ maxLength: 40 }).map(decodeLatin1),
   seq: fc.nat(),
   type: fc.constantFrom('put' as const, 'delete' as const),
 });
@@ -45,12 +45,12 @@ const edit: fc.Arbitrary<VersionEdit> = fc.record(
 
 function editsOf(bytes: Uint8Array): VersionEdit[] {
   const manifest = readManifest('MANIFEST-000002', bytes);
-  return Array.from({ length: manifest.count }, (_, index) => editAt(manifest, index));
+  return Array.from({ length: manifest.count }, (_, index) => decodeEditAt(manifest, index));
 }
 
 function firstEdits(count: number): VersionEdit[] {
   const edits: VersionEdit[] = [];
-  for (const each of growEdits(1, { ...LEVELDB_OPTIONS, maxFileBytes: 1 << 20 })) {
+  for (const each of generateEdits(1, { ...LEVELDB_OPTIONS, maxFileBytes: 1 << 20 })) {
     edits.push(each);
     if (edits.length === count) break;
   }
@@ -110,7 +110,7 @@ describe('a log-format file', () => {
     writer.append(new Uint8Array(BLOCK_BYTES - 14).fill(1));
     const head = new LogWriter();
     head.append(new Uint8Array(BLOCK_BYTES));
-    // What old writers left: the header of a first fragment, and nothing in it.
+    // Old writers left the header of a first fragment with an empty payload.
     const empty = firstFragmentHeader();
     const tail = new LogWriter();
     tail.append(Uint8Array.of(7));
@@ -149,7 +149,7 @@ describe('a MANIFEST', () => {
   });
 
   test('reports progress as it is scanned', () => {
-    const large = growManifest(2_000_000, 3);
+    const large = generateManifest(2_000_000, 3);
     const progress = [...scanManifest('M', large)];
     expect(progress.length).toBeGreaterThan(5);
     expect(progress.every((each) => each.bytesTotal === large.length)).toBe(true);
@@ -188,7 +188,7 @@ describe('a MANIFEST', () => {
     );
   });
 
-  test('of arbitrary bytes is refused in words', () => {
+  test('of arbitrary bytes is rejected with a reason', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (noise) => {
         const { problem, count } = readManifest('M', noise);
@@ -200,12 +200,12 @@ describe('a MANIFEST', () => {
 
   test.each<[string, Uint8Array, number, RegExp]>([
     ['an empty file', new Uint8Array(), 0, /empty/],
-    ['a text file', latin1Bytes('MANIFEST-000002\n'.repeat(9)), 0, /no LevelDB MANIFEST/],
+    ['a text file', encodeLatin1('MANIFEST-000002\n'.repeat(9)), 0, /no LevelDB MANIFEST/],
     ['a lost tail', bytes.subarray(0, bytes.length - 1), -1, /ends inside a record/],
     ['a lost header', bytes.subarray(0, -lastRecordLength() + 3), -1, /inside a record header/],
     ['a bad checksum', flipped(9), 0, /checksum/],
     ['a length past its block', withByte(5, 0xff), 0, /cross the end of its block/],
-  ])('with %s says where it breaks', (_, damaged, offset, reason) => {
+  ])('with %s reports the offset and the reason', (_, damaged, offset, reason) => {
     const { problem } = readManifest('M', damaged);
     expect(problem?.reason).toMatch(reason);
     if (offset >= 0) expect(problem?.offset).toBe(offset);
@@ -214,7 +214,7 @@ describe('a MANIFEST', () => {
 
   test('names the offset of a bad field, not of its record', () => {
     const writer = new LogWriter();
-    const good = encodeVersionEdit(openingEdit());
+    const good = encodeVersionEdit(createInitialEdit());
     writer.append(good);
     writer.append(Uint8Array.of(3, 5, 99));
     expect(readManifest('M', writer.finish()).problem?.offset).toBe(7 + good.length + 7 + 2);

@@ -1,6 +1,6 @@
-import type { Maker } from '../tree/options.ts';
-import { BYTEWISE } from './key-order.ts';
-import type { Break } from './log-format.ts';
+import type { StoreImplementation } from '../tree/options.ts';
+import { BYTEWISE_COMPARATOR } from './key-order.ts';
+import type { ReadError } from './log-format.ts';
 import { BLOCK_BYTES, HEADER_BYTES, readRecords } from './log-format.ts';
 import type { VersionEdit } from './version-edit.ts';
 import { decodeVersionEdit } from './version-edit.ts';
@@ -13,19 +13,24 @@ import { decodeVersionEdit } from './version-edit.ts';
 export interface Manifest {
   readonly file: string;
   readonly bytes: Uint8Array;
+  /** Number of valid edits. */
   readonly count: number;
   /** Offset of each record's first header. */
-  readonly starts: Uint32Array;
-  /** What stopped the reading before the end, if anything did. */
-  readonly problem: Break | null;
-  /** How the keys are ordered, by the name that the first edit gives it. */
+  readonly recordOffsets: Uint32Array;
+  /** Error that ended the scan early; `null` if the whole file was read. */
+  readonly problem: ReadError | null;
+  /** Comparator name from the first edit. */
   readonly comparator: string;
-  readonly maker: Maker;
+  readonly implementation: StoreImplementation;
 }
 
 /** LevelDB names the previous log wherever it names a log; goleveldb has no such field. */
-function makerOf({ rocks, logNumber = 0, previousLogNumber }: VersionEdit): Maker {
-  if (rocks) return 'RocksDB';
+function detectImplementation({
+  hasRocksDbField,
+  logNumber = 0,
+  previousLogNumber,
+}: VersionEdit): StoreImplementation {
+  if (hasRocksDbField) return 'RocksDB';
   return logNumber > 0 && previousLogNumber === undefined ? 'goleveldb' : 'LevelDB';
 }
 
@@ -36,7 +41,7 @@ export interface ScanProgress {
 }
 
 /** Reports after this many bytes: often enough to draw, and to be cancelled. */
-const REPORT_BYTES = 8 * BLOCK_BYTES;
+const PROGRESS_INTERVAL_BYTES = 8 * BLOCK_BYTES;
 
 /** Checks a MANIFEST record by record, yielding progress. Never throws on its bytes. */
 export function* scanManifest(
@@ -46,9 +51,9 @@ export function* scanManifest(
   const starts: number[] = [];
   const records = readRecords(file, bytes);
   let reported = 0;
-  let problem: Break | null = null;
+  let problem: ReadError | null = null;
   let comparator: string | undefined;
-  let maker: Maker = 'LevelDB';
+  let implementation: StoreImplementation = 'LevelDB';
   for (;;) {
     const next = records.next();
     if (next.done) {
@@ -58,13 +63,14 @@ export function* scanManifest(
     const { start, end, payload } = next.value;
     const decoded = decodeVersionEdit(payload, comparator);
     if ('reason' in decoded) {
-      problem = { file, offset: fieldOffset(start, decoded.at), reason: decoded.reason };
+      problem = { file, offset: getFieldOffset(start, decoded.at), reason: decoded.reason };
       break;
     }
     starts.push(start);
     comparator ??= decoded.edit.comparator;
-    if (maker === 'LevelDB' || decoded.edit.rocks) maker = makerOf(decoded.edit);
-    if (end - reported < REPORT_BYTES) continue;
+    if (implementation === 'LevelDB' || decoded.edit.hasRocksDbField)
+      implementation = detectImplementation(decoded.edit);
+    if (end - reported < PROGRESS_INTERVAL_BYTES) continue;
     reported = end;
     yield { bytesDone: end, bytesTotal: bytes.length, edits: starts.length };
   }
@@ -72,16 +78,16 @@ export function* scanManifest(
     file,
     bytes,
     count: starts.length,
-    starts: Uint32Array.from(starts),
+    recordOffsets: Uint32Array.from(starts),
     problem: explainProblem(file, bytes, starts.length, problem),
-    comparator: comparator ?? BYTEWISE,
-    maker,
+    comparator: comparator ?? BYTEWISE_COMPARATOR,
+    implementation,
   };
 }
 
 /** Decodes one edit. Throws `RangeError` if there is no such edit. */
-export function editAt(manifest: Manifest, index: number): VersionEdit {
-  const start = manifest.starts[index];
+export function decodeEditAt(manifest: Manifest, index: number): VersionEdit {
+  const start = manifest.recordOffsets[index];
   if (start === undefined)
     throw new RangeError(`${manifest.file} has ${manifest.count} edits, so none numbered ${index}`);
   const record = readRecords(manifest.file, manifest.bytes, start).next();
@@ -96,8 +102,8 @@ function explainProblem(
   file: string,
   bytes: Uint8Array,
   edits: number,
-  problem: Break | null,
-): Break | null {
+  problem: ReadError | null,
+): ReadError | null {
   if (bytes.length === 0) return { file, offset: 0, reason: 'the file is empty' };
   if (edits === 0 && problem === null) return { file, offset: 0, reason: 'it holds zeros alone' };
   if (problem === null || problem.offset > 0) return problem;
@@ -107,8 +113,8 @@ function explainProblem(
   };
 }
 
-/** Where a field lies in the file, headers of the fragments before it counted. */
-function fieldOffset(start: number, at: number): number {
+/** Converts an offset in a record's payload to a file offset, counting fragment headers. */
+function getFieldOffset(start: number, at: number): number {
   let header = start;
   let left = at;
   for (;;) {

@@ -1,44 +1,44 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { BrokenRules, TreeOptions } from '../tree/options.ts';
-import { classifyEdit, type EditSource, editCount, editOf } from './edits.ts';
+import type { DisabledRules, TreeOptions } from '../tree/options.ts';
+import { classifyEdit, countEdits, type EditSource, getEdit } from './edits.ts';
 import type { LogEvent } from './log.ts';
 import { type ReplayState, replayStates } from './replay.ts';
 import { type NamedFile, openStore, replayDirectory } from './replay-command.ts';
 import { parseLog } from './testing/parse.ts';
 import {
   clustered,
+  createLoadedStore,
   deletes,
   inTemporaryDirectory,
   LOADS,
   type Load,
-  type MadeStore,
-  makeStore,
+  type LoadedStore,
   openStoreAt,
-  readDescriptors,
+  readMetadataFiles,
   sequential,
-  settle,
   tiles,
   uniform,
+  waitUntilIdle,
   writeLoad,
   zipfLike,
 } from './testing/real-store.ts';
 
 /** Real LevelDB directories, made once for all the tests of this file. */
-const stores = new Map<Load, MadeStore>();
+const stores = new Map<Load, LoadedStore>();
 
 beforeAll(async () => {
-  for (const load of LOADS) stores.set(load, await makeStore(load));
+  for (const load of LOADS) stores.set(load, await createLoadedStore(load));
 });
 
-function made(load: Load): MadeStore {
+function getStore(load: Load): LoadedStore {
   return stores.get(load)!;
 }
 
 /** The states after each edit, as a changed store or a changed picker would go through them. */
-function states(
+function replayAll(
   files: readonly NamedFile[],
-  change: { options?: Partial<TreeOptions>; rules?: BrokenRules } = {},
+  change: { options?: Partial<TreeOptions>; rules?: DisabledRules } = {},
 ): ReplayState[] {
   const { config } = openStore(files, { maxFileBytes: uniform.maxFileBytes });
   const options = { ...config.options, ...change.options };
@@ -53,7 +53,7 @@ describe('on a real store our picker names every input of every compaction', () 
     [clustered, 100],
     [tiles, 80],
   ])('under load $name', (load, atLeast) => {
-    const replay = replayDirectory(made(load).files);
+    const replay = replayDirectory(getStore(load).files);
     expect(replay.disagree).toEqual([]);
     expect(replay.agree).toBe(replay.compactions + replay.moves);
     expect(replay.agree).toBeGreaterThanOrEqual(atLeast);
@@ -62,33 +62,33 @@ describe('on a real store our picker names every input of every compaction', () 
   });
 
   test('under a sequential load there is none: every flush goes to level 2', () => {
-    const replay = replayDirectory(made(sequential).files);
+    const replay = replayDirectory(getStore(sequential).files);
     expect(replay).toMatchObject({ compactions: 0, moves: 0, agree: 0, disagree: [] });
     expect(replay.levels[2]!.files).toBe(replay.flushes);
-    const amplification = replay.bytes.flush / made(sequential).userBytes;
+    const amplification = replay.bytes.flush / getStore(sequential).userBytes;
     expect(amplification).toBeGreaterThan(0.98);
     expect(amplification).toBeLessThan(1.04);
   });
 
   test('even without the LOG, from file numbers', () => {
     for (const load of LOADS) {
-      const files = made(load).files.filter(({ name }) => !name.startsWith('LOG'));
+      const files = getStore(load).files.filter(({ name }) => !name.startsWith('LOG'));
       expect(replayDirectory(files)).toMatchObject({ disagree: [], log: false });
     }
   });
 
   test('and the loads exercise moves, wraps, expansion and flushes during merges', () => {
-    const all = LOADS.flatMap((load) => states(made(load).files));
+    const all = LOADS.flatMap((load) => replayAll(getStore(load).files));
     expect(all.some(({ kind }) => kind === 'move')).toBe(true);
     expect(all.some(({ decision }) => decision?.wrapped)).toBe(true);
     expect(all.some(({ decision }) => decision?.expansion === 'taken')).toBe(true);
-    expect(all.some(({ judgement }) => (judgement?.late.length ?? 0) > 0)).toBe(true);
+    expect(all.some(({ judgement }) => (judgement?.lateFlushNumbers.length ?? 0) > 0)).toBe(true);
     expect(all.some(({ decision }) => decision?.level === 1)).toBe(true);
   });
 });
 
 describe('a wrong picker is caught', () => {
-  test.each<[string, { options?: Partial<TreeOptions>; rules?: BrokenRules }]>([
+  test.each<[string, { options?: Partial<TreeOptions>; rules?: DisabledRules }]>([
     ['level 0 waits for five files', { options: { level0Trigger: 5 } }],
     ['level 1 is full at 8 MiB', { options: { level1Bytes: 8 << 20 } }],
     ['the compact pointer is ignored', { rules: { skipCompactPointer: true } }],
@@ -103,8 +103,8 @@ describe('a wrong picker is caught', () => {
     expect(disagreements(tiles, { rules: { skipTransitiveLevel0: true } })).toBeGreaterThan(0);
   });
 
-  function disagreements(load: Load, change: Parameters<typeof states>[1]): number {
-    return states(made(load).files, change).filter(
+  function disagreements(load: Load, change: Parameters<typeof replayAll>[1]): number {
+    return replayAll(getStore(load).files, change).filter(
       ({ judgement }) => judgement && judgement.verdict !== 'agree',
     ).length;
   }
@@ -112,42 +112,44 @@ describe('a wrong picker is caught', () => {
 
 describe('on a real store our rules place every flush', () => {
   test.each(LOADS)('under load $name', (load) => {
-    const replay = replayDirectory(made(load).files, { maxFileBytes: load.maxFileBytes });
+    const replay = replayDirectory(getStore(load).files, { maxFileBytes: load.maxFileBytes });
     expect(replay.misplaced).toEqual([]);
     expect(replay.flushes).toBeGreaterThan(100);
   });
 
   test('at level 0, and deeper where nothing overlaps', () => {
     const levels = new Set(
-      LOADS.flatMap((load) => states(made(load).files)).map(({ placement }) => placement?.level),
+      LOADS.flatMap((load) => replayAll(getStore(load).files)).map(
+        ({ placement }) => placement?.level,
+      ),
     );
     expect(levels).toContain(0);
     expect(levels).toContain(2);
   });
 });
 
-describe('our tree is the store’s own', () => {
+describe('the replayed version matches the store', () => {
   test.each(LOADS)('file by file count under load $name', (load) => {
-    const replay = replayDirectory(made(load).files);
-    expect(replay.levels.map(({ files }) => files)).toEqual(made(load).filesAtLevel);
+    const replay = replayDirectory(getStore(load).files);
+    expect(replay.levels.map(({ files }) => files)).toEqual(getStore(load).filesAtLevel);
   });
 
   test.each(LOADS)(
     'after every merge and move under load $name, as its LOG counts them',
     (load) => {
-      const logged = logOf(made(load)).filter(
+      const logged = readLogEvents(getStore(load)).filter(
         (event) => event.kind === 'summary' || event.kind === 'moved',
       );
-      const ours = states(made(load).files)
+      const ours = replayAll(getStore(load).files)
         .filter(({ taken }) => taken !== null)
         .map(({ version }) => version.levels.map((files) => files.length));
       expect(ours).toEqual(logged.map(({ levels }) => levels));
     },
   );
 
-  test.each(LOADS)('and expanded where its LOG says so under load $name', (load) => {
-    const logged = logOf(made(load)).filter((event) => event.kind === 'expanding');
-    const ours = states(made(load).files).flatMap(({ decision }) =>
+  test.each(LOADS)('in the expansions that its LOG records under load $name', (load) => {
+    const logged = readLogEvents(getStore(load)).filter((event) => event.kind === 'expanding');
+    const ours = replayAll(getStore(load).files).flatMap(({ decision }) =>
       decision?.expansion === 'taken' ? [decision] : [],
     );
     expect(ours.map(({ level, inputs }) => [level, inputs[0].length, inputs[1].length])).toEqual(
@@ -155,13 +157,13 @@ describe('our tree is the store’s own', () => {
     );
   });
 
-  function logOf(store: MadeStore): readonly LogEvent[] {
+  function readLogEvents(store: LoadedStore): readonly LogEvent[] {
     const { bytes } = store.files.find(({ name }) => name === 'LOG')!;
     return parseLog(new TextDecoder().decode(bytes));
   }
 
   test.each(LOADS)('megabyte by megabyte under load $name', (load) => {
-    const { files, stats } = made(load);
+    const { files, stats } = getStore(load);
     const ours = trafficByLevel(openStore(files).config.edits);
     for (const row of statsRows(stats)) {
       expect(Math.abs((ours.read[row.level] ?? 0) / 2 ** 20 - row.readMiB)).toBeLessThanOrEqual(
@@ -177,10 +179,10 @@ describe('our tree is the store’s own', () => {
 function trafficByLevel(edits: EditSource): { read: number[]; written: number[] } {
   const [read, written] = [Array<number>(7).fill(0), Array<number>(7).fill(0)];
   const sizes = new Map<number, number>();
-  const diary = { present: false, merges: [], mergeOf: {}, recovered: {} };
-  for (let index = 0; index < editCount(edits); index++) {
-    const edit = editOf(edits, index);
-    const kind = classifyEdit(edit, index, diary);
+  const history = { hasEvents: false, compactions: [], indexByOutput: {}, recoveredTables: {} };
+  for (let index = 0; index < countEdits(edits); index++) {
+    const edit = getEdit(edits, index);
+    const kind = classifyEdit(edit, index, history);
     for (const { level, file } of edit.added) {
       sizes.set(file.number, file.bytes);
       if (kind !== 'move') written[level]! += file.bytes;
@@ -219,9 +221,9 @@ describe('a store that is closed and opened again', () => {
         await writeLoad(store, SHORT, from, to);
         // Closed at once, so a merge may be cut off and forgotten.
         await store.close();
-        const files = await readDescriptors(path);
+        const files = await readMetadataFiles(path);
         expect(replayDirectory(files)).toMatchObject({ disagree: [], misplaced: [] });
-        const all = states(files);
+        const all = replayAll(files);
         expect(all[1]!.kind).toBe('snapshot');
         expect(all[2]!.kind).toBe('opening');
         if (from === 0) continue;
@@ -234,41 +236,41 @@ describe('a store that is closed and opened again', () => {
   }, 60_000);
 });
 
-describe('compactions that the picker did not ask for are told apart', () => {
-  test('by hand', async () => {
+describe('compactions not triggered by a score are classified', () => {
+  test('as manual', async () => {
     await inTemporaryDirectory(async (path) => {
       const store = await openStoreAt(path, SHORT);
       await writeLoad(store, SHORT, 0, 4_000);
-      await settle(store);
+      await waitUntilIdle(store);
       await store.compactRange('0', '9');
       await store.close();
-      const replay = replayDirectory(await readDescriptors(path));
+      const replay = replayDirectory(await readMetadataFiles(path));
       expect(replay.agree).toBeGreaterThan(0);
       expect(replay.manual).toBeGreaterThan(0);
       expect(replay).toMatchObject({ seeks: 0, disagree: [] });
     });
   });
 
-  test('by reads that kept missing', async () => {
+  test('as seek compactions', async () => {
     await inTemporaryDirectory(async (path) => {
       const load = { ...SHORT, writes: 3_000 };
       const store = await openStoreAt(path, load);
       // A table at level 2, then one of wide range and few keys at level 1 or 0 over it.
       await writeLoad(store, {
         ...load,
-        choose: (i, random) => [{ key: i, remove: false }, random],
+        choose: (i, random) => [{ key: i, isDelete: false }, random],
       });
       const wide: Load = {
         ...load,
         writes: 200,
-        choose: (i, random) => [{ key: (i % 40) * 75, remove: false }, random],
+        choose: (i, random) => [{ key: (i % 40) * 75, isDelete: false }, random],
       };
       await writeLoad(store, wide);
-      await settle(store);
+      await waitUntilIdle(store);
       for (let i = 0; i < 4_000; i++) await store.get(String((i % 37) * 75 + 1).padStart(16, '0'));
-      await settle(store);
+      await waitUntilIdle(store);
       await store.close();
-      const replay = replayDirectory(await readDescriptors(path));
+      const replay = replayDirectory(await readMetadataFiles(path));
       expect(replay.seeks).toBeGreaterThan(0);
       expect(replay).toMatchObject({ manual: 0, disagree: [] });
     });
@@ -281,7 +283,7 @@ test('snapshots show that LevelDB 1.20 leaves boundary files behind', async () =
       ...uniform,
       entryBytes: 20_016,
       writes: 3_000,
-      choose: (i, random) => [{ key: (i * 7) % 40, remove: false }, random],
+      choose: (i, random) => [{ key: (i * 7) % 40, isDelete: false }, random],
     };
     const store = await openStoreAt(path, load);
     const snapshots = [];
@@ -289,11 +291,11 @@ test('snapshots show that LevelDB 1.20 leaves boundary files behind', async () =
       await writeLoad(store, load, from, from + 20);
       snapshots.push(store.snapshot());
     }
-    await settle(store);
+    await waitUntilIdle(store);
     for (const snapshot of snapshots) await snapshot.close();
     await store.close();
-    const files = await readDescriptors(path);
+    const files = await readMetadataFiles(path);
     expect(replayDirectory(files, { maxFileBytes: load.maxFileBytes }).disagree).toEqual([]);
-    expect(states(files).at(-1)!.boundary).toBe('absent');
+    expect(replayAll(files).at(-1)!.boundary).toBe('absent');
   });
 });

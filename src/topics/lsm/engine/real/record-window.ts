@@ -1,8 +1,8 @@
-import { editOf } from './edits.ts';
+import { getEdit } from './edits.ts';
 import { type ReplayState, replayNext } from './replay.ts';
 import type { RecordedOutcome, RecordedStep, ReplayWindow } from './window.ts';
 
-function outcomeOf(state: ReplayState): RecordedOutcome {
+function toRecordedOutcome(state: ReplayState): RecordedOutcome {
   const { index, kind, taken, placement, added, totals, decision, judgement } = state;
   return {
     index,
@@ -20,7 +20,10 @@ function outcomeOf(state: ReplayState): RecordedOutcome {
   };
 }
 
-/** Records `count` edits after a state; fewer where the MANIFEST ends. */
+/**
+ * Replays and records up to `count` edits after `start`. `source` is the MANIFEST's name, `total`
+ * its number of edits.
+ */
 export function recordWindow(
   source: string,
   start: ReplayState,
@@ -30,11 +33,19 @@ export function recordWindow(
   const steps: RecordedStep[] = [];
   let state = start;
   while (steps.length < count && state.index < total) {
-    const edit = editOf(state.config.edits, state.index);
+    const edit = getEdit(state.config.edits, state.index);
     state = replayNext(state);
-    steps.push({ edit, outcome: outcomeOf(state) });
+    steps.push({ edit, outcome: toRecordedOutcome(state) });
   }
-  const { judged = true, maker = 'LevelDB' } = start.config;
-  const before = outcomeOf(start);
-  return { source, total, judged, maker, version: start.version, before, steps };
+  const { isComparable = true, implementation = 'LevelDB' } = start.config;
+  const before = toRecordedOutcome(start);
+  return {
+    source,
+    total,
+    judged: isComparable,
+    maker: implementation,
+    version: start.version,
+    before,
+    steps,
+  };
 }

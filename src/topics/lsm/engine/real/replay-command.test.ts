@@ -1,19 +1,19 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type NamedFile, openStoreInSteps, replayDirectory } from './replay-command.ts';
-import { latin1Bytes } from './testing/byte-writer.ts';
-import { growManifest } from './testing/manifest-writer.ts';
+import { encodeLatin1 } from './testing/byte-writer.ts';
+import { generateManifest } from './testing/manifest-writer.ts';
 
-const bytes = growManifest(60_000, 11);
+const bytes = generateManifest(60_000, 11);
 const manifest: NamedFile = { name: 'MANIFEST-000004', bytes };
 
 function file(name: string, text: string): NamedFile {
-  return { name, bytes: latin1Bytes(text) };
+  return { name, bytes: encodeLatin1(text) };
 }
 
 describe('a directory', () => {
   test('is replayed from the MANIFEST that CURRENT names', () => {
-    const other = { name: 'MANIFEST-000009', bytes: growManifest(1_000, 12) };
+    const other = { name: 'MANIFEST-000009', bytes: generateManifest(1_000, 12) };
     const replay = replayDirectory([other, manifest, file('CURRENT', 'MANIFEST-000004\n')]);
     expect(replay).toMatchObject({ manifest: 'MANIFEST-000004', log: false, disagree: [] });
     expect(replay.agree).toBe(replay.compactions + replay.moves);
@@ -54,7 +54,7 @@ describe('a directory', () => {
       'MANIFEST-000004',
       /ends inside/,
     ],
-  ])('with %s says what is wrong', (_, files, name, reason) => {
+  ])('with %s reports the problem', (_, files, name, reason) => {
     const replay = replayDirectory(files);
     expect(replay.manifest).toBe(name);
     expect(replay.problems?.[0]?.reason).toMatch(reason);
@@ -83,8 +83,8 @@ describe('a directory', () => {
     expect(log).toMatchObject({ manifest: manifest.name, problems: [{ file: 'LOG' }] });
   });
 
-  test('is opened in steps that say how far they are', () => {
-    const large = { name: 'MANIFEST-000004', bytes: growManifest(1_000_000, 13) };
+  test('is opened in steps that report progress', () => {
+    const large = { name: 'MANIFEST-000004', bytes: generateManifest(1_000_000, 13) };
     const log = file('LOG', 'Delete type=2 #5\n'.repeat(60_000));
     const steps = [...openStoreInSteps([large, log])];
     expect(steps.filter(({ stage }) => stage === 'MANIFEST').length).toBeGreaterThan(2);

@@ -1,35 +1,39 @@
-import { megabytes } from '../sizes.ts';
-import { type Maker, OPTIONS_OF } from '../tree/options.ts';
-import { totalBytes } from '../tree/version.ts';
-import { latin1 } from './coding.ts';
-import { keepDiary } from './diary.ts';
-import { type FileSizeGuess, inferMaxFileBytes } from './infer.ts';
-import { BYTEWISE, orderOf } from './key-order.ts';
-import { type ReadLog, readingLog } from './log.ts';
-import type { Break } from './log-format.ts';
+import { formatDecimalBytes } from '../sizes.ts';
+import { DEFAULT_OPTIONS, type StoreImplementation } from '../tree/options.ts';
+import { sumFileBytes } from '../tree/version.ts';
+import { decodeLatin1 } from './coding.ts';
+import { buildCompactionHistory } from './compaction-history.ts';
+import { type FileSizeEstimate, inferMaxFileBytes } from './infer.ts';
+import { BYTEWISE_COMPARATOR, getKeyOrder } from './key-order.ts';
+import { type ParsedLog, parseLogSliced } from './log.ts';
+import type { ReadError } from './log-format.ts';
 import { type Manifest, scanManifest } from './manifest.ts';
 import { type ReplayConfig, type ReplayState, replayStates, startReplay } from './replay.ts';
 
 export interface NamedFile {
   readonly name: string;
   readonly bytes: Uint8Array;
-  /** Where it was too large to be read, and `bytes` are none. */
+  /** Actual size of a file that was too large to load; `bytes` is then empty. */
   readonly size?: number;
 }
 
 export interface ReplayOptions {
-  /** The store's `max_file_size`; inferred from its tables where they tell, else 2 MiB. */
+  /**
+   * The store's `max_file_size`. Default: inferred from its tables, else the implementation's
+   * default (LevelDB: 2 MiB).
+   */
   readonly maxFileBytes?: number;
 }
 
-/** What `lsm replay` prints. Edits are numbered from 1, as in captions. */
-export interface ReplayDocument {
+/** Output of `lsm replay`. Edits are numbered from 1, as in captions. */
+export interface ReplayReport {
   readonly edits: number;
   readonly flushes: number;
   readonly compactions: number;
   readonly moves: number;
+  /** Number of compactions and moves for which our picker chose the same inputs. */
   readonly agree: number;
-  /** Compactions that the store began because reads kept missing in a file, and on demand. */
+  /** Numbers of seek compactions and of manual compactions. */
   readonly seeks: number;
   readonly manual: number;
   readonly disagree: readonly Disagreement[];
@@ -39,7 +43,7 @@ export interface ReplayDocument {
     readonly compactionRead: number;
     readonly compactionWrite: number;
   };
-  /** Flushes whose level our placement rule would not have chosen. */
+  /** Flushes whose actual level (`expected`) differs from that of our placement rule (`chosen`). */
   readonly misplaced: readonly {
     readonly edit: number;
     readonly file: number;
@@ -47,21 +51,22 @@ export interface ReplayDocument {
     readonly chosen: number;
   }[];
   readonly manifest: string | null;
-  readonly maker: Maker;
-  /** Without a LOG, which flushes came after a pick is worked out from file numbers. */
+  readonly maker: StoreImplementation;
+  /** Whether a LOG was found. Without one, file numbers decide which flushes followed a pick. */
   readonly log: boolean;
   readonly maxFileBytes: {
     readonly value: number;
     readonly source: 'given' | 'inferred' | 'default';
   };
-  readonly problems?: readonly Break[];
+  readonly problems?: readonly ReadError[];
 }
 
 export interface Disagreement {
   readonly edit: number;
   readonly level: number;
-  /** Files that the store took, at both levels, and files that our picker would have. */
+  /** Input file numbers of the real store, at both levels. */
   readonly expected: readonly number[];
+  /** Input file numbers of our picker. */
   readonly chosen: readonly number[];
   readonly why: string;
 }
@@ -72,10 +77,10 @@ export interface OpenedStore {
   readonly config: ReplayConfig;
   /** Whether there is a LOG with anything in it. */
   readonly hasLog: boolean;
-  readonly maxFileBytes: ReplayDocument['maxFileBytes'];
-  /** The comparator that its keys are ordered by, if it is not known here. */
-  readonly foreignOrder: string | null;
-  readonly problems: readonly Break[];
+  readonly maxFileBytes: ReplayReport['maxFileBytes'];
+  /** Name of the store's comparator if it is not implemented; else `null`. */
+  readonly unsupportedComparator: string | null;
+  readonly problems: readonly ReadError[];
 }
 
 export interface OpenProgress {
@@ -94,35 +99,42 @@ export function* openStoreInSteps(
   all: readonly NamedFile[],
   options: ReplayOptions = {},
 ): Generator<OpenProgress, OpenedStore, void> {
-  const problems: Break[] = [];
-  const files = readableFiles(all, problems);
+  const problems: ReadError[] = [];
+  const files = rejectOversizedFiles(all, problems);
   const found = findManifest(files, problems);
-  const manifest = found === null ? null : yield* manifestInSteps(found);
+  const manifest = found === null ? null : yield* scanManifestInSteps(found);
   if (manifest?.problem) problems.push(manifest.problem);
   const readable = manifest !== null && manifest.count > 0 ? manifest : null;
-  const { maker, comparator } = readable ?? { maker: 'LevelDB', comparator: BYTEWISE };
-  const { known } = orderOf(comparator);
-  const log = yield* logInSteps(logText(files));
-  const size = maxFileBytes(options, readable && inferMaxFileBytes(readable), maker);
+  const { implementation, comparator } = readable ?? {
+    implementation: 'LevelDB',
+    comparator: BYTEWISE_COMPARATOR,
+  };
+  const { isSupported } = getKeyOrder(comparator);
+  const log = yield* parseLogInSteps(concatenateLogs(files));
+  const size = resolveMaxFileBytes(
+    options,
+    readable && inferMaxFileBytes(readable),
+    implementation,
+  );
   return {
     manifest: readable,
     config: {
       edits: readable ?? [],
-      diary: keepDiary(log.events),
-      options: { ...OPTIONS_OF[maker], maxFileBytes: size.value },
+      history: buildCompactionHistory(log.events),
+      options: { ...DEFAULT_OPTIONS[implementation], maxFileBytes: size.value },
       rules: {},
-      maker,
-      // RocksDB picks by rules of its own, and where files lie apart is a question of the order.
-      judged: maker !== 'RocksDB' && known,
+      implementation,
+      // RocksDB has another picker, and overlap tests need the store's comparator.
+      isComparable: implementation !== 'RocksDB' && isSupported,
     },
-    hasLog: log.isStamped,
+    hasLog: log.hasTimestamps,
     maxFileBytes: size,
-    foreignOrder: known ? null : comparator,
+    unsupportedComparator: isSupported ? null : comparator,
     problems,
   };
 }
 
-function* manifestInSteps(file: NamedFile): Generator<OpenProgress, Manifest, void> {
+function* scanManifestInSteps(file: NamedFile): Generator<OpenProgress, Manifest, void> {
   const scan = scanManifest(file.name, file.bytes);
   for (;;) {
     const next = scan.next();
@@ -131,8 +143,8 @@ function* manifestInSteps(file: NamedFile): Generator<OpenProgress, Manifest, vo
   }
 }
 
-function* logInSteps(text: string): Generator<OpenProgress, ReadLog, void> {
-  const reading = readingLog(text);
+function* parseLogInSteps(text: string): Generator<OpenProgress, ParsedLog, void> {
+  const reading = parseLogSliced(text);
   for (;;) {
     const next = reading.next();
     if (next.done) return next.value;
@@ -140,7 +152,7 @@ function* logInSteps(text: string): Generator<OpenProgress, ReadLog, void> {
   }
 }
 
-/** The same in one go. */
+/** Runs `openStoreInSteps` to completion. */
 export function openStore(files: readonly NamedFile[], options: ReplayOptions = {}): OpenedStore {
   const steps = openStoreInSteps(files, options);
   for (;;) {
@@ -153,14 +165,14 @@ export function openStore(files: readonly NamedFile[], options: ReplayOptions = 
 export function replayDirectory(
   files: readonly NamedFile[],
   options: ReplayOptions = {},
-): ReplayDocument {
+): ReplayReport {
   const store = openStore(files, options);
   const disagree: Disagreement[] = [];
-  const misplaced: ReplayDocument['misplaced'][number][] = [];
+  const misplaced: ReplayReport['misplaced'][number][] = [];
   let last = startReplay(store.config);
   for (const state of replayStates(store.config)) {
     last = state;
-    if (state.judgement?.verdict === 'disagree') disagree.push(disagreementOf(state));
+    if (state.judgement?.verdict === 'disagree') disagree.push(toDisagreement(state));
     const { placement } = state;
     if (placement !== null && placement.ours !== placement.level) {
       const { file, level, ours } = placement;
@@ -177,7 +189,10 @@ export function replayDirectory(
     seeks: totals.seek,
     manual: totals.manual,
     disagree,
-    levels: last.version.levels.map((level) => ({ files: level.length, bytes: totalBytes(level) })),
+    levels: last.version.levels.map((level) => ({
+      files: level.length,
+      bytes: sumFileBytes(level),
+    })),
     bytes: {
       flush: totals.flushBytes,
       compactionRead: totals.readBytes,
@@ -185,14 +200,14 @@ export function replayDirectory(
     },
     misplaced,
     manifest: store.manifest?.file ?? null,
-    maker: store.config.maker ?? 'LevelDB',
+    maker: store.config.implementation ?? 'LevelDB',
     log: store.hasLog,
     maxFileBytes: store.maxFileBytes,
     ...(store.problems.length > 0 ? { problems: store.problems } : {}),
   };
 }
 
-function disagreementOf(state: ReplayState): Disagreement {
+function toDisagreement(state: ReplayState): Disagreement {
   const { taken, decision, judgement } = state;
   return {
     edit: state.index,
@@ -203,31 +218,34 @@ function disagreementOf(state: ReplayState): Disagreement {
   };
 }
 
-function maxFileBytes(
+function resolveMaxFileBytes(
   options: ReplayOptions,
-  guess: FileSizeGuess | null,
-  maker: Maker,
-): ReplayDocument['maxFileBytes'] {
+  guess: FileSizeEstimate | null,
+  maker: StoreImplementation,
+): ReplayReport['maxFileBytes'] {
   if (options.maxFileBytes !== undefined) return { value: options.maxFileBytes, source: 'given' };
   if (guess !== null) return { value: guess.maxFileBytes, source: 'inferred' };
-  return { value: OPTIONS_OF[maker].maxFileBytes, source: 'default' };
+  return { value: DEFAULT_OPTIONS[maker].maxFileBytes, source: 'default' };
 }
 
-/** The names of files that a replay reads; all others stay unopened. */
-export function isDescriptor(name: string): boolean {
+/** Whether a file is CURRENT, a MANIFEST or an info log, which are all that a replay reads. */
+export function isMetadataFile(name: string): boolean {
   return /^(CURRENT|MANIFEST-\d+|LOG|LOG\.old)$/.test(name);
 }
 
-/** Above what stores keep: both files begin anew when a store is opened. */
-const mostBytesOf = (name: string): number => (name.startsWith('MANIFEST') ? 200e6 : 60e6);
+/** Limits in bytes, above real sizes: MANIFEST and LOG restart whenever a store is opened. */
+const getSizeLimit = (name: string): number => (name.startsWith('MANIFEST') ? 200e6 : 60e6);
 
-export const isTooLarge = (name: string, bytes: number): boolean => bytes > mostBytesOf(name);
+export const isTooLarge = (name: string, bytes: number): boolean => bytes > getSizeLimit(name);
 
 /** The files that are not too large; the others are problems. */
-function readableFiles(files: readonly NamedFile[], problems: Break[]): readonly NamedFile[] {
+function rejectOversizedFiles(
+  files: readonly NamedFile[],
+  problems: ReadError[],
+): readonly NamedFile[] {
   return files.filter(({ name, bytes, size = bytes.length }) => {
     if (!isTooLarge(name, size)) return true;
-    const reason = `it has ${megabytes(size)}, and ${megabytes(mostBytesOf(name))} are read at most`;
+    const reason = `it has ${formatDecimalBytes(size)}, and ${formatDecimalBytes(getSizeLimit(name))} are read at most`;
     problems.push({ file: name, offset: 0, reason });
     return false;
   });
@@ -236,13 +254,13 @@ function readableFiles(files: readonly NamedFile[], problems: Break[]): readonly
 const MANIFEST_NAME = /^MANIFEST-(\d+)$/;
 
 /** The MANIFEST that CURRENT names; where that fails, the one with the largest number. */
-function findManifest(files: readonly NamedFile[], problems: Break[]): NamedFile | null {
+function findManifest(files: readonly NamedFile[], problems: ReadError[]): NamedFile | null {
   const manifests = files
     .filter(({ name }) => MANIFEST_NAME.test(name))
     .toSorted((a, b) => manifestNumber(b) - manifestNumber(a));
   const current = files.find(({ name }) => name === 'CURRENT');
   if (current !== undefined) {
-    const text = latin1(current.bytes.subarray(0, 64));
+    const text = decodeLatin1(current.bytes.subarray(0, 64));
     const named = manifests.find(({ name }) => `${name}\n` === text);
     if (named !== undefined) return named;
     const reason = MANIFEST_NAME.test(text.trimEnd())
@@ -261,7 +279,7 @@ function manifestNumber(file: NamedFile): number {
 }
 
 /** LOG.old is the LOG of the opening before. */
-function logText(files: readonly NamedFile[]): string {
+function concatenateLogs(files: readonly NamedFile[]): string {
   return ['LOG.old', 'LOG']
     .map((name) => files.find((file) => file.name === name))
     .map((file) => (file === undefined ? '' : new TextDecoder().decode(file.bytes)))

@@ -11,7 +11,7 @@ export type ReplayEvent =
   | { readonly kind: 'compaction' | 'move'; readonly level: number }
   | { readonly kind: 'disagree'; readonly why: string };
 
-/** How a replay's edits are marked and grouped, whatever engine steps through them. */
+/** Scrubber marks and step sizes shared by all replay engines. */
 export const replayMarks: Pick<
   Engine<never, never, ReplayAction, ReplayEvent>,
   'markKinds' | 'markKind' | 'stepSizes' | 'stepSize'
@@ -37,8 +37,8 @@ export const replayMarks: Pick<
   },
 };
 
-/** What the last edit of a state did. Weakest first: the last one gives the frame its mark. */
-export function replayEvents(state: RecordedOutcome): readonly ReplayEvent[] {
+/** Returns the events of an edit in ascending priority; the last one sets the frame's mark. */
+export function deriveReplayEvents(state: RecordedOutcome): readonly ReplayEvent[] {
   const { kind, placement, taken, judgement } = state;
   if (kind === 'flush' && placement !== null)
     return [{ kind, file: placement.file, level: placement.level }];
@@ -51,7 +51,7 @@ export function replayEvents(state: RecordedOutcome): readonly ReplayEvent[] {
 
 type OutcomeLabel = (frame: Frame<RecordedOutcome, ReplayAction, ReplayEvent>) => boolean;
 
-/** Frames that any replay is likely to have. */
+/** Predicates by label, for frames that most replays have. */
 export const outcomeLabels = {
   'first-flush': ({ events }) => events.some(({ kind }) => kind === 'flush'),
   'first-compaction': ({ events }) => events.some(({ kind }) => kind === 'compaction'),

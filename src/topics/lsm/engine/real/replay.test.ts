@@ -3,12 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { IllegalAction } from '../../../../lab/engine.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import type { InternalKey } from '../tree/types.ts';
-import { keepDiary } from './diary.ts';
+import { formatNumberRanges } from './captions.ts';
+import { buildCompactionHistory } from './compaction-history.ts';
 import { inferMaxFileBytes } from './infer.ts';
 import { type ReplayConfig, type ReplayState, replayStates } from './replay.ts';
 import { replayActions } from './replay-marks.ts';
-import { numbersInWords } from './replay-words.ts';
-import { encodeManifest, growEdits, openingEdit } from './testing/manifest-writer.ts';
+import { createInitialEdit, encodeManifest, generateEdits } from './testing/manifest-writer.ts';
 import { parseLog, readManifest } from './testing/parse.ts';
 import { replayCourse, replayEngine, replayLabels } from './testing/replay-engine.ts';
 import type { RealFile, VersionEdit } from './version-edit.ts';
@@ -41,29 +41,29 @@ function merge(inputs: readonly number[], output: number): VersionEdit {
 }
 
 function config(edits: readonly VersionEdit[], log = ''): ReplayConfig {
-  const diary = keepDiary(parseLog(log));
+  const history = buildCompactionHistory(parseLog(log));
   return {
-    edits: [openingEdit(), edit({ logNumber: 0 }), ...edits],
-    diary,
+    edits: [createInitialEdit(), edit({ logNumber: 0 }), ...edits],
+    history,
     options: OPTIONS,
     rules: {},
   };
 }
 
-function last(edits: readonly VersionEdit[], log = ''): ReplayState {
+function replayToEnd(edits: readonly VersionEdit[], log = ''): ReplayState {
   return [...replayStates(config(edits, log))].at(-1)!;
 }
 
 /** Tables over a file at level 1, so that flushes stay at level 0. */
-const FOUR = [flush(3, 2), flush(4), flush(5), flush(6), flush(7)];
+const LEVEL_0_FLUSHES = [flush(3, 2), flush(4), flush(5), flush(6), flush(7)];
 /** The pointer is the last in order: of equal user keys, that of the oldest table. */
-const LEAST = { level: 0, key: key('z', 4) };
+const OLDEST_POINTER = { level: 0, key: key('z', 4) };
 
 describe('a compaction', () => {
-  const taken = { ...merge([4, 5, 6, 7], 10), pointers: [LEAST] };
+  const taken = { ...merge([4, 5, 6, 7], 10), pointers: [OLDEST_POINTER] };
 
   test('that the picker would have made agrees', () => {
-    const state = last([...FOUR, taken]);
+    const state = replayToEnd([...LEVEL_0_FLUSHES, taken]);
     expect(state).toMatchObject({ judgement: { verdict: 'agree' }, kind: 'compaction' });
     expect(state.taken).toEqual({ level: 0, into: 1, files: [[4, 5, 6, 7], []] });
     expect(state.totals).toMatchObject({
@@ -72,31 +72,45 @@ describe('a compaction', () => {
       readBytes: 4 << 20,
       writtenBytes: 1 << 20,
     });
-    expect(state.pointers[0]).toEqual(LEAST.key);
+    expect(state.pointers[0]).toEqual(OLDEST_POINTER.key);
   });
 
   test('of other files disagrees, unless a flush may explain it', () => {
-    const state = last([...FOUR, flush(8), { ...merge([4, 5, 6, 7], 9), pointers: [LEAST] }]);
+    const state = replayToEnd([
+      ...LEVEL_0_FLUSHES,
+      flush(8),
+      { ...merge([4, 5, 6, 7], 9), pointers: [OLDEST_POINTER] },
+    ]);
     // Table 8 is older than the merge's output, yet may have been flushed after the pick.
     expect(state).toMatchObject({ judgement: { verdict: 'agree' } });
-    expect(state.judgement).toMatchObject({ late: [8], basis: 'file numbers' });
+    expect(state.judgement).toMatchObject({ lateFlushNumbers: [8], basis: 'file numbers' });
     const log =
       'Level-0 table #8: 9 bytes OK\nCompacting 4@0 + 0@1 files\nGenerated table #9@0: 1 keys, 1 bytes\nCompacted 4@0 + 0@1 files => 1 bytes\n';
-    const told = last([...FOUR, flush(8), { ...merge([4, 5, 6, 7], 9), pointers: [LEAST] }], log);
-    expect(told).toMatchObject({ judgement: { verdict: 'disagree', late: [], basis: 'log' } });
-    expect(told.judgement?.why).toBe('Our picker would have taken other files of level 0.');
-    expect(told.decision?.inputs[0].map(({ number }) => number)).toEqual([8, 7, 6, 5, 4]);
+    const withLog = replayToEnd(
+      [...LEVEL_0_FLUSHES, flush(8), { ...merge([4, 5, 6, 7], 9), pointers: [OLDEST_POINTER] }],
+      log,
+    );
+    expect(withLog).toMatchObject({
+      judgement: { verdict: 'disagree', lateFlushNumbers: [], basis: 'log' },
+    });
+    expect(withLog.judgement?.why).toBe('Our picker would have taken other files of level 0.');
+    expect(withLog.decision?.inputs[0].map(({ number }) => number)).toEqual([8, 7, 6, 5, 4]);
   });
 
   test('leaves out flushes that the LOG puts inside it', () => {
     const log =
       'Compacting 4@0 + 0@1 files\nLevel-0 table #8: 9 bytes OK\nGenerated table #10@0: 1 keys, 1 bytes\nCompacted 4@0 + 0@1 files => 1 bytes\n';
-    const state = last([...FOUR, flush(8), taken], log);
-    expect(state).toMatchObject({ judgement: { verdict: 'agree', late: [8], basis: 'log' } });
+    const state = replayToEnd([...LEVEL_0_FLUSHES, flush(8), taken], log);
+    expect(state).toMatchObject({
+      judgement: { verdict: 'agree', lateFlushNumbers: [8], basis: 'log' },
+    });
   });
 
   test('with another compact pointer disagrees', () => {
-    const state = last([...FOUR, { ...taken, pointers: [{ level: 0, key: key('z', 7) }] }]);
+    const state = replayToEnd([
+      ...LEVEL_0_FLUSHES,
+      { ...taken, pointers: [{ level: 0, key: key('z', 7) }] },
+    ]);
     expect(state.judgement?.why).toMatch(/another compact pointer/);
   });
 
@@ -114,7 +128,10 @@ describe('a compaction', () => {
       `Manual compaction at level-0 from 'a' .. 'b'; will stop at 'z'\n${LOGGED}`,
     ],
   ])('that no score asked for is a %s one, of %j (LOG %j)', (verdict, inputs, log) => {
-    const { judgement, totals } = last([...FOUR.slice(0, 4), merge(inputs, 10)], log);
+    const { judgement, totals } = replayToEnd(
+      [...LEVEL_0_FLUSHES.slice(0, 4), merge(inputs, 10)],
+      log,
+    );
     expect(judgement).toMatchObject({ verdict, decision: null });
     expect(totals).toMatchObject({ agree: 0, [verdict]: 1 });
   });
@@ -141,7 +158,7 @@ describe('the boundary rule', () => {
     ['present', merged],
     ['absent', moved],
   ])('is found to be %s', (boundary, taken) => {
-    expect(last([both, taken])).toMatchObject({ judgement: { verdict: 'agree' }, boundary });
+    expect(replayToEnd([both, taken])).toMatchObject({ judgement: { verdict: 'agree' }, boundary });
   });
 
   test('stays unknown where both rules come to the same files', () => {
@@ -155,13 +172,13 @@ describe('the boundary rule', () => {
       deleted: [...deleted(4, 5), { level: 2, number: 7 }],
       added: [{ level: 2, file: table(9, 'a', 'z') }],
     });
-    expect(last([below, small, taken])).toMatchObject({
+    expect(replayToEnd([below, small, taken])).toMatchObject({
       judgement: { verdict: 'agree' },
       boundary: 'unknown',
     });
   });
 
-  test('is held to, once found', () => {
+  test('stays fixed once detected', () => {
     const again = edit({ added: [left, right].map((file) => ({ level: 1, file })) });
     const cleared = edit({
       deleted: [
@@ -169,18 +186,18 @@ describe('the boundary rule', () => {
         { level: 6, number: 1 },
       ],
     });
-    const state = last([both, merged, cleared, again, { ...moved, pointers: [] }]);
+    const state = replayToEnd([both, merged, cleared, again, { ...moved, pointers: [] }]);
     expect(state).toMatchObject({ judgement: { verdict: 'disagree' }, boundary: 'present' });
   });
 });
 
-describe('edits are told apart', () => {
+describe('edits are classified', () => {
   test.each<[string, ReplayState]>([
-    ['flush', last([flush(4)])],
-    ['opening', last([])],
+    ['flush', replayToEnd([flush(4)])],
+    ['opening', replayToEnd([])],
     [
       'opening',
-      last([
+      replayToEnd([
         edit({
           added: [
             { level: 0, file: table(4, 'a', 'b') },
@@ -191,12 +208,15 @@ describe('edits are told apart', () => {
     ],
     [
       'opening',
-      last([flush(9)], 'Recovering log #8\nLevel-0 table #9: 7 bytes OK\nDelete type=0 #8\n'),
+      replayToEnd(
+        [flush(9)],
+        'Recovering log #8\nLevel-0 table #9: 7 bytes OK\nDelete type=0 #8\n',
+      ),
     ],
-    ['other', last([edit({ logNumber: 9 })])],
+    ['other', replayToEnd([edit({ logNumber: 9 })])],
     [
       'other',
-      last([
+      replayToEnd([
         edit({
           deleted: [
             { level: 1, number: 4 },
@@ -205,7 +225,7 @@ describe('edits are told apart', () => {
         }),
       ]),
     ],
-    ['opening', last([openingEdit()])],
+    ['opening', replayToEnd([createInitialEdit()])],
     ['snapshot', [...replayStates(config([]))][1]!],
   ])('%s', (kind, state) => {
     expect(state.kind).toBe(kind);
@@ -219,7 +239,7 @@ describe('edits are told apart', () => {
       deleted: [{ level: 1, number: 4 }],
       added: [{ level: 2, file: table(4, 'a', 'b', 11) }],
     });
-    const state = last([heavy, move]);
+    const state = replayToEnd([heavy, move]);
     expect(state).toMatchObject({ kind: 'move', judgement: { verdict: 'agree' } });
     expect(state.totals).toMatchObject({ moves: 1, compactions: 0, writtenBytes: 0 });
     expect(replayEngine.caption(state, [])).toBe(
@@ -228,7 +248,7 @@ describe('edits are told apart', () => {
   });
 
   test('a flush that our rule would place elsewhere is counted', () => {
-    const state = last([flush(4, 0)]);
+    const state = replayToEnd([flush(4, 0)]);
     expect(state.placement).toEqual({ file: 4, level: 0, ours: 2 });
     expect(state.totals).toMatchObject({ flushes: 1, placed: 0, misplaced: 1 });
   });
@@ -236,7 +256,12 @@ describe('edits are told apart', () => {
 
 describe('the replay as an engine', () => {
   const edits = takeEdits(400);
-  const whole: ReplayConfig = { edits, diary: keepDiary([]), options: OPTIONS, rules: {} };
+  const whole: ReplayConfig = {
+    edits,
+    history: buildCompactionHistory([]),
+    options: OPTIONS,
+    rules: {},
+  };
 
   test('applies every edit once, then has no more', () => {
     let state = replayEngine.init(whole, 0);
@@ -297,13 +322,13 @@ describe('the target file size', () => {
   });
 
   test('is not inferred from nothing', () => {
-    expect(inferMaxFileBytes([openingEdit(), flush(4), flush(5)])).toBeNull();
+    expect(inferMaxFileBytes([createInitialEdit(), flush(4), flush(5)])).toBeNull();
   });
 });
 
 function takeEdits(count: number, maxFileBytes = 1 << 20): VersionEdit[] {
   const edits: VersionEdit[] = [];
-  for (const each of growEdits(5, { ...OPTIONS, maxFileBytes })) {
+  for (const each of generateEdits(5, { ...OPTIONS, maxFileBytes })) {
     edits.push(each);
     if (edits.length === count) break;
   }
@@ -317,5 +342,5 @@ test.each<[number[], string]>([
   [[9, 4, 5, 6], '4–6 and 9'],
   [[1, 3, 4, 5, 7, 8], '1, 3–5, 7 and 8'],
 ])('file numbers %j read %s', (numbers, words) => {
-  expect(numbersInWords(numbers)).toBe(words);
+  expect(formatNumberRanges(numbers)).toBe(words);
 });

@@ -1,31 +1,36 @@
-import type { BrokenRules, Maker, TreeOptions } from '../tree/options.ts';
-import { flushLevel } from '../tree/placement.ts';
+import type { DisabledRules, StoreImplementation, TreeOptions } from '../tree/options.ts';
+import { pickFlushLevel } from '../tree/placement.ts';
 import type { CompactPointers, Version } from '../tree/types.ts';
-import { LEVELS } from '../tree/types.ts';
-import { applyChanges, emptyVersion, rangeOf } from '../tree/version.ts';
-import { type Diary, findMerge } from './diary.ts';
+import { NUM_LEVELS } from '../tree/types.ts';
+import { applyChanges, createEmptyVersion, getKeyRange } from '../tree/version.ts';
+import { type CompactionHistory, findCompaction } from './compaction-history.ts';
 import {
+  type BoundaryRule,
+  comparePick,
+  type PickComparison,
+  type RealPick,
+} from './compare-pick.ts';
+import {
+  type CompactionInputs,
   classifyEdit,
+  countEdits,
   type EditKind,
   type EditSource,
-  editCount,
-  editOf,
-  type TakenInputs,
-  takenInputs,
+  getCompactionInputs,
+  getEdit,
 } from './edits.ts';
-import { type BoundaryRule, type Judgement, judge, type RealDecision } from './judge.ts';
 import type { RealFile, VersionEdit } from './version-edit.ts';
 
 export interface ReplayConfig {
   readonly edits: EditSource;
-  readonly diary: Diary;
+  readonly history: CompactionHistory;
   readonly options: TreeOptions;
-  /** Rules to break on purpose, to see the store disagree. */
-  readonly rules: BrokenRules;
-  /** LevelDB where nothing else is said. */
-  readonly maker?: Maker;
-  /** Whether its choices can be compared with our picker's, as they are where nothing is said. */
-  readonly judged?: boolean;
+  /** Picker rules to disable, in order to provoke disagreements. */
+  readonly rules: DisabledRules;
+  /** Defaults to LevelDB. */
+  readonly implementation?: StoreImplementation;
+  /** Whether the store's picks can be compared with our picker's; `true` by default. */
+  readonly isComparable?: boolean;
 }
 
 /** Sums over the edits so far; sizes in bytes. */
@@ -33,12 +38,14 @@ export interface ReplayTotals {
   readonly flushes: number;
   readonly compactions: number;
   readonly moves: number;
-  /** Compactions and moves by how our picker stands to them; none of RocksDB's. */
+  /** Numbers of compactions and moves by `PickVerdict`; all 0 for RocksDB. */
   readonly agree: number;
   readonly seek: number;
   readonly manual: number;
   readonly disagree: number;
-  /** Flushes that went where our placement rule says, and elsewhere. */
+  /**
+   * Numbers of flushes whose level matches our placement rule, and of those whose level does not.
+   */
   readonly placed: number;
   readonly misplaced: number;
   readonly flushBytes: number;
@@ -46,10 +53,11 @@ export interface ReplayTotals {
   readonly writtenBytes: number;
 }
 
-/** Where a flushed table went, and where our rule would have put it. */
-export interface Placement {
+/** File number and actual level of a flushed table. */
+export interface FlushPlacement {
   readonly file: number;
   readonly level: number;
+  /** Level that our placement rule chooses. */
   readonly ours: number;
 }
 
@@ -58,20 +66,21 @@ export interface ReplayState {
   /** Edits applied so far; the last of them is edit number `index`, counted from 1. */
   readonly index: number;
   readonly version: Version<RealFile>;
-  /** As the MANIFEST records them. The picker's own are checked against these. */
+  /** Compact pointers from the MANIFEST; the picker's are checked against them. */
   readonly pointers: CompactPointers<string>;
   readonly kind: EditKind | null;
-  /** What our picker chose on the tree before the edit. */
-  readonly decision: RealDecision | null;
-  /** What the store took. */
-  readonly taken: TakenInputs | null;
-  readonly judgement: Judgement | null;
-  readonly placement: Placement | null;
+  /** Our picker's choice on the version before the edit. */
+  readonly decision: RealPick | null;
+  /** Actual inputs of the store; `null` unless the edit is a compaction or move. */
+  readonly taken: CompactionInputs | null;
+  readonly judgement: PickComparison | null;
+  readonly placement: FlushPlacement | null;
   /** Numbers of the files that the edit added. */
   readonly added: readonly number[];
-  readonly flushed: readonly { readonly level: number; readonly number: number }[];
-  /** Index in the diary of the last merge met. */
-  readonly merge: number;
+  /** Consecutive flushes up to this edit. */
+  readonly recentFlushes: readonly { readonly level: number; readonly number: number }[];
+  /** Index in `history.compactions` of the last matched compaction; -1 before the first. */
+  readonly lastCompactionIndex: number;
   readonly boundary: BoundaryRule;
   readonly totals: ReplayTotals;
 }
@@ -95,16 +104,16 @@ export function startReplay(config: ReplayConfig): ReplayState {
   return {
     config,
     index: 0,
-    version: emptyVersion(),
-    pointers: Array.from({ length: LEVELS }, () => null),
+    version: createEmptyVersion(),
+    pointers: Array.from({ length: NUM_LEVELS }, () => null),
     kind: null,
     decision: null,
     taken: null,
     judgement: null,
     placement: null,
     added: [],
-    flushed: [],
-    merge: -1,
+    recentFlushes: [],
+    lastCompactionIndex: -1,
     boundary: 'unknown',
     totals: NO_TOTALS,
   };
@@ -112,27 +121,27 @@ export function startReplay(config: ReplayConfig): ReplayState {
 
 /** The state after the next edit. Throws `RangeError` when there are no more. */
 export function replayNext(state: ReplayState): ReplayState {
-  const edit = editOf(state.config.edits, state.index);
-  const { diary, maker } = state.config;
-  const kind = classifyEdit(edit, state.index, diary, maker);
+  const edit = getEdit(state.config.edits, state.index);
+  const { history, implementation } = state.config;
+  const kind = classifyEdit(edit, state.index, history, implementation);
   const next: ReplayState = {
     ...state,
     index: state.index + 1,
     // Another column family is another tree.
-    version: edit.family ? state.version : applyChanges(state.version, edit),
-    pointers: recordedPointers(state.pointers, edit),
+    version: edit.columnFamily ? state.version : applyChanges(state.version, edit),
+    pointers: applyRecordedPointers(state.pointers, edit),
     kind,
     decision: null,
     taken: null,
     judgement: null,
     placement: null,
     added: edit.added.map(({ file }) => file.number),
-    flushed: [],
+    recentFlushes: [],
   };
-  if (kind === 'flush') return { ...next, ...flushOutcome(state, edit) };
+  if (kind === 'flush') return { ...next, ...replayFlush(state, edit) };
   if (kind === 'opening') return { ...next, totals: withFlushBytes(state.totals, edit) };
   if (kind === 'compaction' || kind === 'move')
-    return { ...next, ...compactionOutcome(state, edit, kind) };
+    return { ...next, ...replayCompaction(state, edit, kind) };
   return next;
 }
 
@@ -140,15 +149,15 @@ export function replayNext(state: ReplayState): ReplayState {
 export function* replayStates(config: ReplayConfig): Generator<ReplayState, void, void> {
   let state = startReplay(config);
   yield state;
-  const count = editCount(config.edits);
+  const count = countEdits(config.edits);
   while (state.index < count) {
     state = replayNext(state);
     yield state;
   }
 }
 
-/** LevelDB writes the pointer into the edit of each compaction, so a restart knows it. */
-function recordedPointers(
+/** LevelDB writes the pointer into the edit of each compaction, so that it survives a restart. */
+function applyRecordedPointers(
   pointers: CompactPointers<string>,
   edit: VersionEdit,
 ): CompactPointers<string> {
@@ -158,15 +167,15 @@ function recordedPointers(
   );
 }
 
-function flushOutcome(state: ReplayState, edit: VersionEdit): Partial<ReplayState> {
+function replayFlush(state: ReplayState, edit: VersionEdit): Partial<ReplayState> {
   const { level, file } = edit.added[0]!;
   // Decided after the table is built, on the tree as the flush found it: no
   // other edit comes between, as one thread does all of them.
   const { options } = state.config;
-  const ours = flushLevel(state.version, file.smallest.user, file.largest.user, options);
+  const ours = pickFlushLevel(state.version, file.smallest.user, file.largest.user, options);
   const totals = withFlushBytes(state.totals, edit);
   return {
-    flushed: [...state.flushed, { level, number: file.number }],
+    recentFlushes: [...state.recentFlushes, { level, number: file.number }],
     placement: { file: file.number, level, ours },
     totals: {
       ...totals,
@@ -185,60 +194,64 @@ function withFlushBytes(totals: ReplayTotals, edit: VersionEdit): ReplayTotals {
   };
 }
 
-function compactionOutcome(
+function replayCompaction(
   state: ReplayState,
   edit: VersionEdit,
   kind: 'compaction' | 'move',
 ): Partial<ReplayState> {
-  const { diary, options, rules, judged = true } = state.config;
-  const taken = takenInputs(edit);
-  if (!judged) return { taken, totals: compactionTotals(state, edit, kind, null) };
-  const counts = [taken.files[0].length, taken.files[1].length] as const;
+  const { history, options, rules, isComparable = true } = state.config;
+  const actualInputs = getCompactionInputs(edit);
+  if (!isComparable)
+    return { taken: actualInputs, totals: addCompactionTotals(state, edit, kind, null) };
+  const counts = [actualInputs.files[0].length, actualInputs.files[1].length] as const;
   const outputs = edit.added.map(({ file }) => file.number);
-  const merge = kind === 'move' ? -1 : findMerge(diary, outputs, taken.level, counts, state.merge);
-  const judgement = judge({
+  const merge =
+    kind === 'move'
+      ? -1
+      : findCompaction(history, outputs, actualInputs.level, counts, state.lastCompactionIndex);
+  const judgement = comparePick({
     version: state.version,
     pointers: state.pointers,
-    flushed: state.flushed,
+    recentFlushes: state.recentFlushes,
     edit,
-    taken,
-    move: kind === 'move',
-    merge: diary.merges[merge] ?? null,
-    logged: diary.present,
+    actualInputs,
+    isTrivialMove: kind === 'move',
+    loggedCompaction: history.compactions[merge] ?? null,
+    hasLog: history.hasEvents,
     boundary: state.boundary,
     options,
     rules,
   });
   return {
-    taken,
+    taken: actualInputs,
     judgement,
     decision: judgement.decision,
     boundary: judgement.boundary,
-    merge: Math.max(state.merge, merge),
-    pointers: pointersAfter(state, edit, taken),
-    totals: compactionTotals(state, edit, kind, judgement),
+    lastCompactionIndex: Math.max(state.lastCompactionIndex, merge),
+    pointers: advancePointers(state, edit, actualInputs),
+    totals: addCompactionTotals(state, edit, kind, judgement),
   };
 }
 
 /** Stores that record no pointer are followed by the rule: the largest key of the upper inputs. */
-function pointersAfter(
+function advancePointers(
   state: ReplayState,
   edit: VersionEdit,
-  taken: TakenInputs,
+  taken: CompactionInputs,
 ): CompactPointers<string> {
-  if (edit.pointers.length > 0) return recordedPointers(state.pointers, edit);
+  if (edit.pointers.length > 0) return applyRecordedPointers(state.pointers, edit);
   const numbers = new Set(taken.files[0]);
   const upper = (state.version.levels[taken.level] ?? []).filter((f) => numbers.has(f.number));
   if (upper.length === 0) return state.pointers;
-  const largest = upper.find((f) => f.largest === rangeOf(upper).largest)!.largest;
+  const largest = upper.find((f) => f.largest === getKeyRange(upper).largest)!.largest;
   return state.pointers.map((old, level) => (level === taken.level ? largest : old));
 }
 
-function compactionTotals(
+function addCompactionTotals(
   state: ReplayState,
   edit: VersionEdit,
   kind: 'compaction' | 'move',
-  judgement: Judgement | null,
+  judgement: PickComparison | null,
 ): ReplayTotals {
   const { totals } = state;
   const verdict = judgement?.verdict;
@@ -248,12 +261,12 @@ function compactionTotals(
   return {
     ...counted,
     compactions: totals.compactions + 1,
-    readBytes: totals.readBytes + deletedBytes(state.version, edit),
+    readBytes: totals.readBytes + sumDeletedBytes(state.version, edit),
     writtenBytes: totals.writtenBytes + written,
   };
 }
 
-function deletedBytes(version: Version<RealFile>, edit: VersionEdit): number {
+function sumDeletedBytes(version: Version<RealFile>, edit: VersionEdit): number {
   let sum = 0;
   for (const { level, number } of edit.deleted) {
     for (const file of version.levels[level] ?? []) if (file.number === number) sum += file.bytes;

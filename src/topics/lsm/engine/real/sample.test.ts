@@ -62,7 +62,7 @@ test('the sample shows each thing that the article points at', async () => {
   expect(states.some(({ taken }) => taken?.level === 1)).toBe(true);
 });
 
-test('the sample is small and says nothing about the machine that made it', async () => {
+test('the sample is small and has no paths or thread IDs', async () => {
   const files = await sample();
   expect(files.reduce((sum, { bytes }) => sum + bytes.length, 0)).toBeLessThan(200_000);
   const log = new TextDecoder().decode(files.find(({ name }) => name === 'LOG')!.bytes);

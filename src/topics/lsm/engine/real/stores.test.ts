@@ -29,7 +29,7 @@ describe('a MANIFEST of goleveldb', () => {
 
 const STORES = new URL('../../../../../../shared/data/stores/', import.meta.url);
 
-/** What each store's own LOG, or the tools of its implementation, say of its levels. */
+/** Expected levels come from each store's LOG or from the tools of its implementation. */
 describe.skipIf(!existsSync(STORES))('a real store: those of ../shared/data/stores', () => {
   const store = (name: string): NamedFile[] =>
     readdirSync(new URL(`${name}/`, STORES)).map((file) => ({
@@ -55,7 +55,7 @@ describe.skipIf(!existsSync(STORES))('a real store: those of ../shared/data/stor
     const replay = replayDirectory(files);
     expect(replay.problems).toBeUndefined();
     expect(replay.maker).toBe('RocksDB');
-    // One that was there, and one made of the log, as large as the LOG says.
+    // One existing table, and one recovered from the log with the size that the LOG records.
     expect(log).toContain('SST files in db.test dir, Total Num: 1, files: 000098.sst');
     expect(replay.levels.reduce((sum, { files }) => sum + files, 0)).toBe(2);
     expect(replay.levels[0]!.bytes).toBe(Number(/"file_size": (\d+)/.exec(log)![1]));

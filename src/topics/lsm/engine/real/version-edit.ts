@@ -1,8 +1,8 @@
-import { compareUser } from '../tree/keys.ts';
+import { compareUserKeys } from '../tree/keys.ts';
 import type { EntryType, FileMeta, InternalKey } from '../tree/types.ts';
-import { LEVELS } from '../tree/types.ts';
-import { ByteReader, latin1, readFixed } from './coding.ts';
-import { BYTEWISE, type KeyOrder, orderOf } from './key-order.ts';
+import { NUM_LEVELS } from '../tree/types.ts';
+import { ByteReader, decodeLatin1, readFixed } from './coding.ts';
+import { BYTEWISE_COMPARATOR, getKeyOrder, type KeyOrder } from './key-order.ts';
 
 /**
  * Field tags on disk (db/version_edit.cc). Tag 8 is retired. Those from 10 up are RocksDB's
@@ -29,9 +29,10 @@ export const TAG = {
   newBlobs: 400,
   deadBlobs: 401,
 } as const;
-/** Of RocksDB's tags, those with this bit may be skipped by who does not know them. */
-const SKIPPABLE = 1 << 13;
+/** Bit of RocksDB tags that a decoder may skip. */
+const SAFE_IGNORE_MASK = 1 << 13;
 
+/** Table metadata from a real MANIFEST, with string keys. */
 export type RealFile = FileMeta<string>;
 
 /** One record of a MANIFEST: how the tree changed. */
@@ -44,14 +45,14 @@ export interface VersionEdit {
   readonly pointers: readonly { readonly level: number; readonly key: InternalKey<string> }[];
   readonly deleted: readonly { readonly level: number; readonly number: number }[];
   readonly added: readonly { readonly level: number; readonly file: RealFile }[];
-  /** Of RocksDB: the column family whose tree it changes, unless that is the default one. */
-  readonly family?: number;
-  /** It has a field that only RocksDB writes. */
-  readonly rocks?: true;
+  /** RocksDB only: ID of the column family; absent for the default one. */
+  readonly columnFamily?: number;
+  /** Set if the edit has a field that only RocksDB writes. */
+  readonly hasRocksDbField?: true;
 }
 
-/** An edit being read: the same fields, still open. */
-type Draft = {
+/** Mutable edit during decoding. */
+type EditDraft = {
   -readonly [Field in keyof VersionEdit]: VersionEdit[Field] extends readonly (infer Item)[]
     ? Item[]
     : VersionEdit[Field];
@@ -62,10 +63,9 @@ export type DecodedEdit =
   /** `at` is the offset within the payload of the field at fault. */
   | { readonly reason: string; readonly at: number };
 
-/** What is read, and how its user keys become strings that sort as the store sorts them. */
-interface Reading {
+interface DecodeContext {
   readonly reader: ByteReader;
-  readonly edit: Draft;
+  readonly edit: EditDraft;
   order: KeyOrder;
 }
 
@@ -73,64 +73,70 @@ interface Reading {
  * Decodes one record (db/version_edit.cc, `VersionEdit::DecodeFrom`), of LevelDB or RocksDB. The
  * first one of a MANIFEST names the `comparator` that all others need. Never throws.
  */
-export function decodeVersionEdit(payload: Uint8Array, comparator = BYTEWISE): DecodedEdit {
+export function decodeVersionEdit(
+  payload: Uint8Array,
+  comparator = BYTEWISE_COMPARATOR,
+): DecodedEdit {
   const reader = new ByteReader(payload);
-  const edit: Draft = { pointers: [], deleted: [], added: [] };
-  const reading = { reader, edit, order: orderOf(comparator) };
-  while (!reader.done) {
+  const edit: EditDraft = { pointers: [], deleted: [], added: [] };
+  const context = { reader, edit, order: getKeyOrder(comparator) };
+  while (!reader.isAtEnd) {
     const at = reader.position;
-    const reason = readField(reading);
+    const reason = readField(context);
     if (reason !== null) return { reason, at };
   }
   return { edit };
 }
 
-/** Reads one field into the edit; words if it cannot. */
-function readField(reading: Reading): string | null {
-  const tag = reading.reader.varint();
+/** Reads one field into the edit. Returns an error message, or `null` on success. */
+function readField(context: DecodeContext): string | null {
+  const tag = context.reader.readVarint();
   if (tag === null) return 'a field tag is cut short';
-  if (tag >= TAG.oldestLog) reading.edit.rocks = true;
-  const read = FIELDS[tag];
-  if (read) return read(reading);
-  if ((tag & SKIPPABLE) === 0) return `unknown tag ${tag}`;
-  return reading.reader.slice() === null ? `what follows tag ${tag} is cut short` : null;
+  if (tag >= TAG.oldestLog) context.edit.hasRocksDbField = true;
+  const read = FIELD_READERS[tag];
+  if (read) return read(context);
+  if ((tag & SAFE_IGNORE_MASK) === 0) return `unknown tag ${tag}`;
+  return context.reader.readLengthPrefixed() === null
+    ? `what follows tag ${tag} is cut short`
+    : null;
 }
 
-type FieldReader = (reading: Reading) => string | null;
+type FieldReader = (context: DecodeContext) => string | null;
 
-/** A number, kept in a field of the edit if it has one. */
-function numbered(
+/** Creates a reader of one varint, which is stored in `field` or else discarded. */
+function createNumberReader(
   name: string,
-  field?: 'logNumber' | 'previousLogNumber' | 'nextFile' | 'lastSequence' | 'family',
+  field?: 'logNumber' | 'previousLogNumber' | 'nextFile' | 'lastSequence' | 'columnFamily',
 ): FieldReader {
   return ({ reader, edit }) => {
-    const value = reader.varint();
+    const value = reader.readVarint();
     if (value === null) return `the ${name} is cut short`;
     if (field) edit[field] = value;
     return null;
   };
 }
 
-const FIELDS: Readonly<Record<number, FieldReader>> = {
+const FIELD_READERS: Readonly<Record<number, FieldReader>> = {
   [TAG.comparator]: readComparator,
-  [TAG.logNumber]: numbered('log number', 'logNumber'),
-  [TAG.nextFile]: numbered('next file number', 'nextFile'),
-  [TAG.lastSequence]: numbered('last sequence number', 'lastSequence'),
+  [TAG.logNumber]: createNumberReader('log number', 'logNumber'),
+  [TAG.nextFile]: createNumberReader('next file number', 'nextFile'),
+  [TAG.lastSequence]: createNumberReader('last sequence number', 'lastSequence'),
   [TAG.compactPointer]: readPointer,
   [TAG.deletedFile]: readDeletedFile,
-  [TAG.newFile]: (reading) => readNewFile(reading, 0),
-  [TAG.previousLogNumber]: numbered('previous log number', 'previousLogNumber'),
-  [TAG.oldestLog]: numbered('number of the oldest log'),
-  [TAG.newFile2]: (reading) => readNewFile(reading, 2),
-  [TAG.newFile3]: (reading) => readNewFile(reading, 2, 1),
-  [TAG.newFile4]: (reading) => readNewFile(reading, 2) ?? skipFields(reading.reader, 1),
-  [TAG.family]: numbered('column family', 'family'),
-  [TAG.newFamily]: ({ reader }) => (reader.slice() ? null : 'the name of a family is cut short'),
+  [TAG.newFile]: (context) => readNewFile(context, 0),
+  [TAG.previousLogNumber]: createNumberReader('previous log number', 'previousLogNumber'),
+  [TAG.oldestLog]: createNumberReader('number of the oldest log'),
+  [TAG.newFile2]: (context) => readNewFile(context, 2),
+  [TAG.newFile3]: (context) => readNewFile(context, 2, 1),
+  [TAG.newFile4]: (context) => readNewFile(context, 2) ?? skipFields(context.reader, 1),
+  [TAG.family]: createNumberReader('column family', 'columnFamily'),
+  [TAG.newFamily]: ({ reader }) =>
+    reader.readLengthPrefixed() ? null : 'the name of a family is cut short',
   [TAG.dropFamily]: () => null,
-  [TAG.lastFamily]: numbered('last column family'),
-  [TAG.atomicGroup]: numbered('rest of an atomic group'),
+  [TAG.lastFamily]: createNumberReader('last column family'),
+  [TAG.atomicGroup]: createNumberReader('rest of an atomic group'),
   [TAG.newBlobs]: ({ reader }) =>
-    skipNumbers(reader, 3) && reader.slice() && reader.slice()
+    skipNumbers(reader, 3) && reader.readLengthPrefixed() && reader.readLengthPrefixed()
       ? skipFields(reader, 0)
       : 'a blob file is cut short',
   [TAG.deadBlobs]: ({ reader }) =>
@@ -138,26 +144,27 @@ const FIELDS: Readonly<Record<number, FieldReader>> = {
 };
 
 const skipNumbers = (reader: ByteReader, count: number): boolean =>
-  Array.from({ length: count }, () => reader.varint()).every((value) => value !== null);
+  Array.from({ length: count }, () => reader.readVarint()).every((value) => value !== null);
 
-/** What later versions of RocksDB say of a file: a tag and its bytes, up to a tag that ends them. */
+/** Skips RocksDB's custom fields of a file (tag and bytes each), up to the terminating tag. */
 function skipFields(reader: ByteReader, last: number): string | null {
   for (;;) {
-    const tag = reader.varint();
+    const tag = reader.readVarint();
     if (tag === last) return null;
-    if (tag === null || reader.slice() === null) return 'what else is said of a file is cut short';
+    if (tag === null || reader.readLengthPrefixed() === null)
+      return 'what else is said of a file is cut short';
   }
 }
 
-function readComparator(reading: Reading): string | null {
-  const name = reading.reader.slice();
+function readComparator(context: DecodeContext): string | null {
+  const name = context.reader.readLengthPrefixed();
   if (name === null) return 'the comparator name is cut short';
-  reading.edit.comparator = latin1(name.subarray(0, 128));
-  reading.order = orderOf(reading.edit.comparator);
+  context.edit.comparator = decodeLatin1(name.subarray(0, 128));
+  context.order = getKeyOrder(context.edit.comparator);
   return null;
 }
 
-function readPointer({ reader, edit, order }: Reading): string | null {
+function readPointer({ reader, edit, order }: DecodeContext): string | null {
   const level = readLevel(reader);
   if (typeof level === 'string') return level;
   const key = readKey(reader, order);
@@ -166,10 +173,10 @@ function readPointer({ reader, edit, order }: Reading): string | null {
   return null;
 }
 
-function readDeletedFile({ reader, edit }: Reading): string | null {
+function readDeletedFile({ reader, edit }: DecodeContext): string | null {
   const level = readLevel(reader);
   if (typeof level === 'string') return level;
-  const number = reader.varint();
+  const number = reader.readVarint();
   if (number === null) return 'the number of a deleted file is cut short';
   edit.deleted.push({ level, number });
   return null;
@@ -177,22 +184,22 @@ function readDeletedFile({ reader, edit }: Reading): string | null {
 
 /** RocksDB adds `paths` numbers before the size, and `sequences` after the keys. */
 function readNewFile(
-  { reader, edit, order }: Reading,
+  { reader, edit, order }: DecodeContext,
   sequences: number,
   paths = 0,
 ): string | null {
   const level = readLevel(reader);
   if (typeof level === 'string') return level;
-  const number = reader.varint();
-  const known = skipNumbers(reader, paths);
-  const bytes = reader.varint();
-  if (number === null || !known || bytes === null) return 'a new file is cut short';
+  const number = reader.readVarint();
+  const hasPaths = skipNumbers(reader, paths);
+  const bytes = reader.readVarint();
+  if (number === null || !hasPaths || bytes === null) return 'a new file is cut short';
   const smallest = readKey(reader, order);
   if (typeof smallest === 'string') return `the smallest key of file ${number}: ${smallest}`;
   const largest = readKey(reader, order);
   if (typeof largest === 'string') return `the largest key of file ${number}: ${largest}`;
   // Every rule of the tree assumes this; LevelDB itself trusts the checksum.
-  if (order.known && compareUser(smallest.user, largest.user) > 0)
+  if (order.isSupported && compareUserKeys(smallest.user, largest.user) > 0)
     return `file ${number} ends before it begins`;
   if (!skipNumbers(reader, sequences))
     return `the sequence numbers of file ${number} are cut short`;
@@ -201,28 +208,28 @@ function readNewFile(
 }
 
 function readLevel(reader: ByteReader): number | string {
-  const level = reader.varint();
+  const level = reader.readVarint();
   if (level === null) return 'a level is cut short';
-  return level < LEVELS ? level : `there is no level ${level}`;
+  return level < NUM_LEVELS ? level : `there is no level ${level}`;
 }
 
 /** A user key, then type and sequence number in eight bytes (db/dbformat.h, `InternalKey`). */
 function readKey(reader: ByteReader, order: KeyOrder): InternalKey<string> | string {
-  const bytes = reader.slice();
+  const bytes = reader.readLengthPrefixed();
   if (bytes === null) return 'the key is cut short';
   const trailer = bytes.length - 8;
   if (trailer < 0) return 'the key has no room for a sequence number';
-  const type = entryType(bytes[trailer]!);
+  const type = toEntryType(bytes[trailer]!);
   if (type === null) return `entry type ${bytes[trailer]} is unknown`;
   const seq = readFixed(bytes, trailer + 1, 7);
-  return { user: order.sortable(bytes.subarray(0, trailer)), seq, type };
+  return { user: order.toSortKey(bytes.subarray(0, trailer)), seq, type };
 }
 
 /** RocksDB has several kinds of both (db/dbformat.h, `ValueType`). */
-const DELETES = [0, 7, 15, 20];
-const PUTS = [1, 2, 17, 22, 24];
+const DELETE_TYPES = [0, 7, 15, 20];
+const PUT_TYPES = [1, 2, 17, 22, 24];
 
-function entryType(byte: number): EntryType | null {
-  if (PUTS.includes(byte)) return 'put';
-  return DELETES.includes(byte) ? 'delete' : null;
+function toEntryType(byte: number): EntryType | null {
+  if (PUT_TYPES.includes(byte)) return 'put';
+  return DELETE_TYPES.includes(byte) ? 'delete' : null;
 }

@@ -1,29 +1,33 @@
 import { defineEngine } from '../../../../lab/engine.ts';
-import { type Maker, OPTIONS_OF } from '../tree/options.ts';
+import { DEFAULT_OPTIONS, type StoreImplementation } from '../tree/options.ts';
 import type { Version } from '../tree/types.ts';
-import { applyChanges, versionDisorder } from '../tree/version.ts';
-import type { CountedTable } from './census.ts';
-import type { Judgement, RealDecision } from './judge.ts';
+import { applyChanges, checkVersionOrder } from '../tree/version.ts';
+import { formatReplayCaption } from './captions.ts';
+import type { PickComparison, RealPick } from './compare-pick.ts';
 import type { ReplayState } from './replay.ts';
 import {
+  deriveReplayEvents,
   type ReplayAction,
   type ReplayEvent,
   replayActions,
-  replayEvents,
   replayMarks,
 } from './replay-marks.ts';
-import { captionOf } from './replay-words.ts';
+import type { TableCounts } from './store-scanner.ts';
 import type { RealFile, VersionEdit } from './version-edit.ts';
 
-/** What a replay found out at an edit, without the tree and without what only the next edit needs. */
+/**
+ * Result of replaying one edit, without the version and the state that only the next edit needs.
+ */
 export interface RecordedOutcome
   extends Pick<ReplayState, 'index' | 'kind' | 'taken' | 'placement' | 'added' | 'totals'> {
-  readonly decision: Pick<RealDecision, 'level' | 'scores' | 'expansion'> | null;
-  readonly judgement: Pick<Judgement, 'verdict' | 'why'> | null;
-  /** Not an edit of the store's, but what a merge of everything would do to it. */
-  readonly byHand?: true;
-  /** No edit either, but the newest tree: the tables that its next merge will take. */
-  readonly upcoming?: readonly number[];
+  /** Our picker's choice; `null` if it made none. */
+  readonly decision: Pick<RealPick, 'level' | 'scores' | 'expansion'> | null;
+  /** Comparison with the store's actual inputs (`taken`); `null` if none was made. */
+  readonly judgement: Pick<PickComparison, 'verdict' | 'why'> | null;
+  /** Set on steps of a simulated full compaction, which are not in the MANIFEST. */
+  readonly isSimulated?: true;
+  /** File numbers that the next compaction will take; set only by `appendCurrentFrame`. */
+  readonly nextInputs?: readonly number[];
 }
 
 export interface RecordedStep {
@@ -32,79 +36,83 @@ export interface RecordedStep {
 }
 
 /**
- * A stretch of a replay that has already been worked out, small enough to send
- * to a page whatever the size of the store: the tree before it, and each edit
- * with what our picker said.
+ * Precomputed range of a replay, small enough to send to the page whatever the store's size.
+ * `compared/sample-replay.json` stores one.
  */
 export interface ReplayWindow {
-  /** Where it was read from, in words. */
+  /** Name of the MANIFEST file. */
   readonly source: string;
   /** Edits in the whole MANIFEST. */
   readonly total: number;
-  /** Whether the rules that are known here are those of the store. */
+  /** Whether our picker and comparator apply to this store. */
   readonly judged: boolean;
-  readonly maker: Maker;
+  readonly maker: StoreImplementation;
+  /** Version before the first step. */
   readonly version: Version<RealFile>;
+  /** Outcome of the edit that precedes the first step. */
   readonly before: RecordedOutcome;
   readonly steps: readonly RecordedStep[];
-  /** Of a reader's own store: what is in those of its tables that have been counted. */
-  readonly counted?: Readonly<Record<number, CountedTable>>;
+  /** Counts of the scanned tables by file number; only for a store that the reader opened. */
+  readonly tableCounts?: Readonly<Record<number, TableCounts>>;
 }
 
 /** A frame of a window: the outcome at this edit and the tree after it. */
 export interface WindowState extends RecordedOutcome {
   readonly window: ReplayWindow;
-  /** Steps of the window taken. */
-  readonly at: number;
+  /** Number of the window's steps applied so far. */
+  readonly stepIndex: number;
   readonly version: Version<RealFile>;
 }
 
-function stateAt(
+function createWindowState(
   window: ReplayWindow,
-  at: number,
+  stepIndex: number,
   version: Version<RealFile>,
   outcome: RecordedOutcome,
 ): WindowState {
-  return { ...outcome, window, at, version };
+  return { ...outcome, window, stepIndex, version };
 }
 
-/** Steps through a window. It asks nothing of the picker again, so a step is cheap. */
+/** Steps through a window without running the picker again, so a step is cheap. */
 export const windowEngine = defineEngine<ReplayWindow, WindowState, ReplayAction, ReplayEvent>({
   actions: replayActions,
-  init: (window) => stateAt(window, 0, window.version, window.before),
-  enabled: ({ window, at }) => (at < window.steps.length ? [APPLY] : []),
-  refusalReason({ window, at }) {
-    if (at < window.steps.length) return null;
+  init: (window) => createWindowState(window, 0, window.version, window.before),
+  enabled: ({ window, stepIndex }) => (stepIndex < window.steps.length ? [APPLY] : []),
+  refusalReason({ window, stepIndex }) {
+    if (stepIndex < window.steps.length) return null;
     const { index } = window.steps.at(-1)?.outcome ?? window.before;
     return `Only the edits up to ${index} of ${window.total} are loaded.`;
   },
   step(state) {
-    const { edit, outcome } = state.window.steps[state.at]!;
+    const { edit, outcome } = state.window.steps[state.stepIndex]!;
     const version = applyChanges(state.version, edit);
-    const next = stateAt(state.window, state.at + 1, version, outcome);
-    return { state: next, events: replayEvents(next) };
+    const next = createWindowState(state.window, state.stepIndex + 1, version, outcome);
+    return { state: next, events: deriveReplayEvents(next) };
   },
-  caption: (state) => captionOf(state, OPTIONS_OF[state.window.maker]),
+  caption: (state) => formatReplayCaption(state, DEFAULT_OPTIONS[state.window.maker]),
   describe: (state) => `Apply edit ${state.index + 1}`,
   invariants: {
     'levels are sorted and disjoint': ({ version, window }) =>
-      window.judged ? versionDisorder(version) : null,
+      window.judged ? checkVersionOrder(version) : null,
   },
   ...replayMarks,
 });
 
-/** A window of the newest edits with one more frame: the tree as it is, and what comes next. */
-export function untilNow(window: ReplayWindow, upcoming: readonly number[]): ReplayWindow {
+/** Appends an empty step that shows the current tree and the inputs of its next compaction. */
+export function appendCurrentFrame(
+  window: ReplayWindow,
+  nextInputs: readonly number[],
+): ReplayWindow {
   const { index, totals } = window.steps.at(-1)?.outcome ?? window.before;
   const nothing = { taken: null, placement: null, added: [], decision: null, judgement: null };
-  const outcome = { ...nothing, index, totals, kind: 'other', upcoming } as const;
+  const outcome = { ...nothing, index, totals, kind: 'other', nextInputs } as const;
   const now = { edit: { pointers: [], deleted: [], added: [] }, outcome };
   return { ...window, steps: [...window.steps, now] };
 }
 
 const APPLY: ReplayAction = { type: 'apply' };
 
-/** A window's own course: every edit in it. */
+/** Default next action: apply the next edit; `null` at the end of the window. */
 export function windowCourse(state: WindowState): ReplayAction | null {
-  return state.at < state.window.steps.length ? APPLY : null;
+  return state.stepIndex < state.window.steps.length ? APPLY : null;
 }

@@ -1,4 +1,4 @@
-import { bytesOf, type RunLevels, type RunTask, type SortedRun } from './types.ts';
+import { type RunCompaction, type RunLevels, type SortedRun, sumRunBytes } from './types.ts';
 
 /**
  * RocksDB's FIFO compaction (db/compaction/compaction_picker_fifo.cc, `PickSizeCompaction`): once
@@ -7,11 +7,11 @@ import { bytesOf, type RunLevels, type RunTask, type SortedRun } from './types.t
 export function pickFifo<R extends SortedRun>(
   levels: RunLevels<R>,
   maxTableFilesSize: number,
-): RunTask<R> | null {
+): RunCompaction<R> | null {
   const runs = levels[0]!;
-  let total = bytesOf(runs);
+  let total = sumRunBytes(runs);
   let kept = runs.length;
   while (kept > 0 && total > maxTableFilesSize) total -= runs[--kept]!.bytes;
   if (kept === runs.length) return null;
-  return { kind: 'drop', inputs: runs.slice(kept), into: 0, why: 'too many bytes' };
+  return { kind: 'drop', inputs: runs.slice(kept), outputLevel: 0, reason: 'too many bytes' };
 }

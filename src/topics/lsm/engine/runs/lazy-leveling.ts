@@ -1,7 +1,7 @@
-import type { RunLevels, RunTask, SortedRun } from './types.ts';
+import type { RunCompaction, RunLevels, SortedRun } from './types.ts';
 
 export interface LazyLevelingOptions {
-  /** Runs that fill a level, and how much larger each level's runs are than those above. */
+  /** Number of runs that fill a level, which is also the size ratio of adjacent levels' runs. */
   readonly ratio: number;
   /** Bytes of a run of level 0. */
   readonly runBytes: number;
@@ -16,17 +16,22 @@ export interface LazyLevelingOptions {
 export function pickLazyLeveling<R extends SortedRun>(
   levels: RunLevels<R>,
   { ratio, runBytes }: LazyLevelingOptions,
-): RunTask<R> | null {
+): RunCompaction<R> | null {
   const last = levels.findLastIndex((runs) => runs.length > 0);
   const full = levels.findIndex(
     (runs, level) => runs.length >= ratio && (level === 0 || level < last),
   );
   if (full < 0) return null;
-  const into = full + 1;
-  const why = 'a level is full';
-  const resident = into === last ? levels[into]![0]! : undefined;
-  if (resident === undefined) return { kind: 'merge', inputs: levels[full]!, into, why };
-  if (resident.bytes > runBytes * ratio ** (into + 1))
-    return { kind: 'move', inputs: [resident], into: into + 1, why: 'the last run is too large' };
-  return { kind: 'merge', inputs: [...levels[full]!, resident], into, why };
+  const outputLevel = full + 1;
+  const reason = 'a level is full';
+  const resident = outputLevel === last ? levels[outputLevel]![0]! : undefined;
+  if (resident === undefined) return { kind: 'merge', inputs: levels[full]!, outputLevel, reason };
+  if (resident.bytes > runBytes * ratio ** (outputLevel + 1))
+    return {
+      kind: 'move',
+      inputs: [resident],
+      outputLevel: outputLevel + 1,
+      reason: 'the last run is too large',
+    };
+  return { kind: 'merge', inputs: [...levels[full]!, resident], outputLevel, reason };
 }

@@ -10,8 +10,8 @@ const SEED = 20_261_220;
 const run = (number: number, bytes: number): SortedRun => ({
   number,
   bytes,
-  oldest: number,
-  newest: number,
+  minSeq: number,
+  maxSeq: number,
 });
 
 /**
@@ -38,7 +38,7 @@ test('size-tiered compaction merges the group of smallest tables that has four',
       fc.constantFrom(0, 50, 500),
       (sizes, minSSTableBytes) => {
         const full = groupBySize(sizes, minSSTableBytes).filter(({ length }) => length >= 4);
-        // Of more than 32, the oldest are taken.
+        // A group of more than 32 tables contributes its oldest.
         const taken = full.map((group) =>
           group.sort((a, b) => sizes.indexOf(a) - sizes.indexOf(b)).slice(0, 32),
         );
@@ -80,7 +80,7 @@ test.each([2, 4, 10])('lazy leveling at ratio %d keeps one run in its last level
       if (!task) break;
       const bytes = task.inputs.reduce((sum, each) => sum + each.bytes, 0);
       levels = levels.map((runs) => runs.filter((each) => !task.inputs.includes(each)));
-      levels = levels.with(task.into, [run(flush, bytes), ...levels[task.into]!]);
+      levels = levels.with(task.outputLevel, [run(flush, bytes), ...levels[task.outputLevel]!]);
     }
     const sizes = levels.map((runs) => runs.map(({ bytes }) => bytes).reverse());
     expect(sizes, `after flush ${flush}`).toEqual(expected);

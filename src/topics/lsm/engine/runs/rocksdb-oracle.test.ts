@@ -3,19 +3,26 @@ import { describe, expect, test } from 'vitest';
 import type { Comparison } from '../../../../lab/comparison.ts';
 import { serializeComparison } from '../../../../lab/testing/comparison.ts';
 import { pickFifo } from './fifo.ts';
-import { FIFO, hasDbBench, overwriteRocksDB, UNIVERSAL } from './testing/db-bench.ts';
+import { FIFO_FLAGS, hasDbBench, overwriteRocksDB, UNIVERSAL_FLAGS } from './testing/db-bench.ts';
 import recorded from './testing/rocksdb.json' with { type: 'json' };
-import { type Asked, askedOf, type FifoRun, fifoRun } from './testing/rocksdb-record.ts';
+import {
+  type FifoRun,
+  type RecordedPick,
+  recordFifoRun,
+  recordPicks,
+} from './testing/rocksdb-record.ts';
 import type { SortedRun } from './types.ts';
 import { pickUniversal, UNIVERSAL_OPTIONS, type UniversalOptions } from './universal.ts';
 
-const here = hasDbBench();
-if (!here)
+const isInstalled = hasDbBench();
+if (!isInstalled)
   console.info('There is no db_bench here, so only recorded choices of RocksDB are asked.');
 
-/** What is said of the age of runs is their order. */
-function runsOf(asked: Asked[0]): SortedRun[] {
-  return asked.map(([number, bytes], i) => ({ number, bytes, oldest: -i, newest: -i }));
+/**
+ * Derives sequence numbers from the order of the runs, which is all that is recorded of their age.
+ */
+function toSortedRuns(pick: RecordedPick[0]): SortedRun[] {
+  return pick.map(([number, bytes], i) => ({ number, bytes, minSeq: -i, maxSeq: -i }));
 }
 
 /** RocksDB's names for its rules. */
@@ -26,20 +33,24 @@ const RULES: Readonly<Record<string, string>> = {
 };
 
 /** The runs that are merged, and by which rule. */
-const theirs = ([, taken, reason]: Asked): string => `${taken.join(', ')} by ${RULES[reason]}`;
-function ours([runs]: Asked, options: UniversalOptions = UNIVERSAL_OPTIONS): string {
-  const task = pickUniversal([runsOf(runs)], options);
-  return task ? `${task.inputs.map(({ number }) => number).join(', ')} by ${task.why}` : 'none';
+const formatRocksPick = ([, taken, reason]: RecordedPick): string =>
+  `${taken.join(', ')} by ${RULES[reason]}`;
+function formatOurPick(
+  [runs]: RecordedPick,
+  options: UniversalOptions = UNIVERSAL_OPTIONS,
+): string {
+  const task = pickUniversal([toSortedRuns(runs)], options);
+  return task ? `${task.inputs.map(({ number }) => number).join(', ')} by ${task.reason}` : 'none';
 }
 
-const universal = recorded.universal as unknown as readonly Asked[];
+const universal = recorded.universal as unknown as readonly RecordedPick[];
 
 describe('universal compaction takes the runs that RocksDB took', () => {
   test('in every merge on record, and each of its three rules had its turn', async () => {
-    const answers = universal.map((asked) => {
-      const [runs] = asked;
+    const answers = universal.map((pick) => {
+      const [runs] = pick;
       const there = runs.map(([number, bytes]) => `${number} (${Math.round(bytes / 1e3)} KB)`);
-      return [there.join(', '), theirs(asked), ours(asked)] as const;
+      return [there.join(', '), formatRocksPick(pick), formatOurPick(pick)] as const;
     });
     const agreed = answers.filter(([, theirs, mine]) => theirs === mine).length;
     const comparison: Comparison = {
@@ -60,18 +71,20 @@ describe('universal compaction takes the runs that RocksDB took', () => {
     ['five runs are waited for', { trigger: 5 }],
     ['a run may be half as large again', { sizeRatio: 50 }],
     ['twice as much may be dead', { maxSizeAmplificationPercent: 400 }],
-  ])('and it shows when %s', (_, change) => {
+  ])('and differs when %s', (_, change) => {
     const options = { ...UNIVERSAL_OPTIONS, ...change };
-    const differ = universal.filter((asked) => ours(asked, options) !== theirs(asked));
+    const differ = universal.filter(
+      (pick) => formatOurPick(pick, options) !== formatRocksPick(pick),
+    );
     expect(differ.length).toBeGreaterThan(0);
   });
 
-  test.runIf(here)(
+  test.runIf(isInstalled)(
     'in every merge of a new run',
     () => {
-      const asked = askedOf(overwriteRocksDB(8_000, 40_000, UNIVERSAL));
-      expect(asked.length).toBeGreaterThan(15);
-      expect(asked.map((each) => ours(each))).toEqual(asked.map(theirs));
+      const pick = recordPicks(overwriteRocksDB(8_000, 40_000, UNIVERSAL_FLAGS));
+      expect(pick.length).toBeGreaterThan(15);
+      expect(pick.map((each) => formatOurPick(each))).toEqual(pick.map(formatRocksPick));
     },
     60_000,
   );
@@ -81,7 +94,7 @@ describe('FIFO is left with the tables that RocksDB was left with', () => {
   const left = ({ written }: FifoRun) => {
     let runs: SortedRun[] = [];
     for (const table of written) {
-      runs = [...runsOf([table]), ...runs];
+      runs = [...toSortedRuns([table]), ...runs];
       const dropped = pickFifo([runs], 5 << 20)?.inputs ?? [];
       runs = runs.filter((run) => !dropped.includes(run));
     }
@@ -89,10 +102,10 @@ describe('FIFO is left with the tables that RocksDB was left with', () => {
   };
   test('on record', () =>
     expect(left(recorded.fifo as unknown as FifoRun)).toEqual(recorded.fifo.kept));
-  test.runIf(here)(
+  test.runIf(isInstalled)(
     'in a new run',
     () => {
-      const run = fifoRun(overwriteRocksDB(5_000, 40_000, FIFO));
+      const run = recordFifoRun(overwriteRocksDB(5_000, 40_000, FIFO_FLAGS));
       expect(run.written.length).toBeGreaterThan(run.kept.length);
       expect(left(run)).toEqual(run.kept);
     },

@@ -1,7 +1,8 @@
-import { bytesOf, type RunLevels, type RunTask, type SortedRun } from './types.ts';
+import { type RunCompaction, type RunLevels, type SortedRun, sumRunBytes } from './types.ts';
 
 /** Names and values as in Cassandra (SizeTieredCompactionStrategyOptions). */
 export interface SizeTieredOptions {
+  /** Minimum and maximum number of tables in one compaction. */
   readonly minThreshold: number;
   readonly maxThreshold: number;
   /** A table belongs to a bucket if its size lies between these shares of the bucket's average. */
@@ -31,21 +32,24 @@ interface Bucket<R> {
 export function pickSizeTiered<R extends SortedRun>(
   levels: RunLevels<R>,
   options: SizeTieredOptions,
-): RunTask<R> | null {
-  const full = bucketsOf(levels[0]!, options)
+): RunCompaction<R> | null {
+  const full = groupIntoBuckets(levels[0]!, options)
     .filter((bucket) => bucket.length >= options.minThreshold)
     .map((bucket) => bucket.sort((a, b) => a.number - b.number).slice(0, options.maxThreshold));
   const [first, ...rest] = full;
   if (!first) return null;
-  const average = (bucket: readonly R[]) => bytesOf(bucket) / bucket.length;
+  const average = (bucket: readonly R[]) => sumRunBytes(bucket) / bucket.length;
   const inputs = rest.reduce(
     (least, each) => (average(each) < average(least) ? each : least),
     first,
   );
-  return { kind: 'merge', inputs, into: 0, why: 'tables of like size' };
+  return { kind: 'merge', inputs, outputLevel: 0, reason: 'tables of like size' };
 }
 
-function bucketsOf<R extends SortedRun>(runs: readonly R[], options: SizeTieredOptions): R[][] {
+function groupIntoBuckets<R extends SortedRun>(
+  runs: readonly R[],
+  options: SizeTieredOptions,
+): R[][] {
   const { bucketLow, bucketHigh, minSSTableBytes } = options;
   const buckets: Bucket<R>[] = [];
   for (const run of [...runs].sort((a, b) => a.bytes - b.bytes)) {

@@ -1,25 +1,24 @@
-/** A table that may hold any key. Its entries were written between two sequence numbers. */
+/** Sorted run stored as one file that may span the whole key space. */
 export interface SortedRun {
   readonly number: number;
   readonly bytes: number;
-  readonly oldest: number;
-  readonly newest: number;
+  readonly minSeq: number;
+  readonly maxSeq: number;
 }
 
-/** What a strategy does next with whole runs. */
-export interface RunTask<R extends SortedRun = SortedRun> {
-  /** `move` takes a run to another level, unread; `drop` deletes it with all that is in it. */
+/** Compaction of whole sorted runs, as a picker returns it. */
+export interface RunCompaction<R extends SortedRun = SortedRun> {
+  /** `move` changes a run's level without rewriting it; `drop` deletes runs with their data. */
   readonly kind: 'merge' | 'move' | 'drop';
   readonly inputs: readonly R[];
-  /** The level that they come to. */
-  readonly into: number;
-  /** The rule that asks for it, as its source calls it. */
-  readonly why: string;
+  readonly outputLevel: number;
+  /** Rule that triggered it, named as in its source. */
+  readonly reason: string;
 }
 
 /** Runs by level, the newest of a level first. */
 export type RunLevels<R extends SortedRun = SortedRun> = readonly (readonly R[])[];
 
-export function bytesOf(runs: readonly SortedRun[]): number {
+export function sumRunBytes(runs: readonly SortedRun[]): number {
   return runs.reduce((sum, { bytes }) => sum + bytes, 0);
 }

@@ -1,8 +1,8 @@
-import { bytesOf, type RunLevels, type RunTask, type SortedRun } from './types.ts';
+import { type RunCompaction, type RunLevels, type SortedRun, sumRunBytes } from './types.ts';
 
 /** Names and values as in RocksDB (include/rocksdb/universal_compaction.h). */
 export interface UniversalOptions {
-  /** Runs from which anything is merged (`level0_file_num_compaction_trigger`). */
+  /** Minimum number of runs for a compaction (`level0_file_num_compaction_trigger`). */
   readonly trigger: number;
   /** Per cent that a run may be larger than all newer ones together, and still join them. */
   readonly sizeRatio: number;
@@ -25,22 +25,27 @@ export const UNIVERSAL_OPTIONS: UniversalOptions = {
 export function pickUniversal<R extends SortedRun>(
   levels: RunLevels<R>,
   options: UniversalOptions,
-): RunTask<R> | null {
+): RunCompaction<R> | null {
   const runs = levels[0]!;
   const { trigger, sizeRatio, maxSizeAmplificationPercent } = options;
   if (runs.length < Math.max(2, trigger)) return null;
-  const newer = bytesOf(runs.slice(0, -1));
+  const newer = sumRunBytes(runs.slice(0, -1));
   if (newer * 100 >= maxSizeAmplificationPercent * runs.at(-1)!.bytes)
-    return { kind: 'merge', inputs: runs, into: 0, why: 'size amplification' };
-  const alike = neighbours(runs, sizeRatio);
-  if (alike) return { kind: 'merge', inputs: alike, into: 0, why: 'size ratio' };
+    return { kind: 'merge', inputs: runs, outputLevel: 0, reason: 'size amplification' };
+  const alike = findSizeRatioRuns(runs, sizeRatio);
+  if (alike) return { kind: 'merge', inputs: alike, outputLevel: 0, reason: 'size ratio' };
   const tooMany = runs.length - trigger + 1;
   if (tooMany < 2) return null;
-  return { kind: 'merge', inputs: runs.slice(0, tooMany), into: 0, why: 'number of runs' };
+  return {
+    kind: 'merge',
+    inputs: runs.slice(0, tooMany),
+    outputLevel: 0,
+    reason: 'number of runs',
+  };
 }
 
 /** The newest stretch of runs in which none is larger than those before it, give or take the ratio. */
-function neighbours<R extends SortedRun>(runs: readonly R[], sizeRatio: number): R[] | null {
+function findSizeRatioRuns<R extends SortedRun>(runs: readonly R[], sizeRatio: number): R[] | null {
   for (let first = 0; first < runs.length - 1; first++) {
     let end = first + 1;
     let sum = runs[first]!.bytes;

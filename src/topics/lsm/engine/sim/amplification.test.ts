@@ -10,9 +10,9 @@ import type { Counters } from './types.ts';
 
 const COUNTERS: Counters = {
   ...NO_COUNTERS,
-  user: 1000,
-  wal: 1200,
-  flush: 1100,
+  userBytes: 1000,
+  walBytes: 1200,
+  flushBytes: 1100,
   compactionWritten: [2000, 900, 0, 0, 0, 0, 0],
   compactionRead: [9999, 9999, 0, 0, 0, 0, 0],
   tableBytes: 1500,

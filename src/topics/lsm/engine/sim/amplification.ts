@@ -7,12 +7,12 @@ import type { Counters } from './types.ts';
 
 /** Table bytes written for each byte the client wrote; the log is left out, as LevelDB's own report does. */
 export function writeAmplification(counters: Counters): number | null {
-  return ratio(tableBytesWritten(counters), counters.user);
+  return ratio(tableBytesWritten(counters), counters.userBytes);
 }
 
-/** The same with the log. */
+/** Write amplification including the bytes of the write-ahead log. */
 export function writeAmplificationWithLog(counters: Counters): number | null {
-  return ratio(tableBytesWritten(counters) + counters.wal, counters.user);
+  return ratio(tableBytesWritten(counters) + counters.walBytes, counters.userBytes);
 }
 
 /** Table bytes on disk for each byte of key and newest value. */
@@ -27,7 +27,7 @@ export function readAmplification(counters: Counters): number | null {
 
 /** Bytes of flushes and compaction outputs. */
 export function tableBytesWritten(counters: Counters): number {
-  return counters.flush + sum(counters.compactionWritten);
+  return counters.flushBytes + sum(counters.compactionWritten);
 }
 
 export function sum(values: readonly number[]): number {

@@ -1,5 +1,5 @@
 import type { LayoutRules } from './layout.ts';
-import { varintBytes } from './layout.ts';
+import { getVarintLength } from './layout.ts';
 
 /**
  * Memory use of LevelDB's memtable, byte for byte: an arena of 4 KiB blocks
@@ -8,7 +8,7 @@ import { varintBytes } from './layout.ts';
  * memtable starts from the same seed.
  */
 
-export interface ArenaUse {
+export interface ArenaUsage {
   bytes: number;
   /** Bytes left in the current block. */
   remaining: number;
@@ -16,58 +16,58 @@ export interface ArenaUse {
   random: number;
 }
 
-const ARENA_BLOCK = 4096;
-const POINTER = 8;
+const ARENA_BLOCK_BYTES = 4096;
+const POINTER_BYTES = 8;
 const MAX_HEIGHT = 12;
 const BRANCHING = 4;
 
 /** A new memtable: the first block holds the head of the skip list. */
-export function newArena(): ArenaUse {
+export function createArena(): ArenaUsage {
   const arena = { bytes: 0, remaining: 0, random: 0xdeadbeef & 0x7fffffff };
-  allocateAligned(arena, POINTER + POINTER * MAX_HEIGHT);
+  allocateAligned(arena, POINTER_BYTES + POINTER_BYTES * MAX_HEIGHT);
   return arena;
 }
 
 /** Adds one entry. Changes `arena`. */
-export function growArena(arena: ArenaUse, rules: LayoutRules, valueBytes: number): void {
+export function growArena(arena: ArenaUsage, rules: LayoutRules, valueBytes: number): void {
   const internalBytes = rules.keyBytes + 8;
   allocate(
     arena,
-    varintBytes(internalBytes) + internalBytes + varintBytes(valueBytes) + valueBytes,
+    getVarintLength(internalBytes) + internalBytes + getVarintLength(valueBytes) + valueBytes,
   );
-  allocateAligned(arena, POINTER + POINTER * randomHeight(arena));
+  allocateAligned(arena, POINTER_BYTES + POINTER_BYTES * randomHeight(arena));
 }
 
-function allocate(arena: ArenaUse, bytes: number): void {
+function allocate(arena: ArenaUsage, bytes: number): void {
   if (bytes <= arena.remaining) arena.remaining -= bytes;
   else allocateFallback(arena, bytes);
 }
 
 /** Blocks begin aligned, so the slop depends on what is left of the block alone. */
-function allocateAligned(arena: ArenaUse, bytes: number): void {
-  const slop = arena.remaining % POINTER;
+function allocateAligned(arena: ArenaUsage, bytes: number): void {
+  const slop = arena.remaining % POINTER_BYTES;
   if (bytes + slop <= arena.remaining) arena.remaining -= bytes + slop;
   else allocateFallback(arena, bytes);
 }
 
 /** A large entry gets a block of its own; otherwise the rest of the current block is wasted. */
-function allocateFallback(arena: ArenaUse, bytes: number): void {
-  if (bytes > ARENA_BLOCK / 4) {
-    arena.bytes += bytes + POINTER;
+function allocateFallback(arena: ArenaUsage, bytes: number): void {
+  if (bytes > ARENA_BLOCK_BYTES / 4) {
+    arena.bytes += bytes + POINTER_BYTES;
     return;
   }
-  arena.bytes += ARENA_BLOCK + POINTER;
-  arena.remaining = ARENA_BLOCK - bytes;
+  arena.bytes += ARENA_BLOCK_BYTES + POINTER_BYTES;
+  arena.remaining = ARENA_BLOCK_BYTES - bytes;
 }
 
-function randomHeight(arena: ArenaUse): number {
+function randomHeight(arena: ArenaUsage): number {
   let height = 1;
   while (height < MAX_HEIGHT && nextRandom(arena) % BRANCHING === 0) height++;
   return height;
 }
 
 /** Lehmer's generator modulo 2^31 - 1; the product stays below 2^53. */
-function nextRandom(arena: ArenaUse): number {
+function nextRandom(arena: ArenaUsage): number {
   arena.random = (arena.random * 16807) % 0x7fffffff;
   return arena.random;
 }

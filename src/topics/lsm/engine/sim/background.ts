@@ -1,16 +1,22 @@
-import { compactionScores, pickCompaction } from '../tree/picker.ts';
-import { flushLevel } from '../tree/placement.ts';
+import { computeScores, pickCompaction } from '../tree/picker.ts';
+import { pickFlushLevel } from '../tree/placement.ts';
 import type { CompactPointers } from '../tree/types.ts';
 import { applyChanges } from '../tree/version.ts';
-import type { Work } from './client.ts';
-import { levelZeroFiles, needsRoom, writeWaits } from './client.ts';
-import { emptyLog, emptyMemTable, layoutRules, makeTable, tableBytes } from './entries.ts';
-import { inputTables, mergeEntries, newJob } from './merge.ts';
+import type { StepDraft } from './client.ts';
+import { countLevel0Files, isWriteStalled, needsRotation } from './client.ts';
+import {
+  computeTableBytes,
+  createLog,
+  createMemTable,
+  createTable,
+  getLayoutRules,
+} from './entries.ts';
+import { createCompactionJob, listInputTables, mergeEntries } from './merge.ts';
 import type { CompactionJob, FlushJob, SimState } from './types.ts';
 
 /** Whether some level's score reaches 1 (`VersionSet::NeedsCompaction`). */
 export function needsCompaction(state: SimState): boolean {
-  return compactionScores(state.version, state.config.options).some((score) => score >= 1);
+  return computeScores(state.version, state.config.options).some((score) => score >= 1);
 }
 
 /** Whether the background thread has something to do (`DBImpl::MaybeScheduleCompaction`). */
@@ -18,31 +24,31 @@ export function hasBackgroundWork(state: SimState): boolean {
   return state.job !== null || state.immutable !== null || needsCompaction(state);
 }
 
-/** Whether it has, and is no further than the client on the simulated clock. */
-export function backgroundDue(state: SimState): boolean {
+/** Whether the background thread has work and its clock is not ahead of the client's. */
+export function isBackgroundDue(state: SimState): boolean {
   return state.backgroundClock <= state.clock && hasBackgroundWork(state);
 }
 
-export function isMerged(job: CompactionJob): boolean {
-  return job.read === job.total;
+export function isMergeComplete(job: CompactionJob): boolean {
+  return job.readEntries === job.totalEntries;
 }
 
 /** The full memtable becomes immutable, and new ones take the writes (`MakeRoomForWrite`). */
-export function rotate(work: Work): void {
-  const { state } = work;
+export function rotateMemTable(draft: StepDraft): void {
+  const { state } = draft;
   // An idle thread starts on the flush now; a busy one is wherever its work has got to.
   const idle = !hasBackgroundWork(state);
-  work.events.push({
+  draft.events.push({
     kind: 'rotated',
     entries: state.memtable.entries.length,
     log: state.nextFile,
   });
-  work.state = {
+  draft.state = {
     ...state,
     backgroundClock: idle ? Math.max(state.backgroundClock, state.clock) : state.backgroundClock,
     immutable: { memtable: state.memtable, wal: state.wal },
-    memtable: emptyMemTable(state.config),
-    wal: emptyLog(state.nextFile),
+    memtable: createMemTable(state.config),
+    wal: createLog(state.nextFile),
     nextFile: state.nextFile + 1,
   };
 }
@@ -52,93 +58,99 @@ export function rotate(work: Work): void {
  * its level (`DBImpl::WriteLevel0Table`). A merge in progress waits meanwhile,
  * as in `DBImpl::DoCompactionWork`.
  */
-export function flush(work: Work): void {
-  const { state } = work;
+export function startFlush(draft: StepDraft): void {
+  const { state } = draft;
   const { config, version } = state;
   const { entries } = state.immutable!.memtable;
-  const bytes = tableBytes(entries, layoutRules(config));
-  const table = makeTable(state.nextFile, entries, bytes);
-  const level = flushLevel(version, table.smallest.user, table.largest.user, config.options);
+  const bytes = computeTableBytes(entries, getLayoutRules(config));
+  const table = createTable(state.nextFile, entries, bytes);
+  const level = pickFlushLevel(version, table.smallest.user, table.largest.user, config.options);
   const micros = Math.floor(bytes / config.timing.backgroundBytesPerMicro);
-  const paused =
-    state.job?.kind === 'compaction' ? { ...state.job, begun: state.job.begun + micros } : null;
-  work.events.push({ kind: 'flush-started', table, level });
-  work.state = {
+  const pausedCompaction =
+    state.job?.kind === 'compaction'
+      ? { ...state.job, startedAt: state.job.startedAt + micros }
+      : null;
+  draft.events.push({ kind: 'flush-started', table, level });
+  draft.state = {
     ...state,
     nextFile: state.nextFile + 1,
     backgroundClock: state.backgroundClock + micros,
-    job: { kind: 'flush', table, level, paused },
+    job: { kind: 'flush', table, level, pausedCompaction },
   };
 }
 
-/** `VersionSet::PickCompaction`. The caller has seen to it that a score reaches 1. */
-export function pick(work: Work): void {
-  const { state } = work;
+/** `VersionSet::PickCompaction`. Requires a level with a score of at least 1. */
+export function startCompaction(draft: StepDraft): void {
+  const { state } = draft;
   const { version, pointers, config } = state;
   const decision = pickCompaction(version, pointers, config.options, config.rules)!;
-  work.events.push({ kind: 'picked', decision });
-  work.state = { ...state, decision, job: newJob(state, decision, state.backgroundClock) };
+  draft.events.push({ kind: 'picked', decision });
+  draft.state = {
+    ...state,
+    decision,
+    job: createCompactionJob(state, decision, state.backgroundClock),
+  };
 }
 
-export function merge(work: Work, entries: number | 'all'): void {
-  const { state } = work;
+export function advanceMerge(draft: StepDraft, entries: number | 'all'): void {
+  const { state } = draft;
   const before = state.job as CompactionJob;
-  const limit = entries === 'all' ? before.total : entries;
+  const limit = entries === 'all' ? before.totalEntries : entries;
   const { job, nextFile, events } = mergeEntries(before, limit, state.nextFile, state.config);
-  work.events.push(...events);
-  const micros = Math.floor(job.work / state.config.timing.backgroundBytesPerMicro);
-  work.state = { ...state, job, nextFile, backgroundClock: job.begun + micros };
+  draft.events.push(...events);
+  const micros = Math.floor(job.processedBytes / state.config.timing.backgroundBytesPerMicro);
+  draft.state = { ...state, job, nextFile, backgroundClock: job.startedAt + micros };
 }
 
-/** The version edit of the job in hand: from here on its files are the tree's. */
-export function install(work: Work): void {
-  const { job } = work.state;
-  const waiting = writeWaits(work.state);
-  if (job?.kind === 'flush') installFlush(work, job);
-  else if (job?.decision.trivialMove) installMove(work, job);
-  else if (job !== null) installMerge(work, job);
-  if (waiting && !writeWaits(work.state)) wake(work);
+/** Applies the version edit of the current flush or compaction. */
+export function installJob(draft: StepDraft): void {
+  const { job } = draft.state;
+  const waiting = isWriteStalled(draft.state);
+  if (job?.kind === 'flush') installFlush(draft, job);
+  else if (job?.decision.trivialMove) installMove(draft, job);
+  else if (job !== null) installCompaction(draft, job);
+  if (waiting && !isWriteStalled(draft.state)) endWriteStall(draft);
 }
 
-/** The client had been waiting for the background thread, and goes on from where that is. */
-function wake(work: Work): void {
-  const { state } = work;
+/** Moves the client clock up to the background clock and records the stall. */
+function endWriteStall(draft: StepDraft): void {
+  const { state } = draft;
   const micros = Math.max(0, state.backgroundClock - state.clock);
   if (micros === 0) return;
-  work.events.push({ kind: 'waited', micros });
-  work.state = {
+  draft.events.push({ kind: 'waited', micros });
+  draft.state = {
     ...state,
     clock: state.clock + micros,
     counters: { ...state.counters, stallMicros: state.counters.stallMicros + micros },
   };
 }
 
-function installFlush(work: Work, job: FlushJob): void {
-  const { state } = work;
+function installFlush(draft: StepDraft, job: FlushJob): void {
+  const { state } = draft;
   const { table, level } = job;
   const { counters } = state;
-  work.events.push({ kind: 'flushed', table, level });
-  work.state = {
+  draft.events.push({ kind: 'flushed', table, level });
+  draft.state = {
     ...state,
     version: applyChanges(state.version, { deleted: [], added: [{ level, file: table }] }),
     immutable: null,
-    job: job.paused,
+    job: job.pausedCompaction,
     counters: {
       ...counters,
-      flush: counters.flush + table.bytes,
+      flushBytes: counters.flushBytes + table.bytes,
       flushes: counters.flushes + 1,
       tableBytes: counters.tableBytes + table.bytes,
     },
   };
 }
 
-function installMove(work: Work, job: CompactionJob): void {
-  const { state } = work;
+function installMove(draft: StepDraft, job: CompactionJob): void {
+  const { state } = draft;
   const { decision } = job;
   const from = decision.level;
   const table = decision.inputs[0][0]!;
-  work.events.push({ kind: 'moved', table, from, to: from + 1 });
-  work.state = {
+  draft.events.push({ kind: 'moved', table, from, to: from + 1 });
+  draft.state = {
     ...state,
     version: applyChanges(state.version, {
       deleted: [{ level: from, number: table.number }],
@@ -150,17 +162,17 @@ function installMove(work: Work, job: CompactionJob): void {
   };
 }
 
-function installMerge(work: Work, job: CompactionJob): void {
-  const { state } = work;
+function installCompaction(draft: StepDraft, job: CompactionJob): void {
+  const { state } = draft;
   const { decision, outputs } = job;
   const { level, inputs } = decision;
   const { counters } = state;
-  const read = inputTables(decision).reduce((sum, table) => sum + table.bytes, 0);
+  const read = listInputTables(decision).reduce((sum, table) => sum + table.bytes, 0);
   const written = outputs.reduce((sum, table) => sum + table.bytes, 0);
-  work.events.push({ kind: 'installed', decision, outputs, written });
+  draft.events.push({ kind: 'installed', decision, outputs, written });
   // The files go before the thread does anything else (`DBImpl::DeleteObsoleteFiles`).
   const deleting = (state.config.timing.deleteMicros ?? 0) * (inputs[0].length + inputs[1].length);
-  work.state = {
+  draft.state = {
     ...state,
     backgroundClock: state.backgroundClock + deleting,
     version: applyChanges(state.version, {
@@ -177,30 +189,31 @@ function installMerge(work: Work, job: CompactionJob): void {
       compactionWritten: addAt(counters.compactionWritten, level, written),
       tableBytes: counters.tableBytes + written - read,
       compactions: counters.compactions + 1,
-      mergedEntries: counters.mergedEntries + job.total,
-      droppedEntries: counters.droppedEntries + job.total - job.kept,
+      mergedEntries: counters.mergedEntries + job.totalEntries,
+      droppedEntries: counters.droppedEntries + job.totalEntries - job.keptEntries,
     },
   };
 }
 
+/** Returns a copy with `amount` added to the element at `index`. */
 export function addAt(values: readonly number[], index: number, amount: number): readonly number[] {
   return values.map((value, each) => (each === index ? value + amount : value));
 }
 
 function canRotate(state: SimState): boolean {
-  const stopped = levelZeroFiles(state) >= state.config.options.level0Stop;
-  return needsRoom(state) && state.immutable === null && state.pending === null && !stopped;
+  const stopped = countLevel0Files(state) >= state.config.options.level0Stop;
+  return needsRotation(state) && state.immutable === null && state.pending === null && !stopped;
 }
 
-/** A background step from beginning to end; a flush comes before a merge, as in LevelDB. */
-export function compact(work: Work): void {
-  const job = work.state.job;
+/** Runs one job to completion; a flush takes priority over a compaction, as in LevelDB. */
+export function runBackgroundJob(draft: StepDraft): void {
+  const job = draft.state.job;
   if (job?.kind !== 'flush') {
-    if (job === null && canRotate(work.state)) rotate(work);
-    if (work.state.immutable !== null) flush(work);
-    else if (job === null) pick(work);
+    if (job === null && canRotate(draft.state)) rotateMemTable(draft);
+    if (draft.state.immutable !== null) startFlush(draft);
+    else if (job === null) startCompaction(draft);
   }
-  const now = work.state.job;
-  if (now?.kind === 'compaction' && !isMerged(now)) merge(work, 'all');
-  install(work);
+  const now = draft.state.job;
+  if (now?.kind === 'compaction' && !isMergeComplete(now)) advanceMerge(draft, 'all');
+  installJob(draft);
 }

@@ -1,18 +1,18 @@
-/** Every state that a tiny store can reach, and the shortest way to each mistake. */
+/** Exhaustive search of a tiny store, and the shortest counterexample for each disabled rule. */
 import { describe, expect, test } from 'vitest';
 import { exploreAll } from '../../../../lab/explore.ts';
 import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
-import type { BrokenRules } from '../tree/options.ts';
-import { type Bounds, boundedSim, identifySim } from './bounded.ts';
-import { tinyStore } from './breakable.ts';
+import type { DisabledRules } from '../tree/options.ts';
+import { createBoundedEngine, getStateKey, type SearchBounds } from './bounded.ts';
+import { createTinyConfig } from './breakable.ts';
 import type { SimConfig } from './types.ts';
 
-function tiny(rules: BrokenRules, grain: SimConfig['grain'], keys: number): SimConfig {
-  return { ...tinyStore(rules, keys), grain };
+function tiny(rules: DisabledRules, grain: SimConfig['grain'], keys: number): SimConfig {
+  return { ...createTinyConfig(rules, keys), grain };
 }
 
-function search(config: SimConfig, bounds: Bounds) {
-  return exploreAll(boundedSim(bounds), config, 1, { stateKey: identifySim });
+function search(config: SimConfig, bounds: SearchBounds) {
+  return exploreAll(createBoundedEngine(bounds), config, 1, { stateKey: getStateKey });
 }
 
 describe('every state of a tiny store keeps the invariants', () => {
@@ -30,8 +30,8 @@ describe('every state of a tiny store keeps the invariants', () => {
   });
 });
 
-describe('the shortest way to each mistake', () => {
-  const shortest = (rules: BrokenRules, bounds: Bounds) => {
+describe('the shortest counterexample for each disabled rule', () => {
+  const shortest = (rules: DisabledRules, bounds: SearchBounds) => {
     const { violation } = search(tiny(rules, 'operation', 1), bounds);
     return violation?.actions.map((action) =>
       action.type === 'operate' ? action.operation.kind : action.type,

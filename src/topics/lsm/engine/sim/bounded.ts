@@ -10,11 +10,13 @@ import type {
   Table,
 } from './types.ts';
 
-/** What a search may do at most, so that it has an end. */
-export interface Bounds {
+/** Limits that make the state space finite. */
+export interface SearchBounds {
+  /** Maximum number of puts and deletes. */
   readonly writes: number;
-  /** Snapshots held at once. */
+  /** Maximum number of snapshots held at once. */
   readonly snapshots: number;
+  /** Whether crashes are explored. */
   readonly crashes: boolean;
 }
 
@@ -23,8 +25,10 @@ export interface Bounds {
  * out, for they change nothing and the invariants read every key anyway, and
  * so are the actions that only do several others at once.
  */
-export function boundedSim(bounds: Bounds): Engine<SimConfig, SimState, SimAction, SimEvent> {
-  const wanted = (state: SimState, action: SimAction): boolean => {
+export function createBoundedEngine(
+  bounds: SearchBounds,
+): Engine<SimConfig, SimState, SimAction, SimEvent> {
+  const isAllowed = (state: SimState, action: SimAction): boolean => {
     switch (action.type) {
       case 'get':
       case 'scan':
@@ -40,77 +44,85 @@ export function boundedSim(bounds: Bounds): Engine<SimConfig, SimState, SimActio
       case 'snapshot':
         return state.snapshots.length < bounds.snapshots;
       case 'merge':
-        return action.entries !== 'all' || onlyAll(state);
+        return action.entries !== 'all' || mergesInOneStep(state);
       default:
         return true;
     }
   };
   return {
     ...simEngine,
-    enabled: (state) => simEngine.enabled(state).filter((action) => wanted(state, action)),
+    enabled: (state) => simEngine.enabled(state).filter((action) => isAllowed(state, action)),
   };
 }
 
 /** Beyond entry grain, a merge is one action. */
-function onlyAll({ config }: SimState): boolean {
+function mergesInOneStep({ config }: SimState): boolean {
   return config.grain !== 'entry';
 }
 
 /**
- * What tells two states apart as far as their futures go: not the clock, the
- * counters, the last read or decision, nor how files are numbered beyond their
- * order of age.
+ * Returns a key for deduplicating states. It ignores clocks, counters, the last read and pick, and
+ * file numbers beyond their order.
  */
-export function identifySim(state: SimState): string {
+export function getStateKey(state: SimState): string {
   const { version, job, immutable, pending } = state;
-  const names = fileNames(state);
-  const file = (table: Table) => `${names.get(table.number)}=${list(table.entries)}`;
+  const ranks = rankFilesByAge(state);
+  const file = (table: Table) => `${ranks.get(table.number)}=${serializeEntries(table.entries)}`;
   const parts = [
-    state.crashed ? 'down' : 'up',
+    state.isCrashed ? 'down' : 'up',
     state.seq,
-    pending === null ? '' : `${pending.stage} ${list([pending.entry])}`,
-    list(state.wal.entries),
-    list(state.memtable.entries),
-    immutable === null ? '' : `${list(immutable.wal.entries)}/${list(immutable.memtable.entries)}`,
+    pending === null ? '' : `${pending.stage} ${serializeEntries([pending.entry])}`,
+    serializeEntries(state.wal.entries),
+    serializeEntries(state.memtable.entries),
+    immutable === null
+      ? ''
+      : `${serializeEntries(immutable.wal.entries)}/${serializeEntries(immutable.memtable.entries)}`,
     version.levels.map((files) => files.map(file).join(' ')).join('|'),
     state.pointers.map((pointer) => (pointer === null ? '' : `${pointer.user}.${pointer.seq}`)),
     state.snapshots,
-    seqs(state.acknowledged),
-    (state.views ?? []).map(seqs).join('/'),
-    job === null ? '' : job.kind === 'flush' ? flushName(state, names) : mergeName(job, names),
+    serializeSeqs(state.acknowledged),
+    (state.snapshotModels ?? []).map(serializeSeqs).join('/'),
+    job === null
+      ? ''
+      : job.kind === 'flush'
+        ? serializeFlush(state, ranks)
+        : serializeCompaction(job, ranks),
   ];
   return parts.join(';');
 }
 
-/** Files by order of age, the oldest first. */
-function fileNames({ version, job }: SimState): Map<number, number> {
-  const merging = job?.kind === 'flush' ? job.paused : job;
+/** Maps each file number to its rank, oldest first. */
+function rankFilesByAge({ version, job }: SimState): Map<number, number> {
+  const merging = job?.kind === 'flush' ? job.pausedCompaction : job;
   const numbers = [
     ...version.levels.flat(),
     ...(merging?.outputs ?? []),
     ...(job?.kind === 'flush' ? [job.table] : []),
   ].map(({ number }) => number);
-  if (merging?.buildingNumber != null) numbers.push(merging.buildingNumber);
+  if (merging?.openFileNumber != null) numbers.push(merging.openFileNumber);
   numbers.sort((a, b) => a - b);
   return new Map(numbers.map((number, age) => [number, age]));
 }
 
-function flushName({ job }: SimState, names: Map<number, number>): string {
+function serializeFlush({ job }: SimState, ranks: Map<number, number>): string {
   if (job?.kind !== 'flush') return '';
-  const paused = job.paused === null ? '' : mergeName(job.paused, names);
-  return `flush ${names.get(job.table.number)}@${job.level} ${paused}`;
+  const paused =
+    job.pausedCompaction === null ? '' : serializeCompaction(job.pausedCompaction, ranks);
+  return `flush ${ranks.get(job.table.number)}@${job.level} ${paused}`;
 }
 
-function mergeName(job: CompactionJob, names: Map<number, number>): string {
-  const { decision, cursors, outputs, building } = job;
-  const named = (tables: readonly Table[]) => tables.map(({ number }) => names.get(number));
+function serializeCompaction(job: CompactionJob, ranks: Map<number, number>): string {
+  const { decision, cursors, outputs, openEntries } = job;
+  const named = (tables: readonly Table[]) => tables.map(({ number }) => ranks.get(number));
   return [
     `merge@${decision.level}`,
     decision.inputs.map(named).join('+'),
     job.version.levels.map(named).join('|'),
     cursors,
-    outputs.map(({ number, entries }) => `${names.get(number)}=${list(entries)}`).join(' '),
-    `${job.buildingNumber === null ? '' : names.get(job.buildingNumber)}=${list(building)}`,
+    outputs
+      .map(({ number, entries }) => `${ranks.get(number)}=${serializeEntries(entries)}`)
+      .join(' '),
+    `${job.openFileNumber === null ? '' : ranks.get(job.openFileNumber)}=${serializeEntries(openEntries)}`,
     job.oldestSnapshot,
     job.grandparentIndex,
     job.grandparentBytes,
@@ -119,12 +131,12 @@ function mergeName(job: CompactionJob, names: Map<number, number>): string {
   ].join(' ');
 }
 
-function list(entries: readonly Entry[]): string {
+function serializeEntries(entries: readonly Entry[]): string {
   return entries
     .map(({ key, seq, type, bytes }) => `${key}.${seq}${type === 'put' ? bytes : 'x'}`)
     .join(',');
 }
 
-function seqs(model: readonly (Entry | null)[] | null): string {
+function serializeSeqs(model: readonly (Entry | null)[] | null): string {
   return (model ?? []).map((entry) => entry?.seq ?? 0).join(',');
 }

@@ -1,9 +1,12 @@
-import { type BrokenRules, LEVELDB_OPTIONS } from '../tree/options.ts';
-import type { Bounds } from './bounded.ts';
+import { type DisabledRules, LEVELDB_OPTIONS } from '../tree/options.ts';
+import type { SearchBounds } from './bounded.ts';
 import type { SimConfig } from './types.ts';
 
-/** The rules whose breach breaks a promise that a tiny store can show. */
-export const BREAKABLE = {
+/**
+ * Rules whose removal violates an invariant in a tiny store, with search bounds that suffice to
+ * show it.
+ */
+export const RULE_EXPERIMENTS = {
   'drop-tombstones-early': {
     title: 'Drop tombstones early',
     rules: { dropTombstonesEarly: true },
@@ -19,14 +22,14 @@ export const BREAKABLE = {
     rules: { ignoreSnapshots: true },
     bounds: { writes: 3, snapshots: 1, crashes: false },
   },
-} satisfies Record<string, { title: string; rules: BrokenRules; bounds: Bounds }>;
+} satisfies Record<string, { title: string; rules: DisabledRules; bounds: SearchBounds }>;
 
-export type BreakableRule = keyof typeof BREAKABLE;
+export type BreakableRule = keyof typeof RULE_EXPERIMENTS;
 
-export const BREAKABLE_RULES = Object.keys(BREAKABLE) as BreakableRule[];
+export const BREAKABLE_RULES = Object.keys(RULE_EXPERIMENTS) as BreakableRule[];
 
 /** Four bytes of key and four of value; tables and levels so small that a few writes fill them. */
-const TINY = {
+const TINY_CONFIG = {
   options: {
     ...LEVELDB_OPTIONS,
     writeBufferBytes: 16,
@@ -42,10 +45,10 @@ const TINY = {
   keyBytes: 4,
   grain: 'operation',
   timing: { writeMicros: 1, slowdownMicros: 1, backgroundBytesPerMicro: 1 },
-  checked: true,
+  hasReferenceModel: true,
 } as const;
 
-/** A store small enough for every one of its states to be visited. */
-export function tinyStore(rules: BrokenRules, keys = 1): SimConfig {
-  return { ...TINY, rules, keys };
+/** Creates the configuration of a store small enough for exhaustive search. */
+export function createTinyConfig(rules: DisabledRules, keys = 1): SimConfig {
+  return { ...TINY_CONFIG, rules, keys };
 }

@@ -1,24 +1,29 @@
 import { nextOperation } from '../workloads/generate.ts';
-import { insertEntry, isFull, layoutRules, visibleBytes } from './entries.ts';
-import { logBytesAfter } from './layout.ts';
+import { getLayoutRules, getLiveBytes, insertEntry, isFull } from './entries.ts';
+import { getLogBytesAfterWrite } from './layout.ts';
 import { get, lookUp, scan } from './read.ts';
 import type { Counters, Entry, Operation, ReadTrace, SimEvent, SimState } from './types.ts';
 
 /** A number of operations that stands for no limit: the memtable fills long before. */
 export const UNTIL_FULL = 1_000_000;
 
-/** What a step makes: `events` is added to, `state` replaced. */
-export interface Work {
+/** Mutable result of one step: `state` is replaced, `events` is appended to. */
+export interface StepDraft {
   state: SimState;
   readonly events: SimEvent[];
 }
 
-export function levelZeroFiles(state: SimState): number {
+export function countLevel0Files(state: SimState): number {
   return state.version.levels[0]!.length;
 }
 
 /** The entry that a put or a delete would write now. */
-export function entryFor(state: SimState, type: Entry['type'], key: number, bytes: number): Entry {
+export function createNextEntry(
+  state: SimState,
+  type: Entry['type'],
+  key: number,
+  bytes: number,
+): Entry {
   return { key, seq: state.seq + 1, type, bytes: type === 'put' ? bytes : 0 };
 }
 
@@ -27,36 +32,36 @@ export function entryFor(state: SimState, type: Entry['type'], key: number, byte
  * (`DBImpl::MakeRoomForWrite`), then its record goes to the log
  * (`DBImpl::Write`). With `skipLog` it goes straight to the memtable.
  */
-export function beginWrite(work: Work, entry: Entry): void {
-  slowDown(work);
-  const { state } = work;
+export function beginWrite(draft: StepDraft, entry: Entry): void {
+  slowDown(draft);
+  const { state } = draft;
   const { config, wal, counters } = state;
   const clock = state.clock + config.timing.writeMicros;
   if (config.rules.skipLog) {
-    work.state = { ...state, clock, pending: { entry, stage: 'logged' } };
-    insertPending(work);
+    draft.state = { ...state, clock, pending: { entry, stage: 'logged' } };
+    insertPending(draft);
     return;
   }
-  const bytes = logBytesAfter(wal.bytes, layoutRules(config), entry.type, entry.bytes);
+  const bytes = getLogBytesAfterWrite(wal.bytes, getLayoutRules(config), entry.type, entry.bytes);
   const added = bytes - wal.bytes;
-  work.events.push({ kind: 'logged', entry, bytes: added });
-  work.state = {
+  draft.events.push({ kind: 'logged', entry, bytes: added });
+  draft.state = {
     ...state,
     clock,
     pending: { entry, stage: 'logged' },
     wal: { number: wal.number, entries: [...wal.entries, entry], bytes },
-    counters: { ...counters, wal: counters.wal + added },
+    counters: { ...counters, walBytes: counters.walBytes + added },
   };
 }
 
-function slowDown(work: Work): void {
-  const { state } = work;
+function slowDown(draft: StepDraft): void {
+  const { state } = draft;
   const { config, counters } = state;
-  const files = levelZeroFiles(state);
+  const files = countLevel0Files(state);
   if (files < config.options.level0Slowdown) return;
   const micros = config.timing.slowdownMicros;
-  work.events.push({ kind: 'slowed', micros, files });
-  work.state = {
+  draft.events.push({ kind: 'slowed', micros, files });
+  draft.state = {
     ...state,
     clock: state.clock + micros,
     counters: {
@@ -68,11 +73,11 @@ function slowDown(work: Work): void {
 }
 
 /** Second step of a write: the memtable takes the entry, which readers cannot see yet. */
-export function insertPending(work: Work): void {
-  const { state } = work;
+export function insertPending(draft: StepDraft): void {
+  const { state } = draft;
   const { entry } = state.pending!;
-  work.events.push({ kind: 'inserted', entry });
-  work.state = {
+  draft.events.push({ kind: 'inserted', entry });
+  draft.state = {
     ...state,
     memtable: insertEntry(state.memtable, entry, state.config),
     pending: { entry, stage: 'inserted' },
@@ -80,21 +85,21 @@ export function insertPending(work: Work): void {
 }
 
 /** Last step of a write: its sequence number is published, and the client has its answer. */
-export function acknowledge(work: Work): void {
-  const { state } = work;
+export function acknowledgeWrite(draft: StepDraft): void {
+  const { state } = draft;
   const { config, counters } = state;
   const { entry } = state.pending!;
   const hidden = lookUp(state, entry.key, state.seq);
-  const live = visibleBytes(config, entry) - visibleBytes(config, hidden);
-  work.events.push({ kind: 'acknowledged', entry });
-  work.state = {
+  const live = getLiveBytes(config, entry) - getLiveBytes(config, hidden);
+  draft.events.push({ kind: 'acknowledged', entry });
+  draft.state = {
     ...state,
     seq: entry.seq,
     pending: null,
     acknowledged: withEntry(state.acknowledged, entry),
     counters: {
       ...counters,
-      user: counters.user + config.keyBytes + entry.bytes,
+      userBytes: counters.userBytes + config.keyBytes + entry.bytes,
       puts: counters.puts + (entry.type === 'put' ? 1 : 0),
       deletes: counters.deletes + (entry.type === 'delete' ? 1 : 0),
       liveBytes: counters.liveBytes + live,
@@ -102,6 +107,10 @@ export function acknowledge(work: Work): void {
   };
 }
 
+/**
+ * Returns a copy of the reference model (newest entry by key) with one entry set; `null` stays
+ * `null`.
+ */
 export function withEntry(
   model: readonly (Entry | null)[] | null,
   entry: Entry,
@@ -112,14 +121,14 @@ export function withEntry(
   return next;
 }
 
-/** A get or a scan, at a snapshot or at the newest sequence number. */
-export function read(work: Work, trace: ReadTrace): void {
-  const { state } = work;
-  work.events.push({ kind: 'read', trace });
-  work.state = {
+/** Records a finished get or scan: event, clock and counters. */
+export function recordRead(draft: StepDraft, trace: ReadTrace): void {
+  const { state } = draft;
+  draft.events.push({ kind: 'read', trace });
+  draft.state = {
     ...state,
     clock: state.clock + state.config.timing.writeMicros,
-    read: trace,
+    lastRead: trace,
     counters: countRead(state.counters, trace),
   };
 }
@@ -147,23 +156,24 @@ export function isWrite(operation: Operation): boolean {
   return operation.kind !== 'get' && operation.kind !== 'scan';
 }
 
-/** One whole operation. */
-export function operate(work: Work, operation: Operation): void {
-  startOperation(work, operation);
-  if (work.state.pending?.stage === 'logged') insertPending(work);
-  if (work.state.pending !== null) acknowledge(work);
+/** Runs one operation up to its acknowledgement. */
+export function runOperation(draft: StepDraft, operation: Operation): void {
+  startOperation(draft, operation);
+  if (draft.state.pending?.stage === 'logged') insertPending(draft);
+  if (draft.state.pending !== null) acknowledgeWrite(draft);
 }
 
-/** An operation up to and with its log record; reads are done with. */
-export function startOperation(work: Work, operation: Operation): void {
+/** Runs a write up to its log record, or a read to completion. */
+export function startOperation(draft: StepDraft, operation: Operation): void {
   const { kind, key, bytes, count } = operation;
   if (kind === 'scan') {
-    read(work, traceScan(work.state, key, count));
+    recordRead(draft, traceScan(draft.state, key, count));
     return;
   }
-  if (kind === 'get' || kind === 'read-modify-write') read(work, traceGet(work.state, key, null));
+  if (kind === 'get' || kind === 'read-modify-write')
+    recordRead(draft, traceGet(draft.state, key, null));
   if (kind === 'get') return;
-  beginWrite(work, entryFor(work.state, kind === 'delete' ? 'delete' : 'put', key, bytes));
+  beginWrite(draft, createNextEntry(draft.state, kind === 'delete' ? 'delete' : 'put', key, bytes));
 }
 
 /** The workload's next operation, or `null` when it is over. */
@@ -171,55 +181,59 @@ export function peekOperation(state: SimState): Operation | null {
   return nextOperation(state.config.workload, state.config.keys, state.workload).operation;
 }
 
-export function takeOperation(work: Work): Operation {
-  const { config, workload } = work.state;
+export function takeOperation(draft: StepDraft): Operation {
+  const { config, workload } = draft.state;
   const { operation, state } = nextOperation(config.workload, config.keys, workload);
-  work.state = { ...work.state, workload: state };
+  draft.state = { ...draft.state, workload: state };
   return operation!;
 }
 
 /** Whether the memtable must be rotated before anything more is written. */
-export function needsRoom(state: SimState): boolean {
+export function needsRotation(state: SimState): boolean {
   return isFull(state.memtable, state.config);
 }
 
 /** Whether the workload's next write has to wait for the background thread. */
-export function writeWaits(state: SimState): boolean {
-  if (!needsRoom(state) || state.crashed) return false;
-  const stopped = levelZeroFiles(state) >= state.config.options.level0Stop;
+export function isWriteStalled(state: SimState): boolean {
+  if (!needsRotation(state) || state.isCrashed) return false;
+  const stopped = countLevel0Files(state) >= state.config.options.level0Stop;
   if (state.immutable === null && !stopped) return false;
   const next = peekOperation(state);
   return next !== null && isWrite(next);
 }
 
 /**
- * Several operations of the workload in one frame: until `limit`, or the
- * memtable is full, or the background thread, whose work `due` finds, is behind.
+ * Runs up to `limit` operations in one frame; stops early if the memtable fills, background work is
+ * due or the workload ends.
  */
-export function operateMany(work: Work, limit: number, due: (state: SimState) => boolean): void {
-  const before = work.state.counters;
-  const steps: Work = { state: work.state, events: [] };
+export function runOperations(
+  draft: StepDraft,
+  limit: number,
+  isBackgroundDue: (state: SimState) => boolean,
+): void {
+  const before = draft.state.counters;
+  const steps: StepDraft = { state: draft.state, events: [] };
   let done = 0;
   let ended: Extract<SimEvent, { kind: 'batch' }>['ended'] = 'count';
   while (done < limit) {
     const next = peekOperation(steps.state);
     if (next === null) ended = 'over';
-    else if (isWrite(next) && needsRoom(steps.state)) ended = 'full';
-    else if (done > 0 && due(steps.state)) ended = 'background';
+    else if (isWrite(next) && needsRotation(steps.state)) ended = 'full';
+    else if (done > 0 && isBackgroundDue(steps.state)) ended = 'background';
     else {
-      operate(steps, takeOperation(steps));
+      runOperation(steps, takeOperation(steps));
       done++;
       continue;
     }
     break;
   }
-  work.state = steps.state;
+  draft.state = steps.state;
   if (done === 1) {
-    work.events.push(...steps.events);
+    draft.events.push(...steps.events);
     return;
   }
   const after = steps.state.counters;
-  work.events.push({
+  draft.events.push({
     kind: 'batch',
     puts: after.puts - before.puts,
     deletes: after.deletes - before.deletes,

@@ -1,13 +1,13 @@
-import { LEVELS } from '../tree/types.ts';
+import { NUM_LEVELS } from '../tree/types.ts';
 import type { Counters } from './types.ts';
 
 /** The counters of a store that has done nothing yet. */
 export const NO_COUNTERS: Counters = {
-  user: 0,
-  wal: 0,
-  flush: 0,
-  compactionRead: Array.from({ length: LEVELS }, () => 0),
-  compactionWritten: Array.from({ length: LEVELS }, () => 0),
+  userBytes: 0,
+  walBytes: 0,
+  flushBytes: 0,
+  compactionRead: Array.from({ length: NUM_LEVELS }, () => 0),
+  compactionWritten: Array.from({ length: NUM_LEVELS }, () => 0),
   tableBytes: 0,
   liveBytes: 0,
   flushes: 0,

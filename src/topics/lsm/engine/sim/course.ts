@@ -1,31 +1,29 @@
 import type { CourseContext } from '../../../../lab/engine.ts';
-import { backgroundDue, hasBackgroundWork, isMerged } from './background.ts';
-import { isWrite, needsRoom, peekOperation, UNTIL_FULL, writeWaits } from './client.ts';
-import { explain } from './explain.ts';
+import { getRefusalReason } from './action-rules.ts';
+import { hasBackgroundWork, isBackgroundDue, isMergeComplete } from './background.ts';
+import { isWrite, isWriteStalled, needsRotation, peekOperation, UNTIL_FULL } from './client.ts';
 import type { SimAction, SimState } from './types.ts';
 
-const MERGE_FRAMES = 12;
-/** Unless told how many frames a merge takes, a coarse course merges this many entries in each. */
-const LEAST_MERGED = 6;
+const DEFAULT_MERGE_FRAMES = 12;
+/** Applies at coarse grains if `mergeFrames` is not set. */
+const MIN_ENTRIES_PER_FRAME = 6;
 
 /**
- * The run's own course: the client does the workload's next operation unless
- * the background thread is behind it on the simulated clock, and waits where
- * LevelDB would make it wait. What one action does is `config.grain`. The run
- * ends when the workload is over and the background thread has caught up.
- *
- * At entry grain a flush interrupts a merge between two entries, as in LevelDB.
- * Coarser grains merge several entries in a frame, and the flush waits for it.
+ * Returns the default next action, at the granularity of `config.grain`. The client runs its next
+ * operation unless the background thread is behind on the simulated clock, and stalls where LevelDB
+ * would. Returns `null` once the workload and all background work have ended. At entry grain a
+ * flush interrupts a merge between two entries, as in LevelDB; at coarser grains it waits for the
+ * frame's batch.
  */
 export function simCourse(state: SimState, _context?: CourseContext): SimAction | null {
-  if (state.crashed) return { type: 'recover' };
+  if (state.isCrashed) return { type: 'recover' };
   if (state.pending !== null)
     return { type: state.pending.stage === 'logged' ? 'insert' : 'acknowledge' };
-  if (backgroundDue(state)) return backgroundAction(state);
+  if (isBackgroundDue(state)) return getBackgroundAction(state);
   const next = peekOperation(state);
-  if (next === null || writeWaits(state))
-    return hasBackgroundWork(state) ? backgroundAction(state) : null;
-  if (isWrite(next) && needsRoom(state)) return { type: 'rotate' };
+  if (next === null || isWriteStalled(state))
+    return hasBackgroundWork(state) ? getBackgroundAction(state) : null;
+  if (isWrite(next) && needsRotation(state)) return { type: 'rotate' };
   switch (state.config.grain) {
     case 'entry':
       return { type: 'next' };
@@ -36,22 +34,22 @@ export function simCourse(state: SimState, _context?: CourseContext): SimAction 
   }
 }
 
-/** The next thing for the background thread to do; there must be one. */
-function backgroundAction(state: SimState): SimAction | null {
+/** Returns the background thread's next action. Requires pending background work. */
+function getBackgroundAction(state: SimState): SimAction | null {
   const { config, job } = state;
   if (config.grain === 'compaction') return { type: 'compact' };
   if (job?.kind === 'flush') return { type: 'install' };
-  if (state.immutable !== null && explain(state, { type: 'flush' }) === null)
+  if (state.immutable !== null && getRefusalReason(state, { type: 'flush' }) === null)
     return { type: 'flush' };
   if (job === null) return { type: 'pick' };
-  if (isMerged(job)) return { type: 'install' };
-  return { type: 'merge', entries: mergeStep(state) };
+  if (isMergeComplete(job)) return { type: 'install' };
+  return { type: 'merge', entries: getMergeBatchSize(state) };
 }
 
 /** Entries that one frame of the course merges. */
-export function mergeStep({ config, job }: SimState): number {
+export function getMergeBatchSize({ config, job }: SimState): number {
   if (config.grain === 'entry' || job?.kind !== 'compaction') return 1;
   const { mergeFrames } = config;
-  if (mergeFrames !== undefined) return Math.max(1, Math.ceil(job.total / mergeFrames));
-  return Math.max(LEAST_MERGED, Math.ceil(job.total / MERGE_FRAMES));
+  if (mergeFrames !== undefined) return Math.max(1, Math.ceil(job.totalEntries / mergeFrames));
+  return Math.max(MIN_ENTRIES_PER_FRAME, Math.ceil(job.totalEntries / DEFAULT_MERGE_FRAMES));
 }

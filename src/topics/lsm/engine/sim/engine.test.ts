@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { simCourse } from './course.ts';
 import { simEngine } from './engine.ts';
-import * as drafts from './miniatures.ts';
+import * as presets from './presets.ts';
 import type { SimEvent, SimState } from './types.ts';
 
-interface Played {
+interface PlayedFrame {
   readonly state: SimState;
   readonly events: readonly SimEvent[];
 }
 
-function play({ config, seed, maxFrames }: drafts.Miniature): Played[] {
-  const frames: Played[] = [{ state: simEngine.init(config, seed), events: [] }];
+function play({ config, seed, maxFrames }: presets.ScenarioPreset): PlayedFrame[] {
+  const frames: PlayedFrame[] = [{ state: simEngine.init(config, seed), events: [] }];
   while (frames.length < maxFrames) {
     const { state } = frames.at(-1)!;
     const action = simCourse(state);
@@ -21,12 +21,12 @@ function play({ config, seed, maxFrames }: drafts.Miniature): Played[] {
   return frames;
 }
 
-const named = Object.entries(drafts).filter((each): each is [string, drafts.Miniature] => {
+const named = Object.entries(presets).filter((each): each is [string, presets.ScenarioPreset] => {
   return typeof each[1] === 'object';
 });
 
-describe.each(named)('%s', (_name, draft) => {
-  const frames = play(draft);
+describe.each(named)('%s', (_name, preset) => {
+  const frames = play(preset);
 
   test('keeps every invariant in every frame', () => {
     for (const { state } of frames)
@@ -34,7 +34,7 @@ describe.each(named)('%s', (_name, draft) => {
         expect(holds(state), name).toBeNull();
   });
 
-  test('says what happened in plain sentences', () => {
+  test('has well-formed captions and action labels', () => {
     for (const { state, events } of frames) {
       const caption = simEngine.caption(state, events);
       expect(caption).toMatch(/^[A-Z0-9].*\.$/s);
@@ -47,14 +47,14 @@ describe.each(named)('%s', (_name, draft) => {
   test('is plain data, and the same again for the same seed', () => {
     const last = frames.at(-1)!.state;
     expect(JSON.parse(JSON.stringify(last))).toEqual(last);
-    expect(play(draft).at(-1)!.state).toEqual(last);
+    expect(play(preset).at(-1)!.state).toEqual(last);
   });
 });
 
-test('counts as LevelDB lays out its files, if told to', () => {
-  const { config } = drafts.UNIFORM_OVERWRITES;
-  const leveldb: drafts.Miniature = {
-    ...drafts.UNIFORM_OVERWRITES,
+test('keeps the invariants with LevelDB’s byte layout', () => {
+  const { config } = presets.UNIFORM_OVERWRITES;
+  const leveldb: presets.ScenarioPreset = {
+    ...presets.UNIFORM_OVERWRITES,
     maxFrames: 1200,
     config: {
       ...config,
@@ -78,7 +78,7 @@ test('counts as LevelDB lays out its files, if told to', () => {
 });
 
 test('frames share what a step leaves alone', () => {
-  const frames = play(drafts.WRITE_PATH);
+  const frames = play(presets.WRITE_PATH);
   for (const [i, { state, events }] of frames.entries()) {
     const before = frames[i - 1]?.state;
     if (before === undefined || !events.some(({ kind }) => kind === 'logged')) continue;
@@ -91,7 +91,7 @@ test('frames share what a step leaves alone', () => {
 test('stops at the frames that a grain is about', () => {
   const kinds = (grain: number) =>
     new Set(
-      play(drafts.ONE_COMPACTION)
+      play(presets.ONE_COMPACTION)
         .filter(({ events }) => simEngine.stepSize(events) >= grain)
         .flatMap(({ events }) => events.map(({ kind }) => kind)),
     );
@@ -101,10 +101,10 @@ test('stops at the frames that a grain is about', () => {
   expect(kinds(1)).not.toContain('merged');
 });
 
-test('a client in a hurry is slowed at 8 files in level 0 and stopped at 12', () => {
-  const { config, seed } = drafts.STALLS;
+test('a fast client is slowed at 8 files in level 0 and stopped at 12', () => {
+  const { config, seed } = presets.STALLS;
   const hurried = { ...config, timing: { ...config.timing, slowdownMicros: 0 } };
-  const frames = play({ ...drafts.STALLS, seed, maxFrames: 600, config: hurried });
+  const frames = play({ ...presets.STALLS, seed, maxFrames: 600, config: hurried });
   const most = Math.max(...frames.map(({ state }) => state.version.levels[0]!.length));
   expect(most).toBe(12);
   const stopped = frames.find(({ state }) => state.stall === 'stop' && state.immutable === null)!;
@@ -114,7 +114,7 @@ test('a client in a hurry is slowed at 8 files in level 0 and stopped at 12', ()
   );
   expect(frames.at(-1)!.state.counters.stallMicros).toBeGreaterThan(0);
   // With LevelDB's sleep the background thread keeps up.
-  const slowed = play({ ...drafts.STALLS, maxFrames: 600 });
+  const slowed = play({ ...presets.STALLS, maxFrames: 600 });
   expect(slowed.at(-1)!.state.counters.slowdowns).toBeGreaterThan(5);
   for (const { state } of slowed) expect(state.version.levels[0]!.length).toBeLessThan(12);
 });

@@ -1,41 +1,42 @@
 import { defineEngine, type Step } from '../../../../lab/engine.ts';
 import { runToEnd, type SlicedTask as Slices } from '../../../../lab/slices.ts';
 import type { CompactPointers } from '../tree/types.ts';
-import { LEVELS } from '../tree/types.ts';
-import { emptyVersion } from '../tree/version.ts';
+import { NUM_LEVELS } from '../tree/types.ts';
+import { createEmptyVersion } from '../tree/version.ts';
 import { initWorkload } from '../workloads/generate.ts';
+import { getRefusalReason } from './action-rules.ts';
 import {
-  backgroundDue,
-  compact,
-  flush,
+  advanceMerge,
   hasBackgroundWork,
-  install,
-  merge,
-  pick,
-  rotate,
+  installJob,
+  isBackgroundDue,
+  rotateMemTable,
+  runBackgroundJob,
+  startCompaction,
+  startFlush,
 } from './background.ts';
+import { describeAction, formatCaption } from './captions.ts';
 import {
-  acknowledge,
+  acknowledgeWrite,
   beginWrite,
-  entryFor,
+  countLevel0Files,
+  createNextEntry,
   insertPending,
-  levelZeroFiles,
-  needsRoom,
-  operate,
-  operateMany,
-  read,
+  needsRotation,
+  recordRead,
+  runOperation,
+  runOperations,
+  type StepDraft,
   startOperation,
   takeOperation,
   traceGet,
   traceScan,
-  type Work,
 } from './client.ts';
 import { NO_COUNTERS } from './counters.ts';
-import { enabled } from './enabled.ts';
-import { emptyLog, emptyMemTable } from './entries.ts';
-import { explain } from './explain.ts';
+import { listEnabledActions } from './enabled.ts';
+import { createLog, createMemTable } from './entries.ts';
 import { invariants } from './invariants.ts';
-import { GRAINS, grain, TICKS, tick } from './marks.ts';
+import { getMarkKind, getStepSize, MARK_KINDS, STEP_SIZES } from './marks.ts';
 import { crash, recover } from './recovery.ts';
 import {
   type SimAction,
@@ -45,143 +46,142 @@ import {
   simActions,
   type Table,
 } from './types.ts';
-import { caption, describe } from './words.ts';
 
 /** The simulated store: LevelDB's rules, one step at a time. */
 export const simEngine = defineEngine<SimConfig, SimState, SimAction, SimEvent>({
   actions: simActions,
   init: (config, seed) => runToEnd(initSliced(config, seed)),
   initSliced,
-  enabled,
-  refusalReason: explain,
+  enabled: listEnabledActions,
+  refusalReason: getRefusalReason,
   step,
-  caption,
-  describe,
+  caption: formatCaption,
+  describe: describeAction,
   invariants,
-  markKinds: TICKS,
-  markKind: tick,
-  stepSizes: GRAINS,
-  stepSize: grain,
+  markKinds: MARK_KINDS,
+  markKind: getMarkKind,
+  stepSizes: STEP_SIZES,
+  stepSize: getStepSize,
 });
 
 // A new LevelDB has used 1 and 2 for its first two MANIFESTs when it opens its first log.
-const FIRST_LOG = 3;
+const FIRST_LOG_NUMBER = 3;
 
 function initSliced(config: SimConfig, seed: number): Slices<void, SimState> {
-  return warmUp(newStore(config, seed), config.warmUp ?? 0);
+  return warmUp(createEmptyStore(config, seed), config.warmUpOperations ?? 0);
 }
 
-/** Runs whole operations and background steps, unseen, until the store is at rest again. */
+/** Runs operations and background jobs before the first frame, until the store is idle. */
 function* warmUp(store: SimState, operations: number): Slices<void, SimState> {
   let state = store;
   for (;;) {
-    const busy = hasBackgroundWork(state) || needsRoom(state);
+    const busy = hasBackgroundWork(state) || needsRotation(state);
     const left = operations - state.workload.issued;
     if (!busy && left <= 0) return state;
     const next: SimAction = busy ? { type: 'compact' } : { type: 'next', operations: left };
-    if (explain(state, next) !== null) return state;
+    if (getRefusalReason(state, next) !== null) return state;
     state = step(state, next).state;
     yield;
   }
 }
 
-function newStore(config: SimConfig, seed: number): SimState {
-  const model = config.checked ? Array.from({ length: config.keys }, () => null) : null;
+function createEmptyStore(config: SimConfig, seed: number): SimState {
+  const model = config.hasReferenceModel ? Array.from({ length: config.keys }, () => null) : null;
   return {
     config,
     clock: 0,
     backgroundClock: 0,
     workload: initWorkload(config.workload, config.keys, seed),
     seq: 0,
-    nextFile: FIRST_LOG + 1,
+    nextFile: FIRST_LOG_NUMBER + 1,
     pending: null,
-    wal: emptyLog(FIRST_LOG),
-    memtable: emptyMemTable(config),
+    wal: createLog(FIRST_LOG_NUMBER),
+    memtable: createMemTable(config),
     immutable: null,
-    version: emptyVersion<Table>(),
-    pointers: Array.from({ length: LEVELS }, () => null) as CompactPointers<number>,
+    version: createEmptyVersion<Table>(),
+    pointers: Array.from({ length: NUM_LEVELS }, () => null) as CompactPointers<number>,
     snapshots: [],
     job: null,
     decision: null,
-    read: null,
+    lastRead: null,
     counters: NO_COUNTERS,
     stall: 'none',
-    crashed: false,
+    isCrashed: false,
     acknowledged: model,
-    views: model === null ? null : [],
+    snapshotModels: model === null ? null : [],
   };
 }
 
 function step(state: SimState, action: SimAction): Step<SimState, SimEvent> {
-  const work: Work = { state, events: [] };
-  perform(work, action);
-  return { state: settle(work.state), events: work.events };
+  const draft: StepDraft = { state, events: [] };
+  applyAction(draft, action);
+  return { state: updateDerivedState(draft.state), events: draft.events };
 }
 
-function perform(work: Work, action: SimAction): void {
-  const { state } = work;
+function applyAction(draft: StepDraft, action: SimAction): void {
+  const { state } = draft;
   switch (action.type) {
     case 'put':
-      beginWrite(work, entryFor(state, 'put', action.key, action.bytes));
+      beginWrite(draft, createNextEntry(state, 'put', action.key, action.bytes));
       return;
     case 'delete':
-      beginWrite(work, entryFor(state, 'delete', action.key, 0));
+      beginWrite(draft, createNextEntry(state, 'delete', action.key, 0));
       return;
     case 'insert':
-      insertPending(work);
+      insertPending(draft);
       return;
     case 'acknowledge':
-      acknowledge(work);
+      acknowledgeWrite(draft);
       return;
     case 'get':
-      read(work, traceGet(state, action.key, action.snapshot ?? null));
+      recordRead(draft, traceGet(state, action.key, action.snapshot ?? null));
       return;
     case 'scan':
-      read(work, traceScan(state, action.key, action.count));
+      recordRead(draft, traceScan(state, action.key, action.count));
       return;
     case 'operate':
-      operate(work, action.operation);
+      runOperation(draft, action.operation);
       return;
     case 'next':
-      if (action.operations === undefined) startOperation(work, takeOperation(work));
-      else operateMany(work, action.operations, backgroundDue);
+      if (action.operations === undefined) startOperation(draft, takeOperation(draft));
+      else runOperations(draft, action.operations, isBackgroundDue);
       return;
     case 'snapshot':
-      takeSnapshot(work);
+      takeSnapshot(draft);
       return;
     case 'release':
-      releaseSnapshot(work, action.seq);
+      releaseSnapshot(draft, action.seq);
       return;
     case 'rotate':
-      rotate(work);
+      rotateMemTable(draft);
       return;
     case 'flush':
-      flush(work);
+      startFlush(draft);
       return;
     case 'pick':
-      pick(work);
+      startCompaction(draft);
       return;
     case 'merge':
-      merge(work, action.entries);
+      advanceMerge(draft, action.entries);
       return;
     case 'install':
-      install(work);
+      installJob(draft);
       return;
     case 'compact':
-      compact(work);
+      runBackgroundJob(draft);
       return;
     case 'crash':
-      crash(work);
+      crash(draft);
       return;
     case 'recover':
-      recover(work);
+      recover(draft);
       return;
   }
 }
 
-/** What depends on the state as a whole: the stall that the next write meets, and the peak. */
-function settle(state: SimState): SimState {
-  const stall = stallOf(state);
+/** Recomputes the stall condition and the peak disk usage. */
+function updateDerivedState(state: SimState): SimState {
+  const stall = getStallCondition(state);
   const peak = state.counters.tableBytes + unfinishedBytes(state);
   const higher = peak > state.counters.peakBytes;
   if (!higher && stall === state.stall) return state;
@@ -189,44 +189,44 @@ function settle(state: SimState): SimState {
   return { ...state, stall, counters };
 }
 
-function stallOf(state: SimState): SimState['stall'] {
-  if (state.crashed) return 'none';
-  const files = levelZeroFiles(state);
+function getStallCondition(state: SimState): SimState['stall'] {
+  if (state.isCrashed) return 'none';
+  const files = countLevel0Files(state);
   const { level0Slowdown, level0Stop } = state.config.options;
-  if (needsRoom(state) && (state.immutable !== null || files >= level0Stop)) return 'stop';
+  if (needsRotation(state) && (state.immutable !== null || files >= level0Stop)) return 'stop';
   return files >= level0Slowdown ? 'slowdown' : 'none';
 }
 
 /** Bytes of tables that are written or being written, and not part of the tree yet. */
 function unfinishedBytes({ job }: SimState): number {
   if (job === null) return 0;
-  const merging = job.kind === 'flush' ? job.paused : job;
+  const merging = job.kind === 'flush' ? job.pausedCompaction : job;
   const flushing = job.kind === 'flush' ? job.table.bytes : 0;
   if (merging === null) return flushing;
   const finished = merging.outputs.reduce((sum, { bytes }) => sum + bytes, 0);
-  return flushing + finished + merging.buildingBytes;
+  return flushing + finished + merging.openBytes;
 }
 
-function takeSnapshot(work: Work): void {
-  const { state } = work;
-  work.events.push({ kind: 'snapshot-taken', seq: state.seq });
-  work.state = {
+function takeSnapshot(draft: StepDraft): void {
+  const { state } = draft;
+  draft.events.push({ kind: 'snapshot-taken', seq: state.seq });
+  draft.state = {
     ...state,
     snapshots: [...state.snapshots, state.seq],
-    views:
-      state.views === null || state.acknowledged === null
-        ? state.views
-        : [...state.views, state.acknowledged],
+    snapshotModels:
+      state.snapshotModels === null || state.acknowledged === null
+        ? state.snapshotModels
+        : [...state.snapshotModels, state.acknowledged],
   };
 }
 
-function releaseSnapshot(work: Work, seq: number): void {
-  const { state } = work;
+function releaseSnapshot(draft: StepDraft, seq: number): void {
+  const { state } = draft;
   const at = state.snapshots.indexOf(seq);
-  work.events.push({ kind: 'snapshot-released', seq });
-  work.state = {
+  draft.events.push({ kind: 'snapshot-released', seq });
+  draft.state = {
     ...state,
     snapshots: state.snapshots.toSpliced(at, 1),
-    views: state.views === null ? null : state.views.toSpliced(at, 1),
+    snapshotModels: state.snapshotModels === null ? null : state.snapshotModels.toSpliced(at, 1),
   };
 }

@@ -9,7 +9,7 @@ import { FAST_FOLDER } from '../../../../lab/testing/fast-folder.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import { completeInputs } from '../tree/picker.ts';
 import { simEngine } from './engine.ts';
-import { mergeEntries, newJob } from './merge.ts';
+import { createCompactionJob, mergeEntries } from './merge.ts';
 import type { SimConfig, SimState } from './types.ts';
 
 const KEY_BYTES = 9;
@@ -41,7 +41,7 @@ function config(writeBufferBytes: number): SimConfig {
     filterBits: 10,
     grain: 'operation',
     timing: { writeMicros: 1, slowdownMicros: 0, backgroundBytesPerMicro: 1000 },
-    checked: false,
+    hasReferenceModel: false,
   };
 }
 
@@ -112,10 +112,11 @@ test('memtables fill, and flushed tables and the log are as long, to the byte', 
   for (const write of writes) {
     const before = now.counters;
     now = writeSim(now, [write]);
-    if (now.counters.flushes > before.flushes) flushed.push(now.counters.flush - before.flush);
+    if (now.counters.flushes > before.flushes)
+      flushed.push(now.counters.flushBytes - before.flushBytes);
   }
   expect(flushed.length).toBeGreaterThan(10);
-  // The last rotation's flush may still have been under way when the store was closed.
+  // The last rotation's flush may still have been running when the store was closed.
   expect(flushed.slice(0, real.length)).toEqual(real.map((match) => Number(match[1])));
   expect(flushed.length - real.length).toBeLessThanOrEqual(1);
   const logs = readdirSync(folder).filter((name) => name.endsWith('.log'));
@@ -132,7 +133,7 @@ test('a merge cuts the same tables, to the byte', async () => {
     const writes = someWrites(6000, seed);
     await writeReal(db, writes);
     now = flushSim(writeSim(now, writes));
-    // The first flush finds nothing in its way to level 2; the second stops above it, at level 1.
+    // The first flush overlaps nothing and goes to level 2; the second stops at level 1.
     if (seed === 21) await db.compactRange('0', '9', {});
   }
   await db.compactRange('0', '9', {});
@@ -152,7 +153,12 @@ test('a merge cuts the same tables, to the byte', async () => {
     overlapping: [seed],
     pointers: now.pointers,
   };
-  const { job } = mergeEntries(newJob(now, decision, 0), 100_000, now.nextFile, now.config);
+  const { job } = mergeEntries(
+    createCompactionJob(now, decision, 0),
+    100_000,
+    now.nextFile,
+    now.config,
+  );
   expect(job.outputs.length).toBeGreaterThan(3);
   expect(job.outputs.map(({ bytes }) => bytes)).toEqual(real);
 });

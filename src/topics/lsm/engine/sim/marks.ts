@@ -1,8 +1,8 @@
 import type { MarkKind, StepSize } from '../../../../lab/engine.ts';
 import type { SimEvent } from './types.ts';
 
-/** Marks under the scrubber, weakest first. All else gets the plain one. */
-export const TICKS: readonly MarkKind[] = [
+/** Kinds of mark under the scrubber, in ascending priority. */
+export const MARK_KINDS: readonly MarkKind[] = [
   { id: 'flush', label: 'Flush', tone: 'ink' },
   { id: 'compaction', label: 'Compaction installed', tone: 'active' },
   { id: 'stall', label: 'Writes waited', tone: 'danger' },
@@ -11,7 +11,7 @@ export const TICKS: readonly MarkKind[] = [
   { id: 'recovery', label: 'Recovery', tone: 'fresh' },
 ];
 
-const TICK_OF: Partial<Record<SimEvent['kind'], string>> = {
+const MARK_BY_EVENT: Partial<Record<SimEvent['kind'], string>> = {
   flushed: 'flush',
   moved: 'compaction',
   installed: 'compaction',
@@ -23,15 +23,18 @@ const TICK_OF: Partial<Record<SimEvent['kind'], string>> = {
   recovered: 'recovery',
 };
 
-const STRENGTH = new Map(TICKS.map(({ id }, index) => [id, index]));
+const MARK_PRIORITY = new Map(MARK_KINDS.map(({ id }, index) => [id, index]));
 
-/** The strongest mark that the events of a frame deserve. */
-export function tick(events: readonly SimEvent[]): string | null {
+/**
+ * Returns the ID of the highest-priority mark for a frame's events; `null` for the default mark.
+ */
+export function getMarkKind(events: readonly SimEvent[]): string | null {
   let strongest: string | null = null;
   for (const { kind } of events) {
-    const id = TICK_OF[kind];
+    const id = MARK_BY_EVENT[kind];
     if (id === undefined) continue;
-    if (strongest === null || STRENGTH.get(id)! > STRENGTH.get(strongest)!) strongest = id;
+    if (strongest === null || MARK_PRIORITY.get(id)! > MARK_PRIORITY.get(strongest)!)
+      strongest = id;
   }
   return strongest;
 }
@@ -40,7 +43,7 @@ export function tick(events: readonly SimEvent[]): string | null {
  * Finest first. A memtable takes many operations and a flush or pick comes once
  * for each, so operations are the finer of the two.
  */
-export const GRAINS: readonly StepSize[] = [
+export const STEP_SIZES: readonly StepSize[] = [
   { id: 'entry', label: 'Entry' },
   { id: 'operation', label: 'Operation' },
   { id: 'pick', label: 'Flush or pick' },
@@ -49,7 +52,7 @@ export const GRAINS: readonly StepSize[] = [
 
 const [OPERATION, PICK, COMPACTION] = [1, 2, 3];
 
-const GRAIN_OF: Partial<Record<SimEvent['kind'], number>> = {
+const STEP_SIZE_BY_EVENT: Partial<Record<SimEvent['kind'], number>> = {
   acknowledged: OPERATION,
   read: OPERATION,
   batch: OPERATION,
@@ -64,9 +67,9 @@ const GRAIN_OF: Partial<Record<SimEvent['kind'], number>> = {
   installed: COMPACTION,
 };
 
-/** The coarsest grain that stops at a frame with these events. */
-export function grain(events: readonly SimEvent[]): number {
+/** Returns the index of the coarsest step size that stops at a frame with these events. */
+export function getStepSize(events: readonly SimEvent[]): number {
   let coarsest = 0;
-  for (const { kind } of events) coarsest = Math.max(coarsest, GRAIN_OF[kind] ?? 0);
+  for (const { kind } of events) coarsest = Math.max(coarsest, STEP_SIZE_BY_EVENT[kind] ?? 0);
   return coarsest;
 }

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { completeInputs } from '../tree/picker.ts';
-import { emptyVersion } from '../tree/version.ts';
+import { createEmptyVersion } from '../tree/version.ts';
 import { simEngine } from './engine.ts';
-import { makeTable } from './entries.ts';
-import { mergeEntries, newJob } from './merge.ts';
-import { WRITE_PATH } from './miniatures.ts';
+import { createTable } from './entries.ts';
+import { createCompactionJob, mergeEntries } from './merge.ts';
+import { WRITE_PATH } from './presets.ts';
 import type { CompactionJob, Entry, SimConfig, SimEvent, SimState, Table } from './types.ts';
 
 /** "3.9" is a put of key 3 at seq 9, "3.9x" its tombstone. Every entry has ten bytes. */
@@ -15,10 +15,10 @@ function table(number: number, text: string): Table {
       ? { key: key!, seq: seq!, type: 'delete', bytes: 0 }
       : { key: key!, seq: seq!, type: 'put', bytes: 6 };
   });
-  return makeTable(number, entries, entries.length * 10);
+  return createTable(number, entries, entries.length * 10);
 }
 
-interface Given {
+interface MergeSetup {
   readonly levels: readonly (readonly Table[])[];
   readonly snapshots?: readonly number[];
   readonly file?: number;
@@ -27,29 +27,29 @@ interface Given {
 }
 
 /** Merges level 0 into level 1, a few entries at a time or all at once. */
-function mergeAll(given: Given, step = 1000): { job: CompactionJob; events: SimEvent[] } {
+function mergeAll(setup: MergeSetup, step = 1000): { job: CompactionJob; events: SimEvent[] } {
   const { config } = WRITE_PATH;
   const options = {
     ...config.options,
-    maxFileBytes: given.file ?? 1000,
-    grandparentFactor: given.grandparentFactor ?? 10,
+    maxFileBytes: setup.file ?? 1000,
+    grandparentFactor: setup.grandparentFactor ?? 10,
   };
-  const start = simEngine.init({ ...config, options, rules: given.rules ?? {} }, 1);
-  const none = emptyVersion<Table>().levels.slice(given.levels.length);
+  const start = simEngine.init({ ...config, options, rules: setup.rules ?? {} }, 1);
+  const none = createEmptyVersion<Table>().levels.slice(setup.levels.length);
   const state: SimState = {
     ...start,
     seq: 100,
-    snapshots: given.snapshots ?? [],
-    version: { levels: [...given.levels, ...none] },
+    snapshots: setup.snapshots ?? [],
+    version: { levels: [...setup.levels, ...none] },
   };
-  const chosen = given.levels[0]!;
+  const chosen = setup.levels[0]!;
   const inputs = completeInputs(state.version, 0, chosen, options);
   const plan = { level: 0, scores: [], seed: chosen[0]!, wrapped: false, overlapping: chosen };
   const decision = { ...plan, ...inputs, pointers: state.pointers };
-  let job = newJob(state, decision, 0);
+  let job = createCompactionJob(state, decision, 0);
   const events: SimEvent[] = [];
   let nextFile = 50;
-  while (job.read < job.total) {
+  while (job.readEntries < job.totalEntries) {
     const merged = mergeEntries(job, step, nextFile, state.config);
     ({ job, nextFile } = merged);
     events.push(...merged.events);
@@ -63,7 +63,7 @@ function outputs({ job }: { job: CompactionJob }): string[] {
   );
 }
 
-function fates({ events }: { events: readonly SimEvent[] }): string[] {
+function listOutcomes({ events }: { events: readonly SimEvent[] }): string[] {
   return events.flatMap((event) => {
     if (event.kind !== 'merged') return [];
     const { entry, fate } = event.last;
@@ -88,7 +88,7 @@ describe('drop rules', () => {
     const levels = [upper, lower, [table(7, '2.1 4.2')], [table(6, '7.3 9.4')]];
     const merged = mergeAll({ levels }, 1);
     expect(outputs(merged)).toEqual(['3.31x 7.33x']);
-    expect(fates(merged)).toEqual([
+    expect(listOutcomes(merged)).toEqual([
       ...['1.30 tombstone-at-base', '1.10 shadowed', '3.31 kept', '3.11 shadowed'],
       ...['5.32 tombstone-at-base', '7.33 kept'],
     ]);
@@ -137,11 +137,15 @@ test('merging in steps of any size comes to the same', () => {
     [table(8, '0.10 2.11 4.12'), table(6, '5.13 9.14x')],
     [table(5, '2.1 4.2'), table(4, '6.3')],
   ];
-  const given = { levels, file: 20, snapshots: [28] };
-  const { job: whole } = mergeAll(given);
+  const setup = { levels, file: 20, snapshots: [28] };
+  const { job: whole } = mergeAll(setup);
   for (const step of [1, 2, 3, 5]) {
-    const { job } = mergeAll(given, step);
+    const { job } = mergeAll(setup, step);
     expect(job.outputs).toEqual(whole.outputs);
-    expect([job.kept, job.dropped, job.work]).toEqual([whole.kept, whole.dropped, whole.work]);
+    expect([job.keptEntries, job.dropped, job.processedBytes]).toEqual([
+      whole.keptEntries,
+      whole.dropped,
+      whole.processedBytes,
+    ]);
   }
 });

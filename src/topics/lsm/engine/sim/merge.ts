@@ -1,29 +1,32 @@
-import { compareInternal } from '../tree/keys.ts';
-import type { Decision } from '../tree/picker.ts';
+import { compareInternalKeys } from '../tree/keys.ts';
+import type { CompactionPick } from '../tree/picker.ts';
 import { isBaseLevelForKey } from '../tree/placement.ts';
-import { compareEntries, internalKeyOf, layoutRules, makeTable, NEWEST } from './entries.ts';
+import { compareEntries, createTable, getLayoutRules, MAX_SEQ, toInternalKey } from './entries.ts';
 import {
   addToLayout,
   EMPTY_LAYOUT,
-  entryBytes,
-  finishedBytes,
+  getEntryBytes,
+  getFinishedBytes,
   type LayoutRules,
   type MutableLayout,
 } from './layout.ts';
 import type {
   CompactionJob,
-  Cut,
   Entry,
-  Fate,
+  EntryOutcome,
+  OutputEndReason,
   SimConfig,
   SimEvent,
   SimState,
   Table,
 } from './types.ts';
 
-/** A merge about to begin. */
-export function newJob(state: SimState, decision: Decision<Table>, begun: number): CompactionJob {
-  const inputs = inputTables(decision);
+export function createCompactionJob(
+  state: SimState,
+  decision: CompactionPick<Table>,
+  startedAt: number,
+): CompactionJob {
+  const inputs = listInputTables(decision);
   const held = state.config.rules.ignoreSnapshots ? undefined : state.snapshots[0];
   return {
     kind: 'compaction',
@@ -31,38 +34,40 @@ export function newJob(state: SimState, decision: Decision<Table>, begun: number
     version: state.version,
     cursors: inputs.map(() => 0),
     outputs: [],
-    building: [],
-    buildingBytes: 0,
-    buildingNumber: null,
+    openEntries: [],
+    openBytes: 0,
+    openFileNumber: null,
     layout: EMPTY_LAYOUT,
     last: null,
-    read: 0,
-    total: decision.trivialMove ? 0 : inputs.reduce((sum, { entries }) => sum + entries.length, 0),
-    kept: 0,
+    readEntries: 0,
+    totalEntries: decision.trivialMove
+      ? 0
+      : inputs.reduce((sum, { entries }) => sum + entries.length, 0),
+    keptEntries: 0,
     dropped: { shadowed: 0, tombstones: 0 },
     oldestSnapshot: held ?? state.seq,
     grandparentIndex: 0,
     grandparentBytes: 0,
     seenKey: false,
     previousKey: null,
-    previousSeq: NEWEST,
-    begun,
-    work: 0,
+    previousSeq: MAX_SEQ,
+    startedAt,
+    processedBytes: 0,
   };
 }
 
-export function inputTables(decision: Decision<Table>): readonly Table[] {
+export function listInputTables(decision: CompactionPick<Table>): readonly Table[] {
   return [...decision.inputs[0], ...decision.inputs[1]];
 }
 
-type Draft = { -readonly [K in keyof CompactionJob]: CompactionJob[K] };
+type JobDraft = { -readonly [K in keyof CompactionJob]: CompactionJob[K] };
 
-interface Merge {
-  readonly job: Draft;
+interface MergeContext {
+  readonly job: JobDraft;
   readonly cursors: number[];
   readonly inputs: readonly Table[];
   readonly outputs: Table[];
-  building: Entry[];
+  openEntries: Entry[];
   readonly layout: MutableLayout;
   readonly config: SimConfig;
   readonly rules: LayoutRules;
@@ -70,7 +75,8 @@ interface Merge {
   nextFile: number;
 }
 
-export interface Merged {
+/** Result of merging some entries. `nextFile` is the next unused file number. */
+export interface MergeStep {
   readonly job: CompactionJob;
   readonly nextFile: number;
   readonly events: readonly SimEvent[];
@@ -86,28 +92,29 @@ export function mergeEntries(
   limit: number,
   nextFile: number,
   config: SimConfig,
-): Merged {
-  const merge: Merge = {
+): MergeStep {
+  const merge: MergeContext = {
     job: { ...job },
     cursors: job.cursors.slice(),
-    inputs: inputTables(job.decision),
+    inputs: listInputTables(job.decision),
     outputs: job.outputs.slice(),
-    building: job.building.slice(),
+    openEntries: job.openEntries.slice(),
     layout: { ...job.layout },
     config,
-    rules: layoutRules(config),
+    rules: getLayoutRules(config),
     events: [],
     nextFile,
   };
   const draft = merge.job;
-  const until = Math.min(job.total, job.read + limit);
-  while (draft.read < until) mergeOne(merge);
-  if (draft.read === draft.total && merge.building.length > 0) finishOutput(merge, 'end');
+  const until = Math.min(job.totalEntries, job.readEntries + limit);
+  while (draft.readEntries < until) mergeOne(merge);
+  if (draft.readEntries === draft.totalEntries && merge.openEntries.length > 0)
+    finishOutput(merge, 'end');
   const dropped = draft.dropped;
   const summary: SimEvent = {
     kind: 'merged',
-    entries: draft.read - job.read,
-    kept: draft.kept - job.kept,
+    entries: draft.readEntries - job.readEntries,
+    kept: draft.keptEntries - job.keptEntries,
     shadowed: dropped.shadowed - job.dropped.shadowed,
     tombstones: dropped.tombstones - job.dropped.tombstones,
     last: draft.last!,
@@ -117,8 +124,8 @@ export function mergeEntries(
       ...draft,
       cursors: merge.cursors,
       outputs: merge.outputs,
-      building: merge.building,
-      buildingBytes: finishedOrNone(merge),
+      openEntries: merge.openEntries,
+      openBytes: getOpenOutputBytes(merge),
       layout: { ...merge.layout },
     },
     nextFile: merge.nextFile,
@@ -126,32 +133,32 @@ export function mergeEntries(
   };
 }
 
-function finishedOrNone({ building, layout, rules }: Merge): number {
-  return building.length === 0 ? 0 : finishedBytes(layout, rules);
+function getOpenOutputBytes({ openEntries, layout, rules }: MergeContext): number {
+  return openEntries.length === 0 ? 0 : getFinishedBytes(layout, rules);
 }
 
-function mergeOne(merge: Merge): void {
+function mergeOne(merge: MergeContext): void {
   const { job, cursors, inputs } = merge;
-  const input = smallestInput(inputs, cursors);
+  const input = findSmallestInput(inputs, cursors);
   const entry = inputs[input]!.entries[cursors[input]!]!;
   cursors[input]!++;
-  job.read++;
-  job.work += entryBytes(merge.rules, entry.bytes);
+  job.readEntries++;
+  job.processedBytes += getEntryBytes(merge.rules, entry.bytes);
   // The overlap is looked at before the entry's fate, and starts again from zero
   // even if there is no table to cut: `ShouldStopBefore` comes first in LevelDB.
-  if (stopBefore(job, entry, merge.config) && merge.building.length > 0)
+  if (shouldStopBefore(job, entry, merge.config) && merge.openEntries.length > 0)
     finishOutput(merge, 'grandparents');
-  const fate = fateOf(job, entry, merge.config);
+  const fate = decideOutcome(job, entry, merge.config);
   job.previousKey = entry.key;
   job.previousSeq = entry.seq;
   job.last = { entry, input, fate };
-  if (fate.kept) keep(merge, entry);
+  if (fate.kept) keepEntry(merge, entry);
   else if (fate.why === 'shadowed')
     job.dropped = { ...job.dropped, shadowed: job.dropped.shadowed + 1 };
   else job.dropped = { ...job.dropped, tombstones: job.dropped.tombstones + 1 };
 }
 
-function smallestInput(inputs: readonly Table[], cursors: readonly number[]): number {
+function findSmallestInput(inputs: readonly Table[], cursors: readonly number[]): number {
   let best = -1;
   let bestEntry: Entry | null = null;
   for (let input = 0; input < inputs.length; input++) {
@@ -166,12 +173,12 @@ function smallestInput(inputs: readonly Table[], cursors: readonly number[]): nu
 }
 
 /** Whether the output must end here, lest its own compaction take in too much (`ShouldStopBefore`). */
-function stopBefore(job: Draft, entry: Entry, config: SimConfig): boolean {
+function shouldStopBefore(job: JobDraft, entry: Entry, config: SimConfig): boolean {
   const { grandparents } = job.decision;
-  const key = internalKeyOf(entry);
+  const key = toInternalKey(entry);
   while (
     job.grandparentIndex < grandparents.length &&
-    compareInternal(key, grandparents[job.grandparentIndex]!.largest) > 0
+    compareInternalKeys(key, grandparents[job.grandparentIndex]!.largest) > 0
   ) {
     if (job.seenKey) job.grandparentBytes += grandparents[job.grandparentIndex]!.bytes;
     job.grandparentIndex++;
@@ -184,8 +191,8 @@ function stopBefore(job: Draft, entry: Entry, config: SimConfig): boolean {
 }
 
 /** Rules A and B of `DBImpl::DoCompactionWork`. */
-function fateOf(job: Draft, entry: Entry, config: SimConfig): Fate {
-  const newerSeq = job.previousKey === entry.key ? job.previousSeq : NEWEST;
+function decideOutcome(job: JobDraft, entry: Entry, config: SimConfig): EntryOutcome {
+  const newerSeq = job.previousKey === entry.key ? job.previousSeq : MAX_SEQ;
   if (newerSeq <= job.oldestSnapshot) return { kept: false, why: 'shadowed', by: newerSeq };
   const obsolete =
     entry.type === 'delete' &&
@@ -195,22 +202,26 @@ function fateOf(job: Draft, entry: Entry, config: SimConfig): Fate {
   return obsolete ? { kept: false, why: 'tombstone-at-base' } : { kept: true };
 }
 
-function keep(merge: Merge, entry: Entry): void {
+function keepEntry(merge: MergeContext, entry: Entry): void {
   const { job, layout, rules } = merge;
-  if (merge.building.length === 0) job.buildingNumber = merge.nextFile++;
-  merge.building.push(entry);
+  if (merge.openEntries.length === 0) job.openFileNumber = merge.nextFile++;
+  merge.openEntries.push(entry);
   addToLayout(layout, rules, entry.key, entry.seq, entry.type, entry.bytes);
-  job.kept++;
-  job.work += entryBytes(rules, entry.bytes);
+  job.keptEntries++;
+  job.processedBytes += getEntryBytes(rules, entry.bytes);
   if (layout.offset >= merge.config.options.maxFileBytes) finishOutput(merge, 'size');
 }
 
-function finishOutput(merge: Merge, why: Cut): void {
+function finishOutput(merge: MergeContext, why: OutputEndReason): void {
   const { job, layout, rules } = merge;
-  const table = makeTable(job.buildingNumber!, merge.building, finishedBytes(layout, rules));
+  const table = createTable(
+    job.openFileNumber!,
+    merge.openEntries,
+    getFinishedBytes(layout, rules),
+  );
   merge.outputs.push(table);
   merge.events.push({ kind: 'cut', table, why });
-  merge.building = [];
-  job.buildingNumber = null;
+  merge.openEntries = [];
+  job.openFileNumber = null;
   Object.assign(layout, EMPTY_LAYOUT);
 }

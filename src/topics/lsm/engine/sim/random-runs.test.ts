@@ -1,7 +1,7 @@
-/** Random runs: what must hold does, whatever is done in whatever order; and it can fail. */
+/** Property tests: the invariants hold under random actions, and fail when a rule is disabled. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { BrokenRules } from '../tree/options.ts';
+import type { DisabledRules } from '../tree/options.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import { isBaseLevelForKey } from '../tree/placement.ts';
 import { simCourse } from './course.ts';
@@ -13,7 +13,7 @@ const SEED = 7_391;
 const ENTRY_BYTES = 8;
 
 /** A store so small that a few dozen writes reach level 3. */
-function tiny(rules: BrokenRules, grain: SimConfig['grain'], keys = 6): SimConfig {
+function tiny(rules: DisabledRules, grain: SimConfig['grain'], keys = 6): SimConfig {
   return {
     options: {
       ...LEVELDB_OPTIONS,
@@ -38,11 +38,11 @@ function tiny(rules: BrokenRules, grain: SimConfig['grain'], keys = 6): SimConfi
     keyBytes: 4,
     grain,
     timing: { writeMicros: 3, slowdownMicros: 10, backgroundBytesPerMicro: 2 },
-    checked: true,
+    hasReferenceModel: true,
   };
 }
 
-function broken(state: SimState): string | null {
+function checkInvariants(state: SimState): string | null {
   for (const [name, holds] of Object.entries(simEngine.invariants)) {
     const wrong = holds(state);
     if (wrong !== null) return `${name}: ${wrong}`;
@@ -70,7 +70,7 @@ const BACKGROUND = new Set([
   'acknowledge',
 ]);
 
-/** What random runs have reached, so that a test can tell whether they reach anything. */
+/** Coverage counters, asserted so that the runs cannot be trivial. */
 const reached = { installs: 0, guarded: 0, crashes: 0, deepest: 0 };
 
 /** Plays the draws until something is broken; `null` if nothing ever is. */
@@ -80,14 +80,14 @@ function walk(config: SimConfig, seed: number, draws: readonly number[]): string
     const legal = choices(state, draw);
     const action = legal[Math.floor(draw / 64) % legal.length]!;
     state = simEngine.step(state, action).state;
-    const wrong = broken(state) ?? misread(state);
-    note(state, action);
+    const wrong = checkInvariants(state) ?? checkReads(state);
+    recordCoverage(state, action);
     if (wrong !== null) return `after ${JSON.stringify(action)}, ${wrong}`;
   }
   return null;
 }
 
-function note(state: SimState, { type }: SimAction): void {
+function recordCoverage(state: SimState, { type }: SimAction): void {
   if (type === 'crash') reached.crashes++;
   if (type === 'install') reached.installs++;
   if (type === 'install' && state.snapshots.length > 0) reached.guarded++;
@@ -96,8 +96,8 @@ function note(state: SimState, { type }: SimAction): void {
 }
 
 /** Gets and scans against what was acknowledged. */
-function misread(state: SimState): string | null {
-  if (state.crashed || state.acknowledged === null) return null;
+function checkReads(state: SimState): string | null {
+  if (state.isCrashed || state.acknowledged === null) return null;
   const visible = state.acknowledged.filter((entry) => entry !== null && entry.type === 'put');
   const scanned = scan(state, 0, state.config.keys, state.seq, null).result;
   if (JSON.stringify(scanned) !== JSON.stringify(visible)) return 'a scan sees something else';
@@ -136,10 +136,10 @@ describe('every frame of random runs', () => {
           const action = simCourse(state);
           if (action === null) break;
           state = simEngine.step(state, action).state;
-          expect(broken(state)).toBeNull();
+          expect(checkInvariants(state)).toBeNull();
           const down = simEngine.step(state, { type: 'crash' }).state;
           const up = simEngine.step(down, { type: 'recover' }).state;
-          expect(broken(down) ?? broken(up) ?? misread(up)).toBeNull();
+          expect(checkInvariants(down) ?? checkInvariants(up) ?? checkReads(up)).toBeNull();
           frames++;
         }
       }
@@ -201,8 +201,8 @@ const EVERY_KIND: readonly SimAction[] = [
   { type: 'recover' },
 ];
 
-/** The first complaint among many random runs with a rule switched off. */
-function complaint(rules: BrokenRules): string | null {
+/** Returns the first violation in many random runs with a rule disabled. */
+function findFirstViolation(rules: DisabledRules): string | null {
   for (const [index, draws] of fc.sample(DRAWS, { seed: SEED, numRuns: 400 }).entries()) {
     const wrong = walk(tiny(rules, index % 2 === 0 ? 'operation' : 'entry'), index, draws);
     if (wrong !== null) return wrong;
@@ -211,19 +211,19 @@ function complaint(rules: BrokenRules): string | null {
 }
 
 describe('the invariants can fail: each rule that is switched off is found out', () => {
-  test.each<[keyof BrokenRules, RegExp]>([
+  test.each<[keyof DisabledRules, RegExp]>([
     ['skipLog', /durability/],
     ['ignoreSnapshots', /snapshots|merge/],
     ['dropTombstonesEarly', /durability|merge|snapshots/],
     ['skipTransitiveLevel0', /durability|snapshots|bytes/],
     ['skipBoundaryFiles', /durability|snapshots|bytes/],
   ])('%s', (rule, expected) => {
-    expect(complaint({ [rule]: true })).toMatch(expected);
+    expect(findFirstViolation({ [rule]: true })).toMatch(expected);
   });
 
   test('but rules of fairness and economy alone break nothing', () => {
-    expect(complaint({ skipCompactPointer: true })).toBeNull();
-    expect(complaint({ skipExpansion: true })).toBeNull();
+    expect(findFirstViolation({ skipCompactPointer: true })).toBeNull();
+    expect(findFirstViolation({ skipExpansion: true })).toBeNull();
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { emptyVersion } from '../tree/version.ts';
-import { makeTable } from './entries.ts';
+import { createEmptyVersion } from '../tree/version.ts';
+import { createTable } from './entries.ts';
 import { get, lookUp, scan } from './read.ts';
 import type { Entry, SimState, Table } from './types.ts';
 
@@ -14,7 +14,7 @@ function entries(text: string): Entry[] {
 }
 
 function table(number: number, text: string): Table {
-  return makeTable(number, entries(text), 1);
+  return createTable(number, entries(text), 1);
 }
 
 function store(
@@ -27,7 +27,7 @@ function store(
     bytes: 0,
     arena: null,
   });
-  const none = emptyVersion<Table>().levels.slice(levels.length);
+  const none = createEmptyVersion<Table>().levels.slice(levels.length);
   return {
     memtable: held(memtable),
     immutable:

@@ -1,7 +1,7 @@
-import { compareInternal } from '../tree/keys.ts';
+import { compareInternalKeys } from '../tree/keys.ts';
 import type { InternalKey } from '../tree/types.ts';
-import { firstIndex } from '../tree/version.ts';
-import { compareEntries, find, seek } from './entries.ts';
+import { findPartitionPoint } from '../tree/version.ts';
+import { compareEntries, findEntry, seek } from './entries.ts';
 import type { Entry, ReadStep, ReadTrace, SimState, Table } from './types.ts';
 
 type Store = Pick<SimState, 'memtable' | 'immutable' | 'version'>;
@@ -11,7 +11,7 @@ type Store = Pick<SimState, 'memtable' | 'immutable' | 'version'>;
  * (db/version_set.cc, `Version::Get`): in level 0 every file whose range holds
  * the key, newest first; below, at most one file a level.
  */
-export function* tablesFor(
+export function* findCandidateTables(
   store: Store,
   key: number,
   seq: number,
@@ -24,7 +24,8 @@ export function* tablesFor(
       for (const table of holding) yield { level, table };
       continue;
     }
-    const table = files[firstIndex(files, (f) => compareInternal(f.largest, target) >= 0)];
+    const table =
+      files[findPartitionPoint(files, (f) => compareInternalKeys(f.largest, target) >= 0)];
     if (table !== undefined && table.smallest.user <= key) yield { level, table };
   }
 }
@@ -32,36 +33,37 @@ export function* tablesFor(
 /** The newest version of a key at or below a sequence number; a tombstone is returned as one. */
 export function lookUp(store: Store, key: number, seq: number): Entry | null {
   const inMemory =
-    find(store.memtable.entries, key, seq) ??
-    (store.immutable === null ? null : find(store.immutable.memtable.entries, key, seq));
+    findEntry(store.memtable.entries, key, seq) ??
+    (store.immutable === null ? null : findEntry(store.immutable.memtable.entries, key, seq));
   if (inMemory !== null) return inMemory;
-  for (const { table } of tablesFor(store, key, seq)) {
-    const entry = find(table.entries, key, seq);
+  for (const { table } of findCandidateTables(store, key, seq)) {
+    const entry = findEntry(table.entries, key, seq);
     if (entry !== null) return entry;
   }
   return null;
 }
 
 /**
- * A get, with every place it looked; it stops at the first that knows the key.
- * Two things that LevelDB adds are left out: a Bloom filter lets it skip most
- * tables that do not hold the key, and a file that has cost many fruitless
- * looks is compacted for that alone (`Version::UpdateStats`).
+ * Runs a get and traces each memtable and table probed, up to the first that holds the key. Two
+ * features of LevelDB are omitted: Bloom filters, and seek compactions (`Version::UpdateStats`).
  */
 export function get(store: Store, key: number, seq: number, snapshot: number | null): ReadTrace {
   const steps: ReadStep[] = [];
-  const look = (step: Omit<ReadStep, 'outcome'>, entries: readonly Entry[]): Entry | null => {
-    const entry = find(entries, key, seq);
+  const probe = (step: Omit<ReadStep, 'outcome'>, entries: readonly Entry[]): Entry | null => {
+    const entry = findEntry(entries, key, seq);
     const outcome = entry === null ? 'absent' : entry.type === 'put' ? 'found' : 'tombstone';
     steps.push({ ...step, outcome });
     return entry;
   };
-  let entry = look({ place: 'memtable', file: null, level: null }, store.memtable.entries);
+  let entry = probe({ place: 'memtable', file: null, level: null }, store.memtable.entries);
   if (entry === null && store.immutable !== null)
-    entry = look({ place: 'immutable', file: null, level: null }, store.immutable.memtable.entries);
+    entry = probe(
+      { place: 'immutable', file: null, level: null },
+      store.immutable.memtable.entries,
+    );
   if (entry === null) {
-    for (const { level, table } of tablesFor(store, key, seq)) {
-      entry = look({ place: 'table', file: table.number, level }, table.entries);
+    for (const { level, table } of findCandidateTables(store, key, seq)) {
+      entry = probe({ place: 'table', file: table.number, level }, table.entries);
       if (entry !== null) break;
     }
   }
@@ -69,12 +71,12 @@ export function get(store: Store, key: number, seq: number, snapshot: number | n
   return { kind: 'get', key, snapshot, steps, result, skipped: 0 };
 }
 
-interface Source {
+interface ScanCursor {
   readonly step: Omit<ReadStep, 'outcome'>;
   readonly entries: readonly Entry[];
   next: number;
-  opened: boolean;
-  gave: boolean;
+  isOpened: boolean;
+  hasContributed: boolean;
 }
 
 /**
@@ -89,42 +91,42 @@ export function scan(
   seq: number,
   snapshot: number | null,
 ): ReadTrace {
-  const chains = sourceChains(store, key);
+  const chains = createCursorChains(store, key);
   const result: Entry[] = [];
   let skipped = 0;
-  let passed = -1;
+  let previousKey = -1;
   while (result.length < count) {
-    const source = smallestSource(chains);
+    const source = findSmallestCursor(chains);
     if (source === null) break;
     const entry = source.entries[source.next++]!;
-    if (entry.key === passed || entry.seq > seq) {
+    if (entry.key === previousKey || entry.seq > seq) {
       skipped++;
       continue;
     }
-    passed = entry.key;
+    previousKey = entry.key;
     if (entry.type === 'delete') {
       skipped++;
       continue;
     }
     result.push(entry);
-    source.gave = true;
+    source.hasContributed = true;
   }
   const steps = chains
     .flat()
-    .flatMap(({ step, opened, gave }): ReadStep[] =>
-      opened ? [{ ...step, outcome: gave ? 'found' : 'absent' }] : [],
+    .flatMap(({ step, isOpened, hasContributed }): ReadStep[] =>
+      isOpened ? [{ ...step, outcome: hasContributed ? 'found' : 'absent' }] : [],
     );
   return { kind: 'scan', key, snapshot, steps, result, skipped };
 }
 
 /** One chain for each iterator that LevelDB merges; a level's files are read one after another. */
-function sourceChains(store: Store, key: number): Source[][] {
-  const source = (step: Omit<ReadStep, 'outcome'>, entries: readonly Entry[]): Source => ({
+function createCursorChains(store: Store, key: number): ScanCursor[][] {
+  const source = (step: Omit<ReadStep, 'outcome'>, entries: readonly Entry[]): ScanCursor => ({
     step,
     entries,
     next: seek(entries, key, Number.MAX_SAFE_INTEGER),
-    opened: false,
-    gave: false,
+    isOpened: false,
+    hasContributed: false,
   });
   const chains = [[source({ place: 'memtable', file: null, level: null }, store.memtable.entries)]];
   if (store.immutable !== null)
@@ -141,11 +143,11 @@ function sourceChains(store: Store, key: number): Source[][] {
   return chains;
 }
 
-function smallestSource(chains: readonly Source[][]): Source | null {
-  let best: Source | null = null;
+function findSmallestCursor(chains: readonly ScanCursor[][]): ScanCursor | null {
+  let best: ScanCursor | null = null;
   for (const chain of chains) {
     for (const source of chain) {
-      source.opened = true;
+      source.isOpened = true;
       const entry = source.entries[source.next];
       if (entry === undefined) continue;
       if (best === null || compareEntries(entry, best.entries[best.next]!) < 0) best = source;

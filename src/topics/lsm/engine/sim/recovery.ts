@@ -1,15 +1,15 @@
 import { applyChanges } from '../tree/version.ts';
-import type { Work } from './client.ts';
+import type { StepDraft } from './client.ts';
 import { withEntry } from './client.ts';
 import {
-  emptyLog,
-  emptyMemTable,
+  computeTableBytes,
+  createLog,
+  createMemTable,
+  createTable,
+  getLayoutRules,
+  getLiveBytes,
   insertEntry,
   isFull,
-  layoutRules,
-  makeTable,
-  tableBytes,
-  visibleBytes,
 } from './entries.ts';
 import { lookUp } from './read.ts';
 import type { Entry, MemTable, SimState, Table, WriteAheadLog } from './types.ts';
@@ -18,29 +18,29 @@ import type { Entry, MemTable, SimState, Table, WriteAheadLog } from './types.ts
  * The process dies. Memory is lost: memtables, snapshots, the merge and its
  * unfinished tables. Files remain: the tables of the version, and the logs.
  */
-export function crash(work: Work): void {
-  const { state } = work;
+export function crash(draft: StepDraft): void {
+  const { state } = draft;
   const { immutable, memtable, config } = state;
-  work.events.push({
+  draft.events.push({
     kind: 'crashed',
     lost: memtable.entries.length + (immutable?.memtable.entries.length ?? 0),
-    logged: logsOf(state).reduce((sum, log) => sum + log.entries.length, 0),
+    logged: listLogs(state).reduce((sum, log) => sum + log.entries.length, 0),
   });
-  work.state = {
+  draft.state = {
     ...state,
-    crashed: true,
+    isCrashed: true,
     pending: null,
-    memtable: emptyMemTable(config),
-    immutable: immutable === null ? null : { memtable: emptyMemTable(config), wal: immutable.wal },
+    memtable: createMemTable(config),
+    immutable: immutable === null ? null : { memtable: createMemTable(config), wal: immutable.wal },
     job: null,
     decision: null,
-    read: null,
+    lastRead: null,
     snapshots: [],
-    views: state.views === null ? null : [],
+    snapshotModels: state.snapshotModels === null ? null : [],
   };
 }
 
-function logsOf(state: SimState): readonly WriteAheadLog[] {
+function listLogs(state: SimState): readonly WriteAheadLog[] {
   return state.immutable === null ? [state.wal] : [state.immutable.wal, state.wal];
 }
 
@@ -50,70 +50,74 @@ function logsOf(state: SimState): readonly WriteAheadLog[] {
  * were; LevelDB reads them back from its MANIFEST and may use some file
  * numbers again, which changes nothing else.
  */
-export function recover(work: Work): void {
-  const { state } = work;
+export function recover(draft: StepDraft): void {
+  const { state } = draft;
   const { config, counters } = state;
   const tables: Table[] = [];
   let nextFile = state.nextFile;
-  const entries = logsOf(state).flatMap((log) => log.entries);
-  for (const log of logsOf(state))
-    for (const memtable of replay(log, state))
+  const entries = listLogs(state).flatMap((log) => log.entries);
+  for (const log of listLogs(state))
+    for (const memtable of replayLog(log, state))
       tables.push(
-        makeTable(nextFile++, memtable.entries, tableBytes(memtable.entries, layoutRules(config))),
+        createTable(
+          nextFile++,
+          memtable.entries,
+          computeTableBytes(memtable.entries, getLayoutRules(config)),
+        ),
       );
   const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
   const clock =
     Math.max(state.clock, state.backgroundClock) +
     Math.floor(bytes / config.timing.backgroundBytesPerMicro);
   const unacknowledged = entries.filter((entry) => entry.seq > state.seq);
-  work.events.push({ kind: 'recovered', replayed: entries.length, tables, unacknowledged });
+  draft.events.push({ kind: 'recovered', replayed: entries.length, tables, unacknowledged });
   const recovered: SimState = {
     ...state,
-    crashed: false,
+    isCrashed: false,
     clock,
     backgroundClock: clock,
     seq: entries.reduce((max, entry) => Math.max(max, entry.seq), state.seq),
     nextFile: nextFile + 1,
     immutable: null,
-    wal: emptyLog(nextFile),
+    wal: createLog(nextFile),
     version: applyChanges(state.version, {
       deleted: [],
       added: tables.map((file) => ({ level: 0, file })),
     }),
-    // A write that was logged but not answered is the client's to find: it is there from now on.
+    // A write that was logged but not acknowledged is visible from now on.
     acknowledged: unacknowledged.reduce(withEntry, state.acknowledged),
     counters: {
       ...counters,
-      flush: counters.flush + bytes,
+      flushBytes: counters.flushBytes + bytes,
       flushes: counters.flushes + tables.length,
       tableBytes: counters.tableBytes + bytes,
     },
   };
-  work.state = {
+  draft.state = {
     ...recovered,
-    counters: { ...recovered.counters, liveBytes: countLive(recovered) },
+    counters: { ...recovered.counters, liveBytes: countLiveBytes(recovered) },
   };
 }
 
 /** A log's writes as memtables, each as full as it may get. */
-function replay(log: WriteAheadLog, { config }: SimState): MemTable[] {
+function replayLog(log: WriteAheadLog, { config }: SimState): MemTable[] {
   const full: MemTable[] = [];
-  let memtable = emptyMemTable(config);
+  let memtable = createMemTable(config);
   for (const entry of log.entries) {
     memtable = insertEntry(memtable, entry, config);
     if (!isFull(memtable, config)) continue;
     full.push(memtable);
-    memtable = emptyMemTable(config);
+    memtable = createMemTable(config);
   }
   return memtable.entries.length === 0 ? full : [...full, memtable];
 }
 
 /** Bytes that a reader could see, counted afresh. */
-export function countLive(state: SimState): number {
+export function countLiveBytes(state: SimState): number {
   let bytes = 0;
   for (let key = 0; key < state.config.keys; key++) {
     const entry: Entry | null = lookUp(state, key, state.seq);
-    bytes += visibleBytes(state.config, entry);
+    bytes += getLiveBytes(state.config, entry);
   }
   return bytes;
 }

@@ -1,15 +1,15 @@
 import { type ExploreProgress, type ExploreResult, explore } from '../../../../lab/explore.ts';
-import type { BrokenRules } from '../tree/options.ts';
-import { type Bounds, boundedSim, identifySim } from './bounded.ts';
-import { tinyStore } from './breakable.ts';
+import type { DisabledRules } from '../tree/options.ts';
+import { createBoundedEngine, getStateKey, type SearchBounds } from './bounded.ts';
+import { createTinyConfig } from './breakable.ts';
 import type { SimAction } from './types.ts';
 
-/** Every state that a tiny store can reach, nearest first, until one breaks a promise. */
+/** Searches the states of a tiny store breadth-first, until one violates an invariant. */
 export function searchTinyStore(
-  rules: BrokenRules,
-  bounds: Bounds,
+  rules: DisabledRules,
+  bounds: SearchBounds,
   keys = 1,
 ): Generator<ExploreProgress, ExploreResult<SimAction>, void> {
-  const options = { stateKey: identifySim, sliceSize: 100 };
-  return explore(boundedSim(bounds), tinyStore(rules, keys), 1, options);
+  const options = { stateKey: getStateKey, sliceSize: 100 };
+  return explore(createBoundedEngine(bounds), createTinyConfig(rules, keys), 1, options);
 }

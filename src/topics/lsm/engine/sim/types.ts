@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { LabEvent } from '../../../../lab/engine.ts';
-import type { BrokenRules, TreeOptions } from '../tree/options.ts';
-import type { Decision } from '../tree/picker.ts';
+import type { DisabledRules, TreeOptions } from '../tree/options.ts';
+import type { CompactionPick } from '../tree/picker.ts';
 import type { CompactPointers, EntryType, FileMeta, Version } from '../tree/types.ts';
 import type { WorkloadSpec, WorkloadState } from '../workloads/types.ts';
 import type { TableLayout } from './layout.ts';
@@ -43,30 +43,32 @@ export interface WriteAheadLog {
 
 export interface SimConfig {
   readonly options: TreeOptions;
-  readonly rules: BrokenRules;
-  /** Keys are the integers from 0 up to, not including, this. */
+  readonly rules: DisabledRules;
+  /** Size of the key space: keys are the integers from 0 to `keys - 1`. */
   readonly keys: number;
   readonly workload: WorkloadSpec;
   /**
-   * How bytes are counted: as LevelDB lays out its log, arena and tables, or
-   * (for miniatures) as key bytes plus value bytes and nothing else.
+   * Size model: LevelDB's layout of log, arena and tables, or (`logical`) key plus value bytes
+   * only.
    */
   readonly sizing: 'leveldb' | 'logical';
   /** Length of a key as written, in bytes. Keys are decimals padded with zeros. */
   readonly keyBytes: number;
   /** Bits of Bloom filter for each key; 0 or absent for tables without. Counted by 'leveldb' alone. */
   readonly filterBits?: number;
-  /** What one action of the run's own course does. */
+  /** Granularity of one action of the default course. */
   readonly grain: 'entry' | 'operation' | 'pick' | 'compaction';
   /** Frames over which a coarse course spreads one merge; if absent, 12 at most. */
   readonly mergeFrames?: number;
-  /** Operations that are over before the first frame, so that it shows a tree in use. */
-  readonly warmUp?: number;
+  /** Number of operations run before the first frame, so that the tree is populated. */
+  readonly warmUpOperations?: number;
   readonly timing: Timing;
-  /** Keep a model of what was acknowledged, and check every frame against it. */
-  readonly checked: boolean;
-  /** The key whose way is told, if it is one: it is marked, and can be written and read. */
-  readonly followed?: number;
+  /**
+   * Whether the state tracks acknowledged writes, so that invariants can check reads against them.
+   */
+  readonly hasReferenceModel: boolean;
+  /** Key that figures highlight and the what-if menu offers. */
+  readonly trackedKey?: number;
 }
 
 /**
@@ -76,6 +78,7 @@ export interface SimConfig {
 export interface Timing {
   /** Client time of one operation, reads included. */
   readonly writeMicros: number;
+  /** Sleep of each write while level 0 is at its slowdown trigger. */
   readonly slowdownMicros: number;
   /** Background bytes, read plus written, per microsecond. */
   readonly backgroundBytesPerMicro: number;
@@ -92,45 +95,51 @@ export interface Operation {
   readonly count: number;
 }
 
-/** A write on its way: logged, then in the memtable, then acknowledged. */
+/** Write in progress: logged, then inserted into the memtable, then acknowledged. */
 export interface PendingWrite {
   readonly entry: Entry;
   readonly stage: 'logged' | 'inserted';
 }
 
-/** Why the merge kept or dropped one entry. */
-export type Fate =
+/** Whether a merge kept or dropped one entry, and the reason. */
+export type EntryOutcome =
   | { readonly kept: true }
-  /** A newer version, itself at or below the oldest snapshot, hides it (rule A). */
+  /**
+   * Shadowed by the newer sequence number `by`, itself at or below the oldest snapshot (rule A).
+   */
   | { readonly kept: false; readonly why: 'shadowed'; readonly by: number }
   /** A tombstone that no deeper level needs (rule B). */
   | { readonly kept: false; readonly why: 'tombstone-at-base' };
 
-/** Why an output table ended where it did. */
-export type Cut = 'size' | 'grandparents' | 'end';
+/** Reason for ending an output table: target size, grandparent overlap, or end of the inputs. */
+export type OutputEndReason = 'size' | 'grandparents' | 'end';
 
-/** A merge in progress: one cursor per input, the output cut so far. */
+/** Compaction in progress. */
 export interface CompactionJob {
   readonly kind: 'compaction';
-  readonly decision: Decision<Table>;
-  /** The tree as it was when this was picked; tombstones ask it about deeper levels. */
+  readonly decision: CompactionPick<Table>;
+  /** Version at the pick, used to test whether a tombstone is at its base level. */
   readonly version: Version<Table>;
   /** One cursor per input table, in the order inputs[0] then inputs[1]; index of its next entry. */
   readonly cursors: readonly number[];
-  /** Finished output tables, then the entries of the one being written. */
+  /** Finished output tables. */
   readonly outputs: readonly Table[];
-  readonly building: readonly Entry[];
-  readonly buildingBytes: number;
+  /** Entries of the output table being written. */
+  readonly openEntries: readonly Entry[];
+  readonly openBytes: number;
   /** Number of the table being written, taken when it was opened; `null` between tables. */
-  readonly buildingNumber: number | null;
+  readonly openFileNumber: number | null;
   /** Byte layout of the table being written. */
   readonly layout: TableLayout;
   /** The entry handled last, and what became of it. `input` indexes `cursors`. */
-  readonly last: { readonly entry: Entry; readonly input: number; readonly fate: Fate } | null;
-  /** Entries read, of `total`. */
-  readonly read: number;
-  readonly total: number;
-  readonly kept: number;
+  readonly last: {
+    readonly entry: Entry;
+    readonly input: number;
+    readonly fate: EntryOutcome;
+  } | null;
+  readonly readEntries: number;
+  readonly totalEntries: number;
+  readonly keptEntries: number;
   readonly dropped: { readonly shadowed: number; readonly tombstones: number };
   /** Sequence number at or below which only the newest version of a key is needed. */
   readonly oldestSnapshot: number;
@@ -140,33 +149,36 @@ export interface CompactionJob {
   readonly seenKey: boolean;
   readonly previousKey: number | null;
   readonly previousSeq: number;
-  /** When it began on the simulated clock, flushes that interrupt it taken out; and bytes handled since. */
-  readonly begun: number;
-  readonly work: number;
+  /** Simulated start time in microseconds, moved forward by each flush that interrupts the job. */
+  readonly startedAt: number;
+  /** Bytes read plus written so far. */
+  readonly processedBytes: number;
 }
 
-/** An immutable memtable on its way to a table, and the merge that waits meanwhile. */
+/** Flushed table that awaits installation, and the compaction that it interrupted. */
 export interface FlushJob {
   readonly kind: 'flush';
   readonly table: Table;
   readonly level: number;
-  readonly paused: CompactionJob | null;
+  readonly pausedCompaction: CompactionJob | null;
 }
 
-/** All in bytes unless named otherwise; the amplifications come from these alone. */
+/** Running totals of a store, from which all amplifications derive. `lsm run` prints them. */
 export interface Counters {
-  readonly user: number;
-  readonly wal: number;
-  readonly flush: number;
-  /** By level of the inputs' upper level: bytes read from and written by its compactions. */
+  /** Key and value bytes that the client wrote. */
+  readonly userBytes: number;
+  readonly walBytes: number;
+  readonly flushBytes: number;
+  /** Bytes read and written by compactions, indexed by input level. */
   readonly compactionRead: readonly number[];
   readonly compactionWritten: readonly number[];
-  /** Tables that the current version holds. */
+  /** Size of the tables of the current version. */
   readonly tableBytes: number;
-  /** Keys and newest values that a reader can see now. */
+  /** Size of the live keys and their newest values. */
   readonly liveBytes: number;
   readonly flushes: number;
   readonly compactions: number;
+  /** Number of trivial moves. */
   readonly moves: number;
   readonly mergedEntries: number;
   readonly droppedEntries: number;
@@ -174,8 +186,9 @@ export interface Counters {
   readonly deletes: number;
   readonly gets: number;
   readonly scans: number;
-  /** Tables and memtables opened to answer gets; of these, tables. */
+  /** Number of memtables and tables probed by gets. */
   readonly filesTouched: number;
+  /** Number of tables probed by gets. */
   readonly tablesRead: number;
   readonly stallMicros: number;
   readonly slowdowns: number;
@@ -183,7 +196,7 @@ export interface Counters {
   readonly peakBytes: number;
 }
 
-/** One place a read looked, in the order it looked. */
+/** One memtable or table that a read probed. */
 export interface ReadStep {
   readonly place: 'memtable' | 'immutable' | 'table';
   /** File number and level for tables, else `null`. */
@@ -198,7 +211,7 @@ export interface ReadTrace {
   readonly key: number;
   readonly snapshot: number | null;
   readonly steps: readonly ReadStep[];
-  /** Value lengths by key as returned; for a get, none or one. */
+  /** Entries returned; none or one for a get. */
   readonly result: readonly Entry[];
   /** Entries a scan passed over: tombstones, hidden versions, versions too new. */
   readonly skipped: number;
@@ -213,6 +226,7 @@ export interface SimState {
   readonly workload: WorkloadState;
   /** Newest sequence number that readers see; a pending write's is one more. */
   readonly seq: number;
+  /** Next unused file number. */
   readonly nextFile: number;
   readonly pending: PendingWrite | null;
   readonly wal: WriteAheadLog;
@@ -224,22 +238,19 @@ export interface SimState {
   readonly snapshots: readonly number[];
   readonly job: CompactionJob | FlushJob | null;
   /** The last decision of the picker, kept for the decision panel. */
-  readonly decision: Decision<Table> | null;
-  readonly read: ReadTrace | null;
+  readonly decision: CompactionPick<Table> | null;
+  readonly lastRead: ReadTrace | null;
   readonly counters: Counters;
-  /** What the next write meets: a sleep of `slowdownMicros`, or a wait. */
+  /** Stall condition for the next write: a sleep of `slowdownMicros`, or a stop. */
   readonly stall: 'none' | 'slowdown' | 'stop';
-  readonly crashed: boolean;
-  /** When checked: the newest acknowledged entry of each key, by key. */
+  readonly isCrashed: boolean;
+  /** Reference model: newest acknowledged entry by key; `null` unless `hasReferenceModel`. */
   readonly acknowledged: readonly (Entry | null)[] | null;
-  /** When checked: `acknowledged` as it stood at each snapshot held. */
-  readonly views: readonly (readonly (Entry | null)[])[] | null;
+  /** Copy of `acknowledged` for each of `snapshots`; `null` unless `hasReferenceModel`. */
+  readonly snapshotModels: readonly (readonly (Entry | null)[])[] | null;
 }
 
-/**
- * What can happen next. Clients write, read, take and release snapshots; the
- * store rotates, flushes, picks, merges and installs; anything can crash.
- */
+/** Schema of all actions: client operations and snapshots, background steps, crash and recovery. */
 export const simActions = v.variant('type', [
   actionSchema('put', { key: nonNegativeInteger, bytes: nonNegativeInteger }),
   actionSchema('delete', { key: nonNegativeInteger }),
@@ -277,7 +288,7 @@ export const simActions = v.variant('type', [
 ]);
 export type SimAction = ActionOf<typeof simActions>;
 
-/** What happened in a step, in the order it happened. */
+/** Event of a step. Its keys appear in exported runs. */
 export type SimEvent = LabEvent &
   (
     | { readonly kind: 'logged'; readonly entry: Entry; readonly bytes: number }
@@ -302,7 +313,7 @@ export type SimEvent = LabEvent &
     | { readonly kind: 'rotated'; readonly entries: number; readonly log: number }
     | { readonly kind: 'flush-started'; readonly table: Table; readonly level: number }
     | { readonly kind: 'flushed'; readonly table: Table; readonly level: number }
-    | { readonly kind: 'picked'; readonly decision: Decision<Table> }
+    | { readonly kind: 'picked'; readonly decision: CompactionPick<Table> }
     | {
         readonly kind: 'merged';
         readonly entries: number;
@@ -311,11 +322,11 @@ export type SimEvent = LabEvent &
         readonly tombstones: number;
         readonly last: NonNullable<CompactionJob['last']>;
       }
-    | { readonly kind: 'cut'; readonly table: Table; readonly why: Cut }
+    | { readonly kind: 'cut'; readonly table: Table; readonly why: OutputEndReason }
     | { readonly kind: 'moved'; readonly table: Table; readonly from: number; readonly to: number }
     | {
         readonly kind: 'installed';
-        readonly decision: Decision<Table>;
+        readonly decision: CompactionPick<Table>;
         readonly outputs: readonly Table[];
         readonly written: number;
       }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareInternal } from './keys.ts';
+import { compareInternalKeys } from './keys.ts';
 import type { EntryType, InternalKey, UserKey } from './types.ts';
 
 const internalKey = (user: UserKey, seq: number, type: EntryType = 'put'): InternalKey => ({
@@ -21,6 +21,6 @@ test.each([
   ['integers compare as numbers', internalKey(9, 1), internalKey(10, 1), -1],
   ['strings compare by byte', internalKey('\x7f', 1), internalKey('\xff', 1), -1],
 ])('%s', (_, a, b, expected) => {
-  expect(Math.sign(compareInternal(a, b))).toBe(expected);
-  expect(Math.sign(compareInternal(b, a))).toBe(expected === 0 ? 0 : -expected);
+  expect(Math.sign(compareInternalKeys(a, b))).toBe(expected);
+  expect(Math.sign(compareInternalKeys(b, a))).toBe(expected === 0 ? 0 : -expected);
 });

@@ -1,7 +1,7 @@
 import type { EntryType, InternalKey, UserKey } from './types.ts';
 
 /** Negative, zero or positive as `a` sorts before, with or after `b`. */
-export function compareUser(a: UserKey, b: UserKey): number {
+export function compareUserKeys(a: UserKey, b: UserKey): number {
   if (a < b) return -1;
   return a > b ? 1 : 0;
 }
@@ -11,8 +11,8 @@ export function compareUser(a: UserKey, b: UserKey): number {
  * reader meets the current version of a key before the ones it hides
  * (db/dbformat.cc, `InternalKeyComparator::Compare`).
  */
-export function compareInternal(a: InternalKey, b: InternalKey): number {
-  const byUser = compareUser(a.user, b.user);
+export function compareInternalKeys(a: InternalKey, b: InternalKey): number {
+  const byUser = compareUserKeys(a.user, b.user);
   if (byUser !== 0) return byUser;
   if (a.seq !== b.seq) return a.seq > b.seq ? -1 : 1;
   return typeRank(b.type) - typeRank(a.type);

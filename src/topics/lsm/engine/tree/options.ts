@@ -16,7 +16,7 @@ export interface TreeOptions {
   readonly level0Stop: number;
   /** Target bytes of level 1 (`MaxBytesForLevel`). */
   readonly level1Bytes: number;
-  /** How much larger each level's target is than the one above it. */
+  /** Ratio of each level's target size to that of the level above. */
   readonly levelMultiplier: number;
   /** Deepest level a flush may go straight to (`kMaxMemCompactLevel`). */
   readonly maxFlushLevel: number;
@@ -39,11 +39,11 @@ export const LEVELDB_OPTIONS: TreeOptions = {
   grandparentFactor: 10,
 };
 
-/** Whose store it is: they share the format, and not the sizes nor every rule. */
-export type Maker = 'LevelDB' | 'goleveldb' | 'RocksDB';
+/** Implementations that share the MANIFEST format but differ in sizes and some rules. */
+export type StoreImplementation = 'LevelDB' | 'goleveldb' | 'RocksDB';
 
-/** What each allows unless it is told otherwise (leveldb/opt/options.go, include/rocksdb/options.h). */
-export const OPTIONS_OF: Readonly<Record<Maker, TreeOptions>> = {
+/** Defaults by implementation (leveldb/opt/options.go, include/rocksdb/options.h). */
+export const DEFAULT_OPTIONS: Readonly<Record<StoreImplementation, TreeOptions>> = {
   LevelDB: LEVELDB_OPTIONS,
   goleveldb: { ...LEVELDB_OPTIONS, level1Bytes: 100 << 20, maxFlushLevel: 0 },
   RocksDB: {
@@ -61,7 +61,7 @@ export const OPTIONS_OF: Readonly<Record<Maker, TreeOptions>> = {
  * Rules that can be switched off, to see what they are for. Each is a mistake
  * that some real store has made.
  */
-export interface BrokenRules {
+export interface DisabledRules {
   /** Level 0 takes only the files that overlap the first one, not those that overlap these. */
   readonly skipTransitiveLevel0?: boolean;
   /** Every pick starts at the level's first file. */

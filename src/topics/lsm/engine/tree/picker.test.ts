@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import type { BrokenRules } from './options.ts';
+import type { DisabledRules } from './options.ts';
 import { LEVELDB_OPTIONS } from './options.ts';
-import { compactionScores, completeInputs, pickCompaction } from './picker.ts';
+import { completeInputs, computeScores, pickCompaction } from './picker.ts';
 import { file, numbers, version } from './testing/files.ts';
 import type { CompactPointers, FileMeta, Version } from './types.ts';
-import { LEVELS } from './types.ts';
+import { NUM_LEVELS } from './types.ts';
 
 const OPTIONS = { ...LEVELDB_OPTIONS, maxFileBytes: 1 << 20 };
-const START: CompactPointers = Array.from({ length: LEVELS }, () => null);
+const START: CompactPointers = Array.from({ length: NUM_LEVELS }, () => null);
 
 function pointers(level: number, user: number, seq = 0): CompactPointers {
   return START.map((old, each) => (each === level ? { user, seq, type: 'put' } : old));
 }
 
-function pick(tree: Version<FileMeta<number>>, at: CompactPointers = START, rules?: BrokenRules) {
+function pick(tree: Version<FileMeta<number>>, at: CompactPointers = START, rules?: DisabledRules) {
   return pickCompaction(tree, at, OPTIONS, rules);
 }
 
@@ -43,7 +43,7 @@ describe('the level', () => {
   });
 
   test('has scores for levels 0 to 5', () => {
-    expect(compactionScores(version(four, overfull), OPTIONS)).toEqual([1, 1.1, 0, 0, 0, 0]);
+    expect(computeScores(version(four, overfull), OPTIONS)).toEqual([1, 1.1, 0, 0, 0, 0]);
   });
 });
 

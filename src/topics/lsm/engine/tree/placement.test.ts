@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { LEVELDB_OPTIONS } from './options.ts';
-import { flushLevel, isBaseLevelForKey } from './placement.ts';
+import { isBaseLevelForKey, pickFlushLevel } from './placement.ts';
 import { file, version } from './testing/files.ts';
 
 describe('a flush of keys 40 to 60 goes', () => {
@@ -15,7 +15,7 @@ describe('a flush of keys 40 to 60 goes', () => {
     ['to level 1 over 20 MiB of level 2', version([], [], [file(1, 41, 42, { mib: 20 })]), 1],
     ['to level 1 over 21 MiB of level 3', version([], [], [], [file(1, 41, 42, { mib: 21 })]), 1],
   ])('%s', (_, tree, expected) => {
-    expect(flushLevel(tree, 40, 60, LEVELDB_OPTIONS)).toBe(expected);
+    expect(pickFlushLevel(tree, 40, 60, LEVELDB_OPTIONS)).toBe(expected);
   });
 });
 

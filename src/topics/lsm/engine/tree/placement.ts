@@ -1,8 +1,8 @@
-import { compareUser } from './keys.ts';
+import { compareUserKeys } from './keys.ts';
 import type { TreeOptions } from './options.ts';
 import type { FileMeta, UserKey, Version } from './types.ts';
-import { LEVELS } from './types.ts';
-import { firstIndex, overlappingFiles, totalBytes } from './version.ts';
+import { NUM_LEVELS } from './types.ts';
+import { findOverlappingFiles, findPartitionPoint, sumFileBytes } from './version.ts';
 
 /**
  * The level a flushed memtable goes to (db/version_set.cc,
@@ -10,7 +10,7 @@ import { firstIndex, overlappingFiles, totalBytes } from './version.ts';
  * skip level 0, unless it would later drag too much of the level beneath its
  * new one into a merge.
  */
-export function flushLevel(
+export function pickFlushLevel(
   version: Version,
   smallest: UserKey,
   largest: UserKey,
@@ -21,8 +21,8 @@ export function flushLevel(
   if (overlapsLevel(version, 0, smallest, largest)) return level;
   while (level < options.maxFlushLevel && !overlapsLevel(version, level + 1, smallest, largest)) {
     const beneath =
-      level + 2 < LEVELS ? overlappingFiles(version, level + 2, smallest, largest) : [];
-    if (totalBytes(beneath) > limit) break;
+      level + 2 < NUM_LEVELS ? findOverlappingFiles(version, level + 2, smallest, largest) : [];
+    if (sumFileBytes(beneath) > limit) break;
     level++;
   }
   return level;
@@ -35,7 +35,7 @@ function overlapsLevel(
   smallest: UserKey | null,
   largest: UserKey | null,
 ): boolean {
-  return overlappingFiles(version, level, smallest, largest, false).length > 0;
+  return findOverlappingFiles(version, level, smallest, largest, false).length > 0;
 }
 
 /**
@@ -45,10 +45,11 @@ function overlapsLevel(
  * looks at file ranges alone: a range that merely spans the key keeps the tombstone.
  */
 export function isBaseLevelForKey(version: Version, level: number, key: UserKey): boolean {
-  for (let deeper = level + 2; deeper < LEVELS; deeper++) {
+  for (let deeper = level + 2; deeper < NUM_LEVELS; deeper++) {
     const files: readonly FileMeta[] = version.levels[deeper] ?? [];
-    const file = files[firstIndex(files, (each) => compareUser(each.largest.user, key) >= 0)];
-    if (file !== undefined && compareUser(file.smallest.user, key) <= 0) return false;
+    const file =
+      files[findPartitionPoint(files, (each) => compareUserKeys(each.largest.user, key) >= 0)];
+    if (file !== undefined && compareUserKeys(file.smallest.user, key) <= 0) return false;
   }
   return true;
 }

@@ -4,8 +4,8 @@ import { LEVELDB_OPTIONS } from './options.ts';
 import { pickCompaction } from './picker.ts';
 import { numbers, version } from './testing/files.ts';
 import type { CompactPointers, FileMeta, Version } from './types.ts';
-import { LEVELS } from './types.ts';
-import { applyChanges, compareFiles, overlappingFiles, versionDisorder } from './version.ts';
+import { NUM_LEVELS } from './types.ts';
+import { applyChanges, checkVersionOrder, compareFiles, findOverlappingFiles } from './version.ts';
 
 /** Small tables, so that expansion and grandparent limits are met. */
 const OPTIONS = { ...LEVELDB_OPTIONS, level1Bytes: 6, levelMultiplier: 3, maxFileBytes: 2 };
@@ -24,11 +24,11 @@ function level(first: number): fc.Arbitrary<File[]> {
         if (each.cut || groups.length === 0) groups.push([each]);
         else groups[groups.length - 1]!.push(each);
       }
-      return groups.map((group, i) => made(first + i, group[0]!, group[group.length - 1]!));
+      return groups.map((group, i) => createFile(first + i, group[0]!, group[group.length - 1]!));
     });
 }
 
-function made(
+function createFile(
   number: number,
   from: { key: number; seq: number },
   to: { key: number; seq: number },
@@ -45,7 +45,7 @@ const level0 = fc
   .array(fc.tuple(fc.nat({ max: 60 }), fc.nat({ max: 15 })), { maxLength: 8 })
   .map((ranges) =>
     ranges.map(([from, width], i) =>
-      made(i, { key: from, seq: 100 + i }, { key: from + width, seq: 100 + i }),
+      createFile(i, { key: from, seq: 100 + i }, { key: from + width, seq: 100 + i }),
     ),
   );
 
@@ -54,7 +54,7 @@ const tree: fc.Arbitrary<Version<File>> = fc
   .map((levels) => version(...levels));
 
 const pointers: fc.Arbitrary<CompactPointers<number>> = fc
-  .array(fc.option(fc.nat({ max: 60 })), { minLength: LEVELS, maxLength: LEVELS })
+  .array(fc.option(fc.nat({ max: 60 })), { minLength: NUM_LEVELS, maxLength: NUM_LEVELS })
   .map((users) => users.map((user) => (user === null ? null : { user, seq: 3, type: 'put' })));
 
 function overlap(a: File, from: number, to: number): boolean {
@@ -64,10 +64,10 @@ function overlap(a: File, from: number, to: number): boolean {
 test('the search of a sorted level finds what a scan finds', () => {
   fc.assert(
     fc.property(tree, fc.nat({ max: 60 }), fc.nat({ max: 20 }), (some, from, width) => {
-      expect(versionDisorder(some)).toBeNull();
+      expect(checkVersionOrder(some)).toBeNull();
       for (const depth of [1, 2, 3]) {
         const scanned = some.levels[depth]!.filter((file) => overlap(file, from, from + width));
-        expect(overlappingFiles(some, depth, from, from + width)).toEqual(scanned);
+        expect(findOverlappingFiles(some, depth, from, from + width)).toEqual(scanned);
       }
     }),
   );
@@ -84,7 +84,7 @@ test('the transitive search of level 0 is the closure under overlap', () => {
         from = Math.min(from, ...found.map(({ smallest }) => smallest.user));
         to = Math.max(to, ...found.map(({ largest }) => largest.user));
       }
-      expect(numbers(overlappingFiles(some, 0, key, key))).toEqual(numbers(found));
+      expect(numbers(findOverlappingFiles(some, 0, key, key))).toEqual(numbers(found));
     }),
   );
 });
@@ -120,7 +120,7 @@ test('a pick leaves no older version of a key above or beside a newer one it tak
       expect(new Set(numbers([...upper, ...lower])).size).toBe(upper.length + lower.length);
       expect(upper).toContain(decision.seed);
       const left = some.levels[decision.level]!.filter((file) => !upper.includes(file));
-      // What stays at the level may share a key only with a newer version than any taken.
+      // A file that stays may share a user key with an input only if its version is newer.
       for (const stays of left)
         for (const taken of upper)
           if (stays.smallest.user === taken.largest.user)
@@ -141,7 +141,7 @@ test('picks in turn visit every file of a level before one comes again', () => {
   fc.assert(
     fc.property(level(100), (files) => {
       const some = version([], files);
-      let at: CompactPointers = Array.from({ length: LEVELS }, () => null);
+      let at: CompactPointers = Array.from({ length: NUM_LEVELS }, () => null);
       const seen: number[] = [];
       const tight = { ...OPTIONS, level1Bytes: 1 };
       for (let i = 0; i < files.length; ) {

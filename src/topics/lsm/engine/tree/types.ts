@@ -1,12 +1,12 @@
 /**
  * The shape of a leveled tree as LevelDB's MANIFEST records it: files by level,
  * each with its size and its range of internal keys. The picker, the simulators
- * and the replay of a real store all speak these types. Terms follow LevelDB
+ * and the replay of a real store all use these types. Terms follow LevelDB
  * (db/dbformat.h, db/version_edit.h, db/version_set.h).
  */
 
 /** LevelDB's `config::kNumLevels`. */
-export const LEVELS = 7;
+export const NUM_LEVELS = 7;
 
 /**
  * A user key. Real stores use byte strings, held here as Latin-1 so that
@@ -33,12 +33,12 @@ export interface FileMeta<K extends UserKey = UserKey> {
 }
 
 /**
- * Files by level, `LEVELS` of them. Every level is ordered by smallest key and
- * then file number, level 0 too, as `VersionSet::Builder` orders it.
+ * Files by level, with `NUM_LEVELS` levels. Every level, level 0 too, is ordered by smallest key
+ * and then file number, as in `VersionSet::Builder`.
  */
 export interface Version<F extends FileMeta = FileMeta> {
   readonly levels: readonly (readonly F[])[];
 }
 
-/** Where the last compaction of each level ended; `null` before the first. */
+/** Largest input key of each level's last compaction; `null` before the first. */
 export type CompactPointers<K extends UserKey = UserKey> = readonly (InternalKey<K> | null)[];

@@ -3,12 +3,12 @@ import { LEVELDB_OPTIONS } from './options.ts';
 import { file, numbers, version } from './testing/files.ts';
 import {
   applyChanges,
-  emptyVersion,
-  levelBytes,
+  checkVersionOrder,
+  createEmptyVersion,
+  findOverlappingFiles,
+  getKeyRange,
+  getLevelBytes,
   maxBytesForLevel,
-  overlappingFiles,
-  rangeOf,
-  versionDisorder,
 } from './version.ts';
 
 describe('overlapping files', () => {
@@ -23,14 +23,14 @@ describe('overlapping files', () => {
     [0, 9, []],
     [29, 40, [2, 3]],
   ])('of %j to %j below level 0 are %j', (begin, end, expected) => {
-    expect(numbers(overlappingFiles(version([], level), 1, begin, end))).toEqual(expected);
-    expect(numbers(overlappingFiles(version(level), 0, begin, end))).toEqual(expected);
+    expect(numbers(findOverlappingFiles(version([], level), 1, begin, end))).toEqual(expected);
+    expect(numbers(findOverlappingFiles(version(level), 0, begin, end))).toEqual(expected);
   });
 
   test('of level 0 reach as far as a chain of files does', () => {
     const chain = version([file(1, 30, 40), file(2, 15, 31), file(3, 0, 16), file(4, 50, 60)]);
-    expect(numbers(overlappingFiles(chain, 0, 35, 36))).toEqual([3, 2, 1]);
-    expect(numbers(overlappingFiles(chain, 0, 35, 36, false))).toEqual([1]);
+    expect(numbers(findOverlappingFiles(chain, 0, 35, 36))).toEqual([3, 2, 1]);
+    expect(numbers(findOverlappingFiles(chain, 0, 35, 36, false))).toEqual([1]);
   });
 });
 
@@ -50,7 +50,7 @@ describe('an edit', () => {
     const after = applyChanges(before, { deleted: [{ level: 1, number: 3 }], added });
     expect(numbers(after.levels[0]!)).toEqual([10, 9, 11]);
     expect(numbers(after.levels[1]!)).toEqual([1, 7]);
-    expect(versionDisorder(after)).toBeNull();
+    expect(checkVersionOrder(after)).toBeNull();
   });
 
   test('shares the levels it does not name, and leaves the old version alone', () => {
@@ -77,22 +77,24 @@ describe('an edit', () => {
 });
 
 test('disorder and overlap below level 0 are named', () => {
-  expect(versionDisorder(version([file(1, 0, 9), file(2, 5, 8)]))).toBeNull();
-  expect(versionDisorder(version([], [file(1, 0, 9), file(2, 9, 12, { newest: 50 })]))).toBeNull();
-  expect(versionDisorder(version([], [file(1, 0, 9), file(2, 5, 12)]))).toBe(
+  expect(checkVersionOrder(version([file(1, 0, 9), file(2, 5, 8)]))).toBeNull();
+  expect(
+    checkVersionOrder(version([], [file(1, 0, 9), file(2, 9, 12, { newest: 50 })])),
+  ).toBeNull();
+  expect(checkVersionOrder(version([], [file(1, 0, 9), file(2, 5, 12)]))).toBe(
     'files 1 and 2 of level 1 overlap',
   );
 });
 
 test('sizes and targets', () => {
   const some = version([], [file(1, 0, 9), file(2, 20, 30, { mib: 2 })]);
-  expect(levelBytes(some, 1)).toBe(3 << 20);
-  expect(levelBytes(emptyVersion(), 1)).toBe(0);
+  expect(getLevelBytes(some, 1)).toBe(3 << 20);
+  expect(getLevelBytes(createEmptyVersion(), 1)).toBe(0);
   expect([1, 2, 3].map((level) => maxBytesForLevel(level, LEVELDB_OPTIONS))).toEqual([
     10 << 20,
     100 << 20,
     1000 << 20,
   ]);
-  expect(rangeOf(some.levels[1]!).largest.user).toBe(30);
-  expect(() => rangeOf([])).toThrow(RangeError);
+  expect(getKeyRange(some.levels[1]!).largest.user).toBe(30);
+  expect(() => getKeyRange([])).toThrow(RangeError);
 });

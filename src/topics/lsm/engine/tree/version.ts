@@ -1,7 +1,7 @@
-import { compareInternal, compareUser } from './keys.ts';
+import { compareInternalKeys, compareUserKeys } from './keys.ts';
 import type { TreeOptions } from './options.ts';
 import type { FileMeta, InternalKey, UserKey, Version } from './types.ts';
-import { LEVELS } from './types.ts';
+import { NUM_LEVELS } from './types.ts';
 
 /** Files leaving and files joining, by level: the part of a version edit that changes the tree. */
 export interface FileChanges<F extends FileMeta = FileMeta> {
@@ -14,19 +14,19 @@ export interface KeyRange {
   readonly largest: InternalKey;
 }
 
-export function emptyVersion<F extends FileMeta>(): Version<F> {
-  return { levels: Array.from({ length: LEVELS }, () => []) };
+export function createEmptyVersion<F extends FileMeta>(): Version<F> {
+  return { levels: Array.from({ length: NUM_LEVELS }, () => []) };
 }
 
 /** Total bytes of some files (db/version_set.cc, `TotalFileSize`). */
-export function totalBytes(files: readonly FileMeta[]): number {
+export function sumFileBytes(files: readonly FileMeta[]): number {
   let sum = 0;
   for (const file of files) sum += file.bytes;
   return sum;
 }
 
-export function levelBytes(version: Version, level: number): number {
-  return totalBytes(version.levels[level] ?? []);
+export function getLevelBytes(version: Version, level: number): number {
+  return sumFileBytes(version.levels[level] ?? []);
 }
 
 /** Target size of a level (db/version_set.cc, `MaxBytesForLevel`); unused for level 0. */
@@ -34,26 +34,25 @@ export function maxBytesForLevel(level: number, options: TreeOptions): number {
   return options.level1Bytes * options.levelMultiplier ** Math.max(0, level - 1);
 }
 
-/** The smallest range that covers some files; they must not be none. */
-export function rangeOf(files: readonly FileMeta[]): KeyRange {
+/** Returns the smallest range that covers the files. Throws `RangeError` if there are none. */
+export function getKeyRange(files: readonly FileMeta[]): KeyRange {
   const first = files[0];
   if (first === undefined) throw new RangeError('no files, so no range');
   let { smallest, largest } = first;
   for (const file of files) {
-    if (compareInternal(file.smallest, smallest) < 0) smallest = file.smallest;
-    if (compareInternal(file.largest, largest) > 0) largest = file.largest;
+    if (compareInternalKeys(file.smallest, smallest) < 0) smallest = file.smallest;
+    if (compareInternalKeys(file.largest, largest) > 0) largest = file.largest;
   }
   return { smallest, largest };
 }
 
 /**
- * Files of a level that overlap the user keys `begin` to `end`, both included;
- * `null` leaves an end open (db/version_set.cc, `Version::GetOverlappingInputs`).
- * Level 0 is transitive unless told otherwise: a file that reaches beyond the
- * range widens it, and the search starts again, because an older version of a
- * key must never be left above a newer one.
+ * Returns the files of a level that overlap the user keys `begin` to `end`, inclusive; `null` is
+ * unbounded (db/version_set.cc, `Version::GetOverlappingInputs`). Level 0 is transitive by default:
+ * a file that extends the range restarts the search, because an older version of a key must never
+ * stay above a newer one.
  */
-export function overlappingFiles<F extends FileMeta>(
+export function findOverlappingFiles<F extends FileMeta>(
   version: Version<F>,
   level: number,
   begin: UserKey | null,
@@ -67,8 +66,8 @@ export function overlappingFiles<F extends FileMeta>(
 }
 
 function overlaps(file: FileMeta, begin: UserKey | null, end: UserKey | null): boolean {
-  if (begin !== null && compareUser(file.largest.user, begin) < 0) return false;
-  return end === null || compareUser(file.smallest.user, end) <= 0;
+  if (begin !== null && compareUserKeys(file.largest.user, begin) < 0) return false;
+  return end === null || compareUserKeys(file.smallest.user, end) <= 0;
 }
 
 function transitiveOverlap<F extends FileMeta>(
@@ -83,14 +82,14 @@ function transitiveOverlap<F extends FileMeta>(
     const file = files[i]!;
     if (!overlaps(file, from, to)) continue;
     const wider =
-      (from !== null && compareUser(file.smallest.user, from) < 0) ||
-      (to !== null && compareUser(file.largest.user, to) > 0);
+      (from !== null && compareUserKeys(file.smallest.user, from) < 0) ||
+      (to !== null && compareUserKeys(file.largest.user, to) > 0);
     if (!wider) {
       found.push(file);
       continue;
     }
-    if (from !== null && compareUser(file.smallest.user, from) < 0) from = file.smallest.user;
-    if (to !== null && compareUser(file.largest.user, to) > 0) to = file.largest.user;
+    if (from !== null && compareUserKeys(file.smallest.user, from) < 0) from = file.smallest.user;
+    if (to !== null && compareUserKeys(file.largest.user, to) > 0) to = file.largest.user;
     found = [];
     i = -1;
   }
@@ -104,14 +103,18 @@ function sortedOverlap<F extends FileMeta>(
   end: UserKey | null,
 ): readonly F[] {
   const from =
-    begin === null ? 0 : firstIndex(files, (f) => compareUser(f.largest.user, begin) >= 0);
+    begin === null
+      ? 0
+      : findPartitionPoint(files, (f) => compareUserKeys(f.largest.user, begin) >= 0);
   const to =
-    end === null ? files.length : firstIndex(files, (f) => compareUser(f.smallest.user, end) > 0);
+    end === null
+      ? files.length
+      : findPartitionPoint(files, (f) => compareUserKeys(f.smallest.user, end) > 0);
   return from < to ? files.slice(from, to) : [];
 }
 
-/** Index of the first element that passes a test which, once passed, stays passed. */
-export function firstIndex<T>(items: readonly T[], passes: (item: T) => boolean): number {
+/** Binary search for the first element that passes a monotonic test; the length if none does. */
+export function findPartitionPoint<T>(items: readonly T[], passes: (item: T) => boolean): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
@@ -124,7 +127,7 @@ export function firstIndex<T>(items: readonly T[], passes: (item: T) => boolean)
 
 /** Order of files within a level (db/version_set.cc, `BySmallestKey`). */
 export function compareFiles(a: FileMeta, b: FileMeta): number {
-  return compareInternal(a.smallest, b.smallest) || a.number - b.number;
+  return compareInternalKeys(a.smallest, b.smallest) || a.number - b.number;
 }
 
 /**
@@ -138,28 +141,30 @@ export function applyChanges<F extends FileMeta>(
 ): Version<F> {
   if (changes.deleted.length === 0 && changes.added.length === 0) return version;
   const levels = version.levels.map((files, level) => {
-    const gone = new Set<number>();
-    for (const each of changes.deleted) if (each.level === level) gone.add(each.number);
+    const deletedNumbers = new Set<number>();
+    for (const each of changes.deleted) if (each.level === level) deletedNumbers.add(each.number);
     const added: F[] = [];
     for (const each of changes.added) if (each.level === level) added.push(each.file);
-    return changeLevel(files, gone, added);
+    return changeLevel(files, deletedNumbers, added);
   });
   return { levels };
 }
 
 function changeLevel<F extends FileMeta>(
   files: readonly F[],
-  gone: ReadonlySet<number>,
+  deletedNumbers: ReadonlySet<number>,
   added: F[],
 ): readonly F[] {
-  if (gone.size === 0 && added.length === 0) return files;
+  if (deletedNumbers.size === 0 && added.length === 0) return files;
   // A level is a set, and some writers name a file twice: in one edit, or again in the next.
-  const own = new Map(added.map((file) => [file.number, file]));
-  const kept = files.filter(({ number }) => !gone.has(number) && !own.has(number));
+  const addedByNumber = new Map(added.map((file) => [file.number, file]));
+  const kept = files.filter(
+    ({ number }) => !deletedNumbers.has(number) && !addedByNumber.has(number),
+  );
   const merged: F[] = [];
   let from = 0;
-  for (const file of [...own.values()].sort(compareFiles)) {
-    const to = firstIndex(kept, (other) => compareFiles(other, file) > 0);
+  for (const file of [...addedByNumber.values()].sort(compareFiles)) {
+    const to = findPartitionPoint(kept, (other) => compareFiles(other, file) > 0);
     for (; from < to; from++) merged.push(kept[from]!);
     merged.push(file);
   }
@@ -168,13 +173,13 @@ function changeLevel<F extends FileMeta>(
 }
 
 /** `null` if every level is in order and no two files below level 0 overlap, else what is wrong. */
-export function versionDisorder(version: Version): string | null {
+export function checkVersionOrder(version: Version): string | null {
   for (const [level, files] of version.levels.entries()) {
     for (let i = 1; i < files.length; i++) {
       const [left, right] = [files[i - 1]!, files[i]!];
       if (compareFiles(left, right) >= 0)
         return `files ${left.number} and ${right.number} of level ${level} are out of order`;
-      if (level > 0 && compareInternal(left.largest, right.smallest) >= 0)
+      if (level > 0 && compareInternalKeys(left.largest, right.smallest) >= 0)
         return `files ${left.number} and ${right.number} of level ${level} overlap`;
     }
   }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../sim/types.ts';
-import { initWorkload, loadOperations, nextOperation, totalOperations } from './generate.ts';
+import { countLoadOperations, countOperations, initWorkload, nextOperation } from './generate.ts';
 import type { WorkloadSpec } from './types.ts';
-import { fnv1a64, hashedOrder, YCSB_THETA, zeta, zipfRank } from './zipf.ts';
+import { fnv1a64, getHashedOrder, YCSB_THETA, zeta, zipfRank } from './zipf.ts';
 
 const SEED = 4242;
 
-function all(spec: WorkloadSpec, keys: number, seed = SEED): Operation[] {
+function generateAll(spec: WorkloadSpec, keys: number, seed = SEED): Operation[] {
   const operations: Operation[] = [];
   let state = initWorkload(spec, keys, seed);
   for (;;) {
@@ -25,7 +25,7 @@ function writes(
   return { kind: 'writes', distribution, operations, valueBytes: 9, deletes };
 }
 
-function counts(operations: readonly Operation[], keys: number): number[] {
+function countByKey(operations: readonly Operation[], keys: number): number[] {
   const found = new Array<number>(keys).fill(0);
   for (const { key } of operations) found[key]!++;
   return found;
@@ -41,20 +41,20 @@ describe('distributions', () => {
   const draws = 40_000;
 
   test('uniform gives every key its share', () => {
-    for (const hits of counts(all(writes('uniform', draws), 50), 50))
+    for (const hits of countByKey(generateAll(writes('uniform', draws), 50), 50))
       expectShare(hits, draws, 1 / 50);
   });
 
   test('zipf-like gives a sixteenth of the keys half the writes', () => {
-    const hot = all(writes('zipf-like', draws), 1600).filter(({ key }) => key < 100).length;
+    const hot = generateAll(writes('zipf-like', draws), 1600).filter(({ key }) => key < 100).length;
     expectShare(hot, draws, 0.5);
-    const hits = counts(all(writes('zipf-like', draws), 10), 10);
+    const hits = countByKey(generateAll(writes('zipf-like', draws), 10), 10);
     for (const [key, count] of hits.entries())
       expectShare(count, draws, ((key + 1) / 10) ** 0.25 - (key / 10) ** 0.25);
   });
 
   test('clustered stays in one place for a while, and goes everywhere', () => {
-    const operations = all(writes('clustered', 6400), 1600);
+    const operations = generateAll(writes('clustered', 6400), 1600);
     for (let from = 0; from < operations.length; from += 32) {
       const keys = operations.slice(from, from + 32).map(({ key }) => key);
       expect(Math.max(...keys) - Math.min(...keys)).toBeLessThan(100);
@@ -64,11 +64,13 @@ describe('distributions', () => {
   });
 
   test('sequential goes round in key order', () => {
-    expect(all(writes('sequential', 7), 5).map(({ key }) => key)).toEqual([0, 1, 2, 3, 4, 0, 1]);
+    expect(generateAll(writes('sequential', 7), 5).map(({ key }) => key)).toEqual([
+      0, 1, 2, 3, 4, 0, 1,
+    ]);
   });
 
   test('deletes have their share, and no value', () => {
-    const operations = all(writes('uniform', draws, 0.3), 50);
+    const operations = generateAll(writes('uniform', draws, 0.3), 50);
     const deletes = operations.filter(({ kind }) => kind === 'delete');
     expectShare(deletes.length, draws, 0.3);
     expect(deletes.every(({ bytes }) => bytes === 0)).toBe(true);
@@ -84,7 +86,7 @@ describe('distributions', () => {
       deletes: 0.3,
       reads: 0.2,
     };
-    const operations = all(spec, 50);
+    const operations = generateAll(spec, 50);
     const share = (kind: Operation['kind'], p: number) =>
       expectShare(operations.filter((each) => each.kind === kind).length, draws, p);
     share('get', 0.2);
@@ -132,7 +134,7 @@ describe('zipfian', () => {
   });
 
   test('spreads the ranks over the keys, each key once', () => {
-    const order = hashedOrder(1000);
+    const order = getHashedOrder(1000);
     expect(new Set(order).size).toBe(1000);
     const hottest = [...order.slice(0, 20)];
     expect(hottest.filter((key) => key < 500).length).toBeGreaterThan(3);
@@ -145,9 +147,9 @@ describe('YCSB', () => {
   const keys = 500;
   const run = (workload: 'A' | 'B' | 'C' | 'D' | 'E' | 'F') => {
     const spec: WorkloadSpec = { kind: 'ycsb', workload, operations, valueBytes: 100 };
-    const load = loadOperations(spec, keys);
-    const made = all(spec, keys);
-    return { load: made.slice(0, load), rest: made.slice(load) };
+    const load = countLoadOperations(spec, keys);
+    const generated = generateAll(spec, keys);
+    return { load: generated.slice(0, load), rest: generated.slice(load) };
   };
   const share = (rest: readonly Operation[], kind: Operation['kind'], p: number) =>
     expectShare(rest.filter((operation) => operation.kind === kind).length, rest.length, p);
@@ -168,13 +170,13 @@ describe('YCSB', () => {
   test('first inserts every record once, in hashed order', () => {
     const { load } = run('A');
     expect(load.every(({ kind, bytes }) => kind === 'put' && bytes === 100)).toBe(true);
-    expect(load.map(({ key }) => key)).toEqual([...hashedOrder(keys)]);
+    expect(load.map(({ key }) => key)).toEqual([...getHashedOrder(keys)]);
   });
 
   test('asks for the popular keys most', () => {
-    const hits = counts(run('C').rest, keys);
+    const hits = countByKey(run('C').rest, keys);
     const total = zeta(keys, YCSB_THETA);
-    const order = hashedOrder(keys);
+    const order = getHashedOrder(keys);
     expectShare(hits[order[0]!]!, operations, 1 / total);
     expectShare(hits[order[1]!]!, operations, 0.5 ** 0.99 / total);
   });
@@ -183,7 +185,7 @@ describe('YCSB', () => {
     const { load, rest } = run('D');
     let inserted = load.length;
     let recent = 0;
-    const order = [...hashedOrder(keys)];
+    const order = [...getHashedOrder(keys)];
     const item = new Map(order.map((key, index) => [key, index]));
     for (const { kind, key } of rest) {
       if (kind === 'put') inserted = Math.min(keys, inserted + 1);
@@ -209,17 +211,17 @@ describe('db_bench', () => {
   };
 
   test('fillseq is in order, fillrandom is not', () => {
-    expect(all(bench('fillseq'), 400).map(({ key }) => key)).toEqual(
+    expect(generateAll(bench('fillseq'), 400).map(({ key }) => key)).toEqual(
       Array.from({ length: 400 }, (_, key) => key),
     );
-    const random = all(bench('fillrandom'), 400);
+    const random = generateAll(bench('fillrandom'), 400);
     expect(random.every(({ kind }) => kind === 'put')).toBe(true);
     // Drawn with replacement, about 1 - 1/e of the keys are hit.
     expectShare(new Set(random.map(({ key }) => key)).size, 400, 1 - 1 / Math.E);
   });
 
   test('overwrite finds a full store', () => {
-    const operations = all(bench('overwrite'), 300);
+    const operations = generateAll(bench('overwrite'), 300);
     expect(operations).toHaveLength(700);
     expect(new Set(operations.slice(0, 300).map(({ key }) => key)).size).toBe(300);
   });
@@ -232,9 +234,9 @@ test('the same seed gives the same operations, another seed others', () => {
     { kind: 'db_bench', benchmark: 'fillrandom', operations: 200, valueBytes: 5 },
   ];
   for (const spec of specs) {
-    expect(all(spec, 100, 1)).toEqual(all(spec, 100, 1));
-    expect(all(spec, 100, 1)).not.toEqual(all(spec, 100, 2));
-    expect(all(spec, 100)).toHaveLength(totalOperations(spec, 100));
+    expect(generateAll(spec, 100, 1)).toEqual(generateAll(spec, 100, 1));
+    expect(generateAll(spec, 100, 1)).not.toEqual(generateAll(spec, 100, 2));
+    expect(generateAll(spec, 100)).toHaveLength(countOperations(spec, 100));
   }
 });
 
@@ -246,11 +248,11 @@ test('a workload can be taken up again from its state, which is plain data', () 
     state = next.state;
     return next.operation;
   });
-  expect(operations).toEqual(all(spec, 64));
+  expect(operations).toEqual(generateAll(spec, 64));
 });
 
 test('a list is issued as it stands', () => {
-  const operations = all(
+  const operations = generateAll(
     {
       kind: 'list',
       operations: [

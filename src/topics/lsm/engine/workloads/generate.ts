@@ -3,7 +3,7 @@ import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus, xoroshiro128plusFromState } from 'pure-rand/generator/xoroshiro128plus';
 import type { Operation } from '../sim/types.ts';
 import type { ListedOperation, WorkloadSpec, WorkloadState } from './types.ts';
-import { hashedOrder, zipfRank } from './zipf.ts';
+import { getHashedOrder, zipfRank } from './zipf.ts';
 
 type Generator = ReturnType<typeof xoroshiro128plus>;
 type Ycsb = Extract<WorkloadSpec, { kind: 'ycsb' }>;
@@ -20,7 +20,7 @@ export const CLUSTER_OPERATIONS = 32;
 /** Width of a cluster as a share of the key space. */
 const CLUSTER_SHARE = 1 / 16;
 /** Longest scan of YCSB's workload E (`maxscanlength`). */
-const YCSB_SCAN = 100;
+const YCSB_MAX_SCAN_LENGTH = 100;
 
 /** The published mixes: share of reads, updates, inserts, scans and read-modify-writes. */
 export const YCSB_MIX = {
@@ -50,18 +50,18 @@ function checkList(operations: readonly ListedOperation[], keys: number): void {
 }
 
 /** Operations that fill the store before the measured ones begin. */
-export function loadOperations(spec: WorkloadSpec, keys: number): number {
+export function countLoadOperations(spec: WorkloadSpec, keys: number): number {
   if (spec.kind === 'db_bench') return spec.benchmark === 'overwrite' ? keys : 0;
   if (spec.kind !== 'ycsb') return 0;
-  // Where the mix inserts, leave room for twice the inserts expected, as YCSB does.
+  // A mix with inserts leaves room for twice the expected number, as YCSB does.
   const expected = Math.ceil(spec.operations * YCSB_MIX[spec.workload].insert);
   return Math.max(Math.ceil(keys / 2), keys - 2 * expected);
 }
 
 /** All operations of a workload, the load included. */
-export function totalOperations(spec: WorkloadSpec, keys: number): number {
+export function countOperations(spec: WorkloadSpec, keys: number): number {
   if (spec.kind === 'list') return spec.operations.length;
-  return loadOperations(spec, keys) + spec.operations;
+  return countLoadOperations(spec, keys) + spec.operations;
 }
 
 /** The next operation over keys 0 to `keys` - 1, and the workload after it. Pure. */
@@ -70,11 +70,13 @@ export function nextOperation(
   keys: number,
   state: WorkloadState,
 ): NextOperation {
-  if (state.issued >= totalOperations(spec, keys)) return { operation: null, state };
+  if (state.issued >= countOperations(spec, keys)) return { operation: null, state };
   if (spec.kind === 'list') {
     const { op, key, bytes } = spec.operations[state.issued]!;
     const operation =
-      op === 'scan' ? operate(op, key, 0, bytes) : operate(op, key, op === 'put' ? bytes : 0);
+      op === 'scan'
+        ? createOperation(op, key, 0, bytes)
+        : createOperation(op, key, op === 'put' ? bytes : 0);
     return { operation, state: { ...state, issued: state.issued + 1 } };
   }
   const random = xoroshiro128plusFromState(state.random);
@@ -84,7 +86,11 @@ export function nextOperation(
       : spec.kind === 'ycsb'
         ? nextYcsb(spec, keys, state, random)
         : {
-            operation: operate('put', benchKey(spec, keys, state, random), spec.valueBytes),
+            operation: createOperation(
+              'put',
+              drawBenchKey(spec, keys, state, random),
+              spec.valueBytes,
+            ),
           };
   return {
     operation: draw.operation,
@@ -103,22 +109,27 @@ interface Draw {
   readonly cluster?: number;
 }
 
-function operate(kind: Operation['kind'], key: number, bytes: number, count = 0): Operation {
+function createOperation(
+  kind: Operation['kind'],
+  key: number,
+  bytes: number,
+  count = 0,
+): Operation {
   return { kind, key, bytes, count };
 }
 
 function nextWrite(spec: Writes, keys: number, state: WorkloadState, random: Generator): Draw {
-  const { key, cluster } = writeKey(spec, keys, state, random);
+  const { key, cluster } = drawWriteKey(spec, keys, state, random);
   const reads = spec.reads !== undefined && uniformFloat64(random) < spec.reads;
-  if (reads) return { operation: operate('get', key, 0), cluster };
+  if (reads) return { operation: createOperation('get', key, 0), cluster };
   const deletes = spec.deletes > 0 && uniformFloat64(random) < spec.deletes;
   return {
-    operation: operate(deletes ? 'delete' : 'put', key, deletes ? 0 : spec.valueBytes),
+    operation: createOperation(deletes ? 'delete' : 'put', key, deletes ? 0 : spec.valueBytes),
     cluster,
   };
 }
 
-function writeKey(
+function drawWriteKey(
   spec: Writes,
   keys: number,
   state: WorkloadState,
@@ -142,43 +153,46 @@ function writeKey(
   }
 }
 
-function benchKey(
+function drawBenchKey(
   spec: Extract<WorkloadSpec, { kind: 'db_bench' }>,
   keys: number,
   state: WorkloadState,
   random: Generator,
 ): number {
-  const loading = state.issued < loadOperations(spec, keys);
+  const loading = state.issued < countLoadOperations(spec, keys);
   if (spec.benchmark === 'fillseq' || loading) return state.issued % keys;
   return uniformInt(random, 0, keys - 1);
 }
 
 function nextYcsb(spec: Ycsb, keys: number, state: WorkloadState, random: Generator): Draw {
-  const order = hashedOrder(keys);
+  const order = getHashedOrder(keys);
   const insert = (): Draw => {
     // A full key space turns an insert into an update of the newest key.
     const item = Math.min(state.inserted, keys - 1);
-    return { operation: operate('put', order[item]!, spec.valueBytes), inserted: item + 1 };
+    return { operation: createOperation('put', order[item]!, spec.valueBytes), inserted: item + 1 };
   };
-  if (state.issued < loadOperations(spec, keys)) return insert();
+  if (state.issued < countLoadOperations(spec, keys)) return insert();
   const mix = YCSB_MIX[spec.workload];
   let share = uniformFloat64(random);
   share -= mix.insert;
   if (share < 0) return insert();
-  const key = order[ycsbItem(spec, state.inserted, keys, random)]!;
+  const key = order[drawYcsbItem(spec, state.inserted, keys, random)]!;
   share -= mix.read;
-  if (share < 0) return { operation: operate('get', key, 0) };
+  if (share < 0) return { operation: createOperation('get', key, 0) };
   share -= mix.update;
-  if (share < 0) return { operation: operate('put', key, spec.valueBytes) };
+  if (share < 0) return { operation: createOperation('put', key, spec.valueBytes) };
   share -= mix.scan;
-  if (share < 0) return { operation: operate('scan', key, 0, uniformInt(random, 1, YCSB_SCAN)) };
+  if (share < 0)
+    return {
+      operation: createOperation('scan', key, 0, uniformInt(random, 1, YCSB_MAX_SCAN_LENGTH)),
+    };
   return mix.readModifyWrite > 0
-    ? { operation: operate('read-modify-write', key, spec.valueBytes) }
-    : { operation: operate('get', key, 0) };
+    ? { operation: createOperation('read-modify-write', key, spec.valueBytes) }
+    : { operation: createOperation('get', key, 0) };
 }
 
 /** An item that exists: the most recent ones for workload D, else by popularity. */
-function ycsbItem(spec: Ycsb, inserted: number, keys: number, random: Generator): number {
+function drawYcsbItem(spec: Ycsb, inserted: number, keys: number, random: Generator): number {
   if (spec.workload === 'D') return inserted - 1 - zipfRank(inserted, uniformFloat64(random));
   // YCSB draws over the keys there will be and draws again for those not yet inserted.
   for (;;) {

@@ -5,7 +5,7 @@ import type { ListedOperation } from './types.ts';
  * all that is alive but the newest. It grew without end in google/leveldb#603. Keys are in order,
  * from 0, and there are `rounds * records` of them.
  */
-export function truncatedLog(
+export function generateTruncatedLog(
   rounds: number,
   records: number,
   bytes: number,

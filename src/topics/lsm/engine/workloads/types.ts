@@ -6,9 +6,9 @@ export type WorkloadSpec =
       readonly distribution: 'uniform' | 'zipf-like' | 'clustered' | 'sequential';
       readonly operations: number;
       readonly valueBytes: number;
-      /** Share of operations that are deletes, 0 to 1. */
+      /** Fraction of the writes that are deletes, 0 to 1. */
       readonly deletes: number;
-      /** Share of operations that are gets, of the rest; none unless told. */
+      /** Fraction of all operations that are gets; 0 by default. */
       readonly reads?: number;
     }
   /**
@@ -38,11 +38,11 @@ export interface ListedOperation {
   readonly bytes: number;
 }
 
-/** Where a workload stands: operations issued, and the random generator's state. */
+/** Progress of a workload: number of operations issued, and the random generator's state. */
 export interface WorkloadState {
   readonly issued: number;
   readonly random: readonly number[];
-  /** Keys that exist so far, where the mix inserts new ones. */
+  /** Number of keys that exist so far; grows in YCSB's load phase and with its inserts. */
   readonly inserted: number;
   /** First key of the present cluster, for the clustered distribution. */
   readonly cluster: number;

@@ -23,19 +23,19 @@ interface ZipfConstants {
 // zeta(n) costs n powers, and a run asks for the same n at every draw. Workloads
 // that insert ask for a growing n, hence the bound.
 const constantsByCount = new Map<number, ZipfConstants>();
-const MOST_REMEMBERED = 4096;
+const MAX_CACHED_CONSTANTS = 4096;
 
 function zipfConstants(n: number): ZipfConstants {
-  const known = constantsByCount.get(n);
-  if (known !== undefined) return known;
+  const cached = constantsByCount.get(n);
+  if (cached !== undefined) return cached;
   const theta = YCSB_THETA;
   const before = constantsByCount.get(n - 1);
   const zetan = before === undefined ? zeta(n, theta) : before.zetan + 1 / n ** theta;
   const eta = (1 - (2 / n) ** (1 - theta)) / (1 - zeta(2, theta) / zetan);
-  const made = { zetan, eta, alpha: 1 / (1 - theta) };
-  if (constantsByCount.size >= MOST_REMEMBERED) constantsByCount.clear();
-  constantsByCount.set(n, made);
-  return made;
+  const constants = { zetan, eta, alpha: 1 / (1 - theta) };
+  if (constantsByCount.size >= MAX_CACHED_CONSTANTS) constantsByCount.clear();
+  constantsByCount.set(n, constants);
+  return constants;
 }
 
 /** Rank 0 to n - 1, rank 0 the most popular, from a uniform `u` in [0, 1). */
@@ -78,9 +78,9 @@ const orders = new Map<number, Uint32Array>();
  * modulo the number of keys, so that ranks collide; here the order is a
  * permutation, and the share of each rank stays the zipfian one.
  */
-export function hashedOrder(keys: number): Uint32Array {
-  const known = orders.get(keys);
-  if (known !== undefined) return known;
+export function getHashedOrder(keys: number): Uint32Array {
+  const cached = orders.get(keys);
+  if (cached !== undefined) return cached;
   const hashes = Array.from({ length: keys }, (_, item) => {
     const [high, low] = fnv1a64(item);
     return { item, high, low };

@@ -1,40 +1,40 @@
-/** A growing run of bytes. */
+/** Growable buffer with LevelDB's encodings. */
 export class ByteWriter {
   private buffer = new Uint8Array(256);
   private length = 0;
 
-  byte(value: number): void {
+  writeByte(value: number): void {
     if (this.length === this.buffer.length) this.reserve(1);
     this.buffer[this.length++] = value;
   }
 
-  varint(value: number): void {
+  writeVarint(value: number): void {
     let rest = value;
     while (rest >= 0x80) {
-      this.byte((rest % 128) | 0x80);
+      this.writeByte((rest % 128) | 0x80);
       rest = Math.floor(rest / 128);
     }
-    this.byte(rest);
+    this.writeByte(rest);
   }
 
   /** Little-endian, `width` bytes. */
-  fixed(value: number, width: number): void {
+  writeFixed(value: number, width: number): void {
     let rest = value;
     for (let i = 0; i < width; i++) {
-      this.byte(rest % 256);
+      this.writeByte(rest % 256);
       rest = Math.floor(rest / 256);
     }
   }
 
-  raw(bytes: Uint8Array): void {
+  writeBytes(bytes: Uint8Array): void {
     this.reserve(bytes.length);
     this.buffer.set(bytes, this.length);
     this.length += bytes.length;
   }
 
-  slice(bytes: Uint8Array): void {
-    this.varint(bytes.length);
-    this.raw(bytes);
+  writeLengthPrefixed(bytes: Uint8Array): void {
+    this.writeVarint(bytes.length);
+    this.writeBytes(bytes);
   }
 
   get size(): number {
@@ -53,7 +53,7 @@ export class ByteWriter {
   }
 }
 
-/** The inverse of `latin1`; characters above 255 keep their low byte. */
-export function latin1Bytes(text: string): Uint8Array {
+/** The inverse of `decodeLatin1`; characters above 255 keep their low byte. */
+export function encodeLatin1(text: string): Uint8Array {
   return Uint8Array.from(text, (character) => character.charCodeAt(0) & 0xff);
 }

@@ -2,58 +2,58 @@ import { drawInt, type RandomState, seedRandom } from '../../../../../lab/random
 import type { TreeOptions } from '../../tree/options.ts';
 import { LEVELDB_OPTIONS } from '../../tree/options.ts';
 import { pickCompaction } from '../../tree/picker.ts';
-import { flushLevel } from '../../tree/placement.ts';
+import { pickFlushLevel } from '../../tree/placement.ts';
 import type { CompactPointers, InternalKey, Version } from '../../tree/types.ts';
-import { LEVELS } from '../../tree/types.ts';
-import { applyChanges, emptyVersion, rangeOf, totalBytes } from '../../tree/version.ts';
-import { BYTEWISE } from '../key-order.ts';
-import { BLOCK_BYTES, FRAGMENT, HEADER_BYTES, maskedChecksum } from '../log-format.ts';
+import { NUM_LEVELS } from '../../tree/types.ts';
+import { applyChanges, createEmptyVersion, getKeyRange, sumFileBytes } from '../../tree/version.ts';
+import { BYTEWISE_COMPARATOR } from '../key-order.ts';
+import { BLOCK_BYTES, computeMaskedChecksum, FRAGMENT_TYPE, HEADER_BYTES } from '../log-format.ts';
 import { type RealFile, TAG, type VersionEdit } from '../version-edit.ts';
-import { ByteWriter, latin1Bytes } from './byte-writer.ts';
+import { ByteWriter, encodeLatin1 } from './byte-writer.ts';
 
 /** Encodes one edit, fields in LevelDB's order (db/version_edit.cc, `VersionEdit::EncodeTo`). */
 export function encodeVersionEdit(edit: VersionEdit): Uint8Array {
   const out = new ByteWriter();
   if (edit.comparator !== undefined) {
-    out.varint(TAG.comparator);
-    out.slice(latin1Bytes(edit.comparator));
+    out.writeVarint(TAG.comparator);
+    out.writeLengthPrefixed(encodeLatin1(edit.comparator));
   }
   writeNumber(out, TAG.logNumber, edit.logNumber);
   writeNumber(out, TAG.previousLogNumber, edit.previousLogNumber);
   writeNumber(out, TAG.nextFile, edit.nextFile);
   writeNumber(out, TAG.lastSequence, edit.lastSequence);
   for (const { level, key } of edit.pointers) {
-    out.varint(TAG.compactPointer);
-    out.varint(level);
-    out.slice(encodeKey(key));
+    out.writeVarint(TAG.compactPointer);
+    out.writeVarint(level);
+    out.writeLengthPrefixed(encodeKey(key));
   }
   for (const { level, number } of edit.deleted) {
-    out.varint(TAG.deletedFile);
-    out.varint(level);
-    out.varint(number);
+    out.writeVarint(TAG.deletedFile);
+    out.writeVarint(level);
+    out.writeVarint(number);
   }
   for (const { level, file } of edit.added) {
-    out.varint(TAG.newFile);
-    out.varint(level);
-    out.varint(file.number);
-    out.varint(file.bytes);
-    out.slice(encodeKey(file.smallest));
-    out.slice(encodeKey(file.largest));
+    out.writeVarint(TAG.newFile);
+    out.writeVarint(level);
+    out.writeVarint(file.number);
+    out.writeVarint(file.bytes);
+    out.writeLengthPrefixed(encodeKey(file.smallest));
+    out.writeLengthPrefixed(encodeKey(file.largest));
   }
   return out.finish();
 }
 
 function writeNumber(out: ByteWriter, tag: number, value: number | undefined): void {
   if (value === undefined) return;
-  out.varint(tag);
-  out.varint(value);
+  out.writeVarint(tag);
+  out.writeVarint(value);
 }
 
 function encodeKey(key: InternalKey<string>): Uint8Array {
   const out = new ByteWriter();
-  out.raw(latin1Bytes(key.user));
-  out.byte(key.type === 'put' ? 1 : 0);
-  out.fixed(key.seq, 7);
+  out.writeBytes(encodeLatin1(key.user));
+  out.writeByte(key.type === 'put' ? 1 : 0);
+  out.writeFixed(key.seq, 7);
   return out.finish();
 }
 
@@ -70,7 +70,7 @@ export class LogWriter {
     do {
       let left = BLOCK_BYTES - (this.out.size % BLOCK_BYTES);
       if (left < HEADER_BYTES) {
-        this.out.raw(new Uint8Array(left));
+        this.out.writeBytes(new Uint8Array(left));
         left = BLOCK_BYTES;
       }
       const to = Math.min(payload.length, from + left - HEADER_BYTES);
@@ -87,15 +87,15 @@ export class LogWriter {
     const covered = new Uint8Array(piece.length + 1);
     covered[0] = type;
     covered.set(piece, 1);
-    this.out.fixed(maskedChecksum(covered), 4);
-    this.out.fixed(piece.length, 2);
-    this.out.raw(covered);
+    this.out.writeFixed(computeMaskedChecksum(covered), 4);
+    this.out.writeFixed(piece.length, 2);
+    this.out.writeBytes(covered);
   }
 }
 
 function fragmentType(first: boolean, last: boolean): number {
-  if (first) return last ? FRAGMENT.full : FRAGMENT.first;
-  return last ? FRAGMENT.last : FRAGMENT.middle;
+  if (first) return last ? FRAGMENT_TYPE.full : FRAGMENT_TYPE.first;
+  return last ? FRAGMENT_TYPE.last : FRAGMENT_TYPE.middle;
 }
 
 export function encodeManifest(edits: Iterable<VersionEdit>): Uint8Array {
@@ -105,11 +105,11 @@ export function encodeManifest(edits: Iterable<VersionEdit>): Uint8Array {
 }
 
 /** The first edit of a new store's MANIFEST: a snapshot of nothing. */
-export function openingEdit(): VersionEdit {
-  return { comparator: BYTEWISE, pointers: [], deleted: [], added: [] };
+export function createInitialEdit(): VersionEdit {
+  return { comparator: BYTEWISE_COMPARATOR, pointers: [], deleted: [], added: [] };
 }
 
-interface Growth {
+interface SyntheticStore {
   random: RandomState;
   version: Version<RealFile>;
   pointers: CompactPointers<string>;
@@ -125,98 +125,98 @@ const KEYS = 1_000_000_000;
  * flushes of random ranges, and the compactions that our picker then asks for.
  * Made for measuring: a merge here spreads its outputs evenly and drops a tenth.
  */
-export function* growEdits(
+export function* generateEdits(
   seed: number,
   options: TreeOptions = LEVELDB_OPTIONS,
 ): Generator<VersionEdit, never, void> {
-  const growth: Growth = {
+  const store: SyntheticStore = {
     random: seedRandom(seed),
-    version: emptyVersion(),
-    pointers: Array.from({ length: LEVELS }, () => null),
+    version: createEmptyVersion(),
+    pointers: Array.from({ length: NUM_LEVELS }, () => null),
     nextFile: 3,
     seq: 0,
   };
-  yield openingEdit();
-  yield { logNumber: 0, nextFile: growth.nextFile, pointers: [], deleted: [], added: [] };
+  yield createInitialEdit();
+  yield { logNumber: 0, nextFile: store.nextFile, pointers: [], deleted: [], added: [] };
   for (;;) {
-    const edit = compactionEdit(growth, options) ?? flushEdit(growth, options);
-    growth.version = applyChanges(growth.version, edit);
-    yield { ...edit, logNumber: 0, nextFile: growth.nextFile, lastSequence: growth.seq };
+    const edit = createCompactionEdit(store, options) ?? createFlushEdit(store, options);
+    store.version = applyChanges(store.version, edit);
+    yield { ...edit, logNumber: 0, nextFile: store.nextFile, lastSequence: store.seq };
   }
 }
 
 /** A MANIFEST of at least this many bytes, grown from a seed. */
-export function growManifest(bytes: number, seed: number, options?: TreeOptions): Uint8Array {
+export function generateManifest(bytes: number, seed: number, options?: TreeOptions): Uint8Array {
   const writer = new LogWriter();
-  for (const edit of growEdits(seed, options)) {
+  for (const edit of generateEdits(seed, options)) {
     writer.append(encodeVersionEdit(edit));
     if (writer.size >= bytes) break;
   }
   return writer.finish();
 }
 
-function draw(growth: Growth, low: number, high: number): number {
-  const [value, random] = drawInt(growth.random, low, high);
-  growth.random = random;
+function draw(store: SyntheticStore, low: number, high: number): number {
+  const [value, random] = drawInt(store.random, low, high);
+  store.random = random;
   return value;
 }
 
-function keyText(value: number): string {
+function formatKey(value: number): string {
   return `key${String(value).padStart(9, '0')}`;
 }
 
-function flushEdit(growth: Growth, options: TreeOptions): VersionEdit {
-  const from = draw(growth, 0, KEYS / 2);
-  const to = draw(growth, from, KEYS - 1);
-  growth.seq += 1000;
+function createFlushEdit(store: SyntheticStore, options: TreeOptions): VersionEdit {
+  const from = draw(store, 0, KEYS / 2);
+  const to = draw(store, from, KEYS - 1);
+  store.seq += 1000;
   const file: RealFile = {
-    number: growth.nextFile++,
+    number: store.nextFile++,
     bytes: Math.ceil(options.writeBufferBytes * 0.9),
-    smallest: { user: keyText(from), seq: growth.seq - 999, type: 'put' },
-    largest: { user: keyText(to), seq: growth.seq, type: 'put' },
+    smallest: { user: formatKey(from), seq: store.seq - 999, type: 'put' },
+    largest: { user: formatKey(to), seq: store.seq, type: 'put' },
   };
-  const level = flushLevel(growth.version, file.smallest.user, file.largest.user, options);
+  const level = pickFlushLevel(store.version, file.smallest.user, file.largest.user, options);
   return { pointers: [], deleted: [], added: [{ level, file }] };
 }
 
-function compactionEdit(growth: Growth, options: TreeOptions): VersionEdit | null {
-  const decision = pickCompaction(growth.version, growth.pointers, options);
+function createCompactionEdit(store: SyntheticStore, options: TreeOptions): VersionEdit | null {
+  const decision = pickCompaction(store.version, store.pointers, options);
   if (decision === null) return null;
   const { level, inputs, trivialMove } = decision;
-  growth.pointers = decision.pointers as CompactPointers<string>;
+  store.pointers = decision.pointers as CompactPointers<string>;
   const deleted = inputs.flatMap((files, below) =>
     files.map(({ number }) => ({ level: level + below, number })),
   );
-  const outputs = trivialMove ? [inputs[0][0]!] : mergedFiles(growth, inputs.flat(), options);
+  const outputs = trivialMove ? [inputs[0][0]!] : createOutputs(store, inputs.flat(), options);
   return {
-    pointers: [{ level, key: growth.pointers[level]! }],
+    pointers: [{ level, key: store.pointers[level]! }],
     deleted,
     added: outputs.map((file) => ({ level: level + 1, file })),
   };
 }
 
-function mergedFiles(
-  growth: Growth,
+function createOutputs(
+  store: SyntheticStore,
   inputs: readonly RealFile[],
   options: TreeOptions,
 ): RealFile[] {
-  const bytes = Math.ceil(totalBytes(inputs) * 0.9);
+  const bytes = Math.ceil(sumFileBytes(inputs) * 0.9);
   // A table passes its target by the block that reached it, and by its index.
   const full = options.maxFileBytes + 10_000;
   const count = Math.ceil(bytes / full);
-  const { smallest, largest } = rangeOf(inputs);
+  const { smallest, largest } = getKeyRange(inputs);
   const from = keyNumber(smallest as InternalKey<string>);
   const width = (keyNumber(largest as InternalKey<string>) - from) / count;
   return Array.from({ length: count }, (_, i) => ({
-    number: growth.nextFile++,
+    number: store.nextFile++,
     bytes: i < count - 1 ? full : bytes - full * (count - 1),
-    smallest: outputKey(from + i * width + (i === 0 ? 0 : 1), growth.seq),
-    largest: outputKey(from + (i + 1) * width, growth.seq),
+    smallest: outputKey(from + i * width + (i === 0 ? 0 : 1), store.seq),
+    largest: outputKey(from + (i + 1) * width, store.seq),
   }));
 }
 
 function outputKey(value: number, seq: number): InternalKey<string> {
-  return { user: keyText(Math.floor(value)), seq, type: 'put' };
+  return { user: formatKey(Math.floor(value)), seq, type: 'put' };
 }
 
 function keyNumber(key: InternalKey<string>): number {

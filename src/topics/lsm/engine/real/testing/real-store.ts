@@ -6,7 +6,7 @@ import { FAST_FOLDER } from '../../../../../lab/testing/fast-folder.ts';
 import type { NamedFile } from '../replay-command.ts';
 import { parseLog } from './parse.ts';
 
-/** A way to load a real store: enough to make the same writes again. */
+/** Reproducible write workload for a real LevelDB. */
 export interface Load {
   readonly name: string;
   readonly writes: number;
@@ -16,20 +16,20 @@ export interface Load {
   readonly maxFileBytes: number;
   readonly seed: number;
   /** Write number `index`: its key, and whether it deletes. */
-  choose(index: number, random: RandomState): readonly [Choice, RandomState];
+  choose(index: number, random: RandomState): readonly [GeneratedWrite, RandomState];
 }
 
-export interface Choice {
+export interface GeneratedWrite {
   readonly key: number;
-  readonly remove: boolean;
+  readonly isDelete: boolean;
 }
 
 const KEY_BYTES = 16;
 /** Small enough that merges keep up with writes, as they would with a client that waits. */
-const BATCH = 10;
+const WRITES_PER_BATCH = 10;
 
-function put(key: number): Choice {
-  return { key, remove: false };
+function put(key: number): GeneratedWrite {
+  return { key, isDelete: false };
 }
 
 function uniformBelow(keys: number): Load['choose'] {
@@ -70,7 +70,7 @@ export const deletes: Load = {
   choose(_, random) {
     const [key, middle] = drawInt(random, 0, 39_999);
     const [chance, after] = drawUnit(middle);
-    return [{ key, remove: chance < 0.3 }, after];
+    return [{ key, isDelete: chance < 0.3 }, after];
   },
 };
 
@@ -112,9 +112,9 @@ export const tiles: Load = {
 
 export const LOADS: readonly Load[] = [uniform, zipfLike, deletes, clustered, sequential, tiles];
 
-export interface MadeStore {
+export interface LoadedStore {
   readonly files: readonly NamedFile[];
-  /** LevelDB's own table of its compactions, and its file counts by level. */
+  /** Value of the property `leveldb.stats`. */
   readonly stats: string;
   readonly filesAtLevel: readonly number[];
   readonly userBytes: number;
@@ -155,15 +155,15 @@ export async function writeLoad(
   const value = new Uint8Array(load.entryBytes - KEY_BYTES).fill(120);
   let random = seedRandom(load.seed + from);
   let bytes = 0;
-  for (let index = from; index < to; index += BATCH) {
+  for (let index = from; index < to; index += WRITES_PER_BATCH) {
     const batch = store.batch();
-    for (let i = index; i < Math.min(to, index + BATCH); i++) {
+    for (let i = index; i < Math.min(to, index + WRITES_PER_BATCH); i++) {
       const [choice, after] = load.choose(i, random);
       random = after;
       const key = String(choice.key).padStart(KEY_BYTES, '0');
-      if (choice.remove) batch.del(key);
+      if (choice.isDelete) batch.del(key);
       else batch.put(key, value);
-      bytes += choice.remove ? KEY_BYTES : load.entryBytes;
+      bytes += choice.isDelete ? KEY_BYTES : load.entryBytes;
     }
     await batch.write();
   }
@@ -171,14 +171,14 @@ export async function writeLoad(
 }
 
 /** A real LevelDB loaded from empty and closed again. */
-export async function makeStore(load: Load): Promise<MadeStore> {
+export async function createLoadedStore(load: Load): Promise<LoadedStore> {
   return inTemporaryDirectory(async (path) => {
     const store = await openStoreAt(path, load);
     const userBytes = await writeLoad(store, load);
-    await settle(store);
-    const described = factsOf(store);
+    await waitUntilIdle(store);
+    const described = readProperties(store);
     await store.close();
-    return { ...described, userBytes, files: await readDescriptors(path) };
+    return { ...described, userBytes, files: await readMetadataFiles(path) };
   });
 }
 
@@ -186,7 +186,7 @@ export async function makeStore(load: Load): Promise<MadeStore> {
  * Waits until no flush or merge runs or has finished for a while, so that
  * closing interrupts none: a merge cut off leaves a line in the LOG and no edit.
  */
-export async function settle(store: RealStore): Promise<void> {
+export async function waitUntilIdle(store: RealStore): Promise<void> {
   let before = '';
   for (let quiet = 0; quiet < 8; ) {
     const now = store.getProperty('leveldb.stats') + store.getProperty('leveldb.sstables');
@@ -207,7 +207,7 @@ async function isWorking(store: RealStore): Promise<boolean> {
   );
 }
 
-function factsOf(store: RealStore): Pick<MadeStore, 'stats' | 'filesAtLevel'> {
+function readProperties(store: RealStore): Pick<LoadedStore, 'stats' | 'filesAtLevel'> {
   return {
     stats: store.getProperty('leveldb.stats'),
     filesAtLevel: Array.from({ length: 7 }, (_, level) =>
@@ -217,7 +217,7 @@ function factsOf(store: RealStore): Pick<MadeStore, 'stats' | 'filesAtLevel'> {
 }
 
 /** A directory's MANIFESTs, LOGs and CURRENT: all that a replay reads. */
-export async function readDescriptors(path: string): Promise<NamedFile[]> {
+export async function readMetadataFiles(path: string): Promise<NamedFile[]> {
   const names = (await readdir(path)).filter((name) =>
     /^(CURRENT|MANIFEST-\d+|LOG|LOG\.old)$/.test(name),
   );

@@ -1,26 +1,26 @@
 import { assertLegal, type Engine, type LabelPredicate } from '../../../../../lab/engine.ts';
-import { versionDisorder } from '../../tree/version.ts';
-import { editCount } from '../edits.ts';
+import { checkVersionOrder } from '../../tree/version.ts';
+import { formatReplayCaption } from '../captions.ts';
+import { countEdits } from '../edits.ts';
 import { type ReplayConfig, type ReplayState, replayNext, startReplay } from '../replay.ts';
 import {
+  deriveReplayEvents,
   outcomeLabels,
   type ReplayAction,
   type ReplayEvent,
-  replayEvents,
   replayMarks,
 } from '../replay-marks.ts';
-import { captionOf } from '../replay-words.ts';
 
 /**
- * A real store's MANIFEST, edit by edit, with our picker asked before each
- * compaction what it would take. The seed is not used: nothing here is drawn.
+ * Engine that replays a MANIFEST edit by edit and runs our picker before each compaction. Ignores
+ * the seed.
  */
 export const replayEngine: Engine<ReplayConfig, ReplayState, ReplayAction, ReplayEvent> = {
   init: (config) => startReplay(config),
   enabled: (state) =>
     replayEngine.refusalReason(state, { type: 'apply' }) === null ? [APPLY] : [],
   refusalReason(state) {
-    const count = editCount(state.config.edits);
+    const count = countEdits(state.config.edits);
     return state.index < count
       ? null
       : `The MANIFEST has no more edits after the ${count} applied.`;
@@ -28,12 +28,12 @@ export const replayEngine: Engine<ReplayConfig, ReplayState, ReplayAction, Repla
   step(state, action) {
     assertLegal(replayEngine, state, action);
     const next = replayNext(state);
-    return { state: next, events: replayEvents(next) };
+    return { state: next, events: deriveReplayEvents(next) };
   },
-  caption: (state) => captionOf(state, state.config.options),
+  caption: (state) => formatReplayCaption(state, state.config.options),
   describe: (state) => `Apply edit ${state.index + 1}`,
   invariants: {
-    'levels are sorted and disjoint': (state) => versionDisorder(state.version),
+    'levels are sorted and disjoint': (state) => checkVersionOrder(state.version),
     'the picker agrees with the store': ({ judgement }) =>
       judgement?.verdict === 'disagree' ? (judgement.why ?? 'It does not.') : null,
     'flushes are placed as our rule places them': ({ placement }) =>
@@ -46,9 +46,9 @@ export const replayEngine: Engine<ReplayConfig, ReplayState, ReplayAction, Repla
 
 const APPLY: ReplayAction = { type: 'apply' };
 
-/** A replay's own course: every edit, to the end. */
+/** Default next action: apply the next edit; `null` after the last. */
 export function replayCourse(state: ReplayState): ReplayAction | null {
-  return state.index < editCount(state.config.edits) ? APPLY : null;
+  return state.index < countEdits(state.config.edits) ? APPLY : null;
 }
 
 type ReplayLabel = LabelPredicate<ReplayState, ReplayAction, ReplayEvent>;
@@ -56,5 +56,5 @@ type ReplayLabel = LabelPredicate<ReplayState, ReplayAction, ReplayEvent>;
 /** Frames that any replay is likely to have. */
 export const replayLabels: Readonly<Record<string, ReplayLabel>> = {
   ...outcomeLabels,
-  end: ({ state }) => state.index === editCount(state.config.edits),
+  end: ({ state }) => state.index === countEdits(state.config.edits),
 };

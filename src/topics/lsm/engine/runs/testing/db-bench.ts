@@ -28,13 +28,16 @@ export function overwriteRocksDB(keys: number, writes: number, flags: readonly s
   }
 }
 
-export const UNIVERSAL = [
+export const UNIVERSAL_FLAGS = [
   '--benchmarks=fillrandom',
   '--compaction_style=1',
   '--level0_file_num_compaction_trigger=4',
 ];
-/** To its end, since closing a store cuts off the last flush; universal compaction never says that it is done. */
-export const FIFO = [
+/**
+ * Includes `waitforcompaction`, since closing cuts off the last flush. Under universal compaction
+ * that wait never ends.
+ */
+export const FIFO_FLAGS = [
   '--benchmarks=fillrandom,waitforcompaction',
   '--compaction_style=2',
   '--fifo_compaction_max_table_files_size_mb=5',

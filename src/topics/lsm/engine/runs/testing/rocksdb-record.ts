@@ -1,28 +1,31 @@
-import { rocksChoices, rocksTables } from './rocksdb-log.ts';
+import { parseRocksPicks, parseRocksTables } from './rocksdb-log.ts';
 
-/** Runs that there were, as number and bytes, the newest first; and the numbers of those merged. */
-export type Asked = readonly [
+/**
+ * RocksDB pick as `rocksdb.json` stores it: candidate runs (newest first), input file numbers,
+ * reason.
+ */
+export type RecordedPick = readonly [
   runs: readonly (readonly [number: number, bytes: number])[],
   taken: readonly number[],
   reason: string,
 ];
 
-export function askedOf(log: string): Asked[] {
-  return rocksChoices(log).map(({ runs, taken, reason }) => [
+export function recordPicks(log: string): RecordedPick[] {
+  return parseRocksPicks(log).map(({ runs, inputNumbers, reason }) => [
     runs.map(({ number, bytes }) => [number, bytes] as const),
-    taken,
+    inputNumbers,
     reason,
   ]);
 }
 
-/** Every table that a store with FIFO wrote, in order, and the numbers of those it had in the end. */
+/** Tables that a FIFO store wrote, in order, and the file numbers that remained at the end. */
 export interface FifoRun {
   readonly written: readonly (readonly [number: number, bytes: number])[];
   readonly kept: readonly number[];
 }
 
-export function fifoRun(log: string): FifoRun {
-  const { written, deleted } = rocksTables(log);
+export function recordFifoRun(log: string): FifoRun {
+  const { written, deleted } = parseRocksTables(log);
   return {
     written: written.map(({ number, bytes }) => [number, bytes] as const),
     kept: written.map(({ number }) => number).filter((number) => !deleted.has(number)),

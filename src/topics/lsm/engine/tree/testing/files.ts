@@ -1,8 +1,8 @@
 import type { FileMeta, UserKey, Version } from '../types.ts';
-import { LEVELS } from '../types.ts';
+import { NUM_LEVELS } from '../types.ts';
 import { compareFiles } from '../version.ts';
 
-/** For tests: a file of 1 MiB, unless told otherwise, between two user keys. */
+/** Creates file metadata between two user keys; 1 MiB by default. */
 export function file<K extends UserKey>(
   number: number,
   from: K,
@@ -17,15 +17,16 @@ export function file<K extends UserKey>(
   };
 }
 
-/** For tests: a version with the given levels, each put in order. */
+/** Creates a version from files by level, sorting each level. */
 export function version<K extends UserKey>(...levels: FileMeta<K>[][]): Version<FileMeta<K>> {
   return {
-    levels: Array.from({ length: LEVELS }, (_, level) =>
+    levels: Array.from({ length: NUM_LEVELS }, (_, level) =>
       [...(levels[level] ?? [])].sort(compareFiles),
     ),
   };
 }
 
+/** Returns the file numbers. */
 export function numbers(files: readonly FileMeta[]): number[] {
   return files.map((each) => each.number);
 }

@@ -1,0 +1,137 @@
+<script lang="ts">
+import { formatInteger } from '../../../lab/format.ts';
+import type { TaskOptions } from '../../../lab/slices.ts';
+import { Job } from '../../../player/job.svelte.ts';
+import type { StageController } from '../../../player/stage.ts';
+import type { Answer } from '../../../reading/reading.ts';
+import type { StoreName } from '../engine/others/stores.ts';
+import { STORE_TITLES } from '../engine/race/engine.ts';
+import type { CsvWorkload } from '../operations/csv.ts';
+import { connectRace } from '../race-client.ts';
+import { createCustomRaceScenario } from '../race-scenarios.ts';
+import type { RaceService } from '../race-service.ts';
+import {
+  createRaceSpec,
+  SETTING_OPTIONS,
+  type SettingName,
+  type SettingSelection,
+} from './race-load.ts';
+
+const { controller }: { controller: StageController } = $props();
+
+const selection = $state<SettingSelection>({
+  record: 1,
+  order: 0,
+  deletes: 0,
+  disk: 0,
+  memory: 1,
+  ratio: 1,
+});
+let csv = $state.raw<CsvWorkload | null>(null);
+/** First parse error of the file; empty if there is none. */
+let problem = $state('');
+const job = new Job<StoreName, RaceService>(connectRace);
+
+const parseJob = new Job<number>();
+
+async function parseFile(file: File, options: TaskOptions<number>): Promise<Answer> {
+  // Loaded when asked for: few readers bring operations of their own.
+  const [{ operationsGrammar }, { assertSize }, { readText }, { decodeText }] = await Promise.all([
+    import('../operations/reading.ts'),
+    import('../../../reading/reading.ts'),
+    import('../../../reading/read-text.ts'),
+    import('../../../reading/text.ts'),
+  ]);
+  assertSize(file.size, operationsGrammar);
+  const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+  return (await readText(text, operationsGrammar, options)).answer;
+}
+
+function onfile(event: Event & { currentTarget: HTMLInputElement }) {
+  const file = event.currentTarget.files?.[0];
+  event.currentTarget.value = '';
+  if (!file) return;
+  parseJob.start(
+    (_, onProgress, signal) => parseFile(file, { onProgress, isCancelled: () => signal.aborted }),
+    ({ visualization, missing }) => {
+      csv = (visualization?.config as CsvWorkload | undefined) ?? null;
+      problem = missing[0] ?? '';
+    },
+  );
+}
+
+const start = () =>
+  job.start(
+    (api, report) =>
+      api.race(createRaceSpec($state.snapshot(selection), csv), csv?.operations ?? null, report),
+    async (race) => {
+      await controller.open(createCustomRaceScenario(race));
+      controller.playToEnd('through');
+    },
+  );
+</script>
+
+{#snippet choice(knob: SettingName, label: string)}
+  <select aria-label={label} bind:value={selection[knob]}>
+    {#each SETTING_OPTIONS[knob] as { label }, i (label)}<option value={i}>{label}</option>{/each}
+  </select>
+{/snippet}
+
+<form onsubmit={(event) => { event.preventDefault(); start(); }}>
+  <strong>Which one for you?</strong>
+  {#if csv}
+    <span>Your {formatInteger(csv.operations.ops.length)} operations,</span>
+    <button type="button" class="button" onclick={() => { csv = null; problem = ''; }}>Forget them</button>
+  {:else}
+    <span>Records of</span>{@render choice('record', 'Records of')}
+    <span>written</span>{@render choice('order', 'Order of the keys')}
+    {@render choice('deletes', 'Deletes')}
+  {/if}
+  <span>to</span>{@render choice('disk', 'Disk')}
+  <span>with memory for</span>{@render choice('memory', 'Memory')}
+  <span>of the data, and each level</span>{@render choice('ratio', 'Level ratio')}
+  <span>the one above.</span>
+  {#if job.busy}
+    <span role="status">{job.progress ? `${STORE_TITLES[job.progress]} is done …` : 'They run …'}</span>
+    <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
+  {:else}
+    <button type="submit" class="button main">Let all eight run</button>
+    <label class="button">
+      <input type="file" accept=".csv,text/csv,text/plain" class="visually-hidden" onchange={onfile} />
+      Open your operations (CSV)…
+    </label>
+  {/if}
+  {#if parseJob.busy}
+    <span role="status">Reading… {Math.round((parseJob.progress ?? 0) * 100)} %</span>
+    <button type="button" class="button" onclick={() => parseJob.cancel()}>Cancel</button>
+  {/if}
+  {#if problem}<span role="alert">{problem}</span>{/if}
+  {#if parseJob.error}<span role="alert">{parseJob.error.message}</span>{/if}
+  {#if job.error}<span role="alert">{job.error.message}</span>{/if}
+</form>
+
+<style>
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 8px;
+    align-items: center;
+    margin-bottom: 12px;
+  }
+  strong {
+    flex-basis: 100%;
+  }
+  label {
+    display: inline-flex;
+    align-items: center;
+  }
+  select {
+    min-height: 40px;
+    padding: 0 8px;
+    border: 1px solid var(--rule);
+    border-radius: 6px;
+    background: var(--card);
+    color: var(--ink);
+    font: inherit;
+  }
+</style>

@@ -1,0 +1,55 @@
+<script lang="ts">
+import { formatInteger } from '../../../lab/format.ts';
+import { WINDOW_EDITS } from '../replay-scenario.ts';
+import type { StoreSummary } from '../replay-service.ts';
+import { describeHistory } from '../store-report.ts';
+
+/** Summary of a store's MANIFEST, with paging through its edits. */
+interface Props {
+  store: StoreSummary;
+  /** Number of edits before the visible window. */
+  first: number;
+  /** Opens the window that starts after `from` edits. */
+  show: (from: number) => void;
+}
+const { store, first, show }: Props = $props();
+
+const end = $derived(first + WINDOW_EDITS);
+const disagreement = $derived(
+  store.disagreeingEdits.find((edit) => edit > end) ?? store.disagreeingEdits[0],
+);
+</script>
+
+<div class="past">
+  <p>{describeHistory(store)}</p>
+  {#if store.edits > WINDOW_EDITS}
+    <button type="button" disabled={first === 0} onclick={() => show(first - WINDOW_EDITS)}>Earlier edits</button>
+    <label>
+      Edits from
+      <input type="number" min="1" max={store.edits} value={first + 1} onchange={(e) => show(Number(e.currentTarget.value) - 1)} />
+      to {formatInteger(Math.min(store.edits, end))}
+    </label>
+    <button type="button" disabled={end >= store.edits} onclick={() => show(end)}>Later edits</button>
+    {#if disagreement !== undefined}
+      <button type="button" onclick={() => show(disagreement - 1)}>Next disagreement</button>
+    {/if}
+  {/if}
+</div>
+
+<style>
+  .past {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px 12px;
+    align-items: center;
+    margin: 14px 0;
+  }
+  p {
+    flex-basis: 100%;
+    margin: 0;
+  }
+  input {
+    width: 9ch;
+    min-height: 40px;
+  }
+</style>

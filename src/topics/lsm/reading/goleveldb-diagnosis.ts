@@ -1,0 +1,100 @@
+import { diagnoseActivity, getActivityFacts } from './activity-diagnosis.ts';
+import { getAdvice } from './advice.ts';
+import { type Diagnosis, NO_CAUSE_LINES, omitNullish } from './diagnosis.ts';
+import { diagnoseErrors } from './error-diagnosis.ts';
+import { formatCount, formatDuration, parseGoDuration } from './format.ts';
+import type { StoreEvidence } from './store.ts';
+import { diagnoseStatsTable } from './table-diagnosis.ts';
+
+const LEVEL_0_HEADING = 'Level 0 held writes up.';
+
+function diagnoseGeth({ geth }: StoreEvidence): Diagnosis | null {
+  if (!geth) return null;
+  const { lines, first, last, line } = geth;
+  const minutes = first !== null && last !== null && last > first ? last - first : null;
+  const since = minutes ? ` This went on for ${formatCount(minutes, 'minute')} at least.` : '';
+  return {
+    heading: 'geth waits for its database.',
+    causeLines: [line],
+    summary: `A write in geth’s database stands still, because merging has fallen behind what is written.${since}`,
+    isHealthy: false,
+    advice: [
+      'Let it run: on a fast local disk it ends by itself, and to kill geth only throws away the merge that is under way.',
+      'A larger --cache makes such merges rarer from the next start on, and takes that much memory.',
+    ],
+    facts: omitNullish({ maker: 'goleveldb in geth', lines, minutes }),
+    missing: [
+      'How much is left to merge: geth does not say. The line comes once a minute at most, so a few minutes without one mean that it is over.',
+      'Whether it is a goleveldb or a Pebble, the default for new databases: geth prints the same line for both, and names the one it uses when it starts.',
+    ],
+  };
+}
+
+function diagnoseDelays(store: StoreEvidence): Diagnosis | null {
+  const { delayCount, delayMicros, delayTime, longestDelay } = store;
+  if (delayCount === 0 || !longestDelay) return null;
+  return {
+    heading: LEVEL_0_HEADING,
+    causeLines: [longestDelay.line],
+    summary: `${formatCount(delayCount, 'write was', 'writes were')} delayed, ${formatDuration(delayMicros)} in all, because level 0 had too many files and was being merged.`,
+    isHealthy: false,
+    advice: getAdvice(store, ['level 0']),
+    facts: omitNullish({
+      ...getActivityFacts(store),
+      delayed: delayCount,
+      time: delayTime || null,
+      cause: 'level 0',
+    }),
+    missing: ['What the rest of the day looks like: grep delayed LOG LOG.old.'],
+  };
+}
+
+function diagnoseWritePause(store: StoreEvidence): Diagnosis | null {
+  const { writeDelayStats } = store;
+  if (!writeDelayStats) return null;
+  const { count, time, isPaused, line } = writeDelayStats;
+  const micros = parseGoDuration(time);
+  const before =
+    count > 0
+      ? `${formatCount(count, 'write was', 'writes were')} delayed, ${formatDuration(micros)} in all. `
+      : '';
+  const now = isPaused
+    ? 'A write stands still at this moment: level 0 is full and is being merged. It is not counted before it is over.'
+    : count > 0
+      ? 'None stands still now.'
+      : 'No write was delayed since the store was opened, and none stands still now.';
+  const isHealthy = !isPaused && count === 0;
+  return {
+    heading: isPaused ? 'Level 0 is full.' : isHealthy ? 'Writes go through.' : LEVEL_0_HEADING,
+    causeLines: isHealthy ? NO_CAUSE_LINES : [line],
+    summary: `${before}${now}`,
+    isHealthy,
+    advice: [
+      ...(isPaused
+        ? [
+            'Let it run: the merge that is under way has to be done in any case, and a restart begins it anew.',
+          ]
+        : []),
+      ...(isPaused || count > 0 ? getAdvice(store, ['level 0']) : []),
+    ],
+    facts: { paused: isPaused, delays: count, delayTime: time },
+    missing: [
+      isPaused
+        ? 'For how long already: ask again in some seconds (the property leveldb.writedelay).'
+        : 'Since when: it counts from the moment at which the store was opened.',
+    ],
+  };
+}
+
+export function diagnoseGoLevelDB(store: StoreEvidence): readonly Diagnosis[] {
+  const diagnoses = [
+    diagnoseErrors(store),
+    diagnoseGeth(store),
+    diagnoseWritePause(store),
+    diagnoseDelays(store),
+    diagnoseStatsTable(store),
+  ].flatMap((verdict) => verdict ?? []);
+  return diagnoses.length > 0
+    ? diagnoses
+    : [diagnoseActivity(store)].flatMap((verdict) => verdict ?? []);
+}
