@@ -12,12 +12,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from '@playwright/test';
 import { ClassicLevel } from 'classic-level';
-import { orderOf } from '../src/topics/lsm/engine/real/key-order.ts';
+import { getKeyOrder } from '../src/topics/lsm/engine/real/key-order.ts';
 import {
   encodeManifest,
-  growManifest,
+  generateManifest,
 } from '../src/topics/lsm/engine/real/testing/manifest-writer.ts';
-import { truncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
+import { generateTruncatedLog } from '../src/topics/lsm/engine/workloads/truncated-log.ts';
 import { scenarioPages } from './runs.ts';
 import { expect, FigureView, test } from './site.ts';
 import { expectNoLongTask } from './tasks.ts';
@@ -149,8 +149,8 @@ test('keys of IndexedDB are ordered as the browser orders them', async ({ page }
     };
     return all.map((a) => all.map((b) => indexedDB.cmp(real(a), real(b))));
   }, JSON.stringify(keys));
-  const { sortable } = orderOf('idb_cmp1');
-  const ours = keys.map((key) => sortable(Uint8Array.of(0, 1, 1, 1, ...encoded(key))));
+  const { toSortKey } = getKeyOrder('idb_cmp1');
+  const ours = keys.map((key) => toSortKey(Uint8Array.of(0, 1, 1, 1, ...encoded(key))));
   expect(ours.map((a) => ours.map((b) => Number(a > b) - Number(a < b)))).toEqual(theirs);
 });
 
@@ -200,7 +200,7 @@ function writeManifest(bytes: number): string {
   const file = join(folder, 'MANIFEST-000005');
   if (!existsSync(file)) {
     mkdirSync(folder, { recursive: true });
-    writeFileSync(file, growManifest(bytes, 1));
+    writeFileSync(file, generateManifest(bytes, 1));
   }
   return file;
 }
@@ -276,7 +276,7 @@ test('a nearly empty real store is reported, with its size after a full compacti
     });
     await store.open();
     // A log that is cut back to its newest record, six times over.
-    for (const { op, key, bytes } of truncatedLog(6, 200, 9000)) {
+    for (const { op, key, bytes } of generateTruncatedLog(6, 200, 9000)) {
       const name = String(key).padStart(8, '0');
       if (op === 'put') await store.put(name, new Uint8Array(bytes).fill(key));
       else await store.del(name);
