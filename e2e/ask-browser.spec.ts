@@ -1,6 +1,6 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { decode } from '../src/topics/nat/engine/stun/decode.ts';
-import { encodeFrom } from '../src/topics/nat/engine/stun/json.ts';
+import { encodeJson } from '../src/topics/nat/engine/stun/json.ts';
 import { expect, FigureView, look as test } from './site.ts';
 
 /** A browser asks two STUN servers of this machine, which play the router in front of it. */
@@ -11,7 +11,7 @@ async function stunServer(port: number): Promise<Socket> {
   socket.on('message', (bytes, from) => {
     const request = decode(bytes);
     if (!request.ok) return;
-    const answer = encodeFrom({
+    const answer = encodeJson({
       class: 'success',
       method: 'Binding',
       transactionId: bytes.subarray(8, 20).toString('hex'),

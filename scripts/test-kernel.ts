@@ -1,16 +1,16 @@
 import { release } from 'node:os';
 import { discoverClassic } from '../src/topics/nat/engine/discovery/classic.ts';
-import type { KindId } from '../src/topics/nat/engine/kinds.ts';
+import type { DeviceKindId } from '../src/topics/nat/engine/kinds.ts';
 import {
-  type Cell,
-  INTERVAL,
-  inWords,
-  LEAD,
-  nameOf,
-  type Outcome,
-  outcomeOf,
+  formatCase,
+  formatOutcome,
+  INTERVAL_MS,
+  type KernelCase,
+  type KernelOutcome,
+  LEAD_MS,
   ROUNDS,
-} from '../src/topics/nat/engine/testing/cell.ts';
+  simulateCase,
+} from '../src/topics/nat/engine/testing/kernel-case.ts';
 import { BUILT, build, CHANGED, cannot, clear, outsideOf, SERVERS } from './kernel/network.ts';
 
 /**
@@ -27,22 +27,22 @@ const endpoint = (text: string | undefined): Endpoint => {
   return { ip, port: Number(port) };
 };
 
-interface Found extends Outcome {
+interface Found extends KernelOutcome {
   /** The ports at which three servers saw each. */
   readonly seen: { readonly a: readonly string[]; readonly b: readonly string[] };
 }
 
 /** A SYN each, again and again: each makes a hole, and the other’s comes in through it. */
-async function call({ a, b, first, change }: Cell): Promise<Found> {
+async function call({ a, b, first, change }: KernelCase): Promise<Found> {
   const refuses = change === 'over TCP, both refuse early packets';
   const net = await build(a, b, { a: { refuses }, b: { refuses } });
   try {
     const order = (side: 'a' | 'b') => ({
       do: 'call',
       to: endpoint(outsideOf(side === 'a' ? 'b' : 'a', side === 'a' ? b : a)),
-      waits: first === side ? 0 : LEAD,
+      waits: first === side ? 0 : LEAD_MS,
       rounds: ROUNDS,
-      interval: INTERVAL,
+      interval: INTERVAL_MS,
     });
     net.a.tell(order('a'));
     net.b.tell(order('b'));
@@ -55,7 +55,7 @@ async function call({ a, b, first, change }: Cell): Promise<Found> {
   }
 }
 
-async function punch({ a, b, first, change }: Cell): Promise<Found> {
+async function punch({ a, b, first, change }: KernelCase): Promise<Found> {
   const forwards = change === 'port forwarded to A';
   const refuses = change === 'A refuses early packets';
   const net = await build(a, b, { a: { forwards, refuses } });
@@ -67,16 +67,16 @@ async function punch({ a, b, first, change }: Cell): Promise<Found> {
     const seenB = (await net.b.hear<{ seen: string[] }>()).seen;
     const toA = [...new Set([seenA[0], ...(forwards ? [outsideOf('a', a)] : [])])].map(endpoint);
     const toB = [endpoint(seenB[0])];
-    const order = (to: readonly Endpoint[], kind: KindId, waits: number) => ({
+    const order = (to: readonly Endpoint[], kind: DeviceKindId, waits: number) => ({
       do: 'probe',
       to,
       ttl: change === 'low time to live' ? (kind === 'none' ? 1 : 2) : null,
       waits,
       rounds: ROUNDS,
-      interval: INTERVAL,
+      interval: INTERVAL_MS,
     });
-    net.a.tell(order(toB, a, first === 'a' ? 0 : LEAD));
-    net.b.tell(order(toA, b, first === 'b' ? 0 : LEAD));
+    net.a.tell(order(toB, a, first === 'a' ? 0 : LEAD_MS));
+    net.b.tell(order(toA, b, first === 'b' ? 0 : LEAD_MS));
     type Said = { answered: Endpoint | null; data: Endpoint | null };
     const [saidA, saidB] = await Promise.all([net.a.hear<Said>(), net.b.hear<Said>()]);
     const offered = new Set([...toA, ...toB].map(({ ip, port }) => `${ip}:${port}`));
@@ -92,7 +92,7 @@ async function punch({ a, b, first, change }: Cell): Promise<Found> {
 }
 
 /** What the test of RFC 3489 calls a router, asked behind a real one. */
-async function classified(kind: KindId): Promise<string> {
+async function classified(kind: DeviceKindId): Promise<string> {
   const net = await build(kind, 'none', {});
   try {
     net.a.tell({ do: 'classify', server: SERVERS[0], other: CHANGED });
@@ -103,8 +103,11 @@ async function classified(kind: KindId): Promise<string> {
 }
 
 /** Every pair as it is, then what changes some of them. */
-function cells(): readonly Cell[] {
-  const pairs = (kinds: readonly KindId[], change: Cell['change']): readonly Cell[] =>
+function cells(): readonly KernelCase[] {
+  const pairs = (
+    kinds: readonly DeviceKindId[],
+    change: KernelCase['change'],
+  ): readonly KernelCase[] =>
     kinds.flatMap((a) =>
       BUILT.flatMap((b) => (['a', 'b'] as const).map((first) => ({ a, b, first, change }))),
     );
@@ -137,15 +140,15 @@ async function main(): Promise<number> {
     count(real === ours);
     console.log(`classic test of ${kind}: ${real}: ${real === ours ? 'same' : `DIFFERS: ${ours}`}`);
   }
-  for (const cell of cells().filter((each) => nameOf(each).includes(wanted))) {
+  for (const cell of cells().filter((each) => formatCase(each).includes(wanted))) {
     const real = await (cell.change?.startsWith('over TCP') ? call(cell) : punch(cell));
-    const ours = outcomeOf(cell);
+    const ours = simulateCase(cell);
     const same = real.connected === ours.connected && real.learned === ours.learned;
     count(same);
     const verdict = same
       ? 'same'
-      : `DIFFERS: engine ${inWords(ours)}; seen ${JSON.stringify(real.seen)}`;
-    console.log(`${nameOf(cell)}: ${inWords(real)}: ${verdict}`);
+      : `DIFFERS: engine ${formatOutcome(ours)}; seen ${JSON.stringify(real.seen)}`;
+    console.log(`${formatCase(cell)}: ${formatOutcome(real)}: ${verdict}`);
   }
   console.log(`${agreed} passed, ${differed} failed`);
   return differed === 0 ? 0 : 1;

@@ -1,10 +1,10 @@
 import type { BirthdayState } from '../../src/topics/nat/engine/birthday/types.ts';
+import type { InspectorState } from '../../src/topics/nat/engine/inspector/types.ts';
+import type { MatrixState } from '../../src/topics/nat/engine/matrix/types.ts';
 import type { NetState } from '../../src/topics/nat/engine/net/types.ts';
-import type { PlayState } from '../../src/topics/nat/engine/play/types.ts';
-import type { ReadingState } from '../../src/topics/nat/engine/reading/types.ts';
-import type { TableState } from '../../src/topics/nat/engine/table/types.ts';
+import type { TraversalState } from '../../src/topics/nat/engine/traversal/types.ts';
 
-type State = Pick<PlayState, 'net'> | BirthdayState | ReadingState | TableState;
+type State = Pick<TraversalState, 'net'> | BirthdayState | InspectorState | MatrixState;
 
 /** Packets under way, the mappings and permissions of each device, and the path that each peer found. */
 function netFacts({ now, queue, tables, agents }: NetState) {
@@ -15,7 +15,7 @@ function netFacts({ now, queue, tables, agents }: NetState) {
       .sort(),
     rows: Object.entries(tables).map(
       ([device, { mappings }]) =>
-        `${device} ${mappings.length}/${mappings.flatMap(({ permissions }) => permissions).length}`,
+        `${device} ${mappings.length}/${mappings.flatMap(({ filterRules }) => filterRules).length}`,
     ),
     paths: Object.values(agents).flatMap((agent) => ('path' in agent ? [agent.path] : [])),
   };
@@ -28,8 +28,8 @@ export function natFacts(state: State): unknown {
     return { paths: Object.fromEntries(paths) };
   }
   if ('guesses' in state) {
-    return { sockets: state.opened, guesses: state.tried, runs: state.hits.length };
+    return { sockets: state.openedCount, guesses: state.guessCount, runs: state.hits.length };
   }
-  const { message, field, uncovered, flipped } = state;
-  return { bytes: message.length / 2, field, uncovered, flipped };
+  const { message, field, unmaskedBytes, flippedBit } = state;
+  return { bytes: message.length / 2, field, uncovered: unmaskedBytes, flipped: flippedBit };
 }

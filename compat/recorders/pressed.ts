@@ -1,10 +1,10 @@
 import type { SessionState } from '../../src/topics/crdt/engine/session/types.ts';
-import type { PlayState } from '../../src/topics/nat/engine/play/types.ts';
+import type { TraversalState } from '../../src/topics/nat/engine/traversal/types.ts';
 import type { GameState } from '../../src/topics/paxos/engine/game/types.ts';
 
 /** Actions that readers take in a picture, and that the what-if menu of the engine leaves out. */
 export function pressed(topic: string, state: object): readonly unknown[] {
-  if (topic === 'nat' && 'lastDrop' in state) return rowsOf(state as PlayState);
+  if (topic === 'nat' && 'lastDrop' in state) return rowsOf(state as TraversalState);
   if (topic === 'crdt' && 'networks' in state) return deletionsOf(state as SessionState);
   if (topic === 'paxos' && 'spec' in state) {
     const { board } = (state as GameState).config;
@@ -13,10 +13,10 @@ export function pressed(topic: string, state: object): readonly unknown[] {
   return [];
 }
 
-const rowsOf = ({ net }: PlayState) =>
+const rowsOf = ({ net }: TraversalState) =>
   Object.entries(net.tables).flatMap(([device, { mappings }]) =>
-    mappings.flatMap(({ id, permissions }) =>
-      [id, ...permissions.map((permission) => permission.id)].map((row) => ({
+    mappings.flatMap(({ id, filterRules }) =>
+      [id, ...filterRules.map((permission) => permission.id)].map((row) => ({
         type: 'expire',
         device,
         row,

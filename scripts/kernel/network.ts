@@ -1,11 +1,11 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { createInterface, type Interface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import type { KindId } from '../../src/topics/nat/engine/kinds.ts';
+import type { DeviceKindId } from '../../src/topics/nat/engine/kinds.ts';
 
 /** Networks out of Linux's own parts: namespaces, cables between them, and iptables. */
 
-export const BUILT: readonly KindId[] = [
+export const BUILT: readonly DeviceKindId[] = [
   'none',
   'firewall',
   'full-cone',
@@ -126,7 +126,7 @@ interface Settings {
 function makeSide(
   wan: string,
   side: SideId,
-  kind: KindId,
+  kind: DeviceKindId,
   { forwards, refuses }: Settings,
 ): { readonly ns: string; readonly ip: string } {
   const { outside, lan, host, own } = SIDES[side];
@@ -152,7 +152,7 @@ function makeSide(
 }
 
 /** The rules of a router; what makes each kind is one line. */
-function rules(router: string, kind: KindId, host: string, early: 'DROP' | 'REJECT'): void {
+function rules(router: string, kind: DeviceKindId, host: string, early: 'DROP' | 'REJECT'): void {
   const filter = (...args: readonly string[]) => inside(router, 'iptables', ...args);
   const translate = (...args: readonly string[]) => filter('-t', 'nat', '-A', ...args);
   const masquerade = ['POSTROUTING', '-o', 'wan', '-j', 'MASQUERADE'] as const;
@@ -185,7 +185,7 @@ function rules(router: string, kind: KindId, host: string, early: 'DROP' | 'REJE
 }
 
 /** Forwards a port by hand; a firewall only has to let it through. */
-function forward(router: string, kind: KindId, to: string): void {
+function forward(router: string, kind: DeviceKindId, to: string): void {
   const port = to.split(':')[1]!;
   const wanted = ['-i', 'wan', '-p', 'udp', '--dport', port] as const;
   if (kind === 'firewall') inside(router, 'iptables', '-I', 'FORWARD', ...wanted, '-j', 'ACCEPT');
@@ -230,13 +230,13 @@ export class Told {
 }
 
 /** Where a side’s own port is reached from outside, if its router keeps it. */
-export const outsideOf = (side: SideId, kind: KindId): string =>
+export const outsideOf = (side: SideId, kind: DeviceKindId): string =>
   `${kind === 'firewall' ? SIDES[side].own : SIDES[side].outside}:${SIDES[side].port}`;
 
 /** Two peers behind these kinds, and the servers; all of it running. */
 export async function build(
-  a: KindId,
-  b: KindId,
+  a: DeviceKindId,
+  b: DeviceKindId,
   settings: Readonly<Partial<Record<SideId, Settings>>>,
 ): Promise<{ a: Told; b: Told; stop(): void }> {
   const wan = makeWan();

@@ -1,26 +1,35 @@
 import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
-import { type BirthdayAction, birthdayEngine, firstOver } from './engine/birthday/engine.ts';
-import { SHOWN_SEED } from './engine/birthday/formula.ts';
+import {
+  type BirthdayAction,
+  birthdayEngine,
+  isFirstTrialFinished,
+} from './engine/birthday/engine.ts';
+import { DEMO_SEED } from './engine/birthday/formula.ts';
 import type { BirthdayState } from './engine/birthday/types.ts';
 
-/** Runs that a frame plays once the first is over. */
-const RUNS = 50;
-/** Guesses that a frame makes: one at first, then more. */
-const SINGLE = 6;
-const MORE = 8;
+const TRIALS_PER_FRAME = 50;
+/** Number of initial frames with one guess each. */
+const SINGLE_GUESS_FRAMES = 6;
+const GUESSES_PER_FRAME = 8;
 
 function course(state: BirthdayState): BirthdayAction | null {
-  const { config, opened, tried, hits } = state;
-  if (opened < config.sockets) return { type: 'open', count: config.sockets - opened };
-  if (!firstOver(state)) return { type: 'guess', count: tried < SINGLE ? 1 : MORE };
+  const { config, openedCount, guessCount, hits } = state;
+  if (openedCount < config.sockets) return { type: 'open', count: config.sockets - openedCount };
+  if (!isFirstTrialFinished(state))
+    return { type: 'guess', count: guessCount < SINGLE_GUESS_FRAMES ? 1 : GUESSES_PER_FRAME };
   const left = config.runs + 1 - hits.length;
-  // The first run makes the first fifty one more short.
-  const count = Math.min(left, hits.length % RUNS === 0 ? RUNS : RUNS - (hits.length % RUNS));
+  // The first batch is one trial short, because the first trial counts towards it.
+  const count = Math.min(
+    left,
+    hits.length % TRIALS_PER_FRAME === 0
+      ? TRIALS_PER_FRAME
+      : TRIALS_PER_FRAME - (hits.length % TRIALS_PER_FRAME),
+  );
   return left > 0 ? { type: 'runs', count } : null;
 }
 
-const shape = {
-  seed: SHOWN_SEED,
+const scenarioDefaults = {
+  seed: DEMO_SEED,
   course,
   maxFrames: 400,
   labels: {
@@ -33,16 +42,19 @@ const shape = {
   poster: 'five-hundred',
 } satisfies Partial<ScenarioOf<typeof birthdayEngine>>;
 
-/** As the sources that name it have it: 256 sockets, 2,048 guesses at 100 a second. */
-const USUAL = { sockets: 256, probes: 2048, rate: 100, runs: 499 } as const;
+/**
+ * Parameters from the sources that describe the technique: 256 sockets, 2,048 guesses at 100 a
+ * second.
+ */
+const DEFAULT_CONFIG = { sockets: 256, probes: 2048, rate: 100, runs: 499 } as const;
 
 export const birthdayScenarios: readonly AnyScenario[] = [
   defineScenario(birthdayEngine, {
-    ...shape,
+    ...scenarioDefaults,
     id: 'birthday',
     title: 'Port guessing: 256 sockets, 2,048 guesses',
     summary: 'One side opens many ports, the other guesses: half the time fewer than 175 do.',
-    config: USUAL,
+    config: DEFAULT_CONFIG,
     opening: {
       from: 'open',
       prompt:
@@ -51,11 +63,11 @@ export const birthdayScenarios: readonly AnyScenario[] = [
     },
   }),
   defineScenario(birthdayEngine, {
-    ...shape,
+    ...scenarioDefaults,
     id: 'few-guesses',
     title: 'Port guessing: 256 sockets, 174 guesses',
     summary: 'As many guesses as hit half the time.',
     isVariant: true,
-    config: { ...USUAL, probes: 174 },
+    config: { ...DEFAULT_CONFIG, probes: 174 },
   }),
 ];

@@ -5,45 +5,45 @@ import {
   type CommandInput,
   parseIntegerOption,
 } from '../../lab/topic.ts';
-import { chance } from './engine/birthday/formula.ts';
-import { firstHits } from './engine/birthday/trial.ts';
-import { bytesOf, hexOf, isHex } from './engine/stun/bytes.ts';
-import { type Decoded, decode } from './engine/stun/decode.ts';
-import { describe as linesOf } from './engine/stun/describe.ts';
-import { checkFingerprint, checkIntegrity, shortTermKey } from './engine/stun/integrity.ts';
-import { encodeFrom, jsonOf } from './engine/stun/json.ts';
+import { computeHitProbability } from './engine/birthday/formula.ts';
+import { simulateTrials } from './engine/birthday/trial.ts';
+import { fromHex, isHex, toHex } from './engine/stun/bytes.ts';
+import { type DecodedMessage, decode } from './engine/stun/decode.ts';
+import { describeMessage as linesOf } from './engine/stun/describe.ts';
+import { checkFingerprint, checkIntegrity, deriveShortTermKey } from './engine/stun/integrity.ts';
+import { encodeJson, toJson } from './engine/stun/json.ts';
 
-/** The message, each of its bytes accounted for, and what its seals say. */
-function decoded(input: CommandInput): { readonly output: unknown; readonly passed: boolean } {
+/** Decodes a STUN message, lists its fields, and verifies MESSAGE-INTEGRITY and FINGERPRINT. */
+function runDecode(input: CommandInput): { readonly output: unknown; readonly passed: boolean } {
   const text = (input.arguments.input ?? '').replaceAll(/[\s:]/g, '');
   if (!isHex(text)) throw new BadInput('stun decode takes bytes in hexadecimal, two digits each.');
-  const reading = decode(bytesOf(text));
+  const reading = decode(fromHex(text));
   const fields = reading.fields.map(({ from, to, name, meaning }) => ({ from, to, name, meaning }));
   if (!reading.ok) {
     const { offset, reason } = reading;
     return { output: { error: reason, offset, fields }, passed: false };
   }
-  const seals = sealsOf(reading, input.options.password);
+  const checks = verifyMessage(reading, input.options.password);
   const output = {
-    message: jsonOf(reading.message),
-    ...seals,
+    message: toJson(reading.message),
+    ...checks,
     fields,
     lines: linesOf(reading.message),
   };
-  return { output, passed: Object.values(seals).every((holds) => holds !== false) };
+  return { output, passed: Object.values(checks).every((holds) => holds !== false) };
 }
 
-function sealsOf(reading: Decoded, password: string | true | undefined) {
+function verifyMessage(reading: DecodedMessage, password: string | true | undefined) {
   const integrity =
-    typeof password === 'string' ? checkIntegrity(reading, shortTermKey(password)) : null;
+    typeof password === 'string' ? checkIntegrity(reading, deriveShortTermKey(password)) : null;
   return {
-    integrity: integrity?.holds ?? null,
-    fingerprint: checkFingerprint(reading)?.holds ?? null,
+    integrity: integrity?.isValid ?? null,
+    fingerprint: checkFingerprint(reading)?.isValid ?? null,
   };
 }
 
-/** JSON as it stands, or in a file of that name. */
-async function jsonIn(text: string, context: CommandContext): Promise<unknown> {
+/** Parses inline JSON, or reads it from the file of that name. */
+async function loadJson(text: string, context: CommandContext): Promise<unknown> {
   const inline = text.trimStart().startsWith('{');
   const source = inline ? text : new TextDecoder().decode(await context.readFile(text));
   try {
@@ -67,13 +67,13 @@ const stunCommand: CliCommand = {
   ],
   async run(input, context) {
     const { verb } = input.arguments;
-    if (verb === 'decode') return decoded(input);
+    if (verb === 'decode') return runDecode(input);
     if (verb !== 'encode') {
       throw new BadInput(`stun takes decode or encode, not ${JSON.stringify(verb)}.`);
     }
-    const json = await jsonIn(input.arguments.input ?? '', context);
+    const json = await loadJson(input.arguments.input ?? '', context);
     try {
-      return { output: { hex: hexOf(encodeFrom(json)) }, passed: true };
+      return { output: { hex: toHex(encodeJson(json)) }, passed: true };
     } catch (error) {
       throw new BadInput(`The message cannot be encoded: ${(error as Error).message}`);
     }
@@ -95,8 +95,8 @@ const birthdayCommand: CliCommand = {
     const probes = parseIntegerOption(input, 'probes', 1024, { min: 1, max: 30_000 });
     const trials = parseIntegerOption(input, 'trials', 500, { min: 1, max: 1_000_000 });
     const seed = parseIntegerOption(input, 'seed', 1, { min: 0, max: 0x7fffffff });
-    const begun = context.now();
-    const found = firstHits(sockets, probes, seed, { from: 0, count: trials });
+    const startedAt = context.now();
+    const found = simulateTrials(sockets, probes, seed, { from: 0, count: trials });
     const hits = found.filter((n) => n > 0).length;
     return {
       output: {
@@ -106,8 +106,8 @@ const birthdayCommand: CliCommand = {
         seed,
         hits,
         share: hits / trials,
-        formula: chance(sockets, probes),
-        seconds: (context.now() - begun) / 1000,
+        formula: computeHitProbability(sockets, probes),
+        seconds: (context.now() - startedAt) / 1000,
       },
       passed: true,
     };

@@ -5,24 +5,27 @@ import {
   type DoorsConfig,
   type DoorsState,
   doorsEngine,
-  leftOf,
+  getRemainingOpenMs,
   SIDES,
 } from './engine/doors/engine.ts';
-import { PLAIN } from './engine/pair.ts';
+import { DEFAULT_PAIR } from './engine/pair.ts';
 import {
+  getSetting,
   type SwitchesAction,
   type SwitchesState,
-  settingOf,
   switchesEngine,
 } from './engine/switches/engine.ts';
 import pars from './pars.json' with { type: 'json' };
 
-type Told<State, Action> = Pick<
+type ChallengeOptions<State, Action> = Pick<
   Challenge<State, Action>,
   'title' | 'goal' | 'rules' | 'isWon' | 'goalPhrase' | 'debrief'
 > & { readonly id: keyof typeof pars };
 
-const played = ({ id, title, rules }: Told<never, never>, figure: string) => ({
+const createScenarioBase = (
+  { id, title, rules }: ChallengeOptions<never, never>,
+  figure: string,
+) => ({
   id,
   title,
   summary: rules,
@@ -32,51 +35,57 @@ const played = ({ id, title, rules }: Told<never, never>, figure: string) => ({
   poster: 0,
 });
 
-/** All that matters of two doors: for how long each stays open, to the second, and what got through. */
-function sameDoors(state: DoorsState): string {
-  const { net, openSince, fed, flight } = state;
+/**
+ * Returns the solver's deduplication key: timers rounded to seconds, and the last packet's outcome.
+ */
+function getDoorsStateKey(state: DoorsState): string {
+  const { net, openSince, hasStolenPacket, lastPacket } = state;
   const seconds = (ms: number) => Math.round(ms / 1000);
   const both = openSince === null ? -1 : seconds(net.now - openSince);
   return JSON.stringify([
-    ...SIDES.map((side) => seconds(leftOf(state, side))),
+    ...SIDES.map((side) => seconds(getRemainingOpenMs(state, side))),
     both,
-    fed,
-    flight?.by,
-    flight?.fate,
+    hasStolenPacket,
+    lastPacket?.by,
+    lastPacket?.fate,
   ]);
 }
 
-function doors(
-  told: Told<DoorsState, DoorsAction>,
+function createDoorsChallenge(
+  options: ChallengeOptions<DoorsState, DoorsAction>,
   config: DoorsConfig,
 ): Challenge<DoorsState, DoorsAction> {
   return {
-    ...told,
-    scenario: defineScenario(doorsEngine, { ...played(told as never, 'Doors'), config }),
+    ...options,
+    scenario: defineScenario(doorsEngine, {
+      ...createScenarioBase(options as never, 'Doors'),
+      config,
+    }),
     figure: 'Doors',
-    par: pars[told.id],
+    par: pars[options.id],
     loadSolver: async () =>
       (await import('../../lab/solver.ts')).createSolver(
         doorsEngine,
-        told.isWon,
+        options.isWon,
         () => true,
-        sameDoors,
+        getDoorsStateKey,
       ),
-    shareText: (state) => SIDES.map((side) => (leftOf(state, side) > 0 ? '🟩' : '🟥')).join(' '),
+    shareText: (state) =>
+      SIDES.map((side) => (getRemainingOpenMs(state, side) > 0 ? '🟩' : '🟥')).join(' '),
   };
 }
 
-/** Whoever may come in unasked is no way to mend a door. */
-const letsAnybodyIn = ({ axis, to }: SwitchesAction): boolean =>
+/** Whether the action selects endpoint-independent filtering, which the challenge forbids. */
+const disablesFiltering = ({ axis, to }: SwitchesAction): boolean =>
   axis === 'filtering' && to === 'endpoint-independent';
 
-const twoSwitches: Told<SwitchesState, SwitchesAction> = {
+const twoHardRouters: ChallengeOptions<SwitchesState, SwitchesAction> = {
   id: 'two-hard-routers',
   title: 'Two hard routers',
   goal: 'Set the switches so that A and B get through to each other.',
   rules:
     'Both routers have another port for each destination. After each switch the two machines try again. Letting in anybody is not allowed.',
-  isWon: ({ way }) => way !== null && way !== 'relayed',
+  isWon: ({ path }) => path !== null && path !== 'relayed',
   goalPhrase: { imperative: 'Open two hard routers', past: 'Opened two hard routers' },
   debrief: {
     lesson: 'A port that stays the same is worth more than a door that stands open.',
@@ -87,14 +96,14 @@ const twoSwitches: Told<SwitchesState, SwitchesAction> = {
 };
 
 export const challenges: readonly AnyChallenge[] = [
-  doors(
+  createDoorsChallenge(
     {
       id: 'thief',
       title: 'A thief on the wire',
       goal: 'Get a packet from A to B.',
       rules:
         'Each door opens from the inside only, for half a minute. Somebody on the way takes the first packet that gets through.',
-      isWon: ({ flight }) => flight?.by === 'a' && flight.fate === 'arrived',
+      isWon: ({ lastPacket }) => lastPacket?.by === 'a' && lastPacket.fate === 'arrived',
       goalPhrase: { imperative: 'Get past the thief', past: 'Got past the thief' },
       debrief: {
         lesson: 'One lost packet says nothing. Send it again.',
@@ -105,7 +114,7 @@ export const challenges: readonly AnyChallenge[] = [
     },
     { thief: true },
   ),
-  doors(
+  createDoorsChallenge(
     {
       id: 'one-minute',
       title: 'One minute',
@@ -124,31 +133,31 @@ export const challenges: readonly AnyChallenge[] = [
     { thief: false },
   ),
   {
-    ...twoSwitches,
+    ...twoHardRouters,
     scenario: defineScenario(switchesEngine, {
-      ...played(twoSwitches as never, 'Switches'),
-      config: { ...PLAIN, a: 'symmetric', b: 'symmetric', offersHost: false, rounds: 3 },
+      ...createScenarioBase(twoHardRouters as never, 'Switches'),
+      config: { ...DEFAULT_PAIR, a: 'symmetric', b: 'symmetric', offersHost: false, rounds: 3 },
     }),
     figure: 'Switches',
     par: pars['two-hard-routers'],
     refusalReason: (_: SwitchesState, action: SwitchesAction) =>
-      letsAnybodyIn(action) ? 'That would let in anybody at all.' : null,
+      disablesFiltering(action) ? 'That would let in anybody at all.' : null,
     loadSolver: async () =>
       (await import('../../lab/solver.ts')).createSolver(
         switchesEngine,
-        twoSwitches.isWon,
-        (_, action) => !letsAnybodyIn(action),
+        twoHardRouters.isWon,
+        (_, action) => !disablesFiltering(action),
         (state) =>
           JSON.stringify(
             SIDES.flatMap((side) => [
-              settingOf(state, side, 'mapping'),
-              settingOf(state, side, 'filtering'),
+              getSetting(state, side, 'mapping'),
+              getSetting(state, side, 'filtering'),
             ]),
           ),
       ),
     shareText: (state: SwitchesState) =>
       SIDES.map((side) =>
-        settingOf(state, side, 'mapping') === 'endpoint-independent' ? '🟩' : '🟥',
+        getSetting(state, side, 'mapping') === 'endpoint-independent' ? '🟩' : '🟥',
       ).join(' '),
   } satisfies Challenge<SwitchesState, SwitchesAction>,
 ];

@@ -4,73 +4,76 @@ import {
   type LabelPredicate,
   type ScenarioOf,
 } from '../../lab/engine.ts';
-import { type ChecklistAction, checklistEngine, settled } from './engine/checklist/engine.ts';
-import { checkIn } from './engine/checklist/news.ts';
-import { changesOf, settingsOf } from './engine/checklist/settings.ts';
+import { identifyCheck } from './engine/checklist/derive-events.ts';
+import { type ChecklistAction, checklistEngine, isFinished } from './engine/checklist/engine.ts';
+import { createConfigSchema, describeSettings } from './engine/checklist/settings.ts';
 import type { ChecklistEvent, ChecklistState } from './engine/checklist/types.ts';
-import { type IcePairConfig, PLAIN_ICE } from './engine/ice/pair.ts';
-import { iceAgents } from './engine/ice/run.ts';
-import { flights, packetKey } from './engine/play/packets.ts';
+import { DEFAULT_ICE_PAIR, type IcePairConfig } from './engine/ice/pair.ts';
+import { getIceAgents } from './engine/ice/run.ts';
+import { getPacketKey, listInFlight } from './engine/traversal/packets.ts';
 
 type ChecklistScenario = ScenarioOf<typeof checklistEngine>;
 type Label = LabelPredicate<ChecklistState, ChecklistAction, ChecklistEvent>;
 
-const has =
+const hasEvent =
   (test: (event: ChecklistEvent) => boolean): Label =>
   ({ events }) =>
     events.some(test);
-const kind = (which: ChecklistEvent['kind']): Label => has((event) => event.kind === which);
+const hasEventKind = (which: ChecklistEvent['kind']): Label =>
+  hasEvent((event) => event.kind === which);
 
-function told(
+function createIceScenario(
   rest: Pick<ChecklistScenario, 'id' | 'title' | 'summary' | 'poster'> & {
     readonly config: Partial<IcePairConfig>;
     readonly labels?: ChecklistScenario['labels'];
-    /** What the run’s own course loses by hand. */
-    readonly loses?: (state: ChecklistState) => ChecklistAction | null;
+    /** Returns the drop action that the scenario scripts in a state; `null` for none. */
+    readonly injectLoss?: (state: ChecklistState) => ChecklistAction | null;
   },
 ): AnyScenario {
-  const { labels, config: changed, loses, ...words } = rest;
-  const config = { ...PLAIN_ICE, ...changed };
+  const { labels, config: changed, injectLoss, ...metadata } = rest;
+  const config = { ...DEFAULT_ICE_PAIR, ...changed };
   return defineScenario(checklistEngine, {
-    ...words,
+    ...metadata,
     config,
-    configSchema: changesOf(config),
-    describeSettings: settingsOf,
+    configSchema: createConfigSchema(config),
+    describeSettings,
     seed: 5,
-    course: (state) => (settled(state) ? null : (loses?.(state) ?? { type: 'next' })),
+    course: (state) => (isFinished(state) ? null : (injectLoss?.(state) ?? { type: 'next' })),
     maxFrames: 600,
     labels: {
       start: ({ index }) => index === 0,
-      formed: kind('formed'),
-      'first-check': kind('check'),
-      dies: kind('died'),
-      triggered: has((e) => e.kind === 'check' && e.cause === 'triggered'),
-      'first-success': has((e) => e.kind === 'state' && e.to === 'Succeeded'),
+      formed: hasEventKind('formed'),
+      'first-check': hasEventKind('check'),
+      dies: hasEventKind('died'),
+      triggered: hasEvent((e) => e.kind === 'check' && e.cause === 'triggered'),
+      'first-success': hasEvent((e) => e.kind === 'state' && e.to === 'Succeeded'),
       ...labels,
-      nominated: kind('nominates'),
-      selected: kind('selected'),
-      end: ({ state }) => settled(state),
+      nominated: hasEventKind('nominates'),
+      selected: hasEventKind('selected'),
+      end: ({ state }) => isFinished(state),
     },
     figures: ['Checklist'],
   });
 }
 
-/** The first check with USE-CANDIDATE is lost while it is under way, and none after it. */
-function firstNomination({ net, checks }: ChecklistState): ChecklistAction | null {
+/** Drops the first check with USE-CANDIDATE while it is in flight, and no later one. */
+function dropFirstNomination({ net, checks }: ChecklistState): ChecklistAction | null {
   const sent = checks.find(({ cause }) => cause === 'nomination');
-  if (!sent || sent.end !== null) return null;
-  const flight = flights(net).find(({ packet }) => {
-    const check = checkIn(packet);
+  if (!sent || sent.result !== null) return null;
+  const flight = listInFlight(net).find(({ packet }) => {
+    const check = identifyCheck(packet);
     return check?.side === sent.side && check.transaction === sent.transaction;
   });
-  return flight ? { type: 'drop', packet: packetKey(net, flight.packet.id)! } : null;
+  return flight ? { type: 'drop', packet: getPacketKey(net, flight.packet.id)! } : null;
 }
 
 const bothHaveFrozen: Label = ({ state }) =>
-  Object.values(iceAgents(state.net)).every(({ pairs }) => pairs.some((p) => p.state === 'Frozen'));
+  Object.values(getIceAgents(state.net)).every(({ pairs }) =>
+    pairs.some((p) => p.state === 'Frozen'),
+  );
 
 export const checklistScenarios: readonly AnyScenario[] = [
-  told({
+  createIceScenario({
     id: 'ice',
     title: 'ICE: every pair of addresses',
     summary:
@@ -78,37 +81,37 @@ export const checklistScenarios: readonly AnyScenario[] = [
     config: {},
     poster: 'nominated',
   }),
-  told({
+  createIceScenario({
     id: 'ice-learned',
     title: 'ICE: a candidate that nobody offered',
     summary:
       'Behind a symmetric NAT a check comes from a port that nobody has told of, and that is the one that works.',
     config: { a: 'restricted-cone', b: 'symmetric' },
     labels: {
-      learned: kind('learned'),
-      // By way of the relay something is learned too; this one is direct.
-      surprise: has((e) => e.kind === 'learned' && e.pair.local.type === 'host'),
+      learned: hasEventKind('learned'),
+      // Relayed pairs yield peer-reflexive candidates too; this label marks the direct one.
+      surprise: hasEvent((e) => e.kind === 'learned' && e.pair.local.type === 'host'),
     },
     poster: 'nominated',
   }),
-  told({
+  createIceScenario({
     id: 'ice-relay',
     title: 'TURN: only the relay is left',
     summary:
       'A port-restricted cone and a symmetric NAT: no direct pair succeeds, and after some patience a relayed one is taken.',
     config: { b: 'symmetric' },
-    labels: { again: has((e) => e.kind === 'check' && e.again > 0) },
+    labels: { again: hasEvent((e) => e.kind === 'check' && e.again > 0) },
     poster: 'nominated',
   }),
-  told({
+  createIceScenario({
     id: 'ice-conflict',
     title: 'ICE: both want to decide',
     summary: 'Both begin as controlling. Two tiebreakers say who stays so.',
     config: { roles: { a: 'controlling', b: 'controlling' } },
-    labels: { yields: kind('role'), refused: kind('refuses') },
+    labels: { yields: hasEventKind('role'), refused: hasEventKind('refuses') },
     poster: 'yields',
   }),
-  told({
+  createIceScenario({
     id: 'ice-frozen',
     title: 'ICE: pairs frozen, and thawed',
     summary:
@@ -116,20 +119,20 @@ export const checklistScenarios: readonly AnyScenario[] = [
     config: { components: 2, turn: false },
     labels: {
       frozen: bothHaveFrozen,
-      thaws: has((e) => e.kind === 'state' && e.cause === 'foundation-succeeded'),
+      thaws: hasEvent((e) => e.kind === 'state' && e.cause === 'foundation-succeeded'),
     },
     poster: 'thaws',
   }),
-  told({
+  createIceScenario({
     id: 'ice-lost-nomination',
     title: 'ICE: a nomination is lost',
     summary:
       'The check with USE-CANDIDATE is lost. Nobody selects anything until it has been sent again.',
     config: { turn: false },
-    loses: firstNomination,
+    injectLoss: dropFirstNomination,
     labels: {
-      lost: has((e) => e.kind === 'died' && e.carried === 'unheard nomination'),
-      again: has((e) => e.kind === 'check' && e.cause === 'nomination' && e.again > 0),
+      lost: hasEvent((e) => e.kind === 'died' && e.carried === 'unheard nomination'),
+      again: hasEvent((e) => e.kind === 'check' && e.cause === 'nomination' && e.again > 0),
     },
     poster: 'lost',
   }),

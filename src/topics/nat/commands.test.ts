@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { BadInput, type CommandContext } from '../../lab/topic.ts';
 import { commands } from './commands.ts';
-import { connect } from './engine/connect.ts';
-import { KIND_IDS } from './engine/kinds.ts';
-import { PIECES, put } from './engine/own/line.ts';
-import { PLACES, USUAL } from './engine/own/places.ts';
-import { settingsOf } from './engine/own/settings.ts';
+import { simulateConnection } from './engine/connect.ts';
+import { DEVICE_OPTIONS, insertDevice } from './engine/custom-network/device-chain.ts';
+import { HOST_LOCATIONS, TYPICAL_PAIR } from './engine/custom-network/locations.ts';
+import { listDeviceSettings } from './engine/custom-network/settings.ts';
+import { DEVICE_KIND_IDS } from './engine/kinds.ts';
 import { PASSWORD, RESPONSE_IPV4 } from './engine/stun/testing/vectors.ts';
 
 const context: CommandContext = {
@@ -19,18 +19,18 @@ type Document = Record<string, unknown>;
 async function run(
   name: string,
   options: Record<string, string | true>,
-  given: Record<string, string> = {},
+  args: Record<string, string> = {},
 ): Promise<{ readonly output: Document; readonly passed: boolean }> {
   const command = commands.find((each) => each.name === name)!;
   for (const option of Object.keys(options)) {
     expect(command.options.map(({ flag }) => flag)).toContain(`--${option}`);
   }
-  const result = await command.run({ arguments: given, options }, context);
+  const result = await command.run({ arguments: args, options }, context);
   return { ...result, output: result.output as Document };
 }
 
 describe('nat connect', () => {
-  test('prints how two peers came together', async () => {
+  test('prints the outcome of a connection attempt', async () => {
     const { output } = await run('connect', { a: 'port-restricted-cone', b: 'full-cone' });
     expect(output).toMatchObject({ connected: true, path: 'punched', learned: false });
     expect(Object.keys(output)).toEqual([
@@ -44,17 +44,17 @@ describe('nat connect', () => {
       'frames',
     ]);
   });
-  test('says why where only the relay is left', async () => {
+  test('reports the drop reason for a relayed path', async () => {
     const { output } = await run('connect', { a: 'symmetric', b: 'port-restricted-cone' });
     expect(output).toMatchObject({ connected: true, path: 'relayed' });
     expect(output.reason).toMatch(/address-and-port-dependent filter: no permission for/);
   });
-  test('who is first decides behind an open Linux router', async () => {
+  test('send order decides behind Linux with an open INPUT chain', async () => {
     const kinds = { a: 'linux-open', b: 'linux', lead: '200' };
     expect((await run('connect', { ...kinds, first: 'a' })).output.path).toBe('punched');
     expect((await run('connect', { ...kinds, first: 'b' })).output.path).toBe('relayed');
   });
-  test('a shared carrier needs a hairpin; a carrier of one’s own makes a port of no use', async () => {
+  test('a shared CGN needs hairpinning; a CGN defeats port mapping', async () => {
     const kinds = { a: 'linux', b: 'linux' };
     expect((await run('connect', { ...kinds, 'cgn-shared': true })).output.path).toBe('relayed');
     const turned = await run('connect', { ...kinds, 'cgn-shared': true, hairpin: true });
@@ -91,7 +91,7 @@ describe('nat connect', () => {
     const { output } = await run('connect', { ...easy, 'a-timeout': '20', pause: '60' });
     expect(output.afterPause).toBe('heard');
   });
-  test('a birthday meets one hard side within twenty seconds', async () => {
+  test('birthday probing crosses one symmetric NAT within twenty seconds', async () => {
     const kinds = { a: 'symmetric', b: 'port-restricted-cone', seed: '4' };
     const { output } = await run('connect', { ...kinds, birthday: true });
     expect(output).toMatchObject({ path: 'birthday', learned: true });
@@ -112,7 +112,7 @@ describe('nat connect', () => {
     );
     await expect(run('connect', { ...kinds, lead: '-1' })).rejects.toThrow(/--lead takes a whole/);
   });
-  test('refuses what could change nothing', async () => {
+  test('rejects options without effect', async () => {
     const kinds = { a: 'none', b: 'none' };
     await expect(run('connect', { ...kinds, 'a-ports': 'kept' })).rejects.toThrow(
       '--a-ports changes nothing: there is no device in front of A.',
@@ -123,7 +123,7 @@ describe('nat connect', () => {
   });
 });
 
-test('devices go by the names that people know, too', async () => {
+test('accepts product presets as devices', async () => {
   const { output } = await run('presets', {});
   const ids = (output as unknown as readonly Document[]).map(({ id }) => id);
   expect(ids).toContain('pfsense-static-port');
@@ -149,8 +149,10 @@ test('devices go by the names that people know, too', async () => {
 
 describe('whatever can be set of a device in the figure is an option', () => {
   const PORT = { mapping: 'address-and-port-dependent' };
-  /** After the name of the device. */
-  const SAID: Readonly<Record<string, Readonly<Record<string, Record<string, string | true>>>>> = {
+  /** Command options, without their device prefix, by setting and choice. */
+  const OPTIONS_BY_SETTING: Readonly<
+    Record<string, Readonly<Record<string, Record<string, string | true>>>>
+  > = {
     'Port outside': {
       'one for all': { mapping: 'endpoint-independent', ports: 'kept' },
       'one for each peer': { ...PORT, ports: 'random' },
@@ -172,10 +174,10 @@ describe('whatever can be set of a device in the figure is an option', () => {
     'A port forwarded to A': { yes: { forward: true }, no: {} },
     'A port forwarded to B': { yes: { forward: true }, no: {} },
   };
-  const place = (id: string) => PLACES.find((each) => each.id === id)!.put;
-  const homes = place('home')(place('home')(USUAL, 'a'), 'b');
-  const phone = PIECES.find(({ id }) => id === 'phone-company')!;
-  const shared = put(homes, phone, { slot: 'carrier', pushes: false });
+  const place = (id: string) => HOST_LOCATIONS.find((each) => each.id === id)!.applyTo;
+  const homes = place('home')(place('home')(TYPICAL_PAIR, 'a'), 'b');
+  const phone = DEVICE_OPTIONS.find(({ id }) => id === 'phone-company')!;
+  const shared = insertDevice(homes, phone, { slot: 'carrier', displaces: false });
   const cases = [
     ['nat-a', 'a', homes, { a: 'linux', b: 'linux' }],
     [
@@ -194,20 +196,24 @@ describe('whatever can be set of a device in the figure is an option', () => {
   ] as const;
 
   test.each(cases)('%s: --%s-…', async (slot, device, config, options) => {
-    for (const { title, choices } of settingsOf(config, slot)) {
-      for (const { words, config: set } of choices) {
-        const said = Object.entries(SAID[title]![words]!).map(([name, value]) => [
-          name === 'hairpin' ? name : `${device}-${name}`,
-          value,
-        ]);
+    for (const { title, choices } of listDeviceSettings(config, slot)) {
+      for (const { label, config: set } of choices) {
+        const deviceOptions = Object.entries(OPTIONS_BY_SETTING[title]![label]!).map(
+          ([name, value]) => [name === 'hairpin' ? name : `${device}-${name}`, value],
+        );
         const { output } = await run('connect', {
           ...options,
-          ...Object.fromEntries(said),
+          ...Object.fromEntries(deviceOptions),
           pause: '45',
           seed: '7',
         });
-        const { path, afterPause } = connect(set, 7);
-        expect({ title, words, ...output }).toMatchObject({ title, words, path, afterPause });
+        const { path, afterPause } = simulateConnection(set, 7);
+        expect({ title, words: label, ...output }).toMatchObject({
+          title,
+          words: label,
+          path,
+          afterPause,
+        });
       }
     }
   });
@@ -234,7 +240,7 @@ describe('nat fix', () => {
     expect(works[2]).toMatchObject({ side: 'a', where: 'router', path: 'punched' });
     expect(works[2]!.packets).toBeTypeOf('number');
   });
-  test('has nothing to say where nothing is wrong', async () => {
+  test('lists no remedies for a working pair', async () => {
     const { output } = await run('fix', { a: 'linux', b: 'linux' });
     expect(output).toMatchObject({ needed: false, works: [], fails: [] });
   });
@@ -243,7 +249,7 @@ describe('nat fix', () => {
 test('nat matrix prints every pair, each with its reason', async () => {
   const { output } = await run('matrix', {});
   const pairs = output.pairs as readonly Document[];
-  expect(pairs).toHaveLength(KIND_IDS.length ** 2);
+  expect(pairs).toHaveLength(DEVICE_KIND_IDS.length ** 2);
   for (const pair of pairs) expect(pair.reason).toBeTruthy();
 });
 
@@ -269,7 +275,7 @@ test('nat discover prints mapping and filtering as they were found', async () =>
 
 describe('nat stun', () => {
   const decode = (input: string, options = {}) => run('stun', options, { verb: 'decode', input });
-  test('decodes bytes, checks seals, and encodes what it printed', async () => {
+  test('decodes, verifies, and re-encodes its own output', async () => {
     const { output, passed } = await decode(RESPONSE_IPV4, { password: PASSWORD });
     expect(passed).toBe(true);
     expect(output).toMatchObject({ integrity: true, fingerprint: true });

@@ -1,32 +1,41 @@
 import { type CliCommand, type CommandInput, parseIntegerOption } from '../../lab/topic.ts';
 import { byteCommands } from './byte-commands.ts';
-import { connect } from './engine/connect.ts';
+import { simulateConnection } from './engine/connect.ts';
 import { discoverClassic } from './engine/discovery/classic.ts';
-import { discover } from './engine/discovery/discover.ts';
-import { KIND_IDS } from './engine/kinds.ts';
-import { PLAIN } from './engine/pair.ts';
+import { discoverBehavior } from './engine/discovery/discover.ts';
+import { DEVICE_KIND_IDS } from './engine/kinds.ts';
+import { DEFAULT_PAIR } from './engine/pair.ts';
 import { PRESETS } from './engine/presets.ts';
-import { fix, type Tried } from './engine/remedies/fix.ts';
-import { choice, frontOption, PAIR_OPTIONS, pairFrom } from './pair-options.ts';
+import { evaluateRemedies, type RemedyResult } from './engine/remedies/evaluate.ts';
+import {
+  PAIR_OPTIONS,
+  parseChoiceOption,
+  parseDeviceOption,
+  parsePairOptions,
+} from './pair-options.ts';
 
-const seedOf = (input: CommandInput): number =>
+const parseSeed = (input: CommandInput): number =>
   parseIntegerOption(input, 'seed', 1, { min: 0, max: 0x7fffffff });
 
-const SEED = { flag: '--seed', value: 'N', summary: 'seed of what is drawn at random; 1' } as const;
+const SEED_OPTION = {
+  flag: '--seed',
+  value: 'N',
+  summary: 'seed of what is drawn at random; 1',
+} as const;
 
 const connectCommand: CliCommand = {
   name: 'connect',
   summary: 'two peers find a way to each other, packet by packet',
   arguments: [],
-  options: [...PAIR_OPTIONS, SEED],
+  options: [...PAIR_OPTIONS, SEED_OPTION],
   async run(input) {
-    const outcome = connect(pairFrom(input), seedOf(input));
+    const outcome = simulateConnection(parsePairOptions(input), parseSeed(input));
     return { output: outcome, passed: true };
   },
 };
 
-/** What was played, without the world that it was played in. */
-const told = ({ outcome, config, ...change }: Tried) => {
+/** Flattens a remedy's result for output, without its configuration. */
+const summarizeRemedyResult = ({ outcome, config, ...change }: RemedyResult) => {
   const { path, learned, firstDataAtMs, afterPause, packets, reason } = outcome;
   return { ...change, path, learned, firstDataAtMs, afterPause, packets, reason };
 };
@@ -35,10 +44,18 @@ const fixCommand: CliCommand = {
   name: 'fix',
   summary: 'plays a pair that finds no way of its own with every remedy, the cheapest first',
   arguments: [],
-  options: [...PAIR_OPTIONS, SEED],
+  options: [...PAIR_OPTIONS, SEED_OPTION],
   async run(input) {
-    const { before, needed, works, fails } = fix(pairFrom(input), seedOf(input));
-    const output = { before, needed, works: works.map(told), fails: fails.map(told) };
+    const { before, needed, works, fails } = evaluateRemedies(
+      parsePairOptions(input),
+      parseSeed(input),
+    );
+    const output = {
+      before,
+      needed,
+      works: works.map(summarizeRemedyResult),
+      fails: fails.map(summarizeRemedyResult),
+    };
     return { output, passed: true };
   },
 };
@@ -47,12 +64,15 @@ const matrixCommand: CliCommand = {
   name: 'matrix',
   summary: 'every kind against every kind',
   arguments: [],
-  options: [SEED],
+  options: [SEED_OPTION],
   async run(input) {
-    const seed = seedOf(input);
-    const pairs = KIND_IDS.flatMap((a) =>
-      KIND_IDS.map((b) => {
-        const { frames, ...outcome } = connect({ ...PLAIN, a, b, relay: true }, seed);
+    const seed = parseSeed(input);
+    const pairs = DEVICE_KIND_IDS.flatMap((a) =>
+      DEVICE_KIND_IDS.map((b) => {
+        const { frames, ...outcome } = simulateConnection(
+          { ...DEFAULT_PAIR, a, b, relay: true },
+          seed,
+        );
         return { a, b, ...outcome };
       }),
     );
@@ -76,13 +96,16 @@ const discoverCommand: CliCommand = {
       summary: 'rfc5780, or classic: RFC 3489, as most testers do; rfc5780',
     },
     { flag: '--ignores-change', value: null, summary: 'the server ignores CHANGE-REQUEST' },
-    SEED,
+    SEED_OPTION,
   ],
   async run(input) {
-    const test = choice(input, 'test', { rfc5780: discover, classic: discoverClassic });
-    const { kind, rules } = frontOption(input, 'kind');
+    const test = parseChoiceOption(input, 'test', {
+      rfc5780: discoverBehavior,
+      classic: discoverClassic,
+    });
+    const { kind, rules } = parseDeviceOption(input, 'kind');
     const more = { rules: rules ?? {}, ignoresChange: input.options['ignores-change'] === true };
-    const output = (test ?? discover)(kind, seedOf(input), more);
+    const output = (test ?? discoverBehavior)(kind, parseSeed(input), more);
     return { output, passed: true };
   },
 };

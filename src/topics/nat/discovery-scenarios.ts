@@ -2,51 +2,59 @@ import * as v from 'valibot';
 import { type AnyScenario, defineScenario, type Frame, type ScenarioOf } from '../../lab/engine.ts';
 import { type DiscoveryAction, discoveryEngine, withKind } from './engine/discovery/engine.ts';
 import type { TestId } from './engine/discovery/tests.ts';
+import {
+  DEFAULT_DISCOVERY,
+  type DiscoveryConfig,
+  STUN_ALTERNATE,
+} from './engine/discovery/topology.ts';
 import type { DiscoveryEvent, DiscoveryState } from './engine/discovery/types.ts';
-import { type DiscoveryConfig, OTHER, USUAL } from './engine/discovery/world.ts';
-import { KIND_IDS, kindOf, kindWords } from './engine/kinds.ts';
-import { same } from './engine/net/address.ts';
+import { DEVICE_KIND_IDS, formatDeviceKind, getDeviceKind } from './engine/kinds.ts';
+import { isSameEndpoint } from './engine/net/address.ts';
 
 export type DiscoveryFrame = Frame<DiscoveryState, DiscoveryAction, DiscoveryEvent>;
 type DiscoveryScenario = ScenarioOf<typeof discoveryEngine>;
 
-/** Frames at most: five tests, each sent three times. */
-const LIMIT = 200;
+/** Enough frames for five tests, each sent three times. */
+const MAX_FRAMES = 200;
 
-const isOver =
+const endsTest =
   (id: TestId) =>
   ({ events }: DiscoveryFrame): boolean =>
     events.some((event) => 'test' in event && event.test === id);
 
 const LABELS: DiscoveryScenario['labels'] = {
   start: ({ index }) => index === 0,
-  'behind-a-nat': isOver('mapping-1'),
-  'asked-elsewhere': isOver('mapping-2'),
+  'behind-a-nat': endsTest('mapping-1'),
+  'asked-elsewhere': endsTest('mapping-2'),
   verdict: ({ events }) => events.some((event) => event.kind === 'verdict'),
 };
 
-/** The answer that nobody may be let in for: it is not, or it is. */
-const DIES: DiscoveryScenario['labels'] = {
+/** Label of the filtering test's response where the filter drops it. */
+const DROP_LABELS: DiscoveryScenario['labels'] = {
   dies: ({ events }) => events.some((event) => event.kind === 'drop'),
 };
-const ENTERS: DiscoveryScenario['labels'] = {
+const PASS_LABELS: DiscoveryScenario['labels'] = {
   enters: ({ events }) =>
-    events.some((event) => event.kind === 'pass' && same(event.packet.from, OTHER)),
+    events.some(
+      (event) => event.kind === 'pass' && isSameEndpoint(event.packet.from, STUN_ALTERNATE),
+    ),
 };
 
-const shape = (config: DiscoveryConfig) =>
+const createScenarioBase = (config: DiscoveryConfig) =>
   ({
     config,
-    // Of all that it holds, a reader sets the kind.
+    // Only the device kind is configurable.
     configSchema: v.pipe(
-      v.object({ kind: v.picklist(KIND_IDS) }),
+      v.object({ kind: v.picklist(DEVICE_KIND_IDS) }),
       v.transform((changed) => withKind(config, changed)),
     ),
-    describeSettings: ({ kind }) => [`In front of the host: ${kindWords(kindOf(kind))}`],
+    describeSettings: ({ kind }) => [
+      `In front of the host: ${formatDeviceKind(getDeviceKind(kind))}`,
+    ],
     seed: 7,
     course: (state) =>
       discoveryEngine.refusalReason(state, { type: 'next' }) === null ? { type: 'next' } : null,
-    maxFrames: LIMIT,
+    maxFrames: MAX_FRAMES,
     figures: ['Discovery'],
     opening: {
       from: 0,
@@ -58,42 +66,42 @@ const shape = (config: DiscoveryConfig) =>
 
 export const discoveryScenarios: readonly AnyScenario[] = [
   defineScenario(discoveryEngine, {
-    ...shape({ ...USUAL, kind: 'port-restricted-cone' }),
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'port-restricted-cone' }),
     id: 'discover-cone',
     title: 'STUN tests of a port-restricted cone',
     summary: 'The same port toward every server, and answers only from where one has asked.',
-    labels: { ...LABELS, ...DIES },
+    labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {
-    ...shape({ ...USUAL, kind: 'symmetric' }),
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'symmetric' }),
     id: 'discover-symmetric',
     isVariant: true,
     title: 'STUN tests of a symmetric NAT',
     summary: 'Every server sees another port.',
-    labels: { ...LABELS, ...DIES },
+    labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {
-    ...shape({ ...USUAL, kind: 'linux' }),
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'linux' }),
     id: 'discover-linux',
     isVariant: true,
     title: 'STUN tests of Linux',
     summary: 'It keeps its port for three questions, and so looks endpoint-independent.',
-    labels: { ...LABELS, ...DIES },
+    labels: { ...LABELS, ...DROP_LABELS },
   }),
   defineScenario(discoveryEngine, {
-    ...shape({ ...USUAL, kind: 'full-cone' }),
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'full-cone' }),
     id: 'discover-full-cone',
     isVariant: true,
     title: 'STUN tests of a full cone',
     summary: 'An answer comes in from an address that nobody has written to.',
-    labels: { ...LABELS, ...ENTERS },
+    labels: { ...LABELS, ...PASS_LABELS },
   }),
   defineScenario(discoveryEngine, {
-    ...shape({ ...USUAL, kind: 'restricted-cone', fresh: false }),
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'restricted-cone', fresh: false }),
     id: 'discover-used-port',
     isVariant: true,
     title: 'STUN tests from a used port',
     summary: 'Asked from the port of the mapping tests, a restricted cone passes for a full one.',
-    labels: { ...LABELS, ...ENTERS },
+    labels: { ...LABELS, ...PASS_LABELS },
   }),
 ];

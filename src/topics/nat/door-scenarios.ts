@@ -1,14 +1,25 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { type DoorsAction, type DoorsState, doorsEngine } from './engine/doors/engine.ts';
 
-const SENDS = { a: { type: 'send', by: 'a' }, b: { type: 'send', by: 'b' } } as const;
-const WAITS = { type: 'wait' } as const;
-const TOLD: readonly DoorsAction[] = [SENDS.a, SENDS.b, WAITS, WAITS, WAITS];
+const SEND_ACTIONS = { a: { type: 'send', by: 'a' }, b: { type: 'send', by: 'b' } } as const;
+const WAIT_ACTION = { type: 'wait' } as const;
+const SCRIPT: readonly DoorsAction[] = [
+  SEND_ACTIONS.a,
+  SEND_ACTIONS.b,
+  WAIT_ACTION,
+  WAIT_ACTION,
+  WAIT_ACTION,
+];
 
-/** The move that shows most from here; the run goes the same way. */
-export function suggested({ flight, net }: DoorsState): DoorsAction {
-  if (flight) return flight.fate === 'dead' ? SENDS[flight.by === 'a' ? 'b' : 'a'] : WAITS;
-  return Object.values(net.tables).some(({ mappings }) => mappings.length > 0) ? WAITS : SENDS.a;
+/** Returns the most instructive next action, which the scenario's course takes as well. */
+export function suggestAction({ lastPacket, net }: DoorsState): DoorsAction {
+  if (lastPacket)
+    return lastPacket.fate === 'dead'
+      ? SEND_ACTIONS[lastPacket.by === 'a' ? 'b' : 'a']
+      : WAIT_ACTION;
+  return Object.values(net.tables).some(({ mappings }) => mappings.length > 0)
+    ? WAIT_ACTION
+    : SEND_ACTIONS.a;
 }
 
 export const doorScenarios: readonly AnyScenario[] = [
@@ -17,7 +28,7 @@ export const doorScenarios: readonly AnyScenario[] = [
     title: 'Two doors that open from the inside only',
     summary: 'The first packet dies at the other’s door, and leaves its own ajar.',
     config: { thief: false },
-    course: (state, { actionCount }) => (actionCount < TOLD.length ? suggested(state) : null),
+    course: (state, { actionCount }) => (actionCount < SCRIPT.length ? suggestAction(state) : null),
     maxFrames: 200,
     labels: {
       dies: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'dead',

@@ -4,23 +4,26 @@ import {
   type CommandOption,
   parseIntegerOption,
 } from '../../lab/topic.ts';
-import { KIND_IDS } from './engine/kinds.ts';
-import type { Dependence, PortChoice, Rules } from './engine/net/types.ts';
+import { DEVICE_KIND_IDS } from './engine/kinds.ts';
+import type { DeviceBehavior, EndpointDependence, PortAllocation } from './engine/net/types.ts';
 import {
   CARRIER,
-  type Carrier,
+  DEFAULT_PAIR,
+  type DeviceSpec,
+  getDeviceBehavior,
   type PairConfig,
-  PLAIN,
-  rulesOf,
-  type SideId,
+  type PeerId,
   STUN,
 } from './engine/pair.ts';
-import { asCarrier, behind, PRESETS, type Preset } from './engine/presets.ts';
+import { applyPreset, type DevicePreset, PRESETS, toDeviceSpec } from './engine/presets.ts';
 
-/** A world of two peers, as options say it: `--a-…` is about A’s side, `--b-…` about B’s. */
+/** Command-line options that describe a `PairConfig`: `--a-…` for A's side, `--b-…` for B's. */
 
-/** One of a few words. Throws `BadInput` with the option, the word and those there are. */
-export function choice<T>(
+/**
+ * Looks up an option's value in `values`; `undefined` if absent. Throws `BadInput` for any other
+ * value.
+ */
+export function parseChoiceOption<T>(
   input: CommandInput,
   name: string,
   values: Readonly<Record<string, T>>,
@@ -32,43 +35,44 @@ export function choice<T>(
   throw new BadInput(`--${name} takes one of ${Object.keys(values).join(', ')}, not ${got}.`);
 }
 
-const same = <T extends string>(...values: readonly T[]): Readonly<Record<string, T>> =>
+const toIdentityMap = <T extends string>(...values: readonly T[]): Readonly<Record<string, T>> =>
   Object.fromEntries(values.map((value) => [value, value]));
 
-const DEPENDENCES = same<Dependence>(
+const DEPENDENCES = toIdentityMap<EndpointDependence>(
   'endpoint-independent',
   'address-dependent',
   'address-and-port-dependent',
 );
-const PORTS: Readonly<Record<string, PortChoice>> = {
+const PORTS: Readonly<Record<string, PortAllocation>> = {
   kept: 'preserve',
   static: 'static',
   linux: 'linux',
   next: 'sequential',
   random: 'random',
 };
-const EARLY: Readonly<Record<string, Rules['input']>> = {
+const EARLY: Readonly<Record<string, DeviceBehavior['input']>> = {
   dropped: 'drop',
   accepted: 'accept',
   refused: 'reject',
 };
-const UDP = same<Rules['udp']>('allowed', 'blocked');
-const words = (values: Readonly<Record<string, unknown>>): string => Object.keys(values).join(', ');
+const UDP = toIdentityMap<DeviceBehavior['udp']>('allowed', 'blocked');
+const formatKeys = (values: Readonly<Record<string, unknown>>): string =>
+  Object.keys(values).join(', ');
 
-/** A device by its kind, or by the name that people know. */
-type Front = Pick<Preset, 'kind' | 'rules'> & { readonly preset?: Preset };
-const FRONTS: Readonly<Record<string, Front>> = {
-  ...Object.fromEntries(KIND_IDS.map((kind) => [kind, { kind }])),
+/** Device given by kind or by product preset. */
+type DeviceChoice = Pick<DevicePreset, 'kind' | 'rules'> & { readonly preset?: DevicePreset };
+const DEVICE_CHOICES: Readonly<Record<string, DeviceChoice>> = {
+  ...Object.fromEntries(DEVICE_KIND_IDS.map((kind) => [kind, { kind }])),
   ...Object.fromEntries(
     PRESETS.map((preset) => [preset.id, { kind: preset.kind, rules: preset.rules ?? {}, preset }]),
   ),
 };
 
-/** What stands in front of somebody. Throws `BadInput` where it is not said. */
-export function frontOption(input: CommandInput, name: string): Front {
-  const front = choice(input, name, FRONTS);
-  if (front) return front;
-  throw new BadInput(`--${name} takes one of ${words(FRONTS)}, not nothing.`);
+/** Parses a required device option. Throws `BadInput` if it is missing. */
+export function parseDeviceOption(input: CommandInput, name: string): DeviceChoice {
+  const device = parseChoiceOption(input, name, DEVICE_CHOICES);
+  if (device) return device;
+  throw new BadInput(`--${name} takes one of ${formatKeys(DEVICE_CHOICES)}, not nothing.`);
 }
 
 const option = (
@@ -78,21 +82,21 @@ const option = (
   legacyFlag?: string,
 ): CommandOption => ({ flag: `--${name}`, value, summary, ...(legacyFlag && { legacyFlag }) });
 
-/** How a device is set, after what it is called. */
-const RULES: readonly (readonly [name: string, value: string, summary: string])[] = [
-  ['mapping', 'HOW', `what a port outside depends on: ${words(DEPENDENCES)}`],
+/** Behavior options, without their device prefix. */
+const BEHAVIOR_OPTIONS: readonly (readonly [name: string, value: string, summary: string])[] = [
+  ['mapping', 'HOW', `what a port outside depends on: ${formatKeys(DEPENDENCES)}`],
   ['filtering', 'HOW', 'what decides who is let in: the same three'],
-  ['ports', 'WHICH', `which port a socket has outside: ${words(PORTS)}`],
-  ['early', 'HOW', `what becomes of packets that nobody waits for: ${words(EARLY)}`],
+  ['ports', 'WHICH', `which port a socket has outside: ${formatKeys(PORTS)}`],
+  ['early', 'HOW', `what becomes of packets that nobody waits for: ${formatKeys(EARLY)}`],
   ['timeout', 'SECONDS', 'how long a row lives without packets; 30, answered 120'],
-  ['udp', 'WHETHER', words(UDP)],
+  ['udp', 'WHETHER', formatKeys(UDP)],
 ];
-const rulesOption = (device: string): readonly CommandOption[] =>
-  RULES.map(([name, value, summary]) => option(`${device}-${name}`, value, summary));
+const createBehaviorOptions = (device: string): readonly CommandOption[] =>
+  BEHAVIOR_OPTIONS.map(([name, value, summary]) => option(`${device}-${name}`, value, summary));
 
-const OF_A: readonly CommandOption[] = [
-  option('a', 'DEVICE', `in front of A: ${words(FRONTS)}`),
-  ...rulesOption('a'),
+const OPTIONS_A: readonly CommandOption[] = [
+  option('a', 'DEVICE', `in front of A: ${formatKeys(DEVICE_CHOICES)}`),
+  ...createBehaviorOptions('a'),
   option('a-portmap', null, 'A asks its router for a port: UPnP, NAT-PMP or PCP', '--portmap-a'),
   option('a-forward', null, 'a port is forwarded to A by hand'),
   option('a-port', 'N', 'the port that A listens at'),
@@ -104,16 +108,16 @@ const OF_A: readonly CommandOption[] = [
     `beyond that a carrier’s NAT, or a second router; ${CARRIER.kind}`,
     '--cgn-a',
   ),
-  ...rulesOption('a-cgn'),
+  ...createBehaviorOptions('a-cgn'),
 ];
-const ofB = ({ flag, value, legacyFlag }: CommandOption): CommandOption =>
+const toOptionForB = ({ flag, value, legacyFlag }: CommandOption): CommandOption =>
   option(flag.replace('--a', 'b'), value, `as ${flag}, for B`, legacyFlag?.replace(/-a$/, '-b'));
 
 export const PAIR_OPTIONS: readonly CommandOption[] = [
-  ...OF_A,
-  ...OF_A.map(ofB),
+  ...OPTIONS_A,
+  ...OPTIONS_A.map(toOptionForB),
   option('cgn-shared', '[DEVICE]', `both are in one network behind this NAT; ${CARRIER.kind}`),
-  ...rulesOption('cgn-shared'),
+  ...createBehaviorOptions('cgn-shared'),
   option('hairpin', null, 'what both are behind turns packets round'),
   option('family', 'WHICH', 'ipv4, ipv6, or nat64 where A has only IPv6; ipv4'),
   option('protocol', 'WHICH', 'udp or tcp; udp'),
@@ -128,141 +132,151 @@ export const PAIR_OPTIONS: readonly CommandOption[] = [
 ];
 
 /** Seconds as milliseconds, up to a day; `null` where the option is not there. */
-function seconds(input: CommandInput, name: string): number | null {
+function parseDurationMs(input: CommandInput, name: string): number | null {
   if (input.options[name] === undefined) return null;
   return parseIntegerOption(input, name, 0, { min: 1, max: 86_400 }) * 1000;
 }
 
-function rulesFrom(input: CommandInput, device: string): Partial<Rules> {
-  const timeout = seconds(input, `${device}-timeout`);
-  const said = {
-    mapping: choice(input, `${device}-mapping`, DEPENDENCES),
-    filtering: choice(input, `${device}-filtering`, DEPENDENCES),
-    ports: choice(input, `${device}-ports`, PORTS),
-    input: choice(input, `${device}-early`, EARLY),
-    udp: choice(input, `${device}-udp`, UDP),
+function parseBehavior(input: CommandInput, device: string): Partial<DeviceBehavior> {
+  const timeout = parseDurationMs(input, `${device}-timeout`);
+  const overrides = {
+    mapping: parseChoiceOption(input, `${device}-mapping`, DEPENDENCES),
+    filtering: parseChoiceOption(input, `${device}-filtering`, DEPENDENCES),
+    ports: parseChoiceOption(input, `${device}-ports`, PORTS),
+    input: parseChoiceOption(input, `${device}-early`, EARLY),
+    udp: parseChoiceOption(input, `${device}-udp`, UDP),
     timeout: timeout === null ? undefined : { fresh: timeout, answered: timeout },
   };
-  return Object.fromEntries(Object.entries(said).filter(([, value]) => value !== undefined));
+  return Object.fromEntries(Object.entries(overrides).filter(([, value]) => value !== undefined));
 }
 
-/** A switch that may name a device. */
-function carrierFrom(input: CommandInput, name: string): Carrier | undefined {
+/** Parses a flag with an optional device value. */
+function parseCarrier(input: CommandInput, name: string): DeviceSpec | undefined {
   if (input.options[name] === undefined) return undefined;
   const { kind, preset } =
-    input.options[name] === true ? { ...CARRIER, preset: undefined } : frontOption(input, name);
-  const carrier: Carrier = preset ? asCarrier(preset) : { kind };
-  return { ...carrier, rules: { ...carrier.rules, ...rulesFrom(input, name) } };
+    input.options[name] === true
+      ? { ...CARRIER, preset: undefined }
+      : parseDeviceOption(input, name);
+  const carrier: DeviceSpec = preset ? toDeviceSpec(preset) : { kind };
+  return { ...carrier, rules: { ...carrier.rules, ...parseBehavior(input, name) } };
 }
 
 const SIDES = ['a', 'b'] as const;
-const sidesWith = (input: CommandInput, name: string): readonly SideId[] =>
+const sidesWith = (input: CommandInput, name: string): readonly PeerId[] =>
   SIDES.filter((side) => input.options[`${side}-${name}`] === true);
 
 /** Rounds of probes, and with a birthday as many as its probes take. */
 const ROUNDS = { plain: 10, birthday: 50 } as const;
-const BIRTHDAY = { sockets: 256, probes: 2048, gap: 10 } as const;
-const FAMILIES = same<PairConfig['family']>('ipv4', 'ipv6', 'nat64');
-const PROTOCOLS = same<PairConfig['protocol']>('udp', 'tcp');
-const RELAYS = same<'tcp' | 'udp' | 'none'>('tcp', 'udp', 'none');
+const BIRTHDAY = { sockets: 256, probes: 2048, intervalMs: 10 } as const;
+const FAMILIES = toIdentityMap<PairConfig['family']>('ipv4', 'ipv6', 'nat64');
+const PROTOCOLS = toIdentityMap<PairConfig['protocol']>('udp', 'tcp');
+const RELAYS = toIdentityMap<'tcp' | 'udp' | 'none'>('tcp', 'udp', 'none');
 
-/** The world that the options describe. Throws `BadInput` naming the option that is wrong. */
-export function pairFrom(input: CommandInput): PairConfig {
+/** Throws `BadInput` that names the invalid option. */
+export function parsePairOptions(input: CommandInput): PairConfig {
   const { options } = input;
-  const relay = choice(input, 'relay', RELAYS) ?? 'tcp';
+  const relay = parseChoiceOption(input, 'relay', RELAYS) ?? 'tcp';
   const birthday = options.birthday === true;
-  const fronts = { a: frontOption(input, 'a'), b: frontOption(input, 'b') };
+  const devices = { a: parseDeviceOption(input, 'a'), b: parseDeviceOption(input, 'b') };
   const plain: PairConfig = {
-    ...PLAIN,
-    a: fronts.a.kind,
-    b: fronts.b.kind,
-    rules: { a: rulesFrom(input, 'a'), b: rulesFrom(input, 'b') },
-    family: choice(input, 'family', FAMILIES) ?? 'ipv4',
-    protocol: choice(input, 'protocol', PROTOCOLS) ?? 'udp',
-    carriers: carriersFrom(input),
+    ...DEFAULT_PAIR,
+    a: devices.a.kind,
+    b: devices.b.kind,
+    rules: { a: parseBehavior(input, 'a'), b: parseBehavior(input, 'b') },
+    family: parseChoiceOption(input, 'family', FAMILIES) ?? 'ipv4',
+    protocol: parseChoiceOption(input, 'protocol', PROTOCOLS) ?? 'udp',
+    carriers: parseCarriers(input),
     portMapping: sidesWith(input, 'portmap'),
     forwards: sidesWith(input, 'forward'),
     containers: sidesWith(input, 'container'),
     strict: sidesWith(input, 'strict'),
-    ports: portsFrom(input),
-    waits: waitsFrom(input),
+    ports: parsePorts(input),
+    waits: parseProbeDelays(input),
     shortFirst: options['low-ttl'] === true,
     neighbour: options.neighbour ? STUN : undefined,
-    pause: seconds(input, 'pause') ?? 0,
-    keepalive: seconds(input, 'keepalive'),
+    pause: parseDurationMs(input, 'pause') ?? 0,
+    keepalive: parseDurationMs(input, 'keepalive'),
     relay: relay !== 'none',
     relayOver: relay === 'udp' ? 'udp' : 'tcp',
     servers: birthday ? 2 : 1,
     birthday: birthday ? BIRTHDAY : null,
     rounds: birthday ? ROUNDS.birthday : ROUNDS.plain,
   };
-  const config = SIDES.reduce((before, side) => named(input, before, side, fronts[side]), plain);
-  refuseIdle(input, config);
+  const config = SIDES.reduce(
+    (before, side) => applyPresetOption(input, before, side, devices[side]),
+    plain,
+  );
+  rejectIneffectiveOptions(input, config);
   return config;
 }
 
-/** With a device that has a name of its own, in its place. */
-function named(
+function applyPresetOption(
   { options }: CommandInput,
   config: PairConfig,
-  side: SideId,
-  { preset }: Front,
+  side: PeerId,
+  { preset }: DeviceChoice,
 ): PairConfig {
   if (!preset) return config;
   if (preset.place === 'beyond' && options[`${side}-cgn`] !== undefined) {
     const how = `--${side} linux --${side}-cgn ${preset.id}`;
     throw new BadInput(`--${side} ${preset.id} is a carrier’s NAT itself: write ${how}.`);
   }
-  return behind(config, side, preset.id);
+  return applyPreset(config, side, preset.id);
 }
 
-function carriersFrom(input: CommandInput): PairConfig['carriers'] {
-  const shared = carrierFrom(input, 'cgn-shared');
+function parseCarriers(input: CommandInput): PairConfig['carriers'] {
+  const shared = parseCarrier(input, 'cgn-shared');
   const turning = shared && { ...shared, rules: { ...shared.rules, hairpin: 'external' as const } };
   const found = {
-    a: carrierFrom(input, 'a-cgn'),
-    b: carrierFrom(input, 'b-cgn'),
+    a: parseCarrier(input, 'a-cgn'),
+    b: parseCarrier(input, 'b-cgn'),
     shared: input.options.hairpin ? turning : shared,
   };
   return Object.fromEntries(Object.entries(found).filter(([, carrier]) => carrier));
 }
 
-function portsFrom(input: CommandInput): PairConfig['ports'] {
-  const told = SIDES.filter((side) => input.options[`${side}-port`] !== undefined);
+function parsePorts(input: CommandInput): PairConfig['ports'] {
+  const sides = SIDES.filter((side) => input.options[`${side}-port`] !== undefined);
   const range = { min: 1024, max: 65_534 };
   return Object.fromEntries(
-    told.map((side) => [side, parseIntegerOption(input, `${side}-port`, 0, range)]),
+    sides.map((side) => [side, parseIntegerOption(input, `${side}-port`, 0, range)]),
   );
 }
 
-function waitsFrom(input: CommandInput): PairConfig['waits'] {
-  const first = choice(input, 'first', same<SideId>('a', 'b'));
+function parseProbeDelays(input: CommandInput): PairConfig['waits'] {
+  const first = parseChoiceOption(input, 'first', toIdentityMap<PeerId>('a', 'b'));
   const lead = parseIntegerOption(input, 'lead', 50, { min: 0, max: 600_000 });
   return first === 'b' ? { a: lead, b: 0 } : { a: 0, b: lead };
 }
 
-/** What only a device does. */
-const OF_DEVICES = [...RULES.map(([name]) => name), 'portmap', 'forward'];
+/** Options that require a device. */
+const DEVICE_OPTION_NAMES = [...BEHAVIOR_OPTIONS.map(([name]) => name), 'portmap', 'forward'];
 
-/** An option that could change nothing is a misunderstanding, and is said to be one. */
-function refuseIdle({ options }: CommandInput, config: PairConfig): void {
+/** Throws `BadInput` for an option without effect, which indicates a misunderstanding. */
+function rejectIneffectiveOptions({ options }: CommandInput, config: PairConfig): void {
   for (const side of SIDES) {
-    if (rulesOf(config, side)) continue;
-    const idle = OF_DEVICES.find((name) => options[`${side}-${name}`] !== undefined);
-    if (!idle) continue;
+    if (getDeviceBehavior(config, side)) continue;
+    const ineffective = DEVICE_OPTION_NAMES.find(
+      (name) => options[`${side}-${name}`] !== undefined,
+    );
+    if (!ineffective) continue;
     const who = side.toUpperCase();
-    throw new BadInput(`--${side}-${idle} changes nothing: there is no device in front of ${who}.`);
+    throw new BadInput(
+      `--${side}-${ineffective} changes nothing: there is no device in front of ${who}.`,
+    );
   }
   for (const device of ['a-cgn', 'b-cgn', 'cgn-shared']) {
-    const idle = RULES.find(([name]) => options[`${device}-${name}`] !== undefined);
-    if (idle && options[device] === undefined) {
-      throw new BadInput(`--${device}-${idle[0]} changes nothing without --${device}.`);
+    const ineffective = BEHAVIOR_OPTIONS.find(
+      ([name]) => options[`${device}-${name}`] !== undefined,
+    );
+    if (ineffective && options[device] === undefined) {
+      throw new BadInput(`--${device}-${ineffective[0]} changes nothing without --${device}.`);
     }
   }
   if (options.hairpin && !config.carriers.shared) {
     throw new BadInput('--hairpin changes nothing without --cgn-shared: they share no device.');
   }
-  if (options.neighbour && !rulesOf(config, 'a')) {
+  if (options.neighbour && !getDeviceBehavior(config, 'a')) {
     throw new BadInput('--neighbour changes nothing: there is no device in front of A to share.');
   }
   if (options.keepalive !== undefined && config.pause === 0) {

@@ -1,79 +1,79 @@
 import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/engine.ts';
-import { over, type PathAction, pathEngine, udpAllowed } from './engine/path/engine.ts';
+import { isFinished, isUdpAllowed, type PathAction, pathEngine } from './engine/path/engine.ts';
 import type { PathConfig, PathEvent, PathState } from './engine/path/types.ts';
 
 type PathScenario = ScenarioOf<typeof pathEngine>;
 
-/** Tailscale’s numbers for heartbeats and trust; half a second between messages. */
-const USUAL: PathConfig = {
+/** Tailscale's heartbeat interval and path timeout; half a second between messages. */
+const DEFAULT_CONFIG: PathConfig = {
   a: 'port-restricted-cone',
   b: 'port-restricted-cone',
-  every: 500,
-  messages: 14,
-  probes: 1000,
-  heartbeat: 3000,
-  trust: 6500,
+  messageIntervalMs: 500,
+  messageCount: 14,
+  probeIntervalMs: 1000,
+  heartbeatIntervalMs: 3000,
+  pathTimeoutMs: 6500,
   outage: null,
 };
 
-/** The network’s own changes, when their time has come. */
+/** Advances the run, and blocks UDP during the configured outage. */
 function course(state: PathState): PathAction | null {
   const { config, net } = state;
-  if (over(state)) return null;
+  if (isFinished(state)) return null;
   const { outage } = config;
   if (outage) {
     const out = net.now >= outage.from && net.now < outage.to;
-    if (udpAllowed(state, 'a') === out) return { type: 'udp', side: 'a', allowed: !out };
+    if (isUdpAllowed(state, 'a') === out) return { type: 'udp', side: 'a', allowed: !out };
   }
   return { type: 'next' };
 }
 
-const shape = { seed: 5, course, maxFrames: 400, figures: ['Path'], poster: 'end' };
+const scenarioDefaults = { seed: 5, course, maxFrames: 400, figures: ['Path'], poster: 'end' };
 
-const begins: PathScenario['labels'] = {
+const startLabels: PathScenario['labels'] = {
   start: ({ index }) => index === 0,
   'first-words': ({ events }) => events.some(({ kind }) => kind === 'message'),
 };
-const end = ({ state }: { readonly state: PathState }): boolean => over(state);
+const end = ({ state }: { readonly state: PathState }): boolean => isFinished(state);
 
-const found = ({ events }: { readonly events: readonly PathEvent[] }): boolean =>
+const findsDirectPath = ({ events }: { readonly events: readonly PathEvent[] }): boolean =>
   events.some((event) => event.kind === 'way' && event.to !== null);
-const directly = ({ events }: { readonly events: readonly PathEvent[] }): boolean =>
+const hasDirectMessage = ({ events }: { readonly events: readonly PathEvent[] }): boolean =>
   events.some((event) => event.kind === 'message' && !event.relayed);
 
 export const pathScenarios: readonly AnyScenario[] = [
   defineScenario(pathEngine, {
-    ...shape,
+    ...scenarioDefaults,
     id: 'upgrade',
     title: 'The relay first, then directly',
     summary: 'The first words take the long way. Meanwhile both look for a shorter one.',
-    config: USUAL,
-    labels: { ...begins, found, directly, end },
+    config: DEFAULT_CONFIG,
+    labels: { ...startLabels, found: findsDirectPath, directly: hasDirectMessage, end },
   }),
   defineScenario(pathEngine, {
-    ...shape,
+    ...scenarioDefaults,
     id: 'and-back',
     title: 'Directly, and back to the relay',
     summary:
       'A’s network stops letting UDP out. Some words are lost, and then the relay takes over.',
-    config: { ...USUAL, messages: 44, outage: { from: 5000, to: 16_000 } },
+    config: { ...DEFAULT_CONFIG, messageCount: 44, outage: { from: 5000, to: 16_000 } },
     labels: {
-      ...begins,
-      found,
+      ...startLabels,
+      found: findsDirectPath,
       stops: ({ events }) => events.some((e) => e.kind === 'udp' && !e.allowed),
       'gives-up': ({ events }) => events.some((e) => e.kind === 'way' && e.to === null),
       end,
     },
   }),
   defineScenario(pathEngine, {
-    ...shape,
+    ...scenarioDefaults,
     id: 'relay-for-good',
     title: 'Two hard NATs stay with the relay',
     summary: 'No way is found, and nothing is lost by having looked for one.',
     isVariant: true,
-    config: { ...USUAL, a: 'symmetric', b: 'symmetric' },
+    config: { ...DEFAULT_CONFIG, a: 'symmetric', b: 'symmetric' },
     labels: {
-      ...begins,
+      ...startLabels,
       died: ({ events }) => events.some(({ kind }) => kind === 'died'),
       end,
     },

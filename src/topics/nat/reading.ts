@@ -7,31 +7,29 @@ import {
   markCauses,
 } from '../../reading/reading.ts';
 import type { CleanText, Line } from '../../reading/text.ts';
+import { customNetworkScenarios } from './custom-network-scenarios.ts';
 import { type Evidence, EvidenceDraft } from './reading/evidence.ts';
-import { isOwn, observe, partsOf, productsIn } from './reading/lines.ts';
-import { networksPart } from './reading/networks.ts';
+import { findProducts, isRecognizedLine, parseLinePart, splitLine } from './reading/lines.ts';
+import { analyzeNetworks } from './reading/networks.ts';
 import type { Observation } from './reading/observation.ts';
-import { besideHome, between, isKnown } from './reading/pair.ts';
-import { peerParts } from './reading/peers.ts';
-import { turnPart } from './reading/turn.ts';
-import { yoursScenarios } from './yours-scenarios.ts';
+import { canSimulate, pairNetworks, pairWithHome } from './reading/pair.ts';
+import { analyzePeerPaths } from './reading/peers.ts';
+import { analyzeTurnLog } from './reading/turn.ts';
 
-/** Characters in which a prompt ends. */
-const PROMPT = 200;
-/** Parts that are named for one line. */
-const MOST_MEANINGS = 4;
+const MAX_PROMPT_CHARS = 200;
+const MAX_MEANINGS_PER_LINE = 4;
 
-function readLine(line: Line, observations: readonly (Observation | null)[]): LineAnnotation {
-  const known = observations.filter((each) => each !== null && each.of !== 'unclear');
-  const unclear = observations.some((each) => each?.of === 'unclear');
+function annotateLine(line: Line, observations: readonly (Observation | null)[]): LineAnnotation {
+  const known = observations.filter((each) => each !== null && each.kind !== 'unclear');
+  const unclear = observations.some((each) => each?.kind === 'unclear');
   if (known.length === 0 || unclear) {
     return unclear
       ? { line: line.number, status: 'unknown', meaning: '' }
-      : annotateOtherLine({ number: line.number, text: line.text.slice(0, PROMPT) });
+      : annotateOtherLine({ number: line.number, text: line.text.slice(0, MAX_PROMPT_CHARS) });
   }
-  const read = known.filter((each) => each!.of !== 'nothing');
-  const told = read.length > 0 ? read : known;
-  const means = told.slice(0, MOST_MEANINGS).map((each) => each!.means);
+  const read = known.filter((each) => each!.kind !== 'nothing');
+  const relevant = read.length > 0 ? read : known;
+  const means = relevant.slice(0, MAX_MEANINGS_PER_LINE).map((each) => each!.meaning);
   return {
     line: line.number,
     status: read.length > 0 ? 'read' : 'idle',
@@ -39,49 +37,63 @@ function readLine(line: Line, observations: readonly (Observation | null)[]): Li
   };
 }
 
-/** What would tell where a text says nothing of a router. */
-const ASK =
+/** Hint for a text without information on a router. */
+const NO_EVIDENCE_HINT =
   'Everything on the router: “tailscale netcheck” (it needs no account), or “stunclient --mode behavior SERVER”.';
 
 /** Time of the simulated pair, in milliseconds, as in the scenario of the figure. */
-const UNTIL = 600_000;
+const TIME_LIMIT_MS = 600_000;
 
-function shownOf({ networks, mixed, unclear }: Evidence): Answer['visualization'] {
+function createVisualization({
+  networks,
+  isAmbiguous,
+  unclear,
+}: Evidence): Answer['visualization'] {
   const [a, b] = networks;
-  if (!a || mixed || unclear.length > 0 || networks.length > 2 || !networks.every(isKnown)) {
+  if (
+    !a ||
+    isAmbiguous ||
+    unclear.length > 0 ||
+    networks.length > 2 ||
+    !networks.every(canSimulate)
+  ) {
     return null;
   }
-  const config = b ? between(a, b) : besideHome(a);
+  const config = b ? pairNetworks(a, b) : pairWithHome(a);
   return {
-    scenario: yoursScenarios[0]!.id,
-    config: { ...config, until: UNTIL },
+    scenario: customNetworkScenarios[0]!.id,
+    config: { ...config, until: TIME_LIMIT_MS },
     frame: 'end',
   };
 }
 
-function* answer(evidence: Evidence, lines: readonly LineAnnotation[]): SlicedTask<void, Answer> {
+function* buildAnswer(
+  evidence: Evidence,
+  lines: readonly LineAnnotation[],
+): SlicedTask<void, Answer> {
   const { unclear, networks } = evidence;
-  const network = yield* networksPart(evidence);
-  const parts = [network, ...peerParts(evidence.peers), turnPart(evidence.turn)];
+  const network = yield* analyzeNetworks(evidence);
+  const parts = [network, ...analyzePeerPaths(evidence.peers), analyzeTurnLog(evidence.turn)];
   const facts = Object.assign({}, ...parts.map((part) => part.facts));
-  const asked = unclear.map(
+  const unclearNotes = unclear.map(
     ({ line, field }) => `What line ${line} means: this value of “${field}” is not known here.`,
   );
   // A verdict on the network could depend on a field that was not understood.
-  const told = unclear.length > 0 ? parts.slice(1) : parts;
-  const says = told.flatMap((part) => part.says ?? []).join(' ');
-  // Of several answers the one that names a fault has the heading.
-  const main = told.find(({ causes }) => causes.length > 0) ?? told.find((part) => part.says);
-  const missing = [...asked, ...parts.flatMap((part) => part.missing)];
-  const nothing = says === '' && missing.length === 0;
+  const relevant = unclear.length > 0 ? parts.slice(1) : parts;
+  const summary = relevant.flatMap((part) => part.summary ?? []).join(' ');
+  // The first part that names a fault supplies the heading.
+  const main =
+    relevant.find(({ causes }) => causes.length > 0) ?? relevant.find((part) => part.summary);
+  const missing = [...unclearNotes, ...parts.flatMap((part) => part.missing)];
+  const nothing = summary === '' && missing.length === 0;
   return {
     ...(main?.verdict && { verdict: main.verdict }),
-    summary: says === '' ? null : says,
-    advice: told.flatMap((part) => part.advice),
+    summary: summary === '' ? null : summary,
+    advice: relevant.flatMap((part) => part.advice),
     facts: nothing && networks.length === 0 ? { ...facts, mapping: 'not known' } : facts,
     lines: markCauses(lines, main?.causes ?? []),
-    missing: nothing ? [ASK] : [...new Set(missing)],
-    visualization: shownOf(evidence),
+    missing: nothing ? [NO_EVIDENCE_HINT] : [...new Set(missing)],
+    visualization: createVisualization(evidence),
   };
 }
 
@@ -91,17 +103,17 @@ function* read(text: CleanText): SlicedTask<number, Answer> {
   for (const [i, line] of text.lines.entries()) {
     if (line.text.trim() !== '') {
       const observations: (Observation | null)[] = [];
-      for (const part of partsOf(line.text)) {
-        const observation = observe(part);
+      for (const part of splitLine(line.text)) {
+        const observation = parseLinePart(part);
         observations.push(observation);
         if (observation) draft.add(observation, line.number);
         yield i / text.lines.length;
       }
-      draft.addProducts(productsIn(line.text.slice(0, 1_000)));
-      lines.push(readLine(line, observations));
+      draft.addProducts(findProducts(line.text.slice(0, 1_000)));
+      lines.push(annotateLine(line, observations));
     }
   }
-  const work = answer(draft.finish(), lines);
+  const work = buildAnswer(draft.finish(), lines);
   for (;;) {
     const step = work.next();
     if (step.done) return step.value;
@@ -123,6 +135,6 @@ export const reading: Grammar = {
     { name: 'a game console', text: 'NAT Type: Strict' },
   ],
   maxBytes: 5e6,
-  recognises: ({ text }) => isOwn(text),
+  recognises: ({ text }) => isRecognizedLine(text),
   read,
 };

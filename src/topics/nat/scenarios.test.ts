@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '../../lab/timeline.ts';
 import { Player } from '../../player/player.svelte.ts';
-import { outcomeOf, punchers } from './engine/connect.ts';
-import { playScenarios } from './play-scenarios.ts';
+import { getHolePunchers, getOutcome } from './engine/connect.ts';
+import type { TraversalFrame } from './peer-scenario.ts';
 import { scenarios } from './scenarios.ts';
-import type { PlayFrame } from './told.ts';
+import { traversalScenarios } from './traversal-scenarios.ts';
 
 function framesOf(id: string): readonly AnyFrame[] {
   const scenario = scenarios.find((s) => s.id === id)!;
   return computeFrames(scenario, createMainRun(scenario));
 }
 
-describe('what becomes of two peers', () => {
+describe('final path of each scenario', () => {
   /** The path that a scenario ends with, `*` where it was seen on a packet. */
   const ENDS: Readonly<Record<string, string>> = {
     'two-cones': 'punched',
@@ -37,27 +37,27 @@ describe('what becomes of two peers', () => {
     tcp: 'punched',
   };
   test('every scenario is in the list', () => {
-    expect(playScenarios.map(({ id }) => id)).toEqual(Object.keys(ENDS));
+    expect(traversalScenarios.map(({ id }) => id)).toEqual(Object.keys(ENDS));
   });
   test.each(Object.entries(ENDS))('%s: %s', (id, end) => {
-    const { state } = framesOf(id).at(-1)! as PlayFrame;
-    const { path, learned } = outcomeOf(state.net, state.lastDrop);
+    const { state } = framesOf(id).at(-1)! as TraversalFrame;
+    const { path, learned } = getOutcome(state.net, state.lastDrop);
     expect(`${path ?? 'none'}${learned ? ' *' : ''}`).toBe(end);
   });
 });
 
-test('whoever starts at the beginning meets A’s probe within three presses', () => {
-  const scenario = playScenarios.find(({ id }) => id === 'hard-and-easy')!;
+test('three steps from the start reach A’s probe', () => {
+  const scenario = traversalScenarios.find(({ id }) => id === 'hard-and-easy')!;
   const player = new Player({ scenario });
   for (let press = 0; press < 3; press += 1) player.send({ type: 'STEP' });
   expect(player.labelsHere).toEqual(['a-sends']);
 });
 
 describe('moments of the scenarios', () => {
-  const at = (id: string, label: string): PlayFrame => {
+  const at = (id: string, label: string): TraversalFrame => {
     const scenario = scenarios.find((s) => s.id === id)!;
     const frames = framesOf(id);
-    return frames[labelFrames(scenario, frames)[label]!] as PlayFrame;
+    return frames[labelFrames(scenario, frames)[label]!] as TraversalFrame;
   };
   test('the probe that dies is 42 ms under way, and its answer comes 50 ms after it was sent', () => {
     const [sent, dead, other] = ['a-sends', 'dies', 'b-sends'].map((l) => at('two-cones', l));
@@ -78,9 +78,9 @@ describe('moments of the scenarios', () => {
     expect(map.kind === 'map' && map.taken).toBe(40_001);
   });
   test('two at home share an outside port until they meet at one server', () => {
-    const ports = ({ state }: PlayFrame) =>
-      state.net.tables['nat-a']!.mappings.map(({ inside, outside, toward }) =>
-        [inside.ip.at(-1), outside.port, toward].join(' '),
+    const ports = ({ state }: TraversalFrame) =>
+      state.net.tables['nat-a']!.mappings.map(({ inside, outside, destinationScope }) =>
+        [inside.ip.at(-1), outside.port, destinationScope].join(' '),
       );
     const [one, both, apart] = ['neighbour', 'shared', 'parted'].map((l) => at('shared-port', l));
     expect(ports(one!)).toEqual(['6 40001 192.0.2.2:3479']);
@@ -93,7 +93,7 @@ describe('moments of the scenarios', () => {
     const { events } = at('asked-in-vain', 'granted');
     const grant = events.find((e) => e.kind === 'grant')!;
     expect(grant.kind === 'grant' && grant.outside?.ip).toBe('100.64.0.10');
-    const [a] = punchers(at('asked-in-vain', 'end').state.net);
+    const [a] = getHolePunchers(at('asked-in-vain', 'end').state.net);
     expect(a.candidates.map(({ kind }) => kind)).toEqual(['mapped', 'reflexive']);
   });
 });

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
-import { connect } from './connect.ts';
-import type { KindId } from './kinds.ts';
-import { CARRIER, type Carriers, PLAIN } from './pair.ts';
+import { simulateConnection } from './connect.ts';
+import type { DeviceKindId } from './kinds.ts';
+import { CARRIER, DEFAULT_PAIR, type UpstreamDevices } from './pair.ts';
 
-/** An easy router at home on both sides; what stands beyond them is what differs. */
+/** Port-restricted cones on both sides; the tests vary the upstream NATs. */
 const HOME = { a: 'port-restricted-cone', b: 'port-restricted-cone', relay: true } as const;
-const path = (carriers: Carriers, more = {}) =>
-  connect({ ...PLAIN, ...HOME, ...more, carriers }, 7).path;
-const beyond = (kind: KindId) => ({ a: { kind } });
+const path = (carriers: UpstreamDevices, more = {}) =>
+  simulateConnection({ ...DEFAULT_PAIR, ...HOME, ...more, carriers }, 7).path;
+const beyond = (kind: DeviceKindId) => ({ a: { kind } });
 
-describe('a NAT beyond one’s own router', () => {
-  test('an easy one is punched like one', () => {
+describe('an upstream NAT', () => {
+  test('can be punched if it is a cone', () => {
     expect(path(beyond('port-restricted-cone'))).toBe('punched');
     expect(path(beyond('full-cone'))).toBe('punched');
   });
-  test('one that maps by destination is what counts: as if the router at home were hard', () => {
+  test('acts like a symmetric home router if its mapping is endpoint-dependent', () => {
     expect(path(beyond('symmetric'))).toBe('relayed');
     expect(path(beyond('symmetric'), { b: 'restricted-cone' })).toBe('punched');
     expect(path(beyond('linux-random'))).toBe('relayed');
@@ -26,11 +26,11 @@ describe('a NAT beyond one’s own router', () => {
     expect(path({ a: CARRIER, b: CARRIER, shared: CARRIER })).toBe('relayed');
     expect(path({ a: CARRIER, b: CARRIER, shared: turning })).toBe('punched');
   });
-  test('a firewall there changes no address, and still asks who was written to', () => {
+  test('an upstream firewall filters without translating', () => {
     expect(path(beyond('firewall'))).toBe('punched');
     expect(path(beyond('udp-blocked'))).toBe('relayed');
   });
-  test('IPv6 has none: there are addresses enough', () => {
+  test('is omitted in IPv6', () => {
     expect(path(beyond('symmetric'), { family: 'ipv6' })).toBe('punched');
   });
 });

@@ -1,82 +1,83 @@
-import type { PuncherState } from './agents/puncher-state.ts';
-import { reasonWords, tells } from './net/reasons.ts';
-import { begin } from './net/start.ts';
+import type { HolePuncherState } from './agents/hole-puncher-state.ts';
+import { explainsFailure, formatDrop } from './net/reasons.ts';
+import { createNetState } from './net/start.ts';
 import { advance } from './net/step.ts';
 import type { NetEvent, NetState } from './net/types.ts';
-import { type PairConfig, pairWorld } from './pair.ts';
+import { buildPairTopology, type PairConfig } from './pair.ts';
 
-/** How two peers came together, or did not. */
-export interface Outcome {
+/** Result of a connection attempt between two peers, as `nat connect` prints it. */
+export interface ConnectionOutcome {
   readonly connected: boolean;
   readonly path: 'direct' | 'punched' | 'birthday' | 'relayed' | null;
-  /** The path uses an address that was seen on a packet, not one that was offered. */
+  /** Whether the path uses a peer-reflexive endpoint, which was not signalled. */
   readonly learned: boolean;
   readonly firstDataAtMs: number | null;
-  /** Whether words after a long pause still arrive; `null` where there was none, or a relay. */
+  /** Fate of the test packet after the idle phase; `null` without an idle phase, or if relayed. */
   readonly afterPause: 'heard' | 'lost' | null;
-  /** That the two have sent. */
+  /** Number of packets that both peers sent. */
   readonly packets: number;
+  /** Number of simulation steps, plus the initial state. */
   readonly frames: number;
   readonly reason: string;
 }
 
-/** More steps than any pair takes; reached only by a mistake. */
-const MOST = 60_000;
+/** Safety limit that no correct run reaches. */
+const MAX_STEPS = 60_000;
 
-export const punchers = (state: NetState): readonly [PuncherState, PuncherState] => {
+export const getHolePunchers = (state: NetState): readonly [HolePuncherState, HolePuncherState] => {
   const [a, b] = ['a', 'b'].map((id) => state.agents[id]);
   if (a?.is !== 'puncher' || b?.is !== 'puncher') throw new Error('There are no two peers here.');
   return [a, b];
 };
 
-/** Plays a pair of peers to its end, packet by packet. */
-export function connect(config: PairConfig, seed: number): Outcome {
-  let state = begin(pairWorld(config), seed);
+/** Simulates two hole-punching peers to the end, packet by packet. */
+export function simulateConnection(config: PairConfig, seed: number): ConnectionOutcome {
+  let state = createNetState(buildPairTopology(config), seed);
   let frames = 1;
-  // What became of the last probe; where none was sent, of whatever else was dropped.
+  // The last dropped probe explains a failure; without one, any other drop does.
   let probe: NetEvent | null = null;
   let other: NetEvent | null = null;
   let ignored: string | null = null;
   let packets = 0;
-  while (frames < MOST && !settled(state)) {
+  while (frames < MAX_STEPS && !isSettled(state)) {
     const stepped = advance(state);
     state = stepped.state;
     frames += 1;
     for (const event of stepped.events) {
       if (event.kind === 'emit' && (event.host === 'a' || event.host === 'b')) packets += 1;
       if (event.kind === 'note') ignored = event.words;
-      if (!tells(event)) continue;
+      if (!explainsFailure(event)) continue;
       if (event.packet.payload.is.startsWith('probe')) probe = event;
       else other = event;
     }
   }
-  const outcome = outcomeOf(state, probe ?? other);
-  const own = outcome.path !== null && outcome.path !== 'relayed';
+  const outcome = getOutcome(state, probe ?? other);
+  const isDirect = outcome.path !== null && outcome.path !== 'relayed';
   return {
     ...outcome,
-    reason: own ? outcome.reason : (ignored ?? outcome.reason),
-    afterPause: afterPause(state),
+    reason: isDirect ? outcome.reason : (ignored ?? outcome.reason),
+    afterPause: getIdleResult(state),
     packets,
     frames,
   };
 }
 
-function afterPause(state: NetState): Outcome['afterPause'] {
-  const said = punchers(state).find((p) => p.afterPause !== null)?.afterPause;
-  return said === 'awaited' ? 'lost' : (said ?? null);
+function getIdleResult(state: NetState): ConnectionOutcome['afterPause'] {
+  const status = getHolePunchers(state).find((p) => p.afterPause !== null)?.afterPause;
+  return status === 'awaited' ? 'lost' : (status ?? null);
 }
 
-/** Whether a run that is over has left them with the relay, or with a way that a silence has shut. */
-export const needsHelp = (state: NetState): boolean =>
-  punchers(state).some(
+/** Whether a finished run failed, is relayed, or lost its path in the idle phase. */
+export const needsRemedy = (state: NetState): boolean =>
+  getHolePunchers(state).some(
     ({ phase, path, afterPause }) =>
       phase !== 'connected' || path?.relayed || afterPause === 'awaited',
   );
 
-/** Both are through, or nothing is left that could change it. */
-export function settled(state: NetState): boolean {
+/** Whether both peers have finished, or the task queue is empty. */
+export function isSettled(state: NetState): boolean {
   if (state.queue.length === 0) return true;
-  const peers = punchers(state);
+  const peers = getHolePunchers(state);
   return (
     peers.every(({ phase }) => phase === 'connected') &&
     peers.some((p) => p.firstDataAt !== null) &&
@@ -84,18 +85,18 @@ export function settled(state: NetState): boolean {
   );
 }
 
-export function outcomeOf(
+export function getOutcome(
   state: NetState,
   dropped: NetEvent | null,
-): Omit<Outcome, 'frames' | 'packets' | 'afterPause'> {
-  const peers = punchers(state);
-  const through = peers.filter(({ phase }) => phase === 'connected');
+): Omit<ConnectionOutcome, 'frames' | 'packets' | 'afterPause'> {
+  const peers = getHolePunchers(state);
+  const connectedPeers = peers.filter(({ phase }) => phase === 'connected');
   const firstDataAtMs = peers.reduce<number | null>(
     (first, { firstDataAt: at }) => (at === null ? first : Math.min(first ?? at, at)),
     null,
   );
-  const lastDrop = dropped?.kind === 'drop' ? reasonWords(state.world, dropped) : '';
-  if (through.length < 2 && firstDataAtMs === null) {
+  const lastDrop = dropped?.kind === 'drop' ? formatDrop(state.topology, dropped) : '';
+  if (connectedPeers.length < 2 && firstDataAtMs === null) {
     return { connected: false, path: null, learned: false, firstDataAtMs, reason: lastDrop };
   }
   const paths = peers.flatMap(({ path }) => (path ? [path] : []));
@@ -104,14 +105,14 @@ export function outcomeOf(
   }
   const learned = paths.some((p) => p.learned);
   const guessed = peers.some(
-    (p) => p.guessed.length > 0 && p.path && p.guessed.includes(p.path.to.port),
+    (p) => p.guessedPorts.length > 0 && p.path && p.guessedPorts.includes(p.path.to.port),
   );
-  const unopened = peers.some((p) => p.firstEntered?.every(({ by }) => by === 'asked'));
+  const unopened = peers.some((p) => p.firstProbeAdmissions?.every(({ by }) => by === 'asked'));
   const path = guessed ? 'birthday' : unopened ? 'direct' : 'punched';
-  return { connected: true, path, learned, firstDataAtMs, reason: REASONS[path] };
+  return { connected: true, path, learned, firstDataAtMs, reason: PATH_REASONS[path] };
 }
 
-const REASONS = {
+const PATH_REASONS = {
   birthday: 'a guessed port was one that the other side had opened',
   direct: 'one side lets in whoever writes to it',
   punched: 'each side had written to the other before the other’s packet came in',

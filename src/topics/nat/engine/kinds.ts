@@ -1,7 +1,7 @@
-import type { Rules } from './net/types.ts';
+import type { DeviceBehavior } from './net/types.ts';
 
-/** The old names, and Linux: presets of the axes, nothing more. RFC 3489 §5, RFC 4787. */
-export const KIND_IDS = [
+/** Named device behaviors: the classic NAT types and Linux variants. RFC 3489 §5, RFC 4787. */
+export const DEVICE_KIND_IDS = [
   'none',
   'firewall',
   'full-cone',
@@ -13,10 +13,10 @@ export const KIND_IDS = [
   'linux-random',
   'udp-blocked',
 ] as const;
-export type KindId = (typeof KIND_IDS)[number];
+export type DeviceKindId = (typeof DEVICE_KIND_IDS)[number];
 
 /** The timers that Linux has for UDP: 30 s, and 120 s once an answer has come. */
-const BASE: Rules = {
+const BASE: DeviceBehavior = {
   translation: 'nat',
   mapping: 'endpoint-independent',
   filtering: 'address-and-port-dependent',
@@ -31,43 +31,47 @@ const BASE: Rules = {
 };
 
 /** Linux keeps a port while the whole tuple is unique; inbound packets refresh too. */
-const LINUX: Rules = {
+const LINUX: DeviceBehavior = {
   ...BASE,
   mapping: 'address-and-port-dependent',
   ports: 'linux',
   refreshInbound: true,
 };
 
-export interface Kind {
-  readonly id: KindId;
+export interface DeviceKind {
+  readonly id: DeviceKindId;
   readonly title: string;
-  /** `null`: nothing stands in front of the host. */
-  readonly rules: Rules | null;
+  /** Behavior; `null` if the host has no device in front of it. */
+  readonly rules: DeviceBehavior | null;
 }
 
-const kind = (id: KindId, title: string, rules: Partial<Rules> | null): Kind => ({
+const defineKind = (
+  id: DeviceKindId,
+  title: string,
+  rules: Partial<DeviceBehavior> | null,
+): DeviceKind => ({
   id,
   title,
   rules: rules && { ...BASE, ...rules },
 });
 
-export const KINDS: readonly Kind[] = [
-  kind('none', 'Nothing', null),
-  kind('firewall', 'Firewall, no NAT', { translation: 'firewall' }),
-  kind('full-cone', 'Full cone', { filtering: 'endpoint-independent' }),
-  kind('restricted-cone', 'Restricted cone', { filtering: 'address-dependent' }),
-  kind('port-restricted-cone', 'Port-restricted cone', {}),
-  kind('symmetric', 'Symmetric', { mapping: 'address-and-port-dependent', ports: 'random' }),
-  kind('linux', 'Linux', LINUX),
-  kind('linux-open', 'Linux, open INPUT', { ...LINUX, input: 'accept' }),
-  kind('linux-random', 'Linux, random ports', { ...LINUX, ports: 'random' }),
-  kind('udp-blocked', 'UDP blocked', { udp: 'blocked' }),
+export const DEVICE_KINDS: readonly DeviceKind[] = [
+  defineKind('none', 'Nothing', null),
+  defineKind('firewall', 'Firewall, no NAT', { translation: 'firewall' }),
+  defineKind('full-cone', 'Full cone', { filtering: 'endpoint-independent' }),
+  defineKind('restricted-cone', 'Restricted cone', { filtering: 'address-dependent' }),
+  defineKind('port-restricted-cone', 'Port-restricted cone', {}),
+  defineKind('symmetric', 'Symmetric', { mapping: 'address-and-port-dependent', ports: 'random' }),
+  defineKind('linux', 'Linux', LINUX),
+  defineKind('linux-open', 'Linux, open INPUT', { ...LINUX, input: 'accept' }),
+  defineKind('linux-random', 'Linux, random ports', { ...LINUX, ports: 'random' }),
+  defineKind('udp-blocked', 'UDP blocked', { udp: 'blocked' }),
 ];
 
-export function kindOf(id: KindId): Kind {
-  return KINDS.find((k) => k.id === id)!;
+export function getDeviceKind(id: DeviceKindId): DeviceKind {
+  return DEVICE_KINDS.find((k) => k.id === id)!;
 }
 
-/** As it stands in a sentence. */
-export const kindWords = ({ title }: Kind): string =>
+/** Returns the title for use inside a sentence. */
+export const formatDeviceKind = ({ title }: DeviceKind): string =>
   /^(UDP|Linux)/.test(title) ? title : title.charAt(0).toLowerCase() + title.slice(1);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { connect } from './connect.ts';
-import type { KindId } from './kinds.ts';
-import { CARRIER, PLAIN } from './pair.ts';
+import { simulateConnection } from './connect.ts';
+import type { DeviceKindId } from './kinds.ts';
+import { CARRIER, DEFAULT_PAIR } from './pair.ts';
 
 /** The table of the topic’s notes: its upper half, without what birthdays add. */
 const EXPECTED: Readonly<Record<string, string>> = {
@@ -33,17 +33,17 @@ const EXPECTED: Readonly<Record<string, string>> = {
   'linux-random restricted-cone': 'punched learned',
 };
 
-const told = (a: KindId, b: KindId, more = {}) => {
-  const { path, learned } = connect({ ...PLAIN, relay: true, ...more, a, b }, 7);
+const getPathLabel = (a: DeviceKindId, b: DeviceKindId, more = {}) => {
+  const { path, learned } = simulateConnection({ ...DEFAULT_PAIR, relay: true, ...more, a, b }, 7);
   return `${path}${learned ? ' learned' : ''}`;
 };
 
-describe('who reaches whom', () => {
+describe('connectivity by device kind', () => {
   for (const [pair, expected] of Object.entries(EXPECTED)) {
-    const [a, b] = pair.split(' ') as [KindId, KindId];
+    const [a, b] = pair.split(' ') as [DeviceKindId, DeviceKindId];
     test(`${pair}: ${expected}`, () => {
-      expect(told(a, b)).toBe(expected);
-      expect(told(b, a)).toBe(expected);
+      expect(getPathLabel(a, b)).toBe(expected);
+      expect(getPathLabel(b, a)).toBe(expected);
     });
   }
 });
@@ -51,16 +51,16 @@ describe('who reaches whom', () => {
 describe('two on one network', () => {
   const home = { carriers: { shared: CARRIER } } as const;
   test('reach each other at their own addresses, without hairpin and without a hole', () => {
-    expect(told('none', 'none', home)).toBe('direct');
-    expect(told('firewall', 'firewall', home)).toBe('punched');
-    expect(told('none', 'none', { ...home, offersHost: false })).toBe('relayed');
+    expect(getPathLabel('none', 'none', home)).toBe('direct');
+    expect(getPathLabel('firewall', 'firewall', home)).toBe('punched');
+    expect(getPathLabel('none', 'none', { ...home, offersHost: false })).toBe('relayed');
   });
   test('one of them behind a router of its own reaches the other, which answers', () => {
-    expect(told('none', 'linux', home)).toBe('direct learned');
-    expect(told('linux', 'linux', home)).toBe('relayed');
+    expect(getPathLabel('none', 'linux', home)).toBe('direct learned');
+    expect(getPathLabel('linux', 'linux', home)).toBe('relayed');
   });
-  test('an own address is no use outside, and is not the last word there', () => {
-    const { reason } = connect({ ...PLAIN, a: 'symmetric', relay: true }, 7);
+  test('a dropped probe to a private address is not the reported reason', () => {
+    const { reason } = simulateConnection({ ...DEFAULT_PAIR, a: 'symmetric', relay: true }, 7);
     expect(reason).toMatch(/no permission for/);
   });
 });

@@ -1,82 +1,87 @@
-// What its agents are, the network learns from them.
-import './agents/asker.ts';
-import './agents/puncher.ts';
+// Side-effect imports register the agents.
+import './agents/stun-client.ts';
+import './agents/hole-puncher.ts';
 import './agents/servers.ts';
-import type { BirthdayConfig } from './agents/birthday-probing.ts';
-import type { PuncherConfig } from './agents/puncher-state.ts';
-import { type KindId, kindOf } from './kinds.ts';
+import type { BirthdayProbingConfig } from './agents/birthday-probing.ts';
+import type { HolePuncherConfig } from './agents/hole-puncher-state.ts';
+import { type DeviceKindId, getDeviceKind } from './kinds.ts';
 import type { Endpoint } from './net/address.ts';
-import type { Forward, Host, Protocol, Rules, World } from './net/types.ts';
-import { layOut, type Site, steady } from './net/world.ts';
+import { buildTopology, createLosslessLink, type Site } from './net/topology.ts';
+import type { DeviceBehavior, Host, PortForward, Protocol, Topology } from './net/types.ts';
 
-export type SideId = 'a' | 'b';
+export type PeerId = 'a' | 'b';
 
-/** Which addresses both have; with `nat64`, A has only IPv6 and a translator to IPv4. */
-export type Family = 'ipv4' | 'ipv6' | 'nat64';
+/** Address family of both peers; with `nat64`, A has only IPv6 and a translator to IPv4. */
+export type AddressFamily = 'ipv4' | 'ipv6' | 'nat64';
 
-/** A further NAT, beyond the ones that peers have themselves. It can be of any kind. */
-export interface Carrier {
-  readonly kind: KindId;
-  /** Axes that differ from the kind’s own. */
-  readonly rules?: Partial<Rules>;
-  /** As captions call it, after whose it is; “carrier’s NAT” where it is not said. */
+/** Device given by kind and overrides, typically a NAT upstream of a peer's own router. */
+export interface DeviceSpec {
+  readonly kind: DeviceKindId;
+  /** Overrides of the kind's behavior. */
+  readonly rules?: Partial<DeviceBehavior>;
+  /** Name in captions, without the owner; defaults to “carrier’s NAT”. */
   readonly name?: string;
-  /** A second router of one’s own, and no carrier’s. */
+  /** Whether the device is the user's own router instead of a carrier's. */
   readonly own?: boolean;
 }
 
-/** What stands beyond a side’s own device: a carrier’s NAT, or a second router. */
-export type Carriers = Readonly<Partial<Record<SideId | 'shared', Carrier>>>;
+/** Carrier NAT or second router of each side, and one that both share. */
+export type UpstreamDevices = Readonly<Partial<Record<PeerId | 'shared', DeviceSpec>>>;
 
 /** RFC 6888 REQ-7 recommends that a carrier does not filter by endpoint; many do. */
-export const CARRIER: Carrier = { kind: 'port-restricted-cone' };
-/** The same, and it sends back in what is meant for its own address. RFC 4787 §6. */
-export const CARRIER_HAIRPIN: Carrier = { ...CARRIER, rules: { hairpin: 'external' } };
+export const CARRIER: DeviceSpec = { kind: 'port-restricted-cone' };
+/** Carrier NAT with hairpinning. RFC 4787 §6. */
+export const CARRIER_HAIRPIN: DeviceSpec = { ...CARRIER, rules: { hairpin: 'external' } };
 
-/** Two peers, what stands in front of each, and how they go about it. */
+/**
+ * Network and hole-punching strategy of two peers; `a` and `b` are the kinds of their own devices.
+ * The keys are stored in links.
+ */
 export interface PairConfig {
-  readonly a: KindId;
-  readonly b: KindId;
-  readonly family: Family;
+  readonly a: DeviceKindId;
+  readonly b: DeviceKindId;
+  readonly family: AddressFamily;
   readonly protocol: Protocol;
-  /** Axes that differ from the kind’s own. */
-  readonly rules?: Readonly<Partial<Record<SideId, Partial<Rules>>>>;
-  /** What captions call a side’s own device, after whose it is; “NAT” where it is not said. */
-  readonly names?: Readonly<Partial<Record<SideId, string>>>;
-  readonly carriers: Carriers;
-  /** Whether each offers its own address beside the one that STUN saw: a neighbour needs it. */
+  /** Overrides of each kind's behavior. */
+  readonly rules?: Readonly<Partial<Record<PeerId, Partial<DeviceBehavior>>>>;
+  /** Device names in captions, without the owner; the default is “NAT”. */
+  readonly names?: Readonly<Partial<Record<PeerId, string>>>;
+  readonly carriers: UpstreamDevices;
+  /** Whether peers signal their host candidates too, as needed on a shared network. */
   readonly offersHost: boolean;
-  /** Sides that ask their own device for a port. */
-  readonly portMapping: readonly SideId[];
-  /** When a side begins, in milliseconds. */
-  readonly starts: Readonly<Record<SideId, number>>;
+  /** Peers that request a port mapping from their own device. */
+  readonly portMapping: readonly PeerId[];
+  /** Start delay of each peer, in milliseconds. */
+  readonly starts: Readonly<Record<PeerId, number>>;
   /** Milliseconds that a side waits before its first probe. */
-  readonly waits: Readonly<Record<SideId, number>>;
+  readonly waits: Readonly<Record<PeerId, number>>;
+  /** Maximum number of probe rounds, `interval` milliseconds apart. */
   readonly rounds: number;
   readonly interval: number;
+  /** Number of STUN servers. */
   readonly servers: 1 | 2;
   readonly relay: boolean;
   readonly relayOver: Protocol;
-  readonly birthday: BirthdayConfig | null;
+  readonly birthday: BirthdayProbingConfig | null;
   /** Sides to which their own device forwards a port, set by hand. */
-  readonly forwards: readonly SideId[];
+  readonly forwards: readonly PeerId[];
   /** Sides whose program runs in a container, behind Docker’s bridge. */
-  readonly containers: readonly SideId[];
-  /** Sides whose program answers only at addresses that it was told of. */
-  readonly strict: readonly SideId[];
-  /** Local ports, where they are to be others than usual. */
-  readonly ports?: Readonly<Partial<Record<SideId, number>>>;
-  /** The first round of probes dies on the internet, and opens the sender’s own door alone. */
+  readonly containers: readonly PeerId[];
+  /** Peers that ignore packets from endpoints that were not signalled. */
+  readonly strict: readonly PeerId[];
+  /** Overrides of the local ports. */
+  readonly ports?: Readonly<Partial<Record<PeerId, number>>>;
+  /** Whether the first probes have a low TTL, so that they open only the sender's NAT. */
   readonly shortFirst: boolean;
-  /** Milliseconds of silence once they are through, before A speaks again; 0 for none. */
+  /** Idle milliseconds after connecting, before A sends again; 0 for none. */
   readonly pause: number;
-  /** Milliseconds between two keepalives of each side in that silence; `null` for none. */
+  /** Keepalive interval during the pause, in milliseconds; `null` for none. */
   readonly keepalive: number | null;
-  /** The server that a machine beside A asks, from the same port as A, before A does. */
+  /** STUN server that a second host in A's network queries first, from the same local port as A. */
   readonly neighbour?: Endpoint | undefined;
 }
 
-export const PLAIN: PairConfig = {
+export const DEFAULT_PAIR: PairConfig = {
   a: 'port-restricted-cone',
   b: 'port-restricted-cone',
   family: 'ipv4',
@@ -111,12 +116,15 @@ export const ADDRESSES = {
   },
   b: { host: '10.0.0.7', router: '10.0.0.1', outside: '198.51.100.20', carrier: '100.64.0.20' },
 } as const;
-/** The same in IPv6, where nothing is translated. RFC 3849. */
+/** IPv6 documentation addresses, which are not translated. RFC 3849. */
 const ADDRESSES_6 = {
   a: { host: '2001:db8::a', router: '2001:db8:a::1' },
   b: { host: '2001:db8::b', router: '2001:db8:b::1' },
 } as const;
-/** Of a phone that has only IPv6: the address its programs see, and its own. RFC 6877, RFC 7335. */
+/**
+ * Addresses of an IPv6-only phone: `inside` for its IPv4 programs, `own` on the network. RFC 6877,
+ * RFC 7335.
+ */
 const PHONE = {
   inside: '192.0.0.4',
   clat: '192.0.0.1',
@@ -131,108 +139,113 @@ const SERVERS_6 = {
   other: { ip: '2001:db8::6', port: 3479 },
   relay: { ip: '2001:db8::9', port: 443 },
 } as const;
-const serversOf = ({ family }: PairConfig) =>
+const getServerEndpoints = ({ family }: PairConfig) =>
   family === 'ipv6' ? SERVERS_6 : { stun: STUN, other: STUN_OTHER, relay: RELAY };
-const CARRIERS = {
+const CARRIER_ADDRESSES = {
   router: '100.64.0.1',
   a: '203.0.113.99',
   b: '198.51.100.99',
-  /** Where a further one stands before them. */
+  /** External addresses behind an additional shared NAT. */
   inner: { a: '100.64.1.10', b: '100.64.1.20' },
 } as const;
 /** Docker’s default bridge, docker0, and the first container behind it. */
 const DOCKER = { bridge: '172.17.0.1', container: '172.17.0.2' } as const;
 const PORTS = { a: 40_001, b: 40_002 } as const;
 /** A home network and the internet, in milliseconds one way. */
-const LAN = steady(2);
-const WAN = steady(40);
+const LAN = createLosslessLink(2);
+const WAN = createLosslessLink(40);
 /** NAT-PMP and PCP listen here. RFC 6886 §3.1, RFC 6887 §19. */
 const PORT_CONTROL = 5351;
 
 const SIDES = ['a', 'b'] as const;
 
-const portOf = ({ ports }: PairConfig, side: SideId): number => ports?.[side] ?? PORTS[side];
+const getLocalPort = ({ ports }: PairConfig, side: PeerId): number => ports?.[side] ?? PORTS[side];
 
-function puncherOf(config: PairConfig, side: SideId): PuncherConfig {
+function createPuncherConfig(config: PairConfig, side: PeerId): HolePuncherConfig {
   const other = side === 'a' ? 'b' : 'a';
-  const asks = config.portMapping.includes(side);
-  const { stun, other: second, relay } = serversOf(config);
+  const requestsMapping = config.portMapping.includes(side);
+  const { stun, other: second, relay } = getServerEndpoints(config);
   const router = config.family === 'ipv6' ? ADDRESSES_6[side].router : ADDRESSES[side].router;
   return {
     is: 'puncher',
     peer: other,
-    port: portOf(config, side),
+    port: getLocalPort(config, side),
     protocol: config.protocol,
-    servers: config.servers === 2 ? [stun, second] : [stun],
+    stunServers: config.servers === 2 ? [stun, second] : [stun],
     offersHost: config.offersHost,
-    gateway: asks ? { ip: router, port: PORT_CONTROL } : null,
-    starts: config.starts[side],
-    signalling: 80,
-    waits: config.waits[side],
+    gateway: requestsMapping ? { ip: router, port: PORT_CONTROL } : null,
+    startDelayMs: config.starts[side],
+    signallingDelayMs: 80,
+    probeDelayMs: config.waits[side],
     rounds: config.rounds,
     interval: config.interval,
     relay: config.relay ? relay : null,
     relayOver: config.relayOver,
-    forwarded: config.forwards.includes(side),
-    strict: config.strict.includes(side),
-    shortFirst: config.shortFirst,
+    hasPortForward: config.forwards.includes(side),
+    ignoresUnknownSources: config.strict.includes(side),
+    usesLowTtlFirst: config.shortFirst,
     idle:
       config.pause > 0
-        ? { pause: config.pause, keepalive: config.keepalive, speaks: side === 'a' }
+        ? { pause: config.pause, keepalive: config.keepalive, sendsAfterPause: side === 'a' }
         : null,
     birthday: config.birthday,
   };
 }
 
-/** The rules that a side’s device goes by; `null` where there is no device. */
-export function rulesOf(config: PairConfig, side: SideId): Rules | null {
-  const { rules } = kindOf(config[side]);
+/** Returns the effective behavior of a peer's own device; `null` without a device. */
+export function getDeviceBehavior(config: PairConfig, side: PeerId): DeviceBehavior | null {
+  const { rules } = getDeviceKind(config[side]);
   if (!rules) return null;
   const own = { ...rules, ...config.rules?.[side] };
   // There are addresses enough in IPv6: what stands in front only filters.
   return config.family === 'ipv6' ? { ...own, translation: 'firewall' } : own;
 }
 
-/** A pair, one of whose sides’ own devices has other rules. */
-export const withRules = <C extends PairConfig>(
+/** Overrides the behavior of one peer's own device. */
+export const withBehavior = <C extends PairConfig>(
   config: C,
-  side: SideId,
-  rules: Partial<Rules>,
+  side: PeerId,
+  rules: Partial<DeviceBehavior>,
 ): C => ({ ...config, rules: { ...config.rules, [side]: { ...config.rules?.[side], ...rules } } });
 
-/** There are addresses enough in IPv6, and nobody needs a carrier’s. */
-const carrierIn = ({ carriers, family }: PairConfig, place: SideId | 'shared'): Carrier | null =>
-  (family === 'ipv6' ? null : carriers[place]) ?? null;
+/** IPv6 needs no carrier NAT, so it returns `null` there. */
+const getUpstreamDevice = (
+  { carriers, family }: PairConfig,
+  place: PeerId | 'shared',
+): DeviceSpec | null => (family === 'ipv6' ? null : carriers[place]) ?? null;
 
-const translates = (carrier: Carrier | null): boolean =>
-  (carrier && carrierRules(carrier)?.translation) === 'nat';
+const translates = (carrier: DeviceSpec | null): boolean =>
+  (carrier && getUpstreamBehavior(carrier)?.translation) === 'nat';
 
 /** A side’s address outside its own device: of the internet, or of a carrier’s network. */
-function outsideOf(config: PairConfig, side: SideId): string {
-  const hidden = translates(carrierIn(config, side)) || translates(carrierIn(config, 'shared'));
+function getExternalIp(config: PairConfig, side: PeerId): string {
+  const hidden =
+    translates(getUpstreamDevice(config, side)) || translates(getUpstreamDevice(config, 'shared'));
   return hidden ? ADDRESSES[side].carrier : ADDRESSES[side].outside;
 }
 
 /** The address that a further NAT has outside. */
-function poolOf(config: PairConfig, place: SideId | 'shared'): string {
-  if (place === 'shared') return CARRIERS.a;
-  return translates(carrierIn(config, 'shared')) ? CARRIERS.inner[place] : CARRIERS[place];
+function getUpstreamIp(config: PairConfig, place: PeerId | 'shared'): string {
+  if (place === 'shared') return CARRIER_ADDRESSES.a;
+  return translates(getUpstreamDevice(config, 'shared'))
+    ? CARRIER_ADDRESSES.inner[place]
+    : CARRIER_ADDRESSES[place];
 }
 
-type LoneHost = Omit<Host, 'realm'>;
+type HostSpec = Omit<Host, 'realm'>;
 
 /** A side’s host, and the device in front of it where there is one. */
-function homeOf(config: PairConfig, side: SideId): LoneHost | Site {
-  const rules = rulesOf(config, side);
+function buildHome(config: PairConfig, side: PeerId): HostSpec | Site {
+  const rules = getDeviceBehavior(config, side);
   const at = ADDRESSES[side];
-  const outside = config.family === 'ipv6' ? ADDRESSES_6[side].host : outsideOf(config, side);
+  const outside = config.family === 'ipv6' ? ADDRESSES_6[side].host : getExternalIp(config, side);
   const open = !rules || rules.translation === 'firewall';
   const name = side.toUpperCase();
-  const agent = puncherOf(config, side);
+  const agent = createPuncherConfig(config, side);
   const alone = { id: side, name, ip: open ? outside : at.host, agent };
-  const host = config.containers.includes(side) ? container(alone) : alone;
+  const host = config.containers.includes(side) ? buildContainerSite(alone) : alone;
   if (!rules) return host;
-  if (config.family === 'nat64' && side === 'a') return phone(alone, rules, outside);
+  if (config.family === 'nat64' && side === 'a') return buildPhoneSite(alone, rules, outside);
   return {
     device: {
       id: `nat-${side}`,
@@ -240,20 +253,22 @@ function homeOf(config: PairConfig, side: SideId): LoneHost | Site {
       insideIp: config.family === 'ipv6' ? ADDRESSES_6[side].router : at.router,
       pool: open ? [] : [outside],
       rules,
-      ...(config.forwards.includes(side) ? { forwards: [forwardTo(config, side, alone)] } : {}),
+      ...(config.forwards.includes(side)
+        ? { forwards: [createPortForward(config, side, alone)] }
+        : {}),
     },
     link: LAN,
     sites: isSite(host) ? [host] : [],
     hosts: [
       ...(isSite(host) ? [] : [host]),
-      ...(side === 'a' && config.neighbour ? [neighbour(config.neighbour)] : []),
+      ...(side === 'a' && config.neighbour ? [createNeighbourHost(config.neighbour)] : []),
     ],
   };
 }
 
 /** The port outside is the one inside. */
-function forwardTo(config: PairConfig, side: SideId, { ip }: LoneHost): Forward {
-  const port = portOf(config, side);
+function createPortForward(config: PairConfig, side: PeerId, { ip }: HostSpec): PortForward {
+  const port = getLocalPort(config, side);
   return { port, inside: { ip, port } };
 }
 
@@ -261,29 +276,29 @@ function forwardTo(config: PairConfig, side: SideId, { ip }: LoneHost): Forward 
  * The machine is a router to its containers: it masquerades them, and takes itself what comes in
  * for a port that no container has published.
  */
-const container = (host: LoneHost): Site => ({
+const buildContainerSite = (host: HostSpec): Site => ({
   device: {
     id: `docker-${host.id}`,
     name: `${host.name}’s Docker bridge`,
     insideIp: DOCKER.bridge,
     pool: [host.ip],
-    rules: { ...kindOf('linux-open').rules!, portMapping: false },
+    rules: { ...getDeviceKind('linux-open').rules!, portMapping: false },
   },
-  link: steady(0),
+  link: createLosslessLink(0),
   sites: [],
   hosts: [{ ...host, ip: DOCKER.container }],
 });
 
-/** Beside A, behind the same NAT. */
-const neighbour = (server: Endpoint): LoneHost => ({
+/** Creates host C, behind the same NAT as A. */
+const createNeighbourHost = (server: Endpoint): HostSpec => ({
   id: 'c',
   name: 'C',
   ip: '192.168.1.6',
-  agent: { is: 'asker', port: PORTS.a, server, at: 0 },
+  agent: { is: 'asker', port: PORTS.a, server, sendAt: 0 },
 });
 
 /** A phone with IPv6 only: a translator in it, and its carrier’s. RFC 6877 §4, RFC 6146. */
-function phone(host: LoneHost, rules: Rules, outside: string): Site {
+function buildPhoneSite(host: HostSpec, rules: DeviceBehavior, outside: string): Site {
   const clat: Site = {
     device: {
       id: 'clat-a',
@@ -292,7 +307,7 @@ function phone(host: LoneHost, rules: Rules, outside: string): Site {
       pool: [PHONE.own],
       rules: { ...rules, translation: 'clat' },
     },
-    link: steady(0),
+    link: createLosslessLink(0),
     sites: [],
     hosts: [{ ...host, ip: PHONE.inside }],
   };
@@ -317,61 +332,69 @@ function phone(host: LoneHost, rules: Rules, outside: string): Site {
   };
 }
 
-/** The world of two peers: what a reader chooses in front of each, and the servers. */
-export function pairWorld(config: PairConfig): World {
-  const sides = SIDES.map((side) => beyond(config, side, groupOf(homeOf(config, side))));
-  const both = beyond(config, 'shared', {
+/** Builds the topology of both peers, their devices, the STUN server and the relay. */
+export function buildPairTopology(config: PairConfig): Topology {
+  const sides = SIDES.map((side) =>
+    wrapInUpstreamDevice(config, side, toGroup(buildHome(config, side))),
+  );
+  const both = wrapInUpstreamDevice(config, 'shared', {
     sites: sides.flatMap(({ sites }) => sites),
     hosts: sides.flatMap(({ hosts }) => hosts),
   });
-  return layOut({ link: WAN, sites: both.sites, hosts: [...both.hosts, ...serversIn(config)] });
+  return buildTopology({
+    link: WAN,
+    sites: both.sites,
+    hosts: [...both.hosts, ...createServerHosts(config)],
+  });
 }
 
 /** Hosts and devices that stand side by side in one network. */
 type Group = Pick<Site, 'sites' | 'hosts'>;
 
-const isSite = (each: LoneHost | Site): each is Site => 'device' in each;
-const groupOf = (home: LoneHost | Site): Group =>
+const isSite = (each: HostSpec | Site): each is Site => 'device' in each;
+const toGroup = (home: HostSpec | Site): Group =>
   isSite(home) ? { sites: [home], hosts: [] } : { sites: [], hosts: [home] };
 
-/** The further NAT that a place has, with a group behind it; the group itself where it has none. */
-function beyond(config: PairConfig, place: SideId | 'shared', group: Group): Group {
-  const carrier = carrierIn(config, place);
-  const rules = carrier && carrierRules(carrier);
+/** Puts a group behind its upstream device, if one is configured. */
+function wrapInUpstreamDevice(config: PairConfig, place: PeerId | 'shared', group: Group): Group {
+  const carrier = getUpstreamDevice(config, place);
+  const rules = carrier && getUpstreamBehavior(carrier);
   if (!rules) return group;
   const site: Site = {
     device: {
       id: place === 'shared' ? 'carrier' : `carrier-${place}`,
-      name: carrierName(carrier, place),
-      insideIp: CARRIERS.router,
-      pool: rules.translation === 'firewall' ? [] : [poolOf(config, place)],
+      name: formatUpstreamName(carrier, place),
+      insideIp: CARRIER_ADDRESSES.router,
+      pool: rules.translation === 'firewall' ? [] : [getUpstreamIp(config, place)],
       rules,
     },
-    link: steady(4),
+    link: createLosslessLink(4),
     ...group,
   };
   return { sites: [site], hosts: [] };
 }
 
-function carrierName({ name }: Carrier, place: SideId | 'shared'): string {
+function formatUpstreamName({ name }: DeviceSpec, place: PeerId | 'shared'): string {
   if (!name) return 'carrier’s NAT';
   return place === 'shared' ? name : `${place.toUpperCase()}’s ${name}`;
 }
 
-/** Who is asked for a port is one’s own router, and not what stands beyond it. */
-export function carrierRules({ kind, rules }: Carrier): Rules | null {
-  const own = kindOf(kind).rules;
+/**
+ * Returns an upstream device's behavior, by default without port mapping; `null` for kind `none`.
+ */
+export function getUpstreamBehavior({ kind, rules }: DeviceSpec): DeviceBehavior | null {
+  const own = getDeviceKind(kind).rules;
   return own && { ...own, portMapping: false, ...rules };
 }
 
-function serversIn(config: PairConfig): readonly LoneHost[] {
-  const { stun, other, relay } = serversOf(config);
+function createServerHosts(config: PairConfig): readonly HostSpec[] {
+  const { stun, other, relay } = getServerEndpoints(config);
   return [
     {
       id: 'stun',
       name: 'STUN server',
       ip: stun.ip,
-      also: [other.ip],
+      additionalIps: [other.ip],
       agent: { is: 'stun-server', other },
     },
     { id: 'relay', name: 'relay', ip: relay.ip, agent: { is: 'relay' } },

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { connect } from './connect.ts';
-import { discover } from './discovery/discover.ts';
-import { PLAIN } from './pair.ts';
-import { behind, PRESETS, type PresetId, presetOf } from './presets.ts';
+import { simulateConnection } from './connect.ts';
+import { discoverBehavior } from './discovery/discover.ts';
+import { DEFAULT_PAIR } from './pair.ts';
+import { applyPreset, getPreset, PRESETS, type PresetId } from './presets.ts';
 
 const path = (a: PresetId, b: PresetId) =>
-  connect(behind(behind({ ...PLAIN, relay: true }, 'a', a), 'b', b), 7).path;
+  simulateConnection(applyPreset(applyPreset({ ...DEFAULT_PAIR, relay: true }, 'a', a), 'b', b), 7)
+    .path;
 
-test('each has a name of its own, says what it does, and where that is written', () => {
+test('each preset has a unique ID, evidence and a source', () => {
   expect(new Set(PRESETS.map(({ id }) => id)).size).toBe(PRESETS.length);
   for (const { says, source } of PRESETS) {
     expect(says).toMatch(/^[A-Z“].*[.”]$/);
@@ -15,7 +16,7 @@ test('each has a name of its own, says what it does, and where that is written',
   }
 });
 
-describe('what people report of them', () => {
+describe('presets match user reports', () => {
   test('consoles: strict meets only open, moderate meets open and moderate', () => {
     // Xbox Live’s table, as support.thebehemoth.com repeats it.
     const meet = (a: PresetId, b: PresetId) => path(a, b) !== 'relayed';
@@ -38,8 +39,8 @@ describe('what people report of them', () => {
   });
   test('OpenWrt: independent mapping, port-dependent filter', () => {
     // openwrt/openwrt#7021 has the answer of a tester.
-    const { kind, rules } = presetOf('openwrt');
-    expect(discover(kind, 7, { rules: rules ?? {} })).toMatchObject({
+    const { kind, rules } = getPreset('openwrt');
+    expect(discoverBehavior(kind, 7, { rules: rules ?? {} })).toMatchObject({
       mapping: 'endpoint-independent',
       filtering: 'address-and-port-dependent',
     });

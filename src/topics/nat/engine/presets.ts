@@ -1,20 +1,22 @@
-import type { KindId } from './kinds.ts';
-import type { Rules } from './net/types.ts';
-import type { Carrier, PairConfig, SideId } from './pair.ts';
+import type { DeviceKindId } from './kinds.ts';
+import type { DeviceBehavior } from './net/types.ts';
+import type { DeviceSpec, PairConfig, PeerId } from './pair.ts';
 
-/** Devices by the names that people know, as delivered or with one setting changed. */
-export interface Preset {
+/**
+ * Behavior of a real product, with default settings or one changed. `nat presets` prints these
+ * keys.
+ */
+export interface DevicePreset {
   readonly id: PresetId;
   readonly title: string;
   /**
-   * Where it stands: a router is one’s own, what stands beyond belongs to somebody else, and a
-   * container is behind its own machine.
+   * Position: the peer's own router, an upstream NAT (`beyond`), or a container bridge on the host.
    */
   readonly place: 'router' | 'beyond' | 'container';
-  readonly kind: KindId;
-  /** Axes that differ from the kind’s own. */
-  readonly rules?: Partial<Rules>;
-  /** What its source says of it. */
+  readonly kind: DeviceKindId;
+  /** Overrides of the kind's behavior. */
+  readonly rules?: Partial<DeviceBehavior>;
+  /** Quotation or summary of the evidence in `source`. */
   readonly says: string;
   /** A file of a repository, an issue, or an address. */
   readonly source: string;
@@ -39,18 +41,18 @@ const IDS = [
 export type PresetId = (typeof IDS)[number];
 
 /** pf’s own timers for UDP (`pfvar.h`); packets of both directions keep a state (`pf_test_state_udp`). */
-const PF: Partial<Rules> = {
+const PF: Partial<DeviceBehavior> = {
   timeout: { fresh: 60_000, answered: 60_000 },
   refreshInbound: true,
 };
-const PF_STATIC: Partial<Rules> = { ...PF, ports: 'static' };
+const PF_STATIC: Partial<DeviceBehavior> = { ...PF, ports: 'static' };
 
 type Row = readonly [
   id: PresetId,
   title: string,
-  place: Preset['place'],
-  kind: KindId,
-  rules: Partial<Rules>,
+  place: DevicePreset['place'],
+  kind: DeviceKindId,
+  rules: Partial<DeviceBehavior>,
   says: string,
   source: string,
 ];
@@ -103,7 +105,7 @@ const TABLE: readonly Row[] = [
     'https://www.cainetworks.com/support/how-to-NAT-strict-open.html; http://www.rasmithuk.org.uk/?page_id=81'],
 ];
 
-export const PRESETS: readonly Preset[] = TABLE.map(
+export const PRESETS: readonly DevicePreset[] = TABLE.map(
   ([id, title, place, kind, rules, says, source]) => ({
     id,
     title,
@@ -115,34 +117,34 @@ export const PRESETS: readonly Preset[] = TABLE.map(
   }),
 );
 
-export const presetOf = (id: PresetId): Preset => PRESETS.find((preset) => preset.id === id)!;
+export const getPreset = (id: PresetId): DevicePreset =>
+  PRESETS.find((preset) => preset.id === id)!;
 
-/** A preset beyond somebody’s own device, under its own name. */
-export const asCarrier = (preset: Preset): Carrier => ({
+export const toDeviceSpec = (preset: DevicePreset): DeviceSpec => ({
   kind: preset.kind,
   rules: preset.rules ?? {},
-  name: nameOf(preset),
+  name: getShortName(preset),
 });
 
-/** As captions call it: what it is, and not how it is set. */
-const nameOf = ({ title }: Preset): string => title.split(/,| with /)[0]!;
+/** Returns the product name without its settings, for captions. */
+const getShortName = ({ title }: DevicePreset): string => title.split(/,| with /)[0]!;
 
-/** A pair, one side of which is behind a preset. */
-export function behind(config: PairConfig, side: SideId, id: PresetId): PairConfig {
-  const preset = presetOf(id);
+/** Puts one side behind a preset's device. */
+export function applyPreset(config: PairConfig, side: PeerId, id: PresetId): PairConfig {
+  const preset = getPreset(id);
   switch (preset.place) {
     case 'router':
       return {
         ...config,
         [side]: preset.kind,
-        names: { ...config.names, [side]: nameOf(preset) },
+        names: { ...config.names, [side]: getShortName(preset) },
         rules: { ...config.rules, [side]: { ...preset.rules, ...config.rules?.[side] } },
       };
     case 'beyond':
       return {
         ...config,
         [side]: 'none',
-        carriers: { ...config.carriers, [side]: asCarrier(preset) },
+        carriers: { ...config.carriers, [side]: toDeviceSpec(preset) },
       };
     case 'container':
       return { ...config, [side]: 'none', containers: [...config.containers, side] };

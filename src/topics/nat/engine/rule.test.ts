@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { connect } from './connect.ts';
-import type { Dependence, PortChoice } from './net/types.ts';
-import { PLAIN } from './pair.ts';
+import { simulateConnection } from './connect.ts';
+import type { EndpointDependence, PortAllocation } from './net/types.ts';
+import { DEFAULT_PAIR } from './pair.ts';
 
 /**
  * The rule of thumb: two peers meet if, one way round, one of them keeps its port whoever it
@@ -9,17 +9,17 @@ import { PLAIN } from './pair.ts';
  * The engine never looks at it; here it is held against what the packets did.
  */
 interface Axes {
-  readonly mapping: Dependence;
-  readonly filtering: Dependence;
+  readonly mapping: EndpointDependence;
+  readonly filtering: EndpointDependence;
 }
 const DEPENDENCES = [
   'endpoint-independent',
   'address-dependent',
   'address-and-port-dependent',
 ] as const;
-const PORTS: readonly PortChoice[] = ['random', 'sequential'];
+const PORTS: readonly PortAllocation[] = ['random', 'sequential'];
 /** With these every destination sees the port inside, whatever the mapping depends on. */
-const KEPT: readonly PortChoice[] = ['preserve', 'static', 'linux'];
+const KEPT: readonly PortAllocation[] = ['preserve', 'static', 'linux'];
 const ALL: readonly Axes[] = DEPENDENCES.flatMap((mapping) =>
   DEPENDENCES.map((filtering) => ({ mapping, filtering })),
 );
@@ -29,12 +29,14 @@ const reaches = (x: Axes, y: Axes): boolean =>
   easy(y) && (y.filtering !== 'address-and-port-dependent' || easy(x));
 const rule = (x: Axes, y: Axes): boolean => reaches(x, y) || reaches(y, x);
 
-/** Its port depends on where it sends to, and yet anybody may send to it. */
+/** Whether endpoint-dependent mapping is combined with endpoint-independent filtering. */
 const odd = (axes: Axes): boolean => !easy(axes) && axes.filtering === 'endpoint-independent';
 
-const meets = (a: Axes, b: Axes, ports: PortChoice): boolean =>
-  connect({ ...PLAIN, rules: { a: { ...a, ports }, b: { ...b, ports } }, relay: true }, 9).path !==
-  'relayed';
+const meets = (a: Axes, b: Axes, ports: PortAllocation): boolean =>
+  simulateConnection(
+    { ...DEFAULT_PAIR, rules: { a: { ...a, ports }, b: { ...b, ports } }, relay: true },
+    9,
+  ).path !== 'relayed';
 
 describe('the rule and the packets', () => {
   for (const ports of KEPT) {

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { connect } from './connect.ts';
-import { CARRIER, type PairConfig, PLAIN, STUN } from './pair.ts';
+import { simulateConnection } from './connect.ts';
+import { CARRIER, DEFAULT_PAIR, type PairConfig, STUN } from './pair.ts';
 
-/** What people set on their routers and in their programs, and what they then see. */
-const play = (more: Partial<PairConfig>) => connect({ ...PLAIN, relay: true, ...more }, 7);
+/** Simulates the default pair with a relay and the given overrides. */
+const play = (more: Partial<PairConfig>) =>
+  simulateConnection({ ...DEFAULT_PAIR, relay: true, ...more }, 7);
 const HARD = { a: 'symmetric', b: 'symmetric' } as const;
 
 describe('a port that is forwarded by hand', () => {
@@ -27,19 +28,19 @@ test('a port is asked for with the protocol that is to use it: RFC 6886 §3.3', 
   expect(play({ ...tcp, portMapping: ['a'] }).path).toBe('direct');
 });
 
-describe('a program that answers only whom it was told of', () => {
+describe('a peer that ignores unsignalled sources', () => {
   // HyNetworks/hysteria#1564: the packet arrives, and is ignored.
   const pair = { a: 'none', b: 'symmetric' } as const;
-  test('does not know the port that a hard NAT gave', () => {
+  test('rejects the port of a symmetric NAT', () => {
     expect(play(pair)).toMatchObject({ path: 'direct', learned: true });
     expect(play({ ...pair, strict: ['a'] }).path).toBe('relayed');
   });
-  test('knows an easy one', () => {
+  test('accepts the port of a port-preserving NAT', () => {
     expect(play({ ...pair, b: 'linux', strict: ['a'] }).path).toBe('direct');
   });
 });
 
-describe('a first packet that dies on the way', () => {
+describe('a low-TTL first probe', () => {
   // ntop/n2n#115, dolphin-emu/dolphin#11382: the router takes early packets for itself.
   test('spares a router that takes what comes too early', () => {
     const early = { a: 'linux-open', b: 'linux', waits: { a: 100, b: 0 } } as const;
@@ -61,7 +62,7 @@ describe('a first packet that dies on the way', () => {
 });
 
 describe('a pause', () => {
-  test('longer than the routers remember: nothing arrives, unless something was sent meanwhile', () => {
+  test('longer than the mapping timeout breaks the path, unless keepalives are sent', () => {
     expect(play({}).afterPause).toBeNull();
     expect(play({ pause: 100_000 }).afterPause).toBe('heard');
     expect(play({ pause: 300_000 })).toMatchObject({ path: 'punched', afterPause: 'lost' });

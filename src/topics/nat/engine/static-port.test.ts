@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { seedRandom } from '../../../lab/random.ts';
-import { connect } from './connect.ts';
-import { kindOf } from './kinds.ts';
+import { simulateConnection } from './connect.ts';
+import { getDeviceKind } from './kinds.ts';
 import type { Endpoint } from './net/address.ts';
-import { outbound } from './net/box.ts';
-import { freshTable } from './net/start.ts';
-import type { Packet, PortChoice, Table } from './net/types.ts';
-import { PLAIN } from './pair.ts';
+import { processOutbound } from './net/nat-device.ts';
+import { createNatTable } from './net/start.ts';
+import type { NatTable, Packet, PortAllocation } from './net/types.ts';
+import { DEFAULT_PAIR } from './pair.ts';
 
 /**
- * What pf does with `static-port`: `pf_get_sport` keeps the port while no state has the whole
- * tuple, and fails where one does; the packet is then dropped. FreeBSD, sys/netpfil/pf/pf_lb.c.
+ * Behavior of pf's `static-port`: `pf_get_sport` keeps the port while no state has the whole tuple,
+ * and otherwise fails, which drops the packet. FreeBSD, sys/netpfil/pf/pf_lb.c.
  */
 const HOST = { ip: '192.168.1.5', port: 40_001 };
 const NEIGHBOUR = { ip: '192.168.1.6', port: 40_001 };
@@ -18,17 +18,17 @@ const S1 = { ip: '192.0.2.1', port: 3478 };
 const S2 = { ip: '192.0.2.2', port: 3478 };
 
 /** The outside ports that packets leave from, one after another; a word where one may not leave. */
-function portsOf(ports: PortChoice, sent: readonly (readonly [Endpoint, Endpoint])[]) {
+function portsOf(ports: PortAllocation, sent: readonly (readonly [Endpoint, Endpoint])[]) {
   const device = {
     id: 'nat',
     name: 'NAT',
-    inside: 'in',
-    outside: 'out',
+    insideRealm: 'in',
+    outsideRealm: 'out',
     insideIp: '192.168.1.1',
     pool: ['203.0.113.10'],
-    rules: { ...kindOf('symmetric').rules!, ports },
+    rules: { ...getDeviceKind('symmetric').rules!, ports },
   };
-  let table: Table = freshTable(0);
+  let table: NatTable = createNatTable(0);
   let random = seedRandom(3);
   return sent.map(([from, to], i) => {
     const payload = { is: 'data' } as const;
@@ -42,7 +42,7 @@ function portsOf(ports: PortChoice, sent: readonly (readonly [Endpoint, Endpoint
       sentAt: 0,
       entered: [],
     };
-    const done = outbound(device, table, packet, 0, random, 10 * i);
+    const done = processOutbound(device, table, packet, 0, random, 10 * i);
     if (!done.ok) return done.reason.code;
     ({ table, random } = done);
     return done.mapping.outside.port;
@@ -56,9 +56,14 @@ describe('a NAT that maps by destination, and keeps the port', () => {
       expect(portsOf(ports, sent)).toEqual([40_001, 40_001]);
     });
     test(`${ports}: is punched, where a random port is not`, () => {
-      const pair = { ...PLAIN, a: 'symmetric', b: 'port-restricted-cone', relay: true } as const;
-      expect(connect(pair, 7).path).toBe('relayed');
-      expect(connect({ ...pair, rules: { a: { ports } } }, 7).path).toBe('punched');
+      const pair = {
+        ...DEFAULT_PAIR,
+        a: 'symmetric',
+        b: 'port-restricted-cone',
+        relay: true,
+      } as const;
+      expect(simulateConnection(pair, 7).path).toBe('relayed');
+      expect(simulateConnection({ ...pair, rules: { a: { ports } } }, 7).path).toBe('punched');
     });
   }
   test('a neighbour on the same port gets another, or with a static port none', () => {

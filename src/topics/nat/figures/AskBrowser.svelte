@@ -1,20 +1,20 @@
 <script lang="ts">
-import { askBrowser } from './own/ask-browser.ts';
+import { gatherBrowserCandidates } from './custom-network/browser-candidates.ts';
 
-/** Asks the reader’s own browser by which addresses it can be reached; only when it is pressed. */
-const { told }: { told: (candidates: string) => void } = $props();
+/** Form that gathers the browser's ICE candidates on submit, and reports them as lines of text. */
+const { oncandidates }: { oncandidates: (candidates: string) => void } = $props();
 
 let servers = $state('');
 let busy = $state(false);
 let failure = $state('');
 
-async function ask() {
+async function gatherCandidates() {
   failure = '';
   busy = true;
   const urls = servers.split(/[\s,]+/).filter(Boolean);
   try {
-    const lines = await askBrowser(urls);
-    if (lines.some((line) => line.includes('srflx'))) told(lines.join('\n'));
+    const lines = await gatherBrowserCandidates(urls);
+    if (lines.some((line) => line.includes('srflx'))) oncandidates(lines.join('\n'));
     else failure = `This browser named ${lines.length} addresses, and none that a server saw.`;
   } catch (error) {
     failure = `The browser says: ${(error as Error).message}`;
@@ -26,7 +26,7 @@ async function ask() {
 <details>
   <summary>or ask this browser</summary>
   <p>Name two STUN servers of different providers, as <code>stun:host:port</code>; one alone does not tell an easy router from a hard one. They see your address, as any server does that you visit. This page has none of its own, and asks nobody before you press.</p>
-  <form onsubmit={(event) => { event.preventDefault(); ask(); }}>
+  <form onsubmit={(event) => { event.preventDefault(); gatherCandidates(); }}>
     <input type="text" bind:value={servers} aria-label="STUN servers" placeholder="stun:one.example:3478 stun:two.example:3478" />
     <button type="submit" disabled={busy || servers.trim() === ''}>{busy ? 'Asking …' : 'Ask them'}</button>
   </form>

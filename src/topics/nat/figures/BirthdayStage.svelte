@@ -2,28 +2,28 @@
 import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { type BirthdayFrame, birthdayView, type Mark } from './birthday/view.ts';
+import { type BirthdayFrame, createBirthdayView, type PortMark } from './birthday/view.ts';
 
-/** Every port there is, those that are open, those that were guessed; and many runs of it. */
+/** Strip of all ports with the open and guessed ones, and a histogram of guesses per trial. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly BirthdayFrame[]);
 const ROWS = 4;
-const view = $derived(birthdayView(run, frame.index, ROWS));
+const view = $derived(createBirthdayView(run, frame.index, ROWS));
 /** The end of the run has the tallest bars: a scale for all its frames. */
-const tallest = $derived(birthdayView(run, run.length - 1, ROWS).tallest);
+const tallest = $derived(createBirthdayView(run, run.length - 1, ROWS).maxBarCount);
 const config = $derived(run[frame.index]!.state.config);
 
 /** CSS pixels down. */
-const ROW = 28;
+const ROW_HEIGHT = 28;
 const TOP = 6;
 const CHART = { top: 158, height: 110 };
-const SETTINGS = [64, 256, 1024];
+const SOCKET_CHOICES = [64, 256, 1024];
 /** Hundreds of marks are one path, in units of a row: what a page is written with stays small. */
-const strokes = (marks: readonly Mark[], from: number, length: number) =>
+const toStrokePath = (marks: readonly PortMark[], from: number, length: number) =>
   marks
     .map(({ along, row }) => `M${along.toFixed(4)} ${(row + from).toFixed(2)}v${length}`)
     .join('');
-const tall = (count: number) => (count / tallest) * CHART.height;
+const getBarHeight = (count: number) => (count / tallest) * CHART.height;
 /** The last bar is of those that never hit. */
 const bar = $derived(0.92 / view.bins.length);
 const curve = $derived(
@@ -38,33 +38,33 @@ const curve = $derived(
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={290} hasLaneNames>
   {#snippet picture()}
     {#each view.rowLabels as port, row (row)}
-      <text class="small mono" x="-12" y={TOP + row * ROW + 16} text-anchor="end">from {port}</text>
-      <rect class="well" width="100%" y={TOP + row * ROW} height={ROW - 4} />
+      <text class="small mono" x="-12" y={TOP + row * ROW_HEIGHT + 16} text-anchor="end">from {port}</text>
+      <rect class="well" width="100%" y={TOP + row * ROW_HEIGHT} height={ROW_HEIGHT - 4} />
     {/each}
-    <svg y={TOP} width="100%" height={ROWS * ROW} viewBox="0 0 1 {ROWS}" preserveAspectRatio="none">
-      <path class="open" d={strokes(view.open, 0, 0.4)} />
-      <path class="missed" d={strokes(view.missed, 0.46, 0.38)} />
-      <path class="fresh" d={strokes(view.fresh, 0.42, 0.42)} />
+    <svg y={TOP} width="100%" height={ROWS * ROW_HEIGHT} viewBox="0 0 1 {ROWS}" preserveAspectRatio="none">
+      <path class="open" d={toStrokePath(view.open, 0, 0.4)} />
+      <path class="missed" d={toStrokePath(view.missed, 0.46, 0.38)} />
+      <path class="fresh" d={toStrokePath(view.newGuesses, 0.42, 0.42)} />
     </svg>
-    {#if view.hit}<circle class="hit" cx={toPercent(view.hit.along)} cy={TOP + view.hit.row * ROW + 12} r="11" />{/if}
+    {#if view.hit}<circle class="hit" cx={toPercent(view.hit.along)} cy={TOP + view.hit.row * ROW_HEIGHT + 12} r="11" />{/if}
     <text class="lane" x="-12" y={CHART.top + CHART.height - 2} text-anchor="end">{view.runs} {view.runs === 1 ? 'run' : 'runs'}</text>
     <line class="rule" x2="100%" y1={CHART.top + CHART.height} y2={CHART.top + CHART.height} />
     {#each view.bins as { from, count }, i (from)}
-      {#if count > 0}<rect class="bar" x={toPercent(i * bar)} width={toPercent(bar * 0.9)} y={CHART.top + CHART.height - tall(count)} height={tall(count)} />{/if}
+      {#if count > 0}<rect class="bar" x={toPercent(i * bar)} width={toPercent(bar * 0.9)} y={CHART.top + CHART.height - getBarHeight(count)} height={getBarHeight(count)} />{/if}
       {#if i % 8 === 0}<text class="small mono" x={toPercent(i * bar)} y={CHART.top + CHART.height + 16}>{from}</text>{/if}
     {/each}
     {#if view.runs > 0}
       <svg y={CHART.top} width="100%" height={CHART.height} viewBox="0 0 1 1" preserveAspectRatio="none"><path class="curve" d="M{curve}" /></svg>
     {/if}
-    <rect class="bar never" x="95%" width="4%" y={CHART.top + CHART.height - tall(view.beyond)} height={tall(view.beyond)} />
+    <rect class="bar never" x="95%" width="4%" y={CHART.top + CHART.height - getBarHeight(view.failedRuns)} height={getBarHeight(view.failedRuns)} />
     <text class="small" x="100%" y={CHART.top + CHART.height + 16} text-anchor="end">never</text>
   {/snippet}
   {#snippet panel()}
-    <p>Above are all ports, in four rows: yellow ones let A in, grey ones were guessed. The bars count how many guesses it took; the line is what the formula expects: {view.formula}{view.measured ? `, and ${view.measured} hit` : ''}.</p>
+    <p>Above are all ports, in four rows: yellow ones let A in, grey ones were guessed. The bars count how many guesses it took; the line is what the formula expects: {view.expectedHitRate}{view.measuredHitRate ? `, and ${view.measuredHitRate} hit` : ''}.</p>
     {#if controller}
       <p class="settings">
         B opens
-        {#each SETTINGS as sockets (sockets)}
+        {#each SOCKET_CHOICES as sockets (sockets)}
           <button type="button" aria-pressed={config.sockets === sockets} onclick={() => { controller.act({ type: 'set', sockets, probes: config.probes }); controller.playToEnd('through'); }}>{sockets}</button>
         {/each}
         ports.

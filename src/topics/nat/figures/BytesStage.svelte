@@ -2,66 +2,66 @@
 import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { ownMessage } from '../reading-scenarios.ts';
-import { bytesView, type ReadingFrame } from './bytes/view.ts';
+import { createPastedMessageScenario } from '../inspector-scenarios.ts';
+import { createBytesView, type InspectorFrame } from './bytes/view.ts';
 
-/** A message byte by byte: what each is for, and what is under the mask. */
+/** Hex dump of a STUN message, with the selected field's meaning and XOR mask. */
 const { frame, frames, scenario, controller }: StageProps = $props();
-const run = $derived(frames as readonly ReadingFrame[]);
-const view = $derived(bytesView(run[frame.index]!));
+const run = $derived(frames as readonly InspectorFrame[]);
+const view = $derived(createBytesView(run[frame.index]!));
 /** The field under the pointer, else the one that is read. */
-let over = $state<number | null>(null);
-const shown = $derived(view.fields[over ?? view.current]);
-const group = $derived(shown && view.groups.findLast(({ from }) => from <= shown.from));
+let hoveredField = $state<number | null>(null);
+const activeField = $derived(view.fields[hoveredField ?? view.selectedField]);
+const group = $derived(activeField && view.groups.findLast(({ from }) => from <= activeField.from));
 let failure = $state('');
 
-const PER_ROW = 12;
-/** Of the whole run, so that nothing moves from frame to frame. */
+const BYTES_PER_ROW = 12;
+/** Maximum row count over the run, so that the layout is stable. */
 const rows = $derived(
-  Math.max(...run.map(({ state }) => Math.ceil(state.message.length / 2 / PER_ROW))),
+  Math.max(...run.map(({ state }) => Math.ceil(state.message.length / 2 / BYTES_PER_ROW))),
 );
-const ROW = $derived(Math.min(34, Math.floor(330 / rows)));
-const x = (at: number) => toPercent((at % PER_ROW) / PER_ROW);
-const y = (at: number) => Math.floor(at / PER_ROW) * ROW;
+const ROW_HEIGHT = $derived(Math.min(34, Math.floor(330 / rows)));
+const x = (at: number) => toPercent((at % BYTES_PER_ROW) / BYTES_PER_ROW);
+const y = (at: number) => Math.floor(at / BYTES_PER_ROW) * ROW_HEIGHT;
 
 /** Bytes as somebody has copied them: with spaces, commas, colons or `0x` between them, or none. */
-function read(text: string) {
+function openHexMessage(text: string) {
   const hex = text.replaceAll(/0x|[\s,:-]/gi, '').toLowerCase();
   failure = /^([0-9a-f]{2}){20,}$/.test(hex)
     ? ''
     : 'Those are not the bytes of a message: it has at least 20, with two digits 0 to f for each.';
-  if (!failure) controller?.open(ownMessage(hex));
+  if (!failure) controller?.open(createPastedMessageScenario(hex));
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={rows * ROW + 4} overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={rows * ROW_HEIGHT + 4} overlay={controller && presses}>
   {#snippet picture()}
-    {#each view.bytes as byte (byte.at)}
-      <rect class="byte" class:here={byte.here} class:mask={byte.mask} class:over={byte.field === over} class:flipped={byte.flipped} x={x(byte.at)} width={toPercent(0.94 / PER_ROW)} y={y(byte.at)} height={ROW - 4} rx="3" />
-      <text class="mono" class:soft={!byte.read} class:on={byte.here} x={toPercent(((byte.at % PER_ROW) + 0.47) / PER_ROW)} y={y(byte.at) + ROW / 2 + 3} text-anchor="middle">{byte.hex}</text>
+    {#each view.bytes as byte (byte.offset)}
+      <rect class="byte" class:here={byte.isSelected} class:mask={byte.isMask} class:over={byte.field === hoveredField} class:flipped={byte.flipped} x={x(byte.offset)} width={toPercent(0.94 / BYTES_PER_ROW)} y={y(byte.offset)} height={ROW_HEIGHT - 4} rx="3" />
+      <text class="mono" class:soft={!byte.isVisited} class:on={byte.isSelected} x={toPercent(((byte.offset % BYTES_PER_ROW) + 0.47) / BYTES_PER_ROW)} y={y(byte.offset) + ROW_HEIGHT / 2 + 3} text-anchor="middle">{byte.hex}</text>
     {/each}
     {#each view.groups as { from } (from)}
-      <svg x={x(from)} overflow="visible"><path class="start" d="M-2 {y(from)}v{ROW - 4}" /></svg>
+      <svg x={x(from)} overflow="visible"><path class="start" d="M-2 {y(from)}v{ROW_HEIGHT - 4}" /></svg>
     {/each}
   {/snippet}
   {#snippet panel()}
     {#if view.fault}
-      <p><strong>It cannot be read.</strong> {view.fault.words}</p>
-    {:else if shown}
-      <p>{group?.name}, {shown.to - shown.from === 1 ? `byte ${shown.from}` : `bytes ${shown.from} to ${shown.to - 1}`}: <strong>{shown.name}</strong>. {shown.meaning}</p>
+      <p><strong>It cannot be read.</strong> {view.fault.message}</p>
+    {:else if activeField}
+      <p>{group?.name}, {activeField.to - activeField.from === 1 ? `byte ${activeField.from}` : `bytes ${activeField.from} to ${activeField.to - 1}`}: <strong>{activeField.name}</strong>. {activeField.meaning}</p>
     {/if}
-    {#if view.sum.length > 0 && over === null}
+    {#if view.xorRows.length > 0 && hoveredField === null}
       <table>
         <tbody>
-          {#each view.sum as row (row.name)}<tr><th scope="row">{row.name}</th><td>{row.bytes.join(' ')}</td></tr>{/each}
+          {#each view.xorRows as row (row.name)}<tr><th scope="row">{row.name}</th><td>{row.bytes.join(' ')}</td></tr>{/each}
         </tbody>
       </table>
     {/if}
-    {#each view.seals as { name, holds } (name)}<p class:bad={!holds} data-shared-id="seal {name}">{holds ? '✓' : '✕'} {name} {holds ? 'holds' : 'does not hold'}</p>{/each}
+    {#each view.verifications as { name, isValid } (name)}<p class:bad={!isValid} data-shared-id="seal {name}">{isValid ? '✓' : '✕'} {name} {isValid ? 'holds' : 'does not hold'}</p>{/each}
     {#if controller}
       <label>
         A message of your own, in hexadecimal
-        <input type="text" placeholder="01 01 00 3c 21 12 a4 42 …" onchange={(event) => read(event.currentTarget.value)} />
+        <input type="text" placeholder="01 01 00 3c 21 12 a4 42 …" onchange={(event) => openHexMessage(event.currentTarget.value)} />
       </label>
       {#if failure}<p class="bad" role="alert">{failure}</p>{/if}
     {/if}
@@ -78,10 +78,10 @@ function read(text: string) {
           tabindex={at === field.from ? 0 : -1}
           aria-hidden={at === field.from ? undefined : true}
           aria-label="{field.name}, byte {field.from}"
-          style="left: {x(at)}; top: {y(at)}px; width: {toPercent(1 / PER_ROW)}; height: {ROW}px"
+          style="left: {x(at)}; top: {y(at)}px; width: {toPercent(1 / BYTES_PER_ROW)}; height: {ROW_HEIGHT}px"
           onclick={() => controller?.act({ type: 'field', field: i })}
-          onpointerenter={() => (over = i)}
-          onpointerleave={() => (over = null)}
+          onpointerenter={() => (hoveredField = i)}
+          onpointerleave={() => (hoveredField = null)}
         ></button>
       {/each}
     {/each}

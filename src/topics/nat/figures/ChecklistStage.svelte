@@ -3,48 +3,48 @@ import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { checklistEngine } from '../engine/checklist/engine.ts';
-import { CHANGES, inConflict } from '../engine/checklist/settings.ts';
+import { CONFIG_CHANGES, hasRoleConflict } from '../engine/checklist/settings.ts';
 import type { IcePairConfig } from '../engine/ice/pair.ts';
-import { KINDS, type KindId } from '../engine/kinds.ts';
-import { type ChecklistFrame, listsOf } from './checklist-view.ts';
+import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
+import { type ChecklistFrame, createChecklistViews } from './checklist-view.ts';
 
 /** Both checklists, a row for each pair of addresses, the best on top. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly ChecklistFrame[]);
-const here = $derived(run[frame.index]!);
-const lists = $derived(listsOf(here));
-/** Of the whole run, so that nothing moves from frame to frame. */
-const most = $derived(
-  Math.max(1, ...run.flatMap((f) => listsOf(f).map(({ rows }) => rows.length))),
+const currentFrame = $derived(run[frame.index]!);
+const lists = $derived(createChecklistViews(currentFrame));
+/** Maximum over the run, so that the layout is stable. */
+const maxRows = $derived(
+  Math.max(1, ...run.flatMap((f) => createChecklistViews(f).map(({ rows }) => rows.length))),
 );
-const config = $derived(here.state.config);
+const config = $derived(currentFrame.state.config);
 
 /** CSS pixels down, the same for every run, or the text below would jump; across, shares of the width. */
 const TOP = 28;
-const ROWS = 230;
-const ROW = $derived(Math.min(36, Math.floor(ROWS / most)));
-const HALF = 0.485;
-const left = (list: number) => list * (1 - HALF);
+const LIST_HEIGHT = 230;
+const ROW_HEIGHT = $derived(Math.min(36, Math.floor(LIST_HEIGHT / maxRows)));
+const LIST_WIDTH = 0.485;
+const left = (list: number) => list * (1 - LIST_WIDTH);
 
-function begin(config: IcePairConfig) {
+function restartWith(config: IcePairConfig) {
   controller?.configure?.(config);
   controller?.playToEnd('through');
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + ROWS + 4} overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + LIST_HEIGHT + 4} overlay={controller && presses}>
   {#snippet picture()}
-    {#each lists as { side, role, rows, empty }, i (side)}
+    {#each lists as { side, role, rows, emptyText }, i (side)}
       <text class="strong" x={toPercent(left(i))} y="17">{side.toUpperCase()}</text>
       <text class="small" x={toPercent(left(i))} dx="20" y="17">{role}</text>
-      {#if rows.length === 0}<text class="small" x={toPercent(left(i))} y={TOP + 18}>{empty}</text>{/if}
+      {#if rows.length === 0}<text class="small" x={toPercent(left(i))} y={TOP + 18}>{emptyText}</text>{/if}
       {#each rows as row, k (row.id)}
-        {@const y = TOP + k * ROW}
-        <rect class="pair {row.state}" class:selected={row.selected} class:over={row.over} class:active={row.active} data-shared-id="{side}-{row.id}" x={toPercent(left(i))} width={toPercent(HALF)} {y} height={ROW - 4} rx="3" />
-        <g class:over={row.over} class:on={row.state === 'In-Progress'}>
-          <text class="what" x={toPercent(left(i))} dx="10" y={y + ROW / 2 + 3}>{row.local} → {row.remote}</text>
-          <text class="ports small mono" x={toPercent(left(i) + HALF * 0.36)} y={y + ROW / 2 + 3}>{row.ports}</text>
-          <text class="word" x={toPercent(left(i) + HALF)} dx="-10" y={y + ROW / 2 + 3} text-anchor="end">{row.word}</text>
+        {@const y = TOP + k * ROW_HEIGHT}
+        <rect class="pair {row.state}" class:selected={row.selected} class:over={row.isDiscarded} class:active={row.active} data-shared-id="{side}-{row.id}" x={toPercent(left(i))} width={toPercent(LIST_WIDTH)} {y} height={ROW_HEIGHT - 4} rx="3" />
+        <g class:over={row.isDiscarded} class:on={row.state === 'In-Progress'}>
+          <text class="what" x={toPercent(left(i))} dx="10" y={y + ROW_HEIGHT / 2 + 3}>{row.local} → {row.remote}</text>
+          <text class="ports small mono" x={toPercent(left(i) + LIST_WIDTH * 0.36)} y={y + ROW_HEIGHT / 2 + 3}>{row.ports}</text>
+          <text class="word" x={toPercent(left(i) + LIST_WIDTH)} dx="-10" y={y + ROW_HEIGHT / 2 + 3} text-anchor="end">{row.stateLabel}</text>
         </g>
       {/each}
     {/each}
@@ -56,13 +56,13 @@ function begin(config: IcePairConfig) {
         {#each ['a', 'b'] as const as side (side)}
           <label>
             {side.toUpperCase()} is behind
-            <select aria-label="In front of {side.toUpperCase()}" value={config[side]} onchange={(e) => begin(CHANGES.kind(config, { side, kind: e.currentTarget.value as KindId }))}>
-              {#each KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+            <select aria-label="In front of {side.toUpperCase()}" value={config[side]} onchange={(e) => restartWith(CONFIG_CHANGES.kind(config, { side, kind: e.currentTarget.value as DeviceKindId }))}>
+              {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
             </select>
           </label>
         {/each}
-        <button type="button" aria-pressed={inConflict(config)} onclick={() => begin(CHANGES.roles(config, { conflict: !inConflict(config) }))}>Both controlling</button>
-        <button type="button" aria-pressed={config.turn} onclick={() => begin(CHANGES.turn(config, { on: !config.turn }))}>TURN server</button>
+        <button type="button" aria-pressed={hasRoleConflict(config)} onclick={() => restartWith(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}>Both controlling</button>
+        <button type="button" aria-pressed={config.turn} onclick={() => restartWith(CONFIG_CHANGES.turn(config, { on: !config.turn }))}>TURN server</button>
       </div>
     {/if}
   {/snippet}
@@ -73,7 +73,7 @@ function begin(config: IcePairConfig) {
     {#each lists as { side, rows }, i (side)}
       {#each rows as { id, packet }, k (id)}
         {#if packet !== null}
-          <button type="button" data-name="check-{packet}" aria-label={checklistEngine.describe(here.state, { type: 'drop', packet })} style="left: {toPercent(left(i))}; top: {TOP + k * ROW}px; width: {toPercent(HALF)}; height: {ROW}px" onclick={() => controller?.act({ type: 'drop', packet })}></button>
+          <button type="button" data-name="check-{packet}" aria-label={checklistEngine.describe(currentFrame.state, { type: 'drop', packet })} style="left: {toPercent(left(i))}; top: {TOP + k * ROW_HEIGHT}px; width: {toPercent(LIST_WIDTH)}; height: {ROW_HEIGHT}px" onclick={() => controller?.act({ type: 'drop', packet })}></button>
         {/if}
       {/each}
     {/each}

@@ -8,28 +8,30 @@ import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import type { DiscoveryFrame } from '../discovery-scenarios.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
-import { discovererIn } from '../engine/discovery/discover.ts';
+import { getDiscoveryClient } from '../engine/discovery/discover.ts';
 import { withKind } from '../engine/discovery/engine.ts';
-import { amissWords, verdictParts } from '../engine/discovery/findings.ts';
-import { verdictOf } from '../engine/discovery/tests.ts';
-import { OTHER, PRIMARY } from '../engine/discovery/world.ts';
-import { KINDS, type KindId } from '../engine/kinds.ts';
-import { doorsOf, packetIn, testRows } from './discovery-view.ts';
+import { explainWrongVerdict, formatVerdict } from '../engine/discovery/findings.ts';
+import { inferBehavior } from '../engine/discovery/tests.ts';
+import { STUN_ALTERNATE, STUN_PRIMARY } from '../engine/discovery/topology.ts';
+import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
+import { createPacketView, createTestRows, listExternalPorts } from './discovery-view.ts';
 
-/** A host that asks two servers what its router makes of its packets. */
+/** NAT behavior discovery: a host, its router, two server addresses, and the table of tests. */
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame as DiscoveryFrame);
-const config = $derived(now.state.config);
-const doors = $derived(doorsOf(now));
-const packet = $derived(packetIn(now));
-const asker = $derived(discovererIn(now.state.net));
-const verdict = $derived(asker.phase === 'done' ? verdictParts(verdictOf(asker.tests)) : null);
-const classic = $derived(verdict && discoverClassic(config.kind, now.state.seed).verdict);
+const currentFrame = $derived(frame as DiscoveryFrame);
+const config = $derived(currentFrame.state.config);
+const doors = $derived(listExternalPorts(currentFrame));
+const packet = $derived(createPacketView(currentFrame));
+const client = $derived(getDiscoveryClient(currentFrame.state.net));
+const verdict = $derived(
+  client.phase === 'done' ? formatVerdict(inferBehavior(client.tests)) : null,
+);
+const classic = $derived(verdict && discoverClassic(config.kind, currentFrame.state.seed).verdict);
 
 /** CSS pixels down; across, shares of the width. */
 const HEIGHT = 236;
-const WIRE = 118;
-const SLOTS = [WIRE, 164, 72, 210];
+const WIRE_Y = 118;
+const SLOTS = [WIRE_Y, 164, 72, 210];
 const SERVERS = [62, 174];
 const WALL = 0.36;
 const DOOR = 34;
@@ -41,22 +43,22 @@ const bars = $derived.by(() => {
     (_, i) => [ends[2 * i]!, ends[2 * i + 1]!] as const,
   );
 });
-const door = $derived(packet ? SLOTS[Math.max(0, doors.indexOf(packet.port))]! : WIRE);
+const door = $derived(packet ? SLOTS[Math.max(0, doors.indexOf(packet.port))]! : WIRE_Y);
 const place = $derived.by(() => {
-  if (!packet) return { x: '0%', dx: 0, y: WIRE };
-  switch (packet.at) {
+  if (!packet) return { x: '0%', dx: 0, y: WIRE_Y };
+  switch (packet.position) {
     case 'host':
-      return { x: '0%', dx: 104, y: WIRE };
+      return { x: '0%', dx: 104, y: WIRE_Y };
     case 'device':
       return { x: toPercent(WALL), dx: 46, y: door };
     case 'between':
-      return { x: '66%', dx: 0, y: WIRE };
+      return { x: '66%', dx: 0, y: WIRE_Y };
     case 'server':
       return { x: '100%', dx: -104, y: SERVERS[packet.server]! };
   }
 });
 
-function choose(kind: KindId) {
+function choose(kind: DeviceKindId) {
   controller?.configure?.(withKind(config, { kind }));
   controller?.playToEnd('through');
 }
@@ -65,15 +67,15 @@ function choose(kind: KindId) {
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
   {#snippet picture()}
     {#each SERVERS as y, i (i)}
-      <line class="wire" x1={toPercent(WALL + 0.03)} y1={WIRE} x2="92%" y2={y} />
+      <line class="wire" x1={toPercent(WALL + 0.03)} y1={WIRE_Y} x2="92%" y2={y} />
       <svg x="100%" {y} overflow="visible">
         <g transform="translate(-20)"><Machine isHeadOnly width={40} gaze={[-1, 0]} /></g>
-        <text class="small" x="0" y="38" text-anchor="end">{[PRIMARY, OTHER][i]!.ip}</text>
+        <text class="small" x="0" y="38" text-anchor="end">{[STUN_PRIMARY, STUN_ALTERNATE][i]!.ip}</text>
       </svg>
     {/each}
-    <line class="wire" x1="6%" x2={toPercent(WALL - 0.03)} y1={WIRE} y2={WIRE} />
-    <svg x="0%" y={WIRE} overflow="visible"><g transform="translate(28)"><Machine width={56} gaze={[0.9, 0]} /></g></svg>
-    {#if now.state.net.world.devices.nat}
+    <line class="wire" x1="6%" x2={toPercent(WALL - 0.03)} y1={WIRE_Y} y2={WIRE_Y} />
+    <svg x="0%" y={WIRE_Y} overflow="visible"><g transform="translate(28)"><Machine width={56} gaze={[0.9, 0]} /></g></svg>
+    {#if currentFrame.state.net.topology.devices.nat}
       <svg x={toPercent(WALL)} overflow="visible">
         {#each bars as [from, to], i (i)}<rect class="wall" data-shared-id="bar {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />{/each}
         {#each doors as port, i (port)}
@@ -84,27 +86,27 @@ function choose(kind: KindId) {
     {/if}
     {#if packet}
       <SharedElement name="packet {packet.id}" x={place.x} y={place.y}>
-        <g transform="translate({place.dx})"><Packet text={packet.is === 'question' ? '?' : `:${packet.port}`} width={packet.is === 'question' ? 48 : 84} height={32} direction={packet.is === 'question' ? 'right' : 'left'} state={packet.dead ? 'lost' : 'moving'} /></g>
+        <g transform="translate({place.dx})"><Packet text={packet.is === 'question' ? '?' : `:${packet.port}`} width={packet.is === 'question' ? 48 : 84} height={32} direction={packet.is === 'question' ? 'right' : 'left'} state={packet.isDropped ? 'lost' : 'moving'} /></g>
       </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     <label>
       The router is
-      <select value={config.kind} disabled={!controller} onchange={(event) => choose(event.currentTarget.value as KindId)}>
-        {#each KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+      <select value={config.kind} disabled={!controller} onchange={(event) => choose(event.currentTarget.value as DeviceKindId)}>
+        {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
       </select>
     </label>
     <table>
       <thead><tr><th scope="col">asked</th><th scope="col">seen at</th><th scope="col">so</th></tr></thead>
       <tbody>
-        {#each testRows(now) as { id, name, asks, state, seen, so } (id)}
-          <tr class={state}><td title={name}>{asks}</td><td>{seen}</td><td>{so}</td></tr>
+        {#each createTestRows(currentFrame) as { id, name, request, state, response, conclusion } (id)}
+          <tr class={state}><td title={name}>{request}</td><td>{response}</td><td>{conclusion}</td></tr>
         {/each}
       </tbody>
     </table>
     {#if verdict}
-      <p>By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter <strong>{verdict[1]}</strong>. {amissWords(now.state) ?? ''}</p>
+      <p>By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter <strong>{verdict[1]}</strong>. {explainWrongVerdict(currentFrame.state) ?? ''}</p>
       <p>The older test, of RFC 3489, calls the same router <strong>{classic}</strong>.</p>
     {/if}
   {/snippet}

@@ -3,31 +3,36 @@ import { toPercent } from '../../../drawing/percent.ts';
 import Stage from '../../../drawing/Stage.svelte';
 import type { Frame } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { type KindId, kindOf, kindWords } from '../engine/kinds.ts';
-import type { TableAction } from '../engine/table/engine.ts';
-import { type Cell, cellKey, type TableEvent, type TableState } from '../engine/table/types.ts';
-import { wayWords } from '../engine/table/words.ts';
+import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../engine/kinds.ts';
+import { formatPath } from '../engine/matrix/captions.ts';
+import type { MatrixAction } from '../engine/matrix/engine.ts';
+import {
+  cellKey,
+  type MatrixCell,
+  type MatrixEvent,
+  type MatrixState,
+} from '../engine/matrix/types.ts';
 import MatrixPanel from './matrix/MatrixPanel.svelte';
 import Mix from './matrix/Mix.svelte';
 
 /** Every kind against every kind; a cell can be guessed, played, and looked at packet by packet. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const table = $derived(
-  (frames as readonly Frame<TableState, TableAction, TableEvent>[])[frame.index]!.state,
+  (frames as readonly Frame<MatrixState, MatrixAction, MatrixEvent>[])[frame.index]!.state,
 );
 const { kinds } = $derived(table.config);
-const says = $derived(scenario.engine.caption(frame.state, frame.events));
-let picked = $state<{ readonly a: KindId; readonly b: KindId } | null>(null);
-const pick = (a: KindId, b: KindId) => {
+const caption = $derived(scenario.engine.caption(frame.state, frame.events));
+let picked = $state<{ readonly a: DeviceKindId; readonly b: DeviceKindId } | null>(null);
+const pick = (a: DeviceKindId, b: DeviceKindId) => {
   picked = { a, b };
 };
 
 /** CSS pixels down; across, shares of the width. */
 const TOP = 62;
-const ROW = 27;
+const ROW_HEIGHT = 27;
 const cell = $derived(1 / kinds.length);
 
-const SHORT: Readonly<Record<KindId, string>> = {
+const SHORT_TITLES: Readonly<Record<DeviceKindId, string>> = {
   none: 'nothing',
   firewall: 'firewall',
   'full-cone': 'full cone',
@@ -46,42 +51,42 @@ const LEGEND = [
   ['birthday', 'guessed'],
   ['relayed', 'relay'],
 ] as const;
-const tone = (played: Cell | undefined) => played?.outcome.path ?? 'open';
-const isPicked = (a: KindId, b: KindId) => picked?.a === a && picked.b === b;
-const letter = ({ outcome: { path, learned } }: Cell) =>
+const tone = (played: MatrixCell | undefined) => played?.outcome.path ?? 'open';
+const isPicked = (a: DeviceKindId, b: DeviceKindId) => picked?.a === a && picked.b === b;
+const letter = ({ outcome: { path, learned } }: MatrixCell) =>
   path ? `${LETTER[path]}${learned && path !== 'birthday' ? '*' : ''}` : '';
 </script>
 
-<Stage label={says} height={TOP + kinds.length * ROW + 2} overlay={controller && presses} hasLaneNames>
+<Stage label={caption} height={TOP + kinds.length * ROW_HEIGHT + 2} overlay={controller && presses} hasLaneNames>
   {#snippet picture()}
     <g class="wide detail">
-      {#each LEGEND as [way, word], i (way)}
-        <rect class="cell {way}" x={toPercent(i * 0.12)} y="2" width="14" height="14" rx="3" />
+      {#each LEGEND as [pathKind, word], i (pathKind)}
+        <rect class="cell {pathKind}" x={toPercent(i * 0.12)} y="2" width="14" height="14" rx="3" />
         <text class="small" x={toPercent(i * 0.12)} dx="20" y="14">{word}</text>
       {/each}
       <text class="small" x="48%" y="14">* at an address that was seen, not offered</text>
     </g>
     <text class="small" x="-12" y={TOP - 8} text-anchor="end">A ↓ B →</text>
     {#each kinds as kind, i (kind)}
-      <text class="head wide" x={toPercent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">{SHORT[kind]}</text>
-      <svg class="narrow" x={toPercent((i + 0.5) * cell)} y={TOP - 6} overflow="visible"><text class="head" x="2" y="4" transform="rotate(-90)">{SHORT[kind]}</text></svg>
-      <text class="head" x="-12" y={TOP + i * ROW + 18} text-anchor="end">{SHORT[kind]}</text>
+      <text class="head wide" x={toPercent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">{SHORT_TITLES[kind]}</text>
+      <svg class="narrow" x={toPercent((i + 0.5) * cell)} y={TOP - 6} overflow="visible"><text class="head" x="2" y="4" transform="rotate(-90)">{SHORT_TITLES[kind]}</text></svg>
+      <text class="head" x="-12" y={TOP + i * ROW_HEIGHT + 18} text-anchor="end">{SHORT_TITLES[kind]}</text>
     {/each}
     {#each kinds as a, row (a)}
       {#each kinds as b, column (b)}
         {@const played = table.cells[cellKey(a, b)]}
-        {@const [x, y] = [column * cell, TOP + row * ROW]}
-        <rect class="cell {tone(played)}" class:picked={isPicked(a, b)} x={toPercent(x)} width={toPercent(cell * 0.96)} {y} height={ROW - 3} rx="3" />
+        {@const [x, y] = [column * cell, TOP + row * ROW_HEIGHT]}
+        <rect class="cell {tone(played)}" class:picked={isPicked(a, b)} x={toPercent(x)} width={toPercent(cell * 0.96)} {y} height={ROW_HEIGHT - 3} rx="3" />
         {#if played?.outcome.path}
-          <text class="way wide {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{wayWords(played.outcome)}</text>
+          <text class="way wide {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{formatPath(played.outcome)}</text>
           <text class="way narrow {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{letter(played)}</text>
         {/if}
       {/each}
     {/each}
   {/snippet}
   {#snippet panel()}
-    {#if controller}<MatrixPanel {table} play={controller} {says} {picked} onpick={pick} />{/if}
-    <Mix {table} live={controller !== undefined} />
+    {#if controller}<MatrixPanel {table} {controller} {caption} {picked} onpick={pick} />{/if}
+    <Mix {table} isInteractive={controller !== undefined} />
   {/snippet}
 </Stage>
 
@@ -95,8 +100,8 @@ const letter = ({ outcome: { path, learned } }: Cell) =>
           data-name="cell-{row}-{column}"
           tabindex="-1"
           aria-pressed={isPicked(a, b)}
-          aria-label="A {kindWords(kindOf(a))}, B {kindWords(kindOf(b))}{played ? `: ${wayWords(played.outcome)}` : ', not played'}"
-          style="left: {toPercent(column * cell)}; top: {TOP + row * ROW}px; width: {toPercent(cell)}; height: {ROW}px"
+          aria-label="A {formatDeviceKind(getDeviceKind(a))}, B {formatDeviceKind(getDeviceKind(b))}{played ? `: ${formatPath(played.outcome)}` : ', not played'}"
+          style="left: {toPercent(column * cell)}; top: {TOP + row * ROW_HEIGHT}px; width: {toPercent(cell)}; height: {ROW_HEIGHT}px"
           onclick={() => pick(a, b)}
         ></button>
       {/each}

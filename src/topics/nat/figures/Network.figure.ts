@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { playScenarios } from '../play-scenarios.ts';
+import { traversalScenarios } from '../traversal-scenarios.ts';
 import NetworkStage from './NetworkStage.svelte';
 
 export default {
   title: 'NAT traversal, packet by packet',
   panelHeight: 240,
   stage: NetworkStage,
-  scenarios: playScenarios,
+  scenarios: traversalScenarios,
 } satisfies FigureSpec;

@@ -10,87 +10,96 @@ import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
 import { runInSlices } from '../../../lab/slices.ts';
 import { interpolate } from '../../../player/interpolation.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { needsHelp } from '../engine/connect.ts';
-import { axesOf, changedRules, withAxis } from '../engine/play/axes.ts';
-import type { PlayAction } from '../engine/play/engine.ts';
-import { leadOf, leadWords, over } from '../engine/play/legal.ts';
-import { packetKey } from '../engine/play/packets.ts';
-import { rowsOf } from '../engine/play/rows.ts';
-import { CHANGES } from '../engine/play/settings.ts';
-import type { PlayConfig } from '../engine/play/types.ts';
-import type { Advice, Tried } from '../engine/remedies/fix.ts';
-import type { PlayFrame } from '../told.ts';
+import { needsRemedy } from '../engine/connect.ts';
+import type { RemedyReport, RemedyResult } from '../engine/remedies/evaluate.ts';
+import { describeLead, getEndReason, getLeadMs } from '../engine/traversal/action-rules.ts';
+import { describeOverrides, listEditableAxes, withAxis } from '../engine/traversal/axes.ts';
+import type { TraversalAction } from '../engine/traversal/engine.ts';
+import { getPacketKey } from '../engine/traversal/packets.ts';
+import { listTableRows } from '../engine/traversal/rows.ts';
+import { CONFIG_CHANGES } from '../engine/traversal/settings.ts';
+import type { TraversalConfig } from '../engine/traversal/types.ts';
+import type { TraversalFrame } from '../peer-scenario.ts';
 import { SIDES } from './network/lanes.ts';
 import RouterTable from './network/RouterTable.svelte';
-import { HEIGHT, type Scene, sceneOf, WIRE } from './network/scene.ts';
-import { networkView } from './network/view.ts';
+import { createScene, HEIGHT, type Scene, WIRE_Y } from './network/scene.ts';
+import { createNetworkView } from './network/view.ts';
 
 /** Two peers, the routers between them as walls, and every packet on its way. */
 interface Props extends StageProps {
-  /** Where its devices are set elsewhere: what is pressed over them, what else is in the panel. */
-  bench?: Snippet<[Scene]>;
-  tools?: Snippet;
-  /** The device that is being set. */
-  chosen?: string | null;
+  /** Snippets of an external device editor: controls over the picture, and content of the panel. */
+  editorOverlay?: Snippet<[Scene]>;
+  editorPanel?: Snippet;
+  /** ID of the device being edited. */
+  selectedDevice?: string | null;
 }
 const {
   frame,
   frames,
   scenario,
   controller,
-  bench,
-  tools,
-  chosen: setting = null,
+  editorOverlay,
+  editorPanel,
+  selectedDevice: setting = null,
 }: Props = $props();
-const run = $derived(frames as readonly PlayFrame[]);
-const shown = $derived(run[frame.index]!.state);
-const view = $derived(networkView(run, frame.index));
-const scene = $derived(sceneOf(view));
+const run = $derived(frames as readonly TraversalFrame[]);
+const current = $derived(run[frame.index]!.state);
+const view = $derived(createNetworkView(run, frame.index));
+const scene = $derived(createScene(view));
 const now = interpolate(() => view.now);
 /** Half a machine, in CSS pixels. */
 const EDGE = 28;
 
-/** What would help a pair that has no way of its own; it stays while its remedies are played. */
-interface Asked {
-  readonly advice: Advice;
+/** Remedy report with the run that it is for; kept while its remedies are played. */
+interface RemedyEvaluation {
+  readonly advice: RemedyReport;
   readonly scenario: AnyScenario;
-  readonly config: PlayConfig;
+  readonly config: TraversalConfig;
 }
-let asked = $state.raw<Asked | null>(null);
-let tried = $state.raw<{ readonly which: Tried; readonly config: PlayConfig } | null>(null);
-const ended = $derived(frame.index === run.length - 1 && over(shown) !== null);
-const isStuck = $derived(ended && needsHelp(shown.net));
-const isTrying = $derived(shown.config === tried?.config);
-const advised = $derived(isTrying || shown.config === asked?.config ? asked!.advice : null);
+let evaluation = $state.raw<RemedyEvaluation | null>(null);
+let activeRemedy = $state.raw<{
+  readonly result: RemedyResult;
+  readonly config: TraversalConfig;
+} | null>(null);
+const ended = $derived(frame.index === run.length - 1 && getEndReason(current) !== null);
+const isStuck = $derived(ended && needsRemedy(current.net));
+const isTrying = $derived(current.config === activeRemedy?.config);
+const report = $derived(
+  isTrying || current.config === evaluation?.config ? evaluation!.advice : null,
+);
 
-async function ask() {
-  const { fixing } = await import('../engine/remedies/fix.ts');
-  const { config, seed } = shown;
-  tried = null;
-  asked = { advice: await runInSlices(fixing(config, seed)), scenario, config };
+async function findRemedies() {
+  const { evaluateRemediesSliced } = await import('../engine/remedies/evaluate.ts');
+  const { config, seed } = current;
+  activeRemedy = null;
+  evaluation = {
+    advice: await runInSlices(evaluateRemediesSliced(config, seed)),
+    scenario,
+    config,
+  };
 }
 
 /** Plays the pair with a remedy, or as it is. */
-async function tryOut(which: Tried | null) {
-  if (which) {
-    const config = { ...which.config, until: shown.config.until };
-    tried = { which, config };
+async function playRemedy(result: RemedyResult | null) {
+  if (result) {
+    const config = { ...result.config, until: current.config.until };
+    activeRemedy = { result, config };
     await controller?.open(withCustomConfig(scenario, config));
   } else {
-    await controller?.open(asked!.scenario);
-    controller?.configure?.(asked!.config);
+    await controller?.open(evaluation!.scenario);
+    controller?.configure?.(evaluation!.config);
   }
   controller?.playToEnd('through');
 }
 
 /** Letters of all names that a phone has room for, and one on which the figure has a margin. */
-const ROOM = { phone: 28, inset: 20 } as const;
+const MAX_NAME_CHARS = { phone: 28, inset: 20 } as const;
 const letters = $derived(
   scene.walls.length < 3 ? scene.walls.map(({ name }) => name).join('').length : Infinity,
 );
 
-/** By how much A is ahead with its first probe, in milliseconds. */
-const lead = $derived(leadOf(shown.config));
+/** Lead of A's first probe over B's, in milliseconds. */
+const lead = $derived(getLeadMs(current.config));
 const LEADS = [-60_000, -200, -100, -50, 0, 50, 100, 200, 60_000];
 const nearest = $derived(
   LEADS.reduce(
@@ -99,9 +108,9 @@ const nearest = $derived(
   ),
 );
 const settable = $derived(
-  tools ? [] : SIDES.filter((side) => axesOf(shown.config, side).length > 0),
+  editorPanel ? [] : SIDES.filter((side) => listEditableAxes(current.config, side).length > 0),
 );
-let opened = $state(false);
+let isRulesPanelOpen = $state(false);
 
 /** The packet whose menu is open, and the frame it was opened in. */
 let picked = $state.raw<{ readonly packet: number; readonly index: number } | null>(null);
@@ -110,8 +119,8 @@ const chosen = $derived(
 );
 let layer = $state<HTMLElement>();
 
-/** With Escape the keys go back to the packet; else they are elsewhere already. */
-async function leave(byKey: boolean) {
+/** Closes the menu; after Escape, focus returns to the packet. */
+async function closePacketMenu(byKey: boolean) {
   const packet = picked?.packet;
   picked = null;
   if (!byKey) return;
@@ -119,17 +128,17 @@ async function leave(byKey: boolean) {
   layer?.querySelector<HTMLElement>(`[data-name="packet-${packet}"]`)?.focus();
 }
 
-function act(action: PlayAction) {
+function act(action: TraversalAction) {
   picked = null;
   controller?.act(action);
   layer?.closest<HTMLElement>('section[tabindex]')?.focus({ preventScroll: true });
 }
 
 function expire(device: string, id: number) {
-  const row = rowsOf(shown.net.tables[device]!).find((each) => each.id === id);
+  const row = listTableRows(current.net.tables[device]!).find((each) => each.id === id);
   if (row) controller?.act({ type: 'expire', device, row: row.key });
 }
-function begin(config: PlayConfig) {
+function restartWith(config: TraversalConfig) {
   controller?.configure?.(config);
   controller?.playToEnd('play');
 }
@@ -141,7 +150,7 @@ function begin(config: PlayConfig) {
       <line class="wire" x1={toPercent(x1)} {y1} x2={toPercent(x2)} {y2} />
     {/each}
     {#each SIDES as side (side)}
-      <svg x={side === 'a' ? '0' : '100%'} y={WIRE} overflow="visible">
+      <svg x={side === 'a' ? '0' : '100%'} y={WIRE_Y} overflow="visible">
         <g transform="translate({side === 'a' ? EDGE : -EDGE})">
           <Machine width={2 * EDGE} gaze={[side === 'a' ? 0.9 : -0.9, 0]}>
             <text class="peer" y="8" text-anchor="middle">{side.toUpperCase()}</text>
@@ -149,29 +158,29 @@ function begin(config: PlayConfig) {
         </g>
       </svg>
     {/each}
-    {#if scene.roof}
+    {#if scene.sharedRouterName}
       <rect class="wall" x="41%" width="18%" y="56" height="12" />
-      <text class="small" x="60%" y="67">{scene.roof}</text>
+      <text class="small" x="60%" y="67">{scene.sharedRouterName}</text>
     {/if}
     {#if !view.lanes.shared}<text class="small internet" x="50%" y={HEIGHT - 19} text-anchor="middle">internet</text>{/if}
-    {#if scene.serves}
+    {#if scene.showsServer}
       <!-- Beside a router in the middle. -->
       {@const [name, kind = ''] = view.server.name.split(/(?= )/)}
-      <SharedElement name="server" x={view.lanes.shared && !scene.roof ? '58%' : '50%'} y={17}>
+      <SharedElement name="server" x={view.lanes.shared && !scene.sharedRouterName ? '58%' : '50%'} y={17}>
         <Machine isHeadOnly width={30} gaze={[0, 1]} />
         <text class="small" y="32" text-anchor="middle">{name}<tspan class="kind">{kind}</tspan></text>
       </SharedElement>
     {/if}
-    {#each scene.walls as { id, name, x, bars, doors, outside }, i (id)}
+    {#each scene.walls as { id, name, x, bars, doors, opensTo }, i (id)}
       <svg x={toPercent(x)} overflow="visible">
-        {#if id === setting}<rect class="setting {outside}" class:wide={scene.walls.length < 3} y="2" rx="5" />{/if}
-        <text class="name" class:chosen={id === setting} class:fits={letters <= ROOM.phone} class:tight={letters > ROOM.inset} y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)} text-anchor="middle">{name}</text>
+        {#if id === setting}<rect class="setting {opensTo}" class:wide={scene.walls.length < 3} y="2" rx="5" />{/if}
+        <text class="name" class:chosen={id === setting} class:fits={letters <= MAX_NAME_CHARS.phone} class:tight={letters > MAX_NAME_CHARS.inset} y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)} text-anchor="middle">{name}</text>
         {#each bars as [from, to], i (i)}
           <rect class="wall" data-shared-id="wall {id} {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />
         {/each}
         {#each doors as { id: door, y, open, port, note } (door)}
-          <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} opensTo={outside} height={44} /></g>
-          {@const end = outside === 'right'}
+          <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} {opensTo} height={44} /></g>
+          {@const end = opensTo === 'right'}
           <g class="detail" class:open class:chosen={id === setting} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
             <text x={end ? -12 : 12} y={y - 23}>
               {#if scene.walls.length < 3}<tspan class="said">{note}</tspan>{/if}
@@ -181,22 +190,22 @@ function begin(config: PlayConfig) {
         {/each}
       </svg>
     {/each}
-    {#each scene.packets as { id, x, dx, y, label, to, lost } (id)}
+    {#each scene.packets as { id, x, dx, y, label, direction, lost } (id)}
       <SharedElement name="packet {id}" x={toPercent(x)} {y}>
-        <g transform="translate({dx} {lost ? 6 : 0})"><Packet text={label} width={48} height={34} direction={to} state={lost ? 'lost' : 'moving'} /></g>
+        <g transform="translate({dx} {lost ? 6 : 0})"><Packet text={label} width={48} height={34} {direction} state={lost ? 'lost' : 'moving'} /></g>
       </SharedElement>
     {/each}
     <text class="small mono" x="100%" y={HEIGHT - 6} text-anchor="end">{Math.round(now())} ms</text>
   {/snippet}
   {#snippet panel()}
-    {@render tools?.()}
+    {@render editorPanel?.()}
     {#if controller}
-      {#if advised}
+      {#if report}
         {#await import('./network/Fixes.svelte') then { default: Fixes }}
-          <Fixes advice={advised} chosen={isTrying ? tried!.which : null} last={tried?.which ?? advised.works[0]} choose={tryOut} />
+          <Fixes advice={report} selected={isTrying ? activeRemedy!.result : null} last={activeRemedy?.result ?? report.works[0]} onselect={playRemedy} />
         {/await}
       {:else if isStuck}
-        <button type="button" class="button main fix" onclick={ask}>What would fix it?</button>
+        <button type="button" class="button main fix" onclick={findRemedies}>What would fix it?</button>
       {/if}
     {/if}
     <div class="tables">
@@ -204,8 +213,8 @@ function begin(config: PlayConfig) {
         {@const { side } = device}
         <RouterTable
           {device}
-          changed={side !== null && changedRules(shown.config, side).length > 0}
-          onchoose={controller && side && !tools ? (kind) => begin(CHANGES.kind(shown.config, { side, kind })) : undefined}
+          changed={side !== null && describeOverrides(current.config, side).length > 0}
+          onchoose={controller && side && !editorPanel ? (kind) => restartWith(CONFIG_CHANGES.kind(current.config, { side, kind })) : undefined}
           onexpire={controller && ((row) => expire(device.id, row))}
         />
       {/each}
@@ -213,27 +222,27 @@ function begin(config: PlayConfig) {
     {#if controller}
       <div class="settings" role="group" aria-label="Who is first, and what the kinds are made of">
         <label>
-          <span class="lead">{leadWords(lead)}</span>
+          <span class="lead">{describeLead(lead)}</span>
           <input
             type="range"
             min="0"
             max={LEADS.length - 1}
             value={nearest}
             aria-label="Who sends first"
-            aria-valuetext={leadWords(lead)}
+            aria-valuetext={describeLead(lead)}
             onchange={(e) => {
               const ms = LEADS[Number(e.currentTarget.value)]!;
-              if (ms !== lead) begin(CHANGES.lead(shown.config, { ms }));
+              if (ms !== lead) restartWith(CONFIG_CHANGES.lead(current.config, { ms }));
             }}
           />
         </label>
         {#if settable.length > 0}
-          <button type="button" aria-expanded={opened} onclick={() => (opened = !opened)}>Rules…</button>
+          <button type="button" aria-expanded={isRulesPanelOpen} onclick={() => (isRulesPanelOpen = !isRulesPanelOpen)}>Rules…</button>
         {/if}
       </div>
-      {#if opened}
+      {#if isRulesPanelOpen}
         {#await import('./network/RulesPanel.svelte') then { default: RulesPanel }}
-          <RulesPanel config={shown.config} sides={settable} onset={(setting) => begin(withAxis(shown.config, setting))} />
+          <RulesPanel config={current.config} sides={settable} onset={(setting) => restartWith(withAxis(current.config, setting))} />
         {/await}
       {/if}
     {/if}
@@ -241,9 +250,9 @@ function begin(config: PlayConfig) {
 </Stage>
 
 {#snippet presses()}
-  {@render bench?.(scene)}
+  {@render editorOverlay?.(scene)}
   <div bind:this={layer}>
-    {#each scene.packets.filter(({ flying }) => flying) as { id, name, x, dx, y } (id)}
+    {#each scene.packets.filter(({ isInFlight }) => isInFlight) as { id, name, x, dx, y } (id)}
       <button
         type="button"
         data-name="packet-{id}"
@@ -255,7 +264,7 @@ function begin(config: PlayConfig) {
   </div>
   {#if chosen}
     {#await import('./network/PacketMenu.svelte') then { default: PacketMenu }}
-      <PacketMenu packet={packetKey(shown.net, chosen.id)!} name={chosen.name} x="calc({toPercent(chosen.x)} + {chosen.dx}px)" y={chosen.y} onact={act} onleave={leave} />
+      <PacketMenu packet={getPacketKey(current.net, chosen.id)!} name={chosen.name} x="calc({toPercent(chosen.x)} + {chosen.dx}px)" y={chosen.y} onact={act} onleave={closePacketMenu} />
     {/await}
   {/if}
 {/snippet}

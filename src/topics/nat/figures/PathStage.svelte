@@ -4,32 +4,32 @@ import Axis from '../../../drawing/Axis.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import { createXScale } from '../../../drawing/scale.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { udpAllowed } from '../engine/path/engine.ts';
-import { type PathFrame, pathView } from './path/view.ts';
+import { isUdpAllowed } from '../engine/path/engine.ts';
+import { createPathView, type PathFrame } from './path/view.ts';
 
-/** Every message by how long it took, and by which way. */
+/** Chart of message latencies over time, and of each peer's relayed and direct periods. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly PathFrame[]);
-const view = $derived(pathView(run, frame.index));
+const view = $derived(createPathView(run, frame.index));
 const here = $derived(run[frame.index]!.state);
 
 /** CSS pixels down. */
 const CHART = { top: 36, bottom: 186 };
-const ROW = 30;
+const ROW_HEIGHT = 30;
 const BANDS = CHART.bottom + 34;
 const SIDES = ['a', 'b'] as const;
 const end = $derived(Math.max(1000, ...run.map(({ state }) => state.net.now)));
 const slowest = $derived(
-  Math.max(100, ...pathView(run, run.length - 1).dots.map(({ latency }) => latency)),
+  Math.max(100, ...createPathView(run, run.length - 1).dots.map(({ latency }) => latency)),
 );
 const x = $derived(createXScale(0, end));
 const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2));
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={BANDS + 2 * ROW} hasLaneNames>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={BANDS + 2 * ROW_HEIGHT} hasLaneNames>
   {#snippet picture()}
     {#each view.outages as { from, to } (from)}
-      <rect class="outage" x={x(from)} width={x(to - from)} y={CHART.top} height={BANDS + 2 * ROW - CHART.top} />
+      <rect class="outage" x={x(from)} width={x(to - from)} y={CHART.top} height={BANDS + 2 * ROW_HEIGHT - CHART.top} />
       <text class="out" x={x(from)} dx="6" y={CHART.top + 14}>A: no UDP</text>
     {/each}
     <text class="lane" x="-12" y="14" text-anchor="end">one way</text>
@@ -38,23 +38,23 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
       <circle class="dot" class:relayed class:current cx={x(at)} cy={y(latency)} r={current ? 7 : by === 'a' ? 5 : 4} />
     {/each}
     {#each SIDES as side, row (side)}
-      {@const top = BANDS + row * ROW}
+      {@const top = BANDS + row * ROW_HEIGHT}
       <text class="lane" x="-12" y={top + 15} text-anchor="end">{side.toUpperCase()} sends</text>
-      {#each view.stretches.filter((each) => each.side === side) as { from, to, way } (from)}
-        <rect class="stretch {way}" x={x(from)} width={x(Math.max(0, to - from))} y={top} height="20" rx="3" />
-        {#if to - from > end / 6}<text class="way {way}" data-shared-id="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{way === 'relay' ? 'relayed' : 'directly'}</text>{/if}
+      {#each view.periods.filter((each) => each.side === side) as { from, to, route } (from)}
+        <rect class="stretch {route}" x={x(from)} width={x(Math.max(0, to - from))} y={top} height="20" rx="3" />
+        {#if to - from > end / 6}<text class="way {route}" data-shared-id="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{route === 'relay' ? 'relayed' : 'directly'}</text>{/if}
       {/each}
-      {#each view.died.filter(({ by }) => by === side) as { at }, i (i)}<circle class="died" cx={x(at)} cy={top + 22} r="3" />{/each}
+      {#each view.droppedProbes.filter(({ by }) => by === side) as { at }, i (i)}<circle class="died" cx={x(at)} cy={top + 22} r="3" />{/each}
     {/each}
-    <line class="now" x1={x(view.now)} x2={x(view.now)} y1={CHART.top} y2={BANDS + 2 * ROW - 8} />
+    <line class="now" x1={x(view.now)} x2={x(view.now)} y1={CHART.top} y2={BANDS + 2 * ROW_HEIGHT - 8} />
     <Axis scale={x} y={CHART.bottom} format={(milliseconds) => `${milliseconds / 1000} s`} />
   {/snippet}
   {#snippet panel()}
-    <p>B has heard {view.heard.a} of A’s {view.said.a} messages, and A {view.heard.b} of B’s {view.said.b}. A red dot is a probe that died.</p>
+    <p>B has heard {view.deliveredCounts.a} of A’s {view.sentCounts.a} messages, and A {view.deliveredCounts.b} of B’s {view.sentCounts.b}. A red dot is a probe that died.</p>
     {#if controller}
       <p class="presses">
         {#each SIDES as side (side)}
-          {@const allowed = udpAllowed(here, side)}
+          {@const allowed = isUdpAllowed(here, side)}
           <button type="button" aria-pressed={!allowed} onclick={() => { controller.act({ type: 'udp', side, allowed: !allowed }); controller.playToEnd('through'); }}>{allowed ? 'Stop UDP at' : 'Let UDP out at'} {side.toUpperCase()}</button>
         {/each}
       </p>

@@ -5,24 +5,24 @@ import Packet from '../../../drawing/Packet.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import {
-  SAYS,
+  getSetting,
+  SETTING_LABELS,
   type SwitchesAction,
   type SwitchesState,
-  settingOf,
 } from '../engine/switches/engine.ts';
 
 /** Two routers that a reader sets up, and whether the machines behind them get through. */
 const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as SwitchesState);
-const through = $derived(now.way !== null && now.way !== 'relayed');
+const isConnected = $derived(now.path !== null && now.path !== 'relayed');
 
 const SIDES = ['a', 'b'] as const;
 const AXES = ['mapping', 'filtering'] as const;
 const VALUES = ['endpoint-independent', 'address-dependent', 'address-and-port-dependent'] as const;
 /** CSS pixels down. */
-const WIRE = 86;
+const WIRE_Y = 86;
 const WALLS = { a: '34%', b: '66%' } as const;
-const way = (side: 'a' | 'b') => (side === 'a' ? 1 : -1);
+const getDirection = (side: 'a' | 'b') => (side === 'a' ? 1 : -1);
 
 function set(
   side: SwitchesAction['side'],
@@ -30,26 +30,26 @@ function set(
   select: HTMLSelectElement,
 ) {
   controller?.act({ type: 'set', side, axis, to: select.value });
-  // What was refused is not chosen either.
-  select.value = settingOf(now, side, axis);
+  // Resets the control if the action was refused.
+  select.value = getSetting(now, side, axis);
 }
 </script>
 
 <Stage label={scenario.engine.caption(now, frame.events)} height={176}>
   {#snippet picture()}
-    <line class="wire" x1="8%" x2="92%" y1={WIRE} y2={WIRE} />
+    <line class="wire" x1="8%" x2="92%" y1={WIRE_Y} y2={WIRE_Y} />
     {#each SIDES as side (side)}
-      <svg x={side === 'a' ? '0%' : '100%'} y={WIRE} overflow="visible">
-        <g transform="translate({28 * way(side)})"><Machine width={56} gaze={[way(side) * 0.9, 0]}><text class="strong" y="8" text-anchor="middle">{side.toUpperCase()}</text></Machine></g>
+      <svg x={side === 'a' ? '0%' : '100%'} y={WIRE_Y} overflow="visible">
+        <g transform="translate({28 * getDirection(side)})"><Machine width={56} gaze={[getDirection(side) * 0.9, 0]}><text class="strong" y="8" text-anchor="middle">{side.toUpperCase()}</text></Machine></g>
       </svg>
       <svg x={WALLS[side]} overflow="visible">
         <rect class="wall" x="-6" width="12" y="6" height="54" />
         <rect class="wall" x="-6" width="12" y="112" height="54" />
-        <g transform="translate(0 60)"><Door name="door {side}" open={through} opensTo={side === 'a' ? 'right' : 'left'} height={52} /></g>
+        <g transform="translate(0 60)"><Door name="door {side}" open={isConnected} opensTo={side === 'a' ? 'right' : 'left'} height={52} /></g>
       </svg>
     {/each}
-    <svg x={through ? '84%' : '50%'} y={through ? WIRE : WIRE + 14} overflow="visible">
-      <g data-shared-id="packet"><Packet text="B" width={56} height={34} state={through ? 'moving' : 'lost'} /></g>
+    <svg x={isConnected ? '84%' : '50%'} y={isConnected ? WIRE_Y : WIRE_Y + 14} overflow="visible">
+      <g data-shared-id="packet"><Packet text="B" width={56} height={34} state={isConnected ? 'moving' : 'lost'} /></g>
     </svg>
   {/snippet}
   {#snippet panel()}
@@ -58,8 +58,8 @@ function set(
         <fieldset disabled={!controller}>
           <legend>{side.toUpperCase()}’s router</legend>
           {#each AXES as axis (axis)}
-            <select data-name="{side}-{axis}" aria-label="{side.toUpperCase()}’s router" value={settingOf(now, side, axis)} onchange={(event) => set(side, axis, event.currentTarget)}>
-              {#each VALUES as to (to)}<option value={to}>{SAYS[axis][to]}</option>{/each}
+            <select data-name="{side}-{axis}" aria-label="{side.toUpperCase()}’s router" value={getSetting(now, side, axis)} onchange={(event) => set(side, axis, event.currentTarget)}>
+              {#each VALUES as to (to)}<option value={to}>{SETTING_LABELS[axis][to]}</option>{/each}
             </select>
           {/each}
         </fieldset>

@@ -1,5 +1,5 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { yoursScenarios } from '../yours-scenarios.ts';
+import { customNetworkScenarios } from '../custom-network-scenarios.ts';
 import YoursControls from './YoursControls.svelte';
 import YoursStage from './YoursStage.svelte';
 
@@ -8,5 +8,5 @@ export default {
   panelHeight: 550,
   stage: YoursStage,
   controls: YoursControls,
-  scenarios: yoursScenarios,
+  scenarios: customNetworkScenarios,
 } satisfies FigureSpec;

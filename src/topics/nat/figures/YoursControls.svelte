@@ -3,64 +3,66 @@ import { withCustomConfig } from '../../../lab/engine.ts';
 import type { FigureControlsProps } from '../../../player/stage.ts';
 import PasteField from '../../../reading/PasteField.svelte';
 import type { Answer } from '../../../reading/reading.ts';
-import { withDevice, withSide } from '../engine/own/line.ts';
-import { PLACES, placeOf } from '../engine/own/places.ts';
-import type { PairConfig, SideId } from '../engine/pair.ts';
-import type { PlayFrame } from '../told.ts';
-import { yoursScenarios } from '../yours-scenarios.ts';
+import { customNetworkScenarios } from '../custom-network-scenarios.ts';
+import { copySide, withDevice } from '../engine/custom-network/device-chain.ts';
+import { findHostLocation, HOST_LOCATIONS } from '../engine/custom-network/locations.ts';
+import type { PairConfig, PeerId } from '../engine/pair.ts';
+import type { TraversalFrame } from '../peer-scenario.ts';
 import AskBrowser from './AskBrowser.svelte';
 
-/** The quick ways to a line of devices: by the place where a machine is, or by what a test says. */
+/** Controls that configure the devices from a location menu or from pasted test output. */
 const { frame, open, controller }: FigureControlsProps = $props();
-const { config } = $derived((frame as PlayFrame).state);
+const { config } = $derived((frame as TraversalFrame).state);
 const SIDES = ['a', 'b'] as const;
-const GROUPS = [...new Set(PLACES.map(({ group }) => group))];
+const GROUPS = [...new Set(HOST_LOCATIONS.map(({ group }) => group))];
 
 let paste: PasteField;
-/** Pairs that were made from a text; the reader's own stands aside meanwhile. */
-const made = new WeakSet<PairConfig>();
-let own: PairConfig | null = null;
+/** Configurations derived from pasted text; `manualConfig` keeps the reader's own meanwhile. */
+const pastedConfigs = new WeakSet<PairConfig>();
+let manualConfig: PairConfig | null = null;
 
 async function show(pair: PairConfig) {
-  await open(withCustomConfig(yoursScenarios[0]!, pair));
+  await open(withCustomConfig(customNetworkScenarios[0]!, pair));
   controller?.playToEnd('end');
 }
 
-/** Each in a network of its own. */
-const apart = (pair: PairConfig) =>
+const withoutSharedRouter = (pair: PairConfig) =>
   pair.carriers.shared?.own ? withDevice(pair, 'carrier', null) : pair;
 
-function move(side: SideId, id: string) {
-  const { put } = PLACES.find((place) => place.id === id)!;
-  const pair = put(apart(config), side);
-  if (own && side === 'b' && made.has(config)) {
-    own = put(apart(own), side);
-    made.add(pair);
+function setLocation(side: PeerId, id: string) {
+  const { applyTo } = HOST_LOCATIONS.find((place) => place.id === id)!;
+  const pair = applyTo(withoutSharedRouter(config), side);
+  if (manualConfig && side === 'b' && pastedConfigs.has(config)) {
+    manualConfig = applyTo(withoutSharedRouter(manualConfig), side);
+    pastedConfigs.add(pair);
   }
   show(pair);
 }
 
 /** A text's network stands in front of A, and two of them in front of both. */
 function onanswer(answer: Answer | null) {
-  if (!own || !made.has(config)) own = config;
+  if (!manualConfig || !pastedConfigs.has(config)) manualConfig = config;
   const read = answer?.visualization?.config as PairConfig | undefined;
   const isWhole = answer?.facts.machines !== undefined;
-  const pair = read && !isWhole ? withSide(apart(own), read, 'a') : (read ?? own);
-  if (read) made.add(pair);
+  const pair =
+    read && !isWhole
+      ? copySide(withoutSharedRouter(manualConfig), read, 'a')
+      : (read ?? manualConfig);
+  if (read) pastedConfigs.add(pair);
   if (pair !== config) show(pair);
 }
 </script>
 
 <div class="figure-controls" role="group" aria-label="Who is where">
   {#each SIDES as side (side)}
-    {@const place = placeOf(config, side)}
+    {@const place = findHostLocation(config, side)}
     <label>
       {side.toUpperCase()} is
-      <select value={place?.id ?? ''} onchange={(event) => move(side, event.currentTarget.value)}>
+      <select value={place?.id ?? ''} onchange={(event) => setLocation(side, event.currentTarget.value)}>
         {#if !place}<option value="" disabled>where the picture shows it</option>{/if}
         {#each GROUPS as group (group)}
           <optgroup label={group}>
-            {#each PLACES.filter((place) => place.group === group) as { id, words } (id)}<option value={id}>{words}</option>{/each}
+            {#each HOST_LOCATIONS.filter((place) => place.group === group) as { id, label } (id)}<option value={id}>{label}</option>{/each}
           </optgroup>
         {/each}
       </select>
@@ -74,7 +76,7 @@ function onanswer(answer: Answer | null) {
     hint="tailscale netcheck or status, stunclient, a browser’s candidates, a console’s NAT type."
     {onanswer}
   />
-  <AskBrowser told={(candidates) => paste.setText(candidates)} />
+  <AskBrowser oncandidates={(candidates) => paste.setText(candidates)} />
 </div>
 
 <style>

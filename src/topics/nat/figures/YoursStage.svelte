@@ -3,31 +3,31 @@ import { tick } from 'svelte';
 import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import {
-  deviceIn,
-  type Gap,
-  gapsFor,
-  PIECES,
-  type Piece,
-  put,
-  type Slot,
-  without,
-} from '../engine/own/line.ts';
-import { settingsOf } from '../engine/own/settings.ts';
+  DEVICE_OPTIONS,
+  type DeviceOption,
+  type DeviceSlot,
+  getDevice,
+  type InsertionPoint,
+  insertDevice,
+  listInsertionPoints,
+  removeDevice,
+} from '../engine/custom-network/device-chain.ts';
+import { listDeviceSettings } from '../engine/custom-network/settings.ts';
 import type { PairConfig } from '../engine/pair.ts';
-import type { PlayFrame } from '../told.ts';
+import type { TraversalFrame } from '../peer-scenario.ts';
+import Bench from './custom-network/Bench.svelte';
+import Settings from './custom-network/Settings.svelte';
+import Tray from './custom-network/Tray.svelte';
 import NetworkStage from './NetworkStage.svelte';
 import type { Scene } from './network/scene.ts';
-import Bench from './own/Bench.svelte';
-import Settings from './own/Settings.svelte';
-import Tray from './own/Tray.svelte';
 
 /** The network, with a line of devices that a reader puts together. */
 const props: StageProps = $props();
-const { config } = $derived((props.frame as PlayFrame).state);
-let picked = $state.raw<Slot | null>(null);
-const chosen = $derived(picked && deviceIn(config, picked) ? picked : null);
-let held = $state.raw<Piece | null>(null);
-const gaps = $derived(held ? gapsFor(config, held) : []);
+const { config } = $derived((props.frame as TraversalFrame).state);
+let picked = $state.raw<DeviceSlot | null>(null);
+const selectedDevice = $derived(picked && getDevice(config, picked) ? picked : null);
+let held = $state.raw<DeviceOption | null>(null);
+const gaps = $derived(held ? listInsertionPoints(config, held) : []);
 let line = $state<HTMLElement>();
 
 /** The engine plays it to its end at once, and the caption says what came of it. */
@@ -37,13 +37,13 @@ async function change(config: PairConfig) {
   props.controller?.playToEnd('end');
 }
 
-async function fill(gap: Gap) {
+async function oninsert(gap: InsertionPoint) {
   picked = gap.slot;
-  await change(put(config, held!, gap));
+  await change(insertDevice(config, held!, gap));
   focus(`[data-device="${gap.slot}"]`);
 }
 
-async function hold(piece: Piece | null, byKey: boolean) {
+async function hold(piece: DeviceOption | null, byKey: boolean) {
   held = piece;
   if (!piece) return;
   await tick();
@@ -53,17 +53,19 @@ async function hold(piece: Piece | null, byKey: boolean) {
 const focus = (what: string) =>
   line?.querySelector<HTMLElement>(what)?.focus({ preventScroll: true });
 
-/** At the nearest plus, if it is let go of over the picture. */
+/**
+ * Inserts the dragged device at the nearest insertion point, if it is released over the picture.
+ */
 function drop(x: number, y: number) {
   const { top, bottom } = line!.parentElement!.getBoundingClientRect();
-  const away = (gap: Gap) => {
+  const away = (gap: InsertionPoint) => {
     const { left, width } = line!
-      .querySelector(`[data-gap="${gap.slot} ${gap.pushes}"]`)!
+      .querySelector(`[data-gap="${gap.slot} ${gap.displaces}"]`)!
       .getBoundingClientRect();
     return Math.abs(left + width / 2 - x);
   };
   const [nearest] = gaps.toSorted((one, other) => away(one) - away(other));
-  if (nearest && y > top && y < bottom) fill(nearest);
+  if (nearest && y > top && y < bottom) oninsert(nearest);
   else held = null;
 }
 
@@ -73,24 +75,24 @@ function play() {
 }
 </script>
 
-<NetworkStage {...props} {chosen} {bench} {tools} />
+<NetworkStage {...props} {selectedDevice} {editorOverlay} {editorPanel} />
 
-{#snippet bench(scene: Scene)}
+{#snippet editorOverlay(scene: Scene)}
   <div bind:this={line}>
-    <Bench {scene} {chosen} {gaps} choose={(slot) => (picked = slot)} {fill} />
+    <Bench {scene} chosen={selectedDevice} {gaps} onselect={(slot) => (picked = slot)} {oninsert} />
   </div>
 {/snippet}
 
-{#snippet tools()}
-  {#if chosen}
+{#snippet editorPanel()}
+  {#if selectedDevice}
     <Settings
-      name={deviceIn(config, chosen)!.name ?? 'router'}
-      settings={settingsOf(config, chosen)}
+      name={getDevice(config, selectedDevice)!.name ?? 'router'}
+      settings={listDeviceSettings(config, selectedDevice)}
       {change}
-      remove={() => change(without(config, chosen))}
+      remove={() => change(removeDevice(config, selectedDevice))}
     />
   {/if}
-  <Tray pieces={PIECES.map((piece) => ({ piece, fits: gapsFor(config, piece).length > 0 }))} {held} {hold} {drop} />
+  <Tray pieces={DEVICE_OPTIONS.map((piece) => ({ piece, fits: listInsertionPoints(config, piece).length > 0 }))} {held} {hold} {drop} />
   <button type="button" class="button" onclick={play}>Play it</button>
 {/snippet}
 

@@ -1,93 +1,98 @@
 import type { Frame } from '../../../lab/engine.ts';
+import { CANDIDATE_TYPE_LABELS, PAIR_STATE_LABELS } from '../engine/checklist/captions.ts';
+import { identifyCheck, SIDES } from '../engine/checklist/derive-events.ts';
 import type { ChecklistAction } from '../engine/checklist/engine.ts';
-import { checkIn, SIDES } from '../engine/checklist/news.ts';
 import type { ChecklistEvent, ChecklistState } from '../engine/checklist/types.ts';
-import { SOURCES, STATE_WORDS } from '../engine/checklist/words.ts';
-import { iceAgents } from '../engine/ice/run.ts';
+import { getIceAgents } from '../engine/ice/run.ts';
 import type { CandidatePair, IceState, PairState } from '../engine/ice/types.ts';
-import type { SideId } from '../engine/pair.ts';
-import { flights, packetKey } from '../engine/play/packets.ts';
+import type { PeerId } from '../engine/pair.ts';
+import { getPacketKey, listInFlight } from '../engine/traversal/packets.ts';
 
 export type ChecklistFrame = Frame<ChecklistState, ChecklistAction, ChecklistEvent>;
 
-export interface Row {
+export interface PairRow {
   readonly id: number;
-  /** What kinds of addresses it joins, and at which ports. */
+  /** Labels of both candidate types, and of their ports. */
   readonly local: string;
   readonly remote: string;
   readonly ports: string;
   readonly state: PairState;
-  readonly word: string;
-  /** It carries the data now. */
+  readonly stateLabel: string;
+  /** Whether this is the selected pair. */
   readonly selected: boolean;
-  /** Its component is concluded, and with another pair. */
-  readonly over: boolean;
-  /** This frame is about it. */
+  /** Whether the component concluded with another pair. */
+  readonly isDiscarded: boolean;
+  /** Whether an event of this frame concerns the pair. */
   readonly active: boolean;
-  /** The packet with its check that is under way. */
+  /** Key of the pair's in-flight check; `null` for none. */
   readonly packet: string | null;
 }
 
-export interface List {
-  readonly side: SideId;
+export interface ChecklistView {
+  readonly side: PeerId;
   readonly role: string;
-  readonly rows: readonly Row[];
-  /** What is written where there are no rows. */
-  readonly empty: string;
+  readonly rows: readonly PairRow[];
+  readonly emptyText: string;
 }
 
-export function listsOf({ state, events }: ChecklistFrame): readonly List[] {
-  const agents = iceAgents(state.net);
-  const touched = new Set(events.flatMap(touches));
-  const packets = packetsOf(state);
+export function createChecklistViews({ state, events }: ChecklistFrame): readonly ChecklistView[] {
+  const agents = getIceAgents(state.net);
+  const touched = new Set(events.flatMap(listAffectedRows));
+  const packets = indexChecksInFlight(state);
   return SIDES.map((side) => ({
     side,
     role: agents[side].role,
     rows: agents[side].pairs.map((pair) => {
       const name = `${side} ${pair.id}`;
-      return rowOf(agents[side], pair, touched.has(name), packets.get(name) ?? null);
+      return createRow(agents[side], pair, touched.has(name), packets.get(name) ?? null);
     }),
-    empty: emptyWords(side, agents[side]),
+    emptyText: describeEmptyList(side, agents[side]),
   }));
 }
 
 /** The checks that are under way, each by its pair. */
-function packetsOf({ net, checks }: ChecklistState): ReadonlyMap<string, string> {
+function indexChecksInFlight({ net, checks }: ChecklistState): ReadonlyMap<string, string> {
   return new Map(
-    flights(net).flatMap(({ packet }): readonly (readonly [string, string])[] => {
-      const check = checkIn(packet);
+    listInFlight(net).flatMap(({ packet }): readonly (readonly [string, string])[] => {
+      const check = identifyCheck(packet);
       const sent = checks.find(
         (c) => c.side === check?.side && c.transaction === check.transaction,
       );
-      return sent ? [[`${sent.side} ${sent.pair}`, packetKey(net, packet.id)!]] : [];
+      return sent ? [[`${sent.side} ${sent.pair}`, getPacketKey(net, packet.id)!]] : [];
     }),
   );
 }
 
-/** Which rows an event is about. */
-function touches(event: ChecklistEvent): readonly string[] {
+function listAffectedRows(event: ChecklistEvent): readonly string[] {
   if (event.kind === 'selected') return [`${event.side} ${event.pair}`];
   if (event.kind === 'refuses')
     return event.pair ? [`${event.side === 'a' ? 'b' : 'a'} ${event.pair.id}`] : [];
   return 'pair' in event ? [`${event.side} ${event.pair.id}`] : [];
 }
 
-function emptyWords(side: SideId, { phase }: IceState): string {
+function describeEmptyList(side: PeerId, { phase }: IceState): string {
   if (phase === 'gathered') return `waits for ${side === 'a' ? 'B' : 'A'}’s addresses`;
   return phase === 'gathering' ? 'collects its addresses' : 'has not begun';
 }
 
-function rowOf(agent: IceState, pair: CandidatePair, active: boolean, packet: string | null): Row {
-  const selected = agent.valid.some((valid) => valid.nominated && valid.by === pair.id);
+function createRow(
+  agent: IceState,
+  pair: CandidatePair,
+  active: boolean,
+  packet: string | null,
+): PairRow {
+  const selected = agent.validList.some(
+    (valid) => valid.nominated && valid.generatingPairId === pair.id,
+  );
   return {
     id: pair.id,
-    local: SOURCES[pair.local.type],
-    remote: SOURCES[pair.remote.type],
+    local: CANDIDATE_TYPE_LABELS[pair.local.type],
+    remote: CANDIDATE_TYPE_LABELS[pair.remote.type],
     ports: `:${pair.local.port} to :${pair.remote.port}`,
     state: pair.state,
-    word: selected ? 'in use' : STATE_WORDS[pair.state],
+    stateLabel: selected ? 'in use' : PAIR_STATE_LABELS[pair.state],
     selected,
-    over: pair.removed && !selected,
+    isDiscarded: pair.removed && !selected,
     active,
     packet: pair.removed ? null : packet,
   };

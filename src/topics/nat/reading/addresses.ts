@@ -1,8 +1,11 @@
-/** What an IPv4 address is from, by its range; null where it is none. */
-export type Range = 'public' | 'private' | 'carrier' | 'hidden' | 'other';
+/** Class of an IPv4 address. `carrier` is 100.64.0.0/10, and `hidden` 0.0.0.0/8. */
+export type AddressRange = 'public' | 'private' | 'carrier' | 'hidden' | 'other';
 
-/** RFC 1918, RFC 6598 and RFC 6890; addresses for documentation stand for public ones. */
-export function rangeOf(address: string): Range | null {
+/**
+ * Returns `null` for text that is no IPv4 address. RFC 1918, RFC 6598 and RFC 6890; documentation
+ * addresses count as public.
+ */
+export function classifyIpv4(address: string): AddressRange | null {
   const match = address.match(/^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/);
   if (!match) return null;
   const [first, second, third, fourth] = match.slice(1).map(Number) as [

@@ -1,55 +1,59 @@
-import { rangeOf } from './addresses.ts';
-import { type CandidateSummary, summaryOf } from './candidates.ts';
+import { classifyIpv4 } from './addresses.ts';
+import { type CandidateSummary, summarizeCandidates } from './candidates.ts';
 import type {
   Candidate,
   Located,
   NetworkFindings,
   Observation,
   PeerPath,
-  Program,
+  SourceProgram,
   TurnEvent,
 } from './observation.ts';
 
-/** What one line says of a network. */
-interface Source {
+/** Findings from one input line. */
+interface SourceLine {
   readonly line: number;
-  readonly found: NetworkFindings;
+  readonly findings: NetworkFindings;
 }
 
-/** All that a text says of one network. */
-export interface Network {
-  /** As a prompt or a heading names the machine; null where none does. */
+/** Merged findings on one network in the pasted text. */
+export interface NetworkReport {
+  /** Host name from a prompt or heading; `null` without one. */
   readonly name: string | null;
-  readonly programs: ReadonlySet<Program>;
-  readonly found: NetworkFindings;
-  /** Tests that contradict each other on the router's mapping. */
-  readonly contradicts: boolean;
+  readonly programs: ReadonlySet<SourceProgram>;
+  readonly findings: NetworkFindings;
+  /** Whether two tests disagree on the mapping behavior. */
+  readonly hasContradiction: boolean;
   readonly candidates: CandidateSummary | null;
-  readonly sources: readonly Source[];
+  readonly sources: readonly SourceLine[];
 }
 
 /** Lines that are named as the cause of one finding. */
-const MOST_CAUSES = 3;
+const MAX_CAUSE_LINES = 3;
 
-/** Lines that say what is found of a network, for some names of findings. */
-export const causesIn = (
-  { found, sources }: Network,
+/** Returns the numbers of the lines that support the named findings. */
+export const findCauseLines = (
+  { findings, sources }: NetworkReport,
   names: readonly (keyof NetworkFindings)[],
 ): readonly number[] =>
   [
     ...new Set(
       sources
         .filter((source) =>
-          names.some((name) => name in source.found && source.found[name] === found[name]),
+          names.some((name) => name in source.findings && source.findings[name] === findings[name]),
         )
         .map(({ line }) => line),
     ),
-  ].slice(0, MOST_CAUSES);
+  ].slice(0, MAX_CAUSE_LINES);
 
+/** All observations from a pasted text, grouped by subject. */
 export interface Evidence {
-  readonly networks: readonly Network[];
-  /** Reports of which nothing tells whether they are of one network, and that differ. */
-  readonly mixed: boolean;
+  readonly networks: readonly NetworkReport[];
+  /**
+   * Whether differing reports cannot be attributed to separate networks, or there are too many
+   * networks.
+   */
+  readonly isAmbiguous: boolean;
   readonly peers: readonly Located<PeerPath>[];
   readonly turn: readonly Located<TurnEvent>[];
   readonly products: ReadonlySet<string>;
@@ -60,19 +64,19 @@ export interface Evidence {
 interface ReportDraft {
   name: string | null;
   readonly fields: Set<string>;
-  readonly programs: Set<Program>;
-  found: NetworkFindings;
-  contradicts: boolean;
+  readonly programs: Set<SourceProgram>;
+  findings: NetworkFindings;
+  hasContradiction: boolean;
   /** Ports, each with the line that it was first read in. */
   readonly ports: {
     readonly local: Map<number, number>;
     readonly mapped: Map<number, number>;
   };
-  readonly sources: Source[];
+  readonly sources: SourceLine[];
 }
 
 /** Lines of one report that are kept; a log can repeat one for hours. */
-const MOST_SOURCES = 50;
+const MAX_SOURCE_LINES = 50;
 
 const isEasy = ({ mapping }: NetworkFindings): boolean => mapping === 'endpoint-independent';
 
@@ -85,8 +89,8 @@ const differ = (one: NetworkFindings, other: NetworkFindings): boolean =>
     other.filtering !== undefined &&
     one.filtering !== other.filtering);
 
-/** Both together. An answer over UDP or a port that was given out outweighs one that failed. */
-function merged(one: NetworkFindings, other: NetworkFindings): NetworkFindings {
+/** Merges findings. A UDP response or a granted port mapping outweighs a failure. */
+function mergeFindings(one: NetworkFindings, other: NetworkFindings): NetworkFindings {
   const mapping =
     one.mapping === 'address-and-port-dependent' ? one.mapping : (other.mapping ?? one.mapping);
   const portMapping =
@@ -103,12 +107,12 @@ function merged(one: NetworkFindings, other: NetworkFindings): NetworkFindings {
   };
 }
 
-/** Collects what the lines of a text say. */
+/** Accumulates observations line by line into `Evidence`. */
 export class EvidenceDraft {
   readonly #networks = new NetworkList();
   /** The report that is being read. */
   #report: ReportDraft | null = null;
-  /** By all that they say: a log repeats them. */
+  /** Candidates keyed by all their fields, since logs repeat them. */
   readonly #candidates = new Map<string, Located<Candidate>>();
   readonly #peers: Located<PeerPath>[] = [];
   readonly #turn: Located<TurnEvent>[] = [];
@@ -120,7 +124,7 @@ export class EvidenceDraft {
   #machine: string | null = null;
 
   add(observation: Observation, line: number): void {
-    switch (observation.of) {
+    switch (observation.kind) {
       case 'network':
         this.#addFindings(observation, line);
         return;
@@ -170,8 +174,8 @@ export class EvidenceDraft {
       name: this.#machine,
       fields: new Set(),
       programs: new Set(),
-      found: {},
-      contradicts: false,
+      findings: {},
+      hasContradiction: false,
       ports: { local: new Map(), mapped: new Map() },
       sources: [],
     };
@@ -179,19 +183,19 @@ export class EvidenceDraft {
   }
 
   #endReport(): void {
-    if (this.#report) this.#networks.add(networkOf(this.#report));
+    if (this.#report) this.#networks.add(finishReport(this.#report));
   }
 
   #addFindings(
-    { field, program, found }: Observation & { readonly of: 'network' },
+    { field, program, findings }: Observation & { readonly kind: 'network' },
     line: number,
   ): void {
     const report = this.#reportWith(field);
     if (field !== '') report.fields.add(field);
     report.programs.add(program);
-    report.contradicts ||= contradict(report.found, found);
-    report.found = merged(report.found, found);
-    if (report.sources.length < MOST_SOURCES) report.sources.push({ line, found });
+    report.hasContradiction ||= contradict(report.findings, findings);
+    report.findings = mergeFindings(report.findings, findings);
+    if (report.sources.length < MAX_SOURCE_LINES) report.sources.push({ line, findings });
   }
 
   #addCandidate(candidate: Candidate, line: number): void {
@@ -199,13 +203,13 @@ export class EvidenceDraft {
     if (!this.#candidates.has(key)) this.#candidates.set(key, { ...candidate, line });
   }
 
-  #addPort({ side, ip, port }: Observation & { readonly of: 'port' }, line: number): void {
+  #addPort({ side, ip, port }: Observation & { readonly kind: 'port' }, line: number): void {
     const report = this.#reportWith('');
     report.programs.add('stun');
     if (!report.ports[side].has(port)) report.ports[side].set(port, line);
     if (side === 'local') return;
-    const address = rangeOf(ip) === 'public' ? { address: ip } : {};
-    report.found = merged(report.found, { udp: true, ...address });
+    const address = classifyIpv4(ip) === 'public' ? { address: ip } : {};
+    report.findings = mergeFindings(report.findings, { udp: true, ...address });
   }
 
   #addNetbird(field: string, value: string, line: number): void {
@@ -236,14 +240,14 @@ export class EvidenceDraft {
   finish(): Evidence {
     if (this.#netbird.size > 0) this.#endNetbird();
     this.#endReport();
-    for (const network of networksOfCandidates([...this.#candidates.values()])) {
+    for (const network of createCandidateReports([...this.#candidates.values()])) {
       this.#networks.add(network);
     }
-    const { mixed } = this.#networks;
+    const { isAmbiguous } = this.#networks;
     const networks = this.#networks.networks.map(withoutContradiction);
     return {
       networks,
-      mixed,
+      isAmbiguous,
       peers: this.#peers,
       turn: this.#turn,
       products: this.#products,
@@ -254,53 +258,62 @@ export class EvidenceDraft {
 
 const HARD: NetworkFindings = { mapping: 'address-dependent' };
 
-function networkOf({ name, programs, found, contradicts, ports, sources }: ReportDraft): Network {
+function finishReport({
+  name,
+  programs,
+  findings,
+  hasContradiction,
+  ports,
+  sources,
+}: ReportDraft): NetworkReport {
   const { local, mapped } = ports;
   // One socket under several outside ports; a second socket would explain them.
-  const isHard = local.size === 1 && mapped.size > 1 && found.mapping === undefined;
+  const isHard = local.size === 1 && mapped.size > 1 && findings.mapping === undefined;
   const kept =
     local.size > 0 && mapped.size > 0 && [...mapped.keys()].every((port) => local.has(port));
   return {
     name,
     programs,
-    contradicts,
+    hasContradiction,
     candidates: null,
-    found: {
+    findings: {
       ...(local.size > 0 && mapped.size > 0 && { portKept: kept }),
-      ...found,
+      ...findings,
       ...(isHard && HARD),
     },
     sources: isHard
-      ? [...sources, ...[...mapped.values()].map((line) => ({ line, found: HARD }))]
+      ? [...sources, ...[...mapped.values()].map((line) => ({ line, findings: HARD }))]
       : sources,
   };
 }
 
 /** One for each outside address: the candidates of both peers often stand in one log. */
-function networksOfCandidates(candidates: readonly Located<Candidate>[]): readonly Network[] {
+function createCandidateReports(
+  candidates: readonly Located<Candidate>[],
+): readonly NetworkReport[] {
   if (candidates.length === 0) return [];
-  const whole = summaryOf(candidates);
+  const whole = summarizeCandidates(candidates);
   const byAddress = Map.groupBy(
     candidates.filter(({ type, ip }) => type === 'srflx' && !ip.includes(':')),
     ({ ip }) => ip,
   );
   const summaries =
-    byAddress.size < 2 || whole.found.mapping
+    byAddress.size < 2 || whole.findings.mapping
       ? [whole]
-      : [...byAddress.values()].slice(0, MOST_NETWORKS + 1).map(summaryOf);
+      : [...byAddress.values()].slice(0, MAX_NETWORKS + 1).map(summarizeCandidates);
   return summaries.map((summary) => ({
     name: null,
     programs: new Set(['browser'] as const),
-    found: summary.found,
-    contradicts: false,
+    findings: summary.findings,
+    hasContradiction: false,
     candidates: summary,
-    sources: summary.seenTwice.map((line) => ({ line, found: HARD })),
+    sources: summary.splitMappingLines.map((line) => ({ line, findings: HARD })),
   }));
 }
 
 /** Whether two reports are of one network; null where the text does not tell. */
-function isSame(one: Network, other: Network): boolean | null {
-  const [a, b] = [one.found.address, other.found.address];
+function isSameNetwork(one: NetworkReport, other: NetworkReport): boolean | null {
+  const [a, b] = [one.findings.address, other.findings.address];
   if (a !== undefined && b !== undefined) return a === b;
   const isOtherProgram = [...one.programs].every((program) => !other.programs.has(program));
   // A router's page stands beside the test of a machine behind it.
@@ -309,44 +322,46 @@ function isSame(one: Network, other: Network): boolean | null {
   return isOtherProgram || null;
 }
 
-const isRouterAlone = ({ programs }: Network): boolean =>
+const isRouterAlone = ({ programs }: NetworkReport): boolean =>
   [...programs].every((program) => program === 'router');
 
 /** A mapping on which two tests disagree is not known. */
-function withoutContradiction(network: Network): Network {
-  if (!network.contradicts) return network;
-  const { mapping, ...found } = network.found;
-  return { ...network, found };
+function withoutContradiction(network: NetworkReport): NetworkReport {
+  if (!network.hasContradiction) return network;
+  const { mapping, ...findings } = network.findings;
+  return { ...network, findings };
 }
 
-const together = (one: Network, other: Network): Network => ({
+const mergeReports = (one: NetworkReport, other: NetworkReport): NetworkReport => ({
   name: one.name ?? other.name,
   programs: new Set([...one.programs, ...other.programs]),
-  found: merged(one.found, other.found),
-  contradicts: one.contradicts || other.contradicts || contradict(one.found, other.found),
+  findings: mergeFindings(one.findings, other.findings),
+  hasContradiction:
+    one.hasContradiction || other.hasContradiction || contradict(one.findings, other.findings),
   candidates: one.candidates ?? other.candidates,
-  sources: [...one.sources, ...other.sources].slice(0, MOST_SOURCES),
+  sources: [...one.sources, ...other.sources].slice(0, MAX_SOURCE_LINES),
 });
 
 /** Networks that are told apart; the log of a server has thousands. */
-const MOST_NETWORKS = 8;
+const MAX_NETWORKS = 8;
 
 /** The networks of a text, each with all that its reports say. */
 class NetworkList {
-  readonly networks: Network[] = [];
+  readonly networks: NetworkReport[] = [];
   /** Reports that differ, and of which nothing tells whether they are of one network. */
-  mixed = false;
+  isAmbiguous = false;
 
-  add(report: Network): void {
-    const at = this.networks.findIndex((network) => isSame(network, report) !== false);
+  add(report: NetworkReport): void {
+    const at = this.networks.findIndex((network) => isSameNetwork(network, report) !== false);
     const network = this.networks[at];
     if (!network) {
-      if (this.networks.length < MOST_NETWORKS) this.networks.push(report);
-      else this.mixed = true;
+      if (this.networks.length < MAX_NETWORKS) this.networks.push(report);
+      else this.isAmbiguous = true;
       return;
     }
-    const pair = together(network, report);
-    this.mixed ||= isSame(network, report) === null && differ(network.found, report.found);
+    const pair = mergeReports(network, report);
+    this.isAmbiguous ||=
+      isSameNetwork(network, report) === null && differ(network.findings, report.findings);
     this.networks[at] = pair;
   }
 }

@@ -1,21 +1,21 @@
-import { CANDIDATES } from './candidates.ts';
-import { NETCHECK } from './netcheck.ts';
-import { idle, type Observation, type Rule, readBy } from './observation.ts';
-import { NETBIRD, TAILSCALE } from './overlay.ts';
-import { RELAY_LOG } from './relay-log.ts';
-import { CONSOLES, ROUTERS } from './router.ts';
-import { STUN_TESTERS } from './stun-testers.ts';
+import { CANDIDATE_RULES } from './candidates.ts';
+import { NETCHECK_RULES } from './netcheck.ts';
+import { applyRules, createIgnoreRule, type LineRule, type Observation } from './observation.ts';
+import { NETBIRD_RULES, TAILSCALE_RULES } from './overlay.ts';
+import { COTURN_RULES } from './relay-log.ts';
+import { CONSOLE_RULES, ROUTER_RULES } from './router.ts';
+import { STUN_TESTER_RULES } from './stun-testers.ts';
 
 /** Programs that print what is read here, as commands name them. */
 const PROGRAMS =
   'tailscale|netbird|stunclient|stun|stun-client|turnutils_\\w+|upnpc|natpmpc|pystun3?|ping|curl';
 
-const COMMANDS: readonly Rule[] = [
+const COMMAND_RULES: readonly LineRule[] = [
   [
     /^(?:[\w.-]+@)?([\w-][\w.-]*)(?::\S*| ~| \S+)? ?[$#%❯] ?(?:sudo |\w|$)/,
-    ([, name]) => ({ of: 'machine', name: name!, means: `a command on ${name}` }),
+    ([, name]) => ({ kind: 'machine', name: name!, meaning: `a command on ${name}` }),
   ],
-  idle(
+  createIgnoreRule(
     new RegExp(
       `^(?:PS )?(?:[A-Z]:\\\\\\S*>|[$#%❯>]|➜\\s+\\S+)?\\s*(?:sudo )?(?:${PROGRAMS})\\b(?! ?:)`,
     ),
@@ -23,26 +23,26 @@ const COMMANDS: readonly Rule[] = [
   ),
 ];
 
-const OWN: readonly Rule[] = [
-  ...CANDIDATES,
-  ...NETCHECK,
-  ...TAILSCALE,
-  ...NETBIRD,
-  ...RELAY_LOG,
-  ...ROUTERS,
-  ...CONSOLES,
-  ...STUN_TESTERS,
+const TOOL_RULES: readonly LineRule[] = [
+  ...CANDIDATE_RULES,
+  ...NETCHECK_RULES,
+  ...TAILSCALE_RULES,
+  ...NETBIRD_RULES,
+  ...COTURN_RULES,
+  ...ROUTER_RULES,
+  ...CONSOLE_RULES,
+  ...STUN_TESTER_RULES,
 ];
 
-const HEADING: readonly Rule[] = [
-  idle(/^[{}[\],]+$/, 'a bracket'),
+const HEADING_RULES: readonly LineRule[] = [
+  createIgnoreRule(/^[{}[\],]+$/, 'a bracket'),
   [
     /^((?:machine|host|node|server|client|peer|pc|laptop)[ _-]?\w{0,3})$/i,
-    ([, name]) => ({ of: 'machine', name: name!, means: 'a heading' }),
+    ([, name]) => ({ kind: 'machine', name: name!, meaning: 'a heading' }),
   ],
   [
     /^(?:on |from )?(?:my |the )?([a-z][\w' -]{0,28}\w):$/i,
-    ([, name]) => ({ of: 'machine', name: name!, means: 'a heading' }),
+    ([, name]) => ({ kind: 'machine', name: name!, meaning: 'a heading' }),
   ],
 ];
 
@@ -55,10 +55,10 @@ const PRODUCTS: readonly (readonly [product: string, form: RegExp])[] = [
   ['MikroTik', /\bmikrotik\b|\brouteros\b/i],
 ];
 
-export const productsIn = (text: string): readonly string[] =>
-  PRODUCTS.filter(([, form]) => form.test(text)).map(([product]) => product);
+export const findProducts = (text: string): readonly string[] =>
+  PRODUCTS.filter(([, pattern]) => pattern.test(text)).map(([product]) => product);
 
-/** What loggers, lists and quotation put in front of a message; several can follow each other. */
+/** Prefixes from loggers, lists and quotations; several can follow each other. */
 const PREFIXES: readonly RegExp[] = [
   /^\d{4}[/-]\d\d[/-]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?[:,]?\s+/,
   /^(?:\w{3} )?\w{3} +\d{1,2} \d\d:\d\d:\d\d(?: \d{4})? /,
@@ -77,71 +77,71 @@ const PREFIXES: readonly RegExp[] = [
   /^\d{1,3}[.)] +(?=\S)/,
 ];
 
-const MOST_PREFIXES = 8;
+const MAX_PREFIXES = 8;
 
 /** A message without prefixes and doubled blanks, which mean nothing in any of these texts. */
 function withoutPrefixes(text: string): string {
   let rest = text.trim().replaceAll(/ {2,}/g, ' ');
-  for (let i = 0; i < MOST_PREFIXES; i += 1) {
-    const form = PREFIXES.find((prefix) => prefix.test(rest));
-    if (!form) return rest;
-    rest = rest.replace(form, '').trimStart();
+  for (let i = 0; i < MAX_PREFIXES; i += 1) {
+    const pattern = PREFIXES.find((prefix) => prefix.test(rest));
+    if (!pattern) return rest;
+    rest = rest.replace(pattern, '').trimStart();
   }
   return rest;
 }
 
-/** Where the next field or candidate begins in a line whose line ends a chat or a log has taken. */
-const FIELD =
+/** Start of the next field or candidate in text whose line breaks a chat or log has removed. */
+const FIELD_START =
   /(?=\b(?:Report|Time|UDP|IPv[46]|MappingVariesByDestIP|HairPinning|PortMapping|CaptivePortal|Nearest DERP|DERP latency):)|(?=\bcandidate:\S{1,80}\s+\d)|(?:\\r)?\\n/i;
 const JSON_FIELD = /,(?=\s*")/;
 /** Characters of one part that are looked at; no known one is longer. */
-const LONGEST = 1_000;
+const MAX_PART_CHARS = 1_000;
 /** Characters of a line that are split at once; a log in one line can have millions. */
-const CHUNK = 10_000;
+const CHUNK_CHARS = 10_000;
 
-/** The parts of a line that can each say something. */
-export function* partsOf(text: string): Generator<string> {
-  const isJson = /^\s*\{\s*"\w+":/.test(text.slice(0, LONGEST));
+/** Splits a line into separately parsable fields and candidates. */
+export function* splitLine(text: string): Generator<string> {
+  const isJson = /^\s*\{\s*"\w+":/.test(text.slice(0, MAX_PART_CHARS));
   for (let at = 0; at < text.length; ) {
     const end = endOfChunk(text, at);
     const chunk = text.slice(at, end);
     at = end;
     const fields = isJson ? chunk.replace(/^\s*\{/, '').split(JSON_FIELD) : [chunk];
     for (const field of fields) {
-      for (const part of field.split(FIELD)) {
-        if (part.trim() !== '') yield part.slice(0, LONGEST);
+      for (const part of field.split(FIELD_START)) {
+        if (part.trim() !== '') yield part.slice(0, MAX_PART_CHARS);
       }
     }
   }
 }
 
-/** Before a part begins, where one does soon. */
+/** Returns the end of a chunk, moved to a nearby field boundary if there is one. */
 function endOfChunk(text: string, start: number): number {
-  const end = start + CHUNK;
+  const end = start + CHUNK_CHARS;
   if (end >= text.length) return text.length;
-  const next = text.slice(end, end + LONGEST).search(/,\s*"|\\n|\ba=|\* /);
+  const next = text.slice(end, end + MAX_PART_CHARS).search(/,\s*"|\\n|\ba=|\* /);
   return next < 0 ? end : end + next;
 }
 
-/** What a part says; null where no rule knows it. */
-export function observe(part: string): Observation | null {
+/** Returns `null` if no rule matches. */
+export function parseLinePart(part: string): Observation | null {
   const text = part.trim().replaceAll(/ {2,}/g, ' ');
   // A prompt begins like some prefixes, so that it is looked for first.
-  return readBy(COMMANDS, text) ?? observeMessage(withoutPrefixes(text));
+  return applyRules(COMMAND_RULES, text) ?? parseMessage(withoutPrefixes(text));
 }
 
-function observeMessage(message: string): Observation | null {
-  const known = readBy(OWN, message) ?? readBy(HEADING, message);
+function parseMessage(message: string): Observation | null {
+  const known = applyRules(TOOL_RULES, message) ?? applyRules(HEADING_RULES, message);
   if (known) return known;
-  const [product] = productsIn(message);
-  return product ? { of: 'product', product, means: `names the product ${product}` } : null;
+  const [product] = findProducts(message);
+  return product ? { kind: 'product', product, meaning: `names the product ${product}` } : null;
 }
 
 /** Whether a line is of a form that is read here, whatever stands around it. */
-export function isOwn(text: string): boolean {
-  for (const part of partsOf(text.slice(0, CHUNK))) {
-    const observation = readBy(OWN, withoutPrefixes(part));
-    if (observation && observation.of !== 'nothing') return true;
+export function isRecognizedLine(text: string): boolean {
+  for (const part of splitLine(text.slice(0, CHUNK_CHARS))) {
+    const observation = applyRules(TOOL_RULES, withoutPrefixes(part));
+    if (observation && observation.kind !== 'nothing') return true;
   }
   return false;
 }

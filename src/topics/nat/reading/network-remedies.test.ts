@@ -1,20 +1,20 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../../lab/slices.ts';
-import { connect } from '../engine/connect.ts';
-import type { Network } from './evidence.ts';
-import { adviceOn } from './network-remedies.ts';
-import type { NetworkFindings, Program } from './observation.ts';
+import { simulateConnection } from '../engine/connect.ts';
+import type { NetworkReport } from './evidence.ts';
+import { recommendForNetwork } from './network-remedies.ts';
+import type { NetworkFindings, SourceProgram } from './observation.ts';
 import { SEED } from './pair.ts';
 
-const network = (program: Program, found: NetworkFindings): Network => ({
-  ...{ name: null, programs: new Set([program]), contradicts: false, sources: [], found },
+const network = (program: SourceProgram, findings: NetworkFindings): NetworkReport => ({
+  ...{ name: null, programs: new Set([program]), hasContradiction: false, sources: [], findings },
   candidates: null,
 });
 const HARD: NetworkFindings = { udp: true, mapping: 'address-and-port-dependent' };
 const WAN = '100.72.18.5';
 
 /** A network, how many recommendations the engine plays for it, and how many it cannot play. */
-const NETWORKS: readonly (readonly [string, Network, played: number, unplayed: number])[] = [
+const NETWORKS: readonly (readonly [string, NetworkReport, played: number, unplayed: number])[] = [
   ['a hard router', network('tailscale', HARD), 4, 0],
   ['a hard router, and IPv6', network('tailscale', { ...HARD, ipv6: true }), 4, 0],
   ['a hard router of a browser', network('browser', HARD), 3, 0],
@@ -36,16 +36,18 @@ const NETWORKS: readonly (readonly [string, Network, played: number, unplayed: n
 ];
 
 test.each(NETWORKS)('%s: advice is played, or has its condition', (_, found, played, unplayed) => {
-  const advice = runToEnd(adviceOn(found, null));
+  const advice = runToEnd(recommendForNetwork(found, null));
   for (const recommendation of advice) {
-    if (recommendation.played) {
-      const { before, after } = recommendation.played;
-      expect(connect(before, SEED).path ?? 'relayed', recommendation.words).toBe('relayed');
-      const { connected, path } = connect(after, SEED);
+    if (recommendation.simulation) {
+      const { before, after } = recommendation.simulation;
+      expect(simulateConnection(before, SEED).path ?? 'relayed', recommendation.text).toBe(
+        'relayed',
+      );
+      const { connected, path } = simulateConnection(after, SEED);
       expect(connected).toBe(true);
-      expect(before.relay && path === 'relayed', recommendation.words).toBe(false);
-    } else expect(recommendation.words).toMatch(/\bif\b/i);
+      expect(before.relay && path === 'relayed', recommendation.text).toBe(false);
+    } else expect(recommendation.text).toMatch(/\bif\b/i);
   }
-  const count = advice.filter((recommendation) => recommendation.played).length;
+  const count = advice.filter((recommendation) => recommendation.simulation).length;
   expect([count, advice.length - count]).toEqual([played, unplayed]);
 });

@@ -1,23 +1,33 @@
 import type { SlicedTask } from '../../../lab/slices.ts';
-import { causesIn, type Evidence, type Network } from './evidence.ts';
-import { missingOf } from './network-missing.ts';
-import { adviceOn } from './network-remedies.ts';
-import { routerWords, statementOn } from './network-words.ts';
-import { between, isCarrier, isDoubled, isKnown, type Meeting, meetingOf } from './pair.ts';
-import { list, NOTHING, type Part } from './part.ts';
+import { describeRouter, diagnoseNetwork } from './diagnosis.ts';
+import { type Evidence, findCauseLines, type NetworkReport } from './evidence.ts';
+import { recommendForNetwork } from './network-remedies.ts';
+import { listOpenQuestions } from './open-questions.ts';
+import {
+  type Connectivity,
+  canSimulate,
+  hasCarrierNat,
+  hasDoubleNat,
+  pairNetworks,
+  predictConnectivity,
+} from './pair.ts';
+import { type AnswerPart, EMPTY_PART, formatList } from './part.ts';
 import type { Recommendation } from './recommendation.ts';
-import { recommendationsFor } from './remedies.ts';
+import { recommendRemedies } from './remedies.ts';
 
 const UNKNOWN = 'not known';
 
 /** Verdicts of consoles that have several causes. */
-const isUnreachable = (words: string | undefined): boolean =>
-  ['Strict', 'Type 3', 'F', 'Failed'].includes(words ?? '');
+const isUnreachable = (natType: string | undefined): boolean =>
+  ['Strict', 'Type 3', 'F', 'Failed'].includes(natType ?? '');
 
-/** What was read off a network, by name; a test that gave no result has “not known”. */
-function factsOf(network: Network): Readonly<Record<string, unknown>> {
-  const { found, programs, candidates, contradicts } = network;
-  const { address, refused, stunFailed, iceFailed, pinged, console: words, ...facts } = found;
+/**
+ * Returns the answer's `facts`; an inconclusive test has “not known”, and `words` is a console's
+ * NAT type.
+ */
+function collectFacts(network: NetworkReport): Readonly<Record<string, unknown>> {
+  const { findings, programs, candidates, hasContradiction } = network;
+  const { address, refused, stunFailed, iceFailed, pinged, console: words, ...facts } = findings;
   const asked = ['tailscale', 'browser', 'stun'].some((program) => programs.has(program as never));
   const unknown = (key: string, is: boolean) => (is ? { [key]: UNKNOWN } : {});
   return {
@@ -26,61 +36,68 @@ function factsOf(network: Network): Readonly<Record<string, unknown>> {
     ...unknown('udp', stunFailed === true),
     ...unknown('ipv6', candidates !== null),
     ...facts,
-    ...unknown('mapping', contradicts),
-    ...(isCarrier(network) && { carrierNat: true }),
-    ...(isDoubled(network) && { doubleNat: true }),
+    ...unknown('mapping', hasContradiction),
+    ...(hasCarrierNat(network) && { carrierNat: true }),
+    ...(hasDoubleNat(network) && { doubleNat: true }),
     ...(address && programs.has('router') && { public: address }),
-    ...(candidates && { sockets: candidates.sockets, srflx: candidates.reflexive }),
+    ...(candidates && { sockets: candidates.sockets, srflx: candidates.reflexiveCount }),
     ...(words && { words }),
     ...unknown('cause', isUnreachable(words)),
   };
 }
 
-const wordsOf = (advice: readonly Recommendation[]): readonly string[] =>
-  advice.map(({ words }) => words);
+const listAdviceTexts = (advice: readonly Recommendation[]): readonly string[] =>
+  advice.map(({ text }) => text);
 
-function* onePart(network: Network, product: string | null): SlicedTask<void, Part> {
-  const [verdict, says, ...faults] = statementOn(network) ?? [null, null];
+function* analyzeOneNetwork(
+  network: NetworkReport,
+  product: string | null,
+): SlicedTask<void, AnswerPart> {
+  const [verdict, summary, ...faults] = diagnoseNetwork(network) ?? [null, null];
   return {
-    ...{ verdict, says, causes: causesIn(network, faults) },
-    advice: wordsOf(yield* adviceOn(network, product)),
-    facts: factsOf(network),
-    missing: missingOf(network),
+    ...{ verdict, summary, causes: findCauseLines(network, faults) },
+    advice: listAdviceTexts(yield* recommendForNetwork(network, product)),
+    facts: collectFacts(network),
+    missing: listOpenQuestions(network),
   };
 }
 
-/** How two machines of one text are called; a prompt or a heading has named them, or nothing has. */
-const nameOf = ({ name }: Network, i: number): string =>
+/** Returns the name from a prompt or heading, or else an ordinal. */
+const getHostName = ({ name }: NetworkReport, i: number): string =>
   name ?? ['the first machine', 'the second machine'][i] ?? `machine ${i + 1}`;
 
-const MEETINGS: Readonly<Record<Meeting, readonly [verdict: string, says: string]>> = {
-  direct: ['A direct connection works.', 'They can meet directly.'],
-  relayed: ['These two need a relay.', 'Only a relay joins the two as they are.'],
-  depends: [
-    'A direct connection may work.',
-    'Whether they meet directly depends on what is let in at',
-  ],
-};
+const CONNECTIVITY_TEXTS: Readonly<Record<Connectivity, readonly [verdict: string, says: string]>> =
+  {
+    direct: ['A direct connection works.', 'They can meet directly.'],
+    relayed: ['These two need a relay.', 'Only a relay joins the two as they are.'],
+    depends: [
+      'A direct connection may work.',
+      'Whether they meet directly depends on what is let in at',
+    ],
+  };
 
 /** “: laptop has a hard router, server an easy router”. */
-function kindsOf(networks: readonly Network[], names: readonly string[]): string {
-  const kinds = networks.map(routerWords);
+function describeRouters(networks: readonly NetworkReport[], names: readonly string[]): string {
+  const kinds = networks.map(describeRouter);
   if (new Set(kinds).size === 1) return `, each with ${kinds[0]}`;
   return `: ${kinds.map((kind, i) => `${names[i]}${i === 0 ? ' has' : ''} ${kind}`).join(', ')}`;
 }
 
-/** What is missing of every network is told once. */
-function missingOfAll(networks: readonly Network[], names: readonly string[]): readonly string[] {
-  const all = networks.map((network) => (isKnown(network) ? [] : missingOf(network)));
+/** Lists open questions; those common to all networks appear once. */
+function mergeOpenQuestions(
+  networks: readonly NetworkReport[],
+  names: readonly string[],
+): readonly string[] {
+  const all = networks.map((network) => (canSimulate(network) ? [] : listOpenQuestions(network)));
   return [...new Set(all.flat())].map((text) => {
     const which = names.filter((_, i) => all[i]!.includes(text));
-    return which.length === networks.length ? text : `Of ${list(which)}: ${text}`;
+    return which.length === networks.length ? text : `Of ${formatList(which)}: ${text}`;
   });
 }
 
-function missingOfMeeting(meeting: Meeting, open: string): readonly string[] {
-  if (meeting === 'relayed') return [];
-  return meeting === 'direct'
+function listPairQuestions(connectivity: Connectivity, open: string): readonly string[] {
+  if (connectivity === 'relayed') return [];
+  return connectivity === 'direct'
     ? [
         'Whether a firewall on either side is in the way: “tailscale ping NAME” prints which way the answers take.',
       ]
@@ -89,39 +106,41 @@ function missingOfMeeting(meeting: Meeting, open: string): readonly string[] {
       ];
 }
 
-function* severalPart(
-  networks: readonly Network[],
+function* analyzeSeveralNetworks(
+  networks: readonly NetworkReport[],
   product: string | null,
-): SlicedTask<void, Part> {
-  const names = networks.map(nameOf);
+): SlicedTask<void, AnswerPart> {
+  const names = networks.map(getHostName);
   const facts = {
     machines: networks.length,
-    mappings: networks.map(({ found }) => found.mapping ?? UNKNOWN),
+    mappings: networks.map(({ findings }) => findings.mapping ?? UNKNOWN),
   };
-  const says = `${networks.length === 2 ? 'Two' : networks.length} networks${kindsOf(networks, names)}.`;
+  const summary = `${networks.length === 2 ? 'Two' : networks.length} networks${describeRouters(networks, names)}.`;
   const [a, b] = networks;
-  if (!a || !b || networks.length > 2 || !networks.every(isKnown)) {
-    const missing = missingOfAll(networks, names);
-    const known = networks.filter(isKnown).length;
+  if (!a || !b || networks.length > 2 || !networks.every(canSimulate)) {
+    const missing = mergeOpenQuestions(networks, names);
+    const known = networks.filter(canSimulate).length;
     const verdict =
       known === 0
         ? null
         : known < networks.length
           ? 'Only a part is known yet.'
           : 'These are more than two networks.';
-    return { ...NOTHING, verdict, says: verdict && says, facts, missing };
+    return { ...EMPTY_PART, verdict, summary: verdict && summary, facts, missing };
   }
-  if (a.found.ipv6 && b.found.ipv6) {
+  if (a.findings.ipv6 && b.findings.ipv6) {
     return {
-      ...{ ...NOTHING, facts, verdict: 'A direct connection works over IPv6.' },
-      says: `${says} Both have IPv6, and meet directly there.`,
+      ...{ ...EMPTY_PART, facts, verdict: 'A direct connection works over IPv6.' },
+      summary: `${summary} Both have IPv6, and meet directly there.`,
     };
   }
-  const meeting = meetingOf(a, b);
+  const connectivity = predictConnectivity(a, b);
   yield;
   const open =
     names[
-      networks.findIndex(({ found }) => found.open || found.mapping === 'endpoint-independent')
+      networks.findIndex(
+        ({ findings }) => findings.open || findings.mapping === 'endpoint-independent',
+      )
     ] ?? names[0]!;
   const circumstances = {
     product,
@@ -129,31 +148,37 @@ function* severalPart(
     ipv6: false,
     names: { a: names[0]!, b: names[1]! },
   };
-  const [verdict, words] = MEETINGS[meeting];
-  const hard = networks.filter(({ found }) => found.mapping !== 'endpoint-independent');
+  const [verdict, words] = CONNECTIVITY_TEXTS[connectivity];
+  const hard = networks.filter(({ findings }) => findings.mapping !== 'endpoint-independent');
   return {
     verdict,
-    says: `${says} ${words}${meeting === 'depends' ? ` ${open}.` : ''}`,
+    summary: `${summary} ${words}${connectivity === 'depends' ? ` ${open}.` : ''}`,
     causes:
-      meeting === 'direct'
+      connectivity === 'direct'
         ? []
         : hard.flatMap((network) =>
-            causesIn(network, [network.found.udp === false ? 'udp' : 'mapping']),
+            findCauseLines(network, [network.findings.udp === false ? 'udp' : 'mapping']),
           ),
     advice:
-      meeting === 'direct' ? [] : wordsOf(yield* recommendationsFor(between(a, b), circumstances)),
+      connectivity === 'direct'
+        ? []
+        : listAdviceTexts(yield* recommendRemedies(pairNetworks(a, b), circumstances)),
     facts,
-    missing: missingOfMeeting(meeting, open),
+    missing: listPairQuestions(connectivity, open),
   };
 }
 
-/** What the text says of the networks that it comes from. */
-export function* networksPart({ networks, mixed, products }: Evidence): SlicedTask<void, Part> {
+/** Builds the part of the answer on the NATs in the text. */
+export function* analyzeNetworks({
+  networks,
+  isAmbiguous,
+  products,
+}: Evidence): SlicedTask<void, AnswerPart> {
   const product = products.size === 1 ? [...products][0]! : null;
-  if (networks.length === 0) return NOTHING;
-  if (mixed) {
+  if (networks.length === 0) return EMPTY_PART;
+  if (isAmbiguous) {
     return {
-      ...NOTHING,
+      ...EMPTY_PART,
       facts: { mapping: UNKNOWN },
       missing: [
         'Whether these reports are of one machine or of several: they contradict each other, and have no addresses that tell. Paste one at a time.',
@@ -161,6 +186,6 @@ export function* networksPart({ networks, mixed, products }: Evidence): SlicedTa
     };
   }
   return yield* networks.length === 1
-    ? onePart(networks[0]!, product)
-    : severalPart(networks, product);
+    ? analyzeOneNetwork(networks[0]!, product)
+    : analyzeSeveralNetworks(networks, product);
 }

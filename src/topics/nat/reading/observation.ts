@@ -1,18 +1,24 @@
-import type { Dependence } from '../engine/net/types.ts';
+import type { EndpointDependence } from '../engine/net/types.ts';
 
-/** What a test says of the network that a machine is in; what it does not say is not there. */
+/**
+ * Test results on a host's network; untested properties are absent. Most keys appear in an answer's
+ * `facts`.
+ */
 export interface NetworkFindings {
   readonly udp?: boolean;
   readonly ipv4?: boolean;
   readonly ipv6?: boolean;
-  readonly mapping?: Dependence;
-  readonly filtering?: Dependence;
-  /** The outside port equals the one of the socket. */
+  readonly mapping?: EndpointDependence;
+  readonly filtering?: EndpointDependence;
+  /** Whether the external port equals the local one. */
   readonly portKept?: boolean;
-  /** The router gives out ports over UPnP, NAT-PMP or PCP. */
+  /**
+   * Whether the router grants port mappings by UPnP, NAT-PMP or PCP; `for oneself` after UPnP error
+   * 718.
+   */
   readonly portMapping?: boolean | 'for oneself';
   readonly hairpin?: boolean;
-  /** Nothing translates between the machine and the internet. */
+  /** Whether the host has a public address, without NAT. */
   readonly open?: boolean;
   /** IPv4 address under which a server on the internet saw the machine. */
   readonly address?: string;
@@ -28,13 +34,13 @@ export interface NetworkFindings {
   readonly refused?: { readonly port: number; readonly client: string };
   /** Whether a plain ping was answered, which uses no UDP. */
   readonly pinged?: boolean;
-  /** A STUN server did not answer. */
+  /** Whether a STUN request got no response. */
   readonly stunFailed?: boolean;
-  /** ICE ended without a working pair. */
+  /** Whether ICE ended without a working pair. */
   readonly iceFailed?: boolean;
 }
 
-export type Program = 'tailscale' | 'browser' | 'stun' | 'router' | 'console';
+export type SourceProgram = 'tailscale' | 'browser' | 'stun' | 'router' | 'console';
 
 /** An ICE candidate. RFC 8839 §5.1. */
 export interface Candidate {
@@ -67,49 +73,55 @@ export interface TurnEvent {
   /** Peer address that the server does not relay to. */
   readonly denied?: string;
   /** Status code of a refused request. */
-  readonly refused?: number;
+  readonly errorCode?: number;
   /** Whether the refused request named a user. */
-  readonly named?: boolean;
+  readonly hasUsername?: boolean;
 }
 
 /** A value, and the line that it was read in. */
 export type Located<Value> = Value & { readonly line: number };
 
-/** What one line, or a part of it, says. */
-export type Observation = { readonly means: string } & (
+/** Parse result of a line or a part of one. `meaning` is its annotation for the reader. */
+export type Observation = { readonly meaning: string } & (
   | {
-      readonly of: 'network';
-      readonly program: Program;
-      /** Label of the field; where it comes again, another report has begun. Empty where it may. */
+      readonly kind: 'network';
+      readonly program: SourceProgram;
+      /** Field label, whose repetition starts a new report; empty for fields that may repeat. */
       readonly field: string;
-      readonly found: NetworkFindings;
+      readonly findings: NetworkFindings;
     }
-  | { readonly of: 'candidate'; readonly candidate: Candidate }
+  | { readonly kind: 'candidate'; readonly candidate: Candidate }
   /** A port of the machine's own socket, or one under which a server saw it. */
   | {
-      readonly of: 'port';
+      readonly kind: 'port';
       readonly side: 'local' | 'mapped';
       readonly port: number;
       readonly ip: string;
     }
-  | { readonly of: 'path'; readonly peer: PeerPath }
-  | { readonly of: 'peer-field'; readonly field: string; readonly value: string }
-  | { readonly of: 'turn'; readonly event: TurnEvent }
-  | { readonly of: 'machine'; readonly name: string }
-  | { readonly of: 'product'; readonly product: string }
+  | { readonly kind: 'path'; readonly peer: PeerPath }
+  | { readonly kind: 'peer-field'; readonly field: string; readonly value: string }
+  | { readonly kind: 'turn'; readonly event: TurnEvent }
+  | { readonly kind: 'machine'; readonly name: string }
+  | { readonly kind: 'product'; readonly product: string }
   /** A known field whose value is not known. */
-  | { readonly of: 'unclear'; readonly field: string }
-  | { readonly of: 'nothing' }
+  | { readonly kind: 'unclear'; readonly field: string }
+  | { readonly kind: 'nothing' }
 );
 
-export type Rule = readonly [form: RegExp, read: (match: RegExpMatchArray) => Observation | null];
+export type LineRule = readonly [
+  form: RegExp,
+  read: (match: RegExpMatchArray) => Observation | null,
+];
 
-/** A rule for lines that are known and have no meaning here. */
-export const idle = (form: RegExp, means: string): Rule => [form, () => ({ of: 'nothing', means })];
+/** Creates a rule for lines that are recognised but irrelevant. */
+export const createIgnoreRule = (pattern: RegExp, meaning: string): LineRule => [
+  pattern,
+  () => ({ kind: 'nothing', meaning }),
+];
 
-export function readBy(rules: readonly Rule[], text: string): Observation | null {
-  for (const [form, read] of rules) {
-    const match = text.match(form);
+export function applyRules(rules: readonly LineRule[], text: string): Observation | null {
+  for (const [pattern, read] of rules) {
+    const match = text.match(pattern);
     const observation = match && read(match);
     if (observation) return observation;
   }

@@ -1,87 +1,113 @@
-import { idle, type Observation, type PeerPath, type Rule } from './observation.ts';
+import { createIgnoreRule, type LineRule, type Observation, type PeerPath } from './observation.ts';
 
 /** `tailscale status` and `tailscale ping` (cmd/tailscale/cli), `netbird status -d`. */
 
-const path = (peer: PeerPath, means: string): Observation => ({
-  of: 'path',
+const createPathObservation = (peer: PeerPath, meaning: string): Observation => ({
+  kind: 'path',
   peer,
-  means,
+  meaning,
 });
 
 /** The last column of `tailscale status`. */
-function statusOf(name: string, state: string): Observation {
+function parseStatus(name: string, state: string): Observation {
   const from = 'status';
   const [, endpoint] = state.match(/\bdirect (\S+?),?(?:\s|$)/) ?? [];
-  if (/\boffline\b/.test(state)) return path({ name, from, path: 'offline' }, `${name} is offline`);
+  if (/\boffline\b/.test(state))
+    return createPathObservation({ name, from, path: 'offline' }, `${name} is offline`);
   if (endpoint) {
-    return path({ name, from, path: 'direct', endpoint }, `${name} is reached directly`);
+    return createPathObservation(
+      { name, from, path: 'direct', endpoint },
+      `${name} is reached directly`,
+    );
   }
   const [, relay] = state.match(/\b(?:peer-)?relay "?([^",\s]+)"?/) ?? [];
   return relay
-    ? path({ name, from, path: 'relayed' }, `${name} is reached over the relay ${relay}`)
-    : path({ name, from, path: 'idle' }, `${name}: no traffic now`);
+    ? createPathObservation(
+        { name, from, path: 'relayed' },
+        `${name} is reached over the relay ${relay}`,
+      )
+    : createPathObservation({ name, from, path: 'idle' }, `${name}: no traffic now`);
 }
 
-function pong(name: string, via: string): Observation {
+function parsePong(name: string, via: string): Observation {
   const from = 'ping';
   if (/^(?:DERP|peer-relay)\(/.test(via)) {
-    return path({ name, from, path: 'relayed' }, `an answer over the relay ${via}`);
+    return createPathObservation(
+      { name, from, path: 'relayed' },
+      `an answer over the relay ${via}`,
+    );
   }
   return /:\d+$/.test(via)
-    ? path({ name, from, path: 'direct', endpoint: via }, `an answer from ${via} directly`)
-    : { of: 'nothing', means: 'an answer that does not name its path' };
+    ? createPathObservation(
+        { name, from, path: 'direct', endpoint: via },
+        `an answer from ${via} directly`,
+      )
+    : { kind: 'nothing', meaning: 'an answer that does not name its path' };
 }
 
 const SYSTEM = '(?:linux|windows|macOS|iOS|android|tvOS|freebsd|openbsd|netbsd|illumos|solaris|js)';
 
-export const TAILSCALE: readonly Rule[] = [
-  [/^pong from (\S+) \([^)]*\) via (\S+) in [\d.]+/, ([, name, via]) => pong(name!, via!)],
+export const TAILSCALE_RULES: readonly LineRule[] = [
+  [/^pong from (\S+) \([^)]*\) via (\S+) in [\d.]+/, ([, name, via]) => parsePong(name!, via!)],
   [
     /^ping "?([^"\s]+)"? timed out/,
-    ([, name]) => path({ name: name!, from: 'ping', path: 'offline' }, `no answer from ${name}`),
+    ([, name]) =>
+      createPathObservation(
+        { name: name!, from: 'ping', path: 'offline' },
+        `no answer from ${name}`,
+      ),
   ],
   // `zerotier-cli peers`.
   [
     /^([\da-f]{10})\s+\S+\s+LEAF\s+-?\d+\s+(DIRECT|RELAY|TUNNELED)\b/,
     ([, name, link]) =>
       link === 'DIRECT'
-        ? path({ name: name!, from: 'status', path: 'direct' }, `${name} is reached directly`)
-        : path({ name: name!, from: 'status', path: 'relayed' }, `${name} is reached over a relay`),
+        ? createPathObservation(
+            { name: name!, from: 'status', path: 'direct' },
+            `${name} is reached directly`,
+          )
+        : createPathObservation(
+            { name: name!, from: 'status', path: 'relayed' },
+            `${name} is reached over a relay`,
+          ),
   ],
-  idle(/^direct connection not established/, 'no direct path was found while it asked'),
+  createIgnoreRule(/^direct connection not established/, 'no direct path was found while it asked'),
   [
     new RegExp(`^(?:100\\.[\\w.*]+|fd7a:\\S+)\\s+(\\S+)\\s+\\S+\\s+${SYSTEM}\\s+(\\S.*)$`, 'i'),
-    ([, name, state]) => statusOf(name!, state!),
+    ([, name, state]) => parseStatus(name!, state!),
   ],
-  idle(/^# (?:Health check|To see the full list|Funnel|\s+-)/, 'a remark of tailscale'),
+  createIgnoreRule(/^# (?:Health check|To see the full list|Funnel|\s+-)/, 'a remark of tailscale'),
 ];
 
-const field = (name: string, value: string, means: string): Observation => ({
-  of: 'peer-field',
+const createFieldObservation = (name: string, value: string, meaning: string): Observation => ({
+  kind: 'peer-field',
   field: name,
   value: value.trim(),
-  means,
+  meaning,
 });
 
-export const NETBIRD: readonly Rule[] = [
-  [/^([\w<>*-]+(?:\.[\w<>*-]+)+):$/, ([, name]) => field('name', name!, `the peer ${name}`)],
+export const NETBIRD_RULES: readonly LineRule[] = [
+  [
+    /^([\w<>*-]+(?:\.[\w<>*-]+)+):$/,
+    ([, name]) => createFieldObservation('name', name!, `the peer ${name}`),
+  ],
   [
     /^Connection type: ?(\S*)/,
-    ([, type]) => field('type', type!, `the path is ${type || 'not named'}`),
+    ([, type]) => createFieldObservation('type', type!, `the path is ${type || 'not named'}`),
   ],
   [
     /^ICE candidate \(Local\/Remote\): ?(\S*)/,
-    ([, pair]) => field('pair', pair!, `the chosen candidates are ${pair}`),
+    ([, pair]) => createFieldObservation('pair', pair!, `the chosen candidates are ${pair}`),
   ],
   [
     /^ICE candidate endpoints \(Local\/Remote\): ?(\S*)/,
-    ([, pair]) => field('endpoints', pair!, 'the addresses of the two'),
+    ([, pair]) => createFieldObservation('endpoints', pair!, 'the addresses of the two'),
   ],
   [
     /^Status: (Connected|Disconnected|Connecting|Idle)$/,
-    ([, status]) => field('status', status!, `${status!.toLowerCase()}`),
+    ([, status]) => createFieldObservation('status', status!, `${status!.toLowerCase()}`),
   ],
-  idle(
+  createIgnoreRule(
     /^(?:Peers detail:|NetBird IP:|Public key:|-- detail --|Direct: |Relay server address:|Last connection update:|Last Wire[Gg]uard handshake:|Transfer status|Quantum resistance:|Routes:|Networks:|Latency:|Daemon version:|CLI version:|Management:|Signal:|Relays:|Nameservers:|FQDN:|Interface type:|Peers count:|OS:|Profile:|Events:)/,
     'another field of netbird',
   ),

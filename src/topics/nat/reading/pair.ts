@@ -1,48 +1,53 @@
-import { connect } from '../engine/connect.ts';
-import type { Dependence } from '../engine/net/types.ts';
-import { withDevice } from '../engine/own/line.ts';
-import { described, PLACES, USUAL } from '../engine/own/places.ts';
-import type { PairConfig, SideId } from '../engine/pair.ts';
-import { rangeOf } from './addresses.ts';
-import type { Network } from './evidence.ts';
+import { simulateConnection } from '../engine/connect.ts';
+import { withDevice } from '../engine/custom-network/device-chain.ts';
+import { applyFindings, HOST_LOCATIONS, TYPICAL_PAIR } from '../engine/custom-network/locations.ts';
+import type { EndpointDependence } from '../engine/net/types.ts';
+import type { PairConfig, PeerId } from '../engine/pair.ts';
+import { classifyIpv4 } from './addresses.ts';
+import type { NetworkReport } from './evidence.ts';
 
 /** Seed of the scenarios that figures show. */
 export const SEED = 7;
 
-/** What a home router and most firewalls do, and the one alternative that matters to a hard peer. */
-const FILTERS: readonly Dependence[] = ['address-and-port-dependent', 'address-dependent'];
+/**
+ * Filtering of most routers and firewalls, and the one alternative that matters to a peer behind a
+ * hard NAT.
+ */
+const FILTERS: readonly EndpointDependence[] = ['address-and-port-dependent', 'address-dependent'];
 
-export const inPlace = (id: string, config: PairConfig, side: SideId): PairConfig =>
-  PLACES.find((place) => place.id === id)!.put(config, side);
+export const withLocation = (id: string, config: PairConfig, side: PeerId): PairConfig =>
+  HOST_LOCATIONS.find((place) => place.id === id)!.applyTo(config, side);
 
 /** Whether enough is known of a network to put it into a picture. */
-export const isKnown = ({ found, contradicts }: Network): boolean =>
-  !contradicts && (found.udp === false || found.open === true || found.mapping !== undefined);
+export const canSimulate = ({ findings, hasContradiction }: NetworkReport): boolean =>
+  !hasContradiction &&
+  (findings.udp === false || findings.open === true || findings.mapping !== undefined);
 
-export const isCarrier = ({ found }: Network): boolean =>
-  found.wan !== undefined && rangeOf(found.wan) === 'carrier';
+export const hasCarrierNat = ({ findings }: NetworkReport): boolean =>
+  findings.wan !== undefined && classifyIpv4(findings.wan) === 'carrier';
 
 /** Whether a second router of one's own stands in front. */
-export const isDoubled = ({ found }: Network): boolean =>
-  found.doubleNat === true || (found.wan !== undefined && rangeOf(found.wan) === 'private');
+export const hasDoubleNat = ({ findings }: NetworkReport): boolean =>
+  findings.doubleNat === true ||
+  (findings.wan !== undefined && classifyIpv4(findings.wan) === 'private');
 
-/** A side as a text describes it; a carrier's NAT stands beyond a usual home router. */
+/** Configures one side from a report; a carrier NAT is put upstream of a typical home router. */
 export function withNetwork(
   config: PairConfig,
-  side: SideId,
-  network: Network,
-  filtering?: Dependence,
+  side: PeerId,
+  network: NetworkReport,
+  filtering?: EndpointDependence,
 ): PairConfig {
-  const { found } = network;
+  const { findings: found } = network;
   const { portMapping, ...rest } = found;
   const findings = {
     ...rest,
     ...(portMapping !== undefined && { portMapping: portMapping !== false }),
     ...(filtering && { filtering }),
   };
-  if (!isCarrier(network)) return described(config, side, findings);
+  if (!hasCarrierNat(network)) return applyFindings(config, side, findings);
   const isEasy = found.mapping === 'endpoint-independent';
-  return withDevice(inPlace('home', config, side), `carrier-${side}`, {
+  return withDevice(withLocation('home', config, side), `carrier-${side}`, {
     kind: isEasy ? 'port-restricted-cone' : 'symmetric',
     name: 'carrier’s NAT',
     rules: isEasy && filtering ? { filtering } : {},
@@ -50,23 +55,24 @@ export function withNetwork(
 }
 
 /** The network in front of A, and a usual home in front of B. */
-export const besideHome = (network: Network): PairConfig =>
-  withNetwork(inPlace('home', inPlace('home', USUAL, 'a'), 'b'), 'a', network);
+export const pairWithHome = (network: NetworkReport): PairConfig =>
+  withNetwork(withLocation('home', withLocation('home', TYPICAL_PAIR, 'a'), 'b'), 'a', network);
 
-export const between = (a: Network, b: Network): PairConfig =>
-  withNetwork(withNetwork(USUAL, 'a', a), 'b', b);
+export const pairNetworks = (a: NetworkReport, b: NetworkReport): PairConfig =>
+  withNetwork(withNetwork(TYPICAL_PAIR, 'a', a), 'b', b);
 
-export type Meeting = 'direct' | 'relayed' | 'depends';
+export type Connectivity = 'direct' | 'relayed' | 'depends';
 
-/** How two networks meet, whatever their routers let in where the text does not say it. */
-export function meetingOf(a: Network, b: Network): Meeting {
-  const filtersOf = ({ found }: Network) => (found.filtering ? [found.filtering] : FILTERS);
-  const ways = filtersOf(a).flatMap((forA) =>
+/** Simulates two networks with each plausible filtering; `depends` if the results differ. */
+export function predictConnectivity(a: NetworkReport, b: NetworkReport): Connectivity {
+  const filtersOf = ({ findings }: NetworkReport) =>
+    findings.filtering ? [findings.filtering] : FILTERS;
+  const results = filtersOf(a).flatMap((forA) =>
     filtersOf(b).map((forB) => {
-      const config = withNetwork(withNetwork(USUAL, 'a', a, forA), 'b', b, forB);
-      return connect(config, SEED).path !== 'relayed';
+      const config = withNetwork(withNetwork(TYPICAL_PAIR, 'a', a, forA), 'b', b, forB);
+      return simulateConnection(config, SEED).path !== 'relayed';
     }),
   );
-  if (ways.every(Boolean)) return 'direct';
-  return ways.some(Boolean) ? 'depends' : 'relayed';
+  if (results.every(Boolean)) return 'direct';
+  return results.some(Boolean) ? 'depends' : 'relayed';
 }

@@ -1,18 +1,19 @@
-/** What one kind of output contributes to the answer. */
-export interface Part {
-  /** In at most seven words; null where nothing is said. */
+/** Contribution of one kind of tool output to the answer on a pasted text. */
+export interface AnswerPart {
+  /** Heading of at most seven words; `null` without a conclusion. */
   readonly verdict: string | null;
-  readonly says: string | null;
+  readonly summary: string | null;
   /** Lines that hold the fault; none where all is well, or no line has it. */
   readonly causes: readonly number[];
   readonly advice: readonly string[];
   readonly facts: Readonly<Record<string, unknown>>;
+  /** Open questions, each with the test that would settle it. */
   readonly missing: readonly string[];
 }
 
-export const NOTHING: Part = {
+export const EMPTY_PART: AnswerPart = {
   verdict: null,
-  says: null,
+  summary: null,
   causes: [],
   advice: [],
   facts: {},
@@ -20,7 +21,7 @@ export const NOTHING: Part = {
 };
 
 /** “a, b and c”. */
-export function list(words: readonly string[]): string {
-  const last = words.at(-1) ?? '';
-  return words.length < 2 ? last : `${words.slice(0, -1).join(', ')} and ${last}`;
+export function formatList(items: readonly string[]): string {
+  const last = items.at(-1) ?? '';
+  return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} and ${last}`;
 }

@@ -1,26 +1,32 @@
 import type { SlicedTask } from '../../../lab/slices.ts';
-import { connect } from '../engine/connect.ts';
+import { simulateConnection } from '../engine/connect.ts';
 import type { PairConfig } from '../engine/pair.ts';
-import { isBetter } from '../engine/remedies/fix.ts';
-import { keepsOthers } from '../engine/remedies/others.ts';
+import { isBetter } from '../engine/remedies/evaluate.ts';
+import { preservesOtherConnections } from '../engine/remedies/other-peers.ts';
 import { SEED } from './pair.ts';
 
-/** What to do, and the pairs in which the engine has tried it. */
+/** Advice for the reader, with the configurations that verified it. */
 export interface Recommendation {
-  readonly words: string;
-  /** `null` where no engine can play it; its condition then stands in the words. */
-  readonly played: { readonly before: PairConfig; readonly after: PairConfig } | null;
+  readonly text: string;
+  /** `null` if the advice cannot be simulated; `text` then states its condition. */
+  readonly simulation: { readonly before: PairConfig; readonly after: PairConfig } | null;
 }
 
-export const unplayed = (words: string): Recommendation => ({ words, played: null });
+export const recommendUnverified = (text: string): Recommendation => ({ text, simulation: null });
 
-/** A change that gets a pair through and takes nobody else from it; none where it does not. */
-export function* played(
-  words: string,
+/**
+ * Returns one recommendation if the change improves the pair without degrading other connections;
+ * otherwise none.
+ */
+export function* recommendIfEffective(
+  text: string,
   before: PairConfig,
   after: PairConfig | null,
 ): SlicedTask<void, readonly Recommendation[]> {
-  if (!after || !isBetter(connect(after, SEED), connect(before, SEED))) return [];
+  if (!after || !isBetter(simulateConnection(after, SEED), simulateConnection(before, SEED)))
+    return [];
   yield;
-  return (yield* keepsOthers(before, after, SEED)) ? [{ words, played: { before, after } }] : [];
+  return (yield* preservesOtherConnections(before, after, SEED))
+    ? [{ text, simulation: { before, after } }]
+    : [];
 }

@@ -1,46 +1,57 @@
-import { idle, type Rule, type TurnEvent } from './observation.ts';
+import { createIgnoreRule, type LineRule, type TurnEvent } from './observation.ts';
 
 /** The log of coturn, and its client turnutils_uclient. */
 
-const turn = (means: string, event: TurnEvent) => ({ of: 'turn', means, event }) as const;
+const createObservation = (meaning: string, event: TurnEvent) =>
+  ({ kind: 'turn', meaning, event }) as const;
 
-export const RELAY_LOG: readonly Rule[] = [
+export const COTURN_RULES: readonly LineRule[] = [
   [
     /\buser <([^>]*)>: incoming packet (?:message|[A-Z_]+) processed, error (\d{3})/,
     ([, user, code]) =>
       user === '' && code === '401'
-        ? turn('the first request, answered with 401 as always', { refused: 401, named: false })
-        : turn(`a request of ${user || 'a client'} was refused with ${code}`, {
-            refused: Number(code),
-            named: user !== '',
+        ? createObservation('the first request, answered with 401 as always', {
+            errorCode: 401,
+            hasUsername: false,
+          })
+        : createObservation(`a request of ${user || 'a client'} was refused with ${code}`, {
+            errorCode: Number(code),
+            hasUsername: user !== '',
             ...(user && { user }),
           }),
   ],
   [
     /\buser <([^>]*)>: incoming packet ALLOCATE processed, success/,
-    ([, user]) => turn(`${user || 'a client'} got a place on the relay`, { user, allocated: true }),
+    ([, user]) =>
+      createObservation(`${user || 'a client'} got a place on the relay`, {
+        user,
+        allocated: true,
+      }),
   ],
   [
     /\bA peer IP (\S+) denied\b/,
-    ([, denied]) => turn(`the relay does not send to ${denied}`, { denied }),
+    ([, denied]) => createObservation(`the relay does not send to ${denied}`, { denied }),
   ],
   [
     /\bsession \d+: (?:new|refreshed), .*username=<([^>]*)>, lifetime=(\d+)/,
     ([, user, lifetime]) =>
-      turn(`the place of ${user} is kept for ${lifetime} s`, { user, lifetime: Number(lifetime) }),
+      createObservation(`the place of ${user} is kept for ${lifetime} s`, {
+        user,
+        lifetime: Number(lifetime),
+      }),
   ],
-  [/^Received relay addr/, () => turn('a place on the relay', { allocated: true })],
-  idle(/^(?:allocate (?:sent|response received)|success$)/, 'a step of a client'),
+  [/^Received relay addr/, () => createObservation('a place on the relay', { allocated: true })],
+  createIgnoreRule(/^(?:allocate (?:sent|response received)|success$)/, 'a step of a client'),
   [
     /^error (\d{3}) \(([^)]*)\)/,
-    ([, code]) => turn(`the relay refused with ${code}`, { refused: Number(code) }),
+    ([, code]) => createObservation(`the relay refused with ${code}`, { errorCode: Number(code) }),
   ],
   [
     /^Cannot complete Allocation/i,
-    () => turn('the client got no place on the relay', { allocated: false }),
+    () => createObservation('the client got no place on the relay', { allocated: false }),
   ],
-  idle(/\bsession \d+: /, 'another event of a session'),
-  idle(
+  createIgnoreRule(/\bsession \d+: /, 'another event of a session'),
+  createIgnoreRule(
     /^(?:handle_udp_packet:|Local relay addr:|tcp or tls connected to:|Global turn allocation count)/,
     'another event of the relay',
   ),

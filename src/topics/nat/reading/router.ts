@@ -1,41 +1,53 @@
-import { rangeOf } from './addresses.ts';
-import { idle, type NetworkFindings, type Observation, type Rule } from './observation.ts';
+import { classifyIpv4 } from './addresses.ts';
+import {
+  createIgnoreRule,
+  type LineRule,
+  type NetworkFindings,
+  type Observation,
+} from './observation.ts';
 
 /** Clients and servers of UPnP and NAT-PMP, pages of routers, and the words of game consoles. */
 
-const router = (field: string, means: string, found: NetworkFindings): Observation => ({
-  of: 'network',
+const createRouterObservation = (
+  field: string,
+  meaning: string,
+  findings: NetworkFindings,
+): Observation => ({
+  kind: 'network',
   program: 'router',
   field,
-  means,
-  found,
+  meaning,
+  findings,
 });
 
 /** An outer address of the router itself. */
-function wan(address: string): Observation | null {
-  const range = rangeOf(address);
+function parseWanAddress(address: string): Observation | null {
+  const range = classifyIpv4(address);
   if (!range) return null;
-  if (range === 'hidden') return router('wan', 'the router has no outer address', {});
+  if (range === 'hidden')
+    return createRouterObservation('wan', 'the router has no outer address', {});
   const of = {
     carrier: ', of a carrier’s NAT',
     private: ', of another router',
     public: '',
     other: '',
   };
-  return router('wan', `the router’s outer address is ${address}${of[range]}`, { wan: address });
+  return createRouterObservation('wan', `the router’s outer address is ${address}${of[range]}`, {
+    wan: address,
+  });
 }
 
 /** A label that is used for both: only the value tells a router's address from the public one. */
-function outside(address: string): Observation | null {
-  const range = rangeOf(address);
+function parseExternalAddress(address: string): Observation | null {
+  const range = classifyIpv4(address);
   if (!range) return null;
   return range === 'public'
-    ? router('address', `the internet sees ${address}`, { address })
-    : wan(address);
+    ? createRouterObservation('address', `the internet sees ${address}`, { address })
+    : parseWanAddress(address);
 }
 
 /** UPnP IGD, WANIPConnection: ConflictInMappingEntry, and “not authorized” of IGD 2. */
-const REFUSED: Readonly<Record<string, string>> = {
+const UPNP_ERRORS: Readonly<Record<string, string>> = {
   '606': 'it does not allow this machine to ask',
   '718': 'the port is taken, or one may ask only for oneself',
   '725': 'it only takes ports without an end date',
@@ -43,67 +55,82 @@ const REFUSED: Readonly<Record<string, string>> = {
 
 const IP = String.raw`(\d+\.\d+\.\d+\.\d+)`;
 
-export const ROUTERS: readonly Rule[] = [
+export const ROUTER_RULES: readonly LineRule[] = [
   [
     new RegExp(
       String.raw`^(?:router.?s? )?(?:WAN|Internet)(?: ?-?IP(?:v4)?)?(?:[ -]address)?\s*[:=]\s*${IP}`,
       'i',
     ),
-    ([, ip]) => wan(ip!),
+    ([, ip]) => parseWanAddress(ip!),
   ],
-  [new RegExp(`^Public IP address : ${IP}`), ([, ip]) => wan(ip!)],
-  [new RegExp(`^ExternalIPAddress = ${IP}`), ([, ip]) => wan(ip!)],
-  [new RegExp(`^Reserved / private IP address ${IP} on ext interface`), ([, ip]) => wan(ip!)],
+  [new RegExp(`^Public IP address : ${IP}`), ([, ip]) => parseWanAddress(ip!)],
+  [new RegExp(`^ExternalIPAddress = ${IP}`), ([, ip]) => parseWanAddress(ip!)],
+  [
+    new RegExp(`^Reserved / private IP address ${IP} on ext interface`),
+    ([, ip]) => parseWanAddress(ip!),
+  ],
   [
     new RegExp(
       String.raw`^(?:what.?s?.?(?:is)?.?my.?ip(?:[ .]\S+)?|(?:my )?public ip(?: address)?|external ip(?: address)?|ifconfig\.me|ipify)\s*[:=]\s*${IP}`,
       'i',
     ),
-    ([, ip]) => outside(ip!),
+    ([, ip]) => parseExternalAddress(ip!),
   ],
   [
     /^\d+ (?:TCP|UDP) +(\d+)->(\S+)/,
-    ([, port, to]) => router(`given ${port}`, `port ${port} goes to ${to}`, { portMapping: true }),
+    ([, port, to]) =>
+      createRouterObservation(`given ${port}`, `port ${port} goes to ${to}`, { portMapping: true }),
   ],
   [
     new RegExp(
       `^STUN: ext interface \\S+ with (?:private )?IP address ${IP} is now behind .*NAT with public IP address (\\S+?):?(?: |$)`,
     ),
     ([, ip, address]) =>
-      router('behind NAT', `the router’s outer address is ${ip}, and another NAT is in front`, {
-        wan: ip!,
-        portMapping: false,
-        ...(rangeOf(address!) === 'public' && { address: address! }),
-      }),
+      createRouterObservation(
+        'behind NAT',
+        `the router’s outer address is ${ip}, and another NAT is in front`,
+        {
+          wan: ip!,
+          portMapping: false,
+          ...(classifyIpv4(address!) === 'public' && { address: address! }),
+        },
+      ),
   ],
   [
     /^redirecting port (\d+) to (\S+) protocol/,
-    ([, port, to]) => ({ of: 'nothing', means: `port ${port} was asked for by ${to}` }),
+    ([, port, to]) => ({ kind: 'nothing', meaning: `port ${port} was asked for by ${to}` }),
   ],
   [
     /^Returning UPnPError (\d+): (\w+)/,
-    ([, code, name]) => ({ of: 'nothing', means: `the router answered with ${code}, ${name}` }),
+    ([, code, name]) => ({ kind: 'nothing', meaning: `the router answered with ${code}, ${name}` }),
   ],
   [
     /^You are probably behind NAT, enable option ext_perform_stun/,
-    () => router('impossible', 'the router gives out no ports', { portMapping: false }),
+    () =>
+      createRouterObservation('impossible', 'the router gives out no ports', {
+        portMapping: false,
+      }),
   ],
   [
     /^external \S+:(\d+) (?:TCP|UDP) is redirected to internal (\S+)/,
     ([, port, to]) =>
-      router(`redirected ${port}`, `port ${port} goes to ${to}`, { portMapping: true }),
+      createRouterObservation(`redirected ${port}`, `port ${port} goes to ${to}`, {
+        portMapping: true,
+      }),
   ],
   [
     /^Mapped public port (\d+) protocol/,
     ([, port]) =>
-      router(`mapped ${port}`, `the router gave out port ${port}`, { portMapping: true }),
+      createRouterObservation(`mapped ${port}`, `the router gave out port ${port}`, {
+        portMapping: true,
+      }),
   ],
   [
     /^Add(?:Any)?PortMapping\((\d+), (\d+), (\S+)\) failed with code (\d+)/,
     ([, port, , client, code]) =>
-      router(
+      createRouterObservation(
         `refused ${port}`,
-        `port ${port} for ${client} was refused: ${REFUSED[code!] ?? `error ${code}`}`,
+        `port ${port} for ${client} was refused: ${UPNP_ERRORS[code!] ?? `error ${code}`}`,
         {
           error: Number(code),
           refused: { port: Number(port), client: client! },
@@ -113,21 +140,25 @@ export const ROUTERS: readonly Rule[] = [
   ],
   [
     /^No (?:valid )?(?:IGD )?UPnP (?:Internet Gateway )?Device found/i,
-    () => router('no UPnP', 'no router answered over UPnP', { portMapping: false }),
+    () =>
+      createRouterObservation('no UPnP', 'no router answered over UPnP', { portMapping: false }),
   ],
-  idle(
+  createIgnoreRule(
     /^(?:Found valid IGD|Local LAN ip address|InternalIP:Port|upnpc ?:|List of UPNP devices|desc:|st:|Connection Type :|Status : |Time started :|MaxBitRate|i protocol exPort|\(c\) \d{4}|Get\w+Entry\(\) returned 713|HTTP REQUEST from|SOAPAction:|Host: |Found a \(not connected\?\) IGD|Trying to continue anyway|Go to http|for more information|initnatpmp\(\)|using gateway|epoch = )/i,
     'a detail of UPnP',
   ),
-  idle(/^(?:Or use ext_ip=|Public IP address is required by UPnP)/, 'a remark of miniupnpd'),
+  createIgnoreRule(
+    /^(?:Or use ext_ip=|Public IP address is required by UPnP)/,
+    'a remark of miniupnpd',
+  ),
 ];
 
-const console = (means: string, found: NetworkFindings): Observation => ({
-  of: 'network',
+const createConsoleObservation = (meaning: string, findings: NetworkFindings): Observation => ({
+  kind: 'network',
   program: 'console',
   field: 'NAT type',
-  means,
-  found,
+  meaning,
+  findings,
 });
 
 const TYPE =
@@ -143,7 +174,7 @@ const LETTERS: Readonly<Record<string, NetworkFindings>> = {
   Failed: { stunFailed: true },
 };
 
-export const CONSOLES: readonly Rule[] = [
+export const CONSOLE_RULES: readonly LineRule[] = [
   [
     TYPE,
     ([, word]) => {
@@ -154,7 +185,7 @@ export const CONSOLES: readonly Rule[] = [
           : /\d/.test(letter)
             ? `Type ${letter}`
             : letter;
-      return console(`a console’s verdict: ${verdict}`, {
+      return createConsoleObservation(`a console’s verdict: ${verdict}`, {
         console: verdict,
         ...LETTERS[verdict],
       });
@@ -162,13 +193,15 @@ export const CONSOLES: readonly Rule[] = [
   ],
   [
     /\bDouble NAT\b/i,
-    () => console('two routers translate one after the other', { doubleNat: true }),
+    () =>
+      createConsoleObservation('two routers translate one after the other', { doubleNat: true }),
   ],
   [
     /^UPnP (?:not|un)[ -]?successful/i,
-    () => router('UPnP', 'the console got no port over UPnP', { portMapping: false }),
+    () =>
+      createRouterObservation('UPnP', 'the console got no port over UPnP', { portMapping: false }),
   ],
-  idle(
+  createIgnoreRule(
     /^(?:Obtain IP Address|Internet Connection|PlayStation.?Network Sign-?In|Connection Speed|Network Name|SSID|Connection Status|MTU|DNS)\b/i,
     'another line of a console',
   ),

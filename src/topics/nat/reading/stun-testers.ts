@@ -1,23 +1,32 @@
-import type { Dependence } from '../engine/net/types.ts';
+import type { EndpointDependence } from '../engine/net/types.ts';
 import { splitEndpoint } from './addresses.ts';
-import { idle, type NetworkFindings, type Observation, type Rule } from './observation.ts';
+import {
+  createIgnoreRule,
+  type LineRule,
+  type NetworkFindings,
+  type Observation,
+} from './observation.ts';
 
 /**
  * Programs that ask STUN servers: stunclient (jselbie/stunserver), turnutils_natdiscovery (coturn),
  * stun (stund), stun-nat-behaviour (pion), go-stun, and those after pystun.
  */
 
-const found = (field: string, means: string, findings: NetworkFindings): Observation => ({
-  of: 'network',
+const createObservation = (
+  field: string,
+  meaning: string,
+  findings: NetworkFindings,
+): Observation => ({
+  kind: 'network',
   program: 'stun',
   field,
-  means,
-  found: findings,
+  meaning,
+  findings,
 });
 
 /** RFC 4787 §4.1 and §5, however a program spells it; null where the words are others. */
-export function dependenceIn(words: string): Dependence | null {
-  const spaced = words.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase();
+export function parseDependence(text: string): EndpointDependence | null {
+  const spaced = text.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase();
   if (/\bindependent\b|\bindependend\b/.test(spaced)) return 'endpoint-independent';
   if (/address\s*(?:and|&|,|-and-)\s*port[\s-]*dependent|\bport dependent/.test(spaced)) {
     return 'address-and-port-dependent';
@@ -25,28 +34,34 @@ export function dependenceIn(words: string): Dependence | null {
   return /address[\s-]*dependent/.test(spaced) ? 'address-dependent' : null;
 }
 
-const WORDS: Readonly<Record<Dependence, string>> = {
+const SCOPE_LABELS: Readonly<Record<EndpointDependence, string>> = {
   'endpoint-independent': 'all destinations',
   'address-dependent': 'each address',
   'address-and-port-dependent': 'each address and port',
 };
 
-const MISSED = /inconclusive|fail|unknown|error|timed? ?out|not supported/i;
+const INCONCLUSIVE = /inconclusive|fail|unknown|error|timed? ?out|not supported/i;
 
-function behaviour(field: 'mapping' | 'filtering', words: string): Observation {
-  const none = /\bdirect\b|no nat\b/i.test(words);
+function parseBehavior(field: 'mapping' | 'filtering', text: string): Observation {
+  const none = /\bdirect\b|no nat\b/i.test(text);
   if (none && field === 'mapping') {
-    return found('mapping', 'no translation', { udp: true, open: true });
+    return createObservation('mapping', 'no translation', { udp: true, open: true });
   }
-  const dependence = dependenceIn(words);
+  const dependence = parseDependence(text);
   if (!dependence) {
-    return MISSED.test(words)
-      ? found(field, `the test of ${field} gave no result`, {})
-      : { of: 'unclear', field, means: '' };
+    return INCONCLUSIVE.test(text)
+      ? createObservation(field, `the test of ${field} gave no result`, {})
+      : { kind: 'unclear', field, meaning: '' };
   }
   return field === 'mapping'
-    ? found(field, `an outside port for ${WORDS[dependence]}`, { udp: true, mapping: dependence })
-    : found(field, `lets in by ${dependence} filtering`, { udp: true, filtering: dependence });
+    ? createObservation(field, `an outside port for ${SCOPE_LABELS[dependence]}`, {
+        udp: true,
+        mapping: dependence,
+      })
+    : createObservation(field, `lets in by ${dependence} filtering`, {
+        udp: true,
+        filtering: dependence,
+      });
 }
 
 const SYMMETRIC: NetworkFindings = {
@@ -54,7 +69,7 @@ const SYMMETRIC: NetworkFindings = {
   mapping: 'address-and-port-dependent',
   filtering: 'address-and-port-dependent',
 };
-const cone = (filtering: Dependence): NetworkFindings => ({
+const cone = (filtering: EndpointDependence): NetworkFindings => ({
   udp: true,
   mapping: 'endpoint-independent',
   filtering,
@@ -74,92 +89,115 @@ const CLASSIC: readonly (readonly [RegExp, NetworkFindings])[] = [
   [/restric/i, cone('address-dependent')],
 ];
 
-function classic(words: string): Observation | null {
-  const [, findings] = CLASSIC.find(([form]) => form.test(words.trim())) ?? [];
-  return findings ? found('NAT type', `the NAT type is ${words.trim()}`, findings) : null;
+function parseClassicType(text: string): Observation | null {
+  const [, findings] = CLASSIC.find(([form]) => form.test(text.trim())) ?? [];
+  return findings
+    ? createObservation('NAT type', `the NAT type is ${text.trim()}`, findings)
+    : null;
 }
 
 /** stund's summary: “Independent Mapping, Port Dependent Filter, preserves ports, no hairpin”. */
-function primary(words: string): Observation {
-  const [, independent] = words.match(/(?:^|\b)(Independen[td] |)(?:Dependent )?Mapping/i) ?? [];
+function parseStundSummary(text: string): Observation {
+  const [, independent] = text.match(/(?:^|\b)(Independen[td] |)(?:Dependent )?Mapping/i) ?? [];
   if (independent === undefined) {
-    return classic(words) ?? { of: 'unclear', field: 'Primary', means: '' };
+    return parseClassicType(text) ?? { kind: 'unclear', field: 'Primary', meaning: '' };
   }
-  const [, filter] = words.match(/(Independen[td]|Address Dependent|Port Dependent) Filter/i) ?? [];
-  const filtering = filter ? dependenceIn(filter) : null;
-  return found(
+  const [, filter] = text.match(/(Independen[td]|Address Dependent|Port Dependent) Filter/i) ?? [];
+  const filtering = filter ? parseDependence(filter) : null;
+  return createObservation(
     'Primary',
     independent ? 'one outside port for all' : 'a port for each destination',
     {
       udp: true,
       mapping: independent ? 'endpoint-independent' : 'address-dependent',
       ...(filtering && { filtering }),
-      ...(/preserves ports/i.test(words) && { portKept: true }),
-      ...(/random port/i.test(words) && { portKept: false }),
-      ...(/hairpin/i.test(words) && { hairpin: !/no hairpin/i.test(words) }),
+      ...(/preserves ports/i.test(text) && { portKept: true }),
+      ...(/random port/i.test(text) && { portKept: false }),
+      ...(/hairpin/i.test(text) && { hairpin: !/no hairpin/i.test(text) }),
     },
   );
 }
 
-function endpoint(side: 'local' | 'mapped', text: string): Observation | null {
+function parseEndpoint(side: 'local' | 'mapped', text: string): Observation | null {
   const [ip, port] = splitEndpoint(text) ?? [];
   if (!ip || port === undefined) return null;
-  const means = side === 'local' ? `the socket ${text}` : `seen from outside as ${text}`;
-  return { of: 'port', side, ip, port, means };
+  const meaning = side === 'local' ? `the socket ${text}` : `seen from outside as ${text}`;
+  return { kind: 'port', side, ip, port, meaning };
 }
 
-export const STUN_TESTERS: readonly Rule[] = [
-  [/^Primary: (.+)$/, ([, words]) => primary(words!)],
-  [/^NAT with (.+) Mapping!/i, ([, words]) => behaviour('mapping', words!)],
-  [/^NAT with (.+) Filtering!/i, ([, words]) => behaviour('filtering', words!)],
-  [/^No NAT! /, () => found('no NAT', 'no translation', { udp: true, open: true })],
+export const STUN_TESTER_RULES: readonly LineRule[] = [
+  [/^Primary: (.+)$/, ([, text]) => parseStundSummary(text!)],
+  [/^NAT with (.+) Mapping!/i, ([, text]) => parseBehavior('mapping', text!)],
+  [/^NAT with (.+) Filtering!/i, ([, text]) => parseBehavior('filtering', text!)],
+  [/^No NAT! /, () => createObservation('no NAT', 'no translation', { udp: true, open: true })],
   [
     /^Received a request \(maybe a successful hairpinning\)/,
-    () => found('hairpin', 'its own packet came back: hairpinning', { hairpin: true }),
+    () => createObservation('hairpin', 'its own packet came back: hairpinning', { hairpin: true }),
   ],
   [
     /^(?:=> )?(?:nat (?:mapping(?: behaviou?r)?|behaviou?r)|mapping behaviou?r)\s*[:=]\s*(.+)$/i,
-    ([, words]) => behaviour('mapping', words!),
+    ([, text]) => parseBehavior('mapping', text!),
   ],
   [
     /^(?:=> )?(?:nat filtering(?: behaviou?r)?|filtering behaviou?r)\s*[:=]\s*(.+)$/i,
-    ([, words]) => behaviour('filtering', words!),
+    ([, text]) => parseBehavior('filtering', text!),
   ],
-  [/^Nat with (Independen[td] Mapping and .+? Filter)/i, ([, words]) => primary(words!)],
+  [/^Nat with (Independen[td] Mapping and .+? Filter)/i, ([, text]) => parseStundSummary(text!)],
   [
     /^Binding test: (\w+)/i,
     ([, result]) =>
       /success/i.test(result!)
-        ? found('Binding test', 'a STUN server answered', { udp: true })
-        : found('Binding test', 'no STUN server answered', { stunFailed: true }),
+        ? createObservation('Binding test', 'a STUN server answered', { udp: true })
+        : createObservation('Binding test', 'no STUN server answered', { stunFailed: true }),
   ],
   [
     /^(Behaviou?r|Filtering) test: (\w+)/i,
-    ([, test, result]) => ({ of: 'nothing', means: `the ${test!.toLowerCase()} test: ${result}` }),
+    ([, test, result]) => ({
+      kind: 'nothing',
+      meaning: `the ${test!.toLowerCase()} test: ${result}`,
+    }),
   ],
-  [/^(?:STUN )?receive timeout/i, () => found('timeout', 'a test without an answer', {})],
-  [/^(?:normal |detected )?nat[ -]?type\s*[:=]\s*(.+)$/i, ([, words]) => classic(words!)],
+  [
+    /^(?:STUN )?receive timeout/i,
+    () => createObservation('timeout', 'a test without an answer', {}),
+  ],
+  [/^(?:normal |detected )?nat[ -]?type\s*[:=]\s*(.+)$/i, ([, text]) => parseClassicType(text!)],
   [
     /^(?:Local addr(?:ess)?|LocalAddr)\s*:[\s:]*(\S+)$/i,
-    ([, address]) => endpoint('local', address!),
+    ([, address]) => parseEndpoint('local', address!),
   ],
   [
     /^(?:Mapped address|Received XOR-MAPPED-ADDRESS|UDP reflexive addr)\s*:[\s:]*([^\s,]+)/i,
-    ([, address]) => endpoint('mapped', address!),
+    ([, address]) => parseEndpoint('mapped', address!),
   ],
   [
     /^(\d+) packets transmitted, (\d+) (?:packets )?received/,
     ([, , received]) =>
-      found('ping', `${received} answers to a ping`, { pinged: received !== '0' }),
+      createObservation('ping', `${received} answers to a ping`, { pinged: received !== '0' }),
   ],
-  [/^\d+ bytes from \S+ icmp_seq=/, () => found('', 'an answer to a ping', { pinged: true })],
-  idle(/^PING \S+ \(|^--- \S+ ping statistics/, 'the head of a ping'),
-  idle(/^External (?:port|ip family|ip: (?:none|[\d.]*x+))\b/i, 'a detail of the outside address'),
-  idle(/^(?:Do Test\d|sendto:|recvfrom:|Trying STUN host:|Result: \{)/, 'a step of a test'),
-  idle(/^STUN client version|^running test number|^Return value is/, 'a remark of stun'),
-  idle(
+  [
+    /^\d+ bytes from \S+ icmp_seq=/,
+    () => createObservation('', 'an answer to a ping', { pinged: true }),
+  ],
+  createIgnoreRule(/^PING \S+ \(|^--- \S+ ping statistics/, 'the head of a ping'),
+  createIgnoreRule(
+    /^External (?:port|ip family|ip: (?:none|[\d.]*x+))\b/i,
+    'a detail of the outside address',
+  ),
+  createIgnoreRule(
+    /^(?:Do Test\d|sendto:|recvfrom:|Trying STUN host:|Result: \{)/,
+    'a step of a test',
+  ),
+  createIgnoreRule(
+    /^STUN client version|^running test number|^Return value is/,
+    'a remark of stun',
+  ),
+  createIgnoreRule(
     /^(?:-= .+ =-|RFC 5780 response|No ALG:|Response origin:|Other addr(?:ess)?:|Connecting to STUN|Mapping Test|Filtering Test|Sending|Resolved)/i,
     'a step of a test',
   ),
-  [/^(?:\w+ )?NAT[ -]?type\s*[:=]\s*\S/i, () => ({ of: 'unclear', field: 'NAT type', means: '' })],
+  [
+    /^(?:\w+ )?NAT[ -]?type\s*[:=]\s*\S/i,
+    () => ({ kind: 'unclear', field: 'NAT type', meaning: '' }),
+  ],
 ];

@@ -1,5 +1,5 @@
 import type { Located, TurnEvent } from './observation.ts';
-import { NOTHING, type Part } from './part.ts';
+import { type AnswerPart, EMPTY_PART } from './part.ts';
 
 /** RFC 8656 §19 and RFC 8489 §14.8, for the requests that clients make. */
 const CODES: Readonly<Record<number, string>> = {
@@ -12,18 +12,20 @@ const CODES: Readonly<Record<number, string>> = {
   508: 'the relay has no ports left',
 };
 
-/** What the log of a TURN server says. The first request of every client is refused with 401. */
-export function turnPart(events: readonly Located<TurnEvent>[]): Part {
-  if (events.length === 0) return NOTHING;
+/** Builds the part of the answer on a TURN log. A 401 for a client's first request is normal. */
+export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPart {
+  if (events.length === 0) return EMPTY_PART;
   const last = <Key extends keyof TurnEvent>(key: Key): TurnEvent[Key] | undefined =>
     events.findLast((event) => event[key] !== undefined)?.[key];
   const user = last('user') || undefined;
   const allocated = events.some((event) => event.allocated);
   const denied = last('denied');
   const lifetime = last('lifetime');
-  const refusals = events.filter(({ refused }) => refused !== undefined && refused !== 438);
+  const refusals = events.filter(({ errorCode }) => errorCode !== undefined && errorCode !== 438);
   // A server's log tells whether the request had a name; a client's tells only the order.
-  const real = refusals.filter(({ refused, named }, i) => refused !== 401 || (named ?? i > 0));
+  const real = refusals.filter(
+    ({ errorCode, hasUsername }, i) => errorCode !== 401 || (hasUsername ?? i > 0),
+  );
   const facts = {
     ...(user && { user }),
     ...(allocated && { allocated }),
@@ -38,7 +40,7 @@ export function turnPart(events: readonly Located<TurnEvent>[]): Part {
         .filter((event) => event.denied === denied)
         .map(({ line }) => line)
         .slice(0, 1),
-      says: `The relay works; it does not send to ${denied}, which it is told to deny.`,
+      summary: `The relay works; it does not send to ${denied}, which it is told to deny.`,
       advice: [
         'Leave that as it is: the relay would open its own network to strangers. The next pair of candidates, with the outside address of the other side, is the one to use.',
       ],
@@ -48,31 +50,31 @@ export function turnPart(events: readonly Located<TurnEvent>[]): Part {
       ],
     };
   }
-  const code = real.at(-1)?.refused;
+  const code = real.at(-1)?.errorCode;
   if (allocated && (code === undefined || code === 401)) {
     return {
-      ...{ ...NOTHING, verdict: 'The relay works.' },
-      says: `Healthy: ${who} got a place on the relay. The refusal with 401 before it is how every client begins.`,
+      ...{ ...EMPTY_PART, verdict: 'The relay works.' },
+      summary: `Healthy: ${who} got a place on the relay. The refusal with 401 before it is how every client begins.`,
       facts,
       missing: ['Whether data flowed: the lines “usage: … rp=, sp=” count the packets.'],
     };
   }
   return {
-    ...NOTHING,
-    ...refusalPart(code, who),
+    ...EMPTY_PART,
+    ...describeRefusal(code, who),
     causes: real.slice(-1).map(({ line }) => line),
     facts: { ...facts, ...(code && { error: code }) },
   };
 }
 
-function refusalPart(
+function describeRefusal(
   code: number | undefined,
   who: string,
-): Pick<Part, 'verdict' | 'says' | 'missing'> {
+): Pick<AnswerPart, 'verdict' | 'summary' | 'missing'> {
   if (code === 401) {
     return {
       verdict: 'The relay refused the login.',
-      says: `The relay did not accept the name or the password of ${who}.`,
+      summary: `The relay did not accept the name or the password of ${who}.`,
       missing: [
         'Which of the two is wrong, or whether a password with an end date has run out: the configuration of the relay tells.',
       ],
@@ -81,12 +83,12 @@ function refusalPart(
   if (code !== undefined) {
     return {
       verdict: 'A relay request failed.',
-      says: `The relay refused a request with ${code}: ${CODES[code] ?? 'a reason that the line does not name'}.`,
+      summary: `The relay refused a request with ${code}: ${CODES[code] ?? 'a reason that the line does not name'}.`,
       missing: [],
     };
   }
   return {
-    ...{ verdict: null, says: null },
+    ...{ verdict: null, summary: null },
     missing: [
       'Whether the client got a place on the relay: the first request is always refused with 401, and the next lines of the session tell. Where none follow, the refusal did not reach the client, or it has no name and password.',
     ],

@@ -1,58 +1,66 @@
 import { drawInt, type RandomState } from '../../../../lab/random.ts';
 import type { Endpoint } from '../net/address.ts';
-import type { PuncherState } from './puncher-state.ts';
-import type { Reaction } from './react.ts';
-import type { Effect } from './types.ts';
+import type { HolePuncherState } from './hole-puncher-state.ts';
+import type { AgentReaction } from './react.ts';
+import type { AgentEffect } from './types.ts';
 
-/** How a hard side is met: it opens many sockets, the easy side tries ports at random. */
-export interface BirthdayConfig {
+/**
+ * Birthday-paradox port guessing: the peer behind an endpoint-dependent NAT opens `sockets`
+ * sockets, and the other probes up to `probes` random ports.
+ */
+export interface BirthdayProbingConfig {
   readonly sockets: number;
   readonly probes: number;
   /** Milliseconds between two probes. */
-  readonly gap: number;
+  readonly intervalMs: number;
 }
 
-/** Ports that are guessed among: all but the well-known ones. */
-export const GUESSED = { first: 1025, last: 65_535 } as const;
-const FIRST_SOCKET = 50_000;
+/** Range of guessed ports, which excludes the well-known ones. */
+export const GUESSED_PORTS = { first: 1025, last: 65_535 } as const;
+const FIRST_SOCKET_PORT = 50_000;
 
-/** The hard side: one probe from each of many sockets, so that each has a mapping. */
+/** Sends one probe from each of many new sockets, so that each gets a NAT mapping. */
 export function openSockets(
-  { sockets, gap }: BirthdayConfig,
+  { sockets, intervalMs }: BirthdayProbingConfig,
   own: Endpoint,
-  agent: PuncherState,
-): { readonly agent: PuncherState; readonly effects: readonly Effect[] } {
-  const [to] = agent.heard!.candidates;
+  agent: HolePuncherState,
+): { readonly agent: HolePuncherState; readonly effects: readonly AgentEffect[] } {
+  const [to] = agent.remoteDescription!.candidates;
   if (!to) return { agent, effects: [] };
-  const ports = Array.from({ length: sockets }, (_, i) => FIRST_SOCKET + i);
+  const ports = Array.from({ length: sockets }, (_, i) => FIRST_SOCKET_PORT + i);
   return {
-    agent: { ...agent, sockets: ports },
+    agent: { ...agent, extraPorts: ports },
     effects: ports.map((port, i) => ({
-      do: 'send',
+      kind: 'send',
       from: { ...own, port },
       to: { ip: to.ip, port: to.port },
       payload: { is: 'probe', transaction: 10_000 + i },
       protocol: 'udp',
-      after: Math.floor((i * gap) / 16),
+      after: Math.floor((i * intervalMs) / 16),
     })),
   };
 }
 
-/** The easy side: a probe to a port that it has not tried, as long as there are probes left. */
-export function guess(
-  { probes, gap }: BirthdayConfig,
+/** Probes one untried port and schedules the next guess, until the probe budget is spent. */
+export function probeRandomPort(
+  { probes, intervalMs }: BirthdayProbingConfig,
   own: Endpoint,
-  agent: PuncherState,
+  agent: HolePuncherState,
   random: RandomState,
-): Reaction<PuncherState> {
-  const [at] = agent.heard!.candidates;
-  if (!at || agent.guessed.length >= probes) return { agent, effects: [], random };
-  let [port, next] = drawInt(random, GUESSED.first, GUESSED.last);
-  while (agent.guessed.includes(port)) [port, next] = drawInt(next, GUESSED.first, GUESSED.last);
-  const payload = { is: 'probe', transaction: 20_000 + agent.guessed.length } as const;
-  const effects: Effect[] = [
-    { do: 'send', from: own, to: { ip: at.ip, port }, payload, protocol: 'udp', after: 0 },
-    { do: 'wake', timer: 'guess', after: gap },
+): AgentReaction<HolePuncherState> {
+  const [at] = agent.remoteDescription!.candidates;
+  if (!at || agent.guessedPorts.length >= probes) return { agent, effects: [], random };
+  let [port, next] = drawInt(random, GUESSED_PORTS.first, GUESSED_PORTS.last);
+  while (agent.guessedPorts.includes(port))
+    [port, next] = drawInt(next, GUESSED_PORTS.first, GUESSED_PORTS.last);
+  const payload = { is: 'probe', transaction: 20_000 + agent.guessedPorts.length } as const;
+  const effects: AgentEffect[] = [
+    { kind: 'send', from: own, to: { ip: at.ip, port }, payload, protocol: 'udp', after: 0 },
+    { kind: 'wake', timer: 'guess', after: intervalMs },
   ];
-  return { agent: { ...agent, guessed: [...agent.guessed, port] }, effects, random: next };
+  return {
+    agent: { ...agent, guessedPorts: [...agent.guessedPorts, port] },
+    effects,
+    random: next,
+  };
 }

@@ -1,121 +1,160 @@
-import { type Endpoint, same } from '../net/address.ts';
+import { type Endpoint, isSameEndpoint } from '../net/address.ts';
 import type { Payload } from '../net/types.ts';
-import { natPmpRebooted } from './epoch.ts';
-import { type PuncherState, type Reacted, type Self, send, toRelay } from './puncher-state.ts';
-import type { Candidate, Effect } from './types.ts';
+import { hasGatewayRebooted } from './epoch.ts';
+import {
+  type AgentUpdate,
+  createSendEffect,
+  type HolePuncherState,
+  type PeerContext,
+  sendToRelay,
+} from './hole-puncher-state.ts';
+import type { AgentEffect, Candidate } from './types.ts';
 
-/** What a peer does until it can tell the other where it may be tried. */
+/** Candidate gathering of the hole-punching agent. */
 
-/** How long it waits for answers before it goes on without them. */
-const GATHERING = 1600;
-/** How long a device is given to answer before the servers are asked. RFC 6886 §3.1. */
-const GATEWAY_WAIT = 250;
-/** Seconds for which a port is asked for. RFC 6886 §3.3. */
-const LIFETIME = 7200;
+const GATHERING_TIMEOUT_MS = 1600;
+/** Time to wait for a port mapping before querying the STUN servers. RFC 6886 §3.1. */
+const GATEWAY_TIMEOUT_MS = 250;
+/** Requested lifetime. RFC 6886 §3.3. */
+const MAPPING_LIFETIME_SECONDS = 7200;
 
-/** Asks the own device for a port, where it is to, before anything else uses that port. */
-export function start(self: Self, agent: PuncherState): Reacted {
+/**
+ * Starts gathering. A port mapping, if configured, is requested before anything else uses the port.
+ */
+export function startGathering(self: PeerContext, agent: HolePuncherState): AgentUpdate {
   const { config } = self;
-  const effects: Effect[] = [
-    { do: 'wake', timer: 'gathered', after: GATHERING },
-    ...toRelay(self, { is: 'syn' }),
+  const effects: AgentEffect[] = [
+    { kind: 'wake', timer: 'gathered', after: GATHERING_TIMEOUT_MS },
+    ...sendToRelay(self, { is: 'syn' }),
   ];
   if (!config.gateway) {
-    const asked = askServers(self, agent);
-    return { agent: asked.agent, effects: [...effects, ...asked.effects] };
+    const update = sendBindingRequests(self, agent);
+    return { agent: update.agent, effects: [...effects, ...update.effects] };
   }
-  effects.push({ do: 'wake', timer: 'no-gateway', after: GATEWAY_WAIT });
+  effects.push({ kind: 'wake', timer: 'no-gateway', after: GATEWAY_TIMEOUT_MS });
   return { agent, effects: [...effects, ...requestPort(self)] };
 }
 
-function requestPort({ config, own }: Self): readonly Effect[] {
+function requestPort({ config, localEndpoint }: PeerContext): readonly AgentEffect[] {
   if (!config.gateway) return [];
   const { protocol } = config;
-  const request = { is: 'port-request', protocol, inside: own.port, lifetime: LIFETIME } as const;
-  return [send(own, config.gateway, request)];
+  const request = {
+    is: 'port-request',
+    protocol,
+    inside: localEndpoint.port,
+    lifetime: MAPPING_LIFETIME_SECONDS,
+  } as const;
+  return [createSendEffect(localEndpoint, config.gateway, request)];
 }
 
-/** How the own socket is seen, asked of every server at once. */
-export function askServers({ config, own }: Self, agent: PuncherState): Reacted {
+/** Queries all STUN servers at once from the main socket. */
+export function sendBindingRequests(
+  { config, localEndpoint }: PeerContext,
+  agent: HolePuncherState,
+): AgentUpdate {
   return {
-    agent: { ...agent, asked: config.servers.length },
-    effects: config.servers.map((to, i) =>
-      send(own, to, { is: 'stun-request', transaction: i }, config.protocol),
+    agent: { ...agent, pendingStunRequests: config.stunServers.length },
+    effects: config.stunServers.map((to, i) =>
+      createSendEffect(localEndpoint, to, { is: 'stun-request', transaction: i }, config.protocol),
     ),
   };
 }
 
-/** Tells the other what there is to try. */
-export function gathered(self: Self, agent: PuncherState): Reacted {
+/** Signals the candidates to the peer, and starts probing if the peer's have arrived. */
+export function finishGathering(self: PeerContext, agent: HolePuncherState): AgentUpdate {
   const { config } = self;
   const ready = { ...agent, phase: 'gathered' as const };
-  // The other hears it only then: neither is to begin before both know.
-  const probing = ready.heard
-    ? begin(self, ready, config.signalling)
+  // Probing waits for the signalling delay, so that neither peer starts before both have
+  // candidates.
+  const probing = ready.remoteDescription
+    ? startProbing(self, ready, config.signallingDelayMs)
     : { agent: ready, effects: [] };
-  return { agent: probing.agent, effects: [tell(self, agent), ...probing.effects] };
+  return { agent: probing.agent, effects: [signalCandidates(self, agent), ...probing.effects] };
 }
 
-function tell({ config, own }: Self, { candidates, hard }: PuncherState): Effect {
-  // Without a NAT it is the one that STUN saw.
-  const seen = !config.offersHost || candidates.some((c) => same(c, own));
-  const offered: readonly Candidate[] = seen
+function signalCandidates(
+  { config, localEndpoint }: PeerContext,
+  { candidates, mappingVaries }: HolePuncherState,
+): AgentEffect {
+  // Without a NAT the host candidate equals the reflexive one.
+  const omitsHost = !config.offersHost || candidates.some((c) => isSameEndpoint(c, localEndpoint));
+  const offered: readonly Candidate[] = omitsHost
     ? candidates
-    : [...candidates, { ...own, kind: 'host' }];
+    : [...candidates, { ...localEndpoint, kind: 'host' }];
   return {
-    do: 'signal',
+    kind: 'signal',
     to: config.peer,
-    signal: { candidates: offered, hard },
-    after: config.signalling,
+    signal: { candidates: offered, hard: mappingVaries },
+    after: config.signallingDelayMs,
   };
 }
 
-/** Both know of each other: the first probe is due. */
-export function begin({ config }: Self, agent: PuncherState, after: number): Reacted {
+/** Schedules the first probe, `after` milliseconds plus the configured delay from now. */
+export function startProbing(
+  { config }: PeerContext,
+  agent: HolePuncherState,
+  after: number,
+): AgentUpdate {
   return {
     agent: { ...agent, phase: 'probing' },
-    effects: [{ do: 'wake', timer: 'probe', after: after + config.waits }],
+    effects: [{ kind: 'wake', timer: 'probe', after: after + config.probeDelayMs }],
   };
 }
 
-/** The own device has answered: now the servers can be asked, or the other be told anew. */
-export function given(
-  self: Self,
-  agent: PuncherState,
+/** Adds the mapped candidate, then queries the STUN servers or, after gathering, signals again. */
+export function handlePortMappingResponse(
+  self: PeerContext,
+  agent: HolePuncherState,
   { outside }: Extract<Payload, { is: 'port-answer' }>,
-): Reacted {
+): AgentUpdate {
   const mapped: Candidate[] = outside ? [{ ...outside, kind: 'mapped' }] : [];
-  // One that was given before is worth nothing any more.
+  // An earlier mapped candidate is obsolete.
   const others = agent.candidates.filter(({ kind }) => kind !== 'mapped');
-  const grown = { ...agent, candidates: [...others, ...mapped] };
-  if (agent.phase === 'gathering') return askServers(self, grown);
-  return { agent: grown, effects: [tell(self, grown)] };
+  const updated = { ...agent, candidates: [...others, ...mapped] };
+  if (agent.phase === 'gathering') return sendBindingRequests(self, updated);
+  return { agent: updated, effects: [signalCandidates(self, updated)] };
 }
 
-/** The own device lets everybody know that it is there: if it has forgotten all, it is asked again. */
-export function announcement(self: Self, agent: PuncherState, epoch: number, now: number): Reacted {
-  const heard = { epoch, at: now / 1000 };
-  if (!agent.epoch || !natPmpRebooted(agent.epoch, heard)) return { agent, effects: [] };
-  return { agent: { ...agent, epoch: heard }, effects: requestPort(self) };
+/** Requests the port mapping again if the announced epoch shows a gateway restart. */
+export function handleGatewayAnnouncement(
+  self: PeerContext,
+  agent: HolePuncherState,
+  epoch: number,
+  now: number,
+): AgentUpdate {
+  const sample = { epoch, at: now / 1000 };
+  if (!agent.epoch || !hasGatewayRebooted(agent.epoch, sample)) return { agent, effects: [] };
+  return { agent: { ...agent, epoch: sample }, effects: requestPort(self) };
 }
 
-/** Where a port is forwarded nobody outside can tell: the peer has to know, and to say it. */
-const forwardedTo = ({ config }: Self, { ip, port }: Endpoint): readonly Candidate[] =>
-  config.forwarded && port !== config.port ? [{ ip, port: config.port, kind: 'mapped' }] : [];
+/** Returns the candidate of a manually forwarded port, which STUN cannot discover. */
+const getForwardedCandidates = (
+  { config }: PeerContext,
+  { ip, port }: Endpoint,
+): readonly Candidate[] =>
+  config.hasPortForward && port !== config.port ? [{ ip, port: config.port, kind: 'mapped' }] : [];
 
-/** An answer to one of the questions at the start. */
-export function seen(self: Self, agent: PuncherState, found: Candidate): Reacted {
+/** Records a server-reflexive candidate; the last response finishes gathering. */
+export function handleBindingResponse(
+  self: PeerContext,
+  agent: HolePuncherState,
+  reflexive: Candidate,
+): AgentUpdate {
   if (agent.phase !== 'gathering') return { agent, effects: [] };
   const { candidates } = agent;
   const other = candidates.find(({ kind }) => kind === 'reflexive');
-  const hard = agent.hard || (!!other && !same(other, found));
-  const known = other || candidates.some((c) => same(c, found));
-  const grown: PuncherState = {
+  const mappingVaries = agent.mappingVaries || (!!other && !isSameEndpoint(other, reflexive));
+  const known = other || candidates.some((c) => isSameEndpoint(c, reflexive));
+  const updated: HolePuncherState = {
     ...agent,
-    asked: agent.asked - 1,
-    hard,
-    // Two answers that differ: the first is as good a guess as the second.
-    candidates: known ? candidates : [...candidates, found, ...forwardedTo(self, found)],
+    pendingStunRequests: agent.pendingStunRequests - 1,
+    mappingVaries,
+    // If two responses differ the first is kept: neither predicts the port better.
+    candidates: known
+      ? candidates
+      : [...candidates, reflexive, ...getForwardedCandidates(self, reflexive)],
   };
-  return grown.asked === 0 ? gathered(self, grown) : { agent: grown, effects: [] };
+  return updated.pendingStunRequests === 0
+    ? finishGathering(self, updated)
+    : { agent: updated, effects: [] };
 }

@@ -1,22 +1,29 @@
 import type { RandomState } from '../../../../lab/random.ts';
 import type { Host } from '../net/types.ts';
-import { kindOfAgent } from './registry.ts';
-import type { AgentState, Effect, Input } from './types.ts';
+import { getAgentKind } from './registry.ts';
+import type { AgentEffect, AgentInput, AgentState } from './types.ts';
 
-/** An agent after something happened to it, and what it does about it. */
-export interface Reaction<S> {
+/** Result of one input: the agent's next state, its effects, and the advanced random state. */
+export interface AgentReaction<S> {
   readonly agent: S;
-  readonly effects: readonly Effect[];
+  readonly effects: readonly AgentEffect[];
   readonly random: RandomState;
 }
 
-/** Pure: what an agent knows, what happens, the time in milliseconds, and chance. */
-export function react(
-  { agent: config, ip, also }: Host,
+/** Passes an input to a host's agent. Pure; `now` is in milliseconds. */
+export function stepAgent(
+  { agent: config, ip, additionalIps }: Host,
   agent: AgentState,
-  input: Input,
+  input: AgentInput,
   now: number,
   random: RandomState,
-): Reaction<AgentState> {
-  return kindOfAgent(config).react(config, [ip, ...(also ?? [])], agent, input, now, random);
+): AgentReaction<AgentState> {
+  return getAgentKind(config).react(
+    config,
+    [ip, ...(additionalIps ?? [])],
+    agent,
+    input,
+    now,
+    random,
+  );
 }

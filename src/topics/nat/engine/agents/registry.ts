@@ -1,40 +1,40 @@
 import type { RandomState } from '../../../../lab/random.ts';
-import type { Reaction } from './react.ts';
-import type { AgentConfig, AgentState, Input } from './types.ts';
+import type { AgentReaction } from './react.ts';
+import type { AgentConfig, AgentInput, AgentState } from './types.ts';
 
-/** How the network begins and asks one kind of agent. Both are pure. */
+/** Implementation of one kind of agent (the program on a host). Both functions are pure. */
 export interface AgentKind<Config, State> {
-  fresh(config: Config): State;
+  init(config: Config): State;
   react(
     config: Config,
-    /** Its own, the first one first. */
+    /** IP addresses of the host, primary first. */
     addresses: readonly string[],
     agent: State,
-    input: Input,
+    input: AgentInput,
     now: number,
     random: RandomState,
-  ): Reaction<State>;
+  ): AgentReaction<State>;
 }
 
 type AnyKind = AgentKind<AgentConfig, AgentState>;
 
 /**
- * Filled while modules load, by those that build worlds: a page then carries the agents
- * that its figures need, and not ICE with each of them.
+ * Filled by side-effect imports in the topology builders, so that a page bundles only the agents
+ * that its figures need.
  */
-const known = new Map<AgentConfig['is'], AnyKind>();
+const registry = new Map<AgentConfig['is'], AnyKind>();
 
-/** Makes a kind of agent known under the names that its configurations have. */
-export function makeKnown<Config extends AgentConfig, State extends AgentState>(
+/** Registers an implementation under the `is` tags of its configurations. */
+export function registerAgent<Config extends AgentConfig, State extends AgentState>(
   names: readonly Config['is'][],
   kind: AgentKind<Config, State>,
 ): void {
-  for (const name of names) known.set(name, kind as unknown as AnyKind);
+  for (const name of names) registry.set(name, kind as unknown as AnyKind);
 }
 
-/** Throws where nobody has made it known: the world’s builder has to import it. */
-export function kindOfAgent(config: AgentConfig): AnyKind {
-  const kind = known.get(config.is);
+/** Throws if the agent is not registered: the topology builder must import its module. */
+export function getAgentKind(config: AgentConfig): AnyKind {
+  const kind = registry.get(config.is);
   if (!kind) throw new Error(`No agent is known as ${config.is}.`);
   return kind;
 }

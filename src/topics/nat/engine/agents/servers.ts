@@ -1,47 +1,48 @@
-import { type Endpoint, same } from '../net/address.ts';
+import { type Endpoint, isSameEndpoint } from '../net/address.ts';
 import type { Packet } from '../net/types.ts';
-import { makeKnown } from './registry.ts';
-import type { Effect, Input } from './types.ts';
+import { registerAgent } from './registry.ts';
+import type { AgentEffect, AgentInput } from './types.ts';
 
 export type ServerConfig =
   | {
       readonly is: 'stun-server';
       /** The other address and port that it can answer from. RFC 5780 §6. */
       readonly other: Endpoint;
-      /** It knows nothing of CHANGE-REQUEST, and leaves it out of account. */
+      /** Whether the server ignores CHANGE-REQUEST. */
       readonly ignoresChange?: boolean;
     }
-  /** Passes on what its clients send to each other, over a connection that each opened. */
+  /** Relay that forwards between clients, over connections that they opened. */
   | { readonly is: 'relay' }
-  /** Hears everything and says nothing. */
+  /** Sink that discards all packets. */
   | { readonly is: 'silent' };
 
 export interface ServerState {
   readonly is: 'server';
-  /** Of a relay: where each client’s connection comes from. */
+  /** Source endpoint of each relay client, by host ID. */
   readonly clients: Readonly<Record<string, Endpoint>>;
 }
 
-export const freshServer: ServerState = { is: 'server', clients: {} };
+export const initialServerState: ServerState = { is: 'server', clients: {} };
 
-/** A server’s reaction. It needs no chance. */
-export function server(
+/** Handles one input of a STUN server, relay or sink, deterministically. */
+export function stepServer(
   config: ServerConfig,
   agent: ServerState,
-  input: Input,
-): { readonly agent: ServerState; readonly effects: readonly Effect[] } {
+  input: AgentInput,
+): { readonly agent: ServerState; readonly effects: readonly AgentEffect[] } {
   if (input.kind !== 'packet') return { agent, effects: [] };
   const { packet } = input;
-  if (config.is === 'stun-server') return { agent, effects: answerStun(config, packet) };
-  if (config.is === 'relay') return relay(agent, packet);
+  if (config.is === 'stun-server')
+    return { agent, effects: respondToBindingRequest(config, packet) };
+  if (config.is === 'relay') return relayPacket(agent, packet);
   return { agent, effects: [] };
 }
 
 /** A Binding response to where the request was seen from. RFC 8489 §6.3.1. */
-function answerStun(
+function respondToBindingRequest(
   { other, ignoresChange }: Extract<ServerConfig, { is: 'stun-server' }>,
   { from, to, payload, protocol }: Packet,
-): readonly Effect[] {
+): readonly AgentEffect[] {
   if (payload.is !== 'stun-request') return [];
   const { transaction } = payload;
   const change = ignoresChange ? undefined : payload.change;
@@ -51,7 +52,7 @@ function answerStun(
   };
   return [
     {
-      do: 'send',
+      kind: 'send',
       from: answerFrom,
       to: from,
       payload: { is: 'stun-answer', transaction, mapped: from, other },
@@ -61,24 +62,25 @@ function answerStun(
   ];
 }
 
-function relay(
+function relayPacket(
   agent: ServerState,
   packet: Packet,
-): { readonly agent: ServerState; readonly effects: readonly Effect[] } {
+): { readonly agent: ServerState; readonly effects: readonly AgentEffect[] } {
   const { by, from, to, payload, protocol } = packet;
   const known = agent.clients[by];
-  const clients = known && same(known, from) ? agent.clients : { ...agent.clients, [by]: from };
+  const clients =
+    known && isSameEndpoint(known, from) ? agent.clients : { ...agent.clients, [by]: from };
   const target = payload.is === 'relayed' ? clients[payload.peer] : undefined;
-  const effects: Effect[] = target
-    ? [{ do: 'send', from: to, to: target, payload, protocol, after: 0 }]
+  const effects: AgentEffect[] = target
+    ? [{ kind: 'send', from: to, to: target, payload, protocol, after: 0 }]
     : [];
   return { agent: { ...agent, clients }, effects };
 }
 
-makeKnown<ServerConfig, ServerState>(['stun-server', 'relay', 'silent'], {
-  fresh: () => freshServer,
+registerAgent<ServerConfig, ServerState>(['stun-server', 'relay', 'silent'], {
+  init: () => initialServerState,
   react: (config, _, agent, input, _now, random) => ({
     random,
-    ...server(config, agent, input),
+    ...stepServer(config, agent, input),
   }),
 });

@@ -1,71 +1,76 @@
-import type { DiscovererConfig, DiscovererState } from '../discovery/discoverer.ts';
+import type { DiscoveryClientConfig, DiscoveryClientState } from '../discovery/client.ts';
 import type { TurnServerConfig, TurnServerState } from '../ice/turn-server.ts';
 import type { IceConfig, IceDescription, IceState } from '../ice/types.ts';
 import type { Endpoint } from '../net/address.ts';
 import type { Packet, Payload, Protocol } from '../net/types.ts';
-import type { TalkerConfig, TalkerState } from '../path/talker.ts';
-import type { AskerConfig, AskerState } from './asker.ts';
-import type { HandConfig, HandState } from './hand.ts';
-import type { PuncherConfig, PuncherState } from './puncher-state.ts';
+import type { MigratingPeerConfig, MigratingPeerState } from '../path/migrating-peer.ts';
+import type { HolePuncherConfig, HolePuncherState } from './hole-puncher-state.ts';
+import type { ManualHostConfig, ManualHostState } from './manual-host.ts';
 import type { ServerConfig, ServerState } from './servers.ts';
+import type { StunClientConfig, StunClientState } from './stun-client.ts';
 
-/** An address that a peer offers: its own, seen by a server, or given by its device or a relay. */
+/** Endpoint that a peer signals: local, STUN-reflexive, from a port mapping, or on a relay. */
 export interface Candidate extends Endpoint {
   readonly kind: 'host' | 'reflexive' | 'mapped' | 'relayed';
 }
 
-/** What peers tell each other beside the path that they look for. */
+/** Message between peers on the out-of-band signalling channel. */
 export interface Signal {
   readonly candidates: readonly Candidate[];
-  /** Two servers saw two different ports. */
+  /**
+   * Whether the sender's mapping is endpoint-dependent: two STUN servers reported different ports.
+   */
   readonly hard: boolean;
-  /** What an ICE agent tells beside that. */
+  /** Credentials and full candidates, from ICE agents only. */
   readonly ice?: IceDescription;
 }
 
-/** What happens to an agent. */
-export type Input =
+/** Input to an agent; `wake` is an expired timer. */
+export type AgentInput =
   | { readonly kind: 'start' }
   | { readonly kind: 'wake'; readonly timer: string }
   | { readonly kind: 'packet'; readonly packet: Packet }
   | { readonly kind: 'signal'; readonly from: string; readonly signal: Signal };
 
-/** What an agent does about it. `after` is in milliseconds from now. */
-export type Effect =
+/**
+ * Output of an agent: a packet, a timer (`wake`), a signal or a log line (`note`). `after` is a
+ * delay in milliseconds.
+ */
+export type AgentEffect =
   | {
-      readonly do: 'send';
+      readonly kind: 'send';
       readonly from: Endpoint;
       readonly to: Endpoint;
       readonly payload: Payload;
       readonly protocol: Protocol;
       readonly after: number;
-      /** Its time to live is over before it reaches the other’s network. */
+      /** Whether the TTL expires before the packet reaches the peer's network. */
       readonly short?: boolean;
     }
-  | { readonly do: 'wake'; readonly timer: string; readonly after: number }
+  | { readonly kind: 'wake'; readonly timer: string; readonly after: number }
   | {
-      readonly do: 'signal';
+      readonly kind: 'signal';
       readonly to: string;
       readonly signal: Signal;
       readonly after: number;
     }
-  | { readonly do: 'note'; readonly words: string };
+  | { readonly kind: 'note'; readonly text: string };
 
 export type AgentConfig =
-  | PuncherConfig
+  | HolePuncherConfig
   | ServerConfig
   | IceConfig
   | TurnServerConfig
-  | DiscovererConfig
-  | TalkerConfig
-  | AskerConfig
-  | HandConfig;
+  | DiscoveryClientConfig
+  | MigratingPeerConfig
+  | StunClientConfig
+  | ManualHostConfig;
 export type AgentState =
-  | PuncherState
+  | HolePuncherState
   | ServerState
   | IceState
   | TurnServerState
-  | DiscovererState
-  | TalkerState
-  | AskerState
-  | HandState;
+  | DiscoveryClientState
+  | MigratingPeerState
+  | StunClientState
+  | ManualHostState;

@@ -1,27 +1,30 @@
-/** One hard side with open ports, one easy side that guesses. */
+/**
+ * Birthday-paradox port guessing: B, behind a symmetric NAT, opens many ports, and A probes at
+ * random.
+ */
 export interface BirthdayConfig {
-  /** Sockets that the hard side opens, each toward the easy side. */
+  /** Number of sockets that B opens toward A. */
   readonly sockets: number;
-  /** Guesses that the easy side has. */
+  /** Maximum number of guesses per trial. */
   readonly probes: number;
   /** Guesses a second. */
   readonly rate: number;
-  /** Runs that are played after the first. */
+  /** Number of trials after the first. */
   readonly runs: number;
 }
 
 export interface BirthdayState {
   readonly config: BirthdayConfig;
   readonly seed: number;
-  /** Which run is played guess by guess. */
+  /** Index of the trial that is stepped guess by guess. */
   readonly trial: number;
-  /** Outside ports of the hard side’s sockets, in the order in which they were given out. */
-  readonly open: readonly number[];
-  /** What the easy side guesses, in order; how many of it it has tried. */
+  /** External ports of B's sockets, in order; the first `openedCount` are open so far. */
+  readonly openPorts: readonly number[];
+  /** Ports that A guesses, in order; the first `guessCount` have been tried. */
   readonly guesses: readonly number[];
-  readonly opened: number;
-  readonly tried: number;
-  /** Of every run that was played through: the guess that hit, −1 where none did. */
+  readonly openedCount: number;
+  readonly guessCount: number;
+  /** Number of guesses until the hit, for each finished trial; −1 without a hit. */
   readonly hits: readonly number[];
 }
 

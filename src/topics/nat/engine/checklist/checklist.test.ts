@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { type Frame, findViolation } from '../../../../lab/engine.ts';
 import { computeFrames, createMainRun, labelFrames } from '../../../../lab/timeline.ts';
 import { checklistScenarios } from '../../checklist-scenarios.ts';
-import { type IcePairConfig, PLAIN_ICE } from '../ice/pair.ts';
-import { iceAgents } from '../ice/run.ts';
+import { DEFAULT_ICE_PAIR, type IcePairConfig } from '../ice/pair.ts';
+import { getIceAgents } from '../ice/run.ts';
 import { runIce } from '../ice/testing/run.ts';
-import { KIND_IDS, type KindId } from '../kinds.ts';
-import { show } from '../net/address.ts';
-import { type ChecklistAction, checklistEngine, settled } from './engine.ts';
-import { CHANGES, changesOf } from './settings.ts';
+import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
+import { formatEndpoint } from '../net/address.ts';
+import { type ChecklistAction, checklistEngine, isFinished } from './engine.ts';
+import { CONFIG_CHANGES, createConfigSchema } from './settings.ts';
 import type { ChecklistEvent, ChecklistState } from './types.ts';
 
 type ChecklistFrame = Frame<ChecklistState, ChecklistAction, ChecklistEvent>;
@@ -20,7 +20,7 @@ interface Moment {
   readonly events: readonly ChecklistEvent[];
 }
 
-/** A sentence or more, with nothing in it that was not filled in. */
+/** Asserts the invariants, and that the caption is complete. */
 function expectSound({ state, events }: Moment): void {
   expect(findViolation(checklistEngine, state)).toBeNull();
   const caption = checklistEngine.caption(state, events);
@@ -30,9 +30,9 @@ function expectSound({ state, events }: Moment): void {
 
 function play(more: Partial<IcePairConfig>, seed = 5): readonly Moment[] {
   const moments: Moment[] = [
-    { state: checklistEngine.init({ ...PLAIN_ICE, ...more }, seed), events: [] },
+    { state: checklistEngine.init({ ...DEFAULT_ICE_PAIR, ...more }, seed), events: [] },
   ];
-  while (!settled(moments.at(-1)!.state)) {
+  while (!isFinished(moments.at(-1)!.state)) {
     moments.push(checklistEngine.step(moments.at(-1)!.state, { type: 'next' }));
   }
   return moments;
@@ -53,17 +53,17 @@ describe.each(checklistScenarios)('$id', (scenario) => {
 });
 
 const KINDS = ['none', 'restricted-cone', 'port-restricted-cone', 'symmetric', 'linux'] as const;
-const pairs: readonly (readonly [KindId, KindId])[] = KINDS.flatMap((a) =>
+const pairs: readonly (readonly [DeviceKindId, DeviceKindId])[] = KINDS.flatMap((a) =>
   KINDS.map((b) => [a, b] as const),
 );
 
-test.each(pairs)('%s and %s select what they select without being looked at', (a, b) => {
-  for (const roles of [PLAIN_ICE.roles, { a: 'controlling', b: 'controlling' } as const]) {
+test.each(pairs)('%s and %s select the same pairs as a bare ICE run', (a, b) => {
+  for (const roles of [DEFAULT_ICE_PAIR.roles, { a: 'controlling', b: 'controlling' } as const]) {
     const { state } = play({ a, b, roles }, 3).at(-1)!;
-    const plain = runIce({ ...PLAIN_ICE, a, b, roles }, 3);
-    const agents = iceAgents(state.net);
+    const plain = runIce({ ...DEFAULT_ICE_PAIR, a, b, roles }, 3);
+    const agents = getIceAgents(state.net);
     for (const side of ['a', 'b'] as const) {
-      const selected = agents[side].valid.filter((v) => v.nominated);
+      const selected = agents[side].validList.filter((v) => v.nominated);
       expect(selected).toEqual(plain[side].selected);
       expect(agents[side].role).toBe(plain[side].role);
     }
@@ -74,8 +74,8 @@ test('every check that is answered or dies was sent, in that order', () => {
   for (const [a, b] of pairs) {
     const { checks } = play({ a, b }).at(-1)!.state;
     expect(checks.length).toBeGreaterThan(1);
-    for (const { at, end, endedAt } of checks) {
-      expect(end === null).toBe(endedAt === null);
+    for (const { at, result, endedAt } of checks) {
+      expect(result === null).toBe(endedAt === null);
       if (endedAt !== null) expect(endedAt).toBeGreaterThan(at);
     }
   }
@@ -99,14 +99,16 @@ test('with two components a success thaws the pair of the same foundation', () =
   for (const moment of moments) expectSound(moment);
   const thawed = eventsOf(moments, 'state').filter((e) => e.cause === 'foundation-succeeded');
   expect(thawed.length).toBeGreaterThan(0);
-  const words = moments.map(({ state, events }) => checklistEngine.caption(state, events));
+  const captions = moments.map(({ state, events }) => checklistEngine.caption(state, events));
   expect(
-    words.some((said) => /That thaws .* \(RTCP\): it is of the same foundation/.test(said)),
+    captions.some((caption) =>
+      /That thaws .* \(RTCP\): it is of the same foundation/.test(caption),
+    ),
   ).toBe(true);
 });
 
-/** The frames of a scenario as it is told, and those that its labels name. */
-function told(id: string) {
+/** Returns a scenario's frames and a lookup by label. */
+function loadScenario(id: string) {
   const scenario = checklistScenarios.find((s) => s.id === id)!;
   const frames = computeFrames(scenario, createMainRun(scenario)) as readonly ChecklistFrame[];
   const labels = labelFrames(scenario, frames);
@@ -116,9 +118,9 @@ function told(id: string) {
 const captionOf = ({ state, events }: Moment) => checklistEngine.caption(state, events);
 
 describe('ice-frozen', () => {
-  const { frames, at } = told('ice-frozen');
+  const { frames, at } = loadScenario('ice-frozen');
   test('begins with RTCP frozen, behind RTP of the same foundations', () => {
-    for (const { pairs } of Object.values(iceAgents(at('frozen').state.net))) {
+    for (const { pairs } of Object.values(getIceAgents(at('frozen').state.net))) {
       const frozen = pairs.filter(({ state }) => state === 'Frozen');
       expect(frozen).toHaveLength(2);
       expect(frozen.every(({ component }) => component === 2)).toBe(true);
@@ -145,7 +147,7 @@ describe('ice-frozen', () => {
       'That thaws own → seen (RTCP): it is of the same foundation',
     );
   });
-  test('a pair is selected for each, after patience with each of its own', () => {
+  test('each component selects a pair after its own nomination delay', () => {
     const selected = eventsOf(frames, 'selected');
     expect(selected.map(({ side, local }) => `${side}${local.component}`)).toEqual([
       'b1',
@@ -158,12 +160,14 @@ describe('ice-frozen', () => {
 });
 
 describe('ice-lost-nomination', () => {
-  const { frames, at } = told('ice-lost-nomination');
+  const { frames, at } = loadScenario('ice-lost-nomination');
   const nominations = (frame: ChecklistFrame) =>
     frame.state.checks.filter(({ cause }) => cause === 'nomination');
   test('the check with USE-CANDIDATE is lost, and neither has selected anything', () => {
     expect(at('lost').action).toMatchObject({ type: 'drop' });
-    expect(nominations(at('lost'))).toMatchObject([{ side: 'a', again: 0, end: 'died' }]);
+    expect(nominations(at('lost'))).toMatchObject([
+      { side: 'a', retransmission: 0, result: 'died' },
+    ]);
     expect(captionOf(at('lost'))).toMatch(/B has not heard it and selects nothing yet/);
     const before = frames.slice(0, at('again').index + 1);
     expect(eventsOf(before, 'selected')).toEqual([]);
@@ -171,23 +175,23 @@ describe('ice-lost-nomination', () => {
   });
   test('it is sent again, and both select the same pair', () => {
     expect(nominations(at('end'))).toMatchObject([
-      { again: 0, end: 'died' },
+      { retransmission: 0, result: 'died' },
       { again: 1, end: 'answered' },
     ]);
     expect(at('again').state.net.now - at('lost').state.net.now).toBe(500);
     expect(captionOf(at('again'))).toMatch(/its nomination was not answered/);
-    const { a, b } = iceAgents(at('end').state.net);
-    const [mine, yours] = [a, b].map(({ valid }) => valid.find((v) => v.nominated)!);
-    expect([show(mine!.local), show(mine!.remote)]).toEqual([
-      show(yours!.remote),
-      show(yours!.local),
+    const { a, b } = getIceAgents(at('end').state.net);
+    const [mine, yours] = [a, b].map(({ validList }) => validList.find((v) => v.nominated)!);
+    expect([formatEndpoint(mine!.local), formatEndpoint(mine!.remote)]).toEqual([
+      formatEndpoint(yours!.remote),
+      formatEndpoint(yours!.local),
     ]);
   });
-  test('a second one that is lost is no news to B, once B has heard another', () => {
+  test('a lost retransmission counts as a plain check once B has the nomination', () => {
     let { state } = at('again');
     const sent = () => state.checks.findLast(({ cause }) => cause === 'nomination')!;
-    // The answer to what B has heard is held back, so that A asks a third time.
-    while (sent().again < 2) {
+    // Withholds B's response, so that A sends the nomination a third time.
+    while (sent().retransmission < 2) {
       const queue = state.net.queue.filter(
         (task) => !('packet' in task && task.packet.payload.is === 'check-answer'),
       );
@@ -225,29 +229,32 @@ test('without TURN and behind two hard NATs both checklists fail, in words', () 
 });
 
 test('a check that is lost by hand is not answered', () => {
-  let state = checklistEngine.init(PLAIN_ICE, 5);
+  let state = checklistEngine.init(DEFAULT_ICE_PAIR, 5);
   const drop = () => checklistEngine.enabled(state).find(({ type }) => type === 'drop');
   while (!drop()) state = checklistEngine.step(state, { type: 'next' }).state;
   expect(checklistEngine.describe(state, drop()!)).toMatch(/^Lose B’s check of own → own$/);
   const { events, state: after } = checklistEngine.step(state, drop()!);
   expect(events).toMatchObject([{ kind: 'died', side: 'b' }]);
-  expect(after.checks[0]).toMatchObject({ end: 'died' });
+  expect(after.checks[0]).toMatchObject({ result: 'died' });
   expectSound({ state: after, events });
 });
 
 test('whatever is set and lost, checks are paced and both select the same pair (seed 8445)', () => {
   let selections = 0;
-  const kind = fc.constantFrom(...KIND_IDS);
+  const kind = fc.constantFrom(...DEVICE_KIND_IDS);
   const settings = fc.record({ a: kind, b: kind, conflict: fc.boolean(), on: fc.boolean() });
   const losses = fc.array(fc.nat(10_000), { minLength: 60, maxLength: 160 });
   fc.assert(
     fc.property(settings, losses, ({ a, b, ...set }, choices) => {
-      const kinds = CHANGES.kind(CHANGES.kind(PLAIN_ICE, { side: 'a', kind: a }), {
-        side: 'b',
-        kind: b,
-      });
-      const config = CHANGES.turn(CHANGES.roles(kinds, set), set);
-      expect(v.parse(changesOf(PLAIN_ICE), config)).toEqual(config);
+      const kinds = CONFIG_CHANGES.kind(
+        CONFIG_CHANGES.kind(DEFAULT_ICE_PAIR, { side: 'a', kind: a }),
+        {
+          side: 'b',
+          kind: b,
+        },
+      );
+      const config = CONFIG_CHANGES.turn(CONFIG_CHANGES.roles(kinds, set), set);
+      expect(v.parse(createConfigSchema(DEFAULT_ICE_PAIR), config)).toEqual(config);
       let state = checklistEngine.init(config, 9);
       for (const choice of choices) {
         const menu = checklistEngine.enabled(state);

@@ -1,37 +1,44 @@
 import type { ActionOf } from '../../../../lab/action.ts';
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { type IcePairConfig, icePair } from '../ice/pair.ts';
-import { iceAgents, iceSettled } from '../ice/run.ts';
-import { pairOf } from '../ice/work.ts';
-import { same, show } from '../net/address.ts';
-import { begin } from '../net/start.ts';
+import { findPair } from '../ice/context.ts';
+import { buildIceTopology, type IcePairConfig } from '../ice/pair.ts';
+import { getIceAgents, isIceSettled } from '../ice/run.ts';
+import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
+import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
-import { migrate } from '../play/migrate.ts';
-import { flightOf, flights, losePacket, packetKey, packetKeyShape } from '../play/packets.ts';
-import { checkIn, dropped, news, SIDES } from './news.ts';
-import { CHANGES } from './settings.ts';
+import { migrate } from '../traversal/migrate.ts';
+import {
+  dropPacket,
+  findInFlight,
+  getPacketKey,
+  listInFlight,
+  packetKeySchema,
+} from '../traversal/packets.ts';
+import { caption, createPairFormatter } from './captions.ts';
+import { deriveDropEvents, deriveEvents, identifyCheck, SIDES } from './derive-events.ts';
+import { CONFIG_CHANGES } from './settings.ts';
 import type { ChecklistEvent, ChecklistState } from './types.ts';
-import { caption, sayPair } from './words.ts';
 
 const { row, engine } = createEngineTables<IcePairConfig, ChecklistState, ChecklistEvent>();
 
-const begun = (config: IcePairConfig, seed: number): ChecklistState => ({
+const createInitialState = (config: IcePairConfig, seed: number): ChecklistState => ({
   config,
   seed,
-  net: begin(icePair(config), seed),
+  net: createNetState(buildIceTopology(config), seed),
   checks: [],
 });
 
-/** Whether nothing more can come of it. */
-export const settled = ({ net }: ChecklistState): boolean => iceSettled(net);
+/** Whether the ICE outcome can no longer change. */
+export const isFinished = ({ net }: ChecklistState): boolean => isIceSettled(net);
 
-/** More steps of the network than there are between two frames. */
-const MOST = 2000;
+const MAX_STEPS_PER_FRAME = 2000;
 
-/** New checks of one side that follow each other too closely. RFC 8445 §14.2. */
-function hurried({ config, checks }: ChecklistState): string | null {
+/** Invariant: an agent's new checks are at least Ta apart. RFC 8445 §14.2. */
+function checkPacing({ config, checks }: ChecklistState): string | null {
   for (const side of SIDES) {
-    const times = checks.filter((c) => c.side === side && c.again === 0).map(({ at }) => at);
+    const times = checks
+      .filter((c) => c.side === side && c.retransmission === 0)
+      .map(({ at }) => at);
     const early = times.find((at, i) => i > 0 && at - times[i - 1]! < config.ta);
     if (early !== undefined) {
       return `${side.toUpperCase()} sent a new check at ${early} ms, less than ${config.ta} ms after its last.`;
@@ -40,10 +47,13 @@ function hurried({ config, checks }: ChecklistState): string | null {
   return null;
 }
 
-/** More than one selected pair of a component, or two that are not each other’s mirror image. */
-function divided({ net }: ChecklistState): string | null {
-  const agents = iceAgents(net);
-  const [a, b] = SIDES.map((side) => agents[side].valid.filter((v) => v.nominated));
+/**
+ * Invariant: each component has at most one selected pair, and both agents' pairs mirror each
+ * other.
+ */
+function checkSelectedPairs({ net }: ChecklistState): string | null {
+  const agents = getIceAgents(net);
+  const [a, b] = SIDES.map((side) => agents[side].validList.filter((v) => v.nominated));
   for (const mine of [a!, b!]) {
     if (new Set(mine.map((v) => v.component)).size < mine.length) {
       return 'A component has two selected pairs.';
@@ -51,8 +61,8 @@ function divided({ net }: ChecklistState): string | null {
   }
   for (const one of a!) {
     const two = b!.find((v) => v.component === one.component);
-    if (two && !(same(one.local, two.remote) && same(one.remote, two.local))) {
-      return `A selected ${show(one.local)} → ${show(one.remote)}, and B ${show(two.local)} → ${show(two.remote)}.`;
+    if (two && !(isSameEndpoint(one.local, two.remote) && isSameEndpoint(one.remote, two.local))) {
+      return `A selected ${formatEndpoint(one.local)} → ${formatEndpoint(one.remote)}, and B ${formatEndpoint(two.local)} → ${formatEndpoint(two.remote)}.`;
     }
   }
   return null;
@@ -60,46 +70,51 @@ function divided({ net }: ChecklistState): string | null {
 
 export const checklistEngine = engine({
   migrate,
-  legacyConfigActions: CHANGES,
-  init: begun,
+  legacyConfigActions: CONFIG_CHANGES,
+  init: createInitialState,
   actions: {
-    /** The next event that is worth a frame. */
+    /** Advances the network to the next checklist event. */
     next: {
-      refusal: (state) => (settled(state) ? 'Nothing more comes of it.' : null),
+      refusal: (state) => (isFinished(state) ? 'Nothing more comes of it.' : null),
       label: () => 'Let it go on',
       apply(state) {
-        let here = state;
-        for (let step = 0; step < MOST && !settled(here); step += 1) {
-          const stepped = advance(here.net);
-          const { events, checks } = news(here.net, stepped.state, stepped.events, here.checks);
-          here = { ...here, net: stepped.state, checks };
-          if (events.length > 0) return { state: here, events };
+        let current = state;
+        for (let step = 0; step < MAX_STEPS_PER_FRAME && !isFinished(current); step += 1) {
+          const stepped = advance(current.net);
+          const { events, checks } = deriveEvents(
+            current.net,
+            stepped.state,
+            stepped.events,
+            current.checks,
+          );
+          current = { ...current, net: stepped.state, checks };
+          if (events.length > 0) return { state: current, events };
         }
-        return { state: here, events: [] };
+        return { state: current, events: [] };
       },
     },
-    /** A check that is under way is lost. */
+    /** Drops a check in flight. */
     drop: row(
-      { packet: packetKeyShape },
+      { packet: packetKeySchema },
       {
         candidates: ({ net }) =>
-          flights(net).map(({ packet }) => ({ packet: packetKey(net, packet.id)! })),
+          listInFlight(net).map(({ packet }) => ({ packet: getPacketKey(net, packet.id)! })),
         refusal({ net }, { packet }) {
-          const flight = flightOf(net, packet);
-          return flight && checkIn(flight.packet) ? null : 'No such check is under way.';
+          const flight = findInFlight(net, packet);
+          return flight && identifyCheck(flight.packet) ? null : 'No such check is under way.';
         },
         label({ config, net, checks }, { packet }) {
-          const flight = flightOf(net, packet);
-          const check = flight && checkIn(flight.packet);
+          const flight = findInFlight(net, packet);
+          const check = flight && identifyCheck(flight.packet);
           if (!check) return 'Lose a check';
           const { side, transaction } = check;
           const sent = checks.find((c) => c.side === side && c.transaction === transaction);
-          const pair = sent && pairOf(iceAgents(net)[side], sent.pair);
-          return `Lose ${side.toUpperCase()}’s check${pair ? ` of ${sayPair(config)(pair)}` : ''}`;
+          const pair = sent && findPair(getIceAgents(net)[side], sent.pair);
+          return `Lose ${side.toUpperCase()}’s check${pair ? ` of ${createPairFormatter(config)(pair)}` : ''}`;
         },
         apply(state, { packet }) {
-          const { net, event } = losePacket(state.net, packet);
-          const { events, checks } = dropped(event, state.net, state.checks);
+          const { net, event } = dropPacket(state.net, packet);
+          const { events, checks } = deriveDropEvents(event, state.net, state.checks);
           return { state: { ...state, net, checks }, events };
         },
       },
@@ -124,8 +139,8 @@ export const checklistEngine = engine({
   stepSizes: { change: 'Change', check: 'Check' },
   caption,
   invariants: {
-    'new checks of one side are at least Ta apart': hurried,
-    'both select the same pair, and one for each component': divided,
+    'new checks of one side are at least Ta apart': checkPacing,
+    'both select the same pair, and one for each component': checkSelectedPairs,
   },
 });
 

@@ -1,18 +1,27 @@
 import type { IcePairConfig } from '../ice/pair.ts';
-import type { CandidatePair, Cause, IceCandidate, PairState, Role } from '../ice/types.ts';
+import type {
+  CandidatePair,
+  IceCandidate,
+  PairState,
+  Role,
+  TransitionCause,
+} from '../ice/types.ts';
 import type { NetState } from '../net/types.ts';
-import type { SideId } from '../pair.ts';
+import type { PeerId } from '../pair.ts';
 
-/** One time that a check was sent, and what became of it. Times are in milliseconds. */
+/**
+ * One transmission of a connectivity check, with its transaction and pair IDs. Times are in
+ * milliseconds.
+ */
 export interface SentCheck {
-  readonly side: SideId;
+  readonly side: PeerId;
   readonly transaction: number;
   readonly pair: number;
   readonly at: number;
   readonly cause: 'ordinary' | 'triggered' | 'nomination';
-  /** How often it had been sent before. */
-  readonly again: number;
-  readonly end: 'answered' | 'refused' | 'died' | null;
+  /** Number of earlier transmissions in this transaction. */
+  readonly retransmission: number;
+  readonly result: 'answered' | 'refused' | 'died' | null;
   readonly endedAt: number | null;
 }
 
@@ -20,64 +29,69 @@ export interface ChecklistState {
   readonly config: IcePairConfig;
   readonly seed: number;
   readonly net: NetState;
-  /** By time. */
+  /** Log of all transmissions, oldest first. */
   readonly checks: readonly SentCheck[];
 }
 
+/**
+ * Change in the ICE agent `side`. In `formed`, `of` counts all pairs; in `check`, `again` counts
+ * earlier transmissions; `learned` is a pair added by an incoming check; in `role`, `told` is
+ * whether a 487 response caused the switch; `died` is a dropped check.
+ */
 export type ChecklistEvent =
   | {
       readonly kind: 'offers';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly candidates: readonly IceCandidate[];
     }
   | {
       readonly kind: 'formed';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly waiting: number;
       readonly of: number;
     }
   | {
       readonly kind: 'check';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly pair: CandidatePair;
       readonly cause: SentCheck['cause'];
       readonly again: number;
-      readonly why: Why;
+      readonly why: CheckReason;
     }
   | {
       readonly kind: 'state';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly pair: CandidatePair;
       readonly to: PairState;
-      readonly cause: Cause;
-      /** Milliseconds since the check that was answered; `null` where none was. */
+      readonly cause: TransitionCause;
+      /** Round-trip time of the successful check, in milliseconds; otherwise `null`. */
       readonly took: number | null;
-      /** The own candidate that the other saw, where it is not the pair’s. */
+      /** Local candidate of the valid pair, if its type differs from the checked pair's. */
       readonly seenAs: IceCandidate | null;
     }
-  | { readonly kind: 'learned'; readonly side: SideId; readonly pair: CandidatePair }
-  /** It answers 487, since both claim the same role and it is to keep its own. */
+  | { readonly kind: 'learned'; readonly side: PeerId; readonly pair: CandidatePair }
+  /** The agent keeps its role and responds with 487 (Role Conflict). */
   | {
       readonly kind: 'refuses';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly role: Role;
-      /** Whose check it refuses is the other’s. */
+      /** The peer's pair whose check is rejected. */
       readonly pair: CandidatePair | null;
-      /** The other has given way since it sent that check. */
+      /** Whether the peer has switched roles since it sent the check. */
       readonly late: boolean;
     }
-  | { readonly kind: 'role'; readonly side: SideId; readonly role: Role; readonly told: boolean }
+  | { readonly kind: 'role'; readonly side: PeerId; readonly role: Role; readonly told: boolean }
   | {
       readonly kind: 'nominates';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly pair: CandidatePair;
-      /** Milliseconds that it has hoped for a better one; `null` where none can come. */
+      /** Milliseconds waited for a better pair; `null` if none is pending. */
       readonly hoped: number | null;
     }
-  | { readonly kind: 'accepts'; readonly side: SideId; readonly pair: CandidatePair }
+  | { readonly kind: 'accepts'; readonly side: PeerId; readonly pair: CandidatePair }
   | {
       readonly kind: 'selected';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly pair: number;
       readonly local: IceCandidate;
       readonly remote: IceCandidate;
@@ -85,25 +99,33 @@ export type ChecklistEvent =
     }
   | {
       readonly kind: 'died';
-      readonly side: SideId;
+      readonly side: PeerId;
       readonly pair: CandidatePair;
-      /** Where and why; `null` where it was lost by hand. */
+      /** Text with the place and reason of the drop; `null` for a manual drop. */
       readonly words: string | null;
-      /** What it carried: nothing more, or a nomination that the other has not heard of yet. */
+      /**
+       * Content of the packet: a plain check, or a nomination that the peer has not yet received.
+       */
       readonly carried: 'check' | 'unheard nomination';
     }
-  | { readonly kind: 'failed'; readonly side: SideId };
+  | { readonly kind: 'failed'; readonly side: PeerId };
 
-/** Why it was a pair’s turn. */
-export type Why =
-  /** The highest of those that wait; `behind` are higher ones without permission to send. */
+/**
+ * Reason for scheduling a pair's check. `came-in` is a triggered check, `role` a repeat after a
+ * role conflict.
+ */
+export type CheckReason =
+  /**
+   * Highest-priority Waiting pair. `behind` counts higher ones that lack a TURN permission;
+   * `thawed` is whether a success of its foundation unfroze it.
+   */
   | { readonly is: 'highest'; readonly behind: number; readonly thawed: boolean }
-  /** Nothing waited, so a frozen one was let go. */
+  /** No pair was Waiting, so a Frozen one was unfrozen. */
   | { readonly is: 'idle' }
   | { readonly is: 'came-in' }
   | { readonly is: 'role' }
-  /** To learn whether the other is controlled. */
+  /** Extra check that confirms the peer is controlled. */
   | { readonly is: 'confirm' }
   | { readonly is: 'nomination' }
-  /** Milliseconds without an answer. */
+  /** Retransmission after `ms` without a response. */
   | { readonly is: 'silence'; readonly ms: number };

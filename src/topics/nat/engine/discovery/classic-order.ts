@@ -1,4 +1,4 @@
-import { same } from '../net/address.ts';
+import { isSameEndpoint } from '../net/address.ts';
 import type { TestId, TestRun } from './tests.ts';
 
 /**
@@ -6,14 +6,14 @@ import type { TestId, TestRun } from './tests.ts';
  * test I with the server’s other address is mapping test III, test III is filtering test III. All
  * of them leave from one port, which RFC 5780 §4.4 warns of. `null` when nothing need be asked.
  */
-export function nextClassic(tests: readonly TestRun[]): TestId | null {
+export function getNextClassicTest(tests: readonly TestRun[]): TestId | null {
   const [one, two, again, three] = tests;
   if (!one) return 'mapping-1';
   if (!one.answer) return null;
   if (!two) return 'filtering-2';
-  if (two.answer || same(one.answer.mapped, one.from)) return null;
+  if (two.answer || isSameEndpoint(one.answer.mapped, one.from)) return null;
   if (!again) return 'mapping-3';
-  return three || !again.answer || !same(again.answer.mapped, one.answer.mapped)
+  return three || !again.answer || !isSameEndpoint(again.answer.mapped, one.answer.mapped)
     ? null
     : 'filtering-3';
 }

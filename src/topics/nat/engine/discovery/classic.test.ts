@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { KindId } from '../kinds.ts';
+import type { DeviceKindId } from '../kinds.ts';
 import { discoverClassic } from './classic.ts';
-import { discover } from './discover.ts';
+import { discoverBehavior } from './discover.ts';
 
 /** RFC 3489 §10.1 and its figure; of Linux, what a kernel was seen to answer. */
-const CALLED: Readonly<Record<KindId, string>> = {
+const EXPECTED_VERDICTS: Readonly<Record<DeviceKindId, string>> = {
   none: 'open internet',
   firewall: 'symmetric UDP firewall',
   'full-cone': 'full cone',
@@ -18,9 +18,9 @@ const CALLED: Readonly<Record<KindId, string>> = {
 };
 
 describe('the test of RFC 3489', () => {
-  for (const [kind, called] of Object.entries(CALLED)) {
+  for (const [kind, called] of Object.entries(EXPECTED_VERDICTS)) {
     test(`calls ${kind} ${called}`, () => {
-      expect(discoverClassic(kind as KindId, 5).verdict).toBe(called);
+      expect(discoverClassic(kind as DeviceKindId, 5).verdict).toBe(called);
     });
   }
   test('of one Linux router it says the opposite of RFC 5780’s, which asks from a fresh port', () => {
@@ -29,7 +29,7 @@ describe('the test of RFC 3489', () => {
     expect(ports).toHaveLength(2);
     expect(ports[0]).toBe('40001');
     expect(ports[1]).not.toBe('40001');
-    expect(discover('linux-open', 5).mapping).toBe('endpoint-independent');
+    expect(discoverBehavior('linux-open', 5).mapping).toBe('endpoint-independent');
   });
   test('a server that ignores CHANGE-REQUEST makes every NAT a full cone', () => {
     for (const kind of ['restricted-cone', 'port-restricted-cone', 'symmetric', 'linux'] as const) {

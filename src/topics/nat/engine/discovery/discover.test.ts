@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { KIND_IDS, type KindId } from '../kinds.ts';
-import type { Dependence, PortChoice } from '../net/types.ts';
-import { discover } from './discover.ts';
+import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
+import type { EndpointDependence, PortAllocation } from '../net/types.ts';
+import { discoverBehavior } from './discover.ts';
 
 const SEED = 20_261_122;
-const DEPENDENCES: readonly Dependence[] = [
+const DEPENDENCES: readonly EndpointDependence[] = [
   'endpoint-independent',
   'address-dependent',
   'address-and-port-dependent',
 ];
-const PORTS: readonly PortChoice[] = ['preserve', 'static', 'sequential', 'random', 'linux'];
+const PORTS: readonly PortAllocation[] = ['preserve', 'static', 'sequential', 'random', 'linux'];
 /** Every server sees the port inside, and the tests see no difference. */
-const keeps = (ports: PortChoice): boolean => !['sequential', 'random'].includes(ports);
+const preservesPort = (ports: PortAllocation): boolean => !['sequential', 'random'].includes(ports);
 const EI = 'endpoint-independent';
 const AD = 'address-dependent';
 const APD = 'address-and-port-dependent';
 
-/** What the old names stand for, and what Linux looks like: mapping, then filtering. */
-const KNOWN: Readonly<Record<KindId, readonly [string, string]>> = {
+/** Expected mapping and filtering by device kind. */
+const EXPECTED_BEHAVIOR: Readonly<Record<DeviceKindId, readonly [string, string]>> = {
   none: ['none', EI],
   firewall: ['none', APD],
   'full-cone': [EI, EI],
@@ -32,26 +32,26 @@ const KNOWN: Readonly<Record<KindId, readonly [string, string]>> = {
 };
 
 describe('every kind', () => {
-  for (const kind of KIND_IDS) {
-    test(`${kind} is found to be ${KNOWN[kind].join(', ')}`, () => {
-      const { mapping, filtering } = discover(kind, SEED);
-      expect([mapping, filtering]).toEqual(KNOWN[kind]);
+  for (const kind of DEVICE_KIND_IDS) {
+    test(`${kind} is found to be ${EXPECTED_BEHAVIOR[kind].join(', ')}`, () => {
+      const { mapping, filtering } = discoverBehavior(kind, SEED);
+      expect([mapping, filtering]).toEqual(EXPECTED_BEHAVIOR[kind]);
     });
   }
 });
 
-describe('what was sent where', () => {
+describe('requests and responses', () => {
   test('asks no more than it must: no mapping test III where II settles it', () => {
-    const { tests } = discover('full-cone', SEED);
+    const { tests } = discoverBehavior('full-cone', SEED);
     expect(tests.map(({ test: id }) => id)).toEqual(['mapping-1', 'mapping-2', 'filtering-2']);
-    expect(discover('symmetric', SEED).tests).toHaveLength(5);
-    expect(discover('none', SEED).tests.map(({ test: id }) => id)).toEqual([
+    expect(discoverBehavior('symmetric', SEED).tests).toHaveLength(5);
+    expect(discoverBehavior('none', SEED).tests.map(({ test: id }) => id)).toEqual([
       'mapping-1',
       'filtering-2',
     ]);
   });
   test('goes to the four endpoints of the server, and comes from the one that was asked for', () => {
-    const { tests } = discover('symmetric', SEED, { rules: { filtering: EI } });
+    const { tests } = discoverBehavior('symmetric', SEED, { rules: { filtering: EI } });
     const [one, two, three, filter] = tests;
     expect([one!.to, two!.to, three!.to, filter!.to]).toEqual([
       '192.0.2.1:3478',
@@ -65,21 +65,21 @@ describe('what was sent where', () => {
     expect(filter!.from).toBe('192.168.1.5:40002');
   });
   test('port only: the answer comes from the same address', () => {
-    const { tests } = discover('restricted-cone', SEED);
+    const { tests } = discoverBehavior('restricted-cone', SEED);
     const third = tests.at(-1)!;
     expect(third.test).toBe('filtering-3');
     expect(third.change).toEqual({ ip: false, port: true });
     expect(third.answer!.from).toBe('192.0.2.1:3479');
   });
-  test('sends at 0, 500 and 1500 ms, and has no more patience at 2000', () => {
-    const { tests, milliseconds } = discover('udp-blocked', SEED);
+  test('sends at 0, 500 and 1500 ms, and times out at 2000', () => {
+    const { tests, milliseconds } = discoverBehavior('udp-blocked', SEED);
     expect(tests).toHaveLength(1);
     expect(tests[0]!.sentAt).toEqual([0, 500, 1500]);
     expect(tests[0]!.answer).toBeNull();
     expect(milliseconds).toBe(2000);
   });
-  test('the whole schedule of RFC 8489 where there is patience for it', () => {
-    const { tests, milliseconds } = discover('udp-blocked', SEED, { patience: 39_500 });
+  test('follows the full RFC 8489 schedule with a long timeout', () => {
+    const { tests, milliseconds } = discoverBehavior('udp-blocked', SEED, { patience: 39_500 });
     expect(tests[0]!.sentAt).toEqual([0, 500, 1500, 3500, 7500, 15_500, 31_500]);
     expect(milliseconds).toBe(39_500);
   });
@@ -90,11 +90,11 @@ describe('every combination of the axes', () => {
     for (const filtering of DEPENDENCES) {
       for (const ports of PORTS) {
         test(`${mapping} mapping, ${filtering} filtering, ${ports} ports`, () => {
-          const found = discover('port-restricted-cone', SEED, {
+          const found = discoverBehavior('port-restricted-cone', SEED, {
             rules: { mapping, filtering, ports },
           });
           expect(found.filtering).toBe(filtering);
-          expect(found.mapping).toBe(keeps(ports) ? EI : mapping);
+          expect(found.mapping).toBe(preservesPort(ports) ? EI : mapping);
         });
       }
     }
@@ -111,8 +111,8 @@ describe('every combination of the axes', () => {
     });
     fc.assert(
       fc.property(rules, fc.integer({ min: 1, max: 1 << 30 }), (axes, seed) => {
-        const found = discover('port-restricted-cone', seed, { rules: axes });
-        const mapping = keeps(axes.ports) ? EI : axes.mapping;
+        const found = discoverBehavior('port-restricted-cone', seed, { rules: axes });
+        const mapping = preservesPort(axes.ports) ? EI : axes.mapping;
         expect([found.mapping, found.filtering]).toEqual([mapping, axes.filtering]);
       }),
       { numRuns: 500, seed: SEED },
@@ -122,38 +122,40 @@ describe('every combination of the axes', () => {
 
 describe('a port that is not fresh', () => {
   test('has written to the other address, so that a restricted cone looks full', () => {
-    expect(discover('restricted-cone', SEED).filtering).toBe(AD);
-    const dirty = discover('restricted-cone', SEED, { fresh: false });
+    expect(discoverBehavior('restricted-cone', SEED).filtering).toBe(AD);
+    const dirty = discoverBehavior('restricted-cone', SEED, { fresh: false });
     expect(dirty.filtering).toBe(EI);
     expect(dirty.tests.at(-1)!.from).toBe('192.168.1.5:40001');
   });
   test('does no harm where the filter looks at the port as well, or each address has its mapping', () => {
-    expect(discover('port-restricted-cone', SEED, { fresh: false }).filtering).toBe(APD);
+    expect(discoverBehavior('port-restricted-cone', SEED, { fresh: false }).filtering).toBe(APD);
     const rules = { filtering: AD } as const;
-    expect(discover('symmetric', SEED, { fresh: false, rules }).filtering).toBe(AD);
+    expect(discoverBehavior('symmetric', SEED, { fresh: false, rules }).filtering).toBe(AD);
   });
 });
 
 describe('packets that are lost', () => {
-  const kinds = KIND_IDS.filter((kind) => kind !== 'udp-blocked');
+  const kinds = DEVICE_KIND_IDS.filter((kind) => kind !== 'udp-blocked');
   test(`a fifth of them each way: sending again finds the same (${SEED})`, () => {
     for (const kind of kinds) {
       for (let seed = SEED; seed < SEED + 12; seed += 1) {
-        const found = discover(kind, seed, { loss: 0.2, patience: 39_500 });
-        expect([kind, found.mapping, found.filtering]).toEqual([kind, ...KNOWN[kind]]);
+        const found = discoverBehavior(kind, seed, { loss: 0.2, patience: 39_500 });
+        expect([kind, found.mapping, found.filtering]).toEqual([kind, ...EXPECTED_BEHAVIOR[kind]]);
       }
     }
   });
   test('asking once, a lost answer cannot be told from a filter', () => {
     const seeds = Array.from({ length: 40 }, (_, i) => SEED + i);
-    const found = seeds.map((seed) => discover('full-cone', seed, { loss: 0.2, patience: 400 }));
+    const found = seeds.map((seed) =>
+      discoverBehavior('full-cone', seed, { loss: 0.2, patience: 400 }),
+    );
     expect(found.every(({ tests }) => tests.every(({ sentAt }) => sentAt.length === 1))).toBe(true);
     const wrong = found.filter(({ filtering }) => filtering === APD || filtering === AD);
     expect(wrong.length).toBeGreaterThan(3);
   });
   test('answers that come twice, late and out of order count once', () => {
     for (let seed = SEED; seed < SEED + 20; seed += 1) {
-      const found = discover('symmetric', seed, { duplication: 0.5, jitter: 900 });
+      const found = discoverBehavior('symmetric', seed, { duplication: 0.5, jitter: 900 });
       expect([found.mapping, found.filtering]).toEqual([APD, APD]);
       expect(new Set(found.tests.map(({ test: id }) => id)).size).toBe(found.tests.length);
     }

@@ -1,87 +1,84 @@
-import type { KindId } from '../kinds.ts';
-import { show } from '../net/address.ts';
-import { begin } from '../net/start.ts';
+import type { DeviceKindId } from '../kinds.ts';
+import { formatEndpoint } from '../net/address.ts';
+import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
-import type { Change, NetState } from '../net/types.ts';
-import type { DiscovererState } from './discoverer.ts';
-import { type TestId, type TestRun, type Verdict, verdictOf } from './tests.ts';
-import { type DiscoveryConfig, discoveryWorld, USUAL } from './world.ts';
+import type { ChangeRequest, NetState } from '../net/types.ts';
+import type { DiscoveryClientState } from './client.ts';
+import { type BehaviorVerdict, inferBehavior, type TestId, type TestRun } from './tests.ts';
+import { buildDiscoveryTopology, DEFAULT_DISCOVERY, type DiscoveryConfig } from './topology.ts';
 
-/** What a test sent where, and what came back. Endpoints are written as `show` does. */
+/** Request and response of one test, with endpoints as `ip:port`. */
 export interface TestReport {
   readonly test: TestId;
   readonly from: string;
   readonly to: string;
-  /** Which address and port it asked to be answered from; `null` is the same. */
-  readonly change: Change | null;
-  /** Milliseconds since the test began. */
+  /** CHANGE-REQUEST flags; `null` if the attribute is absent. */
+  readonly change: ChangeRequest | null;
+  /** Transmission times, in milliseconds since the test began. */
   readonly sentAt: readonly number[];
   readonly answer: {
     readonly from: string;
-    /** What the server saw the question come from. */
+    /** Reflexive endpoint that the server reported. */
     readonly mapped: string;
     readonly at: number;
   } | null;
 }
 
-/** What was asked, and how long it took. */
-export interface Found {
+/** Tests of one run, and its length in simulated time and steps. */
+export interface DiscoveryLog {
   readonly tests: readonly TestReport[];
   readonly milliseconds: number;
   readonly frames: number;
 }
 
-export type Discovery = Verdict & Found;
+export type DiscoveryResult = BehaviorVerdict & DiscoveryLog;
 
-/** More steps than any discovery takes; reached only by a mistake. */
-const MOST = 5000;
+/** Safety limit that no correct run reaches. */
+const MAX_STEPS = 5000;
 
-export function discovererIn({ agents }: NetState): DiscovererState {
+export function getDiscoveryClient({ agents }: NetState): DiscoveryClientState {
   const agent = agents.host;
   if (agent?.is !== 'discoverer') throw new Error('Nobody here finds out about a NAT.');
   return agent;
 }
 
-/**
- * How a host behind this kind of device finds that it behaves, packet by packet. RFC 5780
- * §4.3, §4.4. `more` changes axes of the kind, the patience in milliseconds, or the network.
- */
-export function discover(
-  kind: KindId,
+/** Simulates NAT behavior discovery behind a device, packet by packet. RFC 5780 §4.3, §4.4. */
+export function discoverBehavior(
+  kind: DeviceKindId,
   seed: number,
-  more: Partial<Omit<DiscoveryConfig, 'kind' | 'test'>> = {},
-): Discovery {
-  const { tests, found } = run({ ...more, kind }, seed);
-  return { ...verdictOf(tests), ...found };
+  overrides: Partial<Omit<DiscoveryConfig, 'kind' | 'test'>> = {},
+): DiscoveryResult {
+  const { tests, log } = runDiscovery({ ...overrides, kind }, seed);
+  return { ...inferBehavior(tests), ...log };
 }
 
-/** Lets a host ask until it knows. */
-export function run(
+/** Advances the network until the client has finished its tests. */
+export function runDiscovery(
   config: Partial<DiscoveryConfig> & Pick<DiscoveryConfig, 'kind'>,
   seed: number,
-): { readonly tests: readonly TestRun[]; readonly found: Found } {
-  let state = begin(discoveryWorld({ ...USUAL, ...config }), seed);
+): { readonly tests: readonly TestRun[]; readonly log: DiscoveryLog } {
+  let state = createNetState(buildDiscoveryTopology({ ...DEFAULT_DISCOVERY, ...config }), seed);
   let frames = 1;
-  while (frames < MOST && discovererIn(state).phase !== 'done') {
+  while (frames < MAX_STEPS && getDiscoveryClient(state).phase !== 'done') {
     state = advance(state).state;
     frames += 1;
   }
-  const { tests } = discovererIn(state);
-  return { tests, found: { tests: tests.map(reported), milliseconds: state.now, frames } };
+  const { tests } = getDiscoveryClient(state);
+  return { tests, log: { tests: tests.map(toTestReport), milliseconds: state.now, frames } };
 }
 
-function reported({ id, from, to, change, sentAt, answer }: TestRun): TestReport {
-  const began = sentAt[0]!;
+function toTestReport({ id, from, to, change, sentAt, answer }: TestRun): TestReport {
+  const startedAt = sentAt[0]!;
   return {
     test: id,
-    from: show(from),
-    to: show(to),
+    from: formatEndpoint(from),
+    to: formatEndpoint(to),
     change,
-    sentAt: sentAt.map((at) => at - began),
+    sentAt: sentAt.map((at) => at - startedAt),
     answer: answer && {
-      from: show(answer.from),
-      mapped: show(answer.mapped),
-      at: answer.at - began,
+      from: formatEndpoint(answer.from),
+      mapped: formatEndpoint(answer.mapped),
+      at: answer.at - startedAt,
     },
   };
 }

@@ -1,44 +1,44 @@
 import type { ActionOf } from '../../../../lab/action.ts';
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import type { KindId } from '../kinds.ts';
-import { show } from '../net/address.ts';
-import { begin } from '../net/start.ts';
+import type { DeviceKindId } from '../kinds.ts';
+import { formatEndpoint } from '../net/address.ts';
+import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
 import type { NetState } from '../net/types.ts';
-import { migrate } from '../play/migrate.ts';
+import { migrate } from '../traversal/migrate.ts';
 import {
-  flightOf,
-  flights,
-  losePacket,
-  packetKey,
-  packetKeyShape,
-  packetName,
-} from '../play/packets.ts';
-import { discovererIn } from './discover.ts';
+  dropPacket,
+  findInFlight,
+  formatPacketName,
+  getPacketKey,
+  listInFlight,
+  packetKeySchema,
+} from '../traversal/packets.ts';
+import { caption } from './captions.ts';
+import { getDiscoveryClient } from './discover.ts';
+import { buildDiscoveryTopology, type DiscoveryConfig, HOME_ADDRESSES } from './topology.ts';
 import type { DiscoveryEvent, DiscoveryState } from './types.ts';
-import { caption } from './words.ts';
-import { type DiscoveryConfig, discoveryWorld, HOME } from './world.ts';
 
 const { row, engine } = createEngineTables<DiscoveryConfig, DiscoveryState, DiscoveryEvent>();
 
-/** Another kind of NAT in front of the host, with none of the axes that were set by hand. */
+/** Replaces the device kind, and clears the behavior overrides. */
 export const withKind = (
   config: DiscoveryConfig,
-  { kind }: { readonly kind: KindId },
+  { kind }: { readonly kind: DeviceKindId },
 ): DiscoveryConfig => ({ ...config, kind, rules: {} });
 
 const init = (config: DiscoveryConfig, seed: number): DiscoveryState => ({
   config,
   seed,
-  net: begin(discoveryWorld(config), seed),
+  net: createNetState(buildDiscoveryTopology(config), seed),
 });
 
 /** Events for the tests that ended in a step. */
-function endedTests(before: NetState, after: NetState): readonly DiscoveryEvent[] {
-  const ended = discovererIn(before).tests.filter(({ over }) => over).length;
-  const { tests, phase } = discovererIn(after);
+function deriveTestEvents(before: NetState, after: NetState): readonly DiscoveryEvent[] {
+  const ended = getDiscoveryClient(before).tests.filter(({ finished }) => finished).length;
+  const { tests, phase } = getDiscoveryClient(after);
   const events = tests
-    .filter(({ over }) => over)
+    .filter(({ finished }) => finished)
     .slice(ended)
     .map(({ id, answer }) => ({
       kind: answer ? ('answered' as const) : ('silence' as const),
@@ -54,29 +54,33 @@ export const discoveryEngine = engine({
   caption,
   actions: {
     next: {
-      refusal: ({ net }) => (discovererIn(net).phase === 'done' ? 'The tests are over.' : null),
+      refusal: ({ net }) =>
+        getDiscoveryClient(net).phase === 'done' ? 'The tests are over.' : null,
       label: () => 'Let it go on',
       apply(state) {
         const { state: net, events } = advance(state.net);
-        return { state: { ...state, net }, events: [...events, ...endedTests(state.net, net)] };
+        return {
+          state: { ...state, net },
+          events: [...events, ...deriveTestEvents(state.net, net)],
+        };
       },
     },
-    /** A packet under way, by its key, is lost. */
+    /** Drops the in-flight packet with this key. */
     drop: row(
-      { packet: packetKeyShape },
+      { packet: packetKeySchema },
       {
         candidates: ({ net }) =>
-          flights(net).flatMap(({ packet, do: task }) =>
-            task === 'cross' ? [{ packet: packetKey(net, packet.id)! }] : [],
+          listInFlight(net).flatMap(({ packet, kind: task }) =>
+            task === 'cross' ? [{ packet: getPacketKey(net, packet.id)! }] : [],
           ),
         refusal: ({ net }, { packet }) =>
-          flightOf(net, packet) ? null : 'That packet is not under way.',
+          findInFlight(net, packet) ? null : 'That packet is not under way.',
         label({ net }, { packet }) {
-          const flight = flightOf(net, packet);
-          return `Lose ${flight ? packetName(net, flight.packet) : packet}`;
+          const flight = findInFlight(net, packet);
+          return `Lose ${flight ? formatPacketName(net, flight.packet) : packet}`;
         },
         apply(state, { packet }) {
-          const { net, event } = losePacket(state.net, packet);
+          const { net, event } = dropPacket(state.net, packet);
           return { state: { ...state, net }, events: [event] };
         },
       },
@@ -93,16 +97,16 @@ export const discoveryEngine = engine({
   stepSizes: { hop: 'Hop', packet: 'Packet', test: 'Test' },
   invariants: {
     'only the last test is under way': ({ net }) => {
-      const early = discovererIn(net)
+      const early = getDiscoveryClient(net)
         .tests.slice(0, -1)
-        .find(({ over }) => !over);
+        .find(({ finished }) => !finished);
       return early ? `${early.id} is not over, and another was begun.` : null;
     },
     'every answer names an outside address': ({ net }) => {
-      const odd = discovererIn(net).tests.find(
-        ({ answer }) => answer && answer.mapped.ip !== HOME.outside,
+      const odd = getDiscoveryClient(net).tests.find(
+        ({ answer }) => answer && answer.mapped.ip !== HOME_ADDRESSES.outside,
       );
-      return odd ? `${odd.id} was answered with ${show(odd.answer!.mapped)}.` : null;
+      return odd ? `${odd.id} was answered with ${formatEndpoint(odd.answer!.mapped)}.` : null;
     },
   },
 });

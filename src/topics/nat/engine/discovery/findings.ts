@@ -1,58 +1,58 @@
-import { same, show } from '../net/address.ts';
-import { discovererIn } from './discover.ts';
+import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
+import { getDiscoveryClient } from './discover.ts';
 import {
-  filteringOf,
-  mappingOf,
+  type BehaviorVerdict,
+  inferBehavior,
+  inferFiltering,
+  inferMapping,
   type TestId,
   type TestRun,
-  type Verdict,
-  verdictOf,
 } from './tests.ts';
+import { getDeviceBehavior } from './topology.ts';
 import type { DiscoveryState } from './types.ts';
-import { rulesOf } from './world.ts';
 
-/** What came back, and what follows from it. */
-export interface Finding {
-  readonly seen: string;
-  readonly short: string;
+/** Display texts of a test: the mapped endpoint or “no answer”, and what follows from it. */
+export interface TestFinding {
+  readonly response: string;
+  readonly conclusion: string;
 }
 
-/** What a test that is over has found; `null` while it is not. */
-export function findingOf(tests: readonly TestRun[], id: TestId): Finding | null {
-  const run = tests.find((test) => test.id === id && test.over);
+/** Returns `null` until the test has finished. */
+export function getFinding(tests: readonly TestRun[], id: TestId): TestFinding | null {
+  const run = tests.find((test) => test.id === id && test.finished);
   if (!run) return null;
-  const seen = run.answer ? show(run.answer.mapped) : 'no answer';
-  return { seen, short: SHORT[id](run, tests) };
+  const response = run.answer ? formatEndpoint(run.answer.mapped) : 'no answer';
+  return { response, conclusion: CONCLUSIONS[id](run, tests) };
 }
 
-const mappedOf = (tests: readonly TestRun[], id: TestId) =>
+const getMappedEndpoint = (tests: readonly TestRun[], id: TestId) =>
   tests.find((test) => test.id === id)?.answer?.mapped;
 
-const alike = (run: TestRun, tests: readonly TestRun[], id: TestId): boolean => {
-  const other = mappedOf(tests, id);
-  return run.answer !== null && other !== undefined && same(run.answer.mapped, other);
+const hasSameMapping = (run: TestRun, tests: readonly TestRun[], id: TestId): boolean => {
+  const other = getMappedEndpoint(tests, id);
+  return run.answer !== null && other !== undefined && isSameEndpoint(run.answer.mapped, other);
 };
 
-type Short = (run: TestRun, tests: readonly TestRun[]) => string;
+type ConclusionRule = (run: TestRun, tests: readonly TestRun[]) => string;
 const NO_MAPPING = 'Nothing can be said about the mapping';
 
 /** RFC 5780 §4.3 and §4.4, one branch each. */
-const SHORT: Readonly<Record<TestId, Short>> = {
+const CONCLUSIONS: Readonly<Record<TestId, ConclusionRule>> = {
   'mapping-1': (run) => {
     if (!run.answer) return 'UDP is blocked, or the server is away';
-    return same(run.answer.mapped, run.from)
+    return isSameEndpoint(run.answer.mapped, run.from)
       ? 'That is its own address: no NAT'
       : 'Not its own address: there is a NAT';
   },
   'mapping-2': (run, tests) => {
     if (!run.answer) return NO_MAPPING;
-    return alike(run, tests, 'mapping-1')
+    return hasSameMapping(run, tests, 'mapping-1')
       ? 'Same as in I: endpoint-independent'
       : 'Not as in I: it depends on the address';
   },
   'mapping-3': (run, tests) => {
     if (!run.answer) return NO_MAPPING;
-    return alike(run, tests, 'mapping-2')
+    return hasSameMapping(run, tests, 'mapping-2')
       ? 'Same as in II: on the address alone'
       : 'Not as in II: on the port as well';
   },
@@ -62,30 +62,34 @@ const SHORT: Readonly<Record<TestId, Short>> = {
     answer ? 'Only the address counts' : 'Another port is not let in either',
 };
 
-/** Why a test is not run; `null` where it is, or may still be. */
-export function skippedBecause(tests: readonly TestRun[], id: TestId): string | null {
-  const first = tests.find((test) => test.id === 'mapping-1' && test.over);
+/** Returns `null` if the test ran or may still run. */
+export function getSkipReason(tests: readonly TestRun[], id: TestId): string | null {
+  const first = tests.find((test) => test.id === 'mapping-1' && test.finished);
   if (!first || tests.some((test) => test.id === id)) return null;
   if (!first.answer) return 'not asked: nothing comes back';
-  const mapping = mappingOf(tests);
+  const mapping = inferMapping(tests);
   if (mapping === 'none' && id.startsWith('mapping')) return 'not needed: there is no NAT';
-  const settled = id === 'mapping-3' ? mapping : id === 'filtering-3' ? filteringOf(tests) : null;
+  const settled =
+    id === 'mapping-3' ? mapping : id === 'filtering-3' ? inferFiltering(tests) : null;
   if (settled === null) return null;
   return settled === 'unknown' ? 'not asked: II had no answer' : 'not needed: II has settled it';
 }
 
-/** The two halves of the verdict, as they stand in a list. */
-export const verdictParts = ({ mapping, filtering }: Verdict): readonly [string, string] => [
+/** Returns the texts for mapping and for filtering. */
+export const formatVerdict = ({
+  mapping,
+  filtering,
+}: BehaviorVerdict): readonly [string, string] => [
   mapping === 'none' ? 'none: there is no NAT' : mapping,
   filtering,
 ];
 
-/** Where the verdict is not what the device’s rules say: why; else `null`. */
-export function amissWords(state: DiscoveryState): string | null {
+/** Explains why the verdict differs from the device's real behavior; `null` if it does not. */
+export function explainWrongVerdict(state: DiscoveryState): string | null {
   const { net, config } = state;
-  const { mapping, filtering } = verdictOf(discovererIn(net).tests);
-  const rules = rulesOf(config);
-  const truth: Verdict =
+  const { mapping, filtering } = inferBehavior(getDiscoveryClient(net).tests);
+  const rules = getDeviceBehavior(config);
+  const truth: BehaviorVerdict =
     rules?.translation === 'nat'
       ? { mapping: rules.mapping, filtering: rules.filtering }
       : { mapping: 'none', filtering: rules?.filtering ?? 'endpoint-independent' };

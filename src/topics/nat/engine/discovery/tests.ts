@@ -1,5 +1,5 @@
-import { type Endpoint, same } from '../net/address.ts';
-import type { Change, Dependence } from '../net/types.ts';
+import { type Endpoint, isSameEndpoint } from '../net/address.ts';
+import type { ChangeRequest, EndpointDependence } from '../net/types.ts';
 
 /** The tests of RFC 5780 §4.3 and §4.4 in the order they are run; both begin with mapping test I. */
 export const TEST_IDS = [
@@ -11,17 +11,17 @@ export const TEST_IDS = [
 ] as const;
 export type TestId = (typeof TEST_IDS)[number];
 
-/** What is asked where, and where the answer is to come from. */
-export interface Question {
+/** Binding request of a test, and the source expected of its response. */
+export interface TestRequest {
   readonly from: Endpoint;
   readonly to: Endpoint;
-  /** RFC 5780 §7.2; `null` asks for an answer from where the question went to. */
-  readonly change: Change | null;
-  readonly expects: Endpoint;
+  /** CHANGE-REQUEST flags (RFC 5780 §7.2); `null` if the attribute is absent. */
+  readonly change: ChangeRequest | null;
+  readonly expectedSource: Endpoint;
 }
 
-export interface Answer {
-  /** Where it came from, which a classic tester does not look at. */
+export interface TestResponse {
+  /** Source of the response, which RFC 3489 clients do not check. */
   readonly from: Endpoint;
   readonly mapped: Endpoint;
   /** The server’s other address and port. RFC 5780 §7.4. */
@@ -30,44 +30,44 @@ export interface Answer {
 }
 
 /** A test that was begun. Times are in milliseconds since the start of the run. */
-export interface TestRun extends Question {
+export interface TestRun extends TestRequest {
   readonly id: TestId;
   readonly sentAt: readonly number[];
-  readonly answer: Answer | null;
-  /** It has its answer, or there is no more patience for one. */
-  readonly over: boolean;
+  readonly answer: TestResponse | null;
+  /** Whether the test has ended, by a response or by timeout. */
+  readonly finished: boolean;
 }
 
 /** A server’s two addresses and two ports. RFC 5780 §6: the other is the OTHER-ADDRESS. */
-export interface Asked {
+export interface ServerEndpoints {
   readonly primary: Endpoint;
   readonly other: Endpoint;
 }
 
-/** The own address, and the local port that each half is run from. */
-export interface Asking {
+/** The client's address, and its local ports for the mapping and filtering tests. */
+export interface ClientPorts {
   readonly ip: string;
   readonly mappingPort: number;
   readonly filteringPort: number;
 }
 
 /** RFC 5780 §4.3, §4.4. */
-export function question(
+export function createTestRequest(
   id: TestId,
-  { ip, mappingPort, filteringPort }: Asking,
-  { primary, other }: Asked,
-): Question {
-  const plain = (to: Endpoint): Question => ({
+  { ip, mappingPort, filteringPort }: ClientPorts,
+  { primary, other }: ServerEndpoints,
+): TestRequest {
+  const plain = (to: Endpoint): TestRequest => ({
     from: { ip, port: mappingPort },
     to,
     change: null,
-    expects: to,
+    expectedSource: to,
   });
-  const changed = (change: Change): Question => ({
+  const changed = (change: ChangeRequest): TestRequest => ({
     from: { ip, port: filteringPort },
     to: primary,
     change,
-    expects: {
+    expectedSource: {
       ip: change.ip ? other.ip : primary.ip,
       port: change.port ? other.port : primary.port,
     },
@@ -86,53 +86,55 @@ export function question(
   }
 }
 
-/** What was found; `none` is a mapped address that is the own one. */
-export interface Verdict {
-  readonly mapping: Dependence | 'none' | 'unknown';
-  readonly filtering: Dependence | 'unknown';
+/** Discovered NAT behavior. Mapping `none` means that the mapped endpoint equals the local one. */
+export interface BehaviorVerdict {
+  readonly mapping: EndpointDependence | 'none' | 'unknown';
+  readonly filtering: EndpointDependence | 'unknown';
 }
 
 type Tests = readonly TestRun[];
 
-const run = (tests: Tests, id: TestId): TestRun | undefined =>
-  tests.find((test) => test.id === id && test.over);
+const findFinishedTest = (tests: Tests, id: TestId): TestRun | undefined =>
+  tests.find((test) => test.id === id && test.finished);
 
 /** The test to begin when those before are over; `null` when nothing more need be asked. */
-export function nextTest(tests: Tests): TestId | null {
+export function getNextTest(tests: Tests): TestId | null {
   if (tests.length === 0) return 'mapping-1';
-  // Nothing comes back at all: UDP is blocked, or the server is not there.
-  if (!run(tests, 'mapping-1')?.answer) return null;
-  if (mappingOf(tests) === null) return run(tests, 'mapping-2') ? 'mapping-3' : 'mapping-2';
-  if (filteringOf(tests) === null) return run(tests, 'filtering-2') ? 'filtering-3' : 'filtering-2';
+  // No response at all: UDP is blocked, or the server is down.
+  if (!findFinishedTest(tests, 'mapping-1')?.answer) return null;
+  if (inferMapping(tests) === null)
+    return findFinishedTest(tests, 'mapping-2') ? 'mapping-3' : 'mapping-2';
+  if (inferFiltering(tests) === null)
+    return findFinishedTest(tests, 'filtering-2') ? 'filtering-3' : 'filtering-2';
   return null;
 }
 
-/** RFC 5780 §4.3. `null` while there is something to ask. */
-export function mappingOf(tests: Tests): Verdict['mapping'] | null {
+/** RFC 5780 §4.3. Returns `null` while more tests are needed. */
+export function inferMapping(tests: Tests): BehaviorVerdict['mapping'] | null {
   const [one, two, three] = [
-    run(tests, 'mapping-1'),
-    run(tests, 'mapping-2'),
-    run(tests, 'mapping-3'),
+    findFinishedTest(tests, 'mapping-1'),
+    findFinishedTest(tests, 'mapping-2'),
+    findFinishedTest(tests, 'mapping-3'),
   ];
   if (!one) return null;
   if (!one.answer) return 'unknown';
-  if (same(one.answer.mapped, one.from)) return 'none';
+  if (isSameEndpoint(one.answer.mapped, one.from)) return 'none';
   if (!two) return null;
   if (!two.answer) return 'unknown';
-  if (same(two.answer.mapped, one.answer.mapped)) return 'endpoint-independent';
+  if (isSameEndpoint(two.answer.mapped, one.answer.mapped)) return 'endpoint-independent';
   if (!three) return null;
   if (!three.answer) return 'unknown';
-  return same(three.answer.mapped, two.answer.mapped)
+  return isSameEndpoint(three.answer.mapped, two.answer.mapped)
     ? 'address-dependent'
     : 'address-and-port-dependent';
 }
 
-/** RFC 5780 §4.4. `null` while there is something to ask. */
-export function filteringOf(tests: Tests): Verdict['filtering'] | null {
+/** RFC 5780 §4.4. Returns `null` while more tests are needed. */
+export function inferFiltering(tests: Tests): BehaviorVerdict['filtering'] | null {
   const [one, two, three] = [
-    run(tests, 'mapping-1'),
-    run(tests, 'filtering-2'),
-    run(tests, 'filtering-3'),
+    findFinishedTest(tests, 'mapping-1'),
+    findFinishedTest(tests, 'filtering-2'),
+    findFinishedTest(tests, 'filtering-3'),
   ];
   if (one && !one.answer) return 'unknown';
   if (!two) return null;
@@ -141,7 +143,7 @@ export function filteringOf(tests: Tests): Verdict['filtering'] | null {
   return three.answer ? 'address-dependent' : 'address-and-port-dependent';
 }
 
-export const verdictOf = (tests: Tests): Verdict => ({
-  mapping: mappingOf(tests) ?? 'unknown',
-  filtering: filteringOf(tests) ?? 'unknown',
+export const inferBehavior = (tests: Tests): BehaviorVerdict => ({
+  mapping: inferMapping(tests) ?? 'unknown',
+  filtering: inferFiltering(tests) ?? 'unknown',
 });

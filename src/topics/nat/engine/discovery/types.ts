@@ -1,8 +1,8 @@
 import type { NetEvent, NetState } from '../net/types.ts';
 import type { TestId } from './tests.ts';
-import type { DiscoveryConfig } from './world.ts';
+import type { DiscoveryConfig } from './topology.ts';
 
-/** What the figure plays: one host, what stands in front of it, and a server. */
+/** State of a behavior discovery run: one host, its device, and a STUN server. */
 export interface DiscoveryState {
   readonly config: DiscoveryConfig;
   readonly seed: number;
@@ -11,6 +11,6 @@ export interface DiscoveryState {
 
 export type DiscoveryEvent =
   | NetEvent
-  /** A test is over, with an answer or without one. */
+  /** A test has ended with a response (`answered`) or a timeout (`silence`). */
   | { readonly kind: 'answered' | 'silence'; readonly test: TestId }
   | { readonly kind: 'verdict' };

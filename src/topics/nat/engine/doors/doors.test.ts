@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type DoorsAction, doorsEngine, type Fate, leftOf, OPEN, SIDES } from './engine.ts';
+import {
+  type DoorsAction,
+  doorsEngine,
+  getRemainingOpenMs,
+  type PacketOutcome,
+  RULE_TIMEOUT_MS,
+  SIDES,
+} from './engine.ts';
 
 const A = { type: 'send', by: 'a' } as const;
 const B = { type: 'send', by: 'b' } as const;
@@ -8,15 +15,15 @@ const WAIT = { type: 'wait' } as const;
 
 function play(moves: readonly DoorsAction[], thief = false) {
   let state = doorsEngine.init({ thief }, 1);
-  const fates: (Fate | null)[] = [];
+  const fates: (PacketOutcome | null)[] = [];
   for (const move of moves) {
     ({ state } = doorsEngine.step(state, move));
-    fates.push(state.flight?.fate ?? null);
+    fates.push(state.lastPacket?.fate ?? null);
   }
   return { state, fates };
 }
 
-test('the first packet dies, the other’s gets in, and after half a minute nobody’s does', () => {
+test('the first packet is dropped, the reply passes, and rules expire after 30 s', () => {
   expect(play([A, B, A]).fates).toEqual(['dead', 'arrived', 'arrived']);
   expect(play([A, A, A]).fates).toEqual(['dead', 'dead', 'dead']);
   expect(play([A, WAIT, WAIT, B]).fates.at(-1)).toBe('arrived');
@@ -27,8 +34,8 @@ test('a thief takes the first packet that gets through, and no other', () => {
   expect(play([B, A, A, B], true).fates).toEqual(['dead', 'stolen', 'arrived', 'arrived']);
 });
 
-/** The rule in one sentence, written a second time: who has sent in the last 30 s may be written to. */
-test('whoever has sent lately can be reached, and nobody else', () => {
+/** Independent model: a host is reachable if it has sent in the last 30 s. */
+test('a host is reachable exactly if it has sent recently', () => {
   const moves = fc.array(fc.constantFrom<DoorsAction>(A, B, WAIT), { maxLength: 12 });
   fc.assert(
     fc.property(moves, (list) => {
@@ -44,8 +51,8 @@ test('whoever has sent lately can be reached, and nobody else', () => {
         }
       }
       for (const side of SIDES) {
-        expect(leftOf(state, side) > 0).toBe(waits - sent[side] < 3);
-        expect(leftOf(state, side)).toBeLessThanOrEqual(OPEN);
+        expect(getRemainingOpenMs(state, side) > 0).toBe(waits - sent[side] < 3);
+        expect(getRemainingOpenMs(state, side)).toBeLessThanOrEqual(RULE_TIMEOUT_MS);
       }
     }),
     { seed: 20_261_220 },

@@ -1,19 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { seedRandom } from '../../../../lab/random.ts';
 import type { Signal } from '../agents/types.ts';
-import { begin } from '../net/start.ts';
+import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
 import type { NetEvent, NetState, Payload } from '../net/types.ts';
 import { STUN, STUN_OTHER } from '../pair.ts';
-import { ice } from './agent.ts';
-import { freshIce } from './fresh.ts';
-import { type IcePairConfig, icePair, PLAIN_ICE } from './pair.ts';
-import { iceAgents, iceSettled } from './run.ts';
-import { inner, losing, played } from './testing/play.ts';
-import { iceFrames, runIce } from './testing/run.ts';
+import { stepIceAgent } from './agent.ts';
+import { createIceState } from './initial-state.ts';
+import { buildIceTopology, DEFAULT_ICE_PAIR, type IcePairConfig } from './pair.ts';
+import { getIceAgents, isIceSettled } from './run.ts';
+import { createPacketDropper, runWithInterference, unwrapTurn } from './testing/play.ts';
+import { generateIceFrames, runIce } from './testing/run.ts';
 import type { IceConfig } from './types.ts';
 
-const config = (more: Partial<IcePairConfig> = {}): IcePairConfig => ({ ...PLAIN_ICE, ...more });
+const config = (more: Partial<IcePairConfig> = {}): IcePairConfig => ({
+  ...DEFAULT_ICE_PAIR,
+  ...more,
+});
 
 interface Emitted {
   readonly at: number;
@@ -23,10 +26,10 @@ interface Emitted {
 
 function emitted(pair: IcePairConfig, until: number | null = null): readonly Emitted[] {
   const found: Emitted[] = [];
-  for (const { state, events } of iceFrames(pair, 7, until)) {
+  for (const { state, events } of generateIceFrames(pair, 7, until)) {
     for (const event of events) {
       if (event.kind !== 'emit') continue;
-      found.push({ at: state.now, by: event.host, payload: inner(event.packet.payload) });
+      found.push({ at: state.now, by: event.host, payload: unwrapTurn(event.packet.payload) });
     }
   }
   return found;
@@ -34,22 +37,22 @@ function emitted(pair: IcePairConfig, until: number | null = null): readonly Emi
 
 const lastOf = (pair: IcePairConfig, until: number): NetState => {
   let last: NetState | null = null;
-  for (const { state } of iceFrames(pair, 7, until)) last = state;
+  for (const { state } of generateIceFrames(pair, 7, until)) last = state;
   return last!;
 };
 
 describe('the state is plain data', () => {
   test('written as JSON and read again after every step, it comes to the same', () => {
     for (const more of [{}, { a: 'symmetric', b: 'symmetric', components: 2 }] as const) {
-      let state = begin(icePair(config(more)), 7);
-      while (!iceSettled(state)) {
+      let state = createNetState(buildIceTopology(config(more)), 7);
+      while (!isIceSettled(state)) {
         const copy: NetState = JSON.parse(JSON.stringify(state));
         expect(copy).toEqual(JSON.parse(JSON.stringify(state)));
         state = advance(copy).state;
       }
       const { a, b } = runIce(config(more), 7);
-      expect(iceAgents(state).a.pairs).toEqual(a.pairs);
-      expect(iceAgents(state).b.pairs).toEqual(b.pairs);
+      expect(getIceAgents(state).a.pairs).toEqual(a.pairs);
+      expect(getIceAgents(state).b.pairs).toEqual(b.pairs);
     }
   });
   test('a seed gives one run', () => {
@@ -61,7 +64,7 @@ describe('the state is plain data', () => {
 
 describe('two port-restricted cones', () => {
   test('each offers its own address, the one STUN sees, and a relayed one', () => {
-    const { a } = iceAgents(lastOf(config(), 5000));
+    const { a } = getIceAgents(lastOf(config(), 5000));
     expect(a.local.map(({ type, priority }) => [type, priority])).toEqual([
       ['host', 2_130_706_431],
       ['server-reflexive', 1_694_498_815],
@@ -83,10 +86,12 @@ describe('two port-restricted cones', () => {
       'Succeeded answer',
     ]);
     expect(a.types).toEqual([{ local: 'server-reflexive', remote: 'server-reflexive' }]);
-    expect(a.concludedAtMs! - a.firstValidAtMs!).toBeLessThan(PLAIN_ICE.patience.direct + 150);
+    expect(a.concludedAtMs! - a.firstValidAtMs!).toBeLessThan(
+      DEFAULT_ICE_PAIR.patience.direct + 150,
+    );
   });
   test('every line of the log is a sentence about one of the two', () => {
-    const notes = [...iceFrames(config(), 7)].flatMap(({ events }) =>
+    const notes = [...generateIceFrames(config(), 7)].flatMap(({ events }) =>
       events.flatMap((e: NetEvent) => (e.kind === 'note' ? [e.words] : [])),
     );
     expect(notes.length).toBeGreaterThan(6);
@@ -96,10 +101,10 @@ describe('two port-restricted cones', () => {
 });
 
 describe('nomination', () => {
-  test('is done once, by who is controlling, and only of what has succeeded', () => {
+  test('is sent once, by the controlling agent, for a succeeded pair', () => {
     for (const side of ['a', 'b'] as const) {
       const roles =
-        side === 'a' ? PLAIN_ICE.roles : ({ a: 'controlled', b: 'controlling' } as const);
+        side === 'a' ? DEFAULT_ICE_PAIR.roles : ({ a: 'controlled', b: 'controlling' } as const);
       const checks = emitted(config({ roles })).flatMap(({ by, payload }) =>
         payload.is === 'check' && payload.useCandidate ? [{ by, payload }] : [],
       );
@@ -107,7 +112,7 @@ describe('nomination', () => {
       expect(checks[0]!.payload.role).toBe('controlling');
     }
   });
-  test('does not wait where nothing better can come, and else as long as it is told to', () => {
+  test('is immediate if no better pair is pending, and otherwise waits for the configured delay', () => {
     const span = (more: Partial<IcePairConfig>): number => {
       const { a } = runIce(config(more), 7);
       return a.concludedAtMs! - a.firstValidAtMs!;
@@ -120,16 +125,16 @@ describe('nomination', () => {
       expect(waited).toBeLessThan(ms + 300);
     }
   });
-  test('of a relayed pair, without patience, comes before the direct one is found', () => {
+  test('selects a relayed pair before the direct one if the delay is zero', () => {
     const hasty = { a: 'restricted-cone', b: 'symmetric' } as const;
     expect(runIce(config(hasty), 7).relayed).toBe(false);
     const patience = { direct: 0, relayed: 0 };
     expect(runIce(config({ ...hasty, patience }), 7).relayed).toBe(true);
   });
   test('that has no answer fails the checklist', () => {
-    const deaf = losing((payload) => payload.is === 'check' && payload.useCandidate);
-    const frames = played(config(), 7, deaf);
-    const { a, b } = iceAgents(frames.at(-1)!.state);
+    const deaf = createPacketDropper((payload) => payload.is === 'check' && payload.useCandidate);
+    const frames = runWithInterference(config(), 7, deaf);
+    const { a, b } = getIceAgents(frames.at(-1)!.state);
     // Until then what is valid is kept alive, for the case that it is nominated after all.
     const kept = frames.filter(({ events }) =>
       events.some((e) => e.kind === 'receive' && e.packet.payload.is === 'keepalive'),
@@ -172,11 +177,13 @@ describe('what keeps a path open', () => {
       for (const [i, at] of times.entries()) if (i > 0) expect(at - times[i - 1]!).toBe(15_000);
     }
   });
-  test('a relayed one is refreshed, with its permissions; what is not used is over', () => {
+  test('a used allocation and its permissions are refreshed; unused ones expire', () => {
     const pair = config({ a: 'symmetric', b: 'symmetric' });
     const { relay, a, b } = lastOf(pair, 1_500_000).agents;
     if (relay?.is !== 'turn-server' || a?.is !== 'ice' || b?.is !== 'ice') throw new Error();
-    const used = [...a.valid, ...b.valid].find((v) => v.nominated && v.local.type === 'relayed')!;
+    const used = [...a.validList, ...b.validList].find(
+      (v) => v.nominated && v.local.type === 'relayed',
+    )!;
     expect(relay.allocations.map(({ relayed }) => relayed.port)).toEqual([used.local.port]);
     const ips = relay.allocations[0]!.permissions.map(({ ip }) => ip);
     expect(ips).toContain(used.remote.ip);
@@ -195,21 +202,22 @@ describe('a relayed candidate', () => {
     const { a, b } = runIce(config({ a: 'symmetric', b: 'symmetric' }), 7);
     const relayed = [...a.selected, ...b.selected].find(({ local }) => local.type === 'relayed')!;
     expect(relayed.remote.type).toBe('peer-reflexive');
-    const offered = iceAgents(lastOf(config({ a: 'symmetric', b: 'symmetric' }), 9000));
-    const ports = Object.values(offered).flatMap(({ heard }) =>
-      heard!.candidates.map(({ port }) => port),
+    const offered = getIceAgents(lastOf(config({ a: 'symmetric', b: 'symmetric' }), 9000));
+    const ports = Object.values(offered).flatMap(({ remoteDescription }) =>
+      remoteDescription!.candidates.map(({ port }) => port),
     );
     expect(ports).not.toContain(relayed.remote.port);
   });
   test('sends no check before its server has granted the permission', () => {
     const granted = new Set<string>();
-    for (const { events } of iceFrames(config({ a: 'symmetric', b: 'symmetric' }), 7)) {
+    for (const { events } of generateIceFrames(config({ a: 'symmetric', b: 'symmetric' }), 7)) {
       for (const event of events) {
         if (event.kind === 'receive' && event.packet.payload.is === 'turn-answer') {
           if (event.packet.payload.relayed === null) granted.add(event.host);
         }
         if (event.kind !== 'emit' || event.packet.payload.is !== 'turn-send') continue;
-        if (inner(event.packet.payload).is === 'check') expect([...granted]).toContain(event.host);
+        if (unwrapTurn(event.packet.payload).is === 'check')
+          expect([...granted]).toContain(event.host);
       }
     }
     expect(granted.size).toBe(2);
@@ -219,8 +227,8 @@ describe('a relayed candidate', () => {
 test('a check that comes before the other’s candidates is answered, and learned from later', () => {
   const late = config({ signalling: 600, starts: { a: 0, b: 400 }, a: 'none', b: 'none' });
   let early = 0;
-  for (const { state } of iceFrames(late, 7)) {
-    early = Math.max(early, iceAgents(state).a.early.length);
+  for (const { state } of generateIceFrames(late, 7)) {
+    early = Math.max(early, getIceAgents(state).a.earlyChecks.length);
   }
   expect(early).toBeGreaterThan(0);
   expect(runIce(late, 7).connected).toBe(true);
@@ -238,12 +246,12 @@ describe('an agent by itself', () => {
     password: 'asd88fgpdd777uzjYhagZg',
     stun: [STUN, STUN_OTHER],
     turn: [],
-    starts: 0,
-    gathers: 2000,
-    signalling: 80,
+    startDelayMs: 0,
+    gatheringTimeoutMs: 2000,
+    signallingDelayMs: 80,
     ta: 50,
-    patience: PLAIN_ICE.patience,
-    mostPairs: 100,
+    nominationDelayMs: DEFAULT_ICE_PAIR.patience,
+    maxPairs: 100,
     tr: 15_000,
   };
   const ips = ['192.168.1.5', '192.168.1.6'];
@@ -251,8 +259,8 @@ describe('an agent by itself', () => {
   /** The agent after its host candidates are known. */
   function gathering() {
     const random = seedRandom(7);
-    const begun = ice(alone, ips, freshIce(alone), { kind: 'start' }, 0, random);
-    return ice(alone, ips, begun.agent, { kind: 'wake', timer: 'start' }, 0, random);
+    const begun = stepIceAgent(alone, ips, createIceState(alone), { kind: 'start' }, 0, random);
+    return stepIceAgent(alone, ips, begun.agent, { kind: 'wake', timer: 'start' }, 0, random);
   }
 
   test('with two addresses has two host candidates, of two priorities and foundations', () => {
@@ -282,9 +290,9 @@ describe('an agent by itself', () => {
       sentAt: 0,
       entered: [],
     } as const;
-    const { effects } = ice(alone, ips, agent, { kind: 'packet', packet }, 10, random);
+    const { effects } = stepIceAgent(alone, ips, agent, { kind: 'packet', packet }, 10, random);
     expect(effects).toMatchObject([
-      { do: 'send', to: packet.from, payload: { is: 'check-error', transaction: 9, code: 401 } },
+      { kind: 'send', to: packet.from, payload: { is: 'check-error', transaction: 9, code: 401 } },
     ]);
   });
   test('goes by the slower pace of the two', () => {
@@ -294,8 +302,22 @@ describe('an agent by itself', () => {
       ice: { ufrag: 'evtj', password: 'x', ta: 120, candidates: [] },
     };
     const { agent, random } = gathering();
-    const told = ice(alone, ips, agent, { kind: 'signal', from: 'b', signal: heard }, 0, random);
-    const paced = ice(alone, ips, told.agent, { kind: 'wake', timer: 'pace' }, 0, random);
-    expect(paced.agent.alarms.pace).toBe(120);
+    const signalled = stepIceAgent(
+      alone,
+      ips,
+      agent,
+      { kind: 'signal', from: 'b', signal: heard },
+      0,
+      random,
+    );
+    const paced = stepIceAgent(
+      alone,
+      ips,
+      signalled.agent,
+      { kind: 'wake', timer: 'pace' },
+      0,
+      random,
+    );
+    expect(paced.agent.timers.pace).toBe(120);
   });
 });

@@ -1,78 +1,103 @@
 import type { RandomState } from '../../../../lab/random.ts';
-import type { Reaction } from '../agents/react.ts';
-import { makeKnown } from '../agents/registry.ts';
-import type { Effect, Input } from '../agents/types.ts';
-import { type Endpoint, same } from '../net/address.ts';
+import type { AgentReaction } from '../agents/react.ts';
+import { registerAgent } from '../agents/registry.ts';
+import type { AgentEffect, AgentInput } from '../agents/types.ts';
+import { type Endpoint, isSameEndpoint } from '../net/address.ts';
 import type { Packet, TurnPayload } from '../net/types.ts';
-import { sameAllocation } from './candidates.ts';
-import { form, permissionRequests, REFRESH } from './form.ts';
-import { freshIce } from './fresh.ts';
+import { isSameFiveTuple } from './candidates.ts';
 import {
-  allocateAnswered,
-  bindingAnswered,
+  failUnpermittedPairs,
+  handleCheckError,
+  handleCheckFailure,
+  handleCheckSuccess,
+} from './check-results.ts';
+import {
+  type AgentContext,
+  addEffects,
+  consumeTimer,
+  listActivePairs,
+  setTimer,
+  updateAgent,
+} from './context.ts';
+import {
   concludeGathering,
-  gather,
-  gathered,
-  keptAlive,
+  concludeGatheringIfDone,
+  handleAllocateResponse,
+  handleBindingResponse,
+  listBindingRefreshes,
+  startGathering,
 } from './gather.ts';
-import { checked } from './incoming.ts';
+import { handleIncomingCheck } from './incoming.ts';
+import { createIceState } from './initial-state.ts';
 import { considerNomination } from './nominate.ts';
-import { failed, refusedCheck, succeeded, unpermitted } from './outcome.ts';
-import { arm, onTa, permitted } from './schedule.ts';
-import { again, answered, due, ended, outgoing, send, spent } from './transactions.ts';
+import { armPacingTimer, hasPermission, onTa } from './schedule.ts';
+import { createPermissionRequests, startChecks, TURN_REFRESH_MS } from './start-checks.ts';
+import {
+  createSendEffect,
+  findDueTransaction,
+  findOpenTransaction,
+  isExhausted,
+  removeTransaction,
+  retransmit,
+  routeMessage,
+} from './transactions.ts';
 import type {
-  Allocation,
-  Arrival,
+  FiveTuple,
   IceConfig,
   IceState,
   PermissionRequest,
-  Request,
+  ReceivedPacket,
+  ServerRequest,
   Transaction,
   ValidPair,
 } from './types.ts';
-import { act, alarm, gone, listed, patch, type Work } from './work.ts';
 
 /**
  * A full ICE agent for one data stream, RFC 8445. `ips` are the host’s addresses, `now` is
  * in milliseconds. Its state is JSON: priorities of pairs and tiebreakers are in decimal.
  */
-export function ice(
+export function stepIceAgent(
   config: IceConfig,
   ips: readonly string[],
   agent: IceState,
-  input: Input,
+  input: AgentInput,
   now: number,
   random: RandomState,
-): Reaction<IceState> {
-  const work: Work = { config, ips, now, agent, effects: [], random };
-  const done = react(work, input);
-  const armed = done === work ? work : arm(done);
+): AgentReaction<IceState> {
+  const context: AgentContext = { config, ips, now, agent, effects: [], random };
+  const done = handleInput(context, input);
+  const armed = done === context ? context : armPacingTimer(done);
   return { agent: armed.agent, effects: armed.effects, random: armed.random };
 }
 
-function react(work: Work, input: Input): Work {
+function handleInput(context: AgentContext, input: AgentInput): AgentContext {
   switch (input.kind) {
     case 'start':
-      return alarm(work, 'start', work.config.starts);
+      return setTimer(context, 'start', context.config.startDelayMs);
     case 'signal':
-      return input.signal.ice ? hear(patch(work, { heard: input.signal.ice })) : work;
+      return input.signal.ice
+        ? handleRemoteDescription(updateAgent(context, { remoteDescription: input.signal.ice }))
+        : context;
     case 'packet':
-      return receive(work, input.packet);
+      return handlePacket(context, input.packet);
     case 'wake':
-      return wake(work, input.timer);
+      return handleTimer(context, input.timer);
   }
 }
 
-const hear = (work: Work): Work => (work.agent.phase === 'gathered' ? form(work) : work);
+const handleRemoteDescription = (context: AgentContext): AgentContext =>
+  context.agent.phase === 'gathered' ? startChecks(context) : context;
 
-function wake(work: Work, timer: string): Work {
-  const transaction = due(work, timer);
+function handleTimer(context: AgentContext, timer: string): AgentContext {
+  const transaction = findDueTransaction(context, timer);
   if (transaction)
-    return spent(transaction) ? timeout(work, transaction) : again(work, transaction);
-  const next = gone(work, timer);
+    return isExhausted(transaction)
+      ? handleTimeout(context, transaction)
+      : retransmit(context, transaction);
+  const next = consumeTimer(context, timer);
   switch (next && timer) {
     case 'start':
-      return gather(next!);
+      return startGathering(next!);
     case 'gathered':
       return concludeGathering(next!);
     case 'pace':
@@ -80,152 +105,172 @@ function wake(work: Work, timer: string): Work {
     case 'patience':
       return considerNomination(next!);
     case 'keepalive':
-      return keepalive(next!);
+      return sendKeepalives(next!);
     case 'alive':
-      return alive(next!);
+      return refreshBindings(next!);
     case 'refresh':
-      return refresh(next!);
+      return refreshAllocations(next!);
     default:
-      return work;
+      return context;
   }
 }
 
-/** Nobody has answered, however often it was asked. RFC 8489 §6.2.1. */
-function timeout(work: Work, transaction: Transaction): Work {
+/** Handles a transaction whose retransmissions are exhausted. RFC 8489 §6.2.1. */
+function handleTimeout(context: AgentContext, transaction: Transaction): AgentContext {
   const { purpose } = transaction;
-  if (purpose.is === 'check') return failed(work, transaction, purpose, 'timeout');
-  const closed = ended(work, transaction);
-  return purpose.is === 'permission' ? notPermitted(closed, purpose) : gathered(closed);
+  if (purpose.is === 'check') return handleCheckFailure(context, transaction, purpose, 'timeout');
+  const closed = removeTransaction(context, transaction);
+  return purpose.is === 'permission'
+    ? handlePermissionFailure(closed, purpose)
+    : concludeGatheringIfDone(closed);
 }
 
-function receive(work: Work, packet: Packet): Work {
+function handlePacket(context: AgentContext, packet: Packet): AgentContext {
   const { payload } = packet;
   if (payload.is === 'stun-answer' || payload.is === 'turn-answer') {
-    const transaction = answered(work, payload.transaction);
-    if (!transaction) return work;
-    const closed = ended(work, transaction);
+    const transaction = findOpenTransaction(context, payload.transaction);
+    if (!transaction) return context;
+    const closed = removeTransaction(context, transaction);
     return payload.is === 'turn-answer'
-      ? turnAnswered(closed, transaction, payload)
-      : stunAnswered(closed, transaction, payload.mapped);
+      ? handleTurnResponse(closed, transaction, payload)
+      : handleStunResponse(closed, transaction, payload.mapped);
   }
-  const arrival = arrivalOf(work.agent, packet);
-  return arrival ? arrived(throughServer(work, arrival), arrival) : work;
+  const arrival = toReceivedPacket(context.agent, packet);
+  return arrival ? handlePeerPacket(inferPermission(context, arrival), arrival) : context;
 }
 
-/** Which candidate a packet came in on, and from whom. RFC 8445 §7.3.1.2. */
-function arrivalOf({ local }: IceState, { from, to, protocol, payload }: Packet): Arrival | null {
+/** Resolves the local candidate and the source of a packet. RFC 8445 §7.3.1.2. */
+function toReceivedPacket(
+  { local }: IceState,
+  { from, to, protocol, payload }: Packet,
+): ReceivedPacket | null {
   if (payload.is === 'turn-data') {
     const relayed = local.find(({ type, allocation: a }) => {
       if (type !== 'relayed' || !a) return false;
-      return a.protocol === protocol && same(a.client, to) && same(a.server, from);
+      return (
+        a.protocol === protocol && isSameEndpoint(a.client, to) && isSameEndpoint(a.server, from)
+      );
     });
     return relayed ? { local: relayed, source: payload.peer, payload: payload.payload } : null;
   }
-  const host = local.find((c) => c.type === 'host' && same(c, to));
+  const host = local.find((c) => c.type === 'host' && isSameEndpoint(c, to));
   return host && protocol === 'udp' ? { local: host, source: from, payload } : null;
 }
 
-/** What a server lets in has permission, though its answer that says so may be lost. */
-function throughServer(work: Work, { local, source }: Arrival): Work {
-  const { permissions } = work.agent;
-  const now = permissions.map((p) =>
-    p.state !== 'granted' && p.peer === source.ip && sameAllocation(p.allocation, local.allocation)
+/**
+ * Marks a permission as granted when relayed data proves it, since its response may have been lost.
+ */
+function inferPermission(context: AgentContext, { local, source }: ReceivedPacket): AgentContext {
+  const { permissions } = context.agent;
+  const updated = permissions.map((p) =>
+    p.state !== 'granted' && p.peer === source.ip && isSameFiveTuple(p.allocation, local.allocation)
       ? { ...p, state: 'granted' as const }
       : p,
   );
-  return now.some((p, i) => p !== permissions[i]) ? patch(work, { permissions: now }) : work;
+  return updated.some((p, i) => p !== permissions[i])
+    ? updateAgent(context, { permissions: updated })
+    : context;
 }
 
-function arrived(work: Work, arrival: Arrival): Work {
+function handlePeerPacket(context: AgentContext, arrival: ReceivedPacket): AgentContext {
   const { local, source, payload } = arrival;
-  if (payload.is === 'check') return checked(work, { local, source, check: payload });
-  if (payload.is !== 'check-answer' && payload.is !== 'check-error') return work;
-  const transaction = answered(work, payload.transaction);
-  if (transaction?.purpose.is !== 'check') return work;
+  if (payload.is === 'check')
+    return handleIncomingCheck(context, { local, source, check: payload });
+  if (payload.is !== 'check-answer' && payload.is !== 'check-error') return context;
+  const transaction = findOpenTransaction(context, payload.transaction);
+  if (transaction?.purpose.is !== 'check') return context;
   return payload.is === 'check-answer'
-    ? succeeded(work, transaction, transaction.purpose, arrival, payload.mapped)
-    : refusedCheck(work, transaction, transaction.purpose, payload.code);
+    ? handleCheckSuccess(context, transaction, transaction.purpose, arrival, payload.mapped)
+    : handleCheckError(context, transaction, transaction.purpose, payload.code);
 }
 
-function stunAnswered(work: Work, { purpose }: Transaction, mapped: Endpoint): Work {
-  if (purpose.is !== 'binding') return work;
-  return bindingAnswered(work, purpose.client, purpose.server, mapped);
+function handleStunResponse(
+  context: AgentContext,
+  { purpose }: Transaction,
+  mapped: Endpoint,
+): AgentContext {
+  if (purpose.is !== 'binding') return context;
+  return handleBindingResponse(context, purpose.client, purpose.server, mapped);
 }
 
-function turnAnswered(
-  work: Work,
+function handleTurnResponse(
+  context: AgentContext,
   { purpose }: Transaction,
   answer: Extract<TurnPayload, { readonly is: 'turn-answer' }>,
-): Work {
-  if (purpose.is === 'allocate') return allocateAnswered(work, purpose.allocation, answer);
-  if (purpose.is !== 'permission') return work;
-  if (answer.error !== null) return notPermitted(work, purpose);
-  return permissionState(work, purpose, 'granted');
+): AgentContext {
+  if (purpose.is === 'allocate') return handleAllocateResponse(context, purpose.allocation, answer);
+  if (purpose.is !== 'permission') return context;
+  if (answer.error !== null) return handlePermissionFailure(context, purpose);
+  return setPermissionState(context, purpose, 'granted');
 }
 
-function permissionState(
-  work: Work,
+function setPermissionState(
+  context: AgentContext,
   { allocation }: PermissionRequest,
   state: 'granted' | 'refused',
-): Work {
-  const permissions = work.agent.permissions.map((p) =>
-    p.state === 'asked' && sameAllocation(p.allocation, allocation) ? { ...p, state } : p,
+): AgentContext {
+  const permissions = context.agent.permissions.map((p) =>
+    p.state === 'asked' && isSameFiveTuple(p.allocation, allocation) ? { ...p, state } : p,
   );
-  return patch(work, { permissions });
+  return updateAgent(context, { permissions });
 }
 
-/** Nothing can be sent from that relayed candidate to where there is no permission. */
-function notPermitted(work: Work, request: PermissionRequest): Work {
-  const refused = permissionState(work, request, 'refused');
-  const pairs = listed(refused.agent).filter(
+/** Fails the pairs of a relayed candidate that lack a TURN permission. */
+function handlePermissionFailure(context: AgentContext, request: PermissionRequest): AgentContext {
+  const refused = setPermissionState(context, request, 'refused');
+  const pairs = listActivePairs(refused.agent).filter(
     (pair) =>
-      (pair.state === 'Waiting' || pair.state === 'Frozen') && !permitted(refused.agent, pair),
+      (pair.state === 'Waiting' || pair.state === 'Frozen') && !hasPermission(refused.agent, pair),
   );
-  return unpermitted(refused, pairs);
+  return failUnpermittedPairs(refused, pairs);
 }
 
 /** Binding indications: they wait for no answer, and keep mappings. RFC 8445 §11. */
-const indications = (pairs: readonly Pick<ValidPair, 'local' | 'remote'>[]): readonly Effect[] =>
-  pairs.map(({ local, remote }) => send(outgoing(local, remote, { is: 'keepalive' })));
+const createIndications = (
+  pairs: readonly Pick<ValidPair, 'local' | 'remote'>[],
+): readonly AgentEffect[] =>
+  pairs.map(({ local, remote }) =>
+    createSendEffect(routeMessage(local, remote, { is: 'keepalive' })),
+  );
 
-/** Over each selected pair: it has been silent for Tr. RFC 8445 §11. */
-function keepalive(work: Work): Work {
-  const { agent, config } = work;
-  const selected = agent.valid.filter((v) => v.nominated);
-  return alarm(act(work, ...indications(selected)), 'keepalive', config.tr);
+/** Sends a keepalive on each selected pair, every Tr. RFC 8445 §11. */
+function sendKeepalives(context: AgentContext): AgentContext {
+  const { agent, config } = context;
+  const selected = agent.validList.filter((v) => v.nominated);
+  return setTimer(addEffects(context, ...createIndications(selected)), 'keepalive', config.tr);
 }
 
 /**
- * Until ICE is over, what server-reflexive candidates stand for stays, and so do pairs that
- * are valid or accepted: an answer may take longer than a mapping. RFC 8445 §5.1.1.4, §11.
+ * Keeps the mappings of server-reflexive candidates and of valid or accepted pairs alive until ICE
+ * ends: a response may take longer than a mapping lasts. RFC 8445 §5.1.1.4, §11.
  */
-function alive(work: Work): Work {
-  const { agent, config } = work;
-  if (agent.checklist === 'Completed' || agent.checklist === 'Failed') return work;
+function refreshBindings(context: AgentContext): AgentContext {
+  const { agent, config } = context;
+  if (agent.checklist === 'Completed' || agent.checklist === 'Failed') return context;
   const payload = { is: 'stun-request', transaction: 0 } as const;
-  const asks = keptAlive(agent, config.stun).map(({ base, server }) =>
-    send({ from: base, to: server, protocol: 'udp', payload }),
+  const requests = listBindingRefreshes(agent, config.stun).map(({ base, server }) =>
+    createSendEffect({ from: base, to: server, protocol: 'udp', payload }),
   );
-  const accepted = listed(agent).filter(({ nomination }) => nomination === 'accepted');
-  const sends = [...asks, ...indications([...agent.valid, ...accepted])];
-  return alarm(act(work, ...sends), 'alive', config.tr);
+  const accepted = listActivePairs(agent).filter(({ nomination }) => nomination === 'accepted');
+  const sends = [...requests, ...createIndications([...agent.validList, ...accepted])];
+  return setTimer(addEffects(context, ...sends), 'alive', config.tr);
 }
 
-/** Allocations that are used, and the permissions they have. RFC 8445 §5.1.1.4, §7.2.1. */
-function refresh(work: Work): Work {
-  const { agent } = work;
-  if (agent.checklist === 'Failed') return work;
-  const used = (allocation: Allocation): boolean =>
+/** Refreshes the allocations in use, and their permissions. RFC 8445 §5.1.1.4, §7.2.1. */
+function refreshAllocations(context: AgentContext): AgentContext {
+  const { agent } = context;
+  if (agent.checklist === 'Failed') return context;
+  const used = (allocation: FiveTuple): boolean =>
     agent.checklist === 'Running' ||
-    agent.valid.some((v) => v.nominated && sameAllocation(v.local.allocation, allocation));
+    agent.validList.some((v) => v.nominated && isSameFiveTuple(v.local.allocation, allocation));
   const kept = agent.permissions.filter(({ allocation }) => used(allocation));
-  if (kept.length === 0) return work;
-  const requests = permissionRequests(kept).flatMap((request): readonly Request[] => [
+  if (kept.length === 0) return context;
+  const requests = createPermissionRequests(kept).flatMap((request): readonly ServerRequest[] => [
     { is: 'refresh', allocation: request.allocation },
     request,
   ]);
-  const asked = patch(work, { requests: [...agent.requests, ...requests] });
-  return alarm(asked, 'refresh', REFRESH);
+  const asked = updateAgent(context, { requests: [...agent.requests, ...requests] });
+  return setTimer(asked, 'refresh', TURN_REFRESH_MS);
 }
 
-makeKnown<IceConfig, IceState>(['ice'], { fresh: freshIce, react: ice });
+registerAgent<IceConfig, IceState>(['ice'], { init: createIceState, react: stepIceAgent });

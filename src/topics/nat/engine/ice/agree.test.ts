@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { connect } from '../connect.ts';
-import { KIND_IDS, type KindId } from '../kinds.ts';
-import { PLAIN } from '../pair.ts';
-import { type IcePairConfig, PLAIN_ICE } from './pair.ts';
-import { roleConflict } from './roles.ts';
-import { anyConfig, anySeed, ends } from './testing/configs.ts';
+import { simulateConnection } from '../connect.ts';
+import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
+import { DEFAULT_PAIR } from '../pair.ts';
+import { DEFAULT_ICE_PAIR, type IcePairConfig } from './pair.ts';
+import { resolveRoleConflict } from './roles.ts';
+import { anyConfig, anySeed, formatPairEndpoints } from './testing/configs.ts';
 import { type IceOutcome, runIce } from './testing/run.ts';
 
 const SEED = 8445;
 
-/** What each has selected for a component is the other’s the other way round. */
+/** Asserts that both agents' selected pairs mirror each other. */
 function expectMirrored({ a, b }: IceOutcome): void {
   for (const own of a.selected) {
     const other = b.selected.find(({ component }) => component === own.component);
-    if (other) expect(ends(other)).toEqual(ends(own).toReversed());
+    if (other) expect(formatPairEndpoints(other)).toEqual(formatPairEndpoints(own).toReversed());
   }
 }
 
@@ -59,46 +59,51 @@ describe('both ends agree', () => {
 });
 
 describe('every kind against every kind', () => {
-  const ways = (a: KindId, b: KindId): ReadonlySet<string> => {
-    // Where one’s early packet spoils the other’s port, it matters who is first.
-    const orders = [PLAIN.waits, { a: 50, b: 0 }];
-    const paths = orders.map((waits) => connect({ ...PLAIN, relay: true, a, b, waits }, 7).path!);
+  const listPathKinds = (a: DeviceKindId, b: DeviceKindId): ReadonlySet<string> => {
+    // Send order matters if an early packet occupies the peer's port.
+    const orders = [DEFAULT_PAIR.waits, { a: 50, b: 0 }];
+    const paths = orders.map(
+      (waits) => simulateConnection({ ...DEFAULT_PAIR, relay: true, a, b, waits }, 7).path!,
+    );
     return new Set(paths.map((path) => (path === 'relayed' ? 'relayed' : 'direct')));
   };
-  for (const a of KIND_IDS) {
+  for (const a of DEVICE_KIND_IDS) {
     test(`${a}: a direct pair where there is a direct way, else a relayed one`, () => {
-      for (const b of KIND_IDS) {
-        const expected = ways(a, b);
-        for (const roles of [PLAIN_ICE.roles, { a: 'controlled', b: 'controlling' } as const]) {
+      for (const b of DEVICE_KIND_IDS) {
+        const expected = listPathKinds(a, b);
+        for (const roles of [
+          DEFAULT_ICE_PAIR.roles,
+          { a: 'controlled', b: 'controlling' } as const,
+        ]) {
           for (const seed of [1, 2, 3]) {
-            const outcome = runIce({ ...PLAIN_ICE, a, b, roles }, seed);
+            const outcome = runIce({ ...DEFAULT_ICE_PAIR, a, b, roles }, seed);
             expect(outcome.connected, `${a} ${b}`).toBe(true);
             expectMirrored(outcome);
-            const way = outcome.relayed ? 'relayed' : 'direct';
-            expect([...expected], `${a} ${b} ${roles.a} ${seed}`).toContain(way);
+            const pathKind = outcome.relayed ? 'relayed' : 'direct';
+            expect([...expected], `${a} ${b} ${roles.a} ${seed}`).toContain(pathKind);
           }
         }
       }
     });
   }
   test('without TURN they fail where there is no direct way', () => {
-    const none = { ...PLAIN_ICE, turn: false };
-    const end = (a: KindId, b: KindId) => runIce({ ...none, a, b }, 7).a.checklist;
+    const none = { ...DEFAULT_ICE_PAIR, turn: false };
+    const end = (a: DeviceKindId, b: DeviceKindId) => runIce({ ...none, a, b }, 7).a.checklist;
     expect(end('symmetric', 'symmetric')).toBe('Failed');
     expect(end('symmetric', 'port-restricted-cone')).toBe('Failed');
     expect(end('udp-blocked', 'none')).toBe('Failed');
     expect(end('symmetric', 'restricted-cone')).toBe('Completed');
   });
-  test('who can use no UDP reaches TURN over TCP, and over UDP does not', () => {
-    const blocked: IcePairConfig = { ...PLAIN_ICE, a: 'udp-blocked', b: 'udp-blocked' };
+  test('with UDP blocked, TURN works over TCP only', () => {
+    const blocked: IcePairConfig = { ...DEFAULT_ICE_PAIR, a: 'udp-blocked', b: 'udp-blocked' };
     expect(runIce(blocked, 7).a.types).toEqual([{ local: 'relayed', remote: 'relayed' }]);
     const over = { a: ['udp'], b: ['udp'] } as const;
     const { a, b } = runIce({ ...blocked, turnOver: over }, 7);
     expect([a.checklist, b.checklist]).toEqual(['Failed', 'Failed']);
   });
-  test('a restricted cone and a symmetric NAT select what no one had offered', () => {
-    for (const roles of [PLAIN_ICE.roles, { a: 'controlled', b: 'controlling' } as const]) {
-      const pair = { ...PLAIN_ICE, a: 'restricted-cone', b: 'symmetric', roles } as const;
+  test('a restricted cone and a symmetric NAT select a peer-reflexive candidate', () => {
+    for (const roles of [DEFAULT_ICE_PAIR.roles, { a: 'controlled', b: 'controlling' } as const]) {
+      const pair = { ...DEFAULT_ICE_PAIR, a: 'restricted-cone', b: 'symmetric', roles } as const;
       const { a, b } = runIce(pair, 7);
       expect(a.types).toEqual([{ local: 'server-reflexive', remote: 'peer-reflexive' }]);
       expect(b.types).toEqual([{ local: 'peer-reflexive', remote: 'server-reflexive' }]);
@@ -121,7 +126,7 @@ describe('two agents in one role', () => {
       for (const a of ['none', 'port-restricted-cone', 'symmetric'] as const) {
         for (let seed = 1; seed <= 30; seed += 1) {
           const link = { loss: seed % 3 === 0 ? 0.2 : 0, jitter: seed % 2 === 0 ? 40 : 0 };
-          const config = { ...PLAIN_ICE, a, roles: { a: role, b: role }, link };
+          const config = { ...DEFAULT_ICE_PAIR, a, roles: { a: role, b: role }, link };
           const outcome = runIce({ ...config, tiebreakers: { a: one, b: two } }, seed);
           expectMirrored(outcome);
           if (link.loss === 0) expect(outcome.connected).toBe(true);
@@ -131,7 +136,7 @@ describe('two agents in one role', () => {
             'controlling',
           ]);
           expect(outcome.a.roleSwitches + outcome.b.roleSwitches).toBeGreaterThan(0);
-          // Who has to switch after a 487 draws another tiebreaker, so a loss may turn it round.
+          // An agent draws a new tiebreaker after a 487, so loss may change the winner.
           if (winner && link.loss === 0) expect(outcome[winner].role).toBe('controlling');
         }
       }
@@ -139,7 +144,7 @@ describe('two agents in one role', () => {
   }
   test('the larger or equal tiebreaker is to end controlling', () => {
     const decide = (role: 'controlling' | 'controlled', own: string, other: string) =>
-      roleConflict({ role, tiebreaker: own }, { role, tiebreaker: other });
+      resolveRoleConflict({ role, tiebreaker: own }, { role, tiebreaker: other });
     expect(decide('controlling', '6', '5')).toBe('refuse');
     expect(decide('controlling', '5', '5')).toBe('refuse');
     expect(decide('controlling', '5', '6')).toBe('switch');
@@ -149,6 +154,6 @@ describe('two agents in one role', () => {
     // 64 bits are more than a number holds.
     expect(decide('controlled', '9007199254740992', '9007199254740993')).toBe('refuse');
     const none = { role: 'controlled', tiebreaker: '9' } as const;
-    expect(roleConflict({ role: 'controlling', tiebreaker: '1' }, none)).toBe('none');
+    expect(resolveRoleConflict({ role: 'controlling', tiebreaker: '1' }, none)).toBe('none');
   });
 });

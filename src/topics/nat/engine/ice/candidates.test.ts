@@ -1,10 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { add, type Found, foundationKey, localPreference } from './candidates.ts';
+import {
+  addCandidate,
+  computeLocalPreference,
+  type GatheredAddress,
+  getFoundationKey,
+} from './candidates.ts';
 import type { LocalCandidate } from './types.ts';
 
 const SERVER = { ip: '192.0.2.1', port: 3478 };
 const OTHER = { ip: '192.0.2.2', port: 3478 };
-const host = (ip: string, port = 40_001): Found => ({
+const host = (ip: string, port = 40_001): GatheredAddress => ({
   type: 'host',
   ip,
   port,
@@ -15,7 +20,7 @@ const host = (ip: string, port = 40_001): Found => ({
   preference: 65_535,
   allocation: null,
 });
-const reflexive = (port: number, of: Found, server = SERVER): Found => ({
+const reflexive = (port: number, of: GatheredAddress, server = SERVER): GatheredAddress => ({
   ...of,
   type: 'server-reflexive',
   ip: '203.0.113.10',
@@ -24,9 +29,9 @@ const reflexive = (port: number, of: Found, server = SERVER): Found => ({
 });
 
 /** The foundations that candidates get, one after the other. */
-function foundationsOf(...found: readonly Found[]): readonly string[] {
+function foundationsOf(...found: readonly GatheredAddress[]): readonly string[] {
   let known = { local: [] as readonly LocalCandidate[], foundations: [] as readonly string[] };
-  for (const each of found) known = add(known, each);
+  for (const each of found) known = addCandidate(known, each);
   return known.local.map(({ foundation }) => foundation);
 }
 
@@ -56,7 +61,7 @@ describe('two candidates have one foundation', () => {
   });
   test('the base’s address counts, not the candidate’s own', () => {
     const [one, two] = [host('192.168.1.5'), host('192.168.1.6')];
-    expect(foundationKey(reflexive(5, one))).not.toBe(foundationKey(reflexive(5, two)));
+    expect(getFoundationKey(reflexive(5, one))).not.toBe(getFoundationKey(reflexive(5, two)));
   });
 });
 
@@ -65,22 +70,24 @@ describe('of two candidates with one address and one base', () => {
   test('only the one with the higher priority is kept', () => {
     const known = { local: [], foundations: [] };
     const seen = { ...reflexive(a.port, a), ip: a.ip };
-    const { local } = add(add(known, a), seen);
+    const { local } = addCandidate(addCandidate(known, a), seen);
     expect(local.map(({ type }) => type)).toEqual(['host']);
-    expect(add(add(known, seen), a).local.map(({ type }) => type)).toEqual(['host']);
+    expect(addCandidate(addCandidate(known, seen), a).local.map(({ type }) => type)).toEqual([
+      'host',
+    ]);
   });
   test('with another base both are kept', () => {
     const b = host('198.51.100.8');
-    const known = add(add({ local: [], foundations: [] }, a), reflexive(5, a));
-    expect(add(known, reflexive(5, b)).local).toHaveLength(3);
+    const known = addCandidate(addCandidate({ local: [], foundations: [] }, a), reflexive(5, a));
+    expect(addCandidate(known, reflexive(5, b)).local).toHaveLength(3);
   });
 });
 
 test('the local preference is 65535 for the first, and another for each', () => {
   const seen = new Set<number>();
   for (let ip = 0; ip < 3; ip += 1) {
-    for (let source = 0; source < 4; source += 1) seen.add(localPreference(ip, source, 4));
+    for (let source = 0; source < 4; source += 1) seen.add(computeLocalPreference(ip, source, 4));
   }
-  expect(localPreference(0, 0, 1)).toBe(65_535);
+  expect(computeLocalPreference(0, 0, 1)).toBe(65_535);
   expect(seen.size).toBe(12);
 });

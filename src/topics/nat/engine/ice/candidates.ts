@@ -1,34 +1,37 @@
-import { type Endpoint, same } from '../net/address.ts';
+import { type Endpoint, isSameEndpoint } from '../net/address.ts';
 import type { Protocol } from '../net/types.ts';
-import { candidatePriority } from './priority.ts';
-import type { Allocation, CandidateType, IceCandidate, LocalCandidate } from './types.ts';
+import { computeCandidatePriority } from './priority.ts';
+import type { CandidateType, FiveTuple, IceCandidate, LocalCandidate } from './types.ts';
 
-/** An address that an agent can be reached at, before it is a candidate. */
-export interface Found extends Endpoint {
+/** Transport address that has no priority or foundation yet. */
+export interface GatheredAddress extends Endpoint {
   readonly type: CandidateType;
   readonly component: number;
   readonly base: Endpoint;
-  /** Whom it was learned from, as the agent knows it; `null` for a host’s own. */
+  /** STUN or TURN server that supplied the address; `null` for a host candidate. */
   readonly server: Endpoint | null;
-  /** Between the agent and that server. */
+  /** Transport to `server`. */
   readonly protocol: Protocol;
   /** The local preference, 0 to 65535. */
   readonly preference: number;
-  readonly allocation: Allocation | null;
+  readonly allocation: FiveTuple | null;
 }
 
-/** What two candidates have in common if they have one foundation. RFC 8445 §5.1.1.3. */
-export function foundationKey({
+/** Returns a key that is equal for candidates of one foundation. RFC 8445 §5.1.1.3. */
+export function getFoundationKey({
   type,
   base,
   server,
   protocol,
-}: Pick<Found, 'type' | 'base' | 'server' | 'protocol'>): string {
+}: Pick<GatheredAddress, 'type' | 'base' | 'server' | 'protocol'>): string {
   return [type, base.ip, server?.ip ?? 'no server', protocol].join(' ');
 }
 
-/** A foundation’s number, as what is told of it: the place of its key in the list. */
-export function foundationOf(
+/**
+ * Returns the key's foundation (its 1-based position), and the key list, extended if the key is
+ * new.
+ */
+export function assignFoundation(
   foundations: readonly string[],
   key: string,
 ): { readonly foundation: string; readonly foundations: readonly string[] } {
@@ -41,36 +44,46 @@ export function foundationOf(
  * 65535 where there is one address and one source, else another value for each, in the
  * order in which they are configured. RFC 8445 §5.1.2.1.
  */
-export function localPreference(address: number, source: number, sources: number): number {
+export function computeLocalPreference(address: number, source: number, sources: number): number {
   return 65_535 - address * sources - source;
 }
 
-interface Known {
+interface CandidateSet {
   readonly local: readonly LocalCandidate[];
   readonly foundations: readonly string[];
 }
 
 /**
- * The candidates with another one among them, unless it is redundant: of two with the same
- * address and the same base the one with the higher priority stays. RFC 8445 §5.1.3.
+ * Adds a candidate unless it is redundant: of two with the same address and base, the higher
+ * priority stays. RFC 8445 §5.1.3.
  */
-export function add<K extends Known>(known: K, found: Found): K {
-  const { server, protocol, preference, ...rest } = found;
-  const { foundation, foundations } = foundationOf(known.foundations, foundationKey(found));
+export function addCandidate<K extends CandidateSet>(known: K, address: GatheredAddress): K {
+  const { server, protocol, preference, ...rest } = address;
+  const { foundation, foundations } = assignFoundation(
+    known.foundations,
+    getFoundationKey(address),
+  );
   const candidate: LocalCandidate = {
     ...rest,
     foundation,
-    priority: candidatePriority(found.type, preference, found.component),
+    priority: computeCandidatePriority(address.type, preference, address.component),
   };
-  const twin = known.local.find((c) => same(c, found) && same(c.base, found.base));
-  if (twin && twin.priority >= candidate.priority) return known;
-  const local = [...known.local.filter((c) => c !== twin), candidate];
+  const duplicate = known.local.find(
+    (c) => isSameEndpoint(c, address) && isSameEndpoint(c.base, address.base),
+  );
+  if (duplicate && duplicate.priority >= candidate.priority) return known;
+  const local = [...known.local.filter((c) => c !== duplicate), candidate];
   return { ...known, foundations, local };
 }
 
-/** What the other is told of a candidate. RFC 8445 §5.3. */
-export const told = ({ base, allocation, ...rest }: LocalCandidate): IceCandidate => rest;
+/** Strips the fields that are not signalled. RFC 8445 §5.3. */
+export const toSignalledCandidate = ({ base, allocation, ...rest }: LocalCandidate): IceCandidate =>
+  rest;
 
-/** Whether two are one 5-tuple. RFC 8656 §3.2. */
-export const sameAllocation = (a: Allocation | null, b: Allocation | null): boolean =>
-  !!a && !!b && a.protocol === b.protocol && same(a.client, b.client) && same(a.server, b.server);
+/** RFC 8656 §3.2. Returns false if either is `null`. */
+export const isSameFiveTuple = (a: FiveTuple | null, b: FiveTuple | null): boolean =>
+  !!a &&
+  !!b &&
+  a.protocol === b.protocol &&
+  isSameEndpoint(a.client, b.client) &&
+  isSameEndpoint(a.server, b.server);

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { same } from '../net/address.ts';
-import { compare, formChecklist, inserted } from './checklist.ts';
-import { candidatePriority, pairPriority } from './priority.ts';
+import { isSameEndpoint } from '../net/address.ts';
+import { comparePairs, formChecklist, insertPair } from './checklist.ts';
+import { computeCandidatePriority, computePairPriority } from './priority.ts';
 import type { CandidateType, IceCandidate, LocalCandidate } from './types.ts';
 
 const SEED = 84_450_612;
-const MOST = 100;
+const MAX_PAIRS = 100;
 
 const TYPES = ['host', 'server-reflexive', 'relayed'] as const;
 
@@ -25,15 +25,18 @@ function candidate(type: CandidateType, i: number, component = 1): LocalCandidat
     type,
     component,
     base: type === 'server-reflexive' ? host : own,
-    priority: candidatePriority(type, 65_536 - i, component),
+    priority: computeCandidatePriority(type, 65_536 - i, component),
     foundation: `${type}${i}`,
     allocation: null,
   };
 }
 
-const told = ({ base, allocation, ...rest }: LocalCandidate): IceCandidate => rest;
-const form = (local: readonly LocalCandidate[], remote: readonly LocalCandidate[], most = MOST) =>
-  formChecklist(local, remote.map(told), 'controlling', most, 0, 1);
+const toSignalled = ({ base, allocation, ...rest }: LocalCandidate): IceCandidate => rest;
+const form = (
+  local: readonly LocalCandidate[],
+  remote: readonly LocalCandidate[],
+  maxPairs = MAX_PAIRS,
+) => formChecklist(local, remote.map(toSignalled), 'controlling', maxPairs, 0, 1);
 
 describe('a checklist', () => {
   const both = TYPES.map((type) => candidate(type, 1));
@@ -52,7 +55,7 @@ describe('a checklist', () => {
   test('is in order of priority, of which the controlling agent’s candidate counts more', () => {
     expect(pairs[0]!.priority).toBe('9151314442783293438');
     expect(pairs[1]!.priority).toBe('7277816997797167103');
-    const seen = formChecklist(both, both.map(told), 'controlled', MOST, 0, 1);
+    const seen = formChecklist(both, both.map(toSignalled), 'controlled', MAX_PAIRS, 0, 1);
     expect(seen[1]!.priority).toBe('7277816997797167102');
   });
   test('begins with one pair of each foundation waiting, the lowest component’s, and the rest frozen', () => {
@@ -78,7 +81,7 @@ describe('a checklist', () => {
     const many = Array.from({ length: 3 }, (_, i) => candidate('relayed', i));
     const list = form(many, many, 9);
     const extra = { ...form([candidate('host', 9)], [candidate('host', 9)])[0]!, id: 99 };
-    const grown = inserted(list, extra, 9);
+    const grown = insertPair(list, extra, 9);
     expect(grown[0]).toBe(extra);
     expect(grown).toHaveLength(9);
     expect(grown).not.toContain(list.at(-1));
@@ -88,7 +91,7 @@ describe('a checklist', () => {
 /** A reflexive candidate is never without the host candidate that it was gathered from. */
 function withBases(some: readonly LocalCandidate[]): readonly LocalCandidate[] {
   const missing = some
-    .filter((c) => c.type === 'server-reflexive' && !some.some((o) => same(o, c.base)))
+    .filter((c) => c.type === 'server-reflexive' && !some.some((o) => isSameEndpoint(o, c.base)))
     .map(({ base, component }) => candidate('host', Number(base.ip.split('.')[3]), component));
   return [...some, ...missing];
 }
@@ -105,13 +108,14 @@ test(`random candidates: sorted, pruned, capped, one foundation waiting each (se
     .uniqueArray(anyOne, { maxLength: 14, selector: (c) => `${c.ip} ${c.port}` })
     .map(withBases);
   fc.assert(
-    fc.property(some, some, fc.integer({ min: 1, max: 40 }), (local, remote, most) => {
-      const pairs = form(local, remote, most);
-      expect(pairs.length).toBeLessThanOrEqual(most);
-      expect([...pairs].sort(compare)).toEqual(pairs);
+    fc.property(some, some, fc.integer({ min: 1, max: 40 }), (local, remote, maxPairs) => {
+      const pairs = form(local, remote, maxPairs);
+      expect(pairs.length).toBeLessThanOrEqual(maxPairs);
+      expect([...pairs].sort(comparePairs)).toEqual(pairs);
       for (const [i, pair] of pairs.entries()) {
         const doubles = pairs.filter(
-          (p) => same(p.local.base, pair.local.base) && same(p.remote, pair.remote),
+          (p) =>
+            isSameEndpoint(p.local.base, pair.local.base) && isSameEndpoint(p.remote, pair.remote),
         );
         expect(doubles).toEqual([pair]);
         expect(['host', 'relayed']).toContain(pair.local.type);
@@ -119,13 +123,15 @@ test(`random candidates: sorted, pruned, capped, one foundation waiting each (se
         const foundation = pairs.filter((p) => p.foundation === pair.foundation);
         expect(foundation.filter(({ state }) => state === 'Waiting')).toHaveLength(1);
       }
-      // What is missing is redundant with a pair that is better, or is worse than all there are.
+      // A missing pair is redundant with a better one, or ranks below all that were kept.
       for (const l of local) {
         for (const r of remote.filter(({ component }) => component === l.component)) {
-          const kept = pairs.some((p) => same(p.local.base, l.base) && same(p.remote, r));
+          const kept = pairs.some(
+            (p) => isSameEndpoint(p.local.base, l.base) && isSameEndpoint(p.remote, r),
+          );
           const worse = (p: (typeof pairs)[number]) =>
-            BigInt(p.priority) >= BigInt(pairPriority(l.priority, r.priority));
-          if (!kept) expect(pairs.length === most && pairs.every(worse)).toBe(true);
+            BigInt(p.priority) >= BigInt(computePairPriority(l.priority, r.priority));
+          if (!kept) expect(pairs.length === maxPairs && pairs.every(worse)).toBe(true);
         }
       }
     }),

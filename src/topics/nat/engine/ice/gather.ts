@@ -1,152 +1,186 @@
 import type { Candidate } from '../agents/types.ts';
-import { type Endpoint, same, show } from '../net/address.ts';
+import { type Endpoint, formatEndpoint, isSameEndpoint } from '../net/address.ts';
 import type { Payload, TurnPayload } from '../net/types.ts';
-import { add, type Found, localPreference, told } from './candidates.ts';
-import { form } from './form.ts';
-import { ended, gatheringRto } from './transactions.ts';
-import { LIFETIME } from './turn-server.ts';
-import type { CandidateType, IceCandidate, IceState, Purpose, Request } from './types.ts';
-import { act, alarm, note, patch, type Work } from './work.ts';
+import {
+  addCandidate,
+  computeLocalPreference,
+  type GatheredAddress,
+  toSignalledCandidate,
+} from './candidates.ts';
+import { type AgentContext, addEffects, log, setTimer, updateAgent } from './context.ts';
+import { startChecks } from './start-checks.ts';
+import { computeGatheringRto, removeTransaction } from './transactions.ts';
+import { LIFETIME_SECONDS } from './turn-server.ts';
+import type {
+  CandidateType,
+  IceCandidate,
+  IceState,
+  ServerRequest,
+  TransactionPurpose,
+} from './types.ts';
 
-const isGathering = ({ is }: Purpose): boolean => is === 'binding' || is === 'allocate';
+const isGathering = ({ is }: TransactionPurpose): boolean => is === 'binding' || is === 'allocate';
 
-/** The host candidates, and what is to be asked of servers from each. RFC 8445 §5.1.1.1–2. */
-export function gather(work: Work): Work {
-  const { config, ips } = work;
-  let next = patch(work, { phase: 'gathering' });
-  const requests: Request[] = [];
+/** Adds the host candidates, and queues their STUN and TURN requests. RFC 8445 §5.1.1.1–2. */
+export function startGathering(context: AgentContext): AgentContext {
+  const { config, ips } = context;
+  let next = updateAgent(context, { phase: 'gathering' });
+  const requests: ServerRequest[] = [];
   for (const [i, port] of config.ports.entries()) {
     for (const [address, ip] of ips.entries()) {
       const base = { ip, port };
-      const preference = localPreference(address, 0, 1);
-      next = found(next, base, 'host', base, { component: i + 1, preference });
+      const preference = computeLocalPreference(address, 0, 1);
+      next = addLocalCandidate(next, base, 'host', base, { component: i + 1, preference });
       for (const server of config.stun) requests.push({ is: 'binding', client: base, server });
       for (const { server, protocol } of config.turn) {
         requests.push({ is: 'allocate', allocation: { client: base, server, protocol } });
       }
     }
   }
-  return gathered(alarm(patch(next, { requests }), 'gathered', config.gathers));
+  return concludeGatheringIfDone(
+    setTimer(updateAgent(next, { requests }), 'gathered', config.gatheringTimeoutMs),
+  );
 }
 
-function found(
-  work: Work,
+function addLocalCandidate(
+  context: AgentContext,
   at: Endpoint,
   type: CandidateType,
   base: Endpoint,
-  more: Pick<Found, 'component' | 'preference'> & Partial<Found>,
-): Work {
+  more: Pick<GatheredAddress, 'component' | 'preference'> & Partial<GatheredAddress>,
+): AgentContext {
   const { ip, port } = at;
   const all = { server: null, protocol: 'udp', allocation: null, ...more } as const;
-  const agent = add(work.agent, { ip, port, type, base, ...all });
-  return agent === work.agent ? work : { ...work, agent };
+  const agent = addCandidate(context.agent, { ip, port, type, base, ...all });
+  return agent === context.agent ? context : { ...context, agent };
 }
 
-/** The payload of what is asked of a server. `transaction` is its number. */
-export function requestPayload(request: Request, transaction: number): Payload {
+export function createRequestPayload(request: ServerRequest, transaction: number): Payload {
   if (request.is === 'binding') return { is: 'stun-request', transaction };
   const method = request.is === 'permission' ? 'create-permission' : request.is;
   const peers = request.is === 'permission' ? request.peers : [];
-  return { is: 'turn-request', transaction, method, lifetime: LIFETIME.default, peers };
+  return { is: 'turn-request', transaction, method, lifetime: LIFETIME_SECONDS.default, peers };
 }
 
-/** Milliseconds. A STUN server gives one candidate, a TURN server over UDP two. RFC 8445 §14.3. */
-export function requestRto({ config, ips }: Work, ta: number): number {
+/**
+ * Returns the RTO in milliseconds. A STUN server yields one candidate, a TURN server over UDP two.
+ * RFC 8445 §14.3.
+ */
+export function computeRequestRto({ config, ips }: AgentContext, ta: number): number {
   const sources = config.turn.reduce(
     (sum, { protocol }) => sum + (protocol === 'udp' ? 2 : 1),
     config.stun.length,
   );
-  return gatheringRto(ta, sources * ips.length * config.ports.length);
+  return computeGatheringRto(ta, sources * ips.length * config.ports.length);
 }
 
-/** Which address and which component an endpoint of the agent’s own stands for. */
-function placeOf({ config, ips }: Work, { ip, port }: Endpoint) {
+/** Returns the address index and component ID of a local endpoint. */
+function locateEndpoint({ config, ips }: AgentContext, { ip, port }: Endpoint) {
   return { address: ips.indexOf(ip), component: config.ports.indexOf(port) + 1 };
 }
 
-/** A Binding response of a STUN server: how a host candidate looks from outside. */
-export function bindingAnswered(
-  work: Work,
+/** Adds the server-reflexive candidate from a Binding response. */
+export function handleBindingResponse(
+  context: AgentContext,
   client: Endpoint,
   server: Endpoint,
   mapped: Endpoint,
-): Work {
-  if (work.agent.phase !== 'gathering') return work;
-  const { stun, turn } = work.config;
-  const { address, component } = placeOf(work, client);
-  const source = stun.findIndex((s) => same(s, server));
-  const preference = localPreference(address, source, stun.length + turn.length);
-  return gathered(
-    found(work, mapped, 'server-reflexive', client, { component, preference, server }),
+): AgentContext {
+  if (context.agent.phase !== 'gathering') return context;
+  const { stun, turn } = context.config;
+  const { address, component } = locateEndpoint(context, client);
+  const source = stun.findIndex((s) => isSameEndpoint(s, server));
+  const preference = computeLocalPreference(address, source, stun.length + turn.length);
+  return concludeGatheringIfDone(
+    addLocalCandidate(context, mapped, 'server-reflexive', client, {
+      component,
+      preference,
+      server,
+    }),
   );
 }
 
 /** An Allocate response: a relayed candidate, and over UDP a reflexive one. RFC 8445 §5.1.1.2. */
-export function allocateAnswered(
-  work: Work,
-  allocation: NonNullable<Found['allocation']>,
+export function handleAllocateResponse(
+  context: AgentContext,
+  allocation: NonNullable<GatheredAddress['allocation']>,
   answer: Extract<TurnPayload, { readonly is: 'turn-answer' }>,
-): Work {
+): AgentContext {
   const { relayed, mapped } = answer;
-  if (work.agent.phase !== 'gathering') return work;
-  if (!relayed) return gathered(note(work, `gets no relayed address: error ${answer.error}`));
-  const { stun, turn } = work.config;
+  if (context.agent.phase !== 'gathering') return context;
+  if (!relayed)
+    return concludeGatheringIfDone(log(context, `gets no relayed address: error ${answer.error}`));
+  const { stun, turn } = context.config;
   const { client, server, protocol } = allocation;
-  const { address, component } = placeOf(work, client);
-  const at = turn.findIndex((t) => same(t.server, server) && t.protocol === protocol);
-  const preference = localPreference(address, at, turn.length);
+  const { address, component } = locateEndpoint(context, client);
+  const at = turn.findIndex((t) => isSameEndpoint(t.server, server) && t.protocol === protocol);
+  const preference = computeLocalPreference(address, at, turn.length);
   const more = { component, preference, server, protocol, allocation };
-  const next = found(work, relayed, 'relayed', relayed, more);
-  // What a server sees of a connection says nothing about UDP.
-  if (protocol === 'tcp') return gathered(next);
-  const rank = localPreference(address, stun.length + at, stun.length + turn.length);
+  const next = addLocalCandidate(context, relayed, 'relayed', relayed, more);
+  // The mapped address of a TCP connection does not apply to UDP.
+  if (protocol === 'tcp') return concludeGatheringIfDone(next);
+  const rank = computeLocalPreference(address, stun.length + at, stun.length + turn.length);
   const seen = { component, preference: rank, server };
-  return gathered(found(next, mapped, 'server-reflexive', client, seen));
+  return concludeGatheringIfDone(addLocalCandidate(next, mapped, 'server-reflexive', client, seen));
 }
 
-/** Tells the other, once every server has answered. */
-export function gathered(work: Work): Work {
-  const { requests, transactions } = work.agent;
+/** Concludes gathering if no Binding or Allocate request is outstanding. */
+export function concludeGatheringIfDone(context: AgentContext): AgentContext {
+  const { requests, transactions } = context.agent;
   const open = [...requests, ...transactions.map(({ purpose }) => purpose)];
-  return open.some(isGathering) ? work : concludeGathering(work);
+  return open.some(isGathering) ? context : concludeGathering(context);
 }
 
-/** Tells the other what there is, whoever has not answered. RFC 8445 §5.3. */
-export function concludeGathering(work: Work): Work {
-  const { agent, config } = work;
-  if (agent.phase !== 'gathering') return work;
+/** Abandons outstanding requests, and signals the candidates to the peer. RFC 8445 §5.3. */
+export function concludeGathering(context: AgentContext): AgentContext {
+  const { agent, config } = context;
+  if (agent.phase !== 'gathering') return context;
   const left = agent.transactions.filter(({ purpose }) => isGathering(purpose));
-  const done = left.reduce(ended, patch(work, { phase: 'gathered', requests: [] }));
-  const candidates = agent.local.map(told);
+  const done = left.reduce(
+    removeTransaction,
+    updateAgent(context, { phase: 'gathered', requests: [] }),
+  );
+  const candidates = agent.local.map(toSignalledCandidate);
   const { ufrag, password, ta } = config;
-  const said = act(done, {
-    do: 'signal',
+  const signalled = addEffects(done, {
+    kind: 'signal',
     to: config.peer,
     signal: {
-      candidates: candidates.map(plain),
+      candidates: candidates.map(toBasicCandidate),
       hard: false,
       ice: { ufrag, password, ta, candidates },
     },
-    after: config.signalling,
+    after: config.signallingDelayMs,
   });
-  const kept = alarm(note(said, `offers ${listWords(candidates)}`), 'alive', config.tr);
-  return agent.heard ? form(kept) : kept;
+  const kept = setTimer(
+    log(signalled, `offers ${formatCandidates(candidates)}`),
+    'alive',
+    config.tr,
+  );
+  return agent.remoteDescription ? startChecks(kept) : kept;
 }
 
-const KIND: Readonly<Record<CandidateType, Candidate['kind']>> = {
+const KIND_BY_TYPE: Readonly<Record<CandidateType, Candidate['kind']>> = {
   host: 'host',
   'server-reflexive': 'reflexive',
   'peer-reflexive': 'reflexive',
   relayed: 'relayed',
 };
 
-const plain = ({ ip, port, type }: IceCandidate): Candidate => ({ ip, port, kind: KIND[type] });
+const toBasicCandidate = ({ ip, port, type }: IceCandidate): Candidate => ({
+  ip,
+  port,
+  kind: KIND_BY_TYPE[type],
+});
 
-const listWords = (candidates: readonly IceCandidate[]): string =>
-  candidates.map((c) => `${c.type} ${show(c)}`).join(', ');
+const formatCandidates = (candidates: readonly IceCandidate[]): string =>
+  candidates.map((c) => `${c.type} ${formatEndpoint(c)}`).join(', ');
 
-/** Where Binding requests keep mappings alive: every server from every base. RFC 8445 §5.1.1.4. */
-export function keptAlive({ local }: IceState, stun: readonly Endpoint[]) {
+/**
+ * Lists each base with each STUN server, for Binding requests that keep mappings alive. RFC 8445
+ * §5.1.1.4.
+ */
+export function listBindingRefreshes({ local }: IceState, stun: readonly Endpoint[]) {
   const bases = local.filter(({ type }) => type === 'host');
   return bases.flatMap(({ base }) => stun.map((server) => ({ base, server })));
 }

@@ -1,56 +1,79 @@
-import { same, show } from '../net/address.ts';
-import { freshPair, inserted, redundant } from './checklist.ts';
-import { nominated, updateChecklist } from './nominate.ts';
-import { roleConflict, switchRole } from './roles.ts';
-import { cancelChecks, outgoing, send } from './transactions.ts';
-import type { CandidatePair, IceCandidate, IcePayloadOf, Incoming } from './types.ts';
-import { act, changePair, enter, listed, note, pairWords, patch, type Work } from './work.ts';
+import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
+import { areRedundant, createPair, insertPair } from './checklist.ts';
+import {
+  type AgentContext,
+  addEffects,
+  formatPair,
+  listActivePairs,
+  log,
+  setPairState,
+  updateAgent,
+  updatePair,
+} from './context.ts';
+import { selectPair, updateChecklist } from './nominate.ts';
+import { resolveRoleConflict, switchRole } from './roles.ts';
+import { cancelChecks, createSendEffect, routeMessage } from './transactions.ts';
+import type { CandidatePair, IceCandidate, IcePayloadOf, IncomingCheck } from './types.ts';
 
 const UNAUTHENTICATED = 401;
 const ROLE_CONFLICT = 487;
 
-/** Answers a check, and takes from it what there is to learn. RFC 8445 §7.3. */
-export function checked(work: Work, incoming: Incoming): Work {
+/**
+ * Responds to a check, resolves role conflicts, and processes or defers the check. RFC 8445 §7.3.
+ */
+export function handleIncomingCheck(context: AgentContext, incoming: IncomingCheck): AgentContext {
   const { local, source, check } = incoming;
   const { transaction } = check;
-  const reply = (w: Work, payload: IcePayloadOf<'check-answer' | 'check-error'>): Work =>
-    act(w, send(outgoing(local, source, payload)));
-  if (check.username.split(':')[0] !== work.config.ufrag) {
-    return reply(work, { is: 'check-error', transaction, code: UNAUTHENTICATED });
+  const reply = (
+    w: AgentContext,
+    payload: IcePayloadOf<'check-answer' | 'check-error'>,
+  ): AgentContext => addEffects(w, createSendEffect(routeMessage(local, source, payload)));
+  if (check.username.split(':')[0] !== context.config.ufrag) {
+    return reply(context, { is: 'check-error', transaction, code: UNAUTHENTICATED });
   }
-  const conflict = roleConflict(work.agent, check);
+  const conflict = resolveRoleConflict(context.agent, check);
   if (conflict === 'refuse') {
-    return reply(work, { is: 'check-error', transaction, code: ROLE_CONFLICT });
+    return reply(context, { is: 'check-error', transaction, code: ROLE_CONFLICT });
   }
-  const next = conflict === 'switch' ? switchRole(work) : work;
+  const next = conflict === 'switch' ? switchRole(context) : context;
   const mapped = { ip: source.ip, port: source.port };
-  const said = reply(next, { is: 'check-answer', transaction, mapped });
+  const replied = reply(next, { is: 'check-answer', transaction, mapped });
   // Once ICE is completed, a check is answered and changes nothing else. RFC 8445 §11.
-  if (said.agent.checklist === 'Completed') return said;
-  if (said.agent.phase === 'checking') return learn(said, incoming);
-  return patch(said, { early: [...said.agent.early, incoming] });
+  if (replied.agent.checklist === 'Completed') return replied;
+  if (replied.agent.phase === 'checking') return processIncomingCheck(replied, incoming);
+  return updateAgent(replied, { earlyChecks: [...replied.agent.earlyChecks, incoming] });
 }
 
-/** What follows from a check that was answered. RFC 8445 §7.3.1.3 to §7.3.1.5. */
-export function learn(work: Work, incoming: Incoming): Work {
+/**
+ * Applies an accepted check: peer-reflexive candidate, triggered check, nomination. RFC 8445
+ * §7.3.1.3 to §7.3.1.5.
+ */
+export function processIncomingCheck(context: AgentContext, incoming: IncomingCheck): AgentContext {
   const { local, source, check } = incoming;
-  const { agent } = work;
-  if (agent.nominationFailed) return work;
-  if (agent.valid.some((v) => v.nominated && v.component === local.component)) return work;
-  const known = agent.remote.find((c) => same(c, source) && c.component === local.component);
-  const learned = known ? work : learnRemote(work, incoming);
+  const { agent } = context;
+  if (agent.nominationFailed) return context;
+  if (agent.validList.some((v) => v.nominated && v.component === local.component)) return context;
+  const known = agent.remote.find(
+    (c) => isSameEndpoint(c, source) && c.component === local.component,
+  );
+  const learned = known ? context : addPeerReflexiveRemote(context, incoming);
   const remote = known ?? learned.agent.remote.at(-1)!;
   const probe = { local, remote };
-  const listedPair = listed(learned.agent).find((pair) => redundant(pair, probe));
-  const next = listedPair ? trigger(learned, listedPair) : insert(learned, incoming, remote);
-  const pair = listed(next.agent).find((p) => redundant(p, probe));
+  const listedPair = listActivePairs(learned.agent).find((pair) => areRedundant(pair, probe));
+  const next = listedPair
+    ? triggerCheck(learned, listedPair)
+    : insertTriggeredPair(learned, incoming, remote);
+  const pair = listActivePairs(next.agent).find((p) => areRedundant(p, probe));
   if (!pair || !check.useCandidate) return updateChecklist(next);
-  return updateChecklist(accept(next, pair));
+  return updateChecklist(acceptNomination(next, pair));
 }
 
-/** A remote candidate that nobody told of. RFC 8445 §7.3.1.3. */
-function learnRemote(work: Work, { local, source, check }: Incoming): Work {
-  const { remote } = work.agent;
+/** RFC 8445 §7.3.1.3. */
+function addPeerReflexiveRemote(
+  context: AgentContext,
+  { local, source, check }: IncomingCheck,
+): AgentContext {
+  const { remote } = context.agent;
   const count = remote.filter(({ type }) => type === 'peer-reflexive').length;
   const candidate: IceCandidate = {
     ip: source.ip,
@@ -61,36 +84,44 @@ function learnRemote(work: Work, { local, source, check }: Incoming): Work {
     // Arbitrary, and unlike any that is signalled: those are numbers.
     foundation: `peer${count + 1}`,
   };
-  const learned = patch(work, { remote: [...remote, candidate] });
-  return note(learned, `learns of ${show(source)}, which nobody has offered`);
+  const learned = updateAgent(context, { remote: [...remote, candidate] });
+  return log(learned, `learns of ${formatEndpoint(source)}, which nobody has offered`);
 }
 
-/** A check of a pair that is on the checklist. RFC 8445 §7.3.1.4. */
-function trigger(work: Work, { id, state }: CandidatePair): Work {
-  if (state === 'Succeeded') return work;
-  const stopped = state === 'In-Progress' ? cancelChecks(work, id) : work;
-  const waiting = enter(stopped, id, 'Waiting', 'triggered');
-  const { triggered } = waiting.agent;
-  return triggered.includes(id) ? waiting : patch(waiting, { triggered: [...triggered, id] });
+/** Queues a triggered check for a pair on the checklist. RFC 8445 §7.3.1.4. */
+function triggerCheck(context: AgentContext, { id, state }: CandidatePair): AgentContext {
+  if (state === 'Succeeded') return context;
+  const stopped = state === 'In-Progress' ? cancelChecks(context, id) : context;
+  const waiting = setPairState(stopped, id, 'Waiting', 'triggered');
+  const { triggeredQueue } = waiting.agent;
+  return triggeredQueue.includes(id)
+    ? waiting
+    : updateAgent(waiting, { triggeredQueue: [...triggeredQueue, id] });
 }
 
-/** A check of a pair that is not. RFC 8445 §7.3.1.4. */
-function insert(work: Work, { local }: Incoming, remote: IceCandidate): Work {
-  const { agent, config, now } = work;
-  const id = agent.serial;
-  const pair = freshPair(id, agent.role, local, remote, 'Waiting', now, 'learned');
-  return patch(work, {
-    serial: id + 1,
-    pairs: inserted(agent.pairs, pair, config.mostPairs),
-    triggered: [...agent.triggered, id],
+/** Adds a pair that is not on the checklist, and queues its check. RFC 8445 §7.3.1.4. */
+function insertTriggeredPair(
+  context: AgentContext,
+  { local }: IncomingCheck,
+  remote: IceCandidate,
+): AgentContext {
+  const { agent, config, now } = context;
+  const id = agent.nextId;
+  const pair = createPair(id, agent.role, local, remote, 'Waiting', now, 'learned');
+  return updateAgent(context, {
+    nextId: id + 1,
+    pairs: insertPair(agent.pairs, pair, config.maxPairs),
+    triggeredQueue: [...agent.triggeredQueue, id],
   });
 }
 
 /** USE-CANDIDATE: the pair is nominated, now or when its own check succeeds. §7.3.1.5. */
-function accept(work: Work, pair: CandidatePair): Work {
-  if (pair.nomination === 'accepted') return work;
-  const valid = work.agent.valid.find((v) => v.by === pair.id || redundant(v, pair));
-  if (pair.state === 'Succeeded' && valid) return nominated(work, valid);
-  const accepted = changePair(work, pair.id, { nomination: 'accepted' });
-  return note(accepted, `accepts the nomination of ${pairWords(pair)}, if its own check succeeds`);
+function acceptNomination(context: AgentContext, pair: CandidatePair): AgentContext {
+  if (pair.nomination === 'accepted') return context;
+  const valid = context.agent.validList.find(
+    (v) => v.generatingPairId === pair.id || areRedundant(v, pair),
+  );
+  if (pair.state === 'Succeeded' && valid) return selectPair(context, valid);
+  const accepted = updatePair(context, pair.id, { nomination: 'accepted' });
+  return log(accepted, `accepts the nomination of ${formatPair(pair)}, if its own check succeeds`);
 }

@@ -1,47 +1,57 @@
-import { compare } from './checklist.ts';
+import { comparePairs } from './checklist.ts';
+import {
+  type AgentContext,
+  findPair,
+  formatPair,
+  listActivePairs,
+  log,
+  setTimer,
+  updateAgent,
+  updatePair,
+} from './context.ts';
 import type { IceState, PairState, ValidPair } from './types.ts';
-import { alarm, changePair, listed, note, pairOf, pairWords, patch, type Work } from './work.ts';
 
 /** Whether data would go through a server, at either end. */
 const isRelayed = ({ local, remote }: ValidPair): boolean =>
   local.type === 'relayed' || remote.type === 'relayed';
 
-const componentsOf = ({ config }: Work): readonly number[] => config.ports.map((_, i) => i + 1);
+const listComponents = ({ config }: AgentContext): readonly number[] =>
+  config.ports.map((_, i) => i + 1);
 
 /** The pair that a component’s data takes, once there is one. RFC 8445 §8.1.1. */
-export const selectedOf = (agent: IceState, component: number): ValidPair | undefined =>
-  agent.valid.find((v) => v.nominated && v.component === component);
+export const findSelectedPair = (agent: IceState, component: number): ValidPair | undefined =>
+  agent.validList.find((v) => v.nominated && v.component === component);
 
-const OPEN: readonly PairState[] = ['Frozen', 'Waiting', 'In-Progress'];
+const PENDING_STATES: readonly PairState[] = ['Frozen', 'Waiting', 'In-Progress'];
 
 /**
- * A controlling agent nominates a component’s best valid pair: at once if no better one can
- * come, else when its patience is over. RFC 8445 §8.1.1 leaves that to the agent.
+ * Nominates each component's best valid pair if the agent is controlling: at once if no better one
+ * is pending, else after the nomination delay. RFC 8445 §8.1.1 leaves the policy to the agent.
  */
-export function considerNomination(work: Work): Work {
-  return componentsOf(work).reduce(considerComponent, work);
+export function considerNomination(context: AgentContext): AgentContext {
+  return listComponents(context).reduce(considerComponent, context);
 }
 
-function considerComponent(work: Work, component: number): Work {
-  const { agent, config, now } = work;
-  if (agent.role !== 'controlling' || agent.checklist !== 'Running') return work;
-  const pairs = listed(agent).filter((p) => p.component === component);
-  if (pairs.some(({ nomination }) => nomination === 'wanted')) return work;
-  const valid = agent.valid.filter((v) => v.component === component).toSorted(compare);
+function considerComponent(context: AgentContext, component: number): AgentContext {
+  const { agent, config, now } = context;
+  if (agent.role !== 'controlling' || agent.checklist !== 'Running') return context;
+  const pairs = listActivePairs(agent).filter((p) => p.component === component);
+  if (pairs.some(({ nomination }) => nomination === 'wanted')) return context;
+  const valid = agent.validList.filter((v) => v.component === component).toSorted(comparePairs);
   const bound = pairs.find(({ nomination }) => nomination === 'bound');
-  if (bound && OPEN.includes(bound.state)) return work;
-  const best = valid.find(({ by }) => by === bound?.id) ?? valid[0];
-  if (!best || pairs.length === 0) return work;
-  if (!agent.confirmed) return confirm(work, valid);
-  const better = pairs.some((p) => OPEN.includes(p.state) && compare(p, best) < 0);
-  const first = Math.min(...valid.map(({ since }) => since));
-  const patience = config.patience[isRelayed(best) ? 'relayed' : 'direct'];
+  if (bound && PENDING_STATES.includes(bound.state)) return context;
+  const best = valid.find(({ generatingPairId }) => generatingPairId === bound?.id) ?? valid[0];
+  if (!best || pairs.length === 0) return context;
+  if (!agent.isRoleConfirmed) return confirmRole(context, valid);
+  const better = pairs.some((p) => PENDING_STATES.includes(p.state) && comparePairs(p, best) < 0);
+  const first = Math.min(...valid.map(({ validatedAt }) => validatedAt));
+  const patience = config.nominationDelayMs[isRelayed(best) ? 'relayed' : 'direct'];
   const left = first + patience - now;
-  if (!bound && better && left > 0) return alarm(work, 'patience', left);
-  const enqueued = agent.triggered.filter((id) => id !== best.by);
-  const wanted = changePair(work, best.by, { nomination: 'wanted' });
-  const queued = patch(wanted, { triggered: [...enqueued, best.by] });
-  return note(queued, `nominates ${pairWords(best)}`);
+  if (!bound && better && left > 0) return setTimer(context, 'patience', left);
+  const enqueued = agent.triggeredQueue.filter((id) => id !== best.generatingPairId);
+  const wanted = updatePair(context, best.generatingPairId, { nomination: 'wanted' });
+  const queued = updateAgent(wanted, { triggeredQueue: [...enqueued, best.generatingPairId] });
+  return log(queued, `nominates ${formatPair(best)}`);
 }
 
 /**
@@ -49,68 +59,80 @@ function considerComponent(work: Work, component: number): Work {
  * different pairs. So one more check without USE-CANDIDATE asks whether the other is
  * controlled: it answers 487 if it is not. RFC 8445 §8.1.1 leaves that to the agent.
  */
-function confirm(work: Work, valid: readonly ValidPair[]): Work {
-  const { agent } = work;
-  const stateOf = ({ by }: ValidPair): PairState | undefined => pairOf(agent, by)?.state;
+function confirmRole(context: AgentContext, valid: readonly ValidPair[]): AgentContext {
+  const { agent } = context;
+  const stateOf = ({ generatingPairId }: ValidPair): PairState | undefined =>
+    findPair(agent, generatingPairId)?.state;
   const asking = valid.some((v) => ['Waiting', 'In-Progress'].includes(stateOf(v) ?? ''));
   const pair = valid.find((v) => stateOf(v) === 'Succeeded');
-  if (asking || !pair || agent.triggered.includes(pair.by)) return work;
-  return patch(work, { triggered: [...agent.triggered, pair.by] });
+  if (asking || !pair || agent.triggeredQueue.includes(pair.generatingPairId)) return context;
+  return updateAgent(context, { triggeredQueue: [...agent.triggeredQueue, pair.generatingPairId] });
 }
 
 /**
- * A valid pair is nominated: its component is concluded, and what else is on the checklist
- * for it goes. With the last component ICE is completed. RFC 8445 §8.1.2.
+ * Marks a valid pair as nominated, and removes its component's pairs from the checklist. The last
+ * component completes ICE. RFC 8445 §8.1.2.
  */
-export function nominated(work: Work, pair: ValidPair): Work {
+export function selectPair(context: AgentContext, pair: ValidPair): AgentContext {
   const { component } = pair;
-  if (selectedOf(work.agent, component)) return work;
-  const { agent, now } = work;
-  const over = new Set(agent.pairs.filter((p) => p.component === component).map(({ id }) => id));
-  const concluded = patch(work, {
-    valid: agent.valid.map((v) => (v === pair ? { ...v, nominated: true } : v)),
+  if (findSelectedPair(context.agent, component)) return context;
+  const { agent, now } = context;
+  const concludedIds = new Set(
+    agent.pairs.filter((p) => p.component === component).map(({ id }) => id),
+  );
+  const concluded = updateAgent(context, {
+    validList: agent.validList.map((v) => (v === pair ? { ...v, nominated: true } : v)),
     pairs: agent.pairs.map((p) =>
-      over.has(p.id) ? { ...p, removed: true, nomination: 'none' as const } : p,
+      concludedIds.has(p.id) ? { ...p, removed: true, nomination: 'none' as const } : p,
     ),
-    triggered: agent.triggered.filter((id) => !over.has(id)),
+    triggeredQueue: agent.triggeredQueue.filter((id) => !concludedIds.has(id)),
     transactions: agent.transactions.filter(
-      ({ purpose }) => purpose.is !== 'check' || !over.has(purpose.pair),
+      ({ purpose }) => purpose.is !== 'check' || !concludedIds.has(purpose.pair),
     ),
   });
-  const said = note(concluded, `has selected ${pairWords(pair)}`);
-  const left = componentsOf(work).some((c) => !selectedOf(said.agent, c));
-  if (left) return said;
-  const { tr } = work.config;
-  const completed = patch(said, { checklist: 'Completed', concludedAt: now });
-  return alarm(completed, 'keepalive', tr);
+  const logged = log(concluded, `has selected ${formatPair(pair)}`);
+  const left = listComponents(context).some((c) => !findSelectedPair(logged.agent, c));
+  if (left) return logged;
+  const { tr } = context.config;
+  const completed = updateAgent(logged, { checklist: 'Completed', concludedAt: now });
+  return setTimer(completed, 'keepalive', tr);
 }
 
-/** A nomination came to nothing, and with it the checklist. RFC 8445 §7.2.5.3.4. */
-export function nominationFailed(work: Work, pair: number): Work {
-  const valid = work.agent.valid.filter(({ by }) => by !== pair);
-  const failed = patch(work, {
-    valid,
+/** Fails the checklist after a failed nomination. RFC 8445 §7.2.5.3.4. */
+export function failNomination(context: AgentContext, pair: number): AgentContext {
+  const validList = context.agent.validList.filter(
+    ({ generatingPairId }) => generatingPairId !== pair,
+  );
+  const failed = updateAgent(context, {
+    validList,
     checklist: 'Failed',
     nominationFailed: true,
-    triggered: [],
-    concludedAt: work.now,
+    triggeredQueue: [],
+    concludedAt: context.now,
   });
-  return note(failed, 'has no answer to its nomination, and fails');
+  return log(failed, 'has no answer to its nomination, and fails');
 }
 
 /**
  * Failed once all checks are over and a component has no valid pair; Running again when a
  * failed pair gets another chance. RFC 8445 §7.2.5.4, §7.3.1.4.
  */
-export function updateChecklist(work: Work): Work {
-  const { agent } = work;
+export function updateChecklist(context: AgentContext): AgentContext {
+  const { agent } = context;
   if (agent.checklist === 'Completed' || agent.checklist === null || agent.nominationFailed) {
-    return work;
+    return context;
   }
-  const over = listed(agent).every(({ state }) => !OPEN.includes(state));
-  const lacks = componentsOf(work).some((c) => !agent.valid.some((v) => v.component === c));
-  const state = over && lacks ? 'Failed' : 'Running';
-  if (state === agent.checklist) return work;
-  const next = patch(work, { checklist: state, concludedAt: state === 'Failed' ? work.now : null });
-  return note(next, state === 'Failed' ? 'has no pair left to check, and fails' : 'tries again');
+  const areChecksDone = listActivePairs(agent).every(
+    ({ state }) => !PENDING_STATES.includes(state),
+  );
+  const lacks = listComponents(context).some(
+    (c) => !agent.validList.some((v) => v.component === c),
+  );
+  const state = areChecksDone && lacks ? 'Failed' : 'Running';
+  if (state === agent.checklist) return context;
+  const next = updateAgent(context, {
+    checklist: state,
+    concludedAt: state === 'Failed' ? context.now : null,
+  });
+  return log(next, state === 'Failed' ? 'has no pair left to check, and fails' : 'tries again');
 }

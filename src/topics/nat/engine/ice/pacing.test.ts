@@ -1,25 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { retransmissions } from '../stun/retransmission.ts';
-import { type IcePairConfig, PLAIN_ICE } from './pair.ts';
-import { iceAgents } from './run.ts';
+import { getRetransmissionSchedule } from '../stun/retransmission.ts';
+import { DEFAULT_ICE_PAIR, type IcePairConfig } from './pair.ts';
+import { getIceAgents } from './run.ts';
 import { anyConfig, anySeed } from './testing/configs.ts';
-import { inner } from './testing/play.ts';
-import { iceFrames } from './testing/run.ts';
-import { checkRto, gatheringRto } from './transactions.ts';
+import { unwrapTurn } from './testing/play.ts';
+import { generateIceFrames } from './testing/run.ts';
+import { computeCheckRto, computeGatheringRto } from './transactions.ts';
 import type { IceState } from './types.ts';
 
 const SEED = 84_451_400;
 
 test('RTO grows with what there is to check, and is never below 500 ms', () => {
-  expect(checkRto(50, 6, 5, 1)).toBe(50 * 6 * 6);
-  expect(checkRto(50, 2, 1, 1)).toBe(500);
-  expect(gatheringRto(50, 3)).toBe(500);
-  expect(gatheringRto(50, 12)).toBe(600);
+  expect(computeCheckRto(50, 6, 5, 1)).toBe(50 * 6 * 6);
+  expect(computeCheckRto(50, 2, 1, 1)).toBe(500);
+  expect(computeGatheringRto(50, 3)).toBe(500);
+  expect(computeGatheringRto(50, 12)).toBe(600);
 });
 
-interface Sent {
+interface TransactionLog {
   readonly at: number;
   readonly cause: 'ordinary' | 'triggered' | 'nomination' | null;
   /** By the formula, from the state that the agent was in. */
@@ -27,18 +27,22 @@ interface Sent {
   readonly again: number[];
 }
 
-/** What a side has begun, by the number of the transaction. */
-function sentBy(config: IcePairConfig, seed: number, side: 'a' | 'b'): Map<number, Sent> {
-  const sent = new Map<number, Sent>();
+/** Returns a side's transactions by ID. */
+function logTransactions(
+  config: IcePairConfig,
+  seed: number,
+  side: 'a' | 'b',
+): Map<number, TransactionLog> {
+  const sent = new Map<number, TransactionLog>();
   const emitted = new Set<number>();
-  for (const { state, events } of iceFrames(config, seed)) {
-    const agent = iceAgents(state)[side];
+  for (const { state, events } of generateIceFrames(config, seed)) {
+    const agent = getIceAgents(state)[side];
     for (const { id } of agent.transactions) {
-      if (!sent.has(id)) sent.set(id, begun(agent, id, config.ta, state.now));
+      if (!sent.has(id)) sent.set(id, createLog(agent, id, config.ta, state.now));
     }
     for (const event of events) {
       if (event.kind !== 'emit' || event.host !== side) continue;
-      const payload = inner(event.packet.payload);
+      const payload = unwrapTurn(event.packet.payload);
       if (!['check', 'turn-request', 'stun-request'].includes(payload.is)) continue;
       const { transaction } = payload as { readonly transaction: number };
       // A Binding request that only keeps a mapping alive waits for no answer.
@@ -52,7 +56,7 @@ function sentBy(config: IcePairConfig, seed: number, side: 'a' | 'b'): Map<numbe
   return sent;
 }
 
-function begun(agent: IceState, id: number, ta: number, at: number): Sent {
+function createLog(agent: IceState, id: number, ta: number, at: number): TransactionLog {
   const { purpose } = agent.transactions.find((t) => t.id === id)!;
   if (purpose.is !== 'check') return { at, cause: null, rto: null, again: [] };
   const listed = agent.pairs.filter(({ removed }) => !removed);
@@ -61,7 +65,7 @@ function begun(agent: IceState, id: number, ta: number, at: number): Sent {
   return { at, cause: purpose.cause, rto, again: [] };
 }
 
-/** Of a pair’s checks only the last is sent again, and that only while it is in progress. */
+/** Asserts that a pair has at most one active check, and only while In-Progress. */
 function expectOneEach({ transactions, pairs }: IceState): void {
   const open = transactions.flatMap(({ purpose, cancelled }) =>
     purpose.is === 'check' && !cancelled ? [purpose.pair] : [],
@@ -76,7 +80,7 @@ describe('in random runs', () => {
     fc.assert(
       fc.property(anyConfig, anySeed, ta, (config, seed, pace) => {
         for (const side of ['a', 'b'] as const) {
-          const begins = [...sentBy({ ...config, ta: pace }, seed, side).values()];
+          const begins = [...logTransactions({ ...config, ta: pace }, seed, side).values()];
           const times = begins.map(({ at }) => at).toSorted((p, q) => p - q);
           for (let i = 1; i < times.length; i += 1) {
             expect(times[i]! - times[i - 1]!).toBeGreaterThanOrEqual(pace);
@@ -91,10 +95,10 @@ describe('in random runs', () => {
     let repeated = 0;
     fc.assert(
       fc.property(anyConfig, anySeed, (config, seed) => {
-        for (const { at, rto, again } of sentBy(config, seed, 'a').values()) {
+        for (const { at, rto, again } of logTransactions(config, seed, 'a').values()) {
           if (rto === null) continue;
-          const { sends } = retransmissions({ rto });
-          expect(again).toEqual(sends.slice(1, again.length + 1).map((ms) => at + ms));
+          const { sendTimes } = getRetransmissionSchedule({ rto });
+          expect(again).toEqual(sendTimes.slice(1, again.length + 1).map((ms) => at + ms));
           repeated += again.length;
         }
       }),
@@ -108,15 +112,15 @@ describe('in random runs', () => {
     fc.assert(
       fc.property(anyConfig, anySeed, (config, seed) => {
         const before = new Map<string, IceState>();
-        for (const { state } of iceFrames(config, seed)) {
-          for (const [side, agent] of Object.entries(iceAgents(state))) {
+        for (const { state } of generateIceFrames(config, seed)) {
+          for (const [side, agent] of Object.entries(getIceAgents(state))) {
             const last = agent.transactions.at(-1);
             const earlier = before.get(side);
             before.set(side, agent);
             expectOneEach(agent);
-            if (!earlier || last?.purpose.is !== 'check' || last.id < earlier.serial) continue;
+            if (!earlier || last?.purpose.is !== 'check' || last.id < earlier.nextId) continue;
             if (last.purpose.cause !== 'ordinary') continue;
-            expect(earlier.triggered).toEqual([]);
+            expect(earlier.triggeredQueue).toEqual([]);
             ordinary += 1;
           }
         }
@@ -128,14 +132,14 @@ describe('in random runs', () => {
 });
 
 test('a pair whose checks have no answer fails when RFC 8489 says so', () => {
-  const config = { ...PLAIN_ICE, a: 'symmetric', b: 'symmetric', turn: false } as const;
+  const config = { ...DEFAULT_ICE_PAIR, a: 'symmetric', b: 'symmetric', turn: false } as const;
   let last: IceState | null = null;
-  for (const { state } of iceFrames(config, 7)) last = iceAgents(state).a;
+  for (const { state } of generateIceFrames(config, 7)) last = getIceAgents(state).a;
   for (const { history, rto, retransmissions: again } of last!.pairs) {
     const started = history.find(({ to }) => to === 'In-Progress')!;
     const failed = history.find(({ to }) => to === 'Failed')!;
     expect(failed.cause).toBe('timeout');
-    expect(failed.at - started.at).toBe(retransmissions({ rto: rto! }).fails);
+    expect(failed.at - started.at).toBe(getRetransmissionSchedule({ rto: rto! }).timeoutAt);
     expect(again).toBe(6);
   }
 });

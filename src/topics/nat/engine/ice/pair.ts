@@ -1,55 +1,57 @@
-// What its agents are, the network learns from them.
+// Side-effect imports register the agents.
 import './agent.ts';
 import './turn-server.ts';
-import type { KindId } from '../kinds.ts';
+import type { DeviceKindId } from '../kinds.ts';
 import type { Endpoint } from '../net/address.ts';
-import type { Host, Link, Protocol, Rules, World } from '../net/types.ts';
-import { INTERNET } from '../net/world.ts';
+import { INTERNET } from '../net/topology.ts';
+import type { DeviceBehavior, Host, Link, Protocol, Topology } from '../net/types.ts';
 import {
-  type Carriers,
-  PLAIN,
-  pairWorld,
+  buildPairTopology,
+  DEFAULT_PAIR,
+  getDeviceBehavior,
+  type PeerId,
   RELAY,
-  rulesOf,
-  type SideId,
   STUN,
   STUN_OTHER,
+  type UpstreamDevices,
 } from '../pair.ts';
 import type { IceConfig, Role } from './types.ts';
 
-/** Two ICE agents, what stands in front of each, and the servers. */
+/** Setup of two ICE agents; `a` and `b` are the kinds of their devices. */
 export interface IcePairConfig {
-  readonly a: KindId;
-  readonly b: KindId;
-  /** Axes that differ from the kind’s own. */
-  readonly rules?: Readonly<Partial<Record<SideId, Partial<Rules>>>>;
-  readonly carriers: Carriers;
-  /** STUN servers. */
+  readonly a: DeviceKindId;
+  readonly b: DeviceKindId;
+  /** Overrides of each kind's behavior. */
+  readonly rules?: Readonly<Partial<Record<PeerId, Partial<DeviceBehavior>>>>;
+  readonly carriers: UpstreamDevices;
+  /** Number of STUN servers. */
   readonly servers: 0 | 1 | 2;
   /** Whether there is a TURN server. A side that can use no UDP reaches it over TCP. */
   readonly turn: boolean;
-  /** Over what a side reaches it, where that is to be otherwise. */
-  readonly turnOver?: Readonly<Partial<Record<SideId, readonly Protocol[]>>>;
+  /** Override of each side's transports to the TURN server. */
+  readonly turnOver?: Readonly<Partial<Record<PeerId, readonly Protocol[]>>>;
   readonly components: 1 | 2;
-  readonly roles: Readonly<Record<SideId, Role>>;
+  readonly roles: Readonly<Record<PeerId, Role>>;
   /** 64 bits each, in decimal. RFC 8445 §7.3.1.1. */
-  readonly tiebreakers: Readonly<Record<SideId, string>>;
-  /** Milliseconds until a side begins, at most for gathering, and until a signal is heard. */
-  readonly starts: Readonly<Record<SideId, number>>;
+  readonly tiebreakers: Readonly<Record<PeerId, string>>;
+  /** Start delay of each agent, in milliseconds. */
+  readonly starts: Readonly<Record<PeerId, number>>;
+  /** Gathering timeout, in milliseconds. */
   readonly gathers: number;
+  /** Signalling latency, in milliseconds. */
   readonly signalling: number;
   /** Ta and Tr, in milliseconds. RFC 8445 §14.2, §11. */
   readonly ta: number;
   readonly tr: number;
-  /** How long a controlling agent hopes for a better pair. */
-  readonly patience: IceConfig['patience'];
-  /** Pairs at most. RFC 8445 §6.1.2.5. */
+  /** Nomination delay: milliseconds that a controlling agent waits for a better pair. */
+  readonly patience: IceConfig['nominationDelayMs'];
+  /** Maximum checklist size. RFC 8445 §6.1.2.5. */
   readonly mostPairs: number;
-  /** What the internet’s links do to packets, beside taking their time. */
+  /** Overrides of the internet link, such as loss and jitter. */
   readonly link: Readonly<Partial<Link>>;
 }
 
-export const PLAIN_ICE: IcePairConfig = {
+export const DEFAULT_ICE_PAIR: IcePairConfig = {
   a: 'port-restricted-cone',
   b: 'port-restricted-cone',
   carriers: {},
@@ -58,7 +60,7 @@ export const PLAIN_ICE: IcePairConfig = {
   components: 1,
   roles: { a: 'controlling', b: 'controlled' },
   tiebreakers: { a: '10589142461230981205', b: '3717210487629213442' },
-  starts: PLAIN.starts,
+  starts: DEFAULT_PAIR.starts,
   gathers: 2000,
   signalling: 80,
   ta: 50,
@@ -69,7 +71,7 @@ export const PLAIN_ICE: IcePairConfig = {
   link: {},
 };
 
-/** Where TURN listens. RFC 8656 §4. */
+/** Endpoint of the TURN server. RFC 8656 §4. */
 export const TURN: Endpoint = { ip: RELAY.ip, port: 3478 };
 
 const PORTS = { a: 40_001, b: 40_002 } as const;
@@ -79,9 +81,10 @@ export const CREDENTIALS = {
   b: { ufrag: 'evtj', password: 'VOkJxbRl1RmTxUk/WvJxBt' },
 } as const;
 
-function agentOf(config: IcePairConfig, side: SideId): IceConfig {
+function createAgentConfig(config: IcePairConfig, side: PeerId): IceConfig {
   const { a, b, rules, carriers } = config;
-  const blocked = rulesOf({ ...PLAIN, a, b, rules, carriers }, side)?.udp === 'blocked';
+  const blocked =
+    getDeviceBehavior({ ...DEFAULT_PAIR, a, b, rules, carriers }, side)?.udp === 'blocked';
   const over = config.turnOver?.[side] ?? [blocked ? 'tcp' : 'udp'];
   return {
     is: 'ice',
@@ -93,23 +96,23 @@ function agentOf(config: IcePairConfig, side: SideId): IceConfig {
     ...CREDENTIALS[side],
     stun: [STUN, STUN_OTHER].slice(0, config.servers),
     turn: config.turn ? over.map((protocol) => ({ server: TURN, protocol })) : [],
-    starts: config.starts[side],
-    gathers: config.gathers,
-    signalling: config.signalling,
+    startDelayMs: config.starts[side],
+    gatheringTimeoutMs: config.gathers,
+    signallingDelayMs: config.signalling,
     ta: config.ta,
     tr: config.tr,
-    patience: config.patience,
-    mostPairs: config.mostPairs,
+    nominationDelayMs: config.patience,
+    maxPairs: config.mostPairs,
   };
 }
 
-/** The world of `pairWorld`, with an ICE agent on each side, and TURN in place of the relay. */
-export function icePair(config: IcePairConfig): World {
+/** Builds the two-peer topology with ICE agents, and a TURN server in place of the relay. */
+export function buildIceTopology(config: IcePairConfig): Topology {
   const { a, b, rules, carriers } = config;
-  const world = pairWorld({ ...PLAIN, a, b, rules, carriers });
+  const world = buildPairTopology({ ...DEFAULT_PAIR, a, b, rules, carriers });
   const hosts: Record<string, Host> = {};
   for (const [id, host] of Object.entries(world.hosts)) {
-    if (id === 'a' || id === 'b') hosts[id] = { ...host, agent: agentOf(config, id) };
+    if (id === 'a' || id === 'b') hosts[id] = { ...host, agent: createAgentConfig(config, id) };
     else if (id !== 'relay') hosts[id] = host;
     else if (config.turn) {
       const agent = { is: 'turn-server', port: TURN.port } as const;
@@ -117,12 +120,12 @@ export function icePair(config: IcePairConfig): World {
     }
   }
   const internet = world.realms[INTERNET]!;
-  const attached = Object.entries(internet.attached).filter(
+  const attached = Object.entries(internet.nodeByIp).filter(
     ([, id]) => id !== 'relay' || config.turn,
   );
   const realm = {
     ...internet,
-    attached: Object.fromEntries(attached),
+    nodeByIp: Object.fromEntries(attached),
     link: { ...internet.link, ...config.link },
   };
   return { ...world, hosts, realms: { ...world.realms, [INTERNET]: realm } };

@@ -1,69 +1,74 @@
 import { drawInt, type RandomState } from '../../../../lab/random.ts';
-import { compare, priorityFor } from './checklist.ts';
+import { comparePairs, computePriorityForRole } from './checklist.ts';
+import { type AgentContext, findPair, log, setPairState, updateAgent } from './context.ts';
 import { considerNomination } from './nominate.ts';
 import { cancelChecks } from './transactions.ts';
 import type { CheckPayload, IceState, Role } from './types.ts';
-import { enter, note, pairOf, patch, type Work } from './work.ts';
 
-const other = (role: Role): Role => (role === 'controlling' ? 'controlled' : 'controlling');
+const getOppositeRole = (role: Role): Role =>
+  role === 'controlling' ? 'controlled' : 'controlling';
 
 /**
- * What an agent does about the role that a check claims: nothing, answer 487 and keep its
- * own, or give its own up. RFC 8445 §7.3.1.1.
+ * Decides on the role that a check claims: no conflict, respond with 487, or switch roles. RFC 8445
+ * §7.3.1.1.
  */
-export function roleConflict(
+export function resolveRoleConflict(
   { role, tiebreaker }: Pick<IceState, 'role' | 'tiebreaker'>,
   check: Pick<CheckPayload, 'role' | 'tiebreaker'>,
 ): 'none' | 'refuse' | 'switch' {
   if (check.role !== role) return 'none';
   const larger = BigInt(tiebreaker) >= BigInt(check.tiebreaker);
-  // Larger or equal is to end controlling: who is already says so, who is not becomes it.
+  // The agent with the larger or equal tiebreaker ends up controlling.
   if (role === 'controlling') return larger ? 'refuse' : 'switch';
   return larger ? 'switch' : 'refuse';
 }
 
 /**
- * The other role, and all priorities anew, since they depend on it. RFC 8445 §7.3.1.1.
- *
- * Checks that claim the role before are not sent again: with equal tiebreakers the other
- * would take an old one for a conflict anew. Their pairs get a triggered check each.
+ * Switches roles and recomputes all priorities (RFC 8445 §7.3.1.1). Checks in the old role are
+ * replaced by triggered checks: with equal tiebreakers a retransmission would cause a new conflict.
  */
-export function switchRole(work: Work): Work {
-  const { agent } = work;
-  const role = other(agent.role);
+export function switchRole(context: AgentContext): AgentContext {
+  const { agent } = context;
+  const role = getOppositeRole(agent.role);
   const pairs = agent.pairs
     .map((p) => ({
       ...p,
-      priority: priorityFor(role, p.local, p.remote),
+      priority: computePriorityForRole(role, p.local, p.remote),
       nomination: p.nomination === 'none' ? ('none' as const) : ('bound' as const),
     }))
-    .toSorted(compare);
-  const asked = pairs.filter((p) => !p.removed && p.state === 'In-Progress');
-  const waits = agent.triggered.filter((id) => pairOf(agent, id)?.state === 'Waiting');
-  const switched = patch(work, {
+    .toSorted(comparePairs);
+  const inProgress = pairs.filter((p) => !p.removed && p.state === 'In-Progress');
+  const waits = agent.triggeredQueue.filter((id) => findPair(agent, id)?.state === 'Waiting');
+  const switched = updateAgent(context, {
     role,
-    confirmed: false,
+    isRoleConfirmed: false,
     roleSwitches: agent.roleSwitches + 1,
     pairs,
-    valid: agent.valid.map((v) => ({ ...v, priority: priorityFor(role, v.local, v.remote) })),
-    triggered: [...waits, ...asked.map(({ id }) => id)],
+    validList: agent.validList.map((v) => ({
+      ...v,
+      priority: computePriorityForRole(role, v.local, v.remote),
+    })),
+    triggeredQueue: [...waits, ...inProgress.map(({ id }) => id)],
   });
-  const stopped = asked.reduce(
-    (done, { id }) => enter(cancelChecks(done, id), id, 'Waiting', 'role-conflict'),
+  const stopped = inProgress.reduce(
+    (done, { id }) => setPairState(cancelChecks(done, id), id, 'Waiting', 'role-conflict'),
     switched,
   );
-  return considerNomination(note(stopped, `is ${role} from now on: both were ${agent.role}`));
+  return considerNomination(log(stopped, `is ${role} from now on: both were ${agent.role}`));
 }
 
 /**
- * A check was refused with 487: the other role, and another tiebreaker. Not where the agent
- * has changed its role since it sent that check. RFC 8445 §7.2.5.1.
+ * Switches roles and draws a new tiebreaker after a 487, unless either has changed since the
+ * request. RFC 8445 §7.2.5.1.
  */
-export function refused(work: Work, asked: Pick<IceState, 'role' | 'tiebreaker'>): Work {
-  const { role, tiebreaker: current } = work.agent;
-  if (role !== asked.role || current !== asked.tiebreaker) return work;
-  const [tiebreaker, random] = drawTiebreaker(work.random);
-  return switchRole(patch({ ...work, random }, { tiebreaker }));
+export function handleRoleConflictError(
+  context: AgentContext,
+  request: Pick<IceState, 'role' | 'tiebreaker'>,
+): AgentContext {
+  const { role, tiebreaker: current } = context.agent;
+  if (role !== request.role || current !== request.tiebreaker) return context;
+  const [tiebreaker, random] = drawTiebreaker(context.random);
+  return switchRole(updateAgent({ ...context, random }, { tiebreaker }));
 }
 
 /** 64 random bits, in decimal. */

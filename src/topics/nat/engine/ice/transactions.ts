@@ -1,53 +1,66 @@
-import type { Effect } from '../agents/types.ts';
+import type { AgentEffect } from '../agents/types.ts';
 import type { Endpoint } from '../net/address.ts';
 import type { Payload, Protocol } from '../net/types.ts';
-import type { LocalCandidate, Purpose, Transaction } from './types.ts';
-import { act, changePair, pairOf, patch, type Work } from './work.ts';
+import { type AgentContext, addEffects, findPair, updateAgent, updatePair } from './context.ts';
+import type { LocalCandidate, Transaction, TransactionPurpose } from './types.ts';
 
-/** Milliseconds: no RTO is less. RFC 8445 §14.3. */
-const LEAST_RTO = 500;
+/** RFC 8445 §14.3. */
+const MIN_RTO_MS = 500;
 /** Rc and Rm: requests in all, and RTOs that the last one is waited for. RFC 8489 §6.2.1. */
 const RC = 7;
 const RM = 16;
 
-/** In milliseconds, for a check. `checks` is N, those on the checklist. RFC 8445 §14.3. */
-export function checkRto(ta: number, checks: number, waiting: number, inProgress: number): number {
-  return Math.max(LEAST_RTO, ta * checks * (waiting + inProgress));
+/** Returns milliseconds. `checks` is N, the size of the checklist. RFC 8445 §14.3. */
+export function computeCheckRto(
+  ta: number,
+  checks: number,
+  waiting: number,
+  inProgress: number,
+): number {
+  return Math.max(MIN_RTO_MS, ta * checks * (waiting + inProgress));
 }
 
-/** In milliseconds, while candidates are gathered. RFC 8445 §14.3. */
-export function gatheringRto(ta: number, candidates: number): number {
-  return Math.max(LEAST_RTO, ta * candidates);
+/** Returns milliseconds. RFC 8445 §14.3. */
+export function computeGatheringRto(ta: number, candidates: number): number {
+  return Math.max(MIN_RTO_MS, ta * candidates);
 }
 
 /** Milliseconds from sending something for the `sent`th time until it is due. RFC 8489 §6.2.1. */
-const wait = (rto: number, sent: number): number => (sent < RC ? rto * 2 ** (sent - 1) : rto * RM);
+const getRetransmitDelay = (rto: number, sent: number): number =>
+  sent < RC ? rto * 2 ** (sent - 1) : rto * RM;
 
-/** From the first time it is sent until it has failed. */
-const whole = (rto: number): number => rto * (2 ** (RC - 1) - 1 + RM);
+/** Returns the milliseconds from the first transmission to the timeout. */
+const getTransactionTimeout = (rto: number): number => rto * (2 ** (RC - 1) - 1 + RM);
 
-/** What a message is, and where from and to it goes. */
-export interface Outgoing {
+export interface OutgoingMessage {
   readonly from: Endpoint;
   readonly to: Endpoint;
   readonly protocol: Protocol;
   readonly payload: Payload;
 }
 
-/** From a candidate’s base to another; from a relayed one by way of its server. RFC 8445 §12.1. */
-export function outgoing(
+/**
+ * Addresses a message from a candidate's base, or wraps it in a Send indication if the candidate is
+ * relayed. RFC 8445 §12.1.
+ */
+export function routeMessage(
   { base, allocation }: LocalCandidate,
   { ip, port }: Endpoint,
   payload: Payload,
-): Outgoing {
+): OutgoingMessage {
   const peer = { ip, port };
   if (!allocation) return { from: base, to: peer, protocol: 'udp', payload };
   const { client, server, protocol } = allocation;
   return { from: client, to: server, protocol, payload: { is: 'turn-send', peer, payload } };
 }
 
-export const send = ({ from, to, protocol, payload }: Outgoing): Effect => ({
-  do: 'send',
+export const createSendEffect = ({
+  from,
+  to,
+  protocol,
+  payload,
+}: OutgoingMessage): AgentEffect => ({
+  kind: 'send',
   from,
   to,
   payload,
@@ -55,76 +68,91 @@ export const send = ({ from, to, protocol, payload }: Outgoing): Effect => ({
   after: 0,
 });
 
-const timer = (id: number): string => `resend ${id}`;
+const getTimerName = (id: number): string => `resend ${id}`;
 
-/** Milliseconds between two new transactions: what the slower of both wants. RFC 8445 §14.2. */
-export const pace = ({ config, agent }: Work): number => Math.max(config.ta, agent.heard?.ta ?? 0);
+/** Returns the larger of both agents' Ta, in milliseconds. RFC 8445 §14.2. */
+export const getEffectiveTa = ({ config, agent }: AgentContext): number =>
+  Math.max(config.ta, agent.remoteDescription?.ta ?? 0);
 
-/** Sends something for the first time, and waits. `id` is the number that its payload has. */
-export function begin(
-  work: Work,
+/** Sends a request and sets its retransmission timer. `id` is the transaction ID in its payload. */
+export function startTransaction(
+  context: AgentContext,
   id: number,
-  message: Outgoing,
-  purpose: Purpose,
+  message: OutgoingMessage,
+  purpose: TransactionPurpose,
   rto: number,
-): Work {
-  const { now, agent } = work;
+): AgentContext {
+  const { now, agent } = context;
   const transaction: Transaction = {
     id,
     purpose,
     ...message,
     rto,
-    sent: 1,
+    sendCount: 1,
     startedAt: now,
     dueAt: now + rto,
     cancelled: false,
   };
-  const open = agent.transactions.filter((t) => !t.cancelled || now < t.startedAt + whole(t.rto));
-  const begun = patch(work, { transactions: [...open, transaction], pacedAt: now });
-  return act(begun, send(message), { do: 'wake', timer: timer(id), after: rto });
+  const open = agent.transactions.filter(
+    (t) => !t.cancelled || now < t.startedAt + getTransactionTimeout(t.rto),
+  );
+  const begun = updateAgent(context, {
+    transactions: [...open, transaction],
+    lastTransactionAt: now,
+  });
+  return addEffects(begun, createSendEffect(message), {
+    kind: 'wake',
+    timer: getTimerName(id),
+    after: rto,
+  });
 }
 
-/** The transaction whose timer has gone off; `null` where it is not that one’s time. */
-export function due({ agent, now }: Work, name: string): Transaction | null {
-  const found = agent.transactions.find(({ id }) => timer(id) === name);
+/** Returns the transaction of an expired timer; `null` if the timer is stale or of another kind. */
+export function findDueTransaction({ agent, now }: AgentContext, name: string): Transaction | null {
+  const found = agent.transactions.find(({ id }) => getTimerName(id) === name);
   return found && !found.cancelled && found.dueAt === now ? found : null;
 }
 
-/** Whether there is nothing left but to call it failed. */
-export const spent = ({ sent }: Transaction): boolean => sent === RC;
+/** Whether all Rc transmissions have been sent. */
+export const isExhausted = ({ sendCount }: Transaction): boolean => sendCount === RC;
 
-/** Sends it again, as it was. RFC 8489 §6.2.1. */
-export function again(work: Work, transaction: Transaction): Work {
-  const sent = transaction.sent + 1;
-  const after = wait(transaction.rto, sent);
-  const next: Transaction = { ...transaction, sent, dueAt: work.now + after };
-  const transactions = work.agent.transactions.map((t) => (t === transaction ? next : t));
-  const resent = act(patch(work, { transactions }), send(next), {
-    do: 'wake',
-    timer: timer(next.id),
+/** RFC 8489 §6.2.1. */
+export function retransmit(context: AgentContext, transaction: Transaction): AgentContext {
+  const sendCount = transaction.sendCount + 1;
+  const after = getRetransmitDelay(transaction.rto, sendCount);
+  const next: Transaction = { ...transaction, sendCount, dueAt: context.now + after };
+  const transactions = context.agent.transactions.map((t) => (t === transaction ? next : t));
+  const resent = addEffects(updateAgent(context, { transactions }), createSendEffect(next), {
+    kind: 'wake',
+    timer: getTimerName(next.id),
     after,
   });
   const { purpose } = next;
-  if (purpose.is !== 'check' || !pairOf(work.agent, purpose.pair)) return resent;
-  const told = { lastSentAt: work.now, retransmissions: sent - 1 };
-  return changePair(resent, purpose.pair, told);
+  if (purpose.is !== 'check' || !findPair(context.agent, purpose.pair)) return resent;
+  const changes = { lastSentAt: context.now, retransmissions: sendCount - 1 };
+  return updatePair(resent, purpose.pair, changes);
 }
 
-/** Without a transaction, so that an answer to it means nothing any more. */
-export function ended(work: Work, { id }: Transaction): Work {
-  return patch(work, { transactions: work.agent.transactions.filter((t) => t.id !== id) });
+/** Removes a transaction, so that later responses are ignored. */
+export function removeTransaction(context: AgentContext, { id }: Transaction): AgentContext {
+  return updateAgent(context, {
+    transactions: context.agent.transactions.filter((t) => t.id !== id),
+  });
 }
 
 /** Stops sending a pair’s checks, and still takes an answer to them. RFC 8445 §7.3.1.4. */
-export function cancelChecks(work: Work, pair: number): Work {
-  const transactions = work.agent.transactions.map((t) =>
+export function cancelChecks(context: AgentContext, pair: number): AgentContext {
+  const transactions = context.agent.transactions.map((t) =>
     t.purpose.is === 'check' && t.purpose.pair === pair ? { ...t, cancelled: true } : t,
   );
-  return patch(work, { transactions });
+  return updateAgent(context, { transactions });
 }
 
-/** The open transaction that an answer belongs to. */
-export function answered({ agent, now }: Work, id: number): Transaction | undefined {
+/** Returns the transaction with this ID, unless it has timed out. */
+export function findOpenTransaction(
+  { agent, now }: AgentContext,
+  id: number,
+): Transaction | undefined {
   const found = agent.transactions.find((t) => t.id === id);
-  return found && now < found.startedAt + whole(found.rto) ? found : undefined;
+  return found && now < found.startedAt + getTransactionTimeout(found.rto) ? found : undefined;
 }

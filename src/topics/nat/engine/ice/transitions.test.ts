@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../../../lab/random.ts';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { react } from '../agents/react.ts';
+import { stepAgent } from '../agents/react.ts';
 import type { IcePayload, Packet } from '../net/types.ts';
-import { PLAIN_ICE } from './pair.ts';
-import { iceAgents } from './run.ts';
+import { DEFAULT_ICE_PAIR } from './pair.ts';
+import { getIceAgents } from './run.ts';
 import { anyConfig, anySeed } from './testing/configs.ts';
-import { losing, played } from './testing/play.ts';
-import { iceFrames, runIce } from './testing/run.ts';
+import { createPacketDropper, runWithInterference } from './testing/play.ts';
+import { generateIceFrames, runIce } from './testing/run.ts';
 import type { CandidatePair } from './types.ts';
 
 const SEED = 84_450_616;
@@ -52,7 +52,7 @@ function* transitionsOf(pairs: readonly CandidatePair[]): Generator<string> {
   }
 }
 
-/** Who is unfrozen by another’s success is of its foundation, and all of that foundation are. */
+/** Asserts that a success unfreezes exactly the pairs of its foundation. */
 function expectUnfrozen(pairs: readonly CandidatePair[]): void {
   for (const { foundation, history, removed } of pairs) {
     const alike = pairs.filter((p) => p.foundation === foundation);
@@ -69,15 +69,32 @@ function expectUnfrozen(pairs: readonly CandidatePair[]): void {
 }
 
 /** A run up to A’s first check, and then an answer to it that is made up. */
-function* madeUp(answer: (transaction: number) => IcePayload, port: number): Generator<string> {
-  for (const { state, events } of iceFrames({ ...PLAIN_ICE, a: 'none', b: 'none' }, 7)) {
+function* injectResponse(
+  answer: (transaction: number) => IcePayload,
+  port: number,
+): Generator<string> {
+  for (const { state, events } of generateIceFrames(
+    { ...DEFAULT_ICE_PAIR, a: 'none', b: 'none' },
+    7,
+  )) {
     const sent = events.find((e) => e.kind === 'emit' && e.packet.payload.is === 'check');
     if (sent?.kind !== 'emit' || sent.packet.by !== 'a') continue;
     const { from, to, payload } = sent.packet;
     const transaction = (payload as Extract<IcePayload, { is: 'check' }>).transaction;
-    const made = { ...sent.packet, from: { ...to, port }, to: from, payload: answer(transaction) };
-    const input = { kind: 'packet', packet: made as Packet } as const;
-    const { agent } = react(state.world.hosts.a!, state.agents.a!, input, state.now, seedRandom(1));
+    const response = {
+      ...sent.packet,
+      from: { ...to, port },
+      to: from,
+      payload: answer(transaction),
+    };
+    const input = { kind: 'packet', packet: response as Packet } as const;
+    const { agent } = stepAgent(
+      state.topology.hosts.a!,
+      state.agents.a!,
+      input,
+      state.now,
+      seedRandom(1),
+    );
     if (agent.is === 'ice') yield* transitionsOf(agent.pairs);
     return;
   }
@@ -96,13 +113,15 @@ test(`each transition of a pair’s state is reached, and no other (seed ${SEED}
       expectUnfrozen(pairs);
     }
   }
-  // What does not happen by itself: no permission at all, and answers that are wrong.
-  const two = { ...PLAIN_ICE, a: 'symmetric', b: 'symmetric', components: 2 } as const;
-  const silent = losing((p) => p.is === 'turn-request' && p.method === 'create-permission');
-  const { state } = played(two, 7, silent).at(-1)!;
-  for (const { pairs } of Object.values(iceAgents(state))) see(transitionsOf(pairs));
-  see(madeUp((transaction) => ({ is: 'check-error', transaction, code: 400 }), 40_002));
+  // Transitions that random runs miss: denied permissions and invalid responses.
+  const two = { ...DEFAULT_ICE_PAIR, a: 'symmetric', b: 'symmetric', components: 2 } as const;
+  const silent = createPacketDropper(
+    (p) => p.is === 'turn-request' && p.method === 'create-permission',
+  );
+  const { state } = runWithInterference(two, 7, silent).at(-1)!;
+  for (const { pairs } of Object.values(getIceAgents(state))) see(transitionsOf(pairs));
+  see(injectResponse((transaction) => ({ is: 'check-error', transaction, code: 400 }), 40_002));
   const mapped = { ip: '203.0.113.10', port: 40_001 };
-  see(madeUp((transaction) => ({ is: 'check-answer', transaction, mapped }), 9));
+  see(injectResponse((transaction) => ({ is: 'check-answer', transaction, mapped }), 9));
   expect([...reached].toSorted()).toEqual(Object.keys(TRANSITIONS).toSorted());
 }, 60_000);

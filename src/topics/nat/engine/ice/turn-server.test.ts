@@ -3,11 +3,11 @@ import { seedRandom } from '../../../../lab/random.ts';
 import type { Endpoint } from '../net/address.ts';
 import type { Packet, Payload, Protocol } from '../net/types.ts';
 import {
-  freshTurnServer,
-  LIFETIME,
+  initialTurnServerState,
+  LIFETIME_SECONDS,
   RELAYED_PORTS,
+  stepTurnServer,
   type TurnServerState,
-  turnServer,
 } from './turn-server.ts';
 
 const SERVER = { ip: '192.0.2.9', port: 3478 };
@@ -15,12 +15,11 @@ const CLIENT = { ip: '203.0.113.10', port: 40_001 };
 const PEER = { ip: '198.51.100.20', port: 40_002 };
 const SECOND = 1000;
 
-/** A server with its clock, that is asked one thing after the other. */
-function ask() {
-  let agent: TurnServerState = freshTurnServer;
+function createServerHarness() {
+  let agent: TurnServerState = initialTurnServerState;
   let random = seedRandom(7);
   let transaction = 0;
-  const hear = (
+  const deliver = (
     from: Endpoint,
     payload: Payload,
     now: number,
@@ -28,7 +27,7 @@ function ask() {
     protocol: Protocol = 'udp',
   ) => {
     const packet = { id: 1, protocol, by: 'a', from, to, payload, sentAt: now, entered: [] };
-    const reaction = turnServer(
+    const reaction = stepTurnServer(
       { is: 'turn-server', port: SERVER.port },
       SERVER.ip,
       agent,
@@ -38,7 +37,7 @@ function ask() {
     );
     agent = reaction.agent;
     random = reaction.random;
-    return reaction.effects.flatMap((effect) => (effect.do === 'send' ? [effect] : []));
+    return reaction.effects.flatMap((effect) => (effect.kind === 'send' ? [effect] : []));
   };
   const request = (
     method: 'allocate' | 'refresh' | 'create-permission',
@@ -46,21 +45,21 @@ function ask() {
     more: { lifetime?: number; peers?: readonly string[]; again?: boolean; from?: Endpoint } = {},
   ) => {
     if (!more.again) transaction += 1;
-    const { lifetime = LIFETIME.default, peers = [], from = CLIENT } = more;
+    const { lifetime = LIFETIME_SECONDS.default, peers = [], from = CLIENT } = more;
     const payload: Payload = { is: 'turn-request', method, transaction, lifetime, peers };
-    const [answer] = hear(from, payload, now);
+    const [answer] = deliver(from, payload, now);
     if (answer?.payload.is !== 'turn-answer') throw new Error('There is no answer.');
     expect(answer.to).toEqual(from);
     return answer.payload;
   };
   const send = (peer: Endpoint, now: number) =>
-    hear(CLIENT, { is: 'turn-send', peer, payload: { is: 'data' } }, now);
-  return { hear, request, send, state: () => agent };
+    deliver(CLIENT, { is: 'turn-send', peer, payload: { is: 'data' } }, now);
+  return { hear: deliver, request, send, state: () => agent };
 }
 
 describe('an allocation', () => {
-  test('gives out a port of its own between 49152 and 65535, and says whom it sees', () => {
-    const { request, state } = ask();
+  test('gets a unique port from 49152 to 65535, and reports the mapped address', () => {
+    const { request, state } = createServerHarness();
     const { relayed, mapped, lifetime } = request('allocate', 0);
     expect(mapped).toEqual(CLIENT);
     expect(lifetime).toBe(600);
@@ -74,7 +73,7 @@ describe('an allocation', () => {
     expect(Math.max(...ports)).toBeLessThanOrEqual(RELAYED_PORTS.last);
   });
   test('is the same one for a request that comes twice, and a mismatch for another', () => {
-    const { request } = ask();
+    const { request } = createServerHarness();
     const first = request('allocate', 0);
     expect(request('allocate', 100, { again: true })).toEqual(first);
     expect(request('allocate', 200).error).toBe(437);
@@ -85,10 +84,12 @@ describe('an allocation', () => {
     [1800, 1800],
     [9999, 3600],
   ])('that asks for %i seconds gets %i', (wanted, granted) => {
-    expect(ask().request('allocate', 0, { lifetime: wanted }).lifetime).toBe(granted);
+    expect(createServerHarness().request('allocate', 0, { lifetime: wanted }).lifetime).toBe(
+      granted,
+    );
   });
   test('is over after its lifetime, later if it is refreshed, at once if by zero', () => {
-    const { request } = ask();
+    const { request } = createServerHarness();
     request('allocate', 0);
     expect(request('refresh', 599 * SECOND).error).toBeNull();
     expect(request('refresh', 1198 * SECOND).error).toBeNull();
@@ -101,23 +102,23 @@ describe('an allocation', () => {
 
 describe('a permission', () => {
   test('is for an address, whatever the port, and for both ways', () => {
-    const { request, send, hear } = ask();
+    const { request, send, hear: deliver } = createServerHarness();
     const { relayed } = request('allocate', 0);
     expect(send(PEER, 1)).toEqual([]);
-    expect(hear(PEER, { is: 'data' }, 1, relayed!)).toEqual([]);
+    expect(deliver(PEER, { is: 'data' }, 1, relayed!)).toEqual([]);
     request('create-permission', 2, { peers: [PEER.ip] });
     expect(send({ ...PEER, port: 9 }, 3)).toMatchObject([
       { from: relayed, to: { ...PEER, port: 9 }, payload: { is: 'data' }, protocol: 'udp' },
     ]);
     for (const port of [PEER.port, 9]) {
-      expect(hear({ ...PEER, port }, { is: 'data' }, 3, relayed!)).toMatchObject([
+      expect(deliver({ ...PEER, port }, { is: 'data' }, 3, relayed!)).toMatchObject([
         { from: SERVER, to: CLIENT, payload: { is: 'turn-data', peer: { ...PEER, port } } },
       ]);
     }
-    expect(hear({ ...PEER, ip: '198.51.100.21' }, { is: 'data' }, 3, relayed!)).toEqual([]);
+    expect(deliver({ ...PEER, ip: '198.51.100.21' }, { is: 'data' }, 3, relayed!)).toEqual([]);
   });
   test('lasts 300 seconds, and sending does not prolong it', () => {
-    const { request, send } = ask();
+    const { request, send } = createServerHarness();
     request('allocate', 0);
     request('create-permission', 0, { peers: [PEER.ip] });
     expect(send(PEER, 299_999)).toHaveLength(1);
@@ -126,12 +127,14 @@ describe('a permission', () => {
     expect(send(PEER, 600_000 - 1)).toHaveLength(1);
   });
   test('needs an allocation', () => {
-    expect(ask().request('create-permission', 0, { peers: [PEER.ip] }).error).toBe(437);
+    expect(createServerHarness().request('create-permission', 0, { peers: [PEER.ip] }).error).toBe(
+      437,
+    );
   });
 });
 
 test('over TCP a client is another one, and what comes for it goes over TCP', () => {
-  const { request, hear } = ask();
+  const { request, hear: deliver } = createServerHarness();
   request('allocate', 0);
   const payload: Payload = {
     is: 'turn-request',
@@ -140,6 +143,6 @@ test('over TCP a client is another one, and what comes for it goes over TCP', ()
     lifetime: 600,
     peers: [],
   };
-  const [answer] = hear(CLIENT, payload, 0, SERVER, 'tcp');
+  const [answer] = deliver(CLIENT, payload, 0, SERVER, 'tcp');
   expect(answer).toMatchObject({ protocol: 'tcp', payload: { error: null } });
 });

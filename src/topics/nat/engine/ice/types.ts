@@ -6,10 +6,10 @@ export type CandidateType = 'host' | 'peer-reflexive' | 'server-reflexive' | 're
 
 export type Role = 'controlling' | 'controlled';
 
-/** What is told of a candidate. RFC 8445 §5.3. */
+/** Candidate as it is signalled. RFC 8445 §5.3. */
 export interface IceCandidate extends Endpoint {
   readonly type: CandidateType;
-  /** From 1. */
+  /** Component ID, from 1. */
   readonly component: number;
   /** 1 to 2³¹ − 1. RFC 8445 §5.1.2. */
   readonly priority: number;
@@ -19,20 +19,20 @@ export interface IceCandidate extends Endpoint {
 
 /** One of an agent’s own candidates. */
 export interface LocalCandidate extends IceCandidate {
-  /** Where it sends from: a reflexive candidate’s host candidate, else itself. */
+  /** Endpoint that the candidate sends from: the host candidate of a reflexive one, else itself. */
   readonly base: Endpoint;
   /** The allocation that a relayed candidate stands for. */
-  readonly allocation: Allocation | null;
+  readonly allocation: FiveTuple | null;
 }
 
 /** A 5-tuple to a TURN server. RFC 8656 §3.2. */
-export interface Allocation {
+export interface FiveTuple {
   readonly client: Endpoint;
   readonly server: Endpoint;
   readonly protocol: Protocol;
 }
 
-/** What an agent tells the other, by way of signalling. RFC 8445 §5.3. */
+/** Parameters that an agent signals to its peer. RFC 8445 §5.3. */
 export interface IceDescription {
   readonly ufrag: string;
   readonly password: string;
@@ -43,10 +43,10 @@ export interface IceDescription {
 
 export interface IceConfig {
   readonly is: 'ice';
-  /** What it is called in notes. */
+  /** Name in log lines. */
   readonly name: string;
   readonly peer: string;
-  /** Its sockets: a port for each component. */
+  /** Local port of each component. */
   readonly ports: readonly number[];
   readonly role: Role;
   /** 64 bits, in decimal. RFC 8445 §7.3.1.1. */
@@ -55,19 +55,18 @@ export interface IceConfig {
   readonly password: string;
   readonly stun: readonly Endpoint[];
   readonly turn: readonly { readonly server: Endpoint; readonly protocol: Protocol }[];
-  /** Milliseconds: until it begins, at most for gathering, until what it signals is heard. */
-  readonly starts: number;
-  readonly gathers: number;
-  readonly signalling: number;
+  readonly startDelayMs: number;
+  readonly gatheringTimeoutMs: number;
+  readonly signallingDelayMs: number;
   /** Milliseconds from one new transaction to the next. RFC 8445 §14.2. */
   readonly ta: number;
   /**
-   * Milliseconds for which a controlling agent hopes for something better once it has a
-   * valid pair: when the best so far is direct, and when it is relayed. RFC 8445 §8.1.1.
+   * Time that a controlling agent waits for a better pair after the first valid one, by the kind of
+   * the best pair so far. RFC 8445 §8.1.1.
    */
-  readonly patience: { readonly direct: number; readonly relayed: number };
-  /** Pairs at most. RFC 8445 §6.1.2.5. */
-  readonly mostPairs: number;
+  readonly nominationDelayMs: { readonly direct: number; readonly relayed: number };
+  /** RFC 8445 §6.1.2.5. */
+  readonly maxPairs: number;
   /** Tr: milliseconds of silence before a keepalive. RFC 8445 §11. */
   readonly tr: number;
 }
@@ -75,16 +74,19 @@ export interface IceConfig {
 /** RFC 8445 §6.1.2.6. */
 export type PairState = 'Frozen' | 'Waiting' | 'In-Progress' | 'Succeeded' | 'Failed';
 
-/** Why a pair is in a state. */
-export type Cause =
-  /** It was there when the checklist was formed, or a check came in for it. */
+/** Cause of a pair's state transition. */
+export type TransitionCause =
+  /** Pair creation: with the checklist, or by an incoming check. */
   | 'formed'
   | 'learned'
-  /** Of its foundation: it is the first; another one succeeded; none waits or is in progress. */
+  /**
+   * Unfreezing: first of its foundation; another of it succeeded; none of it is Waiting or
+   * In-Progress.
+   */
   | 'first-of-foundation'
   | 'foundation-succeeded'
   | 'foundation-idle'
-  /** Its turn came: by Ta, by a check that had come in, by being nominated. */
+  /** Kind of check that was sent, or its result. */
   | 'ordinary'
   | 'triggered'
   | 'nomination'
@@ -95,16 +97,16 @@ export type Cause =
   | 'role-conflict'
   | 'no-permission';
 
-export interface PairChange {
+export interface PairTransition {
   readonly at: number;
   readonly to: PairState;
-  readonly cause: Cause;
+  readonly cause: TransitionCause;
 }
 
 export interface CandidatePair {
   readonly id: number;
   readonly component: number;
-  /** Never a reflexive one: it is replaced by its base. RFC 8445 §6.1.2.4. */
+  /** Local candidate; a reflexive one is replaced by its base. RFC 8445 §6.1.2.4. */
   readonly local: LocalCandidate;
   readonly remote: IceCandidate;
   /** 64 bits, in decimal, so that the state stays JSON. RFC 8445 §6.1.2.3. */
@@ -112,10 +114,10 @@ export interface CandidatePair {
   readonly foundation: string;
   readonly state: PairState;
   /** All states it has been in, the first included. */
-  readonly history: readonly PairChange[];
-  /** What made the last check of it; `null` where there was none. */
+  readonly history: readonly PairTransition[];
+  /** Kind of the latest check; `null` before the first. */
   readonly check: 'ordinary' | 'triggered' | 'nomination' | null;
-  /** Milliseconds; of the last check: when it was last sent, and again how often. */
+  /** Time of the latest transmission, in milliseconds. */
   readonly lastSentAt: number | null;
   readonly retransmissions: number;
   /** Milliseconds until the last check is sent a second time. RFC 8445 §14.3. */
@@ -126,49 +128,51 @@ export interface CandidatePair {
    * may be nominated any more. RFC 8445 §7.3.1.5, §8.1.1.
    */
   readonly nomination: 'none' | 'wanted' | 'accepted' | 'bound';
-  /** Its component is concluded, so it is no longer on the checklist. RFC 8445 §8.1.2. */
+  /** Whether the pair left the checklist when its component concluded. RFC 8445 §8.1.2. */
   readonly removed: boolean;
 }
 
 /** RFC 8445 §7.2.5.3.2. */
 export interface ValidPair {
   readonly component: number;
-  /** As the other sees it: the mapped address of the response. */
+  /** Candidate that matches the mapped address of the response. */
   readonly local: LocalCandidate;
   readonly remote: IceCandidate;
-  /** In decimal. */
+  /** 64 bits, in decimal. */
   readonly priority: string;
-  /** The pair whose check made it. */
-  readonly by: number;
-  readonly since: number;
+  /** ID of the pair whose check produced this one. */
+  readonly generatingPairId: number;
+  readonly validatedAt: number;
   readonly nominated: boolean;
 }
 
-/** Something that is asked over and over until it is answered. RFC 8489 §6.2.1. */
+/**
+ * STUN client transaction, retransmitted until a response arrives. Times are in milliseconds. RFC
+ * 8489 §6.2.1.
+ */
 export interface Transaction {
   readonly id: number;
-  readonly purpose: Purpose;
+  readonly purpose: TransactionPurpose;
   readonly from: Endpoint;
   readonly to: Endpoint;
   readonly protocol: Protocol;
   readonly payload: Payload;
   readonly rto: number;
-  /** How often it has been sent. */
-  readonly sent: number;
+  readonly sendCount: number;
   readonly startedAt: number;
-  /** When it is sent again, or has failed. */
+  /** Time of the next retransmission, or of the timeout. */
   readonly dueAt: number;
-  /** Not sent again, and nothing follows from its failing. RFC 8445 §7.3.1.4. */
+  /** Whether retransmission has stopped and a timeout is ignored. RFC 8445 §7.3.1.4. */
   readonly cancelled: boolean;
 }
 
-export type Purpose =
+export type TransactionPurpose =
   | { readonly is: 'binding'; readonly client: Endpoint; readonly server: Endpoint }
-  | { readonly is: 'allocate'; readonly allocation: Allocation }
-  | { readonly is: 'refresh'; readonly allocation: Allocation }
+  | { readonly is: 'allocate'; readonly allocation: FiveTuple }
+  | { readonly is: 'refresh'; readonly allocation: FiveTuple }
   | {
       readonly is: 'permission';
-      readonly allocation: Allocation;
+      readonly allocation: FiveTuple;
       readonly peers: readonly string[];
     }
   | {
@@ -182,13 +186,13 @@ export type Purpose =
       readonly priority: number;
     };
 
-/** What waits for Ta beside checks. */
-export type Request = Exclude<Purpose, { readonly is: 'check' }>;
+/** STUN or TURN request that needs a Ta slot, as connectivity checks do. */
+export type ServerRequest = Exclude<TransactionPurpose, { readonly is: 'check' }>;
 
-export type PermissionRequest = Extract<Purpose, { readonly is: 'permission' }>;
+export type PermissionRequest = Extract<TransactionPurpose, { readonly is: 'permission' }>;
 
-/** A check that came in, as an agent sees it. */
-export interface Incoming {
+/** Received connectivity check, with the local candidate that it arrived on. */
+export interface IncomingCheck {
   readonly local: LocalCandidate;
   readonly source: Endpoint;
   readonly check: CheckPayload;
@@ -198,9 +202,9 @@ export type IcePayloadOf<Is extends IcePayload['is']> = Extract<IcePayload, { re
 
 export type CheckPayload = IcePayloadOf<'check'>;
 
-/** An allocation’s address that may be written to through it. RFC 8656 §9. */
-export interface Granted {
-  readonly allocation: Allocation;
+/** Client-side state of an allocation's permission for the IP address `peer`. RFC 8656 §9. */
+export interface TurnPermission {
+  readonly allocation: FiveTuple;
   readonly peer: string;
   readonly state: 'asked' | 'granted' | 'refused';
 }
@@ -210,40 +214,40 @@ export interface IceState {
   readonly phase: 'idle' | 'gathering' | 'gathered' | 'checking';
   readonly role: Role;
   readonly tiebreaker: string;
-  /** The other has taken a check in this role, so that it is not in the same. */
-  readonly confirmed: boolean;
-  /** What is counted as one foundation; its place is the foundation. */
+  /** Whether the peer has accepted a check in the current role, which rules out a conflict. */
+  readonly isRoleConfirmed: boolean;
+  /** Foundation keys; a key's 1-based position is its foundation. */
   readonly foundations: readonly string[];
   readonly local: readonly LocalCandidate[];
   readonly remote: readonly IceCandidate[];
-  readonly heard: IceDescription | null;
+  readonly remoteDescription: IceDescription | null;
   /** Checks that came in before the other’s candidates did. RFC 8445 §7.3. */
-  readonly early: readonly Incoming[];
-  /** By priority, the highest first. */
+  readonly earlyChecks: readonly IncomingCheck[];
+  /** Candidate pairs, highest priority first. */
   readonly pairs: readonly CandidatePair[];
-  /** Pairs, by number, first in first out. RFC 8445 §6.1.4.1. */
-  readonly triggered: readonly number[];
-  readonly valid: readonly ValidPair[];
+  /** Pair IDs, first in first out. RFC 8445 §6.1.4.1. */
+  readonly triggeredQueue: readonly number[];
+  readonly validList: readonly ValidPair[];
   /** RFC 8445 §6.1.2.1; `null` until there is a checklist. */
   readonly checklist: 'Running' | 'Completed' | 'Failed' | null;
-  /** A nomination has failed: nothing brings the checklist back. RFC 8445 §7.2.5.3.4. */
+  /** Whether a nomination has failed, which fails the checklist for good. RFC 8445 §7.2.5.3.4. */
   readonly nominationFailed: boolean;
-  readonly permissions: readonly Granted[];
-  readonly requests: readonly Request[];
+  readonly permissions: readonly TurnPermission[];
+  readonly requests: readonly ServerRequest[];
   readonly transactions: readonly Transaction[];
-  /** When the last new transaction began, for Ta. */
-  readonly pacedAt: number | null;
-  /** When each timer is due. A timer that goes off at another time is an old one. */
-  readonly alarms: Readonly<Record<string, number>>;
-  /** The next number for a pair or a transaction. */
-  readonly serial: number;
+  /** Start of the latest transaction, in milliseconds, for Ta pacing. */
+  readonly lastTransactionAt: number | null;
+  /** Due time by timer name, in milliseconds. A timer that fires at another time is stale. */
+  readonly timers: Readonly<Record<string, number>>;
+  /** Next ID for a pair or a transaction. */
+  readonly nextId: number;
   readonly firstValidAt: number | null;
   readonly concludedAt: number | null;
   readonly roleSwitches: number;
 }
 
-/** The same packet for a host and for a relayed candidate. */
-export interface Arrival {
+/** Packet received on a host or relayed candidate, without TURN framing. */
+export interface ReceivedPacket {
   readonly local: LocalCandidate;
   readonly source: Endpoint;
   readonly payload: Payload;

@@ -1,58 +1,61 @@
-import { show } from './address.ts';
-import type { NetEvent, NetState, Table } from './types.ts';
+import { formatEndpoint } from './address.ts';
+import type { NatTable, NetEvent, NetState } from './types.ts';
 
-/** A table never changes, so neither does when its first row is over. */
-const known = new WeakMap<Table, number>();
+/** Earliest expiry by table; safe to cache because tables are immutable. */
+const expiryCache = new WeakMap<NatTable, number>();
 
-function firstOver(table: Table): number {
-  const before = known.get(table);
+function getEarliestExpiry(table: NatTable): number {
+  const before = expiryCache.get(table);
   if (before !== undefined) return before;
   let first = Number.POSITIVE_INFINITY;
-  for (const { expires, permissions } of table.mappings) {
+  for (const { expires, filterRules } of table.mappings) {
     first = Math.min(first, expires);
-    for (const permission of permissions) first = Math.min(first, permission.expires);
+    for (const permission of filterRules) first = Math.min(first, permission.expires);
   }
-  for (const { expires } of table.local) first = Math.min(first, expires);
-  known.set(table, first);
+  for (const { expires } of table.localFlows) first = Math.min(first, expires);
+  expiryCache.set(table, first);
   return first;
 }
 
-/** The next moment at which a row of any table is over; `null` where there is none. */
-export function nextExpiry({ tables }: NetState): number | null {
+/** Returns the earliest expiry in any NAT table, in milliseconds; `null` if all are empty. */
+export function getNextExpiry({ tables }: NetState): number | null {
   let first = Number.POSITIVE_INFINITY;
-  for (const table of Object.values(tables)) first = Math.min(first, firstOver(table));
+  for (const table of Object.values(tables)) first = Math.min(first, getEarliestExpiry(table));
   return Number.isFinite(first) ? first : null;
 }
 
-/** Every table without what is over by now, and what that was. */
-export function expired(state: NetState, now: number): { state: NetState; events: NetEvent[] } {
+/** Advances the clock to `now`, removes expired entries, and lists them in an event. */
+export function expireEntries(
+  state: NetState,
+  now: number,
+): { state: NetState; events: NetEvent[] } {
   const rows: { device: string; remote: string; outside: string }[] = [];
-  const tables: Record<string, Table> = {};
+  const tables: Record<string, NatTable> = {};
   for (const [device, table] of Object.entries(state.tables)) {
-    const over = (row: { readonly expires: number }) => row.expires <= now;
-    for (const { outside, permissions } of table.mappings) {
-      for (const { remote } of permissions.filter(over)) {
-        rows.push({ device, remote, outside: show(outside) });
+    const isExpired = (row: { readonly expires: number }) => row.expires <= now;
+    for (const { outside, filterRules } of table.mappings) {
+      for (const { remote } of filterRules.filter(isExpired)) {
+        rows.push({ device, remote, outside: formatEndpoint(outside) });
       }
     }
     for (const mapping of table.mappings) {
-      if (mapping.asked && over(mapping)) {
-        rows.push({ device, remote: '*', outside: show(mapping.outside) });
+      if (mapping.isExplicit && isExpired(mapping)) {
+        rows.push({ device, remote: '*', outside: formatEndpoint(mapping.outside) });
       }
     }
-    for (const { remote, outside } of table.local.filter(over)) {
-      rows.push({ device, remote: show(remote), outside: show(outside) });
+    for (const { remote, outside } of table.localFlows.filter(isExpired)) {
+      rows.push({ device, remote: formatEndpoint(remote), outside: formatEndpoint(outside) });
     }
     tables[device] = {
       ...table,
       mappings: table.mappings
-        .filter((mapping) => !over(mapping))
+        .filter((mapping) => !isExpired(mapping))
         .map((mapping) =>
-          mapping.permissions.some(over)
-            ? { ...mapping, permissions: mapping.permissions.filter((p) => !over(p)) }
+          mapping.filterRules.some(isExpired)
+            ? { ...mapping, filterRules: mapping.filterRules.filter((p) => !isExpired(p)) }
             : mapping,
         ),
-      local: table.local.filter((flow) => !over(flow)),
+      localFlows: table.localFlows.filter((flow) => !isExpired(flow)),
     };
   }
   return { state: { ...state, now, tables }, events: [{ kind: 'expire', rows }] };

@@ -1,54 +1,67 @@
-import { type Endpoint, same, show } from './address.ts';
-import type { Device, Forward, Mapping, Packet, Permission, Table } from './types.ts';
+import { type Endpoint, formatEndpoint, isSameEndpoint } from './address.ts';
+import type { Device, FilterRule, Mapping, NatTable, Packet, PortForward } from './types.ts';
 
-/** The rule that is about a packet from outside, where somebody has set one. */
-export const forwardOf = ({ forwards, pool }: Device, { to }: Packet): Forward | undefined =>
+/** Returns the manual port forward that matches an inbound packet, if any. */
+export const findPortForward = (
+  { forwards, pool }: Device,
+  { to }: Packet,
+): PortForward | undefined =>
   forwards?.find(
     ({ port, inside }) => port === to.port && (pool.length > 0 || inside.ip === to.ip),
   );
 
 /**
- * A forwarded port lets in anybody. Answers leave from that port, whichever another packet to the
- * same endpoint would get: so the new row comes before all others. `serial` and `serial + 1` are
- * the numbers of the row and its permission; `life` is in milliseconds.
+ * Creates the mapping for a packet to a forwarded port, which admits any source. The mapping comes
+ * first in the table, so that replies leave from that port. It and its filter rule take the IDs
+ * `nextId` and `nextId + 1`.
  */
-export function forwarded(
-  life: number,
-  table: Table,
+export function createForwardedMapping(
+  lifetimeMs: number,
+  table: NatTable,
   packet: Packet,
   inside: Endpoint,
   now: number,
-  serial: number,
+  nextId: number,
 ) {
-  const remote = show(packet.from);
-  const expires = now + life;
-  const permission: Permission = { id: serial + 1, remote, since: now, expires, answered: false };
+  const remote = formatEndpoint(packet.from);
+  const expires = now + lifetimeMs;
+  const permission: FilterRule = {
+    id: nextId + 1,
+    remote,
+    createdAt: now,
+    expires,
+    answered: false,
+  };
   const mapping: Mapping = {
-    id: serial,
+    id: nextId,
     protocol: packet.protocol,
     inside,
     outside: packet.to,
-    toward: remote,
-    since: now,
+    destinationScope: remote,
+    createdAt: now,
     expires,
-    asked: false,
-    forwarded: { remote: packet.from, shown: shownTo(table, packet, inside) },
-    permissions: [permission],
+    isExplicit: false,
+    forwarded: { remote: packet.from, apparentSource: getApparentSource(table, packet, inside) },
+    filterRules: [permission],
   };
   return { table: { ...table, mappings: [mapping, ...table.mappings] }, mapping, permission };
 }
 
 /**
- * As whom the host sees the sender. Where it has written there itself, by another port outside,
- * its answers would belong to two flows: Linux then gives the sender another port
- * (`get_unique_tuple`). Linux draws it; here it is the next one.
+ * Returns the source endpoint that the internal host sees. If the host already has a flow to the
+ * sender through another external port, replies would be ambiguous, so Linux rewrites the source
+ * port (`get_unique_tuple`): at random there, to the next port here.
  */
-function shownTo({ mappings }: Table, { from, protocol }: Packet, inside: Endpoint): Endpoint {
-  const written = mappings.some(
+function getApparentSource(
+  { mappings }: NatTable,
+  { from, protocol }: Packet,
+  inside: Endpoint,
+): Endpoint {
+  const hasConflict = mappings.some(
     (m) =>
       m.protocol === protocol &&
-      same(m.inside, inside) &&
-      m.permissions.some(({ remote }) => remote === show(from)),
+      isSameEndpoint(m.inside, inside) &&
+      m.filterRules.some(({ remote }) => remote === formatEndpoint(from)),
   );
-  return written ? { ...from, port: from.port === 65_535 ? 1024 : from.port + 1 } : from;
+  return hasConflict ? { ...from, port: from.port === 65_535 ? 1024 : from.port + 1 } : from;
 }

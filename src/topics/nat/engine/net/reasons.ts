@@ -1,13 +1,12 @@
-import type { Dependence, NetEvent, Reason, World } from './types.ts';
+import type { DropReason, EndpointDependence, NetEvent, Topology } from './types.ts';
 
-const FILTERS: Readonly<Record<Dependence, string>> = {
+const FILTER_NAMES: Readonly<Record<EndpointDependence, string>> = {
   'endpoint-independent': 'endpoint-independent filter',
   'address-dependent': 'address-dependent filter',
   'address-and-port-dependent': 'address-and-port-dependent filter',
 };
 
-/** Why a packet was dropped, without where. */
-export function plainReason(reason: Reason): string {
+export function formatDropReason(reason: DropReason): string {
   switch (reason.code) {
     case 'no-route':
       return `nobody has the address ${reason.ip} here`;
@@ -22,7 +21,7 @@ export function plainReason(reason: Reason): string {
     case 'no-mapping':
       return `no mapping for ${reason.outside}`;
     case 'filtered':
-      return `${FILTERS[reason.filtering]}: no permission for ${reason.remote}`;
+      return `${FILTER_NAMES[reason.filtering]}: no permission for ${reason.remote}`;
     case 'to-the-device':
       return `the device’s own input took it from ${reason.remote}, and nobody listens there`;
     case 'no-hairpin':
@@ -38,20 +37,20 @@ export function plainReason(reason: Reason): string {
   }
 }
 
-export function nameOf({ devices, hosts }: World, where: string): string {
+export function getNodeName({ devices, hosts }: Topology, where: string): string {
   return devices[where]?.name ?? hosts[where]?.name ?? 'the internet';
 }
 
-/** Where and why: “B’s NAT: address-and-port-dependent filter: no permission for …”. */
-export function reasonWords(world: World, event: Extract<NetEvent, { kind: 'drop' }>): string {
-  return `${nameOf(world, event.where)}: ${plainReason(event.reason)}`;
+/** Formats place and reason: “B’s NAT: address-and-port-dependent filter: no permission for …”. */
+export function formatDrop(world: Topology, event: Extract<NetEvent, { kind: 'drop' }>): string {
+  return `${getNodeName(world, event.where)}: ${formatDropReason(event.reason)}`;
 }
 
 type Drop = Extract<NetEvent, { kind: 'drop' }>;
 
 /**
- * Whether a packet’s end says why there is no way. One for somebody’s home address dies
- * everywhere else, and says nothing.
+ * Whether an event is a drop that can explain a failed connection. `no-route` cannot: it is
+ * expected for probes to private addresses.
  */
-export const tells = (event: { readonly kind: string }): event is Drop =>
+export const explainsFailure = (event: { readonly kind: string }): event is Drop =>
   event.kind === 'drop' && (event as Drop).reason.code !== 'no-route';

@@ -1,35 +1,37 @@
 import { seedRandom } from '../../../../lab/random.ts';
-import { kindOfAgent } from '../agents/registry.ts';
-import { agent } from './step.ts';
-import type { NetState, Table, World } from './types.ts';
+import { getAgentKind } from '../agents/registry.ts';
+import { dispatchToAgent } from './step.ts';
+import type { NatTable, NetState, Topology } from './types.ts';
 
-/** Where a sequential choice of ports begins. */
-const FIRST_SEQUENTIAL = 33_680;
+const FIRST_SEQUENTIAL_PORT = 33_680;
 
-/** How long a device has been up when a run begins, so that a restart is seen by its epoch: a day. */
-const UP = 86_400_000;
+/** Device uptime at the start of a run: a day, so that the epoch reveals a restart. */
+const INITIAL_UPTIME_MS = 86_400_000;
 
-export const freshTable = (now: number): Table => ({
+export const createNatTable = (now: number): NatTable => ({
   mappings: [],
-  local: [],
-  nextPort: FIRST_SEQUENTIAL,
+  localFlows: [],
+  nextPort: FIRST_SEQUENTIAL_PORT,
   bootedAt: now,
 });
 
 /** The first state: tables empty, every agent about to start. */
-export function begin(world: World, seed: number): NetState {
-  const devices = Object.keys(world.devices);
-  const hosts = Object.values(world.hosts);
+export function createNetState(topology: Topology, seed: number): NetState {
+  const devices = Object.keys(topology.devices);
+  const hosts = Object.values(topology.hosts);
   const fresh: NetState = {
-    world,
+    topology,
     now: 0,
     random: seedRandom(seed),
-    tables: Object.fromEntries(devices.map((id) => [id, freshTable(-UP)])),
+    tables: Object.fromEntries(devices.map((id) => [id, createNatTable(-INITIAL_UPTIME_MS)])),
     agents: Object.fromEntries(
-      hosts.map(({ id, agent: config }) => [id, kindOfAgent(config).fresh(config)]),
+      hosts.map(({ id, agent: config }) => [id, getAgentKind(config).init(config)]),
     ),
     queue: [],
-    serial: 1,
+    nextId: 1,
   };
-  return hosts.reduce((state, { id }) => agent(state, id, { kind: 'start' }, []).state, fresh);
+  return hosts.reduce(
+    (state, { id }) => dispatchToAgent(state, id, { kind: 'start' }, []).state,
+    fresh,
+  );
 }

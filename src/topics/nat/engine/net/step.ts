@@ -1,89 +1,99 @@
 import { drawInt, drawUnit, type RandomState } from '../../../../lab/random.ts';
-import { react } from '../agents/react.ts';
-import type { Effect, Input } from '../agents/types.ts';
-import { same } from './address.ts';
-import { grant, inbound, outbound, rewrittenIn, rewrittenOut, translated } from './box.ts';
-import { expired, nextExpiry } from './expiry.ts';
-import type { NetEvent, NetState, Packet, Reason, Scheduled, Task } from './types.ts';
+import { stepAgent } from '../agents/react.ts';
+import type { AgentEffect, AgentInput } from '../agents/types.ts';
+import { isSameEndpoint } from './address.ts';
+import { expireEntries, getNextExpiry } from './expiry.ts';
+import {
+  grantPortMapping,
+  processInbound,
+  processOutbound,
+  rewriteInbound,
+  rewriteOutbound,
+  translateStateless,
+} from './nat-device.ts';
+import type { DropReason, NetEvent, NetState, Packet, ScheduledTask, Task } from './types.ts';
 
-export interface Stepped {
+export interface NetStep {
   readonly state: NetState;
   readonly events: readonly NetEvent[];
 }
 
-/** Puts a task where its time says; behind those of the same millisecond. */
+/** Queues a task `after` milliseconds from now, behind others of the same time. */
 export function schedule(state: NetState, task: Task, after: number): NetState {
   const at = state.now + after;
-  const item: Scheduled = { ...task, at, order: state.serial, since: state.now };
+  const item: ScheduledTask = { ...task, at, order: state.nextId, queuedAt: state.now };
   const { queue } = state;
   let place = queue.length;
   while (place > 0 && queue[place - 1]!.at > at) place -= 1;
-  return { ...state, queue: queue.toSpliced(place, 0, item), serial: state.serial + 1 };
+  return { ...state, queue: queue.toSpliced(place, 0, item), nextId: state.nextId + 1 };
 }
 
-/** What happens next, whatever it is: a packet’s next hop, a timer, or a row’s end. */
-export function advance(state: NetState): Stepped {
+/** Performs the next step of the simulation: a packet's hop, a timer, or a table expiry. */
+export function advance(state: NetState): NetStep {
   const [due, ...rest] = state.queue;
   if (!due) return { state, events: [] };
-  const over = nextExpiry(state);
-  if (over !== null && over <= due.at) return expired(state, Math.max(over, state.now));
-  const begun: NetState = { ...state, now: due.at, queue: rest };
-  switch (due.do) {
+  const expiry = getNextExpiry(state);
+  if (expiry !== null && expiry <= due.at) return expireEntries(state, Math.max(expiry, state.now));
+  const current: NetState = { ...state, now: due.at, queue: rest };
+  switch (due.kind) {
     case 'emit':
-      return emit(begun, due.packet, due.host);
+      return emit(current, due.packet, due.host);
     case 'cross':
-      return arrive(begun, due.packet, due.realm, due.target);
+      return deliverPacket(current, due.packet, due.realm, due.target);
     case 'leave':
     case 'enter':
-      return rewrite(begun, due);
+      return rewrite(current, due);
     case 'announce':
-      return announce(begun, due.device);
+      return announce(current, due.device);
     case 'wake':
-      return wake(begun, due.host, due.timer);
+      return fireTimer(current, due.host, due.timer);
     case 'signal':
-      return agent(begun, due.to, { kind: 'signal', from: due.from, signal: due.signal }, [
-        { kind: 'signal', from: due.from, to: due.to, signal: due.signal },
-      ]);
+      return dispatchToAgent(
+        current,
+        due.to,
+        { kind: 'signal', from: due.from, signal: due.signal },
+        [{ kind: 'signal', from: due.from, to: due.to, signal: due.signal }],
+      );
   }
 }
 
-/** A timer is not seen: what it makes an agent do at once is. */
-function wake(state: NetState, host: string, timer: string): Stepped {
-  const woken = agent(state, host, { kind: 'wake', timer }, []);
+/** Fires a timer. If the agent does nothing or sends at once, the timer gets no step of its own. */
+function fireTimer(state: NetState, host: string, timer: string): NetStep {
+  const woken = dispatchToAgent(state, host, { kind: 'wake', timer }, []);
   const [next] = woken.state.queue;
   const idle = woken.state.agents[host] === state.agents[host] && next;
-  const sends = next?.do === 'emit' && next.at === state.now;
+  const sends = next?.kind === 'emit' && next.at === state.now;
   if (woken.events.length === 0 && (idle || sends)) return advance(woken.state);
   return { ...woken, events: [{ kind: 'wake', host, timer }, ...woken.events] };
 }
 
-type Turn = Extract<Task, { do: 'leave' | 'enter' }>;
+type RewriteTask = Extract<Task, { kind: 'leave' | 'enter' }>;
 
 function drop(
   state: NetState,
   where: string,
   packet: Packet,
-  reason: Reason,
+  reason: DropReason,
   local: number | null = null,
-): Stepped {
+): NetStep {
   return { state, events: [{ kind: 'drop', where, packet, reason, local }] };
 }
 
-function emit(state: NetState, packet: Packet, host: string): Stepped {
-  const { realm } = state.world.hosts[host]!;
-  const sent = travel(state, packet, realm);
+function emit(state: NetState, packet: Packet, host: string): NetStep {
+  const { realm } = state.topology.hosts[host]!;
+  const sent = routePacket(state, packet, realm);
   return {
     state: sent.state,
     events: [{ kind: 'emit', host, packet }, ...sent.events],
   };
 }
 
-/** Sends a packet on its way through a realm: to whoever has the address, else to the way out. */
-function travel(state: NetState, packet: Packet, name: string): Stepped {
-  const realm = state.world.realms[name]!;
-  const target = realm.attached[packet.to.ip] ?? realm.gateway;
+/** Sends a packet across a realm: to the owner of the address, else to the gateway. */
+function routePacket(state: NetState, packet: Packet, name: string): NetStep {
+  const realm = state.topology.realms[name]!;
+  const target = realm.nodeByIp[packet.to.ip] ?? realm.gateway;
   if (target === null) return drop(state, name, packet, { code: 'no-route', ip: packet.to.ip });
-  // What lives short passes one’s own devices, and no more.
+  // A low-TTL packet passes the sender's own devices and expires on the internet.
   if (packet.short && realm.gateway === null) {
     return drop(state, name, packet, { code: 'time-to-live' });
   }
@@ -97,21 +107,21 @@ function travel(state: NetState, packet: Packet, name: string): Stepped {
   };
   if (chance(loss)) return drop({ ...state, random }, name, packet, { code: 'lost' });
   const copies = chance(duplication) ? 2 : 1;
-  let onWay = state;
+  let next = state;
   for (let copy = 0; copy < copies; copy += 1) {
     let late = 0;
     if (jitter > 0) [late, random] = drawInt(random, 0, jitter);
-    onWay = schedule(onWay, { do: 'cross', packet, realm: name, target }, latency + late);
+    next = schedule(next, { kind: 'cross', packet, realm: name, target }, latency + late);
   }
-  return { state: { ...onWay, random }, events: [] };
+  return { state: { ...next, random }, events: [] };
 }
 
-function arrive(state: NetState, packet: Packet, realm: string, target: string): Stepped {
-  const device = state.world.devices[target];
+function deliverPacket(state: NetState, packet: Packet, realm: string, target: string): NetStep {
+  const device = state.topology.devices[target];
   if (!device) return receive(state, packet, target);
-  if (device.inside !== realm) return fromOutside(state, packet, target);
-  if (packet.to.ip === device.insideIp) return toTheDevice(state, packet, target);
-  return fromInside(state, packet, target);
+  if (device.insideRealm !== realm) return handleInbound(state, packet, target);
+  if (packet.to.ip === device.insideIp) return handleDeviceRequest(state, packet, target);
+  return handleOutbound(state, packet, target);
 }
 
 function withTable(
@@ -124,52 +134,65 @@ function withTable(
 }
 
 /** Looks up, or makes, the mapping of a packet that wants to leave. */
-function fromInside(state: NetState, packet: Packet, name: string): Stepped {
-  const device = state.world.devices[name]!;
+function handleOutbound(state: NetState, packet: Packet, name: string): NetStep {
+  const device = state.topology.devices[name]!;
   if (device.rules.translation === 'clat') return translate(state, packet, name, 'leave');
   const hairpin = device.pool.includes(packet.to.ip);
   if (hairpin && device.rules.hairpin === 'none') {
     return drop(state, name, packet, { code: 'no-hairpin' });
   }
-  const { now, random, serial } = state;
-  const done = outbound(device, state.tables[name]!, packet, now, random, serial);
+  const { now, random, nextId } = state;
+  const done = processOutbound(device, state.tables[name]!, packet, now, random, nextId);
   if (!done.ok) return drop(state, name, packet, done.reason);
-  const { mapping, permission, made, opened, taken } = done;
-  const kept = { ...withTable(state, name, done.table, done.random), serial: serial + 2 };
+  const { mapping, permission, isNewMapping, isNewRule, conflictingPort } = done;
+  const kept = { ...withTable(state, name, done.table, done.random), nextId: nextId + 2 };
   const event: NetEvent = {
     kind: 'map',
     device: name,
     packet,
     mapping: mapping.id,
     permission: permission.id,
-    made,
-    opened,
-    taken,
+    made: isNewMapping,
+    opened: isNewRule,
+    taken: conflictingPort,
   };
-  const out = rewrittenOut(device, packet, mapping);
-  return goOn(kept, { do: 'leave', packet: out, device: name, was: packet }, event);
+  const out = rewriteOutbound(device, packet, mapping);
+  return forwardPacket(kept, { kind: 'leave', packet: out, device: name, was: packet }, event);
 }
 
-/** A device that rewrites does it in a frame of its own; what a firewall lets through goes on. */
-function goOn(state: NetState, next: Turn, event: NetEvent): Stepped {
-  const device = state.world.devices[next.device]!;
-  if (same(next.packet.from, next.was.from) && same(next.packet.to, next.was.to)) {
-    const sent = travel(state, next.packet, next.do === 'leave' ? device.outside : device.inside);
+/** Schedules the header rewrite as a separate step, or routes an unchanged packet at once. */
+function forwardPacket(state: NetState, next: RewriteTask, event: NetEvent): NetStep {
+  const device = state.topology.devices[next.device]!;
+  if (
+    isSameEndpoint(next.packet.from, next.was.from) &&
+    isSameEndpoint(next.packet.to, next.was.to)
+  ) {
+    const sent = routePacket(
+      state,
+      next.packet,
+      next.kind === 'leave' ? device.outsideRealm : device.insideRealm,
+    );
     return { state: sent.state, events: [event, ...sent.events] };
   }
   return { state: schedule(state, next, 0), events: [event] };
 }
 
-/** Asks the device itself for a port: NAT-PMP, PCP and UPnP come to the same. RFC 6886 §3.3. */
-function toTheDevice(state: NetState, packet: Packet, name: string): Stepped {
-  const device = state.world.devices[name]!;
+/** Handles a port-mapping request; NAT-PMP, PCP and UPnP are modelled alike. RFC 6886 §3.3. */
+function handleDeviceRequest(state: NetState, packet: Packet, name: string): NetStep {
+  const device = state.topology.devices[name]!;
   const { payload } = packet;
   if (payload.is !== 'port-request' || !device.rules.portMapping) {
     return drop(state, name, packet, { code: 'no-socket', port: packet.to.port });
   }
-  const { random, ...done } = grant(device, state.tables[name]!, packet, state.now, state);
+  const { random, ...done } = grantPortMapping(
+    device,
+    state.tables[name]!,
+    packet,
+    state.now,
+    state,
+  );
   const answer: Packet = {
-    id: state.serial + 1,
+    id: state.nextId + 1,
     protocol: packet.protocol,
     by: name,
     from: packet.to,
@@ -179,63 +202,63 @@ function toTheDevice(state: NetState, packet: Packet, name: string): Stepped {
       inside: payload.inside,
       outside: done.outside,
       lifetime: payload.lifetime,
-      epoch: epochOf(state, name),
+      epoch: getEpoch(state, name),
     },
     sentAt: state.now,
     entered: [],
   };
-  const kept = { ...withTable(state, name, done.table, random), serial: state.serial + 2 };
-  const sent = travel(kept, answer, device.inside);
+  const kept = { ...withTable(state, name, done.table, random), nextId: state.nextId + 2 };
+  const sent = routePacket(kept, answer, device.insideRealm);
   const receipt: NetEvent = { kind: 'grant', device: name, packet, outside: done.outside };
   return { state: sent.state, events: [receipt, ...sent.events] };
 }
 
-/** Where clients listen for what a gateway says unasked. RFC 6886 §3.1, RFC 6887 §19.5. */
-const CLIENTS = 5350;
-const GATEWAY = 5351;
+/** Port for gateway announcements. RFC 6886 §3.1, RFC 6887 §19.5. */
+const NAT_PMP_CLIENT_PORT = 5350;
+const NAT_PMP_GATEWAY_PORT = 5351;
 
 /**
- * A gateway says how long it has been up, to every host inside. RFC 6886 §3.2.1 has it do so
- * ten times, by multicast; here it is once, and to each.
+ * Announces a gateway's epoch to each internal host, once. RFC 6886 §3.2.1 specifies ten
+ * multicasts.
  */
-function announce(state: NetState, name: string): Stepped {
-  const device = state.world.devices[name]!;
-  const realm = state.world.realms[device.inside]!;
-  const epoch = epochOf(state, name);
+function announce(state: NetState, name: string): NetStep {
+  const device = state.topology.devices[name]!;
+  const realm = state.topology.realms[device.insideRealm]!;
+  const epoch = getEpoch(state, name);
   const events: NetEvent[] = [];
   let next = state;
-  for (const [ip, host] of Object.entries(realm.attached)) {
-    if (!state.world.hosts[host]) continue;
+  for (const [ip, host] of Object.entries(realm.nodeByIp)) {
+    if (!state.topology.hosts[host]) continue;
     const packet: Packet = {
-      id: next.serial,
+      id: next.nextId,
       protocol: 'udp',
       by: name,
-      from: { ip: device.insideIp, port: GATEWAY },
-      to: { ip, port: CLIENTS },
+      from: { ip: device.insideIp, port: NAT_PMP_GATEWAY_PORT },
+      to: { ip, port: NAT_PMP_CLIENT_PORT },
       payload: { is: 'port-announce', epoch },
       sentAt: next.now,
       entered: [],
     };
-    const sent = travel({ ...next, serial: next.serial + 1 }, packet, device.inside);
+    const sent = routePacket({ ...next, nextId: next.nextId + 1 }, packet, device.insideRealm);
     next = sent.state;
     events.push({ kind: 'emit', host: name, packet }, ...sent.events);
   }
   return { state: next, events };
 }
 
-/** Whole seconds since a device lost what it knew. */
-const epochOf = ({ now, tables }: NetState, name: string): number =>
+/** Returns whole seconds since the device booted. */
+const getEpoch = ({ now, tables }: NetState, name: string): number =>
   Math.floor((now - tables[name]!.bootedAt) / 1000);
 
 /** Looks for a mapping and a permission for a packet that wants to enter. */
-function fromOutside(state: NetState, packet: Packet, name: string): Stepped {
-  const device = state.world.devices[name]!;
+function handleInbound(state: NetState, packet: Packet, name: string): NetStep {
+  const device = state.topology.devices[name]!;
   if (device.rules.translation === 'clat') return translate(state, packet, name, 'enter');
-  const done = inbound(device, state.tables[name]!, packet, state.now, state.serial);
-  const kept = { ...withTable(state, name, done.table, state.random), serial: state.serial + 2 };
+  const done = processInbound(device, state.tables[name]!, packet, state.now, state.nextId);
+  const kept = { ...withTable(state, name, done.table, state.random), nextId: state.nextId + 2 };
   if (!done.ok) {
     const dropped = drop(kept, name, packet, done.reason, done.local);
-    return device.rules.input === 'reject' ? refuse(dropped, packet, name) : dropped;
+    return device.rules.input === 'reject' ? sendRefusal(dropped, packet, name) : dropped;
   }
   const { mapping, permission } = done;
   const event: NetEvent = {
@@ -245,16 +268,16 @@ function fromOutside(state: NetState, packet: Packet, name: string): Stepped {
     mapping: mapping.id,
     permission: permission?.id ?? null,
   };
-  const inner = rewrittenIn(device, packet, mapping);
-  return goOn(kept, { do: 'enter', packet: inner, device: name, was: packet }, event);
+  const inner = rewriteInbound(device, packet, mapping);
+  return forwardPacket(kept, { kind: 'enter', packet: inner, device: name, was: packet }, event);
 }
 
 /** A reset or an ICMP error to whom a packet came from; never about another one. RFC 1122 §3.2.2. */
-function refuse(dropped: Stepped, packet: Packet, name: string): Stepped {
+function sendRefusal(dropped: NetStep, packet: Packet, name: string): NetStep {
   if (packet.payload.is === 'refusal') return dropped;
   const { state, events } = dropped;
   const refusal: Packet = {
-    id: state.serial,
+    id: state.nextId,
     protocol: packet.protocol,
     by: name,
     from: packet.to,
@@ -263,94 +286,109 @@ function refuse(dropped: Stepped, packet: Packet, name: string): Stepped {
     sentAt: state.now,
     entered: [],
   };
-  const { outside } = state.world.devices[name]!;
-  const sent = travel({ ...state, serial: state.serial + 1 }, refusal, outside);
+  const { outsideRealm } = state.topology.devices[name]!;
+  const sent = routePacket({ ...state, nextId: state.nextId + 1 }, refusal, outsideRealm);
   return { state: sent.state, events: [...events, ...sent.events] };
 }
 
 /** A translator without a table: each address stands for one of the other family. RFC 6877 §6. */
-function translate(state: NetState, packet: Packet, name: string, way: 'leave' | 'enter'): Stepped {
-  const device = state.world.devices[name]!;
-  const inner = Object.entries(state.world.realms[device.inside]!.attached).find(
+function translate(
+  state: NetState,
+  packet: Packet,
+  name: string,
+  direction: 'leave' | 'enter',
+): NetStep {
+  const device = state.topology.devices[name]!;
+  const inner = Object.entries(state.topology.realms[device.insideRealm]!.nodeByIp).find(
     ([, host]) => host !== name,
   )![0];
-  const changed = translated(packet, device.pool[0]!, inner, way);
+  const changed = translateStateless(packet, device.pool[0]!, inner, direction);
   if (!changed) {
-    const ip = way === 'leave' ? packet.to.ip : packet.from.ip;
+    const ip = direction === 'leave' ? packet.to.ip : packet.from.ip;
     return drop(state, name, packet, { code: 'no-translation', ip });
   }
-  return rewrite(state, { do: way, packet: changed, device: name, was: packet });
+  return rewrite(state, { kind: direction, packet: changed, device: name, was: packet });
 }
 
-/** The header is another one from here on; and the packet goes on. */
-function rewrite(state: NetState, task: Turn): Stepped {
-  const device = state.world.devices[task.device]!;
-  const way = task.do === 'leave' ? 'out' : 'in';
+/** Emits the rewrite event and routes the translated packet. */
+function rewrite(state: NetState, task: RewriteTask): NetStep {
+  const device = state.topology.devices[task.device]!;
+  const direction = task.kind === 'leave' ? 'out' : 'in';
   const events: NetEvent[] = [
-    { kind: 'rewrite', device: device.id, packet: task.packet, was: task.was, way },
+    { kind: 'rewrite', device: device.id, packet: task.packet, was: task.was, way: direction },
   ];
-  if (way === 'out' && device.pool.includes(task.packet.to.ip)) {
-    return turnRound(state, task.packet, task.was, device.id, events);
+  if (direction === 'out' && device.pool.includes(task.packet.to.ip)) {
+    return hairpinPacket(state, task.packet, task.was, device.id, events);
   }
-  const sent = travel(state, task.packet, way === 'out' ? device.outside : device.inside);
+  const sent = routePacket(
+    state,
+    task.packet,
+    direction === 'out' ? device.outsideRealm : device.insideRealm,
+  );
   return { state: sent.state, events: [...events, ...sent.events] };
 }
 
-/** A packet to the device’s own outside address turns round in it. RFC 4787 §6. */
-function turnRound(
+/** Loops back a packet addressed to the device's own external address. RFC 4787 §6. */
+function hairpinPacket(
   state: NetState,
   packet: Packet,
   was: Packet,
   name: string,
   events: readonly NetEvent[],
-): Stepped {
-  const turned = fromOutside(state, packet, name);
-  if (state.world.devices[name]!.rules.hairpin === 'external') {
+): NetStep {
+  const turned = handleInbound(state, packet, name);
+  if (state.topology.devices[name]!.rules.hairpin === 'external') {
     return { ...turned, events: [...events, ...turned.events] };
   }
-  // The other shows whom it came from inside: what answers then goes past the device.
+  // With `internal` hairpinning the source stays internal, so replies bypass the device.
   const queue = turned.state.queue.map((task) =>
-    task.do === 'enter' && task.was === packet
+    task.kind === 'enter' && task.was === packet
       ? { ...task, packet: { ...task.packet, from: was.from } }
       : task,
   );
   return { state: { ...turned.state, queue }, events: [...events, ...turned.events] };
 }
 
-function receive(state: NetState, packet: Packet, host: string): Stepped {
-  return agent(state, host, { kind: 'packet', packet }, [{ kind: 'receive', host, packet }]);
+function receive(state: NetState, packet: Packet, host: string): NetStep {
+  return dispatchToAgent(state, host, { kind: 'packet', packet }, [
+    { kind: 'receive', host, packet },
+  ]);
 }
 
-/** Lets an agent react, and puts what it does into the queue. */
-export function agent(
+/** Passes an input to a host's agent, and queues its effects. */
+export function dispatchToAgent(
   state: NetState,
   host: string,
-  input: Input,
+  input: AgentInput,
   events: readonly NetEvent[],
-): Stepped {
-  const spec = state.world.hosts[host]!;
+): NetStep {
+  const spec = state.topology.hosts[host]!;
   const before = state.agents[host]!;
-  const { agent: after, effects, random } = react(spec, before, input, state.now, state.random);
+  const { agent: after, effects, random } = stepAgent(spec, before, input, state.now, state.random);
   let next: NetState = { ...state, random, agents: { ...state.agents, [host]: after } };
-  const heard = [...events];
+  const allEvents = [...events];
   for (const effect of effects) {
-    if (effect.do === 'note') heard.push({ kind: 'note', host, words: effect.words });
-    else next = perform(next, host, effect);
+    if (effect.kind === 'note') allEvents.push({ kind: 'note', host, words: effect.text });
+    else next = scheduleEffect(next, host, effect);
   }
-  return { state: next, events: heard };
+  return { state: next, events: allEvents };
 }
 
-function perform(state: NetState, host: string, effect: Exclude<Effect, { do: 'note' }>): NetState {
-  if (effect.do === 'wake') {
-    return schedule(state, { do: 'wake', host, timer: effect.timer }, effect.after);
+function scheduleEffect(
+  state: NetState,
+  host: string,
+  effect: Exclude<AgentEffect, { kind: 'note' }>,
+): NetState {
+  if (effect.kind === 'wake') {
+    return schedule(state, { kind: 'wake', host, timer: effect.timer }, effect.after);
   }
-  if (effect.do === 'signal') {
+  if (effect.kind === 'signal') {
     const { to, signal, after } = effect;
-    return schedule(state, { do: 'signal', from: host, to, signal }, after);
+    return schedule(state, { kind: 'signal', from: host, to, signal }, after);
   }
   const { from, to, payload, protocol, after, short } = effect;
   const packet: Packet = {
-    id: state.serial,
+    id: state.nextId,
     protocol,
     by: host,
     from,
@@ -360,5 +398,5 @@ function perform(state: NetState, host: string, effect: Exclude<Effect, { do: 'n
     entered: [],
     ...(short ? { short } : {}),
   };
-  return schedule({ ...state, serial: state.serial + 1 }, { do: 'emit', packet, host }, after);
+  return schedule({ ...state, nextId: state.nextId + 1 }, { kind: 'emit', packet, host }, after);
 }

@@ -4,61 +4,66 @@ import type { Endpoint } from './address.ts';
 
 export type Protocol = 'udp' | 'tcp';
 
-/** How an inside endpoint’s outside one depends on where it sends to. RFC 4787 §4.1. */
-export type Dependence =
+/** Part of the remote endpoint that mapping or filtering depends on. RFC 4787 §4.1. */
+export type EndpointDependence =
   | 'endpoint-independent'
   | 'address-dependent'
   | 'address-and-port-dependent';
 
 /**
- * How a device chooses an outside port. `preserve` keeps the one inside, and gives another where
- * a neighbour has it. `static` is pf’s static port: it keeps the one inside while the whole tuple
- * is unique, and has no other. `linux` keeps one likewise, and then draws another.
+ * Policy for external ports. `preserve` keeps the internal port unless another host has it.
+ * `static` (pf) keeps it while the whole tuple is unique, and fails otherwise. `linux` does the
+ * same, but falls back to a random port.
  */
-export type PortChoice = 'preserve' | 'static' | 'sequential' | 'random' | 'linux';
+export type PortAllocation = 'preserve' | 'static' | 'sequential' | 'random' | 'linux';
 
-/** What one device does. All of it is independent of each other; the old names are presets. */
-export interface Rules {
+/**
+ * Behavior of a NAT or firewall along independent axes; the classic NAT types are presets of it.
+ */
+export interface DeviceBehavior {
   /** `nat` rewrites, `firewall` only filters, `nat64` and `clat` change the family as well. */
   readonly translation: 'nat' | 'firewall' | 'nat64' | 'clat';
-  readonly mapping: Dependence;
-  /** Who may answer through a mapping. RFC 4787 §5. */
-  readonly filtering: Dependence;
-  readonly ports: PortChoice;
-  /** Milliseconds a row lives after its last packet: before an answer came, and after. */
+  readonly mapping: EndpointDependence;
+  /** Sources that may send through a mapping. RFC 4787 §5. */
+  readonly filtering: EndpointDependence;
+  readonly ports: PortAllocation;
+  /** Idle timeouts in milliseconds: before a reply was seen (`fresh`), and after. */
   readonly timeout: { readonly fresh: number; readonly answered: number };
   /** Whether packets from outside keep a row alive; those from inside always do. RFC 4787 §4.3. */
   readonly refreshInbound: boolean;
-  /** A packet from inside to the device’s own outside address. RFC 4787 §6. */
+  /** Hairpinning: unsupported, or the source address that looped-back packets have. RFC 4787 §6. */
   readonly hairpin: 'none' | 'internal' | 'external';
   /**
-   * What the device’s own input does with a packet that nobody inside waits for: `accept` keeps
-   * an entry of it, `reject` answers with a TCP reset or an ICMP error.
+   * INPUT policy for unsolicited packets: `accept` keeps a flow entry, `reject` responds with a TCP
+   * reset or an ICMP error.
    */
   readonly input: 'drop' | 'accept' | 'reject';
   /** Whether one inside host keeps one outside address, where there are several. RFC 4787 §4.1. */
   readonly pooling: 'paired' | 'arbitrary';
   readonly udp: 'allowed' | 'blocked';
-  /** What it answers to asking for a port: NAT-PMP, PCP or UPnP. */
+  /** Whether the device grants port mappings by NAT-PMP, PCP or UPnP. */
   readonly portMapping: boolean;
 }
 
-/** A network in which addresses mean something: the internet, or what is behind a device. */
+/** Address realm: the internet, or the network behind a device. */
 export interface Realm {
   readonly id: string;
-  /** The device that leads out; `null` for the internet. */
+  /** ID of the device that leads out; `null` for the internet. */
   readonly gateway: string | null;
-  /** Who has which address here. */
-  readonly attached: Readonly<Record<string, string>>;
+  /** Host or device ID by IP address. */
+  readonly nodeByIp: Readonly<Record<string, string>>;
   readonly link: Link;
 }
 
-/** Milliseconds one way, and shares of the packets that are lost, doubled, or late. */
+/**
+ * Link properties: one-way latency in milliseconds, and probabilities (0 to 1) of loss and
+ * duplication.
+ */
 export interface Link {
   readonly latency: number;
   readonly loss: number;
   readonly duplication: number;
-  /** Up to this many milliseconds more, so that packets overtake each other. */
+  /** Maximum random extra delay, in milliseconds, which reorders packets. */
   readonly jitter: number;
 }
 
@@ -67,8 +72,7 @@ export interface Host {
   readonly name: string;
   readonly realm: string;
   readonly ip: string;
-  /** Its further addresses. */
-  readonly also?: readonly string[];
+  readonly additionalIps?: readonly string[];
   readonly agent: AgentConfig;
 }
 
@@ -76,36 +80,39 @@ export interface Host {
 export interface Device {
   readonly id: string;
   readonly name: string;
-  readonly inside: string;
-  readonly outside: string;
-  /** Where those inside reach the device itself. */
+  readonly insideRealm: string;
+  readonly outsideRealm: string;
+  /** The device's own address in the inside realm. */
   readonly insideIp: string;
   /** Outside addresses; none for a firewall, behind which hosts keep their own. */
   readonly pool: readonly string[];
-  readonly rules: Rules;
-  /** Ports outside that were forwarded by hand, and where to. */
-  readonly forwards?: readonly Forward[];
+  readonly rules: DeviceBehavior;
+  /** Manually configured port forwards. */
+  readonly forwards?: readonly PortForward[];
 }
 
-/** For both protocols, and for whoever sends there. */
-export interface Forward {
+/** Forwards an external port to an internal endpoint, for both protocols and any source. */
+export interface PortForward {
   readonly port: number;
   readonly inside: Endpoint;
 }
 
-export interface World {
+export interface Topology {
   readonly realms: Readonly<Record<string, Realm>>;
   readonly hosts: Readonly<Record<string, Host>>;
   readonly devices: Readonly<Record<string, Device>>;
 }
 
-/** Who may send to a mapping: `*`, an address, or an endpoint as `show` writes it. */
-export interface Permission {
+/**
+ * Entry that admits `remote` (`*`, `ip` or `ip:port`) through a mapping. Times are in milliseconds.
+ * RFC 4787 §5.
+ */
+export interface FilterRule {
   readonly id: number;
   readonly remote: string;
-  readonly since: number;
+  readonly createdAt: number;
   readonly expires: number;
-  /** Something came in through it. */
+  /** Whether an inbound packet has matched the rule. */
   readonly answered: boolean;
 }
 
@@ -114,18 +121,21 @@ export interface Mapping {
   readonly protocol: Protocol;
   readonly inside: Endpoint;
   readonly outside: Endpoint;
-  /** Where it is used for: `*`, an address or an endpoint. */
-  readonly toward: string;
-  readonly since: number;
+  /** Destinations that use the mapping: `*`, `ip` or `ip:port`. */
+  readonly destinationScope: string;
+  readonly createdAt: number;
   readonly expires: number;
-  /** Asked for, not made by a packet: open to all until its lifetime is over. */
-  readonly asked: boolean;
   /**
-   * Made by a packet to a forwarded port: only answers to its sender leave through it. `shown` is
-   * the sender as the host inside sees it.
+   * Whether a port-mapping request created the mapping, which then admits any source until it
+   * expires.
    */
-  readonly forwarded?: { readonly remote: Endpoint; readonly shown: Endpoint };
-  readonly permissions: readonly Permission[];
+  readonly isExplicit: boolean;
+  /**
+   * Present if a packet to a forwarded port created the mapping: only replies to `remote` use it.
+   * `apparentSource` is that sender as the internal host sees it.
+   */
+  readonly forwarded?: { readonly remote: Endpoint; readonly apparentSource: Endpoint };
+  readonly filterRules: readonly FilterRule[];
 }
 
 /** A flow to the device itself, which its input let in: it occupies its tuple. */
@@ -137,18 +147,21 @@ export interface LocalFlow {
   readonly expires: number;
 }
 
-export interface Table {
+export interface NatTable {
   readonly mappings: readonly Mapping[];
-  readonly local: readonly LocalFlow[];
+  readonly localFlows: readonly LocalFlow[];
   /** The next port of a sequential choice. */
   readonly nextPort: number;
-  /** When its counters began, for the epoch of PCP. RFC 6887 §8.5. */
+  /** Boot time in milliseconds, for the PCP epoch. RFC 6887 §8.5. */
   readonly bootedAt: number;
 }
 
-/** What a packet is for. The bytes of a STUN message follow from it. */
+/**
+ * Abstract content of a packet, tagged by `is`. `port-…` messages model NAT-PMP; their `inside` is
+ * the internal port.
+ */
 export type Payload =
-  | { readonly is: 'stun-request'; readonly transaction: number; readonly change?: Change }
+  | { readonly is: 'stun-request'; readonly transaction: number; readonly change?: ChangeRequest }
   | {
       readonly is: 'stun-answer';
       readonly transaction: number;
@@ -157,13 +170,13 @@ export type Payload =
       readonly other: Endpoint;
     }
   | { readonly is: 'probe'; readonly transaction: number }
-  /** Says which endpoint the probe was seen from, as a STUN answer does. */
+  /** Response to a hole-punching probe, with the probe's source endpoint. */
   | { readonly is: 'probe-answer'; readonly transaction: number; readonly mapped: Endpoint }
-  /** `sent` is when its words were written, in milliseconds, where that is asked for. */
+  /** Application data; `sent` is an optional timestamp in milliseconds. */
   | { readonly is: 'data'; readonly sent?: number }
   | {
       readonly is: 'port-request';
-      /** What the port is for. The request itself always goes over UDP. */
+      /** Protocol of the mapping. The request itself always uses UDP. */
       readonly protocol: Protocol;
       readonly inside: number;
       readonly lifetime: number;
@@ -175,7 +188,7 @@ export type Payload =
       readonly lifetime: number;
       readonly epoch: number;
     }
-  /** A gateway that has begun anew says so. RFC 6886 §3.2.1, RFC 6887 §14.1. */
+  /** Announcement of a restarted gateway. RFC 6886 §3.2.1, RFC 6887 §14.1. */
   | { readonly is: 'port-announce'; readonly epoch: number }
   | { readonly is: 'relayed'; readonly peer: string; readonly sent?: number }
   | { readonly is: 'syn' }
@@ -192,7 +205,7 @@ export type IcePayload =
       readonly transaction: number;
       /** The other’s fragment, a colon, and the sender’s own. RFC 8445 §7.2.2. */
       readonly username: string;
-      /** Of the candidate that the check may discover. RFC 8445 §7.1.1. */
+      /** Priority of the candidate that the check may discover. RFC 8445 §7.1.1. */
       readonly priority: number;
       readonly role: 'controlling' | 'controlled';
       /** 64 bits, in decimal. */
@@ -203,7 +216,7 @@ export type IcePayload =
   | { readonly is: 'check-error'; readonly transaction: number; readonly code: number }
   | { readonly is: 'keepalive' };
 
-/** Between a TURN client and its server. RFC 8656. */
+/** Messages between a TURN client and its server. RFC 8656. */
 export type TurnPayload =
   | {
       readonly is: 'turn-request';
@@ -219,18 +232,18 @@ export type TurnPayload =
       readonly transaction: number;
       /** The code of an error; `null` for success. */
       readonly error: number | null;
-      /** Of a successful Allocate. */
+      /** Relayed address from a successful Allocate; otherwise `null`. */
       readonly relayed: Endpoint | null;
       readonly mapped: Endpoint;
       /** Seconds. */
       readonly lifetime: number;
     }
-  /** To a peer, and from one. RFC 8656 §11. */
+  /** Send and Data indications. RFC 8656 §11. */
   | { readonly is: 'turn-send'; readonly peer: Endpoint; readonly payload: Payload }
   | { readonly is: 'turn-data'; readonly peer: Endpoint; readonly payload: Payload };
 
-/** Which address and port a server is asked to answer from. RFC 5780 §7.2. */
-export interface Change {
+/** CHANGE-REQUEST flags: respond from the alternate address, or port. RFC 5780 §7.2. */
+export interface ChangeRequest {
   readonly ip: boolean;
   readonly port: boolean;
 }
@@ -238,70 +251,89 @@ export interface Change {
 export interface Packet {
   readonly id: number;
   readonly protocol: Protocol;
-  /** The host that sent it. */
+  /** ID of the sending host or device. */
   readonly by: string;
   readonly from: Endpoint;
   readonly to: Endpoint;
   readonly payload: Payload;
   readonly sentAt: number;
-  /** Every device whose filter it came in through, and what let it in. */
-  readonly entered: readonly Entry[];
-  /** Its time to live is over on the internet. */
+  /** Inbound filters that the packet has passed, in order. */
+  readonly entered: readonly Admission[];
+  /** Whether the TTL expires after the sender's own NATs, before the peer's. */
   readonly short?: boolean;
 }
 
-export interface Entry {
+export interface Admission {
   readonly device: string;
-  /** `asked` was requested or set by hand, `traffic` was opened by packets from inside. */
+  /**
+   * `asked` for an explicit mapping or port forward, `traffic` for a rule from outbound packets.
+   */
   readonly by: 'asked' | 'traffic';
 }
 
-/** Where a packet is next, or what happens next. */
+/**
+ * Pending simulator work. `emit` sends from a host, `cross` delivers across a realm, `leave` and
+ * `enter` forward a translated packet (`was` is the original), and `wake` fires a timer.
+ */
 export type Task =
   | {
-      readonly do: 'cross';
+      readonly kind: 'cross';
       readonly packet: Packet;
       readonly realm: string;
       readonly target: string;
     }
-  | { readonly do: 'leave'; readonly packet: Packet; readonly device: string; readonly was: Packet }
-  | { readonly do: 'enter'; readonly packet: Packet; readonly device: string; readonly was: Packet }
-  | { readonly do: 'emit'; readonly packet: Packet; readonly host: string }
-  /** A gateway tells those inside that it is there. */
-  | { readonly do: 'announce'; readonly device: string }
-  | { readonly do: 'wake'; readonly host: string; readonly timer: string }
-  | { readonly do: 'signal'; readonly from: string; readonly to: string; readonly signal: Signal };
+  | {
+      readonly kind: 'leave';
+      readonly packet: Packet;
+      readonly device: string;
+      readonly was: Packet;
+    }
+  | {
+      readonly kind: 'enter';
+      readonly packet: Packet;
+      readonly device: string;
+      readonly was: Packet;
+    }
+  | { readonly kind: 'emit'; readonly packet: Packet; readonly host: string }
+  /** A gateway announces its epoch to internal hosts. */
+  | { readonly kind: 'announce'; readonly device: string }
+  | { readonly kind: 'wake'; readonly host: string; readonly timer: string }
+  | {
+      readonly kind: 'signal';
+      readonly from: string;
+      readonly to: string;
+      readonly signal: Signal;
+    };
 
-export type Scheduled = Task & {
+export type ScheduledTask = Task & {
   readonly at: number;
-  /** Among tasks of one millisecond: first come, first served. */
+  /** Sequence number that orders tasks of the same millisecond. */
   readonly order: number;
-  /** Since when it has been under way. */
-  readonly since: number;
+  readonly queuedAt: number;
 };
 
 export interface NetState {
-  readonly world: World;
+  readonly topology: Topology;
   /** Milliseconds. */
   readonly now: number;
   readonly random: RandomState;
-  readonly tables: Readonly<Record<string, Table>>;
+  readonly tables: Readonly<Record<string, NatTable>>;
   readonly agents: Readonly<Record<string, AgentState>>;
-  /** By time, then order. */
-  readonly queue: readonly Scheduled[];
-  /** The next number for a row, a packet or a task. */
-  readonly serial: number;
+  /** Pending tasks, sorted by `at`, then `order`. */
+  readonly queue: readonly ScheduledTask[];
+  /** Next ID for a table entry, a packet or a task. */
+  readonly nextId: number;
 }
 
-/** Why something happened to a packet, for machines; `reasons.ts` has the words. */
-export type Reason =
+/** Machine-readable cause of a drop; `reasons.ts` formats it. */
+export type DropReason =
   | { readonly code: 'no-route'; readonly ip: string }
   | { readonly code: 'lost' }
   | { readonly code: 'time-to-live' }
   | { readonly code: 'by-hand' }
   | { readonly code: 'udp-blocked' }
   | { readonly code: 'no-mapping'; readonly outside: string }
-  | { readonly code: 'filtered'; readonly filtering: Dependence; readonly remote: string }
+  | { readonly code: 'filtered'; readonly filtering: EndpointDependence; readonly remote: string }
   | { readonly code: 'to-the-device'; readonly remote: string }
   | { readonly code: 'no-hairpin' }
   | { readonly code: 'ports-exhausted' }
@@ -310,6 +342,12 @@ export type Reason =
   | { readonly code: 'no-translation'; readonly ip: string }
   | { readonly code: 'no-socket'; readonly port: number };
 
+/**
+ * Event of one network step. `map` is an outbound packet using a mapping, `pass` an inbound one
+ * admitted; their `mapping` and `permission` are the IDs of the mapping and filter rule. In
+ * `rewrite`, `was` is the original packet and `way` the direction. `double` is a duplication,
+ * `note` an agent's log line.
+ */
 export type NetEvent =
   | { readonly kind: 'emit'; readonly host: string; readonly packet: Packet }
   | {
@@ -318,10 +356,10 @@ export type NetEvent =
       readonly packet: Packet;
       readonly mapping: number;
       readonly permission: number;
-      /** The mapping is new; the permission is new. */
+      /** Whether the mapping is new; `opened` is whether the filter rule is. */
       readonly made: boolean;
       readonly opened: boolean;
-      /** The port that was wanted and was taken. */
+      /** Preferred port that was in use; `null` without a conflict. */
       readonly taken: number | null;
     }
   | {
@@ -340,11 +378,11 @@ export type NetEvent =
     }
   | {
       readonly kind: 'drop';
-      /** A device, a host or a realm. */
+      /** ID of a device, a host or a realm. */
       readonly where: string;
       readonly packet: Packet;
-      readonly reason: Reason;
-      /** The flow that the device’s input keeps of it. */
+      readonly reason: DropReason;
+      /** ID of the local flow that the packet created or refreshed; `null` for none. */
       readonly local: number | null;
     }
   | { readonly kind: 'receive'; readonly host: string; readonly packet: Packet }
@@ -366,7 +404,7 @@ export type NetEvent =
   | { readonly kind: 'delay'; readonly packet: Packet; readonly by: number }
   | { readonly kind: 'double'; readonly packet: Packet }
   | { readonly kind: 'note'; readonly host: string; readonly words: string }
-  /** The device answered to being asked for a port. */
+  /** Response to a port-mapping request; `outside` is `null` if no port was free. */
   | {
       readonly kind: 'grant';
       readonly device: string;

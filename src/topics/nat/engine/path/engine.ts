@@ -1,16 +1,16 @@
-// What its agents are, the network learns from them.
-import './talker.ts';
+// Side-effect imports register the agents.
+import './migrating-peer.ts';
 import * as v from 'valibot';
 import type { ActionOf } from '../../../../lab/action.ts';
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { kindOf, kindWords } from '../kinds.ts';
-import { show } from '../net/address.ts';
-import { reasonWords } from '../net/reasons.ts';
-import { begin } from '../net/start.ts';
+import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
+import { formatEndpoint } from '../net/address.ts';
+import { formatDrop } from '../net/reasons.ts';
+import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
 import type { Host, NetEvent, NetState } from '../net/types.ts';
-import { PLAIN, pairWorld, RELAY, type SideId, STUN } from '../pair.ts';
-import type { TalkerState } from './talker.ts';
+import { buildPairTopology, DEFAULT_PAIR, type PeerId, RELAY, STUN } from '../pair.ts';
+import type { MigratingPeerState } from './migrating-peer.ts';
 import type { PathConfig, PathEvent, PathState } from './types.ts';
 
 const { row, engine } = createEngineTables<PathConfig, PathState, PathEvent>();
@@ -18,10 +18,18 @@ const { row, engine } = createEngineTables<PathConfig, PathState, PathEvent>();
 const SIDES = ['a', 'b'] as const;
 const OTHER = { a: 'b', b: 'a' } as const;
 
-/** The world of `pairWorld`, in which both talk. */
-function begun(config: PathConfig, seed: number): PathState {
-  const { a, b, every, messages, probes, heartbeat, trust } = config;
-  const world = pairWorld({ ...PLAIN, a, b });
+/** Builds the two-peer topology with migrating peers as agents. */
+function createInitialState(config: PathConfig, seed: number): PathState {
+  const {
+    a,
+    b,
+    messageIntervalMs,
+    messageCount,
+    probeIntervalMs,
+    heartbeatIntervalMs,
+    pathTimeoutMs,
+  } = config;
+  const world = buildPairTopology({ ...DEFAULT_PAIR, a, b });
   const hosts: Record<string, Host> = { ...world.hosts };
   for (const side of SIDES) {
     const host = hosts[side]!;
@@ -32,139 +40,154 @@ function begun(config: PathConfig, seed: number): PathState {
         is: 'talker',
         peer: OTHER[side],
         port,
-        server: STUN,
+        stunServer: STUN,
         relay: RELAY,
         // Not both in one millisecond, so that a frame is about one message.
-        every: side === 'a' ? every : every + 20,
-        messages,
-        probes: side === 'a' ? probes : probes + 60,
-        heartbeat,
-        trust,
+        messageIntervalMs: side === 'a' ? messageIntervalMs : messageIntervalMs + 20,
+        messageCount,
+        probeIntervalMs: side === 'a' ? probeIntervalMs : probeIntervalMs + 60,
+        heartbeatIntervalMs,
+        pathTimeoutMs,
       },
     };
   }
-  return { config, net: begin({ ...world, hosts }, seed) };
+  return { config, net: createNetState({ ...world, hosts }, seed) };
 }
 
-export function talkers({ net }: PathState): Readonly<Record<SideId, TalkerState>> {
+export function getPeerStates({ net }: PathState): Readonly<Record<PeerId, MigratingPeerState>> {
   const [a, b] = SIDES.map((side) => net.agents[side]);
   if (a?.is !== 'talker' || b?.is !== 'talker') throw new Error('Nobody talks here.');
   return { a, b };
 }
 
-/** What a step of the network comes to, for those who talk. */
-function news(before: PathState, after: PathState, events: readonly NetEvent[]): PathEvent[] {
-  const found: PathEvent[] = [];
-  const [was, is] = [talkers(before), talkers(after)];
+/** Derives path events from one network step. */
+function deriveEvents(
+  before: PathState,
+  after: PathState,
+  events: readonly NetEvent[],
+): PathEvent[] {
+  const pathEvents: PathEvent[] = [];
+  const [previous, current] = [getPeerStates(before), getPeerStates(after)];
   for (const side of SIDES) {
-    const message = is[side].heard.length > was[side].heard.length && is[side].heard.at(-1);
+    const message =
+      current[side].receivedMessages.length > previous[side].receivedMessages.length &&
+      current[side].receivedMessages.at(-1);
     if (message) {
-      const { sent, at, relayed } = message;
-      const number = is[side].heard.length;
-      found.push({ kind: 'message', by: OTHER[side], number, latency: at - sent, relayed });
+      const { sentAt, receivedAt, relayed } = message;
+      const number = current[side].receivedMessages.length;
+      pathEvents.push({
+        kind: 'message',
+        by: OTHER[side],
+        number,
+        latency: receivedAt - sentAt,
+        relayed,
+      });
     }
-    const [from, to] = [was[side].way, is[side].way];
-    if ((from && show(from)) !== (to && show(to))) {
-      found.push({ kind: 'way', side, to: to && show(to) });
+    const [from, to] = [previous[side].directEndpoint, current[side].directEndpoint];
+    if ((from && formatEndpoint(from)) !== (to && formatEndpoint(to))) {
+      pathEvents.push({ kind: 'way', side, to: to && formatEndpoint(to) });
     }
   }
   for (const event of events) {
     if (event.kind !== 'drop' || event.packet.payload.is !== 'probe') continue;
     const { by } = event.packet;
     if (by !== 'a' && by !== 'b') continue;
-    found.push({ kind: 'died', by, words: reasonWords(after.net.world, event) });
+    pathEvents.push({ kind: 'died', by, words: formatDrop(after.net.topology, event) });
   }
-  return found;
+  return pathEvents;
 }
 
-/** More steps of the network than there are between two frames. */
-const MOST = 2000;
+const MAX_STEPS_PER_FRAME = 2000;
 
-function withUdp(net: NetState, side: SideId, allowed: boolean): NetState {
+function withUdp(net: NetState, side: PeerId, allowed: boolean): NetState {
   const id = `nat-${side}`;
-  const device = net.world.devices[id]!;
+  const device = net.topology.devices[id]!;
   const rules = { ...device.rules, udp: allowed ? ('allowed' as const) : ('blocked' as const) };
-  const devices = { ...net.world.devices, [id]: { ...device, rules } };
-  return { ...net, world: { ...net.world, devices } };
+  const devices = { ...net.topology.devices, [id]: { ...device, rules } };
+  return { ...net, topology: { ...net.topology, devices } };
 }
 
-export const udpAllowed = ({ net }: PathState, side: SideId): boolean =>
-  net.world.devices[`nat-${side}`]?.rules.udp !== 'blocked';
+export const isUdpAllowed = ({ net }: PathState, side: PeerId): boolean =>
+  net.topology.devices[`nat-${side}`]?.rules.udp !== 'blocked';
 
-/** Everything is said, and has been heard or was lost. */
-export const over = (state: PathState): boolean => {
-  const { messages } = state.config;
-  const { a, b } = talkers(state);
+/** Whether all messages have been sent, and delivered or lost. */
+export const isFinished = (state: PathState): boolean => {
+  const { messageCount } = state.config;
+  const { a, b } = getPeerStates(state);
   return (
     state.net.queue.length === 0 ||
-    (Math.min(a.said, b.said) >= messages && a.heard.length + b.heard.length >= 2 * messages)
+    (Math.min(a.sentCount, b.sentCount) >= messageCount &&
+      a.receivedMessages.length + b.receivedMessages.length >= 2 * messageCount)
   );
 };
 
-const name = (side: SideId): string => side.toUpperCase();
+const formatPeer = (side: PeerId): string => side.toUpperCase();
 
-function words(event: PathEvent): string {
+function describeEvent(event: PathEvent): string {
   switch (event.kind) {
     case 'message': {
-      const way = event.relayed ? 'over the relay' : 'directly';
-      return `${name(event.by)}’s message ${event.number} took ${event.latency} ms, ${way}.`;
+      const route = event.relayed ? 'over the relay' : 'directly';
+      return `${formatPeer(event.by)}’s message ${event.number} took ${event.latency} ms, ${route}.`;
     }
     case 'way':
       return event.to === null
-        ? `${name(event.side)} has heard nothing on its own way for too long, and talks over the relay again.`
-        : `${name(event.side)} has found a way: ${event.to} answers. From now on it talks directly.`;
+        ? `${formatPeer(event.side)} has heard nothing on its own way for too long, and talks over the relay again.`
+        : `${formatPeer(event.side)} has found a way: ${event.to} answers. From now on it talks directly.`;
     case 'died':
-      return `${name(event.by)}’s probe dies. ${event.words.charAt(0).toUpperCase()}${event.words.slice(1)}.`;
+      return `${formatPeer(event.by)}’s probe dies. ${event.words.charAt(0).toUpperCase()}${event.words.slice(1)}.`;
     case 'udp':
       return event.allowed
-        ? `${name(event.side)}’s network lets UDP out again.`
-        : `${name(event.side)}’s network no longer lets UDP out.`;
+        ? `${formatPeer(event.side)}’s network lets UDP out again.`
+        : `${formatPeer(event.side)}’s network no longer lets UDP out.`;
   }
 }
 
 function caption(state: PathState, events: readonly PathEvent[]): string {
   const { config } = state;
-  if (events.length > 0) return events.map(words).join(' ');
-  const { a: one, b: other } = talkers(state);
-  if (one.said > 0) {
-    return `Everything is said. Of A’s ${one.said} messages ${other.heard.length} were heard, of B’s ${other.said} ${one.heard.length}.`;
+  if (events.length > 0) return events.map(describeEvent).join(' ');
+  const { a: one, b: other } = getPeerStates(state);
+  if (one.sentCount > 0) {
+    return `Everything is said. Of A’s ${one.sentCount} messages ${other.receivedMessages.length} were heard, of B’s ${other.sentCount} ${one.receivedMessages.length}.`;
   }
-  const [a, b] = [kindWords(kindOf(config.a)), kindWords(kindOf(config.b))];
+  const [a, b] = [
+    formatDeviceKind(getDeviceKind(config.a)),
+    formatDeviceKind(getDeviceKind(config.b)),
+  ];
   return `In front of A: ${a}; in front of B: ${b}. Both have connected to a relay, and nothing has been said.`;
 }
 
 export const pathEngine = engine({
-  init: begun,
+  init: createInitialState,
   actions: {
-    /** The next event that is worth a frame. */
+    /** Advances the network to the next path event. */
     next: {
-      refusal: (state) => (over(state) ? 'Everything is said.' : null),
+      refusal: (state) => (isFinished(state) ? 'Everything is said.' : null),
       label: () => 'Let them talk on',
       apply(state) {
         let here = state;
-        for (let step = 0; step < MOST && here.net.queue.length > 0; step += 1) {
+        for (let step = 0; step < MAX_STEPS_PER_FRAME && here.net.queue.length > 0; step += 1) {
           const { state: net, events } = advance(here.net);
           const next = { ...here, net };
-          const found = news(here, next, events);
-          if (found.length > 0) return { state: next, events: found };
+          const pathEvents = deriveEvents(here, next, events);
+          if (pathEvents.length > 0) return { state: next, events: pathEvents };
           here = next;
         }
         return { state: here, events: [] };
       },
     },
-    /** A side’s device lets UDP through, or no longer does. */
+    /** Blocks or unblocks UDP at a side's device. */
     udp: row(
       { side: v.picklist(SIDES), allowed: v.boolean() },
       {
         candidates: () =>
           SIDES.flatMap((side) => [true, false].map((allowed) => ({ side, allowed }))),
         refusal(state, { side, allowed }) {
-          if (!state.net.world.devices[`nat-${side}`])
+          if (!state.net.topology.devices[`nat-${side}`])
             return 'Nothing stands in front of that side.';
-          return udpAllowed(state, side) === allowed ? 'So it is already.' : null;
+          return isUdpAllowed(state, side) === allowed ? 'So it is already.' : null;
         },
         label: (_, { side, allowed }) =>
-          `${name(side)}’s network ${allowed ? 'lets UDP out again' : 'stops letting UDP out'}`,
+          `${formatPeer(side)}’s network ${allowed ? 'lets UDP out again' : 'stops letting UDP out'}`,
         apply: (state, { side, allowed }) => ({
           state: { ...state, net: withUdp(state.net, side, allowed) },
           events: [{ kind: 'udp', side, allowed }],
@@ -185,9 +208,13 @@ export const pathEngine = engine({
   caption,
   invariants: {
     'no message is heard before it was said': (state) => {
-      const { a, b } = talkers(state);
-      const early = [...a.heard, ...b.heard].find(({ sent, at }) => at < sent);
-      return early ? `A message was heard at ${early.at} ms and said at ${early.sent}.` : null;
+      const { a, b } = getPeerStates(state);
+      const early = [...a.receivedMessages, ...b.receivedMessages].find(
+        ({ sentAt, receivedAt }) => receivedAt < sentAt,
+      );
+      return early
+        ? `A message was heard at ${early.receivedAt} ms and said at ${early.sentAt}.`
+        : null;
     },
   },
 });

@@ -1,18 +1,20 @@
-import type { KindId } from '../kinds.ts';
+import type { DeviceKindId } from '../kinds.ts';
 import type { NetState } from '../net/types.ts';
-import type { SideId } from '../pair.ts';
+import type { PeerId } from '../pair.ts';
 
-/** Two peers that talk from the first moment on, by whatever way there is. */
+/**
+ * Two peers that exchange messages over a relay until a direct path works; `a` and `b` are their
+ * devices.
+ */
 export interface PathConfig {
-  readonly a: KindId;
-  readonly b: KindId;
-  /** Milliseconds between two messages of a side, and how many each says. */
-  readonly every: number;
-  readonly messages: number;
-  readonly probes: number;
-  readonly heartbeat: number;
-  readonly trust: number;
-  /** When A’s network stops letting UDP out, and when it does again, in milliseconds. */
+  readonly a: DeviceKindId;
+  readonly b: DeviceKindId;
+  readonly messageIntervalMs: number;
+  readonly messageCount: number;
+  readonly probeIntervalMs: number;
+  readonly heartbeatIntervalMs: number;
+  readonly pathTimeoutMs: number;
+  /** Interval in which A's network blocks UDP, in milliseconds; `null` for none. */
   readonly outage: { readonly from: number; readonly to: number } | null;
 }
 
@@ -21,16 +23,20 @@ export interface PathState {
   readonly net: NetState;
 }
 
+/**
+ * A delivered message, a path change, a dropped probe (`died`, with the reason in `words`), or a
+ * change of UDP policy. `by` is the sender.
+ */
 export type PathEvent =
   | {
       readonly kind: 'message';
-      readonly by: SideId;
-      /** The first is 1. */
+      readonly by: PeerId;
+      /** Position among the received messages, from 1. */
       readonly number: number;
       readonly latency: number;
       readonly relayed: boolean;
     }
-  /** A side has found a way, or gives one up. */
-  | { readonly kind: 'way'; readonly side: SideId; readonly to: string | null }
-  | { readonly kind: 'died'; readonly by: SideId; readonly words: string }
-  | { readonly kind: 'udp'; readonly side: SideId; readonly allowed: boolean };
+  /** A peer switches to the direct endpoint `to`, or to the relay if it is `null`. */
+  | { readonly kind: 'way'; readonly side: PeerId; readonly to: string | null }
+  | { readonly kind: 'died'; readonly by: PeerId; readonly words: string }
+  | { readonly kind: 'udp'; readonly side: PeerId; readonly allowed: boolean };

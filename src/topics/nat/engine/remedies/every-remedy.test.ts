@@ -1,20 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { KIND_IDS, type KindId } from '../kinds.ts';
-import { begin } from '../net/start.ts';
+import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
+import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';
-import { type PairConfig, PLAIN, pairWorld } from '../pair.ts';
-import { behind, PRESETS } from '../presets.ts';
-import { type Cell, cellsIn, worldOf } from '../testing/cell.ts';
-import { fix, type Tried } from './fix.ts';
+import { buildPairTopology, DEFAULT_PAIR, type PairConfig } from '../pair.ts';
+import { applyPreset, PRESETS } from '../presets.ts';
+import { type KernelCase, parseKernelLog, toPairConfig } from '../testing/kernel-case.ts';
+import { evaluateRemedies, type RemedyResult } from './evaluate.ts';
 import type { RemedyId } from './remedies.ts';
 
 const SEED = 7;
 
-/** Which data one peer has had from the other, seen by somebody who knows nothing of outcomes. */
-function heard(config: PairConfig): { readonly direct: boolean; readonly relayed: boolean } {
-  let state = begin(pairWorld(config), SEED);
+/** Observes data deliveries from raw events, independently of the outcome logic. */
+function observeDeliveries(config: PairConfig): {
+  readonly direct: boolean;
+  readonly relayed: boolean;
+} {
+  let state = createNetState(buildPairTopology(config), SEED);
   const seen = { direct: false, relayed: false };
   while (state.queue.length > 0) {
     const stepped = advance(state);
@@ -29,25 +32,31 @@ function heard(config: PairConfig): { readonly direct: boolean; readonly relayed
   return seen;
 }
 
-function expectTrue({ remedy, side, outcome, config }: Tried, works: boolean): void {
-  const { direct, relayed } = heard(config);
+function expectOutcomeMatchesPackets(
+  { remedy, side, outcome, config }: RemedyResult,
+  works: boolean,
+): void {
+  const { direct, relayed } = observeDeliveries(config);
   const about = `${config.a} × ${config.b}: ${remedy} ${side}`;
-  const ways = { direct: true, punched: true, birthday: true, relayed: false };
-  expect(direct, about).toBe(outcome.path !== null && ways[outcome.path]);
+  const isDirect = { direct: true, punched: true, birthday: true, relayed: false };
+  expect(direct, about).toBe(outcome.path !== null && isDirect[outcome.path]);
   expect(outcome.connected, about).toBe(direct || relayed);
   if (works) expect(outcome.connected, about).toBe(true);
 }
 
 describe('no remedy claims what its packets do not show', () => {
-  for (const a of KIND_IDS) {
+  for (const a of DEVICE_KIND_IDS) {
     test(`${a} against every kind, each side first, with and without a relay`, () => {
       let played = 0;
-      for (const b of KIND_IDS) {
-        for (const waits of [PLAIN.waits, { a: 100, b: 0 }]) {
+      for (const b of DEVICE_KIND_IDS) {
+        for (const waits of [DEFAULT_PAIR.waits, { a: 100, b: 0 }]) {
           for (const relay of [true, false]) {
-            const { works, fails } = fix({ ...PLAIN, a, b, waits, relay, rounds: 4 }, SEED);
-            for (const tried of works) expectTrue(tried, true);
-            for (const tried of fails) expectTrue(tried, false);
+            const { works, fails } = evaluateRemedies(
+              { ...DEFAULT_PAIR, a, b, waits, relay, rounds: 4 },
+              SEED,
+            );
+            for (const tried of works) expectOutcomeMatchesPackets(tried, true);
+            for (const tried of fails) expectOutcomeMatchesPackets(tried, false);
             played += works.length + fails.length;
           }
         }
@@ -57,26 +66,32 @@ describe('no remedy claims what its packets do not show', () => {
   }
 });
 
-test('nor among devices by their names', () => {
+test('remedy outcomes match the packets for all presets', () => {
   for (const a of PRESETS) {
     for (const b of PRESETS) {
-      const pair = behind(behind({ ...PLAIN, relay: true, rounds: 4 }, 'a', a.id), 'b', b.id);
-      const { works, fails } = fix(pair, SEED);
-      for (const tried of works) expectTrue(tried, true);
-      for (const tried of fails) expectTrue(tried, false);
+      const pair = applyPreset(
+        applyPreset({ ...DEFAULT_PAIR, relay: true, rounds: 4 }, 'a', a.id),
+        'b',
+        b.id,
+      );
+      const { works, fails } = evaluateRemedies(pair, SEED);
+      for (const tried of works) expectOutcomeMatchesPackets(tried, true);
+      for (const tried of fails) expectOutcomeMatchesPackets(tried, false);
     }
   }
 });
 
-/** What Linux did, by cell. `npm run test:kernel`. */
-const SEEN = cellsIn(readFileSync(join(import.meta.dirname, '../../compared/linux.txt'), 'utf8'));
-const seenAs = ({ a, b, first, change }: Cell): string | undefined =>
-  SEEN.find(
+/** Results recorded by `npm run test:kernel`. */
+const KERNEL_RESULTS = parseKernelLog(
+  readFileSync(join(import.meta.dirname, '../../compared/linux.txt'), 'utf8'),
+);
+const findKernelResult = ({ a, b, first, change }: KernelCase): string | undefined =>
+  KERNEL_RESULTS.find(
     ([cell]) => cell.a === a && cell.b === b && cell.first === first && cell.change === change,
   )?.[1];
 
-/** What a remedy makes of a Linux router, where that is another one that was built. */
-const BECOMES: Partial<Record<RemedyId, Partial<Record<KindId, KindId>>>> = {
+/** Device kind that results from a remedy, among the kinds that the kernel test builds. */
+const BECOMES: Partial<Record<RemedyId, Partial<Record<DeviceKindId, DeviceKindId>>>> = {
   // `MASQUERADE` without `--random-fully`.
   'static-port': { 'linux-random': 'linux' },
   // `iptables -A INPUT -i wan -j DROP`.
@@ -84,7 +99,7 @@ const BECOMES: Partial<Record<RemedyId, Partial<Record<KindId, KindId>>>> = {
 };
 
 /** The cell in which Linux has played what was tried; `null` where it has not. */
-function cellOf({ remedy, side, and }: Tried, cell: Cell): Cell | null {
+function cellOf({ remedy, side, and }: RemedyResult, cell: KernelCase): KernelCase | null {
   if (and) return null;
   if (remedy === 'low-ttl') return { ...cell, change: 'low time to live' };
   if (remedy === 'forward') return side === 'a' ? { ...cell, change: 'port forwarded to A' } : null;
@@ -96,13 +111,13 @@ function cellOf({ remedy, side, and }: Tried, cell: Cell): Cell | null {
   return a && b ? { ...cell, a, b } : null;
 }
 
-test('what Linux can play of it, Linux has played, with the same end', () => {
+test('remedies that Linux can run have the recorded kernel outcome', () => {
   const held: Partial<Record<RemedyId, number>> = {};
-  for (const [cell] of SEEN.filter(([{ change }]) => change === null)) {
-    const { works, fails } = fix({ ...worldOf(cell), relay: true }, SEED);
+  for (const [cell] of KERNEL_RESULTS.filter(([{ change }]) => change === null)) {
+    const { works, fails } = evaluateRemedies({ ...toPairConfig(cell), relay: true }, SEED);
     for (const tried of [...works, ...fails]) {
       const played = cellOf(tried, cell);
-      const seen = played && seenAs(played);
+      const seen = played && findKernelResult(played);
       if (!seen) continue;
       const { path } = tried.outcome;
       const ours = path === 'relayed' ? 'not connected' : 'connected';

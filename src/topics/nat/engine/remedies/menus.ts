@@ -1,11 +1,11 @@
 import type { RemedyId } from './remedies.ts';
 
-/** Where a product has what a remedy asks for, as its makers write it. */
-export interface Menu {
+/** Location of a remedy's setting in a product, as its vendor documents it. */
+export interface ProductMenuPath {
   readonly product: string;
   /** Names in the menus, from the outside in, or a command. */
   readonly path: string;
-  /** The page or file that says so. */
+  /** URL of the documentation or source file. */
   readonly source: string;
 }
 
@@ -13,7 +13,7 @@ const PFSENSE = 'https://github.com/pfsense/docs/blob/master/source';
 const OPNSENSE = 'https://docs.opnsense.org/manual/nat.html';
 const LUCI = 'https://github.com/openwrt/luci/blob/master/applications';
 
-export const MENUS: Partial<Record<RemedyId, readonly Menu[]>> = {
+export const PRODUCT_MENUS: Partial<Record<RemedyId, readonly ProductMenuPath[]>> = {
   'host-network': [
     {
       product: 'Docker',

@@ -1,4 +1,4 @@
-import { numberAt } from './bytes.ts';
+import { readUint } from './bytes.ts';
 
 /**
  * The 4 or 16 bytes of an IP address, or `null` where the text is none. IPv6
@@ -20,8 +20,8 @@ function parseIPv6(text: string): Uint8Array | null {
   const [before, after] = halves;
   if (!before || halves.length > 2) return null;
   const last = after ?? before;
-  const start = groupsOf(before, last === before);
-  const end = after ? groupsOf(after, true) : [];
+  const start = parseGroups(before, last === before);
+  const end = after ? parseGroups(after, true) : [];
   if (!start || !end) return null;
   const missing = 8 - start.length - end.length;
   // “::” stands for at least one group of zeros (RFC 5952 §4.2.2 for two; RFC 4291 reads one too).
@@ -31,7 +31,7 @@ function parseIPv6(text: string): Uint8Array | null {
 }
 
 /** `null` where a part is not one to four hexadecimal digits, or an IPv4 address at the end. */
-function groupsOf(parts: readonly string[], mayEndAsIPv4: boolean): number[] | null {
+function parseGroups(parts: readonly string[], mayEndAsIPv4: boolean): number[] | null {
   const groups: number[] = [];
   for (const [i, part] of parts.entries()) {
     if (/^[0-9a-f]{1,4}$/i.test(part)) {
@@ -40,7 +40,7 @@ function groupsOf(parts: readonly string[], mayEndAsIPv4: boolean): number[] | n
     }
     const tail = mayEndAsIPv4 && i === parts.length - 1 ? parseIPv4(part) : null;
     if (!tail) return null;
-    groups.push(numberAt(tail, 0, 2), numberAt(tail, 2, 4));
+    groups.push(readUint(tail, 0, 2), readUint(tail, 2, 4));
   }
   return groups;
 }
@@ -48,15 +48,15 @@ function groupsOf(parts: readonly string[], mayEndAsIPv4: boolean): number[] | n
 /** Four bytes as IPv4; sixteen as RFC 5952 §4 writes IPv6, never with an IPv4 ending. */
 export function formatAddress(bytes: Uint8Array): string {
   if (bytes.length === 4) return bytes.join('.');
-  const groups = Array.from({ length: 8 }, (_, i) => numberAt(bytes, 2 * i, 2 * i + 2));
-  const { start, length } = longestZeros(groups);
+  const groups = Array.from({ length: 8 }, (_, i) => readUint(bytes, 2 * i, 2 * i + 2));
+  const { start, length } = findLongestZeroRun(groups);
   const hex = (part: readonly number[]) => part.map((group) => group.toString(16)).join(':');
   if (length < 2) return hex(groups);
   return `${hex(groups.slice(0, start))}::${hex(groups.slice(start + length))}`;
 }
 
 /** The first of the longest runs of zeros. */
-function longestZeros(groups: readonly number[]): { start: number; length: number } {
+function findLongestZeroRun(groups: readonly number[]): { start: number; length: number } {
   let best = { start: 0, length: 0 };
   let length = 0;
   for (const [i, group] of groups.entries()) {

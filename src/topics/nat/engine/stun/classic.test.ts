@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { bytesOf, hexOf } from './bytes.ts';
+import { fromHex, toHex } from './bytes.ts';
 import { decode } from './decode.ts';
-import { describe as inLines } from './describe.ts';
+import { describeMessage as inLines } from './describe.ts';
 import { encode } from './encode.ts';
 
 const linesOf = (hex: string): readonly string[] => {
-  const reading = decode(bytesOf(hex));
+  const reading = decode(fromHex(hex));
   if (!reading.ok) throw new Error(reading.reason);
-  expect(hexOf(encode(reading.message))).toBe(hex);
+  expect(toHex(encode(reading.message))).toBe(hex);
   return inLines(reading.message);
 };
 
@@ -19,7 +19,7 @@ describe('a message of RFC 3489, without a magic cookie', () => {
       'Binding request of RFC 3489, transaction 01ccda1156d95962278603047116cc35',
       'CHANGE-REQUEST (0x0003): no change',
     ]);
-    const { fields } = decode(bytesOf(REQUEST));
+    const { fields } = decode(fromHex(REQUEST));
     expect(fields.map(({ from, to, name }) => `${from}–${to} ${name}`).slice(0, 3)).toEqual([
       '0–2 Message type',
       '2–4 Message length',
@@ -28,7 +28,7 @@ describe('a message of RFC 3489, without a magic cookie', () => {
   });
   test('is told from one whose cookie is nearly right, which is a mistake', () => {
     // From signalwire/freeswitch#2785.
-    const reading = decode(bytesOf('000100002112a443e3a946e17c00c26254081000'));
+    const reading = decode(fromHex('000100002112a443e3a946e17c00c26254081000'));
     expect(reading).toMatchObject({ ok: false, offset: 4 });
   });
 });

@@ -1,23 +1,29 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { bytesOf, hexOf, xor } from './bytes.ts';
-import { type Decoded, decode } from './decode.ts';
-import { encode, Unencodable } from './encode.ts';
+import { fromHex, toHex, xor } from './bytes.ts';
+import { type DecodedMessage, decode } from './decode.ts';
+import { EncodeError, encode } from './encode.ts';
 import type { Attribute, Field, Message } from './message.ts';
-import { CLASSES, classAndMethod, METHODS, messageType, typeOf } from './registry.ts';
-import { anyMessage, wholeMessage } from './testing/random-message.ts';
+import {
+  CLASSES,
+  decodeMessageType,
+  encodeMessageType,
+  getAttributeType,
+  METHODS,
+} from './registry.ts';
+import { anyMessage, messageWithAllAttributes } from './testing/random-message.ts';
 import { REQUEST, RESPONSE_IPV4, RESPONSE_IPV6 } from './testing/vectors.ts';
 
 const SEED = 8489;
 
-function decoded(bytes: Uint8Array): Decoded {
+function decoded(bytes: Uint8Array): DecodedMessage {
   const decoding = decode(bytes);
   if (!decoding.ok) throw new Error(decoding.reason);
   return decoding;
 }
 
 const fieldNamed = (hex: string, name: string): Field =>
-  decoded(bytesOf(hex)).fields.find((field) => field.name === name)!;
+  decoded(fromHex(hex)).fields.find((field) => field.name === name)!;
 
 const bare: Message = {
   class: 'request',
@@ -41,7 +47,7 @@ describe('round trips', () => {
 
   test(`so do 500 with every attribute (seed ${SEED})`, () => {
     fc.assert(
-      fc.property(wholeMessage, (message) => {
+      fc.property(messageWithAllAttributes, (message) => {
         expect(decoded(encode(message)).message).toEqual(message);
       }),
       { numRuns: 500, seed: SEED },
@@ -52,20 +58,20 @@ describe('round trips', () => {
     const text = '\ufeffa\ufeff';
     const message: Message = {
       ...bare,
-      attributes: [{ type: typeOf('SOFTWARE'), kind: 'text', text }],
+      attributes: [{ type: getAttributeType('SOFTWARE'), kind: 'text', text }],
     };
     expect(decoded(encode(message)).message).toEqual(message);
   });
 
   test('a message type keeps its class and method, for all 2¹⁴', () => {
     for (let type = 0; type < 1 << 14; type++) {
-      const { class: kind, method } = classAndMethod(type);
-      expect(messageType(kind, method)).toBe(type);
+      const { class: kind, method } = decodeMessageType(type);
+      expect(encodeMessageType(kind, method)).toBe(type);
     }
     // RFC 8489 §5 has the first and third of these in its text, RFC 8656 §17 the methods.
-    const types = CLASSES.map((kind) => messageType(kind, METHODS.Binding));
+    const types = CLASSES.map((kind) => encodeMessageType(kind, METHODS.Binding));
     expect(types).toEqual([0x0001, 0x0011, 0x0101, 0x0111]);
-    expect(messageType('error', METHODS.ChannelBind)).toBe(0x0119);
+    expect(encodeMessageType('error', METHODS.ChannelBind)).toBe(0x0119);
   });
 });
 
@@ -92,7 +98,7 @@ describe('fields', () => {
 
   test(`a field’s XOR is of its own bytes and of those that it names (seed ${SEED})`, () => {
     fc.assert(
-      fc.property(wholeMessage, (message) => {
+      fc.property(messageWithAllAttributes, (message) => {
         const { bytes, fields } = decoded(encode(message));
         const xors = fields.filter((field) => field.xor);
         expect(xors).toHaveLength(7);
@@ -100,7 +106,7 @@ describe('fields', () => {
           const { raw, mask, result, maskAt } = it!;
           expect(raw).toEqual(bytes.slice(from, to));
           if (maskAt) expect(mask).toEqual(bytes.slice(maskAt.from, maskAt.to));
-          else expect(hexOf(mask)).toBe('5354554e');
+          else expect(toHex(mask)).toBe('5354554e');
           expect(result).toEqual(xor(raw, mask));
         }
       }),
@@ -124,13 +130,13 @@ describe('fields', () => {
   test('for IPv6 the transaction ID is the rest of the mask', () => {
     const { xor: it, meaning } = fieldNamed(RESPONSE_IPV6, 'X-Address');
     expect(it!.maskAt).toEqual({ from: 4, to: 20 });
-    expect(hexOf(it!.mask)).toBe('2112a442b7e7a701bc34d686fa87dfae');
-    expect(hexOf(it!.result)).toBe('20010db8123456780011223344556677');
+    expect(toHex(it!.mask)).toBe('2112a442b7e7a701bc34d686fa87dfae');
+    expect(toHex(it!.result)).toBe('20010db8123456780011223344556677');
     expect(meaning).toContain('The mask is the cookie and the transaction ID.');
   });
 
   test('the sample request, field by field', () => {
-    const lines = decoded(bytesOf(REQUEST)).fields.map(
+    const lines = decoded(fromHex(REQUEST)).fields.map(
       ({ from, to, name }) => `${from}–${to} ${name}`,
     );
     expect(lines.slice(0, 7)).toEqual([
@@ -165,18 +171,18 @@ describe('unknown attributes', () => {
   });
 });
 
-describe('what has no bytes is refused, with the attribute', () => {
+describe('encoding errors name the attribute', () => {
   const refusal = (message: Message) => {
     try {
       encode(message);
     } catch (error) {
-      if (error instanceof Unencodable) return [error.attribute, error.message];
+      if (error instanceof EncodeError) return [error.attribute, error.message];
       throw error;
     }
     throw new Error('It was written.');
   };
   const software = (rest: object) => [
-    { type: typeOf('SOFTWARE'), kind: 'text', text: 'x', ...rest } as Attribute,
+    { type: getAttributeType('SOFTWARE'), kind: 'text', text: 'x', ...rest } as Attribute,
   ];
 
   test.each<[string, Message, number | null, string]>([
@@ -212,7 +218,7 @@ describe('what has no bytes is refused, with the attribute', () => {
     ],
     [
       'a value of another kind',
-      { ...bare, attributes: [{ type: typeOf('PRIORITY'), kind: 'flag' }] },
+      { ...bare, attributes: [{ type: getAttributeType('PRIORITY'), kind: 'flag' }] },
       0,
       'PRIORITY is of the kind number, not flag.',
     ],
@@ -222,7 +228,7 @@ describe('what has no bytes is refused, with the attribute', () => {
         ...bare,
         attributes: [
           {
-            type: typeOf('MAPPED-ADDRESS'),
+            type: getAttributeType('MAPPED-ADDRESS'),
             kind: 'address',
             address: { address: '192.0.2.1', port: 65536 },
           },
@@ -237,7 +243,7 @@ describe('what has no bytes is refused, with the attribute', () => {
         ...bare,
         attributes: [
           {
-            type: typeOf('MAPPED-ADDRESS'),
+            type: getAttributeType('MAPPED-ADDRESS'),
             kind: 'address',
             address: { address: '192.0.2.256', port: 1 },
           },
@@ -251,7 +257,7 @@ describe('what has no bytes is refused, with the attribute', () => {
       {
         ...bare,
         attributes: [0, 1].map(() => ({
-          type: typeOf('DATA'),
+          type: getAttributeType('DATA'),
           kind: 'data',
           data: new Uint8Array(40_000),
         })),

@@ -1,34 +1,34 @@
-import { hexNumber, hexOf, numberAt, spacedHex } from './bytes.ts';
-import { Fault, inBytes } from './fault.ts';
+import { formatHexNumber, readUint, toHex, toSpacedHex } from './bytes.ts';
+import { DecodeError, formatByteCount } from './decode-error.ts';
 import type { Attribute, ByteRange, Field, Message } from './message.ts';
 import {
-  classAndMethod,
-  comprehensionRequired,
-  entryOf,
+  decodeMessageType,
+  findAttributeEntry,
+  formatMessageName,
   HEADER_BYTES,
+  isComprehensionRequired,
   MAGIC_COOKIE,
-  messageName,
 } from './registry.ts';
 import { readValue } from './values.ts';
 
-export interface Decoded {
+export interface DecodedMessage {
   readonly ok: true;
-  /** A copy of what was read. */
+  /** Copy of the input. */
   readonly bytes: Uint8Array;
   readonly message: Message;
-  /** In order and without a gap: each byte is in exactly one. */
+  /** Annotated byte ranges, in order; each byte is in exactly one. */
   readonly fields: readonly Field[];
   /** The bytes of each of the message's attributes, with header and padding. */
   readonly attributes: readonly ByteRange[];
 }
 
-export interface Undecodable {
+export interface DecodeFailure {
   readonly ok: false;
   /** The byte at fault, from 0; the message's length where it ends too early. */
   readonly offset: number;
-  /** A sentence. */
+  /** Error message, as a sentence. */
   readonly reason: string;
-  /** What could be read before that. */
+  /** Fields decoded before the error. */
   readonly fields: readonly Field[];
 }
 
@@ -38,7 +38,7 @@ export interface Undecodable {
  * error. It never throws, and its work is proportional to the bytes. Whether
  * its integrity and fingerprint hold is asked in `integrity.ts`.
  */
-export function decode(bytes: Uint8Array): Decoded | Undecodable {
+export function decode(bytes: Uint8Array): DecodedMessage | DecodeFailure {
   const fields: Field[] = [];
   try {
     const header = readHeader(bytes, fields);
@@ -53,7 +53,7 @@ export function decode(bytes: Uint8Array): Decoded | Undecodable {
       attributes: read.map(({ range }) => range),
     };
   } catch (fault) {
-    if (!(fault instanceof Fault)) throw fault;
+    if (!(fault instanceof DecodeError)) throw fault;
     return { ok: false, offset: fault.offset, reason: fault.message, fields };
   }
 }
@@ -63,24 +63,24 @@ function readHeader(bytes: Uint8Array, fields: Field[]): Omit<Message, 'attribut
     fields.push({ from, to, name, meaning, attribute: null });
   if (bytes.length > 0 && bytes[0]! > 0x3f) {
     const channel = bytes[0]! < 0x80 ? ' 01 begins a TURN channel message.' : '';
-    throw new Fault(
+    throw new DecodeError(
       0,
       `A STUN message begins with two bits of zero, and these are ${(bytes[0]! >> 6).toString(2).padStart(2, '0')}.${channel}`,
     );
   }
   if (bytes.length < HEADER_BYTES) {
-    throw new Fault(
+    throw new DecodeError(
       bytes.length,
-      `The message ends after ${inBytes(bytes.length)}, and its header takes ${HEADER_BYTES}.`,
+      `The message ends after ${formatByteCount(bytes.length)}, and its header takes ${HEADER_BYTES}.`,
     );
   }
-  const { class: kind, method } = classAndMethod(numberAt(bytes, 0, 2));
-  const bits = numberAt(bytes, 0, 2) & 0x0110;
+  const { class: kind, method } = decodeMessageType(readUint(bytes, 0, 2));
+  const bits = readUint(bytes, 0, 2) & 0x0110;
   add(
     0,
     2,
     'Message type',
-    `${messageName(kind, method)}. Bits 8 and 4 are ${(bits >> 8) & 1}${(bits >> 4) & 1}, the class; the others are the method, ${hexNumber(method, 3)}.`,
+    `${formatMessageName(kind, method)}. Bits 8 and 4 are ${(bits >> 8) & 1}${(bits >> 4) & 1}, the class; the others are the method, ${formatHexNumber(method, 3)}.`,
   );
   readLength(bytes, fields);
   const classic = isClassic(bytes);
@@ -94,13 +94,13 @@ function readHeader(bytes: Uint8Array, fields: Field[]): Omit<Message, 'attribut
     from,
     HEADER_BYTES,
     'Transaction ID',
-    `${hexOf(transactionId)}: chosen at random for a request, and sent back in its response.${old}`,
+    `${toHex(transactionId)}: chosen at random for a request, and sent back in its response.${old}`,
   );
   return { class: kind, method, transactionId };
 }
 
 /** Bits in which four bytes may differ from the cookie and still be meant for it. */
-const SLIPS = 4;
+const MAX_COOKIE_BIT_ERRORS = 4;
 
 /**
  * RFC 8489 §11: where the cookie is missing, those four bytes belong to the transaction ID of
@@ -108,54 +108,54 @@ const SLIPS = 4;
  * thousand random ones not one comes so close.
  */
 function isClassic(bytes: Uint8Array): boolean {
-  let differs = (numberAt(bytes, 4, 8) ^ MAGIC_COOKIE) >>> 0;
+  let differs = (readUint(bytes, 4, 8) ^ MAGIC_COOKIE) >>> 0;
   if (differs === 0) return false;
   let bits = 0;
   for (; differs > 0; differs >>>= 1) bits += differs & 1;
-  if (bits > SLIPS) return true;
-  throw new Fault(
+  if (bits > MAX_COOKIE_BIT_ERRORS) return true;
+  throw new DecodeError(
     4,
-    `Bytes 4 to 7 are ${spacedHex(bytes.subarray(4, 8))}, and a STUN message has the magic cookie 21 12 a4 42 there.`,
+    `Bytes 4 to 7 are ${toSpacedHex(bytes.subarray(4, 8))}, and a STUN message has the magic cookie 21 12 a4 42 there.`,
   );
 }
 
 function readLength(bytes: Uint8Array, fields: Field[]): void {
-  const length = numberAt(bytes, 2, 4);
+  const length = readUint(bytes, 2, 4);
   const left = bytes.length - HEADER_BYTES;
   if (length % 4 !== 0) {
-    throw new Fault(
+    throw new DecodeError(
       2,
-      `The header says that ${inBytes(length)} follow it, and that is always a multiple of 4.`,
+      `The header says that ${formatByteCount(length)} follow it, and that is always a multiple of 4.`,
     );
   }
   if (length > left) {
-    throw new Fault(
+    throw new DecodeError(
       2,
-      `The header says that ${inBytes(length)} follow it, but there ${left === 1 ? 'is' : 'are'} ${left}.`,
+      `The header says that ${formatByteCount(length)} follow it, but there ${left === 1 ? 'is' : 'are'} ${left}.`,
     );
   }
   if (length < left) {
-    throw new Fault(
+    throw new DecodeError(
       HEADER_BYTES + length,
-      `The header says that ${inBytes(length)} follow it, but there are ${left}.`,
+      `The header says that ${formatByteCount(length)} follow it, but there are ${left}.`,
     );
   }
   fields.push({
     from: 2,
     to: 4,
     name: 'Message length',
-    meaning: `${inBytes(length)} follow the header.`,
+    meaning: `${formatByteCount(length)} follow the header.`,
     attribute: null,
   });
 }
 
-interface Read {
+interface ParsedAttribute {
   readonly attribute: Attribute;
   readonly range: ByteRange;
 }
 
-function readAttributes(bytes: Uint8Array, fields: Field[]): readonly Read[] {
-  const read: Read[] = [];
+function readAttributes(bytes: Uint8Array, fields: Field[]): readonly ParsedAttribute[] {
+  const read: ParsedAttribute[] = [];
   // Lengths are multiples of four and each attribute takes four or more, so this ends.
   for (let from = HEADER_BYTES; from < bytes.length; from = read.at(-1)!.range.to) {
     read.push(readAttribute(bytes, from, read.length, fields));
@@ -163,24 +163,29 @@ function readAttributes(bytes: Uint8Array, fields: Field[]): readonly Read[] {
   return read;
 }
 
-function readAttribute(bytes: Uint8Array, at: number, index: number, fields: Field[]): Read {
+function readAttribute(
+  bytes: Uint8Array,
+  at: number,
+  index: number,
+  fields: Field[],
+): ParsedAttribute {
   const add = (from: number, to: number, name: string, meaning: string) =>
     fields.push({ from, to, name, meaning, attribute: index });
-  const type = numberAt(bytes, at, at + 2);
-  const length = numberAt(bytes, at + 2, at + 4);
+  const type = readUint(bytes, at, at + 2);
+  const length = readUint(bytes, at + 2, at + 4);
   const from = at + 4;
   const left = bytes.length - from;
   if (length > left) {
-    throw new Fault(
+    throw new DecodeError(
       at + 2,
-      `The attribute at byte ${at} says it is ${inBytes(length)} long, but ${left} are left.`,
+      `The attribute at byte ${at} says it is ${formatByteCount(length)} long, but ${left} are left.`,
     );
   }
   const to = from + length;
-  const end = to + padded(length) - length;
-  add(at, at + 2, 'Attribute type', typeInWords(type));
+  const end = to + getPaddedLength(length) - length;
+  add(at, at + 2, 'Attribute type', describeAttributeType(type));
   const filled = end === to ? '' : `; ${end - to} more fill it to a multiple of 4`;
-  add(at + 2, from, 'Attribute length', `The value is ${inBytes(length)} long${filled}.`);
+  add(at + 2, from, 'Attribute length', `The value is ${formatByteCount(length)} long${filled}.`);
   const { value, fields: pieces } = readValue({ bytes, type, from, to });
   for (const piece of pieces) fields.push({ ...piece, attribute: index });
   if (to < end) add(to, end, 'Padding', 'Fills the attribute to a multiple of 4, and is ignored.');
@@ -189,15 +194,15 @@ function readAttribute(bytes: Uint8Array, at: number, index: number, fields: Fie
   return { attribute: { type, ...value, ...kept }, range: { from: at, to: end } };
 }
 
-function padded(length: number): number {
+function getPaddedLength(length: number): number {
   return Math.ceil(length / 4) * 4;
 }
 
-function typeInWords(type: number): string {
-  const known = entryOf(type);
-  const who = comprehensionRequired(type)
+function describeAttributeType(type: number): string {
+  const known = findAttributeEntry(type);
+  const who = isComprehensionRequired(type)
     ? 'Who does not know it must not process the message.'
     : 'Who does not know it may ignore it.';
   const name = known ? `${known.name}: ${known.purpose}.` : `No attribute that is known here.`;
-  return `${hexNumber(type, 4)}, ${name} ${who}`;
+  return `${formatHexNumber(type, 4)}, ${name} ${who}`;
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bytesOf } from './bytes.ts';
+import { fromHex } from './bytes.ts';
 import { decode } from './decode.ts';
-import { describe as inLines } from './describe.ts';
-import { encodeFrom } from './json.ts';
+import { describeMessage as inLines } from './describe.ts';
+import { encodeJson } from './json.ts';
 import { anyMessage } from './testing/random-message.ts';
 import { REQUEST, RESPONSE_IPV6 } from './testing/vectors.ts';
 
@@ -16,7 +16,7 @@ function lines(bytes: Uint8Array): readonly string[] {
 }
 
 test('the sample request', () => {
-  expect(lines(bytesOf(REQUEST))).toEqual([
+  expect(lines(fromHex(REQUEST))).toEqual([
     'Binding request, transaction b7e7a701bc34d686fa87dfae',
     'SOFTWARE (0x8022): “STUN test client”',
     'PRIORITY (0x0024): 1845494271: type preference 110 (peer-reflexive), local preference 1, component 1',
@@ -28,13 +28,13 @@ test('the sample request', () => {
 });
 
 test('an IPv6 address stands in brackets', () => {
-  expect(lines(bytesOf(RESPONSE_IPV6))[2]).toBe(
+  expect(lines(fromHex(RESPONSE_IPV6))[2]).toBe(
     'XOR-MAPPED-ADDRESS (0x0020): [2001:db8:1234:5678:11:2233:4455:6677]:32853',
   );
 });
 
 test('the other attributes', () => {
-  const bytes = encodeFrom({
+  const bytes = encodeJson({
     class: 'error',
     method: 0xabc,
     transactionId: '00'.repeat(12),

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { bytesOf, concat, hexOf, uint } from './bytes.ts';
+import { concat, encodeUint, fromHex, toHex } from './bytes.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
 import { ATTRIBUTES } from './registry.ts';
@@ -11,55 +11,55 @@ import { REQUEST, RESPONSE_IPV4 } from './testing/vectors.ts';
 const STRINGS = scaleRuns(10_000);
 const SEED = 5769;
 /** Far above what any takes, since other work may share the machine. */
-const MOST_MILLISECONDS = 2000;
+const MAX_DECODE_MS = 2000;
 
 const HEADER = '2112a442b7e7a701bc34d686fa87dfae';
 /** A Binding request with these attributes, and the length that they have. */
 const request = (attributes: string) =>
-  bytesOf(`0001${(attributes.length / 2).toString(16).padStart(4, '0')}${HEADER}${attributes}`);
+  fromHex(`0001${(attributes.length / 2).toString(16).padStart(4, '0')}${HEADER}${attributes}`);
 
-describe('each fault has its byte and its sentence', () => {
+describe('each decode error has an offset and a message', () => {
   const faults: [string, Uint8Array, number, string][] = [
-    ['nothing', bytesOf(''), 0, 'The message ends after 0 bytes, and its header takes 20.'],
+    ['nothing', fromHex(''), 0, 'The message ends after 0 bytes, and its header takes 20.'],
     [
       'half a header',
-      bytesOf('00010000'),
+      fromHex('00010000'),
       4,
       'The message ends after 4 bytes, and its header takes 20.',
     ],
     [
       'a channel message',
-      bytesOf('40000004aabbccdd'),
+      fromHex('40000004aabbccdd'),
       0,
       'A STUN message begins with two bits of zero, and these are 01. 01 begins a TURN channel message.',
     ],
     [
       'RTP',
-      bytesOf('80000004'),
+      fromHex('80000004'),
       0,
       'A STUN message begins with two bits of zero, and these are 10.',
     ],
     [
       'another cookie',
-      bytesOf(`00010000${HEADER.replace('2112', '2113')}`),
+      fromHex(`00010000${HEADER.replace('2112', '2113')}`),
       4,
       'Bytes 4 to 7 are 21 13 a4 42, and a STUN message has the magic cookie 21 12 a4 42 there.',
     ],
     [
       'a length that is not a multiple of four',
-      bytesOf(`00010003${HEADER}000000`),
+      fromHex(`00010003${HEADER}000000`),
       2,
       'The header says that 3 bytes follow it, and that is always a multiple of 4.',
     ],
     [
       'too few bytes',
-      bytesOf(`00010008${HEADER}00`),
+      fromHex(`00010008${HEADER}00`),
       2,
       'The header says that 8 bytes follow it, but there is 1.',
     ],
     [
       'too many bytes',
-      bytesOf(`00010000${HEADER}aabb`),
+      fromHex(`00010000${HEADER}aabb`),
       20,
       'The header says that 0 bytes follow it, but there are 2.',
     ],
@@ -153,7 +153,7 @@ describe('each fault has its byte and its sentence', () => {
     expect(decode(bytes)).toMatchObject({ ok: false, offset, reason });
   });
 
-  test('what stands before the fault is still told', () => {
+  test('fields before the error are still returned', () => {
     const decoding = decode(request('8022000161000000002000080003'.padEnd(40, '0')));
     expect(decoding.ok).toBe(false);
     expect(decoding.fields.map(({ name }) => name)).toEqual([
@@ -171,11 +171,13 @@ describe('each fault has its byte and its sentence', () => {
   });
 });
 
-/** Whatever it is, it is read or refused as it ought to be. Returns whether it was read. */
+/**
+ * Asserts that bytes either round-trip or fail with a valid error. Returns whether they decoded.
+ */
 function expectAnswer(bytes: Uint8Array): boolean {
   const started = performance.now();
   const decoding = decode(bytes);
-  expect(performance.now() - started).toBeLessThan(MOST_MILLISECONDS);
+  expect(performance.now() - started).toBeLessThan(MAX_DECODE_MS);
   let at = 0;
   for (const { from, to } of decoding.fields) {
     expect(from).toBe(at);
@@ -184,7 +186,7 @@ function expectAnswer(bytes: Uint8Array): boolean {
   expect(at).toBeLessThanOrEqual(bytes.length);
   if (decoding.ok) {
     expect(at).toBe(bytes.length);
-    expect(hexOf(encode(decoding.message))).toBe(hexOf(bytes));
+    expect(toHex(encode(decoding.message))).toBe(toHex(bytes));
   } else {
     expect(Number.isInteger(decoding.offset)).toBe(true);
     expect(decoding.offset).toBeGreaterThanOrEqual(0);
@@ -199,11 +201,11 @@ const anyBytes = fc.uint8Array({ maxLength: 200 });
 
 /** A right header round anything. */
 const wrapped = anyBytes.map((body) =>
-  concat(bytesOf('0101'), uint(body.length, 2), bytesOf(HEADER), body),
+  concat(fromHex('0101'), encodeUint(body.length, 2), fromHex(HEADER), body),
 );
 
 /** Right attributes' types, with lengths and values that are seldom right. */
-const soup = fc
+const randomAttributes = fc
   .array(
     fc.tuple(
       fc.oneof(fc.constantFrom(...ATTRIBUTES.map(({ type }) => type)), fc.nat(0xffff)),
@@ -218,18 +220,22 @@ const soup = fc
         const right = Math.min(length, value.length);
         const filled = new Uint8Array(Math.ceil(right / 4) * 4);
         filled.set(value.subarray(0, right));
-        return concat(uint(type, 2), uint(length === 0xffff ? length : right, 2), filled);
+        return concat(
+          encodeUint(type, 2),
+          encodeUint(length === 0xffff ? length : right, 2),
+          filled,
+        );
       }),
     ),
   )
-  .map((body) => concat(bytesOf('0001'), uint(body.length, 2), bytesOf(HEADER), body));
+  .map((body) => concat(fromHex('0001'), encodeUint(body.length, 2), fromHex(HEADER), body));
 
 /** A right message, with bytes set, cut off, added, or taken out. */
 const mutated = fc
   .tuple(
     fc.oneof(
       anyMessage.map(encode),
-      fc.constantFrom(REQUEST, RESPONSE_IPV4).map((hex) => bytesOf(hex)),
+      fc.constantFrom(REQUEST, RESPONSE_IPV4).map((hex) => fromHex(hex)),
     ),
     fc.array(fc.tuple(fc.nat(), fc.oneof(fc.constantFrom(0, 1, 0x7f, 0xff), fc.nat(255))), {
       maxLength: 4,
@@ -247,7 +253,7 @@ const mutated = fc
       const at = cut[0] % bytes.length;
       bytes = concat(bytes.slice(0, at), bytes.slice(at + cut[1]));
     }
-    if (repaired && bytes.length >= 20) bytes.set(uint(bytes.length - 20, 2), 2);
+    if (repaired && bytes.length >= 20) bytes.set(encodeUint(bytes.length - 20, 2), 2);
     return bytes;
   });
 
@@ -258,7 +264,7 @@ test(`${STRINGS} hostile byte strings are each read or refused (seed ${SEED})`, 
       fc.oneof(
         { weight: 1, arbitrary: anyBytes },
         { weight: 2, arbitrary: wrapped },
-        { weight: 3, arbitrary: soup },
+        { weight: 3, arbitrary: randomAttributes },
         { weight: 4, arbitrary: mutated },
       ),
       (bytes) => {
@@ -274,7 +280,7 @@ test(`${STRINGS} hostile byte strings are each read or refused (seed ${SEED})`, 
 
 test('every message that is one bit away from a vector is read or refused', () => {
   for (const hex of [REQUEST, RESPONSE_IPV4]) {
-    const bytes = bytesOf(hex);
+    const bytes = fromHex(hex);
     for (let bit = 0; bit < bytes.length * 8; bit++) {
       const turned = bytes.slice();
       turned[bit >> 3]! ^= 0x80 >> (bit & 7);
@@ -298,13 +304,13 @@ test('bytes beside the message make no difference', () => {
 });
 
 test('what was read does not change with the bytes that it was read from', () => {
-  const bytes = bytesOf(REQUEST);
+  const bytes = fromHex(REQUEST);
   const before = decode(bytes);
   bytes.fill(0xff);
-  expect(before).toEqual(decode(bytesOf(REQUEST)));
+  expect(before).toEqual(decode(fromHex(REQUEST)));
 });
 
-describe('the longest messages take no longer than they are long', () => {
+describe('the largest messages decode within the time limit', () => {
   const filled = (attribute: string, count: number) => request(attribute.repeat(count));
 
   test.each([
@@ -317,7 +323,7 @@ describe('the longest messages take no longer than they are long', () => {
 
   test('a quarter of a gigabyte is refused before it is copied', () => {
     const bytes = new Uint8Array(2 ** 28);
-    bytes.set(bytesOf(REQUEST));
+    bytes.set(fromHex(REQUEST));
     expectAnswer(bytes);
   });
 });

@@ -2,13 +2,13 @@ import { createHash, createHmac } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sameBytes } from './bytes.ts';
-import { type Decoded, decode } from './decode.ts';
+import { areBytesEqual } from './bytes.ts';
+import { type DecodedMessage, decode } from './decode.ts';
 import { encode } from './encode.ts';
 import {
   checkFingerprint,
   checkIntegrity,
-  longTermKey,
+  deriveLongTermKey,
   withFingerprint,
   withIntegrity,
   withIntegritySha256,
@@ -18,7 +18,7 @@ import { plainMessage } from './testing/random-message.ts';
 
 const SEED = 2104;
 
-function decoded(message: Message): Decoded {
+function decoded(message: Message): DecodedMessage {
   const decoding = decode(encode(message));
   if (!decoding.ok) throw new Error(decoding.reason);
   return decoding;
@@ -36,7 +36,7 @@ test(`seals are what Node’s own hashes make of the bytes (seed ${SEED})`, () =
       const sha1 = checkIntegrity(it, secret)!;
       const sha256 = it.message.attributes.at(-2)!;
       const fingerprint = checkFingerprint(it)!;
-      expect([sha1.holds, fingerprint.holds]).toEqual([true, true]);
+      expect([sha1.isValid, fingerprint.isValid]).toEqual([true, true]);
 
       const { bytes } = it;
       const text = (to: number, end: number) => {
@@ -46,15 +46,15 @@ test(`seals are what Node’s own hashes make of the bytes (seed ${SEED})`, () =
       };
       const { to } = sha1.covered;
       const hmac = createHmac('sha1', secret).update(text(to, to + 24));
-      expect(Buffer.from(sha1.found).equals(hmac.digest())).toBe(true);
+      expect(Buffer.from(sha1.received).equals(hmac.digest())).toBe(true);
       const next = to + 24;
       const longer = createHmac('sha256', secret).update(text(next, next + 4 + cut));
       const hash = new Uint8Array(longer.digest()).slice(0, cut);
-      expect(sha256.kind === 'hmac' && sameBytes(sha256.hmac, hash)).toBe(true);
+      expect(sha256.kind === 'hmac' && areBytesEqual(sha256.hmac, hash)).toBe(true);
       const last = next + 4 + cut;
       expect(bytes.length).toBe(last + 8);
       const crc = (crc32(bytes.subarray(0, last)) ^ 0x5354554e) >>> 0;
-      expect(Buffer.from(fingerprint.found).readUInt32BE()).toBe(crc);
+      expect(Buffer.from(fingerprint.received).readUInt32BE()).toBe(crc);
     }),
     { numRuns: 500, seed: SEED },
   );
@@ -68,15 +68,15 @@ test('a fingerprint that is not last does not hold', () => {
     attributes: [],
   };
   const sealed = withFingerprint(message);
-  expect(checkFingerprint(decoded(sealed))?.holds).toBe(true);
-  expect(checkFingerprint(decoded(withIntegrity(sealed, new Uint8Array(4))))?.holds).toBe(false);
+  expect(checkFingerprint(decoded(sealed))?.isValid).toBe(true);
+  expect(checkFingerprint(decoded(withIntegrity(sealed, new Uint8Array(4))))?.isValid).toBe(false);
 });
 
 test('a long-term key is the hash of username, realm and password', () => {
   const credential = { username: 'alice', realm: 'example.org', password: 'pa ss' };
   const md5 = createHash('md5').update('alice:example.org:pa ss').digest('hex');
   const sha256 = createHash('sha256').update('alice:example.org:pa ss').digest('hex');
-  expect(Buffer.from(longTermKey(credential)).toString('hex')).toBe(md5);
-  const key = longTermKey({ ...credential, algorithm: 'SHA-256' });
+  expect(Buffer.from(deriveLongTermKey(credential)).toString('hex')).toBe(md5);
+  const key = deriveLongTermKey({ ...credential, algorithm: 'SHA-256' });
   expect(Buffer.from(key).toString('hex')).toBe(sha256);
 });

@@ -2,22 +2,22 @@ import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import crc32 from 'crc-32';
-import { sameBytes, uint } from './bytes.ts';
-import type { Decoded } from './decode.ts';
+import { areBytesEqual, encodeUint } from './bytes.ts';
+import type { DecodedMessage } from './decode.ts';
 import { encode } from './encode.ts';
 import type { Attribute, ByteRange, Message } from './message.ts';
-import { HEADER_BYTES, typeOf } from './registry.ts';
+import { getAttributeType, HEADER_BYTES } from './registry.ts';
 import { saslprep } from './saslprep.ts';
 import { FINGERPRINT_MASK } from './values.ts';
 
-const INTEGRITY = typeOf('MESSAGE-INTEGRITY');
-const INTEGRITY_SHA256 = typeOf('MESSAGE-INTEGRITY-SHA256');
-const FINGERPRINT = typeOf('FINGERPRINT');
+const INTEGRITY = getAttributeType('MESSAGE-INTEGRITY');
+const INTEGRITY_SHA256 = getAttributeType('MESSAGE-INTEGRITY-SHA256');
+const FINGERPRINT = getAttributeType('FINGERPRINT');
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
 /** RFC 8489 §9.1.1: the password. Throws `Prohibited` where SASLprep refuses it. */
-export function shortTermKey(password: string): Uint8Array {
+export function deriveShortTermKey(password: string): Uint8Array {
   return utf8(saslprep(password));
 }
 
@@ -34,7 +34,7 @@ export interface LongTermCredential {
  * RFC 8489 §9.2.2 and §18.5.1: the hash of `username:realm:password`, 16 bytes
  * of MD5 or 32 of SHA-256. Throws `Prohibited` where SASLprep refuses realm or password.
  */
-export function longTermKey(credential: LongTermCredential): Uint8Array {
+export function deriveLongTermKey(credential: LongTermCredential): Uint8Array {
   const { username, realm, password, algorithm = 'MD5' } = credential;
   const text = utf8(`${username}:${saslprep(realm)}:${saslprep(password)}`);
   return algorithm === 'MD5' ? md5(text) : sha256(text);
@@ -58,69 +58,79 @@ function withHmac(
   message: Message,
   type: number,
   length: number,
-  work: (text: Uint8Array) => Uint8Array,
+  digest: (text: Uint8Array) => Uint8Array,
 ): Message {
   const filled = (value: Uint8Array) =>
-    withLast(message, { type, kind: 'hmac', hmac: value.slice(0, length) });
+    appendAttribute(message, { type, kind: 'hmac', hmac: value.slice(0, length) });
   const dummy = encode(filled(new Uint8Array(length)));
-  return filled(work(dummy.subarray(0, dummy.length - length - 4)));
+  return filled(digest(dummy.subarray(0, dummy.length - length - 4)));
 }
 
 /** The message with FINGERPRINT behind its attributes, as its last (RFC 8489 §14.7). */
 export function withFingerprint(message: Message): Message {
   const filled = (number: number) =>
-    withLast(message, { type: FINGERPRINT, kind: 'number', number });
+    appendAttribute(message, { type: FINGERPRINT, kind: 'number', number });
   const dummy = encode(filled(0));
-  return filled(fingerprintOf(dummy.subarray(0, dummy.length - 8)));
+  return filled(computeFingerprint(dummy.subarray(0, dummy.length - 8)));
 }
 
-function withLast(message: Message, attribute: Attribute): Message {
+function appendAttribute(message: Message, attribute: Attribute): Message {
   return { ...message, attributes: [...message.attributes, attribute] };
 }
 
-function fingerprintOf(text: Uint8Array): number {
+function computeFingerprint(text: Uint8Array): number {
   return (crc32.buf(text) ^ FINGERPRINT_MASK) >>> 0;
 }
 
-/** One seal of a message, worked out anew. */
-export interface Check {
-  /** Which attribute it is, from 0. */
+/** Result of recomputing a MESSAGE-INTEGRITY or FINGERPRINT attribute. */
+export interface Verification {
+  /** Index of the attribute, from 0. */
   readonly attribute: number;
   /** The bytes that were hashed. */
   readonly covered: ByteRange;
   /** The length that the header has for this, in bytes: up to the attribute's end. */
   readonly headerLength: number;
-  /** The value that these bytes and the key give, cut to the length of `found`. */
+  /** Recomputed value, truncated to the length of `received`. */
   readonly computed: Uint8Array;
-  readonly found: Uint8Array;
-  readonly holds: boolean;
+  readonly received: Uint8Array;
+  readonly isValid: boolean;
 }
 
-/** The first MESSAGE-INTEGRITY of a message, or `null` where there is none. */
-export function checkIntegrity(decoded: Decoded, key: Uint8Array): Check | null {
+/** Verifies the first MESSAGE-INTEGRITY; `null` if there is none. */
+export function checkIntegrity(decoded: DecodedMessage, key: Uint8Array): Verification | null {
   return checkFirst(decoded, INTEGRITY, (text) => hmac(sha1, key, text));
 }
 
-/** The first FINGERPRINT, or `null` where there is none. It holds only as the last attribute. */
-export function checkFingerprint(decoded: Decoded): Check | null {
-  const check = checkFirst(decoded, FINGERPRINT, (text) => uint(fingerprintOf(text), 4));
+/**
+ * Verifies the first FINGERPRINT, which is valid only as the last attribute; `null` if there is
+ * none.
+ */
+export function checkFingerprint(decoded: DecodedMessage): Verification | null {
+  const check = checkFirst(decoded, FINGERPRINT, (text) => encodeUint(computeFingerprint(text), 4));
   const last = check?.attribute === decoded.attributes.length - 1;
-  return check && { ...check, holds: check.holds && last };
+  return check && { ...check, isValid: check.isValid && last };
 }
 
 function checkFirst(
-  { bytes, message, attributes }: Decoded,
+  { bytes, message, attributes }: DecodedMessage,
   type: number,
-  work: (text: Uint8Array) => Uint8Array,
-): Check | null {
+  digest: (text: Uint8Array) => Uint8Array,
+): Verification | null {
   const attribute = message.attributes.findIndex((each) => each.type === type);
   const place = attributes[attribute];
   if (!place) return null;
   const covered = { from: 0, to: place.from };
   const headerLength = place.to - HEADER_BYTES;
   const text = bytes.slice(0, place.from);
-  text.set(uint(headerLength, 2), 2);
-  const found = bytes.slice(place.from + 4, place.to);
-  const computed = work(text).slice(0, found.length);
-  return { attribute, covered, headerLength, computed, found, holds: sameBytes(computed, found) };
+  text.set(encodeUint(headerLength, 2), 2);
+  const received = bytes.slice(place.from + 4, place.to);
+  const computed = digest(text).slice(0, received.length);
+  return {
+    attribute,
+    covered,
+    headerLength,
+    computed,
+    received,
+    isValid: areBytesEqual(computed, received),
+  };
 }

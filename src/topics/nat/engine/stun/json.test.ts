@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { bytesOf, hexOf } from './bytes.ts';
-import { type Decoded, decode } from './decode.ts';
+import { fromHex, toHex } from './bytes.ts';
+import { type DecodedMessage, decode } from './decode.ts';
 import { encode } from './encode.ts';
-import { BadMessage, encodeFrom, jsonOf } from './json.ts';
+import { encodeJson, MessageJsonError, toJson } from './json.ts';
 import { anyMessage } from './testing/random-message.ts';
 import {
   LONG_TERM,
@@ -23,13 +23,13 @@ const base = {
   attributes: [],
 };
 
-function decoded(hex: string): Decoded {
-  const decoding = decode(bytesOf(hex));
+function decoded(hex: string): DecodedMessage {
+  const decoding = decode(fromHex(hex));
   if (!decoding.ok) throw new Error(decoding.reason);
   return decoding;
 }
 
-test('the sample request of RFC 5769, told and sealed', () => {
+test('encodes the sample request of RFC 5769 from JSON', () => {
   const json = {
     ...base,
     attributes: [
@@ -41,27 +41,27 @@ test('the sample request of RFC 5769, told and sealed', () => {
       { type: 'FINGERPRINT' },
     ],
   };
-  expect(hexOf(encodeFrom(json))).toBe(REQUEST);
+  expect(toHex(encodeJson(json))).toBe(REQUEST);
 });
 
-test('the requests with a long-term credential, told and sealed', () => {
-  const { attributes, ...head } = jsonOf(decoded(REQUEST_LONG_TERM).message);
+test('encodes requests with a long-term credential from JSON', () => {
+  const { attributes, ...head } = toJson(decoded(REQUEST_LONG_TERM).message);
   const seal = { type: 'MESSAGE-INTEGRITY', ...LONG_TERM };
   const json = { ...head, attributes: [...attributes.slice(0, -1), seal] };
-  expect(hexOf(encodeFrom(json))).toBe(REQUEST_LONG_TERM);
+  expect(toHex(encodeJson(json))).toBe(REQUEST_LONG_TERM);
 
-  const other = jsonOf(decoded(REQUEST_SHA256).message);
+  const other = toJson(decoded(REQUEST_SHA256).message);
   const longer = { type: 'MESSAGE-INTEGRITY-SHA256', ...LONG_TERM, algorithm: 'SHA-256' };
   expect(
-    hexOf(encodeFrom({ ...other, attributes: [...other.attributes.slice(0, -1), longer] })),
+    toHex(encodeJson({ ...other, attributes: [...other.attributes.slice(0, -1), longer] })),
   ).toBe(REQUEST_SHA256);
 });
 
 test(`${scaleRuns(1000)} random messages come back from JSON as they were (seed ${SEED})`, () => {
   fc.assert(
     fc.property(anyMessage, (message) => {
-      const json = JSON.parse(JSON.stringify(jsonOf(message)));
-      expect(hexOf(encodeFrom(json))).toBe(hexOf(encode(message)));
+      const json = JSON.parse(JSON.stringify(toJson(message)));
+      expect(toHex(encodeJson(json))).toBe(toHex(encode(message)));
     }),
     { numRuns: scaleRuns(1000), seed: SEED },
   );
@@ -71,8 +71,8 @@ test('names and numbers of methods and types are the same', () => {
   const named = { ...base, attributes: [{ type: 'SOFTWARE', value: 'a' }] };
   const numbered = { ...base, method: 1, attributes: [{ type: 0x8022, value: 'a' }] };
   const hex = { ...base, attributes: [{ type: '0x8022', value: 'a' }] };
-  expect(encodeFrom(numbered)).toEqual(encodeFrom(named));
-  expect(encodeFrom(hex)).toEqual(encodeFrom(named));
+  expect(encodeJson(numbered)).toEqual(encodeJson(named));
+  expect(encodeJson(hex)).toEqual(encodeJson(named));
 });
 
 test('an error’s usual reason may be left out, and UDP is a protocol', () => {
@@ -83,17 +83,17 @@ test('an error’s usual reason may be left out, and UDP is a protocol', () => {
       { type: 'REQUESTED-TRANSPORT', value: protocol },
     ],
   });
-  expect(encodeFrom(json({ code: 401 }, 'UDP'))).toEqual(
-    encodeFrom(json({ code: 401, reason: 'Unauthenticated' }, 17)),
+  expect(encodeJson(json({ code: 401 }, 'UDP'))).toEqual(
+    encodeJson(json({ code: 401, reason: 'Unauthenticated' }, 17)),
   );
 });
 
 describe('errors name the place', () => {
   const refusal = (json: unknown): string => {
     try {
-      encodeFrom(json);
+      encodeJson(json);
     } catch (error) {
-      if (error instanceof BadMessage) return error.message;
+      if (error instanceof MessageJsonError) return error.message;
       throw error;
     }
     throw new Error('It was taken.');
@@ -202,9 +202,9 @@ test(`any JSON gives bytes or a sentence (seed ${SEED})`, () => {
   fc.assert(
     fc.property(fc.oneof(message, fc.jsonValue()), (json) => {
       try {
-        expect(decode(encodeFrom(json)).ok).toBe(true);
+        expect(decode(encodeJson(json)).ok).toBe(true);
       } catch (error) {
-        if (!(error instanceof BadMessage)) throw error;
+        if (!(error instanceof MessageJsonError)) throw error;
         expect(error.message).toMatch(/\.$/);
       }
     }),

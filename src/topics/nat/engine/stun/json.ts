@@ -1,10 +1,10 @@
 import * as v from 'valibot';
 import { parseAddress } from './address.ts';
-import { bytesOf, hexNumber, hexOf, isHex } from './bytes.ts';
-import { encode, Unencodable } from './encode.ts';
+import { formatHexNumber, fromHex, isHex, toHex } from './bytes.ts';
+import { EncodeError, encode } from './encode.ts';
 import {
-  longTermKey,
-  shortTermKey,
+  deriveLongTermKey,
+  deriveShortTermKey,
   withFingerprint,
   withIntegrity,
   withIntegritySha256,
@@ -12,54 +12,59 @@ import {
 import type { Attribute, AttributeValue, Message } from './message.ts';
 import {
   ATTRIBUTES,
-  attributeName,
+  type AttributeFormat,
   CLASSES,
   CLASSIC_ID_BYTES,
-  entryOf,
-  type Format,
+  findAttributeEntry,
+  getAttributeName,
+  getMethodName,
   METHODS,
-  methodName,
-  REASONS,
+  REASON_PHRASES,
   TRANSACTION_ID_BYTES,
 } from './registry.ts';
-import { Prohibited } from './saslprep.ts';
+import { SaslprepError } from './saslprep.ts';
 
-/** What is wrong with a message in JSON, in a sentence that begins with the place: `attributes.2.value.port`. */
-export class BadMessage extends Error {
-  override readonly name = 'BadMessage';
+/** Error in a JSON message. Its text begins with the path: `attributes.2.value.port`. */
+export class MessageJsonError extends Error {
+  override readonly name = 'MessageJsonError';
 }
 
-/** Each seal is worked out over all before it. */
-const MOST_ATTRIBUTES = 1000;
-/** Of what was wrong, this much is said. */
-const MOST_RECEIVED = 60;
-/** What a sender may write of a text (RFC 8489 §14.3, and §14.8 to 14.14). */
-const MOST_USERNAME_BYTES = 508;
-const MOST_CHARACTERS = 127;
+/** Bounds the work, since each HMAC or fingerprint covers all preceding attributes. */
+const MAX_ATTRIBUTES = 1000;
+/** Maximum length of an invalid value in an error message. */
+const MAX_QUOTED_CHARS = 60;
+/** Text limits for senders (RFC 8489 §14.3, and §14.8 to 14.14). */
+const MAX_USERNAME_BYTES = 508;
+const MAX_TEXT_CHARS = 127;
 
-const whole = (most: number) => {
-  const ought = `a whole number from 0 to ${most}`;
-  return v.pipe(v.number(ought), v.integer(ought), v.minValue(0, ought), v.maxValue(most, ought));
+const uintSchema = (max: number) => {
+  const expectation = `a whole number from 0 to ${max}`;
+  return v.pipe(
+    v.number(expectation),
+    v.integer(expectation),
+    v.minValue(0, expectation),
+    v.maxValue(max, expectation),
+  );
 };
-const hex = (ought: string, fits: (bytes: number) => boolean = () => true) =>
+const hex = (expectation: string, fits: (bytes: number) => boolean = () => true) =>
   v.pipe(
-    v.string(ought),
-    v.check((text) => isHex(text) && fits(text.length / 2), ought),
-    v.transform(bytesOf),
+    v.string(expectation),
+    v.check((text) => isHex(text) && fits(text.length / 2), expectation),
+    v.transform(fromHex),
   );
 const anyBytes = hex('bytes as hexadecimal digits');
 
 const TYPE = 'the name of an attribute, a number from 0 to 65535, or "0x" and four digits';
 const Type = v.pipe(
-  v.union([whole(0xffff), v.string(TYPE)], TYPE),
-  v.check((given) => typeFrom(given) !== null, TYPE),
-  v.transform((given) => typeFrom(given)!),
+  v.union([uintSchema(0xffff), v.string(TYPE)], TYPE),
+  v.check((input) => parseType(input) !== null, TYPE),
+  v.transform((input) => parseType(input)!),
 );
 
-function typeFrom(given: number | string): number | null {
-  if (typeof given === 'number') return given;
-  if (/^0x[0-9a-f]{4}$/i.test(given)) return Number(given);
-  return ATTRIBUTES.find(({ name }) => name === given)?.type ?? null;
+function parseType(input: number | string): number | null {
+  if (typeof input === 'number') return input;
+  if (/^0x[0-9a-f]{4}$/i.test(input)) return Number(input);
+  return ATTRIBUTES.find(({ name }) => name === input)?.type ?? null;
 }
 
 const METHOD = `${Object.keys(METHODS).join(', ')}, or a whole number from 0 to 4095`;
@@ -69,7 +74,7 @@ const Method = v.union(
       v.picklist(Object.keys(METHODS) as (keyof typeof METHODS)[]),
       v.transform((name): number => METHODS[name]),
     ),
-    whole(0xfff),
+    uintSchema(0xfff),
   ],
   METHOD,
 );
@@ -83,7 +88,7 @@ const Head = v.strictObject({
   ),
   attributes: v.pipe(
     v.array(v.unknown(), 'an array'),
-    v.maxLength(MOST_ATTRIBUTES, `${MOST_ATTRIBUTES} attributes at most`),
+    v.maxLength(MAX_ATTRIBUTES, `${MAX_ATTRIBUTES} attributes at most`),
   ),
 });
 
@@ -94,20 +99,20 @@ const Address = v.strictObject(
       v.string(ADDRESS),
       v.check((text) => parseAddress(text) !== null, ADDRESS),
     ),
-    port: whole(0xffff),
+    port: uintSchema(0xffff),
   },
   '{"address", "port"}',
 );
 
-const TEXT = `a text of ${MOST_CHARACTERS} characters at most`;
+const TEXT = `a text of ${MAX_TEXT_CHARS} characters at most`;
 const Text = v.pipe(
   v.string(TEXT),
-  v.check((text) => [...text].length <= MOST_CHARACTERS, TEXT),
+  v.check((text) => [...text].length <= MAX_TEXT_CHARS, TEXT),
 );
-const USERNAME = `a text of ${MOST_USERNAME_BYTES} bytes at most`;
+const USERNAME = `a text of ${MAX_USERNAME_BYTES} bytes at most`;
 const Username = v.pipe(
   v.string(USERNAME),
-  v.check((text) => new TextEncoder().encode(text).length <= MOST_USERNAME_BYTES, USERNAME),
+  v.check((text) => new TextEncoder().encode(text).length <= MAX_USERNAME_BYTES, USERNAME),
 );
 
 const CODE = 'a whole number from 300 to 699';
@@ -133,7 +138,7 @@ const Protocol = v.union(
       v.literal('UDP'),
       v.transform(() => 17),
     ),
-    whole(0xff),
+    uintSchema(0xff),
   ],
   PROTOCOL,
 );
@@ -150,55 +155,82 @@ const Family = v.union(
       v.picklist(['IPv4', 'IPv6']),
       v.transform((name) => (name === 'IPv4' ? 1 : 2)),
     ),
-    whole(0xff),
+    uintSchema(0xff),
   ],
   FAMILY,
 );
 const Next = v.strictObject({ next: v.boolean('true or false') }, '{"next"}');
-const Network = v.strictObject({ id: whole(0xffff), cost: whole(0xffff) }, '{"id", "cost"}');
+const Network = v.strictObject(
+  { id: uintSchema(0xffff), cost: uintSchema(0xffff) },
+  '{"id", "cost"}',
+);
 
 const typed = { type: Type, padding: v.optional(anyBytes) };
-const valued = <Schema extends v.GenericSchema>(value: Schema) =>
+const withValue = <Schema extends v.GenericSchema>(value: Schema) =>
   v.strictObject({ ...typed, value });
-const kept = <Schema extends v.GenericSchema>(value: Schema, bits: number) =>
-  v.strictObject({ ...typed, value, reserved: v.optional(whole(2 ** bits - 1)) });
+const withReservedBits = <Schema extends v.GenericSchema>(value: Schema, bits: number) =>
+  v.strictObject({ ...typed, value, reserved: v.optional(uintSchema(2 ** bits - 1)) });
 
 /** The attribute of each kind, from what is written in JSON. */
 const SCHEMAS = {
-  address: schemaOf(kept(Address, 8), ({ value }) => ({ kind: 'address', address: value })),
-  'xor-address': schemaOf(kept(Address, 8), ({ value }) => ({
+  address: createAttributeSchema(withReservedBits(Address, 8), ({ value }) => ({
+    kind: 'address',
+    address: value,
+  })),
+  'xor-address': createAttributeSchema(withReservedBits(Address, 8), ({ value }) => ({
     kind: 'xor-address',
     address: value,
   })),
-  text: schemaOf(valued(Text), ({ value }) => ({ kind: 'text', text: value })),
-  hmac: schemaOf(valued(anyBytes), ({ value }) => ({ kind: 'hmac', hmac: value })),
-  number: schemaOf(valued(whole(0xffffffff)), ({ value }) => ({ kind: 'number', number: value })),
-  flag: schemaOf(v.strictObject(typed), () => ({ kind: 'flag' })),
-  'tie-breaker': schemaOf(valued(TieBreaker), ({ value }) => ({
+  text: createAttributeSchema(withValue(Text), ({ value }) => ({ kind: 'text', text: value })),
+  hmac: createAttributeSchema(withValue(anyBytes), ({ value }) => ({ kind: 'hmac', hmac: value })),
+  number: createAttributeSchema(withValue(uintSchema(0xffffffff)), ({ value }) => ({
+    kind: 'number',
+    number: value,
+  })),
+  flag: createAttributeSchema(v.strictObject(typed), () => ({ kind: 'flag' })),
+  'tie-breaker': createAttributeSchema(withValue(TieBreaker), ({ value }) => ({
     kind: 'tie-breaker',
     tieBreaker: value,
   })),
-  error: schemaOf(kept(ErrorValue, 21), ({ value: { code, reason } }) => ({
+  error: createAttributeSchema(withReservedBits(ErrorValue, 21), ({ value: { code, reason } }) => ({
     kind: 'error',
     code,
-    reason: reason ?? REASONS[code] ?? '',
+    reason: reason ?? REASON_PHRASES[code] ?? '',
   })),
-  types: schemaOf(valued(v.array(Type, 'an array of types')), ({ value }) => ({
+  types: createAttributeSchema(withValue(v.array(Type, 'an array of types')), ({ value }) => ({
     kind: 'types',
     types: value,
   })),
-  'change-request': schemaOf(kept(Flags, 32), ({ value }) => ({
+  'change-request': createAttributeSchema(withReservedBits(Flags, 32), ({ value }) => ({
     kind: 'change-request',
     ...value,
   })),
-  channel: schemaOf(kept(whole(0xffff), 16), ({ value }) => ({ kind: 'channel', channel: value })),
-  transport: schemaOf(kept(Protocol, 24), ({ value }) => ({ kind: 'transport', protocol: value })),
-  family: schemaOf(kept(Family, 24), ({ value }) => ({ kind: 'family', family: value })),
-  'even-port': schemaOf(kept(Next, 7), ({ value }) => ({ kind: 'even-port', ...value })),
-  network: schemaOf(valued(Network), ({ value }) => ({ kind: 'network', ...value })),
-  data: schemaOf(valued(anyBytes), ({ value }) => ({ kind: 'data', data: value })),
-  unknown: schemaOf(valued(anyBytes), ({ value }) => ({ kind: 'unknown', bytes: value })),
-} satisfies Record<Format | 'unknown', v.GenericSchema<unknown, Attribute>>;
+  channel: createAttributeSchema(withReservedBits(uintSchema(0xffff), 16), ({ value }) => ({
+    kind: 'channel',
+    channel: value,
+  })),
+  transport: createAttributeSchema(withReservedBits(Protocol, 24), ({ value }) => ({
+    kind: 'transport',
+    protocol: value,
+  })),
+  family: createAttributeSchema(withReservedBits(Family, 24), ({ value }) => ({
+    kind: 'family',
+    family: value,
+  })),
+  'even-port': createAttributeSchema(withReservedBits(Next, 7), ({ value }) => ({
+    kind: 'even-port',
+    ...value,
+  })),
+  network: createAttributeSchema(withValue(Network), ({ value }) => ({
+    kind: 'network',
+    ...value,
+  })),
+  data: createAttributeSchema(withValue(anyBytes), ({ value }) => ({ kind: 'data', data: value })),
+  unknown: createAttributeSchema(withValue(anyBytes), ({ value }) => ({
+    kind: 'unknown',
+    bytes: value,
+  })),
+} satisfies Record<AttributeFormat | 'unknown', v.GenericSchema<unknown, Attribute>>;
 
 interface Common {
   readonly type: number;
@@ -206,17 +238,17 @@ interface Common {
   readonly reserved?: number;
 }
 
-function schemaOf<Given extends Common>(
-  schema: v.GenericSchema<unknown, Given>,
-  valueFrom: (given: Given) => AttributeValue,
+function createAttributeSchema<Input extends Common>(
+  schema: v.GenericSchema<unknown, Input>,
+  valueFrom: (input: Input) => AttributeValue,
 ): v.GenericSchema<unknown, Attribute> {
   return v.pipe(
     schema,
-    v.transform((given): Attribute => {
-      const { type, padding, reserved } = given;
+    v.transform((input): Attribute => {
+      const { type, padding, reserved } = input;
       return {
         type,
-        ...valueFrom(given),
+        ...valueFrom(input),
         ...(padding && { padding }),
         ...(reserved && { reserved }),
       } as Attribute;
@@ -224,17 +256,17 @@ function schemaOf<Given extends Common>(
   );
 }
 
-const UsernameAttribute = schemaOf(valued(Username), ({ value }) => ({
+const UsernameAttribute = createAttributeSchema(withValue(Username), ({ value }) => ({
   kind: 'text',
   text: value,
 }));
 
 const Secret = v.string('a text');
 
-/** A seal to be worked out from a short-term password. */
+/** Integrity attribute to compute from a short-term password. */
 const ShortTerm = v.strictObject({ type: Type, password: Secret });
 
-/** The same from a long-term one. */
+/** Integrity attribute to compute from a long-term credential. */
 const LongTerm = v.strictObject({
   type: Type,
   username: Secret,
@@ -252,52 +284,54 @@ const LongTerm = v.strictObject({
  * Texts are held to what a sender may write, which is less than what is read.
  * Throws `BadMessage`.
  */
-export function encodeFrom(json: unknown): Uint8Array {
-  const { attributes, ...head } = checked(Head, json, '');
+export function encodeJson(json: unknown): Uint8Array {
+  const { attributes, ...head } = parseOrThrow(Head, json, '');
   let message: Message = { ...head, attributes: [] };
-  for (const [index, given] of attributes.entries()) {
+  for (const [index, input] of attributes.entries()) {
     const path = `attributes.${index}`;
     try {
-      message = withAttribute(message, given, path);
+      message = withAttribute(message, input, path);
     } catch (error) {
-      if (!(error instanceof Unencodable || error instanceof Prohibited)) throw error;
-      throw new BadMessage(`${path}: ${error.message}`);
+      if (!(error instanceof EncodeError || error instanceof SaslprepError)) throw error;
+      throw new MessageJsonError(`${path}: ${error.message}`);
     }
   }
   try {
     return encode(message);
   } catch (error) {
-    if (!(error instanceof Unencodable)) throw error;
+    if (!(error instanceof EncodeError)) throw error;
     const where = error.attribute === null ? 'attributes' : `attributes.${error.attribute}`;
-    throw new BadMessage(`${where}: ${error.message}`);
+    throw new MessageJsonError(`${where}: ${error.message}`);
   }
 }
 
-function withAttribute(message: Message, given: unknown, path: string): Message {
-  const type = typeAt(given, path);
-  const name = attributeName(type);
-  const has = (key: string) => typeof given === 'object' && given !== null && key in given;
-  if (entryOf(type)?.format === 'hmac' && !has('value')) {
+function withAttribute(message: Message, input: unknown, path: string): Message {
+  const type = typeAt(input, path);
+  const name = getAttributeName(type);
+  const has = (key: string) => typeof input === 'object' && input !== null && key in input;
+  if (findAttributeEntry(type)?.format === 'hmac' && !has('value')) {
     const key =
       has('username') || has('realm')
-        ? longTermKey(checked(LongTerm, given, path))
-        : shortTermKey(checked(ShortTerm, given, path).password);
+        ? deriveLongTermKey(parseOrThrow(LongTerm, input, path))
+        : deriveShortTermKey(parseOrThrow(ShortTerm, input, path).password);
     return (name === 'MESSAGE-INTEGRITY' ? withIntegrity : withIntegritySha256)(message, key);
   }
   if (name === 'FINGERPRINT' && !has('value')) {
-    checked(v.strictObject({ type: Type }), given, path);
+    parseOrThrow(v.strictObject({ type: Type }), input, path);
     return withFingerprint(message);
   }
   const schema =
-    name === 'USERNAME' ? UsernameAttribute : SCHEMAS[entryOf(type)?.format ?? 'unknown'];
-  return { ...message, attributes: [...message.attributes, checked(schema, given, path)] };
+    name === 'USERNAME'
+      ? UsernameAttribute
+      : SCHEMAS[findAttributeEntry(type)?.format ?? 'unknown'];
+  return { ...message, attributes: [...message.attributes, parseOrThrow(schema, input, path)] };
 }
 
-function typeAt(given: unknown, path: string): number {
-  return checked(v.looseObject({ type: Type }), given, path).type;
+function typeAt(input: unknown, path: string): number {
+  return parseOrThrow(v.looseObject({ type: Type }), input, path).type;
 }
 
-function checked<Schema extends v.GenericSchema>(
+function parseOrThrow<Schema extends v.GenericSchema>(
   schema: Schema,
   value: unknown,
   path: string,
@@ -308,21 +342,23 @@ function checked<Schema extends v.GenericSchema>(
   const within = v.getDotPath(issue);
   const place = [path, within].filter(Boolean).join('.') || 'The message';
   if (within !== null && /^(strict|loose)_object$/.test(issue.type) && issue.path) {
-    if (issue.expected === 'never') throw new BadMessage(`${place} ought not to be there.`);
-    if (issue.received === 'undefined') throw new BadMessage(`${place} is missing.`);
+    if (issue.expected === 'never') throw new MessageJsonError(`${place} ought not to be there.`);
+    if (issue.received === 'undefined') throw new MessageJsonError(`${place} is missing.`);
   }
-  const ought = issue.type.endsWith('_object') && within === null ? 'an object' : issue.message;
+  const expectation =
+    issue.type.endsWith('_object') && within === null ? 'an object' : issue.message;
   const { received } = issue;
-  const said = received.length > MOST_RECEIVED ? `${received.slice(0, MOST_RECEIVED)}…` : received;
-  throw new BadMessage(`${place} ought to be ${ought}, not ${said}.`);
+  const excerpt =
+    received.length > MAX_QUOTED_CHARS ? `${received.slice(0, MAX_QUOTED_CHARS)}…` : received;
+  throw new MessageJsonError(`${place} ought to be ${expectation}, not ${excerpt}.`);
 }
 
 /** An attribute in JSON, as `encodeFrom` takes it. */
 export interface AttributeJson {
-  /** Its name, or `0x` and four digits. */
+  /** Attribute name, or `0x` and four digits. */
   readonly type: string;
   readonly value?: unknown;
-  /** Only what is not zero. */
+  /** Reserved bits; like `padding`, present only if not zero. */
   readonly reserved?: number;
   readonly padding?: string;
 }
@@ -335,20 +371,20 @@ export interface MessageJson {
 }
 
 /** A message as `encodeFrom` takes it, bytes as hexadecimal digits. */
-export function jsonOf(message: Message): MessageJson {
+export function toJson(message: Message): MessageJson {
   return {
     class: message.class,
-    method: methodName(message.method) ?? message.method,
-    transactionId: hexOf(message.transactionId),
+    method: getMethodName(message.method) ?? message.method,
+    transactionId: toHex(message.transactionId),
     attributes: message.attributes.map((attribute) => {
       const { type, padding } = attribute;
       const value = jsonValue(attribute);
       const reserved = 'reserved' in attribute ? attribute.reserved : undefined;
       return {
-        type: entryOf(type)?.name ?? hexNumber(type, 4),
+        type: findAttributeEntry(type)?.name ?? formatHexNumber(type, 4),
         ...(value !== undefined && { value }),
         ...(reserved && { reserved }),
-        ...(padding && { padding: hexOf(padding) }),
+        ...(padding && { padding: toHex(padding) }),
       };
     }),
   };
@@ -362,17 +398,17 @@ function jsonValue(value: AttributeValue): unknown {
     case 'text':
       return value.text;
     case 'hmac':
-      return hexOf(value.hmac);
+      return toHex(value.hmac);
     case 'number':
       return value.number;
     case 'flag':
       return undefined;
     case 'tie-breaker':
-      return hexNumber(value.tieBreaker, 16);
+      return formatHexNumber(value.tieBreaker, 16);
     case 'error':
       return { code: value.code, reason: value.reason };
     case 'types':
-      return value.types.map((type) => entryOf(type)?.name ?? hexNumber(type, 4));
+      return value.types.map((type) => findAttributeEntry(type)?.name ?? formatHexNumber(type, 4));
     case 'change-request':
       return { ip: value.ip, port: value.port };
     case 'channel':
@@ -386,8 +422,8 @@ function jsonValue(value: AttributeValue): unknown {
     case 'network':
       return { id: value.id, cost: value.cost };
     case 'data':
-      return hexOf(value.data);
+      return toHex(value.data);
     case 'unknown':
-      return hexOf(value.bytes);
+      return toHex(value.bytes);
   }
 }

@@ -9,10 +9,9 @@ export interface TransportAddress {
 }
 
 /**
- * What an attribute says, by how it is written. `reserved` are the bits that a
- * sender leaves zero and a receiver ignores, as one number from the highest to
- * the lowest; it is there only where they are not zero, so that a message can
- * be written again as it was.
+ * Attribute value by wire format. `reserved` holds the bits that a sender leaves zero and a
+ * receiver ignores, as one big-endian number. It is present only if not zero, so that a message
+ * re-encodes exactly.
  */
 export type AttributeValue =
   | {
@@ -76,27 +75,27 @@ export interface Message {
   readonly attributes: readonly Attribute[];
 }
 
-/** Bytes of a message, from the first to the one behind the last. */
+/** Byte offsets in a message; `to` is exclusive. */
 export interface ByteRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** `raw` XOR `mask` is `result`, byte by byte. */
-export interface Xor {
+export interface XorMasking {
   readonly raw: Uint8Array;
   readonly mask: Uint8Array;
   readonly result: Uint8Array;
-  /** Where in the message the mask stands; `null` for a constant that is not in it. */
+  /** Position of the mask in the message; `null` for a constant that is not in it. */
   readonly maskAt: ByteRange | null;
 }
 
-/** A piece of a message that means something by itself. Never empty. */
+/** Annotated, non-empty byte range of a message. */
 export interface Field extends ByteRange {
   readonly name: string;
-  /** In a sentence or two. */
+  /** Explanation for the reader, in a sentence or two. */
   readonly meaning: string;
   /** The attribute it belongs to, from 0; `null` in the header. */
   readonly attribute: number | null;
-  readonly xor?: Xor;
+  readonly xor?: XorMasking;
 }

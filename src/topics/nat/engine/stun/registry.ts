@@ -1,11 +1,11 @@
-import { hexNumber } from './bytes.ts';
+import { formatHexNumber } from './bytes.ts';
 
 /** The value that every message of RFC 5389 and later has in bytes 4 to 7 (RFC 8489 §5). */
 export const MAGIC_COOKIE = 0x2112a442;
 /** Bytes of the header, and of the transaction id in it (RFC 8489 §5). */
 export const HEADER_BYTES = 20;
 export const TRANSACTION_ID_BYTES = 12;
-/** Without a cookie it takes that room as well (RFC 3489 §11.1). */
+/** Length of a transaction ID without a magic cookie (RFC 3489 §11.1). */
 export const CLASSIC_ID_BYTES = 16;
 
 /** In the order of their two bits, 00 to 11 (RFC 8489 §5). */
@@ -13,7 +13,7 @@ export const CLASSES = ['request', 'indication', 'success', 'error'] as const;
 
 export type MessageClass = (typeof CLASSES)[number];
 
-const CLASS_WORDS: Readonly<Record<MessageClass, string>> = {
+const CLASS_NAMES: Readonly<Record<MessageClass, string>> = {
   request: 'request',
   indication: 'indication',
   success: 'success response',
@@ -32,20 +32,20 @@ export const METHODS = {
 } as const;
 
 /** A method's name, or `null` for a number that is none of `METHODS`. */
-export function methodName(method: number): string | null {
+export function getMethodName(method: number): string | null {
   return Object.entries(METHODS).find(([, number]) => number === method)?.[0] ?? null;
 }
 
 /** “Binding success response”, or the method's number where it has no name here. */
-export function messageName(kind: MessageClass, method: number): string {
-  return `${methodName(method) ?? `Method ${hexNumber(method, 3)}`} ${CLASS_WORDS[kind]}`;
+export function formatMessageName(kind: MessageClass, method: number): string {
+  return `${getMethodName(method) ?? `Method ${formatHexNumber(method, 3)}`} ${CLASS_NAMES[kind]}`;
 }
 
 /**
  * The 14 bits of a message's type (RFC 8489 §5, figure 3, and appendix A): the
  * two bits of the class stand between those of the method, as bits 4 and 8.
  */
-export function messageType(kind: MessageClass, method: number): number {
+export function encodeMessageType(kind: MessageClass, method: number): number {
   const bits = CLASSES.indexOf(kind);
   return (
     ((method & 0xf80) << 2) |
@@ -57,15 +57,15 @@ export function messageType(kind: MessageClass, method: number): number {
 }
 
 /** The reverse of `messageType`, for any 14 bits. */
-export function classAndMethod(type: number): { class: MessageClass; method: number } {
+export function decodeMessageType(type: number): { class: MessageClass; method: number } {
   return {
     class: CLASSES[((type & 0x100) >> 7) | ((type & 0x010) >> 4)]!,
     method: ((type & 0x3e00) >> 2) | ((type & 0x00e0) >> 1) | (type & 0x000f),
   };
 }
 
-/** How an attribute's value is written; one of the kinds in `AttributeValue`. */
-export type Format =
+/** Wire format of an attribute's value; one of the kinds in `AttributeValue`. */
+export type AttributeFormat =
   | 'address'
   | 'xor-address'
   | 'text'
@@ -86,12 +86,17 @@ export type Format =
 export interface AttributeEntry {
   readonly name: string;
   readonly type: number;
-  readonly format: Format;
-  /** What it is for, as the end of a sentence that begins with its name. */
+  readonly format: AttributeFormat;
+  /** Description that follows the attribute's name in a sentence. */
   readonly purpose: string;
 }
 
-const entry = (type: number, name: string, format: Format, purpose: string): AttributeEntry => ({
+const entry = (
+  type: number,
+  name: string,
+  format: AttributeFormat,
+  purpose: string,
+): AttributeEntry => ({
   type,
   name,
   format,
@@ -146,29 +151,29 @@ export const ATTRIBUTES: readonly AttributeEntry[] = [
 const BY_TYPE = new Map(ATTRIBUTES.map((each) => [each.type, each]));
 const BY_NAME = new Map(ATTRIBUTES.map((each) => [each.name, each]));
 
-export function entryOf(type: number): AttributeEntry | undefined {
+export function findAttributeEntry(type: number): AttributeEntry | undefined {
   return BY_TYPE.get(type);
 }
 
 /** The type of a known attribute. Throws `RangeError` for another name. */
-export function typeOf(name: string): number {
+export function getAttributeType(name: string): number {
   const found = BY_NAME.get(name);
   if (!found) throw new RangeError(`There is no attribute ${name} here.`);
   return found.type;
 }
 
 /** `SOFTWARE`, or `attribute 0x8050` where it has no name here. */
-export function attributeName(type: number): string {
-  return BY_TYPE.get(type)?.name ?? `attribute ${hexNumber(type, 4)}`;
+export function getAttributeName(type: number): string {
+  return BY_TYPE.get(type)?.name ?? `attribute ${formatHexNumber(type, 4)}`;
 }
 
-/** Who does not know the attribute must not go on with the message (RFC 8489 §14). */
-export function comprehensionRequired(type: number): boolean {
+/** Whether a receiver must reject the message if the attribute is unknown to it (RFC 8489 §14). */
+export function isComprehensionRequired(type: number): boolean {
   return type < 0x8000;
 }
 
 /** Recommended reason phrases (RFC 8489 §14.8, RFC 8445 §16.2, RFC 8656 §19). */
-export const REASONS: Readonly<Record<number, string>> = {
+export const REASON_PHRASES: Readonly<Record<number, string>> = {
   300: 'Try Alternate',
   400: 'Bad Request',
   401: 'Unauthenticated',

@@ -1,17 +1,17 @@
-export interface Retransmissions {
-  /** When the request is sent, in milliseconds from the first time. */
-  readonly sends: readonly number[];
-  /** When the transaction has failed, if no answer has come. */
-  readonly fails: number;
+export interface RetransmissionSchedule {
+  /** Milliseconds from the first transmission. */
+  readonly sendTimes: readonly number[];
+  /** Time at which the transaction fails without a response, in milliseconds. */
+  readonly timeoutAt: number;
 }
 
 /** Rc: how often a request is sent in all. */
-const SENDS = 7;
+const MAX_SENDS = 7;
 /** Rm: how many RTOs the last one is waited for. */
-const LAST_WAIT = 16;
+const FINAL_WAIT_RTOS = 16;
 
-/** When a request over UDP is sent (RFC 8489 §6.2.1): the wait begins with RTO and doubles each time. */
-export function retransmissions({ rto = 500 } = {}): Retransmissions {
-  const sends = Array.from({ length: SENDS }, (_, i) => rto * (2 ** i - 1));
-  return { sends, fails: sends.at(-1)! + LAST_WAIT * rto };
+/** Returns the schedule for UDP (RFC 8489 §6.2.1): the interval starts at RTO and doubles. */
+export function getRetransmissionSchedule({ rto = 500 } = {}): RetransmissionSchedule {
+  const sendTimes = Array.from({ length: MAX_SENDS }, (_, i) => rto * (2 ** i - 1));
+  return { sendTimes, timeoutAt: sendTimes.at(-1)! + FINAL_WAIT_RTOS * rto };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Prohibited, saslprep } from './saslprep.ts';
+import { SaslprepError, saslprep } from './saslprep.ts';
 
 test('the examples of RFC 4013 §3', () => {
   expect(saslprep('I\u00adX')).toBe('IX');
@@ -7,7 +7,7 @@ test('the examples of RFC 4013 §3', () => {
   expect(saslprep('USER')).toBe('USER');
   expect(saslprep('\u00aa')).toBe('a');
   expect(saslprep('\u2168')).toBe('IX');
-  expect(() => saslprep('\u0007')).toThrow(Prohibited);
+  expect(() => saslprep('\u0007')).toThrow(SaslprepError);
 });
 
 test('visible ASCII stays as it is', () => {

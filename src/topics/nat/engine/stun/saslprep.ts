@@ -1,4 +1,4 @@
-import { hexNumber } from './bytes.ts';
+import { formatHexNumber } from './bytes.ts';
 
 /**
  * SASLprep (RFC 4013): a text as username, realm or password before it is
@@ -22,13 +22,13 @@ export function saslprep(text: string): string {
   const prepared = text.replace(SPACES, ' ').replace(MAPPED_TO_NOTHING, '').normalize('NFKC');
   const [bad] = PROHIBITED.exec(prepared) ?? [];
   if (bad === undefined) return prepared;
-  const point = hexNumber(bad.codePointAt(0)!, 4).slice(2).toUpperCase();
-  throw new Prohibited(`A username, realm or password may not have the character U+${point}.`);
+  const point = formatHexNumber(bad.codePointAt(0)!, 4).slice(2).toUpperCase();
+  throw new SaslprepError(`A username, realm or password may not have the character U+${point}.`);
 }
 
 /** A text that SASLprep refuses. */
-export class Prohibited extends Error {
-  override readonly name = 'Prohibited';
+export class SaslprepError extends Error {
+  override readonly name = 'SaslprepError';
 }
 
 /** RFC 3454 C.1.2. U+200B is in B.1 too; here it becomes a space, as it does in libraries. */

@@ -2,50 +2,50 @@ import fc from 'fast-check';
 import * as stun from 'stun';
 import { expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { hexOf, numberAt, uint } from './bytes.ts';
+import { encodeUint, readUint, toHex } from './bytes.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
 import {
   checkFingerprint,
   checkIntegrity,
-  shortTermKey,
+  deriveShortTermKey,
   withFingerprint,
   withIntegrity,
 } from './integrity.ts';
 import type { Attribute, Message } from './message.ts';
-import { messageType, typeOf } from './registry.ts';
-import { anyMessage, plainMessage, sameAddress } from './testing/random-message.ts';
+import { encodeMessageType, getAttributeType } from './registry.ts';
+import { anyMessage, isSameAddress, plainMessage } from './testing/random-message.ts';
 
 const SEED = 2100;
-/** Each way. */
+/** Number of messages in each direction. */
 const MESSAGES = scaleRuns(2000);
 
-const key = shortTermKey('VOkJxbRl1RmTxUk/WvJxBt');
+const key = deriveShortTermKey('VOkJxbRl1RmTxUk/WvJxBt');
 
-/** Types that they leave as bytes, and cannot write. */
-const UNKNOWN_TO_THEM = ['SOURCE-ADDRESS', 'CHANGED-ADDRESS', 'REQUESTED-ADDRESS-FAMILY'].map(
-  typeOf,
+/** Types that npm's `stun` (the oracle) leaves as bytes, and cannot write. */
+const UNSUPPORTED_BY_ORACLE = ['SOURCE-ADDRESS', 'CHANGED-ADDRESS', 'REQUESTED-ADDRESS-FAMILY'].map(
+  getAttributeType,
 );
-const theyKnow = ({ type }: Attribute): boolean => !UNKNOWN_TO_THEM.includes(type);
+const isSupportedByOracle = ({ type }: Attribute): boolean => !UNSUPPORTED_BY_ORACLE.includes(type);
 
 /** An attribute’s value as we write it. */
 function bytesOfValue(attribute: Attribute, transactionId: Uint8Array): string {
   const alone = encode({ class: 'request', method: 1, transactionId, attributes: [attribute] });
-  return hexOf(alone.subarray(24, 24 + numberAt(alone, 22, 24)));
+  return toHex(alone.subarray(24, 24 + readUint(alone, 22, 24)));
 }
 
-/** Their address, family and port are ours. */
+/** Asserts that the oracle's address, family and port equal ours. */
 function expectAddress(value: unknown, { address, port }: { address: string; port: number }) {
   const theirs = value as { address: string; port: number; family: string };
   expect(theirs.port).toBe(port);
   expect(theirs.family).toBe(address.includes(':') ? 'IPv6' : 'IPv4');
-  expect([theirs.address, sameAddress(theirs.address, address)]).toEqual([theirs.address, true]);
+  expect([theirs.address, isSameAddress(theirs.address, address)]).toEqual([theirs.address, true]);
 }
 
-/** What they read of an attribute says the same as ours. */
+/** Asserts that the oracle's attribute value equals ours. */
 function expectSame(value: unknown, ours: Attribute): void {
-  const bytes = () => hexOf(new Uint8Array(value as Buffer));
-  if (!theyKnow(ours)) {
+  const bytes = () => toHex(new Uint8Array(value as Buffer));
+  if (!isSupportedByOracle(ours)) {
     expect(bytes()).toBe(bytesOfValue(ours, new Uint8Array(12)));
     return;
   }
@@ -58,7 +58,7 @@ function expectSame(value: unknown, ours: Attribute): void {
       expect((value as Buffer).toString()).toBe(ours.text);
       break;
     case 'hmac':
-      expect(bytes()).toBe(hexOf(ours.hmac));
+      expect(bytes()).toBe(toHex(ours.hmac));
       break;
     case 'number':
       expect(value).toBe(ours.number);
@@ -67,13 +67,13 @@ function expectSame(value: unknown, ours: Attribute): void {
       expect(bytes()).toBe('');
       break;
     case 'tie-breaker':
-      expect(bytes()).toBe(hexOf(uint(ours.tieBreaker, 8)));
+      expect(bytes()).toBe(toHex(encodeUint(ours.tieBreaker, 8)));
       break;
     case 'error': {
       // 2.1.0 reads 4 · (1 + 100) where 401 is 4 · 100 + 1, and takes five reserved bits for
       // the class’s. Both parts of the code are in what it reads.
       const third = ((ours.reserved ?? 0) & 0x1f) * 8 + Math.floor(ours.code / 100);
-      // It reads the reason as ASCII, and drops one of 128 bytes and more.
+      // The oracle reads the reason as ASCII, and drops one of 128 bytes and more.
       const ascii = Buffer.from(ours.reason).toString('ascii');
       const reason = ascii.length < 128 ? ascii : '';
       expect(value).toEqual({ code: third * ((ours.code % 100) + 100), reason });
@@ -98,15 +98,15 @@ function expectSame(value: unknown, ours: Attribute): void {
       expect(value).toBe(ours.id * 0x10000 + ours.cost);
       break;
     case 'data':
-      expect(bytes()).toBe(hexOf(ours.data));
+      expect(bytes()).toBe(toHex(ours.data));
       break;
     case 'unknown':
-      expect(bytes()).toBe(hexOf(ours.bytes));
+      expect(bytes()).toBe(toHex(ours.bytes));
       break;
   }
 }
 
-/** The arguments that they make an attribute from. */
+/** Returns the arguments for the oracle's `addAttribute`. */
 function valuesFor(ours: Attribute): readonly unknown[] {
   switch (ours.kind) {
     case 'address':
@@ -119,7 +119,7 @@ function valuesFor(ours: Attribute): readonly unknown[] {
     case 'flag':
       return [];
     case 'tie-breaker':
-      return [Buffer.from(uint(ours.tieBreaker, 8))];
+      return [Buffer.from(encodeUint(ours.tieBreaker, 8))];
     case 'error':
       return [ours.code, ours.reason];
     case 'types':
@@ -131,7 +131,7 @@ function valuesFor(ours: Attribute): readonly unknown[] {
     case 'transport':
       return [ours.protocol * 0x1000000];
     case 'even-port':
-      return [Buffer.from(uint(ours.next ? 0x80 : 0, 1))];
+      return [Buffer.from(encodeUint(ours.next ? 0x80 : 0, 1))];
     case 'network':
       return [ours.id * 0x10000 + ours.cost];
     case 'data':
@@ -141,13 +141,13 @@ function valuesFor(ours: Attribute): readonly unknown[] {
   }
 }
 
-/** What they can write. */
+/** Messages that the oracle can encode. */
 const writable = plainMessage.map((message) => ({
   ...message,
-  attributes: message.attributes.filter(theyKnow),
+  attributes: message.attributes.filter(isSupportedByOracle),
 }));
 
-/** They refuse port 0 where it is not XORed. */
+/** The oracle rejects port 0 unless it is XORed. */
 const hasPort = (message: Message) =>
   message.attributes.every((each) => each.kind !== 'address' || each.address.port !== 0);
 
@@ -155,8 +155,8 @@ test(`stun 2.1.0 reads what we write (${MESSAGES} messages, seed ${SEED})`, () =
   fc.assert(
     fc.property(anyMessage.filter(hasPort), (message) => {
       const theirs = stun.decode(Buffer.from(encode(message)));
-      expect(theirs.type).toBe(messageType(message.class, message.method));
-      expect(hexOf(theirs.transactionId)).toBe(hexOf(message.transactionId));
+      expect(theirs.type).toBe(encodeMessageType(message.class, message.method));
+      expect(toHex(theirs.transactionId)).toBe(toHex(message.transactionId));
       const attributes = [...theirs];
       expect(attributes.map(({ type }) => type)).toEqual(
         message.attributes.map(({ type }) => type),
@@ -172,27 +172,27 @@ test(`stun 2.1.0 reads what we write (${MESSAGES} messages, seed ${SEED})`, () =
 test(`we read what stun 2.1.0 writes (${MESSAGES} messages, seed ${SEED})`, () => {
   fc.assert(
     fc.property(writable.filter(hasPort), (message) => {
-      const type = messageType(message.class, message.method);
+      const type = encodeMessageType(message.class, message.method);
       const theirs = stun.createMessage(type, Buffer.from(message.transactionId));
       for (const ours of message.attributes) theirs.addAttribute(ours.type, ...valuesFor(ours));
       theirs.addMessageIntegrity(key);
       theirs.addFingerprint();
       const decoding = decode(theirs.toBuffer());
       if (!decoding.ok) throw new Error(decoding.reason);
-      expect(checkIntegrity(decoding, key)?.holds).toBe(true);
-      expect(checkFingerprint(decoding)?.holds).toBe(true);
+      expect(checkIntegrity(decoding, key)?.isValid).toBe(true);
+      expect(checkFingerprint(decoding)?.isValid).toBe(true);
       const { attributes } = decoding.message;
       expect({ ...decoding.message, attributes: attributes.slice(0, -2) }).toEqual(message);
       // And as we write it, byte for byte.
       const sealed = withFingerprint(withIntegrity(message, key));
-      expect(hexOf(encode(sealed))).toBe(hexOf(theirs.toBuffer()));
+      expect(toHex(encode(sealed))).toBe(toHex(theirs.toBuffer()));
     }),
     { numRuns: MESSAGES, seed: SEED },
   );
 });
 
 test(`stun 2.1.0 finds our seals whole, and broken ones broken (seed ${SEED})`, () => {
-  // To check them it writes the message anew, and an error it has read wrong.
+  // The oracle re-encodes a message to verify it, and misreads ERROR-CODE.
   const readable = writable.filter(
     (message) => hasPort(message) && message.attributes.every(({ kind }) => kind !== 'error'),
   );

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
-import { CARRIER, CARRIER_HAIRPIN, type Carriers } from '../pair.ts';
+import { CARRIER, CARRIER_HAIRPIN, type UpstreamDevices } from '../pair.ts';
 
 /** None, one on either side, one in front of both with or without hairpin, or a hard one. */
-export const anyCarriers: fc.Arbitrary<Carriers> = fc.constantFrom<Carriers[]>(
+export const anyCarriers: fc.Arbitrary<UpstreamDevices> = fc.constantFrom<UpstreamDevices[]>(
   {},
   { a: CARRIER },
   { b: CARRIER },

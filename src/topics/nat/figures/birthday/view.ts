@@ -1,89 +1,91 @@
 import type { Frame } from '../../../../lab/engine.ts';
-import { type BirthdayAction, hitPort, percent } from '../../engine/birthday/engine.ts';
-import { chance } from '../../engine/birthday/formula.ts';
+import { type BirthdayAction, formatPercent, getHitPort } from '../../engine/birthday/engine.ts';
+import { computeHitProbability } from '../../engine/birthday/formula.ts';
 import { FIRST_PORT } from '../../engine/birthday/trial.ts';
 import type { BirthdayEvent, BirthdayState } from '../../engine/birthday/types.ts';
 
 export type BirthdayFrame = Frame<BirthdayState, BirthdayAction, BirthdayEvent>;
 
 /** A port in the strip: which row it is in, and how far along, 0 to 1. */
-export interface Mark {
+export interface PortMark {
   readonly row: number;
   readonly along: number;
 }
 
-export interface Bin {
+/** Number of trials whose hit took more than `from` and at most `to` guesses. */
+export interface HistogramBin {
   readonly from: number;
   readonly to: number;
   readonly count: number;
-  /** What the formula expects of so many runs. */
+  /** Count that the formula predicts. */
   readonly expected: number;
 }
 
 export interface BirthdayView {
   readonly rows: number;
   readonly rowLabels: readonly number[];
-  readonly open: readonly Mark[];
-  readonly missed: readonly Mark[];
+  readonly open: readonly PortMark[];
+  readonly missed: readonly PortMark[];
   /** Guesses that are new in this frame. */
-  readonly fresh: readonly Mark[];
-  readonly hit: Mark | null;
-  readonly opened: string;
-  readonly tried: string;
-  readonly chance: string;
-  readonly bins: readonly Bin[];
-  readonly beyond: number;
+  readonly newGuesses: readonly PortMark[];
+  readonly hit: PortMark | null;
+  readonly openedLabel: string;
+  readonly triedLabel: string;
+  readonly hitChanceSoFar: string;
+  readonly bins: readonly HistogramBin[];
+  readonly failedRuns: number;
   readonly runs: number;
-  readonly tallest: number;
-  readonly measured: string;
-  readonly formula: string;
+  readonly maxBarCount: number;
+  readonly measuredHitRate: string;
+  readonly expectedHitRate: string;
 }
 
 /** All 16-bit ports, in rows of equally many. */
-const ALL = 65_536;
+const PORT_SPACE = 65_536;
 const BINS = 32;
 
-export function birthdayView(
+export function createBirthdayView(
   frames: readonly BirthdayFrame[],
   index: number,
   rows: number,
 ): BirthdayView {
   const { state, events } = frames[index]!;
-  const { config, open, opened, guesses, tried, hits } = state;
-  const each = Math.ceil(ALL / rows);
-  const mark = (port: number): Mark => ({
+  const { config, openPorts, openedCount, guesses, guessCount, hits } = state;
+  const each = Math.ceil(PORT_SPACE / rows);
+  const mark = (port: number): PortMark => ({
     row: Math.floor(port / each),
     along: (port % each) / each,
   });
-  const hit = hitPort(state);
+  const hit = getHitPort(state);
   const [event] = events;
-  const news = event?.kind === 'miss' ? event.count : 0;
+  const newCount = event?.kind === 'miss' ? event.count : 0;
   const wide = Math.ceil(config.probes / BINS);
   const bins = Array.from({ length: BINS }, (_, i) => {
     const [from, to] = [i * wide, Math.min(config.probes, (i + 1) * wide)];
     const count = hits.filter((n) => n > from && n <= to).length;
-    const share = chance(config.sockets, to) - chance(config.sockets, from);
+    const share =
+      computeHitProbability(config.sockets, to) - computeHitProbability(config.sockets, from);
     return { from, to, count, expected: share * hits.length };
   });
   const within = hits.filter((n) => n > 0).length;
   return {
     rows,
     rowLabels: Array.from({ length: rows }, (_, i) => Math.max(FIRST_PORT, i * each)),
-    open: open.slice(0, opened).map(mark),
+    open: openPorts.slice(0, openedCount).map(mark),
     missed: guesses
-      .slice(0, tried - news)
+      .slice(0, guessCount - newCount)
       .filter((port) => port !== hit)
       .map(mark),
-    fresh: guesses.slice(tried - news, tried).map(mark),
+    newGuesses: guesses.slice(guessCount - newCount, guessCount).map(mark),
     hit: hit === null ? null : mark(hit),
-    opened: `${opened} of ${config.sockets} open`,
-    tried: `${tried} of ${config.probes} tried`,
-    chance: percent(chance(opened, tried)),
+    openedLabel: `${openedCount} of ${config.sockets} open`,
+    triedLabel: `${guessCount} of ${config.probes} tried`,
+    hitChanceSoFar: formatPercent(computeHitProbability(openedCount, guessCount)),
     bins,
-    beyond: hits.filter((n) => n < 0).length,
+    failedRuns: hits.filter((n) => n < 0).length,
     runs: hits.length,
-    tallest: Math.max(4, ...bins.flatMap(({ count, expected }) => [count, expected])),
-    measured: hits.length > 1 ? percent(within / hits.length) : '',
-    formula: percent(chance(config.sockets, config.probes)),
+    maxBarCount: Math.max(4, ...bins.flatMap(({ count, expected }) => [count, expected])),
+    measuredHitRate: hits.length > 1 ? formatPercent(within / hits.length) : '',
+    expectedHitRate: formatPercent(computeHitProbability(config.sockets, config.probes)),
   };
 }

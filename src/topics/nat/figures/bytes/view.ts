@@ -1,21 +1,25 @@
 import type { Frame } from '../../../../lab/engine.ts';
-import { type ReadingAction, readingOf, sealsOf } from '../../engine/reading/engine.ts';
-import type { ReadingEvent, ReadingState } from '../../engine/reading/types.ts';
-import { bytesOf } from '../../engine/stun/bytes.ts';
+import {
+  decodeMessage,
+  type InspectorAction,
+  verifyMessage,
+} from '../../engine/inspector/engine.ts';
+import type { InspectorEvent, InspectorState } from '../../engine/inspector/types.ts';
+import { fromHex } from '../../engine/stun/bytes.ts';
 import type { Field } from '../../engine/stun/message.ts';
 
-export type ReadingFrame = Frame<ReadingState, ReadingAction, ReadingEvent>;
+export type InspectorFrame = Frame<InspectorState, InspectorAction, InspectorEvent>;
 
 export interface ByteView {
-  readonly at: number;
+  readonly offset: number;
   readonly hex: string;
   readonly field: number;
-  readonly read: boolean;
-  readonly here: boolean;
-  /** One of its bits was flipped. */
+  readonly isVisited: boolean;
+  readonly isSelected: boolean;
+  /** Whether one of the byte's bits was flipped. */
   readonly flipped: boolean;
-  /** It is in the mask of the field that is read. */
-  readonly mask: boolean;
+  /** Whether the byte belongs to the selected field's XOR mask. */
+  readonly isMask: boolean;
 }
 
 /** Bytes of one attribute, or of the header, that stand together. */
@@ -33,51 +37,51 @@ export interface BytesView {
   readonly bytes: readonly ByteView[];
   readonly groups: readonly GroupView[];
   readonly fields: readonly Field[];
-  readonly current: number;
-  /** The lines of the sum, as far as it is uncovered. */
-  readonly sum: readonly XorRow[];
-  readonly seals: readonly { readonly name: string; readonly holds: boolean }[];
-  readonly fault: { readonly at: number; readonly words: string } | null;
+  readonly selectedField: number;
+  /** Raw bytes, mask, and the result as far as it is unmasked. */
+  readonly xorRows: readonly XorRow[];
+  readonly verifications: readonly { readonly name: string; readonly isValid: boolean }[];
+  readonly fault: { readonly at: number; readonly message: string } | null;
 }
 
 const hex = (byte: number): string => byte.toString(16).padStart(2, '0');
 
-export function bytesView({ state }: ReadingFrame): BytesView {
-  const reading = readingOf(state);
+export function createBytesView({ state }: InspectorFrame): BytesView {
+  const reading = decodeMessage(state);
   const { fields } = reading;
   const here = fields[state.field];
-  const bytes = [...bytesOf(state.message)].map((byte, at): ByteView => {
-    const field = fields.findIndex(({ from, to }) => at >= from && at < to);
+  const bytes = [...fromHex(state.message)].map((byte, offset): ByteView => {
+    const field = fields.findIndex(({ from, to }) => offset >= from && offset < to);
     const mask = here?.xor?.maskAt;
     return {
-      at,
+      offset,
       hex: hex(byte),
       field,
-      read: field >= 0 && field <= state.field,
-      here: field >= 0 && field === state.field,
-      flipped: state.flipped !== null && Math.floor(state.flipped / 8) === at,
-      mask: !!mask && at >= mask.from && at < mask.to,
+      isVisited: field >= 0 && field <= state.field,
+      isSelected: field >= 0 && field === state.field,
+      flipped: state.flippedBit !== null && Math.floor(state.flippedBit / 8) === offset,
+      isMask: !!mask && offset >= mask.from && offset < mask.to,
     };
   });
-  const { integrity, fingerprint } = sealsOf(state);
-  const whole = state.field >= fields.length - 1 || state.flipped !== null;
+  const { integrity, fingerprint } = verifyMessage(state);
+  const whole = state.field >= fields.length - 1 || state.flippedBit !== null;
   return {
     bytes,
-    groups: groupsOf(fields),
+    groups: groupFields(fields),
     fields,
-    current: state.field,
-    sum: here?.xor ? sumOf(here, state.uncovered) : [],
-    seals: whole
+    selectedField: state.field,
+    xorRows: here?.xor ? createXorRows(here, state.unmaskedBytes) : [],
+    verifications: whole
       ? [
-          ...(integrity === null ? [] : [{ name: 'Integrity', holds: integrity }]),
-          ...(fingerprint === null ? [] : [{ name: 'Fingerprint', holds: fingerprint }]),
+          ...(integrity === null ? [] : [{ name: 'Integrity', isValid: integrity }]),
+          ...(fingerprint === null ? [] : [{ name: 'Fingerprint', isValid: fingerprint }]),
         ]
       : [],
-    fault: reading.ok ? null : { at: reading.offset, words: reading.reason },
+    fault: reading.ok ? null : { at: reading.offset, message: reading.reason },
   };
 }
 
-function sumOf({ xor }: Field, uncovered: number): readonly XorRow[] {
+function createXorRows({ xor }: Field, uncovered: number): readonly XorRow[] {
   const { raw, mask, result } = xor!;
   return [
     { name: 'sent', bytes: [...raw].map(hex) },
@@ -87,7 +91,7 @@ function sumOf({ xor }: Field, uncovered: number): readonly XorRow[] {
 }
 
 /** The header, and each attribute by the first words of its type’s meaning. */
-function groupsOf(fields: readonly Field[]): readonly GroupView[] {
+function groupFields(fields: readonly Field[]): readonly GroupView[] {
   const groups: GroupView[] = [{ name: 'Header', from: 0 }];
   for (const { name, from, meaning } of fields) {
     if (name !== 'Attribute type') continue;

@@ -1,60 +1,63 @@
 <script lang="ts">
 import type { StageController } from '../../../../player/stage.ts';
-import { type KindId, kindOf } from '../../engine/kinds.ts';
-import { CIRCUMSTANCES, circumstancesOf } from '../../engine/table/circumstances.ts';
+import { type DeviceKindId, getDeviceKind } from '../../engine/kinds.ts';
+import { describeCell } from '../../engine/matrix/captions.ts';
 import {
-  type Cell,
   cellKey,
-  GUESSES,
+  findNextCellToGuess,
   isFull,
-  nextToGuess,
-  type TableState,
-} from '../../engine/table/types.ts';
-import { cellWords } from '../../engine/table/words.ts';
+  type MatrixCell,
+  type MatrixState,
+  PREDICTIONS,
+} from '../../engine/matrix/types.ts';
+import { getMatrixVariant, MATRIX_VARIANTS } from '../../engine/matrix/variants.ts';
 
-/** Under which circumstances it is played, which cell is looked at, and what is expected of it. */
+/** Controls of the matrix: variant, selected cell, and the reader's prediction. */
 interface Props {
-  table: TableState;
-  play: StageController;
-  /** The caption, which need not be said twice. */
-  says: string;
-  picked: { readonly a: KindId; readonly b: KindId } | null;
-  onpick: (a: KindId, b: KindId) => void;
+  table: MatrixState;
+  controller: StageController;
+  /** Current caption, which the panel does not repeat. */
+  caption: string;
+  picked: { readonly a: DeviceKindId; readonly b: DeviceKindId } | null;
+  onpick: (a: DeviceKindId, b: DeviceKindId) => void;
 }
-const { table, play, says, picked, onpick }: Props = $props();
-const { kinds, circumstances } = $derived(table.config);
+const { table, controller, caption, picked, onpick }: Props = $props();
+const { kinds, variant } = $derived(table.config);
 const chosen = $derived(picked && table.cells[cellKey(picked.a, picked.b)]);
-/** It is there from the start, so that nothing moves when the table is full. */
-const guessable = $derived(circumstancesOf(circumstances).noGuessing === null);
+/** Whether the guessing button is rendered; it is from the start, so that the layout is stable. */
+const guessable = $derived(getMatrixVariant(variant).guessingRefusal === null);
 
 /** The other side is, until it is chosen, behind the same. */
-function choose(side: 'a' | 'b', kind: KindId) {
+function choose(side: 'a' | 'b', kind: DeviceKindId) {
   const pair = { a: picked?.a ?? kind, b: picked?.b ?? kind, [side]: kind };
   onpick(pair.a, pair.b);
 }
 
-function begin(id: string) {
-  play.act({ type: 'circumstances', id });
-  play.playToEnd('through');
+function restartWith(id: string) {
+  controller.act({ type: 'circumstances', id });
+  controller.playToEnd('through');
 }
 
 /** Cell by cell: each takes a moment, and a reader may stop it by going elsewhere. */
 async function guessPorts() {
-  for (let done = table.guessed; table.guessed === done && nextToGuess(table) !== null; ) {
-    play.act({ type: 'guessing' });
-    done = table.guessed;
+  for (
+    let done = table.lastGuessedKey;
+    table.lastGuessedKey === done && findNextCellToGuess(table) !== null;
+  ) {
+    controller.act({ type: 'guessing' });
+    done = table.lastGuessedKey;
     await new Promise((resolve) => setTimeout(resolve));
   }
 }
 
-async function openPackets(cell: Cell) {
-  const [{ packetsOf }, { encodeRun }] = await Promise.all([
+async function openPackets(cell: MatrixCell) {
+  const [{ createCellRun }, { encodeRun }] = await Promise.all([
     import('./packets.ts'),
     import('../../../../lab/link.ts'),
   ]);
-  const run = packetsOf(circumstances, cell, table.seed);
+  const run = createCellRun(variant, cell, table.seed);
   const link = run.config ? `&a=${encodeRun(run)}` : '';
-  // Where it ended: the question is why. The table stays open in its own tab.
+  // Opens the run at its outcome, in a new tab so that the matrix stays open.
   const moment = run.scenario === 'birthday' ? 'hit' : 'end';
   open(`/embed/nat/${run.scenario}/?v=1&f=${moment}${link}`, '_blank', 'noopener');
 }
@@ -63,14 +66,14 @@ async function openPackets(cell: Cell) {
 <div class="row" role="group" aria-label="Circumstances">
   <label>
     Circumstances
-    <select value={circumstances} onchange={(e) => begin(e.currentTarget.value)}>
-      {#each CIRCUMSTANCES as { id, title } (id)}<option value={id}>{title}</option>{/each}
+    <select value={variant} onchange={(e) => restartWith(e.currentTarget.value)}>
+      {#each MATRIX_VARIANTS as { id, title } (id)}<option value={id}>{title}</option>{/each}
     </select>
   </label>
   {#if guessable}
     <button
       type="button"
-      disabled={!isFull(table) || nextToGuess(table) === null}
+      disabled={!isFull(table) || findNextCellToGuess(table) === null}
       onclick={guessPorts}
     >Guess ports too</button>
   {/if}
@@ -81,21 +84,21 @@ async function openPackets(cell: Cell) {
       {side.toUpperCase()}
       <select
         value={picked?.[side] ?? ''}
-        onchange={(e) => choose(side, e.currentTarget.value as KindId)}
+        onchange={(e) => choose(side, e.currentTarget.value as DeviceKindId)}
       >
         {#if !picked}<option value="">a kind …</option>{/if}
-        {#each kinds as kind (kind)}<option value={kind}>{kindOf(kind).title}</option>{/each}
+        {#each kinds as kind (kind)}<option value={kind}>{getDeviceKind(kind).title}</option>{/each}
       </select>
     </label>
   {/each}
   {#if picked && !chosen}
     <span>What do you expect?</span>
-    {#each GUESSES as guess (guess)}
-      <button type="button" onclick={() => play.act({ type: 'cell', ...picked, guess })}>{guess}</button>
+    {#each PREDICTIONS as guess (guess)}
+      <button type="button" onclick={() => controller.act({ type: 'cell', ...picked, guess })}>{guess}</button>
     {/each}
   {:else if chosen}
     <button type="button" onclick={() => openPackets(chosen)}>{chosen.outcome.path === 'birthday' ? 'See how ports are guessed' : 'See its packets'}</button>
-    {#if !says.includes(cellWords(chosen))}<p>{cellWords(chosen)}</p>{/if}
+    {#if !caption.includes(describeCell(chosen))}<p>{describeCell(chosen)}</p>{/if}
   {:else}
     <span>Press a cell: guess what becomes of it, or see why. In each, A sends first.</span>
   {/if}

@@ -1,40 +1,47 @@
 <script lang="ts">
-import { mixOf, mixWords, percent, WAYS } from '../../engine/table/mix.ts';
-import type { TableState } from '../../engine/table/types.ts';
+import {
+  computePathShares,
+  describePathShares,
+  formatPercent,
+  PATH_KINDS,
+} from '../../engine/matrix/path-shares.ts';
+import type { MatrixState } from '../../engine/matrix/types.ts';
 
-/** What the cells come to for many peers, of whom some are behind a hard NAT. */
+/** Bar of path shares in a population with an adjustable share of symmetric NATs. */
 interface Props {
-  table: TableState;
+  table: MatrixState;
   /** Whether a reader can move the slider. */
-  live: boolean;
+  isInteractive: boolean;
 }
-const { table, live }: Props = $props();
-/** Of 100 peers, those behind a hard NAT. */
-let hard = $state(20);
-const mix = $derived(mixOf(table.cells, hard / 100));
+const { table, isInteractive }: Props = $props();
+/** Percentage of peers behind a symmetric NAT. */
+let hardPercent = $state(20);
+const mix = $derived(computePathShares(table.cells, hardPercent / 100));
 const peers = $derived(
-  `Of 100 peers ${hard} ${hard === 1 ? 'is' : 'are'} behind a symmetric NAT, ${100 - hard} behind a port-restricted cone.`,
+  `Of 100 peers ${hardPercent} ${hardPercent === 1 ? 'is' : 'are'} behind a symmetric NAT, ${100 - hardPercent} behind a port-restricted cone.`,
 );
-const found = $derived(
-  mix ? `${mixWords(mix)}.` : 'What becomes of them is not known before these two are played.',
+const summary = $derived(
+  mix
+    ? `${describePathShares(mix)}.`
+    : 'What becomes of them is not known before these two are played.',
 );
-const WORDS = { direct: 'direct', punched: 'punched', birthday: 'guessed', relayed: 'relay' };
+const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed', relayed: 'relay' };
 </script>
 
 <div class="mix">
   <label>
     <span>{peers}</span>
-    {#if live}
-      <input type="range" min="0" max="100" bind:value={hard} aria-label="Peers of 100 behind a symmetric NAT" aria-valuetext="{hard} of 100. {found}" />
+    {#if isInteractive}
+      <input type="range" min="0" max="100" bind:value={hardPercent} aria-label="Peers of 100 behind a symmetric NAT" aria-valuetext="{hardPercent} of 100. {summary}" />
     {/if}
   </label>
   <div class="bar" aria-hidden="true">
-    {#each WAYS as way (way)}
-      {@const share = mix?.[way] ?? 0}
-      {#if share > 0}<span class={way} style:flex={share}>{share > 0.12 ? `${WORDS[way]} ${percent(share)}` : ''}</span>{/if}
+    {#each PATH_KINDS as pathKind (pathKind)}
+      {@const share = mix?.[pathKind] ?? 0}
+      {#if share > 0}<span class={pathKind} style:flex={share}>{share > 0.12 ? `${PATH_LABELS[pathKind]} ${formatPercent(share)}` : ''}</span>{/if}
     {/each}
   </div>
-  <p><strong>{found}</strong> Tailscale reports that <a href="https://tailscale.com/blog/nat-traversal-improvements-pt-1">more than 90 %</a> of its connections are direct, and of 4.4 million measured attempts at punching <a href="https://arxiv.org/abs/2510.27500">70 %</a> got through. Those peers are behind many more kinds than two.</p>
+  <p><strong>{summary}</strong> Tailscale reports that <a href="https://tailscale.com/blog/nat-traversal-improvements-pt-1">more than 90 %</a> of its connections are direct, and of 4.4 million measured attempts at punching <a href="https://arxiv.org/abs/2510.27500">70 %</a> got through. Those peers are behind many more kinds than two.</p>
 </div>
 
 <style>

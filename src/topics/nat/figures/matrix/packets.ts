@@ -1,17 +1,17 @@
 import type { Run } from '../../../../lab/timeline.ts';
-import { SHOWN_SEED } from '../../engine/birthday/formula.ts';
-import { kindOf } from '../../engine/kinds.ts';
-import type { PlayConfig } from '../../engine/play/types.ts';
+import { DEMO_SEED } from '../../engine/birthday/formula.ts';
+import { getDeviceKind } from '../../engine/kinds.ts';
+import type { MatrixCell } from '../../engine/matrix/types.ts';
 import {
-  askersOf,
-  type CircumstancesId,
-  circumstancesOf,
-} from '../../engine/table/circumstances.ts';
-import type { Cell } from '../../engine/table/types.ts';
-import { playScenarios } from '../../play-scenarios.ts';
+  getMatrixVariant,
+  listPortMappingPeers,
+  type MatrixVariantId,
+} from '../../engine/matrix/variants.ts';
+import type { TraversalConfig } from '../../engine/traversal/types.ts';
+import { traversalScenarios } from '../../traversal-scenarios.ts';
 
 /** The scenario that shows packets under the same circumstances. */
-const SHOWN: Readonly<Record<CircumstancesId, string>> = {
+const SCENARIO_BY_VARIANT: Readonly<Record<MatrixVariantId, string>> = {
   plain: 'two-cones',
   asked: 'asked-port',
   'carrier-a': 'double-nat',
@@ -23,18 +23,17 @@ const SHOWN: Readonly<Record<CircumstancesId, string>> = {
 };
 
 /** The run that shows a cell’s packets, from its beginning. */
-export function packetsOf(id: CircumstancesId, cell: Cell, seed: number): Run {
+export function createCellRun(id: MatrixVariantId, cell: MatrixCell, seed: number): Run {
   const { a, b, outcome } = cell;
   // A thousand guesses are shown as ports, not packet by packet.
-  if (outcome.path === 'birthday')
-    return { scenario: 'birthday', seed: SHOWN_SEED, deviations: [] };
-  const scenario = shownIn(id, cell);
-  const own: PlayConfig = playScenarios.find((each) => each.id === scenario)!.config;
-  const config: PlayConfig = {
+  if (outcome.path === 'birthday') return { scenario: 'birthday', seed: DEMO_SEED, deviations: [] };
+  const scenario = pickScenario(id, cell);
+  const own: TraversalConfig = traversalScenarios.find((each) => each.id === scenario)!.config;
+  const config: TraversalConfig = {
     ...own,
     a,
     b,
-    // Only where it is used: what is told of the others has fewer packets without it.
+    // The relay is enabled only if used, which keeps the other runs short.
     relay: own.relay || outcome.path === 'relayed',
     offersHost: own.offersHost || areNeighbours(id, cell),
   };
@@ -43,15 +42,17 @@ export function packetsOf(id: CircumstancesId, cell: Cell, seed: number): Run {
 }
 
 /** Whether a side’s own address is one of the network that both share. */
-const areNeighbours = (id: CircumstancesId, { a, b }: Cell): boolean =>
-  circumstancesOf(id).pair.carriers?.shared !== undefined &&
-  [a, b].some((kind) => (kindOf(kind).rules?.translation ?? 'firewall') === 'firewall');
+const areNeighbours = (id: MatrixVariantId, { a, b }: MatrixCell): boolean =>
+  getMatrixVariant(id).overrides.carriers?.shared !== undefined &&
+  [a, b].some((kind) => (getDeviceKind(kind).rules?.translation ?? 'firewall') === 'firewall');
 
-function shownIn(id: CircumstancesId, cell: Cell): string {
-  const nobodyAsks = askersOf(id, cell).length === 0;
+function pickScenario(id: MatrixVariantId, cell: MatrixCell): string {
+  const nobodyAsks = listPortMappingPeers(id, cell).length === 0;
   if (id === 'plain' || (id === 'asked' && nobodyAsks)) {
-    // Where only the relay is left, it is seen in use.
-    return cell.outcome.path === 'relayed' ? 'hard-and-easy' : SHOWN.plain;
+    // Relayed cells use a scenario that shows the relay.
+    return cell.outcome.path === 'relayed' ? 'hard-and-easy' : SCENARIO_BY_VARIANT.plain;
   }
-  return id === 'carrier-asked' && nobodyAsks ? SHOWN.carrier : SHOWN[id];
+  return id === 'carrier-asked' && nobodyAsks
+    ? SCENARIO_BY_VARIANT.carrier
+    : SCENARIO_BY_VARIANT[id];
 }

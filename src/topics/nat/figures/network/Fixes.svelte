@@ -1,30 +1,30 @@
 <script lang="ts">
 import Machine from '../../../../drawing/Machine.svelte';
 import Packet from '../../../../drawing/Packet.svelte';
-import type { Advice, Tried } from '../../engine/remedies/fix.ts';
-import { MENUS } from '../../engine/remedies/menus.ts';
+import type { RemedyReport, RemedyResult } from '../../engine/remedies/evaluate.ts';
+import { PRODUCT_MENUS } from '../../engine/remedies/menus.ts';
 
-/** What was tried on a pair that has no way of its own, and what came of it, cheapest first. */
+/** List of simulated remedies and their outcomes, cheapest first. */
 interface Props {
-  advice: Advice;
-  /** The one that the picture plays; `null` while it plays the pair as it is. */
-  chosen: Tried | null;
-  /** The one that was played last, or the cheapest that works. */
-  last: Tried | undefined;
-  choose: (tried: Tried | null) => void;
+  advice: RemedyReport;
+  /** Remedy that the figure plays; `null` for the unchanged pair. */
+  selected: RemedyResult | null;
+  /** Most recently played remedy, or the cheapest that works. */
+  last: RemedyResult | undefined;
+  onselect: (tried: RemedyResult | null) => void;
 }
-const { advice, chosen, last, choose }: Props = $props();
+const { advice, selected, last, onselect }: Props = $props();
 
-const whose = ({ side, where }: Pick<Tried, 'side' | 'where'>): string => {
+const describeTarget = ({ side, where }: Pick<RemedyResult, 'side' | 'where'>): string => {
   const thing = { program: 'program', router: 'router', network: 'network', servers: 'servers' }[
     where
   ];
   if (side === null) return '';
   return side === 'both' ? `both ${thing}s` : `${side.toUpperCase()}’s ${thing}`;
 };
-const menusOf = ({ remedy, and }: Tried) =>
-  [remedy, and?.remedy].flatMap((id) => (id && MENUS[id]) ?? []);
-const soon = ({ outcome }: Tried): string =>
+const listMenus = ({ remedy, and }: RemedyResult) =>
+  [remedy, and?.remedy].flatMap((id) => (id && PRODUCT_MENUS[id]) ?? []);
+const formatConnectTime = ({ outcome }: RemedyResult): string =>
   outcome.firstDataAtMs === null ? '' : `in ${(outcome.firstDataAtMs / 1000).toFixed(2)} s`;
 </script>
 
@@ -39,21 +39,21 @@ const soon = ({ outcome }: Tried): string =>
   </svg>
 {/snippet}
 
-{#snippet lines(tried: readonly Tried[], works: boolean)}
+{#snippet lines(tried: readonly RemedyResult[], works: boolean)}
   <ul>
     {#each tried as each (`${each.remedy} ${each.side} ${each.and?.remedy} ${each.and?.side}`)}
       <li>
-        <button type="button" class="told" aria-pressed={chosen === each} onclick={() => choose(each)}>
+        <button type="button" class="told" aria-pressed={selected === each} onclick={() => onselect(each)}>
           {@render picture(works)}
           <span>
-            <strong>{each.words}</strong> {whose(each)}
-            {#if each.and}<br /><strong>{each.and.words}</strong> {whose(each.and)}{/if}
+            <strong>{each.words}</strong> {describeTarget(each)}
+            {#if each.and}<br /><strong>{each.and.words}</strong> {describeTarget(each.and)}{/if}
           </span>
-          {#if works}<b>{soon(each)}</b>{/if}
+          {#if works}<b>{formatConnectTime(each)}</b>{/if}
         </button>
-        {#if chosen === each && menusOf(each).length > 0}
+        {#if selected === each && listMenus(each).length > 0}
           <dl>
-            {#each menusOf(each) as { product, path, source } (product + path)}
+            {#each listMenus(each) as { product, path, source } (product + path)}
               <dt><a href={source}>{product}</a></dt>
               <dd>{path}</dd>
             {/each}
@@ -67,8 +67,8 @@ const soon = ({ outcome }: Tried): string =>
 <div class="fixes">
   {#if last}
     <p class="choices" role="group" aria-label="What the picture plays">
-      <button type="button" aria-pressed={!chosen} onclick={() => choose(null)}>As it is</button>
-      <button type="button" aria-pressed={chosen !== null} onclick={() => choose(last)}>With the remedy</button>
+      <button type="button" aria-pressed={!selected} onclick={() => onselect(null)}>As it is</button>
+      <button type="button" aria-pressed={selected !== null} onclick={() => onselect(last)}>With the remedy</button>
     </p>
   {/if}
   {#if advice.works.length > 0}

@@ -1,26 +1,26 @@
 <script lang="ts">
 import { onMount } from 'svelte';
-import type { PlayAction } from '../../engine/play/engine.ts';
+import type { TraversalAction } from '../../engine/traversal/engine.ts';
 
-/** What can be done to a packet that is under way; it lies over the picture, at the packet. */
+/** Pop-up menu to drop, delay or duplicate an in-flight packet. */
 interface Props {
   name: string;
-  /** Its key. */
+  /** Key of the packet. */
   packet: string;
-  /** A length in CSS, and pixels. */
+  /** Position: `x` as a CSS length, `y` in pixels. */
   x: string;
   y: number;
-  onact: (action: PlayAction) => void;
+  onact: (action: TraversalAction) => void;
   onleave: (byKey: boolean) => void;
 }
 const { name, packet, x, y, onact, onleave }: Props = $props();
 const WIDTH = 232;
 /** Longer than a packet is under way, so that another one overtakes it. */
-const LATE = 100;
-const choices: readonly { readonly words: string; readonly action: PlayAction }[] = $derived([
-  { words: 'Lose it', action: { type: 'drop', packet } },
-  { words: `Hold it back ${LATE} ms`, action: { type: 'delay', packet, by: LATE } },
-  { words: 'Let it arrive twice', action: { type: 'duplicate', packet } },
+const DELAY_MS = 100;
+const choices: readonly { readonly label: string; readonly action: TraversalAction }[] = $derived([
+  { label: 'Lose it', action: { type: 'drop', packet } },
+  { label: `Hold it back ${DELAY_MS} ms`, action: { type: 'delay', packet, by: DELAY_MS } },
+  { label: 'Let it arrive twice', action: { type: 'duplicate', packet } },
 ]);
 let menu: HTMLElement;
 
@@ -51,8 +51,8 @@ function onfocusout(event: FocusEvent) {
   {onfocusout}
 >
   <p>{name}</p>
-  {#each choices as { words, action } (words)}
-    <button type="button" onclick={() => onact(action)}>{words}</button>
+  {#each choices as { label, action } (label)}
+    <button type="button" onclick={() => onact(action)}>{label}</button>
   {/each}
 </div>
 

@@ -1,13 +1,13 @@
 <script lang="ts">
-import { KINDS, type KindId } from '../../engine/kinds.ts';
+import { DEVICE_KINDS, type DeviceKindId } from '../../engine/kinds.ts';
 import type { DeviceView } from './view.ts';
 
-/** What a router remembers: a row for each door, and whom it lets in for how long. */
+/** NAT table of one device: a row for each filter rule, with its remaining time. */
 interface Props {
   device: DeviceView;
   /** Whether its rules are no longer those of its kind. */
   changed: boolean;
-  onchoose?: ((kind: KindId) => void) | undefined;
+  onchoose?: ((kind: DeviceKindId) => void) | undefined;
   onexpire?: ((row: number) => void) | undefined;
 }
 const { device, changed, onchoose, onexpire }: Props = $props();
@@ -25,15 +25,15 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
       <select
         aria-label="In front of {device.side?.toUpperCase()}"
         value={changed ? CHANGED : device.kind}
-        onchange={(event) => onchoose(event.currentTarget.value as KindId)}
+        onchange={(event) => onchoose(event.currentTarget.value as DeviceKindId)}
       >
         {#if changed}<option value={CHANGED} disabled>Rules of your own</option>{/if}
-        {#each KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+        {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
       </select>
     {/if}
   </header>
-  {#if device.translates}
-    <p>{device.translates}</p>
+  {#if device.translationLabel}
+    <p>{device.translationLabel}</p>
   {:else}
     <table>
       <thead>
@@ -44,14 +44,14 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
           <tr class:active={row.tone === 'active'} data-shared-id="row {device.id} {mapping.id} {row.id}" data-motion-phase="2">
             <td title="{mapping.inside} is seen as {mapping.outside}">{@render address(device.firewall ? mapping.inside : portOf(mapping.outside))}</td>
             <td>
-              {#if row.who}<span class="who">{row.who}</span>{/if}
-              {#if onexpire && !mapping.asked}
+              {#if row.remoteName}<span class="who">{row.remoteName}</span>{/if}
+              {#if onexpire && !mapping.isExplicit}
                 <button type="button" class="told" aria-label="Expire the row for {row.remote}" onclick={() => onexpire(row.id)}><span>{@render address(row.remote)}</span></button>
               {:else}
                 {@render address(row.remote)}
               {/if}
             </td>
-            <td>{row.left}</td>
+            <td>{row.timeLeft}</td>
           </tr>
         {:else}
           <tr><td></td><td colspan="2">nobody</td></tr>
@@ -61,7 +61,7 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
   {/if}
 </section>
 
-<!-- Where there is no room for a whole one, its port goes to the next line. -->
+<!-- The port wraps to the next line if the endpoint does not fit. -->
 {#snippet address(text: string)}
   {@const port = text.lastIndexOf(':') + 1}{text.slice(0, port)}{#if port > 1}<wbr />{/if}{text.slice(port)}
 {/snippet}

@@ -1,11 +1,11 @@
 <script lang="ts">
-import { type PairConfig, rulesOf, type SideId } from '../../engine/pair.ts';
-import { AXES, type AxisSetting, axesOf } from '../../engine/play/axes.ts';
+import { getDeviceBehavior, type PairConfig, type PeerId } from '../../engine/pair.ts';
+import { AXES, type AxisSetting, listEditableAxes } from '../../engine/traversal/axes.ts';
 
-/** What the kinds are made of, each to be set by itself. */
+/** Editor for the behavior axes of each side's device. */
 interface Props {
   config: PairConfig;
-  sides: readonly SideId[];
+  sides: readonly PeerId[];
   onset: (setting: AxisSetting) => void;
 }
 const { config, sides, onset }: Props = $props();
@@ -13,18 +13,18 @@ const { config, sides, onset }: Props = $props();
 
 <div class="axes">
   {#each sides as side (side)}
-    {@const rules = rulesOf(config, side)}
+    {@const rules = getDeviceBehavior(config, side)}
     <fieldset>
       <legend>In front of {side.toUpperCase()}</legend>
-      {#each axesOf(config, side) as axis (axis)}
+      {#each listEditableAxes(config, side) as axis (axis)}
         <label>
           <span>{AXES[axis].title}</span>
           <select
             value={rules?.[axis]}
             onchange={(event) => onset({ side, axis, value: event.currentTarget.value })}
           >
-            {#each Object.entries(AXES[axis].values) as [value, words] (value)}
-              <option {value}>{words}</option>
+            {#each Object.entries(AXES[axis].values) as [value, label] (value)}
+              <option {value}>{label}</option>
             {/each}
           </select>
         </label>

@@ -1,45 +1,45 @@
-import type { NetState, World } from '../../engine/net/types.ts';
-import { INTERNET } from '../../engine/net/world.ts';
+import { INTERNET } from '../../engine/net/topology.ts';
+import type { NetState, Topology } from '../../engine/net/types.ts';
 
-export type SideId = 'a' | 'b';
+export type PeerId = 'a' | 'b';
 export const SIDES = ['a', 'b'] as const;
 
-/** What stands between a peer and the middle, from inside to outside. */
-export interface Side {
-  readonly id: SideId;
-  /** The peer, and whoever is beside it. */
+/** IDs of one peer's hosts and devices, from inside to outside. */
+export interface SideLanes {
+  readonly id: PeerId;
+  /** The peer and other hosts in its network. */
   readonly hosts: readonly string[];
   readonly devices: readonly string[];
 }
 
-/** Who stands where, from left to right: peers at the ends, their devices, and the middle. */
+/** Horizontal layout: peers at the ends, then their devices, and the middle. */
 export interface Lanes {
-  readonly a: Side;
-  readonly b: Side;
+  readonly a: SideLanes;
+  readonly b: SideLanes;
   /** A device that both are behind; the internet stands in its place where there is none. */
   readonly shared: string | null;
 }
 
-function chain(world: World, host: string): readonly string[] {
+function listGateways(world: Topology, host: string): readonly string[] {
   const devices: string[] = [];
   let realm = world.realms[world.hosts[host]!.realm]!;
   while (realm.gateway !== null) {
     devices.push(realm.gateway);
-    realm = world.realms[world.devices[realm.gateway]!.outside]!;
+    realm = world.realms[world.devices[realm.gateway]!.outsideRealm]!;
   }
   return devices;
 }
 
-export function lanesOf({ world }: NetState): Lanes {
-  const [a, b] = [chain(world, 'a'), chain(world, 'b')];
+export function computeLanes({ topology }: NetState): Lanes {
+  const [a, b] = [listGateways(topology, 'a'), listGateways(topology, 'b')];
   const shared = a.find((device) => b.includes(device)) ?? null;
   const own = (devices: readonly string[]) => devices.filter((device) => device !== shared);
-  const beside = (side: SideId) => {
-    const { realm } = world.hosts[side]!;
-    const open = world.realms[realm]!.gateway === null;
+  const beside = (side: PeerId) => {
+    const { realm } = topology.hosts[side]!;
+    const open = topology.realms[realm]!.gateway === null;
     if (open) return [side];
     const other = side === 'a' ? 'b' : 'a';
-    return Object.values(world.hosts).flatMap(({ id, realm: own }) =>
+    return Object.values(topology.hosts).flatMap(({ id, realm: own }) =>
       own === realm && id !== other ? [id] : [],
     );
   };
@@ -51,17 +51,20 @@ export function lanesOf({ world }: NetState): Lanes {
 }
 
 /** The end of a lane on which something happens. */
-export interface Spot {
+export interface LanePosition {
   /** A host, a device, or the middle. */
   readonly lane: string;
-  /** Of a device: the side that faces its own peer, or the world. */
+  /** Face of a device: toward its own peer (`inner`) or the internet. */
   readonly edge: 'inner' | 'outer';
 }
 
-export const middle = (lane: string = INTERNET): Spot => ({ lane, edge: 'outer' });
+export const createMiddlePosition = (lane: string = INTERNET): LanePosition => ({
+  lane,
+  edge: 'outer',
+});
 
-/** Which side a lane belongs to; `null` for the middle and what stands in it. */
-export function sideOf(lanes: Lanes, lane: string): SideId | null {
+/** Returns `null` for the middle and the shared device. */
+export function getLaneSide(lanes: Lanes, lane: string): PeerId | null {
   for (const side of SIDES) {
     if (lanes[side].hosts.includes(lane) || lanes[side].devices.includes(lane)) return side;
   }

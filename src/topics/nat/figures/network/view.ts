@@ -1,23 +1,24 @@
-import { kindOf } from '../../engine/kinds.ts';
-import { show } from '../../engine/net/address.ts';
-import { plainReason } from '../../engine/net/reasons.ts';
-import type { Mapping, NetEvent, NetState, Permission } from '../../engine/net/types.ts';
+import { getDeviceKind } from '../../engine/kinds.ts';
+import { formatEndpoint } from '../../engine/net/address.ts';
+import { formatDropReason } from '../../engine/net/reasons.ts';
+import type { FilterRule, Mapping, NetEvent, NetState } from '../../engine/net/types.ts';
 import { RELAY, STUN } from '../../engine/pair.ts';
-import { packetName } from '../../engine/play/packets.ts';
-import type { PlayFrame } from '../../told.ts';
-import { type Lanes, lanesOf, SIDES, type SideId, sideOf } from './lanes.ts';
-import { type Trace, tracesOf } from './traces.ts';
+import { formatPacketName } from '../../engine/traversal/packets.ts';
+import type { TraversalFrame } from '../../peer-scenario.ts';
+import { computeLanes, getLaneSide, type Lanes, type PeerId, SIDES } from './lanes.ts';
+import { buildTraces, type PacketTrace } from './traces.ts';
 
 /** A row of a device’s table, as it is shown. */
 export interface RowView {
   readonly id: number;
+  /** Owner of the admitted address: STUN server, peer A or B, relay, unknown, or any. */
   readonly badge: 'S' | 'A' | 'B' | 'R' | '?' | '∗';
   readonly remote: string;
-  /** Whose address that is, in words. */
-  readonly who: string;
-  /** Seconds left, rounded down, and the share of its timer that is left. */
-  readonly left: string;
-  readonly share: number;
+  /** Display name of the admitted address's owner; may be empty. */
+  readonly remoteName: string;
+  /** Formatted time until expiry, rounded down. */
+  readonly timeLeft: string;
+  readonly timeLeftShare: number;
   readonly note: string;
   readonly tone: 'plain' | 'active';
 }
@@ -27,63 +28,62 @@ export interface MappingView {
   readonly inside: string;
   readonly outside: string;
   readonly rows: readonly RowView[];
-  readonly asked: boolean;
+  readonly isExplicit: boolean;
 }
 
 export interface DeviceView {
   readonly id: string;
-  readonly side: SideId | null;
+  readonly side: PeerId | null;
   readonly name: string;
   /** The kind, where a reader may choose it. */
   readonly kind: string | null;
   readonly firewall: boolean;
-  /** Of a translator that has no table: what stands for what. */
-  readonly translates?: string | null;
+  /** Description of a stateless translator (CLAT); `null` for other devices. */
+  readonly translationLabel?: string | null;
   readonly mappings: readonly MappingView[];
-  /** Mappings that are left out. */
-  readonly more: number;
+  readonly hiddenMappingCount: number;
   readonly lastTone: 'plain' | 'danger';
-  /** Of the packet that died here: title, and the engine’s reason. */
-  readonly verdict: { readonly title: string; readonly reason: string } | null;
+  /** Packet that the device dropped recently; `null` for none. */
+  readonly recentDrop: { readonly title: string; readonly reason: string } | null;
 }
 
-export interface CardView {
+export interface HeaderView {
   readonly from: string;
-  readonly was: string | null;
+  readonly originalFrom: string | null;
   readonly to: string;
-  readonly willBe: string | null;
+  readonly translatedTo: string | null;
 }
 
 export interface NetworkView {
   readonly now: number;
   readonly lanes: Lanes;
   readonly peers: Readonly<
-    Record<SideId, { readonly address: string; readonly knows: string | null }>
+    Record<PeerId, { readonly address: string; readonly remoteEndpoint: string | null }>
   >;
   /** The server that was talked to last, and where it listens. */
   readonly server: { readonly name: string; readonly at: string };
   readonly devices: readonly DeviceView[];
-  readonly traces: readonly Trace[];
+  readonly traces: readonly PacketTrace[];
   /** The addresses of servers, not of peers. */
   readonly servers: readonly string[];
   /** The packet that this frame is about. */
-  readonly current: number | null;
-  readonly card: CardView | null;
+  readonly currentPacketId: number | null;
+  readonly header: HeaderView | null;
 }
 
-const big = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Mappings that a box shows at most; the oldest go first. */
-const MOST_MAPPINGS = 3;
+/** Mappings shown per device; the oldest are hidden. */
+const MAX_MAPPINGS = 3;
 
-export function networkView(frames: readonly PlayFrame[], index: number): NetworkView {
+export function createNetworkView(frames: readonly TraversalFrame[], index: number): NetworkView {
   const { state, events } = frames[index]!;
   const { net } = state;
-  const lanes = lanesOf(net);
-  const traces = tracesOf(frames, index, lanes);
+  const lanes = computeLanes(net);
+  const traces = buildTraces(frames, index, lanes);
   const event = events.findLast((e) => 'packet' in e);
-  const current = event && 'packet' in event ? event.packet.id : null;
-  const devices = Object.keys(net.world.devices).map((id) =>
+  const currentPacketId = event && 'packet' in event ? event.packet.id : null;
+  const devices = Object.keys(net.topology.devices).map((id) =>
     deviceView(frames, index, id, lanes, event),
   );
   return {
@@ -94,25 +94,25 @@ export function networkView(frames: readonly PlayFrame[], index: number): Networ
     devices,
     traces,
     servers: ['stun', 'relay'].flatMap((id) => {
-      const host = net.world.hosts[id];
-      return host ? [host.ip, ...(host.also ?? [])] : [];
+      const host = net.topology.hosts[id];
+      return host ? [host.ip, ...(host.additionalIps ?? [])] : [];
     }),
-    current,
-    card: event ? cardOf(event) : null,
+    currentPacketId,
+    header: event ? createHeaderView(event) : null,
   };
 }
 
 const FOR_RELAY: readonly string[] = ['syn', 'syn-ack', 'relayed'];
 
-function serverView(frames: readonly PlayFrame[], index: number): NetworkView['server'] {
-  const { stun, relay } = frames[index]!.state.net.world.hosts;
+function serverView(frames: readonly TraversalFrame[], index: number): NetworkView['server'] {
+  const { stun, relay } = frames[index]!.state.net.topology.hosts;
   const kinds = frames
     .slice(0, index + 1)
     .findLast(({ events }) => events.some(isForServer))
     ?.events.flatMap((e) => ('packet' in e ? e.packet.payload.is : []));
   return relay && kinds?.some((is) => FOR_RELAY.includes(is))
-    ? { name: 'relay', at: show({ ip: relay.ip, port: RELAY.port }) }
-    : { name: 'STUN server', at: show({ ip: stun!.ip, port: STUN.port }) };
+    ? { name: 'relay', at: formatEndpoint({ ip: relay.ip, port: RELAY.port }) }
+    : { name: 'STUN server', at: formatEndpoint({ ip: stun!.ip, port: STUN.port }) };
 }
 
 function isForServer(event: NetEvent): boolean {
@@ -121,21 +121,26 @@ function isForServer(event: NetEvent): boolean {
   return is.startsWith('stun') || FOR_RELAY.includes(is);
 }
 
-function peerView(net: NetState, side: SideId) {
-  const { ip } = net.world.hosts[side]!;
+function peerView(net: NetState, side: PeerId) {
+  const { ip } = net.topology.hosts[side]!;
   const agent = net.agents[side]!;
-  const [port, heard] = agent.is === 'puncher' ? [portOf(net, side), agent.heard] : [0, null];
-  const knows = agent.is === 'puncher' && agent.path ? agent.path.to : heard?.candidates[0];
-  return { address: show({ ip, port }), knows: knows ? show(knows) : null };
+  const [port, description] =
+    agent.is === 'puncher' ? [portOf(net, side), agent.remoteDescription] : [0, null];
+  const remoteEndpoint =
+    agent.is === 'puncher' && agent.path ? agent.path.to : description?.candidates[0];
+  return {
+    address: formatEndpoint({ ip, port }),
+    remoteEndpoint: remoteEndpoint ? formatEndpoint(remoteEndpoint) : null,
+  };
 }
 
-const portOf = ({ world }: NetState, side: SideId): number => {
-  const { agent } = world.hosts[side]!;
+const portOf = ({ topology }: NetState, side: PeerId): number => {
+  const { agent } = topology.hosts[side]!;
   return agent.is === 'puncher' ? agent.port : 0;
 };
 
 function deviceView(
-  frames: readonly PlayFrame[],
+  frames: readonly TraversalFrame[],
   index: number,
   id: string,
   lanes: Lanes,
@@ -143,42 +148,41 @@ function deviceView(
 ): DeviceView {
   const { state } = frames[index]!;
   const { net } = state;
-  const device = net.world.devices[id]!;
-  const side = sideOf(lanes, id);
+  const device = net.topology.devices[id]!;
+  const side = getLaneSide(lanes, id);
   const { mappings } = net.tables[id]!;
   const udp = mappings.filter(({ protocol }) => protocol === 'udp');
-  const shown = udp.slice(-MOST_MAPPINGS);
-  const died = lastDeath(frames, index, id);
+  const visible = udp.slice(-MAX_MAPPINGS);
+  const drop = findRecentDrop(frames, index, id);
   const home = side !== null && id === `nat-${side}` && device.rules.translation !== 'nat64';
   return {
     id,
     side,
     name: device.name.charAt(0).toUpperCase() + device.name.slice(1),
-    kind: home ? kindOf(state.config[side]).id : null,
+    kind: home ? getDeviceKind(state.config[side]).id : null,
     firewall: device.rules.translation === 'firewall',
-    translates:
+    translationLabel:
       device.rules.translation === 'clat' ? `IPv4 inside, ${device.pool[0]} outside` : null,
-    mappings: shown.map((m) => mappingView(net, m, event, id)),
-    more: udp.length - shown.length,
+    mappings: visible.map((m) => mappingView(net, m, event, id)),
+    hiddenMappingCount: udp.length - visible.length,
     lastTone: event?.kind === 'drop' && event.where === id ? 'danger' : 'plain',
-    verdict: died && {
-      title: `${big(packetName(net, died.packet))} died here at ${died.at} ms`,
-      reason: died.reason,
+    recentDrop: drop && {
+      title: `${capitalize(formatPacketName(net, drop.packet))} died here at ${drop.at} ms`,
+      reason: drop.reason,
     },
   };
 }
 
-/** How long a death stays in the picture. */
-const REMEMBERED = 100;
+const DROP_VISIBLE_MS = 100;
 
-function lastDeath(frames: readonly PlayFrame[], index: number, id: string) {
+function findRecentDrop(frames: readonly TraversalFrame[], index: number, id: string) {
   const { now } = frames[index]!.state.net;
   for (let i = index; i >= 0; i -= 1) {
     const { state, events } = frames[i]!;
-    if (now - state.net.now > REMEMBERED || state.net.now > now) return null;
-    const died = events.find((e) => e.kind === 'drop' && e.where === id);
-    if (died?.kind === 'drop') {
-      return { packet: died.packet, at: state.net.now, reason: plainReason(died.reason) };
+    if (now - state.net.now > DROP_VISIBLE_MS || state.net.now > now) return null;
+    const drop = events.find((e) => e.kind === 'drop' && e.where === id);
+    if (drop?.kind === 'drop') {
+      return { packet: drop.packet, at: state.net.now, reason: formatDropReason(drop.reason) };
     }
   }
   return null;
@@ -190,89 +194,94 @@ function mappingView(
   event: NetEvent | undefined,
   device: string,
 ): MappingView {
-  const { id, inside, outside, permissions, asked } = mapping;
+  const { id, inside, outside, filterRules, isExplicit } = mapping;
   return {
     id,
-    inside: show(inside),
-    outside: show(outside),
-    asked,
-    rows: asked ? [askedRow(net, mapping)] : permissions.map((p) => rowView(net, p, event, device)),
+    inside: formatEndpoint(inside),
+    outside: formatEndpoint(outside),
+    isExplicit,
+    rows: isExplicit
+      ? [createExplicitRow(net, mapping)]
+      : filterRules.map((p) => rowView(net, p, event, device)),
   };
 }
 
-/** A port that was asked for lets in anybody, as long as it was asked for. */
-function askedRow({ now }: NetState, { id, since, expires }: Mapping): RowView {
+/** Creates the row of an explicit mapping, which admits any source. */
+function createExplicitRow({ now }: NetState, { id, createdAt, expires }: Mapping): RowView {
   const left = Math.max(0, expires - now);
   return {
     id,
     badge: '∗',
     remote: 'anybody',
-    who: '',
-    left: `${Math.floor(left / 60_000)} min`,
-    share: left / Math.max(1, expires - since),
-    note: `asked for at ${since} ms`,
+    remoteName: '',
+    timeLeft: `${Math.floor(left / 60_000)} min`,
+    timeLeftShare: left / Math.max(1, expires - createdAt),
+    note: `asked for at ${createdAt} ms`,
     tone: 'plain',
   };
 }
 
 function rowView(
   net: NetState,
-  { id, remote, expires, since }: Permission,
+  { id, remote, expires, createdAt }: FilterRule,
   event: NetEvent | undefined,
   device: string,
 ): RowView {
-  const { timeout } = net.world.devices[device]!.rules;
+  const { timeout } = net.topology.devices[device]!.rules;
   const left = Math.max(0, expires - net.now);
   const touched =
     (event?.kind === 'map' || event?.kind === 'pass') &&
     event.device === device &&
     event.permission === id;
-  const badge = badgeOf(net, remote);
+  const badge = getBadge(net, remote);
   return {
     id,
     badge,
     remote: remote === '*' ? 'anybody' : remote,
-    who: whoWords(net, badge, remote),
-    left: `${(Math.floor(left / 100) / 10).toFixed(1)} s`,
-    share: left / (left > timeout.fresh ? timeout.answered : timeout.fresh),
-    note: `added at ${since} ms`,
+    remoteName: describeRemote(net, badge, remote),
+    timeLeft: `${(Math.floor(left / 100) / 10).toFixed(1)} s`,
+    timeLeftShare: left / (left > timeout.fresh ? timeout.answered : timeout.fresh),
+    note: `added at ${createdAt} ms`,
     tone: touched ? 'active' : 'plain',
   };
 }
 
 /** A peer with a port for each destination is let in where the server saw it, and never comes from there. */
-function whoWords(net: NetState, badge: RowView['badge'], remote: string): string {
+function describeRemote(net: NetState, badge: RowView['badge'], remote: string): string {
   if (badge === 'S') return 'the STUN server';
   if (badge === 'R') return 'the relay';
   if (badge !== 'A' && badge !== 'B') return '';
   const own = net.tables[`nat-${badge.toLowerCase()}`]?.mappings ?? [];
-  const seen = own.find(({ outside }) => show(outside) === remote);
-  const used = seen?.permissions.some((row) => badgeOf(net, row.remote) !== 'S') ?? true;
+  const seen = own.find(({ outside }) => formatEndpoint(outside) === remote);
+  const used = seen?.filterRules.some((row) => getBadge(net, row.remote) !== 'S') ?? true;
   return used || own.length < 2 ? badge : `${badge}, as the server saw it`;
 }
 
-/** Whose address it is that a row lets in. */
-function badgeOf({ world }: NetState, remote: string): RowView['badge'] {
+function getBadge({ topology }: NetState, remote: string): RowView['badge'] {
   if (remote === '*') return '∗';
   const ip = remote.replace(/\]?:\d+$/, '').replace(/^\[/, '');
-  const { stun, relay } = world.hosts;
-  if (stun && [stun.ip, ...(stun.also ?? [])].includes(ip)) return 'S';
+  const { stun, relay } = topology.hosts;
+  if (stun && [stun.ip, ...(stun.additionalIps ?? [])].includes(ip)) return 'S';
   if (relay?.ip === ip) return 'R';
   for (const side of SIDES) {
-    const own = Object.values(world.devices).filter(({ id }) => id.endsWith(`-${side}`));
-    const ips = [world.hosts[side]!.ip, ...own.flatMap(({ pool }) => pool)];
+    const own = Object.values(topology.devices).filter(({ id }) => id.endsWith(`-${side}`));
+    const ips = [topology.hosts[side]!.ip, ...own.flatMap(({ pool }) => pool)];
     if (ips.includes(ip)) return side === 'a' ? 'A' : 'B';
   }
   return '?';
 }
 
-/** The header as it is, as it was, and as it will be. */
-function cardOf(event: NetEvent): CardView | null {
+function createHeaderView(event: NetEvent): HeaderView | null {
   if (!('packet' in event)) return null;
   const { from, to } = event.packet;
-  const plain = { from: show(from), to: show(to), was: null, willBe: null };
+  const plain = {
+    from: formatEndpoint(from),
+    to: formatEndpoint(to),
+    originalFrom: null,
+    translatedTo: null,
+  };
   if (event.kind !== 'rewrite') return plain;
   return event.way === 'out'
-    ? { ...plain, was: show(event.was.from) }
-    : { ...plain, to: show(event.was.to), willBe: show(to) };
+    ? { ...plain, originalFrom: formatEndpoint(event.was.from) }
+    : { ...plain, to: formatEndpoint(event.was.to), translatedTo: formatEndpoint(to) };
 }

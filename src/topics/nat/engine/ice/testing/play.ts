@@ -1,41 +1,41 @@
-import { begin } from '../../net/start.ts';
+import { createNetState } from '../../net/start.ts';
 import { advance } from '../../net/step.ts';
-import type { NetState, Payload, Scheduled } from '../../net/types.ts';
-import { type IcePairConfig, icePair } from '../pair.ts';
-import { iceSettled } from '../run.ts';
+import type { NetState, Payload, ScheduledTask } from '../../net/types.ts';
+import { buildIceTopology, type IcePairConfig } from '../pair.ts';
+import { isIceSettled } from '../run.ts';
 import type { IceFrame } from './run.ts';
 
-/** What is inside of what goes through a TURN server. */
-export const inner = (payload: Payload): Payload =>
-  payload.is === 'turn-send' || payload.is === 'turn-data' ? inner(payload.payload) : payload;
+/** Returns the payload inside TURN Send and Data indications. */
+export const unwrapTurn = (payload: Payload): Payload =>
+  payload.is === 'turn-send' || payload.is === 'turn-data' ? unwrapTurn(payload.payload) : payload;
 
 /** The payload of a task that moves a packet; `null` for any other. */
-export const carried = (task: Scheduled): Payload | null =>
-  'packet' in task ? inner(task.packet.payload) : null;
+export const getTaskPayload = (task: ScheduledTask): Payload | null =>
+  'packet' in task ? unwrapTurn(task.packet.payload) : null;
 
-/** A run to its end in which a hand may change each moment’s state before it goes on. */
-export function played(
+/** Runs ICE to its end; `interfere` may alter the state before each step. */
+export function runWithInterference(
   config: IcePairConfig,
   seed: number,
-  hand: (state: NetState) => NetState,
+  interfere: (state: NetState) => NetState,
 ): readonly IceFrame[] {
-  let state = begin(icePair(config), seed);
+  let state = createNetState(buildIceTopology(config), seed);
   const frames: IceFrame[] = [{ state, events: [] }];
-  while (!iceSettled(state)) {
-    const stepped = advance(hand(state));
+  while (!isIceSettled(state)) {
+    const stepped = advance(interfere(state));
     state = stepped.state;
     frames.push(stepped);
   }
   return frames;
 }
 
-/** Loses what a test says, wherever it is. */
-export const losing =
-  (lost: (payload: Payload, by: string) => boolean) =>
+/** Creates an interference that removes all matching packets from the queue. */
+export const createPacketDropper =
+  (shouldDrop: (payload: Payload, by: string) => boolean) =>
   (state: NetState): NetState => {
     const queue = state.queue.filter((task) => {
-      const payload = carried(task);
-      return !payload || !('packet' in task) || !lost(payload, task.packet.by);
+      const payload = getTaskPayload(task);
+      return !payload || !('packet' in task) || !shouldDrop(payload, task.packet.by);
     });
     return queue.length === state.queue.length ? state : { ...state, queue };
   };

@@ -1,41 +1,40 @@
-import { begin } from '../../net/start.ts';
+import { createNetState } from '../../net/start.ts';
 import { advance } from '../../net/step.ts';
 import type { NetEvent, NetState } from '../../net/types.ts';
-import { type IcePairConfig, icePair } from '../pair.ts';
-import { iceAgents, iceSettled } from '../run.ts';
+import { buildIceTopology, type IcePairConfig } from '../pair.ts';
+import { getIceAgents, isIceSettled } from '../run.ts';
 import type { CandidatePair, CandidateType, IceState, Role, ValidPair } from '../types.ts';
 
-/** What became of one of the two agents. Times are in milliseconds from the beginning. */
-export interface IceEnd {
+/** Final state of one agent. Times are in milliseconds from the start. */
+export interface IceAgentResult {
   readonly checklist: IceState['checklist'];
-  /** One for each component that has one. */
+  /** Selected pairs, ordered by component. */
   readonly selected: readonly ValidPair[];
-  /** The types of each: the agent’s own candidate, and the other’s. */
+  /** Candidate types of each selected pair. */
   readonly types: readonly { readonly local: CandidateType; readonly remote: CandidateType }[];
   readonly role: Role;
   readonly roleSwitches: number;
   readonly firstValidAtMs: number | null;
   readonly concludedAtMs: number | null;
-  /** With the history of each, those that were removed in the end too. */
+  /** All pairs with their history, including removed ones. */
   readonly pairs: readonly CandidatePair[];
 }
 
 export interface IceOutcome {
-  readonly a: IceEnd;
-  readonly b: IceEnd;
-  /** Both are completed. */
+  readonly a: IceAgentResult;
+  readonly b: IceAgentResult;
+  /** Whether both checklists are Completed. */
   readonly connected: boolean;
   /** Whether data goes through a TURN server; `null` where none goes. */
   readonly relayed: boolean | null;
   readonly frames: number;
-  /** When it was over, in milliseconds. */
   readonly endedAtMs: number;
 }
 
-/** More steps than any pair takes; reached only by a mistake. */
-const MOST = 60_000;
+/** Safety limit that no correct run reaches. */
+const MAX_STEPS = 60_000;
 
-/** A moment of a run, and what happened just then. */
+/** State and events after one network step. */
 export interface IceFrame {
   readonly state: NetState;
   readonly events: readonly NetEvent[];
@@ -45,16 +44,16 @@ export interface IceFrame {
  * Every moment of a run, from before the first packet until it is settled, or later: until
  * `until`, in milliseconds, where that is given.
  */
-export function* iceFrames(
+export function* generateIceFrames(
   config: IcePairConfig,
   seed: number,
   until: number | null = null,
 ): Generator<IceFrame> {
-  let state = begin(icePair(config), seed);
+  let state = createNetState(buildIceTopology(config), seed);
   yield { state, events: [] };
-  for (let step = 1; step < MOST; step += 1) {
+  for (let step = 1; step < MAX_STEPS; step += 1) {
     const [due] = state.queue;
-    const over = until === null ? iceSettled(state) : !due || due.at > until;
+    const over = until === null ? isIceSettled(state) : !due || due.at > until;
     if (over) return;
     const stepped = advance(state);
     state = stepped.state;
@@ -62,8 +61,15 @@ export function* iceFrames(
   }
 }
 
-function endOf({ checklist, valid, role, roleSwitches, pairs, ...agent }: IceState): IceEnd {
-  const selected = valid
+function summarizeAgent({
+  checklist,
+  validList,
+  role,
+  roleSwitches,
+  pairs,
+  ...agent
+}: IceState): IceAgentResult {
+  const selected = validList
     .filter(({ nominated }) => nominated)
     .toSorted((a, b) => a.component - b.component);
   return {
@@ -82,12 +88,12 @@ function endOf({ checklist, valid, role, roleSwitches, pairs, ...agent }: IceSta
 export function runIce(config: IcePairConfig, seed: number): IceOutcome {
   let last: NetState | null = null;
   let frames = 0;
-  for (const { state } of iceFrames(config, seed)) {
+  for (const { state } of generateIceFrames(config, seed)) {
     last = state;
     frames += 1;
   }
-  const agents = iceAgents(last!);
-  const [a, b] = [endOf(agents.a), endOf(agents.b)];
+  const agents = getIceAgents(last!);
+  const [a, b] = [summarizeAgent(agents.a), summarizeAgent(agents.b)];
   const connected = [a, b].every(({ checklist }) => checklist === 'Completed');
   const through = [...a.types, ...b.types].flatMap(({ local, remote }) => [local, remote]);
   return {

@@ -1,12 +1,18 @@
 import fc from 'fast-check';
 import { formatAddress, parseAddress } from '../address.ts';
-import { numberAt } from '../bytes.ts';
+import { readUint } from '../bytes.ts';
 import { encode } from '../encode.ts';
 import type { Attribute, AttributeValue, Message, TransportAddress } from '../message.ts';
-import { ATTRIBUTES, CLASSES, entryOf, type Format, METHODS } from '../registry.ts';
+import {
+  ATTRIBUTES,
+  type AttributeFormat,
+  CLASSES,
+  findAttributeEntry,
+  METHODS,
+} from '../registry.ts';
 
 const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
-const whole = (most: number) => fc.integer({ min: 0, max: most });
+const whole = (max: number) => fc.integer({ min: 0, max });
 
 const text = fc
   .string({ unit: 'binary', maxLength: 127 })
@@ -23,14 +29,14 @@ const address: fc.Arbitrary<TransportAddress> = fc.record({
   port: whole(0xffff),
 });
 
-/** What a value of each kind may be. Reserved bits are there only where they are not zero. */
-function anyValue(format: Format, name: string): fc.Arbitrary<AttributeValue> {
+/** Arbitrary value of a format. Reserved bits are present only if not zero. */
+function anyValue(format: AttributeFormat, name: string): fc.Arbitrary<AttributeValue> {
   const kept = <Value extends object>(value: fc.Arbitrary<Value>, bits: number, free = 0) =>
-    fc.tuple(value, fc.oneof(fc.constant(0), whole(2 ** bits - 1))).map(([each, given]) => {
-      const reserved = (given & ~free) >>> 0;
+    fc.tuple(value, fc.oneof(fc.constant(0), whole(2 ** bits - 1))).map(([each, input]) => {
+      const reserved = (input & ~free) >>> 0;
       return reserved === 0 ? each : { ...each, reserved };
     });
-  const kinds: { readonly [Kind in Format]: fc.Arbitrary<object> } = {
+  const kinds: { readonly [Kind in AttributeFormat]: fc.Arbitrary<object> } = {
     address: kept(fc.record({ address }), 8),
     'xor-address': kept(fc.record({ address }), 8),
     text: fc.record({ text }),
@@ -61,7 +67,7 @@ const known: readonly fc.Arbitrary<Attribute>[] = ATTRIBUTES.map(({ type, name, 
 );
 
 const unknown: fc.Arbitrary<Attribute> = fc.record({
-  type: whole(0xffff).filter((type) => !entryOf(type)),
+  type: whole(0xffff).filter((type) => !findAttributeEntry(type)),
   kind: fc.constant('unknown' as const),
   bytes: fc.uint8Array({ maxLength: 40 }),
 });
@@ -76,7 +82,7 @@ const header = fc.record({
 const padded = fc.tuple(fc.oneof(...known, unknown), bytes(3)).map(([attribute, filling]) => {
   const empty = { class: 'request', method: 1, transactionId: new Uint8Array(12) } as const;
   const [, , high, low] = encode({ ...empty, attributes: [attribute] }).subarray(20);
-  const missing = (4 - (numberAt(Uint8Array.of(high!, low!), 0, 2) % 4)) % 4;
+  const missing = (4 - (readUint(Uint8Array.of(high!, low!), 0, 2) % 4)) % 4;
   const padding = filling.slice(0, missing);
   return padding.some((byte) => byte !== 0) ? { ...attribute, padding } : attribute;
 });
@@ -87,7 +93,7 @@ export const anyMessage: fc.Arbitrary<Message> = fc
   .map(([head, attributes]) => ({ ...head, attributes }));
 
 /** One message with each known attribute once, in any order. */
-export const wholeMessage: fc.Arbitrary<Message> = fc
+export const messageWithAllAttributes: fc.Arbitrary<Message> = fc
   .tuple(header, fc.tuple(...known), fc.infiniteStream(fc.nat()))
   .map(([head, attributes, order]) => ({
     ...head,
@@ -97,9 +103,12 @@ export const wholeMessage: fc.Arbitrary<Message> = fc
       .map(({ attribute }) => attribute),
   }));
 
-/** Known attributes without a seal, each once at most, with no reserved bits and no padding of its own. */
+/**
+ * Message with known attributes, each at most once, without integrity, fingerprint, reserved bits
+ * or custom padding.
+ */
 export const plainMessage: fc.Arbitrary<Message> = fc
-  .tuple(header, fc.subarray(known.filter((_, i) => !isSeal(ATTRIBUTES[i]!.name))))
+  .tuple(header, fc.subarray(known.filter((_, i) => !isDigestAttribute(ATTRIBUTES[i]!.name))))
   .chain(([head, some]) =>
     fc.tuple(fc.constant(head), fc.tuple(...some)).map(([each, attributes]) => ({
       ...each,
@@ -110,11 +119,11 @@ export const plainMessage: fc.Arbitrary<Message> = fc
     })),
   );
 
-function isSeal(name: string): boolean {
+function isDigestAttribute(name: string): boolean {
   return name === 'FINGERPRINT' || name.startsWith('MESSAGE-INTEGRITY');
 }
 
-/** The bytes of an address, for one that somebody else has written differently. */
-export function sameAddress(a: string, b: string): boolean {
+/** Whether two spellings denote the same IP address. */
+export function isSameAddress(a: string, b: string): boolean {
   return `${parseAddress(a)}` === `${parseAddress(b)}`;
 }

@@ -1,4 +1,4 @@
-/** What the tests use of npm's `stun`, which has no types of its own. */
+/** Types for the parts of npm's `stun` that the tests use; the package has none. */
 declare module 'stun' {
   interface TheirAttribute {
     readonly type: number;

@@ -1,0 +1,172 @@
+import * as v from 'valibot';
+import type { ActionOf } from '../../../../lab/action.ts';
+import type { Step } from '../../../../lab/engine.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { type ConnectionOutcome, simulateConnection } from '../connect.ts';
+import { DEVICE_KIND_IDS, type DeviceKindId, formatDeviceKind, getDeviceKind } from '../kinds.ts';
+import { caption } from './captions.ts';
+import {
+  cellKey,
+  findNextCellToGuess,
+  isFull,
+  isRowDone,
+  type MatrixCell,
+  type MatrixConfig,
+  type MatrixEvent,
+  type MatrixState,
+  PREDICTIONS,
+  type Prediction,
+} from './types.ts';
+import { createCellConfig, getMatrixVariant, MATRIX_VARIANT_IDS } from './variants.ts';
+
+const { row, engine } = createEngineTables<MatrixConfig, MatrixState, MatrixEvent>();
+const kind = v.picklist(DEVICE_KIND_IDS);
+
+/** As the command line has it: 256 sockets, 2,048 guesses, a hundred a second. */
+const BIRTHDAY = { sockets: 256, probes: 2048, intervalMs: 10 } as const;
+
+const simulateCell = (
+  { config, seed }: MatrixState,
+  a: DeviceKindId,
+  b: DeviceKindId,
+): ConnectionOutcome => simulateConnection(createCellConfig(config.variant, a, b), seed);
+
+function simulateWithGuessing(
+  { config, seed }: MatrixState,
+  a: DeviceKindId,
+  b: DeviceKindId,
+): ConnectionOutcome {
+  const guessing = { servers: 2, birthday: BIRTHDAY, rounds: 50 } as const;
+  return simulateConnection({ ...createCellConfig(config.variant, a, b), ...guessing }, seed);
+}
+
+function createInitialState(config: MatrixConfig, seed: number): MatrixState {
+  return { config, seed, cells: {}, lastCellKey: null, lastGuessedKey: null };
+}
+
+/** Simulates a cell unless it is present, and stores the reader's prediction. */
+function withCell(
+  state: MatrixState,
+  a: DeviceKindId,
+  b: DeviceKindId,
+  prediction: Prediction | null,
+): MatrixState {
+  const lastCellKey = cellKey(a, b);
+  const cell = state.cells[lastCellKey] ?? { a, b, outcome: simulateCell(state, a, b), prediction };
+  return { ...state, cells: { ...state.cells, [lastCellKey]: cell }, lastCellKey };
+}
+
+function getGuessingRefusal(state: MatrixState): string | null {
+  if (findNextCellToGuess(state) !== null) return null;
+  return state.lastGuessedKey
+    ? 'Ports are guessed already.'
+    : 'No guess would save a cell the relay.';
+}
+
+/** Retries one cell with port guessing; each takes thousands of packets. */
+function guessNextCell(state: MatrixState): Step<MatrixState, MatrixEvent> {
+  const key = findNextCellToGuess(state)!;
+  const cell = state.cells[key]!;
+  const outcome = simulateWithGuessing(state, cell.a, cell.b);
+  const cells =
+    outcome.path === 'birthday' ? { ...state.cells, [key]: { ...cell, outcome } } : state.cells;
+  return {
+    state: { ...state, cells, lastGuessedKey: key, lastCellKey: key },
+    events: [{ kind: 'guessing', key }],
+  };
+}
+
+function checkSymmetry(state: MatrixState): string | null {
+  const { cells, config } = state;
+  if (!getMatrixVariant(config.variant).isSymmetric) return null;
+  // One of the two is played again before the other.
+  const halfGuessed = state.lastGuessedKey !== null && findNextCellToGuess(state) !== null;
+  const meets = ({ outcome: { path } }: MatrixCell) =>
+    path !== 'relayed' && !(halfGuessed && path === 'birthday');
+  for (const cell of Object.values(cells)) {
+    const { a, b } = cell;
+    const other = cells[cellKey(b, a)];
+    // Behind an open input chain it matters who is first, and A is.
+    if (!other || [a, b].includes('linux-open')) continue;
+    if (meets(cell) !== meets(other)) return `${a} and ${b} meet one way round and not the other.`;
+  }
+  return null;
+}
+
+export const matrixEngine = engine({
+  init: createInitialState,
+  actions: {
+    /** All cells of a row that are not played yet. */
+    row: row(
+      { a: kind },
+      {
+        candidates: ({ config }) => config.kinds.map((a) => ({ a })),
+        refusal(state, { a }) {
+          if (!state.config.kinds.includes(a)) return 'There is no such row.';
+          return isRowDone(state, a) ? 'That row is played.' : null;
+        },
+        label: (_, { a }) => `Play the row of ${formatDeviceKind(getDeviceKind(a))}`,
+        apply: (state, { a }) => ({
+          state: state.config.kinds.reduce((now, b) => withCell(now, a, b, null), state),
+          events: [{ kind: 'row', a }],
+        }),
+      },
+    ),
+    /** A cell, with what the reader expects of it. */
+    cell: row(
+      { a: kind, b: kind, guess: v.nullable(v.picklist(PREDICTIONS)) },
+      {
+        candidates: ({ config: { kinds } }) =>
+          kinds.flatMap((a) => kinds.map((b) => ({ a, b, guess: null }))),
+        refusal({ config: { kinds }, cells }, { a, b }) {
+          if (!kinds.includes(a) || !kinds.includes(b)) return 'There is no such cell.';
+          return cells[cellKey(a, b)] ? 'That cell is played.' : null;
+        },
+        label: (_, { a, b }) =>
+          `Play ${formatDeviceKind(getDeviceKind(a))} against ${formatDeviceKind(getDeviceKind(b))}`,
+        apply(before, { a, b, guess }) {
+          const state = withCell(before, a, b, guess);
+          const key = cellKey(a, b);
+          const right = guess === null ? null : guess === state.cells[key]!.outcome.path;
+          return { state, events: [{ kind: 'cell', key, right }] };
+        },
+      },
+    ),
+    /** The next cell that is left with the relay once more, guessing ports. */
+    guessing: {
+      refusal(state) {
+        if (!isFull(state)) return 'Not every cell is played.';
+        return getMatrixVariant(state.config.variant).guessingRefusal ?? getGuessingRefusal(state);
+      },
+      label: () => 'Guess ports where one side is hard',
+      apply: guessNextCell,
+    },
+    /** Restarts under other circumstances. */
+    circumstances: row(
+      { id: v.picklist(MATRIX_VARIANT_IDS) },
+      {
+        candidates: () => MATRIX_VARIANT_IDS.map((id) => ({ id })),
+        refusal: ({ config }, { id }) =>
+          id === config.variant ? 'It is played under these already.' : null,
+        label: (_, { id }) => `From the beginning: ${getMatrixVariant(id).title}`,
+        apply: ({ config, seed }, { id }) => ({
+          state: createInitialState({ ...config, variant: id }, seed),
+          events: [{ kind: 'circumstances', id }],
+        }),
+      },
+    ),
+  },
+  events: {
+    circumstances: { mark: ['the table is begun anew', 'soft'] },
+    row: { mark: ['a row is played', 'ink'] },
+    cell: { mark: ['a cell is played', 'accent'] },
+    guessing: { mark: ['ports are guessed', 'active'] },
+  },
+  stepSizes: { row: 'Row' },
+  caption,
+  invariants: {
+    'a cell and its mirror come to the same, but for who was first': checkSymmetry,
+  },
+});
+
+export type MatrixAction = ActionOf<typeof matrixEngine.actions>;

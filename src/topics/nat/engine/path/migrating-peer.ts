@@ -1,0 +1,239 @@
+import type { RandomState } from '../../../../lab/random.ts';
+import type { AgentReaction } from '../agents/react.ts';
+import { registerAgent } from '../agents/registry.ts';
+import type { AgentEffect, AgentInput, Candidate } from '../agents/types.ts';
+import { type Endpoint, isSameEndpoint } from '../net/address.ts';
+import type { Packet, Payload } from '../net/types.ts';
+
+/**
+ * Peer that starts on a relay, probes for a direct path, migrates to it, and falls back when it
+ * times out.
+ */
+export interface MigratingPeerConfig {
+  readonly is: 'talker';
+  readonly peer: string;
+  readonly port: number;
+  readonly stunServer: Endpoint;
+  readonly relay: Endpoint;
+  readonly messageIntervalMs: number;
+  readonly messageCount: number;
+  /** Interval of probes without a direct path; with one, `heartbeatIntervalMs` applies. */
+  readonly probeIntervalMs: number;
+  readonly heartbeatIntervalMs: number;
+  /** Time without a packet after which the peer leaves the direct path. */
+  readonly pathTimeoutMs: number;
+}
+
+/** Times are in milliseconds. */
+export interface ReceivedMessage {
+  readonly sentAt: number;
+  readonly receivedAt: number;
+  readonly relayed: boolean;
+}
+
+export interface MigratingPeerState {
+  readonly is: 'talker';
+  /** Server-reflexive candidate; `null` until the STUN server responds. */
+  readonly reflexiveCandidate: Candidate | null;
+  readonly remoteCandidates: readonly Candidate[];
+  /** Remote endpoint of the direct path; `null` while relayed. */
+  readonly directEndpoint: Endpoint | null;
+  /** Time of the last packet on the direct path, in milliseconds. */
+  readonly lastReceivedAt: number;
+  readonly sentCount: number;
+  readonly receivedMessages: readonly ReceivedMessage[];
+  readonly transaction: number;
+}
+
+export const initialMigratingPeerState: MigratingPeerState = {
+  is: 'talker',
+  reflexiveCandidate: null,
+  remoteCandidates: [],
+  directEndpoint: null,
+  lastReceivedAt: 0,
+  sentCount: 0,
+  receivedMessages: [],
+  transaction: 0,
+};
+
+interface PeerContext {
+  readonly config: MigratingPeerConfig;
+  readonly udp: Endpoint;
+  /** Local endpoint of the relay connection. */
+  readonly tcp: Endpoint;
+}
+interface AgentUpdate {
+  readonly agent: MigratingPeerState;
+  readonly effects: readonly AgentEffect[];
+}
+
+export function stepMigratingPeer(
+  config: MigratingPeerConfig,
+  ip: string,
+  agent: MigratingPeerState,
+  input: AgentInput,
+  now: number,
+  random: RandomState,
+): AgentReaction<MigratingPeerState> {
+  const self = { config, udp: { ip, port: config.port }, tcp: { ip, port: config.port + 1 } };
+  return { random, ...handleInput(self, agent, input, now) };
+}
+
+function handleInput(
+  self: PeerContext,
+  agent: MigratingPeerState,
+  input: AgentInput,
+  now: number,
+): AgentUpdate {
+  switch (input.kind) {
+    case 'start':
+      return start(self, agent);
+    case 'signal':
+      return { agent: { ...agent, remoteCandidates: input.signal.candidates }, effects: [] };
+    case 'packet':
+      return handlePacket(self, agent, input.packet, now);
+    case 'wake':
+      return handleTimer(self, agent, input.timer, now);
+  }
+}
+
+const send = (
+  from: Endpoint,
+  to: Endpoint,
+  payload: Payload,
+  protocol: 'udp' | 'tcp',
+): AgentEffect => ({
+  kind: 'send',
+  from,
+  to,
+  payload,
+  protocol,
+  after: 0,
+});
+
+function start({ config, udp, tcp }: PeerContext, agent: MigratingPeerState): AgentUpdate {
+  return {
+    agent,
+    effects: [
+      send(tcp, config.relay, { is: 'syn' }, 'tcp'),
+      send(udp, config.stunServer, { is: 'stun-request', transaction: 0 }, 'udp'),
+      { kind: 'wake', timer: 'talk', after: config.messageIntervalMs },
+      { kind: 'wake', timer: 'probe', after: config.probeIntervalMs },
+    ],
+  };
+}
+
+/** Returns `null` if there is no direct path, or it has timed out. */
+function getLiveDirectEndpoint(
+  { config }: PeerContext,
+  agent: MigratingPeerState,
+  now: number,
+): Endpoint | null {
+  return agent.directEndpoint && now - agent.lastReceivedAt <= config.pathTimeoutMs
+    ? agent.directEndpoint
+    : null;
+}
+
+function handleTimer(
+  self: PeerContext,
+  agent: MigratingPeerState,
+  timer: string,
+  now: number,
+): AgentUpdate {
+  const { config, udp, tcp } = self;
+  const directEndpoint = getLiveDirectEndpoint(self, agent, now);
+  const left = { ...agent, directEndpoint };
+  if (timer === 'talk') {
+    if (agent.sentCount >= config.messageCount) return { agent, effects: [] };
+    const message = directEndpoint
+      ? send(udp, directEndpoint, { is: 'data', sent: now }, 'udp')
+      : send(tcp, config.relay, { is: 'relayed', peer: config.peer, sent: now }, 'tcp');
+    const next: AgentEffect = { kind: 'wake', timer: 'talk', after: config.messageIntervalMs };
+    return { agent: { ...left, sentCount: agent.sentCount + 1 }, effects: [message, next] };
+  }
+  const targets = directEndpoint ? [directEndpoint] : agent.remoteCandidates;
+  const transaction = agent.transaction + 1;
+  const probes = targets.map(({ ip, port }) =>
+    send(udp, { ip, port }, { is: 'probe', transaction }, 'udp'),
+  );
+  const after = directEndpoint ? config.heartbeatIntervalMs : config.probeIntervalMs;
+  const done = agent.sentCount >= config.messageCount;
+  const next: AgentEffect[] = done ? [] : [{ kind: 'wake', timer: 'probe', after }];
+  // Binding requests keep the reflexive candidate valid.
+  const bindingRequests =
+    directEndpoint || done
+      ? []
+      : [send(udp, config.stunServer, { is: 'stun-request', transaction }, 'udp')];
+  return { agent: { ...left, transaction }, effects: [...probes, ...bindingRequests, ...next] };
+}
+
+function handlePacket(
+  self: PeerContext,
+  agent: MigratingPeerState,
+  packet: Packet,
+  now: number,
+): AgentUpdate {
+  const { payload, from, to } = packet;
+  switch (payload.is) {
+    case 'stun-answer':
+      return signalCandidate(self, agent, { ...payload.mapped, kind: 'reflexive' });
+    case 'probe': {
+      const answer: Payload = {
+        is: 'probe-answer',
+        transaction: payload.transaction,
+        mapped: from,
+      };
+      const lastReceivedAt =
+        agent.directEndpoint && isSameEndpoint(agent.directEndpoint, from)
+          ? now
+          : agent.lastReceivedAt;
+      return { agent: { ...agent, lastReceivedAt }, effects: [send(to, from, answer, 'udp')] };
+    }
+    case 'probe-answer':
+      return { agent: { ...agent, directEndpoint: from, lastReceivedAt: now }, effects: [] };
+    case 'data':
+    case 'relayed': {
+      const relayed = payload.is === 'relayed';
+      const message = { sentAt: payload.sent ?? packet.sentAt, receivedAt: now, relayed };
+      const lastReceivedAt =
+        !relayed && agent.directEndpoint && isSameEndpoint(agent.directEndpoint, from)
+          ? now
+          : agent.lastReceivedAt;
+      return {
+        agent: { ...agent, receivedMessages: [...agent.receivedMessages, message], lastReceivedAt },
+        effects: [],
+      };
+    }
+    default:
+      return { agent, effects: [] };
+  }
+}
+
+/** Signals the reflexive candidate over the relay's channel if it has changed. */
+function signalCandidate(
+  { config }: PeerContext,
+  agent: MigratingPeerState,
+  reflexiveCandidate: Candidate,
+): AgentUpdate {
+  if (agent.reflexiveCandidate && isSameEndpoint(agent.reflexiveCandidate, reflexiveCandidate))
+    return { agent, effects: [] };
+  return {
+    agent: { ...agent, reflexiveCandidate },
+    effects: [
+      {
+        kind: 'signal',
+        to: config.peer,
+        signal: { candidates: [reflexiveCandidate], hard: false },
+        after: SIGNALLING_DELAY_MS,
+      },
+    ],
+  };
+}
+
+const SIGNALLING_DELAY_MS = 160;
+
+registerAgent<MigratingPeerConfig, MigratingPeerState>(['talker'], {
+  init: () => initialMigratingPeerState,
+  react: (config, [ip], agent, input, now, random) =>
+    stepMigratingPeer(config, ip!, agent, input, now, random),
+});

@@ -1,0 +1,242 @@
+import * as v from 'valibot';
+import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
+import type { Step } from '../../../../lab/engine.ts';
+import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { formatEndpoint } from '../net/address.ts';
+import { explainsFailure, getNodeName } from '../net/reasons.ts';
+import { createNatTable, createNetState } from '../net/start.ts';
+import { advance, schedule } from '../net/step.ts';
+import type { NatTable, NetEvent, NetState, Packet } from '../net/types.ts';
+import { buildPairTopology } from '../pair.ts';
+import { findTableRow, formatDuration, getEndReason } from './action-rules.ts';
+import { caption } from './captions.ts';
+import { invariants } from './invariants.ts';
+import { migrate } from './migrate.ts';
+import {
+  dropPacket,
+  findInFlight,
+  formatPacketName,
+  getPacketKey,
+  type InFlightTask,
+  listInFlight,
+  packetKeySchema,
+} from './packets.ts';
+import { rowKeySchema } from './rows.ts';
+import { CONFIG_CHANGES } from './settings.ts';
+import type { TraversalConfig, TraversalState } from './types.ts';
+
+const { row, engine } = createEngineTables<TraversalConfig, TraversalState, NetEvent>();
+
+const device = v.pipe(v.string(), v.maxLength(40));
+
+const MAX_DELAY_MS = 600_000;
+/** The delay in the what-if menu, in milliseconds. */
+const DEFAULT_DELAY_MS = 100;
+/** Delay from a restart to its announcement; real devices take a minute. */
+const REBOOT_MS = 100;
+
+const NOT_IN_FLIGHT = 'That packet is not under way.';
+
+export function createInitialState(config: TraversalConfig, seed: number): TraversalState {
+  return { config, seed, net: createNetState(buildPairTopology(config), seed), lastDrop: null };
+}
+
+const createStep = (
+  state: TraversalState,
+  net: NetState,
+  events: readonly NetEvent[],
+): Step<TraversalState, NetEvent> => ({
+  state: { ...state, net, lastDrop: events.findLast(explainsFailure) ?? state.lastDrop },
+  events,
+});
+
+const listPacketsOnLinks = ({ net }: TraversalState): readonly { readonly packet: string }[] =>
+  listInFlight(net).flatMap(({ packet, kind: task }) =>
+    task === 'cross' ? [{ packet: getPacketKey(net, packet.id)! }] : [],
+  );
+
+function formatPacketByKey({ net }: TraversalState, packet: string): string {
+  const flight = findInFlight(net, packet);
+  return flight ? formatPacketName(net, flight.packet) : packet;
+}
+
+/** Schedules the arrival of a packet once more, so many milliseconds after its own. */
+function rescheduleArrival(
+  net: NetState,
+  { packet, at, order, queuedAt, ...task }: InFlightTask,
+  later: number,
+): NetState {
+  const again = { ...task, packet } as Parameters<typeof schedule>[1];
+  return schedule(net, again, at - net.now + later);
+}
+
+export const traversalEngine = engine({
+  migrate,
+  legacyConfigActions: CONFIG_CHANGES,
+  init: createInitialState,
+  actions: {
+    next: {
+      refusal: getEndReason,
+      label: () => 'Let it go on',
+      apply(state) {
+        const { state: net, events } = advance(state.net);
+        return createStep(state, net, events);
+      },
+    },
+    /** Drops the in-flight packet with this key. */
+    drop: row(
+      { packet: packetKeySchema },
+      {
+        candidates: listPacketsOnLinks,
+        refusal: ({ net }, { packet }) => (findInFlight(net, packet) ? null : NOT_IN_FLIGHT),
+        label: (state, { packet }) => `Lose ${formatPacketByKey(state, packet)}`,
+        apply(state, { packet }) {
+          const { net, event } = dropPacket(state.net, packet);
+          return createStep(state, net, [event]);
+        },
+      },
+    ),
+    delay: row(
+      { packet: packetKeySchema, by: nonNegativeInteger },
+      {
+        candidates: (state) =>
+          listPacketsOnLinks(state).map((flight) => ({ ...flight, by: DEFAULT_DELAY_MS })),
+        refusal({ net }, { packet, by }) {
+          if (!findInFlight(net, packet)) return NOT_IN_FLIGHT;
+          return by >= 1 && by <= MAX_DELAY_MS
+            ? null
+            : `A delay is 1 to ${MAX_DELAY_MS} milliseconds.`;
+        },
+        label: (state, { packet, by }) =>
+          `Hold ${formatPacketByKey(state, packet)} back for ${formatDuration(by)}`,
+        apply(state, { packet, by }) {
+          const flight = findInFlight(state.net, packet)!;
+          const net = rescheduleArrival(dropPacket(state.net, packet).net, flight, by);
+          return createStep(state, net, [{ kind: 'delay', packet: flight.packet, by }]);
+        },
+      },
+    ),
+    duplicate: row(
+      { packet: packetKeySchema },
+      {
+        candidates: listPacketsOnLinks,
+        refusal: ({ net }, { packet }) => (findInFlight(net, packet) ? null : NOT_IN_FLIGHT),
+        label: (state, { packet }) => `Let ${formatPacketByKey(state, packet)} arrive twice`,
+        apply(state, { packet }) {
+          const flight = findInFlight(state.net, packet)!;
+          const net = rescheduleArrival(state.net, flight, 0);
+          return createStep(state, net, [{ kind: 'double', packet: flight.packet }]);
+        },
+      },
+    ),
+    /** A row of a device’s table, by its key, ends before its time. */
+    expire: row(
+      { device, row: rowKeySchema },
+      {
+        candidates: () => [],
+        refusal: (state, key) =>
+          findTableRow(state, key) ? null : 'There is no such row in that table.',
+        label(state, key) {
+          const { mapping, filterRule } = findTableRow(state, key) ?? {};
+          const at = getNodeName(state.net.topology, key.device);
+          if (filterRule) return `Expire ${at}’s permission for ${filterRule.remote}`;
+          return `Expire ${mapping ? `${at}’s mapping to port ${mapping.outside.port}` : `a row of ${at}`}`;
+        },
+        apply: expireRow,
+      },
+    ),
+    /** Restarts a device, which clears its table. */
+    reboot: row(
+      { device },
+      {
+        candidates: ({ net }) =>
+          Object.entries(net.tables).flatMap(([device, { mappings }]) =>
+            mappings.length > 0 ? [{ device }] : [],
+          ),
+        refusal: ({ net }, { device }) =>
+          net.tables[device] ? null : 'There is no such device here.',
+        label: ({ net }, { device }) => `Restart ${getNodeName(net.topology, device)}`,
+        apply(state, { device }) {
+          const { net } = state;
+          const hadExplicitMapping = net.tables[device]!.mappings.some(
+            ({ isExplicit }) => isExplicit,
+          );
+          const rebooted = { ...net, tables: { ...net.tables, [device]: createNatTable(net.now) } };
+          // Only clients with a port mapping receive the announcement.
+          const next = hadExplicitMapping
+            ? schedule(rebooted, { kind: 'announce', device }, REBOOT_MS)
+            : rebooted;
+          return createStep(state, next, [{ kind: 'reboot', device }]);
+        },
+      },
+    ),
+  },
+  events: {
+    emit: { mark: ['a packet is sent', 'ink'], stepSize: 'packet' },
+    receive: [
+      { stepSize: 'packet' },
+      {
+        when: ({ packet }) => packet.payload.is === 'probe-answer',
+        mark: ['a way is found', 'fresh'],
+      },
+    ],
+    map: { when: ({ opened }) => opened, mark: ['a row is added', 'accent'] },
+    pass: { mark: ['a filter lets a packet in', 'fresh'] },
+    reboot: { mark: ['a row expires', 'soft'] },
+    expire: { mark: ['a row expires', 'soft'], stepSize: 'packet' },
+    drop: { mark: ['a packet is dropped', 'danger'], stepSize: 'packet' },
+    signal: { stepSize: 'packet' },
+  },
+  stepSizes: { hop: 'Hop', packet: 'Packet' },
+  frameGroup: getFrameGroup,
+  caption,
+  invariants,
+});
+
+export type TraversalAction = ActionOf<typeof traversalEngine.actions>;
+
+/** Removes a table row early; a mapping takes its filter rules with it. */
+function expireRow(
+  state: TraversalState,
+  key: { readonly device: string; readonly row: string },
+): Step<TraversalState, NetEvent> {
+  const { net } = state;
+  const { device } = key;
+  const { mapping, filterRule, localFlow } = findTableRow(state, key)!;
+  const table = net.tables[device]!;
+  const left: NatTable = {
+    ...table,
+    localFlows: table.localFlows.filter((flow) => flow !== localFlow),
+    mappings: table.mappings.flatMap((m) => {
+      if (m !== mapping) return [m];
+      return filterRule
+        ? [{ ...m, filterRules: m.filterRules.filter((p) => p !== filterRule) }]
+        : [];
+    }),
+  };
+  const gone = mapping
+    ? { device, remote: filterRule?.remote ?? '*', outside: formatEndpoint(mapping.outside) }
+    : {
+        device,
+        remote: formatEndpoint(localFlow!.remote),
+        outside: formatEndpoint(localFlow!.outside),
+      };
+  const tables = { ...net.tables, [device]: left };
+  return createStep(state, { ...net, tables }, [{ kind: 'expire', rows: [gone] }]);
+}
+
+/** Frame group by payload: gathering traffic and relayed data are each stepped through as one. */
+const FRAME_GROUPS: Partial<Record<Packet['payload']['is'], string>> = {
+  'stun-request': 'asking',
+  'stun-answer': 'asking',
+  syn: 'asking',
+  'syn-ack': 'asking',
+  'port-request': 'asking',
+  'port-answer': 'asking',
+  relayed: 'relaying',
+};
+
+function getFrameGroup([event]: readonly NetEvent[]): string | null {
+  if (event?.kind === 'signal') return 'asking';
+  return event && 'packet' in event ? (FRAME_GROUPS[event.packet.payload.is] ?? null) : null;
+}

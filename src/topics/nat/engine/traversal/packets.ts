@@ -1,0 +1,90 @@
+import * as v from 'valibot';
+import type { NetEvent, NetState, Packet, ScheduledTask } from '../net/types.ts';
+
+/** Tasks that move a packet which has left its sender. */
+export type InFlightTask = Extract<ScheduledTask, { kind: 'cross' | 'leave' | 'enter' }>;
+
+const isFlight = (task: ScheduledTask): task is InFlightTask =>
+  task.kind === 'cross' || task.kind === 'leave' || task.kind === 'enter';
+
+export const listInFlight = ({ queue }: NetState): readonly InFlightTask[] =>
+  queue.filter(isFlight);
+
+/**
+ * Packets under way by sender and kind: “a probe”, and “a probe 2” for the second of two that are
+ * alike. Links name packets by these keys, which no numbering changes.
+ */
+function indexInFlight(state: NetState): ReadonlyMap<string, InFlightTask> {
+  const found = new Map<string, InFlightTask>();
+  for (const flight of [...listInFlight(state)].sort((a, b) => a.packet.id - b.packet.id)) {
+    const { by, payload } = flight.packet;
+    const first = `${by} ${payload.is}`;
+    let key = first;
+    for (let count = 2; found.has(key); count += 1) key = `${first} ${count}`;
+    found.set(key, flight);
+  }
+  return found;
+}
+
+export const findInFlight = (state: NetState, key: string): InFlightTask | undefined =>
+  indexInFlight(state).get(key);
+
+/** The key of a packet by its number; `null` where it is not under way. */
+export function getPacketKey(state: NetState, id: number): string | null {
+  const found = [...indexInFlight(state)].find(([, { packet }]) => packet.id === id);
+  return found?.[0] ?? null;
+}
+
+/** Takes a packet that is under way out of the network, by its key. */
+export function dropPacket(
+  net: NetState,
+  key: string,
+): { readonly net: NetState; readonly event: Extract<NetEvent, { kind: 'drop' }> } {
+  const flight = findInFlight(net, key)!;
+  const where = flight.kind === 'cross' ? flight.realm : flight.device;
+  const reason = { code: 'by-hand' } as const;
+  return {
+    net: { ...net, queue: net.queue.filter((task) => task !== flight) },
+    event: { kind: 'drop', where, packet: flight.packet, reason, local: null },
+  };
+}
+
+/** The key of a packet, as links hold it. */
+export const packetKeySchema = v.pipe(v.string(), v.maxLength(60));
+
+const PAYLOAD_NAMES: Readonly<Record<Packet['payload']['is'], string>> = {
+  'stun-request': 'STUN request',
+  'stun-answer': 'STUN answer',
+  probe: 'probe',
+  'probe-answer': 'answer',
+  data: 'data',
+  'port-request': 'request for a port',
+  'port-answer': 'answer about a port',
+  'port-announce': 'announcement',
+  relayed: 'data for the relay',
+  syn: 'connection to the relay',
+  refusal: 'refusal',
+  'syn-ack': 'answer to the connection',
+  check: 'check',
+  'check-answer': 'answer to the check',
+  'check-error': 'refusal of the check',
+  keepalive: 'keepalive',
+  'turn-request': 'TURN request',
+  'turn-answer': 'TURN answer',
+  'turn-send': 'Send indication',
+  'turn-data': 'Data indication',
+};
+
+/** “A’s probe”, “the STUN server’s answer”. */
+export function formatPacketName(
+  { topology }: NetState,
+  { by, payload, protocol }: Packet,
+): string {
+  const name = topology.hosts[by]?.name ?? topology.devices[by]?.name ?? by;
+  if (payload.is === 'relayed' && by === 'relay') return 'the relayed data';
+  const whose = name.length > 1 && !topology.devices[by] ? `the ${name}’s` : `${name}’s`;
+  if (protocol === 'tcp' && payload.is === 'probe') return `${whose} SYN`;
+  if (protocol === 'tcp' && payload.is === 'probe-answer') return `${whose} SYN-ACK`;
+  if (payload.is === 'stun-answer') return `${whose} answer`;
+  return `${whose} ${PAYLOAD_NAMES[payload.is]}`;
+}

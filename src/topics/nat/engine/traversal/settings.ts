@@ -1,0 +1,66 @@
+import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../kinds.ts';
+import { getDeviceBehavior, getUpstreamBehavior, type PeerId } from '../pair.ts';
+import { describeLead, getLeadMs } from './action-rules.ts';
+import { describeOverrides, withAxis } from './axes.ts';
+import type { TraversalConfig } from './types.ts';
+
+const SIDES = ['a', 'b'] as const;
+
+/** Configuration changes that the figure offers, by name. */
+export const CONFIG_CHANGES = {
+  /** Replaces a side's device kind, and clears its overrides. */
+  kind(
+    config: TraversalConfig,
+    { side, kind }: { readonly side: PeerId; readonly kind: DeviceKindId },
+  ) {
+    return { ...config, [side]: kind, rules: { ...config.rules, [side]: undefined } };
+  },
+  axis: withAxis<TraversalConfig>,
+  /** A’s first probe is so many milliseconds before B’s; negative is after. */
+  lead(config: TraversalConfig, { ms }: { readonly ms: number }) {
+    return { ...config, waits: { a: Math.max(0, -ms), b: Math.max(0, ms) } };
+  },
+  /** Makes a side request a port mapping. */
+  ask(config: TraversalConfig, { side }: { readonly side: PeerId }) {
+    return { ...config, portMapping: [...config.portMapping, side] };
+  },
+  /** Enables hairpinning on the shared device. */
+  hairpin(config: TraversalConfig): TraversalConfig {
+    const shared = config.carriers.shared!;
+    const rules = { ...shared.rules, hairpin: 'external' } as const;
+    return { ...config, carriers: { ...config.carriers, shared: { ...shared, rules } } };
+  },
+  relay: (config: TraversalConfig) => ({ ...config, relay: true }),
+  /** Makes both peers signal their host candidates. */
+  'own-address': (config: TraversalConfig) => ({ ...config, offersHost: true }),
+};
+
+const getCarrierHairpin = ({ carriers: { shared } }: TraversalConfig) =>
+  shared && !shared.own ? getUpstreamBehavior(shared)?.hairpin : undefined;
+
+/** Lists configurations that each enable one traversal aid that is off. */
+export const listAlternatives = (config: TraversalConfig): readonly TraversalConfig[] => [
+  ...SIDES.filter(
+    (side) => getDeviceBehavior(config, side)?.portMapping && !config.portMapping.includes(side),
+  ).map((side) => CONFIG_CHANGES.ask(config, { side })),
+  ...(getCarrierHairpin(config) === 'none' ? [CONFIG_CHANGES.hairpin(config)] : []),
+  ...(config.relay ? [] : [CONFIG_CHANGES.relay(config)]),
+  ...(config.carriers.shared && !config.offersHost ? [CONFIG_CHANGES['own-address'](config)] : []),
+];
+
+export function describeSettings(config: TraversalConfig): readonly string[] {
+  const ofSides = SIDES.flatMap((side) => {
+    const name = side.toUpperCase();
+    const rules = describeOverrides(config, side).map((rule) => `${name}’s device ${rule}`);
+    const asks = config.portMapping.includes(side) ? [`Let ${name} ask its router for a port`] : [];
+    return [`${name} behind: ${formatDeviceKind(getDeviceKind(config[side]))}`, ...rules, ...asks];
+  });
+  const carrier = config.carriers.shared?.name ?? 'carrier’s NAT';
+  return [
+    ...ofSides,
+    describeLead(getLeadMs(config)),
+    ...(getCarrierHairpin(config) === 'external' ? [`Let ${carrier} turn packets round`] : []),
+    ...(config.relay ? ['Give them a relay'] : []),
+    ...(config.offersHost ? ['Let them offer their own addresses'] : []),
+  ];
+}

@@ -1,0 +1,89 @@
+<script lang="ts">
+import type { DeviceOption } from '../../engine/custom-network/device-chain.ts';
+
+/** Palette of devices to add by click or drag. `held` is the one picked up, and `hold` sets it. */
+interface Props {
+  pieces: readonly { readonly piece: DeviceOption; readonly fits: boolean }[];
+  held: DeviceOption | null;
+  hold: (piece: DeviceOption | null, byKey: boolean) => void;
+  /** Called when a drag ends, with viewport coordinates. */
+  drop: (x: number, y: number) => void;
+}
+const { pieces, held, hold, drop }: Props = $props();
+
+/** CSS pixels that a press may wander without being a drag. */
+const DRAG_THRESHOLD_PX = 6;
+let dragOffset = $state.raw<{ readonly x: number; readonly y: number } | null>(null);
+
+/** Touch scrolls instead of dragging; there the reader taps the device and then a plus. */
+function startDrag(event: PointerEvent, piece: DeviceOption) {
+  if (event.pointerType === 'touch' || event.button !== 0) return;
+  const from = { x: event.clientX, y: event.clientY };
+  const follow = ({ clientX, clientY }: PointerEvent) => {
+    const offset = { x: clientX - from.x, y: clientY - from.y };
+    if (!dragOffset && Math.hypot(offset.x, offset.y) < DRAG_THRESHOLD_PX) return;
+    if (!dragOffset) hold(piece, false);
+    dragOffset = offset;
+  };
+  const end = ({ type, clientX, clientY }: PointerEvent) => {
+    window.removeEventListener('pointermove', follow);
+    window.removeEventListener('pointerup', end);
+    window.removeEventListener('pointercancel', end);
+    if (dragOffset && type === 'pointerup') drop(clientX, clientY);
+    dragOffset = null;
+  };
+  window.addEventListener('pointermove', follow);
+  window.addEventListener('pointerup', end);
+  window.addEventListener('pointercancel', end);
+}
+</script>
+
+<div class="tray" role="group" aria-label="Put a device between A and B">
+  <span>{held ? 'Where?' : 'Add'}</span>
+  {#each pieces as { piece, fits } (piece.id)}
+    <button
+      type="button"
+      class:dragged={dragOffset && held === piece}
+      aria-pressed={held === piece}
+      disabled={!fits}
+      style:translate={dragOffset && held === piece ? `${dragOffset.x}px ${dragOffset.y}px` : undefined}
+      onpointerdown={(event) => startDrag(event, piece)}
+      onclick={(event) => hold(held === piece ? null : piece, event.detail === 0)}>{piece.title}</button
+    >
+  {/each}
+</div>
+
+<style>
+  .tray {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+    margin-bottom: 12px;
+    user-select: none;
+  }
+  span {
+    min-width: 3.6em;
+  }
+  button {
+    box-shadow: 0 3px 0 var(--edge);
+  }
+  button:disabled {
+    color: var(--soft);
+    box-shadow: none;
+    cursor: default;
+  }
+  [aria-pressed='true'] {
+    outline: 2px solid var(--accent);
+  }
+  .dragged {
+    z-index: 3;
+    pointer-events: none;
+    cursor: grabbing;
+  }
+  @container (max-width: 559px) {
+    span {
+      flex-basis: 100%;
+    }
+  }
+</style>
