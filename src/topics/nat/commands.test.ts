@@ -99,7 +99,7 @@ describe('nat connect', () => {
     const both = await run('connect', { a: 'symmetric', b: 'symmetric', birthday: true });
     expect(both.output.path).toBe('relayed');
   });
-  test('names what was wrong', async () => {
+  test('errors name the invalid option', async () => {
     await expect(run('connect', { a: 'cone', b: 'none' })).rejects.toThrow(/--a takes one of none/);
     await expect(run('connect', { a: 'none' })).rejects.toThrow(/--b takes one of .*not nothing/);
     const kinds = { a: 'none', b: 'none' };
@@ -283,7 +283,7 @@ describe('nat stun', () => {
     const back = await run('stun', {}, { verb: 'encode', input });
     expect(back.output.hex).toBe(RESPONSE_IPV4);
   });
-  test('a wrong password, or a byte too few, is a failure that says what', async () => {
+  test('a wrong password or a truncated message fails with details', async () => {
     expect(await decode(RESPONSE_IPV4, { password: 'no' })).toMatchObject({
       passed: false,
       output: { integrity: false, fingerprint: true },
@@ -293,7 +293,7 @@ describe('nat stun', () => {
     expect(short.output.offset).toBeTypeOf('number');
     expect(short.output.error).toMatch(/bytes/);
   });
-  test('names what was wrong', async () => {
+  test('errors name the invalid input', async () => {
     await expect(decode('0g')).rejects.toThrow(/hexadecimal/);
     const verb = run('stun', {}, { verb: 'read', input: '' });
     await expect(verb).rejects.toThrow(/decode or encode/);

@@ -38,7 +38,7 @@ const startLabels: InspectorScenario['labels'] = {
 const end = ({ state }: { readonly state: InspectorState }): boolean =>
   decodeMessage(state).ok && inspectorEngine.refusalReason(state, { type: 'next' }) !== null;
 
-/** A message that a reader has pasted, in hexadecimal; nobody knows its password. */
+/** Creates a scenario for a pasted message in hexadecimal, without a password. */
 export const createPastedMessageScenario = (message: string): AnyScenario =>
   defineScenario(inspectorEngine, {
     ...scenarioDefaults,

@@ -260,9 +260,9 @@ function rejectIneffectiveOptions({ options }: CommandInput, config: PairConfig)
       (name) => options[`${side}-${name}`] !== undefined,
     );
     if (!ineffective) continue;
-    const who = side.toUpperCase();
+    const peerName = side.toUpperCase();
     throw new BadInput(
-      `--${side}-${ineffective} changes nothing: there is no device in front of ${who}.`,
+      `--${side}-${ineffective} changes nothing: there is no device in front of ${peerName}.`,
     );
   }
   for (const device of ['a-cgn', 'b-cgn', 'cgn-shared']) {

@@ -44,7 +44,7 @@ export function createPeerScenario({
 }: ScenarioOptions): AnyScenario {
   return defineScenario(traversalEngine, {
     ...rest,
-    // Each offers what STUN saw, and no more, so that a round is one packet.
+    // Peers signal only their reflexive candidate, so that a round is one packet.
     config: { ...DEFAULT_PAIR, rules: {}, offersHost: false, ...pair, until },
     configSchema: pairConfigSchema,
     describeSettings,

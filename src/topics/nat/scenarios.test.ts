@@ -59,7 +59,7 @@ describe('moments of the scenarios', () => {
     const frames = framesOf(id);
     return frames[labelFrames(scenario, frames)[label]!] as TraversalFrame;
   };
-  test('the probe that dies is 42 ms under way, and its answer comes 50 ms after it was sent', () => {
+  test('the first probe is dropped after 42 ms, and B sends 50 ms after A', () => {
     const [sent, dead, other] = ['a-sends', 'dies', 'b-sends'].map((l) => at('two-cones', l));
     expect(dead!.state.net.now - sent!.state.net.now).toBe(42);
     expect(other!.state.net.now - sent!.state.net.now).toBe(50);
@@ -77,7 +77,7 @@ describe('moments of the scenarios', () => {
     const map = events.find((e) => e.kind === 'map')!;
     expect(map.kind === 'map' && map.taken).toBe(40_001);
   });
-  test('two at home share an outside port until they meet at one server', () => {
+  test('two hosts share an external port until they contact the same server', () => {
     const ports = ({ state }: TraversalFrame) =>
       state.net.tables['nat-a']!.mappings.map(({ inside, outside, destinationScope }) =>
         [inside.ip.at(-1), outside.port, destinationScope].join(' '),

@@ -17,7 +17,7 @@ function describePacketFate({ events }: TraversalFrame): string {
     : `It dies at ${where === 'nat-a' ? 'A' : 'B'}’s NAT`;
 }
 
-/** Two peers and nothing unusual: how it goes, and how it goes wrong. */
+/** Basic hole punching, with good and bad timing. */
 const basicScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'two-cones',
@@ -63,7 +63,7 @@ const basicScenarios: readonly AnyScenario[] = [
   }),
 ];
 
-/** Mapping and filtering are two things, and each decides something else. */
+/** Combinations of mapping and filtering behavior. */
 const natTypeScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'learned',
@@ -154,7 +154,7 @@ const sharedPortScenarios: readonly AnyScenario[] = [
   }),
 ];
 
-/** A second NAT, a port that is asked for, and addresses of another family. */
+/** Carrier NATs, port mapping, IPv6 and TCP. */
 const advancedScenarios: readonly AnyScenario[] = [
   createPeerScenario({
     id: 'same-carrier',

@@ -89,7 +89,7 @@ export const DEFAULT_PAIR: PairConfig = {
   carriers: {},
   offersHost: true,
   portMapping: [],
-  // One after the other, so that a reader can follow.
+  // Staggered starts keep the run easy to follow.
   starts: { a: 0, b: 90 },
   waits: { a: 0, b: 50 },
   rounds: 10,
@@ -106,7 +106,7 @@ export const DEFAULT_PAIR: PairConfig = {
   keepalive: null,
 };
 
-/** From the blocks set aside for documentation. RFC 5737, RFC 6598 for the carrier. */
+/** Documentation addresses (RFC 5737), and shared address space for the carrier (RFC 6598). */
 export const ADDRESSES = {
   a: {
     host: '192.168.1.5',
@@ -151,7 +151,7 @@ const CARRIER_ADDRESSES = {
 /** Docker’s default bridge, docker0, and the first container behind it. */
 const DOCKER = { bridge: '172.17.0.1', container: '172.17.0.2' } as const;
 const PORTS = { a: 40_001, b: 40_002 } as const;
-/** A home network and the internet, in milliseconds one way. */
+/** Links of a home network and of the internet; latencies in milliseconds. */
 const LAN = createLosslessLink(2);
 const WAN = createLosslessLink(40);
 /** NAT-PMP and PCP listen here. RFC 6886 §3.1, RFC 6887 §19. */
@@ -197,7 +197,7 @@ export function getDeviceBehavior(config: PairConfig, side: PeerId): DeviceBehav
   const { rules } = getDeviceKind(config[side]);
   if (!rules) return null;
   const own = { ...rules, ...config.rules?.[side] };
-  // There are addresses enough in IPv6: what stands in front only filters.
+  // IPv6 devices filter without translating.
   return config.family === 'ipv6' ? { ...own, translation: 'firewall' } : own;
 }
 
@@ -273,8 +273,8 @@ function createPortForward(config: PairConfig, side: PeerId, { ip }: HostSpec): 
 }
 
 /**
- * The machine is a router to its containers: it masquerades them, and takes itself what comes in
- * for a port that no container has published.
+ * Puts a host's program in a container: the host masquerades it, and its own INPUT chain accepts
+ * packets for unpublished ports.
  */
 const buildContainerSite = (host: HostSpec): Site => ({
   device: {
@@ -294,7 +294,7 @@ const createNeighbourHost = (server: Endpoint): HostSpec => ({
   id: 'c',
   name: 'C',
   ip: '192.168.1.6',
-  agent: { is: 'asker', port: PORTS.a, server, sendAt: 0 },
+  agent: { is: 'stun-client', port: PORTS.a, server, sendAt: 0 },
 });
 
 /** A phone with IPv6 only: a translator in it, and its carrier’s. RFC 6877 §4, RFC 6146. */

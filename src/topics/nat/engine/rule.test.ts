@@ -4,9 +4,9 @@ import type { EndpointDependence, PortAllocation } from './net/types.ts';
 import { DEFAULT_PAIR } from './pair.ts';
 
 /**
- * The rule of thumb: two peers meet if, one way round, one of them keeps its port whoever it
- * sends to, and lets in whoever it has written to by address, or the other keeps its port too.
- * The engine never looks at it; here it is held against what the packets did.
+ * Rule of thumb: peers connect if one has endpoint-independent mapping, and either filters by
+ * address at most or faces endpoint-independent mapping too. The engine does not use the rule;
+ * these tests compare it with the simulation.
  */
 interface Axes {
   readonly mapping: EndpointDependence;

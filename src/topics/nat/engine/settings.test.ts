@@ -8,7 +8,7 @@ const play = (more: Partial<PairConfig>) =>
 const HARD = { a: 'symmetric', b: 'symmetric' } as const;
 
 describe('a port that is forwarded by hand', () => {
-  test('lets two hard sides meet, without UPnP', () => {
+  test('connects two symmetric NATs without UPnP', () => {
     expect(play(HARD).path).toBe('relayed');
     expect(play({ ...HARD, forwards: ['a'] })).toMatchObject({ path: 'direct', learned: true });
   });
@@ -42,7 +42,7 @@ describe('a peer that ignores unsignalled sources', () => {
 
 describe('a low-TTL first probe', () => {
   // ntop/n2n#115, dolphin-emu/dolphin#11382: the router takes early packets for itself.
-  test('spares a router that takes what comes too early', () => {
+  test('avoids the port conflict behind an open INPUT chain', () => {
     const early = { a: 'linux-open', b: 'linux', waits: { a: 100, b: 0 } } as const;
     expect(play(early).path).toBe('relayed');
     expect(play({ ...early, shortFirst: true }).path).toBe('punched');

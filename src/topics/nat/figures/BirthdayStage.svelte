@@ -18,13 +18,13 @@ const ROW_HEIGHT = 28;
 const TOP = 6;
 const CHART = { top: 158, height: 110 };
 const SOCKET_CHOICES = [64, 256, 1024];
-/** Hundreds of marks are one path, in units of a row: what a page is written with stays small. */
+/** Draws all marks as one path, in row units, which keeps the prerendered HTML small. */
 const toStrokePath = (marks: readonly PortMark[], from: number, length: number) =>
   marks
     .map(({ along, row }) => `M${along.toFixed(4)} ${(row + from).toFixed(2)}v${length}`)
     .join('');
 const getBarHeight = (count: number) => (count / tallest) * CHART.height;
-/** The last bar is of those that never hit. */
+/** Width of a bin; the remaining space is for the bar of trials without a hit. */
 const bar = $derived(0.92 / view.bins.length);
 const curve = $derived(
   view.bins

@@ -24,7 +24,7 @@ const ROW_HEIGHT = $derived(Math.min(34, Math.floor(330 / rows)));
 const x = (at: number) => toPercent((at % BYTES_PER_ROW) / BYTES_PER_ROW);
 const y = (at: number) => Math.floor(at / BYTES_PER_ROW) * ROW_HEIGHT;
 
-/** Bytes as somebody has copied them: with spaces, commas, colons or `0x` between them, or none. */
+/** Opens pasted hex, ignoring spaces, commas, colons and `0x`. */
 function openHexMessage(text: string) {
   const hex = text.replaceAll(/0x|[\s,:-]/gi, '').toLowerCase();
   failure = /^([0-9a-f]{2}){20,}$/.test(hex)

@@ -20,7 +20,7 @@ import {
   type Side,
 } from '../engine/doors/engine.ts';
 
-/** Two machines, two walls, and a door in each; the reader throws the packets. */
+/** Two hosts behind firewalls, drawn as walls with doors; the reader sends the packets. */
 const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as DoorsState);
 const { lastPacket } = $derived(now);

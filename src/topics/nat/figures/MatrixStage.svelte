@@ -15,7 +15,7 @@ import {
 import MatrixPanel from './matrix/MatrixPanel.svelte';
 import Mix from './matrix/Mix.svelte';
 
-/** Every kind against every kind; a cell can be guessed, played, and looked at packet by packet. */
+/** Connectivity matrix of device kinds; a cell can be predicted, simulated and inspected. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const table = $derived(
   (frames as readonly Frame<MatrixState, MatrixAction, MatrixEvent>[])[frame.index]!.state,

@@ -25,7 +25,7 @@ import RouterTable from './network/RouterTable.svelte';
 import { createScene, HEIGHT, type Scene, WIRE_Y } from './network/scene.ts';
 import { createNetworkView } from './network/view.ts';
 
-/** Two peers, the routers between them as walls, and every packet on its way. */
+/** Two peers, their routers drawn as walls, and the packets in flight. */
 interface Props extends StageProps {
   /** Snippets of an external device editor: controls over the picture, and content of the panel. */
   editorOverlay?: Snippet<[Scene]>;
@@ -40,7 +40,7 @@ const {
   controller,
   editorOverlay,
   editorPanel,
-  selectedDevice: setting = null,
+  selectedDevice = null,
 }: Props = $props();
 const run = $derived(frames as readonly TraversalFrame[]);
 const current = $derived(run[frame.index]!.state);
@@ -92,7 +92,7 @@ async function playRemedy(result: RemedyResult | null) {
   controller?.playToEnd('through');
 }
 
-/** Letters of all names that a phone has room for, and one on which the figure has a margin. */
+/** Total length of device names that fits a phone, without and with a figure margin. */
 const MAX_NAME_CHARS = { phone: 28, inset: 20 } as const;
 const letters = $derived(
   scene.walls.length < 3 ? scene.walls.map(({ name }) => name).join('').length : Infinity,
@@ -173,15 +173,15 @@ function restartWith(config: TraversalConfig) {
     {/if}
     {#each scene.walls as { id, name, x, bars, doors, opensTo }, i (id)}
       <svg x={toPercent(x)} overflow="visible">
-        {#if id === setting}<rect class="setting {opensTo}" class:wide={scene.walls.length < 3} y="2" rx="5" />{/if}
-        <text class="name" class:chosen={id === setting} class:fits={letters <= MAX_NAME_CHARS.phone} class:tight={letters > MAX_NAME_CHARS.inset} y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)} text-anchor="middle">{name}</text>
+        {#if id === selectedDevice}<rect class="setting {opensTo}" class:wide={scene.walls.length < 3} y="2" rx="5" />{/if}
+        <text class="name" class:chosen={id === selectedDevice} class:fits={letters <= MAX_NAME_CHARS.phone} class:tight={letters > MAX_NAME_CHARS.inset} y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)} text-anchor="middle">{name}</text>
         {#each bars as [from, to], i (i)}
           <rect class="wall" data-shared-id="wall {id} {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />
         {/each}
         {#each doors as { id: door, y, open, port, note } (door)}
           <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} {opensTo} height={44} /></g>
           {@const end = opensTo === 'right'}
-          <g class="detail" class:open class:chosen={id === setting} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
+          <g class="detail" class:open class:chosen={id === selectedDevice} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
             <text x={end ? -12 : 12} y={y - 23}>
               {#if scene.walls.length < 3}<tspan class="said">{note}</tspan>{/if}
               <tspan class="port" class:many={scene.walls.length > 2}>{port}</tspan>
@@ -374,7 +374,7 @@ function restartWith(config: TraversalConfig) {
       stroke-width: 2px;
     }
   }
-  /* The tables below have them. */
+  /* The tables below repeat the ports. */
   @container (max-width: 335px) {
     .name.tight:not(.chosen),
     .port {

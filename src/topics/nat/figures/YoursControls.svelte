@@ -39,7 +39,7 @@ function setLocation(side: PeerId, id: string) {
   show(pair);
 }
 
-/** A text's network stands in front of A, and two of them in front of both. */
+/** Applies a pasted report: one network replaces A's side, two replace both. */
 function onanswer(answer: Answer | null) {
   if (!manualConfig || !pastedConfigs.has(config)) manualConfig = config;
   const read = answer?.visualization?.config as PairConfig | undefined;

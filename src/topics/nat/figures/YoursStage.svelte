@@ -21,17 +21,17 @@ import Tray from './custom-network/Tray.svelte';
 import NetworkStage from './NetworkStage.svelte';
 import type { Scene } from './network/scene.ts';
 
-/** The network, with a line of devices that a reader puts together. */
+/** Network figure with an editor for the chain of devices. */
 const props: StageProps = $props();
 const { config } = $derived((props.frame as TraversalFrame).state);
 let picked = $state.raw<DeviceSlot | null>(null);
 const selectedDevice = $derived(picked && getDevice(config, picked) ? picked : null);
 let held = $state.raw<DeviceOption | null>(null);
-const gaps = $derived(held ? listInsertionPoints(config, held) : []);
+const insertionPoints = $derived(held ? listInsertionPoints(config, held) : []);
 let line = $state<HTMLElement>();
 
-/** The engine plays it to its end at once, and the caption says what came of it. */
-async function change(config: PairConfig) {
+/** Opens a configuration at its last frame, whose caption is the outcome. */
+async function applyConfig(config: PairConfig) {
   held = null;
   await props.controller?.open(withCustomConfig(props.scenario, config));
   props.controller?.playToEnd('end');
@@ -39,7 +39,7 @@ async function change(config: PairConfig) {
 
 async function oninsert(gap: InsertionPoint) {
   picked = gap.slot;
-  await change(insertDevice(config, held!, gap));
+  await applyConfig(insertDevice(config, held!, gap));
   focus(`[data-device="${gap.slot}"]`);
 }
 
@@ -64,7 +64,7 @@ function drop(x: number, y: number) {
       .getBoundingClientRect();
     return Math.abs(left + width / 2 - x);
   };
-  const [nearest] = gaps.toSorted((one, other) => away(one) - away(other));
+  const [nearest] = insertionPoints.toSorted((one, other) => away(one) - away(other));
   if (nearest && y > top && y < bottom) oninsert(nearest);
   else held = null;
 }
@@ -79,7 +79,7 @@ function play() {
 
 {#snippet editorOverlay(scene: Scene)}
   <div bind:this={line}>
-    <Bench {scene} chosen={selectedDevice} {gaps} onselect={(slot) => (picked = slot)} {oninsert} />
+    <Bench {scene} {selectedDevice} {insertionPoints} onselect={(slot) => (picked = slot)} {oninsert} />
   </div>
 {/snippet}
 
@@ -88,11 +88,11 @@ function play() {
     <Settings
       name={getDevice(config, selectedDevice)!.name ?? 'router'}
       settings={listDeviceSettings(config, selectedDevice)}
-      {change}
-      remove={() => change(removeDevice(config, selectedDevice))}
+      change={applyConfig}
+      remove={() => applyConfig(removeDevice(config, selectedDevice))}
     />
   {/if}
-  <Tray pieces={DEVICE_OPTIONS.map((piece) => ({ piece, fits: listInsertionPoints(config, piece).length > 0 }))} {held} {hold} {drop} />
+  <Tray options={DEVICE_OPTIONS.map((piece) => ({ piece, fits: listInsertionPoints(config, piece).length > 0 }))} {held} {hold} {drop} />
   <button type="button" class="button" onclick={play}>Play it</button>
 {/snippet}
 

@@ -50,7 +50,7 @@ export function createChecklistViews({ state, events }: ChecklistFrame): readonl
   }));
 }
 
-/** The checks that are under way, each by its pair. */
+/** Returns the packet keys of in-flight checks, by side and pair ID. */
 function indexChecksInFlight({ net, checks }: ChecklistState): ReadonlyMap<string, string> {
   return new Map(
     listInFlight(net).flatMap(({ packet }): readonly (readonly [string, string])[] => {

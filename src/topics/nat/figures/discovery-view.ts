@@ -14,7 +14,7 @@ export interface PacketView {
   readonly isDropped: boolean;
   /** 0 for the server’s first address, 1 for its other one. */
   readonly server: number;
-  /** The port outside through which it goes; of an answer, the one that the server saw. */
+  /** External port that the packet uses; for a response, the mapped port. */
   readonly port: number;
 }
 
@@ -83,7 +83,7 @@ export function createTestRows({ state: { net } }: DiscoveryFrame): readonly Tes
     const run = tests.find((test) => test.id === id);
     const finding = getFinding(tests, id);
     const skipped = getSkipReason(tests, id);
-    const over = run?.answer ? 'answered' : 'silent';
+    const over = run?.response ? 'answered' : 'silent';
     const state = skipped ? 'skipped' : !run ? 'waiting' : run.finished ? over : 'asking';
     const conclusion = finding?.conclusion ?? skipped ?? '';
     return {

@@ -6,7 +6,7 @@ import { hasCarrierNat } from './pair.ts';
 /** A heading, a sentence, and the findings that are the fault; none where all is well. */
 type Diagnosis = readonly [
   verdict: string,
-  says: string,
+  summary: string,
   ...faults: readonly (keyof NetworkFindings)[],
 ];
 
@@ -312,7 +312,7 @@ const RULES: readonly DiagnosisRule[] = [
   diagnosePartialEvidence,
 ];
 
-/** A heading, a sentence and its faults for one network; null where nothing is known of it. */
+/** Returns the first matching diagnosis; `null` if there is none. */
 export function diagnoseNetwork(network: NetworkReport): Diagnosis | null {
   for (const rule of RULES) {
     const diagnosis = rule(network);

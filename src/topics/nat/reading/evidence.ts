@@ -311,7 +311,7 @@ function createCandidateReports(
   }));
 }
 
-/** Whether two reports are of one network; null where the text does not tell. */
+/** Whether two reports describe one network; `null` if undecidable. */
 function isSameNetwork(one: NetworkReport, other: NetworkReport): boolean | null {
   const [a, b] = [one.findings.address, other.findings.address];
   if (a !== undefined && b !== undefined) return a === b;
@@ -342,13 +342,13 @@ const mergeReports = (one: NetworkReport, other: NetworkReport): NetworkReport =
   sources: [...one.sources, ...other.sources].slice(0, MAX_SOURCE_LINES),
 });
 
-/** Networks that are told apart; the log of a server has thousands. */
+/** Limit on distinct networks; a server's log has thousands. */
 const MAX_NETWORKS = 8;
 
-/** The networks of a text, each with all that its reports say. */
+/** Groups reports by network, and merges each group. */
 class NetworkList {
   readonly networks: NetworkReport[] = [];
-  /** Reports that differ, and of which nothing tells whether they are of one network. */
+  /** Whether differing reports could not be attributed, or the limit was exceeded. */
   isAmbiguous = false;
 
   add(report: NetworkReport): void {

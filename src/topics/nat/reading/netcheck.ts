@@ -80,7 +80,7 @@ function parseFamily(version: 'IPv4' | 'IPv6', value: string): Observation {
     : { kind: 'unclear', field: version, meaning: '' };
 }
 
-/** Kinds, nothing where none answered, or a sentence where none was asked. */
+/** Parses a list of protocols; the value is empty if none responded, and a sentence if untested. */
 function parsePortMapping(value: string): Observation {
   const kinds = value.match(/\b(?:UPnP|NAT-PMP|PCP)\b/gi);
   if (kinds) {
@@ -103,7 +103,7 @@ const FIELDS: Readonly<Record<string, (value: string) => Observation>> = {
   captiveportal: parseCaptivePortal,
 };
 
-/** One of several answers to requests for a port; the others may still say yes. */
+/** Parses the result for one port-mapping protocol; another may still succeed. */
 const parseMappingProtocol = (kind: string, value: string): Observation =>
   parseBoolean(kind, value, (is) => [
     is ? `gives out ports: ${kind}` : `no ${kind}`,

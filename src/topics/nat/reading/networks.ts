@@ -66,15 +66,16 @@ function* analyzeOneNetwork(
 const getHostName = ({ name }: NetworkReport, i: number): string =>
   name ?? ['the first machine', 'the second machine'][i] ?? `machine ${i + 1}`;
 
-const CONNECTIVITY_TEXTS: Readonly<Record<Connectivity, readonly [verdict: string, says: string]>> =
-  {
-    direct: ['A direct connection works.', 'They can meet directly.'],
-    relayed: ['These two need a relay.', 'Only a relay joins the two as they are.'],
-    depends: [
-      'A direct connection may work.',
-      'Whether they meet directly depends on what is let in at',
-    ],
-  };
+const CONNECTIVITY_TEXTS: Readonly<
+  Record<Connectivity, readonly [verdict: string, summary: string]>
+> = {
+  direct: ['A direct connection works.', 'They can meet directly.'],
+  relayed: ['These two need a relay.', 'Only a relay joins the two as they are.'],
+  depends: [
+    'A direct connection may work.',
+    'Whether they meet directly depends on what is let in at',
+  ],
+};
 
 /** “: laptop has a hard router, server an easy router”. */
 function describeRouters(networks: readonly NetworkReport[], names: readonly string[]): string {

@@ -54,7 +54,7 @@ export function withNetwork(
   });
 }
 
-/** The network in front of A, and a usual home in front of B. */
+/** Configures A from the report, and B behind a typical home router. */
 export const pairWithHome = (network: NetworkReport): PairConfig =>
   withNetwork(withLocation('home', withLocation('home', TYPICAL_PAIR, 'a'), 'b'), 'a', network);
 

@@ -95,18 +95,18 @@ function analyzeStatus(paths: readonly Located<PeerPath>[]): AnswerPart {
 }
 
 function describeNetbirdPeer({ name, path, local, remote }: PeerPath): string {
-  const who = name === 'the other machine' ? 'the two' : `this machine and ${name}`;
+  const subject = name === 'the other machine' ? 'the two' : `this machine and ${name}`;
   if (path === 'offline') return `${name} is not connected.`;
   if (path === 'idle') return `There is no connection to ${name} now.`;
   if (path === 'direct') {
     const both =
       local === 'srflx' && remote === 'srflx' ? ': both routers were opened from inside' : '';
-    return `Healthy: ${who} talk directly${both}.`;
+    return `Healthy: ${subject} talk directly${both}.`;
   }
   const own = local
     ? `: the chosen address of this side is ${CANDIDATES[local] ?? local}, that of the other ${CANDIDATES[remote ?? ''] ?? remote}`
     : '';
-  return `${who[0]!.toUpperCase()}${who.slice(1)} talk over a relay${own}.`;
+  return `${subject[0]!.toUpperCase()}${subject.slice(1)} talk over a relay${own}.`;
 }
 
 function analyzeNetbird(paths: readonly Located<PeerPath>[]): AnswerPart {

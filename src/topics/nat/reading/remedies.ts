@@ -87,7 +87,7 @@ export function* recommendRemedies(
   for (const id of new Set(alone.map(({ remedy }) => remedy))) {
     const template = ADVICE_TEMPLATES[id];
     const menu = PRODUCT_MENUS[id]?.find((each) => each.product === product);
-    // Another product's menus are no help to whoever has named theirs.
+    // Advice for other products is omitted if the text names one.
     const isElsewhere = id === 'static-port' && product !== null && !menu;
     if (!template || unusable.includes(id) || isElsewhere) continue;
     const text = template({

@@ -37,7 +37,9 @@ function parseWanAddress(address: string): Observation | null {
   });
 }
 
-/** A label that is used for both: only the value tells a router's address from the public one. */
+/**
+ * Parses an ambiguous label: the address range distinguishes the WAN address from the public one.
+ */
 function parseExternalAddress(address: string): Observation | null {
   const range = classifyIpv4(address);
   if (!range) return null;
@@ -164,7 +166,7 @@ const createConsoleObservation = (meaning: string, findings: NetworkFindings): O
 const TYPE =
   /^(?:your )?NAT[ -]?Typ[e]?\s*(?:is\b|[:=-])?\s*(?:Typ[e]?\s*)?(open|moderate|strict|failed|[1-4]|[A-DF])\b\.?(?:\s*\(?(?:open|moderate|strict)\)?)?$/i;
 
-/** Nintendo's letters tell the mapping: D is any other than one port for all, F no answer. */
+/** Findings by Nintendo NAT type: D is any endpoint-dependent mapping, F no response. */
 const LETTERS: Readonly<Record<string, NetworkFindings>> = {
   A: { mapping: 'endpoint-independent' },
   B: { mapping: 'endpoint-independent', filtering: 'address-and-port-dependent' },

@@ -22,7 +22,7 @@ export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPar
   const denied = last('denied');
   const lifetime = last('lifetime');
   const refusals = events.filter(({ errorCode }) => errorCode !== undefined && errorCode !== 438);
-  // A server's log tells whether the request had a name; a client's tells only the order.
+  // A server log shows whether a request had a username; a client log shows only the order.
   const real = refusals.filter(
     ({ errorCode, hasUsername }, i) => errorCode !== 401 || (hasUsername ?? i > 0),
   );
@@ -32,7 +32,7 @@ export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPar
     ...(lifetime !== undefined && { lifetime }),
     ...(denied && { denied }),
   };
-  const who = user ?? 'the client';
+  const clientName = user ?? 'the client';
   if (denied) {
     return {
       verdict: 'One address is not allowed.',
@@ -54,14 +54,14 @@ export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPar
   if (allocated && (code === undefined || code === 401)) {
     return {
       ...{ ...EMPTY_PART, verdict: 'The relay works.' },
-      summary: `Healthy: ${who} got a place on the relay. The refusal with 401 before it is how every client begins.`,
+      summary: `Healthy: ${clientName} got a place on the relay. The refusal with 401 before it is how every client begins.`,
       facts,
       missing: ['Whether data flowed: the lines “usage: … rp=, sp=” count the packets.'],
     };
   }
   return {
     ...EMPTY_PART,
-    ...describeRefusal(code, who),
+    ...describeRefusal(code, clientName),
     causes: real.slice(-1).map(({ line }) => line),
     facts: { ...facts, ...(code && { error: code }) },
   };
@@ -69,12 +69,12 @@ export function analyzeTurnLog(events: readonly Located<TurnEvent>[]): AnswerPar
 
 function describeRefusal(
   code: number | undefined,
-  who: string,
+  clientName: string,
 ): Pick<AnswerPart, 'verdict' | 'summary' | 'missing'> {
   if (code === 401) {
     return {
       verdict: 'The relay refused the login.',
-      summary: `The relay did not accept the name or the password of ${who}.`,
+      summary: `The relay did not accept the name or the password of ${clientName}.`,
       missing: [
         'Which of the two is wrong, or whether a password with an end date has run out: the configuration of the relay tells.',
       ],

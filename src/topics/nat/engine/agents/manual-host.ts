@@ -2,12 +2,12 @@ import { registerAgent } from './registry.ts';
 
 /** Passive host, whose packets an engine schedules directly. */
 export interface ManualHostConfig {
-  readonly is: 'hand';
+  readonly is: 'manual-host';
 }
 
 export type ManualHostState = ManualHostConfig;
 
-registerAgent<ManualHostConfig, ManualHostState>(['hand'], {
-  init: () => ({ is: 'hand' }),
+registerAgent<ManualHostConfig, ManualHostState>(['manual-host'], {
+  init: () => ({ is: 'manual-host' }),
   react: (_config, _addresses, agent, _input, _now, random) => ({ agent, effects: [], random }),
 });

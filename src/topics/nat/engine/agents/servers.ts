@@ -6,7 +6,7 @@ import type { AgentEffect, AgentInput } from './types.ts';
 export type ServerConfig =
   | {
       readonly is: 'stun-server';
-      /** The other address and port that it can answer from. RFC 5780 §6. */
+      /** Alternate address and port (OTHER-ADDRESS). RFC 5780 §6. */
       readonly other: Endpoint;
       /** Whether the server ignores CHANGE-REQUEST. */
       readonly ignoresChange?: boolean;
@@ -38,7 +38,7 @@ export function stepServer(
   return { agent, effects: [] };
 }
 
-/** A Binding response to where the request was seen from. RFC 8489 §6.3.1. */
+/** Sends a Binding response to the request's source. RFC 8489 §6.3.1. */
 function respondToBindingRequest(
   { other, ignoresChange }: Extract<ServerConfig, { is: 'stun-server' }>,
   { from, to, payload, protocol }: Packet,

@@ -3,7 +3,7 @@ import { registerAgent } from './registry.ts';
 
 /** Host that sends one STUN Binding request, which creates a mapping, and ignores the response. */
 export interface StunClientConfig {
-  readonly is: 'asker';
+  readonly is: 'stun-client';
   readonly port: number;
   readonly server: Endpoint;
   /** Milliseconds from the start. */
@@ -11,11 +11,11 @@ export interface StunClientConfig {
 }
 
 export interface StunClientState {
-  readonly is: 'asker';
+  readonly is: 'stun-client';
 }
 
-registerAgent<StunClientConfig, StunClientState>(['asker'], {
-  init: () => ({ is: 'asker' }),
+registerAgent<StunClientConfig, StunClientState>(['stun-client'], {
+  init: () => ({ is: 'stun-client' }),
   react: (config, [ip], agent, input, _now, random) => {
     if (input.kind !== 'start') return { agent, effects: [], random };
     const request = {

@@ -28,6 +28,10 @@ export interface BirthdayState {
   readonly hits: readonly number[];
 }
 
+/**
+ * `at` is the number of the guess that hit; `spent` ends a trial without a hit; `runs` is a batch
+ * of trials; `set` is a restart with new parameters.
+ */
 export type BirthdayEvent =
   | { readonly kind: 'open'; readonly count: number }
   | { readonly kind: 'miss'; readonly port: number; readonly count: number }

@@ -82,21 +82,21 @@ function describeCheckReason(side: PeerId, why: CheckReason): string {
 
 function describeStateChange(event: EventOfKind<'state'>, formatPair: PairFormatter): string {
   const { side, pair, to, cause, took, seenAs } = event;
-  const [who, peer, what] = [formatPeer(side), formatOtherPeer(side), formatPair(pair)];
+  const [agentName, peer, pairText] = [formatPeer(side), formatOtherPeer(side), formatPair(pair)];
   if (to === 'Succeeded') {
     const after = took === null ? '' : ` after ${took} ms`;
-    const seen = seenAs ? ` ${peer} saw ${who} as ${formatCandidate(seenAs)}.` : '';
-    return `${who}’s check of ${what} is answered${after}: the pair has succeeded.${seen}`;
+    const seen = seenAs ? ` ${peer} saw ${agentName} as ${formatCandidate(seenAs)}.` : '';
+    return `${agentName}’s check of ${pairText} is answered${after}: the pair has succeeded.${seen}`;
   }
   if (to === 'Failed')
-    return `${who} gives up on ${what}: ${FAILURE_TEXTS[cause] ?? 'it has failed'}.`;
+    return `${agentName} gives up on ${pairText}: ${FAILURE_TEXTS[cause] ?? 'it has failed'}.`;
   if (cause === 'triggered') {
-    return `A check from ${peer} comes in at ${who} for ${what}. So ${who} queues its own check of that pair ahead of the ordinary ones.`;
+    return `A check from ${peer} comes in at ${agentName} for ${pairText}. So ${agentName} queues its own check of that pair ahead of the ordinary ones.`;
   }
   if (cause === 'role-conflict') {
-    return `${who} has to check ${what} again, in its new role.`;
+    return `${agentName} has to check ${pairText} again, in its new role.`;
   }
-  return `${who}’s pair ${what} is thawed: another one of its foundation has succeeded.`;
+  return `${agentName}’s pair ${pairText} is thawed: another one of its foundation has succeeded.`;
 }
 
 const FAILURE_TEXTS: Readonly<Record<string, string>> = {
@@ -183,12 +183,12 @@ function describeRoleConflict(
   { side, role, pair, late }: EventOfKind<'refuses'>,
   formatPair: PairFormatter,
 ): string {
-  const [who, peer] = [formatPeer(side), formatOtherPeer(side)];
-  const what = pair ? ` of ${formatPair(pair)}` : '';
+  const [agentName, peer] = [formatPeer(side), formatOtherPeer(side)];
+  const pairText = pair ? ` of ${formatPair(pair)}` : '';
   const follows = late
     ? `${peer} sent it before it gave way, so nothing more follows.`
-    : `By the tiebreakers ${who} stays so, and ${peer} is to give way.`;
-  return `${who} answers ${peer}’s check${what} with 487, Role Conflict, since it claims to be ${role} too. ${follows}`;
+    : `By the tiebreakers ${agentName} stays so, and ${peer} is to give way.`;
+  return `${agentName} answers ${peer}’s check${pairText} with 487, Role Conflict, since it claims to be ${role} too. ${follows}`;
 }
 
 /** `isLead` is true for the first event of a caption. */

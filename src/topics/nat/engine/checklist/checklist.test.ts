@@ -70,7 +70,7 @@ test.each(pairs)('%s and %s select the same pairs as a bare ICE run', (a, b) => 
   }
 });
 
-test('every check that is answered or dies was sent, in that order', () => {
+test('every check ends after it was sent', () => {
   for (const [a, b] of pairs) {
     const { checks } = play({ a, b }).at(-1)!.state;
     expect(checks.length).toBeGreaterThan(1);
@@ -176,7 +176,7 @@ describe('ice-lost-nomination', () => {
   test('it is sent again, and both select the same pair', () => {
     expect(nominations(at('end'))).toMatchObject([
       { retransmission: 0, result: 'died' },
-      { again: 1, end: 'answered' },
+      { retransmission: 1, result: 'answered' },
     ]);
     expect(at('again').state.net.now - at('lost').state.net.now).toBe(500);
     expect(captionOf(at('again'))).toMatch(/its nomination was not answered/);
@@ -206,7 +206,7 @@ describe('ice-lost-nomination', () => {
 });
 
 describe('where both begin as controlling', () => {
-  test('the one with the smaller tiebreaker gives way, once', () => {
+  test('the agent with the smaller tiebreaker switches roles once', () => {
     const moments = play({ roles: { a: 'controlling', b: 'controlling' } });
     expect(eventsOf(moments, 'role')).toEqual([
       { kind: 'role', side: 'b', role: 'controlled', told: false },

@@ -189,8 +189,8 @@ function deriveAgentEvents(
     return events;
   }
   if (previous.role !== current.role) {
-    const told = previous.tiebreaker !== current.tiebreaker;
-    events.push({ kind: 'role', side, role: current.role, told });
+    const isAfter487 = previous.tiebreaker !== current.tiebreaker;
+    events.push({ kind: 'role', side, role: current.role, told: isAfter487 });
   }
   for (const { pair: id, cause, retransmission } of newChecks) {
     const pair = findPair(current, id);

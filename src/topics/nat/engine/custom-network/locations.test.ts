@@ -8,7 +8,7 @@ const at = (a: string, b: string) => {
 };
 
 /** Outcomes that users report in issue threads: home to home, and to a phone. */
-test('two homes meet, and a phone with a hard carrier only over the relay', () => {
+test('two homes connect directly; a hard mobile carrier forces the relay', () => {
   expect(at('home', 'home')).toBe('punched');
   expect(at('home', 'mobile-hard')).toBe('relayed');
   expect(at('home', 'mobile-easy')).toBe('punched');

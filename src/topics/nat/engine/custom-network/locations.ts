@@ -12,7 +12,7 @@ export const TYPICAL_PAIR: PairConfig = {
   ...DEFAULT_PAIR,
   offersHost: false,
   relay: true,
-  // Enough for every pair that meets at all, and few enough to be watched.
+  // Enough rounds for every pair that can connect, and few enough to watch.
   rounds: 3,
   pause: 45_000,
 };

@@ -99,7 +99,7 @@ export function listDeviceSettings(config: PairConfig, slot: DeviceSlot): readon
     ...(rules.translation === 'firewall' ? [] : [setting('Port outside', MAPPING_CHOICES)]),
     setting('Lets in', FILTERING_CHOICES),
     setting('Shuts after silence of', listTimeoutChoices(rules)),
-    // On one Wi-Fi they need not go through the router at all.
+    // Peers on one Wi-Fi need no hairpinning.
     slot === 'carrier' && !config.carriers.shared!.own
       ? setting('Two of its own customers can meet', yesOrNo('hairpin', 'external', 'none'))
       : setting('Lets UDP out', yesOrNo('udp', 'allowed', 'blocked')),

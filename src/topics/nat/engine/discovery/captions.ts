@@ -16,7 +16,7 @@ export const TEST_NAMES: Readonly<Record<TestId, string>> = {
   'filtering-3': 'Filtering test III',
 };
 
-/** One or two plain sentences: which test it is, what happened, and what that tells. */
+/** Describes a frame: the running test, its events, and their conclusion. */
 export function caption(state: DiscoveryState, events: readonly DiscoveryEvent[]): string {
   const sentences = events.flatMap((event) => describeEvent(state, event) ?? []);
   return sentences.length > 0 ? sentences.join(' ') : describeInitialState(state);
@@ -133,9 +133,9 @@ function describeReceipt(
 ): string | null {
   if (host === 'stun') return `The server sees ${formatEndpoint(packet.from)}, and answers there.`;
   const { payload } = packet;
-  const { answer } = getLatestTest(net);
+  const { response } = getLatestTest(net);
   // The `answered` event describes this response.
-  if (answer?.at === net.now && payload.is === 'stun-answer') return null;
+  if (response?.at === net.now && payload.is === 'stun-answer') return null;
   return 'This answer is no longer waited for.';
 }
 
@@ -143,9 +143,9 @@ function describeTestResult(tests: readonly TestRun[], id: TestId, patience: num
   const run = tests.find((test) => test.id === id)!;
   const name = TEST_NAMES[id];
   const { conclusion } = getFinding(tests, id)!;
-  if (!run.answer) return `${name}: no answer in ${patience / 1000} s. ${conclusion}.`;
-  const seen = run.change ? '' : `, and the host looks like ${formatEndpoint(run.answer.mapped)}`;
-  const { other } = run.answer;
+  if (!run.response) return `${name}: no answer in ${patience / 1000} s. ${conclusion}.`;
+  const seen = run.change ? '' : `, and the host looks like ${formatEndpoint(run.response.mapped)}`;
+  const { other } = run.response;
   const more =
     id === 'mapping-1'
       ? ` The answer names the server’s other address, too: ${formatEndpoint(other)}.`

@@ -23,7 +23,7 @@ describe('the test of RFC 3489', () => {
       expect(discoverClassic(kind as DeviceKindId, 5).verdict).toBe(called);
     });
   }
-  test('of one Linux router it says the opposite of RFC 5780’s, which asks from a fresh port', () => {
+  test('contradicts RFC 5780 on Linux with an open INPUT chain', () => {
     const classic = discoverClassic('linux-open', 5);
     const ports = classic.tests.flatMap(({ answer }) => answer?.mapped.split(':')[1] ?? []);
     expect(ports).toHaveLength(2);
@@ -36,7 +36,7 @@ describe('the test of RFC 3489', () => {
       expect(discoverClassic(kind, 5, { ignoresChange: true }).verdict).toBe('full cone');
     }
   });
-  test('asks everything from one port', () => {
+  test('sends all requests from one port', () => {
     const { tests } = discoverClassic('port-restricted-cone', 5);
     expect(tests.map(({ test: id }) => id)).toEqual([
       'mapping-1',

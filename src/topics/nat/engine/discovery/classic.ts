@@ -16,15 +16,15 @@ export type ClassicVerdict =
   | 'port restricted cone';
 
 function classifyNat([one, two, again, three]: readonly TestRun[]): ClassicVerdict {
-  if (!one?.answer) return 'UDP blocked';
-  if (isSameEndpoint(one.answer.mapped, one.from)) {
-    return two?.answer ? 'open internet' : 'symmetric UDP firewall';
+  if (!one?.response) return 'UDP blocked';
+  if (isSameEndpoint(one.response.mapped, one.from)) {
+    return two?.response ? 'open internet' : 'symmetric UDP firewall';
   }
-  if (two?.answer) return 'full cone';
+  if (two?.response) return 'full cone';
   // The server responded earlier, so a packet was lost.
-  if (!again?.answer) return 'unknown';
-  if (!isSameEndpoint(again.answer.mapped, one.answer.mapped)) return 'symmetric';
-  return three?.answer ? 'restricted cone' : 'port restricted cone';
+  if (!again?.response) return 'unknown';
+  if (!isSameEndpoint(again.response.mapped, one.response.mapped)) return 'symmetric';
+  return three?.response ? 'restricted cone' : 'port restricted cone';
 }
 
 /** Classifies a device with the test of RFC 3489. `more` overrides the default configuration. */

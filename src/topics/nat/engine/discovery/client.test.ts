@@ -10,11 +10,11 @@ import {
 import { STUN_ALTERNATE, STUN_PRIMARY } from './topology.ts';
 
 const config: DiscoveryClientConfig = {
-  is: 'discoverer',
+  is: 'discovery-client',
   server: STUN_PRIMARY,
   mappingPort: 40_001,
   filteringPort: 40_002,
-  patience: 2000,
+  timeoutMs: 2000,
   pause: 100,
   test: 'rfc5780',
 };
@@ -47,12 +47,12 @@ const applyInputs = (...inputs: readonly AgentInput[]) =>
     ...initialDiscoveryClientState,
   });
 
-describe('only what belongs to the test under way counts', () => {
+describe('the client accepts only input for the running test', () => {
   const started = applyInputs(wake('next'));
   test('an answer to this question, at the port that asked, from where it was asked', () => {
     expect(started.tests.at(-1)!.finished).toBe(false);
     const state = applyInputs(wake('next'), answer(1, STUN_PRIMARY, 40_001));
-    expect(state.tests.at(-1)).toMatchObject({ finished: true, answer: { mapped: SEEN } });
+    expect(state.tests.at(-1)).toMatchObject({ finished: true, response: { mapped: SEEN } });
     const others = [
       answer(2, STUN_PRIMARY, 40_001),
       answer(1, STUN_ALTERNATE, 40_001),
@@ -77,7 +77,11 @@ describe('only what belongs to the test under way counts', () => {
       wake('next'),
       answer(4, STUN_PRIMARY, 40_002),
     );
-    expect(asked.tests.at(-1)).toMatchObject({ id: 'filtering-2', finished: false, answer: null });
+    expect(asked.tests.at(-1)).toMatchObject({
+      id: 'filtering-2',
+      finished: false,
+      response: null,
+    });
   });
   test('timers of a test that is over do nothing', () => {
     const state = applyInputs(wake('next'), answer(1, STUN_PRIMARY, 40_001));

@@ -10,13 +10,13 @@ import { createTestRequest, getNextTest, TEST_IDS, type TestRun } from './tests.
 
 /** STUN client that runs NAT behavior discovery. RFC 5780. */
 export interface DiscoveryClientConfig {
-  readonly is: 'discoverer';
+  readonly is: 'discovery-client';
   readonly server: Endpoint;
   /** Local ports. The filtering tests need one that has sent to no other address. */
   readonly mappingPort: number;
   readonly filteringPort: number;
   /** Timeout of one test, in milliseconds, including retransmissions. */
-  readonly patience: number;
+  readonly timeoutMs: number;
   /** Milliseconds between the end of a test and the next. */
   readonly pause: number;
   readonly test: 'rfc5780' | 'classic';
@@ -26,14 +26,14 @@ const chooseNextTest = ({ test }: DiscoveryClientConfig, tests: readonly TestRun
   test === 'classic' ? getNextClassicTest(tests) : getNextTest(tests);
 
 export interface DiscoveryClientState {
-  readonly is: 'discoverer';
+  readonly is: 'discovery-client';
   readonly phase: 'asking' | 'done';
   /** Tests started so far; only the last may be running. */
   readonly tests: readonly TestRun[];
 }
 
 export const initialDiscoveryClientState: DiscoveryClientState = {
-  is: 'discoverer',
+  is: 'discovery-client',
   phase: 'asking',
   tests: [],
 };
@@ -73,7 +73,7 @@ const getRunningTest = ({ tests }: DiscoveryClientState): TestRun | null => {
   return last && !last.finished ? last : null;
 };
 
-/** Timers that belong to a test are named after it, and mean nothing once it is over. */
+/** Timer names include the test ID, so timers of finished tests are ignored. */
 function handleTimer(
   config: DiscoveryClientConfig,
   ip: string,
@@ -96,15 +96,15 @@ function startNextTest(
 ): AgentUpdate {
   const id = chooseNextTest(config, agent.tests);
   if (id === null) return { agent: { ...agent, phase: 'done' }, effects: [] };
-  // The first test needs no other address, and its answer tells it. RFC 5780 §4.3.
-  const other = agent.tests[0]?.answer?.other ?? config.server;
+  // The response to the first test supplies OTHER-ADDRESS. RFC 5780 §4.3.
+  const other = agent.tests[0]?.response?.other ?? config.server;
   const request = createTestRequest(id, { ...config, ip }, { primary: config.server, other });
-  const test: TestRun = { id, ...request, sentAt: [], answer: null, finished: false };
+  const test: TestRun = { id, ...request, sentAt: [], response: null, finished: false };
   const sent = sendRequest({ ...agent, tests: [...agent.tests, test] }, test, now);
-  const again: AgentEffect[] = listSendTimes(config.patience)
+  const again: AgentEffect[] = listSendTimes(config.timeoutMs)
     .slice(1)
     .map((after) => ({ kind: 'wake', timer: `again ${id}`, after }));
-  const last: AgentEffect = { kind: 'wake', timer: `over ${id}`, after: config.patience };
+  const last: AgentEffect = { kind: 'wake', timer: `over ${id}`, after: config.timeoutMs };
   return { agent: sent.agent, effects: [...sent.effects, ...again, last] };
 }
 
@@ -149,7 +149,7 @@ function handlePacket(
     isSameEndpoint(to, test.from);
   if (!isMatch) return { agent, effects: [] };
   const { mapped, other } = payload;
-  return finishTest(config, agent, { ...test, answer: { from, mapped, other, at: now } });
+  return finishTest(config, agent, { ...test, response: { from, mapped, other, at: now } });
 }
 
 function finishTest(
@@ -163,7 +163,7 @@ function finishTest(
     : { agent: ended, effects: [{ kind: 'wake', timer: 'next', after: config.pause }] };
 }
 
-registerAgent<DiscoveryClientConfig, DiscoveryClientState>(['discoverer'], {
+registerAgent<DiscoveryClientConfig, DiscoveryClientState>(['discovery-client'], {
   init: () => initialDiscoveryClientState,
   react: (config, [ip], agent, input, now, random) =>
     stepDiscoveryClient(config, ip!, agent, input, now, random),

@@ -41,7 +41,7 @@ describe('every kind', () => {
 });
 
 describe('requests and responses', () => {
-  test('asks no more than it must: no mapping test III where II settles it', () => {
+  test('skips mapping test III if II is conclusive', () => {
     const { tests } = discoverBehavior('full-cone', SEED);
     expect(tests.map(({ test: id }) => id)).toEqual(['mapping-1', 'mapping-2', 'filtering-2']);
     expect(discoverBehavior('symmetric', SEED).tests).toHaveLength(5);
@@ -136,7 +136,7 @@ describe('a port that is not fresh', () => {
 
 describe('packets that are lost', () => {
   const kinds = DEVICE_KIND_IDS.filter((kind) => kind !== 'udp-blocked');
-  test(`a fifth of them each way: sending again finds the same (${SEED})`, () => {
+  test(`retransmission yields the same result at 20 % loss (${SEED})`, () => {
     for (const kind of kinds) {
       for (let seed = SEED; seed < SEED + 12; seed += 1) {
         const found = discoverBehavior(kind, seed, { loss: 0.2, patience: 39_500 });
@@ -144,7 +144,7 @@ describe('packets that are lost', () => {
       }
     }
   });
-  test('asking once, a lost answer cannot be told from a filter', () => {
+  test('without retransmission, loss is mistaken for filtering', () => {
     const seeds = Array.from({ length: 40 }, (_, i) => SEED + i);
     const found = seeds.map((seed) =>
       discoverBehavior('full-cone', seed, { loss: 0.2, patience: 400 }),

@@ -38,7 +38,7 @@ const MAX_STEPS = 5000;
 
 export function getDiscoveryClient({ agents }: NetState): DiscoveryClientState {
   const agent = agents.host;
-  if (agent?.is !== 'discoverer') throw new Error('Nobody here finds out about a NAT.');
+  if (agent?.is !== 'discovery-client') throw new Error('Nobody here finds out about a NAT.');
   return agent;
 }
 
@@ -67,7 +67,7 @@ export function runDiscovery(
   return { tests, log: { tests: tests.map(toTestReport), milliseconds: state.now, frames } };
 }
 
-function toTestReport({ id, from, to, change, sentAt, answer }: TestRun): TestReport {
+function toTestReport({ id, from, to, change, sentAt, response }: TestRun): TestReport {
   const startedAt = sentAt[0]!;
   return {
     test: id,
@@ -75,10 +75,10 @@ function toTestReport({ id, from, to, change, sentAt, answer }: TestRun): TestRe
     to: formatEndpoint(to),
     change,
     sentAt: sentAt.map((at) => at - startedAt),
-    answer: answer && {
-      from: formatEndpoint(answer.from),
-      mapped: formatEndpoint(answer.mapped),
-      at: answer.at - startedAt,
+    answer: response && {
+      from: formatEndpoint(response.from),
+      mapped: formatEndpoint(response.mapped),
+      at: response.at - startedAt,
     },
   };
 }

@@ -33,7 +33,7 @@ const hasCaption = (frames: readonly Frame[], pattern: RegExp) =>
   frames.some((f) => pattern.test(f.caption));
 
 describe('captions', () => {
-  test('every frame of every kind says one to three sentences, and something new', () => {
+  test('are complete, short, and differ between consecutive frames', () => {
     for (const kind of DEVICE_KIND_IDS) {
       const frames = behind(kind);
       frames.forEach(({ caption }, i) => {
@@ -44,7 +44,7 @@ describe('captions', () => {
       });
     }
   });
-  test('say which test it is, where it goes, and what its answer tells', () => {
+  test('name the test, its destination and its conclusion', () => {
     const frames = behind('port-restricted-cone');
     expect(
       hasCaption(frames, /^Mapping test I: from port 40001 the host asks 192\.0\.2\.1:3478/),
@@ -61,7 +61,7 @@ describe('captions', () => {
       'Verdict: endpoint-independent mapping, address-and-port-dependent filtering.',
     );
   });
-  test('say where the tests are misled, and only there', () => {
+  test('flag a wrong verdict, and no correct one', () => {
     expect(behind('restricted-cone', { fresh: false }).at(-1)!.caption).toContain(
       'But the filter is address-dependent',
     );

@@ -40,8 +40,8 @@ function deriveTestEvents(before: NetState, after: NetState): readonly Discovery
   const events = tests
     .filter(({ finished }) => finished)
     .slice(ended)
-    .map(({ id, answer }) => ({
-      kind: answer ? ('answered' as const) : ('silence' as const),
+    .map(({ id, response }) => ({
+      kind: response ? ('answered' as const) : ('silence' as const),
       test: id,
     }));
   return phase === 'done' ? [...events, { kind: 'verdict' }] : events;
@@ -104,9 +104,9 @@ export const discoveryEngine = engine({
     },
     'every answer names an outside address': ({ net }) => {
       const odd = getDiscoveryClient(net).tests.find(
-        ({ answer }) => answer && answer.mapped.ip !== HOME_ADDRESSES.outside,
+        ({ response }) => response && response.mapped.ip !== HOME_ADDRESSES.outside,
       );
-      return odd ? `${odd.id} was answered with ${formatEndpoint(odd.answer!.mapped)}.` : null;
+      return odd ? `${odd.id} was answered with ${formatEndpoint(odd.response!.mapped)}.` : null;
     },
   },
 });

@@ -21,16 +21,16 @@ export interface TestFinding {
 export function getFinding(tests: readonly TestRun[], id: TestId): TestFinding | null {
   const run = tests.find((test) => test.id === id && test.finished);
   if (!run) return null;
-  const response = run.answer ? formatEndpoint(run.answer.mapped) : 'no answer';
+  const response = run.response ? formatEndpoint(run.response.mapped) : 'no answer';
   return { response, conclusion: CONCLUSIONS[id](run, tests) };
 }
 
 const getMappedEndpoint = (tests: readonly TestRun[], id: TestId) =>
-  tests.find((test) => test.id === id)?.answer?.mapped;
+  tests.find((test) => test.id === id)?.response?.mapped;
 
 const hasSameMapping = (run: TestRun, tests: readonly TestRun[], id: TestId): boolean => {
   const other = getMappedEndpoint(tests, id);
-  return run.answer !== null && other !== undefined && isSameEndpoint(run.answer.mapped, other);
+  return run.response !== null && other !== undefined && isSameEndpoint(run.response.mapped, other);
 };
 
 type ConclusionRule = (run: TestRun, tests: readonly TestRun[]) => string;
@@ -39,34 +39,34 @@ const NO_MAPPING = 'Nothing can be said about the mapping';
 /** RFC 5780 §4.3 and §4.4, one branch each. */
 const CONCLUSIONS: Readonly<Record<TestId, ConclusionRule>> = {
   'mapping-1': (run) => {
-    if (!run.answer) return 'UDP is blocked, or the server is away';
-    return isSameEndpoint(run.answer.mapped, run.from)
+    if (!run.response) return 'UDP is blocked, or the server is away';
+    return isSameEndpoint(run.response.mapped, run.from)
       ? 'That is its own address: no NAT'
       : 'Not its own address: there is a NAT';
   },
   'mapping-2': (run, tests) => {
-    if (!run.answer) return NO_MAPPING;
+    if (!run.response) return NO_MAPPING;
     return hasSameMapping(run, tests, 'mapping-1')
       ? 'Same as in I: endpoint-independent'
       : 'Not as in I: it depends on the address';
   },
   'mapping-3': (run, tests) => {
-    if (!run.answer) return NO_MAPPING;
+    if (!run.response) return NO_MAPPING;
     return hasSameMapping(run, tests, 'mapping-2')
       ? 'Same as in II: on the address alone'
       : 'Not as in II: on the port as well';
   },
-  'filtering-2': ({ answer }) =>
-    answer ? 'Anyone is let in: endpoint-independent' : 'Another address is not let in',
-  'filtering-3': ({ answer }) =>
-    answer ? 'Only the address counts' : 'Another port is not let in either',
+  'filtering-2': ({ response }) =>
+    response ? 'Anyone is let in: endpoint-independent' : 'Another address is not let in',
+  'filtering-3': ({ response }) =>
+    response ? 'Only the address counts' : 'Another port is not let in either',
 };
 
 /** Returns `null` if the test ran or may still run. */
 export function getSkipReason(tests: readonly TestRun[], id: TestId): string | null {
   const first = tests.find((test) => test.id === 'mapping-1' && test.finished);
   if (!first || tests.some((test) => test.id === id)) return null;
-  if (!first.answer) return 'not asked: nothing comes back';
+  if (!first.response) return 'not asked: nothing comes back';
   const mapping = inferMapping(tests);
   if (mapping === 'none' && id.startsWith('mapping')) return 'not needed: there is no NAT';
   const settled =

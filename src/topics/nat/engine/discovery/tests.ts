@@ -33,7 +33,7 @@ export interface TestResponse {
 export interface TestRun extends TestRequest {
   readonly id: TestId;
   readonly sentAt: readonly number[];
-  readonly answer: TestResponse | null;
+  readonly response: TestResponse | null;
   /** Whether the test has ended, by a response or by timeout. */
   readonly finished: boolean;
 }
@@ -97,11 +97,11 @@ type Tests = readonly TestRun[];
 const findFinishedTest = (tests: Tests, id: TestId): TestRun | undefined =>
   tests.find((test) => test.id === id && test.finished);
 
-/** The test to begin when those before are over; `null` when nothing more need be asked. */
+/** Returns the test that follows the finished ones; `null` when done. */
 export function getNextTest(tests: Tests): TestId | null {
   if (tests.length === 0) return 'mapping-1';
   // No response at all: UDP is blocked, or the server is down.
-  if (!findFinishedTest(tests, 'mapping-1')?.answer) return null;
+  if (!findFinishedTest(tests, 'mapping-1')?.response) return null;
   if (inferMapping(tests) === null)
     return findFinishedTest(tests, 'mapping-2') ? 'mapping-3' : 'mapping-2';
   if (inferFiltering(tests) === null)
@@ -117,14 +117,14 @@ export function inferMapping(tests: Tests): BehaviorVerdict['mapping'] | null {
     findFinishedTest(tests, 'mapping-3'),
   ];
   if (!one) return null;
-  if (!one.answer) return 'unknown';
-  if (isSameEndpoint(one.answer.mapped, one.from)) return 'none';
+  if (!one.response) return 'unknown';
+  if (isSameEndpoint(one.response.mapped, one.from)) return 'none';
   if (!two) return null;
-  if (!two.answer) return 'unknown';
-  if (isSameEndpoint(two.answer.mapped, one.answer.mapped)) return 'endpoint-independent';
+  if (!two.response) return 'unknown';
+  if (isSameEndpoint(two.response.mapped, one.response.mapped)) return 'endpoint-independent';
   if (!three) return null;
-  if (!three.answer) return 'unknown';
-  return isSameEndpoint(three.answer.mapped, two.answer.mapped)
+  if (!three.response) return 'unknown';
+  return isSameEndpoint(three.response.mapped, two.response.mapped)
     ? 'address-dependent'
     : 'address-and-port-dependent';
 }
@@ -136,11 +136,11 @@ export function inferFiltering(tests: Tests): BehaviorVerdict['filtering'] | nul
     findFinishedTest(tests, 'filtering-2'),
     findFinishedTest(tests, 'filtering-3'),
   ];
-  if (one && !one.answer) return 'unknown';
+  if (one && !one.response) return 'unknown';
   if (!two) return null;
-  if (two.answer) return 'endpoint-independent';
+  if (two.response) return 'endpoint-independent';
   if (!three) return null;
-  return three.answer ? 'address-dependent' : 'address-and-port-dependent';
+  return three.response ? 'address-dependent' : 'address-and-port-dependent';
 }
 
 export const inferBehavior = (tests: Tests): BehaviorVerdict => ({

@@ -39,7 +39,7 @@ export const DEFAULT_DISCOVERY: Omit<DiscoveryConfig, 'kind'> = {
   jitter: 0,
 };
 
-/** From the blocks set aside for documentation. RFC 5737. */
+/** Private and documentation addresses. RFC 5737. */
 export const HOME_ADDRESSES = {
   host: '192.168.1.5',
   router: '192.168.1.1',
@@ -66,11 +66,11 @@ export function buildDiscoveryTopology(config: DiscoveryConfig): Topology {
     name: 'host',
     ip: hasPublicIp ? HOME_ADDRESSES.outside : HOME_ADDRESSES.host,
     agent: {
-      is: 'discoverer' as const,
+      is: 'discovery-client' as const,
       server: STUN_PRIMARY,
       mappingPort: LOCAL_PORTS.mapping,
       filteringPort: fresh ? LOCAL_PORTS.filtering : LOCAL_PORTS.mapping,
-      patience,
+      timeoutMs: patience,
       pause: TEST_PAUSE_MS,
       test: config.test,
     },

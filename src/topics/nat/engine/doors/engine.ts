@@ -53,7 +53,7 @@ export type DoorsAction = ActionOf<typeof actions>;
 const WAIT_MS = 10_000;
 /** Idle timeout of a filter rule; for simplicity the same with and without replies. */
 export const RULE_TIMEOUT_MS = 30_000;
-/** From the blocks set aside for documentation. RFC 5737. */
+/** Documentation addresses. RFC 5737. */
 const ENDPOINTS: Readonly<Record<Side, Endpoint>> = {
   a: { ip: '203.0.113.10', port: 40_001 },
   b: { ip: '198.51.100.20', port: 40_002 },
@@ -79,7 +79,9 @@ const buildFirewallTopology = () =>
       },
       link: createLosslessLink(2),
       sites: [],
-      hosts: [{ id: side, name: formatSide(side), ip: ENDPOINTS[side].ip, agent: { is: 'hand' } }],
+      hosts: [
+        { id: side, name: formatSide(side), ip: ENDPOINTS[side].ip, agent: { is: 'manual-host' } },
+      ],
     })),
   });
 

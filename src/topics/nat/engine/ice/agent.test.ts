@@ -72,7 +72,7 @@ describe('two port-restricted cones', () => {
     ]);
     expect(a.pairs).toHaveLength(6);
   });
-  test('the first check dies, and what comes in triggers the one that succeeds', () => {
+  test('the first check is dropped, and a triggered check succeeds', () => {
     const { a, b } = runIce(config(), 7);
     const direct = b.pairs.find(
       (p) => p.local.type === 'host' && p.remote.type === 'server-reflexive',
@@ -168,7 +168,7 @@ describe('with two components', () => {
   });
 });
 
-describe('what keeps a path open', () => {
+describe('keepalives and refreshes', () => {
   test('a keepalive over the selected pair every 15 seconds, from both', () => {
     const sent = emitted(config(), 100_000).filter(({ payload }) => payload.is === 'keepalive');
     for (const side of ['a', 'b']) {
@@ -296,7 +296,7 @@ describe('an agent by itself', () => {
     ]);
   });
   test('goes by the slower pace of the two', () => {
-    const heard: Signal = {
+    const signal: Signal = {
       candidates: [],
       hard: false,
       ice: { ufrag: 'evtj', password: 'x', ta: 120, candidates: [] },
@@ -306,7 +306,7 @@ describe('an agent by itself', () => {
       alone,
       ips,
       agent,
-      { kind: 'signal', from: 'b', signal: heard },
+      { kind: 'signal', from: 'b', signal },
       0,
       random,
     );

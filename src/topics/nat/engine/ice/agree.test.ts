@@ -68,7 +68,7 @@ describe('every kind against every kind', () => {
     return new Set(paths.map((path) => (path === 'relayed' ? 'relayed' : 'direct')));
   };
   for (const a of DEVICE_KIND_IDS) {
-    test(`${a}: a direct pair where there is a direct way, else a relayed one`, () => {
+    test(`${a}: selects a direct pair if one exists, else a relayed one`, () => {
       for (const b of DEVICE_KIND_IDS) {
         const expected = listPathKinds(a, b);
         for (const roles of [
@@ -86,7 +86,7 @@ describe('every kind against every kind', () => {
       }
     });
   }
-  test('without TURN they fail where there is no direct way', () => {
+  test('without TURN, ICE fails if no direct path exists', () => {
     const none = { ...DEFAULT_ICE_PAIR, turn: false };
     const end = (a: DeviceKindId, b: DeviceKindId) => runIce({ ...none, a, b }, 7).a.checklist;
     expect(end('symmetric', 'symmetric')).toBe('Failed');

@@ -41,8 +41,8 @@ export function assignFoundation(
 }
 
 /**
- * 65535 where there is one address and one source, else another value for each, in the
- * order in which they are configured. RFC 8445 §5.1.2.1.
+ * Returns 65535 for the first address and source, and a unique lower value for each other, in
+ * configuration order. RFC 8445 §5.1.2.1.
  */
 export function computeLocalPreference(address: number, source: number, sources: number): number {
   return 65_535 - address * sources - source;

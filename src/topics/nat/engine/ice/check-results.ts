@@ -58,8 +58,8 @@ const markRoleConfirmed = (
     : context;
 
 /**
- * The pair’s state, after an answer that may be to an earlier check than the last. No other
- * check of it is needed any more, unless that is to nominate it: then that one decides.
+ * Marks a pair Succeeded and cancels its other checks; the response may be to an earlier check. A
+ * pending nomination is left to decide the state instead.
  */
 function markSucceeded(
   context: AgentContext,

@@ -63,10 +63,9 @@ export function createPair(
 }
 
 /**
- * Pairs each local candidate with each remote one, puts a base in place of each local
- * reflexive candidate, drops what is redundant and what is too much, and lets the first
- * pair of each foundation wait for its check. `at` is in milliseconds, and pairs are
- * numbered from `first`, in their order. RFC 8445 §6.1.2.2 to §6.1.2.6.
+ * Pairs local with remote candidates, replaces reflexive local ones by their bases, prunes
+ * redundant and excess pairs, and sets the first pair of each foundation to Waiting. `at` is in
+ * milliseconds; IDs count up from `first`. RFC 8445 §6.1.2.2 to §6.1.2.6.
  */
 export function formChecklist(
   local: readonly LocalCandidate[],
@@ -88,11 +87,12 @@ export function formChecklist(
   );
   const kept: (typeof all)[number][] = [];
   for (const pair of all.toSorted(comparePairs)) {
-    // §6.1.2.5 says “smaller than the limit” and means 100 pairs by a limit of 100.
+    // The limit is inclusive: by “smaller than the limit”, §6.1.2.5 means 100 pairs for a limit of
+    // 100.
     if (kept.length === maxPairs) break;
     if (!kept.some((better) => areRedundant(better, pair))) kept.push(pair);
   }
-  // A base may count more than the reflexive candidate whose place it has taken.
+  // A base may have a higher priority than the reflexive candidate that it replaces.
   const pairs = kept
     .map((pair) => createPair(0, role, pair.local, pair.remote, 'Frozen', at, 'formed'))
     .toSorted(comparePairs)
@@ -113,7 +113,7 @@ export function formChecklist(
   );
 }
 
-/** States in which nothing has been sent, or nothing came of it. */
+/** States of pairs that no check or result depends on. */
 const EVICTABLE_STATES: readonly PairState[] = ['Frozen', 'Waiting', 'Failed'];
 
 /**

@@ -72,7 +72,7 @@ export function updatePair(
   return updateAgent(context, { pairs });
 }
 
-/** Puts a pair into a state, and into its history. Nothing happens where it is in it. */
+/** Sets a pair's state and records the transition, unless it is in that state already. */
 export function setPairState(
   context: AgentContext,
   id: number,

@@ -55,9 +55,9 @@ function considerComponent(context: AgentContext, component: number): AgentConte
 }
 
 /**
- * Right after a role conflict both may be controlling for a while, and would nominate
- * different pairs. So one more check without USE-CANDIDATE asks whether the other is
- * controlled: it answers 487 if it is not. RFC 8445 §8.1.1 leaves that to the agent.
+ * Queues one check without USE-CANDIDATE to confirm that the peer is controlled; otherwise it
+ * responds with 487. After a role conflict both agents may briefly be controlling, and would
+ * nominate different pairs. RFC 8445 §8.1.1 leaves this to the agent.
  */
 function confirmRole(context: AgentContext, valid: readonly ValidPair[]): AgentContext {
   const { agent } = context;
@@ -114,8 +114,8 @@ export function failNomination(context: AgentContext, pair: number): AgentContex
 }
 
 /**
- * Failed once all checks are over and a component has no valid pair; Running again when a
- * failed pair gets another chance. RFC 8445 §7.2.5.4, §7.3.1.4.
+ * Sets the checklist to Failed once all checks have ended and a component has no valid pair, and
+ * back to Running if a failed pair is triggered. RFC 8445 §7.2.5.4, §7.3.1.4.
  */
 export function updateChecklist(context: AgentContext): AgentContext {
   const { agent } = context;

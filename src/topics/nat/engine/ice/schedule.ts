@@ -78,7 +78,7 @@ export function armPacingTimer(context: AgentContext): AgentContext {
   return setTimer(context, 'pace', Math.max(0, from - now));
 }
 
-/** Ta has passed: one new transaction, of whatever kind. RFC 8445 §14.1. */
+/** Starts one transaction in a Ta slot: a server request, or else a check. RFC 8445 §14.1. */
 export function onTa(context: AgentContext): AgentContext {
   const [request, ...requests] = context.agent.requests;
   if (request) return sendServerRequest(updateAgent(context, { requests }), request);

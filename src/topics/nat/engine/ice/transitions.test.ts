@@ -16,7 +16,7 @@ const RUNS = 3000;
 /** The only run of them in which a failed pair is triggered again. */
 const RARE = 883;
 
-/** Every way from one state of a pair to another, and the section of RFC 8445 that has it. */
+/** Legal pair state transitions, each with its section of RFC 8445. */
 const TRANSITIONS: Readonly<Record<string, string>> = {
   'new > Frozen formed': '6.1.2.6, step 2',
   'new > Waiting learned': '7.3.1.4, a pair that is not on the checklist',

@@ -54,7 +54,7 @@ function createServerHarness() {
   };
   const send = (peer: Endpoint, now: number) =>
     deliver(CLIENT, { is: 'turn-send', peer, payload: { is: 'data' } }, now);
-  return { hear: deliver, request, send, state: () => agent };
+  return { deliver, request, send, state: () => agent };
 }
 
 describe('an allocation', () => {
@@ -102,7 +102,7 @@ describe('an allocation', () => {
 
 describe('a permission', () => {
   test('is for an address, whatever the port, and for both ways', () => {
-    const { request, send, hear: deliver } = createServerHarness();
+    const { request, send, deliver } = createServerHarness();
     const { relayed } = request('allocate', 0);
     expect(send(PEER, 1)).toEqual([]);
     expect(deliver(PEER, { is: 'data' }, 1, relayed!)).toEqual([]);
@@ -133,8 +133,8 @@ describe('a permission', () => {
   });
 });
 
-test('over TCP a client is another one, and what comes for it goes over TCP', () => {
-  const { request, hear: deliver } = createServerHarness();
+test('a TCP client gets a separate allocation, and responses over TCP', () => {
+  const { request, deliver } = createServerHarness();
   request('allocate', 0);
   const payload: Payload = {
     is: 'turn-request',

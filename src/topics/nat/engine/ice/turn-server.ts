@@ -41,9 +41,8 @@ const MISMATCH = 437;
 const NO_CAPACITY = 508;
 
 /**
- * A TURN server, without its credentials. It answers Allocate, Refresh and
- * CreatePermission, and passes data on as Send and Data indications. What is not asked
- * for again in time is over. RFC 8656 §7 to §11.
+ * Handles one input of a TURN server without authentication: Allocate, Refresh, CreatePermission,
+ * and Send and Data indications. State expires unless refreshed. RFC 8656 §7 to §11.
  */
 export function stepTurnServer(
   config: TurnServerConfig,
@@ -209,7 +208,7 @@ function relayToPeer(
   return [{ kind: 'send', from: existing.relayed, to: peer, payload, protocol: 'udp', after: 0 }];
 }
 
-/** A packet at a relayed address: from any port of an address that has permission. RFC 8656 §11.3. */
+/** Relays a packet from any port of a permitted address, as a Data indication. RFC 8656 §11.3. */
 function relayToClient(
   config: TurnServerConfig,
   ip: string,

@@ -123,9 +123,9 @@ export interface CandidatePair {
   /** Milliseconds until the last check is sent a second time. RFC 8445 §14.3. */
   readonly rto: number | null;
   /**
-   * `wanted`: its next check has USE-CANDIDATE. `accepted`: it came in with one, and success
-   * nominates the pair. `bound`: one of both was so when the role changed, and no other pair
-   * may be nominated any more. RFC 8445 §7.3.1.5, §8.1.1.
+   * Nomination status. `wanted`: the next check carries USE-CANDIDATE. `accepted`: the peer sent
+   * USE-CANDIDATE, so success nominates the pair. `bound`: either held at a role switch, so no
+   * other pair may be nominated. RFC 8445 §7.3.1.5, §8.1.1.
    */
   readonly nomination: 'none' | 'wanted' | 'accepted' | 'bound';
   /** Whether the pair left the checklist when its component concluded. RFC 8445 §8.1.2. */

@@ -33,7 +33,7 @@ export function describeCell({ a, b, outcome, prediction }: MatrixCell): string 
   return `In front of A ${one}, in front of B ${other}: ${how}${after}; ${reason}.${text}`;
 }
 
-/** One or two plain sentences: what was played, and what came of it. */
+/** Describes the cells simulated in a frame, and their outcomes. */
 export function caption(state: MatrixState, events: readonly MatrixEvent[]): string {
   const { id, title, description } = getMatrixVariant(state.config.variant);
   const [event] = events;
@@ -83,8 +83,8 @@ const isRelayed = ({ outcome }: MatrixCell): boolean => outcome.path === 'relaye
 function summarizeMatrix({ cells }: MatrixState): string {
   const all = Object.values(cells);
   const found = all.length - all.filter(isRelayed).length;
-  const [who, whose] = found === 0 ? ['none finds', 'its'] : [`${found} find`, 'their'];
-  return `Of all ${all.length} pairs ${who} a way of ${whose} own.${describeCommonReason(all)}`;
+  const [subject, possessive] = found === 0 ? ['none finds', 'its'] : [`${found} find`, 'their'];
+  return `Of all ${all.length} pairs ${subject} a way of ${possessive} own.${describeCommonReason(all)}`;
 }
 
 /** Names the drop reason that at least three in four relayed cells share; otherwise empty. */

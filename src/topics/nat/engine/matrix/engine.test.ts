@@ -22,7 +22,7 @@ describe('the table', () => {
     }
     expect(state.cells).toEqual(getFullMatrix().cells);
   });
-  test('a guess is held against what was played, and a cell is played once', () => {
+  test('a prediction is compared with the outcome, and a cell is simulated once', () => {
     const cell = { type: 'cell', a: 'symmetric', b: 'restricted-cone', guess: 'relayed' } as const;
     const { state, events } = matrixEngine.step(begin(), cell);
     expect(events).toEqual([{ kind: 'cell', key: cellKey(cell.a, cell.b), right: false }]);
@@ -56,7 +56,7 @@ describe('the table', () => {
     const met = Object.values(state.cells).filter(({ outcome }) => outcome.path === 'birthday');
     expect(met.length).toBeGreaterThanOrEqual(12);
     expect(formatPath(met[0]!.outcome)).toBe('guessed');
-    // A cell at a time, and the last one says what came of all.
+    // Each step retries one cell; the last caption is the summary.
     expect(captions.length).toBeGreaterThan(20);
     for (const caption of captions.slice(0, -1)) {
       expect(caption).toMatch(/^Guessing ports\. In front of A /);
@@ -66,7 +66,7 @@ describe('the table', () => {
 });
 
 describe('circumstances', () => {
-  /** Row by row, a letter for a way: direct, punched, relay. */
+  /** Returns the rows with one letter per path: direct, punched, relayed. */
   function summarizeMatrix(id: MatrixVariantId): string {
     const { cells } = getFullMatrix(id);
     const kinds = [
@@ -83,7 +83,7 @@ describe('circumstances', () => {
   test('each has a table of its own', () => {
     expect(Object.fromEntries(MATRIX_VARIANT_IDS.map((id) => [id, summarizeMatrix(id)]))).toEqual({
       plain: 'ddddr dpppr dpprr dprrr rrrrr',
-      // With nothing in front of A there is nobody to ask, and no need to.
+      // Without a device, A needs no port mapping.
       asked: 'ddddr ddddr ddddr ddddr rrrrr',
       // A is behind a port-restricted cone at the least.
       'carrier-a': 'dpprr dpprr dpprr dprrr rrrrr',
@@ -110,7 +110,7 @@ describe('circumstances', () => {
     );
     expect(matrixEngine.refusalReason(state, { type: 'circumstances', id: 'plain' })).toBeNull();
   });
-  test('a row’s caption says under which it was played, and what most of it ended with', () => {
+  test('a row’s caption names the variant and the most common drop reason', () => {
     const row = { type: 'row', a: 'symmetric' } as const;
     const { state, events } = matrixEngine.step(begin('carrier'), row);
     expect(matrixEngine.caption(state, events)).toMatch(

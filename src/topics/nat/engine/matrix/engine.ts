@@ -22,7 +22,7 @@ import { createCellConfig, getMatrixVariant, MATRIX_VARIANT_IDS } from './varian
 const { row, engine } = createEngineTables<MatrixConfig, MatrixState, MatrixEvent>();
 const kind = v.picklist(DEVICE_KIND_IDS);
 
-/** As the command line has it: 256 sockets, 2,048 guesses, a hundred a second. */
+/** Same parameters as the command line: 256 sockets, 2,048 guesses, a hundred a second. */
 const BIRTHDAY = { sockets: 256, probes: 2048, intervalMs: 10 } as const;
 
 const simulateCell = (
@@ -79,14 +79,14 @@ function guessNextCell(state: MatrixState): Step<MatrixState, MatrixEvent> {
 function checkSymmetry(state: MatrixState): string | null {
   const { cells, config } = state;
   if (!getMatrixVariant(config.variant).isSymmetric) return null;
-  // One of the two is played again before the other.
+  // During guessing, a cell is retried before its mirror.
   const halfGuessed = state.lastGuessedKey !== null && findNextCellToGuess(state) !== null;
   const meets = ({ outcome: { path } }: MatrixCell) =>
     path !== 'relayed' && !(halfGuessed && path === 'birthday');
   for (const cell of Object.values(cells)) {
     const { a, b } = cell;
     const other = cells[cellKey(b, a)];
-    // Behind an open input chain it matters who is first, and A is.
+    // Send order matters behind an open INPUT chain, and A always sends first.
     if (!other || [a, b].includes('linux-open')) continue;
     if (meets(cell) !== meets(other)) return `${a} and ${b} meet one way round and not the other.`;
   }
@@ -96,7 +96,7 @@ function checkSymmetry(state: MatrixState): string | null {
 export const matrixEngine = engine({
   init: createInitialState,
   actions: {
-    /** All cells of a row that are not played yet. */
+    /** Simulates the remaining cells of a row. */
     row: row(
       { a: kind },
       {
@@ -112,7 +112,7 @@ export const matrixEngine = engine({
         }),
       },
     ),
-    /** A cell, with what the reader expects of it. */
+    /** Simulates one cell; `guess` is the reader's prediction. */
     cell: row(
       { a: kind, b: kind, guess: v.nullable(v.picklist(PREDICTIONS)) },
       {
@@ -132,7 +132,7 @@ export const matrixEngine = engine({
         },
       },
     ),
-    /** The next cell that is left with the relay once more, guessing ports. */
+    /** Retries the next relayed cell with port guessing. */
     guessing: {
       refusal(state) {
         if (!isFull(state)) return 'Not every cell is played.';
@@ -141,7 +141,7 @@ export const matrixEngine = engine({
       label: () => 'Guess ports where one side is hard',
       apply: guessNextCell,
     },
-    /** Restarts under other circumstances. */
+    /** Restarts with another variant. */
     circumstances: row(
       { id: v.picklist(MATRIX_VARIANT_IDS) },
       {

@@ -38,7 +38,7 @@ export function computePathShares(
     for (const b of peers) {
       const cell = cells[cellKey(a.kind, b.kind)];
       if (!cell) return null;
-      // There is always a relay: a pair without any way would be a mistake.
+      // Every cell has a relay, so `path` is never `null`.
       shares[cell.outcome.path ?? 'relayed'] += a.share * b.share;
     }
   }

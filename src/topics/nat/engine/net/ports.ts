@@ -74,8 +74,8 @@ function isUnusedByOthers(table: NatTable, outside: Endpoint, packet: Packet): b
 }
 
 /**
- * No other flow has the endpoint toward the same remote one: `nf_nat_used_tuple` of Linux,
- * `pf_find_state_all_exists` of pf.
+ * Whether no other flow uses the endpoint toward the same destination: `nf_nat_used_tuple` of
+ * Linux, `pf_find_state_all_exists` of pf.
  */
 function isUniqueTuple(table: NatTable, outside: Endpoint, { protocol, to }: Packet): boolean {
   const toward = formatEndpoint(to);

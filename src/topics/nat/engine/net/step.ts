@@ -133,7 +133,7 @@ function withTable(
   return { ...state, random, tables: { ...state.tables, [device]: table } };
 }
 
-/** Looks up, or makes, the mapping of a packet that wants to leave. */
+/** Finds or creates the mapping of an outbound packet, and forwards it. */
 function handleOutbound(state: NetState, packet: Packet, name: string): NetStep {
   const device = state.topology.devices[name]!;
   if (device.rules.translation === 'clat') return translate(state, packet, name, 'leave');
@@ -250,7 +250,7 @@ function announce(state: NetState, name: string): NetStep {
 const getEpoch = ({ now, tables }: NetState, name: string): number =>
   Math.floor((now - tables[name]!.bootedAt) / 1000);
 
-/** Looks for a mapping and a permission for a packet that wants to enter. */
+/** Filters an inbound packet, and forwards or drops it. */
 function handleInbound(state: NetState, packet: Packet, name: string): NetStep {
   const device = state.topology.devices[name]!;
   if (device.rules.translation === 'clat') return translate(state, packet, name, 'enter');
@@ -272,7 +272,9 @@ function handleInbound(state: NetState, packet: Packet, name: string): NetStep {
   return forwardPacket(kept, { kind: 'enter', packet: inner, device: name, was: packet }, event);
 }
 
-/** A reset or an ICMP error to whom a packet came from; never about another one. RFC 1122 §3.2.2. */
+/**
+ * Sends a TCP reset or ICMP error to the source, but never in response to another. RFC 1122 §3.2.2.
+ */
 function sendRefusal(dropped: NetStep, packet: Packet, name: string): NetStep {
   if (packet.payload.is === 'refusal') return dropped;
   const { state, events } = dropped;
@@ -291,7 +293,7 @@ function sendRefusal(dropped: NetStep, packet: Packet, name: string): NetStep {
   return { state: sent.state, events: [...events, ...sent.events] };
 }
 
-/** A translator without a table: each address stands for one of the other family. RFC 6877 §6. */
+/** Translates between IPv4 and IPv6 statelessly, as a CLAT. RFC 6877 §6. */
 function translate(
   state: NetState,
   packet: Packet,

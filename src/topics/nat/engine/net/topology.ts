@@ -17,7 +17,7 @@ export interface Internet {
 
 export const INTERNET = 'internet';
 
-/** `latency` is one way, in milliseconds. */
+/** `latency` is in milliseconds per direction. */
 export const createLosslessLink = (latency: number): Link => ({
   latency,
   loss: 0,

@@ -138,7 +138,7 @@ export interface Mapping {
   readonly filterRules: readonly FilterRule[];
 }
 
-/** A flow to the device itself, which its input let in: it occupies its tuple. */
+/** Conntrack entry for a flow that the device's INPUT chain accepted, which occupies its tuple. */
 export interface LocalFlow {
   readonly id: number;
   readonly protocol: Protocol;
@@ -203,7 +203,7 @@ export type IcePayload =
   | {
       readonly is: 'check';
       readonly transaction: number;
-      /** The other’s fragment, a colon, and the sender’s own. RFC 8445 §7.2.2. */
+      /** `remote ufrag:local ufrag`, from the sender's view. RFC 8445 §7.2.2. */
       readonly username: string;
       /** Priority of the candidate that the check may discover. RFC 8445 §7.1.1. */
       readonly priority: number;

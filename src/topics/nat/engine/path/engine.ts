@@ -37,7 +37,7 @@ function createInitialState(config: PathConfig, seed: number): PathState {
     hosts[side] = {
       ...host,
       agent: {
-        is: 'talker',
+        is: 'migrating-peer',
         peer: OTHER[side],
         port,
         stunServer: STUN,
@@ -56,7 +56,8 @@ function createInitialState(config: PathConfig, seed: number): PathState {
 
 export function getPeerStates({ net }: PathState): Readonly<Record<PeerId, MigratingPeerState>> {
   const [a, b] = SIDES.map((side) => net.agents[side]);
-  if (a?.is !== 'talker' || b?.is !== 'talker') throw new Error('Nobody talks here.');
+  if (a?.is !== 'migrating-peer' || b?.is !== 'migrating-peer')
+    throw new Error('Nobody talks here.');
   return { a, b };
 }
 

@@ -10,7 +10,7 @@ import type { Packet, Payload } from '../net/types.ts';
  * times out.
  */
 export interface MigratingPeerConfig {
-  readonly is: 'talker';
+  readonly is: 'migrating-peer';
   readonly peer: string;
   readonly port: number;
   readonly stunServer: Endpoint;
@@ -32,7 +32,7 @@ export interface ReceivedMessage {
 }
 
 export interface MigratingPeerState {
-  readonly is: 'talker';
+  readonly is: 'migrating-peer';
   /** Server-reflexive candidate; `null` until the STUN server responds. */
   readonly reflexiveCandidate: Candidate | null;
   readonly remoteCandidates: readonly Candidate[];
@@ -46,7 +46,7 @@ export interface MigratingPeerState {
 }
 
 export const initialMigratingPeerState: MigratingPeerState = {
-  is: 'talker',
+  is: 'migrating-peer',
   reflexiveCandidate: null,
   remoteCandidates: [],
   directEndpoint: null,
@@ -232,7 +232,7 @@ function signalCandidate(
 
 const SIGNALLING_DELAY_MS = 160;
 
-registerAgent<MigratingPeerConfig, MigratingPeerState>(['talker'], {
+registerAgent<MigratingPeerConfig, MigratingPeerState>(['migrating-peer'], {
   init: () => initialMigratingPeerState,
   react: (config, [ip], agent, input, now, random) =>
     stepMigratingPeer(config, ip!, agent, input, now, random),

@@ -89,7 +89,7 @@ test('where nothing is wrong there is nothing to repair', () => {
   expect(evaluate({ carriers: { a: CARRIER } }).needed).toBe(false);
 });
 
-test('each says how it connected, when, and with how many packets; a failure says why', () => {
+test('results include path, time and packet count, or a failure reason', () => {
   const { works: found, fails } = evaluate({ a: 'symmetric' });
   for (const { outcome } of found) {
     expect(outcome.path).toMatch(/direct|punched/);

@@ -44,7 +44,7 @@ function expectOutcomeMatchesPackets(
   if (works) expect(outcome.connected, about).toBe(true);
 }
 
-describe('no remedy claims what its packets do not show', () => {
+describe('remedy outcomes match the delivered packets', () => {
   for (const a of DEVICE_KIND_IDS) {
     test(`${a} against every kind, each side first, with and without a relay`, () => {
       let played = 0;

@@ -50,7 +50,9 @@ const changesPorts = ({ translation, mapping, ports }: DeviceBehavior): boolean 
   mapping !== 'endpoint-independent' &&
   (ports === 'random' || ports === 'sequential');
 
-/** Cheapest first: what a program can do, a switch, a rule, another network, somebody’s server. */
+/**
+ * Remedies, cheapest first: application changes, router switches, rules, another network, a server.
+ */
 export const REMEDIES: readonly Remedy[] = [
   {
     id: 'keepalive',

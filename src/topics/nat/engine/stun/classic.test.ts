@@ -26,7 +26,7 @@ describe('a message of RFC 3489, without a magic cookie', () => {
       '4–20 Transaction ID',
     ]);
   });
-  test('is told from one whose cookie is nearly right, which is a mistake', () => {
+  test('is distinguished from a message with a corrupted cookie', () => {
     // From signalwire/freeswitch#2785.
     const reading = decode(fromHex('000100002112a443e3a946e17c00c26254081000'));
     expect(reading).toMatchObject({ ok: false, offset: 4 });
@@ -41,13 +41,13 @@ describe('attributes that servers and browsers send', () => {
     expect(only('0004000800010d96c0000201')).toBe('SOURCE-ADDRESS (0x0004): 192.0.2.1:3478');
     expect(only('0005000800010d97c0000202')).toBe('CHANGED-ADDRESS (0x0005): 192.0.2.2:3479');
   });
-  test('what is asked of a relay: RFC 8656 §18', () => {
+  test('TURN request attributes: RFC 8656 §18', () => {
     expect(only('0017000402000000', '0003')).toBe('REQUESTED-ADDRESS-FAMILY (0x0017): 2, IPv6');
     expect(only('0018000180000000', '0003')).toBe('EVEN-PORT (0x0018): and the next one too');
     expect(only('0018000100000000', '0003')).toBe('EVEN-PORT (0x0018): that one alone');
     expect(only('001a0000', '0003')).toBe('DONT-FRAGMENT (0x001a): set');
   });
-  test('what WebRTC adds', () => {
+  test('WebRTC attributes', () => {
     // Network ID 0 and cost 999, from a test of its own kind: the cost of one that is not known.
     expect(only('c0570004000003e7', '0001')).toBe(
       'GOOG-NETWORK-INFO (0xc057): network 0, at a cost of 999',

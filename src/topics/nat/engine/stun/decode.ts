@@ -33,10 +33,8 @@ export interface DecodeFailure {
 }
 
 /**
- * Reads a STUN message of RFC 8489 (§5 and §14) and all its pieces. It takes
- * one message and nothing else: bytes that are missing or left over are an
- * error. It never throws, and its work is proportional to the bytes. Whether
- * its integrity and fingerprint hold is asked in `integrity.ts`.
+ * Decodes exactly one STUN message (RFC 8489 §5 and §14); missing or trailing bytes are an error.
+ * Never throws, and runs in linear time. `integrity.ts` verifies integrity and fingerprint.
  */
 export function decode(bytes: Uint8Array): DecodedMessage | DecodeFailure {
   const fields: Field[] = [];
@@ -104,7 +102,7 @@ const MAX_COOKIE_BIT_ERRORS = 4;
 
 /**
  * RFC 8489 §11: where the cookie is missing, those four bytes belong to the transaction ID of
- * RFC 3489, which is random. Throws `Fault` where they are nearly the cookie: of a hundred
+ * RFC 3489, which is random. Throws `DecodeError` where they are nearly the cookie: of a hundred
  * thousand random ones not one comes so close.
  */
 function isClassic(bytes: Uint8Array): boolean {
@@ -200,9 +198,9 @@ function getPaddedLength(length: number): number {
 
 function describeAttributeType(type: number): string {
   const known = findAttributeEntry(type);
-  const who = isComprehensionRequired(type)
+  const comprehension = isComprehensionRequired(type)
     ? 'Who does not know it must not process the message.'
     : 'Who does not know it may ignore it.';
   const name = known ? `${known.name}: ${known.purpose}.` : `No attribute that is known here.`;
-  return `${formatHexNumber(type, 4)}, ${name} ${who}`;
+  return `${formatHexNumber(type, 4)}, ${name} ${comprehension}`;
 }

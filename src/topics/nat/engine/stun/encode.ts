@@ -30,9 +30,9 @@ export class EncodeError extends Error {
 }
 
 /**
- * A message's bytes (RFC 8489 §5 and §14). Integrity and fingerprint are written
- * as they stand; `withIntegrity` and `withFingerprint` work them out. Throws
- * `Unencodable` where a value does not fit its field.
+ * Encodes a message (RFC 8489 §5 and §14). Integrity and fingerprint values are written as given;
+ * `withIntegrity` and `withFingerprint` compute them. Throws `EncodeError` if a value does not fit
+ * its field.
  */
 export function encode(message: Message): Uint8Array {
   const { transactionId } = message;

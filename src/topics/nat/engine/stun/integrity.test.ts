@@ -24,7 +24,7 @@ function decoded(message: Message): DecodedMessage {
   return decoding;
 }
 
-test(`seals are what Node’s own hashes make of the bytes (seed ${SEED})`, () => {
+test(`integrity and fingerprint match the hashes of Node (seed ${SEED})`, () => {
   const key = fc.uint8Array({ maxLength: 80 });
   const length = fc.constantFrom(16, 20, 24, 28, 32);
   fc.assert(

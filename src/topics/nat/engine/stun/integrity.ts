@@ -16,7 +16,7 @@ const FINGERPRINT = getAttributeType('FINGERPRINT');
 
 const utf8 = (text: string) => new TextEncoder().encode(text);
 
-/** RFC 8489 §9.1.1: the password. Throws `Prohibited` where SASLprep refuses it. */
+/** RFC 8489 §9.1.1: the password. Throws `SaslprepError` where SASLprep refuses it. */
 export function deriveShortTermKey(password: string): Uint8Array {
   return utf8(saslprep(password));
 }
@@ -32,7 +32,7 @@ export interface LongTermCredential {
 
 /**
  * RFC 8489 §9.2.2 and §18.5.1: the hash of `username:realm:password`, 16 bytes
- * of MD5 or 32 of SHA-256. Throws `Prohibited` where SASLprep refuses realm or password.
+ * of MD5 or 32 of SHA-256. Throws `SaslprepError` where SASLprep refuses realm or password.
  */
 export function deriveLongTermKey(credential: LongTermCredential): Uint8Array {
   const { username, realm, password, algorithm = 'MD5' } = credential;
@@ -88,7 +88,7 @@ export interface Verification {
   readonly attribute: number;
   /** The bytes that were hashed. */
   readonly covered: ByteRange;
-  /** The length that the header has for this, in bytes: up to the attribute's end. */
+  /** Value of the header's length field during hashing: the bytes up to the attribute's end. */
   readonly headerLength: number;
   /** Recomputed value, truncated to the length of `received`. */
   readonly computed: Uint8Array;

@@ -282,7 +282,7 @@ const LongTerm = v.strictObject({
  * a `password`, with `username` and `realm` for a long-term credential, and
  * FINGERPRINT nothing; they are then worked out over what stands before them.
  * Texts are held to what a sender may write, which is less than what is read.
- * Throws `BadMessage`.
+ * Throws `MessageJsonError`.
  */
 export function encodeJson(json: unknown): Uint8Array {
   const { attributes, ...head } = parseOrThrow(Head, json, '');
@@ -353,7 +353,7 @@ function parseOrThrow<Schema extends v.GenericSchema>(
   throw new MessageJsonError(`${place} ought to be ${expectation}, not ${excerpt}.`);
 }
 
-/** An attribute in JSON, as `encodeFrom` takes it. */
+/** An attribute in JSON, as `encodeJson` takes it. */
 export interface AttributeJson {
   /** Attribute name, or `0x` and four digits. */
   readonly type: string;
@@ -370,7 +370,7 @@ export interface MessageJson {
   readonly attributes: readonly AttributeJson[];
 }
 
-/** A message as `encodeFrom` takes it, bytes as hexadecimal digits. */
+/** A message as `encodeJson` takes it, bytes as hexadecimal digits. */
 export function toJson(message: Message): MessageJson {
   return {
     class: message.class,

@@ -56,7 +56,7 @@ export function encodeMessageType(kind: MessageClass, method: number): number {
   );
 }
 
-/** The reverse of `messageType`, for any 14 bits. */
+/** The reverse of `encodeMessageType`, for any 14 bits. */
 export function decodeMessageType(type: number): { class: MessageClass; method: number } {
   return {
     class: CLASSES[((type & 0x100) >> 7) | ((type & 0x010) >> 4)]!,

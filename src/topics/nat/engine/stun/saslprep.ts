@@ -15,7 +15,7 @@ import { formatHexNumber } from './bytes.ts';
  *
  * There is a library, @mongodb-js/saslprep, and it needs Node's `Buffer` in the browser.
  *
- * Throws `Prohibited`, which names the character.
+ * Throws `SaslprepError`, which names the character.
  */
 export function saslprep(text: string): string {
   if (/^[ -~]*$/.test(text)) return text;

@@ -191,7 +191,7 @@ test(`we read what stun 2.1.0 writes (${MESSAGES} messages, seed ${SEED})`, () =
   );
 });
 
-test(`stun 2.1.0 finds our seals whole, and broken ones broken (seed ${SEED})`, () => {
+test(`stun 2.1.0 validates our integrity and fingerprint, and rejects corrupted ones (seed ${SEED})`, () => {
   // The oracle re-encodes a message to verify it, and misreads ERROR-CODE.
   const readable = writable.filter(
     (message) => hasPort(message) && message.attributes.every(({ kind }) => kind !== 'error'),

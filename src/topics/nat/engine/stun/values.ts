@@ -12,7 +12,7 @@ import {
 
 /** Longest text that a receiver must accept (RFC 8489 §14.3 and §14.8 to 14.14). */
 export const MAX_TEXT_BYTES = 763;
-/** FINGERPRINT is XORed with it: “STUN” in ASCII (RFC 8489 §14.7). */
+/** XOR mask of FINGERPRINT: “STUN” in ASCII (RFC 8489 §14.7). */
 export const FINGERPRINT_MASK = 0x5354554e;
 
 /** Range of an attribute's value in `bytes`, the whole message, which also holds the XOR mask. */
@@ -31,7 +31,7 @@ interface ParsedValue {
   readonly fields: readonly ValueField[];
 }
 
-/** An attribute's value and its pieces. Throws `Fault` where it is not as its format has it. */
+/** Parses an attribute's value into fields. Throws `DecodeError` if it is malformed. */
 export function readValue(span: ValueSpan): ParsedValue {
   const format = findAttributeEntry(span.type)?.format;
   if (format) return READERS[format](span);

@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { CARRIER, CARRIER_HAIRPIN, type UpstreamDevices } from '../pair.ts';
 
-/** None, one on either side, one in front of both with or without hairpin, or a hard one. */
+/**
+ * Arbitrary carrier NATs: none, one on either side, a shared one with or without hairpinning, or a
+ * symmetric one.
+ */
 export const anyCarriers: fc.Arbitrary<UpstreamDevices> = fc.constantFrom<UpstreamDevices[]>(
   {},
   { a: CARRIER },

@@ -28,13 +28,13 @@ function describeInitialState({ config, net }: TraversalState): string {
     return `A is a phone that has only IPv6, behind its carrier’s NAT64; in front of B: ${b}. ${nothing}`;
   }
   const both = net.topology.devices.carrier?.name;
-  const who =
+  const hostName =
     config.family === 'ipv6'
       ? 'Two peers with IPv6 addresses of their own. '
       : both
         ? `Two peers behind one ${both}. `
         : '';
-  return `${who}In front of A: ${a}; in front of B: ${b}. ${nothing}`;
+  return `${hostName}In front of A: ${a}; in front of B: ${b}. ${nothing}`;
 }
 
 /** Lists a side's devices from inside to outside, by name or else by kind. */
@@ -123,18 +123,18 @@ function describePass(net: NetState, event: Extract<NetEvent, { kind: 'pass' }>)
 function describeReceipt(net: NetState, packet: Packet, host: string): string {
   const name = capitalize(formatPacketName(net, packet));
   const { payload } = packet;
-  const who = getNodeName(net.topology, host);
+  const hostName = getNodeName(net.topology, host);
   if (payload.is === 'stun-answer')
-    return `${name} tells ${who} how it looks from outside: ${formatEndpoint(payload.mapped)}.`;
+    return `${name} tells ${hostName} how it looks from outside: ${formatEndpoint(payload.mapped)}.`;
   if (payload.is === 'stun-request')
     return `The server sees ${formatEndpoint(packet.from)}, and answers there.`;
   if (payload.is === 'port-announce')
-    return `It has restarted, says ${getNodeName(net.topology, packet.by)} to ${who}: it has been up for ${payload.epoch} s.`;
+    return `It has restarted, says ${getNodeName(net.topology, packet.by)} to ${hostName}: it has been up for ${payload.epoch} s.`;
   if (payload.is === 'probe')
-    return `${name} reaches ${who}, which answers to ${formatEndpoint(packet.from)}.`;
+    return `${name} reaches ${hostName}, which answers to ${formatEndpoint(packet.from)}.`;
   if (payload.is === 'probe-answer')
-    return `${name} reaches ${who}: this way works, in both directions.`;
-  return `${name} reaches ${host === 'relay' ? 'the relay' : who}.`;
+    return `${name} reaches ${hostName}: this way works, in both directions.`;
+  return `${name} reaches ${host === 'relay' ? 'the relay' : hostName}.`;
 }
 
 function describeSignal(net: NetState, event: Extract<NetEvent, { kind: 'signal' }>): string {
@@ -160,9 +160,9 @@ function describeTimer(
   { topology }: NetState,
   { host, timer }: Extract<NetEvent, { kind: 'wake' }>,
 ): string {
-  const who = getNodeName(topology, host);
-  if (timer === 'start') return `${who} begins.`;
+  const hostName = getNodeName(topology, host);
+  if (timer === 'start') return `${hostName} begins.`;
   return timer === 'give-up'
-    ? `${who} has heard nothing, and gives up.`
-    : `${who} goes on listening.`;
+    ? `${hostName} has heard nothing, and gives up.`
+    : `${hostName} goes on listening.`;
 }

@@ -11,7 +11,7 @@ const numberedRow = v.looseObject({ device: v.string(), row: v.number() });
 
 type NetFrame = Frame<{ readonly net: NetState }, { readonly type: string }, LabEvent>;
 
-/** Names the packet or the row of a former action by its key. */
+/** Replaces the numeric packet or row ID in a legacy link's action with its key. */
 export function migrate(action: unknown, frames: readonly NetFrame[], release: Release): unknown {
   const { net } = frames.at(-1)!.state;
   const toLegacyId = release === 'd334b5a' ? createLegacyIdMapper(frames) : (id: number) => id;
@@ -32,8 +32,8 @@ export function migrate(action: unknown, frames: readonly NetFrame[], release: R
 }
 
 /**
- * The number that d334b5a gave to a packet or a row of today. A device takes one number more today
- * for each packet that reaches it from outside.
+ * Maps current IDs to those of release d334b5a. A device now consumes one more ID for each inbound
+ * packet.
  */
 function createLegacyIdMapper(frames: readonly NetFrame[]): (id: number) => number {
   const added: number[] = [];

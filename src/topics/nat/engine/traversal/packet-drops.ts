@@ -20,7 +20,7 @@ export function explainDrop(net: NetState, event: Drop): string {
       : '';
   const plain = `${capitalize(name)} dies at ${at || 'the network'}: ${formatDropReason(reason)}.`;
   if (reason.code !== 'filtered' && reason.code !== 'no-mapping') return plain;
-  const who = getNodeName(net.topology, packet.by);
+  const sender = getNodeName(net.topology, packet.by);
   const rules = net.tables[where]!.mappings.flatMap(({ protocol, outside, filterRules }) =>
     protocol === packet.protocol ? filterRules.map(({ remote }) => ({ outside, remote })) : [],
   );
@@ -29,7 +29,7 @@ export function explainDrop(net: NetState, event: Drop): string {
   );
   if (elsewhere) {
     const other = net.topology.hosts[packet.by === 'a' ? 'b' : 'a'];
-    return `${who} knocks at :${packet.to.port}, where the server saw ${other!.name}. But for ${who}, ${at} has opened another port, :${elsewhere.outside.port}, and nobody has told ${who}.`;
+    return `${sender} knocks at :${packet.to.port}, where the server saw ${other!.name}. But for ${sender}, ${at} has opened another port, :${elsewhere.outside.port}, and nobody has told ${sender}.`;
   }
   const near = rules.find(
     ({ outside, remote }) =>
@@ -38,6 +38,6 @@ export function explainDrop(net: NetState, event: Drop): string {
       remote.includes(':'),
   );
   if (near)
-    return `${capitalize(name)} comes from :${packet.from.port}. But ${at} lets ${who} in only from ${getPortSuffix(near.remote)}, where the server saw it.`;
-  return `${capitalize(at)} has no row for ${who}, so ${name} dies there.`;
+    return `${capitalize(name)} comes from :${packet.from.port}. But ${at} lets ${sender} in only from ${getPortSuffix(near.remote)}, where the server saw it.`;
+  return `${capitalize(at)} has no row for ${sender}, so ${name} dies there.`;
 }

@@ -11,8 +11,8 @@ export const listInFlight = ({ queue }: NetState): readonly InFlightTask[] =>
   queue.filter(isFlight);
 
 /**
- * Packets under way by sender and kind: “a probe”, and “a probe 2” for the second of two that are
- * alike. Links name packets by these keys, which no numbering changes.
+ * Indexes in-flight packets by sender and payload: “a probe”, then “a probe 2”. Links use these
+ * keys because they are independent of ID numbering.
  */
 function indexInFlight(state: NetState): ReadonlyMap<string, InFlightTask> {
   const found = new Map<string, InFlightTask>();
@@ -29,13 +29,13 @@ function indexInFlight(state: NetState): ReadonlyMap<string, InFlightTask> {
 export const findInFlight = (state: NetState, key: string): InFlightTask | undefined =>
   indexInFlight(state).get(key);
 
-/** The key of a packet by its number; `null` where it is not under way. */
+/** Returns the link key of a packet ID; `null` if the packet is not in flight. */
 export function getPacketKey(state: NetState, id: number): string | null {
   const found = [...indexInFlight(state)].find(([, { packet }]) => packet.id === id);
   return found?.[0] ?? null;
 }
 
-/** Takes a packet that is under way out of the network, by its key. */
+/** Removes the in-flight packet with this key. */
 export function dropPacket(
   net: NetState,
   key: string,
@@ -82,9 +82,9 @@ export function formatPacketName(
 ): string {
   const name = topology.hosts[by]?.name ?? topology.devices[by]?.name ?? by;
   if (payload.is === 'relayed' && by === 'relay') return 'the relayed data';
-  const whose = name.length > 1 && !topology.devices[by] ? `the ${name}’s` : `${name}’s`;
-  if (protocol === 'tcp' && payload.is === 'probe') return `${whose} SYN`;
-  if (protocol === 'tcp' && payload.is === 'probe-answer') return `${whose} SYN-ACK`;
-  if (payload.is === 'stun-answer') return `${whose} answer`;
-  return `${whose} ${PAYLOAD_NAMES[payload.is]}`;
+  const owner = name.length > 1 && !topology.devices[by] ? `the ${name}’s` : `${name}’s`;
+  if (protocol === 'tcp' && payload.is === 'probe') return `${owner} SYN`;
+  if (protocol === 'tcp' && payload.is === 'probe-answer') return `${owner} SYN-ACK`;
+  if (payload.is === 'stun-answer') return `${owner} answer`;
+  return `${owner} ${PAYLOAD_NAMES[payload.is]}`;
 }

@@ -47,7 +47,7 @@ const findCaption = (frames: readonly Frame[], text: RegExp): number =>
 
 describe('two port-restricted cones', () => {
   const frames = playToEnd({});
-  test('the first probe dies, the second is let in, since the first had gone out', () => {
+  test('the first probe is dropped, but opens the filter for the second', () => {
     const dies = findCaption(frames, /^B’s NAT has no row for A, so A’s probe dies there/);
     const enters = findCaption(frames, /^A’s NAT lets B’s probe in: its own side has written to/);
     expect(dies).toBeGreaterThan(0);
@@ -193,7 +193,7 @@ describe('one axis at a time', () => {
     expect(getDeviceBehavior(random, 'b')).toEqual(getDeviceBehavior(symmetric, 'b'));
     expect(outcome(random)).toBe(outcome(symmetric));
   });
-  test('two that map by destination and let in anybody meet, though neither is easy', () => {
+  test('two endpoint-dependent mappings connect with endpoint-independent filtering', () => {
     let config = cones;
     for (const side of ['a', 'b'] as const) {
       config = turn(config, 'mapping', 'address-and-port-dependent', side);

@@ -10,12 +10,12 @@ import type { Scene } from '../network/scene.ts';
 /** Overlay with a button on each device, and a plus at each insertion point. */
 interface Props {
   scene: Scene;
-  chosen: DeviceSlot | null;
-  gaps: readonly InsertionPoint[];
+  selectedDevice: DeviceSlot | null;
+  insertionPoints: readonly InsertionPoint[];
   onselect: (slot: DeviceSlot | null) => void;
   oninsert: (gap: InsertionPoint) => void;
 }
-const { scene, chosen, gaps, onselect, oninsert }: Props = $props();
+const { scene, selectedDevice, insertionPoints, onselect, oninsert }: Props = $props();
 
 /** Half of the line is on each side of what stands in the middle. */
 const MIDDLE = 0.5;
@@ -43,13 +43,13 @@ function getInsertionLeft({ slot, displaces }: InsertionPoint): string {
   {#each scene.walls as { id, x, name } (id)}
     {@render device(id as DeviceSlot, name, `${x * 100}%`, false)}
   {/each}
-  {#each gaps as gap (`${gap.slot} ${gap.displaces}`)}
+  {#each insertionPoints as gap (`${gap.slot} ${gap.displaces}`)}
     <button type="button" class="gap" data-gap="{gap.slot} {gap.displaces}" aria-label={gap.slot === 'carrier' ? 'Put it in front of both' : `Put it here, on ${getSlotSide(gap.slot)!.toUpperCase()}’s side`} style:left={getInsertionLeft(gap)} onclick={() => oninsert(gap)}><span>+</span></button>
   {/each}
 </div>
 
 {#snippet device(slot: DeviceSlot, name: string, x: string, roof: boolean)}
-  <button type="button" class="device" class:roof data-device={slot} aria-pressed={chosen === slot} aria-label="{name}: how it is set" style:left={x} onclick={() => onselect(chosen === slot ? null : slot)}></button>
+  <button type="button" class="device" class:roof data-device={slot} aria-pressed={selectedDevice === slot} aria-label="{name}: how it is set" style:left={x} onclick={() => onselect(selectedDevice === slot ? null : slot)}></button>
 {/snippet}
 
 <style>

@@ -3,13 +3,13 @@ import type { DeviceOption } from '../../engine/custom-network/device-chain.ts';
 
 /** Palette of devices to add by click or drag. `held` is the one picked up, and `hold` sets it. */
 interface Props {
-  pieces: readonly { readonly piece: DeviceOption; readonly fits: boolean }[];
+  options: readonly { readonly piece: DeviceOption; readonly fits: boolean }[];
   held: DeviceOption | null;
   hold: (piece: DeviceOption | null, byKey: boolean) => void;
   /** Called when a drag ends, with viewport coordinates. */
   drop: (x: number, y: number) => void;
 }
-const { pieces, held, hold, drop }: Props = $props();
+const { options, held, hold, drop }: Props = $props();
 
 /** CSS pixels that a press may wander without being a drag. */
 const DRAG_THRESHOLD_PX = 6;
@@ -40,7 +40,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
 
 <div class="tray" role="group" aria-label="Put a device between A and B">
   <span>{held ? 'Where?' : 'Add'}</span>
-  {#each pieces as { piece, fits } (piece.id)}
+  {#each options as { piece, fits } (piece.id)}
     <button
       type="button"
       class:dragged={dragOffset && held === piece}

@@ -6,7 +6,7 @@
  */
 const GATHER_TIMEOUT_MS = { alone: 3_000, together: 5_000 } as const;
 
-/** The fields of `RTCIceCandidate` that tell one socket from another. */
+/** Fields of `RTCIceCandidate` that distinguish sockets. */
 export type Candidate = Pick<
   RTCIceCandidate,
   'address' | 'port' | 'type' | 'protocol' | 'foundation'
@@ -42,9 +42,9 @@ const isReflexive = ({ type, protocol, address }: Candidate): boolean =>
 const hostOf = (url: string): string => url.replace(/^stuns?:/, '').replace(/:\d+(?:\?.*)?$/, '');
 
 /**
- * The mapping of the router, from the candidates of one connection that has asked all servers, and
- * of one for each server alone; `null` where they do not tell. Browsers hide the port of the socket,
- * and list an outside address once, however many servers have seen it.
+ * Infers the mapping behavior from the candidates of one connection to all servers, and of one per
+ * server; `null` if inconclusive. Browsers hide the local port, and list a reflexive address once
+ * however many servers report it.
  */
 export function inferMapping(
   urls: readonly string[],
@@ -63,7 +63,9 @@ export function inferMapping(
   return places.size > 1 && isOneSocket ? 'address dependent' : null;
 }
 
-/** The candidates of this browser as lines of text, and what they tell of the mapping. */
+/**
+ * Returns the browser's candidates as lines, plus a line with the mapping if it can be inferred.
+ */
 export async function gatherBrowserCandidates(urls: readonly string[]): Promise<readonly string[]> {
   const [all, ...perServer] = await Promise.all([
     gather(urls, GATHER_TIMEOUT_MS.together),

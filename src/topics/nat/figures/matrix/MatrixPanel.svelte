@@ -27,7 +27,7 @@ const chosen = $derived(picked && table.cells[cellKey(picked.a, picked.b)]);
 /** Whether the guessing button is rendered; it is from the start, so that the layout is stable. */
 const guessable = $derived(getMatrixVariant(variant).guessingRefusal === null);
 
-/** The other side is, until it is chosen, behind the same. */
+/** Selects one side's kind; an unselected other side gets the same. */
 function choose(side: 'a' | 'b', kind: DeviceKindId) {
   const pair = { a: picked?.a ?? kind, b: picked?.b ?? kind, [side]: kind };
   onpick(pair.a, pair.b);
@@ -38,7 +38,7 @@ function restartWith(id: string) {
   controller.playToEnd('through');
 }
 
-/** Cell by cell: each takes a moment, and a reader may stop it by going elsewhere. */
+/** Retries cells one at a time, yielding in between, so that navigation can interrupt. */
 async function guessPorts() {
   for (
     let done = table.lastGuessedKey;

@@ -47,12 +47,12 @@ const areNeighbours = (id: MatrixVariantId, { a, b }: MatrixCell): boolean =>
   [a, b].some((kind) => (getDeviceKind(kind).rules?.translation ?? 'firewall') === 'firewall');
 
 function pickScenario(id: MatrixVariantId, cell: MatrixCell): string {
-  const nobodyAsks = listPortMappingPeers(id, cell).length === 0;
-  if (id === 'plain' || (id === 'asked' && nobodyAsks)) {
+  const lacksPortMapping = listPortMappingPeers(id, cell).length === 0;
+  if (id === 'plain' || (id === 'asked' && lacksPortMapping)) {
     // Relayed cells use a scenario that shows the relay.
     return cell.outcome.path === 'relayed' ? 'hard-and-easy' : SCENARIO_BY_VARIANT.plain;
   }
-  return id === 'carrier-asked' && nobodyAsks
+  return id === 'carrier-asked' && lacksPortMapping
     ? SCENARIO_BY_VARIANT.carrier
     : SCENARIO_BY_VARIANT[id];
 }

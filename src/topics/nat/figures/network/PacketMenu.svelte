@@ -15,7 +15,7 @@ interface Props {
 }
 const { name, packet, x, y, onact, onleave }: Props = $props();
 const WIDTH = 232;
-/** Longer than a packet is under way, so that another one overtakes it. */
+/** Delay longer than the transit time, so that another packet overtakes. */
 const DELAY_MS = 100;
 const choices: readonly { readonly label: string; readonly action: TraversalAction }[] = $derived([
   { label: 'Lose it', action: { type: 'drop', packet } },

@@ -50,7 +50,7 @@ export function computeLanes({ topology }: NetState): Lanes {
   };
 }
 
-/** The end of a lane on which something happens. */
+/** Place of an event in the layout. */
 export interface LanePosition {
   /** A host, a device, or the middle. */
   readonly lane: string;

@@ -13,7 +13,7 @@ export interface Door {
   /** ID that is stable across frames. */
   readonly id: string;
   readonly y: number;
-  /** Whether it lets in the other peer, or anybody. */
+  /** Whether the port admits the other peer, or any source. */
   readonly open: boolean;
   readonly port: string;
   readonly note: string;
@@ -53,7 +53,7 @@ export const WIRE_Y = 122;
 const DOOR_YS = [WIRE_Y, 186, 58];
 const DOOR_HEIGHT = 44;
 const PACKET_WIDTH = 46;
-/** From one packet to the next that lies in the same place. */
+/** Vertical distance between packets at the same position. */
 const STACK_OFFSET = 34;
 const BESIDE_WALL = 12 + PACKET_WIDTH / 2;
 const BESIDE_PEER = 60 + PACKET_WIDTH / 2;
@@ -87,7 +87,7 @@ function createWall(device: DeviceView, x: number): Wall {
     const row = peer ?? rows.at(-1);
     const lets = row ? `lets in ${NAMES[row.badge] ?? portOf(row.remote)}` : '';
     const [me, other] = device.side === 'b' ? ['B', 'A'] : ['A', 'B'];
-    /** Two ports are two facts: where it was seen, and from where it writes. */
+    /** Whether the port toward the peer is separate from the one that STUN reported. */
     const apart = device.side && ports.length > 1 && peer?.badge === other;
     return {
       id: `${device.id} ${i}`,
@@ -139,7 +139,7 @@ const portOf = (address: string): string => address.slice(address.lastIndexOf(':
 
 export interface Scene {
   readonly walls: readonly Wall[];
-  /** Lines on which packets can travel, from and to: share across, pixels down. */
+  /** Line segments as `[x1, y1, x2, y2]`. */
   readonly wires: readonly (readonly [number, number, number, number])[];
   readonly packets: readonly PacketSprite[];
   readonly showsServer: boolean;
@@ -147,7 +147,7 @@ export interface Scene {
   readonly sharedRouterName: string | null;
 }
 
-/** From two neighbours up to their router. */
+/** Wires from two peers up to their shared router. */
 const SHARED_ROUTER_WIRES = [
   [0.05, WIRE_Y, 0.42, 70],
   [0.58, 70, 0.95, WIRE_Y],

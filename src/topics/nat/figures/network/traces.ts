@@ -55,7 +55,7 @@ const getDevicePosition = (
 
 const packetOf = (event: NetEvent): Packet | null => ('packet' in event ? event.packet : null);
 
-/** Every packet that was under way up to a frame, in the order in which they were sent. */
+/** Builds the traces of all packets up to a frame, in send order. */
 export function buildTraces(
   frames: readonly TraversalFrame[],
   index: number,
@@ -99,7 +99,7 @@ function extendTrace(
   drafts.set(packet.id, draft);
 }
 
-/** At a device’s wall, on the side that the packet came from; else where it was last. */
+/** Returns the device face that the packet came from, or else its last position. */
 function getDropPosition(where: string, last: TracePoint | undefined, lanes: Lanes): LanePosition {
   if (where === lanes.shared) {
     const fromB = last && getLaneSide(lanes, last.lane) === 'b';

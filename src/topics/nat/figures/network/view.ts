@@ -60,7 +60,7 @@ export interface NetworkView {
   readonly peers: Readonly<
     Record<PeerId, { readonly address: string; readonly remoteEndpoint: string | null }>
   >;
-  /** The server that was talked to last, and where it listens. */
+  /** Name and endpoint of the most recently contacted server. */
   readonly server: { readonly name: string; readonly at: string };
   readonly devices: readonly DeviceView[];
   readonly traces: readonly PacketTrace[];
@@ -246,7 +246,10 @@ function rowView(
   };
 }
 
-/** A peer with a port for each destination is let in where the server saw it, and never comes from there. */
+/**
+ * Names an admitted address, and marks a peer's STUN-reported port that the peer does not send
+ * from.
+ */
 function describeRemote(net: NetState, badge: RowView['badge'], remote: string): string {
   if (badge === 'S') return 'the STUN server';
   if (badge === 'R') return 'the relay';

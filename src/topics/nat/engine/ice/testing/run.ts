@@ -41,8 +41,8 @@ export interface IceFrame {
 }
 
 /**
- * Every moment of a run, from before the first packet until it is settled, or later: until
- * `until`, in milliseconds, where that is given.
+ * Yields every frame from the initial state until ICE settles or, if given, until the time `until`
+ * in milliseconds.
  */
 export function* generateIceFrames(
   config: IcePairConfig,
