@@ -7,7 +7,7 @@ const BUILT = [
   'src/drawing/**/*.test.ts',
   'src/embed/**/*.test.ts',
   'src/player/player.test.ts',
-  'src/topics/crdt/engine/session/{shared,writing}.test.ts',
+  'src/topics/crdt/engine/session/{author-log,writing}.test.ts',
   'src/topics/nat/scenarios.test.ts',
 ];
 

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { encodeRun } from '../src/lab/link.ts';
-import { type Column, PRESETS } from '../src/topics/crdt/engine/testing/presets.ts';
+import { PRESETS, type PresetAlgorithm } from '../src/topics/crdt/engine/testing/presets.ts';
 import { alert, pressed, toEnd } from './paxos.ts';
 import { expect, FigureView, look as test } from './site.ts';
 
@@ -194,7 +194,13 @@ test.describe('the editors', () => {
 });
 
 /** As the figures list them; the last is RGA, which reads as a causal tree does. */
-const COLUMNS: readonly Column[] = ['causal-tree', 'fugue', 'fugue-max', 'yata', 'causal-tree'];
+const COLUMNS: readonly PresetAlgorithm[] = [
+  'causal-tree',
+  'fugue',
+  'fugue-max',
+  'yata',
+  'causal-tree',
+];
 const SHOWN: readonly (readonly [scenario: string, preset: string])[] = [
   ['forward', 'forward'],
   ['backward', 'backward'],

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { runToEnd } from '../src/lab/slices.ts';
-import { replay } from '../src/topics/crdt/engine/replay/replay.ts';
-import { sample } from '../src/topics/crdt/engine/replay/sample.ts';
+import { replayTrace } from '../src/topics/crdt/engine/replay/replay.ts';
+import { createSampleTrace } from '../src/topics/crdt/engine/replay/sample.ts';
 import { compileTrace } from '../src/topics/crdt/engine/replay/trace.ts';
 import { UNIFORM_LOAD } from '../src/topics/lsm/engine/fast/loads.ts';
 import { runFast } from '../src/topics/lsm/engine/fast/run.ts';
@@ -21,7 +21,7 @@ interface Pair {
 const ROUNDS = 3;
 
 const board = boardOf({ acceptors: 3, values: 2, ballots: 2 });
-const trace = compileTrace(sample());
+const trace = compileTrace(createSampleTrace());
 const store = {
   ...UNIFORM_LOAD,
   workload: { ...UNIFORM_LOAD.workload, operations: 10_000 },
@@ -46,9 +46,9 @@ const PAIRS: readonly Pair[] = [
     plain: runPlainStore,
   },
   {
-    title: `CRDT: ${trace.edits.toLocaleString('en')} edits with Fugue`,
-    fast: () => runToEnd(replay(trace, { algorithm: 'fugue' })),
-    plain: () => runToEnd(replay(trace, { algorithm: 'fugue', plain: true })),
+    title: `CRDT: ${trace.editCount.toLocaleString('en')} edits with Fugue`,
+    fast: () => runToEnd(replayTrace(trace, { algorithm: 'fugue' })),
+    plain: () => runToEnd(replayTrace(trace, { algorithm: 'fugue', plain: true })),
   },
 ];
 

@@ -28,11 +28,15 @@ export function crdtFacts(state: State): unknown {
   if ('replicas' in state) {
     return { rule: state.rule, texts: state.replicas.map(({ doc }) => textOf(doc)) };
   }
-  if ('wishes' in state)
-    return { wanted: state.wanted, answers: state.answers, shown: state.shown };
+  if ('intendedEdits' in state)
+    return { wanted: state.expectedText, answers: state.mergedTexts, shown: state.phase };
   if ('walker' in state) {
-    return { edits: state.history.length, text: state.transformed.text.join('') };
+    return { edits: state.history.length, text: state.ot.text.join('') };
   }
-  const { recording, at, typed } = state;
-  return { text: recording.moments[at]!.around.slice(-40), at, typed: typed.map((t) => t.text) };
+  const { recording, snapshotIndex, readerEdits } = state;
+  return {
+    text: recording.snapshots[snapshotIndex]!.excerpt.slice(-40),
+    at: snapshotIndex,
+    typed: readerEdits.map((t) => t.text),
+  };
 }

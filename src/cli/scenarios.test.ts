@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SHORTEST } from '../topics/crdt/delete-scenarios.ts';
+import { SHORTEST_COUNTEREXAMPLES } from '../topics/crdt/delete-scenarios.ts';
 import { runCaptured } from './testing/run-captured.ts';
 
 async function lab(...args: string[]) {
@@ -15,10 +15,10 @@ test('any scenario is run in words, and one that breaks a promise on purpose is 
 });
 
 test('a search finds the shortest run that breaks a promise, and exits 1', async () => {
-  const { rule, breaks, script } = SHORTEST[0]!;
+  const { rule, guarantee, script } = SHORTEST_COUNTEREXAMPLES[0]!;
   const { status, document } = await lab('explore', `shortest-${rule}`);
   expect(status).toBe(1);
-  expect(document).toMatchObject({ depth: script.length, violation: { invariant: breaks } });
+  expect(document).toMatchObject({ depth: script.length, violation: { invariant: guarantee } });
   expect(document.violation.actions).toHaveLength(script.length);
 });
 

@@ -5,12 +5,12 @@ import { runCaptured } from '../../cli/testing/run-captured.ts';
 import { BadInput, type CommandContext } from '../../lab/topic.ts';
 import { commands } from './commands.ts';
 import { ALGORITHMS, causalTree, fugue } from './engine/plain/index.ts';
-import { merge } from './engine/replay/merge.ts';
-import { sample } from './engine/replay/sample.ts';
+import { mergeScript } from './engine/replay/merge.ts';
+import { createSampleTrace } from './engine/replay/sample.ts';
 import type { ScriptStep } from './engine/script.ts';
-import { type Column, PRESETS } from './engine/testing/presets.ts';
+import { PRESETS, type PresetAlgorithm } from './engine/testing/presets.ts';
 
-function contextWith(file: Uint8Array): CommandContext {
+function createContext(file: Uint8Array): CommandContext {
   return {
     readFile: (path) =>
       path === 'file'
@@ -21,7 +21,7 @@ function contextWith(file: Uint8Array): CommandContext {
   };
 }
 
-const bytesOf = (value: unknown) =>
+const toBytes = (value: unknown) =>
   strToU8(typeof value === 'string' ? value : JSON.stringify(value));
 
 function run(
@@ -35,10 +35,10 @@ function run(
     expect(command.options.map(({ flag }) => flag)).toContain(`--${option}`);
   }
   const [argument] = command.arguments;
-  return command.run({ arguments: { [argument!.name]: path }, options }, contextWith(file));
+  return command.run({ arguments: { [argument!.name]: path }, options }, createContext(file));
 }
 
-interface Document {
+interface MergeOutput {
   readonly texts: Readonly<Record<string, string>>;
   readonly converged: boolean;
   readonly tree: string;
@@ -46,23 +46,28 @@ interface Document {
   readonly brokenAdjacencies: number;
 }
 
-async function merged(script: unknown, algorithm: string): Promise<Document> {
-  const { output, passed } = await run('merge', bytesOf(script), { algorithm });
-  expect(passed).toBe((output as Document).converged);
-  return output as Document;
+async function runMerge(script: unknown, algorithm: string): Promise<MergeOutput> {
+  const { output, passed } = await run('merge', toBytes(script), { algorithm });
+  expect(passed).toBe((output as MergeOutput).converged);
+  return output as MergeOutput;
 }
 
-const scriptOf = (id: string) => PRESETS.find((preset) => preset.id === id)!.script;
-const story = (replicas: readonly string[], ...steps: ScriptStep[]) => ({ replicas, steps });
+const getPresetScript = (id: string) => PRESETS.find((preset) => preset.id === id)!.script;
+const createScript = (replicas: readonly string[], ...steps: ScriptStep[]) => ({ replicas, steps });
 
-/** Nothing is deleted in the presets, and there a text of Yjs is as a list. */
-const ALIKE: Readonly<Record<string, Column>> = { rga: 'causal-tree', 'yata-list': 'yata' };
+/**
+ * Preset column of algorithms that have none. Presets delete nothing, so Yjs texts and lists agree.
+ */
+const EQUIVALENT_COLUMNS: Readonly<Record<string, PresetAlgorithm>> = {
+  rga: 'causal-tree',
+  'yata-list': 'yata',
+};
 
 describe('merge', () => {
   for (const { id, script, texts } of PRESETS) {
     test.each(ALGORITHMS)(`${id} by $id ends as its preset says`, async (algorithm) => {
-      const column = (ALIKE[algorithm.id] ?? algorithm.id) as Column;
-      const document = await merged(script, algorithm.id);
+      const column = (EQUIVALENT_COLUMNS[algorithm.id] ?? algorithm.id) as PresetAlgorithm;
+      const document = await runMerge(script, algorithm.id);
       expect(document.converged).toBe(true);
       expect([...new Set(Object.values(document.texts))]).toEqual([texts[column]]);
       expect(Object.keys(document.texts)).toEqual([...script.replicas]);
@@ -70,14 +75,14 @@ describe('merge', () => {
   }
 
   test('prints its fields in one order', async () => {
-    const { steps } = story(
+    const { steps } = createScript(
       ['A', 'B'],
       { replica: 'A', at: 0, type: 'bread', backward: true },
       { replica: 'B', at: 0, type: 'cakes', backward: true },
       { sync: ['A', 'B'] },
     );
-    const document = await merged({ replicas: ['A', 'B'], steps }, 'causal-tree');
-    // Of each word, no letter is where it was typed: in front of the next.
+    const document = await runMerge({ replicas: ['A', 'B'], steps }, 'causal-tree');
+    // No character of either word is still adjacent to its right origin.
     expect(JSON.stringify(document)).toBe(
       '{"texts":{"A":"cbarkeeasd","B":"cbarkeeasd"},"converged":true,"tree":"*(R[c b a r k e e a s d])","switches":9,"brokenAdjacencies":8}',
     );
@@ -92,7 +97,7 @@ describe('merge', () => {
         ...more,
       }));
       const steps = [...words, { sync: ['A', 'B'] }] as unknown as ScriptStep[];
-      return merged({ replicas: ['A', 'B'], steps }, 'causal-tree');
+      return runMerge({ replicas: ['A', 'B'], steps }, 'causal-tree');
     };
     expect((await typed({})).texts.A).toBe('cakesbread');
     expect((await typed({ backward: false })).texts.A).toBe('cakesbread');
@@ -107,7 +112,7 @@ describe('merge', () => {
     ['figure-7', 'fugue', '*(R[A(R[Y X]) B C])'],
     ['figure-7', 'fugue-max', '*(R[A(R[X Y]) B C])'],
   ])('%s by %s has the tree %s', async (id, algorithm, tree) => {
-    expect((await merged(scriptOf(id), algorithm)).tree).toBe(tree);
+    expect((await runMerge(getPresetScript(id), algorithm)).tree).toBe(tree);
   });
 
   test('a tree shows tombstones, and quotes what would be misread', async () => {
@@ -116,49 +121,55 @@ describe('merge', () => {
       { replica: 'A', at: 2, delete: 1 },
       { replica: 'A', at: 0, insert: 'L' },
     ];
-    const { tree, texts } = await merged(story(['A'], ...steps), 'fugue');
+    const { tree, texts } = await runMerge(createScript(['A'], ...steps), 'fugue');
     expect(tree).toBe('*(R[a(L[L]R[" "(R[~b(R["("])])])])');
     expect(texts).toEqual({ A: 'La (' });
-    expect((await merged(story(['A']), 'fugue')).tree).toBe('*');
+    expect((await runMerge(createScript(['A']), 'fugue')).tree).toBe('*');
   });
 
-  test('switches count over what was typed at the same time', async () => {
-    expect((await merged(scriptOf('backward'), 'fugue')).switches).toBe(1);
-    const { replicas, steps } = scriptOf('backward');
+  test('switches are counted among concurrent insertions only', async () => {
+    expect((await runMerge(getPresetScript('backward'), 'fugue')).switches).toBe(1);
+    const { replicas, steps } = getPresetScript('backward');
     const [replica = ''] = replicas;
     const after: ScriptStep[] = [
       { replica, at: 5, insert: 'x' },
       { replica, at: 0, insert: 'y' },
     ];
-    expect((await merged({ replicas, steps: [...steps, ...after] }, 'fugue')).switches).toBe(1);
+    expect((await runMerge({ replicas, steps: [...steps, ...after] }, 'fugue')).switches).toBe(1);
   });
 
   test('pairs that are broken on the way count, even if the end excuses them', async () => {
     const broken = async (id: string, algorithm: string) =>
-      (await merged(scriptOf(id), algorithm)).brokenAdjacencies;
+      (await runMerge(getPresetScript(id), algorithm)).brokenAdjacencies;
     expect([await broken('figure-7', 'fugue'), await broken('figure-7', 'fugue-max')]).toEqual([
       1, 0,
     ]);
     expect(await broken('figure-7-words', 'fugue')).toBe(1);
     expect(await broken('figure-7-words', 'fugue-max')).toBe(0);
-    // What Lemma 5 excuses is not counted.
+    // Pairs that Lemma 5 excuses are not counted.
     expect(await broken('figure-6', 'fugue')).toBe(0);
   });
 
-  test('those who have not seen the same need not agree', async () => {
+  test('replicas with different version vectors need not agree', async () => {
     const typed: ScriptStep = { replica: 'A', at: 0, insert: 'abc' };
-    const oneWay = await merged(story(['A', 'B', 'C'], typed, { send: ['A', 'B'] }), 'yata');
+    const oneWay = await runMerge(
+      createScript(['A', 'B', 'C'], typed, { send: ['A', 'B'] }),
+      'yata',
+    );
     expect(oneWay).toMatchObject({ texts: { A: 'abc', B: 'abc', C: '' }, converged: true });
     const both: ScriptStep[] = [
       { replica: 'B', at: { after: 'b' }, insert: '!' },
       { sync: ['A', 'B'] },
     ];
-    const { texts } = await merged(story(['A', 'B'], typed, { send: ['A', 'B'] }, ...both), 'rga');
+    const { texts } = await runMerge(
+      createScript(['A', 'B'], typed, { send: ['A', 'B'] }, ...both),
+      'rga',
+    );
     expect(texts).toEqual({ A: 'ab!c', B: 'ab!c' });
   });
 
-  test('an algorithm by which they disagree has not converged', () => {
-    const asItComes = {
+  test('an order-dependent algorithm is reported as not converged', () => {
+    const appendOnly = {
       ...causalTree,
       integrate: (
         doc: Parameters<typeof fugue.integrate>[0],
@@ -168,22 +179,22 @@ describe('merge', () => {
         steps: [],
       }),
     };
-    const script = scriptOf('forward');
-    expect(merge(asItComes, script)).toMatchObject({
+    const script = getPresetScript('forward');
+    expect(mergeScript(appendOnly, script)).toMatchObject({
       texts: Object.fromEntries(
         script.replicas.map((name, r) => [name, ['breadcakes', 'cakesbread'][r]]),
       ),
       converged: false,
     });
-    expect(merge(fugue, script).converged).toBe(true);
+    expect(mergeScript(fugue, script).converged).toBe(true);
   });
 
   test('a script as long as is allowed does not take long', async () => {
     const type = (replica: string): ScriptStep => ({ replica, at: 0, insert: 'x'.repeat(1000) });
-    const begun = performance.now();
-    const script = story(['A', 'B'], type('A'), type('B'), { sync: ['A', 'B'] });
-    expect((await merged(script, 'fugue')).converged).toBe(true);
-    expect(performance.now() - begun).toBeLessThan(30_000);
+    const startMs = performance.now();
+    const script = createScript(['A', 'B'], type('A'), type('B'), { sync: ['A', 'B'] });
+    expect((await runMerge(script, 'fugue')).converged).toBe(true);
+    expect(performance.now() - startMs).toBeLessThan(30_000);
   });
 
   const bad = (...steps: unknown[]) => ({ replicas: ['A', 'B'], steps });
@@ -220,7 +231,7 @@ describe('merge', () => {
     [bad(fine, { ...fine, at: { after: 'ab' } }), 'Step 2: “ab” must occur exactly once'],
     [bad({ ...fine, insert: 'x'.repeat(5000) }), 'The script types and deletes 5000 letters'],
   ])('refuses %j', async (script, message) => {
-    await expect(run('merge', bytesOf(script), { algorithm: 'fugue' })).rejects.toMatchObject({
+    await expect(run('merge', toBytes(script), { algorithm: 'fugue' })).rejects.toMatchObject({
       name: 'BadInput',
       message: expect.stringContaining(message),
     });
@@ -234,7 +245,7 @@ describe('replay', () => {
   };
 
   test.each(ALGORITHMS)('prints what came of a trace, by $id', async ({ id }) => {
-    const { output, passed } = await run('replay', bytesOf(trace), { algorithm: id, plain: true });
+    const { output, passed } = await run('replay', toBytes(trace), { algorithm: id, plain: true });
     expect(passed).toBe(true);
     const { milliseconds, operationsPerSecond, ...rest } = output as Record<string, unknown>;
     expect(milliseconds).toBeGreaterThan(0);
@@ -255,15 +266,15 @@ describe('replay', () => {
     ]);
   });
 
-  test('a gzipped trace that ends otherwise than it says is a check that failed', async () => {
-    const file = gzipSync(bytesOf(sample()));
+  test('a gzipped trace whose result differs from endContent fails the check', async () => {
+    const file = gzipSync(toBytes(createSampleTrace()));
     const results = await Promise.all(
       ['fugue', 'causal-tree'].map((algorithm) => run('replay', file, { algorithm })),
     );
     expect(results.map(({ passed }) => passed)).toEqual([true, false]);
     expect(results[1]!.output).toMatchObject({
       matches: false,
-      operations: sample().txns.length,
+      operations: createSampleTrace().txns.length,
     });
   });
 
@@ -275,7 +286,7 @@ describe('replay', () => {
     ],
     [{ ...trace, txns: [{ patches: 7 }] }, 'Transaction 0: its patches are not an array.'],
   ])('refuses %j', async (file, message) => {
-    await expect(run('replay', bytesOf(file), { algorithm: 'fugue' })).rejects.toMatchObject({
+    await expect(run('replay', toBytes(file), { algorithm: 'fugue' })).rejects.toMatchObject({
       name: 'BadInput',
       message: expect.stringContaining(message),
     });
@@ -284,7 +295,7 @@ describe('replay', () => {
 
 test.each(['merge', 'replay'] as const)('%s refuses what there is not', async (name) => {
   const refused = (options: Record<string, string | true>, path?: string) =>
-    expect(run(name, bytesOf('{}'), options, path)).rejects;
+    expect(run(name, toBytes('{}'), options, path)).rejects;
   const known = '--algorithm takes causal-tree, rga, yata, yata-list, fugue, fugue-max; ';
   await refused({}).toMatchObject({ name: 'BadInput', message: `${known}it was left out.` });
   await refused({ algorithm: 'woot' }).toMatchObject({ message: `${known}not "woot".` });
@@ -295,24 +306,24 @@ describe('at the command line', () => {
   async function lab(command: string, algorithm: string, content: unknown) {
     const line = ['crdt', command, '--algorithm', algorithm, 'file.json'];
     const { status, stdout, stderr } = await runCaptured(line, {
-      readFile: () => Promise.resolve(bytesOf(content)),
+      readFile: () => Promise.resolve(toBytes(content)),
     });
     return { status, lines: stdout.split('\n').filter((each) => each !== ''), stderr };
   }
 
   test('a good answer is one line, and exit 0', async () => {
-    const { status, lines, stderr } = await lab('merge', 'fugue', scriptOf('figure-7'));
+    const { status, lines, stderr } = await lab('merge', 'fugue', getPresetScript('figure-7'));
     expect({ status, stderr, lines: lines.length }).toEqual({ status: 0, stderr: '', lines: 1 });
     expect(JSON.parse(lines[0]!)).toMatchObject({ converged: true, brokenAdjacencies: 1 });
   });
 
-  test('an ending that is not as the trace says is exit 1', async () => {
+  test('a result that differs from endContent exits with 1', async () => {
     const { status, lines } = await lab('replay', 'yata', { endContent: 'x', txns: [] });
     expect(status).toBe(1);
     expect(JSON.parse(lines[0]!)).toMatchObject({ matches: false, length: 0 });
   });
 
-  test('what cannot be read is exit 2, with the place and what is wrong there', async () => {
+  test('invalid input exits with 2, and names the location and the error', async () => {
     const script = { replicas: ['A'], steps: [{ sync: ['A', 'B'] }] };
     expect(await lab('merge', 'fugue', script)).toEqual({
       status: 2,

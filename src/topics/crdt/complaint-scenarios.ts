@@ -1,30 +1,30 @@
 import * as v from 'valibot';
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { CARDS } from './engine/complaints/cards.ts';
-import { complaintEngine, nextOf } from './engine/complaints/engine.ts';
-import { NO_CASE, ownShape } from './engine/complaints/own.ts';
+import { customCaseSchema, EMPTY_CASE } from './engine/complaints/custom-case.ts';
+import { complaintEngine, getNextAction } from './engine/complaints/engine.ts';
 import type { ComplaintConfig, ComplaintState } from './engine/complaints/types.ts';
 
-const guess = v.nullable(v.pipe(v.string(), v.maxLength(100)));
-const shared = {
-  course: (state: ComplaintState) => nextOf(state),
+const guessSchema = v.nullable(v.pipe(v.string(), v.maxLength(100)));
+const commonOptions = {
+  course: (state: ComplaintState) => getNextAction(state),
   maxFrames: 4,
   figures: ['Complaint'],
 } as const;
 
-/** What people have complained about in public: each is a card, and a reader’s guess remakes it. */
-const cards = CARDS.map(({ id, title, report, ada, ben }, i): AnyScenario => {
+/** One scenario per publicly reported merge. A reader’s guess reopens it with another config. */
+const cardScenarios = CARDS.map(({ id, title, report, ada, ben }, i): AnyScenario => {
   const config: ComplaintConfig = { card: id, guess: null };
   return defineScenario(complaintEngine, {
-    ...shared,
+    ...commonOptions,
     id,
     title,
-    summary: `Ada ${ada.says}, Ben ${ben.says}: reported as ${report.repository}#${report.number}.`,
+    summary: `Ada ${ada.description}, Ben ${ben.description}: reported as ${report.repository}#${report.number}.`,
     config,
-    configSchema: v.strictObject({ card: v.literal(id), guess }),
+    configSchema: v.strictObject({ card: v.literal(id), guess: guessSchema }),
     labels: {
       apart: ({ index }) => index === 0,
-      merged: ({ state }) => state.shown === 'verdict',
+      merged: ({ state }) => state.phase === 'verdict',
     },
     opening: {
       from: 'apart',
@@ -36,17 +36,21 @@ const cards = CARDS.map(({ id, title, report, ada, ben }, i): AnyScenario => {
   });
 });
 
-/** A card for the reader to fill in. */
-export const ownComplaint: AnyScenario = defineScenario(complaintEngine, {
-  ...shared,
+/** Scenario whose texts the reader enters. */
+export const customComplaint: AnyScenario = defineScenario(complaintEngine, {
+  ...commonOptions,
   id: 'own-complaint',
   title: 'A merge of your own',
   summary: 'Three texts that you type, and what five algorithms make of them.',
-  config: { card: 'own-complaint', guess: null, own: NO_CASE },
-  configSchema: v.strictObject({ card: v.literal('own-complaint'), guess, own: ownShape }),
+  config: { card: 'own-complaint', guess: null, own: EMPTY_CASE },
+  configSchema: v.strictObject({
+    card: v.literal('own-complaint'),
+    guess: guessSchema,
+    own: customCaseSchema,
+  }),
   labels: { apart: ({ index }) => index === 0 },
   isVariant: true,
   poster: 'apart',
 });
 
-export const complaintScenarios: readonly AnyScenario[] = [...cards, ownComplaint];
+export const complaintScenarios: readonly AnyScenario[] = [...cardScenarios, customComplaint];

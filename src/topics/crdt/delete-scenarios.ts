@@ -4,76 +4,77 @@ import {
   defineScenario,
   type Frame,
 } from '../../lab/engine.ts';
-import { type Id, textOf } from './engine/algorithm.ts';
+import { getText, type Id } from './engine/algorithm.ts';
 import { deletingEngine } from './engine/deleting/engine.ts';
-import { explain } from './engine/deleting/legal.ts';
+import { getRefusalReason } from './engine/deleting/legal.ts';
 import type { Guarantee } from './engine/deleting/search.ts';
 import type {
-  Deed,
   DeleteRule,
   DeletingAction,
   DeletingEvent,
   DeletingState,
+  ReplicaAction,
 } from './engine/deleting/types.ts';
 
 export type DeletingFrame = Frame<DeletingState, DeletingAction, DeletingEvent>;
 
 /**
- * A story goes on where its deeds are all that was done so far: after another
- * rule was chosen too, but not after a deed of the reader's own.
+ * Returns a course that follows the script while the action log is a prefix of it: also after a
+ * change of rule, but not after an action of the reader's.
  */
-function storyOf(script: readonly Deed[]) {
+function createCourse(script: readonly ReplicaAction[]) {
   return (state: DeletingState, _: CourseContext): DeletingAction | null => {
-    const told = script.slice(0, state.deeds.length);
-    const next = script[state.deeds.length];
-    if (!next || JSON.stringify(told) !== JSON.stringify(state.deeds)) return null;
-    return explain(state, next) === null ? next : null;
+    const prefix = script.slice(0, state.actionLog.length);
+    const next = script[state.actionLog.length];
+    if (!next || JSON.stringify(prefix) !== JSON.stringify(state.actionLog)) return null;
+    return getRefusalReason(state, next) === null ? next : null;
   };
 }
 
-interface Told {
+interface DeletionScript {
   readonly rule: DeleteRule;
   readonly text: string;
-  readonly script: readonly Deed[];
+  readonly script: readonly ReplicaAction[];
 }
 
 const FIGURES = ['Deletes'];
-/** More than the stories need, for what a reader adds to them. */
-const ROOM = { letters: 9, deletions: 4 };
+/** Larger than the scripts need, to leave room for the reader's actions. */
+const BOUNDS = { letters: 9, deletions: 4 };
 
-const told = ({ rule, text, script }: Told) => ({
-  config: { authors: ['Ada', 'Ben'], text, rule, bounds: ROOM },
+const createScenarioOptions = ({ rule, text, script }: DeletionScript) => ({
+  config: { authors: ['Ada', 'Ben'], text, rule, bounds: BOUNDS },
   maxFrames: 120,
-  course: storyOf(script),
+  course: createCourse(script),
   figures: FIGURES,
 });
 
 const id = (replica: number, counter: number): Id => ({ replica, counter });
 const [ADA, BEN] = [0, 1];
-/** In “cat”, which Ada has typed. */
+/** ID of the a in “cat”, which Ada has typed. */
 const A = id(ADA, 2);
 const [BENS_R, ADAS_DELETION] = [id(BEN, 1), id(ADA, 4)];
 
-/** Ben types an r into “cat” while Ada deletes its a; then each hears of the other. */
-const CART: readonly Deed[] = [
+/** Ben inserts r into “cat” while Ada deletes its a; then both operations are delivered. */
+const CART_SCRIPT: readonly ReplicaAction[] = [
   { type: 'insert', author: BEN, after: A, value: 'r' },
   { type: 'delete', author: ADA, target: A },
   { type: 'deliver', to: ADA, operation: BENS_R },
   { type: 'deliver', to: BEN, operation: ADAS_DELETION },
 ];
 
-const begins = ({ index }: DeletingFrame) => index === 0;
-const after = (deeds: number) => (frame: DeletingFrame) => frame.state.deeds.length === deeds;
+const isFirstFrame = ({ index }: DeletingFrame) => index === 0;
+const afterActions = (actionCount: number) => (frame: DeletingFrame) =>
+  frame.state.actionLog.length === actionCount;
 const LABELS = {
-  start: begins,
-  typed: after(1),
-  deleted: after(2),
-  'letter-arrives': after(3),
-  merged: after(4),
+  start: isFirstFrame,
+  typed: afterActions(1),
+  deleted: afterActions(2),
+  'letter-arrives': afterActions(3),
+  merged: afterActions(4),
 };
 
-const bothTexts = ({ state }: DeletingFrame) =>
-  state.replicas.map(({ doc }) => textOf(doc)).join(' and ');
+const formatTexts = ({ state }: DeletingFrame) =>
+  state.replicas.map(({ doc }) => getText(doc)).join(' and ');
 
 const QUESTIONS = {
   texts: {
@@ -81,12 +82,12 @@ const QUESTIONS = {
     at: 'deleted',
     reveal: 'merged',
     choices: () => ['crt and crt', 'c and c', 'rtc and rtc', 'rct and crt'],
-    answer: bothTexts,
+    answer: formatTexts,
   },
 };
 
 const tombstone = defineScenario(deletingEngine, {
-  ...told({ rule: 'tombstone', text: 'cat', script: CART }),
+  ...createScenarioOptions({ rule: 'tombstone', text: 'cat', script: CART_SCRIPT }),
   id: 'delete-tombstone',
   title: 'Delete: leave a tombstone',
   summary: 'Ada deletes a letter while Ben types behind it: the ghost keeps its place.',
@@ -96,7 +97,7 @@ const tombstone = defineScenario(deletingEngine, {
 });
 
 const drop = defineScenario(deletingEngine, {
-  ...told({ rule: 'drop-children', text: 'cat', script: CART }),
+  ...createScenarioOptions({ rule: 'drop-children', text: 'cat', script: CART_SCRIPT }),
   id: 'delete-drop-children',
   expectedViolations: ['nothing is lost'],
   title: 'Delete: drop its children',
@@ -107,7 +108,7 @@ const drop = defineScenario(deletingEngine, {
 });
 
 const toRoot = defineScenario(deletingEngine, {
-  ...told({ rule: 'reattach-to-root', text: 'cat', script: CART }),
+  ...createScenarioOptions({ rule: 'reattach-to-root', text: 'cat', script: CART_SCRIPT }),
   id: 'delete-to-start',
   expectedViolations: ['nothing jumps'],
   title: 'Delete: hang its children on the start',
@@ -118,7 +119,7 @@ const toRoot = defineScenario(deletingEngine, {
 });
 
 const toParent = defineScenario(deletingEngine, {
-  ...told({ rule: 'reattach-to-parent', text: 'cat', script: CART }),
+  ...createScenarioOptions({ rule: 'reattach-to-parent', text: 'cat', script: CART_SCRIPT }),
   id: 'delete-to-parent',
   expectedViolations: ['convergence'],
   title: 'Delete: hang its children on its parent',
@@ -129,7 +130,7 @@ const toParent = defineScenario(deletingEngine, {
 });
 
 const siblings = defineScenario(deletingEngine, {
-  ...told({
+  ...createScenarioOptions({
     rule: 'reattach-to-parent',
     text: 'ac',
     script: [
@@ -142,73 +143,77 @@ const siblings = defineScenario(deletingEngine, {
   expectedViolations: ['nothing jumps'],
   title: 'Delete: a letter meets new siblings',
   summary: 'One author alone: hung on its grandparent, a letter is sorted in before another.',
-  labels: { start: begins, typed: after(2), deleted: after(3) },
+  labels: { start: isFirstFrame, typed: afterActions(2), deleted: afterActions(3) },
   isVariant: true,
   poster: 'deleted',
 });
 
-/** What a search finds, as a run like any other. */
-export function failingScenario(
+/** Creates a scenario that replays a counterexample found by `searchDeletes`. */
+export function createCounterexampleScenario(
   rule: DeleteRule,
   actions: readonly DeletingAction[],
   name: Pick<AnyScenario, 'id' | 'title' | 'expectedViolations'>,
 ): AnyScenario {
-  const script = actions.filter((action): action is Deed => action.type !== 'rule');
+  const script = actions.filter((action): action is ReplicaAction => action.type !== 'rule');
   return defineScenario(deletingEngine, {
-    ...told({ rule, text: '', script }),
+    ...createScenarioOptions({ rule, text: '', script }),
     ...name,
     summary: `The shortest history from an empty text that breaks it: ${script.length} steps.`,
-    labels: { start: begins, broken: after(script.length) },
+    labels: { start: isFirstFrame, broken: afterActions(script.length) },
     isVariant: true,
     poster: 'broken',
   });
 }
 
-const types = (author: number, value: string, behind: Id | null): Deed => ({
+const insertAction = (author: number, value: string, behind: Id | null): ReplicaAction => ({
   type: 'insert',
   author,
   after: behind,
   value,
 });
-const reaches = (to: number, operation: Id): Deed => ({ type: 'deliver', to, operation });
+const deliverAction = (to: number, operation: Id): ReplicaAction => ({
+  type: 'deliver',
+  to,
+  operation,
+});
 
-/** What the search finds for each wrong rule; a test finds it anew and compares. */
-export const SHORTEST: readonly {
+/** Result of `searchDeletes` for each faulty rule; a test repeats the search and compares. */
+export const SHORTEST_COUNTEREXAMPLES: readonly {
   readonly rule: DeleteRule;
-  readonly breaks: Guarantee;
-  readonly script: readonly Deed[];
+  readonly guarantee: Guarantee;
+  readonly script: readonly ReplicaAction[];
 }[] = [
   {
     rule: 'drop-children',
-    breaks: 'nothing is lost',
+    guarantee: 'nothing is lost',
     script: [
-      types(ADA, 'a', null),
-      types(ADA, 'b', id(ADA, 1)),
+      insertAction(ADA, 'a', null),
+      insertAction(ADA, 'b', id(ADA, 1)),
       { type: 'delete', author: ADA, target: id(ADA, 1) },
     ],
   },
   {
     rule: 'reattach-to-root',
-    breaks: 'nothing jumps',
+    guarantee: 'nothing jumps',
     script: [
-      types(ADA, 'a', null),
-      types(ADA, 'b', null),
-      types(ADA, 'c', id(ADA, 1)),
+      insertAction(ADA, 'a', null),
+      insertAction(ADA, 'b', null),
+      insertAction(ADA, 'c', id(ADA, 1)),
       { type: 'delete', author: ADA, target: id(ADA, 1) },
     ],
   },
   {
     rule: 'reattach-to-parent',
-    breaks: 'convergence',
+    guarantee: 'convergence',
     script: [
-      types(ADA, 'a', null),
-      types(ADA, 'b', id(ADA, 1)),
-      types(ADA, 'c', id(ADA, 2)),
-      reaches(BEN, id(ADA, 1)),
-      reaches(BEN, id(ADA, 2)),
+      insertAction(ADA, 'a', null),
+      insertAction(ADA, 'b', id(ADA, 1)),
+      insertAction(ADA, 'c', id(ADA, 2)),
+      deliverAction(BEN, id(ADA, 1)),
+      deliverAction(BEN, id(ADA, 2)),
       { type: 'delete', author: BEN, target: id(ADA, 2) },
-      reaches(BEN, id(ADA, 3)),
-      reaches(ADA, id(BEN, 1)),
+      deliverAction(BEN, id(ADA, 3)),
+      deliverAction(ADA, id(BEN, 1)),
     ],
   },
 ];
@@ -219,18 +224,18 @@ const TITLES: Readonly<Record<string, string>> = {
   'reattach-to-parent': 'The shortest way to end up apart',
 };
 
-/** By the engine of deletions; a figure of its own fetches them alone. */
+/** Scenarios of `deletingEngine`, exported separately so that their figure loads no others. */
 export const deleteScenarios: readonly AnyScenario[] = [
   tombstone,
   drop,
   toRoot,
   toParent,
   siblings,
-  ...SHORTEST.map(({ rule, breaks, script }) =>
-    failingScenario(rule, script, {
+  ...SHORTEST_COUNTEREXAMPLES.map(({ rule, guarantee, script }) =>
+    createCounterexampleScenario(rule, script, {
       id: `shortest-${rule}`,
       title: TITLES[rule]!,
-      expectedViolations: [breaks],
+      expectedViolations: [guarantee],
     }),
   ),
 ];

@@ -1,31 +1,36 @@
 import { type AnyScenario, defineScenario, type Frame } from '../../lab/engine.ts';
-import { courseOf, mergingEngine, rewritten, waiting } from './engine/history/engine.ts';
 import {
+  countTransforms,
+  getNextAction,
+  listUnmergedEdits,
+  mergingEngine,
+} from './engine/history/engine.ts';
+import {
+  type EditTuple,
   type MergingAction,
   type MergingConfig,
   type MergingEvent,
   type MergingState,
-  mergingShape,
-  type Written,
+  mergingConfigSchema,
 } from './engine/history/types.ts';
 
 export type MergingFrame = Frame<MergingState, MergingAction, MergingEvent>;
 
 const [ADA, BEN] = [0, 1] as const;
 
-function told(shared: readonly Written[], apart: readonly Written[]) {
+function createScenarioOptions(shared: readonly EditTuple[], apart: readonly EditTuple[]) {
   return {
     config: { authors: ['Ada', 'Ben'], shared, apart } satisfies MergingConfig,
-    configSchema: mergingShape,
+    configSchema: mergingConfigSchema,
     maxFrames: 200,
-    course: courseOf,
+    course: getNextAction,
     labels: {
       start: ({ index }: MergingFrame) => index === 0,
       apart: ({ state: { history, config } }: MergingFrame) =>
         history.length === config.shared.length + config.apart.length,
       arrived: ({ events }: MergingFrame) => events[0]?.kind === 'arrived',
       merged: ({ state, events }: MergingFrame) =>
-        events[0]?.kind === 'merged' && waiting(state).length === 0,
+        events[0]?.kind === 'merged' && listUnmergedEdits(state).length === 0,
       dropped: ({ events }: MergingFrame) => events[0]?.kind === 'dropped',
     },
     figures: ['TimeMachine'],
@@ -34,7 +39,7 @@ function told(shared: readonly Written[], apart: readonly Written[]) {
 }
 
 const oneTea = defineScenario(mergingEngine, {
-  ...told(
+  ...createScenarioOptions(
     [[ADA, 0, 0, 'tea']],
     [
       [ADA, 0, 0, 'green '],
@@ -52,13 +57,13 @@ const oneTea = defineScenario(mergingEngine, {
   },
 });
 
-/** What is between strokes is written, and deleted again. */
+/** Text between a pair of slashes is typed and then deleted. */
 const LIST =
   'Hut weekend: /Friday /Saturday at nine, /by car /by train. Bring /some bread /bread and cheese, /one lamp, /two lamps, /wine, /matches, a map, four cups, tea';
 
-/** A text as two people write it, in turns and word by word. */
-function writtenInTurns(text: string): readonly Written[] {
-  const edits: Written[] = [];
+/** Returns the edits of two authors who write a text in turns, word by word. */
+function createAlternatingEdits(text: string): readonly EditTuple[] {
+  const edits: EditTuple[] = [];
   let at = 0;
   for (const [i, part] of text.split('/').entries()) {
     const author = i % 4 < 2 ? ADA : BEN;
@@ -74,11 +79,11 @@ function writtenInTurns(text: string): readonly Written[] {
   return edits;
 }
 
-const list = writtenInTurns(LIST);
+const list = createAlternatingEdits(LIST);
 const end = list.reduce((length, [, , remove, insert]) => length + insert.length - remove, 0);
 
 const longPast = defineScenario(mergingEngine, {
-  ...told(list, [
+  ...createScenarioOptions(list, [
     [ADA, end - 3, 0, 'green '],
     [BEN, end, 0, ', milk'],
   ]),
@@ -94,15 +99,17 @@ const longPast = defineScenario(mergingEngine, {
   },
 });
 
-const BEFORE = ['green ', 'salt, ', 'rice, ', 'eggs, '];
-const BEHIND = [', milk', ', figs', ', nuts', ', soap'];
+const PREPENDED_ITEMS = ['green ', 'salt, ', 'rice, ', 'eggs, '];
+const APPENDED_ITEMS = [', milk', ', figs', ', nuts', ', soap'];
 
 const longFork = defineScenario(mergingEngine, {
-  ...told(
+  ...createScenarioOptions(
     [[ADA, 0, 0, 'tea']],
     [
-      ...BEFORE.map((text): Written => [ADA, 0, 0, text]),
-      ...BEHIND.map((text, i): Written => [BEN, 3 + BEHIND.slice(0, i).join('').length, 0, text]),
+      ...PREPENDED_ITEMS.map((text): EditTuple => [ADA, 0, 0, text]),
+      ...APPENDED_ITEMS.map(
+        (text, i): EditTuple => [BEN, 3 + APPENDED_ITEMS.slice(0, i).join('').length, 0, text],
+      ),
     ],
   ),
   id: 'long-fork',
@@ -114,7 +121,7 @@ const longFork = defineScenario(mergingEngine, {
       at: 'apart',
       reveal: 'merged',
       choices: () => ['4', '8', '16', '24'],
-      answer: ({ state }) => String(rewritten(state)),
+      answer: ({ state }) => String(countTransforms(state)),
     },
   },
   opening: {

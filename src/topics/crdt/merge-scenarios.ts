@@ -1,16 +1,22 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
+import { SCRIPTS } from './engine/preset-scripts.ts';
 import type { Script } from './engine/script.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import type { AlgorithmId } from './engine/session/types.ts';
-import { STORIES } from './engine/stories.ts';
-import { begins, merged, syncAll, syncs, told } from './told.ts';
+import {
+  createScriptedSession,
+  createSyncAction,
+  isFirstFrame,
+  isSyncFrame,
+  whenMerged,
+} from './scripted-session.ts';
 
 /** Every step of a merge, in one algorithm. */
-function merge(id: AlgorithmId, title: string, script: Script, summary: string) {
+function createMergeScenario(id: AlgorithmId, title: string, script: Script, summary: string) {
   return defineScenario(sessionEngine, {
-    ...told({
+    ...createScriptedSession({
       script,
-      after: [syncAll(script.replicas.length)],
+      after: [createSyncAction(script.replicas.length)],
       algorithms: [id],
       featured: 1,
       detail: 'steps',
@@ -18,14 +24,14 @@ function merge(id: AlgorithmId, title: string, script: Script, summary: string) 
     id: `merge-${id}`,
     title,
     summary,
-    labels: { start: begins, offline: syncs, merged: merged(1) },
+    labels: { start: isFirstFrame, offline: isSyncFrame, merged: whenMerged(1) },
     isVariant: id !== 'fugue',
     figures: ['Trees'],
     poster: 'merged',
   });
 }
 
-const onAt: Script = {
+const BACKWARD_SCRIPT: Script = {
   replicas: ['Ada', 'Ben'],
   steps: [
     { replica: 'Ada', at: 0, type: 'tea', backward: true },
@@ -34,29 +40,34 @@ const onAt: Script = {
 };
 
 export const mergeScenarios: readonly AnyScenario[] = [
-  merge(
+  createMergeScenario(
     'fugue',
     'Fugue, step by step',
-    onAt,
+    BACKWARD_SCRIPT,
     'Which side, under whom, and whether there is anything to compare.',
   ),
-  merge(
+  createMergeScenario(
     'causal-tree',
     'A causal tree, step by step',
-    onAt,
+    BACKWARD_SCRIPT,
     'One question, after whom; and then sibling by sibling.',
   ),
-  merge('rga', 'RGA, step by step', onAt, 'The same order without a tree: skip whatever is later.'),
-  merge(
+  createMergeScenario(
+    'rga',
+    'RGA, step by step',
+    BACKWARD_SCRIPT,
+    'The same order without a tree: skip whatever is later.',
+  ),
+  createMergeScenario(
     'yata',
     'YATA, step by step',
-    STORIES['laptop-and-phone'],
+    SCRIPTS['laptop-and-phone'],
     'Between two origins, with ids where they are the same.',
   ),
-  merge(
+  createMergeScenario(
     'fugue-max',
     'FugueMax, step by step',
-    STORIES['figure-7'],
+    SCRIPTS['figure-7'],
     'Right siblings in the reverse order of what they were typed before.',
   ),
 ];

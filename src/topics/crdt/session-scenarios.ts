@@ -1,41 +1,41 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
-import { textOf } from './engine/algorithm.ts';
+import { getText } from './engine/algorithm.ts';
+import { SCRIPTS } from './engine/preset-scripts.ts';
 import { sessionEngine } from './engine/session/engine.ts';
-import { STORIES } from './engine/stories.ts';
 import {
-  ALL,
-  arrives,
-  begins,
-  merged,
+  createScriptedSession,
+  createSyncAction,
+  DEFAULT_ALGORITHMS,
+  isFirstFrame,
+  isSyncFrame,
   type SessionFrame,
-  settles,
-  syncAll,
-  syncs,
-  told,
-} from './told.ts';
+  whenArrived,
+  whenMerged,
+  whenSettled,
+} from './scripted-session.ts';
 
-const typed = ({ state }: SessionFrame): boolean =>
+const hasTypedBothWords = ({ state }: SessionFrame): boolean =>
   state.networks[0]!.replicas.every(({ doc }) => doc.length >= 5);
-const ends = merged(1);
+const isMerged = whenMerged(1);
 
-const TREES = ['Trees', 'Order'];
+const FIGURES = ['Trees', 'Order'];
 
 const backward = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES.backward,
-    after: [syncAll(2)],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS.backward,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'comparisons',
   }),
   id: 'backward',
   title: 'Both type backwards',
   summary: 'Bread and cakes, the last letter first: a causal tree shuffles them, Fugue does not.',
   labels: {
-    start: begins,
-    typed,
-    'first-letter': arrives('s', 0),
-    'last-letter': settles('c', 0),
-    merged: ends,
+    start: isFirstFrame,
+    typed: hasTypedBothWords,
+    'first-letter': whenArrived('s', 0),
+    'last-letter': whenSettled('c', 0),
+    merged: isMerged,
   },
   questions: {
     shuffle: {
@@ -43,25 +43,35 @@ const backward = defineScenario(sessionEngine, {
       at: 'typed',
       reveal: 'merged',
       choices: () => ['breadcakes', 'cakesbread', 'cbarkeeasd', 'sekacdaerb'],
-      answer: ({ state }) => textOf(state.networks[0]!.replicas[0]!.doc),
+      answer: ({ state }) => getText(state.networks[0]!.replicas[0]!.doc),
     },
   },
-  figures: TREES,
+  figures: FIGURES,
   poster: 'last-letter',
 });
 
 const forward = defineScenario(sessionEngine, {
-  ...told({ script: STORIES.forward, after: [syncAll(2)], algorithms: ALL, detail: 'comparisons' }),
+  ...createScriptedSession({
+    script: SCRIPTS.forward,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
   id: 'forward',
   title: 'Both type forwards',
   summary: 'The same words typed as they are read: both trees keep them whole.',
-  labels: { start: begins, typed, 'first-letter': arrives('c', 0), merged: ends },
-  figures: TREES,
+  labels: {
+    start: isFirstFrame,
+    typed: hasTypedBothWords,
+    'first-letter': whenArrived('c', 0),
+    merged: isMerged,
+  },
+  figures: FIGURES,
   poster: 'merged',
 });
 
 const mixed = defineScenario(sessionEngine, {
-  ...told({
+  ...createScriptedSession({
     script: {
       replicas: ['Ada', 'Ben'],
       steps: [
@@ -69,36 +79,36 @@ const mixed = defineScenario(sessionEngine, {
         { replica: 'Ben', at: 0, insert: 'cakes' },
       ],
     },
-    after: [syncAll(2)],
-    algorithms: ALL,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'comparisons',
   }),
   id: 'mixed',
   title: 'One backwards, one forwards',
   summary: 'A word typed forwards hangs by its first letter; it can be pushed into the other word.',
-  labels: { start: begins, typed, merged: ends },
+  labels: { start: isFirstFrame, typed: hasTypedBothWords, merged: isMerged },
   isVariant: true,
-  figures: TREES,
+  figures: FIGURES,
   poster: 'merged',
 });
 
 const lists = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES['prepended-lists'],
-    after: [syncAll(2)],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS['prepended-lists'],
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'letters',
   }),
   id: 'shopping-lists',
   title: 'Two shopping lists, each line before the last',
   summary: 'Ada and Ben put line before line, offline; then they sync.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   figures: ['Trees'],
   poster: 'merged',
 });
 
 const skewed = defineScenario(sessionEngine, {
-  ...told({
+  ...createScriptedSession({
     script: {
       replicas: ['Ada', 'Ben'],
       steps: [
@@ -108,22 +118,22 @@ const skewed = defineScenario(sessionEngine, {
         { replica: 'Ben', at: 0, type: 'cakes', backward: true },
       ],
     },
-    after: [syncAll(2)],
-    algorithms: ALL,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'comparisons',
   }),
   id: 'skewed-clocks',
   title: 'Backwards, with clocks far apart',
   summary:
     'Ada’s clock is ahead of all of Ben’s, so that even a causal tree keeps the words whole.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   isVariant: true,
-  figures: TREES,
+  figures: FIGURES,
   poster: 'merged',
 });
 
 const bothReplace = defineScenario(sessionEngine, {
-  ...told({
+  ...createScriptedSession({
     script: {
       replicas: ['Ada', 'Ben'],
       steps: [
@@ -135,39 +145,39 @@ const bothReplace = defineScenario(sessionEngine, {
         { replica: 'Ben', at: 0, insert: 'egg' },
       ],
     },
-    after: [syncAll(2)],
-    algorithms: ALL,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'comparisons',
   }),
   id: 'both-replace',
   title: 'Both replace one word',
   summary: 'Each deletes tea and types something else: both new words stay, and the ghost between.',
-  labels: { start: begins, replaced: syncs, merged: merged(15) },
+  labels: { start: isFirstFrame, replaced: isSyncFrame, merged: whenMerged(15) },
   isVariant: true,
-  figures: TREES,
+  figures: FIGURES,
   poster: 'merged',
 });
 
 const swapped = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES.backward,
-    after: [syncAll(2), { type: 'order', order: [1, 0] }],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS.backward,
+    after: [createSyncAction(2), { type: 'order', order: [1, 0] }],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'letters',
   }),
   id: 'backward-swapped',
   title: 'Both type backwards, and the ids are swapped',
   summary: 'Every tie falls the other way; the words shuffle as before.',
   labels: {
-    start: begins,
-    merged: ends,
+    start: isFirstFrame,
+    merged: isMerged,
     swapped: ({ events }: SessionFrame) => events.some(({ kind }) => kind === 'order'),
   },
   figures: ['Order', 'Trees'],
   poster: 'swapped',
 });
 
-/** All that one engine runs: several authors, the same keystrokes in every algorithm. */
+/** Scenarios of `sessionEngine` that feed the same keystrokes to every algorithm. */
 export const sessionScenarios: readonly AnyScenario[] = [
   backward,
   forward,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { computeFrames, createMainRun } from '../../lab/timeline.ts';
-import { brokenPairs } from './engine/broken-pairs.ts';
+import { findBrokenPairs } from './engine/broken-pairs.ts';
 import { sessionEngine } from './engine/session/engine.ts';
-import { copyOf } from './engine/session/places.ts';
+import { getReplica } from './engine/session/references.ts';
 import type { SessionState } from './engine/session/types.ts';
 import { scenarios } from './scenarios.ts';
-import type { SessionFrame } from './told.ts';
+import type { SessionFrame } from './scripted-session.ts';
 
-function endOf(id: string): SessionState {
+function getFinalState(id: string): SessionState {
   const scenario = scenarios.find((s) => s.id === id)!;
   return (computeFrames(scenario, createMainRun(scenario)) as readonly SessionFrame[]).at(-1)!
     .state;
@@ -25,15 +25,17 @@ test.each([
   ['laptop-and-phone', 6, { 'causal-tree': 3, fugue: 0, 'fugue-max': 0, yata: 1, rga: 3 }],
   ['figure-7', 120, { 'causal-tree': 40, fugue: 40, 'fugue-max': 0, yata: 40, rga: 40 }],
 ])('%s in each of its %i orders of ids', (id, count, torn) => {
-  const end = endOf(id);
+  const end = getFinalState(id);
   const orders = permutations(end.order.toSorted());
   expect(orders).toHaveLength(count);
-  const found = end.networks.map(({ algorithm }, i) => {
+  const counts = end.networks.map(({ algorithm }, i) => {
     const tears = orders.filter((order) => {
       const { state } = sessionEngine.step(end, { type: 'order', order });
-      return brokenPairs(copyOf(state, i, state.copy).doc).some((pair) => !pair.unavoidable);
+      return findBrokenPairs(getReplica(state, i, state.focusedAuthor).doc).some(
+        (pair) => !pair.unavoidable,
+      );
     });
     return [algorithm.id, tears.length];
   });
-  expect(Object.fromEntries(found)).toEqual(torn);
+  expect(Object.fromEntries(counts)).toEqual(torn);
 });

@@ -1,13 +1,21 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
-import { textOf } from './engine/algorithm.ts';
+import { getText } from './engine/algorithm.ts';
+import { SCRIPTS } from './engine/preset-scripts.ts';
 import { sessionEngine } from './engine/session/engine.ts';
-import { STORIES } from './engine/stories.ts';
-import { ALL, begins, merged, type SessionFrame, syncAll, syncs, told } from './told.ts';
+import {
+  createScriptedSession,
+  createSyncAction,
+  DEFAULT_ALGORITHMS,
+  isFirstFrame,
+  isSyncFrame,
+  type SessionFrame,
+  whenMerged,
+} from './scripted-session.ts';
 
-const ends = merged(1);
+const isMerged = whenMerged(1);
 
 const threeWords = defineScenario(sessionEngine, {
-  ...told({
+  ...createScriptedSession({
     script: {
       replicas: ['Ada', 'Ben', 'Cleo'],
       steps: [
@@ -16,30 +24,30 @@ const threeWords = defineScenario(sessionEngine, {
         { replica: 'Cleo', at: 0, type: 'egg', backward: true },
       ],
     },
-    after: [syncAll(3)],
-    algorithms: ALL,
+    after: [createSyncAction(3)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'comparisons',
   }),
   id: 'three-words',
   title: 'Three words at once, backwards',
   summary: 'Three fans in one, or three chains that stay apart, in every order of ids.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   isVariant: true,
   figures: ['Order'],
   poster: 'merged',
 });
 
 const laptop = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES['laptop-and-phone'],
-    after: [syncAll(3)],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS['laptop-and-phone'],
+    after: [createSyncAction(3)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'comparisons',
   }),
   id: 'laptop-and-phone',
   title: 'A laptop, a phone, and somebody else',
   summary: 'One author types b on one device and a before it on another; YATA lets an x between.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   questions: {
     between: {
       text: 'Cleo’s b is at Ada’s, and a was typed before it. Ben has typed an x alone. Which algorithm will put the x between a and b?',
@@ -47,7 +55,7 @@ const laptop = defineScenario(sessionEngine, {
       reveal: 'merged',
       choices: ({ state }) => [...state.networks.map(({ algorithm }) => algorithm.title), 'None'],
       answer: ({ state }) =>
-        state.networks.find(({ replicas }) => textOf(replicas[0]!.doc) === 'axb')?.algorithm
+        state.networks.find(({ replicas }) => getText(replicas[0]!.doc) === 'axb')?.algorithm
           .title ?? 'None',
     },
   },
@@ -56,18 +64,18 @@ const laptop = defineScenario(sessionEngine, {
 });
 
 const laptopSwapped = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES['laptop-and-phone'],
-    after: [syncAll(3), { type: 'order', order: [1, 0, 2] }],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS['laptop-and-phone'],
+    after: [createSyncAction(3), { type: 'order', order: [1, 0, 2] }],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'letters',
   }),
   id: 'laptop-swapped',
   title: 'A laptop and a phone, with ids swapped',
   summary: 'With other ids the anomaly is gone: nothing about it was in the text.',
   labels: {
-    start: begins,
-    merged: ends,
+    start: isFirstFrame,
+    merged: isMerged,
     swapped: ({ events }: SessionFrame) => events.some(({ kind }) => kind === 'order'),
   },
   isVariant: true,
@@ -76,47 +84,52 @@ const laptopSwapped = defineScenario(sessionEngine, {
 });
 
 const figure6 = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES['figure-6-words'],
-    after: [syncAll(3)],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS['figure-6-words'],
+    after: [createSyncAction(3)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'letters',
   }),
   id: 'figure-6',
   title: 'A word that two neighbours want',
   summary: 'Old was typed behind The and before cat; it can stand beside one of them only.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   figures: ['Order'],
   poster: 'merged',
 });
 
 const figure7 = defineScenario(sessionEngine, {
-  ...told({ script: STORIES['figure-7'], after: [syncAll(5)], algorithms: ALL, detail: 'letters' }),
+  ...createScriptedSession({
+    script: SCRIPTS['figure-7'],
+    after: [createSyncAction(5)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
   id: 'figure-7',
   title: 'Fugue against FugueMax',
   summary: 'Five letters by five authors, and one pair that Fugue tears apart for no reason.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   figures: ['Order'],
   poster: 'merged',
 });
 
 const figure7Words = defineScenario(sessionEngine, {
-  ...told({
-    script: STORIES['figure-7-words'],
-    after: [syncAll(5)],
-    algorithms: ALL,
+  ...createScriptedSession({
+    script: SCRIPTS['figure-7-words'],
+    after: [createSyncAction(5)],
+    algorithms: DEFAULT_ALGORITHMS,
     detail: 'letters',
   }),
   id: 'figure-7-words',
   title: 'Fugue against FugueMax, in words',
   summary: 'The big old dog cat, or The old big dog cat: by what each word was typed before.',
-  labels: { start: begins, offline: syncs, merged: ends },
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
   isVariant: true,
   figures: ['Order'],
   poster: 'merged',
 });
 
-/** Stories in which ids decide, or two neighbours want one place. */
+/** Scenarios in which replica IDs break ties, or two elements compete for one position. */
 export const tieScenarios: readonly AnyScenario[] = [
   threeWords,
   laptop,

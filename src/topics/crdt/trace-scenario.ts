@@ -2,18 +2,20 @@ import { type AnyScenario, defineScenario, type ScenarioOf } from '../../lab/eng
 import { traceEngine } from './engine/trace/engine.ts';
 import type { Recording } from './engine/trace/record.ts';
 
-const shape = {
+const commonOptions = {
   course: (state, { hasDeviated }) =>
-    hasDeviated || state.at === state.recording.moments.length - 1 ? null : { type: 'play' },
+    hasDeviated || state.snapshotIndex === state.recording.snapshots.length - 1
+      ? null
+      : { type: 'play' },
   seed: 0,
   maxFrames: 4_000,
   figures: ['Trace'],
 } satisfies Partial<ScenarioOf<typeof traceEngine>>;
 
-/** A recording of the reader's own. No link can hold it. */
-export function recordedScenario(recording: Recording): AnyScenario {
+/** Creates a scenario for a trace that the reader has opened. It cannot be shared by link. */
+export function createRecordingScenario(recording: Recording): AnyScenario {
   return defineScenario(traceEngine, {
-    ...shape,
+    ...commonOptions,
     id: 'local-trace',
     title: `${recording.name}, yours`,
     summary: 'A recorded session from your own machine.',
@@ -24,13 +26,13 @@ export function recordedScenario(recording: Recording): AnyScenario {
 
 const labels = {
   start: ({ index }) => index === 0,
-  half: ({ state }) => state.at >= state.recording.moments.length / 2,
-  end: ({ state }) => state.at === state.recording.moments.length - 1,
+  half: ({ state }) => state.snapshotIndex >= state.recording.snapshots.length / 2,
+  end: ({ state }) => state.snapshotIndex === state.recording.snapshots.length - 1,
 } satisfies ScenarioOf<typeof traceEngine>['labels'];
 
 /** The session that was called `long-text` in d334b5a. */
 export const formerTrace = defineScenario(traceEngine, {
-  ...shape,
+  ...commonOptions,
   id: 'two-authors',
   title: 'A made-up session of two authors',
   summary: 'Four thousand keystrokes by two authors, with typos, jumps and spells offline.',
@@ -40,9 +42,9 @@ export const formerTrace = defineScenario(traceEngine, {
   poster: 'half',
 });
 
-/** Two friends, who now and then type at the same place. */
+/** Generated trace of two authors, who sometimes type at the same position. */
 export const sampleTrace = defineScenario(traceEngine, {
-  ...shape,
+  ...commonOptions,
   id: 'long-text',
   title: 'Two friends write a hut’s book',
   summary:

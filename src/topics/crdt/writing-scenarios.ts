@@ -1,15 +1,24 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
+import { isFullySynced } from './engine/session/captions.ts';
 import { sessionEngine } from './engine/session/engine.ts';
 import type { AlgorithmId, Anchor, SessionAction } from './engine/session/types.ts';
-import { haveAll } from './engine/session/words.ts';
-import { ALL, begins, type SessionFrame, told } from './told.ts';
+import {
+  createScriptedSession,
+  DEFAULT_ALGORITHMS,
+  isFirstFrame,
+  type SessionFrame,
+} from './scripted-session.ts';
 
-/** The one in the editors first, and next to it the one that differs most. */
+/** The editors' algorithm first, then the one that differs most from it. */
 const ALGORITHMS: readonly AlgorithmId[] = ['fugue', 'causal-tree', 'fugue-max', 'yata', 'rga'];
 
-/** Two who write, and hear of each other as long as both are online. */
-const together = (after: readonly SessionAction[], algorithms = ALGORITHMS, online = true) =>
-  told({
+/** Returns options for two authors whose edits are delivered while both are online. */
+const createWritingSession = (
+  after: readonly SessionAction[],
+  algorithms = ALGORITHMS,
+  online = true,
+) =>
+  createScriptedSession({
     script: { replicas: ['Ada', 'Ben'], steps: [] },
     after,
     algorithms,
@@ -18,10 +27,10 @@ const together = (after: readonly SessionAction[], algorithms = ALGORITHMS, onli
     online: [online, true],
   });
 
-const shared = 'Hut weekend\nTrain at 9:12\n';
+const SHARED_TEXT = 'Hut weekend\nTrain at 9:12\n';
 const end: Anchor = { of: null, side: 'before' };
-const belowTrain: Anchor = { of: [0, shared.length], side: 'after' };
-const writes = (author: number, text: string, at = belowTrain): SessionAction => ({
+const belowTrain: Anchor = { of: [0, SHARED_TEXT.length], side: 'after' };
+const insertAction = (author: number, text: string, at = belowTrain): SessionAction => ({
   type: 'edit',
   author,
   at,
@@ -30,13 +39,13 @@ const writes = (author: number, text: string, at = belowTrain): SessionAction =>
 });
 
 const weekend = defineScenario(sessionEngine, {
-  ...together([
-    writes(0, shared, end),
+  ...createWritingSession([
+    insertAction(0, SHARED_TEXT, end),
     { type: 'online', author: 0, online: false },
-    writes(0, 'matches, dry wood\n'),
-    writes(1, 'soup and bread\n'),
-    writes(0, 'For the fire\n'),
-    writes(1, 'For the pot\n'),
+    insertAction(0, 'matches, dry wood\n'),
+    insertAction(1, 'soup and bread\n'),
+    insertAction(0, 'For the fire\n'),
+    insertAction(1, 'For the pot\n'),
     { type: 'online', author: 0, online: true },
   ]),
   id: 'hut-weekend',
@@ -44,9 +53,9 @@ const weekend = defineScenario(sessionEngine, {
   summary:
     'Both write below the same line, one of them offline: first what to bring, then its heading.',
   labels: {
-    start: begins,
-    apart: ({ state }: SessionFrame) => state.edits.length === 5,
-    merged: ({ state }: SessionFrame) => state.edits.length === 5 && haveAll(state),
+    start: isFirstFrame,
+    apart: ({ state }: SessionFrame) => state.undoStack.length === 5,
+    merged: ({ state }: SessionFrame) => state.undoStack.length === 5 && isFullySynced(state),
   },
   opening: {
     from: 'apart',
@@ -61,22 +70,22 @@ const weekend = defineScenario(sessionEngine, {
 const top: Anchor = { of: null, side: 'after' };
 
 const tunnel = defineScenario(sessionEngine, {
-  ...together(
+  ...createWritingSession(
     [
-      ...['bananas', 'apples', 'FRUIT'].map((line) => writes(0, `${line}\n`, top)),
-      ...['cake', 'bread', 'BAKERY'].map((line) => writes(1, `${line}\n`, top)),
+      ...['bananas', 'apples', 'FRUIT'].map((line) => insertAction(0, `${line}\n`, top)),
+      ...['cake', 'bread', 'BAKERY'].map((line) => insertAction(1, `${line}\n`, top)),
       { type: 'online', author: 0, online: true },
     ],
-    ALL,
+    DEFAULT_ALGORITHMS,
     false,
   ),
   id: 'tunnel',
   title: 'A shopping list, and a tunnel',
   summary: 'Two people write at the top of one list while they cannot reach each other.',
   labels: {
-    start: begins,
-    apart: ({ state }: SessionFrame) => state.edits.length === 6,
-    merged: ({ state }: SessionFrame) => state.edits.length === 6 && haveAll(state),
+    start: isFirstFrame,
+    apart: ({ state }: SessionFrame) => state.undoStack.length === 6,
+    merged: ({ state }: SessionFrame) => state.undoStack.length === 6 && isFullySynced(state),
   },
   opening: {
     from: 'apart',
@@ -89,15 +98,15 @@ const tunnel = defineScenario(sessionEngine, {
 });
 
 const blank = defineScenario(sessionEngine, {
-  ...together([]),
+  ...createWritingSession([]),
   id: 'blank',
   title: 'An empty text, for two',
   summary: 'Nothing is typed yet: that is yours to do.',
-  labels: { start: begins },
+  labels: { start: isFirstFrame },
   isVariant: true,
   figures: ['Editors', 'Trees', 'Order'],
   poster: 'start',
 });
 
-/** A text that people write in as they would anywhere. */
+/** Scenarios for free editing, with one frame per edit or delivery. */
 export const writingScenarios: readonly AnyScenario[] = [tunnel, weekend, blank];

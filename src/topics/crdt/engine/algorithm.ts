@@ -1,36 +1,35 @@
 /**
- * What the five algorithms have in common. A document is the list of its
- * elements in order, tombstones among them; everything else, the tree too, is
- * read off what each element was inserted with. All of it is plain data, and
- * nothing is ever changed in place.
+ * Types shared by the five list CRDTs. A document is the ordered list of its elements, tombstones
+ * included; everything else, the tree too, is derived from the elements' insertion metadata. All
+ * data is plain and immutable.
  */
 
-/** Ids order by replica, as the replicas are listed; the first is the lowest. */
+/** Unique ID of an operation, and of the element that it inserts. IDs order by replica index. */
 export interface Id {
   readonly replica: number;
-  /** The replica's operations, deletions too, counted from 1. */
+  /** Sequence number among the replica's operations, deletions included, from 1. */
   readonly counter: number;
 }
 
-/** On which side of its parent a node of a tree stands. */
+/** Side of its parent on which a tree node is attached. */
 export type Side = 'left' | 'right';
 
-/** What an insertion is between, when it is made. `null` is the start, or the end. */
+/** Neighbours of an insertion when it was generated. `null` is the start or the end of the list. */
 export interface Origins {
   /** The visible element before the cursor. */
   readonly leftOrigin: Id | null;
-  /** What followed the left origin, tombstones included. */
+  /** The element that followed the left origin, which may be a tombstone. */
   readonly rightOrigin: Id | null;
 }
 
-/** Where an insertion says that it belongs. `null` is the start, the end, or the root. */
-export interface Place extends Origins {
-  /** In a list, the parent is the left origin and the side does not matter. */
+/** Position that an insertion carries. `null` is the start, the end, or the root. */
+export interface InsertPosition extends Origins {
+  /** Parent in the tree. List algorithms set it to the left origin and ignore `side`. */
   readonly parent: Id | null;
   readonly side: Side;
 }
 
-export interface Insert extends Place {
+export interface Insert extends InsertPosition {
   readonly kind: 'insert';
   readonly id: Id;
   /** Lamport timestamp: one more than the highest that its author had seen. */
@@ -46,7 +45,7 @@ export interface Delete {
   readonly target: Id;
 }
 
-/** Takes one deletion back: the letter returns as it was, unless another deletion stands. */
+/** Operation that cancels one deletion: the element is visible again unless another remains. */
 export interface Restore {
   readonly kind: 'restore';
   readonly id: Id;
@@ -56,146 +55,151 @@ export interface Restore {
 
 export type Operation = Insert | Delete | Restore;
 
-export interface Element extends Omit<Insert, 'kind'> {
-  /** A tombstone: not shown, and still there to be inserted next to. */
+export interface ListElement extends Omit<Insert, 'kind'> {
+  /** Whether the element is a tombstone: invisible, but still usable as an origin. */
   readonly deleted: boolean;
   /**
-   * How many deletions stand, where there ever was one: two people may have deleted the same
-   * letter, and one of them take that back.
+   * Number of deletions in effect; absent if there never was one. Two replicas may delete the same
+   * element, and one of them undo that.
    */
-  readonly deletions?: number;
+  readonly deleteCount?: number;
 }
 
-/** In list order, tombstones included. */
-export type Doc = readonly Element[];
+/** Document: all elements in list order, tombstones included. */
+export type Doc = readonly ListElement[];
 
-/** What a rule may ask of a list: an array, or something that is faster with long ones. */
-export interface List {
+/**
+ * Read access to a document, backed by an array or by a structure that is faster for long lists.
+ */
+export interface ElementList {
   readonly length: number;
-  at(index: number): Element;
+  at(index: number): ListElement;
   indexOf(id: Id): number;
 }
 
-/** What decided a comparison. */
-export type Rule =
+/** Criterion that decided a comparison between a new element and an existing one. */
+export type ComparisonRule =
   /** The higher Lamport timestamp. */
   | 'timestamp'
-  /** The author's place in the list of replicas. */
+  /** The index of the author's replica. */
   | 'replica'
-  /** Where in the list the right origins are. */
+  /** The list positions of the right origins. */
   | 'right-origin'
-  /** The other's left origin lies before ours: its subtree is not the one we are in. */
+  /** The existing element's left origin precedes the new one's, so it is in another subtree. */
   | 'outside'
-  /** The other's left origin lies after ours: it stays with what we have just compared with. */
+  /** The existing element's left origin follows the new one's, so the previous outcome applies. */
   | 'inside';
 
 /**
  * The new element goes before the other one, or after it; `undecided` passes
  * it for now, until something behind it decides.
  */
-export type Outcome = 'before' | 'after' | 'undecided';
+export type ComparisonOutcome = 'before' | 'after' | 'undecided';
 
 /** One step of an insertion, as a figure shows it. */
-export type Step =
+export type InsertStep =
   | { readonly kind: 'left-origin'; readonly id: Id | null }
   | { readonly kind: 'right-origin'; readonly id: Id | null }
   | {
       readonly kind: 'choose-side';
       readonly parent: Id | null;
       readonly side: Side;
-      /** The first right child that the left origin already has, which sends us to the left. */
-      readonly taken: Id | null;
+      /** The left origin's first right child, which forces the left side; `null` if none. */
+      readonly existingRightChild: Id | null;
     }
   | { readonly kind: 'attach'; readonly parent: Id | null; readonly side: Side }
   | {
       readonly kind: 'compare';
       readonly with: Id;
-      readonly rule: Rule;
-      readonly outcome: Outcome;
+      readonly rule: ComparisonRule;
+      readonly outcome: ComparisonOutcome;
     }
   /** `index` counts siblings in a tree, and elements in a list. */
   | { readonly kind: 'settle'; readonly index: number }
   | { readonly kind: 'traverse'; readonly order: readonly Id[] };
 
-export interface Placed {
-  readonly place: Place;
-  readonly steps: readonly Step[];
+/** Position chosen for a local insertion, with the steps that led to it. */
+export interface Placement {
+  readonly position: InsertPosition;
+  readonly steps: readonly InsertStep[];
 }
 
-export interface Integrated {
+/** Document after an insertion, with the steps that placed the element. */
+export interface IntegrationResult {
   readonly doc: Doc;
-  readonly steps: readonly Step[];
+  readonly steps: readonly InsertStep[];
 }
 
+/** List CRDT, as pure functions over a document. */
 export interface Algorithm {
   readonly id: string;
   readonly title: string;
-  /** Whether `parent` and `side` make a tree; else the list is all there is. */
-  readonly tree: boolean;
-  /** What an insertion behind a visible element, or at the start, says of its place. */
-  place(doc: Doc, after: Id | null): Placed;
-  /** The document with one more element. What the insertion refers to must be in it. */
-  integrate(doc: Doc, insert: Insert): Integrated;
+  /** Whether `parent` and `side` form a tree; false for algorithms that scan a list. */
+  readonly isTree: boolean;
+  /** Chooses the position of a local insertion after a visible element (`null`: at the start). */
+  choosePosition(doc: Doc, after: Id | null): Placement;
+  /** Inserts an element. Its origins and its parent must be in the document. */
+  integrate(doc: Doc, insert: Insert): IntegrationResult;
   remove(doc: Doc, target: Id): Doc;
 }
 
-export function sameId(a: Id | null, b: Id | null): boolean {
+export function isSameId(a: Id | null, b: Id | null): boolean {
   if (a === null || b === null) return a === b;
   return a.replica === b.replica && a.counter === b.counter;
 }
 
-/** An id as text, for keys. */
-export function keyOf(id: Id | null): string {
+/** Formats an ID as a map key, `replica.counter`; `null` becomes the empty string. */
+export function toKey(id: Id | null): string {
   return id === null ? '' : `${id.replica}.${id.counter}`;
 }
 
-/** Where an element of each replica was found last. Its next one is mostly asked for nearby. */
-const near: number[] = [];
+/** Index of the last hit, by replica. Searches start there, since most look-ups are nearby. */
+const lastFoundIndex: number[] = [];
 
-/** Where an element is in the list, or -1. */
-export function findId(doc: Doc, { replica, counter }: Id): number {
-  const is = (id: Id | undefined) => id?.counter === counter && id.replica === replica;
-  let after = Math.min(near[replica] ?? 0, doc.length);
+/** Returns an element's index, or -1. */
+export function findElementIndex(doc: Doc, { replica, counter }: Id): number {
+  const matches = (id: Id | undefined) => id?.counter === counter && id.replica === replica;
+  let after = Math.min(lastFoundIndex[replica] ?? 0, doc.length);
   for (let before = after - 1; before >= 0 || after < doc.length; before -= 1, after += 1) {
-    const found = is(doc[after]?.id) ? after : is(doc[before]?.id) ? before : -1;
+    const found = matches(doc[after]?.id) ? after : matches(doc[before]?.id) ? before : -1;
     if (found < 0) continue;
-    near[replica] = found;
+    lastFoundIndex[replica] = found;
     return found;
   }
   return -1;
 }
 
-/** Where an element is in the list. Throws if it is not there. */
-export function indexOf(doc: Doc, id: Id): number {
-  const index = findId(doc, id);
-  if (index < 0) throw new Error(`There is no element ${keyOf(id)} in this document.`);
+/** Returns an element's index. Throws if the element is missing. */
+export function getElementIndex(doc: Doc, id: Id): number {
+  const index = findElementIndex(doc, id);
+  if (index < 0) throw new Error(`There is no element ${toKey(id)} in this document.`);
   return index;
 }
 
-export function listOf(doc: Doc): List {
+export function toElementList(doc: Doc): ElementList {
   return {
     length: doc.length,
     at: (index) => doc[index]!,
-    indexOf: (id) => indexOf(doc, id),
+    indexOf: (id) => getElementIndex(doc, id),
   };
 }
 
-/** A document never changes, and is asked for its letters several times at every key. */
-const shown = new WeakMap<Doc, readonly Element[]>();
+/** Cache of `listVisible`, which is called several times per keystroke on immutable documents. */
+const visibleCache = new WeakMap<Doc, readonly ListElement[]>();
 
-export function visible(doc: Doc): readonly Element[] {
-  const letters = shown.get(doc) ?? doc.filter(({ deleted }) => !deleted);
-  shown.set(doc, letters);
-  return letters;
+export function listVisible(doc: Doc): readonly ListElement[] {
+  const elements = visibleCache.get(doc) ?? doc.filter(({ deleted }) => !deleted);
+  visibleCache.set(doc, elements);
+  return elements;
 }
 
-export function textOf(doc: Doc): string {
+export function getText(doc: Doc): string {
   let text = '';
   for (const { value, deleted } of doc) if (!deleted) text += value;
   return text;
 }
 
-export function elementOf({ id, time, value, ...place }: Insert): Element {
+export function createElement({ id, time, value, ...place }: Insert): ListElement {
   return {
     id,
     time,
@@ -208,21 +212,21 @@ export function elementOf({ id, time, value, ...place }: Insert): Element {
   };
 }
 
-/** The element becomes a tombstone, and stays where it is. */
-export const bury = (doc: Doc, target: Id): Doc => counted(doc, target, 1);
+/** Turns an element into a tombstone. */
+export const markDeleted = (doc: Doc, target: Id): Doc => adjustDeleteCount(doc, target, 1);
 
-/** Takes back one deletion. */
-export const restore = (doc: Doc, target: Id): Doc => counted(doc, target, -1);
+/** Cancels one deletion of an element. */
+export const restoreElement = (doc: Doc, target: Id): Doc => adjustDeleteCount(doc, target, -1);
 
-function counted(doc: Doc, target: Id, more: number): Doc {
-  const index = indexOf(doc, target);
+function adjustDeleteCount(doc: Doc, target: Id, delta: number): Doc {
+  const index = getElementIndex(doc, target);
   const element = doc[index]!;
-  const deletions = (element.deletions ?? 0) + more;
-  return doc.with(index, { ...element, deletions, deleted: deletions > 0 });
+  const deleteCount = (element.deleteCount ?? 0) + delta;
+  return doc.with(index, { ...element, deleteCount, deleted: deleteCount > 0 });
 }
 
-/** The two origins that every algorithm notes down, whether it uses both or not. */
-export function originsOf(doc: Doc, after: Id | null): Origins {
-  const next = doc[after === null ? 0 : indexOf(doc, after) + 1];
+/** Returns the origins of an insertion after an element. Every algorithm records both. */
+export function getOrigins(doc: Doc, after: Id | null): Origins {
+  const next = doc[after === null ? 0 : getElementIndex(doc, after) + 1];
   return { leftOrigin: after, rightOrigin: next?.id ?? null };
 }

@@ -1,43 +1,50 @@
-import { type Doc, type Element, type Id, indexOf, keyOf, sameId } from './algorithm.ts';
+import {
+  type Doc,
+  getElementIndex,
+  type Id,
+  isSameId,
+  type ListElement,
+  toKey,
+} from './algorithm.ts';
 
-/** Two letters that belong together by Definition 4, and are not together. */
-export interface Broken {
-  /** (1) forwards: a letter and the first that was typed behind it. (2) backwards: the mirror. */
+/** Two elements that should be adjacent by Definition 4 of the Fugue paper, and are not. */
+export interface BrokenPair {
+  /**
+   * Violated condition: 1 is forward non-interleaving (left origins), 2 backward (right origins).
+   */
   readonly condition: 1 | 2;
   readonly first: Id;
   readonly second: Id;
-  /** Lemma 5: keeping these two together would break a forward pair. */
+  /** Whether Lemma 5 excuses the pair: keeping it adjacent would break a forward pair. */
   readonly unavoidable: boolean;
 }
 
 /**
- * The pairs of one list state that break Definition 4 of "The Art of the Fugue"
- * (Weidner and Kleppmann, arXiv 2305.00583v3, section 5). Tombstones are
- * elements like any other: over visible ones alone nothing satisfies it. What
- * Lemma 5 excuses is listed as unavoidable.
+ * Returns the pairs of one list state that break Definition 4 of "The Art of the Fugue" (Weidner
+ * and Kleppmann, arXiv 2305.00583v3, section 5). Tombstones count as elements: over visible ones
+ * alone no algorithm satisfies it. Pairs that Lemma 5 excuses are marked unavoidable.
  */
-export function brokenPairs(doc: Doc): readonly Broken[] {
-  return [...brokenForwards(doc), ...brokenBackwards(doc)];
+export function findBrokenPairs(doc: Doc): readonly BrokenPair[] {
+  return [...findBrokenForwardPairs(doc), ...findBrokenBackwardPairs(doc)];
 }
 
-/** How many pairs are broken that need not be. */
-export function brokenAdjacencies(doc: Doc): number {
-  return brokenPairs(doc).filter(({ unavoidable }) => !unavoidable).length;
+export function countAvoidableBrokenPairs(doc: Doc): number {
+  return findBrokenPairs(doc).filter(({ unavoidable }) => !unavoidable).length;
 }
 
 /**
  * Condition (1): A is the left origin of B, and B is the earliest such element.
  * The start and the end are no elements, so they have no pairs.
  */
-function brokenForwards(doc: Doc): readonly Broken[] {
+function findBrokenForwardPairs(doc: Doc): readonly BrokenPair[] {
   const earliest = new Map<string, number>();
   for (const [index, { leftOrigin }] of doc.entries()) {
-    const key = keyOf(leftOrigin);
+    const key = toKey(leftOrigin);
     if (leftOrigin && !earliest.has(key)) earliest.set(key, index);
   }
-  const broken: Broken[] = [];
+  const broken: BrokenPair[] = [];
   for (const [index, { id }] of doc.entries()) {
-    const follower = earliest.get(keyOf(id));
+    const follower = earliest.get(toKey(id));
     if (follower !== undefined && follower !== index + 1) {
       broken.push({ condition: 1, first: id, second: doc[follower]!.id, unavoidable: false });
     }
@@ -46,17 +53,17 @@ function brokenForwards(doc: Doc): readonly Broken[] {
 }
 
 /** Condition (2): B is the right origin of A, and A is the latest such element. */
-function brokenBackwards(doc: Doc): readonly Broken[] {
+function findBrokenBackwardPairs(doc: Doc): readonly BrokenPair[] {
   const latest = new Map<string, number>();
   for (const [index, { rightOrigin }] of doc.entries()) {
-    if (rightOrigin) latest.set(keyOf(rightOrigin), index);
+    if (rightOrigin) latest.set(toKey(rightOrigin), index);
   }
-  const broken: Broken[] = [];
+  const broken: BrokenPair[] = [];
   for (const [index, b] of doc.entries()) {
-    const before = latest.get(keyOf(b.id));
+    const before = latest.get(toKey(b.id));
     if (before === undefined || before === index - 1) continue;
     const a = doc[before]!;
-    const unavoidable = excusedByLemma5(doc, a, index);
+    const unavoidable = isExcusedByLemma5(doc, a, index);
     broken.push({ condition: 2, first: a.id, second: b.id, unavoidable });
   }
   return broken;
@@ -66,15 +73,15 @@ function brokenBackwards(doc: Doc): readonly Broken[] {
  * Lemma 5: A and B have different left origins, and between A's left origin and
  * B stands some C that does not descend from A's left origin by left origins.
  */
-function excusedByLemma5(doc: Doc, a: Element, indexOfB: number): boolean {
+function isExcusedByLemma5(doc: Doc, a: ListElement, indexOfB: number): boolean {
   const origin = a.leftOrigin;
-  // Everything descends from the start.
-  if (origin === null || sameId(origin, doc[indexOfB]!.leftOrigin)) return false;
-  const start = indexOf(doc, origin);
-  const descendants = new Set([keyOf(origin)]);
+  // Every element descends from the start.
+  if (origin === null || isSameId(origin, doc[indexOfB]!.leftOrigin)) return false;
+  const start = getElementIndex(doc, origin);
+  const descendants = new Set([toKey(origin)]);
   const byTime = doc.toSorted((x, y) => x.time - y.time);
   for (const { id, leftOrigin } of byTime) {
-    if (descendants.has(keyOf(leftOrigin))) descendants.add(keyOf(id));
+    if (descendants.has(toKey(leftOrigin))) descendants.add(toKey(id));
   }
-  return doc.slice(start + 1, indexOfB).some(({ id }) => !descendants.has(keyOf(id)));
+  return doc.slice(start + 1, indexOfB).some(({ id }) => !descendants.has(toKey(id)));
 }

@@ -10,56 +10,59 @@ import {
   automergeEditors,
   automergeListEditors,
   diamondEditors,
+  type EditorsFactory,
   loroEditors,
   loroListEditors,
-  type MakeEditors,
-  ownEditors,
+  plainEditors,
   yjsListEditors,
   yjsTextEditors,
 } from './testing/editors.ts';
 import {
   editedWordHistory,
   figure7History,
-  firstDifference,
-  type Mix,
+  findFirstDifference,
+  type HistoryOptions,
   prependedHistory,
   randomHistory,
 } from './testing/histories.ts';
 
-const HISTORIES = 500;
-/** Of each mix, against a library. */
-const AGAINST_LIBRARY = scaleRuns(HISTORIES);
+const HISTORY_COUNT = 500;
+/** Number of histories per entry of `MIXES` that are compared with a library. */
+const LIBRARY_HISTORY_COUNT = scaleRuns(HISTORY_COUNT);
 
-const MIXES: readonly Mix[] = [3, 4].flatMap((replicas) =>
-  [false, true].map((deletes) => ({ replicas, deletes })),
+const MIXES: readonly HistoryOptions[] = [3, 4].flatMap((replicas) =>
+  [false, true].map((hasDeletions) => ({ replicas, hasDeletions })),
 );
 
-type HistoryOf = typeof randomHistory;
+type HistoryGenerator = typeof randomHistory;
 
-/** A quarter each: what tells Fugue and FugueMax apart, what tells YATA and Fugue, and anything. */
-const mixed: HistoryOf = (seed, mix) =>
+/**
+ * Cycles through four generators: Fugue against FugueMax, YATA against Fugue, edits of a word,
+ * uniform.
+ */
+const generateMixedHistory: HistoryGenerator = (seed, mix) =>
   [figure7History, prependedHistory, editedWordHistory, randomHistory][seed % 4]!(seed, mix);
 
-interface Compared {
-  /** With the seed that makes it again. */
+interface ComparisonResult {
+  /** Messages, each with the seed that reproduces the difference. */
   readonly differences: readonly string[];
-  /** What the last replica shows in the end: theirs, ours. */
+  /** Final texts of the last replica: the reference's, then ours. */
   readonly texts: readonly (readonly [string, string])[];
 }
 
 function compare(
-  ours: MakeEditors,
-  theirs: MakeEditors,
-  mix: Mix,
-  historyOf: HistoryOf = mixed,
-  count = HISTORIES,
-): Compared {
+  ours: EditorsFactory,
+  theirs: EditorsFactory,
+  mix: HistoryOptions,
+  generate: HistoryGenerator = generateMixedHistory,
+  count = HISTORY_COUNT,
+): ComparisonResult {
   const differences: string[] = [];
   const texts: [string, string][] = [];
   for (let seed = 1; seed <= count; seed++) {
-    const history = historyOf(seed, mix);
+    const history = generate(seed, mix);
     const pair = [ours(mix.replicas), theirs(mix.replicas)] as const;
-    const difference = firstDifference(history, ...pair);
+    const difference = findFirstDifference(history, ...pair);
     const last = mix.replicas - 1;
     texts.push([pair[1].text(last), pair[0].text(last)]);
     for (const editors of pair) editors.close();
@@ -69,7 +72,7 @@ function compare(
 }
 
 test('RGA and the causal tree show the same in random histories', () => {
-  const [list, tree] = [ownEditors(rga), ownEditors(causalTree)];
+  const [list, tree] = [plainEditors(rga), plainEditors(causalTree)];
   for (const mix of MIXES) expect(compare(list, tree, mix).differences).toEqual([]);
 });
 
@@ -84,55 +87,66 @@ const LIBRARIES = [
 test.each([
   ['Automerge', causalTree, automergeListEditors],
   ['Loro', fugue, loroListEditors],
-])('%s orders its lists as its texts', (_, own, theirs) => {
+])('%s orders its lists as its texts', (_, algorithm, theirs) => {
   for (const mix of MIXES) {
-    expect(compare(ownEditors(own), theirs, mix, mixed, 60).differences).toEqual([]);
+    expect(
+      compare(plainEditors(algorithm), theirs, mix, generateMixedHistory, 60).differences,
+    ).toEqual([]);
   }
 });
 
-/** As many of each mix are kept to be looked at. */
-const KEPT = 10;
+/** Number of results per entry of `MIXES` that are written to `compared/`. */
+const RECORDED_SAMPLES = 10;
 
-test.each(LIBRARIES)('%s shows the same in random histories', async (name, id, own, theirs) => {
-  const answers: Comparison['answers'][number][] = [];
-  let agreed = 0;
-  for (const mix of MIXES) {
-    const { differences, texts } = compare(ownEditors(own), theirs, mix, mixed, AGAINST_LIBRARY);
-    expect(differences).toEqual([]);
-    agreed += texts.length;
-    const who = `${mix.replicas} people${mix.deletes ? ', with deletions' : ''}`;
-    for (const [i, pair] of texts.slice(0, KEPT).entries()) {
-      answers.push([`${who}, history ${i + 1}`, ...pair]);
+test.each(LIBRARIES)(
+  '%s shows the same in random histories',
+  async (name, id, algorithm, theirs) => {
+    const answers: Comparison['answers'][number][] = [];
+    let agreed = 0;
+    for (const mix of MIXES) {
+      const { differences, texts } = compare(
+        plainEditors(algorithm),
+        theirs,
+        mix,
+        generateMixedHistory,
+        LIBRARY_HISTORY_COUNT,
+      );
+      expect(differences).toEqual([]);
+      agreed += texts.length;
+      const label = `${mix.replicas} people${mix.hasDeletions ? ', with deletions' : ''}`;
+      for (const [i, pair] of texts.slice(0, RECORDED_SAMPLES).entries()) {
+        answers.push([`${label}, history ${i + 1}`, ...pair]);
+      }
     }
-  }
-  const file = join(
-    import.meta.dirname,
-    `../compared/${name.toLowerCase().replace(' ', '-')}.json`,
-  );
-  const referenceSystem = `${name} ${packageJson.devDependencies[id]}`;
-  const total = AGAINST_LIBRARY * MIXES.length;
-  expect(agreed).toBe(total);
-  await expectRecorded({ referenceSystem, agreed, total, answers }, file);
-});
+    const file = join(
+      import.meta.dirname,
+      `../compared/${name.toLowerCase().replace(' ', '-')}.json`,
+    );
+    const referenceSystem = `${name} ${packageJson.devDependencies[id]}`;
+    const total = LIBRARY_HISTORY_COUNT * MIXES.length;
+    expect(agreed).toBe(total);
+    await expectRecorded({ referenceSystem, agreed, total, answers }, file);
+  },
+);
 
-/** Each is caught by one library or another, which shows that the comparison sees it. */
-const MISTAKEN: readonly (readonly [string, Algorithm, MakeEditors, number])[] = [
+/** Algorithms paired with the wrong library, to show that the comparison detects a mismatch. */
+const MISMATCHED_PAIRS: readonly (readonly [string, Algorithm, EditorsFactory, number])[] = [
   ['Fugue taken for FugueMax', fugue, diamondEditors, 10],
   ['FugueMax taken for Fugue', fugueMax, loroEditors, 10],
   ['FugueMax taken for YATA', fugueMax, yjsListEditors, 10],
 ];
 
-for (const [mistake, algorithm, theirs, least] of MISTAKEN) {
+for (const [mistake, algorithm, theirs, minDifferences] of MISMATCHED_PAIRS) {
   test(`${mistake} is noticed in histories like Figure 7`, () => {
-    const mix = { replicas: 4, deletes: false };
-    const found = compare(ownEditors(algorithm), theirs, mix, figure7History, 60);
-    expect(found.differences.length).toBeGreaterThanOrEqual(least);
+    const mix = { replicas: 4, hasDeletions: false };
+    const found = compare(plainEditors(algorithm), theirs, mix, figure7History, 60);
+    expect(found.differences.length).toBeGreaterThanOrEqual(minDifferences);
   });
 }
 
-test('a text taken for a list is noticed where letters are deleted', () => {
-  const mix = { replicas: 3, deletes: true };
-  const found = compare(ownEditors(yata), yjsListEditors, mix, editedWordHistory);
+test('YATA for texts differs from a Yjs list in histories with deletions', () => {
+  const mix = { replicas: 3, hasDeletions: true };
+  const found = compare(plainEditors(yata), yjsListEditors, mix, editedWordHistory);
   expect(found.differences.length).toBeGreaterThan(10);
 });
 
@@ -141,7 +155,7 @@ test.each([
   ['a Yjs text', yata, yjsTextEditors, 'YX'],
   ['a Yjs list', yataList, yjsListEditors, 'XY'],
 ])('beside a letter that is gone, %s has its own order', (_, algorithm, theirs, text) => {
-  for (const make of [ownEditors(algorithm), theirs]) {
+  for (const make of [plainEditors(algorithm), theirs]) {
     const editors = make(3);
     editors.insert(2, 0, 'F');
     editors.send(2, 0);
@@ -166,8 +180,8 @@ test.each([
   ['Loro', fugue, loroEditors, 'BMam!'],
 ])(
   'where a word is retyped and another added behind it, %s has its own order',
-  (_, own, make, text) => {
-    for (const editors of [ownEditors(own)(2), make(2)]) {
+  (_, algorithm, make, text) => {
+    for (const editors of [plainEditors(algorithm)(2), make(2)]) {
       const type = (r: number, at: number, word: string) =>
         [...word].forEach((letter, i) => void editors.insert(r, at + i, letter));
       type(0, 0, 'bm');
@@ -183,13 +197,13 @@ test.each([
 );
 
 test('three replicas are enough for Figure 7 to be noticed', () => {
-  const mix = { replicas: 3, deletes: true };
-  const found = compare(ownEditors(fugue), ownEditors(fugueMax), mix, figure7History);
+  const mix = { replicas: 3, hasDeletions: true };
+  const found = compare(plainEditors(fugue), plainEditors(fugueMax), mix, figure7History);
   expect(found.differences.length).toBeGreaterThan(20);
 });
 
-test('what is typed in front of each other tells YATA and Fugue apart', () => {
-  const mix = { replicas: 3, deletes: false };
-  const found = compare(ownEditors(yata), ownEditors(fugue), mix, prependedHistory);
+test('prepended insertions distinguish YATA from Fugue', () => {
+  const mix = { replicas: 3, hasDeletions: false };
+  const found = compare(plainEditors(yata), plainEditors(fugue), mix, prependedHistory);
   expect(found.differences.length).toBeGreaterThan(5);
 });

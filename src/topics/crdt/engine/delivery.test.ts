@@ -1,17 +1,24 @@
 import { expect, test } from 'vitest';
 import { type ExploreResult, exploreAll } from '../../../lab/explore.ts';
-import { type Algorithm, keyOf } from './algorithm.ts';
+import { type Algorithm, toKey } from './algorithm.ts';
 import { ALGORITHMS, causalTree, fugue, fugueMax, rga, yata } from './plain/index.ts';
-import { begin, deleteAt, deliver, insertAt, type Message, type Network } from './replica.ts';
-import { playAll } from './script.ts';
-import { type DeliveryAction, deliveryEngine, identifyDelivery } from './testing/delivery.ts';
+import {
+  createNetwork,
+  deleteAt,
+  deliver,
+  insertAt,
+  type Message,
+  type Network,
+} from './replica.ts';
+import { runScript } from './script.ts';
+import { type DeliveryAction, deliveryEngine, getDeliveryStateKey } from './testing/delivery.ts';
 import { PRESETS } from './testing/presets.ts';
 import { reattachToParent } from './wrong-deletes.ts';
 
 type History = readonly Message[];
 
 /** Searches every order in which a history's operations may reach a replica. */
-function everyOrder(
+function exploreDeliveryOrders(
   algorithm: Algorithm,
   messages: History,
   ...names: readonly ('convergence' | 'definition 4')[]
@@ -19,45 +26,46 @@ function everyOrder(
   const { invariants } = deliveryEngine;
   const checked = Object.fromEntries(names.map((name) => [name, invariants[name]!]));
   const engine = { ...deliveryEngine, invariants: checked };
-  return exploreAll(engine, { algorithm, messages }, 0, { stateKey: identifyDelivery });
+  return exploreAll(engine, { algorithm, messages }, 0, { stateKey: getDeliveryStateKey });
 }
 
-/** Everything that somebody may have heard of: what they typed, and what came before that. */
-function* heardBy(r: number, history: History): Generator<History> {
+/** Yields every causally closed subset of a history that includes replica `r`'s operations. */
+function* listCausalPasts(r: number, history: History): Generator<History> {
   for (let set = 0; set < 2 ** history.length; set++) {
-    const heard = history.filter((_, i) => set & (1 << i));
+    const received = history.filter((_, i) => set & (1 << i));
     const count = (replica: number) =>
-      heard.filter(({ operation: { id } }) => id.replica === replica).length;
-    const closed = heard.every(
-      ({ operation: { id }, after }) =>
-        id.counter <= count(id.replica) && after.every((seen, replica) => seen <= count(replica)),
+      received.filter(({ operation: { id } }) => id.replica === replica).length;
+    const closed = received.every(
+      ({ operation: { id }, dependencies }) =>
+        id.counter <= count(id.replica) &&
+        dependencies.every((seen, replica) => seen <= count(replica)),
     );
     const own = history.filter(({ operation: { id } }) => id.replica === r);
-    if (closed && own.every((message) => heard.includes(message))) yield heard;
+    if (closed && own.every((message) => received.includes(message))) yield received;
   }
 }
 
-/** Every way in which somebody can press one more key. */
-function* extended(
+/** Yields every extension of a history by one keystroke. */
+function* extendHistory(
   algorithm: Algorithm,
   replicas: number,
   history: History,
   deletes: boolean,
 ): Generator<History> {
   for (let r = 0; r < replicas; r++) {
-    for (const heard of heardBy(r, history)) {
-      let network = begin(algorithm, replicas);
-      for (const message of heard) network = deliver(network, r, message);
-      const shown = network.replicas[r]!.doc.filter(({ deleted }) => !deleted).length;
+    for (const received of listCausalPasts(r, history)) {
+      let network = createNetwork(algorithm, replicas);
+      for (const message of received) network = deliver(network, r, message);
+      const visibleCount = network.replicas[r]!.doc.filter(({ deleted }) => !deleted).length;
       const typed = (after: Network) => [...history, after.replicas[r]!.log.at(-1)!];
-      for (let at = 0; at <= shown; at++) yield typed(insertAt(network, r, at, 'x'));
-      for (let at = 0; deletes && at < shown; at++) yield typed(deleteAt(network, r, at));
+      for (let at = 0; at <= visibleCount; at++) yield typed(insertAt(network, r, at, 'x'));
+      for (let at = 0; deletes && at < visibleCount; at++) yield typed(deleteAt(network, r, at));
     }
   }
 }
 
-/** All histories of so many keystrokes, each once, whatever the order of the independent ones. */
-function histories(
+/** Lists all histories of a size, once each regardless of the order of concurrent operations. */
+function enumerateHistories(
   algorithm: Algorithm,
   { replicas, keystrokes, deletes }: Size,
 ): readonly History[] {
@@ -65,7 +73,7 @@ function histories(
   for (let i = 0; i < keystrokes; i++) {
     const next = new Map<string, History>();
     for (const history of found) {
-      for (const longer of extended(algorithm, replicas, history, deletes)) {
+      for (const longer of extendHistory(algorithm, replicas, history, deletes)) {
         const key = longer.map((message) => JSON.stringify(message)).sort();
         next.set(key.join(), longer);
       }
@@ -92,13 +100,13 @@ for (const algorithm of ALGORITHMS) {
     const { replicas, keystrokes, deletes } = size;
     const what = `${keystrokes} ${deletes ? 'insertions and deletions' : 'insertions'}`;
     test(`${algorithm.title} converges in every order of every history of ${what} at ${replicas} replicas`, () => {
-      const all = histories(algorithm, size);
+      const all = enumerateHistories(algorithm, size);
       expect(all).toHaveLength(count);
       for (const messages of all) {
         const result =
           algorithm === fugueMax
-            ? everyOrder(algorithm, messages, 'convergence', 'definition 4')
-            : everyOrder(algorithm, messages, 'convergence');
+            ? exploreDeliveryOrders(algorithm, messages, 'convergence', 'definition 4')
+            : exploreDeliveryOrders(algorithm, messages, 'convergence');
         expect(result.violation, JSON.stringify(messages)).toBeNull();
         // One state for each set of what has arrived: the list depends on nothing else.
         expect(result.distinct).toBe(2 ** keystrokes);
@@ -108,32 +116,36 @@ for (const algorithm of ALGORITHMS) {
 }
 
 /** All messages of a preset, as the replica listed last came to have them. */
-function preset(id: string, algorithm: Algorithm): History {
-  return playAll(algorithm, PRESETS.find((each) => each.id === id)!.script).replicas.at(-1)!.log;
+function getPresetLog(id: string, algorithm: Algorithm): History {
+  return runScript(algorithm, PRESETS.find((each) => each.id === id)!.script).replicas.at(-1)!.log;
 }
 
 /** Presets of letters: few enough for every order. */
-const SMALL = ['backward', 'laptop-and-phone', 'figure-6', 'figure-7-agree', 'figure-7'];
+const SMALL_PRESETS = ['backward', 'laptop-and-phone', 'figure-6', 'figure-7-agree', 'figure-7'];
 
-for (const id of SMALL) {
+for (const id of SMALL_PRESETS) {
   test(`all algorithms converge in every order of the preset ${id}, and FugueMax breaks no pair`, () => {
     for (const algorithm of ALGORITHMS) {
-      const messages = preset(id, algorithm);
-      const result = everyOrder(algorithm, messages, 'convergence');
+      const messages = getPresetLog(id, algorithm);
+      const result = exploreDeliveryOrders(algorithm, messages, 'convergence');
       expect(result).toMatchObject({ violation: null, distinct: 2 ** messages.length });
     }
-    const { violation, complete } = everyOrder(fugueMax, preset(id, fugueMax), 'definition 4');
+    const { violation, complete } = exploreDeliveryOrders(
+      fugueMax,
+      getPresetLog(id, fugueMax),
+      'definition 4',
+    );
     expect({ violation, complete }).toEqual({ violation: null, complete: true });
   });
 }
 
 /** The pair that a shortest delivery breaks, as letters. */
-function firstBroken(algorithm: Algorithm, id: string): string | null {
-  const messages = preset(id, algorithm);
-  const { violation } = everyOrder(algorithm, messages, 'definition 4');
+function findFirstBrokenPair(algorithm: Algorithm, id: string): string | null {
+  const messages = getPresetLog(id, algorithm);
+  const { violation } = exploreDeliveryOrders(algorithm, messages, 'definition 4');
   if (!violation) return null;
   const letter = (key: string) => {
-    const { operation } = messages.find((message) => keyOf(message.operation.id) === key)!;
+    const { operation } = messages.find((message) => toKey(message.operation.id) === key)!;
     return operation.kind === 'insert' ? operation.value : '';
   };
   const [, first, second] = /^(\S+) and (\S+) /.exec(violation.message)!;
@@ -141,40 +153,40 @@ function firstBroken(algorithm: Algorithm, id: string): string | null {
 }
 
 test('a shortest delivery is found that breaks a pair in each of the others', () => {
-  expect(firstBroken(fugue, 'figure-7')).toBe('YB after 5');
-  expect(firstBroken(fugue, 'figure-7-agree')).toBeNull();
-  expect(firstBroken(yata, 'laptop-and-phone')).toBe('ab after 3');
+  expect(findFirstBrokenPair(fugue, 'figure-7')).toBe('YB after 5');
+  expect(findFirstBrokenPair(fugue, 'figure-7-agree')).toBeNull();
+  expect(findFirstBrokenPair(yata, 'laptop-and-phone')).toBe('ab after 3');
   for (const algorithm of [causalTree, rga]) {
-    expect(firstBroken(algorithm, 'backward')).toBe('ad after 3');
+    expect(findFirstBrokenPair(algorithm, 'backward')).toBe('ad after 3');
   }
 });
 
 test('a search of every order notices an algorithm that does not converge', () => {
-  const careless: Algorithm = {
+  const withoutTieBreak: Algorithm = {
     ...rga,
     // Ties are left in the order in which they arrive.
     integrate: (doc, insert) =>
       rga.integrate(doc, { ...insert, id: { ...insert.id, replica: -1 } }),
   };
-  const alike: Algorithm = {
-    ...careless,
+  const orderDependent: Algorithm = {
+    ...withoutTieBreak,
     integrate(doc, insert) {
-      const { doc: placed, steps } = careless.integrate(doc, insert);
+      const { doc: placed, steps } = withoutTieBreak.integrate(doc, insert);
       return { doc: placed.map((e) => (e.id.replica < 0 ? { ...e, id: insert.id } : e)), steps };
     },
   };
   const found = (algorithm: Algorithm) =>
-    histories(algorithm, { replicas: 2, keystrokes: 3, deletes: true }).some(
-      (messages) => everyOrder(algorithm, messages, 'convergence').violation,
+    enumerateHistories(algorithm, { replicas: 2, keystrokes: 3, deletes: true }).some(
+      (messages) => exploreDeliveryOrders(algorithm, messages, 'convergence').violation,
     );
   expect(found(rga)).toBe(false);
-  expect(found(alike)).toBe(true);
+  expect(found(orderDependent)).toBe(true);
 });
 
 test('reattaching to the parent is noticed too', () => {
   const size = { replicas: 2, keystrokes: 4, deletes: true };
-  const found = histories(reattachToParent, size).some(
-    (messages) => everyOrder(reattachToParent, messages, 'convergence').violation,
+  const found = enumerateHistories(reattachToParent, size).some(
+    (messages) => exploreDeliveryOrders(reattachToParent, messages, 'convergence').violation,
   );
   expect(found).toBe(true);
 });

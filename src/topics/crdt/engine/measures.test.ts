@@ -1,38 +1,37 @@
 import { expect, test } from 'vitest';
-import { type Algorithm, visible } from './algorithm.ts';
-import { type Broken, brokenAdjacencies, brokenPairs } from './broken-pairs.ts';
+import { type Algorithm, listVisible } from './algorithm.ts';
+import { type BrokenPair, countAvoidableBrokenPairs, findBrokenPairs } from './broken-pairs.ts';
+import { listConcurrentElements, measureInterleaving } from './interleaving.ts';
 import { ALGORITHMS, causalTree, fugue, fugueMax, yata } from './plain/index.ts';
-import { begin, deliver, type Message, type Network } from './replica.ts';
-import { playAll } from './script.ts';
-import { authorSwitches, concurrentLetters } from './switches.ts';
-import { ownEditors } from './testing/editors.ts';
+import { createNetwork, deliver, type Message, type Network } from './replica.ts';
+import { runScript } from './script.ts';
+import { plainEditors } from './testing/editors.ts';
 import {
   figure7History,
-  firstDifference,
+  findFirstDifference,
   prependedHistory,
   randomHistory,
 } from './testing/histories.ts';
 import { PRESETS } from './testing/presets.ts';
 
-function preset(id: string, algorithm: Algorithm): Network {
-  return playAll(algorithm, PRESETS.find((each) => each.id === id)!.script);
+function playPreset(id: string, algorithm: Algorithm): Network {
+  return runScript(algorithm, PRESETS.find((each) => each.id === id)!.script);
 }
 
-/** What the first replica shows in the end. */
-const listOf = (network: Network) => network.replicas[0]!.doc;
+const getFirstDoc = (network: Network) => network.replicas[0]!.doc;
 
 /** The broken pairs as letters: “YB”. */
-function letters(network: Network, wanted: (pair: Broken) => boolean = () => true) {
-  const doc = listOf(network);
-  const letterOf = (id: Broken['first']) => doc.find((element) => element.id === id)!.value;
-  return brokenPairs(doc)
-    .filter(wanted)
-    .map(({ first, second }) => letterOf(first) + letterOf(second));
+function formatBrokenPairs(network: Network, filter: (pair: BrokenPair) => boolean = () => true) {
+  const doc = getFirstDoc(network);
+  const getCharacter = (id: BrokenPair['first']) => doc.find((element) => element.id === id)!.value;
+  return findBrokenPairs(doc)
+    .filter(filter)
+    .map(({ first, second }) => getCharacter(first) + getCharacter(second));
 }
 
-/** The same operations again, delivered to somebody who has typed nothing, and each state on the way. */
-function* prefixes(algorithm: Algorithm, log: readonly Message[]): Generator<Network> {
-  let network = begin(algorithm, log[0]?.after.length ?? 1);
+/** Delivers a log to an empty replica, and yields the network after each operation. */
+function* replayPrefixes(algorithm: Algorithm, log: readonly Message[]): Generator<Network> {
+  let network = createNetwork(algorithm, log[0]?.dependencies.length ?? 1);
   for (const message of log) {
     network = deliver(network, 0, message);
     yield network;
@@ -40,32 +39,34 @@ function* prefixes(algorithm: Algorithm, log: readonly Message[]): Generator<Net
 }
 
 test('two words typed backwards are as shuffled as can be by a causal tree, and not by Fugue', () => {
-  const shuffled = preset('backward', causalTree);
-  expect(authorSwitches(visible(listOf(shuffled)))).toEqual({
+  const shuffled = playPreset('backward', causalTree);
+  expect(measureInterleaving(listVisible(getFirstDoc(shuffled)))).toEqual({
     switches: 9,
-    unavoidable: 1,
-    most: 9,
+    minSwitches: 1,
+    maxSwitches: 9,
     score: 1,
   });
-  expect(authorSwitches(visible(listOf(preset('backward', fugue)))).score).toBe(0);
+  expect(measureInterleaving(listVisible(getFirstDoc(playPreset('backward', fugue)))).score).toBe(
+    0,
+  );
 });
 
 test('a text by one author, and no text, have nothing to shuffle', () => {
-  expect(authorSwitches([]).score).toBe(0);
-  const alone = playAll(fugue, {
+  expect(measureInterleaving([]).score).toBe(0);
+  const alone = runScript(fugue, {
     replicas: ['Ada'],
     steps: [{ replica: 'Ada', at: 0, insert: 'abc' }],
   });
-  expect(authorSwitches(visible(listOf(alone)))).toEqual({
+  expect(measureInterleaving(listVisible(getFirstDoc(alone)))).toEqual({
     switches: 0,
-    unavoidable: 0,
-    most: 0,
+    minSwitches: 0,
+    maxSwitches: 0,
     score: 0,
   });
 });
 
-test('only what was typed side by side counts as contested', () => {
-  const network = playAll(fugue, {
+test('only concurrent insertions are listed as concurrent', () => {
+  const network = runScript(fugue, {
     replicas: ['Ada', 'Ben'],
     steps: [
       { replica: 'Ada', at: 0, insert: 'ab' },
@@ -77,59 +78,63 @@ test('only what was typed side by side counts as contested', () => {
     ],
   });
   const { doc, log } = network.replicas[0]!;
-  expect(concurrentLetters(doc, log).map(({ value }) => value)).toEqual(['y', 'x']);
+  expect(listConcurrentElements(doc, log).map(({ value }) => value)).toEqual(['y', 'x']);
 });
 
 test('Figure 6 breaks one pair in any case, and Lemma 5 excuses it', () => {
   for (const algorithm of [fugue, fugueMax, yata]) {
-    const network = preset('figure-6', algorithm);
-    expect(letters(network)).toEqual(['XC']);
-    expect(brokenAdjacencies(listOf(network))).toBe(0);
+    const network = playPreset('figure-6', algorithm);
+    expect(formatBrokenPairs(network)).toEqual(['XC']);
+    expect(countAvoidableBrokenPairs(getFirstDoc(network))).toBe(0);
   }
 });
 
 test('in Figure 7 Fugue breaks a pair without need, and FugueMax only what it has to', () => {
-  const needless = ({ unavoidable }: Broken) => !unavoidable;
-  expect(letters(preset('figure-7', fugue), needless)).toEqual(['YB']);
-  expect(letters(preset('figure-7', fugueMax), needless)).toEqual([]);
-  expect(letters(preset('figure-7', fugueMax))).toEqual(['XC']);
+  const needless = ({ unavoidable }: BrokenPair) => !unavoidable;
+  expect(formatBrokenPairs(playPreset('figure-7', fugue), needless)).toEqual(['YB']);
+  expect(formatBrokenPairs(playPreset('figure-7', fugueMax), needless)).toEqual([]);
+  expect(formatBrokenPairs(playPreset('figure-7', fugueMax))).toEqual(['XC']);
 });
 
 test('Figure 7 in words ends well, and breaks a pair where only first letters have arrived', () => {
-  const network = preset('figure-7-words', fugue);
-  expect(brokenAdjacencies(listOf(network))).toBe(0);
-  // Those who type “old ” and “big ” have seen whole words; of theirs, one letter each arrives.
+  const network = playPreset('figure-7-words', fugue);
+  expect(countAvoidableBrokenPairs(getFirstDoc(network))).toBe(0);
+  // The authors of “old ” and “big ” have seen whole words; only their first characters arrive.
   const { log } = network.replicas[0]!;
   const firstLetters = log.filter(({ operation }) => {
     const { replica, counter } = operation.id;
     return replica < 3 || counter === 1;
   });
-  const counts = [...prefixes(fugue, firstLetters)].map((each) => brokenAdjacencies(listOf(each)));
-  expect(counts.at(-1)).toBe(1);
-  const max = [...prefixes(fugueMax, preset('figure-7-words', fugueMax).replicas[0]!.log)];
-  expect(max.map((each) => brokenAdjacencies(listOf(each))).every((count) => count === 0)).toBe(
-    true,
+  const counts = [...replayPrefixes(fugue, firstLetters)].map((each) =>
+    countAvoidableBrokenPairs(getFirstDoc(each)),
   );
+  expect(counts.at(-1)).toBe(1);
+  const max = [
+    ...replayPrefixes(fugueMax, playPreset('figure-7-words', fugueMax).replicas[0]!.log),
+  ];
+  expect(
+    max.map((each) => countAvoidableBrokenPairs(getFirstDoc(each))).every((count) => count === 0),
+  ).toBe(true);
 });
 
 /** Needless pairs by condition, over every state that any replica passes through. */
-function brokenInHistories(algorithm: Algorithm, deletes: boolean) {
+function countBrokenPairs(algorithm: Algorithm, hasDeletions: boolean) {
   const counts = { 1: 0, 2: 0, excused: 0 };
   const watching: Algorithm = {
     ...algorithm,
     integrate(doc, insert) {
       const integrated = algorithm.integrate(doc, insert);
-      for (const { condition, unavoidable } of brokenPairs(integrated.doc)) {
+      for (const { condition, unavoidable } of findBrokenPairs(integrated.doc)) {
         counts[unavoidable ? 'excused' : condition] += 1;
       }
       return integrated;
     },
   };
   for (let seed = 1; seed <= 400; seed++) {
-    const historyOf = [figure7History, prependedHistory, randomHistory][seed % 3]!;
-    const mix = { replicas: 3 + (seed % 2), deletes };
-    const [watched, plain] = [watching, algorithm].map((each) => ownEditors(each)(mix.replicas));
-    expect(firstDifference(historyOf(seed, mix), watched!, plain!)).toBeNull();
+    const generate = [figure7History, prependedHistory, randomHistory][seed % 3]!;
+    const mix = { replicas: 3 + (seed % 2), hasDeletions };
+    const [watched, plain] = [watching, algorithm].map((each) => plainEditors(each)(mix.replicas));
+    expect(findFirstDifference(generate(seed, mix), watched!, plain!)).toBeNull();
   }
   return counts;
 }
@@ -138,7 +143,7 @@ for (const deletes of [false, true]) {
   const what = deletes ? 'with deletions' : 'without deletions';
 
   test(`FugueMax breaks no pair without need in random histories ${what}`, () => {
-    const counts = brokenInHistories(fugueMax, deletes);
+    const counts = countBrokenPairs(fugueMax, deletes);
     expect(counts).toMatchObject({ 1: 0, 2: 0 });
     expect(counts.excused).toBeGreaterThan(50);
   });
@@ -146,7 +151,7 @@ for (const deletes of [false, true]) {
   test(`no algorithm breaks a pair forwards ${what}, and all but FugueMax do backwards`, () => {
     for (const algorithm of ALGORITHMS) {
       if (algorithm === fugueMax) continue;
-      const counts = brokenInHistories(algorithm, deletes);
+      const counts = countBrokenPairs(algorithm, deletes);
       expect(counts[1], algorithm.title).toBe(0);
       expect(counts[2], algorithm.title).toBeGreaterThan(0);
     }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Algorithm } from './algorithm.ts';
 import { causalTree, fugue, fugueMax, rga, yata } from './plain/index.ts';
-import { textsOf } from './replica.ts';
-import { playAll, type Script, type ScriptStep } from './script.ts';
-import { type Column, everybodySyncs, PRESETS } from './testing/presets.ts';
+import { getTexts } from './replica.ts';
+import { runScript, type Script, type ScriptStep } from './script.ts';
+import { createFullSync, PRESETS, type PresetAlgorithm } from './testing/presets.ts';
 
-const COLUMNS: readonly (readonly [Algorithm, Column])[] = [
+const COLUMNS: readonly (readonly [Algorithm, PresetAlgorithm])[] = [
   [causalTree, 'causal-tree'],
   [rga, 'causal-tree'],
   [yata, 'yata'],
@@ -13,9 +13,9 @@ const COLUMNS: readonly (readonly [Algorithm, Column])[] = [
   [fugueMax, 'fugue-max'],
 ];
 
-/** What all replicas show in the end; they have to agree. */
-function ending(algorithm: Algorithm, script: Script): string {
-  const texts = new Set(textsOf(playAll(algorithm, script)));
+/** Returns the final text, and asserts that all replicas agree on it. */
+function getConvergedText(algorithm: Algorithm, script: Script): string {
+  const texts = new Set(getTexts(runScript(algorithm, script)));
   expect([...texts]).toHaveLength(1);
   return [...texts][0]!;
 }
@@ -23,13 +23,13 @@ function ending(algorithm: Algorithm, script: Script): string {
 for (const { title, script, texts } of PRESETS) {
   for (const [algorithm, column] of COLUMNS) {
     test(`${title}: ${algorithm.title} ends with “${texts[column]}”`, () => {
-      expect(ending(algorithm, script)).toBe(texts[column]);
+      expect(getConvergedText(algorithm, script)).toBe(texts[column]);
     });
   }
 }
 
-function told(replicas: readonly string[], steps: readonly ScriptStep[]): Script {
-  return { replicas, steps: [...steps, ...everybodySyncs(replicas)] };
+function createSyncedScript(replicas: readonly string[], steps: readonly ScriptStep[]): Script {
+  return { replicas, steps: [...steps, ...createFullSync(replicas)] };
 }
 
 test('Yjs interleaves a laptop and a phone in one order of ids only', () => {
@@ -39,12 +39,16 @@ test('Yjs interleaves a laptop and a phone in one order of ids only', () => {
     { replica: 'laptop', at: 0, insert: 'a' },
     { replica: 'other', at: 0, insert: 'x' },
   ];
-  expect(ending(yata, told(['laptop', 'other', 'phone'], steps))).toBe('axb');
-  expect(ending(yata, told(['phone', 'other', 'laptop'], steps))).toBe('abx');
+  expect(getConvergedText(yata, createSyncedScript(['laptop', 'other', 'phone'], steps))).toBe(
+    'axb',
+  );
+  expect(getConvergedText(yata, createSyncedScript(['phone', 'other', 'laptop'], steps))).toBe(
+    'abx',
+  );
 });
 
 test('three replicas are enough to tell Fugue and FugueMax apart', () => {
-  const script = told(
+  const script = createSyncedScript(
     ['a', 'c', 'b'],
     [
       { replica: 'a', at: 0, insert: 'A' },
@@ -56,12 +60,12 @@ test('three replicas are enough to tell Fugue and FugueMax apart', () => {
       { replica: 'b', at: { after: 'A' }, insert: 'Y' },
     ],
   );
-  expect(ending(fugue, script)).toBe('AXYCB');
-  expect(ending(fugueMax, script)).toBe('AYXCB');
+  expect(getConvergedText(fugue, script)).toBe('AXYCB');
+  expect(getConvergedText(fugueMax, script)).toBe('AYXCB');
 });
 
-test('Fugue tears W from the letter that it was typed before, and FugueMax does not', () => {
-  const script = told(
+test('Fugue separates W from its right origin, and FugueMax does not', () => {
+  const script = createSyncedScript(
     ['l', 'y', 'z', 'w', 'x'],
     [
       { replica: 'z', at: 0, insert: 'Z' },
@@ -76,18 +80,20 @@ test('Fugue tears W from the letter that it was typed before, and FugueMax does 
       { replica: 'w', at: { after: 'L' }, insert: 'W' },
     ],
   );
-  expect(ending(fugue, script)).toBe('LWXYZ');
-  expect(ending(fugueMax, script)).toBe('LXWYZ');
+  expect(getConvergedText(fugue, script)).toBe('LWXYZ');
+  expect(getConvergedText(fugueMax, script)).toBe('LXWYZ');
 });
 
-test('a causal tree does not interleave what clocks tell apart', () => {
+test('a causal tree does not interleave words with disjoint timestamps', () => {
   const steps: readonly ScriptStep[] = [
     { replica: 'early', at: 0, type: 'bread', backward: true },
     { replica: 'late', at: 0, insert: '....' },
     { replica: 'late', at: 0, delete: 4 },
     { replica: 'late', at: 0, type: 'cakes', backward: true },
   ];
-  expect(ending(causalTree, told(['early', 'late'], steps))).toBe('cakesbread');
+  expect(getConvergedText(causalTree, createSyncedScript(['early', 'late'], steps))).toBe(
+    'cakesbread',
+  );
 });
 
 /** Four letters at three replicas are the fewest that tell the two apart. */
@@ -101,9 +107,9 @@ test('Fugue and FugueMax differ in four letters already', () => {
       { replica: 'Ben', at: 0, insert: 'B' },
       { send: ['Ben', 'Ada'] },
       { replica: 'Ada', at: { after: 'A' }, insert: 'X' },
-      ...everybodySyncs(['Ada', 'Ben', 'Cleo']),
+      ...createFullSync(['Ada', 'Ben', 'Cleo']),
     ],
   };
-  expect(textsOf(playAll(fugue, script))).toEqual(['AXCB', 'AXCB', 'AXCB']);
-  expect(textsOf(playAll(fugueMax, script))).toEqual(['ACXB', 'ACXB', 'ACXB']);
+  expect(getTexts(runScript(fugue, script))).toEqual(['AXCB', 'AXCB', 'AXCB']);
+  expect(getTexts(runScript(fugueMax, script))).toEqual(['ACXB', 'ACXB', 'ACXB']);
 });

@@ -1,52 +1,65 @@
-import { type Algorithm, textOf } from './algorithm.ts';
-import { begin, deleteAt, insertAfter, insertAt, type Network, send, sync } from './replica.ts';
+import { type Algorithm, getText } from './algorithm.ts';
+import {
+  createNetwork,
+  deleteAt,
+  insertAfter,
+  insertAt,
+  type Network,
+  send,
+  sync,
+} from './replica.ts';
 
 /**
- * Where to type: at an index among the visible characters, or behind a text
- * that the replica shows exactly once. After an interleaved merge an index
- * means another place in each algorithm; a text that stayed whole does not.
+ * Position of an edit: a visible index, or the end of a substring that occurs exactly once. After
+ * an interleaved merge an index means another position in each algorithm; an intact substring does
+ * not.
  */
-export type At = number | { readonly after: string };
+export type ScriptPosition = number | { readonly after: string };
 
-/** One line of a story: the same keystrokes for every algorithm. */
+/** Edit or delivery, independent of the algorithm. Replicas are identified by name. */
 export type ScriptStep =
-  | { readonly replica: string; readonly at: At; readonly insert: string }
-  | { readonly replica: string; readonly at: At; readonly delete: number }
+  | { readonly replica: string; readonly at: ScriptPosition; readonly insert: string }
+  | { readonly replica: string; readonly at: ScriptPosition; readonly delete: number }
   | {
       readonly replica: string;
-      readonly at: At;
+      readonly at: ScriptPosition;
       readonly type: string;
-      /** The last letter first, each before the one typed before it. */
+      /**
+       * Marks `type` as typed in reverse: the last character first, each before the previous one.
+       */
       readonly backward: true;
     }
-  /** One way. */
+  /** Delivers to the second replica every operation that the first has and the second lacks. */
   | { readonly send: readonly [string, string] }
-  /** Both ways. */
+  /** Like `send`, in both directions. */
   | { readonly sync: readonly [string, string] };
 
 export interface Script {
-  /** The first has the lowest id. */
+  /** Replica names, lowest ID first. */
   readonly replicas: readonly string[];
   readonly steps: readonly ScriptStep[];
 }
 
-/** Made when it is needed, since a page waits for it some 20 ms. */
+/** Created lazily, since that blocks a page for some 20 ms. */
 let segmenter: Intl.Segmenter | undefined;
 
-/** A text as its graphemes, so that an emoji stays whole. */
-export function graphemes(text: string): readonly string[] {
+/** Splits a text into graphemes, so that an emoji stays whole. */
+export function splitGraphemes(text: string): readonly string[] {
   if (/^[ -~]*$/.test(text)) return [...text];
   segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
 
-/** Every state of a story, the empty one first. Throws with the number of the step, from 1. */
-export function* play(algorithm: Algorithm, script: Script): Generator<Network, Network, void> {
-  let network = begin(algorithm, script.replicas.length);
+/** Yields the empty network, then the one after each step. Errors name the step, from 1. */
+export function* stepThroughScript(
+  algorithm: Algorithm,
+  script: Script,
+): Generator<Network, Network, void> {
+  let network = createNetwork(algorithm, script.replicas.length);
   yield network;
   for (const [index, step] of script.steps.entries()) {
     try {
-      network = take(network, script.replicas, step);
+      network = applyStep(network, script.replicas, step);
     } catch (error) {
       throw new Error(`Step ${index + 1}: ${error instanceof Error ? error.message : error}`);
     }
@@ -55,28 +68,30 @@ export function* play(algorithm: Algorithm, script: Script): Generator<Network, 
   return network;
 }
 
-/** Where a story ends. */
-export function playAll(algorithm: Algorithm, script: Script): Network {
-  const story = play(algorithm, script);
+/** Returns the network after the last step. */
+export function runScript(algorithm: Algorithm, script: Script): Network {
+  const states = stepThroughScript(algorithm, script);
   for (;;) {
-    const { done, value } = story.next();
+    const { done, value } = states.next();
     if (done) return value;
   }
 }
 
-function take(network: Network, names: readonly string[], step: ScriptStep): Network {
-  const number = (name: string) => {
+function applyStep(network: Network, names: readonly string[], step: ScriptStep): Network {
+  const getReplicaIndex = (name: string) => {
     const r = names.indexOf(name);
     if (r < 0) throw new Error(`There is no replica ${name}; there are ${names.join(', ')}.`);
     return r;
   };
-  if ('send' in step) return send(network, number(step.send[0]), number(step.send[1]));
-  if ('sync' in step) return sync(network, number(step.sync[0]), number(step.sync[1]));
-  const r = number(step.replica);
-  const at = indexIn(textOf(network.replicas[r]!.doc), step.at);
+  if ('send' in step)
+    return send(network, getReplicaIndex(step.send[0]), getReplicaIndex(step.send[1]));
+  if ('sync' in step)
+    return sync(network, getReplicaIndex(step.sync[0]), getReplicaIndex(step.sync[1]));
+  const r = getReplicaIndex(step.replica);
+  const at = resolvePosition(getText(network.replicas[r]!.doc), step.at);
   if ('insert' in step) return typeForward(network, r, at, step.insert);
   if ('type' in step) {
-    return graphemes(step.type).reduceRight(
+    return splitGraphemes(step.type).reduceRight(
       (before, value) => insertAt(before, r, at, value),
       network,
     );
@@ -86,10 +101,10 @@ function take(network: Network, names: readonly string[], step: ScriptStep): Net
   return after;
 }
 
-/** Each letter behind the one typed before it. */
+/** Inserts a text at replica `r`, each grapheme after the previous one. */
 export function typeForward(network: Network, r: number, at: number, text: string): Network {
   let after = network;
-  graphemes(text).forEach((value, i) => {
+  splitGraphemes(text).forEach((value, i) => {
     if (i === 0) after = insertAt(after, r, at, value);
     else {
       const { log } = after.replicas[r]!;
@@ -99,11 +114,11 @@ export function typeForward(network: Network, r: number, at: number, text: strin
   return after;
 }
 
-function indexIn(text: string, at: At): number {
+function resolvePosition(text: string, at: ScriptPosition): number {
   if (typeof at === 'number') return at;
   const start = text.indexOf(at.after);
   if (start < 0 || text.indexOf(at.after, start + 1) >= 0) {
     throw new Error(`“${at.after}” must occur exactly once, and the text is “${text}”.`);
   }
-  return graphemes(text.slice(0, start + at.after.length)).length;
+  return splitGraphemes(text.slice(0, start + at.after.length)).length;
 }

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import type { Algorithm } from './algorithm.ts';
 import { causalTree } from './plain/index.ts';
-import { textsOf } from './replica.ts';
-import { playAll, type Script, type ScriptStep } from './script.ts';
-import { ownEditors } from './testing/editors.ts';
-import { type Editors, editedWordHistory, firstDifference } from './testing/histories.ts';
+import { getTexts } from './replica.ts';
+import { runScript, type Script, type ScriptStep } from './script.ts';
+import { plainEditors } from './testing/editors.ts';
+import { type Editors, editedWordHistory, findFirstDifference } from './testing/histories.ts';
 import { dropChildren, reattachToParent, reattachToRoot } from './wrong-deletes.ts';
 
-const tell = (algorithm: Algorithm, steps: readonly ScriptStep[]) => {
+const runSteps = (algorithm: Algorithm, steps: readonly ScriptStep[]) => {
   const script: Script = { replicas: ['Ada', 'Ben', 'Cleo'], steps };
-  return textsOf(playAll(algorithm, script));
+  return getTexts(runScript(algorithm, script));
 };
 
 /** Both have “cat”. Ada deletes the a while Ben types behind it. */
@@ -22,21 +22,21 @@ const deletedUnderneath: readonly ScriptStep[] = [
 ];
 
 test('with a tombstone, a letter stays where it was typed when the one before it goes', () => {
-  expect(tell(causalTree, deletedUnderneath).slice(0, 2)).toEqual(['crt', 'crt']);
+  expect(runSteps(causalTree, deletedUnderneath).slice(0, 2)).toEqual(['crt', 'crt']);
 });
 
 test('deleting the children too loses the rest of the word, and what somebody else types', () => {
-  expect(tell(dropChildren, deletedUnderneath.slice(0, 3))[0]).toBe('c');
-  expect(tell(dropChildren, deletedUnderneath).slice(0, 2)).toEqual(['c', 'c']);
+  expect(runSteps(dropChildren, deletedUnderneath.slice(0, 3))[0]).toBe('c');
+  expect(runSteps(dropChildren, deletedUnderneath).slice(0, 2)).toEqual(['c', 'c']);
 });
 
 test('reattaching to the root makes letters jump to the start', () => {
-  expect(tell(reattachToRoot, deletedUnderneath.slice(0, 3))[0]).toBe('tc');
-  expect(tell(reattachToRoot, deletedUnderneath).slice(0, 2)).toEqual(['rtc', 'rtc']);
+  expect(runSteps(reattachToRoot, deletedUnderneath.slice(0, 3))[0]).toBe('tc');
+  expect(runSteps(reattachToRoot, deletedUnderneath).slice(0, 2)).toEqual(['rtc', 'rtc']);
 });
 
 test('reattaching to the parent leaves the two with different texts', () => {
-  expect(tell(reattachToParent, deletedUnderneath).slice(0, 2)).toEqual(['rct', 'crt']);
+  expect(runSteps(reattachToParent, deletedUnderneath).slice(0, 2)).toEqual(['rct', 'crt']);
 });
 
 test('reattaching to the parent makes a letter jump over its new siblings', () => {
@@ -48,26 +48,25 @@ test('reattaching to the parent makes a letter jump over its new siblings', () =
     { replica: 'Ben', at: 3, insert: 'd' },
     { replica: 'Ben', at: 2, delete: 1 },
   ];
-  expect(tell(causalTree, steps)[1]).toBe('abd');
-  expect(tell(reattachToParent, steps)[1]).toBe('adb');
+  expect(runSteps(causalTree, steps)[1]).toBe('abd');
+  expect(runSteps(reattachToParent, steps)[1]).toBe('adb');
 });
 
-/** In how many of random histories replicas end up apart. */
-function apart(algorithm: Algorithm): number {
+function countDivergentHistories(algorithm: Algorithm): number {
   let count = 0;
   for (let seed = 1; seed <= 300; seed++) {
-    const history = editedWordHistory(seed, { replicas: 3, deletes: true });
+    const history = editedWordHistory(seed, { replicas: 3, hasDeletions: true });
     // One set of editors is enough: nothing is compared but its own replicas.
-    const editors = ownEditors(algorithm)(3);
+    const editors = plainEditors(algorithm)(3);
     const idle: Editors = { ...editors, insert() {}, erase() {}, send() {} };
-    if (firstDifference(history, editors, idle)) count += 1;
+    if (findFirstDifference(history, editors, idle)) count += 1;
   }
   return count;
 }
 
-test('of the three only reattaching to the parent lets replicas end up apart', () => {
-  expect(apart(dropChildren)).toBe(0);
-  expect(apart(reattachToRoot)).toBe(0);
-  expect(apart(reattachToParent)).toBeGreaterThan(0);
-  expect(apart(causalTree)).toBe(0);
+test('only reattaching to the parent makes replicas diverge', () => {
+  expect(countDivergentHistories(dropChildren)).toBe(0);
+  expect(countDivergentHistories(reattachToRoot)).toBe(0);
+  expect(countDivergentHistories(reattachToParent)).toBeGreaterThan(0);
+  expect(countDivergentHistories(causalTree)).toBe(0);
 });

@@ -1,82 +1,88 @@
 import {
   type Algorithm,
   type Doc,
-  type Element,
   type Id,
   type Insert,
-  keyOf,
-  sameId,
+  isSameId,
+  type ListElement,
+  toKey,
 } from './algorithm.ts';
 import { causalTree } from './plain/index.ts';
 
 /**
- * Three ways to delete from a causal tree without leaving a tombstone, each to
- * be tried and seen failing. None keeps a trace of what it deleted, so each also
- * has to say what becomes of a letter that arrives when its parent is gone.
+ * Three deliberately faulty ways to delete from a causal tree without a tombstone. None keeps a
+ * trace of a deleted element, so each also has to handle an insertion whose parent is missing.
  */
 
-function has(doc: Doc, id: Id | null): boolean {
-  return id === null || doc.some((element) => sameId(element.id, id));
+function hasElement(doc: Doc, id: Id | null): boolean {
+  return id === null || doc.some((element) => isSameId(element.id, id));
 }
 
-/** With another parent: everything is sorted in again among its new siblings. */
-function replant(doc: Doc, moved: (element: Element) => Id | null): Doc {
-  let planted: Doc = [];
+/** Reinserts all elements under the parents that `getParent` returns. */
+function rebuildTree(doc: Doc, getParent: (element: ListElement) => Id | null): Doc {
+  let rebuilt: Doc = [];
   // Parents before their children: a letter is later than what it was typed behind.
   for (const element of doc.toSorted((a, b) => a.time - b.time)) {
-    const insert: Insert = { ...element, kind: 'insert', parent: moved(element) };
-    planted = causalTree.integrate(planted, insert).doc;
+    const insert: Insert = { ...element, kind: 'insert', parent: getParent(element) };
+    rebuilt = causalTree.integrate(rebuilt, insert).doc;
   }
-  return planted;
+  return rebuilt;
 }
 
 /** A letter whose parent is gone becomes a child of the root. */
-function underRoot(doc: Doc, insert: Insert) {
-  return causalTree.integrate(doc, has(doc, insert.parent) ? insert : { ...insert, parent: null });
+function integrateOrphanAtRoot(doc: Doc, insert: Insert) {
+  return causalTree.integrate(
+    doc,
+    hasElement(doc, insert.parent) ? insert : { ...insert, parent: null },
+  );
 }
 
-/** Whatever was typed behind the letter goes with it, by whomever it was typed. */
+/** Deletes an element with its whole subtree, including other authors' insertions. */
 export const dropChildren: Algorithm = {
   ...causalTree,
   id: 'drop-children',
   title: 'Delete the children too',
   integrate: (doc, insert) =>
-    has(doc, insert.parent) ? causalTree.integrate(doc, insert) : { doc, steps: [] },
+    hasElement(doc, insert.parent) ? causalTree.integrate(doc, insert) : { doc, steps: [] },
   remove(doc, target) {
-    const dropped = new Set([keyOf(target)]);
+    const dropped = new Set([toKey(target)]);
     // In preorder a parent comes before its children.
     return doc.filter(({ id, parent }) => {
-      if (parent && dropped.has(keyOf(parent))) dropped.add(keyOf(id));
-      return !dropped.has(keyOf(id));
+      if (parent && dropped.has(toKey(parent))) dropped.add(toKey(id));
+      return !dropped.has(toKey(id));
     });
   },
 };
 
-/** The letter's children become the root's. All agree, and letters jump to the start. */
+/**
+ * Moves a deleted element's children to the root. Replicas converge, but text jumps to the start.
+ */
 export const reattachToRoot: Algorithm = {
   ...causalTree,
   id: 'reattach-to-root',
   title: 'Reattach the children to the root',
-  integrate: underRoot,
+  integrate: integrateOrphanAtRoot,
   remove(doc, target) {
-    const left = doc.filter(({ id }) => !sameId(id, target));
-    return replant(left, ({ parent }) => (sameId(parent, target) ? null : parent));
+    const remaining = doc.filter(({ id }) => !isSameId(id, target));
+    return rebuildTree(remaining, ({ parent }) => (isSameId(parent, target) ? null : parent));
   },
 };
 
 /**
- * The letter's children become its parent's. A replica that gets the deletion
- * first no longer knows who that parent was when a child arrives.
+ * Moves a deleted element's children to its parent. Replicas diverge: one that gets the deletion
+ * first cannot find that parent when a child arrives.
  */
 export const reattachToParent: Algorithm = {
   ...causalTree,
   id: 'reattach-to-parent',
   title: 'Reattach the children to the parent',
-  integrate: underRoot,
+  integrate: integrateOrphanAtRoot,
   remove(doc, target) {
-    const gone = doc.find(({ id }) => sameId(id, target));
-    if (!gone) return doc;
-    const left = doc.filter((element) => element !== gone);
-    return replant(left, ({ parent }) => (sameId(parent, target) ? gone.parent : parent));
+    const removed = doc.find(({ id }) => isSameId(id, target));
+    if (!removed) return doc;
+    const remaining = doc.filter((element) => element !== removed);
+    return rebuildTree(remaining, ({ parent }) =>
+      isSameId(parent, target) ? removed.parent : parent,
+    );
   },
 };

@@ -1,30 +1,32 @@
 <script lang="ts">
 import { withCustomConfig } from '../../../lab/engine.ts';
 import type { FigureControlsProps } from '../../../player/stage.ts';
-import { complaintScenarios, ownComplaint } from '../complaint-scenarios.ts';
+import { complaintScenarios, customComplaint } from '../complaint-scenarios.ts';
 import { CARDS } from '../engine/complaints/cards.ts';
 import type { ComplaintState } from '../engine/complaints/types.ts';
 
-/** From card to card, and to one that is empty. */
+/** Buttons for the next complaint and for a custom case. */
 const { frame, open, controller }: FigureControlsProps = $props();
-const now = $derived((frame as { state: ComplaintState }).state);
-const at = $derived(CARDS.findIndex(({ id }) => id === now.config.card));
-const own = $derived(now.config.own);
+const current = $derived((frame as { state: ComplaintState }).state);
+const cardIndex = $derived(CARDS.findIndex(({ id }) => id === current.config.card));
+const customCase = $derived(current.config.own);
 
-/** The same texts, compared by other pieces. */
+/** Merges the same texts again with another diff granularity. */
 async function compareBy(typed: 'letters' | 'words') {
-  await open(withCustomConfig(ownComplaint, { ...now.config, own: { ...own!, typed } }));
+  await open(
+    withCustomConfig(customComplaint, { ...current.config, own: { ...customCase!, typed } }),
+  );
   controller?.playToEnd('end');
 }
 </script>
 
 <div class="figure-controls" role="group" aria-label="Complaints">
-  <button type="button" class="button" class:main={now.shown === 'verdict'} onclick={() => open(complaintScenarios[(at + 1) % CARDS.length]!)}>{own ? 'Back to the complaints' : 'Next complaint'}</button>
-  {#if own && now.shown !== 'wishes' && now.otherwise}
-    <button type="button" class="button" onclick={() => compareBy(own.typed === 'letters' ? 'words' : 'letters')}>{own.typed === 'letters' ? 'Whole words were typed' : 'Single letters were typed'}</button>
-  {:else if !own}
-    <span class="hint">{at + 1} of {CARDS.length}</span>
-    <button type="button" class="button" onclick={() => open(ownComplaint)}>Type my own case</button>
+  <button type="button" class="button" class:main={current.phase === 'verdict'} onclick={() => open(complaintScenarios[(cardIndex + 1) % CARDS.length]!)}>{customCase ? 'Back to the complaints' : 'Next complaint'}</button>
+  {#if customCase && current.phase !== 'wishes' && current.alternativeTexts}
+    <button type="button" class="button" onclick={() => compareBy(customCase.typed === 'letters' ? 'words' : 'letters')}>{customCase.typed === 'letters' ? 'Whole words were typed' : 'Single letters were typed'}</button>
+  {:else if !customCase}
+    <span class="hint">{cardIndex + 1} of {CARDS.length}</span>
+    <button type="button" class="button" onclick={() => open(customComplaint)}>Type my own case</button>
   {/if}
 </div>
 

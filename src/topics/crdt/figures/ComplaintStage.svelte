@@ -2,78 +2,78 @@
 import Stage from '../../../drawing/Stage.svelte';
 import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { cardOf } from '../engine/complaints/cards.ts';
+import { toSingleLine } from '../engine/complaints/captions.ts';
+import { findCard } from '../engine/complaints/cards.ts';
 import type { ComplaintState } from '../engine/complaints/types.ts';
-import { onOneLine } from '../engine/complaints/words.ts';
-import Answers from './complaint/Answers.svelte';
-import { answersOf, groupsOf, wishesOf } from './complaint/complaint-view.ts';
+import CustomCaseForm from './complaint/CustomCaseForm.svelte';
+import { groupResultCells, layOutEdits, listResultCells } from './complaint/complaint-view.ts';
 import Letters from './complaint/Letters.svelte';
-import OwnCase from './complaint/OwnCase.svelte';
+import MergeResults from './complaint/MergeResults.svelte';
 import Verdict from './complaint/Verdict.svelte';
 
-/** A merge that somebody complains of. The reader says what it should be, and then sees what it is. */
+/** Stage for a reported merge: the reader picks the expected text, and then sees the results. */
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as ComplaintState);
-const card = $derived(cardOf(now.config.card));
-const wishes = $derived(wishesOf(now));
-const says = $derived(
+const current = $derived(frame.state as ComplaintState);
+const card = $derived(findCard(current.config.card));
+const layout = $derived(layOutEdits(current));
+const descriptions = $derived(
   card
-    ? [card.ada.says, card.ben.says]
-    : [now.config.own!.ada, now.config.own!.ben].map((text) => `makes it “${text}”`),
+    ? [card.ada.description, card.ben.description]
+    : [current.config.own!.ada, current.config.own!.ben].map((text) => `makes it “${text}”`),
 );
-const isAsking = $derived(now.shown === 'wishes');
+const isAsking = $derived(current.phase === 'wishes');
 
 /** CSS pixels. */
 const HEIGHT = 318;
-const ANSWERS = 178;
-const VERDICT = 272;
+const RESULTS_Y = 178;
+const BLAME_Y = 272;
 
-let over = $state<HTMLElement>();
+let overlayElement = $state<HTMLElement>();
 
 /** The guess is a part of the run from its start, so that a link holds it. */
-async function guessed(guess: string) {
-  over?.closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
-  await controller?.open(withCustomConfig(scenario, { ...now.config, guess }));
+async function submitGuess(guess: string) {
+  overlayElement?.closest<HTMLElement>('section.figure')?.focus({ preventScroll: true });
+  await controller?.open(withCustomConfig(scenario, { ...current.config, guess }));
   controller?.playToEnd('through');
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={HEIGHT} overlay={presses}>
+<Stage label={scenario.engine.caption(current, frame.events)} height={HEIGHT} overlay={presses}>
   {#snippet picture()}
     {#if card || !isAsking}
-      <g class="wide"><Letters {wishes} {says} room={680} widest={38} /></g>
-      <g class="narrow"><Letters {wishes} {says} room={300} widest={26} /></g>
+      <g class="wide"><Letters {layout} {descriptions} maxWidth={680} maxLetterWidth={38} /></g>
+      <g class="narrow"><Letters {layout} {descriptions} maxWidth={300} maxLetterWidth={26} /></g>
     {:else}
-      <!-- As on paper; the fields lie over it. -->
+      <!-- Static placeholders, which the form's fields cover. -->
       {#each [0, 50, 100, 150] as y (y)}<rect class="well" x="104" {y} width="50%" height="44" rx="6" />{/each}
     {/if}
     {#if !isAsking}
-      {@const verdict = now.shown === 'verdict' ? now.verdict : null}
+      {@const verdict = current.phase === 'verdict' ? current.blame : null}
       <g class="wide">
-        <Answers name="wide" answers={answersOf(now)} across={now.wanted === null ? 5 : 6} y={ANSWERS} height={66} libraries />
-        {#if now.wanted !== null}<Verdict name="wide" {verdict} y={VERDICT - 12} />{/if}
+        <MergeResults name="wide" cells={listResultCells(current)} columns={current.expectedText === null ? 5 : 6} y={RESULTS_Y} height={66} showLibraries />
+        {#if current.expectedText !== null}<Verdict name="wide" {verdict} y={BLAME_Y - 12} />{/if}
       </g>
       <g class="narrow">
-        <Answers name="narrow" answers={groupsOf(now)} across={2} y={ANSWERS} height={46} />
-        <Verdict name="narrow" {verdict} y={VERDICT} alone />
+        <MergeResults name="narrow" cells={groupResultCells(current)} columns={2} y={RESULTS_Y} height={46} />
+        <Verdict name="narrow" {verdict} y={BLAME_Y} isCompact />
       </g>
     {/if}
   {/snippet}
 </Stage>
 
 {#snippet presses()}
-  <section bind:this={over}>
+  <section bind:this={overlayElement}>
     {#if card}
       <p><span>Reported as</span> <a href="https://github.com/{card.report.repository}/issues/{card.report.number}">{card.report.repository}#{card.report.number}</a></p>
       {#if controller && isAsking}
-        <ul style:top="{ANSWERS}px" aria-label="What it should say">
-          {#each card.guesses as guess (guess)}
-            <li><button type="button" class="button" data-name="guess" onclick={() => guessed(guess)}>{onOneLine(guess)}</button></li>
+        <ul style:top="{RESULTS_Y}px" aria-label="What it should say">
+          {#each card.guessOptions as guess (guess)}
+            <li><button type="button" class="button" data-name="guess" onclick={() => submitGuess(guess)}>{toSingleLine(guess)}</button></li>
           {/each}
         </ul>
       {/if}
     {:else if isAsking}
-      <OwnCase {now} {scenario} play={controller} />
+      <CustomCaseForm {current} {scenario} {controller} />
     {:else}
       <p>Two texts were compared to find what was typed.</p>
     {/if}

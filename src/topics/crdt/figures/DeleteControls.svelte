@@ -4,46 +4,50 @@ import { formatInteger } from '../../../lab/format.ts';
 import { runInSlices } from '../../../lab/slices.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { FigureControlsProps } from '../../../player/stage.ts';
-import { type DeletingFrame, failingScenario } from '../delete-scenarios.ts';
-import { GUARANTEES, type Guarantee, searchDeletes, smallLab } from '../engine/deleting/search.ts';
+import { createCounterexampleScenario, type DeletingFrame } from '../delete-scenarios.ts';
+import { RULE_NAMES } from '../engine/deleting/captions.ts';
+import {
+  createSearchConfig,
+  GUARANTEES,
+  type Guarantee,
+  searchDeletes,
+} from '../engine/deleting/search.ts';
 import type { DeleteRule } from '../engine/deleting/types.ts';
-import { RULE_NAMES } from '../engine/deleting/words.ts';
-import { type Found, foundOf } from './delete-found.ts';
+import { type SearchSummary, summarizeSearch } from './search-summary.ts';
 
 /** Searches every small history by the rule in the picture for the shortest that fails. */
 const { open, frame }: FigureControlsProps = $props();
 const rule = $derived((frame as DeletingFrame | undefined)?.state.rule ?? 'tombstone');
 
 const job = new Job<ExploreProgress>();
-let found = $state.raw<readonly Found[]>([]);
-/** The rule that was searched. */
-let searched = $state<DeleteRule | null>(null);
+let summaries = $state.raw<readonly SearchSummary[]>([]);
+let searchedRule = $state<DeleteRule | null>(null);
 
 function search() {
-  const asked = rule;
-  found = [];
-  searched = asked;
+  const requestedRule = rule;
+  summaries = [];
+  searchedRule = requestedRule;
   job.start(async (_, onProgress, signal) => {
-    const run = (kept: readonly Guarantee[]) =>
-      runInSlices(searchDeletes(smallLab(asked), kept), {
+    const run = (guarantees: readonly Guarantee[]) =>
+      runInSlices(searchDeletes(createSearchConfig(requestedRule), guarantees), {
         onProgress,
         isCancelled: () => signal.aborted,
       });
-    // A rule that keeps all of them has been searched once for all.
-    const together = await run(GUARANTEES);
+    // One search is enough for a rule that keeps all guarantees.
+    const combined = await run(GUARANTEES);
     for (const guarantee of GUARANTEES) {
-      const result = together.violation ? await run([guarantee]) : together;
-      if (!signal.aborted) found = [...found, foundOf(guarantee, result)];
+      const result = combined.violation ? await run([guarantee]) : combined;
+      if (!signal.aborted) summaries = [...summaries, summarizeSearch(guarantee, result)];
     }
   });
 }
 
-function play({ guarantee, actions }: Found) {
-  if (!actions || !searched) return;
-  const title = `Found: ${RULE_NAMES[searched].toLowerCase()}, ${actions.length} steps`;
+function openCounterexample({ guarantee, actions }: SearchSummary) {
+  if (!actions || !searchedRule) return;
+  const title = `Found: ${RULE_NAMES[searchedRule].toLowerCase()}, ${actions.length} steps`;
   open(
-    failingScenario(searched, actions, {
-      id: `local-${searched}-${guarantee.replaceAll(' ', '-')}`,
+    createCounterexampleScenario(searchedRule, actions, {
+      id: `local-${searchedRule}-${guarantee.replaceAll(' ', '-')}`,
       title,
     }),
   );
@@ -58,12 +62,12 @@ function play({ guarantee, actions }: Found) {
     <button type="button" class="main" onclick={search}>Find the shortest failure</button>
     <span class="hint">by the rule: {RULE_NAMES[rule].toLowerCase()}</span>
   {/if}
-  {#if found.length > 0}
+  {#if summaries.length > 0}
     <ul role="status">
-      {#each found as result (result.guarantee)}
+      {#each summaries as result (result.guarantee)}
         <li class:bad={result.actions}>
-          <span>{result.words}</span>
-          {#if result.actions}<button type="button" onclick={() => play(result)}>Play it</button>{/if}
+          <span>{result.description}</span>
+          {#if result.actions}<button type="button" onclick={() => openCounterexample(result)}>Play it</button>{/if}
         </li>
       {/each}
     </ul>

@@ -2,83 +2,90 @@
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import type { DeletingFrame } from '../delete-scenarios.ts';
-import { deleteView, offers } from './delete-view.ts';
+import { createDeleteView, listEditOptions } from './delete-view.ts';
 import Branches from './tree/Branches.svelte';
 import Leaves from './tree/Leaves.svelte';
-import { stepIn } from './tree/places.ts';
-import { rowsOf } from './tree/rows.ts';
+import { fitRowHeight } from './tree/layout.ts';
+import { layOutRows } from './tree/rows.ts';
 
-/** A rule of deletion, what it does to each copy’s tree, and which promises it keeps. */
+/** Stage with each replica’s tree under a deletion rule, and the guarantees that hold. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const run = $derived(frames as readonly DeletingFrame[]);
-const here = $derived(run[frame.index]!);
-const view = $derived(deleteView(here));
+const currentFrame = $derived(run[frame.index]!);
+const view = $derived(createDeleteView(currentFrame));
 /** The letter that a reader has picked in one of the copies. */
 let picked = $state.raw<{ readonly copy: number; readonly key: string } | null>(null);
-/** Those that are pointed to, which light up everywhere. */
-let lit = $state.raw<readonly string[]>([]);
+/** Keys of the hovered or focused letters, highlighted in all trees. */
+let highlightedKeys = $state.raw<readonly string[]>([]);
 
 /** CSS pixels. */
-const HEAD = 24;
-const ROOM = 190;
-const most = $derived(
+const HEADER_HEIGHT = 24;
+const TREE_HEIGHT = 190;
+const maxRows = $derived(
   Math.max(
     5,
-    ...run.flatMap((of) => deleteView(of).copies.map(({ tree }) => rowsOf(tree).rows.length)),
+    ...run.flatMap((of) =>
+      createDeleteView(of).replicas.map(({ tree }) => layOutRows(tree).rows.length),
+    ),
   ),
 );
 const trees = $derived(
-  view.copies.map(({ tree }, copy) => ({
+  view.replicas.map(({ tree }, copy) => ({
     copy,
-    tree: rowsOf(tree),
-    rule: tree.rules[0] ?? [],
-    place: { left: (copy * 100) / view.copies.length, top: HEAD, step: stepIn(ROOM, most) },
+    tree: layOutRows(tree),
+    rule: tree.ruleVariants[0] ?? [],
+    place: {
+      left: (copy * 100) / view.replicas.length,
+      top: HEADER_HEIGHT,
+      rowHeight: fitRowHeight(TREE_HEIGHT, maxRows),
+    },
   })),
 );
 /** A letter that is gone cannot stay picked. */
 const chosen = (copy: number) =>
   picked?.copy === copy &&
-  view.copies[copy]!.tree.letters.some(({ key, deleted }) => key === picked!.key && !deleted)
+  view.replicas[copy]!.tree.letters.some(({ key, deleted }) => key === picked!.key && !deleted)
     ? picked.key
     : null;
-const lost = (copy: number) => view.copies[copy]!.gone.filter((letter) => letter.lost);
+const lost = (copy: number) =>
+  view.replicas[copy]!.removedLetters.filter((letter) => letter.isLost);
 const pick = (copy: number, key: string) =>
   (picked = picked?.copy === copy && picked.key === key ? null : { copy, key });
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + ROOM + 38} overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 38} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { copy, tree, place, rule } (copy)}
-      {@const { name } = view.copies[copy]!.author}
+      {@const { name } = view.replicas[copy]!.author}
       <text class="lane" x="{place.left}%" y="15">{name}’s copy</text>
-      <Branches name={copy} {tree} {place} />
+      <Branches name={copy} {tree} layout={place} />
       {@const gone = lost(copy).map(({ value }) => value)}
-      <text class="small" class:lost={gone.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={HEAD + ROOM + 14}>
+      <text class="small" class:lost={gone.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
         {#each gone.length > 0 ? [`lost: ${gone.join(' ')}`] : rule as line, i (i)}<tspan x="{place.left}%" dy={i * 17}>{line}</tspan>{/each}
       </text>
     {/each}
   {/snippet}
   {#snippet panel()}
     <ul class="promises">
-      {#each view.guarantees as { words, kept } (words)}<li class:broken={!kept}>{kept ? '✓' : '✗'} {words}</li>{/each}
+      {#each view.guarantees as { label, holds } (label)}<li class:broken={!holds}>{holds ? '✓' : '✗'} {label}</li>{/each}
     </ul>
-    <p><strong>{view.verdict}</strong></p>
+    <p><strong>{view.status}</strong></p>
     <div class="choices" role="group" aria-label="Deleting a letter">
       <span>Deleting a letter:</span>
-      {#each view.rules as { rule, name, chosen: current } (rule)}
+      {#each view.rules as { rule, name, isSelected: current } (rule)}
         <button type="button" class="told" data-name="rule-{rule}" aria-pressed={current} disabled={!controller} onclick={() => !current && controller?.act({ type: 'rule', rule })}><span>{name}</span></button>
       {/each}
     </div>
     {#if controller}
       <div class="copies">
-        {#each view.copies as { author, waiting }, copy (author.place)}
+        {#each view.replicas as { author, undelivered }, copy (author.index)}
           <section>
             <h3>{author.name}</h3>
-            {#each waiting as { key, deletion, value, ready, says, action } (`${key} ${deletion}`)}
-              <button type="button" data-name="deliver-{copy}-{key}" disabled={!ready} onclick={() => controller.act(action)}>Deliver {deletion ? `the deletion of ${value}` : value}<span class="visually-hidden">. {says}</span></button>
+            {#each undelivered as { key, isDeletion, value, isDeliverable, description, action } (`${key} ${isDeletion}`)}
+              <button type="button" data-name="deliver-{copy}-{key}" disabled={!isDeliverable} onclick={() => controller.act(action)}>Deliver {isDeletion ? `the deletion of ${value}` : value}<span class="visually-hidden">. {description}</span></button>
             {/each}
-            {#each offers(here.state, copy, chosen(copy)) as { action, text, says }, i (says)}
-              <button type="button" data-name="offer-{copy}-{i}" onclick={() => controller.act(action)}>{text}<span class="visually-hidden">. {says}</span></button>
+            {#each listEditOptions(currentFrame.state, copy, chosen(copy)) as { action, text, description }, i (description)}
+              <button type="button" data-name="offer-{copy}-{i}" onclick={() => controller.act(action)}>{text}<span class="visually-hidden">. {description}</span></button>
             {/each}
             {#if chosen(copy) === null}<span class="soft">or press a letter of the tree</span>{/if}
           </section>
@@ -92,11 +99,11 @@ const pick = (copy: number, key: string) =>
   {#each trees as { copy, tree, place } (copy)}
     <Leaves
       name={copy}
-      label="{view.copies[copy]!.author.name}’s letters"
+      label="{view.replicas[copy]!.author.name}’s letters"
       {tree}
-      {place}
-      lit={[...lit, chosen(copy) ?? '']}
-      onlight={(keys) => (lit = keys)}
+      layout={place}
+      highlightedKeys={[...highlightedKeys, chosen(copy) ?? '']}
+      onhighlight={(keys) => (highlightedKeys = keys)}
       onpick={(key) => pick(copy, key)}
     />
   {/each}

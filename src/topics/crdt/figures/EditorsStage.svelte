@@ -1,54 +1,53 @@
 <script lang="ts">
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import type { SessionFrame } from '../told.ts';
-import Desk from './writing/Desk.svelte';
+import type { SessionFrame } from '../scripted-session.ts';
+import EditorPair from './writing/EditorPair.svelte';
 import Invite from './writing/Invite.svelte';
-import { linesOf } from './writing/lines.ts';
-import Others from './writing/Others.svelte';
-import Slip from './writing/Slip.svelte';
+import ListCard from './writing/ListCard.svelte';
+import { listLines } from './writing/lines.ts';
+import OtherAlgorithms from './writing/OtherAlgorithms.svelte';
 import type { Sharing } from './writing/sharing.svelte.ts';
 
-/** A text that two people write in, and what other algorithms make of the same keys. */
+/** Stage with two editors for one text, and the results of other algorithms for the same edits. */
 const { frame, scenario, controller }: StageProps = $props();
-const here = $derived((frame as SessionFrame).state);
-/** The one whose text is in the editors. */
+const current = $derived((frame as SessionFrame).state);
+/** Index of the algorithm whose text is in the editors. */
 let algorithm = $state(0);
 let sharing = $state.raw<Sharing>();
-/** Fetched when somebody wants to write from two places. */
+/** Loads the code for sharing with another tab or device on first use. */
 async function share(): Promise<Sharing> {
   const { Sharing } = await import('./writing/sharing.svelte.ts');
-  sharing ??= new Sharing({ play: () => controller!, state: () => here });
+  sharing ??= new Sharing({ getController: () => controller!, getState: () => current });
   return sharing;
 }
 $effect(() => {
-  if (sharing?.over) sharing.leave();
+  if (sharing?.isDetached) sharing.leave();
 });
 
 const HEIGHT = 336;
-const HEAD = 40;
-/** Lines that a slip has room for. */
-const FITTING = 8;
+const HEADER_HEIGHT = 40;
+const MAX_LINES = 8;
 </script>
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && desk} {panel}>
   {#snippet picture()}
-    <!-- Where nothing can be typed, as on paper; the editors lie over it. -->
-    {#each here.config.authors as name, i (name)}
+    <!-- Static fallback, which the editors cover. -->
+    {#each current.config.authors as name, i (name)}
       <text class="strong" x="{i * 51}%" y="24">{name}</text>
-      <Slip name={i} lines={linesOf(here, algorithm, i, FITTING)} x={i * 51} width={49} y={HEAD} height={HEIGHT - HEAD} clip />
+      <ListCard name={i} lines={listLines(current, algorithm, i, MAX_LINES)} x={i * 51} width={49} y={HEADER_HEIGHT} height={HEIGHT - HEADER_HEIGHT} clip />
     {/each}
   {/snippet}
 </Stage>
 
 {#snippet panel()}
-  {#if controller}<Invite {sharing} {share} names={here.config.authors} />{/if}
+  {#if controller}<Invite {sharing} {share} names={current.config.authors} />{/if}
 {/snippet}
 
 {#snippet desk()}
   <section class="over">
-    <div class="desk"><Desk state={here} {algorithm} play={controller!} {sharing} /></div>
-    <Others state={here} {algorithm} onchoose={(other) => (algorithm = other)} />
+    <div class="desk"><EditorPair state={current} {algorithm} controller={controller!} {sharing} /></div>
+    <OtherAlgorithms state={current} {algorithm} onchoose={(other) => (algorithm = other)} />
   </section>
 {/snippet}
 
@@ -65,7 +64,7 @@ const FITTING = 8;
   .desk {
     min-height: 0;
   }
-  /* Before its first press the figure asks, and nothing in it may answer. */
+  /* Hide the results while the figure's opening question is displayed. */
   :global(.inviting) .over > :global(.others) {
     visibility: hidden;
   }

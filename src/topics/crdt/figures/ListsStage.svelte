@@ -3,45 +3,47 @@ import Machine from '../../../drawing/Machine.svelte';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { haveAll } from '../engine/session/words.ts';
-import type { SessionFrame } from '../told.ts';
-import { linesOf } from './writing/lines.ts';
-import Slip, { heightOf } from './writing/Slip.svelte';
+import { isFullySynced } from '../engine/session/captions.ts';
+import type { SessionFrame } from '../scripted-session.ts';
+import ListCard, { getHeight } from './writing/ListCard.svelte';
+import { listLines } from './writing/lines.ts';
 
-/** Two phones with a list each; and once they have met, the one list that two rules make of both. */
+/** Stage with a list on each of two phones; after the sync, the merged list in two algorithms. */
 const { frame, scenario }: StageProps = $props();
-const here = $derived((frame as SessionFrame).state);
-const connected = $derived(here.online.every(Boolean));
+const current = $derived((frame as SessionFrame).state);
+const connected = $derived(current.online.every(Boolean));
 /** Whether the phone that the frame is about has the other’s lines. */
-const met = $derived(connected && frame.events[0]?.kind === 'delivered');
-const both = $derived(met && haveAll(here));
+const hasReceived = $derived(connected && frame.events[0]?.kind === 'delivered');
+const isSynced = $derived(hasReceived && isFullySynced(current));
 
 /** CSS pixels. */
 const HEIGHT = 284;
-const GROUND = 260;
-const PHONE = 112;
+const GROUND_Y = 260;
+const PHONE_WIDTH = 112;
 const TOP = 52;
-/** Shares of the picture. */
-const SLIPS = [14, 54] as const;
-const WIDTH = 32;
+/** Percent of the picture's width. */
+const CARD_LEFTS = [14, 54] as const;
+const CARD_WIDTH = 32;
 
-const merged = $derived([0, 1].map((algorithm) => linesOf(here, algorithm, here.copy)));
-const height = $derived(heightOf(merged[0]!.filter(({ text }) => text).length));
-/** From each line of the left list to the same line of the right one. */
-const threads = $derived(
+const merged = $derived(
+  [0, 1].map((algorithm) => listLines(current, algorithm, current.focusedAuthor)),
+);
+const height = $derived(getHeight(merged[0]!.filter(({ text }) => text).length));
+/** Curves from each line of the left list to the same line of the right one. */
+const connectors = $derived(
   merged[0]!.flatMap((line, i) => {
     const j = merged[1]!.findIndex(({ key }) => key === line.key);
     return line.text
-      ? [{ ...line, d: `M0 ${lineAt(i)}C50 ${lineAt(i)} 50 ${lineAt(j)} 100 ${lineAt(j)}` }]
+      ? [{ ...line, d: `M0 ${getLineY(i)}C50 ${getLineY(i)} 50 ${getLineY(j)} 100 ${getLineY(j)}` }]
       : [];
   }),
 );
-const lineAt = (line: number) => heightOf(line) + 10;
-const titles = $derived(here.networks.slice(0, 2).map(({ algorithm }) => algorithm.title));
+const getLineY = (line: number) => getHeight(line) + 10;
+const titles = $derived(current.networks.slice(0, 2).map(({ algorithm }) => algorithm.title));
 const rows = $derived(
-  here.networks.map(({ algorithm }, i) => ({
+  current.networks.map(({ algorithm }, i) => ({
     title: algorithm.title,
-    list: linesOf(here, i, here.copy)
+    list: listLines(current, i, current.focusedAuthor)
       .map(({ text }) => text)
       .filter(Boolean),
   })),
@@ -50,44 +52,44 @@ const rows = $derived(
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
   {#snippet picture()}
-    <SharedElement name="tunnel" x={connected ? '-50%' : '25%'} y={GROUND}>
+    <SharedElement name="tunnel" x={connected ? '-50%' : '25%'} y={GROUND_Y}>
       <path class="inside" d="M-70 0V-168A70 80 0 0 1 70 -168V0z" />
       <path class="arch" d="M-74 0V-168A74 84 0 0 1 74 -168V0" />
     </SharedElement>
-    {#if met}
-      {#each here.config.authors as name, i (name)}
+    {#if hasReceived}
+      {#each current.config.authors as name, i (name)}
         <SharedElement name="phone {i}" x={i === 0 ? '6%' : '94%'} y={TOP + 60}><Machine width={38} isHeadOnly gaze={[i === 0 ? 1 : -1, 0]} /></SharedElement>
         <SharedElement name="name {i}" x={i === 0 ? '6%' : '94%'} y={TOP + 104}><text class="label name">{name}</text></SharedElement>
       {/each}
-      <text class="strong" x="{SLIPS[0]}%" y="20">{titles[0]}</text>
-      <text class="small" x="{SLIPS[0]}%" y="40">as in Automerge</text>
-      <Slip name="line" lines={merged[0]!} x={SLIPS[0]} width={WIDTH} y={TOP} {height} />
-      {#if both}
-        <text class="strong" x="{SLIPS[1]}%" y="20">{titles[1]}</text>
-        <text class="small" x="{SLIPS[1]}%" y="40">as in Loro</text>
-        <svg x="{SLIPS[0] + WIDTH}%" y={TOP} width="{SLIPS[1] - SLIPS[0] - WIDTH}%" {height} viewBox="0 0 100 {height}" preserveAspectRatio="none">
-          {#each threads as { key, d, author } (key)}<path class="thread by-{author?.place}" {d} />{/each}
+      <text class="strong" x="{CARD_LEFTS[0]}%" y="20">{titles[0]}</text>
+      <text class="small" x="{CARD_LEFTS[0]}%" y="40">as in Automerge</text>
+      <ListCard name="line" lines={merged[0]!} x={CARD_LEFTS[0]} width={CARD_WIDTH} y={TOP} {height} />
+      {#if isSynced}
+        <text class="strong" x="{CARD_LEFTS[1]}%" y="20">{titles[1]}</text>
+        <text class="small" x="{CARD_LEFTS[1]}%" y="40">as in Loro</text>
+        <svg x="{CARD_LEFTS[0] + CARD_WIDTH}%" y={TOP} width="{CARD_LEFTS[1] - CARD_LEFTS[0] - CARD_WIDTH}%" {height} viewBox="0 0 100 {height}" preserveAspectRatio="none">
+          {#each connectors as { key, d, author } (key)}<path class="thread by-{author?.index}" {d} />{/each}
         </svg>
-        <Slip name="other" from="line" lines={merged[1]!} x={SLIPS[1]} width={WIDTH} y={TOP} {height} />
+        <ListCard name="other" from="line" lines={merged[1]!} x={CARD_LEFTS[1]} width={CARD_WIDTH} y={TOP} {height} />
       {/if}
     {:else}
-      <line class="rail" x1="0" x2="100%" y1={GROUND} y2={GROUND} />
+      <line class="rail" x1="0" x2="100%" y1={GROUND_Y} y2={GROUND_Y} />
       <line class="wire" x1="25%" x2="75%" y1="94" y2="94" />
       {#if !connected}<SharedElement name="cross" x="50%" y={94}><path class="cross" d="M-9 -9L9 9M9 -9L-9 9" /></SharedElement>{/if}
-      {#each here.config.authors as name, i (name)}
+      {#each current.config.authors as name, i (name)}
         {@const x = 25 + i * 50}
-        <SharedElement name="phone {i}" x="{x}%" y={GROUND - 107}><Machine width={PHONE} gaze={[i === 0 ? 0.8 : -0.8, 0]} /></SharedElement>
+        <SharedElement name="phone {i}" x="{x}%" y={GROUND_Y - 107}><Machine width={PHONE_WIDTH} gaze={[i === 0 ? 0.8 : -0.8, 0]} /></SharedElement>
         <svg x="{x}%" overflow="visible">
-          <svg x={-PHONE / 2 + 6} width={PHONE - 12} height={HEIGHT} overflow="visible">
-            <Slip name="line" lines={linesOf(here, 0, i)} x={0} width={100} y={GROUND - heightOf(3) - 8} height={heightOf(3)} />
+          <svg x={-PHONE_WIDTH / 2 + 6} width={PHONE_WIDTH - 12} height={HEIGHT} overflow="visible">
+            <ListCard name="line" lines={listLines(current, 0, i)} x={0} width={100} y={GROUND_Y - getHeight(3) - 8} height={getHeight(3)} />
           </svg>
         </svg>
-        <SharedElement name="name {i}" x="{x}%" y={GROUND + 19}><text class="label name">{i === 0 && !connected ? `${name}, in a tunnel` : name}</text></SharedElement>
+        <SharedElement name="name {i}" x="{x}%" y={GROUND_Y + 19}><text class="label name">{i === 0 && !connected ? `${name}, in a tunnel` : name}</text></SharedElement>
       {/each}
     {/if}
   {/snippet}
   {#snippet panel()}
-    {#if both}
+    {#if isSynced}
       <h3>All five algorithms</h3>
       <table>
         <tbody>

@@ -1,51 +1,51 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import type { StageController } from '../../../player/stage.ts';
-import { documentOf, momentOf, type TraceState } from '../engine/trace/engine.ts';
-import { changeInLong } from './long-typing.ts';
+import { getDocument, getSnapshot, type TraceState } from '../engine/trace/engine.ts';
+import { diffLongText } from './long-typing.ts';
 
-/** A long text to type in. The field keeps its own text: to set it anew is what takes time. */
+/** Editor for a long text. The textarea is uncontrolled, since setting its value is slow. */
 interface Props {
   state: TraceState;
-  play: StageController;
+  controller: StageController;
   /** Whether this is the last frame of its branch, at which typing goes on. */
-  live: boolean;
+  isLastFrame: boolean;
 }
 const props: Props = $props();
 let field = $state() as HTMLTextAreaElement;
-/** What the field shows, and the edits that this text has. */
+/** Current value of the textarea, and the reader's edits that it includes. */
 let text = '';
-let typed: TraceState['typed'] | null = null;
+let appliedEdits: TraceState['readerEdits'] | null = null;
 
 $effect(() => {
   const { state } = props;
-  if (typed === state.typed) return;
+  if (appliedEdits === state.readerEdits) return;
   untrack(() => {
     // A step back, another branch, or the end of the recording: not what was typed just now.
-    text = documentOf(state).text();
+    text = getDocument(state).text();
     field.value = text;
-    if (typed === null) {
-      const { from, at } = momentOf(state);
-      field.setSelectionRange(at, at);
-      field.scrollTop = (field.scrollHeight * from) / Math.max(1, text.length);
+    if (appliedEdits === null) {
+      const { excerptStart, editIndex } = getSnapshot(state);
+      field.setSelectionRange(editIndex, editIndex);
+      field.scrollTop = (field.scrollHeight * excerptStart) / Math.max(1, text.length);
     }
-    typed = state.typed;
+    appliedEdits = state.readerEdits;
   });
 });
 
 function oninput(event: Event) {
   if ('isComposing' in event && event.isComposing) return;
   const after = field.value;
-  const change = changeInLong(text, after, field.selectionStart);
+  const change = diffLongText(text, after, field.selectionStart);
   if (!change) return;
   const before = props.state;
-  props.play.act({ type: 'type', ...change });
+  props.controller.act({ type: 'type', ...change });
   if (props.state === before) {
     field.value = text;
     return;
   }
   text = after;
-  typed = props.state.typed;
+  appliedEdits = props.state.readerEdits;
 }
 
 function onkeydown(event: KeyboardEvent) {

@@ -1,21 +1,23 @@
 <script lang="ts">
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import type { SessionFrame } from '../told.ts';
-import { orderRows } from './strips-view.ts';
-import TextLines, { heightOf } from './TextLines.svelte';
+import type { SessionFrame } from '../scripted-session.ts';
+import { listOrderRows } from './strips-view.ts';
+import TextLines, { getHeight } from './TextLines.svelte';
 
-/** One line for each algorithm’s text, and arcs between letters that belong together and were torn apart. */
+/**
+ * Stage with each algorithm’s text and its broken pairs, and the texts under other orders of IDs.
+ */
 const props: StageProps = $props();
 const { controller } = $derived(props);
 const run = $derived(props.frames as readonly SessionFrame[]);
-const here = $derived(run[props.frame.index]!.state);
-const algorithms = $derived(here.networks.map(({ algorithm }) => algorithm));
-const orders = $derived(orderRows(here));
-const authors = $derived(orders.find(({ current }) => current)!.authors);
+const session = $derived(run[props.frame.index]!.state);
+const algorithms = $derived(session.networks.map(({ algorithm }) => algorithm));
+const orders = $derived(listOrderRows(session));
+const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={heightOf(algorithms.length)} hasLaneNames>
+<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={getHeight(algorithms.length)} hasLaneNames>
   {#snippet picture()}
     <TextLines {run} index={props.frame.index} />
   {/snippet}
@@ -28,10 +30,10 @@ const authors = $derived(orders.find(({ current }) => current)!.authors);
           <tr><th scope="col">ids, lowest first</th>{#each algorithms as { title } (title)}<th scope="col">{title}</th>{/each}</tr>
         </thead>
         <tbody>
-          {#each orders as { order, authors: names, current, texts } (order.join())}
-            <tr class:current>
+          {#each orders as { order, authors: names, isCurrent, texts } (order.join())}
+            <tr class:current={isCurrent}>
               <th scope="row">
-                {#if controller && !current}
+                {#if controller && !isCurrent}
                   <button type="button" data-name="order-{order.join('')}" aria-label="Give the ids in the order {names.map(({ name }) => name).join(', ')}" onclick={() => controller.act({ type: 'order', order })}>{names.map(({ name }) => name).join(' < ')}</button>
                 {:else}{names.map(({ name }) => name).join(' < ')}{/if}
               </th>

@@ -1,55 +1,58 @@
 <script lang="ts" module>
 /** CSS pixels. */
-const ROW = 54;
+const ROW_HEIGHT = 54;
 const HEIGHT = 30;
-const y = (row: number) => 32 + row * ROW;
+const y = (row: number) => 32 + row * ROW_HEIGHT;
 
-/** Of a picture with so many texts. */
-export const heightOf = (texts: number): number => y(texts - 1) + 26;
+/** Returns the picture's height for this number of texts, in CSS pixels. */
+export const getHeight = (texts: number): number => y(texts - 1) + 26;
 </script>
 
 <script lang="ts">
 import Letter from '../../../drawing/Letter.svelte';
 import SharedElement from '../../../drawing/SharedElement.svelte';
-import type { SessionFrame } from '../told.ts';
-import { runsOf, stripView } from './strips-view.ts';
+import type { SessionFrame } from '../scripted-session.ts';
+import { layOutRuns, createStripView } from './strips-view.ts';
 
-/** One line for each algorithm’s text, and arcs between letters that belong together and were torn apart. */
+/**
+ * One line for each algorithm’s text at frame `index`, with arcs between the letters of broken
+ * pairs.
+ */
 interface Props {
   run: readonly SessionFrame[];
   index: number;
 }
 const { run, index }: Props = $props();
 
-const viewsOf = ({ state }: SessionFrame) =>
+const createViews = ({ state }: SessionFrame) =>
   state.networks.map((_, i) => {
-    const view = stripView(state, i);
-    return { ...view, ...runsOf(view, HEIGHT) };
+    const view = createStripView(state, i);
+    return { ...view, ...layOutRuns(view, HEIGHT) };
   });
-const views = $derived(viewsOf(run[index]!));
-/** Texts grow: the last frame’s say how small the letters have to be on a phone. */
-const width = $derived(Math.max(1, ...[...views, ...viewsOf(run.at(-1)!)].map((view) => view.width)));
+const views = $derived(createViews(run[index]!));
+/** Width of the longest text, now or in the last frame, which sets the scale on a phone. */
+const width = $derived(Math.max(1, ...[...views, ...createViews(run.at(-1)!)].map((view) => view.width)));
 
-/** Of a letter, from its middle. */
+/** Top edge of a letter, relative to its centre. */
 const TOP = -HEIGHT / 2;
-function arc(from: number, to: number): string {
+function getArcPath(from: number, to: number): string {
   const [a, b] = [Math.min(from, to), Math.max(from, to)];
   const rise = Math.min(12, 6 + (b - a) * 0.1);
   return `M${a} ${TOP}C${a} ${TOP - rise} ${b} ${TOP - rise} ${b} ${TOP}`;
 }
-const tornIn = ({ pairs }: (typeof views)[number]) => pairs.filter(({ unavoidable }) => !unavoidable).length;
+const countAvoidablePairs = ({ pairs }: (typeof views)[number]) => pairs.filter(({ unavoidable }) => !unavoidable).length;
 </script>
 
 {#each views as view, row (view.title)}
-  {@const torn = tornIn(view)}
+  {@const torn = countAvoidablePairs(view)}
   <text class="lane" x="-14" y={y(row) - 1} text-anchor="end">{view.title}</text>
   <text class="small" x="-14" y={y(row) + 16} text-anchor="end"><tspan class:torn={torn > 0}>{torn > 0 ? `${torn} torn` : 'whole'}</tspan></text>
-  <svg y={y(row) - ROW / 2} width="100%" height={ROW} viewBox="0 {-ROW / 2} {width} {ROW}" preserveAspectRatio="xMinYMid" overflow="visible">
-    {#each view.pairs as { from, to, unavoidable, words }, i (i)}
-      <path class="arc" class:unavoidable d={arc(view.middles[from]!, view.middles[to]!)}><title>{words}</title></path>
+  <svg y={y(row) - ROW_HEIGHT / 2} width="100%" height={ROW_HEIGHT} viewBox="0 {-ROW_HEIGHT / 2} {width} {ROW_HEIGHT}" preserveAspectRatio="xMinYMid" overflow="visible">
+    {#each view.pairs as { from, to, unavoidable, description }, i (i)}
+      <path class="arc" class:unavoidable d={getArcPath(view.letterXs[from]!, view.letterXs[to]!)}><title>{description}</title></path>
     {/each}
     {#each view.runs as { key, text, author, deleted, x } (key)}
-      <SharedElement name="{row} {key}" {x} y={0}><Letter {text} author={author.place} height={HEIGHT} state={deleted ? 'deleted' : 'plain'} /></SharedElement>
+      <SharedElement name="{row} {key}" {x} y={0}><Letter {text} author={author.index} height={HEIGHT} state={deleted ? 'deleted' : 'plain'} /></SharedElement>
     {/each}
   </svg>
 {/each}

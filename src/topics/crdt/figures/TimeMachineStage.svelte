@@ -4,21 +4,21 @@ import { withCustomConfig } from '../../../lab/engine.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import type { MergingConfig } from '../engine/history/types.ts';
 import type { MergingFrame } from '../history-scenarios.ts';
+import CustomEditsForm from './history/CustomEditsForm.svelte';
 import EditGraph from './history/EditGraph.svelte';
-import Hanging from './history/Hanging.svelte';
-import Letters, { heightOf, middleOf } from './history/Letters.svelte';
-import { mergingView } from './history/merging-view.ts';
-import OwnEdits from './history/OwnEdits.svelte';
-import Piece, { middleOf as middleInPiece } from './history/Piece.svelte';
-import { paneWords } from './history/pane-words.ts';
-import Rewriting from './history/Rewriting.svelte';
+import Letters, { getHeight, getLetterX } from './history/Letters.svelte';
+import { createMergingView } from './history/merging-view.ts';
+import { getPaneCaptions } from './history/pane-captions.ts';
+import RunTree from './history/RunTree.svelte';
+import TextBlock, { getLetterX as middleInPiece } from './history/TextBlock.svelte';
+import TransformSteps from './history/TransformSteps.svelte';
 
 /** One history of edits, merged in three ways at once. */
 const { frame, frames, scenario, controller }: StageProps = $props();
-const view = $derived(mergingView(frame as MergingFrame));
-const says = $derived(paneWords(frame as MergingFrame));
-/** Which of the three a phone has room for. */
-let chosen = $derived(scenario.id === 'long-fork' ? 0 : 2);
+const view = $derived(createMergingView(frame as MergingFrame));
+const paneCaptions = $derived(getPaneCaptions(frame as MergingFrame));
+/** Index of the only pane that a narrow screen displays. */
+let selectedPane = $derived(scenario.id === 'long-fork' ? 0 : 2);
 
 async function merge(config: MergingConfig) {
   await controller!.open(withCustomConfig(scenario, config));
@@ -27,17 +27,17 @@ async function merge(config: MergingConfig) {
 
 /** CSS pixels. */
 const HEIGHT = 340;
-const LINE = 62;
+const COMPACT_GRAPH_HEIGHT = 62;
 const TOP = 61;
-const ROOM = 173;
-/** Shares of the picture. */
-const WIDTH = 23.6;
-const LEFT = [25.6, 51, 76.4] as const;
+const CONTENT_HEIGHT = 173;
+/** Percent of the picture's width. */
+const PANE_WIDTH = 23.6;
+const PANE_LEFTS = [25.6, 51, 76.4] as const;
 
-const high = $derived(heightOf(view.letters.length));
+const baseHeight = $derived(getHeight(view.baseElements.length));
 const panes = $derived([
   { id: 'ot', title: 'OT', does: 'rewrites places', keeps: 'a log of edits' },
-  { id: 'crdt', title: 'CRDT', does: 'hangs up letters', keeps: view.kept },
+  { id: 'crdt', title: 'CRDT', does: 'hangs up letters', keeps: view.crdtSizeLabel },
   {
     id: 'eg-walker',
     title: 'Eg-walker',
@@ -49,19 +49,19 @@ const panes = $derived([
 
 {#snippet pane(which: number, name: string, lane: string)}
   {#if which === 0}
-    <svg x="0" y={TOP + 14} overflow="visible"><Piece name="{name} text" text={view.text} left /></svg>
-    {#if view.rewriting}<Rewriting {name} view={view.rewriting} top={TOP + 34} room={ROOM - 34} />{/if}
+    <svg x="0" y={TOP + 14} overflow="visible"><TextBlock name="{name} text" text={view.otText} isLeftAligned /></svg>
+    {#if view.transform}<TransformSteps {name} view={view.transform} top={TOP + 34} maxHeight={CONTENT_HEIGHT - 34} />{/if}
   {:else if which === 1}
-    <Letters {name} letters={view.letters} top={TOP} />
-    <Hanging {name} runs={view.hung} from={lane} top={TOP + high} room={ROOM - high} hook={(letter) => middleOf(letter, view.letters.length)} />
+    <Letters {name} letters={view.baseElements} top={TOP} />
+    <RunTree {name} runs={view.crdtRuns} from={lane} top={TOP + baseHeight} maxHeight={CONTENT_HEIGHT - baseHeight} getLetterX={(letter) => getLetterX(letter, view.baseElements.length)} />
   {:else}
-    <svg x="0" y={TOP + 14} overflow="visible"><Piece name="{name} piece" text={view.piece} left /></svg>
-    {#if view.tree}
-      <rect class="fork" x="-8" y={TOP + 36} height={ROOM - 36} rx="6" />
-      <Hanging {name} runs={view.tree} from={lane} top={TOP + 32} room={ROOM - 36} hook={(letter) => middleInPiece(view.whole ? letter : 0)} />
+    <svg x="0" y={TOP + 14} overflow="visible"><TextBlock name="{name} piece" text={view.walkerText} isLeftAligned /></svg>
+    {#if view.walkerRuns}
+      <rect class="fork" x="-8" y={TOP + 36} height={CONTENT_HEIGHT - 36} rx="6" />
+      <RunTree {name} runs={view.walkerRuns} from={lane} top={TOP + 32} maxHeight={CONTENT_HEIGHT - 36} getLetterX={(letter) => middleInPiece(view.isBaseTextComplete ? letter : 0)} />
     {/if}
   {/if}
-  {#each says[which]! as line, i (i)}<text class="says detail" y={TOP + ROOM + 16 + i * 18}>{line}</text>{/each}
+  {#each paneCaptions[which]! as line, i (i)}<text class="says detail" y={TOP + CONTENT_HEIGHT + 16 + i * 18}>{line}</text>{/each}
 {/snippet}
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && tabs}>
@@ -71,36 +71,36 @@ const panes = $derived([
         <text class="title" y="22">What happened</text>
         <EditGraph name="lane" graph={view.graph} height={HEIGHT} />
       </svg>
-      {#each panes as { id, title, does, keeps }, i (id)}
-        <rect class="card" x="{LEFT[i]}%" width="{WIDTH}%" height={HEIGHT} rx="4" />
-        <svg x="{LEFT[i]! + 1.6}%" width="{WIDTH - 3.2}%" height={HEIGHT} overflow="visible">
+      {#each panes as { id, title, does: method, keeps: storage }, i (id)}
+        <rect class="card" x="{PANE_LEFTS[i]}%" width="{PANE_WIDTH}%" height={HEIGHT} rx="4" />
+        <svg x="{PANE_LEFTS[i]! + 1.6}%" width="{PANE_WIDTH - 3.2}%" height={HEIGHT} overflow="visible">
           <text class="title" y="27">{title}</text>
-          <text class="label detail" y="48">{does}</text>
+          <text class="label detail" y="48">{method}</text>
           {@render pane(i, id, 'lane')}
           <line class="rule detail" x2="100%" y1="286" y2="286" />
           <text class="small" y="305">keeps afterwards</text>
-          <text class="keeps detail" y="325">{keeps}</text>
+          <text class="keeps detail" y="325">{storage}</text>
         </svg>
       {/each}
     </g>
     <g class="narrow">
-      <EditGraph name="line" graph={view.graph} height={LINE} line />
-      {#if !controller}<text class="title" y="98">{panes[chosen]!.title}</text>{/if}
+      <EditGraph name="line" graph={view.graph} height={COMPACT_GRAPH_HEIGHT} isHorizontal />
+      {#if !controller}<text class="title" y="98">{panes[selectedPane]!.title}</text>{/if}
       <rect class="card" y="112" width="100%" height={HEIGHT - 112} rx="4" />
       <svg x="4%" y="60" width="92%" height={HEIGHT - 60} overflow="visible">
-        {@render pane(chosen, 'one', 'line')}
+        {@render pane(selectedPane, 'one', 'line')}
       </svg>
     </g>
   {/snippet}
   {#snippet panel()}
-    {#if controller}<OwnEdits state={(frames[0] as MergingFrame).state} onmerge={merge} />{/if}
+    {#if controller}<CustomEditsForm state={(frames[0] as MergingFrame).state} onmerge={merge} />{/if}
   {/snippet}
 </Stage>
 
 {#snippet tabs()}
   <section class="tabs" aria-label="Three ways to merge">
     {#each panes as { id, title }, i (id)}
-      <button type="button" aria-pressed={i === chosen} data-name="pane-{id}" onclick={() => (chosen = i)}>{title}</button>
+      <button type="button" aria-pressed={i === selectedPane} data-name="pane-{id}" onclick={() => (selectedPane = i)}>{title}</button>
     {/each}
   </section>
 {/snippet}

@@ -5,28 +5,28 @@ import { Cancelled } from '../../../lab/slices.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { ReplayProgress } from '../engine/replay/replay.ts';
 import { connectReplay } from '../engine/replay/replay-client.ts';
-import type { Recorded, ReplayService } from '../engine/replay/replay-service.ts';
+import type { ReplayService, TimedRecording } from '../engine/replay/replay-service.ts';
 import type { Recording } from '../engine/trace/record.ts';
-import { recordedScenario } from '../trace-scenario.ts';
+import { createRecordingScenario } from '../trace-scenario.ts';
 
 const { open }: { open: (scenario: AnyScenario) => void } = $props();
 
-let said = $state<string | null>(null);
+let status = $state<string | null>(null);
 let algorithm = $state<Recording['algorithm']>('fugue');
 const job = new Job<ReplayProgress, ReplayService>(connectReplay);
-const progress = $derived(job.progress ?? { done: 0, of: 1 });
+const progress = $derived(job.progress ?? { done: 0, total: 1 });
 
 function openTrace(file: File) {
-  job.start((service, report) => service.record(file, file.name, algorithm, report), show);
+  job.start((service, report) => service.record(file, file.name, algorithm, report), showRecording);
 }
 
-function show({ recording, milliseconds }: Recorded) {
-  const speed = Math.round((recording.edits * 1000) / Math.max(1, milliseconds));
+function showRecording({ recording, milliseconds }: TimedRecording) {
+  const speed = Math.round((recording.editCount * 1000) / Math.max(1, milliseconds));
   const ends = recording.matches
     ? 'the very text that was recorded'
     : 'another text than was recorded';
-  said = `${formatInteger(recording.edits)} edits in ${(milliseconds / 1000).toFixed(2)} s, ${formatInteger(speed)} a second, with pictures taken on the way. They end in ${ends}.`;
-  open(recordedScenario(recording));
+  status = `${formatInteger(recording.editCount)} edits in ${(milliseconds / 1000).toFixed(2)} s, ${formatInteger(speed)} a second, with pictures taken on the way. They end in ${ends}.`;
+  open(createRecordingScenario(recording));
 }
 
 function onpick(event: Event & { currentTarget: HTMLInputElement }) {
@@ -53,8 +53,8 @@ function onpick(event: Event & { currentTarget: HTMLInputElement }) {
   </div>
   {#if job.busy}
     <div class="row">
-      <progress max={progress.of} value={progress.done} aria-label="Replaying"></progress>
-      <span>{formatInteger(progress.done)} of {formatInteger(progress.of)} edits …</span>
+      <progress max={progress.total} value={progress.done} aria-label="Replaying"></progress>
+      <span>{formatInteger(progress.done)} of {formatInteger(progress.total)} edits …</span>
       <button type="button" onclick={() => job.cancel()}>Cancel</button>
     </div>
   {/if}
@@ -64,5 +64,5 @@ function onpick(event: Event & { currentTarget: HTMLInputElement }) {
       {#if job.error instanceof Cancelled}What was open before is still there.{/if}
     </p>
   {/if}
-  {#if said}<p role="status">{said}</p>{/if}
+  {#if status}<p role="status">{status}</p>{/if}
 </div>

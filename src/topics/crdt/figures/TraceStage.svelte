@@ -3,62 +3,74 @@ import Facts from '../../../drawing/Facts.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { documentOf, momentOf, type TraceState } from '../engine/trace/engine.ts';
+import { getDocument, getSnapshot, type TraceState } from '../engine/trace/engine.ts';
 import LongText from './LongText.svelte';
-import { curveOf, metadataBy } from './trace-view.ts';
+import { createCurve, getMetadataBytesPerCharacter } from './trace-view.ts';
 
-/** A long text as it was typed, what it takes to keep it, and a place to type on. */
+/** Stage with an excerpt of a replayed trace, a chart of its size, and an editor at its end. */
 const { frame, frames, scenario, controller }: StageProps = $props();
-const here = $derived(frame.state as TraceState);
-const { recording } = $derived(here);
-const { moments } = $derived(recording);
-const moment = $derived(momentOf(here));
-const over = $derived(here.at === moments.length - 1);
-/** The text on either side of the caret. */
-const caret = $derived(moment.at - moment.from);
-const around = $derived([...moment.around]);
-const BEFORE = 260;
+const current = $derived(frame.state as TraceState);
+const { recording } = $derived(current);
+const { snapshots } = $derived(recording);
+const snapshot = $derived(getSnapshot(current));
+const isAtEnd = $derived(current.snapshotIndex === snapshots.length - 1);
+/** Index of the caret in the excerpt. */
+const caret = $derived(snapshot.editIndex - snapshot.excerptStart);
+const excerpt = $derived([...snapshot.excerpt]);
+const CHARACTERS_BEFORE_CARET = 260;
 
-/** CSS pixels: the text, and below it how both have grown. */
-const PAGE = 220;
-const CHART = 70;
-const most = $derived(Math.max(...moments.map(({ total }) => total)));
-const box = $derived({ width: 100, height: CHART, most });
-const shown = $derived(curveOf(moments, (m) => m.length, here.at, box));
-const kept = $derived(curveOf(moments, (m) => m.total, here.at, box));
-const length = $derived(here.typed.length > 0 ? documentOf(here).length : moment.length);
-const total = $derived(here.typed.length > 0 ? documentOf(here).total : moment.total);
+/** CSS pixels. */
+const PAGE_HEIGHT = 220;
+const CHART_HEIGHT = 70;
+const maxValue = $derived(Math.max(...snapshots.map(({ totalLength }) => totalLength)));
+const box = $derived({ width: 100, height: CHART_HEIGHT, maxValue });
+const visibleCurve = $derived(createCurve(snapshots, (m) => m.length, current.snapshotIndex, box));
+const totalCurve = $derived(
+  createCurve(snapshots, (m) => m.totalLength, current.snapshotIndex, box),
+);
+const length = $derived(
+  current.readerEdits.length > 0 ? getDocument(current).length : snapshot.length,
+);
+const total = $derived(
+  current.readerEdits.length > 0 ? getDocument(current).totalLength : snapshot.totalLength,
+);
 const facts = $derived([
-  { name: 'edits', value: `${formatInteger(moment.edits)} of ${formatInteger(recording.edits)}` },
+  {
+    name: 'edits',
+    value: `${formatInteger(snapshot.editCount)} of ${formatInteger(recording.editCount)}`,
+  },
   { name: 'letters', value: formatInteger(length) },
   { name: 'tombstones', value: formatInteger(total - length) },
-  { name: 'bytes for a letter, besides it', value: metadataBy(moments, here.at).toFixed(2) },
+  {
+    name: 'bytes for a letter, besides it',
+    value: getMetadataBytesPerCharacter(snapshots, current.snapshotIndex).toFixed(2),
+  },
 ]);
 const id = $props.id();
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={PAGE + CHART + 26} overlay={page}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={PAGE_HEIGHT + CHART_HEIGHT + 26} overlay={page}>
   {#snippet picture()}
-    <symbol {id} viewBox="0 0 100 {CHART}" preserveAspectRatio="none">
-      <path class="curve kept" d={kept.d} />
-      <path class="curve" d={shown.d} />
-      <path class="now" d="M{shown.now.x} 0V{CHART}" />
+    <symbol {id} viewBox="0 0 100 {CHART_HEIGHT}" preserveAspectRatio="none">
+      <path class="curve kept" d={totalCurve.d} />
+      <path class="curve" d={visibleCurve.d} />
+      <path class="now" d="M{visibleCurve.currentPoint.x} 0V{CHART_HEIGHT}" />
     </symbol>
-    <use href="#{id}" y={PAGE + 18} width="100%" height={CHART} />
-    <text class="small" y={PAGE + 14}>letters, and with tombstones (dashed)</text>
+    <use href="#{id}" y={PAGE_HEIGHT + 18} width="100%" height={CHART_HEIGHT} />
+    <text class="small" y={PAGE_HEIGHT + 14}>letters, and with tombstones (dashed)</text>
   {/snippet}
   {#snippet panel()}
-    <p><strong>{recording.name}.</strong> {over ? 'This is the end: type on.' : recording.agents > 1 ? `Author ${moment.agent + 1} of ${recording.agents} writes.` : ''}</p>
+    <p><strong>{recording.name}.</strong> {isAtEnd ? 'This is the end: type on.' : recording.agentCount > 1 ? `Author ${snapshot.agent + 1} of ${recording.agentCount} writes.` : ''}</p>
     <Facts {facts} />
   {/snippet}
 </Stage>
 
 {#snippet page()}
-  <div class="page" style:height="{PAGE - 6}px">
-    {#if over && controller}
-      <LongText state={here} play={controller} live={frame === frames.at(-1)} />
+  <div class="page" style:height="{PAGE_HEIGHT - 6}px">
+    {#if isAtEnd && controller}
+      <LongText state={current} {controller} isLastFrame={frame === frames.at(-1)} />
     {:else}
-      <p>{around.slice(Math.max(0, caret - BEFORE), caret).join('')}<i></i>{around.slice(caret).join('')}</p>
+      <p>{excerpt.slice(Math.max(0, caret - CHARACTERS_BEFORE_CARET), caret).join('')}<i></i>{excerpt.slice(caret).join('')}</p>
     {/if}
   </div>
 {/snippet}

@@ -1,88 +1,94 @@
 <script lang="ts">
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { textOf } from '../engine/algorithm.ts';
-import { copyOf } from '../engine/session/places.ts';
-import type { SessionFrame } from '../told.ts';
-import { stepLines } from './merge-view.ts';
+import { getText } from '../engine/algorithm.ts';
+import { getReplica } from '../engine/session/references.ts';
+import type { SessionFrame } from '../scripted-session.ts';
+import { listStepLines } from './merge-view.ts';
 import Branches from './tree/Branches.svelte';
 import Leaves from './tree/Leaves.svelte';
-import { stepIn } from './tree/places.ts';
-import { rowsOf } from './tree/rows.ts';
-import { panelView } from './trees-view.ts';
-import Desk from './writing/Desk.svelte';
+import { fitRowHeight } from './tree/layout.ts';
+import { layOutRows } from './tree/rows.ts';
+import { createPanelView } from './trees-view.ts';
+import EditorPair from './writing/EditorPair.svelte';
 
 /** The same keystrokes in two algorithms, tree beside tree: read down, each is its text. */
 const props: StageProps = $props();
 const { controller } = $derived(props);
 const run = $derived(props.frames as readonly SessionFrame[]);
-const here = $derived(run[props.frame.index]!.state);
-const algorithms = $derived(here.networks.map(({ algorithm }) => algorithm));
-/** Which is shown beside the first; the texts of all stand below. */
-let right = $state(1);
-const sides = $derived(algorithms.length === 1 ? [0] : [0, Math.min(right, algorithms.length - 1)]);
-/** The letters that are pointed to in one tree are lit in both. */
-let lit = $state.raw<readonly string[]>([]);
+const current = $derived(run[props.frame.index]!.state);
+const algorithms = $derived(current.networks.map(({ algorithm }) => algorithm));
+/** Index of the algorithm whose tree is next to the first one's. */
+let rightAlgorithm = $state(1);
+const sides = $derived(
+  algorithms.length === 1 ? [0] : [0, Math.min(rightAlgorithm, algorithms.length - 1)],
+);
+/** Keys of the hovered or focused letters, highlighted in both trees. */
+let highlightedKeys = $state.raw<readonly string[]>([]);
 
 /** CSS pixels. */
-const HEAD = 42;
-const ROOM = 264;
+const HEADER_HEIGHT = 42;
+const TREE_HEIGHT = 264;
 /** The most rows that any frame has, so that stepping moves only what moved. */
-const most = $derived(
+const maxRows = $derived(
   Math.max(
     6,
     ...run.flatMap(({ state }) =>
-      sides.map((algorithm) => rowsOf(panelView(state, algorithm, null)).rows.length),
+      sides.map((algorithm) => layOutRows(createPanelView(state, algorithm, null)).rows.length),
     ),
   ),
 );
 const trees = $derived(
   sides.map((algorithm, side) => {
-    const view = panelView(here, algorithm, null);
-    const place = { left: side * 52, top: HEAD, step: stepIn(ROOM, most) };
-    return { algorithm, view, tree: rowsOf(view), place };
+    const view = createPanelView(current, algorithm, null);
+    const place = {
+      left: side * 52,
+      top: HEADER_HEIGHT,
+      rowHeight: fitRowHeight(TREE_HEIGHT, maxRows),
+    };
+    return { algorithm, view, tree: layOutRows(view), place };
   }),
 );
-/** How the letter that is being merged finds its place, where a run shows each step of it. */
-const merge = $derived(here.config.detail === 'steps' ? stepLines(here) : []);
+/** Steps of the current merge; only at the `steps` detail. */
+const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(current) : []);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEAD + ROOM + 18} overlay={controller && presses}>
+<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 18} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, place } (algorithm)}
-      <text class="title" x="{place.left}%" y="16">{view.words.title}</text>
-      <text class="small says" x="{place.left}%" y="36">{view.rules[0]?.join(' ') || view.words.says[0]}</text>
-      <Branches name={algorithm} {tree} {place} />
-      {#if view.switches}
-        <text class="label" x="{place.left}%" y={HEAD + ROOM + 14}>
-          <tspan class="count">{view.switches.switches}</tspan> author {view.switches.switches === 1 ? 'switch' : 'switches'}
+      <text class="title" x="{place.left}%" y="16">{view.captions.title}</text>
+      <text class="small says" x="{place.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
+      <Branches name={algorithm} {tree} layout={place} />
+      {#if view.interleaving}
+        <text class="label" x="{place.left}%" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
+          <tspan class="count">{view.interleaving.switches}</tspan> author {view.interleaving.switches === 1 ? 'switch' : 'switches'}
         </text>
       {/if}
     {/each}
   {/snippet}
   {#snippet panel()}
-    {#if here.config.detail === 'steps'}
+    {#if current.config.detail === 'steps'}
       <ol class="steps">
-        {#each merge as { head, words, when }, i (i)}
-          <li class={when.replace(' ', '-')}><b>{head}</b>{#if when !== 'to come'}. {words}{/if}</li>
+        {#each mergeSteps as { heading, description, status }, i (i)}
+          <li class={status.replace(' ', '-')}><b>{heading}</b>{#if status !== 'to come'}. {description}{/if}</li>
         {:else}
           <li class="to-come">No letter is being merged here.</li>
         {/each}
       </ol>
     {/if}
-    {#if controller && here.config.authors.length === 2}
-      <div class="desk"><Desk state={here} algorithm={0} play={controller} /></div>
+    {#if controller && current.config.authors.length === 2}
+      <div class="desk"><EditorPair state={current} algorithm={0} {controller} /></div>
     {/if}
-    <p>Read down for the text. This is {here.config.authors[here.copy]}’s copy.</p>
+    <p>Read down for the text. This is {current.config.authors[current.focusedAuthor]}’s copy.</p>
     <table>
       <tbody>
         {#each algorithms as { title }, i (i)}
           <tr>
             <th scope="row">{title}</th>
-            <td>{textOf(copyOf(here, i, here.copy).doc)}</td>
+            <td>{getText(getReplica(current, i, current.focusedAuthor).doc)}</td>
             <td class="show">
               {#if controller && !sides.includes(i)}
-                <button type="button" data-name="show-{i}" aria-label="Show its tree: {title}" onclick={() => (right = i)}>Show its tree</button>
+                <button type="button" data-name="show-{i}" aria-label="Show its tree: {title}" onclick={() => (rightAlgorithm = i)}>Show its tree</button>
               {/if}
             </td>
           </tr>
@@ -94,7 +100,7 @@ const merge = $derived(here.config.detail === 'steps' ? stepLines(here) : []);
 
 {#snippet presses()}
   {#each trees as { algorithm, view, tree, place } (algorithm)}
-    <Leaves name={algorithm} label={view.words.title} {tree} {place} {lit} onlight={(keys) => (lit = keys)} />
+    <Leaves name={algorithm} label={view.captions.title} {tree} layout={place} {highlightedKeys} onhighlight={(keys) => (highlightedKeys = keys)} />
   {/each}
 {/snippet}
 

@@ -1,9 +1,23 @@
 import { formatList } from '../../../lab/format.ts';
 import type { DeletingFrame } from '../delete-scenarios.ts';
-import { type Doc, type Element, type Id, keyOf, sameId, textOf } from '../engine/algorithm.ts';
-import { apart, isReady, letterOf, lostAt, missingAt } from '../engine/deleting/copies.ts';
+import {
+  type Doc,
+  getText,
+  type Id,
+  isSameId,
+  type ListElement,
+  toKey,
+} from '../engine/algorithm.ts';
+import { RULE_NAMES } from '../engine/deleting/captions.ts';
 import { deletingEngine } from '../engine/deleting/engine.ts';
-import { deeds } from '../engine/deleting/legal.ts';
+import { listReplicaActions } from '../engine/deleting/legal.ts';
+import {
+  findDivergence,
+  getInsert,
+  isCausallyReady,
+  listLostElements,
+  listUndelivered,
+} from '../engine/deleting/replicas.ts';
 import { GUARANTEES, type Guarantee } from '../engine/deleting/search.ts';
 import type {
   DeleteRule,
@@ -11,53 +25,51 @@ import type {
   DeletingEvent,
   DeletingState,
 } from '../engine/deleting/types.ts';
-import { RULE_NAMES } from '../engine/deleting/words.ts';
-import { type Author, authorAt } from './tree/authors.ts';
-import { type Marks, NO_MARKS, type TreeView, treeView } from './tree/tree-view.ts';
+import { type Author, createAuthor } from './tree/authors.ts';
+import { createTreeView, type Highlights, NO_HIGHLIGHTS, type TreeView } from './tree/tree-view.ts';
 
-/** An operation that a copy has not seen yet. */
-export interface WaitingView {
+/** Operation that a replica has not received yet. */
+export interface UndeliveredView {
   readonly key: string;
   readonly action: DeletingAction;
-  /** Whose mark it has: a deletion looks like the letter it deletes. */
+  /** Author of the affected letter, also for a deletion. */
   readonly author: Author;
   readonly value: string;
-  readonly deletion: boolean;
-  /** Whether it can be delivered now. */
-  readonly ready: boolean;
-  readonly says: string;
+  readonly isDeletion: boolean;
+  /** Whether the replica has all of the operation's dependencies. */
+  readonly isDeliverable: boolean;
+  readonly description: string;
 }
 
-/** A letter that has left no trace in a copy. */
-export interface GoneView {
+/** Letter that was removed from a replica without a tombstone. */
+export interface RemovedLetterView {
   readonly key: string;
   readonly author: Author;
   readonly value: string;
-  /** Nobody has deleted it. */
-  readonly lost: boolean;
+  /** Whether the letter vanished although nobody deleted it. */
+  readonly isLost: boolean;
 }
 
-export interface CopyView {
+export interface ReplicaView {
   readonly author: Author;
   readonly tree: TreeView;
-  readonly waiting: readonly WaitingView[];
-  readonly gone: readonly GoneView[];
+  readonly undelivered: readonly UndeliveredView[];
+  readonly removedLetters: readonly RemovedLetterView[];
 }
 
 export interface DeleteView {
   readonly rules: readonly {
     readonly rule: DeleteRule;
     readonly name: string;
-    /** For where there is little room. */
-    readonly short: string;
-    readonly chosen: boolean;
+    readonly shortName: string;
+    readonly isSelected: boolean;
   }[];
-  readonly copies: readonly CopyView[];
-  readonly guarantees: readonly { readonly words: string; readonly kept: boolean }[];
-  readonly verdict: string;
+  readonly replicas: readonly ReplicaView[];
+  readonly guarantees: readonly { readonly label: string; readonly holds: boolean }[];
+  readonly status: string;
 }
 
-export const GUARANTEE_WORDS: Readonly<Record<Guarantee, string>> = {
+export const GUARANTEE_LABELS: Readonly<Record<Guarantee, string>> = {
   'nothing is lost': 'No letter is lost that nobody deleted',
   'nothing jumps': 'No letter jumps over another',
   convergence: 'Who has heard the same reads the same',
@@ -68,199 +80,218 @@ const SHORT_NAMES: Partial<Record<DeleteRule, string>> = {
   'reattach-to-parent': 'Children to its parent',
 };
 
-export function deleteView(
+export function createDeleteView(
   { state, events }: DeletingFrame,
-  lit: readonly (string | null)[] = [],
+  highlightedKeys: readonly (string | null)[] = [],
 ): DeleteView {
-  const authors = state.config.authors.map((name, place) => authorAt(place, name));
+  const authors = state.config.authors.map((name, place) => createAuthor(place, name));
   return {
     rules: (Object.keys(RULE_NAMES) as DeleteRule[]).map((rule) => ({
       rule,
       name: RULE_NAMES[rule],
-      short: SHORT_NAMES[rule] ?? RULE_NAMES[rule],
-      chosen: rule === state.rule,
+      shortName: SHORT_NAMES[rule] ?? RULE_NAMES[rule],
+      isSelected: rule === state.rule,
     })),
-    copies: state.replicas.map(({ doc }, copy) => ({
-      author: authors[copy]!,
-      tree: treeView(
+    replicas: state.replicas.map(({ doc }, replica) => ({
+      author: authors[replica]!,
+      tree: createTreeView(
         'causal-tree',
         doc,
         authors,
-        { ...marksOf(state, events, copy), lit: lit[copy] ?? null },
-        { title: '', aside: '', says: '' },
+        { ...getHighlights(state, events, replica), hovered: highlightedKeys[replica] ?? null },
+        { title: '', subtitle: '', rule: '' },
       ),
-      waiting: waitingOf(state, copy, authors),
-      gone: goneFrom(state, copy, authors),
+      undelivered: createUndeliveredViews(state, replica, authors),
+      removedLetters: listRemovedLetters(state, replica, authors),
     })),
     guarantees: GUARANTEES.map((name) => ({
-      words: GUARANTEE_WORDS[name],
-      kept: deletingEngine.invariants[name]!(state) === null,
+      label: GUARANTEE_LABELS[name],
+      holds: deletingEngine.invariants[name]!(state) === null,
     })),
-    verdict: verdictOf(state),
+    status: describeStatus(state),
   };
 }
 
-function waitingOf(
+function createUndeliveredViews(
   state: DeletingState,
   to: number,
   authors: readonly Author[],
-): readonly WaitingView[] {
-  return missingAt(state, to).map((message) => {
+): readonly UndeliveredView[] {
+  return listUndelivered(state, to).map((message) => {
     const { operation } = message;
-    const letter = operation.kind === 'insert' ? operation : letterOf(state, operation.target);
+    const letter = operation.kind === 'insert' ? operation : getInsert(state, operation.target);
     const action: DeletingAction = { type: 'deliver', to, operation: operation.id };
     return {
-      key: keyOf(operation.id),
+      key: toKey(operation.id),
       action,
       author: authors[letter.id.replica]!,
       value: letter.value,
-      deletion: operation.kind === 'delete',
-      ready: isReady(state.replicas[to]!, message),
-      says: deletingEngine.describe(state, action),
+      isDeletion: operation.kind === 'delete',
+      isDeliverable: isCausallyReady(state.replicas[to]!, message),
+      description: deletingEngine.describe(state, action),
     };
   });
 }
 
-function goneFrom(
+function listRemovedLetters(
   { replicas }: DeletingState,
-  copy: number,
+  replica: number,
   authors: readonly Author[],
-): readonly GoneView[] {
-  const { doc, log } = replicas[copy]!;
-  const lost = new Set(lostAt(replicas[copy]!).map(keyOf));
+): readonly RemovedLetterView[] {
+  const { doc, log } = replicas[replica]!;
+  const lost = new Set(listLostElements(replicas[replica]!).map(toKey));
   return log.flatMap(({ operation }) => {
-    if (operation.kind !== 'insert' || doc.some(({ id }) => sameId(id, operation.id))) return [];
-    const key = keyOf(operation.id);
+    if (operation.kind !== 'insert' || doc.some(({ id }) => isSameId(id, operation.id))) return [];
+    const key = toKey(operation.id);
     const author = authors[operation.id.replica]!;
-    return [{ key, author, value: operation.value, lost: lost.has(key) }];
+    return [{ key, author, value: operation.value, isLost: lost.has(key) }];
   });
 }
 
-/** What a frame has done in one copy. */
-function marksOf(state: DeletingState, events: readonly DeletingEvent[], copy: number): Marks {
+/** Returns the highlights for a frame's effect on one replica. */
+function getHighlights(
+  state: DeletingState,
+  events: readonly DeletingEvent[],
+  replica: number,
+): Highlights {
   const event = events[0];
-  if (event?.kind === 'typed' && event.author === copy) {
-    return insertMarks(state, copy, event.letter);
+  if (event?.kind === 'typed' && event.author === replica) {
+    return getInsertHighlights(state, replica, event.letter);
   }
-  if (event?.kind === 'deleted' && event.author === copy) {
-    return deletionMarks(state, events, copy, event.target);
+  if (event?.kind === 'deleted' && event.author === replica) {
+    return getDeletionHighlights(state, events, replica, event.target);
   }
-  if (event?.kind === 'delivered' && event.to === copy) {
-    const { operation } = state.replicas[copy]!.log.at(-1)!;
+  if (event?.kind === 'delivered' && event.to === replica) {
+    const { operation } = state.replicas[replica]!.log.at(-1)!;
     return operation.kind === 'insert'
-      ? insertMarks(state, copy, operation.id)
-      : deletionMarks(state, events, copy, operation.target);
+      ? getInsertHighlights(state, replica, operation.id)
+      : getDeletionHighlights(state, events, replica, operation.target);
   }
-  return NO_MARKS;
+  return NO_HIGHLIGHTS;
 }
 
-function insertMarks(state: DeletingState, copy: number, id: Id): Marks {
-  const { doc } = state.replicas[copy]!;
-  const { value, parent } = letterOf(state, id);
-  const own = doc.find((element) => sameId(element.id, id));
-  const typedBehind = parent && letterOf(state, parent).value;
-  if (!own) return { ...NO_MARKS, rule: [`${typedBehind} is gone here:`, `${value} is dropped`] };
-  const next = nextSibling(doc, own);
+function getInsertHighlights(state: DeletingState, replica: number, id: Id): Highlights {
+  const { doc } = state.replicas[replica]!;
+  const { value, parent } = getInsert(state, id);
+  const inserted = doc.find((element) => isSameId(element.id, id));
+  const typedBehind = parent && getInsert(state, parent).value;
+  if (!inserted)
+    return { ...NO_HIGHLIGHTS, ruleLines: [`${typedBehind} is gone here:`, `${value} is dropped`] };
+  const next = findNextSibling(doc, inserted);
   const sorted = next
     ? [
-        own.time === next.time ? 'a tie, and the larger id:' : `time ${own.time} > ${next.time}:`,
+        inserted.time === next.time
+          ? 'a tie, and the larger id:'
+          : `time ${inserted.time} > ${next.time}:`,
         `${value} before ${next.value}`,
       ]
     : [];
   return {
-    ...NO_MARKS,
-    active: keyOf(id),
-    compared: next ? keyOf(next.id) : null,
-    rule: [hangingWords(doc, own, parent, typedBehind), ...sorted],
+    ...NO_HIGHLIGHTS,
+    active: toKey(id),
+    compared: next ? toKey(next.id) : null,
+    ruleLines: [describeParent(doc, inserted, parent, typedBehind), ...sorted],
   };
 }
 
-/** What a letter hangs on, and whether that is what it was typed behind. */
-function hangingWords(
+/** Names an element's parent, and whether that is still its left origin. */
+function describeParent(
   doc: Doc,
-  own: Element,
+  element: ListElement,
   parent: Id | null,
   typedBehind: string | null,
 ): string {
   if (!parent) return 'hangs on the start';
-  if (!sameId(own.parent, parent)) return `${typedBehind} is gone, so on the start`;
-  const ghost = doc.find(({ id }) => sameId(id, parent))?.deleted;
-  return ghost ? `hangs on the ghost of ${typedBehind}` : `hangs on ${typedBehind}`;
+  if (!isSameId(element.parent, parent)) return `${typedBehind} is gone, so on the start`;
+  const isTombstone = doc.find(({ id }) => isSameId(id, parent))?.deleted;
+  return isTombstone ? `hangs on the ghost of ${typedBehind}` : `hangs on ${typedBehind}`;
 }
 
-function nextSibling(doc: Doc, own: Element): Element | undefined {
-  return doc.slice(doc.indexOf(own) + 1).find(({ parent }) => sameId(parent, own.parent));
+function findNextSibling(doc: Doc, element: ListElement): ListElement | undefined {
+  return doc.slice(doc.indexOf(element) + 1).find(({ parent }) => isSameId(parent, element.parent));
 }
 
-function deletionMarks(
+function getDeletionHighlights(
   state: DeletingState,
   events: readonly DeletingEvent[],
-  copy: number,
+  replica: number,
   target: Id,
-): Marks {
-  const { doc, log } = state.replicas[copy]!;
-  const { value } = letterOf(state, target);
+): Highlights {
+  const { doc, log } = state.replicas[replica]!;
+  const { value } = getInsert(state, target);
   if (state.rule === 'tombstone') {
     return {
-      ...NO_MARKS,
-      active: keyOf(target),
-      rule: [`${value} is a ghost now:`, 'it keeps its place'],
+      ...NO_HIGHLIGHTS,
+      active: toKey(target),
+      ruleLines: [`${value} is a ghost now:`, 'it keeps its place'],
     };
   }
   if (state.rule === 'drop-children') {
     const lost = events.find((event) => event.kind === 'lost');
-    const names = lost?.letters.map((id) => letterOf(state, id).value).join(', ');
+    const names = lost?.letters.map((id) => getInsert(state, id).value).join(', ');
     return {
-      ...NO_MARKS,
-      rule: names ? [`${value} is gone,`, `and so is ${names}`] : [`${value} is gone`],
+      ...NO_HIGHLIGHTS,
+      ruleLines: names ? [`${value} is gone,`, `and so is ${names}`] : [`${value} is gone`],
     };
   }
-  const hung = log.flatMap(({ operation }) =>
-    operation.kind === 'insert' && sameId(operation.parent, target) ? [operation] : [],
+  const children = log.flatMap(({ operation }) =>
+    operation.kind === 'insert' && isSameId(operation.parent, target) ? [operation] : [],
   );
-  const there = hung.filter(({ id }) => doc.some((element) => sameId(element.id, id)));
-  if (there.length === 0) return { ...NO_MARKS, rule: [`${value} is gone`] };
-  const now = doc.find(({ id }) => sameId(id, there[0]!.id))!.parent;
-  const onto = now ? letterOf(state, now).value : 'the start';
+  const remainingChildren = children.filter(({ id }) =>
+    doc.some((element) => isSameId(element.id, id)),
+  );
+  if (remainingChildren.length === 0) return { ...NO_HIGHLIGHTS, ruleLines: [`${value} is gone`] };
+  const now = doc.find(({ id }) => isSameId(id, remainingChildren[0]!.id))!.parent;
+  const onto = now ? getInsert(state, now).value : 'the start';
   return {
-    ...NO_MARKS,
-    moved: there.map(({ id }) => keyOf(id)),
-    rule: [
+    ...NO_HIGHLIGHTS,
+    moved: remainingChildren.map(({ id }) => toKey(id)),
+    ruleLines: [
       `${value} is gone:`,
-      `${there.map((l) => l.value).join(', ')} ${there.length === 1 ? 'hangs' : 'hang'} on ${onto} now`,
+      `${remainingChildren.map((l) => l.value).join(', ')} ${remainingChildren.length === 1 ? 'hangs' : 'hang'} on ${onto} now`,
     ],
   };
 }
 
-/** How far it has come, and to what. */
-function verdictOf(state: DeletingState): string {
-  const under = state.replicas.map((_, copy) => missingAt(state, copy).length);
-  const open = under.reduce((sum, n) => sum + n, 0);
+/** Describes the number of undelivered operations, or else the final texts. */
+function describeStatus(state: DeletingState): string {
+  const undeliveredCounts = state.replicas.map(
+    (_, replica) => listUndelivered(state, replica).length,
+  );
+  const open = undeliveredCounts.reduce((sum, n) => sum + n, 0);
   if (open > 0) {
     return open === 1 ? 'One operation is on its way.' : `${open} operations are on their way.`;
   }
-  const texts = state.replicas.map(({ doc }) => `“${textOf(doc)}”`);
-  if (apart(state)) return `All has arrived, and they read ${formatList(texts)}.`;
+  const texts = state.replicas.map(({ doc }) => `“${getText(doc)}”`);
+  if (findDivergence(state)) return `All has arrived, and they read ${formatList(texts)}.`;
   return `All has arrived, and ${texts.length === 2 ? 'both' : 'all'} read ${texts[0]}.`;
 }
 
-/** What a reader can do in one copy: behind a letter and to it, or at the start. */
-export function offers(
+/**
+ * Lists the buttons of a replica: insert after or delete the picked letter, or insert at the start.
+ */
+export function listEditOptions(
   state: DeletingState,
-  copy: number,
+  replica: number,
   picked: string | null,
-): readonly { readonly action: DeletingAction; readonly text: string; readonly says: string }[] {
-  const own = deeds(state).filter(
-    (deed): deed is Extract<DeletingAction, { type: 'insert' | 'delete' }> =>
-      (deed.type === 'insert' && deed.author === copy && keyOf(deed.after) === (picked ?? '')) ||
-      (deed.type === 'delete' && deed.author === copy && keyOf(deed.target) === picked),
+): readonly {
+  readonly action: DeletingAction;
+  readonly text: string;
+  readonly description: string;
+}[] {
+  const edits = listReplicaActions(state).filter(
+    (action): action is Extract<DeletingAction, { type: 'insert' | 'delete' }> =>
+      (action.type === 'insert' &&
+        action.author === replica &&
+        toKey(action.after) === (picked ?? '')) ||
+      (action.type === 'delete' && action.author === replica && toKey(action.target) === picked),
   );
-  return own.map((action) => {
-    const says = deletingEngine.describe(state, action);
+  return edits.map((action) => {
+    const description = deletingEngine.describe(state, action);
     if (action.type === 'delete') {
-      return { action, says, text: `Delete ${letterOf(state, action.target).value}` };
+      return { action, description, text: `Delete ${getInsert(state, action.target).value}` };
     }
-    const where = action.after ? `behind ${letterOf(state, action.after).value}` : 'at the start';
-    return { action, says, text: `Type ${action.value} ${where}` };
+    const where = action.after ? `behind ${getInsert(state, action.after).value}` : 'at the start';
+    return { action, description, text: `Type ${action.value} ${where}` };
   });
 }

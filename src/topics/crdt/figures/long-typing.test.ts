@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changeInLong } from './long-typing.ts';
+import { diffLongText } from './long-typing.ts';
 
 test.each([
   ['typed at the end', 'brea', 'bread', 5, { at: 4, remove: 0, text: 'd' }],
@@ -12,14 +12,14 @@ test.each([
   ['another first half', 'a👍b', 'a🤍b', 3, { at: 1, remove: 1, text: '🤍' }],
   ['everything deleted', 'bread', '', 0, { at: 0, remove: 5, text: '' }],
 ])('%s', (_, before, after, caret, change) => {
-  expect(changeInLong(before, after, caret)).toEqual(change);
+  expect(diffLongText(before, after, caret)).toEqual(change);
 });
 
 test('a hundred thousand letters are compared within a frame', () => {
   const before = 'many words and '.repeat(7_000);
   const after = `${before.slice(0, 50_000)}x${before.slice(50_000)}`;
-  const begun = performance.now();
-  for (let i = 0; i < 20; i += 1) changeInLong(before, after, 50_001);
-  expect((performance.now() - begun) / 20).toBeLessThan(16);
-  expect(changeInLong(before, after, 50_001)).toEqual({ at: 50_000, remove: 0, text: 'x' });
+  const startMs = performance.now();
+  for (let i = 0; i < 20; i += 1) diffLongText(before, after, 50_001);
+  expect((performance.now() - startMs) / 20).toBeLessThan(16);
+  expect(diffLongText(before, after, 50_001)).toEqual({ at: 50_000, remove: 0, text: 'x' });
 });

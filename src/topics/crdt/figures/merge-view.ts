@@ -1,15 +1,15 @@
-import { copyOf, elementBy } from '../engine/session/places.ts';
-import { stepWords } from '../engine/session/step-words.ts';
+import { getAuthorInitial } from '../engine/session/captions.ts';
+import { findElement, getReplica } from '../engine/session/references.ts';
+import { describeStep } from '../engine/session/step-captions.ts';
 import type { SessionState } from '../engine/session/types.ts';
-import { idName } from '../engine/session/words.ts';
 
 export interface StepLine {
-  readonly head: string;
-  readonly words: string;
-  readonly when: 'done' | 'now' | 'to come';
+  readonly heading: string;
+  readonly description: string;
+  readonly status: 'done' | 'now' | 'to come';
 }
 
-const HEADS = {
+const HEADINGS = {
   'left-origin': 'Find the left origin',
   'right-origin': 'Find the right origin',
   'choose-side': 'Choose a side',
@@ -19,22 +19,23 @@ const HEADS = {
   traverse: 'Traverse',
 } as const;
 
-/** The steps of the merge that is going on, what is to come without its outcome. */
-export function stepLines(state: SessionState): readonly StepLine[] {
+/** Lists the steps of the current merge in the first algorithm; empty if there is none. */
+export function listStepLines(state: SessionState): readonly StepLine[] {
   const { merging } = state;
   if (!merging) return [];
-  const part = merging.parts[0]!;
+  const part = merging.algorithmMerges[0]!;
   const { algorithm } = state.networks[0]!;
-  const { doc } = copyOf(state, 0, merging.to);
-  const insert = elementBy(doc, merging.id)!;
-  const nameOf = (id: Parameters<typeof idName>[1]) => idName(state, id);
+  const { doc } = getReplica(state, 0, merging.to);
+  const insert = findElement(doc, merging.id)!;
+  const formatId = (id: Parameters<typeof getAuthorInitial>[1]) => getAuthorInitial(state, id);
   let compared = 0;
   return part.beats.map((index, beat): StepLine => {
     const step = part.steps[index]!;
     if (step.kind === 'compare') compared += 1;
-    const head = step.kind === 'compare' ? `Compare with sibling ${compared}` : HEADS[step.kind];
-    const words = stepWords({ algorithm, insert, doc, step, nameOf });
-    const when = beat < merging.at ? 'done' : beat === merging.at ? 'now' : 'to come';
-    return { head, words, when };
+    const heading =
+      step.kind === 'compare' ? `Compare with sibling ${compared}` : HEADINGS[step.kind];
+    const description = describeStep({ algorithm, insert, doc, step, formatId });
+    const status = beat < merging.beat ? 'done' : beat === merging.beat ? 'now' : 'to come';
+    return { heading, description, status };
   });
 }

@@ -1,34 +1,40 @@
-import type { Moment } from '../engine/trace/record.ts';
+import type { TraceSnapshot } from '../engine/trace/record.ts';
 
 export interface Curve {
+  /** SVG path data. */
   readonly d: string;
-  readonly now: { readonly x: number; readonly y: number };
+  readonly currentPoint: { readonly x: number; readonly y: number };
 }
 
-/** A number over the moments, as a line in a box. */
-export function curveOf(
-  moments: readonly Moment[],
-  measure: (moment: Moment) => number,
+/** Plots a measure over the number of edits; `at` is the index of the current snapshot. */
+export function createCurve(
+  snapshots: readonly TraceSnapshot[],
+  measure: (snapshot: TraceSnapshot) => number,
   at: number,
-  box: { readonly width: number; readonly height: number; readonly most: number },
+  box: { readonly width: number; readonly height: number; readonly maxValue: number },
 ): Curve {
-  const last = moments.at(-1)!.edits || 1;
-  const point = (moment: Moment) => ({
-    x: Math.round((moment.edits / last) * box.width * 10) / 10,
-    y: Math.round((1 - measure(moment) / Math.max(1, box.most)) * box.height * 10) / 10,
+  const last = snapshots.at(-1)!.editCount || 1;
+  const point = (snapshot: TraceSnapshot) => ({
+    x: Math.round((snapshot.editCount / last) * box.width * 10) / 10,
+    y: Math.round((1 - measure(snapshot) / Math.max(1, box.maxValue)) * box.height * 10) / 10,
   });
-  // As many points as can be told apart, and the last.
-  const step = Math.max(1, Math.ceil(moments.length / 60));
-  const drawn = moments.filter((_, i) => i % step === 0 || i === moments.length - 1);
+  // About 60 points are distinguishable; the last is always included.
+  const step = Math.max(1, Math.ceil(snapshots.length / 60));
+  const drawn = snapshots.filter((_, i) => i % step === 0 || i === snapshots.length - 1);
   const d = drawn.map(point).map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`);
-  return { d: d.join(''), now: point(moments[at]!) };
+  return { d: d.join(''), currentPoint: point(snapshots[at]!) };
 }
 
-/** What was measured last by a moment: not every one is. */
-export function metadataBy(moments: readonly Moment[], at: number): number {
+/**
+ * Uses the last measurement at or before snapshot `at`, since not all have one; 0 if there is none.
+ */
+export function getMetadataBytesPerCharacter(
+  snapshots: readonly TraceSnapshot[],
+  at: number,
+): number {
   for (let i = at; i >= 0; i -= 1) {
-    const { metadata, length } = moments[i]!;
-    if (metadata !== null && length > 0) return metadata / length;
+    const { metadataBytes, length } = snapshots[i]!;
+    if (metadataBytes !== null && length > 0) return metadataBytes / length;
   }
   return 0;
 }

@@ -1,70 +1,85 @@
-import { keyOf } from '../engine/algorithm.ts';
-import { inFlight, stepAt } from '../engine/session/merge.ts';
-import { copyOf, elementBy } from '../engine/session/places.ts';
-import { compareWords } from '../engine/session/step-words.ts';
-import type { Part, SessionState } from '../engine/session/types.ts';
-import { idName } from '../engine/session/words.ts';
-import { concurrentLetters } from '../engine/switches.ts';
-import { authorsByReplica } from './tree/authors.ts';
-import { NO_MARKS, type TreeOptions, type TreeView, treeView } from './tree/tree-view.ts';
+import { toKey } from '../engine/algorithm.ts';
+import { listConcurrentElements } from '../engine/interleaving.ts';
+import { getAuthorInitial } from '../engine/session/captions.ts';
+import { getProvisionalDoc, getStepAtBeat } from '../engine/session/merge.ts';
+import { findElement, getReplica } from '../engine/session/references.ts';
+import { describeComparison } from '../engine/session/step-captions.ts';
+import type { AlgorithmMerge, SessionState } from '../engine/session/types.ts';
+import { listAuthorsByReplica } from './tree/authors.ts';
+import {
+  createTreeView,
+  NO_HIGHLIGHTS,
+  type TreeOptions,
+  type TreeView,
+} from './tree/tree-view.ts';
 
-/** What a frame shows of one algorithm: whoever’s copy the frame is about. */
-export function panelView(
+/** Creates the tree view of the focused author's replica, for the algorithm at this index. */
+export function createPanelView(
   state: SessionState,
   algorithm: number,
-  lit: string | null,
+  hovered: string | null,
   options: TreeOptions = {},
   cursor: number | null = null,
 ): TreeView {
   const { algorithm: rules } = state.networks[algorithm]!;
-  const authors = authorsByReplica(state);
-  const { doc, log } = copyOf(state, algorithm, state.copy);
-  const plain = { ...NO_MARKS, lit, switches: true };
-  const scored = concurrentLetters(doc, log);
+  const authors = listAuthorsByReplica(state);
+  const { doc, log } = getReplica(state, algorithm, state.focusedAuthor);
+  const plain = { ...NO_HIGHLIGHTS, hovered, showSwitches: true };
+  const scoredElements = listConcurrentElements(doc, log);
   const { merging } = state;
-  const part = merging?.to === state.copy ? merging.parts[algorithm] : undefined;
-  if (!merging || !part) return treeView(rules.id, doc, authors, plain, { ...options, scored });
-  const insert = elementBy(doc, merging.id)!;
-  const shown = docAt(
-    part,
-    merging.at,
-    inFlight(part, { ...insert, kind: 'insert' }, merging.at),
+  const merge =
+    merging?.to === state.focusedAuthor ? merging.algorithmMerges[algorithm] : undefined;
+  if (!merging || !merge)
+    return createTreeView(rules.id, doc, authors, plain, { ...options, scoredElements });
+  const insert = findElement(doc, merging.id)!;
+  const displayed = getDocAtBeat(
+    merge,
+    merging.beat,
+    getProvisionalDoc(merge, { ...insert, kind: 'insert' }, merging.beat),
     doc,
   );
-  const step = stepAt(part, merging.at);
-  const going = merging.at < part.beats.length;
-  const compared = step.kind === 'compare' && going ? step : null;
+  const step = getStepAtBeat(merge, merging.beat);
+  const isMerging = merging.beat < merge.beats.length;
+  const compared = step.kind === 'compare' && isMerging ? step : null;
   const origin = (step.kind === 'left-origin' || step.kind === 'right-origin') && step.id;
-  const rule = compared
-    ? compareWords(
-        { algorithm: rules, insert, doc, step, nameOf: (id) => idName(state, id) },
+  const ruleLines = compared
+    ? describeComparison(
+        { algorithm: rules, insert, doc, step, formatId: (id) => getAuthorInitial(state, id) },
         compared,
       ).map((line) => line.replaceAll(/[“”]/g, ''))
     : [];
-  return treeView(
+  return createTreeView(
     rules.id,
-    shown,
+    displayed,
     authors,
     {
       ...plain,
-      lit: origin ? keyOf(origin) : lit,
-      active: keyOf(merging.id),
-      compared: compared ? keyOf(compared.with) : null,
-      rule,
-      cursor: step.kind === 'traverse' && going ? cursor : null,
+      hovered: origin ? toKey(origin) : hovered,
+      active: toKey(merging.id),
+      compared: compared ? toKey(compared.with) : null,
+      ruleLines,
+      cursor: step.kind === 'traverse' && isMerging ? cursor : null,
     },
-    { ...options, scored },
+    { ...options, scoredElements },
   );
 }
 
-/** Until it is attached the letter is in no tree; then where the comparisons have brought it. */
-function docAt(part: Part, beat: number, flying: Part['before'] | null, after: Part['before']) {
-  const { kind } = stepAt(part, beat);
-  if (flying && beat < part.beats.length) {
-    const last = stepAt(part, beat);
-    return last.kind === 'compare' && last.outcome === 'before' ? after : flying;
+/**
+ * Returns the document without the new element until it is attached, then at its provisional
+ * position.
+ */
+function getDocAtBeat(
+  merge: AlgorithmMerge,
+  beat: number,
+  provisional: AlgorithmMerge['before'] | null,
+  after: AlgorithmMerge['before'],
+) {
+  const { kind } = getStepAtBeat(merge, beat);
+  if (provisional && beat < merge.beats.length) {
+    const last = getStepAtBeat(merge, beat);
+    return last.kind === 'compare' && last.outcome === 'before' ? after : provisional;
   }
   return ['left-origin', 'right-origin', 'choose-side', 'attach'].includes(kind)
-    ? part.before
+    ? merge.before
     : after;
 }

@@ -1,17 +1,17 @@
-import { graphemes } from '../script.ts';
+import { splitGraphemes } from '../script.ts';
 
-/** What somebody does to a text. Places count the letters that are seen. */
-export type Move =
+/** Deletion of `delete` graphemes, or an insertion. `at` counts visible graphemes. */
+export type TextEdit =
   | { readonly at: number; readonly delete: number }
   | { readonly at: number; readonly insert: string };
 
-interface Piece {
-  readonly kind: 'same' | 'gone' | 'new';
-  readonly parts: readonly string[];
+interface DiffHunk {
+  readonly kind: 'equal' | 'delete' | 'insert';
+  readonly tokens: readonly string[];
 }
 
-/** How long what two texts have in common is, from each two places on. */
-function common(before: readonly string[], after: readonly string[]): readonly number[][] {
+/** Returns the length of the longest common subsequence for each pair of suffixes. */
+function computeLcsTable(before: readonly string[], after: readonly string[]): readonly number[][] {
   const lengths = Array.from({ length: before.length + 1 }, () =>
     new Array<number>(after.length + 1).fill(0),
   );
@@ -24,88 +24,94 @@ function common(before: readonly string[], after: readonly string[]): readonly n
   return lengths;
 }
 
-/** What stays, goes and comes between two texts, with as much staying as can be. */
-export function piecesBetween(
+/** Returns a minimal diff as hunks of kept, deleted and inserted tokens. */
+export function diffTokens(
   before: readonly string[],
   after: readonly string[],
-): readonly Piece[] {
-  const lengths = common(before, after);
-  const pieces: { kind: Piece['kind']; parts: string[] }[] = [];
-  const add = (kind: Piece['kind'], part: string) => {
-    if (pieces.at(-1)?.kind === kind) pieces.at(-1)!.parts.push(part);
-    else pieces.push({ kind, parts: [part] });
+): readonly DiffHunk[] {
+  const lengths = computeLcsTable(before, after);
+  const hunks: { kind: DiffHunk['kind']; tokens: string[] }[] = [];
+  const add = (kind: DiffHunk['kind'], token: string) => {
+    if (hunks.at(-1)?.kind === kind) hunks.at(-1)!.tokens.push(token);
+    else hunks.push({ kind, tokens: [token] });
   };
   for (let i = 0, j = 0; i < before.length || j < after.length; ) {
     if (i < before.length && before[i] === after[j]) {
-      add('same', before[i]!);
+      add('equal', before[i]!);
       i += 1;
       j += 1;
     } else if (
       j === after.length ||
       (i < before.length && lengths[i + 1]![j]! >= lengths[i]![j + 1]!)
     ) {
-      add('gone', before[i]!);
+      add('delete', before[i]!);
       i += 1;
     } else {
-      add('new', after[j]!);
+      add('insert', after[j]!);
       j += 1;
     }
   }
-  return pieces;
+  return hunks;
 }
 
-/** By which pieces two texts are compared: a word that differs in a letter can be a new word. */
-export type Grain = 'letters' | 'words';
+/** Unit of a diff. With `words`, a word that differs in one character is replaced whole. */
+export type DiffGranularity = 'letters' | 'words';
 
-/** What an editor passes on that knows two texts, and not what was typed. */
-export function movesBetween(before: string, after: string, grain: Grain): readonly Move[] {
+/** Returns the edits that an editor derives from two texts when it lacks the keystrokes. */
+export function diffTexts(
+  before: string,
+  after: string,
+  granularity: DiffGranularity,
+): readonly TextEdit[] {
   const split = (text: string) =>
-    grain === 'letters' ? graphemes(text) : (text.match(/\s+|\S+/g) ?? []);
+    granularity === 'letters' ? splitGraphemes(text) : (text.match(/\s+|\S+/g) ?? []);
   let at = 0;
-  return piecesBetween(split(before), split(after)).flatMap(({ kind, parts }): readonly Move[] => {
-    const text = parts.join('');
-    const { length } = graphemes(text);
-    if (kind === 'gone') return [{ at, delete: length }];
-    at += length;
-    return kind === 'same' ? [] : [{ at: at - length, insert: text }];
-  });
+  return diffTokens(split(before), split(after)).flatMap(
+    ({ kind, tokens }): readonly TextEdit[] => {
+      const text = tokens.join('');
+      const { length } = splitGraphemes(text);
+      if (kind === 'delete') return [{ at, delete: length }];
+      at += length;
+      return kind === 'equal' ? [] : [{ at: at - length, insert: text }];
+    },
+  );
 }
 
-/** A text with what one person has done to it, by the letters that were there. */
-export interface Edited {
-  /** Places of letters that were taken out. */
-  readonly gone: ReadonlySet<number>;
-  /** What was typed before each letter, and at last what was typed at the end. */
-  readonly typed: readonly string[];
+/** Net effect of one author's edits, indexed by the graphemes of the original text. */
+export interface EditSummary {
+  readonly deletedIndexes: ReadonlySet<number>;
+  /** Text inserted before each original grapheme; the last entry is the text appended. */
+  readonly insertions: readonly string[];
 }
 
-export function editedBy(text: string, moves: readonly Move[]): Edited {
-  const letters = graphemes(text);
-  const gone = new Set<number>();
-  /** A letter that was there by its place, or one that was typed. */
+export function summarizeEdits(text: string, edits: readonly TextEdit[]): EditSummary {
+  const letters = splitGraphemes(text);
+  const deletedIndexes = new Set<number>();
+  /** Working text: a number is the index of an original grapheme, a string an inserted one. */
   const cells: (number | string)[] = letters.map((_, place) => place);
-  const isSeen = (cell: number | string) => typeof cell === 'string' || !gone.has(cell);
+  const isVisible = (cell: number | string) =>
+    typeof cell === 'string' || !deletedIndexes.has(cell);
   const cellAt = (at: number) => {
-    const seen = cells.flatMap((cell, i) => (isSeen(cell) ? [i] : []));
-    return seen[at] ?? cells.length;
+    const visibleCells = cells.flatMap((cell, i) => (isVisible(cell) ? [i] : []));
+    return visibleCells[at] ?? cells.length;
   };
-  for (const move of moves) {
-    if ('insert' in move) {
-      cells.splice(cellAt(move.at), 0, ...graphemes(move.insert));
+  for (const edit of edits) {
+    if ('insert' in edit) {
+      cells.splice(cellAt(edit.at), 0, ...splitGraphemes(edit.insert));
       continue;
     }
-    for (let i = 0; i < move.delete; i += 1) {
-      const at = cellAt(move.at);
+    for (let i = 0; i < edit.delete; i += 1) {
+      const at = cellAt(edit.at);
       const cell = cells[at];
-      if (typeof cell === 'number') gone.add(cell);
+      if (typeof cell === 'number') deletedIndexes.add(cell);
       else cells.splice(at, 1);
     }
   }
-  const typed = new Array<string>(letters.length + 1).fill('');
+  const insertions = new Array<string>(letters.length + 1).fill('');
   let before = 0;
   for (const cell of cells) {
     if (typeof cell === 'number') before += 1;
-    else typed[before] += cell;
+    else insertions[before] += cell;
   }
-  return { gone, typed };
+  return { deletedIndexes, insertions };
 }

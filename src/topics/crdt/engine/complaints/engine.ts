@@ -2,11 +2,11 @@ import * as v from 'valibot';
 import { actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import type { Script } from '../script.ts';
-import { type Card, cardOf } from './cards.ts';
-import { answersTo, apart, verdictOn } from './judge.ts';
-import { ownCase } from './own.ts';
+import { assignBlame, createConcurrentScript, mergeWithEachAlgorithm } from './blame.ts';
+import { getCaption } from './captions.ts';
+import { type ComplaintCard, findCard } from './cards.ts';
+import { evaluateCustomCase } from './custom-case.ts';
 import type { ComplaintConfig, ComplaintState } from './types.ts';
-import { captionOf } from './words.ts';
 
 const actions = v.variant('type', [actionSchema('merge'), actionSchema('judge')]);
 export type ComplaintAction = { readonly type: 'merge' | 'judge' };
@@ -14,40 +14,52 @@ interface ComplaintEvent {
   readonly kind: 'merged' | 'judged';
 }
 
-/** Of a card, with the steps behind the text that both had. */
-function scriptOf({ common, people, told = [] }: Card): Script {
-  if (people) return { replicas: people, steps: told };
-  const { replicas, steps } = apart(common, [], []);
-  return { replicas, steps: [...steps, ...told] };
+/** Returns a card's editor script, preceded by the steps that share the base text. */
+function createCardScript({
+  baseText,
+  replicas: people,
+  editorScript = [],
+}: ComplaintCard): Script {
+  if (people) return { replicas: people, steps: editorScript };
+  const { replicas, steps } = createConcurrentScript(baseText, [], []);
+  return { replicas, steps: [...steps, ...editorScript] };
 }
 
-function begun(config: ComplaintConfig): ComplaintState {
-  const card = cardOf(config.card);
-  if (!card) return { config, shown: 'wishes', ...ownCase(config.own!, config.guess) };
-  const { common, ada, ben, hoped, told, meant } = card;
-  const wished = apart(common, ada.moves, ben.moves);
-  const answers = answersTo(told ? scriptOf(card) : wished);
-  const otherwise = told && answersTo(meant ? scriptOf({ ...card, told: meant }) : wished);
+function createInitialState(config: ComplaintConfig): ComplaintState {
+  const card = findCard(config.card);
+  if (!card) return { config, phase: 'wishes', ...evaluateCustomCase(config.own!, config.guess) };
+  const { baseText, ada, ben, acceptedTexts, editorScript, intendedScript } = card;
+  const intentScript = createConcurrentScript(baseText, ada.edits, ben.edits);
+  const mergedTexts = mergeWithEachAlgorithm(editorScript ? createCardScript(card) : intentScript);
+  const otherwise =
+    editorScript &&
+    mergeWithEachAlgorithm(
+      intendedScript ? createCardScript({ ...card, editorScript: intendedScript }) : intentScript,
+    );
   return {
     config,
-    common,
-    wishes: [ada.moves, ben.moves],
-    wanted: config.guess ?? hoped[0]!,
-    answers,
-    otherwise: otherwise ?? null,
-    verdict: verdictOn(hoped, answers, otherwise ?? null),
-    shown: 'wishes',
+    baseText,
+    intendedEdits: [ada.edits, ben.edits],
+    expectedText: config.guess ?? acceptedTexts[0]!,
+    mergedTexts,
+    alternativeTexts: otherwise ?? null,
+    blame: assignBlame(acceptedTexts, mergedTexts, otherwise ?? null),
+    phase: 'wishes',
   };
 }
 
-/** What comes next; `null` at the end, and where there is no case. */
-export function nextOf({ shown, answers, verdict }: ComplaintState): ComplaintAction | null {
-  if (answers.length === 0) return null;
-  if (shown === 'wishes') return { type: 'merge' };
-  return shown === 'answers' && verdict ? { type: 'judge' } : null;
+/** Returns the only legal action; `null` at the end, or while a custom case is invalid. */
+export function getNextAction({
+  phase,
+  mergedTexts,
+  blame,
+}: ComplaintState): ComplaintAction | null {
+  if (mergedTexts.length === 0) return null;
+  if (phase === 'wishes') return { type: 'merge' };
+  return phase === 'answers' && blame ? { type: 'judge' } : null;
 }
 
-/** A merge that somebody complains of: what two people want, what comes of it, and whose fault that is. */
+/** Engine that reveals a reported merge in three phases: intents, merged texts and blame. */
 export const complaintEngine = defineEngine<
   ComplaintConfig,
   ComplaintState,
@@ -55,18 +67,18 @@ export const complaintEngine = defineEngine<
   ComplaintEvent
 >({
   actions,
-  init: begun,
-  enabled: (state) => [nextOf(state)].filter((next) => next !== null),
+  init: createInitialState,
+  enabled: (state) => [getNextAction(state)].filter((next) => next !== null),
   refusalReason(state, { type }) {
-    const next = nextOf(state);
+    const next = getNextAction(state);
     if (next?.type === type) return null;
     return next ? `It is time to ${next.type}.` : 'There is nothing left to do here.';
   },
   step: (state, { type }) =>
     type === 'merge'
-      ? { state: { ...state, shown: 'answers' }, events: [{ kind: 'merged' }] }
-      : { state: { ...state, shown: 'verdict' }, events: [{ kind: 'judged' }] },
-  caption: captionOf,
+      ? { state: { ...state, phase: 'answers' }, events: [{ kind: 'merged' }] }
+      : { state: { ...state, phase: 'verdict' }, events: [{ kind: 'judged' }] },
+  caption: getCaption,
   describe: (_, { type }) => (type === 'merge' ? 'Merge them' : 'Say whose fault it is'),
   invariants: {},
   markKinds: [{ id: 'verdict', label: 'The verdict', tone: 'active' }],

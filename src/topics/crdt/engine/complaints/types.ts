@@ -1,26 +1,29 @@
-import type { Move } from './edits.ts';
-import type { Verdict } from './judge.ts';
-import type { OwnCase } from './own.ts';
+import type { Blame } from './blame.ts';
+import type { CustomCase } from './custom-case.ts';
+import type { TextEdit } from './edits.ts';
 
-/** Of a card, or of a reader’s own case. */
 export interface ComplaintConfig {
+  /** ID of an entry of `CARDS`, or `own-complaint` for a custom case. */
   readonly card: string;
-  /** What the reader would want; `null` where nobody has said. */
+  /** Merge result that the reader expects; `null` if none was chosen. */
   readonly guess: string | null;
-  readonly own?: OwnCase;
+  /** Texts entered by the reader; only for a custom case. */
+  readonly own?: CustomCase;
 }
 
 export interface ComplaintState {
   readonly config: ComplaintConfig;
-  readonly common: string;
-  readonly wishes: readonly [ada: readonly Move[], ben: readonly Move[]];
-  /** What the merged texts are held against: the guess, or what was asked for in the report. */
-  readonly wanted: string | null;
-  /** By algorithm, as `ASKED` lists them. None where there is no case yet. */
-  readonly answers: readonly string[];
-  /** What they would be, had the editors passed on something else; `null` where that is the same. */
-  readonly otherwise: readonly string[] | null;
-  readonly verdict: Verdict | null;
-  /** How much is to be seen: the wishes, the answers as well, or the verdict too. */
-  readonly shown: 'wishes' | 'answers' | 'verdict';
+  readonly baseText: string;
+  readonly intendedEdits: readonly [ada: readonly TextEdit[], ben: readonly TextEdit[]];
+  /** Text that the results are compared with: the reader's guess, else the report's request. */
+  readonly expectedText: string | null;
+  /** Result of each of `COMPARED_ALGORITHMS`; empty while a custom case is invalid. */
+  readonly mergedTexts: readonly string[];
+  /**
+   * Results with the intended edits or the other diff granularity; `null` if nothing would change.
+   */
+  readonly alternativeTexts: readonly string[] | null;
+  readonly blame: Blame | null;
+  /** Last part revealed: the intended edits, the merged texts, or the blame. */
+  readonly phase: 'wishes' | 'answers' | 'verdict';
 }

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findViolation } from '../../../../lab/engine.ts';
-import { textOf } from '../algorithm.ts';
+import { getText } from '../algorithm.ts';
 import { deletingEngine } from './engine.ts';
 import type { DeleteRule, DeletingAction, DeletingConfig, DeletingState } from './types.ts';
 
-const cat = (rule: DeleteRule, authors = ['Ada', 'Ben']): DeletingConfig => ({
+const createCatConfig = (rule: DeleteRule, authors = ['Ada', 'Ben']): DeletingConfig => ({
   authors,
   text: 'cat',
   rule,
@@ -25,14 +25,14 @@ function play(config: DeletingConfig, actions: readonly DeletingAction[]) {
     state = step.state;
     captions.push(deletingEngine.caption(state, step.events));
   }
-  const texts = state.replicas.map(({ doc }) => textOf(doc));
+  const texts = state.replicas.map(({ doc }) => getText(doc));
   return { state, texts, captions, broken: findViolation(deletingEngine, state) };
 }
 
-const story = [R, DELETE_A, toAda, toBen];
+const script = [R, DELETE_A, toAda, toBen];
 
 test('with a tombstone the letter typed behind it finds its place, and nothing is broken', () => {
-  const { texts, broken, captions } = play(cat('tombstone'), story);
+  const { texts, broken, captions } = play(createCatConfig('tombstone'), script);
   expect(texts).toEqual(['crt', 'crt']);
   expect(broken).toBeNull();
   expect(captions).toEqual([
@@ -44,7 +44,7 @@ test('with a tombstone the letter typed behind it finds its place, and nothing i
 });
 
 test('dropping the children loses the rest of the word, and what Ben typed', () => {
-  const { texts, broken, captions } = play(cat('drop-children'), story);
+  const { texts, broken, captions } = play(createCatConfig('drop-children'), script);
   expect(texts).toEqual(['c', 'c']);
   expect(broken).toEqual({
     invariant: 'nothing is lost',
@@ -57,7 +57,7 @@ test('dropping the children loses the rest of the word, and what Ben typed', () 
 });
 
 test('hanging the children on the start makes a letter jump, and all agree', () => {
-  const { texts, broken } = play(cat('reattach-to-root'), story);
+  const { texts, broken } = play(createCatConfig('reattach-to-root'), script);
   expect(texts).toEqual(['rtc', 'rtc']);
   expect(broken).toEqual({
     invariant: 'nothing jumps',
@@ -66,7 +66,7 @@ test('hanging the children on the start makes a letter jump, and all agree', () 
 });
 
 test('hanging the children on the parent leaves the two with different texts', () => {
-  const { texts, broken } = play(cat('reattach-to-parent'), story);
+  const { texts, broken } = play(createCatConfig('reattach-to-parent'), script);
   expect(texts).toEqual(['rct', 'crt']);
   expect(broken).toEqual({
     invariant: 'convergence',
@@ -74,7 +74,7 @@ test('hanging the children on the parent leaves the two with different texts', (
   });
 });
 
-test('of three, whoever hears of the letter first agrees with its author', () => {
+test('a third replica agrees with the inserting one if it gets the insertion first', () => {
   const toCleo = (operation: { replica: number; counter: number }): DeletingAction => ({
     type: 'deliver',
     to: 2,
@@ -84,21 +84,21 @@ test('of three, whoever hears of the letter first agrees with its author', () =>
     { replica: 1, counter: 1 },
     { replica: 0, counter: 4 },
   ];
-  const config = cat('reattach-to-parent', ['Ada', 'Ben', 'Cleo']);
-  const first = play(config, [...story, toCleo(letter), toCleo(deletion)]);
+  const config = createCatConfig('reattach-to-parent', ['Ada', 'Ben', 'Cleo']);
+  const first = play(config, [...script, toCleo(letter), toCleo(deletion)]);
   expect(first.texts).toEqual(['rct', 'crt', 'crt']);
-  const second = play(config, [...story, toCleo(deletion), toCleo(letter)]);
+  const second = play(config, [...script, toCleo(deletion), toCleo(letter)]);
   expect(second.texts).toEqual(['rct', 'crt', 'rct']);
 });
 
-test('another rule does everything again, but for what it leaves nothing to do to', () => {
+test('a change of rule replays all actions, and skips those that became illegal', () => {
   const deleteT: DeletingAction = { type: 'delete', author: 0, target: { replica: 0, counter: 3 } };
-  const { state } = play(cat('tombstone'), [R, DELETE_A, deleteT]);
+  const { state } = play(createCatConfig('tombstone'), [R, DELETE_A, deleteT]);
   const { state: again, events } = deletingEngine.step(state, {
     type: 'rule',
     rule: 'drop-children',
   });
-  expect(again).toMatchObject({ rule: 'drop-children', deeds: [R, DELETE_A] });
+  expect(again).toMatchObject({ rule: 'drop-children', actionLog: [R, DELETE_A] });
   expect(deletingEngine.caption(again, events)).toBe(
     'The same again by another rule. A deleted letter goes, and everything that hangs on it. One step can no longer be done.',
   );
@@ -133,27 +133,27 @@ test.each<[string, DeletingAction, string]>([
   ],
   ['the same rule', { type: 'rule', rule: 'tombstone' }, 'That is the rule already.'],
 ])('%s is refused in words', (_, action, reason) => {
-  const { state } = play(cat('tombstone'), [R, DELETE_A]);
+  const { state } = play(createCatConfig('tombstone'), [R, DELETE_A]);
   expect(deletingEngine.refusalReason(state, action)).toBe(reason);
   expect(() => deletingEngine.step(state, action)).toThrow(reason);
 });
 
-test('an operation waits for what its author had seen', () => {
+test('an operation cannot be delivered before its dependencies', () => {
   const more: DeletingAction = {
     type: 'insert',
     author: 1,
     after: { replica: 1, counter: 1 },
     value: 's',
   };
-  const { state } = play(cat('tombstone'), [R, more]);
+  const { state } = play(createCatConfig('tombstone'), [R, more]);
   const early: DeletingAction = { type: 'deliver', to: 0, operation: { replica: 1, counter: 2 } };
   expect(deletingEngine.refusalReason(state, early)).toBe(
     'Ben had seen something before that, which Ada has not.',
   );
 });
 
-test('there is an end to letters and deletions', () => {
-  const config = { ...cat('tombstone'), bounds: { letters: 3, deletions: 0 } };
+test('insertions and deletions are bounded', () => {
+  const config = { ...createCatConfig('tombstone'), bounds: { letters: 3, deletions: 0 } };
   const state = deletingEngine.init(config, 1);
   expect(deletingEngine.refusalReason(state, R)).toBe(
     'This lab has room for 3 letters, and they have all been typed.',
@@ -170,9 +170,9 @@ const RULES: readonly DeleteRule[] = [
   'reattach-to-parent',
 ];
 
-/** Any walk of enabled actions, chosen by the numbers. */
+/** Takes a walk of enabled actions, each selected by one of `choices`. */
 function walk(rule: DeleteRule, authors: readonly string[], choices: readonly number[]) {
-  let state: DeletingState = deletingEngine.init({ ...cat(rule, [...authors]) }, 1);
+  let state: DeletingState = deletingEngine.init({ ...createCatConfig(rule, [...authors]) }, 1);
   for (const choice of choices) {
     const actions = deletingEngine.enabled(state);
     const action = actions[choice % actions.length]!;
@@ -186,7 +186,7 @@ function walk(rule: DeleteRule, authors: readonly string[], choices: readonly nu
 }
 
 describe.each(RULES)('by the rule %s', (rule) => {
-  test('every enabled action can be done and told, and states are plain data', () => {
+  test('every enabled action is legal and has a caption, and states are plain data', () => {
     const choices = fc.array(fc.nat(60), { maxLength: 14 });
     const authors = fc.constantFrom(['Ada', 'Ben'], ['Ada', 'Ben', 'Cleo']);
     fc.assert(
@@ -199,9 +199,9 @@ describe.each(RULES)('by the rule %s', (rule) => {
   });
 });
 
-test('with tombstones nothing is ever broken, whoever does what', () => {
+test('with tombstones no random walk violates an invariant', () => {
   const noRules = (choices: readonly number[]) => {
-    let state = deletingEngine.init(cat('tombstone', ['Ada', 'Ben', 'Cleo']), 1);
+    let state = deletingEngine.init(createCatConfig('tombstone', ['Ada', 'Ben', 'Cleo']), 1);
     for (const choice of choices) {
       const actions = deletingEngine.enabled(state).filter(({ type }) => type !== 'rule');
       if (actions.length === 0) break;

@@ -1,24 +1,37 @@
 import { defineEngine } from '../../../../lab/engine.ts';
-import { keyOf, sameId, visible } from '../algorithm.ts';
-import { begin, deleteAt, deliver, insertAfter, type Network } from '../replica.ts';
+import { isSameId, listVisible, toKey } from '../algorithm.ts';
+import { createNetwork, deleteAt, deliver, insertAfter, type Network } from '../replica.ts';
 import { typeForward } from '../script.ts';
-import { apart, jumpIn, lostAt, messageOf, networkOf, RULES } from './copies.ts';
-import { enabled, explain } from './legal.ts';
 import {
-  type Deed,
+  describeAction,
+  describeDivergence,
+  describeJump,
+  describeLoss,
+  getCaption,
+} from './captions.ts';
+import { getRefusalReason, listEnabledActions } from './legal.ts';
+import {
+  ALGORITHM_BY_RULE,
+  findDivergence,
+  findJump,
+  findMessage,
+  listLostElements,
+  toNetwork,
+} from './replicas.ts';
+import {
   type DeleteRule,
   type DeletingAction,
   type DeletingConfig,
   type DeletingEvent,
   type DeletingState,
   deletingActions,
+  type ReplicaAction,
 } from './types.ts';
-import { apartWords, caption, describe, jumpWords, lostWords } from './words.ts';
 
-/** All have the text that the first has typed. */
-function begun(config: DeletingConfig, rule: DeleteRule): DeletingState {
+/** Creates replicas that all hold the initial text, typed by the first author. */
+function createInitialState(config: DeletingConfig, rule: DeleteRule): DeletingState {
   const { authors, text } = config;
-  const typed = typeForward(begin(RULES[rule], authors.length), 0, 0, text);
+  const typed = typeForward(createNetwork(ALGORITHM_BY_RULE[rule], authors.length), 0, 0, text);
   const messages = typed.replicas[0]!.log;
   const shared = authors.reduce(
     (network, _, author) =>
@@ -27,66 +40,74 @@ function begun(config: DeletingConfig, rule: DeleteRule): DeletingState {
         : messages.reduce((before, message) => deliver(before, author, message), network),
     typed,
   );
-  return { config, rule, replicas: shared.replicas, deeds: [], jumps: [] };
+  return { config, rule, replicas: shared.replicas, actionLog: [], jumps: [] };
 }
 
-function applied(state: DeletingState, deed: Deed): Network {
-  const network = networkOf(state);
-  switch (deed.type) {
+function applyToNetwork(state: DeletingState, action: ReplicaAction): Network {
+  const network = toNetwork(state);
+  switch (action.type) {
     case 'insert':
-      return insertAfter(network, deed.author, deed.after, deed.value);
+      return insertAfter(network, action.author, action.after, action.value);
     case 'delete': {
-      const shown = visible(network.replicas[deed.author]!.doc);
-      const index = shown.findIndex(({ id }) => sameId(id, deed.target));
-      return deleteAt(network, deed.author, index);
+      const elements = listVisible(network.replicas[action.author]!.doc);
+      const index = elements.findIndex(({ id }) => isSameId(id, action.target));
+      return deleteAt(network, action.author, index);
     }
     case 'deliver':
-      return deliver(network, deed.to, messageOf(state, deed.operation)!);
+      return deliver(network, action.to, findMessage(state, action.operation)!);
   }
 }
 
-const copyOf = (deed: Deed): number => (deed.type === 'deliver' ? deed.to : deed.author);
+const getActingReplica = (action: ReplicaAction): number =>
+  action.type === 'deliver' ? action.to : action.author;
 
-function done(state: DeletingState, deed: Deed): DeletingState {
-  const author = copyOf(deed);
-  const { replicas } = applied(state, deed);
+function applyAction(state: DeletingState, action: ReplicaAction): DeletingState {
+  const author = getActingReplica(action);
+  const { replicas } = applyToNetwork(state, action);
   const { operation } = replicas[author]!.log.at(-1)!;
   const jump =
     operation.kind === 'delete'
-      ? jumpIn(author, state.replicas[author]!, replicas[author]!, operation.target)
+      ? findJump(author, state.replicas[author]!, replicas[author]!, operation.target)
       : null;
   return {
     ...state,
     replicas,
-    deeds: [...state.deeds, deed],
+    actionLog: [...state.actionLog, action],
     jumps: jump ? [...state.jumps, jump] : state.jumps,
   };
 }
 
-function eventsOf(before: DeletingState, after: DeletingState, deed: Deed): DeletingEvent[] {
-  const author = copyOf(deed);
+function deriveEvents(
+  before: DeletingState,
+  after: DeletingState,
+  action: ReplicaAction,
+): DeletingEvent[] {
+  const author = getActingReplica(action);
   const { operation } = after.replicas[author]!.log.at(-1)!;
   const events: DeletingEvent[] = [];
-  if (deed.type === 'deliver') {
+  if (action.type === 'deliver') {
     events.push({ kind: 'delivered', to: author, operation: operation.id });
   } else if (operation.kind === 'insert') {
     events.push({ kind: 'typed', author, letter: operation.id });
   } else events.push({ kind: 'deleted', author, target: operation.target });
-  const known = new Set(lostAt(before.replicas[author]!).map(keyOf));
-  const letters = lostAt(after.replicas[author]!).filter((id) => !known.has(keyOf(id)));
+  const lostBefore = new Set(listLostElements(before.replicas[author]!).map(toKey));
+  const letters = listLostElements(after.replicas[author]!).filter(
+    (id) => !lostBefore.has(toKey(id)),
+  );
   if (letters.length > 0) events.push({ kind: 'lost', author, letters });
   const jump = after.jumps[before.jumps.length];
   if (jump) events.push({ kind: 'jumped', jump });
-  const pair = apart(after);
+  const pair = findDivergence(after);
   if (pair) events.push({ kind: 'apart', authors: pair });
   return events;
 }
 
-/** The same deeds by another rule, but for those that it leaves nothing to do to. */
-function redone(state: DeletingState, rule: DeleteRule): DeletingState {
-  return state.deeds.reduce(
-    (again, deed) => (explain(again, deed) === null ? done(again, deed) : again),
-    begun(state.config, rule),
+/** Replays the action log under another rule, skipping actions that become illegal. */
+function replayWithRule(state: DeletingState, rule: DeleteRule): DeletingState {
+  return state.actionLog.reduce(
+    (replayed, action) =>
+      getRefusalReason(replayed, action) === null ? applyAction(replayed, action) : replayed,
+    createInitialState(state.config, rule),
   );
 }
 
@@ -102,29 +123,29 @@ export const deletingEngine = defineEngine<
   DeletingEvent
 >({
   actions: deletingActions,
-  init: (config) => begun(config, config.rule),
-  enabled,
-  refusalReason: explain,
+  init: (config) => createInitialState(config, config.rule),
+  enabled: listEnabledActions,
+  refusalReason: getRefusalReason,
   step(state, action) {
     if (action.type === 'rule') {
-      const again = redone(state, action.rule);
-      const left = state.deeds.length - again.deeds.length;
-      return { state: again, events: [{ kind: 'rule', rule: action.rule, left }] };
+      const replayed = replayWithRule(state, action.rule);
+      const left = state.actionLog.length - replayed.actionLog.length;
+      return { state: replayed, events: [{ kind: 'rule', rule: action.rule, left }] };
     }
-    const after = done(state, action);
-    return { state: after, events: eventsOf(state, after, action) };
+    const after = applyAction(state, action);
+    return { state: after, events: deriveEvents(state, after, action) };
   },
-  caption,
-  describe,
+  caption: getCaption,
+  describe: describeAction,
   invariants: {
     'nothing is lost'(state) {
-      const author = state.replicas.findIndex((copy) => lostAt(copy).length > 0);
-      return author < 0 ? null : lostWords(state, author);
+      const author = state.replicas.findIndex((copy) => listLostElements(copy).length > 0);
+      return author < 0 ? null : describeLoss(state, author);
     },
-    'nothing jumps': (state) => (state.jumps[0] ? jumpWords(state, state.jumps[0]) : null),
+    'nothing jumps': (state) => (state.jumps[0] ? describeJump(state, state.jumps[0]) : null),
     convergence(state) {
-      const pair = apart(state);
-      return pair ? apartWords(state, pair) : null;
+      const pair = findDivergence(state);
+      return pair ? describeDivergence(state, pair) : null;
     },
   },
   markKinds: [

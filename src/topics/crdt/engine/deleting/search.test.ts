@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest';
-import { GUARANTEES, type Guarantee, searchDeletes, smallLab } from './search.ts';
+import { createSearchConfig, GUARANTEES, type Guarantee, searchDeletes } from './search.ts';
 import type { DeleteRule } from './types.ts';
 
-function search(rule: DeleteRule, kept: readonly Guarantee[], letters = 4) {
-  const work = searchDeletes({ ...smallLab(rule), bounds: { letters, deletions: 1 } }, kept);
+function search(rule: DeleteRule, guarantees: readonly Guarantee[], letters = 4) {
+  const work = searchDeletes(
+    { ...createSearchConfig(rule), bounds: { letters, deletions: 1 } },
+    guarantees,
+  );
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;
@@ -31,7 +34,7 @@ test.each<[DeleteRule, Guarantee, number | null]>([
   ['reattach-to-parent', 'nothing jumps', 4],
   ['reattach-to-parent', 'convergence', 8],
 ])('%s and “%s”: %s steps', (rule, guarantee, steps) => {
-  // What is kept at all is kept with three letters too, which takes a tenth of the time.
+  // Guarantees that hold are checked with three characters, which takes a tenth of the time.
   const result = search(rule, [guarantee], steps === null ? 3 : 4);
   expect(result.violation?.actions.length ?? null).toBe(steps);
   expect(result.complete).toBe(steps === null);

@@ -1,8 +1,8 @@
 import type { Engine } from '../../../../lab/engine.ts';
 import { type ExploreProgress, type ExploreResult, explore } from '../../../../lab/explore.ts';
-import { keyOf } from '../algorithm.ts';
+import { toKey } from '../algorithm.ts';
 import { deletingEngine } from './engine.ts';
-import { deeds } from './legal.ts';
+import { listReplicaActions } from './legal.ts';
 import type {
   Bounds,
   DeleteRule,
@@ -12,39 +12,44 @@ import type {
   DeletingState,
 } from './types.ts';
 
-/** The invariants by their names, in the order in which a reader meets them. */
+/** Names of the engine's invariants, in display order. */
 export const GUARANTEES = ['nothing is lost', 'nothing jumps', 'convergence'] as const;
 export type Guarantee = (typeof GUARANTEES)[number];
 
-/** Some 37,000 states with tombstones, which takes about a second. */
-export const SMALL: Bounds = { letters: 4, deletions: 1 };
+/** Bounds that give some 37,000 states with tombstones, searched in about a second. */
+export const SEARCH_BOUNDS: Bounds = { letters: 4, deletions: 1 };
 
-/** Two authors and an empty text. */
-export const smallLab = (rule: DeleteRule): DeletingConfig => ({
+/** Returns a config with two authors and an empty text. */
+export const createSearchConfig = (rule: DeleteRule): DeletingConfig => ({
   authors: ['Ada', 'Ben'],
   text: '',
   rule,
-  bounds: SMALL,
+  bounds: SEARCH_BOUNDS,
 });
 
-/** What tells two states apart: what each copy has seen, and its tree. */
-export function identifyDeleting({ replicas, jumps }: DeletingState): string {
+/** Returns a key for deduplicating states: each replica's version vector and tree. */
+export function getStateKey({ replicas, jumps }: DeletingState): string {
   const copies = replicas.map(
-    ({ doc, seen }) =>
-      `${seen}:${doc.map((e) => `${keyOf(e.id)}<${keyOf(e.parent)}@${e.time}${e.deleted ? '!' : ''}`).join(' ')}`,
+    ({ doc, versionVector }) =>
+      `${versionVector}:${doc.map((e) => `${toKey(e.id)}<${toKey(e.parent)}@${e.time}${e.deleted ? '!' : ''}`).join(' ')}`,
   );
   return `${copies.join('|')}|${jumps.length}`;
 }
 
-/** Every history of a small lab, the shortest first, until one breaks one of these guarantees. */
+/**
+ * Searches all histories within the bounds, shortest first, for a violation of one of the
+ * guarantees.
+ */
 export function searchDeletes(
   config: DeletingConfig,
-  kept: readonly Guarantee[],
+  guarantees: readonly Guarantee[],
 ): Generator<ExploreProgress, ExploreResult<DeletingAction>, void> {
   const engine: Engine<DeletingConfig, DeletingState, DeletingAction, DeletingEvent> = {
     ...deletingEngine,
-    enabled: deeds,
-    invariants: Object.fromEntries(kept.map((name) => [name, deletingEngine.invariants[name]!])),
+    enabled: listReplicaActions,
+    invariants: Object.fromEntries(
+      guarantees.map((name) => [name, deletingEngine.invariants[name]!]),
+    ),
   };
-  return explore(engine, config, 1, { stateKey: identifyDeleting, sliceSize: 50 });
+  return explore(engine, config, 1, { stateKey: getStateKey, sliceSize: 50 });
 }

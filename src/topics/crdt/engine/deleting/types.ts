@@ -3,7 +3,7 @@ import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab
 import type { Id } from '../algorithm.ts';
 import type { Replica } from '../replica.ts';
 
-/** What becomes of a deleted letter, and of what hangs on it. */
+/** Strategies for handling a deleted element and its children. */
 const DELETE_RULES = [
   'tombstone',
   'drop-children',
@@ -13,15 +13,16 @@ const DELETE_RULES = [
 export type DeleteRule = (typeof DELETE_RULES)[number];
 
 export interface Bounds {
-  /** Letters typed in all, those at the start included. */
+  /** Maximum number of insertions, the initial text included. */
   readonly letters: number;
+  /** Maximum number of deletions. */
   readonly deletions: number;
 }
 
 export interface DeletingConfig {
-  /** Two or three; the first has the lowest id. */
+  /** Names of two or three authors, lowest ID first. */
   readonly authors: readonly string[];
-  /** What all of them have at the start: the first has typed it. */
+  /** Initial text of all replicas, typed by the first author. */
   readonly text: string;
   readonly rule: DeleteRule;
   readonly bounds: Bounds;
@@ -31,33 +32,34 @@ const author = v.pipe(nonNegativeInteger, v.maxValue(9));
 const id = v.strictObject({ replica: author, counter: v.pipe(nonNegativeInteger, v.minValue(1)) });
 
 export const deletingActions = v.variant('type', [
-  /** Types one letter behind a visible one, or at the start. */
+  /** Inserts one grapheme after a visible element, or at the start. */
   actionSchema('insert', {
     author,
     after: v.nullable(id),
-    // Counted in letters by the engine: an emoji is many code units.
+    // The engine checks for one grapheme; an emoji is many code units.
     value: v.pipe(v.string(), v.maxLength(20)),
   }),
   actionSchema('delete', { author, target: id }),
-  /** Any operation whose author had seen nothing that is missing here. */
+  /** Delivers an operation whose dependencies replica `to` has applied. */
   actionSchema('deliver', { to: author, operation: id }),
-  /** Everything that was done is done again by another rule. */
+  /** Replays all actions under another rule. */
   actionSchema('rule', { rule: v.picklist(DELETE_RULES) }),
 ]);
 export type DeletingAction = ActionOf<typeof deletingActions>;
 
-/** What is done to a copy; a choice of rule is none. */
-export type Deed = Exclude<DeletingAction, { type: 'rule' }>;
+/** Action that changes one replica: an insertion, a deletion or a delivery. */
+export type ReplicaAction = Exclude<DeletingAction, { type: 'rule' }>;
 
-/** Letters that changed places with letters that were there before them. */
+/** Reordering caused by a deletion: the elements `letters` moved past another one. */
 export interface Jump {
-  /** In whose copy. */
+  /** Index of the affected replica. */
   readonly author: number;
   readonly letters: readonly Id[];
-  /** The one that they jumped over, and whether they now stand before it. */
+  /** Element that the moved ones passed. */
   readonly over: Id;
+  /** Whether the moved elements now precede `over`. */
   readonly before: boolean;
-  /** The letter whose deletion did it. */
+  /** Element whose deletion caused the jump. */
   readonly deleted: Id;
 }
 
@@ -65,8 +67,8 @@ export interface DeletingState {
   readonly config: DeletingConfig;
   readonly rule: DeleteRule;
   readonly replicas: readonly Replica[];
-  /** Everything done since the start, in order. */
-  readonly deeds: readonly Deed[];
+  /** Actions since the start, in order. */
+  readonly actionLog: readonly ReplicaAction[];
   readonly jumps: readonly Jump[];
 }
 
@@ -75,10 +77,10 @@ export type DeletingEvent =
   | { readonly kind: 'deleted'; readonly author: number; readonly target: Id }
   /** `operation` has been applied to the copy of `to`. */
   | { readonly kind: 'delivered'; readonly to: number; readonly operation: Id }
-  /** `left` counts what the other rule leaves nothing to do to. */
+  /** The rule has changed. `left` counts the actions that became illegal and were dropped. */
   | { readonly kind: 'rule'; readonly rule: DeleteRule; readonly left: number }
-  /** In one copy, by what was just done: letters that nobody deleted. */
+  /** Elements that nobody deleted vanished from one replica in this step. */
   | { readonly kind: 'lost'; readonly author: number; readonly letters: readonly Id[] }
   | { readonly kind: 'jumped'; readonly jump: Jump }
-  /** These have seen the same, and read differently. */
+  /** Divergence: two replicas have applied the same operations and show different texts. */
   | { readonly kind: 'apart'; readonly authors: readonly [number, number] };

@@ -1,39 +1,38 @@
-/** Whole numbers in as few bytes as they need: seven bits each, the lowest first. */
+/** Writer of variable-length integers (LEB128): seven bits per byte, least significant first. */
 export class ByteWriter {
   #bytes = new Uint8Array(1024);
   length = 0;
 
-  /** A whole number from 0 on. */
-  number(value: number): void {
+  writeUint(value: number): void {
     let rest = value;
     while (rest >= 0x80) {
-      this.#byte((rest % 0x80) | 0x80);
+      this.#writeByte((rest % 0x80) | 0x80);
       rest = Math.floor(rest / 0x80);
     }
-    this.#byte(rest);
+    this.#writeByte(rest);
   }
 
-  /** Any whole number; a small one takes little, whatever its sign. */
-  signed(value: number): void {
-    this.number(value < 0 ? -2 * value - 1 : 2 * value);
+  /** Writes a signed integer in zigzag encoding, so that small magnitudes take few bytes. */
+  writeInt(value: number): void {
+    this.writeUint(value < 0 ? -2 * value - 1 : 2 * value);
   }
 
-  raw(bytes: Uint8Array): void {
-    this.#makeRoom(bytes.length);
+  writeBytes(bytes: Uint8Array): void {
+    this.#reserve(bytes.length);
     this.#bytes.set(bytes, this.length);
     this.length += bytes.length;
   }
 
-  done(): Uint8Array<ArrayBuffer> {
+  toBytes(): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(0, this.length);
   }
 
-  #byte(value: number): void {
-    this.#makeRoom(1);
+  #writeByte(value: number): void {
+    this.#reserve(1);
     this.#bytes[this.length++] = value;
   }
 
-  #makeRoom(count: number): void {
+  #reserve(count: number): void {
     if (this.length + count <= this.#bytes.length) return;
     const bytes = new Uint8Array(2 * (this.length + count));
     bytes.set(this.#bytes.subarray(0, this.length));
@@ -41,7 +40,7 @@ export class ByteWriter {
   }
 }
 
-/** Reads what a `ByteWriter` wrote. Throws where the bytes end too early or a number has no end. */
+/** Reader of `ByteWriter` output. Throws on truncated input or an overlong integer. */
 export class ByteReader {
   readonly #bytes: Uint8Array;
   #at = 0;
@@ -50,7 +49,7 @@ export class ByteReader {
     this.#bytes = bytes;
   }
 
-  number(): number {
+  readUint(): number {
     let [value, scale] = [0, 1];
     for (;;) {
       const byte = this.#bytes[this.#at++];
@@ -62,19 +61,19 @@ export class ByteReader {
     }
   }
 
-  /** A number of which more than so many make no sense here. */
-  atMost(most: number): number {
-    const value = this.number();
-    if (value > most) throw new Error(`There is a ${value} in these bytes where ${most} is most.`);
+  /** Reads an unsigned integer, and throws if it exceeds `max`. */
+  readUintAtMost(max: number): number {
+    const value = this.readUint();
+    if (value > max) throw new Error(`There is a ${value} in these bytes where ${max} is most.`);
     return value;
   }
 
-  signed(): number {
-    const value = this.number();
+  readInt(): number {
+    const value = this.readUint();
     return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
   }
 
-  rest(): Uint8Array {
+  readRemaining(): Uint8Array {
     return this.#bytes.subarray(this.#at);
   }
 }

@@ -1,91 +1,90 @@
-import { type Element, type Id, keyOf } from '../algorithm.ts';
-import type { Delivery } from '../replica.ts';
-import { lettersIn } from './author.ts';
-import { leftOriginOf } from './fugue.ts';
-import { idIn, Letters } from './letters.ts';
+import { type Id, type ListElement, toKey } from '../algorithm.ts';
+import type { DeliveryStatus } from '../replica.ts';
+import { ElementStore, getIdAt } from './element-store.ts';
+import type { FastAlgorithm } from './fast-algorithm.ts';
+import { deriveLeftOrigin } from './fugue.ts';
 import type { DeleteRun, InsertRun, RunOperation } from './operations.ts';
-import type { Order } from './order.ts';
-import { continues, isAt, Run } from './run.ts';
+import { countCodePoints } from './replica-log.ts';
+import { hasIdAt, isContinuation, Run } from './run.ts';
 
-/** A letter as the plain engines know it. The right origin is not kept: nothing depends on it. */
-export type FastElement = Omit<Element, 'rightOrigin'>;
+/** Element as in the plain algorithms, without the right origin, which no fast algorithm needs. */
+export type FastElement = Omit<ListElement, 'rightOrigin'>;
 
 /**
- * A text of many thousand letters that several people edit, in place and fast. It
- * has the same letters in the same order as the plain engine of the same name,
- * with the same ids and times. Indexes count code points of the visible text.
+ * Mutable, run-length encoded replica for long texts. Its elements, order, IDs and timestamps equal
+ * those of the plain algorithm of the same name. Indexes count code points of the visible text.
  */
 export class FastText {
-  readonly order: Order;
-  /** Who types here. Another may go on where one has stopped. */
+  readonly algorithm: FastAlgorithm;
+  /** Replica that local edits are attributed to; may be reassigned between edits. */
   replica: number;
-  readonly letters = new Letters();
+  readonly store = new ElementStore();
   /** The highest Lamport time seen. */
   clock = 0;
-  /** Is given what is typed here, to be applied elsewhere. */
+  /** Callback that receives each local operation, for delivery to other replicas. */
   readonly #send: ((operation: RunOperation) => void) | null;
-  /** The run that was typed in last, and the index of its first letter; where to look first. */
+  /** Look-up cache: the run used last; `#recentStart` is the index of its first element. */
   #recent: Run | null = null;
   #recentStart = 0;
   #offset = 0;
 
   constructor(
-    order: Order,
+    algorithm: FastAlgorithm,
     replica: number,
     send: ((operation: RunOperation) => void) | null = null,
   ) {
-    this.order = order;
+    this.algorithm = algorithm;
     this.replica = replica;
     this.#send = send;
-    this.letters.author(replica);
+    this.store.getLog(replica);
   }
 
-  /** Visible letters. */
+  /** Number of visible elements. */
   get length(): number {
-    return this.letters.index.visible;
+    return this.store.index.visibleCount;
   }
 
-  /** Letters, tombstones included. */
-  get total(): number {
-    return this.letters.index.total;
+  /** Number of elements, tombstones included. */
+  get totalLength(): number {
+    return this.store.index.totalCount;
   }
 
-  /** How many operations of a replica are in this text. */
-  seen(replica: number): number {
-    return replica < this.letters.replicas ? this.letters.author(replica).seen : 0;
+  /** Returns the number of a replica's operations that have been applied here. */
+  countOperations(replica: number): number {
+    return replica < this.store.replicaCount ? this.store.getLog(replica).operationCount : 0;
   }
 
-  /** Types a text at an index. Throws a `RangeError` if there is no such place. */
+  /** Inserts text at an index. Throws a `RangeError` if the index is out of range. */
   insert(at: number, text: string): void {
     if (!(Number.isInteger(at) && at >= 0 && at <= this.length)) {
       throw new RangeError(
         `Nothing can be inserted at ${at}: the text has ${this.length} characters.`,
       );
     }
-    const count = lettersIn(text);
+    const count = countCodePoints(text);
     if (count === 0) return;
-    const { letters, order, replica } = this;
-    const id = { replica, counter: letters.author(replica).seen + 1 };
+    const { store, algorithm, replica } = this;
+    const id = { replica, counter: store.getLog(replica).operationCount + 1 };
     const time = this.clock + 1;
     this.clock += count;
     const run = at === 0 ? null : this.#find(at - 1);
     const offset = run ? this.#offset : -1;
     const isNext = run !== null && offset === run.length - 1;
-    if (isNext && continues(run, replica, id.counter, time) && order.grows(run)) {
-      const parent = this.#send && idIn(run, offset);
-      this.#grow(run, text, count);
+    if (isNext && isContinuation(run, replica, id.counter, time) && algorithm.canExtend(run)) {
+      const parent = this.#send && getIdAt(run, offset);
+      this.#extendRun(run, text, count);
       this.#send?.({ kind: 'insert', id, time, parent, side: 'right', text });
       return;
     }
-    const spot = order.choose(letters, run, offset);
-    if (run && !isNext) letters.cut(run, offset + 1);
-    const insert: InsertRun = { kind: 'insert', id, time, ...spot, text };
-    this.#recent = this.#add(run, insert, count, run && idIn(run, offset));
+    const position = algorithm.choosePosition(store, run, offset);
+    if (run && !isNext) store.split(run, offset + 1);
+    const insert: InsertRun = { kind: 'insert', id, time, ...position, text };
+    this.#recent = this.#addRun(run, insert, count, run && getIdAt(run, offset));
     this.#recentStart = at;
     this.#send?.(insert);
   }
 
-  /** Deletes so many letters from an index on. Throws a `RangeError` if they are not there. */
+  /** Deletes `count` elements from an index on. Throws a `RangeError` if they are out of range. */
   delete(at: number, count: number): void {
     const { length } = this;
     if (!(Number.isInteger(at) && Number.isInteger(count) && at >= 0 && count >= 0)) {
@@ -96,60 +95,59 @@ export class FastText {
         `${count} characters cannot be deleted at ${at}: the text has ${length}.`,
       );
     }
-    for (let rest = count; rest > 0; ) rest -= this.#deleteIn(at, rest);
+    for (let rest = count; rest > 0; ) rest -= this.#deleteWithinRun(at, rest);
   }
 
-  /** Deletes at an index as much of one run as is asked for, and says how much that is. */
-  #deleteIn(at: number, most: number): number {
-    const { letters, replica } = this;
+  /** Deletes up to `maxLength` elements within one run, and returns their number. */
+  #deleteWithinRun(at: number, maxLength: number): number {
+    const { store, replica } = this;
     const run = this.#find(at);
     const offset = this.#offset;
-    const length = Math.min(most, run.length - offset);
-    const author = letters.author(replica);
+    const length = Math.min(maxLength, run.length - offset);
+    const author = store.getLog(replica);
     if (this.#send !== null) {
-      const id = { replica, counter: author.seen + 1 };
-      const target = idIn(run, offset);
+      const id = { replica, counter: author.operationCount + 1 };
+      const target = getIdAt(run, offset);
       this.#send({ kind: 'delete', id, time: this.clock + 1, target, length });
     }
-    author.skip(length);
+    author.recordDeletions(length);
     this.clock += length;
-    letters.bury(run, offset, length);
+    store.markDeleted(run, offset, length);
     return length;
   }
 
   /**
-   * Applies what was typed elsewhere. What has been applied before is a
-   * duplicate; what is early has to be tried again when more has arrived.
+   * Applies a remote operation. An `early` one is not buffered: the caller has to retry it later.
    */
-  apply(operation: RunOperation): Delivery {
-    const { letters } = this;
+  apply(operation: RunOperation): DeliveryStatus {
+    const { store } = this;
     const { id, time } = operation;
-    const length = operation.kind === 'insert' ? lettersIn(operation.text) : operation.length;
-    const author = letters.author(id.replica);
-    if (id.counter + length <= author.seen + 1) return 'duplicate';
-    if (id.counter > author.seen + 1 || !this.#isKnown(operation)) return 'early';
-    if (id.counter <= author.seen) {
-      throw new Error(`Operation ${keyOf(id)} comes in other pieces than before.`);
+    const length = operation.kind === 'insert' ? countCodePoints(operation.text) : operation.length;
+    const author = store.getLog(id.replica);
+    if (id.counter + length <= author.operationCount + 1) return 'duplicate';
+    if (id.counter > author.operationCount + 1 || !this.#hasReferences(operation)) return 'early';
+    if (id.counter <= author.operationCount) {
+      throw new Error(`Operation ${toKey(id)} comes in other pieces than before.`);
     }
     this.#recent = null;
     if (operation.kind === 'insert') this.#integrate(operation, length);
     else {
-      author.skip(length);
-      this.#bury(operation);
+      author.recordDeletions(length);
+      this.#applyDelete(operation);
     }
     this.clock = Math.max(this.clock, time + length - 1);
     return 'applied';
   }
 
-  /** Whether the letters that an operation refers to have arrived. */
-  #isKnown(operation: RunOperation): boolean {
-    const { letters } = this;
+  /** Whether all elements that an operation refers to are present. */
+  #hasReferences(operation: RunOperation): boolean {
+    const { store } = this;
     if (operation.kind === 'insert') {
-      return operation.parent === null || letters.runOf(operation.parent) !== null;
+      return operation.parent === null || store.findRun(operation.parent) !== null;
     }
     const { target, length } = operation;
     for (let i = 0; i < length; ) {
-      const run = letters.runOf({ replica: target.replica, counter: target.counter + i });
+      const run = store.findRun({ replica: target.replica, counter: target.counter + i });
       if (run === null) return false;
       i = run.counter + run.length - target.counter;
     }
@@ -158,51 +156,51 @@ export class FastText {
 
   #integrate(insert: InsertRun, count: number): void {
     const { id, time, parent, side, text } = insert;
-    const origin = leftOriginOf(this.letters, insert);
-    const run = this.order.settle(this.letters, insert);
+    const origin = deriveLeftOrigin(this.store, insert);
+    const run = this.algorithm.findPredecessor(this.store, insert);
     const grows =
       run !== null &&
       !run.deleted &&
       side === 'right' &&
       parent !== null &&
-      isAt(run, run.length - 1, parent) &&
-      continues(run, id.replica, id.counter, time);
-    if (grows) this.#grow(run, text, count);
-    else this.#add(run, insert, count, origin);
+      hasIdAt(run, run.length - 1, parent) &&
+      isContinuation(run, id.replica, id.counter, time);
+    if (grows) this.#extendRun(run, text, count);
+    else this.#addRun(run, insert, count, origin);
   }
 
-  #bury({ target, length }: DeleteRun): void {
-    const { letters } = this;
+  #applyDelete({ target, length }: DeleteRun): void {
+    const { store } = this;
     const end = target.counter + length;
     for (let counter = target.counter; counter < end; ) {
-      const run = letters.runOf({ replica: target.replica, counter })!;
+      const run = store.findRun({ replica: target.replica, counter })!;
       const offset = counter - run.counter;
-      const here = Math.min(end - counter, run.length - offset);
-      counter += here;
-      if (!run.deleted) letters.bury(run, offset, here);
+      const count = Math.min(end - counter, run.length - offset);
+      counter += count;
+      if (!run.deleted) store.markDeleted(run, offset, count);
     }
   }
 
-  #grow(run: Run, text: string, count: number): void {
-    const { letters } = this;
+  #extendRun(run: Run, text: string, count: number): void {
+    const { store } = this;
     run.length += count;
-    run.rightTaken = false;
-    letters.index.changed(run, count, count);
-    letters.author(run.replica).type(text, run);
+    run.hasRightChild = false;
+    store.index.adjustCounts(run, count, count);
+    store.getLog(run.replica).recordInsertions(text, run);
   }
 
-  #add(before: Run | null, insert: InsertRun, count: number, leftOrigin: Id | null): Run {
-    const { letters } = this;
+  #addRun(before: Run | null, insert: InsertRun, count: number, leftOrigin: Id | null): Run {
+    const { store } = this;
     const { id, time, parent, side, text } = insert;
     const { replica, counter } = id;
     const run = new Run(replica, counter, count, time - counter, parent, side, leftOrigin);
-    letters.index.insertAfter(before, run);
-    letters.author(replica).type(text, run);
-    this.order.attached(letters, run);
+    store.index.insertAfter(before, run);
+    store.getLog(replica).recordInsertions(text, run);
+    this.algorithm.onAttached(store, run);
     return run;
   }
 
-  /** The run with a visible letter. Its place in the run is then in `#offset`. */
+  /** Returns the run with the visible element at an index, and stores its offset in `#offset`. */
   #find(at: number): Run {
     const recent = this.#recent;
     if (recent !== null && !recent.deleted) {
@@ -212,7 +210,7 @@ export class FastText {
         return recent;
       }
     }
-    const { index } = this.letters;
+    const { index } = this.store;
     const run = index.find(at);
     this.#offset = index.offset;
     this.#recent = run;
@@ -220,26 +218,26 @@ export class FastText {
     return run;
   }
 
-  /** The letter before an index, for a cursor to be held by; `null` is the start. */
-  anchorAt(at: number): Id | null {
-    return at === 0 ? null : idIn(this.#find(at - 1), this.#offset);
+  /** Returns the ID of the element before an index, as a stable cursor; `null` is the start. */
+  getAnchor(at: number): Id | null {
+    return at === 0 ? null : getIdAt(this.#find(at - 1), this.#offset);
   }
 
-  /** The index behind a letter, or where it was if it is deleted. */
-  indexBehind(anchor: Id | null): number {
-    const run = anchor && this.letters.runOf(anchor);
+  /** Returns the visible index after an anchor element, which may be a tombstone. */
+  resolveAnchor(anchor: Id | null): number {
+    const run = anchor && this.store.findRun(anchor);
     if (!run) return 0;
     const within = run.deleted ? 0 : anchor.counter - run.counter + 1;
-    return this.letters.index.visibleBefore(run) + within;
+    return this.store.index.countVisibleBefore(run) + within;
   }
 
   text(): string {
     return this.slice(0, this.length);
   }
 
-  /** The visible letters from one index to another, without the latter; both are kept in bounds. */
+  /** Returns the visible text from `from` up to but excluding `to`; both are clamped. */
   slice(from: number, to: number): string {
-    const { letters } = this;
+    const { store } = this;
     const end = Math.min(to, this.length);
     const parts: string[] = [];
     let at = Math.max(0, from);
@@ -249,26 +247,26 @@ export class FastText {
     while (run !== null && at < end) {
       if (!run.deleted) {
         const length = Math.min(run.length - offset, end - at);
-        parts.push(letters.author(run.replica).text(run.counter + offset, length));
+        parts.push(store.getLog(run.replica).getText(run.counter + offset, length));
         at += length;
       }
       offset = 0;
-      run = letters.index.next(run);
+      run = store.index.next(run);
     }
     return parts.join('');
   }
 
-  /** Every letter in list order, tombstones included, one by one. */
+  /** Yields every element in list order, tombstones included. */
   *elements(): Generator<FastElement, void, void> {
-    for (const run of this.letters.index) {
-      const author = this.letters.author(run.replica);
+    for (const run of this.store.index) {
+      const author = this.store.getLog(run.replica);
       for (let i = 0; i < run.length; i++) {
-        const before: Id | null = i === 0 ? null : idIn(run, i - 1);
-        const id = idIn(run, i);
+        const before: Id | null = i === 0 ? null : getIdAt(run, i - 1);
+        const id = getIdAt(run, i);
         yield {
           id,
-          time: id.counter + run.lag,
-          value: author.text(id.counter, 1),
+          time: id.counter + run.timeOffset,
+          value: author.getText(id.counter, 1),
           leftOrigin: before ?? run.leftOrigin,
           parent: before ?? run.parent,
           side: i === 0 ? run.side : 'right',

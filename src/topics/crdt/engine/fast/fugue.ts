@@ -1,42 +1,43 @@
-import { type Id, sameId } from '../algorithm.ts';
-import { idIn, type Letters } from './letters.ts';
+import { type Id, isSameId } from '../algorithm.ts';
+import { type ElementStore, getIdAt } from './element-store.ts';
+import type { FastAlgorithm } from './fast-algorithm.ts';
 import type { InsertRun } from './operations.ts';
-import type { Order } from './order.ts';
-import { isAt, type Run } from './run.ts';
+import { hasIdAt, type Run } from './run.ts';
 
 /**
- * Fugue without a tree. Where nobody else typed at the same place, the parent has
- * no child on that side yet, and the place is beside it. Where somebody did,
- * the list is scanned from the left origin on, as Yjs and Loro do (`scan`).
+ * Fugue without an explicit tree. Without concurrent insertions at the same position, the parent
+ * has no child on that side yet, and the element goes next to it. Otherwise the list is scanned
+ * from the left origin on, as Yjs and Loro do (`scan`).
  */
-export const fugue: Order = {
+export const fugue: FastAlgorithm = {
   id: 'fugue',
-  grows: (run) => !run.rightTaken,
-  choose(letters, run, offset) {
-    const taken = run === null ? letters.index.total > 0 : hasRight(run, offset);
-    return taken
-      ? { parent: letters.idAfter(run, offset), side: 'left' }
-      : { parent: run && idIn(run, offset), side: 'right' };
+  canExtend: (run) => !run.hasRightChild,
+  choosePosition(store, run, offset) {
+    const isRightOccupied =
+      run === null ? store.index.totalCount > 0 : hasRightChildAt(run, offset);
+    return isRightOccupied
+      ? { parent: store.getNextId(run, offset), side: 'left' }
+      : { parent: run && getIdAt(run, offset), side: 'right' };
   },
-  settle(letters, insert) {
+  findPredecessor(store, insert) {
     const { parent, side } = insert;
-    if (parent === null) return letters.index.total > 0 ? scan(letters, insert) : null;
-    const run = letters.runOf(parent)!;
+    if (parent === null) return store.index.totalCount > 0 ? scan(store, insert) : null;
+    const run = store.findRun(parent)!;
     const offset = parent.counter - run.counter;
-    if (side === 'right') return hasRight(run, offset) ? scan(letters, insert) : run;
-    if (offset === 0 && run.leftTaken) return scan(letters, insert);
-    return letters.index.previous(letters.cut(run, offset));
+    if (side === 'right') return hasRightChildAt(run, offset) ? scan(store, insert) : run;
+    if (offset === 0 && run.hasLeftChild) return scan(store, insert);
+    return store.index.previous(store.split(run, offset));
   },
-  attached(letters, { parent, side }) {
+  onAttached(store, { parent, side }) {
     if (parent === null) return;
-    const above = letters.runOf(parent)!;
-    if (side === 'left') above.leftTaken = true;
-    else if (isAt(above, above.length - 1, parent)) above.rightTaken = true;
+    const parentRun = store.findRun(parent)!;
+    if (side === 'left') parentRun.hasLeftChild = true;
+    else if (hasIdAt(parentRun, parentRun.length - 1, parent)) parentRun.hasRightChild = true;
   },
 };
 
-function hasRight(run: Run, offset: number): boolean {
-  return offset < run.length - 1 || run.rightTaken;
+function hasRightChildAt(run: Run, offset: number): boolean {
+  return offset < run.length - 1 || run.hasRightChild;
 }
 
 /**
@@ -44,58 +45,58 @@ function hasRight(run: Run, offset: number): boolean {
  * before the parent, which was the first of all to the right of it, and so was
  * typed behind it too. Hence origins need not travel.
  */
-export function leftOriginOf(letters: Letters, { parent, side }: InsertRun): Id | null {
+export function deriveLeftOrigin(store: ElementStore, { parent, side }: InsertRun): Id | null {
   if (side === 'right' || parent === null) return parent;
-  const run = letters.runOf(parent)!;
+  const run = store.findRun(parent)!;
   const offset = parent.counter - run.counter;
-  return offset === 0 ? run.leftOrigin : idIn(run, offset - 1);
+  return offset === 0 ? run.leftOrigin : getIdAt(run, offset - 1);
 }
 
 /**
- * The place among siblings. What has its left origin behind ours is below what
- * was passed before it, and follows it. What has the same is either a sibling,
- * whose id decides; or a child of the origin with lower siblings behind it; or on
- * the left of something further on, which has to be seen first.
+ * Returns the run after which an insertion goes among its siblings. A run whose left origin follows
+ * the insertion's descends from the run passed before, and shares its outcome. A run with the same
+ * left origin is a sibling, ordered by ID; or a child of the origin with lower siblings after it;
+ * or a left child of a later element, which decides.
  */
-function scan(letters: Letters, insert: InsertRun): Run | null {
-  const origin = leftOriginOf(letters, insert);
-  const start = origin && letters.runOf(origin)!;
+function scan(store: ElementStore, insert: InsertRun): Run | null {
+  const origin = deriveLeftOrigin(store, insert);
+  const start = origin && store.findRun(origin)!;
   const behind = start ? origin!.counter - start.counter + 1 : 0;
   let passed = start;
   if (start && behind < start.length) {
     const stays = insert.side === 'left' || start.replica < insert.id.replica;
     if (!stays) {
-      letters.cut(start, behind);
+      store.split(start, behind);
       return start;
     }
   }
   let undecided = false;
-  let run = start ? letters.index.next(start) : letters.index.first();
-  for (; run !== null; run = letters.index.next(run)) {
-    if (insert.side === 'left' && isAt(run, 0, insert.parent!)) break;
-    const verdict = judge(letters, insert, origin, run);
-    if (verdict === 'before') break;
-    if (verdict !== 'inside') undecided = verdict === 'undecided';
+  let run = start ? store.index.next(start) : store.index.first();
+  for (; run !== null; run = store.index.next(run)) {
+    if (insert.side === 'left' && hasIdAt(run, 0, insert.parent!)) break;
+    const outcome = compareWithRun(store, insert, origin, run);
+    if (outcome === 'before') break;
+    if (outcome !== 'inside') undecided = outcome === 'undecided';
     if (!undecided) passed = run;
   }
   return passed;
 }
 
-function judge(letters: Letters, insert: InsertRun, origin: Id | null, other: Run) {
-  const theirs = compare(letters, other.leftOrigin, origin);
+function compareWithRun(store: ElementStore, insert: InsertRun, origin: Id | null, other: Run) {
+  const theirs = comparePositions(store, other.leftOrigin, origin);
   if (theirs !== 0) return theirs < 0 ? 'before' : 'inside';
-  if (other.side === insert.side && sameId(other.parent, insert.parent)) {
+  if (other.side === insert.side && isSameId(other.parent, insert.parent)) {
     return other.replica < insert.id.replica ? 'after' : 'before';
   }
   if (other.side === 'right') return 'after';
   if (insert.side === 'right') return 'undecided';
-  return compare(letters, other.parent, insert.parent) > 0 ? 'after' : 'undecided';
+  return comparePositions(store, other.parent, insert.parent) > 0 ? 'after' : 'undecided';
 }
 
-/** Less than 0 if the first letter stands before the second. The start is before all. */
-function compare(letters: Letters, a: Id | null, b: Id | null): number {
-  if (sameId(a, b)) return 0;
+/** Returns a negative number if `a` precedes `b` in the list. `null` precedes all elements. */
+function comparePositions(store: ElementStore, a: Id | null, b: Id | null): number {
+  if (isSameId(a, b)) return 0;
   if (a === null || b === null) return a === null ? -1 : 1;
-  const [x, y] = [letters.runOf(a)!, letters.runOf(b)!];
-  return x === y ? a.counter - b.counter : letters.index.compare(x, y);
+  const [x, y] = [store.findRun(a)!, store.findRun(b)!];
+  return x === y ? a.counter - b.counter : store.index.compare(x, y);
 }

@@ -1,17 +1,21 @@
 import type { Id, Side } from '../algorithm.ts';
 
-/** Letters typed one behind the other. Ids and times count up from the first, whose place it is. */
+/**
+ * Consecutive insertions. The fields describe the first; IDs and Lamport times count up from it.
+ */
 export interface InsertRun {
   readonly kind: 'insert';
   readonly id: Id;
   readonly time: number;
   readonly parent: Id | null;
   readonly side: Side;
-  /** A letter is a code point. */
+  /** Inserted text, one element per code point. */
   readonly text: string;
 }
 
-/** Letters with consecutive ids deleted, the first first. The deletions' ids and times count up too. */
+/**
+ * Deletion of `length` elements with consecutive IDs from `target`. `id` and `time` count up too.
+ */
 export interface DeleteRun {
   readonly kind: 'delete';
   readonly id: Id;

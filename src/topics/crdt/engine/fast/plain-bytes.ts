@@ -1,47 +1,51 @@
-import type { Element, Id } from '../algorithm.ts';
+import type { Id, ListElement } from '../algorithm.ts';
 import { ByteWriter } from './bytes.ts';
 
-/** What each algorithm has to know of an element, besides its id and whether it is deleted. */
-interface Kept {
-  readonly time: boolean;
-  readonly places: readonly ('parent' | 'leftOrigin' | 'rightOrigin')[];
+/** Fields that an algorithm has to store per element, besides the ID and the tombstone flag. */
+interface StoredFields {
+  readonly hasTime: boolean;
+  readonly references: readonly ('parent' | 'leftOrigin' | 'rightOrigin')[];
 }
 
-const KEPT: Readonly<Record<string, Kept>> = {
-  'causal-tree': { time: true, places: ['parent'] },
-  rga: { time: true, places: ['leftOrigin'] },
-  yata: { time: false, places: ['leftOrigin', 'rightOrigin'] },
-  'yata-list': { time: false, places: ['leftOrigin', 'rightOrigin'] },
-  fugue: { time: false, places: ['parent'] },
+const STORED_FIELDS: Readonly<Record<string, StoredFields>> = {
+  'causal-tree': { hasTime: true, references: ['parent'] },
+  rga: { hasTime: true, references: ['leftOrigin'] },
+  yata: { hasTime: false, references: ['leftOrigin', 'rightOrigin'] },
+  'yata-list': { hasTime: false, references: ['leftOrigin', 'rightOrigin'] },
+  fugue: { hasTime: false, references: ['parent'] },
   // The right origin of a left child is its parent.
-  'fugue-max': { time: false, places: ['parent', 'rightOrigin'] },
+  'fugue-max': { hasTime: false, references: ['parent', 'rightOrigin'] },
 };
 
 /**
- * Bytes that a document takes besides the text that it shows, where each element
- * is saved by itself, with the same numbers as a fast text is saved with. It is
- * what runs save. Throws for an algorithm that it does not know.
+ * Returns a document's size without its visible text, if each element is saved separately with the
+ * integer encoding of `saveText`: the baseline for run-length encoding. Throws for an unknown
+ * algorithm.
  */
-export function plainBytes(doc: Iterable<Element>, algorithm: string): number {
-  const kept = KEPT[algorithm];
-  if (!kept) throw new Error(`There is no algorithm ${algorithm}.`);
+export function countPlainMetadataBytes(doc: Iterable<ListElement>, algorithm: string): number {
+  const fields = STORED_FIELDS[algorithm];
+  if (!fields) throw new Error(`There is no algorithm ${algorithm}.`);
   const writer = new ByteWriter();
-  for (const element of doc) writeElement(writer, element, kept);
+  for (const element of doc) writeElement(writer, element, fields);
   return writer.length;
 }
 
-function writeElement(writer: ByteWriter, element: Element, { time, places }: Kept): void {
+function writeElement(
+  writer: ByteWriter,
+  element: ListElement,
+  { hasTime, references }: StoredFields,
+): void {
   const { id, deleted, side } = element;
-  writer.number((deleted ? 2 : 0) + (side === 'left' ? 1 : 0));
+  writer.writeUint((deleted ? 2 : 0) + (side === 'left' ? 1 : 0));
   writeId(writer, id);
-  if (time) writer.number(element.time);
-  for (const place of places) {
-    if (place === 'rightOrigin' && places[0] === 'parent' && side === 'left') continue;
-    writeId(writer, element[place]);
+  if (hasTime) writer.writeUint(element.time);
+  for (const reference of references) {
+    if (reference === 'rightOrigin' && references[0] === 'parent' && side === 'left') continue;
+    writeId(writer, element[reference]);
   }
 }
 
 function writeId(writer: ByteWriter, id: Id | null): void {
-  writer.number(id === null ? 0 : id.replica + 1);
-  if (id !== null) writer.number(id.counter);
+  writer.writeUint(id === null ? 0 : id.replica + 1);
+  if (id !== null) writer.writeUint(id.counter);
 }

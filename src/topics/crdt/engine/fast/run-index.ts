@@ -1,44 +1,44 @@
 import type { Run } from './run.ts';
 
-/** Children of a branch, or runs of a leaf. Of some powers of two this was the fastest. */
-const MOST = 32;
-/** Later than anything, for a node with nothing in it. */
-const NEVER = 2 ** 30;
+/** Maximum children of a branch, or runs of a leaf: the fastest of several powers of two. */
+const MAX_FANOUT = 32;
+/** Sentinel above every Lamport time, for an empty node. */
+const MAX_TIME = 2 ** 30;
 
 /**
- * A leaf has runs, a branch has children; all leaves are equally deep. One class
- * for both, so that the loops below only ever meet one shape of object.
+ * B-tree node. A leaf has runs, a branch has children; all leaves are equally deep. One class
+ * serves both, so that the loops below stay monomorphic.
  */
-export class Node {
-  parent: Node | null = null;
-  readonly children: Node[] = [];
+export class IndexNode {
+  parent: IndexNode | null = null;
+  readonly children: IndexNode[] = [];
   readonly runs: Run[] = [];
-  /** Letters below, without tombstones. */
-  visible = 0;
-  /** Letters below, tombstones included. */
-  total = 0;
-  /** The lowest Lamport time below. */
-  earliest = NEVER;
-  /** The leaves are also a list. */
-  next: Node | null = null;
-  previous: Node | null = null;
+  /** Number of elements in the subtree, without tombstones. */
+  visibleCount = 0;
+  /** Number of elements in the subtree, tombstones included. */
+  totalCount = 0;
+  /** Lowest Lamport time in the subtree. */
+  minTime = MAX_TIME;
+  /** Next leaf; the leaves form a doubly linked list. */
+  next: IndexNode | null = null;
+  previous: IndexNode | null = null;
 }
 
 /**
- * The runs in list order, as a B-tree that knows how many letters are below each
- * of its nodes. Runs come and are joined; no letter ever goes, so no leaf does.
+ * B-tree of the runs in list order, with element counts per node. Runs are added and joined, but no
+ * element is ever removed, so no leaf is.
  */
 export class RunIndex {
-  root = new Node();
-  /** Where `find` arrived: the letters of the run before the one asked for. */
+  root = new IndexNode();
+  /** Second result of the last `find`: the element's offset within its run. */
   offset = 0;
 
-  get visible(): number {
-    return this.root.visible;
+  get visibleCount(): number {
+    return this.root.visibleCount;
   }
 
-  get total(): number {
-    return this.root.total;
+  get totalCount(): number {
+    return this.root.totalCount;
   }
 
   first(): Run | null {
@@ -63,14 +63,14 @@ export class RunIndex {
     return leaf.runs[leaf.runs.indexOf(run) - 1] ?? leaf.previous?.runs.at(-1) ?? null;
   }
 
-  /** The run with the visible letter at an index, which must be there; its place is in `offset`. */
+  /** Returns the run with the visible element at an index, which must exist, and sets `offset`. */
   find(at: number): Run {
     let node = this.root;
     let rest = at;
     while (node.children.length > 0) {
       const { children } = node;
       let i = 0;
-      while (rest >= children[i]!.visible) rest -= children[i++]!.visible;
+      while (rest >= children[i]!.visibleCount) rest -= children[i++]!.visibleCount;
       node = children[i]!;
     }
     for (const run of node.runs) {
@@ -81,11 +81,10 @@ export class RunIndex {
       }
       rest -= run.length;
     }
-    throw new RangeError(`There is no letter ${at} among ${this.visible}.`);
+    throw new RangeError(`There is no letter ${at} among ${this.visibleCount}.`);
   }
 
-  /** Visible letters before a run. */
-  visibleBefore(run: Run): number {
+  countVisibleBefore(run: Run): number {
     let count = 0;
     for (const other of run.leaf!.runs) {
       if (other === run) break;
@@ -94,7 +93,7 @@ export class RunIndex {
     for (let node = run.leaf!; node.parent; node = node.parent) {
       for (const sibling of node.parent.children) {
         if (sibling === node) break;
-        count += sibling.visible;
+        count += sibling.visibleCount;
       }
     }
     return count;
@@ -104,38 +103,38 @@ export class RunIndex {
   insertAfter(before: Run | null, run: Run): void {
     let leaf = before === null ? this.#firstLeaf() : before.leaf!;
     let at = before === null ? 0 : leaf.runs.indexOf(before) + 1;
-    if (leaf.runs.length === MOST) {
+    if (leaf.runs.length === MAX_FANOUT) {
       const behind = this.#split(leaf, at);
-      if (at > leaf.runs.length || leaf.runs.length === MOST) {
+      if (at > leaf.runs.length || leaf.runs.length === MAX_FANOUT) {
         at -= leaf.runs.length;
         leaf = behind;
       }
     }
     insertInto(leaf.runs, at, run);
     run.leaf = leaf;
-    this.changed(run, run.deleted ? 0 : run.length, run.length);
-    const time = run.counter + run.lag;
-    for (let node: Node | null = leaf; node && time < node.earliest; node = node.parent) {
-      node.earliest = time;
+    this.adjustCounts(run, run.deleted ? 0 : run.length, run.length);
+    const time = run.counter + run.timeOffset;
+    for (let node: IndexNode | null = leaf; node && time < node.minTime; node = node.parent) {
+      node.minTime = time;
     }
   }
 
-  /** Takes a run out of its leaf, which has others, and which keeps its letters in one of them. */
+  /** Removes a run whose elements were joined into another run of the same leaf. */
   remove(run: Run): void {
     const { runs } = run.leaf!;
     runs.splice(runs.indexOf(run), 1);
     run.leaf = null;
   }
 
-  /** Counts letters that have come into a run or, as far as they show, gone from it. */
-  changed(run: Run, visible: number, total: number): void {
+  /** Adds to the element counts of a run's leaf and of all its ancestors. */
+  adjustCounts(run: Run, visibleDelta: number, totalDelta: number): void {
     for (let node = run.leaf; node; node = node.parent) {
-      node.visible += visible;
-      node.total += total;
+      node.visibleCount += visibleDelta;
+      node.totalCount += totalDelta;
     }
   }
 
-  /** Less than 0 if the first run stands before the second, 0 if they are one. */
+  /** Returns a negative number if `a` precedes `b`, 0 if they are the same run. */
   compare(a: Run, b: Run): number {
     let [x, y] = [a.leaf!, b.leaf!];
     if (x === y) return x.runs.indexOf(a) - x.runs.indexOf(b);
@@ -144,27 +143,29 @@ export class RunIndex {
     return siblings.indexOf(x) - siblings.indexOf(y);
   }
 
-  /** The first run behind another one that begins at a time or before it, if there is one. */
-  nextNotAfter(run: Run | null, time: number): Run | null {
-    if (run === null) return earliestIn(this.root, time);
+  /**
+   * Finds the first run after `run` (`null`: the start) whose first Lamport time is at most `time`.
+   */
+  findNextNotLaterThan(run: Run | null, time: number): Run | null {
+    if (run === null) return findFirstNotLaterThan(this.root, time);
     const { runs } = run.leaf!;
     for (let i = runs.indexOf(run) + 1; i < runs.length; i++) {
-      if (begins(runs[i]!) <= time) return runs[i]!;
+      if (getStartTime(runs[i]!) <= time) return runs[i]!;
     }
     for (let node = run.leaf!; node.parent; node = node.parent) {
       const { children } = node.parent;
       for (let i = children.indexOf(node) + 1; i < children.length; i++) {
-        if (children[i]!.earliest <= time) return earliestIn(children[i]!, time);
+        if (children[i]!.minTime <= time) return findFirstNotLaterThan(children[i]!, time);
       }
     }
     return null;
   }
 
   *[Symbol.iterator](): Generator<Run, void, void> {
-    for (let leaf: Node | null = this.#firstLeaf(); leaf; leaf = leaf.next) yield* leaf.runs;
+    for (let leaf: IndexNode | null = this.#firstLeaf(); leaf; leaf = leaf.next) yield* leaf.runs;
   }
 
-  #firstLeaf(): Node {
+  #firstLeaf(): IndexNode {
     let node = this.root;
     while (node.children.length > 0) node = node.children[0]!;
     return node;
@@ -174,8 +175,8 @@ export class RunIndex {
    * Makes room in a full leaf and in every full node above it; the new leaf is
    * returned. One that is filled from the left, as by typing, stays full.
    */
-  #split(leaf: Node, at: number): Node {
-    const right = halve(leaf, at === MOST ? MOST : MOST / 2);
+  #split(leaf: IndexNode, at: number): IndexNode {
+    const right = splitNode(leaf, at === MAX_FANOUT ? MAX_FANOUT : MAX_FANOUT / 2);
     right.next = leaf.next;
     right.previous = leaf;
     if (right.next) right.next.previous = right;
@@ -184,27 +185,30 @@ export class RunIndex {
     for (;;) {
       const { parent } = below;
       if (parent === null) {
-        this.root = rootOver(below, added);
+        this.root = createRoot(below, added);
         return right;
       }
       const place = parent.children.indexOf(below) + 1;
       insertInto(parent.children, place, added);
       added.parent = parent;
-      if (parent.children.length <= MOST) return right;
-      [below, added] = [parent, halve(parent, place > MOST ? MOST : MOST / 2)];
+      if (parent.children.length <= MAX_FANOUT) return right;
+      [below, added] = [
+        parent,
+        splitNode(parent, place > MAX_FANOUT ? MAX_FANOUT : MAX_FANOUT / 2),
+      ];
     }
   }
 }
 
-function begins(run: Run): number {
-  return run.counter + run.lag;
+function getStartTime(run: Run): number {
+  return run.counter + run.timeOffset;
 }
 
-function earliestIn(from: Node, time: number): Run | null {
-  if (from.earliest > time) return null;
+function findFirstNotLaterThan(from: IndexNode, time: number): Run | null {
+  if (from.minTime > time) return null;
   let node = from;
-  while (node.children.length > 0) node = node.children.find((child) => child.earliest <= time)!;
-  return node.runs.find((run) => begins(run) <= time)!;
+  while (node.children.length > 0) node = node.children.find((child) => child.minTime <= time)!;
+  return node.runs.find((run) => getStartTime(run) <= time)!;
 }
 
 function insertInto<T>(list: T[], at: number, item: T): void {
@@ -213,37 +217,37 @@ function insertInto<T>(list: T[], at: number, item: T): void {
   list[at] = item;
 }
 
-/** A node with what is behind the first so many, which stay. The parent has yet to hear of it. */
-function halve(node: Node, keep: number): Node {
-  const right = new Node();
+/** Moves all but the first `keep` entries into a new node, which the caller adds to the parent. */
+function splitNode(node: IndexNode, keep: number): IndexNode {
+  const right = new IndexNode();
   right.runs.push(...node.runs.splice(keep));
   right.children.push(...node.children.splice(keep));
   for (const run of right.runs) run.leaf = right;
   for (const child of right.children) child.parent = right;
-  sumUp(node);
-  sumUp(right);
+  recomputeSummary(node);
+  recomputeSummary(right);
   return right;
 }
 
-function rootOver(left: Node, right: Node): Node {
-  const root = new Node();
+function createRoot(left: IndexNode, right: IndexNode): IndexNode {
+  const root = new IndexNode();
   root.children.push(left, right);
   left.parent = root;
   right.parent = root;
-  sumUp(root);
+  recomputeSummary(root);
   return root;
 }
 
-function sumUp(node: Node): void {
-  [node.visible, node.total, node.earliest] = [0, 0, NEVER];
+function recomputeSummary(node: IndexNode): void {
+  [node.visibleCount, node.totalCount, node.minTime] = [0, 0, MAX_TIME];
   for (const run of node.runs) {
-    node.visible += run.deleted ? 0 : run.length;
-    node.total += run.length;
-    node.earliest = Math.min(node.earliest, begins(run));
+    node.visibleCount += run.deleted ? 0 : run.length;
+    node.totalCount += run.length;
+    node.minTime = Math.min(node.minTime, getStartTime(run));
   }
   for (const child of node.children) {
-    node.visible += child.visible;
-    node.total += child.total;
-    node.earliest = Math.min(node.earliest, child.earliest);
+    node.visibleCount += child.visibleCount;
+    node.totalCount += child.totalCount;
+    node.minTime = Math.min(node.minTime, child.minTime);
   }
 }

@@ -1,202 +1,212 @@
-import { type Id, keyOf, type Side, sameId } from '../algorithm.ts';
+import { type Id, isSameId, type Side, toKey } from '../algorithm.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
 import { causalTree } from './causal-tree.ts';
 import { FastText } from './document.ts';
+import { type ElementStore, getIdAt, MAX_REPLICAS } from './element-store.ts';
 import { fugue } from './fugue.ts';
-import { idIn, type Letters, MOST_REPLICAS } from './letters.ts';
 import type { RunOperation } from './operations.ts';
-import { isAt, Run } from './run.ts';
+import { hasIdAt, Run } from './run.ts';
 
-/** Written first, so that later formats can be told apart. */
-const FORMAT = 1;
-const ORDERS = [causalTree, fugue];
-/** Of all replicas together. */
-const MOST_OPERATIONS = 2 ** 24;
-const LATEST = 2 ** 29;
+/** First number of a saved text, which distinguishes it from later formats. */
+const FORMAT_VERSION = 1;
+const ALGORITHMS = [causalTree, fugue];
+/** Maximum number of operations in a saved text, summed over all replicas. */
+const MAX_OPERATIONS = 2 ** 24;
+const MAX_CLOCK = 2 ** 29;
 
-/** How a run's parent is written. Of the first three nothing more has to be said. */
-const PARENT = { own: 0, previous: 1, next: 2, other: 3 } as const;
+/** Encodings of a run's parent. Only `other` is followed by an explicit ID. */
+const PARENT_KIND = { previousCounter: 0, previous: 1, next: 2, other: 3 } as const;
 
 /**
- * A run as it is written: first a number that holds the length times 32, and the
- * bits below. Ids are written as differences, so that what was typed in one go
- * takes two or three bytes, however long it is.
+ * Layout of a run's header: the length times 32, plus these flags. IDs are delta-encoded, so that
+ * an uninterrupted insertion of any length takes two or three bytes.
  */
-const BITS = { deleted: 1, parent: 2, otherReplica: 8, otherLag: 16, length: 32 } as const;
+const HEADER_BITS = { deleted: 1, parent: 2, otherReplica: 8, otherLag: 16, length: 32 } as const;
 
-/** Where each replica's last run in the list ended, from which the next is told. */
-class Ends {
+/** End of each replica's previous run in the list, against which the next run is delta-encoded. */
+class DeltaBase {
   readonly #counters: number[] = [];
-  readonly #lags: number[] = [];
+  readonly #timeOffsets: number[] = [];
   replica = 0;
-  /** The last letter of the run before, in the list. */
+  /** Last element of the previous run in the list. */
   last: Id | null = null;
 
   counter(replica: number): number {
     return this.#counters[replica] ?? 1;
   }
 
-  lag(replica: number): number {
-    return this.#lags[replica] ?? 0;
+  timeOffset(replica: number): number {
+    return this.#timeOffsets[replica] ?? 0;
   }
 
-  pass(run: Run): void {
+  advancePast(run: Run): void {
     this.replica = run.replica;
     this.#counters[run.replica] = run.counter + run.length;
-    this.#lags[run.replica] = run.lag;
-    this.last = idIn(run, run.length - 1);
+    this.#timeOffsets[run.replica] = run.timeOffset;
+    this.last = getIdAt(run, run.length - 1);
   }
 }
 
 /**
- * Everything that is needed to go on: ids, places, what is deleted, and the text.
- * The letters of tombstones are not, since nothing will ever show them again. A
- * lone surrogate comes back as U+FFFD.
+ * Serializes IDs, positions, tombstone flags and the visible text. Characters of tombstones are
+ * omitted, since they never become visible again. A lone surrogate is loaded as U+FFFD.
  */
 export function saveText(text: FastText): Uint8Array<ArrayBuffer> {
-  const { letters } = text;
+  const { store } = text;
   const writer = new ByteWriter();
-  writer.number(FORMAT);
-  writer.number(ORDERS.indexOf(text.order));
-  writer.number(text.clock);
-  writer.number(letters.replicas);
-  for (let r = 0; r < letters.replicas; r++) writer.number(letters.author(r).seen);
-  const runs = [...letters.index];
-  writer.number(runs.length);
-  const ends = new Ends();
+  writer.writeUint(FORMAT_VERSION);
+  writer.writeUint(ALGORITHMS.indexOf(text.algorithm));
+  writer.writeUint(text.clock);
+  writer.writeUint(store.replicaCount);
+  for (let r = 0; r < store.replicaCount; r++) writer.writeUint(store.getLog(r).operationCount);
+  const runs = [...store.index];
+  writer.writeUint(runs.length);
+  const base = new DeltaBase();
   for (const [i, run] of runs.entries()) {
-    writeRun(writer, run, runs[i + 1] ?? null, ends);
-    ends.pass(run);
+    writeRun(writer, run, runs[i + 1] ?? null, base);
+    base.advancePast(run);
   }
-  writer.raw(new TextEncoder().encode(text.text()));
-  return writer.done();
+  writer.writeBytes(new TextEncoder().encode(text.text()));
+  return writer.toBytes();
 }
 
-/** Bytes that a saved text takes besides what it shows, as UTF-8. */
-export function metadataBytes(text: FastText): number {
+/** Returns the size of a saved text minus the UTF-8 size of its visible text. */
+export function countMetadataBytes(text: FastText): number {
   return saveText(text).length - new TextEncoder().encode(text.text()).length;
 }
 
-function writeRun(writer: ByteWriter, run: Run, next: Run | null, ends: Ends): void {
-  const { replica, counter, lag, parent } = run;
-  const kind = parentKind(run, next, ends);
-  const otherReplica = replica !== ends.replica;
-  const otherLag = lag !== ends.lag(replica);
-  writer.number(
-    run.length * BITS.length +
-      (otherLag ? BITS.otherLag : 0) +
-      (otherReplica ? BITS.otherReplica : 0) +
-      kind * BITS.parent +
-      (run.deleted ? BITS.deleted : 0),
+function writeRun(writer: ByteWriter, run: Run, next: Run | null, base: DeltaBase): void {
+  const { replica, counter, timeOffset, parent } = run;
+  const kind = getParentKind(run, next, base);
+  const otherReplica = replica !== base.replica;
+  const otherTimeOffset = timeOffset !== base.timeOffset(replica);
+  writer.writeUint(
+    run.length * HEADER_BITS.length +
+      (otherTimeOffset ? HEADER_BITS.otherLag : 0) +
+      (otherReplica ? HEADER_BITS.otherReplica : 0) +
+      kind * HEADER_BITS.parent +
+      (run.deleted ? HEADER_BITS.deleted : 0),
   );
-  if (otherReplica) writer.number(replica);
-  writer.signed(counter - ends.counter(replica));
-  if (otherLag) writer.signed(lag - ends.lag(replica));
-  if (kind !== PARENT.other) return;
-  writer.number(parent === null ? 0 : 2 * parent.replica + (run.side === 'left' ? 2 : 1));
-  if (parent !== null) writer.signed(counter - parent.counter);
+  if (otherReplica) writer.writeUint(replica);
+  writer.writeInt(counter - base.counter(replica));
+  if (otherTimeOffset) writer.writeInt(timeOffset - base.timeOffset(replica));
+  if (kind !== PARENT_KIND.other) return;
+  writer.writeUint(parent === null ? 0 : 2 * parent.replica + (run.side === 'left' ? 2 : 1));
+  if (parent !== null) writer.writeInt(counter - parent.counter);
 }
 
-function parentKind({ replica, counter, parent, side }: Run, next: Run | null, ends: Ends) {
-  if (parent === null) return PARENT.other;
-  if (side === 'left') return next && isAt(next, 0, parent) ? PARENT.next : PARENT.other;
-  if (parent.replica === replica && parent.counter === counter - 1) return PARENT.own;
-  return sameId(parent, ends.last) ? PARENT.previous : PARENT.other;
+function getParentKind({ replica, counter, parent, side }: Run, next: Run | null, base: DeltaBase) {
+  if (parent === null) return PARENT_KIND.other;
+  if (side === 'left')
+    return next && hasIdAt(next, 0, parent) ? PARENT_KIND.next : PARENT_KIND.other;
+  if (parent.replica === replica && parent.counter === counter - 1)
+    return PARENT_KIND.previousCounter;
+  return isSameId(parent, base.last) ? PARENT_KIND.previous : PARENT_KIND.other;
 }
 
-/** The text that was saved, for a replica to go on with. Throws where the bytes are no such text. */
+/** Deserializes the output of `saveText`, to be edited as `replica`. Throws on invalid bytes. */
 export function loadText(
   bytes: Uint8Array,
   replica: number,
   send: ((operation: RunOperation) => void) | null = null,
 ): FastText {
   const reader = new ByteReader(bytes);
-  if (reader.number() !== FORMAT) throw new Error('These bytes are not a saved text.');
-  const text = new FastText(ORDERS[reader.atMost(ORDERS.length - 1)]!, replica, send);
-  const { letters } = text;
-  text.clock = reader.atMost(LATEST);
-  const replicas = reader.atMost(MOST_REPLICAS);
-  let room = MOST_OPERATIONS;
+  if (reader.readUint() !== FORMAT_VERSION) throw new Error('These bytes are not a saved text.');
+  const text = new FastText(
+    ALGORITHMS[reader.readUintAtMost(ALGORITHMS.length - 1)]!,
+    replica,
+    send,
+  );
+  const { store } = text;
+  text.clock = reader.readUintAtMost(MAX_CLOCK);
+  const replicas = reader.readUintAtMost(MAX_REPLICAS);
+  let remaining = MAX_OPERATIONS;
   for (let r = 0; r < replicas; r++) {
-    letters.author(r).skip(reader.atMost(room));
-    room -= letters.author(r).seen;
+    store.getLog(r).recordDeletions(reader.readUintAtMost(remaining));
+    remaining -= store.getLog(r).operationCount;
   }
-  const ends = new Ends();
-  let waiting: Run | null = null;
-  for (let count = reader.atMost(MOST_OPERATIONS); count > 0; count--) {
-    const run: Run = readRun(reader, ends);
-    if (waiting) waiting.leftOrigin = waiting.parent = idIn(run, 0);
-    waiting = run.side === 'left' && run.parent === null ? run : null;
-    letters.append(run);
-    ends.pass(run);
+  const base = new DeltaBase();
+  let orphan: Run | null = null;
+  for (let count = reader.readUintAtMost(MAX_OPERATIONS); count > 0; count--) {
+    const run: Run = readRun(reader, base);
+    if (orphan) orphan.leftOrigin = orphan.parent = getIdAt(run, 0);
+    orphan = run.side === 'left' && run.parent === null ? run : null;
+    store.append(run);
+    base.advancePast(run);
   }
-  if (waiting) throw new Error('The parent of the last run is behind it, where nothing is.');
-  connect(text);
-  fillIn(letters, new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(reader.rest()));
+  if (orphan) throw new Error('The parent of the last run is behind it, where nothing is.');
+  restoreLinks(text);
+  restoreCharacters(
+    store,
+    new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(reader.readRemaining()),
+  );
   return text;
 }
 
-/** A left child of the run behind it has no parent yet. */
-function readRun(reader: ByteReader, ends: Ends): Run {
-  const head = reader.number();
-  const length = Math.floor(head / BITS.length);
-  const replica = head & BITS.otherReplica ? reader.atMost(MOST_REPLICAS - 1) : ends.replica;
-  const counter = ends.counter(replica) + reader.signed();
-  const lag = ends.lag(replica) + (head & BITS.otherLag ? reader.signed() : 0);
-  const kind = Math.floor(head / BITS.parent) % 4;
+/** Reads one run. If it is a left child of the next run, the caller has to set its parent. */
+function readRun(reader: ByteReader, base: DeltaBase): Run {
+  const head = reader.readUint();
+  const length = Math.floor(head / HEADER_BITS.length);
+  const replica =
+    head & HEADER_BITS.otherReplica ? reader.readUintAtMost(MAX_REPLICAS - 1) : base.replica;
+  const counter = base.counter(replica) + reader.readInt();
+  const timeOffset =
+    base.timeOffset(replica) + (head & HEADER_BITS.otherLag ? reader.readInt() : 0);
+  const kind = Math.floor(head / HEADER_BITS.parent) % 4;
   let parent: Id | null = null;
   let side: Side = 'right';
-  if (kind === PARENT.own) parent = { replica, counter: counter - 1 };
-  else if (kind === PARENT.previous) parent = ends.last;
-  else if (kind === PARENT.next) side = 'left';
+  if (kind === PARENT_KIND.previousCounter) parent = { replica, counter: counter - 1 };
+  else if (kind === PARENT_KIND.previous) parent = base.last;
+  else if (kind === PARENT_KIND.next) side = 'left';
   else {
-    const which = reader.number();
+    const which = reader.readUint();
     side = which > 0 && which % 2 === 0 ? 'left' : 'right';
     const theirs = Math.ceil(which / 2) - 1;
-    if (which > 0) parent = { replica: theirs, counter: counter - reader.signed() };
+    if (which > 0) parent = { replica: theirs, counter: counter - reader.readInt() };
   }
-  const run = new Run(replica, counter, length, lag, parent, side, parent);
-  run.deleted = (head & BITS.deleted) > 0;
+  const run = new Run(replica, counter, length, timeOffset, parent, side, parent);
+  run.deleted = (head & HEADER_BITS.deleted) > 0;
   return run;
 }
 
-/** Left origins, and what runs know of their children, follow from the parents. */
-function connect({ letters, order, clock }: FastText): void {
-  for (const run of letters.index) {
+/** Validates the parents, and derives left origins and child flags from them. */
+function restoreLinks({ store, algorithm, clock }: FastText): void {
+  for (const run of store.index) {
     const { parent } = run;
-    const name = keyOf(idIn(run, 0));
-    if (run.counter + run.length + run.lag > clock + 1) {
+    const name = toKey(getIdAt(run, 0));
+    if (run.counter + run.length + run.timeOffset > clock + 1) {
       throw new Error(`The letter ${name} is later than the clock.`);
     }
     if (parent === null) continue;
-    const above = letters.runOf(parent);
-    if (above === null) throw new Error(`The parent of ${name} is not there.`);
-    if (parent.counter + above.lag >= run.counter + run.lag) {
+    const parentRun = store.findRun(parent);
+    if (parentRun === null) throw new Error(`The parent of ${name} is not there.`);
+    if (parent.counter + parentRun.timeOffset >= run.counter + run.timeOffset) {
       throw new Error(`The letter ${name} is not later than its parent.`);
     }
-    if (run.side === 'left' && !isAt(above, 0, parent)) {
+    if (run.side === 'left' && !hasIdAt(parentRun, 0, parent)) {
       throw new Error(`The parent of ${name} does not begin a run.`);
     }
-    order.attached(letters, run);
+    algorithm.onAttached(store, run);
   }
-  for (const run of letters.index) if (run.side === 'left') findOrigin(letters, run);
+  for (const run of store.index) if (run.side === 'left') restoreLeftOrigin(store, run);
 }
 
 /** A left child has its parent's left origin. Chains of them are as long as what was typed backwards. */
-function findOrigin(letters: Letters, from: Run): void {
+function restoreLeftOrigin(store: ElementStore, from: Run): void {
   const chain: Run[] = [];
   let run = from;
-  while (run.side === 'left' && sameId(run.leftOrigin, run.parent)) {
+  while (run.side === 'left' && isSameId(run.leftOrigin, run.parent)) {
     chain.push(run);
-    run = letters.runOf(run.parent!)!;
+    run = store.findRun(run.parent!)!;
   }
   for (const below of chain) below.leftOrigin = run.leftOrigin;
 }
 
-function fillIn(letters: Letters, text: string): void {
+function restoreCharacters(store: ElementStore, text: string): void {
   let at = 0;
-  for (const run of letters.index) {
-    if (!run.deleted) at = letters.author(run.replica).spell(run.counter, run.length, text, at);
+  for (const run of store.index) {
+    if (!run.deleted)
+      at = store.getLog(run.replica).loadCharacters(run.counter, run.length, text, at);
   }
   if (at !== text.length) throw new Error('There are more letters in these bytes than places.');
 }

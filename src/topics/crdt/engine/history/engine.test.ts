@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findViolation } from '../../../../lab/engine.ts';
-import { Dice } from '../testing/histories.ts';
-import { lettersOf, mergingEngine } from './engine.ts';
+import { SeededRandom } from '../testing/histories.ts';
+import { getCharacters, mergingEngine } from './engine.ts';
 import type { MergingAction, MergingConfig, MergingState } from './types.ts';
 
 const TEA: MergingConfig = { authors: ['Ada', 'Ben'], shared: [[0, 0, 0, 'tea']], apart: [] };
@@ -31,24 +31,24 @@ const MILK = write(1, 3, ', milk');
 test('what Ben wrote at place 3 is at place 9 of Ada’s text, in all three', () => {
   const states = run(TEA, [GREEN, MILK, MERGE, MERGE]);
   const end = states.at(-1)!;
-  expect(end.rewrites[0]!.steps).toEqual([{ past: 1, from: 3, to: 9 }]);
+  expect(end.transforms[0]!.steps).toEqual([{ concurrentEdit: 1, from: 3, to: 9 }]);
   const { events } = mergingEngine.step(states.at(-2)!, MERGE);
   expect(events).toMatchObject([{ kind: 'merged', at: 9 }]);
-  const texts = [end.transformed.text, lettersOf(end, 0), end.walker.text];
+  const texts = [end.ot.text, getCharacters(end, 0), end.walker.text];
   expect(texts.map((text) => text.join(''))).toEqual(Array(3).fill('green tea, milk'));
 });
 
-test('eg-walker has a tree from when two edits meet until both have everything', () => {
+test('eg-walker keeps internal state only while it merges concurrent edits', () => {
   const states = run(TEA, [GREEN, MILK, MERGE, MERGE, MERGE, write(1, 0, 'hot '), MERGE]);
-  const has = states.map(({ walker }) => walker.tree !== null);
+  const has = states.map(({ walker }) => walker.internalState !== null);
   expect(has).toEqual([false, false, false, true, true, false, false, false]);
-  expect(lettersOf(states.at(-1)!, 0).join('')).toBe('hot green tea, milk');
+  expect(getCharacters(states.at(-1)!, 0).join('')).toBe('hot green tea, milk');
 });
 
 test('operational transformation rewrites as many places as one’s edits times the other’s', () => {
   const apart = [0, 1, 2].flatMap((i) => [write(0, 0, 'a'), ...(i < 2 ? [write(1, 3, 'b')] : [])]);
-  const { rewrites } = mergeAll(run(TEA, apart).at(-1)!);
-  expect(rewrites.flatMap(({ steps }) => steps)).toHaveLength(3 * 2);
+  const { transforms } = mergeAll(run(TEA, apart).at(-1)!);
+  expect(transforms.flatMap(({ steps }) => steps)).toHaveLength(3 * 2);
 });
 
 test('of one edit each, operational transformation makes the same text as the CRDT', () => {
@@ -64,7 +64,7 @@ test('of one edit each, operational transformation makes the same text as the CR
   for (const ada of edits(0, 'x')) {
     for (const ben of edits(1, 'y')) {
       const end = mergeAll(run(TEA, [ada, ben]).at(-1)!);
-      expect(end.transformed.text).toEqual(lettersOf(end, 0));
+      expect(end.ot.text).toEqual(getCharacters(end, 0));
     }
   }
 });
@@ -75,30 +75,30 @@ test('where a letter between two others was deleted, it can differ, and the capt
   expect(mergingEngine.caption(state, events)).toContain('OT reads “tyxa”, the other two “txya”');
 });
 
-test('whatever two people write, eg-walker reads as the CRDT, and both have one text', () => {
+test('in random sessions eg-walker matches the CRDT, and both replicas converge', () => {
   for (let seed = 1; seed <= 200; seed++) {
-    const dice = new Dice(seed);
+    const random = new SeededRandom(seed);
     let state = mergingEngine.init(TEA, 1);
     for (let move = 0; move < 10; move++) {
-      const author = dice.roll(0, 1) as 0 | 1;
-      const { length } = lettersOf(state, author);
-      const at = dice.roll(0, length);
-      const remove = dice.chance(40) ? Math.min(2, length - at) : 0;
-      const action = write(author, at, 'xy'.slice(dice.roll(0, 1)), remove);
-      state = dice.chance(25) ? mergeAll(state) : mergingEngine.step(state, action).state;
+      const author = random.nextInt(0, 1) as 0 | 1;
+      const { length } = getCharacters(state, author);
+      const at = random.nextInt(0, length);
+      const remove = random.chance(40) ? Math.min(2, length - at) : 0;
+      const action = write(author, at, 'xy'.slice(random.nextInt(0, 1)), remove);
+      state = random.chance(25) ? mergeAll(state) : mergingEngine.step(state, action).state;
       expect(findViolation(mergingEngine, state), `seed ${seed}`).toBeNull();
     }
     const end = mergeAll(mergingEngine.step(mergeAll(state), write(1, 0, '!')).state);
-    expect(lettersOf(end, 0)).toEqual(lettersOf(end, 1));
+    expect(getCharacters(end, 0)).toEqual(getCharacters(end, 1));
   }
 });
 
-test('what cannot be done is refused in words', () => {
-  const [begun, , , back] = run(TEA, [GREEN, MILK, MERGE]);
+test('illegal actions are refused with a reason', () => {
+  const [initial, , , back] = run(TEA, [GREEN, MILK, MERGE]);
   const refused = (state: MergingState, action: MergingAction) =>
     mergingEngine.refusalReason(state, action);
-  expect(refused(begun!, MERGE)).toBe('Ben has written nothing that Ada does not have.');
-  expect(refused(begun!, write(1, 4, 'x'))).toBe('Ben’s text has 3 letters.');
-  expect(refused(begun!, write(0, 1, ''))).toBe('Nothing is written, and nothing is deleted.');
+  expect(refused(initial!, MERGE)).toBe('Ben has written nothing that Ada does not have.');
+  expect(refused(initial!, write(1, 4, 'x'))).toBe('Ben’s text has 3 letters.');
+  expect(refused(initial!, write(0, 1, ''))).toBe('Nothing is written, and nothing is deleted.');
   expect(refused(back!, GREEN)).toBe('What Ben has written is still being merged.');
 });

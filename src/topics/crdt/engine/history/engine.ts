@@ -1,39 +1,55 @@
 import { assertLegal, defineEngine } from '../../../../lab/engine.ts';
-import { textOf, visible } from '../algorithm.ts';
+import { getText, listVisible } from '../algorithm.ts';
 import { fugue } from '../plain/index.ts';
-import { begin, deliver, insertAfter, mark, missing, type Network, sync } from '../replica.ts';
-import { graphemes } from '../script.ts';
-import { type Edit, headsOf } from './graph.ts';
-import { rewriteInto, startCopy } from './transform.ts';
 import {
+  createNetwork,
+  deleteOrRestore,
+  deliver,
+  insertAfter,
+  listMissing,
+  type Network,
+  sync,
+} from '../replica.ts';
+import { splitGraphemes } from '../script.ts';
+import { describeAction, getCaption } from './captions.ts';
+import { type EditEvent, getFrontier } from './graph.ts';
+import { createOtReplica, integrateEdit } from './transform.ts';
+import {
+  type EditTuple,
   type MergingAction,
   type MergingConfig,
   type MergingEvent,
   type MergingState,
   mergingActions,
-  type Written,
 } from './types.ts';
-import { goBack, isDirect, mergedIn, receive, startWalker, tidy, walk } from './walker.ts';
-import { caption, describe } from './words.ts';
+import {
+  canFastForward,
+  clearAtCriticalVersion,
+  createWalker,
+  getEffectVersion,
+  mergeEdit,
+  moveToParents,
+  receiveEdits,
+} from './walker.ts';
 
-/** Whose copy is merged into, and who else writes. */
-export const [HERE, THERE] = [0, 1] as const;
+/** Author indexes: the replica that is merged into, and the other one. */
+export const [LOCAL, REMOTE] = [0, 1] as const;
 
-/** The edits that have yet to be merged, in the order in which they were written. */
-export const waiting = ({ history, walker }: MergingState): readonly number[] => {
-  const merged = mergedIn(walker);
+/** Lists the indexes of the edits that the local replica has yet to merge, oldest first. */
+export const listUnmergedEdits = ({ history, walker }: MergingState): readonly number[] => {
+  const merged = getEffectVersion(walker);
   return [...history.keys()].filter((edit) => !merged.has(edit));
 };
 
-/** How many places operational transformation has rewritten since the two parted. */
-export const rewritten = ({ rewrites }: MergingState): number =>
-  rewrites.reduce((sum, { steps }) => sum + steps.length, 0);
+/** Counts the pairwise transformations that OT has done since the fork. */
+export const countTransforms = ({ transforms }: MergingState): number =>
+  transforms.reduce((sum, { steps }) => sum + steps.length, 0);
 
-/** What one of the two has before them. */
-export const lettersOf = ({ crdt }: MergingState, author: number): readonly string[] =>
-  visible(crdt.replicas[author]!.doc).map(({ value }) => value);
+/** Returns the graphemes of an author's visible text. */
+export const getCharacters = ({ crdt }: MergingState, author: number): readonly string[] =>
+  listVisible(crdt.replicas[author]!.doc).map(({ value }) => value);
 
-const actionOf = ([author, at, remove, insert]: Written): MergingAction => ({
+const toWriteAction = ([author, at, remove, insert]: EditTuple): MergingAction => ({
   type: 'write',
   author,
   at,
@@ -41,108 +57,108 @@ const actionOf = ([author, at, remove, insert]: Written): MergingAction => ({
   insert,
 });
 
-/** Both write what they write apart, and then all of it is merged; after a what-if too. */
-export function courseOf(
+/** Course of a scenario: the concurrent edits, then all merge steps. Merges after a what-if too. */
+export function getNextAction(
   state: MergingState,
   { hasDeviated }: { readonly hasDeviated: boolean },
 ): MergingAction | null {
   const { apart, shared } = state.config;
   const next = apart[state.history.length - shared.length];
-  if (next && !hasDeviated) return actionOf(next);
+  if (next && !hasDeviated) return toWriteAction(next);
   const merge: MergingAction = { type: 'merge' };
   return refusalReason(state, merge) === null ? merge : null;
 }
 
-function begun(config: MergingConfig): MergingState {
+function createInitialState(config: MergingConfig): MergingState {
   const empty: MergingState = {
     config,
     history: [],
-    shared: 0,
-    piece: [],
-    together: true,
-    transformed: startCopy(HERE),
-    crdt: begin(fugue, 2),
-    walker: startWalker(fugue),
-    rewrites: [],
+    forkIndex: 0,
+    baseText: [],
+    isSynced: true,
+    ot: createOtReplica(LOCAL),
+    crdt: createNetwork(fugue, 2),
+    walker: createWalker(fugue),
+    transforms: [],
   };
   const after = config.shared.reduce((state, one) => {
-    // A link can hold a past of its own.
-    assertLegal({ refusalReason }, state, actionOf(one));
-    const next = written(state, one);
-    return met(one[0] === THERE ? merged(next) : next);
+    // The shared history can come from a link, so it is validated.
+    assertLegal({ refusalReason }, state, toWriteAction(one));
+    const next = applyEdit(state, one);
+    return syncBoth(one[0] === REMOTE ? mergeNextEdit(next) : next);
   }, empty);
-  return { ...parted(after), together: true };
+  return { ...startFork(after), isSynced: true };
 }
 
-/** Both get what they lack, and the next edit begins another stretch. */
-function met(state: MergingState): MergingState {
-  return { ...state, crdt: sync(state.crdt, HERE, THERE), together: true };
+/** Syncs both CRDT replicas; the next edit starts a new fork. */
+function syncBoth(state: MergingState): MergingState {
+  return { ...state, crdt: sync(state.crdt, LOCAL, REMOTE), isSynced: true };
 }
 
-/** An edit, in its author’s copy. */
-function written(before: MergingState, [author, at, remove, text]: Written): MergingState {
-  const state = before.together ? parted(before) : before;
-  const insert = graphemes(text);
-  const counter = state.crdt.replicas[author]!.seen[author]! + 1;
-  const seen = state.history
+/** Appends an edit to the event graph, and applies it to its author's replica. */
+function applyEdit(before: MergingState, [author, at, remove, text]: EditTuple): MergingState {
+  const state = before.isSynced ? startFork(before) : before;
+  const insert = splitGraphemes(text);
+  const counter = state.crdt.replicas[author]!.versionVector[author]! + 1;
+  const ancestors = state.history
     .map((edit, place) => ({ place, own: edit.id.replica === author }))
-    .filter(({ place, own }) => own || place < state.shared);
-  const parents = headsOf(state.history, new Set(seen.map(({ place }) => place)));
-  const edit: Edit = { id: { replica: author, counter }, parents, at, remove, insert };
+    .filter(({ place, own }) => own || place < state.forkIndex);
+  const parents = getFrontier(state.history, new Set(ancestors.map(({ place }) => place)));
+  const edit: EditEvent = { id: { replica: author, counter }, parents, at, remove, insert };
   const after = {
     ...state,
     history: [...state.history, edit],
-    crdt: typed(state.crdt, author, edit),
+    crdt: applyToCrdt(state.crdt, author, edit),
   };
-  return author === HERE ? intoTexts(after, state.history.length) : after;
+  return author === LOCAL ? applyToOtAndWalker(after, state.history.length) : after;
 }
 
-const parted = (state: MergingState): MergingState => ({
+const startFork = (state: MergingState): MergingState => ({
   ...state,
-  together: false,
-  shared: state.history.length,
-  piece: state.walker.text,
-  rewrites: [],
+  isSynced: false,
+  forkIndex: state.history.length,
+  baseText: state.walker.text,
+  transforms: [],
 });
 
-function typed(crdt: Network, author: number, { at, remove, insert }: Edit): Network {
-  const shown = visible(crdt.replicas[author]!.doc).map(({ id }) => id);
-  const without = remove > 0 ? mark(crdt, author, 'delete', shown.slice(at, at + remove)) : crdt;
+function applyToCrdt(crdt: Network, author: number, { at, remove, insert }: EditEvent): Network {
+  const visibleIds = listVisible(crdt.replicas[author]!.doc).map(({ id }) => id);
+  const without =
+    remove > 0 ? deleteOrRestore(crdt, author, 'delete', visibleIds.slice(at, at + remove)) : crdt;
   return insert.length > 0
-    ? insertAfter(without, author, shown[at - 1] ?? null, ...insert)
+    ? insertAfter(without, author, visibleIds[at - 1] ?? null, ...insert)
     : without;
 }
 
-/** The edit goes into the two texts that are kept without a tree. */
-function intoTexts(state: MergingState, edit: number): MergingState {
-  const { history, walker, transformed, rewrites } = state;
-  const { copy, rewrites: steps } = rewriteInto(transformed, history, edit);
+function applyToOtAndWalker(state: MergingState, edit: number): MergingState {
+  const { history, walker, ot, transforms } = state;
+  const { replica, steps } = integrateEdit(ot, history, edit);
   return {
     ...state,
-    transformed: copy,
-    walker: walk(receive(walker, [edit]), history, edit).walker,
-    rewrites: steps.length > 0 ? [...rewrites, { edit, steps }] : rewrites,
+    ot: replica,
+    walker: mergeEdit(receiveEdits(walker, [edit]), history, edit).walker,
+    transforms: steps.length > 0 ? [...transforms, { edit, steps }] : transforms,
   };
 }
 
-/** The next edit of the other reaches all three. */
-function merged(state: MergingState): MergingState {
-  const [edit] = waiting(state);
+/** Applies the next remote edit by OT, the CRDT and eg-walker. */
+function mergeNextEdit(state: MergingState): MergingState {
+  const [edit] = listUnmergedEdits(state);
   const { remove, insert } = state.history[edit!]!;
-  const messages = missing(state.crdt, THERE, HERE).slice(0, remove + insert.length);
-  const crdt = messages.reduce((before, message) => deliver(before, HERE, message), state.crdt);
-  return intoTexts({ ...state, crdt }, edit!);
+  const messages = listMissing(state.crdt, REMOTE, LOCAL).slice(0, remove + insert.length);
+  const crdt = messages.reduce((before, message) => deliver(before, LOCAL, message), state.crdt);
+  return applyToOtAndWalker({ ...state, crdt }, edit!);
 }
 
 function refusalReason(state: MergingState, action: MergingAction): string | null {
   const { walker, config } = state;
-  const [here, there] = config.authors;
+  const [localName, remoteName] = config.authors;
   if (action.type === 'merge') {
-    const idle = waiting(state).length === 0 && !walker.tree;
-    return idle ? `${there} has written nothing that ${here} does not have.` : null;
+    const idle = listUnmergedEdits(state).length === 0 && !walker.internalState;
+    return idle ? `${remoteName} has written nothing that ${localName} does not have.` : null;
   }
-  if (walker.tree) return `What ${there} has written is still being merged.`;
-  const { length } = lettersOf(state, action.author);
+  if (walker.internalState) return `What ${remoteName} has written is still being merged.`;
+  const { length } = getCharacters(state, action.author);
   const { at, remove, insert } = action;
   if (at + remove > length) {
     return `${config.authors[action.author]}’s text has ${length} letters.`;
@@ -150,11 +166,11 @@ function refusalReason(state: MergingState, action: MergingAction): string | nul
   return remove === 0 && insert === '' ? 'Nothing is written, and nothing is deleted.' : null;
 }
 
-/** Merging on, or a few things that either might write. */
-function enabled(state: MergingState): readonly MergingAction[] {
+/** Lists the next merge step, and a few sample edits for each author. */
+function listEnabledActions(state: MergingState): readonly MergingAction[] {
   const merge: MergingAction = { type: 'merge' };
-  const writes = [HERE, THERE].flatMap((author): readonly MergingAction[] => {
-    const { length } = lettersOf(state, author);
+  const writes = [LOCAL, REMOTE].flatMap((author): readonly MergingAction[] => {
+    const { length } = getCharacters(state, author);
     const write = { type: 'write', author } as const;
     return [
       { ...write, at: 0, remove: 0, insert: 'hot ' },
@@ -170,23 +186,26 @@ function mergeStep(state: MergingState): {
   readonly events: readonly MergingEvent[];
 } {
   const { walker, history } = state;
-  const [edit, ...later] = waiting(state);
+  const [edit, ...later] = listUnmergedEdits(state);
   if (edit === undefined) {
     return {
-      state: met({ ...state, walker: tidy(walker, history) }),
+      state: syncBoth({ ...state, walker: clearAtCriticalVersion(walker, history) }),
       events: [{ kind: 'dropped' }],
     };
   }
-  const direct = isDirect(walker, history, edit);
-  if (!direct && !walker.tree) {
-    const all = receive(walker, [edit, ...later]);
-    const back = { ...all, tree: goBack(all, history, edit) };
+  const direct = canFastForward(walker, history, edit);
+  if (!direct && !walker.internalState) {
+    const all = receiveEdits(walker, [edit, ...later]);
+    const back = { ...all, internalState: moveToParents(all, history, edit) };
     return { state: { ...state, walker: back }, events: [{ kind: 'arrived', edit }] };
   }
-  const after = merged(state);
-  const over = direct && later.length === 0;
-  const at = walk(walker, history, edit).changes[0]?.at ?? 0;
-  return { state: over ? met(after) : after, events: [{ kind: 'merged', edit, direct, at }] };
+  const after = mergeNextEdit(state);
+  const isFinished = direct && later.length === 0;
+  const at = mergeEdit(walker, history, edit).changes[0]?.at ?? 0;
+  return {
+    state: isFinished ? syncBoth(after) : after,
+    events: [{ kind: 'merged', edit, direct, at }],
+  };
 }
 
 /**
@@ -196,23 +215,23 @@ function mergeStep(state: MergingState): {
 export const mergingEngine = defineEngine<MergingConfig, MergingState, MergingAction, MergingEvent>(
   {
     actions: mergingActions,
-    init: begun,
-    enabled,
+    init: createInitialState,
+    enabled: listEnabledActions,
     refusalReason,
     step(state, action) {
       if (action.type === 'merge') return mergeStep(state);
       const { author, at, remove, insert } = action;
-      const after = written(state, [author, at, remove, insert]);
+      const after = applyEdit(state, [author, at, remove, insert]);
       return {
         state: after,
         events: [{ kind: 'written', author, edit: after.history.length - 1 }],
       };
     },
-    caption,
-    describe,
+    caption: getCaption,
+    describe: describeAction,
     invariants: {
       'eg-walker reads as the CRDT'({ crdt, walker }) {
-        const [theirs, ours] = [textOf(crdt.replicas[HERE]!.doc), walker.text.join('')];
+        const [theirs, ours] = [getText(crdt.replicas[LOCAL]!.doc), walker.text.join('')];
         return theirs === ours ? null : `The CRDT reads “${theirs}”, and eg-walker “${ours}”`;
       },
     },

@@ -1,50 +1,52 @@
 import type { Id } from '../algorithm.ts';
 
-/** One edit as it was made: at a place, so many letters go and others come. It never changes. */
-export interface Edit {
-  /** Of its first letter. Its author counts each letter that goes or comes. */
+/**
+ * Immutable event of the graph: at an index, `remove` graphemes are deleted and `insert` inserted.
+ */
+export interface EditEvent {
+  /** ID of the first operation. Each deleted or inserted grapheme takes one counter. */
   readonly id: Id;
-  /** What its author had seen last: places in the history. */
+  /** Frontier of the author's version, as indexes into the event graph. */
   readonly parents: readonly number[];
-  /** In letters, in the text that its author had. */
+  /** Grapheme index in the text that the author had. */
   readonly at: number;
   readonly remove: number;
   readonly insert: readonly string[];
 }
 
-/** The graph of edits: each stands behind its parents. */
-export type History = readonly Edit[];
+/** Events in topological order: each follows its parents. */
+export type EventGraph = readonly EditEvent[];
 
-/** Which edits somebody has seen; with an edit, all that its author had. */
-export type Version = ReadonlySet<number>;
+/** Causally closed set of indexes into the event graph. */
+export type EventSet = ReadonlySet<number>;
 
-/** All that the author of an edit made next would have seen, whose parents these are. */
-export function versionOf(history: History, parents: readonly number[]): Version {
-  const seen = new Set<number>();
-  const open = [...parents];
-  for (let edit = open.pop(); edit !== undefined; edit = open.pop()) {
-    if (seen.has(edit)) continue;
-    seen.add(edit);
-    open.push(...history[edit]!.parents);
+/** Returns `parents` and all their ancestors. */
+export function collectAncestors(history: EventGraph, parents: readonly number[]): EventSet {
+  const ancestors = new Set<number>();
+  const stack = [...parents];
+  for (let edit = stack.pop(); edit !== undefined; edit = stack.pop()) {
+    if (ancestors.has(edit)) continue;
+    ancestors.add(edit);
+    stack.push(...history[edit]!.parents);
   }
-  return seen;
+  return ancestors;
 }
 
-/** The edits of a version that no other of its edits has seen: what the next one names as parents. */
-export function headsOf(history: History, version: Version): readonly number[] {
-  const seen = new Set([...version].flatMap((edit) => history[edit]!.parents));
-  return [...version].filter((edit) => !seen.has(edit)).sort((a, b) => a - b);
+/** Returns the events of a version that have no child in it: the parents of the next event. */
+export function getFrontier(history: EventGraph, version: EventSet): readonly number[] {
+  const parents = new Set([...version].flatMap((edit) => history[edit]!.parents));
+  return [...version].filter((edit) => !parents.has(edit)).sort((a, b) => a - b);
 }
 
-/** Whether a version has no edit that another one lacks. */
-export const isWithin = (version: Version, other: Version): boolean =>
+export const isSubset = (version: EventSet, other: EventSet): boolean =>
   [...version].every((edit) => other.has(edit));
 
 /**
- * Whether a version is critical among the edits that are known: each of them that is not in it was
- * made by somebody who had seen all of it. What comes later can then be told by its place alone.
+ * Whether a version is critical: every received event outside it descends from all of it. Later
+ * events can then be interpreted by their index alone.
  */
-export const isCritical = (history: History, known: Version, version: Version): boolean =>
-  [...known].every(
-    (edit) => version.has(edit) || isWithin(version, versionOf(history, history[edit]!.parents)),
+export const isCritical = (history: EventGraph, received: EventSet, version: EventSet): boolean =>
+  [...received].every(
+    (edit) =>
+      version.has(edit) || isSubset(version, collectAncestors(history, history[edit]!.parents)),
   );

@@ -1,140 +1,163 @@
-import { type Edit, type History, versionOf } from './graph.ts';
+import { collectAncestors, type EditEvent, type EventGraph } from './graph.ts';
 
 /**
- * An edit for operational transformation: what it does to a text from its start on, letter by
- * letter. What is behind the last part stays.
+ * Component of an operation in operational transformation (OT): retains, deletes or inserts
+ * graphemes, from the start of the text on. Text after the last component is retained.
  */
-export type Part =
+export type OperationComponent =
   | { readonly keep: number }
   | { readonly remove: number }
   | { readonly insert: readonly string[] };
-export type TextOperation = readonly Part[];
+export type TextOperation = readonly OperationComponent[];
 
-const sizeOf = (part: Part): number =>
-  'keep' in part ? part.keep : 'remove' in part ? part.remove : part.insert.length;
+const getLength = (component: OperationComponent): number =>
+  'keep' in component
+    ? component.keep
+    : 'remove' in component
+      ? component.remove
+      : component.insert.length;
 
-const sized = (part: Part, size: number): Part =>
-  'keep' in part ? { keep: size } : { remove: size };
+const withLength = (component: OperationComponent, size: number): OperationComponent =>
+  'keep' in component ? { keep: size } : { remove: size };
 
-/** What is written stands before what it replaces, as it does in a tree. */
-export const operationOf = ({ at, remove, insert }: Omit<Edit, 'id' | 'parents'>): TextOperation =>
-  [{ keep: at }, { insert }, { remove }].filter((part) => sizeOf(part) > 0);
+/** Converts an edit. Inserted text precedes the text that it replaces, as it does in a tree. */
+export const toOperation = ({
+  at,
+  remove,
+  insert,
+}: Omit<EditEvent, 'id' | 'parents'>): TextOperation =>
+  [{ keep: at }, { insert }, { remove }].filter((component) => getLength(component) > 0);
 
-/** Where the first letter goes or comes. */
-export const placeOf = ([first]: TextOperation): number =>
+/** Returns the index of the first insertion or deletion. */
+export const getStartIndex = ([first]: TextOperation): number =>
   first && 'keep' in first ? first.keep : 0;
 
 /**
- * The operation as it reads once the other one is done, if both were made in the same text. Where
- * both write at one place, `first` says whose letters stand first.
+ * Transforms `operation` to apply after the concurrent `other`. With `winsTies`, its text goes
+ * first where both insert at one index.
  */
 export function transform(
   operation: TextOperation,
   other: TextOperation,
-  first: boolean,
+  winsTies: boolean,
 ): TextOperation {
   const rest = [...operation];
-  const done: Part[] = [];
-  for (const part of other) {
-    if ('insert' in part) {
-      while (first && rest[0] && 'insert' in rest[0]) done.push(rest.shift()!);
-      done.push({ keep: part.insert.length });
+  const result: OperationComponent[] = [];
+  for (const component of other) {
+    if ('insert' in component) {
+      while (winsTies && rest[0] && 'insert' in rest[0]) result.push(rest.shift()!);
+      result.push({ keep: component.insert.length });
       continue;
     }
-    for (let left = sizeOf(part); left > 0; ) {
+    for (let left = getLength(component); left > 0; ) {
       const next = rest.shift() ?? { keep: left };
       if ('insert' in next) {
-        done.push(next);
+        result.push(next);
         continue;
       }
-      const size = Math.min(left, sizeOf(next));
-      if (size < sizeOf(next)) rest.unshift(sized(next, sizeOf(next) - size));
-      // What the other has removed is no longer there to be kept or removed.
-      if ('keep' in part) done.push(sized(next, size));
+      const size = Math.min(left, getLength(next));
+      if (size < getLength(next)) rest.unshift(withLength(next, getLength(next) - size));
+      // Text that `other` has removed can be neither retained nor removed.
+      if ('keep' in component) result.push(withLength(next, size));
       left -= size;
     }
   }
-  return joined([...done, ...rest]);
+  return normalize([...result, ...rest]);
 }
 
-/** Without parts that say the same as the one before them, nor a last one that does nothing. */
-function joined(parts: readonly Part[]): TextOperation {
-  const result: Part[] = [];
-  for (const part of parts) {
+/** Joins adjacent retains and adjacent deletions, and drops a trailing retain. */
+function normalize(components: readonly OperationComponent[]): TextOperation {
+  const result: OperationComponent[] = [];
+  for (const component of components) {
     const last = result.at(-1);
-    if (last && !('insert' in last) && !('insert' in part) && 'keep' in last === 'keep' in part) {
-      result[result.length - 1] = sized(last, sizeOf(last) + sizeOf(part));
-    } else result.push(part);
+    if (
+      last &&
+      !('insert' in last) &&
+      !('insert' in component) &&
+      'keep' in last === 'keep' in component
+    ) {
+      result[result.length - 1] = withLength(last, getLength(last) + getLength(component));
+    } else result.push(component);
   }
   const last = result.at(-1);
   return last && 'keep' in last ? result.slice(0, -1) : result;
 }
 
-export function applied(text: readonly string[], operation: TextOperation): readonly string[] {
+export function applyOperation(
+  text: readonly string[],
+  operation: TextOperation,
+): readonly string[] {
   const result: string[] = [];
   let at = 0;
-  for (const part of operation) {
-    if ('insert' in part) result.push(...part.insert);
+  for (const component of operation) {
+    if ('insert' in component) result.push(...component.insert);
     else {
-      if ('keep' in part) result.push(...text.slice(at, at + part.keep));
-      at += sizeOf(part);
+      if ('keep' in component) result.push(...text.slice(at, at + component.keep));
+      at += getLength(component);
     }
   }
   return [...result, ...text.slice(at)];
 }
 
 /**
- * One of two people's copies, as in Jupiter (Nichols and others 1995): what the other writes is
- * rewritten past each edit that the other had not seen, and each of these past it.
+ * One of two OT replicas, as in Jupiter (Nichols and others 1995): a remote edit is transformed
+ * against each concurrent local edit, and each of these against it.
  */
-export interface Copy {
-  /** The author whose copy it is. */
-  readonly own: number;
+export interface OtReplica {
+  /** Index of the local author. */
+  readonly author: number;
   readonly text: readonly string[];
-  /** Own edits that the other has not seen, as they read behind all that the other wrote. */
-  readonly unseen: readonly { readonly edit: number; readonly operation: TextOperation }[];
+  /** Local edits that the peer has not acknowledged, transformed against all remote edits. */
+  readonly unacknowledged: readonly { readonly edit: number; readonly operation: TextOperation }[];
 }
 
-/** An edit that is moved past another. */
-export interface Rewrite {
-  readonly past: number;
-  /** The place that it had, and has now. */
+/** Transformation of a remote edit against one concurrent edit, named by its event index. */
+export interface TransformStep {
+  readonly concurrentEdit: number;
+  /** Start index of the remote edit before the transformation; `to` is the one after. */
   readonly from: number;
   readonly to: number;
 }
 
-export const startCopy = (own: number, text: readonly string[] = []): Copy => ({
-  own,
+export const createOtReplica = (author: number, text: readonly string[] = []): OtReplica => ({
+  author,
   text,
-  unseen: [],
+  unacknowledged: [],
 });
 
-/** The copy with one more edit, and all that had to be rewritten for it. */
-export function rewriteInto(
-  { own, text, unseen }: Copy,
-  history: History,
+/** Applies a local or remote edit, and returns the transformations that it needed. */
+export function integrateEdit(
+  { author, text, unacknowledged }: OtReplica,
+  history: EventGraph,
   edit: number,
-): { readonly copy: Copy; readonly rewrites: readonly Rewrite[] } {
+): { readonly replica: OtReplica; readonly steps: readonly TransformStep[] } {
   const { id, parents } = history[edit]!;
-  let operation = operationOf(history[edit]!);
-  if (id.replica === own) {
-    const copy = {
-      own,
-      text: applied(text, operation),
-      unseen: [...unseen, { edit, operation }],
+  let operation = toOperation(history[edit]!);
+  if (id.replica === author) {
+    const replica = {
+      author,
+      text: applyOperation(text, operation),
+      unacknowledged: [...unacknowledged, { edit, operation }],
     };
-    return { copy, rewrites: [] };
+    return { replica, steps: [] };
   }
-  const seen = versionOf(history, parents);
-  const rewrites: Rewrite[] = [];
-  const left = unseen
-    .filter((mine) => !seen.has(mine.edit))
+  const ancestors = collectAncestors(history, parents);
+  const steps: TransformStep[] = [];
+  const left = unacknowledged
+    .filter((mine) => !ancestors.has(mine.edit))
     .map((mine) => {
       const before = operation;
-      const first = id.replica < own;
+      const first = id.replica < author;
       operation = transform(before, mine.operation, first);
-      rewrites.push({ past: mine.edit, from: placeOf(before), to: placeOf(operation) });
+      steps.push({
+        concurrentEdit: mine.edit,
+        from: getStartIndex(before),
+        to: getStartIndex(operation),
+      });
       return { edit: mine.edit, operation: transform(mine.operation, before, !first) };
     });
-  return { copy: { own, text: applied(text, operation), unseen: left }, rewrites };
+  return {
+    replica: { author, text: applyOperation(text, operation), unacknowledged: left },
+    steps,
+  };
 }

@@ -6,63 +6,69 @@ import {
   nonNegativeInteger,
 } from '../../../../lab/action.ts';
 import type { Network } from '../replica.ts';
-import type { History } from './graph.ts';
-import type { Copy, Rewrite } from './transform.ts';
+import type { EventGraph } from './graph.ts';
+import type { OtReplica, TransformStep } from './transform.ts';
 import type { Walker } from './walker.ts';
 
 const author = v.picklist([0, 1]);
 const text = v.pipe(v.string(), v.maxLength(60));
 
-/** What one of the two writes: at a place, so many letters go and a text comes. */
-const written = v.strictTuple([author, nonNegativeInteger, nonNegativeInteger, text]);
-export type Written = Readonly<v.InferOutput<typeof written>>;
+/** Edit as `[author, index, number of graphemes deleted, inserted text]`. */
+const editTupleSchema = v.strictTuple([author, nonNegativeInteger, nonNegativeInteger, text]);
+export type EditTuple = Readonly<v.InferOutput<typeof editTupleSchema>>;
 
 const name = v.pipe(v.string(), v.maxLength(20));
-export const mergingShape = v.strictObject({
-  /** The first one’s copy is the one that is merged into. */
+export const mergingConfigSchema = v.strictObject({
+  /** Names of the local author, whose replica is merged into, and of the remote one. */
   authors: v.strictTuple([name, name]),
-  /** What they wrote before, each with all that the other had written. */
-  shared: v.pipe(v.array(written), v.maxLength(100)),
-  /** What they write apart, before it is merged. */
-  apart: v.pipe(v.array(written), v.maxLength(20)),
+  /** Sequential edits before the fork. */
+  shared: v.pipe(v.array(editTupleSchema), v.maxLength(100)),
+  /** Edits after the fork, made without any sync. */
+  apart: v.pipe(v.array(editTupleSchema), v.maxLength(20)),
 });
-export type MergingConfig = Immutable<v.InferOutput<typeof mergingShape>>;
+export type MergingConfig = Immutable<v.InferOutput<typeof mergingConfigSchema>>;
 
 export const mergingActions = v.variant('type', [
-  /** Both write without hearing from each other, until they merge. */
+  /** Edits one author's replica; nothing is delivered until the merge. */
   actionSchema('write', {
     author,
     at: nonNegativeInteger,
     remove: nonNegativeInteger,
     insert: text,
   }),
-  /** The next step of merging what the second has written into the first one’s copy. */
+  /** Takes the next step of merging the remote edits into the local replica. */
   actionSchema('merge'),
 ]);
 export type MergingAction = ActionOf<typeof mergingActions>;
 
-/** One text, held in three ways at once. */
+/** One text, maintained by operational transformation (OT), a CRDT and eg-walker at once. */
 export interface MergingState {
   readonly config: MergingConfig;
-  /** Places are those of edits in `history`. */
-  readonly history: History;
-  /** How many edits both had when they parted, and the text that they made. */
-  readonly shared: number;
-  readonly piece: readonly string[];
-  /** Both have everything: whoever writes next parts them again. */
-  readonly together: boolean;
-  readonly transformed: Copy;
+  /** All edits. Every `edit` number in states and events is an index into this array. */
+  readonly history: EventGraph;
+  /** Number of edits before the fork; `baseText` is the text that they produced. */
+  readonly forkIndex: number;
+  readonly baseText: readonly string[];
+  /** Whether both replicas contain the same edits. The next edit starts a fork. */
+  readonly isSynced: boolean;
+  readonly ot: OtReplica;
   readonly crdt: Network;
   readonly walker: Walker;
-  /** What operational transformation has rewritten since they parted, edit by edit. */
-  readonly rewrites: readonly { readonly edit: number; readonly steps: readonly Rewrite[] }[];
+  /** Transformations that OT has done since the fork, per remote edit. */
+  readonly transforms: readonly {
+    readonly edit: number;
+    readonly steps: readonly TransformStep[];
+  }[];
 }
 
 export type MergingEvent =
   | { readonly kind: 'written'; readonly author: number; readonly edit: number }
-  /** What the second has written reaches the first, who has written as well. */
+  /** Remote edits reach the local replica, which has concurrent ones. */
   | { readonly kind: 'arrived'; readonly edit: number }
-  /** `direct` where nobody else had written. `at` is where eg-walker puts it in the whole text. */
+  /**
+   * An edit is merged; `direct` if none is concurrent. `at` is its index as eg-walker transforms
+   * it.
+   */
   | {
       readonly kind: 'merged';
       readonly edit: number;

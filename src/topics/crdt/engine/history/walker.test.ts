@@ -6,76 +6,82 @@ import type { Algorithm } from '../algorithm.ts';
 import { fugue, fugueMax } from '../plain/index.ts';
 import { diamondEditors, loroEditors } from '../testing/editors.ts';
 import {
-  Dice,
   editedWordHistory,
   figure7History,
-  firstDifference,
+  findFirstDifference,
   randomHistory,
+  SeededRandom,
 } from '../testing/histories.ts';
-import type { History } from './graph.ts';
-import { type Conformance, conformanceOf } from './testing/conformance.ts';
+import type { EventGraph } from './graph.ts';
+import { type ConformanceCase, parseConformanceCases } from './testing/conformance.ts';
 import { walkerEditors } from './testing/editors.ts';
-import { merge } from './testing/merge.ts';
-import { startWalker } from './walker.ts';
+import { mergeEdits } from './testing/merge.ts';
+import { createWalker } from './walker.ts';
 
 const fileAt = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
-/** All of them, beside the repository. */
-const ALL = fileAt('../../../../../../shared/data/eg-walker/conformance.json.gz');
-/** The first ones, and last the one on which Fugue and FugueMax differ. */
-const SOME = fileAt('testing/eg-walker-histories.json.gz');
+/** All 1,000 histories, kept beside the repository. */
+const FULL_SET_PATH = fileAt('../../../../../../shared/data/eg-walker/conformance.json.gz');
+/** The first histories, and last the one on which Fugue and FugueMax differ. */
+const SAMPLE_PATH = fileAt('testing/eg-walker-histories.json.gz');
 
-const textOf = (history: History, order: readonly number[], algorithm: Algorithm = fugue) =>
-  merge(startWalker(algorithm), history, order).text.join('');
+const mergeToText = (history: EventGraph, order: readonly number[], algorithm: Algorithm = fugue) =>
+  mergeEdits(createWalker(algorithm), history, order).text.join('');
 
-const asWritten = ({ history }: Conformance) => [...history.keys()];
+const getOriginalOrder = ({ history }: ConformanceCase) => [...history.keys()];
 
-/** Another order in which each edit comes behind what its author had seen. */
-function otherOrder({ history }: Conformance, seed: number): readonly number[] {
-  const dice = new Dice(seed);
+function shuffleTopologically({ history }: ConformanceCase, seed: number): readonly number[] {
+  const random = new SeededRandom(seed);
   const order: number[] = [];
   while (order.length < history.length) {
-    const ready = asWritten({ history, text: '' }).filter(
+    const ready = getOriginalOrder({ history, text: '' }).filter(
       (edit) =>
         !order.includes(edit) && history[edit]!.parents.every((parent) => order.includes(parent)),
     );
-    order.push(ready[dice.roll(0, ready.length - 1)]!);
+    order.push(ready[random.nextInt(0, ready.length - 1)]!);
   }
   return order;
 }
 
-const some = conformanceOf(new Uint8Array(await readFile(SOME)));
+const sampleCases = parseConformanceCases(new Uint8Array(await readFile(SAMPLE_PATH)));
 
 test('50 histories of eg-walker’s authors merge to the texts that they have', () => {
-  expect(some).toHaveLength(50);
-  for (const one of some) expect(textOf(one.history, asWritten(one))).toBe(one.text);
+  expect(sampleCases).toHaveLength(50);
+  for (const testCase of sampleCases)
+    expect(mergeToText(testCase.history, getOriginalOrder(testCase))).toBe(testCase.text);
 });
 
 test('the order in which edits arrive changes nothing, also where one author wrote on two branches', () => {
-  for (const [seed, one] of some.entries()) {
-    expect(textOf(one.history, otherOrder(one, seed + 1))).toBe(one.text);
+  for (const [seed, testCase] of sampleCases.entries()) {
+    expect(mergeToText(testCase.history, shuffleTopologically(testCase, seed + 1))).toBe(
+      testCase.text,
+    );
   }
 });
 
 test('their order is Fugue’s: one of the histories tells it from FugueMax', () => {
-  const { history, text } = some.at(-1)!;
-  expect(textOf(history, [...history.keys()], fugueMax)).not.toBe(text);
+  const { history, text } = sampleCases.at(-1)!;
+  expect(mergeToText(history, [...history.keys()], fugueMax)).not.toBe(text);
 });
 
-const bytes = await readFile(ALL).catch(() => null);
-if (!bytes) console.warn(`Only 50 of eg-walker’s 1,000 histories are merged: there is no ${ALL}.`);
+const bytes = await readFile(FULL_SET_PATH).catch(() => null);
+if (!bytes)
+  console.warn(`Only 50 of eg-walker’s 1,000 histories are merged: there is no ${FULL_SET_PATH}.`);
 
 describe.skipIf(!bytes)('all histories of eg-walker’s authors', () => {
   test('merge to the texts that they have', async () => {
-    const all = conformanceOf(new Uint8Array(bytes!));
-    const texts = all.map((one) => [one.text, textOf(one.history, asWritten(one))] as const);
+    const all = parseConformanceCases(new Uint8Array(bytes!));
+    const texts = all.map(
+      (testCase) =>
+        [testCase.text, mergeToText(testCase.history, getOriginalOrder(testCase))] as const,
+    );
     const agreed = texts.filter(([theirs, ours]) => theirs === ours).length;
     expect(agreed).toBe(1_000);
     const answers = texts
       .slice(0, 40)
       .map((pair, i) => [`history ${i + 1}, ${all[i]!.history.length} edits`, ...pair] as const);
     const referenceSystem = 'eg-walker-reference 7287f4b';
-    // When they were published.
+    // Publication date of the histories.
     const date = '2023-11-01';
     await expect(
       serializeComparison({ referenceSystem, date, agreed, total: all.length, answers }),
@@ -88,14 +94,14 @@ const LIBRARIES = [
   ['Loro, which orders as Fugue', fugue, loroEditors],
 ] as const;
 
-/** People who hear from one another now and then, so that trees are built, dropped and built anew. */
+/** Occasional deliveries make the walker build, clear and rebuild its internal state. */
 test.each(LIBRARIES)('random histories read as in %s', (_, algorithm, theirs) => {
   const ours = walkerEditors(algorithm);
   for (let seed = 1; seed <= 600; seed++) {
-    const historyOf = [figure7History, editedWordHistory, randomHistory][seed % 3]!;
-    const mix = { replicas: 2 + (seed % 2) + (seed % 5 === 0 ? 1 : 0), deletes: seed % 4 > 0 };
+    const generate = [figure7History, editedWordHistory, randomHistory][seed % 3]!;
+    const mix = { replicas: 2 + (seed % 2) + (seed % 5 === 0 ? 1 : 0), hasDeletions: seed % 4 > 0 };
     const pair = [ours(mix.replicas), theirs(mix.replicas)] as const;
-    const difference = firstDifference(historyOf(seed, mix), ...pair);
+    const difference = findFirstDifference(generate(seed, mix), ...pair);
     for (const editors of pair) editors.close();
     expect(difference, `seed ${seed}`).toBeNull();
   }

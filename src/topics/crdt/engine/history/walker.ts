@@ -1,172 +1,209 @@
-import { type Algorithm, type Doc, type Id, keyOf, visible } from '../algorithm.ts';
-import { applyAll, typing } from '../runs.ts';
-import { type History, isCritical, isWithin, type Version, versionOf } from './graph.ts';
+import { type Algorithm, type Doc, type Id, listVisible, toKey } from '../algorithm.ts';
+import { applyAll, createInserts } from '../runs.ts';
+import { collectAncestors, type EventGraph, type EventSet, isCritical, isSubset } from './graph.ts';
 
 /**
- * Eg-walker (Gentle and Kleppmann, "Collaborative Text Editing with Eg-walker", section 3). What is
- * kept is the text and the graph of edits. An edit whose author had seen the whole text goes in at
- * its place. For any other a tree is built of what came since the last critical version, and is
- * dropped at the next one.
+ * Replica of eg-walker (Gentle and Kleppmann, "Collaborative Text Editing with Eg-walker", section
+ * 3), which keeps only the text and the event graph. An edit that descends from all applied ones is
+ * applied at its index. For any other, a CRDT of the edits since the last critical version is
+ * built, and dropped at the next one.
  */
 export interface Walker {
-  /** What orders the letters of a forked stretch. */
+  /** List CRDT that orders concurrent insertions. */
   readonly algorithm: Algorithm;
   readonly text: readonly string[];
-  /** The edits that have arrived, whether they are in the text or not. */
-  readonly known: Version;
-  /** What is in the text, in the order in which it came, each with the text before it. */
-  readonly merged: readonly { readonly edit: number; readonly before: readonly string[] }[];
-  readonly tree: ForkTree | null;
+  /** Edits that have arrived, applied or not. */
+  readonly received: EventSet;
+  /** Event indexes in the order of application, each with the text before it. */
+  readonly appliedEdits: readonly { readonly edit: number; readonly before: readonly string[] }[];
+  readonly internalState: InternalState | null;
 }
 
-/** The letters of a forked stretch, in order. */
-export interface ForkTree {
-  /** With tombstones. What was there before the fork has letters of nobody: see `PIECE`. */
+/** Temporary CRDT of the edits since the last critical version. */
+export interface InternalState {
+  /** Elements, tombstones included. The text before the fork belongs to `PLACEHOLDER_REPLICA`. */
   readonly doc: Doc;
-  /** What was in the text at the fork. */
-  readonly base: Version;
-  /** What each edit has deleted. */
-  readonly deleted: ReadonlyMap<number, readonly Id[]>;
-  /** The edits by what they wrote, as `keyOf(id)`. */
-  readonly wrote: ReadonlyMap<string, number>;
-  /** Where in the graph the walker stands: what its author had seen of the edit applied last. */
-  readonly at: Version;
+  /** Critical version from which this state was built. */
+  readonly baseVersion: EventSet;
+  /** IDs of the deleted elements, by event index. */
+  readonly deletionsByEdit: ReadonlyMap<number, readonly Id[]>;
+  /** Index of the event that inserted each element, by `toKey(id)`. */
+  readonly editByElement: ReadonlyMap<string, number>;
+  /** Version in which an edit's index is interpreted. */
+  readonly prepareVersion: EventSet;
 }
 
-/** Part of an edit as it comes out: a place in the text as it is now. */
-export interface Change {
+/** Part of an edit, with its index transformed to the current text. */
+export interface TransformedEdit {
   readonly at: number;
   readonly remove: number;
   readonly insert: readonly string[];
 }
 
-/** The author of the text before a fork, which needs no letters of its own. */
-export const PIECE = -1;
+/** Pseudo-replica of the text before a fork, whose original IDs are not needed. */
+export const PLACEHOLDER_REPLICA = -1;
 
-export const startWalker = (algorithm: Algorithm, text: readonly string[] = []): Walker => ({
+export const createWalker = (algorithm: Algorithm, text: readonly string[] = []): Walker => ({
   algorithm,
   text,
-  known: new Set(),
-  merged: [],
-  tree: null,
+  received: new Set(),
+  appliedEdits: [],
+  internalState: null,
 });
 
-/** Edits arrive; each is merged by a `walk` of its own. */
-export const receive = (walker: Walker, edits: readonly number[]): Walker => ({
+/** Marks edits as received; each is then applied by a call of `mergeEdit`. */
+export const receiveEdits = (walker: Walker, edits: readonly number[]): Walker => ({
   ...walker,
-  known: new Set([...walker.known, ...edits]),
+  received: new Set([...walker.received, ...edits]),
 });
 
-export const mergedIn = ({ merged }: Walker): Version => new Set(merged.map(({ edit }) => edit));
+/** Returns the edits that the text contains. */
+export const getEffectVersion = ({ appliedEdits }: Walker): EventSet =>
+  new Set(appliedEdits.map(({ edit }) => edit));
 
-/** Whether an edit was made by somebody who had seen all of the text. */
-export const isDirect = (walker: Walker, history: History, edit: number): boolean =>
-  walker.tree === null && isWithin(mergedIn(walker), versionOf(history, history[edit]!.parents));
+/** Whether an edit descends from all applied ones, so that it needs no transformation. */
+export const canFastForward = (walker: Walker, history: EventGraph, edit: number): boolean =>
+  walker.internalState === null &&
+  isSubset(getEffectVersion(walker), collectAncestors(history, history[edit]!.parents));
 
-/** Merges an edit that has arrived; all that its author had seen is in the text. */
-export function walk(
+/** Applies a received edit, whose ancestors must all have been applied. */
+export function mergeEdit(
   walker: Walker,
-  history: History,
+  history: EventGraph,
   edit: number,
-): { readonly walker: Walker; readonly changes: readonly Change[] } {
-  if (isDirect(walker, history, edit)) {
+): { readonly walker: Walker; readonly changes: readonly TransformedEdit[] } {
+  if (canFastForward(walker, history, edit)) {
     const { at, remove, insert } = history[edit]!;
     const changes = [{ at, remove, insert }];
-    return { walker: into(walker, edit, changes, null), changes };
+    return { walker: commitEdit(walker, edit, changes, null), changes };
   }
-  const { tree, changes } = apply(walker.algorithm, goBack(walker, history, edit), history, edit);
-  return { walker: into(walker, edit, changes, tree), changes };
+  const { tree, changes } = apply(
+    walker.algorithm,
+    moveToParents(walker, history, edit),
+    history,
+    edit,
+  );
+  return { walker: commitEdit(walker, edit, changes, tree), changes };
 }
 
 /**
- * The tree with the walker where an edit’s author was: it retreats over edits, whose letters count
- * as not yet there, and advances over others. Where there is no tree, it is built first.
+ * Sets the prepare version to an edit’s parents: the paper's retreat and advance. Builds the
+ * internal state first if there is none.
  */
-export const goBack = (walker: Walker, history: History, edit: number): ForkTree => ({
-  ...(walker.tree ?? rebuilt(walker, history)),
-  at: versionOf(history, history[edit]!.parents),
+export const moveToParents = (
+  walker: Walker,
+  history: EventGraph,
+  edit: number,
+): InternalState => ({
+  ...(walker.internalState ?? buildInternalState(walker, history)),
+  prepareVersion: collectAncestors(history, history[edit]!.parents),
 });
 
-/** Drops the tree where nothing that is known can need it again. */
-export const tidy = (walker: Walker, history: History): Walker =>
-  walker.tree && isCritical(history, walker.known, mergedIn(walker))
-    ? { ...walker, tree: null }
+/** Drops the internal state if no received edit can need it again. */
+export const clearAtCriticalVersion = (walker: Walker, history: EventGraph): Walker =>
+  walker.internalState && isCritical(history, walker.received, getEffectVersion(walker))
+    ? { ...walker, internalState: null }
     : walker;
 
-function into(
+function commitEdit(
   walker: Walker,
   edit: number,
-  changes: readonly Change[],
-  tree: ForkTree | null,
+  changes: readonly TransformedEdit[],
+  internalState: InternalState | null,
 ): Walker {
-  const { text, merged } = walker;
+  const { text, appliedEdits } = walker;
   return {
     ...walker,
-    text: changes.reduce(changed, text),
-    merged: [...merged, { edit, before: text }],
-    tree,
+    text: changes.reduce(applyChange, text),
+    appliedEdits: [...appliedEdits, { edit, before: text }],
+    internalState,
   };
 }
 
-const changed = (text: readonly string[], { at, remove, insert }: Change): readonly string[] =>
-  text.toSpliced(at, remove, ...insert);
+const applyChange = (
+  text: readonly string[],
+  { at, remove, insert }: TransformedEdit,
+): readonly string[] => text.toSpliced(at, remove, ...insert);
 
-/** A tree of all that the text has had since the last critical version. */
-function rebuilt({ algorithm, text, known, merged }: Walker, history: History): ForkTree {
-  const edits = merged.map(({ edit }) => edit);
+/** Replays the edits since the last critical version into a new CRDT. */
+function buildInternalState(
+  { algorithm, text, received, appliedEdits }: Walker,
+  history: EventGraph,
+): InternalState {
+  const edits = appliedEdits.map(({ edit }) => edit);
   let since = edits.length;
-  while (since > 0 && !isCritical(history, known, new Set(edits.slice(0, since)))) since -= 1;
-  const base = new Set(edits.slice(0, since));
-  const piece = typing(algorithm, [], null, merged[since]?.before ?? text, {
-    id: { replica: PIECE, counter: 1 },
+  while (since > 0 && !isCritical(history, received, new Set(edits.slice(0, since)))) since -= 1;
+  const baseVersion = new Set(edits.slice(0, since));
+  const placeholders = createInserts(algorithm, [], null, appliedEdits[since]?.before ?? text, {
+    id: { replica: PLACEHOLDER_REPLICA, counter: 1 },
     time: 0,
   });
-  const doc = applyAll(algorithm, [], piece);
-  let tree: ForkTree = { doc, base, deleted: new Map(), wrote: new Map(), at: base };
+  const doc = applyAll(algorithm, [], placeholders);
+  let tree: InternalState = {
+    doc,
+    baseVersion,
+    deletionsByEdit: new Map(),
+    editByElement: new Map(),
+    prepareVersion: baseVersion,
+  };
   for (const edit of edits.slice(since)) {
-    const at = versionOf(history, history[edit]!.parents);
-    tree = apply(algorithm, { ...tree, at }, history, edit).tree;
+    const prepareVersion = collectAncestors(history, history[edit]!.parents);
+    tree = apply(algorithm, { ...tree, prepareVersion }, history, edit).tree;
   }
   return tree;
 }
 
-/** The letters as they were at a version: of those that came later nothing is there. */
-export function docAt({ doc, deleted, wrote, at }: ForkTree): Doc {
-  const gone = new Set([...deleted].flatMap(([edit, ids]) => (at.has(edit) ? ids.map(keyOf) : [])));
+/** Returns the document at the prepare version, without later insertions and deletions. */
+export function getPrepareDoc({
+  doc,
+  deletionsByEdit,
+  editByElement,
+  prepareVersion,
+}: InternalState): Doc {
+  const deletedKeys = new Set(
+    [...deletionsByEdit].flatMap(([edit, ids]) => (prepareVersion.has(edit) ? ids.map(toKey) : [])),
+  );
   return doc
-    .filter(({ id }) => id.replica === PIECE || at.has(wrote.get(keyOf(id))!))
-    .map((element) => ({ ...element, deleted: gone.has(keyOf(element.id)) }));
+    .filter(
+      ({ id }) =>
+        id.replica === PLACEHOLDER_REPLICA || prepareVersion.has(editByElement.get(toKey(id))!),
+    )
+    .map((element) => ({ ...element, deleted: deletedKeys.has(toKey(element.id)) }));
 }
 
-/** Puts an edit into the tree where its author saw it, and says where that is in the whole text. */
-function apply(algorithm: Algorithm, tree: ForkTree, history: History, edit: number) {
+/** Integrates an edit at the prepare version, and returns its effect on the current text. */
+function apply(algorithm: Algorithm, tree: InternalState, history: EventGraph, edit: number) {
   const { id, at, remove, insert } = history[edit]!;
-  const seen = docAt(tree);
-  const targets = visible(seen)
+  const prepareDoc = getPrepareDoc(tree);
+  const targets = listVisible(prepareDoc)
     .slice(at, at + remove)
     .map((letter) => letter.id);
-  const before = visible(seen)[at - 1]?.id ?? null;
+  const before = listVisible(prepareDoc)[at - 1]?.id ?? null;
   const first = { id: { ...id, counter: id.counter + remove }, time: 0 };
-  const written = insert.length > 0 ? typing(algorithm, seen, before, insert, first) : [];
-  const marks = targets.map((target) => ({ kind: 'delete' as const, id, time: 0, target }));
-  const doc = applyAll(algorithm, tree.doc, [...marks, ...written]);
-  const grown: ForkTree = {
+  const inserts =
+    insert.length > 0 ? createInserts(algorithm, prepareDoc, before, insert, first) : [];
+  const deletes = targets.map((target) => ({ kind: 'delete' as const, id, time: 0, target }));
+  const doc = applyAll(algorithm, tree.doc, [...deletes, ...inserts]);
+  const grown: InternalState = {
     ...tree,
     doc,
-    deleted: new Map(tree.deleted).set(edit, targets),
-    wrote: new Map([...tree.wrote, ...written.map((letter) => [keyOf(letter.id), edit] as const)]),
-    at: new Set(tree.at).add(edit),
+    deletionsByEdit: new Map(tree.deletionsByEdit).set(edit, targets),
+    editByElement: new Map([
+      ...tree.editByElement,
+      ...inserts.map((letter) => [toKey(letter.id), edit] as const),
+    ]),
+    prepareVersion: new Set(tree.prepareVersion).add(edit),
   };
-  return { tree: grown, changes: changesBetween(tree.doc, doc) };
+  return { tree: grown, changes: diffDocs(tree.doc, doc) };
 }
 
-/** What makes the text of one document that of the other, from its start on. */
-function changesBetween(before: Doc, after: Doc): readonly Change[] {
-  const shown = new Set(visible(before).map(({ id }) => keyOf(id)));
-  const changes: Change[] = [];
+/** Returns the changes, left to right, that turn the text of `before` into that of `after`. */
+function diffDocs(before: Doc, after: Doc): readonly TransformedEdit[] {
+  const visibleKeys = new Set(listVisible(before).map(({ id }) => toKey(id)));
+  const changes: TransformedEdit[] = [];
   let at = 0;
   for (const { id, value, deleted } of after) {
-    const was = shown.has(keyOf(id));
+    const was = visibleKeys.has(toKey(id));
     if (was === deleted) {
       const last = changes.at(-1);
       const joins = last && last.at + last.insert.length === at;

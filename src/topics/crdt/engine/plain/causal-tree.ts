@@ -1,7 +1,7 @@
-import { alwaysRight, type Compare, treeAlgorithm } from './tree.ts';
+import { createTreeAlgorithm, placeOnRight, type SiblingComparator } from './tree.ts';
 
-/** The order of siblings in `causalTree` below. */
-export const laterFirst: Compare = (_, insert, sibling) =>
+/** Sibling order of the causal tree: the later timestamp first, then the higher replica. */
+export const laterFirst: SiblingComparator = (_, insert, sibling) =>
   insert.time === sibling.time
     ? { rule: 'replica', outcome: insert.id.replica > sibling.id.replica ? 'before' : 'after' }
     : { rule: 'timestamp', outcome: insert.time > sibling.time ? 'before' : 'after' };
@@ -13,8 +13,8 @@ export const laterFirst: Compare = (_, insert, sibling) =>
  * Grishchenko 2010 compares what the authors had seen instead of timestamps).
  * The text is the preorder of the tree.
  */
-export const causalTree = treeAlgorithm(
+export const causalTree = createTreeAlgorithm(
   { id: 'causal-tree', title: 'Causal tree' },
-  alwaysRight,
+  placeOnRight,
   laterFirst,
 );

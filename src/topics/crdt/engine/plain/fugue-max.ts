@@ -1,17 +1,23 @@
-import { type Id, type List, sameId } from '../algorithm.ts';
-import { type Compare, eitherSide, lowerFirst, treeAlgorithm } from './tree.ts';
+import { type ElementList, type Id, isSameId } from '../algorithm.ts';
+import {
+  createTreeAlgorithm,
+  lowerIdFirst,
+  placeOnFreeSide,
+  type SiblingComparator,
+} from './tree.ts';
 
-/** The end of the list is behind everything in it. */
-function position(list: List, rightOrigin: Id | null): number {
+/** Returns the index of a right origin; the list's length for `null`, the end. */
+function getOriginIndex(list: ElementList, rightOrigin: Id | null): number {
   return rightOrigin === null ? list.length : list.indexOf(rightOrigin);
 }
 
 /** The order of siblings in `fugueMax` below. */
-export const laterRightOriginFirst: Compare = (list, insert, sibling) => {
-  if (insert.side === 'left' || sameId(insert.rightOrigin, sibling.rightOrigin)) {
-    return lowerFirst(list, insert, sibling);
+export const laterRightOriginFirst: SiblingComparator = (list, insert, sibling) => {
+  if (insert.side === 'left' || isSameId(insert.rightOrigin, sibling.rightOrigin)) {
+    return lowerIdFirst(list, insert, sibling);
   }
-  const later = position(list, insert.rightOrigin) > position(list, sibling.rightOrigin);
+  const later =
+    getOriginIndex(list, insert.rightOrigin) > getOriginIndex(list, sibling.rightOrigin);
   return { rule: 'right-origin', outcome: later ? 'before' : 'after' };
 };
 
@@ -21,8 +27,8 @@ export const laterRightOriginFirst: Compare = (list, insert, sibling) => {
  * the one that was typed nearest to its right origin stays next to it. Ids
  * decide only between equal right origins, and among left siblings.
  */
-export const fugueMax = treeAlgorithm(
+export const fugueMax = createTreeAlgorithm(
   { id: 'fugue-max', title: 'FugueMax' },
-  eitherSide,
+  placeOnFreeSide,
   laterRightOriginFirst,
 );

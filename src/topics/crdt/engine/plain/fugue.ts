@@ -1,4 +1,4 @@
-import { eitherSide, lowerFirst, treeAlgorithm } from './tree.ts';
+import { createTreeAlgorithm, lowerIdFirst, placeOnFreeSide } from './tree.ts';
 
 /**
  * Fugue (Weidner and Kleppmann, "The Art of the Fugue", Algorithm 1;
@@ -7,4 +7,8 @@ import { eitherSide, lowerFirst, treeAlgorithm } from './tree.ts';
  * it. Siblings of one side stand in the order of their ids. One replica never
  * has two of them: the second time, it finds the side taken.
  */
-export const fugue = treeAlgorithm({ id: 'fugue', title: 'Fugue' }, eitherSide, lowerFirst);
+export const fugue = createTreeAlgorithm(
+  { id: 'fugue', title: 'Fugue' },
+  placeOnFreeSide,
+  lowerIdFirst,
+);

@@ -7,5 +7,5 @@ import { yata, yataList } from './yata.ts';
 
 export { causalTree, fugue, fugueMax, rga, yata, yataList };
 
-/** In the order in which an article meets them. */
+/** All algorithms, in the order in which the article introduces them. */
 export const ALGORITHMS: readonly Algorithm[] = [causalTree, rga, yata, yataList, fugue, fugueMax];

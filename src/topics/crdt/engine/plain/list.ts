@@ -1,21 +1,21 @@
 import {
+  createElement,
   type Doc,
-  elementOf,
+  type ElementList,
+  getOrigins,
   type Id,
   type Insert,
-  type Integrated,
-  type List,
-  listOf,
-  originsOf,
-  type Placed,
-  type Step,
+  type InsertStep,
+  type IntegrationResult,
+  type Placement,
+  toElementList,
 } from '../algorithm.ts';
 
-/** In a list an insertion is placed by its origins alone. */
-export function between(doc: Doc, after: Id | null): Placed {
-  const { leftOrigin, rightOrigin } = originsOf(doc, after);
+/** Chooses a position for a list algorithm, which needs the origins only. */
+export function placeBetweenOrigins(doc: Doc, after: Id | null): Placement {
+  const { leftOrigin, rightOrigin } = getOrigins(doc, after);
   return {
-    place: { leftOrigin, rightOrigin, parent: leftOrigin, side: 'right' },
+    position: { leftOrigin, rightOrigin, parent: leftOrigin, side: 'right' },
     steps: [
       { kind: 'left-origin', id: leftOrigin },
       { kind: 'right-origin', id: rightOrigin },
@@ -23,19 +23,19 @@ export function between(doc: Doc, after: Id | null): Placed {
   };
 }
 
-/** Where an algorithm that is a list puts an insertion, and what it compared on the way. */
-export interface Scanned {
+/** Index at which an insertion belongs, with the comparisons that found it. */
+export interface ScanResult {
   readonly index: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly InsertStep[];
 }
 
-export type Scan = (list: List, insert: Insert) => Scanned;
+export type Scan = (list: ElementList, insert: Insert) => ScanResult;
 
-/** Puts an insertion where the scan of the list has left it. */
-export function settle(doc: Doc, insert: Insert, scan: Scan): Integrated {
-  const { index, steps: compared } = scan(listOf(doc), insert);
+/** Inserts an element at the index that `scan` finds. */
+export function integrateByScan(doc: Doc, insert: Insert, scan: Scan): IntegrationResult {
+  const { index, steps: compared } = scan(toElementList(doc), insert);
   return {
-    doc: doc.toSpliced(index, 0, elementOf(insert)),
+    doc: doc.toSpliced(index, 0, createElement(insert)),
     steps: [...compared, { kind: 'settle', index }],
   };
 }

@@ -1,9 +1,9 @@
-import { type Algorithm, bury, type Step } from '../algorithm.ts';
-import { between, type Scan, settle } from './list.ts';
+import { type Algorithm, type InsertStep, markDeleted } from '../algorithm.ts';
+import { integrateByScan, placeBetweenOrigins, type Scan } from './list.ts';
 
-/** The rule of `rga` below, for any list. */
+/** Finds an insertion's index by the rule of `rga` below. */
 export const scanRga: Scan = (list, insert) => {
-  const steps: Step[] = [];
+  const steps: InsertStep[] = [];
   let index = insert.leftOrigin === null ? 0 : list.indexOf(insert.leftOrigin) + 1;
   for (; index < list.length; index++) {
     const other = list.at(index);
@@ -29,8 +29,8 @@ export const scanRga: Scan = (list, insert) => {
 export const rga: Algorithm = {
   id: 'rga',
   title: 'RGA',
-  tree: false,
-  place: between,
-  remove: bury,
-  integrate: (doc, insert) => settle(doc, insert, scanRga),
+  isTree: false,
+  choosePosition: placeBetweenOrigins,
+  remove: markDeleted,
+  integrate: (doc, insert) => integrateByScan(doc, insert, scanRga),
 };

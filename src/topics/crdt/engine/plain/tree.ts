@@ -1,40 +1,42 @@
 import {
   type Algorithm,
-  bury,
+  type ComparisonOutcome,
+  type ComparisonRule,
+  createElement,
   type Doc,
-  type Element,
-  elementOf,
+  type ElementList,
+  getElementIndex,
+  getOrigins,
   type Id,
   type Insert,
-  type Integrated,
-  indexOf,
-  keyOf,
-  type List,
-  listOf,
+  type InsertPosition,
+  type InsertStep,
+  type IntegrationResult,
+  isSameId,
+  type ListElement,
+  markDeleted,
   type Origins,
-  type Outcome,
-  originsOf,
-  type Place,
-  type Placed,
-  type Rule,
+  type Placement,
   type Side,
-  type Step,
-  sameId,
+  toElementList,
+  toKey,
 } from '../algorithm.ts';
-import type { Scanned } from './list.ts';
+import type { ScanResult } from './list.ts';
 
-/** The children of every node, in order; the root's are under `keyOf(null)`. */
+/**
+ * Ordered children on each side, by `toKey` of the parent's ID; the root's key is `toKey(null)`.
+ */
 export interface Tree {
-  readonly left: ReadonlyMap<string, readonly Element[]>;
-  readonly right: ReadonlyMap<string, readonly Element[]>;
+  readonly left: ReadonlyMap<string, readonly ListElement[]>;
+  readonly right: ReadonlyMap<string, readonly ListElement[]>;
 }
 
-/** Siblings stand in the list in the order in which they are children. */
-export function treeOf(doc: Doc): Tree {
-  const tree = { left: new Map<string, Element[]>(), right: new Map<string, Element[]>() };
+/** Groups elements by parent and side. Sibling order equals list order. */
+export function buildTree(doc: Doc): Tree {
+  const tree = { left: new Map<string, ListElement[]>(), right: new Map<string, ListElement[]>() };
   for (const element of doc) {
     const children = tree[element.side];
-    const key = keyOf(element.parent);
+    const key = toKey(element.parent);
     const siblings = children.get(key);
     if (siblings) siblings.push(element);
     else children.set(key, [element]);
@@ -42,96 +44,109 @@ export function treeOf(doc: Doc): Tree {
   return tree;
 }
 
-export function childrenOf(tree: Tree, parent: Id | null, side: Side): readonly Element[] {
-  return tree[side].get(keyOf(parent)) ?? [];
+export function getChildren(tree: Tree, parent: Id | null, side: Side): readonly ListElement[] {
+  return tree[side].get(toKey(parent)) ?? [];
 }
 
 /**
- * Left children, the node itself, right children, each child with all that is
- * below it (Fugue, Algorithm 1). Without left children this is the preorder of
- * a causal tree. A stack, not recursion: a text typed forwards is one long chain.
+ * In-order traversal: left subtrees, the node, right subtrees (Fugue, Algorithm 1). Without left
+ * children this is the preorder of a causal tree. Iterative, since a text typed forwards is one
+ * long chain.
  */
 export function traverse(tree: Tree): Doc {
-  const order: Element[] = [];
-  const stack: { readonly node: Element; readonly opened: boolean }[] = [];
-  const push = (nodes: readonly Element[]) => {
+  const order: ListElement[] = [];
+  const stack: { readonly node: ListElement; readonly opened: boolean }[] = [];
+  const push = (nodes: readonly ListElement[]) => {
     for (let i = nodes.length - 1; i >= 0; i--) stack.push({ node: nodes[i]!, opened: false });
   };
-  push(childrenOf(tree, null, 'right'));
+  push(getChildren(tree, null, 'right'));
   for (let top = stack.pop(); top; top = stack.pop()) {
     const { node, opened } = top;
     if (opened) {
       order.push(node);
     } else {
-      push(childrenOf(tree, node.id, 'right'));
+      push(getChildren(tree, node.id, 'right'));
       stack.push({ node, opened: true });
-      push(childrenOf(tree, node.id, 'left'));
+      push(getChildren(tree, node.id, 'left'));
     }
   }
   return order;
 }
 
-export interface Verdict {
-  readonly rule: Rule;
-  readonly outcome: Outcome;
+export interface Comparison {
+  readonly rule: ComparisonRule;
+  readonly outcome: ComparisonOutcome;
 }
 
-/** Where among siblings a new one stands: before the one compared with, or behind it. */
-export type Compare = (list: List, insert: Insert, sibling: Element) => Verdict;
+/** Decides whether an insertion goes before or after an existing sibling. */
+export type SiblingComparator = (
+  list: ElementList,
+  insert: Insert,
+  sibling: ListElement,
+) => Comparison;
 
 /**
- * Two siblings by their ids, the lower first. Both are one author's only if that author wrote on
- * two branches at once, in two windows perhaps: then the one that was counted first is first.
+ * Orders siblings by replica, then by counter. Both are of one replica only if its author wrote on
+ * two concurrent branches, such as two windows.
  */
-export const lowerFirst: Compare = (_, { id }, { id: other }) => {
+export const lowerIdFirst: SiblingComparator = (_, { id }, { id: other }) => {
   const lower =
     id.replica === other.replica ? id.counter < other.counter : id.replica < other.replica;
   return { rule: 'replica', outcome: lower ? 'before' : 'after' };
 };
 
-/** Which child a new one becomes, counted from 0, and what it was compared with. */
-export function rankAmong(
-  siblings: readonly Element[],
-  list: List,
+/** Returns an insertion's index among its siblings, with the comparisons that found it. */
+export function findSiblingIndex(
+  siblings: readonly ListElement[],
+  list: ElementList,
   insert: Insert,
-  compare: Compare,
-): Scanned {
-  const steps: Step[] = [];
+  compare: SiblingComparator,
+): ScanResult {
+  const steps: InsertStep[] = [];
   let index = 0;
   for (; index < siblings.length; index++) {
     const sibling = siblings[index]!;
-    const verdict = compare(list, insert, sibling);
-    steps.push({ kind: 'compare', with: sibling.id, ...verdict });
-    if (verdict.outcome === 'before') break;
+    const comparison = compare(list, insert, sibling);
+    steps.push({ kind: 'compare', with: sibling.id, ...comparison });
+    if (comparison.outcome === 'before') break;
   }
   return { index, steps };
 }
 
 /**
- * The child that stands nearest to an element on one of its sides, or to the start of the text.
- * What is next to the element there belongs to that child; if there is none, it is the element's
- * own parent or somewhere else in the tree.
+ * Finds the child nearest to `parent` (`null`: the root) on one side. The list neighbour on that
+ * side is in this child's subtree; without such a child it is the parent's parent, or elsewhere in
+ * the tree.
  */
-function nearestChild(doc: Doc, parent: Id | null, side: Side): Element | undefined {
-  const at = parent === null ? -1 : indexOf(doc, parent);
+function findNearestChild(doc: Doc, parent: Id | null, side: Side): ListElement | undefined {
+  const at = parent === null ? -1 : getElementIndex(doc, parent);
   let node = doc[side === 'right' ? at + 1 : at - 1];
-  if (node && doc[at] && sameId(doc[at].parent, node.id)) return undefined;
+  if (node && doc[at] && isSameId(doc[at].parent, node.id)) return undefined;
   while (node && node.side !== side)
-    node = node.parent ? doc[indexOf(doc, node.parent)] : undefined;
-  return node && sameId(node.parent, parent) ? node : undefined;
+    node = node.parent ? doc[getElementIndex(doc, node.parent)] : undefined;
+  return node && isSameId(node.parent, parent) ? node : undefined;
 }
 
-/** The document with a new child in its place among its siblings. */
-export function attach(doc: Doc, insert: Insert, compare: Compare): Integrated {
+/** Inserts an element at its position among its siblings. */
+export function attachChild(
+  doc: Doc,
+  insert: Insert,
+  compare: SiblingComparator,
+): IntegrationResult {
   const { parent, side } = insert;
-  const siblings = nearestChild(doc, parent, side)
-    ? doc.filter((element) => element.side === side && sameId(element.parent, parent))
+  const siblings = findNearestChild(doc, parent, side)
+    ? doc.filter((element) => element.side === side && isSameId(element.parent, parent))
     : [];
-  const { index, steps: compared } = rankAmong(siblings, listOf(doc), insert, compare);
+  const { index, steps: compared } = findSiblingIndex(
+    siblings,
+    toElementList(doc),
+    insert,
+    compare,
+  );
   const nearest = index === (side === 'right' ? 0 : siblings.length);
   const order = nearest
-    ? besideParent(doc, insert)
-    : inTree(doc, insert, siblings.toSpliced(index, 0, elementOf(insert)));
+    ? insertBesideParent(doc, insert)
+    : insertByTraversal(doc, insert, siblings.toSpliced(index, 0, createElement(insert)));
   return {
     doc: order,
     steps: [
@@ -140,7 +155,7 @@ export function attach(doc: Doc, insert: Insert, compare: Compare): Integrated {
       { kind: 'settle', index },
       {
         kind: 'traverse',
-        // Nobody looks at the steps of a letter in a long text.
+        // Lazy, since the steps are never read for long texts.
         get order() {
           return order.map(({ id }) => id);
         },
@@ -149,17 +164,21 @@ export function attach(doc: Doc, insert: Insert, compare: Compare): Integrated {
   };
 }
 
-/** Where no sibling is nearer to the parent, nothing stands between the two. */
-function besideParent(doc: Doc, insert: Insert): Doc {
+/** Fast path for a child that is nearer to its parent than all siblings, and so adjacent to it. */
+function insertBesideParent(doc: Doc, insert: Insert): Doc {
   const { parent, side } = insert;
-  const at = parent === null ? 0 : indexOf(doc, parent) + (side === 'right' ? 1 : 0);
-  return doc.toSpliced(at, 0, elementOf(insert));
+  const at = parent === null ? 0 : getElementIndex(doc, parent) + (side === 'right' ? 1 : 0);
+  return doc.toSpliced(at, 0, createElement(insert));
 }
 
-function inTree(doc: Doc, { parent, side }: Insert, siblings: readonly Element[]): Doc {
-  const tree = treeOf(doc);
+function insertByTraversal(
+  doc: Doc,
+  { parent, side }: Insert,
+  siblings: readonly ListElement[],
+): Doc {
+  const tree = buildTree(doc);
   const children = new Map(tree[side]);
-  children.set(keyOf(parent), siblings);
+  children.set(toKey(parent), siblings);
   return traverse({ ...tree, [side]: children });
 }
 
@@ -168,51 +187,57 @@ function inTree(doc: Doc, { parent, side }: Insert, siblings: readonly Element[]
  * nothing is there yet, else to the left of the right origin, where nothing can
  * be. Tombstones count as children.
  */
-export function eitherSide(doc: Doc, after: Id | null): Placed {
-  const first = nearestChild(doc, after, 'right');
-  const place = freeSide(originsOf(doc, after), first ?? null);
-  return { place, steps: stepsOf(place, first?.id ?? null) };
+export function placeOnFreeSide(doc: Doc, after: Id | null): Placement {
+  const firstRightChild = findNearestChild(doc, after, 'right');
+  const position = chooseFreeSide(getOrigins(doc, after), firstRightChild ?? null);
+  return { position, steps: listPlacementSteps(position, firstRightChild?.id ?? null) };
 }
 
-/** The side that is free, given the first right child of the left origin. */
-export const freeSide: ChooseSide = (origins, first) =>
-  first
+/**
+ * Chooses the right of the left origin if that has no right child, else the left of the right
+ * origin.
+ */
+export const chooseFreeSide: SideChooser = (origins, firstRightChild) =>
+  firstRightChild
     ? { ...origins, parent: origins.rightOrigin, side: 'left' }
     : { ...origins, parent: origins.leftOrigin, side: 'right' };
 
-export type ChooseSide = (origins: Origins, first: Element | null) => Place;
+export type SideChooser = (origins: Origins, firstRightChild: ListElement | null) => InsertPosition;
 
-/** A causal tree knows one question only: after whom? */
-export function alwaysRight(doc: Doc, after: Id | null): Placed {
-  const place = rightSide(originsOf(doc, after), null);
-  return { place, steps: stepsOf(place, null) };
+/** Choice of the causal tree: always a right child of the left origin. */
+export function placeOnRight(doc: Doc, after: Id | null): Placement {
+  const position = chooseRightSide(getOrigins(doc, after), null);
+  return { position, steps: listPlacementSteps(position, null) };
 }
 
-export const rightSide: ChooseSide = (origins) => ({
+export const chooseRightSide: SideChooser = (origins) => ({
   ...origins,
   parent: origins.leftOrigin,
   side: 'right',
 });
 
-function stepsOf(place: Place, taken: Id | null): readonly Step[] {
+function listPlacementSteps(
+  position: InsertPosition,
+  existingRightChild: Id | null,
+): readonly InsertStep[] {
   return [
-    { kind: 'left-origin', id: place.leftOrigin },
-    { kind: 'right-origin', id: place.rightOrigin },
-    { kind: 'choose-side', parent: place.parent, side: place.side, taken },
+    { kind: 'left-origin', id: position.leftOrigin },
+    { kind: 'right-origin', id: position.rightOrigin },
+    { kind: 'choose-side', parent: position.parent, side: position.side, existingRightChild },
   ];
 }
 
-/** An algorithm that is a tree: how a side is chosen, and how siblings are ordered. */
-export function treeAlgorithm(
+/** Creates an algorithm from a choice of parent and side, and an order of siblings. */
+export function createTreeAlgorithm(
   name: { readonly id: string; readonly title: string },
-  place: Algorithm['place'],
-  compare: Compare,
+  choosePosition: Algorithm['choosePosition'],
+  compare: SiblingComparator,
 ): Algorithm {
   return {
     ...name,
-    tree: true,
-    place,
-    integrate: (doc, insert) => attach(doc, insert, compare),
-    remove: bury,
+    isTree: true,
+    choosePosition,
+    integrate: (doc, insert) => attachChild(doc, insert, compare),
+    remove: markDeleted,
   };
 }

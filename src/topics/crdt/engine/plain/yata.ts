@@ -1,31 +1,39 @@
 import {
   type Algorithm,
-  bury,
-  type Element,
+  type ElementList,
   type Id,
   type Insert,
-  type List,
-  listOf,
-  type Step,
+  type InsertStep,
+  type ListElement,
+  markDeleted,
+  toElementList,
 } from '../algorithm.ts';
-import { between, type Scan, settle } from './list.ts';
-import type { Verdict } from './tree.ts';
+import { integrateByScan, placeBetweenOrigins, type Scan } from './list.ts';
+import type { Comparison } from './tree.ts';
 
-interface Bounds {
+interface OriginIndexes {
   readonly left: number;
   readonly right: number;
 }
 
-/** The places of both origins; the start is -1, the end is the list's length. */
-function boundsOf(list: List, { leftOrigin, rightOrigin }: Insert | Element): Bounds {
+/** Returns the indexes of both origins; the start is -1, the end is the list's length. */
+function getOriginIndexes(
+  list: ElementList,
+  { leftOrigin, rightOrigin }: Insert | ListElement,
+): OriginIndexes {
   return {
     left: leftOrigin === null ? -1 : list.indexOf(leftOrigin),
     right: rightOrigin === null ? list.length : list.indexOf(rightOrigin),
   };
 }
 
-function judge(list: List, insert: Insert, bounds: Bounds, other: Element): Verdict | 'inside' {
-  const theirs = boundsOf(list, other);
+function compareOrigins(
+  list: ElementList,
+  insert: Insert,
+  bounds: OriginIndexes,
+  other: ListElement,
+): Comparison | 'inside' {
+  const theirs = getOriginIndexes(list, other);
   if (theirs.left < bounds.left) return { rule: 'outside', outcome: 'before' };
   if (theirs.left > bounds.left) return 'inside';
   if (insert.id.replica > other.id.replica) return { rule: 'replica', outcome: 'after' };
@@ -33,30 +41,33 @@ function judge(list: List, insert: Insert, bounds: Bounds, other: Element): Verd
   return { rule: 'right-origin', outcome: 'undecided' };
 }
 
-/** The rule of `yata` below, for any list. */
+/** Finds an insertion's index by the rule of `yataList` below. */
 export const scanYata: Scan = (list, insert) => {
-  const steps: Step[] = [];
-  const bounds = boundsOf(list, insert);
+  const steps: InsertStep[] = [];
+  const bounds = getOriginIndexes(list, insert);
   let destination = bounds.left + 1;
   let undecided = false;
   for (let i = destination; i < bounds.right; i++) {
     const other = list.at(i);
-    const verdict = judge(list, insert, bounds, other);
-    if (verdict === 'inside') {
+    const comparison = compareOrigins(list, insert, bounds, other);
+    if (comparison === 'inside') {
       const outcome = undecided ? 'undecided' : 'after';
       steps.push({ kind: 'compare', with: other.id, rule: 'inside', outcome });
     } else {
-      steps.push({ kind: 'compare', with: other.id, ...verdict });
-      if (verdict.outcome === 'before') break;
-      undecided = verdict.outcome === 'undecided';
+      steps.push({ kind: 'compare', with: other.id, ...comparison });
+      if (comparison.outcome === 'before') break;
+      undecided = comparison.outcome === 'undecided';
     }
     if (!undecided) destination = i + 1;
   }
   return { index: destination, steps };
 };
 
-/** The last of the tombstones behind a letter, or behind the start; the letter itself where none is. */
-export function pastTombstones(list: List, after: Id | null): Id | null {
+/**
+ * Returns the last of the tombstones that directly follow `after`; `after` itself if there are
+ * none.
+ */
+export function skipTombstones(list: ElementList, after: Id | null): Id | null {
   let index = after === null ? 0 : list.indexOf(after) + 1;
   while (index < list.length && list.at(index).deleted) index += 1;
   return index === 0 ? null : list.at(index - 1).id;
@@ -76,19 +87,20 @@ export function pastTombstones(list: List, after: Id | null): Id | null {
 export const yataList: Algorithm = {
   id: 'yata-list',
   title: 'YATA in a list',
-  tree: false,
-  place: between,
-  remove: bury,
-  integrate: (doc, insert) => settle(doc, insert, scanYata),
+  isTree: false,
+  choosePosition: placeBetweenOrigins,
+  remove: markDeleted,
+  integrate: (doc, insert) => integrateByScan(doc, insert, scanYata),
 };
 
 /**
- * The same in a Yjs text, which most editors keep what is typed in. Before it inserts, its cursor
- * goes to the right past everything that is deleted (`minimizeAttributeChanges` in YText.js).
+ * YATA as in a Yjs text, which most editors use. Before an insertion the cursor moves right past
+ * all tombstones (`minimizeAttributeChanges` in YText.js).
  */
 export const yata: Algorithm = {
   ...yataList,
   id: 'yata',
   title: 'YATA',
-  place: (doc, after) => between(doc, pastTombstones(listOf(doc), after)),
+  choosePosition: (doc, after) =>
+    placeBetweenOrigins(doc, skipTombstones(toElementList(doc), after)),
 };

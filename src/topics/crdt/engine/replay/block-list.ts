@@ -1,10 +1,10 @@
-import { type Element, type Id, keyOf, type List, type Side } from '../algorithm.ts';
+import { type ElementList, type Id, type ListElement, type Side, toKey } from '../algorithm.ts';
 
-/** Elements in a block, at most; then it is cut in two. */
-const MOST = 512;
+/** Number of elements above which a block is split. */
+const MAX_BLOCK_SIZE = 512;
 
-/** An element that stays where it is put, and is marked where it is. */
-export class Item implements Element {
+/** Element of a `BlockList`, whose tombstone flag and children are updated in place. */
+export class MutableElement implements ListElement {
   readonly id: Id;
   readonly time: number;
   readonly value: string;
@@ -13,12 +13,12 @@ export class Item implements Element {
   readonly parent: Id | null;
   readonly side: Side;
   deleted = false;
-  /** Its children, in order, if the algorithm is a tree. */
-  readonly left: Item[] = [];
-  readonly right: Item[] = [];
+  /** Left children in order; like `right`, only filled by tree algorithms. */
+  readonly left: MutableElement[] = [];
+  readonly right: MutableElement[] = [];
   block: Block | null = null;
 
-  constructor(insert: Omit<Element, 'deleted'>) {
+  constructor(insert: Omit<ListElement, 'deleted'>) {
     this.id = insert.id;
     this.time = insert.time;
     this.value = insert.value;
@@ -30,101 +30,101 @@ export class Item implements Element {
 }
 
 interface Block {
-  items: Item[];
-  visible: number;
-  /** Its place among the blocks. */
-  place: number;
+  items: MutableElement[];
+  visibleCount: number;
+  /** Index in the list of blocks. */
+  index: number;
 }
 
 /**
- * A list in blocks. Somebody who types stays in one place for a while, so every
- * search goes outward from the block in which the last one ended.
+ * Element list split into blocks. Edits are mostly local, so every search starts at the block in
+ * which the last one ended.
  */
-export class BlockList implements List {
-  readonly #blocks: Block[] = [{ items: [], visible: 0, place: 0 }];
-  readonly #byId: (Item | undefined)[][] = [];
+export class BlockList implements ElementList {
+  readonly #blocks: Block[] = [{ items: [], visibleCount: 0, index: 0 }];
+  readonly #byId: (MutableElement | undefined)[][] = [];
   length = 0;
-  visible = 0;
-  /** The block of the last search, and what is before it. */
-  #here = this.#blocks[0]!;
-  #before = 0;
-  #shownBefore = 0;
+  visibleCount = 0;
+  /** Block of the last search; the next two fields count the elements before it. */
+  #cursor = this.#blocks[0]!;
+  #totalBefore = 0;
+  #visibleBefore = 0;
 
-  at(index: number): Item {
-    while (index < this.#before) this.#back();
-    while (index >= this.#before + this.#here.items.length) this.#forth();
-    return this.#here.items[index - this.#before]!;
+  at(index: number): MutableElement {
+    while (index < this.#totalBefore) this.#stepBack();
+    while (index >= this.#totalBefore + this.#cursor.items.length) this.#stepForward();
+    return this.#cursor.items[index - this.#totalBefore]!;
   }
 
   indexOf(id: Id): number {
     const item = this.get(id);
-    if (!item) throw new Error(`There is no element ${keyOf(id)} in this document.`);
+    if (!item) throw new Error(`There is no element ${toKey(id)} in this document.`);
     const block = item.block!;
-    while (block.place < this.#here.place) this.#back();
-    while (block.place > this.#here.place) this.#forth();
-    return this.#before + block.items.indexOf(item);
+    while (block.index < this.#cursor.index) this.#stepBack();
+    while (block.index > this.#cursor.index) this.#stepForward();
+    return this.#totalBefore + block.items.indexOf(item);
   }
 
-  get(id: Id): Item | undefined {
+  get(id: Id): MutableElement | undefined {
     return this.#byId[id.replica]?.[id.counter];
   }
 
-  /** The visible element at an index, which must be there. */
-  shown(at: number): Item {
-    while (at < this.#shownBefore) this.#back();
-    while (at >= this.#shownBefore + this.#here.visible) this.#forth();
-    let rest = at - this.#shownBefore;
-    return this.#here.items.find((item) => !item.deleted && rest-- === 0)!;
+  /** Returns the element at a visible index, which must exist. */
+  getVisible(at: number): MutableElement {
+    while (at < this.#visibleBefore) this.#stepBack();
+    while (at >= this.#visibleBefore + this.#cursor.visibleCount) this.#stepForward();
+    let rest = at - this.#visibleBefore;
+    return this.#cursor.items.find((item) => !item.deleted && rest-- === 0)!;
   }
 
-  insert(index: number, item: Item): void {
-    while (index < this.#before) this.#back();
-    while (index > this.#before + this.#here.items.length) this.#forth();
-    const block = this.#here;
-    block.items.splice(index - this.#before, 0, item);
-    block.visible += 1;
+  insert(index: number, item: MutableElement): void {
+    while (index < this.#totalBefore) this.#stepBack();
+    while (index > this.#totalBefore + this.#cursor.items.length) this.#stepForward();
+    const block = this.#cursor;
+    block.items.splice(index - this.#totalBefore, 0, item);
+    block.visibleCount += 1;
     item.block = block;
     this.length += 1;
-    this.visible += 1;
+    this.visibleCount += 1;
     const { replica, counter } = item.id;
     while (this.#byId.length <= replica) this.#byId.push([]);
     this.#byId[replica]![counter] = item;
-    if (block.items.length > MOST) this.#cut(block);
+    if (block.items.length > MAX_BLOCK_SIZE) this.#split(block);
   }
 
-  bury(item: Item): void {
+  markDeleted(item: MutableElement): void {
     if (item.deleted) return;
     item.deleted = true;
-    item.block!.visible -= 1;
-    this.visible -= 1;
-    if (item.block!.place < this.#here.place) this.#shownBefore -= 1;
+    item.block!.visibleCount -= 1;
+    this.visibleCount -= 1;
+    if (item.block!.index < this.#cursor.index) this.#visibleBefore -= 1;
   }
 
-  *[Symbol.iterator](): Generator<Item, void, void> {
+  *[Symbol.iterator](): Generator<MutableElement, void, void> {
     for (const { items } of this.#blocks) yield* items;
   }
 
-  #back(): void {
-    this.#here = this.#blocks[this.#here.place - 1]!;
-    this.#before -= this.#here.items.length;
-    this.#shownBefore -= this.#here.visible;
+  #stepBack(): void {
+    this.#cursor = this.#blocks[this.#cursor.index - 1]!;
+    this.#totalBefore -= this.#cursor.items.length;
+    this.#visibleBefore -= this.#cursor.visibleCount;
   }
 
-  #forth(): void {
-    this.#before += this.#here.items.length;
-    this.#shownBefore += this.#here.visible;
-    this.#here = this.#blocks[this.#here.place + 1]!;
+  #stepForward(): void {
+    this.#totalBefore += this.#cursor.items.length;
+    this.#visibleBefore += this.#cursor.visibleCount;
+    this.#cursor = this.#blocks[this.#cursor.index + 1]!;
   }
 
-  #cut(block: Block): void {
-    const items = block.items.splice(MOST / 2);
-    const behind: Block = { items, visible: 0, place: 0 };
+  #split(block: Block): void {
+    const items = block.items.splice(MAX_BLOCK_SIZE / 2);
+    const behind: Block = { items, visibleCount: 0, index: 0 };
     for (const item of items) {
       item.block = behind;
-      if (!item.deleted) behind.visible += 1;
+      if (!item.deleted) behind.visibleCount += 1;
     }
-    block.visible -= behind.visible;
-    this.#blocks.splice(block.place + 1, 0, behind);
-    for (const [place, each] of this.#blocks.entries()) each.place = place;
+    block.visibleCount -= behind.visibleCount;
+    this.#blocks.splice(block.index + 1, 0, behind);
+    for (const [place, each] of this.#blocks.entries()) each.index = place;
   }
 }

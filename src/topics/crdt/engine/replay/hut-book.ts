@@ -1,17 +1,18 @@
-/** What somebody writes in one go. */
+/** Text typed without interruption; by default where the author's previous passage ended. */
 export interface Passage {
   readonly text: string;
-  /** Where: behind these words, in place of them, at the end, or else where the last passage ended. */
-  readonly behind?: string;
-  readonly instead?: string;
-  readonly last?: true;
+  /** Existing text after which the passage is typed. */
+  readonly after?: string;
+  /** Existing text that the passage replaces. */
+  readonly replaces?: string;
+  readonly atEnd?: true;
 }
 
-/** What two people write until they have heard everything of each other again. */
+/** Passages that the two authors write between two full syncs. */
 interface Chapter {
   readonly ana: readonly Passage[];
   readonly ben: readonly Passage[];
-  /** Neither hears anything of the other meanwhile. */
+  /** Whether no operations are exchanged until the chapter ends. */
   readonly offline?: true;
 }
 
@@ -30,9 +31,9 @@ The pipe is shut off at the spring. Walk up, open the tap by a quarter turn, and
 
 `,
   },
-  { instead: 'third stone', text: 'second stone' },
+  { replaces: 'third stone', text: 'second stone' },
   {
-    behind: 'by the bridge.',
+    after: 'by the bridge.',
     text: ' The short way has a rope now, but I would not call it a path.',
   },
 ];
@@ -45,9 +46,9 @@ Small wood first, then two logs, and leave the lower flap open until it hums. Do
 
 `,
   },
-  { instead: 'twelve minutes', text: 'a quarter of an hour' },
+  { replaces: 'twelve minutes', text: 'a quarter of an hour' },
   {
-    last: true,
+    atEnd: true,
     text: `Food
 
 Flour, salt and rice are in the tins, because of the mice. Please write down what you take, and bring the same next time. The onions under the stairs are for everybody. The chocolate behind the onions is mine, and I have counted it.
@@ -56,14 +57,14 @@ Flour, salt and rice are in the tins, because of the mice. Please write down wha
   },
 ];
 
-/** A hut's book, as two friends write it: our own text, some three thousand letters long. */
+/** Source of the sample trace: a mountain hut's book, our own text of some 3,000 characters. */
 export const HUT_BOOK: readonly Chapter[] = [
   { ana, ben },
   {
     offline: true,
     ana: [
       {
-        last: true,
+        atEnd: true,
         text: `Beds
 
 There are eight, and six blankets, which works out if two people get on well. The bed by the window is the cold one, and has the stars. Shake everything out in the morning and hang it over the rail, unless there is wind. We once got a blanket back from the farmer on the other side of the valley.
@@ -73,7 +74,7 @@ There are eight, and six blankets, which works out if two people get on well. Th
     ],
     ben: [
       {
-        last: true,
+        atEnd: true,
         text: `To be mended
 
 The third step creaks, and the lamp over the table flickers when the stove is shut. I have no idea why. Two new hinges are in the blue box, for the one who has a screwdriver.
@@ -84,29 +85,29 @@ The third step creaks, and the lamp over the table flickers when the stove is sh
   },
   {
     ana: [
-      { behind: 'creaks', text: ' (leave it, it tells us when somebody comes home late)' },
-      { instead: 'eight, and six blankets', text: 'eight, and seven blankets since Easter' },
+      { after: 'creaks', text: ' (leave it, it tells us when somebody comes home late)' },
+      { replaces: 'eight, and six blankets', text: 'eight, and seven blankets since Easter' },
       {
-        behind: 'does not freeze.',
+        after: 'does not freeze.',
         text: ' If it has frozen all the same, warm it with a towel and hot water, and never with a flame. Ask Ben how he knows.',
       },
     ],
     ben: [
       {
-        last: true,
+        atEnd: true,
         text: `When you leave
 
 Empty the kettle and the pipe, rake out the stove, close the shutters, and turn the key twice. Take your rubbish with you, and somebody else’s too if it fits. Then stand still for a minute. It is a good place, and it was here before us.
 `,
       },
-      { instead: 'and I have counted it', text: 'and there were nine pieces on Sunday' },
+      { replaces: 'and I have counted it', text: 'and there were nine pieces on Sunday' },
     ],
   },
   {
     offline: true,
     ana: [
-      { last: true, text: 'The first weekend of June is taken: my sister, and four children.\n' },
+      { atEnd: true, text: 'The first weekend of June is taken: my sister, and four children.\n' },
     ],
-    ben: [{ last: true, text: 'I am up there from the tenth on, and glad of company.\n' }],
+    ben: [{ atEnd: true, text: 'I am up there from the tenth on, and glad of company.\n' }],
   },
 ];

@@ -1,60 +1,62 @@
-import { type Algorithm, keyOf, textOf } from '../algorithm.ts';
-import { brokenAdjacencies } from '../broken-pairs.ts';
+import { type Algorithm, getText, toKey } from '../algorithm.ts';
+import { countAvoidableBrokenPairs } from '../broken-pairs.ts';
+import { listConcurrentElements, measureInterleaving } from '../interleaving.ts';
 import type { Network, Replica } from '../replica.ts';
-import { playAll, type Script } from '../script.ts';
-import { authorSwitches, concurrentLetters } from '../switches.ts';
-import { treeText } from './tree-text.ts';
+import { runScript, type Script } from '../script.ts';
+import { formatTree } from './tree-text.ts';
 
-/** How a story ends. */
-export interface Merged {
-  /** By the replicas' names. */
+/** Output of `lab crdt merge`. */
+export interface MergeReport {
+  /** Final texts by replica name. */
   readonly texts: Readonly<Record<string, string>>;
-  /** Whether all those who have seen the same operations have the same list. */
+  /** Whether all replicas with equal version vectors have the same list. */
   readonly converged: boolean;
-  /** Of the replica that has seen most, the first listed of several: see `treeText`. */
+  /** Tree of the first replica with the most operations, as `formatTree` prints it. */
   readonly tree: string;
-  /** There too: how often the author changes, among letters typed while others typed. */
+  /** Number of author changes among that replica's concurrently inserted elements. */
   readonly switches: number;
-  /** The most needlessly broken pairs that any replica had at any time. */
+  /**
+   * Highest number of avoidably broken pairs (Fugue paper, Definition 4) at any replica and time.
+   */
   readonly brokenAdjacencies: number;
 }
 
 /**
- * Plays a story by the plain engine and measures what comes of it. Pairs are
- * counted in every list that any replica has on the way, tombstones included: a
- * pair may be broken where half a word has arrived, and excused in the end.
- * Throws with the number of the step that cannot be taken.
+ * Runs a script with a plain algorithm and measures the result. Broken pairs are counted in every
+ * intermediate list, tombstones included: a pair may be broken when half a word has arrived, and
+ * excused in the end. Throws with the number of an illegal step.
  */
-export function merge(algorithm: Algorithm, script: Script): Merged {
+export function mergeScript(algorithm: Algorithm, script: Script): MergeReport {
   let broken = 0;
-  const watched: Algorithm = {
+  const instrumented: Algorithm = {
     ...algorithm,
     integrate(doc, insert) {
       const integrated = algorithm.integrate(doc, insert);
-      broken = Math.max(broken, brokenAdjacencies(integrated.doc));
+      broken = Math.max(broken, countAvoidableBrokenPairs(integrated.doc));
       return integrated;
     },
   };
-  const network = playAll(watched, script);
+  const network = runScript(instrumented, script);
   const { replicas } = network;
-  const { doc, log } = replicas.reduce((a, b) => (total(b) > total(a) ? b : a));
+  const { doc, log } = replicas.reduce((a, b) => (countOperations(b) > countOperations(a) ? b : a));
   return {
-    texts: Object.fromEntries(script.replicas.map((name, r) => [name, textOf(replicas[r]!.doc)])),
+    texts: Object.fromEntries(script.replicas.map((name, r) => [name, getText(replicas[r]!.doc)])),
     converged: hasConverged(network),
-    tree: treeText(doc),
-    switches: authorSwitches(concurrentLetters(doc, log)).switches,
+    tree: formatTree(doc),
+    switches: measureInterleaving(listConcurrentElements(doc, log)).switches,
     brokenAdjacencies: broken,
   };
 }
 
-const total = ({ seen }: Replica) => seen.reduce((sum, count) => sum + count, 0);
+const countOperations = ({ versionVector }: Replica) =>
+  versionVector.reduce((sum, count) => sum + count, 0);
 
 function hasConverged({ replicas }: Network): boolean {
   const lists = new Map<string, string>();
-  return replicas.every(({ seen, doc }) => {
-    const list = doc.map(({ id, deleted }) => `${keyOf(id)}${deleted ? '†' : ''}`).join(' ');
-    const other = lists.get(`${seen}`) ?? list;
-    lists.set(`${seen}`, list);
+  return replicas.every(({ versionVector, doc }) => {
+    const list = doc.map(({ id, deleted }) => `${toKey(id)}${deleted ? '†' : ''}`).join(' ');
+    const other = lists.get(`${versionVector}`) ?? list;
+    lists.set(`${versionVector}`, list);
     return other === list;
   });
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import {
-  type Copies,
-  type Deed,
-  deedsOf,
-  firstDifference,
-  liveCopies,
-  plainCopies,
-  typingDeeds,
+  createMutableReplicas,
+  createPlainReplicas,
+  findFirstDifference,
+  generateTypingActions,
+  type TestAction,
+  type TestReplicas,
+  toTestActions,
 } from '../fast/testing/lockstep.ts';
 import { ALGORITHMS } from '../plain/index.ts';
 import {
@@ -18,27 +18,32 @@ import {
 } from '../testing/histories.ts';
 import { ALGORITHM_IDS, type AlgorithmId, PlainText } from './plain-text.ts';
 
-const plainTexts = (algorithm: AlgorithmId, replicas: number): Copies =>
-  liveCopies(replicas, (r, send) => new PlainText(algorithm, r, send));
+const createPlainTexts = (algorithm: AlgorithmId, replicas: number): TestReplicas =>
+  createMutableReplicas(replicas, (r, send) => new PlainText(algorithm, r, send));
 
-const SHAPES = [figure7History, prependedHistory, editedWordHistory, randomHistory];
+const GENERATORS = [figure7History, prependedHistory, editedWordHistory, randomHistory];
 
-/** Three quarters of them around one place, a quarter in words. */
-function deedsFor(seed: number, replicas: number): readonly Deed[] {
-  const shape = SHAPES[seed % SHAPES.length]!;
-  if (shape === randomHistory) return typingDeeds(seed, replicas, 30);
-  return deedsOf(shape(seed, { replicas, deletes: seed % 3 > 0 }));
+/**
+ * Generates conflicts around one position for three seeds in four, and typed words for the rest.
+ */
+function generateActions(seed: number, replicas: number): readonly TestAction[] {
+  const generate = GENERATORS[seed % GENERATORS.length]!;
+  if (generate === randomHistory) return generateTypingActions(seed, replicas, 30);
+  return toTestActions(generate(seed, { replicas, hasDeletions: seed % 3 > 0 }));
 }
 
-function differences(algorithm: AlgorithmId, copiesOf: (replicas: number) => Copies) {
-  const found: string[] = [];
+function findDifferences(
+  algorithm: AlgorithmId,
+  createReference: (replicas: number) => TestReplicas,
+) {
+  const mismatches: string[] = [];
   for (let seed = 1; seed <= scaleRuns(800); seed++) {
     const replicas = 3 + (seed % 2);
-    const [ours, theirs] = [plainTexts(algorithm, replicas), copiesOf(replicas)];
-    const difference = firstDifference(deedsFor(seed, replicas), ours, theirs);
-    if (difference) found.push(`seed ${seed}: ${difference}`);
+    const [ours, theirs] = [createPlainTexts(algorithm, replicas), createReference(replicas)];
+    const difference = findFirstDifference(generateActions(seed, replicas), ours, theirs);
+    if (difference) mismatches.push(`seed ${seed}: ${difference}`);
   }
-  return found;
+  return mismatches;
 }
 
 test('every plain algorithm has a text that changes in place', () => {
@@ -48,11 +53,11 @@ test('every plain algorithm has a text that changes in place', () => {
 for (const algorithm of ALGORITHMS) {
   test(`${algorithm.title} in place is ${algorithm.title} in random histories`, () => {
     const id = algorithm.id as AlgorithmId;
-    expect(differences(id, (replicas) => plainCopies(algorithm, replicas))).toEqual([]);
+    expect(findDifferences(id, (replicas) => createPlainReplicas(algorithm, replicas))).toEqual([]);
   });
 }
 
-test('a neighbouring rule is noticed', () => {
+test('the comparison distinguishes similar algorithms', () => {
   const [, , yata, yataList, fugue, fugueMax] = ALGORITHMS;
   for (const [id, algorithm] of [
     ['fugue-max', fugue!],
@@ -60,8 +65,8 @@ test('a neighbouring rule is noticed', () => {
     ['fugue-max', yata!],
     ['yata', yataList!],
   ] as const) {
-    expect(differences(id, (replicas) => plainCopies(algorithm, replicas)).length).toBeGreaterThan(
-      scaleRuns(10),
-    );
+    expect(
+      findDifferences(id, (replicas) => createPlainReplicas(algorithm, replicas)).length,
+    ).toBeGreaterThan(scaleRuns(10));
   }
 });

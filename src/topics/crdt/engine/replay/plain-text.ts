@@ -1,21 +1,21 @@
-import type { Delete, Doc, Id, Insert, Operation, Origins, Place } from '../algorithm.ts';
+import type { Delete, Doc, Id, Insert, InsertPosition, Operation, Origins } from '../algorithm.ts';
 import { laterFirst } from '../plain/causal-tree.ts';
 import { laterRightOriginFirst } from '../plain/fugue-max.ts';
 import type { Scan } from '../plain/list.ts';
 import { scanRga } from '../plain/rga.ts';
 import {
-  type ChooseSide,
-  type Compare,
-  freeSide,
-  lowerFirst,
-  rankAmong,
-  rightSide,
+  chooseFreeSide,
+  chooseRightSide,
+  findSiblingIndex,
+  lowerIdFirst,
+  type SiblingComparator,
+  type SideChooser,
 } from '../plain/tree.ts';
-import { pastTombstones, scanYata } from '../plain/yata.ts';
-import type { Delivery } from '../replica.ts';
-import { BlockList, Item } from './block-list.ts';
+import { scanYata, skipTombstones } from '../plain/yata.ts';
+import type { DeliveryStatus } from '../replica.ts';
+import { BlockList, MutableElement } from './block-list.ts';
 
-/** In the order in which an article meets them. */
+/** IDs of all algorithms, in the order in which the article introduces them. */
 export const ALGORITHM_IDS = [
   'causal-tree',
   'rga',
@@ -27,34 +27,33 @@ export const ALGORITHM_IDS = [
 
 export type AlgorithmId = (typeof ALGORITHM_IDS)[number];
 
-/** The rules of the plain engines, as they are: trees by their siblings, lists by a scan. */
+/** Ordering rules of a plain algorithm: side and sibling order for a tree, a scan for a list. */
 type Rules =
-  | { readonly choose: ChooseSide; readonly compare: Compare }
-  | { readonly scan: Scan; readonly origin?: typeof pastTombstones };
+  | { readonly choose: SideChooser; readonly compare: SiblingComparator }
+  | { readonly scan: Scan; readonly origin?: typeof skipTombstones };
 
 const RULES: Readonly<Record<AlgorithmId, Rules>> = {
-  'causal-tree': { choose: rightSide, compare: laterFirst },
+  'causal-tree': { choose: chooseRightSide, compare: laterFirst },
   rga: { scan: scanRga },
-  yata: { scan: scanYata, origin: pastTombstones },
+  yata: { scan: scanYata, origin: skipTombstones },
   'yata-list': { scan: scanYata },
-  fugue: { choose: freeSide, compare: lowerFirst },
-  'fugue-max': { choose: freeSide, compare: laterRightOriginFirst },
+  fugue: { choose: chooseFreeSide, compare: lowerIdFirst },
+  'fugue-max': { choose: chooseFreeSide, compare: laterRightOriginFirst },
 };
 
 /**
- * A document that changes in place, by the rules of a plain engine. It has every
- * element as that has it; what differs is that nothing is copied and no tree is
- * walked through, so that it can replay what somebody typed for a week.
+ * Mutable replica with the rules and the elements of a plain algorithm. Unlike that, it neither
+ * copies the document nor traverses a tree, so it can replay a week of typing.
  */
 export class PlainText {
-  /** Who types here. Another may go on where one has stopped. */
+  /** Replica that local edits are attributed to; may be reassigned between edits. */
   replica: number;
   readonly #rules: Rules;
   readonly #send: ((operation: Operation) => void) | null;
   readonly #list = new BlockList();
-  readonly #seen: number[] = [];
+  readonly #versionVector: number[] = [];
   /** The right children of the root. */
-  readonly #top: Item[] = [];
+  readonly #rootChildren: MutableElement[] = [];
   /** The highest Lamport time seen. */
   clock = 0;
 
@@ -68,37 +67,46 @@ export class PlainText {
     this.#send = send;
   }
 
-  /** Visible letters. */
+  /** Number of visible elements. */
   get length(): number {
-    return this.#list.visible;
+    return this.#list.visibleCount;
   }
 
-  /** Types a text at an index, which must be there, one code point an element. */
+  /** Inserts text at a valid index, one element per code point. */
   insert(at: number, text: string): void {
-    let after = at === 0 ? null : this.#list.shown(at - 1).id;
+    let after = at === 0 ? null : this.#list.getVisible(at - 1).id;
     for (const value of text) {
-      const insert: Insert = { kind: 'insert', ...this.#next(), value, ...this.#place(after) };
-      this.#author(insert);
+      const insert: Insert = {
+        kind: 'insert',
+        ...this.#nextStamp(),
+        value,
+        ...this.#choosePosition(after),
+      };
+      this.#applyLocal(insert);
       after = insert.id;
     }
   }
 
-  /** Deletes so many elements from an index on, which must be there. */
+  /** Deletes `count` elements from an index on; the range must be valid. */
   delete(at: number, count: number): void {
     for (let i = 0; i < count; i++) {
-      this.#author({ kind: 'delete', ...this.#next(), target: this.#list.shown(at).id });
+      this.#applyLocal({
+        kind: 'delete',
+        ...this.#nextStamp(),
+        target: this.#list.getVisible(at).id,
+      });
     }
   }
 
-  /** What was applied before is a duplicate; what is early has to be tried again later. */
-  apply(operation: Operation): Delivery {
+  /** Applies an operation. An `early` one is not buffered: the caller has to retry it later. */
+  apply(operation: Operation): DeliveryStatus {
     const { id, time } = operation;
-    const seen = this.#seen[id.replica] ?? 0;
+    const seen = this.#versionVector[id.replica] ?? 0;
     if (id.counter <= seen) return 'duplicate';
-    if (id.counter > seen + 1 || !this.#isKnown(operation)) return 'early';
+    if (id.counter > seen + 1 || !this.#hasReferences(operation)) return 'early';
     if (operation.kind === 'insert') this.#integrate(operation);
-    else this.#list.bury(this.#list.get(operation.target)!);
-    this.#seen[id.replica] = id.counter;
+    else this.#list.markDeleted(this.#list.get(operation.target)!);
+    this.#versionVector[id.replica] = id.counter;
     this.clock = Math.max(this.clock, time);
     return 'applied';
   }
@@ -114,50 +122,54 @@ export class PlainText {
     return [...this.#list].map(({ left: _, right: __, block: ___, ...element }) => element);
   }
 
-  #next(): { readonly id: Id; readonly time: number } {
-    const counter = (this.#seen[this.replica] ?? 0) + 1;
+  #nextStamp(): { readonly id: Id; readonly time: number } {
+    const counter = (this.#versionVector[this.replica] ?? 0) + 1;
     return { id: { replica: this.replica, counter }, time: this.clock + 1 };
   }
 
-  #author(operation: Insert | Delete): void {
+  #applyLocal(operation: Insert | Delete): void {
     this.apply(operation);
     this.#send?.(operation);
   }
 
-  #isKnown(operation: Operation): boolean {
-    const known = (id: Id | null) => id === null || this.#list.get(id) !== undefined;
-    if (operation.kind !== 'insert') return known(operation.target);
-    return known(operation.leftOrigin) && known(operation.rightOrigin) && known(operation.parent);
+  #hasReferences(operation: Operation): boolean {
+    const isPresent = (id: Id | null) => id === null || this.#list.get(id) !== undefined;
+    if (operation.kind !== 'insert') return isPresent(operation.target);
+    return (
+      isPresent(operation.leftOrigin) &&
+      isPresent(operation.rightOrigin) &&
+      isPresent(operation.parent)
+    );
   }
 
-  #place(behind: Id | null): Place {
+  #choosePosition(behind: Id | null): InsertPosition {
     const list = this.#list;
-    const moved = 'scan' in this.#rules && this.#rules.origin;
-    const after = moved ? moved(list, behind) : behind;
+    const adjustOrigin = 'scan' in this.#rules && this.#rules.origin;
+    const after = adjustOrigin ? adjustOrigin(list, behind) : behind;
     const index = after === null ? 0 : list.indexOf(after) + 1;
     const rightOrigin = index < list.length ? list.at(index).id : null;
     const origins: Origins = { leftOrigin: after, rightOrigin };
-    if ('scan' in this.#rules) return rightSide(origins, null);
-    const [first = null] = after === null ? this.#top : list.get(after)!.right;
+    if ('scan' in this.#rules) return chooseRightSide(origins, null);
+    const [first = null] = after === null ? this.#rootChildren : list.get(after)!.right;
     return this.#rules.choose(origins, first);
   }
 
   #integrate(insert: Insert): void {
     const rules = this.#rules;
-    const item = new Item(insert);
+    const item = new MutableElement(insert);
     if ('scan' in rules) {
       this.#list.insert(rules.scan(this.#list, insert).index, item);
       return;
     }
     const { parent, side } = insert;
-    const siblings = parent === null ? this.#top : this.#list.get(parent)![side];
-    const { index: rank } = rankAmong(siblings, this.#list, insert, rules.compare);
+    const siblings = parent === null ? this.#rootChildren : this.#list.get(parent)![side];
+    const { index: rank } = findSiblingIndex(siblings, this.#list, insert, rules.compare);
     this.#list.insert(this.#indexAmong(siblings, rank, insert), item);
     siblings.splice(rank, 0, item);
   }
 
-  /** Behind all that is below the sibling before, or beside the parent. */
-  #indexAmong(siblings: readonly Item[], rank: number, { parent, side }: Insert): number {
+  /** Returns the list index of a new child: next to a sibling's subtree, or next to the parent. */
+  #indexAmong(siblings: readonly MutableElement[], rank: number, { parent, side }: Insert): number {
     const list = this.#list;
     if (side === 'right') {
       if (rank === 0) return parent === null ? 0 : list.indexOf(parent) + 1;

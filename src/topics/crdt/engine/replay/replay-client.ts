@@ -1,7 +1,7 @@
 import { type Connection, connectWorker } from '../../../../lab/worker-service.ts';
 import type { ReplayService } from './replay-service.ts';
 
-/** The replay service: in a worker where there can be one, else here. */
+/** Connects to the replay service in a worker; falls back to the calling thread. */
 export function connectReplay(): Promise<Connection<ReplayService>> {
   return connectWorker<ReplayService>(
     () => new Worker(new URL('./replay.worker.ts', import.meta.url), { type: 'module' }),

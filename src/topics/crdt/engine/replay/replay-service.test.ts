@@ -4,42 +4,42 @@ import { Cancelled } from '../../../../lab/slices.ts';
 import type { ReplayProgress } from './replay.ts';
 import { connectReplay } from './replay-client.ts';
 import { ReplayService } from './replay-service.ts';
-import { sample } from './sample.ts';
+import { createSampleTrace } from './sample.ts';
 
-const bufferOf = (bytes: Uint8Array): ArrayBuffer => bytes.slice().buffer as ArrayBuffer;
+const toBuffer = (bytes: Uint8Array): ArrayBuffer => bytes.slice().buffer as ArrayBuffer;
 
-/** Long enough for several reports. */
+/** Returns a trace that is long enough for several progress reports. */
 function longTrace(): ArrayBuffer {
   const txns = Array.from({ length: 300_000 }, (_, i) => ({
     patches: [[(i * 7919) % (i + 1), 0, 'x']],
   }));
-  return bufferOf(strToU8(JSON.stringify({ endContent: 'x'.repeat(300_000), txns })));
+  return toBuffer(strToU8(JSON.stringify({ endContent: 'x'.repeat(300_000), txns })));
 }
 
 test('the sample is replayed, and so is a file of it, gzipped or not', async () => {
   const service = new ReplayService();
-  const expected = { operations: sample().txns.length, matches: true };
+  const expected = { operations: createSampleTrace().txns.length, matches: true };
   expect(await service.replay('sample', { algorithm: 'fugue' })).toMatchObject(expected);
-  const json = strToU8(JSON.stringify(sample()));
-  const file = new File([bufferOf(gzipSync(json))], 'sample.json.gz');
+  const json = strToU8(JSON.stringify(createSampleTrace()));
+  const file = new File([toBuffer(gzipSync(json))], 'sample.json.gz');
   const report = await service.replay(file, { algorithm: 'fugue', plain: true });
   expect(report).toMatchObject(expected);
-  const other = await service.replay(bufferOf(json), { algorithm: 'causal-tree' });
+  const other = await service.replay(toBuffer(json), { algorithm: 'causal-tree' });
   expect(other).toMatchObject({ operations: expected.operations, matches: false });
   expect(other.metadataBytes).toBeLessThan(report.metadataBytes);
 });
 
 test('progress is reported as it goes, and the time is that of the work alone', async () => {
   const reports: ReplayProgress[] = [];
-  const begun = performance.now();
+  const startMs = performance.now();
   const options = { algorithm: 'yata' } as const;
   const report = await new ReplayService().replay(longTrace(), options, (progress) =>
     reports.push(progress),
   );
   expect(report).toMatchObject({ operations: 300_000, length: 300_000, matches: true });
-  expect(report.milliseconds).toBeLessThan(performance.now() - begun);
+  expect(report.milliseconds).toBeLessThan(performance.now() - startMs);
   expect(reports.length).toBeGreaterThan(1);
-  expect(reports.every(({ done, of }) => of === 300_000 && done <= of)).toBe(true);
+  expect(reports.every(({ done, total }) => total === 300_000 && done <= total)).toBe(true);
 });
 
 test('a replay can be cancelled, and another begun in its place', async () => {
@@ -54,8 +54,8 @@ test('a replay can be cancelled, and another begun in its place', async () => {
   expect(await third!).toMatchObject({ matches: true });
 });
 
-test('what is wrong with a trace is told in words', async () => {
-  const replayed = new ReplayService().replay(bufferOf(strToU8('[]')), { algorithm: 'fugue' });
+test('an invalid trace is rejected with a message', async () => {
+  const replayed = new ReplayService().replay(toBuffer(strToU8('[]')), { algorithm: 'fugue' });
   await expect(replayed).rejects.toThrow('The trace is not an object.');
 });
 

@@ -1,17 +1,17 @@
 import { runInSlices, type SlicedTask } from '../../../../lab/slices.ts';
 import { Service } from '../../../../lab/worker-service.ts';
-import { type Recording, record } from '../trace/record.ts';
-import { type ReplayOptions, type ReplayProgress, replay } from './replay.ts';
-import { type ReplayReport, reportOf, timed } from './report.ts';
-import { sample } from './sample.ts';
+import { type Recording, recordTrace } from '../trace/record.ts';
+import { type ReplayOptions, type ReplayProgress, replayTrace } from './replay.ts';
+import { createReport, measureTask, type ReplayReport } from './report.ts';
+import { createSampleTrace } from './sample.ts';
 import { compileTrace, type Trace } from './trace.ts';
 import { parseTrace } from './trace-file.ts';
 
-/** A trace as a reader has it, gzipped or not; or the one that is made up here. */
+/** Trace file, gzipped or not, or the generated sample. */
 export type TraceSource = File | ArrayBuffer | 'sample';
 
 /** A recording, and how long the replay took without the pauses in it. */
-export interface Recorded {
+export interface TimedRecording {
   readonly recording: Recording;
   readonly milliseconds: number;
 }
@@ -39,37 +39,37 @@ export class ReplayService extends Service {
     onProgress: (progress: ReplayProgress) => unknown = () => {},
   ): Promise<ReplayReport> {
     const { result, milliseconds } = await this.#run(
-      async () => timed(replay(await traceFrom(source), options), this.#now),
+      async () => measureTask(replayTrace(await loadTrace(source), options), this.#now),
       onProgress,
     );
-    return reportOf(result, milliseconds);
+    return createReport(result, milliseconds);
   }
 
-  /** The same, keeping what a picture shows of each moment. Rejects with the same. */
+  /** Like `replay`, with the same rejections, but keeps snapshots for the figure. */
   async record(
     source: TraceSource,
     name: string,
     algorithm: Recording['algorithm'],
     onProgress: (progress: ReplayProgress) => unknown = () => {},
-  ): Promise<Recorded> {
+  ): Promise<TimedRecording> {
     const { result, milliseconds } = await this.#run(
-      async () => timed(record(name, await traceFrom(source), algorithm), this.#now),
+      async () => measureTask(recordTrace(name, await loadTrace(source), algorithm), this.#now),
       onProgress,
     );
     return { recording: result, milliseconds };
   }
 
   async #run<Result>(
-    begin: () => Promise<SlicedTask<ReplayProgress, Result>>,
+    createTask: () => Promise<SlicedTask<ReplayProgress, Result>>,
     onProgress: (progress: ReplayProgress) => unknown,
   ): Promise<Result> {
     const isCancelled = this.beginTask();
-    return runInSlices(await begin(), { isCancelled, onProgress });
+    return runInSlices(await createTask(), { isCancelled, onProgress });
   }
 }
 
-async function traceFrom(source: TraceSource): Promise<Trace> {
-  if (source === 'sample') return compileTrace(sample());
+async function loadTrace(source: TraceSource): Promise<Trace> {
+  if (source === 'sample') return compileTrace(createSampleTrace());
   const bytes = source instanceof ArrayBuffer ? source : await source.arrayBuffer();
   return parseTrace(new Uint8Array(bytes));
 }

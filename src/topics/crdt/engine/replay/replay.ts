@@ -2,109 +2,115 @@ import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { Operation } from '../algorithm.ts';
 import { causalTree } from '../fast/causal-tree.ts';
 import { FastText } from '../fast/document.ts';
+import type { FastAlgorithm } from '../fast/fast-algorithm.ts';
 import { fugue } from '../fast/fugue.ts';
 import type { RunOperation } from '../fast/operations.ts';
-import type { Order } from '../fast/order.ts';
-import { plainBytes } from '../fast/plain-bytes.ts';
-import { metadataBytes } from '../fast/save.ts';
-import type { Delivery } from '../replica.ts';
+import { countPlainMetadataBytes } from '../fast/plain-bytes.ts';
+import { countMetadataBytes } from '../fast/save.ts';
+import type { DeliveryStatus } from '../replica.ts';
 import { type AlgorithmId, PlainText } from './plain-text.ts';
 import { BadTrace, type Trace } from './trace.ts';
 
-/** Edits of a trace that have been replayed. */
+/** Progress of a replay, in edits. */
 export interface ReplayProgress {
   readonly done: number;
-  readonly of: number;
+  readonly total: number;
 }
 
-/** All documents when a trace has been replayed, and they have got everything. */
-export interface Replayed {
+/** Replicas after a replay and a final sync. */
+export interface ReplayResult {
   readonly trace: Trace;
-  readonly copies: readonly Ended[];
-  /** What the first document takes when it is saved, besides the text that it shows. */
+  readonly replicas: readonly ReplayedText[];
+  /** Returns the saved size of the first replica, without its visible text. */
   metadataBytes(): number;
 }
 
-export interface Ended {
+export interface ReplayedText {
   readonly length: number;
   text(): string;
 }
 
 export interface ReplayOptions {
   readonly algorithm: AlgorithmId;
-  /** By the plain rules, also where there is something faster. */
+  /** Whether to use the plain algorithm even if there is a fast one. */
   readonly plain?: boolean;
-  /** Told of the start and of each transaction: its author's document, and how many edits are done. */
-  readonly watch?: (copy: Ended, agent: number, edits: number) => void;
+  /**
+   * Callback at the start and after each transaction, with its author's replica and the edits so
+   * far.
+   */
+  readonly onTransaction?: (copy: ReplayedText, agent: number, edits: number) => void;
 }
 
 const EDITS_BETWEEN_REPORTS = 200;
 
 /** Algorithms that have a fast form. The others are replayed by the plain rules in any case. */
-const FAST: Readonly<Partial<Record<AlgorithmId, Order>>> = { 'causal-tree': causalTree, fugue };
+const FAST_ALGORITHMS: Readonly<Partial<Record<AlgorithmId, FastAlgorithm>>> = {
+  'causal-tree': causalTree,
+  fugue,
+};
 
-/** A document that people write in, one after the other, fast or plain. */
-interface Copy<Sent> extends Ended {
+/** Common interface of `FastText` and `PlainText`; `replica` is the current author. */
+interface MutableReplica<Op> extends ReplayedText {
   replica: number;
   insert(at: number, text: string): void;
   delete(at: number, count: number): void;
-  apply(operation: Sent): Delivery;
+  apply(operation: Op): DeliveryStatus;
 }
 
-type Send<Sent> = ((operation: Sent) => void) | null;
+type Send<Op> = ((operation: Op) => void) | null;
 
 /**
- * Does again what a trace says, and compares the ending. There are as many documents as people
- * wrote at the same time. Each transaction is typed into one that has got what its author had got
- * by then; so all merging is done by the algorithm. Throws `BadTrace` where a transaction cannot be done.
+ * Replays a trace with one replica per concurrent branch. Each transaction is applied to a replica
+ * that contains exactly its ancestors, so the algorithm does all merging. Throws `BadTrace` for an
+ * illegal transaction.
  */
-export function* replay(
+export function* replayTrace(
   trace: Trace,
-  { algorithm, plain = false, watch }: ReplayOptions,
-): SlicedTask<ReplayProgress, Replayed> {
-  const order = plain ? undefined : FAST[algorithm];
-  if (order) {
-    const copies = yield* replayWith<RunOperation, FastText>(
+  { algorithm, plain = false, onTransaction }: ReplayOptions,
+): SlicedTask<ReplayProgress, ReplayResult> {
+  const fastAlgorithm = plain ? undefined : FAST_ALGORITHMS[algorithm];
+  if (fastAlgorithm) {
+    const replicas = yield* replayWith<RunOperation, FastText>(
       trace,
-      (r, send) => new FastText(order, r, send),
-      watch,
+      (r, send) => new FastText(fastAlgorithm, r, send),
+      onTransaction,
     );
-    return { trace, copies, metadataBytes: () => metadataBytes(copies[0]!) };
+    return { trace, replicas, metadataBytes: () => countMetadataBytes(replicas[0]!) };
   }
-  const copies = yield* replayWith<Operation, PlainText>(
+  const replicas = yield* replayWith<Operation, PlainText>(
     trace,
     (r, send) => new PlainText(algorithm, r, send),
-    watch,
+    onTransaction,
   );
-  const bytes = () => plainBytes(copies[0]!.elements(), algorithm);
-  return { trace, copies, metadataBytes: bytes };
+  const bytes = () => countPlainMetadataBytes(replicas[0]!.elements(), algorithm);
+  return { trace, replicas, metadataBytes: bytes };
 }
 
-function* replayWith<Sent, Made extends Copy<Sent>>(
+function* replayWith<Op, Text extends MutableReplica<Op>>(
   trace: Trace,
-  make: (replica: number, send: Send<Sent>) => Made,
-  watch: ReplayOptions['watch'],
-): SlicedTask<ReplayProgress, readonly Made[]> {
-  const crew = trace.parents.length > 0 ? new Crew(trace, make) : null;
-  const alone = crew ? null : make(0, null);
-  alone?.insert(0, trace.startContent);
+  make: (replica: number, send: Send<Op>) => Text,
+  onTransaction: ReplayOptions['onTransaction'],
+): SlicedTask<ReplayProgress, readonly Text[]> {
+  const pool = trace.parents.length > 0 ? new ReplicaPool(trace, make) : null;
+  const soleReplica = pool ? null : make(0, null);
+  soleReplica?.insert(0, trace.startContent);
   let next = 0;
   let edit = 0;
-  watch?.(alone ?? crew!.first, 0, 0);
-  for (let t = 0; t < trace.transactions; t++) {
-    const copy = alone ?? crew!.begin(t);
+  onTransaction?.(soleReplica ?? pool!.first, 0, 0);
+  for (let t = 0; t < trace.transactionCount; t++) {
+    const copy = soleReplica ?? pool!.checkOut(t);
     for (const end = trace.editEnds[t]!; edit < end; edit++) {
-      doEdit(trace, t, edit, copy);
+      applyEdit(trace, t, edit, copy);
       if (edit < next) continue;
-      yield { done: edit, of: trace.edits };
+      yield { done: edit, total: trace.editCount };
       next = edit + EDITS_BETWEEN_REPORTS;
     }
-    watch?.(copy, trace.agentOf[t] ?? 0, edit);
+    onTransaction?.(copy, trace.transactionAgents[t] ?? 0, edit);
   }
-  return alone ? [alone] : crew!.gather();
+  return soleReplica ? [soleReplica] : pool!.syncAll();
 }
 
-function doEdit(trace: Trace, t: number, edit: number, copy: Copy<never>): void {
+function applyEdit(trace: Trace, t: number, edit: number, copy: MutableReplica<never>): void {
   const at = trace.positions[edit]!;
   const count = trace.deletions[edit]!;
   const { length } = copy;
@@ -115,115 +121,126 @@ function doEdit(trace: Trace, t: number, edit: number, copy: Copy<never>): void 
   if (count > 0) copy.delete(at, count);
   const from = edit === 0 ? 0 : trace.insertEnds[edit - 1]!;
   const to = trace.insertEnds[edit]!;
-  if (to > from) copy.insert(at, trace.inserted.slice(from, to));
+  if (to > from) copy.insert(at, trace.insertedText.slice(from, to));
 }
 
-/** A document, and the transactions in it: the last one, and all that it follows. */
-interface Line<Made> {
-  readonly copy: Made;
-  readonly has: Uint8Array;
+/** Replica that contains transaction `last` and its ancestors, flagged by index in `isApplied`. */
+interface ReplicaBranch<Text> {
+  readonly copy: Text;
+  readonly isApplied: Uint8Array;
   last: number;
 }
 
-/** Several people who write at the same time, and what each transaction sent. */
-class Crew<Sent, Made extends Copy<Sent>> {
+/** Replicas for the branches of a concurrent trace, reused across agents. */
+class ReplicaPool<Op, Text extends MutableReplica<Op>> {
   readonly #trace: Trace;
-  readonly #make: () => Made;
-  readonly #lines: Line<Made>[] = [];
-  /** By transaction. */
-  readonly #sent: Sent[][] = [];
-  /** By agent: the transaction made last. */
-  readonly #made: Int32Array;
-  /** The text that a trace starts with. Who typed it is not known; all have it. */
-  readonly #start: readonly Sent[];
-  #current: Sent[] = [];
+  readonly #createReplica: () => Text;
+  readonly #branches: ReplicaBranch<Text>[] = [];
+  /** Operations generated by each transaction. */
+  readonly #operations: Op[][] = [];
+  /** Index of each agent's last transaction, or -1. */
+  readonly #lastByAgent: Int32Array;
+  /**
+   * Operations that insert the trace's initial text, which has no known author; all replicas get
+   * them.
+   */
+  readonly #initialOperations: readonly Op[];
+  #current: Op[] = [];
 
-  constructor(trace: Trace, make: (replica: number, send: Send<Sent>) => Made) {
+  constructor(trace: Trace, make: (replica: number, send: Send<Op>) => Text) {
     this.#trace = trace;
-    this.#make = () => make(0, (operation) => this.#current.push(operation));
-    this.#made = new Int32Array(trace.agents).fill(-1);
-    this.#start = this.#current;
-    this.#open().copy.insert(0, trace.startContent);
+    this.#createReplica = () => make(0, (operation) => this.#current.push(operation));
+    this.#lastByAgent = new Int32Array(trace.agentCount).fill(-1);
+    this.#initialOperations = this.#current;
+    this.#addBranch().copy.insert(0, trace.startContent);
   }
 
-  get first(): Made {
-    return this.#lines[0]!.copy;
+  get first(): Text {
+    return this.#branches[0]!.copy;
   }
 
-  /** A document as a transaction's author had it. */
-  begin(t: number): Made {
-    const agent = this.#trace.agentOf[t]!;
-    const { line, unseen } = this.#lineFor(t);
-    const before = this.#made[agent]!;
-    if (before >= 0 && line.has[before] === 0 && !unseen.includes(before)) {
+  /** Returns a replica at the version in which transaction `t` was made. */
+  checkOut(t: number): Text {
+    const agent = this.#trace.transactionAgents[t]!;
+    const { branch, missing } = this.#findBranch(t);
+    const before = this.#lastByAgent[agent]!;
+    if (before >= 0 && branch.isApplied[before] === 0 && !missing.includes(before)) {
       throw new BadTrace(
         `Transaction ${t}: it does not follow ${before}, which agent ${agent} made before it.`,
       );
     }
-    this.#deliver(line, unseen);
-    line.has[t] = 1;
-    line.last = t;
-    this.#made[agent] = t;
-    line.copy.replica = agent;
+    this.#deliver(branch, missing);
+    branch.isApplied[t] = 1;
+    branch.last = t;
+    this.#lastByAgent[agent] = t;
+    branch.copy.replica = agent;
     this.#current = [];
-    this.#sent.push(this.#current);
-    return line.copy;
+    this.#operations.push(this.#current);
+    return branch.copy;
   }
 
-  /** All documents, when each has got everything. */
-  gather(): readonly Made[] {
-    for (const line of this.#lines) {
+  /** Delivers all transactions to all replicas, and returns these. */
+  syncAll(): readonly Text[] {
+    for (const branch of this.#branches) {
       this.#deliver(
-        line,
-        [...line.has.keys()].filter((t) => line.has[t] === 0),
+        branch,
+        [...branch.isApplied.keys()].filter((t) => branch.isApplied[t] === 0),
       );
     }
-    return this.#lines.map(({ copy }) => copy);
+    return this.#branches.map(({ copy }) => copy);
   }
 
-  #open(): Line<Made> {
-    const line = { copy: this.#make(), has: new Uint8Array(this.#trace.transactions), last: -1 };
-    if (this.#lines.length > 0) for (const operation of this.#start) line.copy.apply(operation);
-    this.#lines.push(line);
-    return line;
+  #addBranch(): ReplicaBranch<Text> {
+    const branch = {
+      copy: this.#createReplica(),
+      isApplied: new Uint8Array(this.#trace.transactionCount),
+      last: -1,
+    };
+    if (this.#branches.length > 0)
+      for (const operation of this.#initialOperations) branch.copy.apply(operation);
+    this.#branches.push(branch);
+    return branch;
   }
 
-  /** The document that a transaction goes on from, or another with nothing that it does not follow. */
-  #lineFor(t: number): { readonly line: Line<Made>; readonly unseen: readonly number[] } {
+  /** Finds or creates a branch that contains only ancestors of `t`, preferring one at a parent. */
+  #findBranch(t: number): {
+    readonly branch: ReplicaBranch<Text>;
+    readonly missing: readonly number[];
+  } {
     const parents = this.#trace.parents[t]!;
-    const nearest = this.#lines.toSorted(
+    const nearest = this.#branches.toSorted(
       (a, b) => Number(parents.includes(b.last)) - Number(parents.includes(a.last)),
     );
-    for (const line of nearest) {
-      const unseen = this.#unseen(line, t);
-      if (unseen) return { line, unseen };
+    for (const branch of nearest) {
+      const missing = this.#listMissing(branch, t);
+      if (missing) return { branch, missing };
     }
-    const line = this.#open();
-    return { line, unseen: this.#unseen(line, t)! };
+    const branch = this.#addBranch();
+    return { branch, missing: this.#listMissing(branch, t)! };
   }
 
   /**
-   * What a transaction follows and a document has yet to get, each behind what it follows itself;
-   * nothing where the document has more than that.
+   * Lists the ancestors of `t` that a branch lacks, in topological order; `null` if the branch
+   * contains a non-ancestor.
    */
-  #unseen({ has, last }: Line<Made>, t: number): readonly number[] | null {
+  #listMissing({ isApplied, last }: ReplicaBranch<Text>, t: number): readonly number[] | null {
     const { parents } = this.#trace;
-    const found = new Set<number>();
+    const ancestors = new Set<number>();
     const stack = [...parents[t]!];
     let follows = last < 0;
     for (let ancestor = stack.pop(); ancestor !== undefined; ancestor = stack.pop()) {
       if (ancestor === last) follows = true;
-      if (has[ancestor] === 1 || found.has(ancestor)) continue;
-      found.add(ancestor);
+      if (isApplied[ancestor] === 1 || ancestors.has(ancestor)) continue;
+      ancestors.add(ancestor);
       for (const parent of parents[ancestor]!) stack.push(parent);
     }
-    return follows ? [...found].sort((a, b) => a - b) : null;
+    return follows ? [...ancestors].sort((a, b) => a - b) : null;
   }
 
-  #deliver({ copy, has }: Line<Made>, transactions: readonly number[]): void {
+  #deliver({ copy, isApplied }: ReplicaBranch<Text>, transactions: readonly number[]): void {
     for (const t of transactions) {
-      has[t] = 1;
-      for (const operation of this.#sent[t]!) {
+      isApplied[t] = 1;
+      for (const operation of this.#operations[t]!) {
         const delivery = copy.apply(operation);
         if (delivery !== 'applied') throw new Error(`Transaction ${t} came ${delivery}.`);
       }

@@ -1,50 +1,54 @@
 import type { SlicedTask } from '../../../../lab/slices.ts';
-import type { Replayed } from './replay.ts';
+import type { ReplayResult } from './replay.ts';
 
-/** What is told of a replay. */
 export interface ReplayReport {
-  /** Edits of the trace, as published figures count. One may be more than a character. */
+  /**
+   * Number of edits in the trace, as published benchmarks count them; one may span several
+   * characters.
+   */
   readonly operations: number;
   readonly milliseconds: number;
   readonly operationsPerSecond: number;
-  /** Code points of the text in the end. */
+  /** Length of the final text, in code points. */
   readonly length: number;
-  /** Of the text as UTF-8, in hexadecimal; `null` where a page has no WebCrypto, without HTTPS. */
+  /** Hex digest of the final text as UTF-8; `null` without WebCrypto, which needs HTTPS. */
   readonly sha256: string | null;
-  /** Whether everybody ended with the text that the trace ends with. */
+  /** Whether all replicas ended with the trace's `endContent`. */
   readonly matches: boolean;
-  /** What the document takes when it is saved, besides the text that it shows. */
+  /** Saved size of the document, without its visible text. */
   readonly metadataBytes: number;
 }
 
-/** Work that also says how long it took, without the pauses in it. */
-export function* timed<Progress, Result>(
+/** Wraps a task to also return its running time, excluding the pauses between slices. */
+export function* measureTask<Progress, Result>(
   work: SlicedTask<Progress, Result>,
   now: () => number,
 ): SlicedTask<Progress, { readonly result: Result; readonly milliseconds: number }> {
   let milliseconds = 0;
   for (;;) {
-    const begun = now();
+    const startMs = now();
     const next = work.next();
-    milliseconds += now() - begun;
+    milliseconds += now() - startMs;
     if (next.done) return { result: next.value, milliseconds };
     yield next.value;
   }
 }
 
-/** Judges a replay that took so long. */
-export async function reportOf(replayed: Replayed, milliseconds: number): Promise<ReplayReport> {
-  const { trace, copies } = replayed;
-  const [text = ''] = copies.map((copy) => copy.text());
-  const operations = trace.edits;
+export async function createReport(
+  result: ReplayResult,
+  milliseconds: number,
+): Promise<ReplayReport> {
+  const { trace, replicas } = result;
+  const [text = ''] = replicas.map((copy) => copy.text());
+  const operations = trace.editCount;
   return {
     operations,
     milliseconds: Number(milliseconds.toFixed(3)),
     operationsPerSecond: Math.round((operations * 1000) / Math.max(milliseconds, 1e-3)),
-    length: copies[0]!.length,
+    length: replicas[0]!.length,
     sha256: await sha256(text),
-    matches: copies.every((copy) => copy.text() === trace.endContent),
-    metadataBytes: replayed.metadataBytes(),
+    matches: replicas.every((copy) => copy.text() === trace.endContent),
+    metadataBytes: result.metadataBytes(),
   };
 }
 

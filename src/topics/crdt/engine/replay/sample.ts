@@ -11,154 +11,153 @@ const SEED = 2023;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 const BACKSPACE = '\b';
 
-/** Asked one after the other; the same answers every time. */
-class Chance {
+/** Stateful, deterministic random generator. */
+class SeededRandom {
   #state: RandomState;
 
   constructor(seed: number) {
     this.#state = seedRandom(seed);
   }
 
-  /** From `low` to `high`, both included. */
-  roll(low: number, high: number): number {
+  /** Returns an integer from `low` to `high`, both included. */
+  nextInt(low: number, high: number): number {
     const [value, next] = drawInt(this.#state, low, high);
     this.#state = next;
     return value;
   }
 
-  /** True so many times in a hundred. */
-  is(percent: number): boolean {
-    return this.roll(1, 100) <= percent;
+  /** Returns true with this probability. */
+  chance(percent: number): boolean {
+    return this.nextInt(1, 100) <= percent;
   }
 }
 
-/** A transaction, and the last one by the other that its author knew of. */
-interface Made {
-  readonly t: number;
-  readonly knew: number;
+/** Index of a transaction, and of the peer's last transaction among its ancestors; -1 for none. */
+interface TransactionRef {
+  readonly index: number;
+  readonly peerIndex: number;
 }
 
-const NONE: Made = { t: -1, knew: -1 };
+const NONE: TransactionRef = { index: -1, peerIndex: -1 };
 
-/** Somebody who writes: a text, a cursor in it, and keys that the fingers are about to press. */
-class Writer {
+/** Author of the sample, with a replica, a cursor and a queue of keystrokes. */
+class SimulatedAuthor {
   readonly agent: number;
   readonly text: FastText;
-  readonly #sent: RunOperation[] = [];
+  readonly #outbox: RunOperation[] = [];
   readonly #passages: Passage[] = [];
   #cursor: Id | null = null;
   #keys: string[] = [];
-  /** The last transaction made here, and the last of the other that was here by then. */
+  /** Last local transaction. */
   #last = NONE;
-  /** The last of the other that is here, and the last of ours that was there by then. */
-  #heard = NONE;
+  /** Last transaction received from the peer. */
+  #lastReceived = NONE;
 
   constructor(agent: number) {
     this.agent = agent;
-    this.text = new FastText(fugue, agent, (operation) => this.#sent.push(operation));
+    this.text = new FastText(fugue, agent, (operation) => this.#outbox.push(operation));
   }
 
-  /** A keystroke, as the transaction of this number. */
-  write(t: number, chance: Chance): TraceTransaction {
+  /** Applies the next keystroke, and returns it as transaction `t`. */
+  write(index: number, random: SeededRandom): TraceTransaction {
     const parents = this.#parents();
-    const patches = [this.#press(chance)];
-    this.#last = { t, knew: this.#heard.t };
+    const patches = [this.#press(random)];
+    this.#last = { index, peerIndex: this.#lastReceived.index };
     return { agent: this.agent, parents, patches };
   }
 
-  /** Gets all that the other has written since the last time. */
-  hear(other: Writer): void {
-    for (const operation of other.#sent.splice(0)) this.text.apply(operation);
-    this.#heard = other.#last;
+  /** Applies all of the peer's operations since the last call. */
+  receiveFrom(other: SimulatedAuthor): void {
+    for (const operation of other.#outbox.splice(0)) this.text.apply(operation);
+    this.#lastReceived = other.#last;
   }
 
   /** The last transactions of both, unless one of them follows the other. */
   #parents(): readonly number[] {
-    const [ours, theirs] = [this.#last, this.#heard];
-    if (theirs.t <= ours.knew) return ours === NONE ? [] : [ours.t];
-    return ours.t <= theirs.knew ? [theirs.t] : [ours.t, theirs.t];
+    const [ours, theirs] = [this.#last, this.#lastReceived];
+    if (theirs.index <= ours.peerIndex) return ours === NONE ? [] : [ours.index];
+    return ours.index <= theirs.peerIndex ? [theirs.index] : [ours.index, theirs.index];
   }
 
-  get idle(): boolean {
+  get isIdle(): boolean {
     return this.#passages.length + this.#keys.length === 0;
   }
 
-  plan(passages: readonly Passage[]): void {
+  enqueue(passages: readonly Passage[]): void {
     this.#passages.push(...passages);
   }
 
-  #press(chance: Chance): TraceTransaction['patches'][number] {
-    if (this.#keys.length === 0) this.#begin(this.#passages.shift()!, chance);
-    const at = this.text.indexBehind(this.#cursor);
+  #press(random: SeededRandom): TraceTransaction['patches'][number] {
+    if (this.#keys.length === 0) this.#startPassage(this.#passages.shift()!, random);
+    const at = this.text.resolveAnchor(this.#cursor);
     let key = this.#keys.shift()!;
     // The other may have deleted all that there was to delete.
     if (key === BACKSPACE && at === 0) key = ' ';
     if (key === BACKSPACE) this.text.delete(at - 1, 1);
     else this.text.insert(at, key);
     const now = key === BACKSPACE ? at - 1 : at + 1;
-    this.#cursor = this.text.anchorAt(now);
+    this.#cursor = this.text.getAnchor(now);
     return key === BACKSPACE ? [now, 1, ''] : [at, 0, key];
   }
 
-  /** Goes where a passage is to stand, and knows what to press for it. */
-  #begin({ text, behind, instead, last }: Passage, chance: Chance): void {
-    const words = behind ?? instead;
-    if (words || last) {
-      const found = words ? this.text.text().indexOf(words) : -1;
-      const end = found < 0 ? this.text.length : found + words!.length;
-      this.#cursor = this.text.anchorAt(end);
-      if (instead && found >= 0) this.#keys.push(...instead.replaceAll(/./g, BACKSPACE));
+  /** Moves the cursor to a passage's position, and queues its keystrokes. */
+  #startPassage({ text, after, replaces, atEnd }: Passage, random: SeededRandom): void {
+    const target = after ?? replaces;
+    if (target || atEnd) {
+      const targetIndex = target ? this.text.text().indexOf(target) : -1;
+      const end = targetIndex < 0 ? this.text.length : targetIndex + target!.length;
+      this.#cursor = this.text.getAnchor(end);
+      if (replaces && targetIndex >= 0) this.#keys.push(...replaces.replaceAll(/./g, BACKSPACE));
     }
-    this.#keys.push(...text.split(/(?<=\s)/).flatMap((word) => typing(word, chance)));
+    this.#keys.push(...text.split(/(?<=\s)/).flatMap((word) => typeWithTypos(word, random)));
   }
 }
 
-/** A word as it is typed: now and then a wrong letter, seen a little later. */
-function typing(word: string, chance: Chance): readonly string[] {
-  if (word.length < 3 || !chance.is(18)) return [...word];
-  const wrong = chance.roll(0, word.length - 2);
-  const seen = Math.min(word.length, wrong + chance.roll(1, 3));
-  const slip = LETTERS[chance.roll(0, LETTERS.length - 1)]!;
+/** Returns the keystrokes of a word, sometimes with a typo that is corrected a few keys later. */
+function typeWithTypos(word: string, random: SeededRandom): readonly string[] {
+  if (word.length < 3 || !random.chance(18)) return [...word];
+  const wrong = random.nextInt(0, word.length - 2);
+  const noticedAt = Math.min(word.length, wrong + random.nextInt(1, 3));
+  const typo = LETTERS[random.nextInt(0, LETTERS.length - 1)]!;
   return [
     ...word.slice(0, wrong),
-    slip,
-    ...word.slice(wrong + 1, seen),
-    ...new Array<string>(seen - wrong).fill(BACKSPACE),
+    typo,
+    ...word.slice(wrong + 1, noticedAt),
+    ...new Array<string>(noticedAt - wrong).fill(BACKSPACE),
     ...word.slice(wrong),
   ];
 }
 
 /**
- * Two friends write a hut’s book, a few thousand keystrokes long, for pages and benchmarks that
- * have no recorded session. They mistype and correct, come back to mend a sentence, and hear of each
- * other within a few keystrokes; or of nothing while they are offline. Unlike in published traces,
- * both then type at the same place, so the ending depends on the algorithm: `endContent` is
- * Fugue's. It is the same every time.
+ * Generates a deterministic trace of a few thousand keystrokes by two authors, for pages and
+ * benchmarks without a recorded session. It has typos, later corrections, syncs every few
+ * keystrokes, and offline periods. Unlike in published traces, both then type at the same position,
+ * so the result depends on the algorithm: `endContent` is Fugue's.
  */
-export const sample = (): TraceFile => runToEnd(writeSample());
+export const createSampleTrace = (): TraceFile => runToEnd(createSampleTraceSliced());
 
-/** The same in pieces: reports how many keystrokes there are. */
-export function* writeSample(): SlicedTask<number, TraceFile> {
-  const chance = new Chance(SEED);
-  const [ana, ben] = [new Writer(0), new Writer(1)];
+/** Sliced variant of `createSampleTrace`; yields the number of keystrokes so far. */
+export function* createSampleTraceSliced(): SlicedTask<number, TraceFile> {
+  const random = new SeededRandom(SEED);
+  const [ana, ben] = [new SimulatedAuthor(0), new SimulatedAuthor(1)];
   const txns: TraceTransaction[] = [];
   for (const chapter of HUT_BOOK) {
-    ana.plan(chapter.ana);
-    ben.plan(chapter.ben);
-    while (!ana.idle || !ben.idle) {
+    ana.enqueue(chapter.ana);
+    ben.enqueue(chapter.ben);
+    while (!ana.isIdle || !ben.isIdle) {
       for (const writer of [ana, ben]) {
-        for (let i = chance.roll(0, 4); i > 0 && !writer.idle; i--) {
-          txns.push(writer.write(txns.length, chance));
+        for (let i = random.nextInt(0, 4); i > 0 && !writer.isIdle; i--) {
+          txns.push(writer.write(txns.length, random));
         }
       }
       if (!chapter.offline) {
-        ana.hear(ben);
-        ben.hear(ana);
+        ana.receiveFrom(ben);
+        ben.receiveFrom(ana);
       }
       yield txns.length;
     }
-    ana.hear(ben);
-    ben.hear(ana);
+    ana.receiveFrom(ben);
+    ben.receiveFrom(ana);
   }
   return { endContent: ana.text.text(), numAgents: 2, txns };
 }

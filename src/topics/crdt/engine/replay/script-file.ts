@@ -1,12 +1,12 @@
 import * as v from 'valibot';
 import type { Script, ScriptStep } from '../script.ts';
 
-const MOST_REPLICAS = 16;
-const MOST_STEPS = 10_000;
-/** Letters typed and deleted. The plain engines look at everything for each of them. */
-const MOST_LETTERS = 2_000;
+const MAX_REPLICAS = 16;
+const MAX_STEPS = 10_000;
+/** Limit on inserted plus deleted characters. Plain algorithms scan the whole document for each. */
+const MAX_CHARACTERS = 2_000;
 
-/** What is wrong with a script, in a sentence, with the number of the step, from 1. */
+/** Error for an invalid script. The message numbers steps from 1. */
 export class BadScript extends Error {
   override readonly name = 'BadScript';
 }
@@ -24,8 +24,8 @@ const At = v.union(
   'a whole number from 0, or {"after":"text"}',
 );
 
-/** Told apart by the one field that the others do not have. */
-const STEPS = {
+/** Schemas by the one key that distinguishes a kind of step. */
+const STEP_SCHEMAS = {
   insert: v.strictObject({ replica: Name, at: At, insert: Text }),
   delete: v.strictObject({ replica: Name, at: At, delete: Count }),
   type: v.pipe(
@@ -35,7 +35,7 @@ const STEPS = {
       type: Text,
       backward: v.optional(v.boolean('true or false')),
     }),
-    // Forwards it is what others call an insertion.
+    // Without `backward`, `type` means the same as `insert`.
     v.transform(
       ({ type, backward, ...where }): ScriptStep =>
         backward ? { ...where, type, backward } : { ...where, insert: type },
@@ -45,24 +45,24 @@ const STEPS = {
   sync: v.strictObject({ sync: Pair }),
 };
 
-type StepKind = keyof typeof STEPS;
+type StepKind = keyof typeof STEP_SCHEMAS;
 
-const KINDS = Object.keys(STEPS) as StepKind[];
+const KINDS = Object.keys(STEP_SCHEMAS) as StepKind[];
 
-const Head = v.strictObject({
+const ScriptOutline = v.strictObject({
   replicas: v.pipe(
     v.array(v.pipe(Name, v.nonEmpty('a name')), 'names'),
     v.minLength(1, 'one name or more'),
-    v.maxLength(MOST_REPLICAS, `${MOST_REPLICAS} names at most`),
+    v.maxLength(MAX_REPLICAS, `${MAX_REPLICAS} names at most`),
     v.check((names) => new Set(names).size === names.length, 'names that differ'),
   ),
   steps: v.pipe(
     v.array(v.unknown(), 'an array'),
-    v.maxLength(MOST_STEPS, `${MOST_STEPS} steps at most`),
+    v.maxLength(MAX_STEPS, `${MAX_STEPS} steps at most`),
   ),
 });
 
-/** A script from the text of a file. Throws `BadScript`. */
+/** Parses and validates a script's JSON file. Throws `BadScript`. */
 export function parseScript(bytes: Uint8Array): Script {
   let value: unknown;
   try {
@@ -71,27 +71,27 @@ export function parseScript(bytes: Uint8Array): Script {
     const what = error instanceof SyntaxError ? error.message : 'it is not UTF-8';
     throw new BadScript(`The script is not JSON: ${what}.`);
   }
-  const { replicas, steps } = checked(Head, value, 'The script');
-  const script: Script = { replicas, steps: steps.map((step, i) => stepFrom(step, i + 1)) };
-  const letters = script.steps.reduce((sum, step) => sum + lettersOf(step), 0);
-  if (letters <= MOST_LETTERS) return script;
+  const { replicas, steps } = parseWithSchema(ScriptOutline, value, 'The script');
+  const script: Script = { replicas, steps: steps.map((step, i) => parseStep(step, i + 1)) };
+  const letters = script.steps.reduce((sum, step) => sum + countCharacters(step), 0);
+  if (letters <= MAX_CHARACTERS) return script;
   throw new BadScript(
-    `The script types and deletes ${letters} letters, and ${MOST_LETTERS} is most.`,
+    `The script types and deletes ${letters} letters, and ${MAX_CHARACTERS} is most.`,
   );
 }
 
-function stepFrom(step: unknown, number: number): ScriptStep {
+function parseStep(step: unknown, number: number): ScriptStep {
   const where = `Step ${number}`;
-  const given = typeof step === 'object' && step !== null ? Object.keys(step) : [];
-  const kinds = KINDS.filter((kind) => given.includes(kind));
+  const keys = typeof step === 'object' && step !== null ? Object.keys(step) : [];
+  const kinds = KINDS.filter((kind) => keys.includes(kind));
   const [kind] = kinds;
   if (!kind || kinds.length > 1) {
     throw new BadScript(`${where} ought to have one of ${KINDS.join(', ')}.`);
   }
-  return checked<v.GenericSchema<unknown, ScriptStep>>(STEPS[kind], step, where);
+  return parseWithSchema<v.GenericSchema<unknown, ScriptStep>>(STEP_SCHEMAS[kind], step, where);
 }
 
-function checked<Schema extends v.GenericSchema>(
+function parseWithSchema<Schema extends v.GenericSchema>(
   schema: Schema,
   value: unknown,
   where: string,
@@ -108,7 +108,7 @@ function checked<Schema extends v.GenericSchema>(
   throw new BadScript(`${where}: its ${path} ought to be ${message}, not ${received}.`);
 }
 
-function lettersOf(step: ScriptStep): number {
+function countCharacters(step: ScriptStep): number {
   if ('insert' in step) return step.insert.length;
   if ('type' in step) return step.type.length;
   return 'delete' in step ? step.delete : 0;

@@ -1,11 +1,11 @@
 import { gunzipSync } from 'fflate';
 import { formatInteger } from '../../../../lab/format.ts';
-import { BadTrace, compileTrace, MOST_BYTES, type Trace } from './trace.ts';
+import { BadTrace, compileTrace, MAX_TRACE_BYTES, type Trace } from './trace.ts';
 
-/** Reads a file as it is, gzipped or not. Throws `BadTrace`. */
+/** Parses a trace's JSON file, gzipped or not. Throws `BadTrace`. */
 export function parseTrace(bytes: Uint8Array): Trace {
   const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? inflate(bytes) : bytes;
-  if (plain.length > MOST_BYTES) throw new BadTrace(tooLarge(plain.length));
+  if (plain.length > MAX_TRACE_BYTES) throw new BadTrace(formatSizeError(plain.length));
   let value: unknown;
   try {
     value = JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(plain));
@@ -21,7 +21,7 @@ function inflate(bytes: Uint8Array): Uint8Array {
     bytes.length < 18
       ? 0
       : new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true);
-  if (size > MOST_BYTES) throw new BadTrace(tooLarge(size));
+  if (size > MAX_TRACE_BYTES) throw new BadTrace(formatSizeError(size));
   try {
     return gunzipSync(bytes, { out: new Uint8Array(size) });
   } catch (error) {
@@ -29,5 +29,5 @@ function inflate(bytes: Uint8Array): Uint8Array {
   }
 }
 
-const tooLarge = (size: number) =>
-  `The trace has ${formatInteger(size)} bytes, and ${formatInteger(MOST_BYTES)} is most.`;
+const formatSizeError = (size: number) =>
+  `The trace has ${formatInteger(size)} bytes, and ${formatInteger(MAX_TRACE_BYTES)} is most.`;

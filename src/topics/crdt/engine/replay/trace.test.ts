@@ -17,20 +17,25 @@ const SEQUENTIAL: TraceFile = {
   ],
 };
 
-const bytesOf = (value: unknown) => strToU8(JSON.stringify(value));
+const toBytes = (value: unknown) => strToU8(JSON.stringify(value));
 
 test('a trace is read gzipped or not, into the same few arrays', () => {
-  const plain = parseTrace(bytesOf(SEQUENTIAL));
-  expect(parseTrace(gzipSync(bytesOf(SEQUENTIAL)))).toEqual(plain);
-  expect(plain).toMatchObject({ agents: 1, transactions: 2, edits: 3, startContent: 'milk' });
+  const plain = parseTrace(toBytes(SEQUENTIAL));
+  expect(parseTrace(gzipSync(toBytes(SEQUENTIAL)))).toEqual(plain);
+  expect(plain).toMatchObject({
+    agentCount: 1,
+    transactionCount: 2,
+    editCount: 3,
+    startContent: 'milk',
+  });
   expect([...plain.editEnds]).toEqual([1, 3]);
   expect([...plain.positions]).toEqual([0, 5, 6]);
   expect([...plain.deletions]).toEqual([4, 0, 0]);
-  expect(plain.inserted).toBe('bread 🧵');
+  expect(plain.insertedText).toBe('bread 🧵');
   expect([...plain.insertEnds]).toEqual([5, 6, 8]);
 });
 
-test('a concurrent trace also says whose a transaction is, and what it follows', () => {
+test('a concurrent trace keeps the agent and the parents of each transaction', () => {
   const trace = compileTrace({
     endContent: 'ab',
     numAgents: 2,
@@ -40,8 +45,8 @@ test('a concurrent trace also says whose a transaction is, and what it follows',
       { agent: 1, parents: [0], numChildren: 0, patches: [[1, 0, 'b']] },
     ],
   });
-  expect(trace).toMatchObject({ agents: 2, startContent: '', parents: [[], [0]] });
-  expect([...trace.agentOf]).toEqual([0, 1]);
+  expect(trace).toMatchObject({ agentCount: 2, startContent: '', parents: [[], [0]] });
+  expect([...trace.transactionAgents]).toEqual([0, 1]);
 });
 
 describe('a bad trace is refused, with the number of the transaction and what is wrong', () => {
@@ -79,18 +84,18 @@ describe('a bad trace is refused, with the number of the transaction and what is
     [concurrent({ agent: 1, parents: [-1] }), 'Transaction 1: its parent -1 is not an earlier'],
   ])('%j', (value, message) => {
     expect(() => compileTrace(value)).toThrow(message);
-    expect(() => parseTrace(bytesOf(value))).toThrow(message);
+    expect(() => parseTrace(toBytes(value))).toThrow(message);
   });
 
   test('bytes that are no JSON, no UTF-8, or no gzip though they begin like it', () => {
     expect(() => parseTrace(strToU8('{"txns":'))).toThrow('The trace is not JSON: Unexpected end');
     expect(() => parseTrace(Uint8Array.of(0xff, 0xfe))).toThrow('it is not UTF-8');
     expect(() => parseTrace(Uint8Array.of(0x1f, 0x8b, 8))).toThrow('begins as gzip does');
-    const cut = gzipSync(bytesOf(SEQUENTIAL)).slice(0, 40);
+    const cut = gzipSync(toBytes(SEQUENTIAL)).slice(0, 40);
     expect(() => parseTrace(cut)).toThrow(/gzip|bytes|JSON/);
   });
 
-  test('what would inflate to more than is read', () => {
+  test('gzip data that would inflate beyond the size limit', () => {
     const bomb = gzipSync(strToU8('{}'));
     new DataView(bomb.buffer).setUint32(bomb.length - 4, 2 ** 31, true);
     expect(() => parseTrace(bomb)).toThrow('The trace has 2,147,483,648 bytes');

@@ -1,38 +1,38 @@
 import { formatInteger } from '../../../../lab/format.ts';
-/** Inflated; the largest published trace has 40 MB. */
-export const MOST_BYTES = 2 ** 28;
-const MOST_EDITS = 2 ** 24;
-/** Each is a document of its own. */
-const MOST_AGENTS = 256;
+/** Size limit after decompression; the largest published trace has 40 MB. */
+export const MAX_TRACE_BYTES = 2 ** 28;
+const MAX_EDITS = 2 ** 24;
+/** Limit on agents, each of which can need a replica. */
+const MAX_AGENTS = 256;
 
-/** What is wrong with a trace, in a sentence, with the number of the transaction, from 0. */
+/** Error for an invalid trace. The message numbers transactions from 0. */
 export class BadTrace extends Error {
   override readonly name = 'BadTrace';
 }
 
 /**
- * Somebody's editing, as recorded in the format of josephg/editing-traces. An
- * edit is a patch: at a position, delete so many characters, then insert a text.
- * Positions count code points. All edits are kept in a few arrays: as objects, a
- * quarter of a million would take more room than the document.
+ * Editing session in the format of josephg/editing-traces, packed into arrays. An edit is a patch:
+ * at a position (in code points), delete some characters, then insert a text. As objects, a quarter
+ * of a million edits would take more memory than the document.
  */
 export interface Trace {
   readonly startContent: string;
   readonly endContent: string;
-  /** How many people there are; 1 in a sequential trace. */
-  readonly agents: number;
-  readonly transactions: number;
-  readonly edits: number;
-  /** For every transaction, the number of the edit behind its last. */
+  /** Number of authors; 1 in a sequential trace. */
+  readonly agentCount: number;
+  readonly transactionCount: number;
+  readonly editCount: number;
+  /** Exclusive end index of each transaction's edits. */
   readonly editEnds: Uint32Array;
   readonly positions: Uint32Array;
+  /** Number of code points that each edit deletes. */
   readonly deletions: Uint32Array;
-  /** All inserted texts, one behind the other, and where each ends. */
-  readonly inserted: string;
+  /** Concatenation of all inserted texts; `insertEnds` has each edit's end offset in code units. */
+  readonly insertedText: string;
   readonly insertEnds: Uint32Array;
-  /** For every transaction of a concurrent trace, whose it is; else empty. */
-  readonly agentOf: Uint16Array;
-  /** For every transaction of a concurrent trace, those that it follows directly; else empty. */
+  /** Agent of each transaction; empty in a sequential trace. */
+  readonly transactionAgents: Uint16Array;
+  /** Indexes of each transaction's parents; empty in a sequential trace. */
   readonly parents: readonly (readonly number[])[];
 }
 
@@ -50,36 +50,39 @@ export interface TraceTransaction {
   readonly agent?: number;
 }
 
-/** Checks a trace and packs it. Whether positions are within the text, replaying it shows. */
+/** Validates and packs a trace. Positions are checked against the text only during a replay. */
 export function compileTrace(value: unknown): Trace {
   if (!isRecord(value)) throw new BadTrace('The trace is not an object.');
   const { startContent = '', endContent, numAgents, txns } = value;
   if (typeof startContent !== 'string') throw new BadTrace('Its startContent is not a text.');
   if (typeof endContent !== 'string') throw new BadTrace('Its endContent is not a text.');
   if (!Array.isArray(txns)) throw new BadTrace('Its txns are not an array.');
-  if (numAgents !== undefined && !isCount(numAgents, 1, MOST_AGENTS)) {
-    throw new BadTrace(`Its numAgents is not a whole number from 1 to ${MOST_AGENTS}.`);
+  if (numAgents !== undefined && !isCount(numAgents, 1, MAX_AGENTS)) {
+    throw new BadTrace(`Its numAgents is not a whole number from 1 to ${MAX_AGENTS}.`);
   }
-  const agents = numAgents ?? 1;
-  const people = numAgents === undefined ? NOBODY : peopleOf(txns, agents);
-  return { startContent, endContent, agents, ...editsOf(txns), ...people };
+  const agentCount = numAgents ?? 1;
+  const causality = numAgents === undefined ? NO_CAUSALITY : parseCausality(txns, agentCount);
+  return { startContent, endContent, agentCount, ...packEdits(txns), ...causality };
 }
 
-const NOBODY: Pick<Trace, 'agentOf' | 'parents'> = { agentOf: new Uint16Array(), parents: [] };
+const NO_CAUSALITY: Pick<Trace, 'transactionAgents' | 'parents'> = {
+  transactionAgents: new Uint16Array(),
+  parents: [],
+};
 
-function editsOf(txns: readonly unknown[]) {
-  const lists = txns.map(patchesOf);
-  const edits = lists.reduce((sum, { length }) => sum + length, 0);
-  if (edits > MOST_EDITS) {
-    throw new BadTrace(`It has ${formatInteger(edits)} patches, more than are replayed.`);
+function packEdits(txns: readonly unknown[]) {
+  const lists = txns.map(getPatches);
+  const editCount = lists.reduce((sum, { length }) => sum + length, 0);
+  if (editCount > MAX_EDITS) {
+    throw new BadTrace(`It has ${formatInteger(editCount)} patches, more than are replayed.`);
   }
   const editEnds = new Uint32Array(txns.length);
-  const [positions, deletions, insertEnds] = [0, 0, 0].map(() => new Uint32Array(edits));
+  const [positions, deletions, insertEnds] = [0, 0, 0].map(() => new Uint32Array(editCount));
   const texts: string[] = [];
   let [edit, end] = [0, 0];
   for (const [t, patches] of lists.entries()) {
     for (const patch of patches) {
-      const [position, deleted, inserted] = patchFrom(patch, t);
+      const [position, deleted, inserted] = parsePatch(patch, t);
       positions![edit] = position;
       deletions![edit] = deleted;
       texts.push(inserted);
@@ -89,17 +92,17 @@ function editsOf(txns: readonly unknown[]) {
     editEnds[t] = edit;
   }
   return {
-    transactions: txns.length,
-    edits,
+    transactionCount: txns.length,
+    editCount,
     editEnds,
     positions: positions!,
     deletions: deletions!,
-    inserted: texts.join(''),
+    insertedText: texts.join(''),
     insertEnds: insertEnds!,
   };
 }
 
-function patchesOf(txn: unknown, t: number): readonly unknown[] {
+function getPatches(txn: unknown, t: number): readonly unknown[] {
   if (!isRecord(txn)) throw new BadTrace(`Transaction ${t} is not an object.`);
   if (Array.isArray(txn.patches)) return txn.patches;
   if ('ops' in txn) {
@@ -110,50 +113,54 @@ function patchesOf(txn: unknown, t: number): readonly unknown[] {
   throw new BadTrace(`Transaction ${t}: its patches are not an array.`);
 }
 
-function patchFrom(patch: unknown, t: number): readonly [number, number, string] {
-  const wrong = (what: string) => new BadTrace(`Transaction ${t}: ${what}.`);
+function parsePatch(patch: unknown, t: number): readonly [number, number, string] {
+  const createError = (what: string) => new BadTrace(`Transaction ${t}: ${what}.`);
   if (!(Array.isArray(patch) && patch.length === 3)) {
-    throw wrong(`its patch ${shown(patch)} is not an array of position, deleted and inserted`);
+    throw createError(
+      `its patch ${formatValue(patch)} is not an array of position, deleted and inserted`,
+    );
   }
   const [position, deleted, inserted] = patch as readonly unknown[];
-  if (!isCount(position, 0, MOST_BYTES)) throw wrong(`${shown(position)} is not a position`);
-  if (!isCount(deleted, 0, MOST_BYTES)) {
-    throw wrong(`${shown(deleted)} is not a number of characters to delete`);
+  if (!isCount(position, 0, MAX_TRACE_BYTES))
+    throw createError(`${formatValue(position)} is not a position`);
+  if (!isCount(deleted, 0, MAX_TRACE_BYTES)) {
+    throw createError(`${formatValue(deleted)} is not a number of characters to delete`);
   }
-  if (typeof inserted !== 'string') throw wrong(`${shown(inserted)} is not a text to insert`);
+  if (typeof inserted !== 'string')
+    throw createError(`${formatValue(inserted)} is not a text to insert`);
   return [position, deleted, inserted];
 }
 
-function peopleOf(txns: readonly unknown[], agents: number) {
-  const agentOf = new Uint16Array(txns.length);
+function parseCausality(txns: readonly unknown[], agents: number) {
+  const transactionAgents = new Uint16Array(txns.length);
   const parents = txns.map((txn, t): readonly number[] => {
-    const wrong = (what: string) => new BadTrace(`Transaction ${t}: ${what}.`);
+    const createError = (what: string) => new BadTrace(`Transaction ${t}: ${what}.`);
     if (!isRecord(txn)) throw new BadTrace(`Transaction ${t} is not an object.`);
     if (!isCount(txn.agent, 0, agents - 1)) {
-      throw wrong(`its agent ${shown(txn.agent)} is none of 0 to ${agents - 1}`);
+      throw createError(`its agent ${formatValue(txn.agent)} is none of 0 to ${agents - 1}`);
     }
-    agentOf[t] = txn.agent;
-    if (!Array.isArray(txn.parents)) throw wrong('its parents are not an array');
+    transactionAgents[t] = txn.agent;
+    if (!Array.isArray(txn.parents)) throw createError('its parents are not an array');
     for (const parent of txn.parents as readonly unknown[]) {
       if (!isCount(parent, 0, t - 1)) {
-        throw wrong(`its parent ${shown(parent)} is not an earlier transaction`);
+        throw createError(`its parent ${formatValue(parent)} is not an earlier transaction`);
       }
     }
     return txn.parents as readonly number[];
   });
-  return { agentOf, parents };
+  return { transactionAgents, parents };
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function isCount(value: unknown, least: number, most: number): value is number {
-  return Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
+function isCount(value: unknown, min: number, max: number): value is number {
+  return Number.isInteger(value) && (value as number) >= min && (value as number) <= max;
 }
 
 /** A bad value, cut short so that it fits into a message. */
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   const text = JSON.stringify(value) ?? 'undefined';
   return text.length > 40 ? `${text.slice(0, 40)}…` : text;
 }

@@ -1,7 +1,7 @@
-import type { Doc, Element, Id, Side } from '../algorithm.ts';
-import { childrenOf, treeOf } from '../plain/tree.ts';
+import type { Doc, Id, ListElement, Side } from '../algorithm.ts';
+import { buildTree, getChildren } from '../plain/tree.ts';
 
-/** What cannot stand for itself among brackets. */
+/** Characters that have to be quoted in the tree notation. */
 const PUNCTUATION = /[\s()[\]~*"\\]/;
 
 /**
@@ -10,36 +10,39 @@ const PUNCTUATION = /[\s()[\]~*"\\]/;
  * space, and whatever else would be misread, is quoted as in JSON. Where the
  * algorithm is a list, it is the tree of left origins.
  */
-export function treeText(doc: Doc): string {
-  const tree = treeOf(doc);
+export function formatTree(doc: Doc): string {
+  const tree = buildTree(doc);
   const parts: string[] = [];
-  // What is still to be written, the last first: a text typed forwards is a long chain.
-  const rest: (Element | string)[] = [];
+  // Explicit stack instead of recursion: a text typed forwards is a long chain.
+  const stack: (ListElement | string)[] = [];
   const open = (id: Id | null) => {
     const sides = (['left', 'right'] as const)
-      .map((side) => [side, childrenOf(tree, id, side)] as const)
+      .map((side) => [side, getChildren(tree, id, side)] as const)
       .filter(([, children]) => children.length > 0);
-    if (sides.length > 0) rest.push(')', ...sides.toReversed().flatMap(listed), '(');
+    if (sides.length > 0) stack.push(')', ...sides.toReversed().flatMap(listReversedTokens), '(');
   };
   parts.push('*');
   open(null);
-  for (let next = rest.pop(); next !== undefined; next = rest.pop()) {
+  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     if (typeof next === 'string') parts.push(next);
     else {
-      parts.push(nameOf(next));
+      parts.push(formatElement(next));
       open(next.id);
     }
   }
   return parts.join('');
 }
 
-/** `L[a b]`, to be taken from the end. */
-function listed([side, children]: readonly [Side, readonly Element[]]): (Element | string)[] {
+/** Returns the tokens of `L[a b]` in reverse, for the stack. */
+function listReversedTokens([side, children]: readonly [Side, readonly ListElement[]]): (
+  | ListElement
+  | string
+)[] {
   const spaced = children.flatMap((child, i) => (i === 0 ? [child] : [' ', child]));
   return [']', ...spaced.toReversed(), side === 'left' ? 'L[' : 'R['];
 }
 
-function nameOf({ value, deleted }: Element): string {
+function formatElement({ value, deleted }: ListElement): string {
   const name = PUNCTUATION.test(value) ? JSON.stringify(value) : value;
   return deleted ? `~${name}` : name;
 }

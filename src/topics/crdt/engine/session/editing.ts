@@ -1,166 +1,208 @@
-import { type Doc, type Id, type Insert, indexOf, keyOf } from '../algorithm.ts';
-import { insertAfter, mark } from '../replica.ts';
-import { graphemes } from '../script.ts';
-import { partOf } from './merge.ts';
-import { copyOf, elementBy, idOf, leftOf, rankOf, refsIn } from './places.ts';
+import { type Doc, getElementIndex, type Id, type Insert, toKey } from '../algorithm.ts';
+import { deleteOrRestore, insertAfter } from '../replica.ts';
+import { splitGraphemes } from '../script.ts';
+import { createAlgorithmMerge } from './merge.ts';
+import {
+  expandSpans,
+  findElement,
+  getReplica,
+  getReplicaIndex,
+  refToId,
+  resolveAnchor,
+} from './references.ts';
 import type {
-  Edited,
-  Merging,
-  Part,
-  Ref,
+  AlgorithmMerge,
+  MergeProgress,
+  OperationRef,
   SessionAction,
   SessionEvent,
   SessionState,
+  UndoEntry,
 } from './types.ts';
 
-export type Edit = Extract<SessionAction, { type: 'edit' }>;
+export type EditAction = Extract<SessionAction, { type: 'edit' }>;
 
-interface Stepped {
+interface SessionStep {
   readonly state: SessionState;
   readonly events: readonly SessionEvent[];
 }
 
 /** Deletes what is selected, and types a text in its place, in every algorithm. */
-export function edit(state: SessionState, action: Edit): Stepped {
+export function applyEdit(state: SessionState, action: EditAction): SessionStep {
   const { author, remove, text } = action;
-  const { doc } = copyOf(state, 0, author);
-  const removed = refsIn(remove);
-  const gone = textBy(state, doc, removed);
-  const { state: edited, inserted } = apply(state, action, removed);
-  const done: Edited = { author, inserted, removed };
-  const undone = state.undone.filter((other) => other.author !== author);
+  const { doc } = getReplica(state, 0, author);
+  const removed = expandSpans(remove);
+  const removedText = getTextByRefs(state, doc, removed);
+  const { state: edited, inserted } = applyToNetworks(state, action, removed);
+  const entry: UndoEntry = { author, inserted, removed };
+  const redoStack = state.redoStack.filter((other) => other.author !== author);
   const whole = inserted.length !== 1 || state.config.detail === 'edits';
   return {
-    state: told(
-      { ...edited, edits: [...state.edits, done], undone, history: [...state.history, action] },
+    state: queueDeliveries(
+      {
+        ...edited,
+        undoStack: [...state.undoStack, entry],
+        redoStack,
+        history: [...state.history, action],
+      },
       author,
     ),
-    events: [{ kind: 'edit', author, text, removed: gone, how: 'typed', whole }],
+    events: [{ kind: 'edit', author, text, removed: removedText, how: 'typed', whole }],
   };
 }
 
-/** What an author types reaches those who are connected, if the author is. */
-function told(state: SessionState, author: number): SessionState {
+/** Queues deliveries from an online author to all other online authors. */
+function queueDeliveries(state: SessionState, author: number): SessionState {
   if (!state.online[author]) return state;
-  const others = state.online.flatMap((is, other) =>
-    is && other !== author ? [[author, other] as const] : [],
+  const others = state.online.flatMap((isOnline, other) =>
+    isOnline && other !== author ? [[author, other] as const] : [],
   );
   return { ...state, queue: [...state.queue.filter(([from]) => from !== author), ...others] };
 }
 
-function apply(state: SessionState, { author, at, text }: Edit, removed: readonly Ref[]) {
-  const r = rankOf(state, author);
-  const first = copyOf(state, 0, author).seen[r]! + removed.length + 1;
-  const letters = graphemes(text);
-  const parts: Part[] = [];
+function applyToNetworks(
+  state: SessionState,
+  { author, at, text }: EditAction,
+  removed: readonly OperationRef[],
+) {
+  const r = getReplicaIndex(state, author);
+  const first = getReplica(state, 0, author).versionVector[r]! + removed.length + 1;
+  const characters = splitGraphemes(text);
+  const algorithmMerges: AlgorithmMerge[] = [];
   const { detail, featured } = state.config;
   const networks = state.networks.map((network, algorithm) => {
-    // Before anything is deleted, which may be what it is anchored to.
-    const after = leftOf(state, copyOf(state, algorithm, author).doc, at) ?? null;
-    const targets = removed.map((ref) => idOf(state, ref));
-    const left = targets.length > 0 ? mark(network, r, 'delete', targets) : network;
-    if (letters.length === 0) return left;
+    // The anchor is resolved first, since this edit may delete its element.
+    const after = resolveAnchor(state, getReplica(state, algorithm, author).doc, at) ?? null;
+    const targets = removed.map((ref) => refToId(state, ref));
+    const left = targets.length > 0 ? deleteOrRestore(network, r, 'delete', targets) : network;
+    if (characters.length === 0) return left;
     const { doc } = left.replicas[r]!;
-    const behind = visibleAt(doc, after);
-    const edited = insertAfter(left, r, behind, ...letters);
-    if (letters.length === 1 && detail !== 'edits') {
+    const behind = findVisibleAtOrBefore(doc, after);
+    const edited = insertAfter(left, r, behind, ...characters);
+    if (characters.length === 1 && detail !== 'edits') {
       const insert = edited.replicas[r]!.log.at(-1)!.operation as Insert;
-      const placed = network.algorithm.place(doc, behind).steps;
-      // Only the finest grain looks at how an author’s own letter finds its place.
-      const shown = detail === 'steps' ? detail : 'letters';
-      parts.push(partOf(network.algorithm, doc, insert, shown, placed));
+      const placed = network.algorithm.choosePosition(doc, behind).steps;
+      // Only the `steps` detail shows how a local insertion is placed.
+      const mergeDetail = detail === 'steps' ? detail : 'letters';
+      algorithmMerges.push(
+        createAlgorithmMerge(network.algorithm, doc, insert, mergeDetail, placed),
+      );
     }
     return edited;
   });
   const id = { replica: r, counter: first };
   const merging =
-    parts.length > 0 ? mergingOf(author, author, id, letters[0]!, parts, featured) : null;
+    algorithmMerges.length > 0
+      ? startMerge(author, author, id, characters[0]!, algorithmMerges, featured)
+      : null;
   return {
-    state: { ...state, networks, merging, copy: author },
-    inserted: letters.map((_, i): Ref => [author, first + i]),
+    state: { ...state, networks, merging, focusedAuthor: author },
+    inserted: characters.map((_, i): OperationRef => [author, first + i]),
   };
 }
 
-/** A letter may be deleted in the same edit as another is typed behind it. */
-function visibleAt(doc: Doc, id: Id | null): Id | null {
-  let index = id === null ? -1 : indexOf(doc, id);
+/** Skips back over tombstones: an edit may delete the element that it inserts after. */
+function findVisibleAtOrBefore(doc: Doc, id: Id | null): Id | null {
+  let index = id === null ? -1 : getElementIndex(doc, id);
   while (index >= 0 && doc[index]!.deleted) index -= 1;
   return doc[index]?.id ?? null;
 }
 
-/** A merge at its first beat, which lasts until its longest part is done. */
-export function mergingOf(
+/** Creates a merge at its first beat. It lasts until the slowest featured algorithm is done. */
+export function startMerge(
   from: number,
   to: number,
   id: Id,
   value: string,
-  parts: readonly Part[],
+  algorithmMerges: readonly AlgorithmMerge[],
   featured: number,
-): Merging {
-  const of = Math.max(...parts.slice(0, featured).map(({ beats }) => beats.length));
-  return { from, to, id, value, parts, of, at: 0 };
+): MergeProgress {
+  const beatCount = Math.max(
+    ...algorithmMerges.slice(0, featured).map(({ beats }) => beats.length),
+  );
+  return { from, to, id, value, algorithmMerges, beatCount, beat: 0 };
 }
 
 /**
- * Takes the author’s last edit back, or does again what was taken back last. What was deleted comes
- * back as the letters that it was, wherever they are by now; what others have written stays.
+ * Undoes or redoes an author’s last edit. Deleted elements are restored with their original IDs;
+ * other authors' edits stay.
  */
-export function revert(state: SessionState, author: number, how: 'undo' | 'redo'): Stepped {
+export function applyRevert(
+  state: SessionState,
+  author: number,
+  direction: 'undo' | 'redo',
+): SessionStep {
   const [from, to] =
-    how === 'undo' ? (['edits', 'undone'] as const) : (['undone', 'edits'] as const);
-  const { gone, back, done } = reverted(state, author, how)!;
-  const r = rankOf(state, author);
-  const { doc } = copyOf(state, 0, author);
+    direction === 'undo'
+      ? (['undoStack', 'redoStack'] as const)
+      : (['redoStack', 'undoStack'] as const);
+  const { gone, back, done } = planRevert(state, author, direction)!;
+  const r = getReplicaIndex(state, author);
+  const { doc } = getReplica(state, 0, author);
   const networks = state.networks.map((network) => {
-    const ids = (refs: readonly Ref[]) => refs.map((ref) => idOf(state, ref));
-    const left = gone.length > 0 ? mark(network, r, 'delete', ids(gone)) : network;
-    return back.length > 0 ? mark(left, r, 'restore', ids(back)) : left;
+    const ids = (refs: readonly OperationRef[]) => refs.map((ref) => refToId(state, ref));
+    const left = gone.length > 0 ? deleteOrRestore(network, r, 'delete', ids(gone)) : network;
+    return back.length > 0 ? deleteOrRestore(left, r, 'restore', ids(back)) : left;
   });
   const after: SessionState = {
     ...state,
     networks,
-    copy: author,
+    focusedAuthor: author,
     [from]: state[from].filter((edited) => !done.includes(edited)),
     [to]: [...state[to], ...done],
-    history: [...state.history, { type: how, author }],
+    history: [...state.history, { type: direction, author }],
   };
-  const [removed, text] = [gone, back].map((refs) => textBy(state, doc, refs)) as [string, string];
+  const [removed, text] = [gone, back].map((refs) => getTextByRefs(state, doc, refs)) as [
+    string,
+    string,
+  ];
   const event = { kind: 'edit', author, text, removed, whole: true } as const;
   return {
-    state: told(after, author),
-    events: [{ ...event, how: how === 'undo' ? 'undone' : 'redone' }],
+    state: queueDeliveries(after, author),
+    events: [{ ...event, how: direction === 'undo' ? 'undone' : 'redone' }],
   };
 }
 
 /**
- * What would go and come back, and the edits that this takes: the last one whose author would see
- * a difference, and those since. `null` where there is none.
+ * Returns the elements that an undo or redo would delete and restore, and the stack entries that it
+ * pops: up to the first with a visible effect. `null` if no entry has one.
  */
-export function reverted(state: SessionState, author: number, how: 'undo' | 'redo') {
-  const own = (how === 'undo' ? state.edits : state.undone).filter((e) => e.author === author);
-  if (own.length === 0) return null;
-  const { doc } = copyOf(state, 0, author);
-  const count = (ref: Ref) => {
-    const element = elementBy(doc, idOf(state, ref));
-    return element && (element.deletions ?? 0);
+export function planRevert(state: SessionState, author: number, direction: 'undo' | 'redo') {
+  const stack = (direction === 'undo' ? state.undoStack : state.redoStack).filter(
+    (e) => e.author === author,
+  );
+  if (stack.length === 0) return null;
+  const { doc } = getReplica(state, 0, author);
+  const count = (ref: OperationRef) => {
+    const element = findElement(doc, refToId(state, ref));
+    return element && (element.deleteCount ?? 0);
   };
-  const done: Edited[] = [];
-  for (const edited of own.toReversed()) {
-    done.push(edited);
-    const [gone, back] = goneAndBack(edited, how);
-    if (!gone.some((ref) => count(ref) === 0) && !back.some((ref) => count(ref) === 1)) continue;
-    const all = done.map((each) => goneAndBack(each, how));
-    return { gone: all.flatMap(([refs]) => refs), back: all.flatMap(([, refs]) => refs), done };
+  const entries: UndoEntry[] = [];
+  for (const edited of stack.toReversed()) {
+    entries.push(edited);
+    const [toDelete, toRestore] = getRevertTargets(edited, direction);
+    if (!toDelete.some((ref) => count(ref) === 0) && !toRestore.some((ref) => count(ref) === 1))
+      continue;
+    const all = entries.map((each) => getRevertTargets(each, direction));
+    return {
+      gone: all.flatMap(([refs]) => refs),
+      back: all.flatMap(([, refs]) => refs),
+      done: entries,
+    };
   }
   return null;
 }
 
-const goneAndBack = ({ inserted, removed }: Edited, how: 'undo' | 'redo') =>
-  how === 'undo' ? ([inserted, removed] as const) : ([removed, inserted] as const);
+const getRevertTargets = ({ inserted, removed }: UndoEntry, direction: 'undo' | 'redo') =>
+  direction === 'undo' ? ([inserted, removed] as const) : ([removed, inserted] as const);
 
-/** The letters with these refs, in the order of the text, deleted ones too. */
-export function textBy(state: SessionState, doc: Doc, refs: readonly Ref[]): string {
-  const wanted = new Set(refs.map((ref) => keyOf(idOf(state, ref))));
+/** Returns the characters of these elements in list order, tombstones included. */
+export function getTextByRefs(
+  state: SessionState,
+  doc: Doc,
+  refs: readonly OperationRef[],
+): string {
+  const wanted = new Set(refs.map((ref) => toKey(refToId(state, ref))));
   if (wanted.size === 0) return '';
-  return doc.flatMap(({ id, value }) => (wanted.has(keyOf(id)) ? [value] : [])).join('');
+  return doc.flatMap(({ id, value }) => (wanted.has(toKey(id)) ? [value] : [])).join('');
 }

@@ -1,12 +1,13 @@
 import { defineEngine } from '../../../../lab/engine.ts';
-import { type Doc, sameId } from '../algorithm.ts';
-import { begin } from '../replica.ts';
-import { deliver, deliverAll, deliverNext, next } from './delivering.ts';
-import { edit, revert } from './editing.ts';
-import { explain } from './legal.ts';
-import { enabled } from './menu.ts';
+import { type Doc, isSameId } from '../algorithm.ts';
+import { createNetwork } from '../replica.ts';
+import { describeAction, getCaption } from './captions.ts';
+import { advanceMerge, deliver, deliverAll, deliverNext } from './delivering.ts';
+import { applyEdit, applyRevert } from './editing.ts';
+import { getRefusalReason } from './legal.ts';
+import { listEnabledActions } from './menu.ts';
 import { migrate } from './migrate.ts';
-import { algorithmOf, copyOf } from './places.ts';
+import { getAlgorithm, getReplica } from './references.ts';
 import {
   type SessionAction,
   type SessionConfig,
@@ -14,41 +15,41 @@ import {
   type SessionState,
   sessionActions,
 } from './types.ts';
-import { caption, describe } from './words.ts';
 
-export function begun(config: SessionConfig, order: readonly number[]): SessionState {
+/** Creates empty replicas. `order` lists the author indexes by ascending replica ID. */
+export function createInitialState(config: SessionConfig, order: readonly number[]): SessionState {
   const { algorithms, authors } = config;
   return {
     config,
     order,
-    networks: algorithms.map((id) => begin(algorithmOf(id), authors.length)),
+    networks: algorithms.map((id) => createNetwork(getAlgorithm(id), authors.length)),
     online: config.online ?? authors.map(() => false),
     queue: [],
     merging: null,
-    copy: 0,
-    moves: 0,
-    edits: [],
-    undone: [],
+    focusedAuthor: 0,
+    scriptIndex: 0,
+    undoStack: [],
+    redoStack: [],
     history: [],
   };
 }
 
-interface Stepped {
+interface SessionStep {
   readonly state: SessionState;
   readonly events: readonly SessionEvent[];
 }
 
-/** Without a word about the rules, which `explain` has looked at. */
-function perform(state: SessionState, action: SessionAction): Stepped {
+/** Applies an action that is already known to be legal. */
+function applyAction(state: SessionState, action: SessionAction): SessionStep {
   const before = { ...state, merging: null };
   switch (action.type) {
     case 'next':
-      return next(state);
+      return advanceMerge(state);
     case 'edit':
-      return edit(before, action);
+      return applyEdit(before, action);
     case 'undo':
     case 'redo':
-      return revert(before, action.author, action.type);
+      return applyRevert(before, action.author, action.type);
     case 'deliver':
       if (state.config.detail === 'edits')
         return deliverAll(before, action.from, action.to, action.which);
@@ -57,20 +58,20 @@ function perform(state: SessionState, action: SessionAction): Stepped {
         : deliverNext(before, action.from, action.to);
     case 'send':
       return {
-        state: { ...before, queue: [[action.from, action.to]], copy: action.to },
+        state: { ...before, queue: [[action.from, action.to]], focusedAuthor: action.to },
         events: [{ kind: 'send', from: action.from, to: action.to }],
       };
     case 'sync':
-      return sync(before, action.between);
+      return queueSync(before, action.between);
     case 'online':
-      return connect(before, action.author, action.online);
+      return setOnline(before, action.author, action.online);
     case 'order':
-      return reorder(before, action.order);
+      return replayWithOrder(before, action.order);
   }
 }
 
-/** All to the last, who sends everything back; those who miss nothing are left out. */
-function sync(state: SessionState, between: readonly number[]): Stepped {
+/** Queues deliveries from all authors to the last one and back, where operations are missing. */
+function queueSync(state: SessionState, between: readonly number[]): SessionStep {
   const last = between.at(-1)!;
   const others = between.slice(0, -1);
   const queue = [
@@ -78,27 +79,34 @@ function sync(state: SessionState, between: readonly number[]): Stepped {
     ...others.map((author) => [last, author] as const),
   ];
   return {
-    state: { ...state, queue: live(state, queue), copy: last },
+    state: { ...state, queue: dropEmptyDirections(state, queue), focusedAuthor: last },
     events: [{ kind: 'sync', between }],
   };
 }
 
-/** Without the directions in which nothing is, and nothing will be, to be delivered. */
-function live(state: SessionState, queue: SessionState['queue']): SessionState['queue'] {
-  const seen = state.config.authors.map((_, author) => new Set(logOf(state, author)));
+/** Removes the directions that will have nothing to deliver when their turn comes. */
+function dropEmptyDirections(
+  state: SessionState,
+  queue: SessionState['queue'],
+): SessionState['queue'] {
+  const keysByAuthor = state.config.authors.map(
+    (_, author) => new Set(listOperationKeys(state, author)),
+  );
   return queue.filter(([from, to]) => {
-    const before = seen[to]!.size;
-    for (const id of seen[from]!) seen[to]!.add(id);
-    return seen[to]!.size > before;
+    const before = keysByAuthor[to]!.size;
+    for (const id of keysByAuthor[from]!) keysByAuthor[to]!.add(id);
+    return keysByAuthor[to]!.size > before;
   });
 }
 
-const logOf = (state: SessionState, author: number): readonly string[] =>
-  copyOf(state, 0, author).log.map(({ operation: { id } }) => `${id.replica}.${id.counter}`);
+const listOperationKeys = (state: SessionState, author: number): readonly string[] =>
+  getReplica(state, 0, author).log.map(({ operation: { id } }) => `${id.replica}.${id.counter}`);
 
-/** Who comes back gets what was missed, and gives what the others have missed. */
-function connect(state: SessionState, author: number, online: boolean): Stepped {
-  const others = state.online.flatMap((is, other) => (is && other !== author ? [other] : []));
+/** Sets an author's connection. Going online queues deliveries to and from all online authors. */
+function setOnline(state: SessionState, author: number, online: boolean): SessionStep {
+  const others = state.online.flatMap((isOnline, other) =>
+    isOnline && other !== author ? [other] : [],
+  );
   const directions = others.flatMap(
     (other) =>
       [
@@ -111,30 +119,30 @@ function connect(state: SessionState, author: number, online: boolean): Stepped 
       ...state,
       online: state.online.with(author, online),
       queue: online
-        ? live(state, directions)
+        ? dropEmptyDirections(state, directions)
         : state.queue.filter((pair) => !pair.includes(author)),
-      copy: author,
+      focusedAuthor: author,
     },
     events: [{ kind: online ? 'online' : 'offline', author }],
   };
 }
 
-/** The same keystrokes and deliveries, with other ids. */
-function reorder(state: SessionState, order: readonly number[]): Stepped {
+/** Replays all edits and deliveries with other replica IDs. */
+function replayWithOrder(state: SessionState, order: readonly number[]): SessionStep {
   const { config } = state;
   const detail = config.detail === 'edits' ? 'edits' : 'letters';
-  let again = begun({ ...config, detail }, order);
-  for (const action of state.history) again = perform(again, action).state;
+  let replayed = createInitialState({ ...config, detail }, order);
+  for (const action of state.history) replayed = applyAction(replayed, action).state;
   return {
     state: {
-      ...again,
+      ...replayed,
       config: state.config,
       online: state.online,
       queue: state.queue,
-      copy: state.copy,
-      moves: state.moves,
-      edits: state.edits,
-      undone: state.undone,
+      focusedAuthor: state.focusedAuthor,
+      scriptIndex: state.scriptIndex,
+      undoStack: state.undoStack,
+      redoStack: state.redoStack,
       history: state.history,
       merging: null,
     },
@@ -142,8 +150,8 @@ function reorder(state: SessionState, order: readonly number[]): Stepped {
   };
 }
 
-/** Counted are the actions of a story: not the steps of a merge, nor what a queue delivers. */
-function isMove(state: SessionState, action: SessionAction): boolean {
+/** Whether an action advances the script: merge beats and queued deliveries do not. */
+function isScriptAction(state: SessionState, action: SessionAction): boolean {
   if (action.type === 'next') return false;
   return action.type !== 'deliver' || action.which !== undefined || state.queue.length === 0;
 }
@@ -152,19 +160,19 @@ export const sessionEngine = defineEngine<SessionConfig, SessionState, SessionAc
   {
     actions: sessionActions,
     migrate,
-    init: (config) => begun(config, config.order),
-    enabled,
-    refusalReason: explain,
+    init: (config) => createInitialState(config, config.order),
+    enabled: listEnabledActions,
+    refusalReason: getRefusalReason,
     step(state, action) {
-      const done = perform(state, action);
-      return isMove(state, action)
-        ? { ...done, state: { ...done.state, moves: state.moves + 1 } }
+      const done = applyAction(state, action);
+      return isScriptAction(state, action)
+        ? { ...done, state: { ...done.state, scriptIndex: state.scriptIndex + 1 } }
         : done;
     },
-    caption,
-    describe,
+    caption: getCaption,
+    describe: describeAction,
     invariants: {
-      convergence: (state) => divergence(state),
+      convergence: (state) => checkConvergence(state),
     },
     markKinds: [
       { id: 'typed', label: 'a letter typed', tone: 'soft' },
@@ -175,17 +183,17 @@ export const sessionEngine = defineEngine<SessionConfig, SessionState, SessionAc
       { id: 'sent', label: 'all of it delivered', tone: 'ink' },
       { id: 'order', label: 'other ids', tone: 'ink' },
     ],
-    markKind: tickOf,
+    markKind: getMarkKind,
     stepSizes: [
       { id: 'comparison', label: 'Comparison' },
       { id: 'letter', label: 'Letter' },
       { id: 'delivery', label: 'Delivery' },
     ],
-    stepSize: grainOf,
+    stepSize: getStepSize,
   },
 );
 
-function tickOf(events: readonly SessionEvent[]): string | null {
+function getMarkKind(events: readonly SessionEvent[]): string | null {
   const kinds = new Set(events.map(({ kind }) => kind));
   if (kinds.has('order')) return 'order';
   if (kinds.has('delivered')) return 'sent';
@@ -198,7 +206,7 @@ function tickOf(events: readonly SessionEvent[]): string | null {
   return null;
 }
 
-function grainOf(events: readonly SessionEvent[]): number {
+function getStepSize(events: readonly SessionEvent[]): number {
   if (events.some(({ kind }) => ['delivered', 'order', 'online', 'offline'].includes(kind)))
     return 2;
   if (events.some((event) => event.kind === 'edit' && event.whole)) return 2;
@@ -206,19 +214,21 @@ function grainOf(events: readonly SessionEvent[]): number {
   return merge && !merge.settled ? 0 : 1;
 }
 
-const isSame = (one: Doc, other: Doc): boolean =>
+const isSameDoc = (one: Doc, other: Doc): boolean =>
   one.length === other.length &&
   one.every(
-    ({ id, deletions }, i) =>
-      sameId(id, other[i]!.id) && (deletions ?? 0) === (other[i]!.deletions ?? 0),
+    ({ id, deleteCount }, i) =>
+      isSameId(id, other[i]!.id) && (deleteCount ?? 0) === (other[i]!.deleteCount ?? 0),
   );
 
-/** Two copies that have seen the same operations and differ, in words. */
-function divergence({ networks, config, order }: SessionState): string | null {
+/** Returns a message if two replicas have equal version vectors and different documents. */
+function checkConvergence({ networks, config, order }: SessionState): string | null {
   for (const { algorithm, replicas } of networks) {
     for (const [r, one] of replicas.entries()) {
-      const other = replicas.findIndex((that, s) => s > r && `${that.seen}` === `${one.seen}`);
-      if (other < 0 || isSame(one.doc, replicas[other]!.doc)) continue;
+      const other = replicas.findIndex(
+        (that, s) => s > r && `${that.versionVector}` === `${one.versionVector}`,
+      );
+      if (other < 0 || isSameDoc(one.doc, replicas[other]!.doc)) continue;
       const names = [r, other].map((rank) => config.authors[order[rank]!]);
       return `${names.join(' and ')} have seen the same, and their texts differ in ${algorithm.title}.`;
     }

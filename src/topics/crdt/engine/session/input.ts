@@ -1,142 +1,161 @@
-import { graphemes } from '../script.ts';
-import type { Edit } from './editing.ts';
+import { splitGraphemes } from '../script.ts';
+import type { EditAction } from './editing.ts';
 import {
-  anchorIn,
-  copyOf,
-  elementBy,
-  idOf,
-  type Letters,
-  leftOf,
-  lettersOf,
-  refOf,
-  spansOf,
-} from './places.ts';
-import type { Anchor, Ref, SessionState } from './types.ts';
+  createAnchor,
+  findElement,
+  getReplica,
+  getVisibleElements,
+  idToRef,
+  refToId,
+  resolveAnchor,
+  toSpans,
+  type VisibleElements,
+} from './references.ts';
+import type { Anchor, OperationRef, SessionState } from './types.ts';
 
 /**
- * What an editor says of a key or a paste: a range of the text that its author sees, in code units,
- * and what comes in the place of it. Two texts are never compared for it, since of two equal letters
- * nobody could tell which one was typed.
+ * Keystroke or paste as a text field reports it: the range `from` to `to`, in code units, is
+ * replaced by `text`. A diff would not do, since it cannot tell which of two equal characters was
+ * typed.
  */
-export interface Input {
+export interface TextInput {
   readonly from: number;
   readonly to: number;
   readonly text: string;
 }
 
 /**
- * The edit that an input is, typed into the text of one of the algorithms; or into the letters that
- * are `shown`, where a text field could not follow what others have written in the meantime.
+ * Converts an input into an edit. Its offsets refer to `displayed`: by default the author's text in
+ * the algorithm at this index, or an older text if the field has not caught up with remote edits.
  */
-export function editOf(
+export function createEditAction(
   state: SessionState,
   algorithm: number,
   author: number,
-  { from, to, text }: Input,
-  shown = lettersOf(state, algorithm, author),
-): Edit {
-  const [first, last] = [letterAt(shown, from), letterAt(shown, to, true)];
-  const { doc } = copyOf(state, algorithm, author);
-  const removed = shown.slice(first, last).filter(({ id }) => !elementBy(doc, id)!.deleted);
-  const at = text === '' ? behind(state, shown[first - 1]) : anchorIn(state, shown, author, first);
-  const remove = spansOf(removed.map(({ id }) => refOf(state, id)));
+  { from, to, text }: TextInput,
+  displayed = getVisibleElements(state, algorithm, author),
+): EditAction {
+  const [first, last] = [offsetToIndex(displayed, from), offsetToIndex(displayed, to, true)];
+  const { doc } = getReplica(state, algorithm, author);
+  const removed = displayed.slice(first, last).filter(({ id }) => !findElement(doc, id)!.deleted);
+  const at =
+    text === ''
+      ? anchorAfter(state, displayed[first - 1])
+      : createAnchor(state, displayed, author, first);
+  const remove = toSpans(removed.map(({ id }) => idToRef(state, id)));
   return { type: 'edit', author, at, remove, text };
 }
 
-/** The same letters after an input that has just been done, and nothing else. */
+/**
+ * Returns `displayed` updated by the author's input that was just applied, without remote edits.
+ */
 export function withInput(
   state: SessionState,
   author: number,
-  shown: Letters,
-  { from, to, text }: Input,
-): Letters {
-  const typed = graphemes(text);
-  const refs = state.edits.findLast((edit) => edit.author === author)!.inserted;
-  const letters = typed.map((value, i) => ({
-    id: idOf(state, refs[refs.length - typed.length + i]!),
+  displayed: VisibleElements,
+  { from, to, text }: TextInput,
+): VisibleElements {
+  const typed = splitGraphemes(text);
+  const refs = state.undoStack.findLast((edit) => edit.author === author)!.inserted;
+  const elements = typed.map((value, i) => ({
+    id: refToId(state, refs[refs.length - typed.length + i]!),
     value,
   }));
   return [
-    ...shown.slice(0, letterAt(shown, from)),
-    ...letters,
-    ...shown.slice(letterAt(shown, to, true)),
+    ...displayed.slice(0, offsetToIndex(displayed, from)),
+    ...elements,
+    ...displayed.slice(offsetToIndex(displayed, to, true)),
   ];
 }
 
-/** The number of a letter, from a place in code units. A place within a letter is before it, or behind. */
-function letterAt(letters: Letters, place: number, whole = false): number {
+/** Converts an offset in code units into an element index, rounding within a grapheme. */
+function offsetToIndex(elements: VisibleElements, offset: number, roundUp = false): number {
   let [at, index] = [0, 0];
-  while (index < letters.length && at + (whole ? 1 : letters[index]!.value.length) <= place) {
-    at += letters[index]!.value.length;
+  while (index < elements.length && at + (roundUp ? 1 : elements[index]!.value.length) <= offset) {
+    at += elements[index]!.value.length;
     index += 1;
   }
   return index;
 }
 
-const behind = (state: SessionState, letter: Letters[number] | undefined): Anchor => ({
-  of: letter ? refOf(state, letter.id) : null,
+const anchorAfter = (
+  state: SessionState,
+  element: VisibleElements[number] | undefined,
+): Anchor => ({
+  of: element ? idToRef(state, element.id) : null,
   side: 'after',
 });
 
-/** What holds a caret, so that it stays with its letter when somebody else writes. */
-export function caretAt(
+/** Converts a caret's offset in code units into an anchor, which remote edits do not displace. */
+export function offsetToAnchor(
   state: SessionState,
   algorithm: number,
   author: number,
-  place: number,
-  shown = lettersOf(state, algorithm, author),
+  offset: number,
+  displayed = getVisibleElements(state, algorithm, author),
 ): Anchor {
-  return behind(state, shown[letterAt(shown, place) - 1]);
+  return anchorAfter(state, displayed[offsetToIndex(displayed, offset) - 1]);
 }
 
-/** Where a caret is by now, in code units of the text that an author sees. */
-export function placeOf(
+/** Returns an anchor's current offset in an author's text, in code units. */
+export function anchorToOffset(
   state: SessionState,
   algorithm: number,
   author: number,
   caret: Anchor,
 ): number {
-  const { doc } = copyOf(state, algorithm, author);
-  const left = leftOf(state, doc, caret);
+  const { doc } = getReplica(state, algorithm, author);
+  const left = resolveAnchor(state, doc, caret);
   if (!left) return 0;
-  let place = 0;
+  let offset = 0;
   for (const { id, value, deleted } of doc) {
-    if (!deleted) place += value.length;
+    if (!deleted) offset += value.length;
     if (id.replica === left.replica && id.counter === left.counter) break;
   }
-  return place;
+  return offset;
 }
 
-/** Letters that are taken back at once at most. */
-const BURST = 200;
+/** Size above which an edit, and so one undo step, stops growing. */
+const MAX_COALESCED_ELEMENTS = 200;
 
 /**
- * Two edits of an author as one, where the second goes on with the first: a word that grows, or
- * letters deleted one after another. `null` where it does not. `state` is that after the first.
+ * Combines two edits of an author if the second continues the first, by typing or by deleting;
+ * otherwise returns `null`. `state` is the state after the first.
  */
-export function joined(state: SessionState, first: Edit, next: Edit): Edit | null {
-  const last = state.edits.findLast(({ author }) => author === next.author);
-  if (first.author !== next.author || !last || last.inserted.length + last.removed.length > BURST) {
+export function coalesceEdits(
+  state: SessionState,
+  first: EditAction,
+  next: EditAction,
+): EditAction | null {
+  const last = state.undoStack.findLast(({ author }) => author === next.author);
+  if (
+    first.author !== next.author ||
+    !last ||
+    last.inserted.length + last.removed.length > MAX_COALESCED_ELEMENTS
+  ) {
     return null;
   }
   if (first.text === '' && next.text === '') {
     const removed = next.remove.at(-1);
-    const back = isRef(first.at.of, removed && [removed[0], removed[1] + removed[2] - 1]);
-    const on = isRef(first.at.of, next.at.of);
-    if (!back && !on) return null;
+    const isBackspace = isSameRef(
+      first.at.of,
+      removed && [removed[0], removed[1] + removed[2] - 1],
+    );
+    const isForwardDelete = isSameRef(first.at.of, next.at.of);
+    if (!isBackspace && !isForwardDelete) return null;
     return { ...next, remove: [...first.remove, ...next.remove] };
   }
-  const typedOn =
+  const continuesTyping =
     first.text !== '' &&
     !first.text.endsWith('\n') &&
     next.remove.length === 0 &&
     next.at.side === 'after' &&
-    isRef(next.at.of, last.inserted.at(-1));
-  if (!typedOn) return null;
+    isSameRef(next.at.of, last.inserted.at(-1));
+  if (!continuesTyping) return null;
   const text = first.text + next.text;
-  // What came first stays a letter of its own, as the others may have it already.
-  return graphemes(text).length > last.inserted.length ? { ...first, text } : null;
+  // A grapheme is never extended, since other replicas may have it already.
+  return splitGraphemes(text).length > last.inserted.length ? { ...first, text } : null;
 }
 
-const isRef = (one: Ref | null, other: Ref | null | undefined): boolean =>
+const isSameRef = (one: OperationRef | null, other: OperationRef | null | undefined): boolean =>
   other !== undefined && `${one}` === `${other}`;

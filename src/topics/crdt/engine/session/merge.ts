@@ -1,64 +1,65 @@
-import type { Algorithm, Doc, Element, Insert, Step } from '../algorithm.ts';
-import { elementOf, indexOf, keyOf, sameId } from '../algorithm.ts';
-import type { Detail, Part } from './types.ts';
+import type { Algorithm, Doc, Insert, InsertStep, ListElement } from '../algorithm.ts';
+import { createElement, getElementIndex, isSameId, toKey } from '../algorithm.ts';
+import type { AlgorithmMerge, Detail } from './types.ts';
 
-/** What is being merged, as one algorithm does it. `placed` are the author’s own steps before it. */
-export function partOf(
+/** Records how one algorithm integrates an insertion. Only local ones have `placementSteps`. */
+export function createAlgorithmMerge(
   algorithm: Algorithm,
   before: Doc,
   insert: Insert,
   detail: Detail,
-  placed: readonly Step[] = [],
-): Part {
-  const found: readonly Step[] =
-    placed.length > 0
-      ? placed
+  placementSteps: readonly InsertStep[] = [],
+): AlgorithmMerge {
+  const originSteps: readonly InsertStep[] =
+    placementSteps.length > 0
+      ? placementSteps
       : [
           { kind: 'left-origin', id: insert.leftOrigin },
           { kind: 'right-origin', id: insert.rightOrigin },
         ];
-  const steps = [...found, ...algorithm.integrate(before, insert).steps];
-  return { before, steps, beats: beatsOf(steps, detail) };
+  const steps = [...originSteps, ...algorithm.integrate(before, insert).steps];
+  return { before, steps, beats: selectBeats(steps, detail) };
 }
 
-/** The steps that get a frame. What settles a letter is in the last one. */
-function beatsOf(steps: readonly Step[], detail: Detail): readonly number[] {
+/** Returns the indexes of the steps that get a frame. By the last one the element is placed. */
+function selectBeats(steps: readonly InsertStep[], detail: Detail): readonly number[] {
   if (detail === 'steps') return [...steps.keys()];
   const settle = steps.findIndex(({ kind }) => kind === 'settle');
   if (detail === 'letters') return [settle];
   const compared = [...steps.keys()].filter((i) => steps[i]!.kind === 'compare');
   const last = steps[compared.at(-1) ?? -1];
-  // A comparison that says “before” is where the letter goes, so it has no frame of its own.
+  // An outcome of `before` already places the element, so `settle` gets no frame.
   return last?.kind === 'compare' && last.outcome === 'before' ? compared : [...compared, settle];
 }
 
-/** The step that a part shows at a beat; it waits at its last one for the others. */
-export function stepAt({ steps, beats }: Part, beat: number): Step {
+/** Returns the step displayed at a beat; the last one while other algorithms are still merging. */
+export function getStepAtBeat({ steps, beats }: AlgorithmMerge, beat: number): InsertStep {
   return steps[beats[Math.min(beat, beats.length - 1)]!]!;
 }
 
-export const isSettled = ({ beats, steps }: Part, beat: number): boolean =>
+/** Whether the new element has its final position at this beat. */
+export const isSettled = ({ beats, steps }: AlgorithmMerge, beat: number): boolean =>
   beat >= beats.length - 1 ||
   ['settle', 'traverse'].includes(steps[beats[Math.min(beat, beats.length - 1)]!]!.kind);
 
 /**
- * The document with the letter where the comparisons have brought it by now: before
- * the one it is compared with. Until the first one it is nowhere, and this is `null`.
+ * Returns the document with the new element before the one that it is compared with at this beat;
+ * `null` if the step is not a comparison.
  */
-export function inFlight(part: Part, insert: Insert, beat: number): Doc | null {
-  const step = stepAt(part, beat);
+export function getProvisionalDoc(merge: AlgorithmMerge, insert: Insert, beat: number): Doc | null {
+  const step = getStepAtBeat(merge, beat);
   if (step.kind !== 'compare') return null;
-  const { before } = part;
-  const at = startOf(before, before[indexOf(before, step.with)]!);
-  return before.toSpliced(at, 0, elementOf(insert));
+  const { before } = merge;
+  const at = findSubtreeStart(before, before[getElementIndex(before, step.with)]!);
+  return before.toSpliced(at, 0, createElement(insert));
 }
 
-/** Where an element’s subtree begins: at the leftmost of its left children, or at itself. */
-function startOf(doc: Doc, element: Element): number {
+/** Returns the list index of the leftmost element of a subtree. */
+function findSubtreeStart(doc: Doc, element: ListElement): number {
   let first = element;
   for (;;) {
-    const left = doc.find(({ parent, side }) => side === 'left' && sameId(parent, first.id));
-    if (!left) return doc.findIndex(({ id }) => keyOf(id) === keyOf(first.id));
+    const left = doc.find(({ parent, side }) => side === 'left' && isSameId(parent, first.id));
+    if (!left) return doc.findIndex(({ id }) => toKey(id) === toKey(first.id));
     first = left;
   }
 }

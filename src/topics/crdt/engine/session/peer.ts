@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import { nonNegativeInteger } from '../../../../lab/action.ts';
-import { type Entry, entrySchema, type Feed, withNext } from './shared.ts';
+import { type AuthorLog, appendEntry, entrySchema, type LogEntry } from './author-log.ts';
 import type { SessionState } from './types.ts';
 
-const message = v.variant('type', [
-  /** The wish to be told everything. */
+const messageSchema = v.variant('type', [
+  /** Request for all logs. */
   v.strictObject({ type: v.literal('ask') }),
-  /** All feeds together, since what one says can be about another. */
+  /** All logs at once, since entries of one can refer to another. */
   v.strictObject({
     type: v.literal('all'),
     feeds: v.array(v.strictObject({ keys: nonNegativeInteger, entries: v.array(entrySchema) })),
   }),
-  /** One change: a new entry of a feed, or its last one as it is by now. */
+  /** One change of a log, to revision `keys`: the entry at index `at` is new or extended. */
   v.strictObject({
     type: v.literal('key'),
     author: nonNegativeInteger,
@@ -21,90 +21,90 @@ const message = v.variant('type', [
   }),
 ]);
 
-interface Place {
-  /** Whose keys are pressed here. */
+interface PeerHost {
+  /** Index of the local author. */
   readonly author: number;
-  /** With all that is known here. */
-  state(): SessionState;
-  /** Throws where something may not be done, and then nothing changes. */
-  show(feeds: readonly Feed[]): void;
+  /** Returns the session state with all logs applied. */
+  getState(): SessionState;
+  /** Rebuilds the session from the logs. Throws, without any change, if an action is illegal. */
+  applyLogs(feeds: readonly AuthorLog[]): void;
   send(message: unknown): void;
 }
 
 /**
- * One place where a text is written, and what it tells the other. Messages may be lost, as long as
- * those that arrive keep their order: who has missed one asks for everything.
+ * Replicates author logs between this tab or device and another. Messages may be lost but not
+ * reordered: a peer that detects a gap requests all logs.
  */
 export class Peer {
-  readonly #place: Place;
-  #feeds: readonly Feed[];
+  readonly #host: PeerHost;
+  #logs: readonly AuthorLog[];
   #online = true;
 
-  constructor(place: Place) {
-    this.#place = place;
-    this.#feeds = place.state().config.authors.map(() => ({ keys: 0, entries: [] }));
+  constructor(host: PeerHost) {
+    this.#host = host;
+    this.#logs = host.getState().config.authors.map(() => ({ keys: 0, entries: [] }));
   }
 
-  #set(feeds: readonly Feed[]): void {
-    this.#place.show(feeds);
-    this.#feeds = feeds;
+  #setLogs(feeds: readonly AuthorLog[]): void {
+    this.#host.applyLogs(feeds);
+    this.#logs = feeds;
   }
 
-  /** Everything that is known here, as a message. */
-  get all() {
-    return { type: 'all', feeds: this.#feeds } as const;
+  /** Message with all logs. */
+  get snapshot() {
+    return { type: 'all', feeds: this.#logs } as const;
   }
 
-  /** `on` without a pause since the last. */
-  write(action: Entry['action'], on = false): void {
+  /** Logs and sends a local action. With `coalesce` it may extend the previous entry. */
+  write(action: LogEntry['action'], coalesce = false): void {
     const { author } = action;
-    const feed = withNext(this.#place.state(), this.#feeds, action, on);
-    this.#set(this.#feeds.with(author, feed));
-    const { keys, entries } = feed;
+    const log = appendEntry(this.#host.getState(), this.#logs, action, coalesce);
+    this.#setLogs(this.#logs.with(author, log));
+    const { keys, entries } = log;
     const at = entries.length - 1;
-    if (this.#online) this.#place.send({ type: 'key', author, keys, at, entry: entries[at] });
+    if (this.#online) this.#host.send({ type: 'key', author, keys, at, entry: entries[at] });
   }
 
-  /** Gives and asks for everything, as at the start and after a connection was lost. */
-  meet(): void {
+  /** Sends and requests all logs, at the start and after a reconnection. */
+  resync(): void {
     if (!this.#online) return;
-    this.#place.send(this.all);
-    this.#place.send({ type: 'ask' });
+    this.#host.send(this.snapshot);
+    this.#host.send({ type: 'ask' });
   }
 
-  /** Its switch. Who comes back is online for the others as soon as one of them is heard. */
-  connect(online: boolean): void {
-    const { author } = this.#place;
-    if (!online && this.#place.state().online[author])
+  /** Sets the online switch. A return is logged only once the other peer's data has arrived. */
+  setOnline(online: boolean): void {
+    const { author } = this.#host;
+    if (!online && this.#host.getState().online[author])
       this.write({ type: 'online', author, online });
     this.#online = online;
-    this.meet();
+    this.resync();
   }
 
-  /** Throws where somebody has sent what is no message, or may not be done. */
-  hear(said: unknown): void {
+  /** Handles a message. Throws if it is malformed or contains an illegal action. */
+  receive(data: unknown): void {
     if (!this.#online) return;
-    const heard = v.parse(message, said);
-    if (heard.type === 'ask') this.#place.send(this.all);
-    if (heard.type === 'all') this.#takeAll(heard.feeds);
-    if (heard.type === 'key') {
-      const { author, keys, at, entry } = heard;
-      const known = this.#feeds[author];
-      if (!known) throw new RangeError(`There is no author ${author} here.`);
-      const feed: Feed = { keys, entries: [...known.entries.slice(0, at), entry] };
-      if (keys === known.keys + 1) this.#set(this.#feeds.with(author, feed));
-      else if (keys > known.keys) this.#place.send({ type: 'ask' });
+    const message = v.parse(messageSchema, data);
+    if (message.type === 'ask') this.#host.send(this.snapshot);
+    if (message.type === 'all') this.#adoptNewerLogs(message.feeds);
+    if (message.type === 'key') {
+      const { author, keys, at, entry } = message;
+      const localLog = this.#logs[author];
+      if (!localLog) throw new RangeError(`There is no author ${author} here.`);
+      const log: AuthorLog = { keys, entries: [...localLog.entries.slice(0, at), entry] };
+      if (keys === localLog.keys + 1) this.#setLogs(this.#logs.with(author, log));
+      else if (keys > localLog.keys) this.#host.send({ type: 'ask' });
     }
-    const { author } = this.#place;
-    if (heard.type !== 'ask' && !this.#place.state().online[author])
+    const { author } = this.#host;
+    if (message.type !== 'ask' && !this.#host.getState().online[author])
       this.write({ type: 'online', author, online: true });
   }
 
-  #takeAll(feeds: readonly Feed[]): void {
-    const newer = this.#feeds.map((known, author) => {
-      const feed = feeds[author];
-      return feed && feed.keys > known.keys ? feed : known;
+  #adoptNewerLogs(feeds: readonly AuthorLog[]): void {
+    const newer = this.#logs.map((localLog, author) => {
+      const log = feeds[author];
+      return log && log.keys > localLog.keys ? log : localLog;
     });
-    if (newer.some((feed, author) => feed !== this.#feeds[author])) this.#set(newer);
+    if (newer.some((log, author) => log !== this.#logs[author])) this.#setLogs(newer);
   }
 }

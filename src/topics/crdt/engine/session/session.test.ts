@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { findViolation, type Scenario } from '../../../../lab/engine.ts';
 import { computeFrames, createMainRun, type Run } from '../../../../lab/timeline.ts';
-import { textOf, visible } from '../algorithm.ts';
+import { getText, listVisible } from '../algorithm.ts';
 import type { Script } from '../script.ts';
 import { PRESETS } from '../testing/presets.ts';
-import { begun, sessionEngine } from './engine.ts';
-import { copyOf, pending } from './places.ts';
-import { courseOf } from './story.ts';
+import { createInitialState, sessionEngine } from './engine.ts';
+import { getReplica, listUndelivered } from './references.ts';
+import { createScriptCourse } from './script-course.ts';
 import type {
   AlgorithmId,
   Detail,
@@ -16,12 +16,12 @@ import type {
   SessionState,
 } from './types.ts';
 
-const ALL: readonly AlgorithmId[] = ['causal-tree', 'rga', 'yata', 'fugue', 'fugue-max'];
+const ALGORITHM_IDS: readonly AlgorithmId[] = ['causal-tree', 'rga', 'yata', 'fugue', 'fugue-max'];
 
-function storyOf(
+function createScenario(
   script: Script,
   detail: Detail,
-  algorithms = ALL,
+  algorithms = ALGORITHM_IDS,
 ): Scenario<SessionConfig, SessionState, SessionAction, SessionEvent> {
   const authors = script.replicas;
   return {
@@ -37,7 +37,7 @@ function storyOf(
       featured: algorithms.length,
     },
     seed: 1,
-    course: courseOf(script),
+    course: createScriptCourse(script),
     maxFrames: 2000,
     labels: {},
     figures: [],
@@ -45,22 +45,22 @@ function storyOf(
   };
 }
 
-function played(script: Script, detail: Detail, algorithms = ALL) {
-  const story = storyOf(script, detail, algorithms);
-  return computeFrames(story, createMainRun(story) as Run<SessionAction>);
+function playScript(script: Script, detail: Detail, algorithms = ALGORITHM_IDS) {
+  const scenario = createScenario(script, detail, algorithms);
+  return computeFrames(scenario, createMainRun(scenario) as Run<SessionAction>);
 }
 
-const textsIn = (state: SessionState, author: number) =>
-  state.networks.map((_, i) => textOf(copyOf(state, i, author).doc));
+const getTexts = (state: SessionState, author: number) =>
+  state.networks.map((_, i) => getText(getReplica(state, i, author).doc));
 
 describe.each(PRESETS.map((preset) => [preset.id, preset] as const))('%s', (_, preset) => {
   const { texts, script } = preset;
   test.each(['letters', 'comparisons', 'steps'] as const)('ends as it should, by %s', (detail) => {
-    const frames = played(script, detail);
+    const frames = playScript(script, detail);
     const { state } = frames.at(-1)!;
     const ct = texts['causal-tree'];
-    const ought = [ct, ct, texts.yata, texts.fugue, texts['fugue-max']];
-    for (const author of script.replicas.keys()) expect(textsIn(state, author)).toEqual(ought);
+    const expected = [ct, ct, texts.yata, texts.fugue, texts['fugue-max']];
+    for (const author of script.replicas.keys()) expect(getTexts(state, author)).toEqual(expected);
     for (const frame of frames) {
       expect(findViolation(sessionEngine, frame.state)).toBeNull();
       expect(sessionEngine.caption(frame.state, frame.events)).not.toMatch(/undefined|null|“”/);
@@ -72,10 +72,12 @@ const backward = PRESETS.find(({ id }) => id === 'backward')!.script;
 
 test('each comparison of the causal tree has a frame of its own', () => {
   const steps = [...backward.steps.slice(0, -2), { sync: ['Ben', 'Ada'] as const }];
-  const frames = played({ ...backward, steps }, 'comparisons', ['causal-tree', 'fugue']);
+  const frames = playScript({ ...backward, steps }, 'comparisons', ['causal-tree', 'fugue']);
   const compared = frames.filter((f) => f.events.some(({ kind }) => kind === 'merge'));
   const toAda = compared.filter((f) => f.state.merging!.to === 0);
-  const beats = toAda.flatMap((f) => f.state.merging!.parts[0]!.beats[f.state.merging!.at] ?? []);
+  const beats = toAda.flatMap(
+    (f) => f.state.merging!.algorithmMerges[0]!.beats[f.state.merging!.beat] ?? [],
+  );
   expect(beats.length).toBe(toAda.length);
   const captions = toAda.map((f) => sessionEngine.caption(f.state, f.events));
   expect(captions.at(-1)).toBe(
@@ -84,10 +86,10 @@ test('each comparison of the causal tree has a frame of its own', () => {
   );
 });
 
-test('other ids give what the same story gives with them from the start', () => {
-  const { state } = played(backward, 'comparisons').at(-1)!;
+test('reordering IDs equals a run with that order from the start', () => {
+  const { state } = playScript(backward, 'comparisons').at(-1)!;
   const swapped = sessionEngine.step(state, { type: 'order', order: [1, 0] }).state;
-  expect(textsIn(swapped, 0)).toEqual([
+  expect(getTexts(swapped, 0)).toEqual([
     'bcraekaeds',
     'bcraekaeds',
     'cakesbread',
@@ -99,8 +101,8 @@ test('other ids give what the same story gives with them from the start', () => 
 });
 
 test('after an interleaved merge a letter is anchored by element and side', () => {
-  let { state } = played(backward, 'letters').at(-1)!;
-  const d = copyOf(state, 0, 0).doc.find(({ value }) => value === 'd')!;
+  let { state } = playScript(backward, 'letters').at(-1)!;
+  const d = getReplica(state, 0, 0).doc.find(({ value }) => value === 'd')!;
   state = sessionEngine.step(state, {
     type: 'edit',
     author: 0,
@@ -108,7 +110,7 @@ test('after an interleaved merge a letter is anchored by element and side', () =
     remove: [],
     text: '!',
   }).state;
-  expect(textsIn(state, 0)).toEqual([
+  expect(getTexts(state, 0)).toEqual([
     'cbarkeeasd!',
     'cbarkeeasd!',
     'bread!cakes',
@@ -120,11 +122,11 @@ test('after an interleaved merge a letter is anchored by element and side', () =
 const config: SessionConfig = {
   authors: ['Ada', 'Ben'],
   order: [0, 1],
-  algorithms: ALL,
+  algorithms: ALGORITHM_IDS,
   detail: 'letters',
   featured: 2,
 };
-const typed = (author: number, text: string): SessionAction => ({
+const appendAction = (author: number, text: string): SessionAction => ({
   type: 'edit',
   author,
   at: { of: null, side: 'before' },
@@ -132,82 +134,88 @@ const typed = (author: number, text: string): SessionAction => ({
   text,
 });
 
-function done(actions: readonly SessionAction[], from = begun(config, config.order)) {
+function applyActions(
+  actions: readonly SessionAction[],
+  from = createInitialState(config, config.order),
+) {
   return actions.reduce((state, action) => sessionEngine.step(state, action).state, from);
 }
 
 test('an operation that comes early waits, and one that comes twice changes nothing', () => {
-  const state = done([typed(0, 'a'), typed(0, 'b')]);
+  const state = applyActions([appendAction(0, 'a'), appendAction(0, 'b')]);
   const early = sessionEngine.step(state, { type: 'deliver', from: 0, to: 1, which: [0, 2] });
   expect(early.events[0]!.kind).toBe('early');
-  expect(textsIn(early.state, 1)).toEqual(['', '', '', '', '']);
+  expect(getTexts(early.state, 1)).toEqual(['', '', '', '', '']);
   const both = sessionEngine.step(early.state, { type: 'deliver', from: 0, to: 1 });
-  expect(textsIn(both.state, 1)).toEqual(['ab', 'ab', 'ab', 'ab', 'ab']);
+  expect(getTexts(both.state, 1)).toEqual(['ab', 'ab', 'ab', 'ab', 'ab']);
   const twice = sessionEngine.step(both.state, { type: 'deliver', from: 0, to: 1, which: [0, 1] });
   expect(twice.events[0]!.kind).toBe('duplicate');
   expect(twice.state.networks).toEqual(both.state.networks);
 });
 
-test('a selection is typed over, and undo brings back the letters that it was', () => {
-  const state = done([
-    typed(0, 'cat'),
+test('undo of a replacement restores the original elements', () => {
+  const state = applyActions([
+    appendAction(0, 'cat'),
     { type: 'edit', author: 0, at: { of: [0, 1], side: 'before' }, remove: [[0, 1, 1]], text: 'b' },
   ]);
-  expect(textsIn(state, 0)).toEqual(ALL.map(() => 'bat'));
-  const undone = done([{ type: 'undo', author: 0 }], state);
-  expect(textsIn(undone, 0)).toEqual(ALL.map(() => 'cat'));
-  expect(visible(copyOf(undone, 0, 0).doc).map(({ id }) => id.counter)).toEqual([1, 2, 3]);
-  const nothing = done([{ type: 'undo', author: 0 }], undone);
-  expect(textsIn(nothing, 0)).toEqual(ALL.map(() => ''));
+  expect(getTexts(state, 0)).toEqual(ALGORITHM_IDS.map(() => 'bat'));
+  const undone = applyActions([{ type: 'undo', author: 0 }], state);
+  expect(getTexts(undone, 0)).toEqual(ALGORITHM_IDS.map(() => 'cat'));
+  expect(listVisible(getReplica(undone, 0, 0).doc).map(({ id }) => id.counter)).toEqual([1, 2, 3]);
+  const nothing = applyActions([{ type: 'undo', author: 0 }], undone);
+  expect(getTexts(nothing, 0)).toEqual(ALGORITHM_IDS.map(() => ''));
 });
 
 test('an emoji stays whole', () => {
-  const state = done([typed(0, '👩‍👩‍👧é')]);
-  expect(copyOf(state, 3, 0).doc.map(({ value }) => value)).toEqual(['👩‍👩‍👧', 'é']);
+  const state = applyActions([appendAction(0, '👩‍👩‍👧é')]);
+  expect(getReplica(state, 3, 0).doc.map(({ value }) => value)).toEqual(['👩‍👩‍👧', 'é']);
 });
 
-test('what is typed online is on its way to all who are', () => {
+test('an online author’s edit is queued for all other online authors', () => {
   const online = {
     ...config,
     authors: ['Ada', 'Ben', 'Cleo'],
     order: [0, 1, 2],
     online: [true, true, false],
   };
-  const state = done([typed(0, 'hi')], begun(online, online.order));
+  const state = applyActions([appendAction(0, 'hi')], createInitialState(online, online.order));
   expect(state.queue).toEqual([[0, 1]]);
-  const course = courseOf({ replicas: online.authors, steps: [] });
+  const course = createScriptCourse({ replicas: online.authors, steps: [] });
   const next = course(state, { hasDeviated: true });
   expect(next).toEqual({ type: 'deliver', from: 0, to: 1 });
 });
 
-test('refuses in words', () => {
-  const state = done([typed(0, 'a')]);
+test('illegal actions are refused with a reason', () => {
+  const state = applyActions([appendAction(0, 'a')]);
   const refusals: readonly (readonly [SessionAction, RegExp])[] = [
     [{ type: 'send', from: 1, to: 0 }, /Ada has everything that Ben has/],
     [{ type: 'next' }, /No letter is being merged/],
     [{ type: 'undo', author: 1 }, /Ben has nothing to take back/],
-    [typed(7, 'a'), /no author 7/],
+    [appendAction(7, 'a'), /no author 7/],
     [{ type: 'order', order: [0, 0] }, /each author once/],
-    [{ ...typed(1, 'x'), at: { of: [0, 1], side: 'after' } } as SessionAction, /does not have/],
+    [
+      { ...appendAction(1, 'x'), at: { of: [0, 1], side: 'after' } } as SessionAction,
+      /does not have/,
+    ],
     [{ type: 'deliver', from: 0, to: 1, which: [0, 9] }, /no operation 9/],
-    [typed(0, 'x'.repeat(20_000)), /can have 20000 letters/],
+    [appendAction(0, 'x'.repeat(20_000)), /can have 20000 letters/],
   ];
-  for (const [action, words] of refusals) {
-    expect(sessionEngine.refusalReason(state, action)).toMatch(words);
-    expect(() => sessionEngine.step(state, action)).toThrow(words);
+  for (const [action, pattern] of refusals) {
+    expect(sessionEngine.refusalReason(state, action)).toMatch(pattern);
+    expect(() => sessionEngine.step(state, action)).toThrow(pattern);
   }
 });
 
 test('everything on the menu is legal, in random sessions, and all copies agree in the end', () => {
   for (let seed = 1; seed <= 60; seed += 1) {
-    let state = begun({ ...config, detail: 'steps' }, [1, 0]);
+    let state = createInitialState({ ...config, detail: 'steps' }, [1, 0]);
     let random = seed * 7919;
     const draw = (n: number) => {
       random = (random * 48271) % 2147483647;
       return random % n;
     };
     for (let i = 0; i < 40; i += 1) {
-      const menu = [...sessionEngine.enabled(state), typed(draw(2), 'xyz'[draw(3)]!)];
+      const menu = [...sessionEngine.enabled(state), appendAction(draw(2), 'xyz'[draw(3)]!)];
       for (const action of menu) {
         expect(sessionEngine.refusalReason(state, action), `seed ${seed}`).toBeNull();
         expect(sessionEngine.describe(state, action)).not.toMatch(/undefined/);
@@ -221,10 +229,10 @@ test('everything on the menu is legal, in random sessions, and all copies agree 
       [0, 1],
       [1, 0],
     ] as const) {
-      while (pending(state, from, to).length > 0)
-        state = done([{ type: 'deliver', from, to }], state);
+      while (listUndelivered(state, from, to).length > 0)
+        state = applyActions([{ type: 'deliver', from, to }], state);
     }
-    expect(textsIn(state, 0), `seed ${seed}`).toEqual(textsIn(state, 1));
+    expect(getTexts(state, 0), `seed ${seed}`).toEqual(getTexts(state, 1));
     expect(findViolation(sessionEngine, state)).toBeNull();
   }
 });

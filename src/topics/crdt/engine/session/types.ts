@@ -1,131 +1,135 @@
 import * as v from 'valibot';
 import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Doc, Id, Step } from '../algorithm.ts';
+import type { Doc, Id, InsertStep } from '../algorithm.ts';
 import type { Network } from '../replica.ts';
 
 /** The algorithms by the names they have in links and scenarios. */
 export type AlgorithmId = 'causal-tree' | 'rga' | 'yata' | 'yata-list' | 'fugue' | 'fugue-max';
 
 /**
- * How finely is shown what is delivered: all of a direction at once, as people see it who write;
- * letter by letter; or with every comparison, or every step, of each letter.
+ * Granularity of a delivery's frames: one for all operations, as in a real editor; or one per
+ * character, per comparison, or per step of an insertion.
  */
 export type Detail = 'edits' | 'letters' | 'comparisons' | 'steps';
 
 export interface SessionConfig {
-  /** By place; an author keeps place and name, whatever the ids are. */
+  /** Names by author index, which is independent of the replica IDs. */
   readonly authors: readonly string[];
-  /** Places in the order of their ids, the lowest first. */
+  /** Author indexes by ascending replica ID. */
   readonly order: readonly number[];
-  /** Fed the same keystrokes, side by side. */
+  /** Algorithms that run side by side on the same edits. */
   readonly algorithms: readonly AlgorithmId[];
   readonly detail: Detail;
-  /** How many of the algorithms the frames follow, and the captions speak of: the first ones. */
+  /** Number of leading `algorithms` whose merge steps get frames and captions. */
   readonly featured: number;
-  /** Who is connected at the start; what they type reaches the others by itself. */
+  /**
+   * Initial connection of each author; by default all are offline. Online edits are delivered
+   * automatically.
+   */
   readonly online?: readonly boolean[];
 }
 
-/** An operation by its author’s place and count, which no order of ids changes. */
-export type Ref = readonly [author: number, counter: number];
+/** Reference to an operation by author index, which stays valid when replica IDs are reordered. */
+export type OperationRef = readonly [author: number, counter: number];
 
-/** So many operations of an author, from one on. */
-export type Span = readonly [author: number, first: number, count: number];
+/** Consecutive operations of one author. */
+export type OperationSpan = readonly [author: number, first: number, count: number];
 
 /**
- * Where to type: behind an element or before it. An index would mean another place
- * in each algorithm once one of them has interleaved something.
+ * Position after or before an element. An index would mean another position in each algorithm once
+ * one of them has interleaved insertions.
  */
 export interface Anchor {
-  /** `null` is the start of the text for `after`, and its end for `before`. */
-  readonly of: Ref | null;
+  /** Reference element. `null` is the start of the text for `after`, and its end for `before`. */
+  readonly of: OperationRef | null;
   readonly side: 'after' | 'before';
 }
 
-/** Letters in one copy at most, tombstones among them: some ten pages. */
-export const MOST_LETTERS = 20_000;
+/** Maximum number of elements in a replica, tombstones included: some ten pages. */
+export const MAX_ELEMENTS = 20_000;
 
 const author = v.pipe(nonNegativeInteger, v.maxValue(9));
 const authors = v.pipe(v.array(author), v.maxLength(10));
 const count = v.pipe(nonNegativeInteger, v.minValue(1));
 const ref = v.strictTuple([author, count]);
-const span = v.strictTuple([author, count, v.pipe(count, v.maxValue(MOST_LETTERS))]);
+const span = v.strictTuple([author, count, v.pipe(count, v.maxValue(MAX_ELEMENTS))]);
 
 export const sessionActions = v.variant('type', [
   /** One keystroke, a paste, or a selection that is typed over. */
   actionSchema('edit', {
     author,
     at: v.strictObject({ of: v.nullable(ref), side: v.picklist(['after', 'before']) }),
-    remove: v.pipe(v.array(span), v.maxLength(MOST_LETTERS)),
-    // Counted in letters by the engine: an emoji is many code units.
-    text: v.pipe(v.string(), v.maxLength(MOST_LETTERS * 12)),
+    remove: v.pipe(v.array(span), v.maxLength(MAX_ELEMENTS)),
+    // The engine enforces the limit in graphemes; an emoji is many code units.
+    text: v.pipe(v.string(), v.maxLength(MAX_ELEMENTS * 12)),
   }),
-  /** Takes the author’s last edit back, or does again what was taken back last. */
+  /** Undo and redo affect only this author’s edits. */
   actionSchema('undo', { author }),
   actionSchema('redo', { author }),
   actionSchema('online', { author, online: v.boolean() }),
-  /** Everything that one has and another has not, one way; letter by letter. */
+  /** Queues the delivery of all operations that `from` has and `to` lacks. */
   actionSchema('send', { from: author, to: author }),
-  /** Both ways, or all to the last one and back. */
+  /** Queues deliveries from all listed authors to the last one and back. */
   actionSchema('sync', { between: authors }),
   /**
-   * One operation: the next one, or one that is named, early or a second time too. Where `edits` are
-   * shown it is all that is missing, or all as far as the one that is named.
+   * Delivers the next operation, or `which`, even early or as a duplicate. At the `edits` detail it
+   * delivers all missing operations, or those up to `which`.
    */
   actionSchema('deliver', { from: author, to: author, which: v.exactOptional(ref) }),
-  /** Other ids: everything that was done is done again with them. */
+  /** Replays the session with another order of replica IDs. */
   actionSchema('order', { order: authors }),
   /** The next step of the merge that is going on. */
   actionSchema('next'),
 ]);
 export type SessionAction = ActionOf<typeof sessionActions>;
 
-/** A letter being merged into one algorithm’s document. */
-export interface Part {
+/** Integration of one insertion by one algorithm: the document before it, and its steps. */
+export interface AlgorithmMerge {
   readonly before: Doc;
-  readonly steps: readonly Step[];
-  /** Those of the steps that get a frame, by index. Never empty. */
+  readonly steps: readonly InsertStep[];
+  /** Indexes of the steps that get a frame (a beat). Never empty. */
   readonly beats: readonly number[];
 }
 
-export interface Merging {
+/** Insertion (`id`, `value`) being integrated frame by frame into author `to`'s replicas. */
+export interface MergeProgress {
   readonly from: number;
   readonly to: number;
   readonly id: Id;
   readonly value: string;
-  /** One for each algorithm. */
-  readonly parts: readonly Part[];
-  /** Beats until the longest part is done. */
-  readonly of: number;
-  readonly at: number;
+  readonly algorithmMerges: readonly AlgorithmMerge[];
+  /** Number of frames until the slowest featured algorithm is done; `beat` counts them from 0. */
+  readonly beatCount: number;
+  readonly beat: number;
 }
 
-/** An edit as it was done: its letters go and come back, and are the same letters. */
-export interface Edited {
+/** Elements that one edit inserted and deleted. */
+export interface UndoEntry {
   readonly author: number;
-  readonly inserted: readonly Ref[];
-  readonly removed: readonly Ref[];
+  readonly inserted: readonly OperationRef[];
+  readonly removed: readonly OperationRef[];
 }
 
 export interface SessionState {
   readonly config: SessionConfig;
+  /** Author indexes by ascending replica ID. */
   readonly order: readonly number[];
-  /** One for each algorithm. A replica’s number is its author’s rank among the ids. */
+  /** One network per algorithm. A replica’s index is its author’s position in `order`. */
   readonly networks: readonly Network[];
   readonly online: readonly boolean[];
-  /** Directions in which everything is still to be delivered. */
+  /** Pairs of authors between which all missing operations are still to be delivered. */
   readonly queue: readonly (readonly [from: number, to: number])[];
-  /** The letter that this frame merges; `null` where it merges none. */
-  readonly merging: Merging | null;
-  /** Whose copy the frame is about. */
-  readonly copy: number;
-  /** Actions but `next` and the deliveries of a queue. */
-  readonly moves: number;
-  /** By author: edits that can still be taken back, the last one last. */
-  readonly edits: readonly Edited[];
-  /** Edits that were taken back, the last one last. An author who types anew lets go of them. */
-  readonly undone: readonly Edited[];
-  /** What has been done, in the fewest actions, for other ids. */
+  /** Insertion that this frame integrates, or `null`. */
+  readonly merging: MergeProgress | null;
+  /** Index of the author whose replica the frame displays. */
+  readonly focusedAuthor: number;
+  /** Number of actions so far, excluding `next` and queued deliveries. */
+  readonly scriptIndex: number;
+  /** Undoable edits of all authors, oldest first. */
+  readonly undoStack: readonly UndoEntry[];
+  /** Undone edits of all authors, oldest first. A new edit clears its author's entries. */
+  readonly redoStack: readonly UndoEntry[];
+  /** Edits and deliveries so far, for replay with other replica IDs. */
   readonly history: readonly SessionAction[];
 }
 
@@ -136,7 +140,7 @@ export type SessionEvent =
       readonly text: string;
       readonly removed: string;
       readonly how: 'typed' | 'undone' | 'redone';
-      /** Whether it is what an author did in one go, and not a letter of a story. */
+      /** Whether the edit is complete in itself, as opposed to one keystroke of a script. */
       readonly whole: boolean;
     }
   | { readonly kind: 'online' | 'offline'; readonly author: number }

@@ -5,31 +5,30 @@ import packageJson from '../../../../../package.json' with { type: 'json' };
 import type { Comparison } from '../../../../lab/comparison.ts';
 import { expectRecorded } from '../../../../lab/testing/comparison.ts';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-
+import {
+  countTypedCharacters,
+  type EditorDriver,
+  generateTypingAction,
+  LibraryDriver,
+  SessionDriver,
+  type TypingAction,
+} from '../testing/drivers.ts';
 import {
   automergeEditors,
   diamondEditors,
+  type EditorsFactory,
   loroEditors,
-  type MakeEditors,
   yjsListEditors,
   yjsTextEditors,
 } from '../testing/editors.ts';
-import { Dice } from '../testing/histories.ts';
-import {
-  type Deed,
-  type Desk,
-  LibraryDesk,
-  lettersOf,
-  nextDeed,
-  SessionDesk,
-} from '../testing/person.ts';
-import { TabsDesk } from '../testing/two-tabs.ts';
+import { SeededRandom } from '../testing/histories.ts';
+import { TabsDriver } from '../testing/two-tabs.ts';
 import type { AlgorithmId } from './types.ts';
 
 const LIBRARIES: readonly (readonly [
   string,
   AlgorithmId,
-  MakeEditors,
+  EditorsFactory,
   keyof (typeof packageJson)['devDependencies'],
 ])[] = [
   ['Automerge', 'causal-tree', automergeEditors, '@automerge/automerge'],
@@ -39,24 +38,24 @@ const LIBRARIES: readonly (readonly [
   ['Yjs lists', 'yata-list', yjsListEditors, 'yjs'],
 ];
 
-const key = (author: number, from: number, to: number, text: string): Deed => ({
+const inputAction = (author: number, from: number, to: number, text: string): TypingAction => ({
   kind: 'keys',
   author,
   inputs: [{ from, to, text }],
 });
 
 test.each(LIBRARIES)('undo goes back key by key where there was a pause (%s)', (_, algorithm) => {
-  const desk = new SessionDesk(algorithm);
-  for (const [i, letter] of [...'cat'].entries()) desk.take(key(0, i, i, letter));
-  desk.take(key(0, 2, 3, ''));
+  const driver = new SessionDriver(algorithm);
+  for (const [i, letter] of [...'cat'].entries()) driver.perform(inputAction(0, i, i, letter));
+  driver.perform(inputAction(0, 2, 3, ''));
   const undone = Array.from({ length: 4 }, () => {
-    desk.take({ kind: 'undo', author: 0 });
-    return desk.text(0);
+    driver.perform({ kind: 'undo', author: 0 });
+    return driver.text(0);
   });
   expect(undone).toEqual(['cat', 'ca', 'c', '']);
   const redone = Array.from({ length: 4 }, () => {
-    desk.take({ kind: 'redo', author: 0 });
-    return desk.text(0);
+    driver.perform({ kind: 'redo', author: 0 });
+    return driver.text(0);
   });
   expect(redone).toEqual(['c', 'ca', 'cat', 'ca']);
 });
@@ -65,13 +64,13 @@ test.each(LIBRARIES)(
   'two who retype the same word have both words, as in %s',
   (_, algorithm, make) => {
     const editors = make(2);
-    const [ours, theirs] = [new SessionDesk(algorithm), new LibraryDesk(editors, false)];
-    for (const desk of [ours, theirs]) {
-      desk.take(key(0, 0, 0, 'tea'));
-      desk.take({ kind: 'online', author: 0, online: false });
-      desk.take(key(0, 0, 3, 'ten'));
-      desk.take(key(1, 0, 3, 'the'));
-      desk.take({ kind: 'online', author: 0, online: true });
+    const [ours, theirs] = [new SessionDriver(algorithm), new LibraryDriver(editors, false)];
+    for (const driver of [ours, theirs]) {
+      driver.perform(inputAction(0, 0, 0, 'tea'));
+      driver.perform({ kind: 'online', author: 0, online: false });
+      driver.perform(inputAction(0, 0, 3, 'ten'));
+      driver.perform(inputAction(1, 0, 3, 'the'));
+      driver.perform({ kind: 'online', author: 0, online: true });
     }
     expect(['tenthe', 'theten']).toContain(theirs.text(0));
     expect([ours.text(0), ours.text(1)]).toEqual([theirs.text(0), theirs.text(1)]);
@@ -79,44 +78,51 @@ test.each(LIBRARIES)(
   },
 );
 
-const DEEDS = 18;
+const ACTIONS_PER_RUN = 18;
 
-/** Plays a random person at both, and says where they first differ. */
-function difference(seed: number, ours: Desk, theirs: Desk, undo: boolean): string | null {
-  const dice = new Dice(seed);
+/** Applies random actions to both drivers, and describes the first difference. */
+function findDifference(
+  seed: number,
+  ours: EditorDriver,
+  theirs: EditorDriver,
+  undo: boolean,
+): string | null {
+  const random = new SeededRandom(seed);
   let typed = 0;
-  for (let i = 1; i <= DEEDS; i += 1) {
-    // In the end everybody is online, and has everything.
-    const last = i > DEEDS - 2 && ({ kind: 'online', author: DEEDS - i, online: true } as const);
-    const deed = last || nextDeed(dice, theirs, typed, undo);
-    typed += lettersOf(deed);
-    for (const desk of [ours, theirs]) desk.take(deed);
+  for (let i = 1; i <= ACTIONS_PER_RUN; i += 1) {
+    // The last two actions bring both authors online.
+    const last =
+      i > ACTIONS_PER_RUN - 2 &&
+      ({ kind: 'online', author: ACTIONS_PER_RUN - i, online: true } as const);
+    const action = last || generateTypingAction(random, theirs, typed, undo);
+    typed += countTypedCharacters(action);
+    for (const driver of [ours, theirs]) driver.perform(action);
     for (const author of [0, 1]) {
       const [mine, other] = [ours.text(author), theirs.text(author)];
       if (mine === other) continue;
-      return `seed ${seed}, deed ${i}, ${JSON.stringify(deed)}: “${mine}” against “${other}”`;
+      return `seed ${seed}, deed ${i}, ${JSON.stringify(action)}: “${mine}” against “${other}”`;
     }
   }
   return ours.text(0) === ours.text(1) ? null : `seed ${seed}: the two do not agree`;
 }
 
 const RUNS = scaleRuns(500);
-/** As many of them are kept to be looked at. */
-const KEPT = 10;
+/** Number of results that are written to `compared/`. */
+const RECORDED_SAMPLES = 10;
 
 test.each(LIBRARIES)(
-  'two random people write as they would in %s',
+  'random sessions of two authors match %s',
   async (name, algorithm, make, id) => {
     const differences: string[] = [];
     const answers: Comparison['answers'][number][] = [];
     for (let seed = 1; seed <= RUNS; seed += 1) {
       const editors = make(2);
-      // A library deletes for good, so that half of the people never take anything back.
+      // Libraries cannot restore deletions, so half of the runs use real deletions and no undo.
       const undo = seed % 2 === 0;
-      const [ours, theirs] = [new SessionDesk(algorithm), new LibraryDesk(editors, undo)];
-      const found = difference(seed, ours, theirs, undo);
-      if (found) differences.push(found);
-      if (seed <= KEPT)
+      const [ours, theirs] = [new SessionDriver(algorithm), new LibraryDriver(editors, undo)];
+      const difference = findDifference(seed, ours, theirs, undo);
+      if (difference) differences.push(difference);
+      if (seed <= RECORDED_SAMPLES)
         answers.push([`run ${seed}${undo ? ', with undo' : ''}`, theirs.text(0), ours.text(0)]);
       editors.close();
     }
@@ -128,26 +134,26 @@ test.each(LIBRARIES)(
   },
 );
 
-test.each(LIBRARIES)('two tabs have what one session has (%s)', (_, algorithm) => {
+test.each(LIBRARIES)('two tabs give the same texts as one session (%s)', (_, algorithm) => {
   // The test before this one compares the sessions of the same seeds with the library.
   const seeds = Array.from({ length: scaleRuns(500) }, (_, i) => i + 1);
   const differences = seeds.map((seed) =>
-    difference(seed, new TabsDesk(algorithm), new SessionDesk(algorithm), seed % 2 === 0),
+    findDifference(seed, new TabsDriver(algorithm), new SessionDriver(algorithm), seed % 2 === 0),
   );
   expect(differences.filter(Boolean)).toEqual([]);
 });
 
-/** Somebody alone, with the undo manager that Yjs brings. */
-class YjsDesk implements Desk {
+/** Single author with the `UndoManager` of Yjs. */
+class YjsDriver implements EditorDriver {
   readonly #text = new Y.Doc().getText();
   readonly #undo = new Y.UndoManager(this.#text, { captureTimeout: 1e9 });
 
-  take(deed: Deed): void {
+  perform(action: TypingAction): void {
     this.#undo.stopCapturing();
-    if (deed.kind === 'undo') this.#undo.undo();
-    if (deed.kind === 'redo') this.#undo.redo();
-    if (deed.kind !== 'keys') return;
-    for (const { from, to, text } of deed.inputs) {
+    if (action.kind === 'undo') this.#undo.undo();
+    if (action.kind === 'redo') this.#undo.redo();
+    if (action.kind !== 'keys') return;
+    for (const { from, to, text } of action.inputs) {
       this.#text.delete(from, to - from);
       this.#text.insert(from, text);
     }
@@ -159,24 +165,24 @@ class YjsDesk implements Desk {
 }
 
 /**
- * Yjs brings a deleted letter back as a new one. Where that was deleted a second time in the same
- * breath, its undo manager can lose sight of it, and leave a letter that its author has taken back.
+ * Yjs restores a deleted character as a new item. If that is deleted again within the same undo
+ * step, its undo manager can lose track of it, and leave a character that should be undone.
  */
-const LOST_BY_YJS = [390];
+const SEEDS_WITH_YJS_UNDO_BUG = [390];
 
 test('undo and redo give one person what the undo manager of Yjs gives', () => {
   const differences: number[] = [];
   for (let seed = 1; seed <= RUNS; seed += 1) {
-    const [ours, theirs] = [new SessionDesk('yata'), new YjsDesk()];
-    const dice = new Dice(seed);
+    const [ours, theirs] = [new SessionDriver('yata'), new YjsDriver()];
+    const random = new SeededRandom(seed);
     let typed = 0;
     const same = Array.from({ length: 30 }, () => {
-      const deed = { ...nextDeed(dice, theirs, typed, true), author: 0 };
-      typed += lettersOf(deed);
-      for (const desk of [ours, theirs]) desk.take(deed);
+      const action = { ...generateTypingAction(random, theirs, typed, true), author: 0 };
+      typed += countTypedCharacters(action);
+      for (const driver of [ours, theirs]) driver.perform(action);
       return ours.text(0) === theirs.text();
     });
     if (same.includes(false)) differences.push(seed);
   }
-  expect(differences).toEqual(LOST_BY_YJS.filter((seed) => seed <= RUNS));
+  expect(differences).toEqual(SEEDS_WITH_YJS_UNDO_BUG.filter((seed) => seed <= RUNS));
 });

@@ -1,8 +1,14 @@
 import type { Engine } from '../../../../lab/engine.ts';
 import { assertLegal } from '../../../../lab/engine.ts';
-import { type Algorithm, type Doc, keyOf } from '../algorithm.ts';
-import { brokenPairs } from '../broken-pairs.ts';
-import { begin, type Delivery, type Message, type Replica, receive } from '../replica.ts';
+import { type Algorithm, type Doc, toKey } from '../algorithm.ts';
+import { findBrokenPairs } from '../broken-pairs.ts';
+import {
+  createNetwork,
+  type DeliveryStatus,
+  type Message,
+  type Replica,
+  receive,
+} from '../replica.ts';
 
 /**
  * One replica that types nothing and gets a history's operations, each once, in
@@ -10,7 +16,7 @@ import { begin, type Delivery, type Message, type Replica, receive } from '../re
  */
 export interface DeliveryConfig {
   readonly algorithm: Algorithm;
-  /** In an order in which they can be applied. */
+  /** Messages in a causal order. */
   readonly messages: readonly Message[];
 }
 
@@ -19,43 +25,44 @@ export interface DeliveryState {
   readonly replica: Replica;
 }
 
-/** The message's place in the history. */
+/** Index of the message to deliver. */
 export type DeliveryAction = number;
 
 export interface DeliveryEvent {
-  readonly kind: Delivery;
+  readonly kind: DeliveryStatus;
 }
 
-function arrived({ replica, config }: DeliveryState, index: number): boolean {
+function hasArrived({ replica, config }: DeliveryState, index: number): boolean {
   const message = config.messages[index]!;
   const { id } = message.operation;
-  return id.counter <= replica.seen[id.replica]! || replica.early.includes(message);
+  return id.counter <= replica.versionVector[id.replica]! || replica.buffered.includes(message);
 }
 
 /** The list that the same operations give in the history's own order. */
-function expected({ config, replica }: DeliveryState): Doc {
+function getExpectedDoc({ config, replica }: DeliveryState): Doc {
   const { algorithm, messages } = config;
   const applied = messages.filter(
-    ({ operation: { id } }) => id.counter <= replica.seen[id.replica]!,
+    ({ operation: { id } }) => id.counter <= replica.versionVector[id.replica]!,
   );
-  let straight = begin(algorithm, replica.seen.length).replicas[0]!;
+  let straight = createNetwork(algorithm, replica.versionVector.length).replicas[0]!;
   for (const message of applied) straight = receive(algorithm, straight, message).replica;
   return straight.doc;
 }
 
-const listed = (doc: Doc) =>
-  doc.map(({ id, deleted }) => `${keyOf(id)}${deleted ? ' deleted' : ''}`).join(', ');
+const formatDoc = (doc: Doc) =>
+  doc.map(({ id, deleted }) => `${toKey(id)}${deleted ? ' deleted' : ''}`).join(', ');
 
 export const deliveryEngine: Engine<DeliveryConfig, DeliveryState, DeliveryAction, DeliveryEvent> =
   {
     init(config) {
-      const replicas = config.messages[0]?.after.length ?? 1;
-      return { config, replica: begin(config.algorithm, replicas).replicas[0]! };
+      const replicas = config.messages[0]?.dependencies.length ?? 1;
+      return { config, replica: createNetwork(config.algorithm, replicas).replicas[0]! };
     },
-    enabled: (state) => [...state.config.messages.keys()].filter((index) => !arrived(state, index)),
+    enabled: (state) =>
+      [...state.config.messages.keys()].filter((index) => !hasArrived(state, index)),
     refusalReason(state, action) {
       if (!state.config.messages[action]) return `There is no message ${action} in this history.`;
-      return arrived(state, action) ? `Message ${action} has arrived already.` : null;
+      return hasArrived(state, action) ? `Message ${action} has arrived already.` : null;
     },
     step(state, action) {
       assertLegal(deliveryEngine, state, action);
@@ -70,14 +77,19 @@ export const deliveryEngine: Engine<DeliveryConfig, DeliveryState, DeliveryActio
     describe: (_, action) => `Deliver message ${action}`,
     invariants: {
       convergence(state) {
-        const [is, ought] = [listed(state.replica.doc), listed(expected(state))];
-        return is === ought ? null : `The list is ${is}, and in another order it is ${ought}.`;
+        const [actual, reference] = [
+          formatDoc(state.replica.doc),
+          formatDoc(getExpectedDoc(state)),
+        ];
+        return actual === reference
+          ? null
+          : `The list is ${actual}, and in another order it is ${reference}.`;
       },
       'definition 4'({ replica }) {
-        const broken = brokenPairs(replica.doc).find(({ unavoidable }) => !unavoidable);
+        const broken = findBrokenPairs(replica.doc).find(({ unavoidable }) => !unavoidable);
         if (!broken) return null;
         const { condition, first, second } = broken;
-        return `${keyOf(first)} and ${keyOf(second)} ought to be neighbours by condition (${condition}).`;
+        return `${toKey(first)} and ${toKey(second)} ought to be neighbours by condition (${condition}).`;
       },
     },
     markKinds: [],
@@ -86,8 +98,8 @@ export const deliveryEngine: Engine<DeliveryConfig, DeliveryState, DeliveryActio
     stepSize: () => 0,
   };
 
-/** What tells two states of a search apart: what was applied, what waits, and the list. */
-export function identifyDelivery({ replica }: DeliveryState): string {
-  const early = replica.early.map(({ operation: { id } }) => keyOf(id)).sort();
-  return `${replica.seen}|${early}|${listed(replica.doc)}`;
+/** Returns a key for deduplicating states: version vector, buffered messages and list. */
+export function getDeliveryStateKey({ replica }: DeliveryState): string {
+  const early = replica.buffered.map(({ operation: { id } }) => toKey(id)).sort();
+  return `${replica.versionVector}|${early}|${formatDoc(replica.doc)}`;
 }

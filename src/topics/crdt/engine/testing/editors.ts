@@ -3,18 +3,19 @@ import { Doc as DiamondDoc } from 'diamond-types-node';
 import { LoroDoc } from 'loro-crdt';
 import * as Y from 'yjs';
 import type { Algorithm } from '../algorithm.ts';
-import { begin, deleteAt, insertAt, send, textsOf } from '../replica.ts';
+import { createNetwork, deleteAt, getTexts, insertAt, send } from '../replica.ts';
 import type { Editors } from './histories.ts';
 
-export type MakeEditors = (replicas: number) => Editors;
+export type EditorsFactory = (replicas: number) => Editors;
 
-export function ownEditors(algorithm: Algorithm): MakeEditors {
+/** Adapts one of this project's plain algorithms to `Editors`. */
+export function plainEditors(algorithm: Algorithm): EditorsFactory {
   return (replicas) => {
-    let network = begin(algorithm, replicas);
-    let texts = textsOf(network);
+    let network = createNetwork(algorithm, replicas);
+    let texts = getTexts(network);
     const set = (next: typeof network) => {
       network = next;
-      texts = textsOf(network);
+      texts = getTexts(network);
     };
     return {
       insert: (r, at, value) => set(insertAt(network, r, at, value)),
@@ -26,7 +27,7 @@ export function ownEditors(algorithm: Algorithm): MakeEditors {
   };
 }
 
-function yjsDocs(replicas: number): readonly Y.Doc[] {
+function createYjsDocs(replicas: number): readonly Y.Doc[] {
   return Array.from({ length: replicas }, (_, r) => {
     const doc = new Y.Doc();
     doc.clientID = r + 1;
@@ -39,8 +40,8 @@ function sendYjs(from: Y.Doc, to: Y.Doc): void {
 }
 
 /** Yjs as a list of letters: the left origin is the visible letter before the cursor. */
-export const yjsListEditors: MakeEditors = (replicas) => {
-  const docs = yjsDocs(replicas);
+export const yjsListEditors: EditorsFactory = (replicas) => {
+  const docs = createYjsDocs(replicas);
   const list = (r: number) => docs[r]!.getArray<string>('letters');
   return {
     insert: (r, at, value) => list(r).insert(at, [value]),
@@ -52,11 +53,11 @@ export const yjsListEditors: MakeEditors = (replicas) => {
 };
 
 /** Yjs as a text: it steps over tombstones first (`minimizeAttributeChanges` in YText.js). */
-export const yjsTextEditors: MakeEditors = (replicas) => {
-  const docs = yjsDocs(replicas);
+export const yjsTextEditors: EditorsFactory = (replicas) => {
+  const docs = createYjsDocs(replicas);
   const text = (r: number) => docs[r]!.getText();
   return {
-    past: true,
+    skipsTombstones: true,
     insert: (r, at, value) => text(r).insert(at, value),
     erase: (r, at) => text(r).delete(at, 1),
     send: (from, to) => sendYjs(docs[from]!, docs[to]!),
@@ -65,7 +66,7 @@ export const yjsTextEditors: MakeEditors = (replicas) => {
   };
 };
 
-function loroDocs(replicas: number): readonly LoroDoc[] {
+function createLoroDocs(replicas: number): readonly LoroDoc[] {
   return Array.from({ length: replicas }, (_, r) => {
     const doc = new LoroDoc();
     doc.setPeerId(BigInt(r + 1));
@@ -77,8 +78,8 @@ function sendLoro(from: LoroDoc, to: LoroDoc): void {
   to.import(from.export({ mode: 'update', from: to.version() }));
 }
 
-export const loroEditors: MakeEditors = (replicas) => {
-  const docs = loroDocs(replicas);
+export const loroEditors: EditorsFactory = (replicas) => {
+  const docs = createLoroDocs(replicas);
   const text = (r: number) => docs[r]!.getText('text');
   return {
     insert: (r, at, value) => text(r).insert(at, value),
@@ -89,8 +90,8 @@ export const loroEditors: MakeEditors = (replicas) => {
   };
 };
 
-export const loroListEditors: MakeEditors = (replicas) => {
-  const docs = loroDocs(replicas);
+export const loroListEditors: EditorsFactory = (replicas) => {
+  const docs = createLoroDocs(replicas);
   const list = (r: number) => docs[r]!.getList('list');
   return {
     insert: (r, at, value) => list(r).insert(at, value),
@@ -101,7 +102,7 @@ export const loroListEditors: MakeEditors = (replicas) => {
   };
 };
 
-export const diamondEditors: MakeEditors = (replicas) => {
+export const diamondEditors: EditorsFactory = (replicas) => {
   const docs = Array.from({ length: replicas }, (_, r) => new DiamondDoc(`agent-${r}`));
   return {
     insert: (r, at, value) => docs[r]!.ins(at, value),
@@ -114,7 +115,7 @@ export const diamondEditors: MakeEditors = (replicas) => {
   };
 };
 
-export const automergeEditors: MakeEditors = (replicas) => {
+export const automergeEditors: EditorsFactory = (replicas) => {
   const empty = Automerge.from({ text: '', ticks: 0 }, { actor: 'ff' });
   const docs = Array.from({ length: replicas }, (_, r) =>
     Automerge.clone(empty, { actor: `0${r}` }),
@@ -140,7 +141,7 @@ export const automergeEditors: MakeEditors = (replicas) => {
   };
 };
 
-export const automergeListEditors: MakeEditors = (replicas) => {
+export const automergeListEditors: EditorsFactory = (replicas) => {
   const empty = Automerge.from<{ list: string[] }>({ list: [] }, { actor: 'ff' });
   const docs = Array.from({ length: replicas }, (_, r) =>
     Automerge.clone(empty, { actor: `0${r}` }),

@@ -1,152 +1,175 @@
 import { drawInt, type RandomState, seedRandom } from '../../../../lab/random.ts';
 
-/** A seeded generator that one may simply ask; for tests, which keep no frames. */
-export class Dice {
+/** Stateful seeded generator for tests, which need no immutable frames. */
+export class SeededRandom {
   #state: RandomState;
 
   constructor(seed: number) {
     this.#state = seedRandom(seed);
   }
 
-  /** From `low` to `high`, both included. */
-  roll(low: number, high: number): number {
+  /** Returns an integer from `low` to `high`, both included. */
+  nextInt(low: number, high: number): number {
     const [value, next] = drawInt(this.#state, low, high);
     this.#state = next;
     return value;
   }
 
-  /** True so many times in a hundred. */
+  /** Returns true with this probability. */
   chance(percent: number): boolean {
-    return this.roll(1, 100) <= percent;
+    return this.nextInt(1, 100) <= percent;
   }
 
-  other(replicas: number, than: number): number {
-    return (than + this.roll(1, replicas - 1)) % replicas;
+  nextOtherReplica(replicas: number, than: number): number {
+    return (than + this.nextInt(1, replicas - 1)) % replicas;
   }
 }
 
-/** Anything that several people can type into: an engine of ours, or a library. */
+/** Replicas of one text, in our engine or in a library; `r` is a replica index. */
 export interface Editors {
   insert(r: number, at: number, value: string): void;
   erase(r: number, at: number): void;
-  /** One way, everything. */
+  /** Delivers all operations that `from` has and `to` lacks. */
   send(from: number, to: number): void;
   text(r: number): string;
-  /** Where every operation counts, one that changes no text. */
+  /** Advances the Lamport clock without changing the text; only where the order depends on it. */
   tick?(r: number): void;
-  /** Whether what is typed goes behind the tombstones that follow the cursor. */
-  readonly past?: true;
+  /** Whether an insertion goes after the tombstones that follow the cursor. */
+  readonly skipsTombstones?: true;
   /** Frees what a library holds outside of JavaScript. */
   close(): void;
 }
 
-/** One thing that somebody does. `place` is taken modulo the places that there are. */
-export type Move =
+/**
+ * Edit at replica `r`, or a delivery. `place` is an index, taken modulo the number of valid ones.
+ */
+export type HistoryStep =
   | { readonly kind: 'insert'; readonly r: number; readonly place: number }
   | { readonly kind: 'erase'; readonly r: number; readonly place: number }
   | { readonly kind: 'send'; readonly from: number; readonly to: number };
 
 export interface History {
   readonly replicas: number;
-  readonly moves: readonly Move[];
+  readonly steps: readonly HistoryStep[];
 }
 
-export interface Mix {
+export interface HistoryOptions {
   readonly replicas: number;
-  readonly deletes: boolean;
+  readonly hasDeletions: boolean;
 }
 
-/** Anything goes; letters fall close together, so that they meet. */
-export function randomHistory(seed: number, { replicas, deletes }: Mix): History {
-  const dice = new Dice(seed);
-  const moves: Move[] = [];
-  const count = dice.roll(5, 13);
-  while (moves.length < count) {
-    const r = dice.roll(0, replicas - 1);
-    if (dice.chance(35)) moves.push({ kind: 'send', from: r, to: dice.other(replicas, r) });
-    else if (deletes && dice.chance(30)) moves.push({ kind: 'erase', r, place: dice.roll(0, 9) });
+/** Generates arbitrary steps, with insertions close together so that they conflict. */
+export function randomHistory(seed: number, { replicas, hasDeletions }: HistoryOptions): History {
+  const random = new SeededRandom(seed);
+  const steps: HistoryStep[] = [];
+  const count = random.nextInt(5, 13);
+  while (steps.length < count) {
+    const r = random.nextInt(0, replicas - 1);
+    if (random.chance(35))
+      steps.push({ kind: 'send', from: r, to: random.nextOtherReplica(replicas, r) });
+    else if (hasDeletions && random.chance(30))
+      steps.push({ kind: 'erase', r, place: random.nextInt(0, 9) });
     else
-      moves.push({ kind: 'insert', r, place: dice.chance(60) ? dice.roll(0, 2) : dice.roll(0, 9) });
+      steps.push({
+        kind: 'insert',
+        r,
+        place: random.chance(60) ? random.nextInt(0, 2) : random.nextInt(0, 9),
+      });
   }
-  return { replicas, moves };
+  return { replicas, steps };
 }
 
-/** Letters typed in front of each other at several replicas, which YATA may interleave. */
-export function prependedHistory(seed: number, { replicas, deletes }: Mix): History {
-  const dice = new Dice(seed);
-  const moves: Move[] = [];
-  const count = dice.roll(5, 11);
-  while (moves.length < count) {
-    const r = dice.roll(0, replicas - 1);
-    if (dice.chance(30)) moves.push({ kind: 'send', from: r, to: dice.other(replicas, r) });
-    else if (deletes && dice.chance(20)) moves.push({ kind: 'erase', r, place: dice.roll(0, 2) });
-    else moves.push({ kind: 'insert', r, place: dice.chance(90) ? 0 : 1 });
+/** Generates insertions at the start at several replicas, which YATA may interleave. */
+export function prependedHistory(
+  seed: number,
+  { replicas, hasDeletions }: HistoryOptions,
+): History {
+  const random = new SeededRandom(seed);
+  const steps: HistoryStep[] = [];
+  const count = random.nextInt(5, 11);
+  while (steps.length < count) {
+    const r = random.nextInt(0, replicas - 1);
+    if (random.chance(30))
+      steps.push({ kind: 'send', from: r, to: random.nextOtherReplica(replicas, r) });
+    else if (hasDeletions && random.chance(20))
+      steps.push({ kind: 'erase', r, place: random.nextInt(0, 2) });
+    else steps.push({ kind: 'insert', r, place: random.chance(90) ? 0 : 1 });
   }
-  return { replicas, moves };
+  return { replicas, steps };
 }
 
-/** A word that all have, edited by all: what is typed meets what is deleted. */
-export function editedWordHistory(seed: number, { replicas, deletes }: Mix): History {
-  const dice = new Dice(seed);
-  const moves: Move[] = [];
-  for (let place = 0; place < 4; place++) moves.push({ kind: 'insert', r: 0, place });
-  for (let to = 1; to < replicas; to++) moves.push({ kind: 'send', from: 0, to });
-  for (let i = dice.roll(4, 8); i > 0; i--) {
-    const r = dice.roll(0, replicas - 1);
-    if (dice.chance(25)) moves.push({ kind: 'send', from: r, to: dice.other(replicas, r) });
-    else if (deletes && dice.chance(50)) moves.push({ kind: 'erase', r, place: dice.roll(0, 5) });
-    else moves.push({ kind: 'insert', r, place: dice.roll(1, 5) });
+/** Generates concurrent edits of a shared word, so that insertions are adjacent to tombstones. */
+export function editedWordHistory(
+  seed: number,
+  { replicas, hasDeletions }: HistoryOptions,
+): History {
+  const random = new SeededRandom(seed);
+  const steps: HistoryStep[] = [];
+  for (let place = 0; place < 4; place++) steps.push({ kind: 'insert', r: 0, place });
+  for (let to = 1; to < replicas; to++) steps.push({ kind: 'send', from: 0, to });
+  for (let i = random.nextInt(4, 8); i > 0; i--) {
+    const r = random.nextInt(0, replicas - 1);
+    if (random.chance(25))
+      steps.push({ kind: 'send', from: r, to: random.nextOtherReplica(replicas, r) });
+    else if (hasDeletions && random.chance(50))
+      steps.push({ kind: 'erase', r, place: random.nextInt(0, 5) });
+    else steps.push({ kind: 'insert', r, place: random.nextInt(1, 5) });
   }
-  return { replicas, moves };
+  return { replicas, steps };
 }
 
 /**
- * Around Figure 7: everybody types a letter alone. Then all hear of the first
- * letter and of some of the others, and type between the first and whatever
- * comes next for them; so right siblings with different right origins meet.
+ * Generates variants of the Fugue paper's Figure 7. Each replica inserts a character, receives the
+ * first and some others, and inserts after the first. This gives right siblings with different
+ * right origins.
  */
-export function figure7History(seed: number, { replicas, deletes }: Mix): History {
-  const dice = new Dice(seed);
-  const moves: Move[] = [];
-  const everybody = Array.from({ length: replicas }, (_, r) => r);
-  for (const r of everybody) if (dice.chance(90)) moves.push({ kind: 'insert', r, place: 0 });
-  for (const to of everybody.toReversed()) {
-    if (to > 0) moves.push({ kind: 'send', from: 0, to });
-    const from = dice.other(replicas, to);
-    if (from > 0 && dice.chance(70)) moves.push({ kind: 'send', from, to });
+export function figure7History(seed: number, { replicas, hasDeletions }: HistoryOptions): History {
+  const random = new SeededRandom(seed);
+  const steps: HistoryStep[] = [];
+  const allReplicas = Array.from({ length: replicas }, (_, r) => r);
+  for (const r of allReplicas) if (random.chance(90)) steps.push({ kind: 'insert', r, place: 0 });
+  for (const to of allReplicas.toReversed()) {
+    if (to > 0) steps.push({ kind: 'send', from: 0, to });
+    const from = random.nextOtherReplica(replicas, to);
+    if (from > 0 && random.chance(70)) steps.push({ kind: 'send', from, to });
   }
-  for (const r of everybody) {
-    if (deletes && dice.chance(20)) moves.push({ kind: 'erase', r, place: dice.roll(0, 2) });
-    if (dice.chance(80)) moves.push({ kind: 'insert', r, place: dice.chance(80) ? 1 : 0 });
-    if (dice.chance(20)) moves.push({ kind: 'insert', r, place: dice.roll(1, 2) });
+  for (const r of allReplicas) {
+    if (hasDeletions && random.chance(20))
+      steps.push({ kind: 'erase', r, place: random.nextInt(0, 2) });
+    if (random.chance(80)) steps.push({ kind: 'insert', r, place: random.chance(80) ? 1 : 0 });
+    if (random.chance(20)) steps.push({ kind: 'insert', r, place: random.nextInt(1, 2) });
   }
-  return { replicas, moves };
+  return { replicas, steps };
 }
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 
-/** Plays one history on two sets of editors, and says in words where they first differ. */
-export function firstDifference(history: History, ours: Editors, theirs: Editors): string | null {
-  const { replicas, moves } = history;
+/** Runs a history on two implementations, and describes the first difference; `null` if none. */
+export function findFirstDifference(
+  history: History,
+  ours: Editors,
+  theirs: Editors,
+): string | null {
+  const { replicas, steps } = history;
   let typed = 0;
   const differ = (r: number, when: string) => {
     const [a, b] = [ours.text(r), theirs.text(r)];
     return a === b ? null : `${when}, replica ${r} shows “${a}” against “${b}”`;
   };
-  for (const [i, move] of moves.entries()) {
-    if (move.kind === 'send') {
-      for (const editors of [ours, theirs]) editors.send(move.from, move.to);
-      const difference = differ(move.to, `after move ${i + 1}`);
+  for (const [i, step] of steps.entries()) {
+    if (step.kind === 'send') {
+      for (const editors of [ours, theirs]) editors.send(step.from, step.to);
+      const difference = differ(step.to, `after move ${i + 1}`);
       if (difference) return difference;
       continue;
     }
-    const { length } = ours.text(move.r);
-    if (move.kind === 'insert') {
-      const at = move.place % (length + 1);
-      for (const editors of [ours, theirs]) editors.insert(move.r, at, LETTERS[typed]!);
+    const { length } = ours.text(step.r);
+    if (step.kind === 'insert') {
+      const at = step.place % (length + 1);
+      for (const editors of [ours, theirs]) editors.insert(step.r, at, LETTERS[typed]!);
       typed += 1;
     } else if (length > 0) {
-      for (const editors of [ours, theirs]) editors.erase(move.r, move.place % length);
+      for (const editors of [ours, theirs]) editors.erase(step.r, step.place % length);
     }
   }
   const last = replicas - 1;

@@ -1,19 +1,19 @@
+import { SCRIPTS } from '../preset-scripts.ts';
 import type { Script, ScriptStep } from '../script.ts';
-import { STORIES } from '../stories.ts';
 
-/** The algorithms whose texts are told apart; RGA's are the causal tree's. */
-export type Column = 'causal-tree' | 'fugue' | 'fugue-max' | 'yata';
+/** Algorithms with an expected text of their own; RGA's equals the causal tree's. */
+export type PresetAlgorithm = 'causal-tree' | 'fugue' | 'fugue-max' | 'yata';
 
-/** A short story with its ending, in every algorithm. */
+/** Short script with its expected final text in every algorithm. */
 export interface Preset {
   readonly id: string;
   readonly title: string;
   readonly script: Script;
-  readonly texts: Readonly<Record<Column, string>>;
+  readonly texts: Readonly<Record<PresetAlgorithm, string>>;
 }
 
-/** Everybody sends to the last listed, who sends everything back. */
-export function everybodySyncs(replicas: readonly string[]): readonly ScriptStep[] {
+/** Returns steps in which all replicas send to the last one, which then sends to all. */
+export function createFullSync(replicas: readonly string[]): readonly ScriptStep[] {
   const last = replicas.at(-1)!;
   const others = replicas.slice(0, -1);
   return [
@@ -22,12 +22,12 @@ export function everybodySyncs(replicas: readonly string[]): readonly ScriptStep
   ];
 }
 
-function synced({ replicas, steps }: Script): Script {
-  return { replicas, steps: [...steps, ...everybodySyncs(replicas)] };
+function withFullSync({ replicas, steps }: Script): Script {
+  return { replicas, steps: [...steps, ...createFullSync(replicas)] };
 }
 
-/** All but the causal tree end alike. */
-function endings(causalTree: string, others: string): Preset['texts'] {
+/** Returns expectations in which only the causal tree differs. */
+function createExpectedTexts(causalTree: string, others: string): Preset['texts'] {
   return { 'causal-tree': causalTree, fugue: others, 'fugue-max': others, yata: others };
 }
 
@@ -35,26 +35,26 @@ const breadAndCakes: readonly Preset[] = [
   {
     id: 'forward',
     title: 'Two words typed forwards',
-    script: synced(STORIES.forward),
-    texts: endings('cakesbread', 'breadcakes'),
+    script: withFullSync(SCRIPTS.forward),
+    texts: createExpectedTexts('cakesbread', 'breadcakes'),
   },
   {
     id: 'backward',
     title: 'Two words typed backwards',
-    script: synced(STORIES.backward),
-    texts: endings('cbarkeeasd', 'breadcakes'),
+    script: withFullSync(SCRIPTS.backward),
+    texts: createExpectedTexts('cbarkeeasd', 'breadcakes'),
   },
   {
     id: 'backward-swapped',
     title: 'Two words typed backwards, ids swapped',
-    script: synced(STORIES['backward-swapped']),
-    texts: endings('bcraekaeds', 'cakesbread'),
+    script: withFullSync(SCRIPTS['backward-swapped']),
+    texts: createExpectedTexts('bcraekaeds', 'cakesbread'),
   },
   {
     id: 'prepended-lists',
     title: 'Two shopping lists, prepended line by line',
-    script: synced(STORIES['prepended-lists']),
-    texts: endings(
+    script: withFullSync(SCRIPTS['prepended-lists']),
+    texts: createExpectedTexts(
       'FRUIT:BAKERY:apples;bread;cake;bananas;',
       'FRUIT:apples;bananas;BAKERY:bread;cake;',
     ),
@@ -64,7 +64,7 @@ const breadAndCakes: readonly Preset[] = [
 const laptopAndPhone: Preset = {
   id: 'laptop-and-phone',
   title: 'One author at two devices, another at one',
-  script: synced(STORIES['laptop-and-phone']),
+  script: withFullSync(SCRIPTS['laptop-and-phone']),
   texts: { 'causal-tree': 'abx', fugue: 'xab', 'fugue-max': 'xab', yata: 'axb' },
 };
 
@@ -72,14 +72,14 @@ const figure6: readonly Preset[] = [
   {
     id: 'figure-6',
     title: 'Figure 6: a letter that two neighbours want',
-    script: synced(STORIES['figure-6']),
-    texts: endings('CBAX', 'AXBC'),
+    script: withFullSync(SCRIPTS['figure-6']),
+    texts: createExpectedTexts('CBAX', 'AXBC'),
   },
   {
     id: 'figure-6-words',
     title: 'Figure 6 in words',
-    script: synced(STORIES['figure-6-words']),
-    texts: endings('cat dog The old ', 'The old dog cat '),
+    script: withFullSync(SCRIPTS['figure-6-words']),
+    texts: createExpectedTexts('cat dog The old ', 'The old dog cat '),
   },
 ];
 
@@ -87,19 +87,19 @@ const figures7: readonly Preset[] = [
   {
     id: 'figure-7-agree',
     title: 'Figure 7, in the order of ids that hides it',
-    script: synced(STORIES['figure-7-agree']),
-    texts: { ...endings('CBAYX', 'AXYBC') },
+    script: withFullSync(SCRIPTS['figure-7-agree']),
+    texts: { ...createExpectedTexts('CBAYX', 'AXYBC') },
   },
   {
     id: 'figure-7',
     title: 'Figure 7: Fugue against FugueMax',
-    script: synced(STORIES['figure-7']),
+    script: withFullSync(SCRIPTS['figure-7']),
     texts: { 'causal-tree': 'CBAXY', fugue: 'AYXBC', 'fugue-max': 'AXYBC', yata: 'AYXBC' },
   },
   {
     id: 'figure-7-words',
     title: 'Figure 7 in words',
-    script: synced(STORIES['figure-7-words']),
+    script: withFullSync(SCRIPTS['figure-7-words']),
     texts: {
       'causal-tree': 'cat dog The old big ',
       fugue: 'The big old dog cat ',

@@ -1,21 +1,21 @@
 import { Player } from '../../../../player/player.svelte.ts';
 import { SharedBranch } from '../../../../player/shared-branch.ts';
 import { writingScenarios } from '../../writing-scenarios.ts';
-import { textOf } from '../algorithm.ts';
-import { editOf, type Input } from '../session/input.ts';
+import { getText } from '../algorithm.ts';
+import { type LogEntry, mergeLogs } from '../session/author-log.ts';
+import { createEditAction, type TextInput } from '../session/input.ts';
 import { Peer } from '../session/peer.ts';
-import { copyOf } from '../session/places.ts';
-import { type Entry, runOf } from '../session/shared.ts';
+import { getReplica } from '../session/references.ts';
 import type { AlgorithmId, SessionState } from '../session/types.ts';
-import type { Deed, Desk } from './person.ts';
+import type { EditorDriver, TypingAction } from './drivers.ts';
 
 const blank = writingScenarios.find(({ id }) => id === 'blank')!;
 
-/** A tab in which one of two authors writes, as the page has it. */
+/** Simulated browser tab of one of two authors, wired as on the page. */
 export class Tab {
   readonly author: number;
   readonly player: Player;
-  readonly #together: SharedBranch;
+  readonly #branch: SharedBranch;
   readonly peer: Peer;
   online = true;
 
@@ -23,58 +23,59 @@ export class Tab {
     this.author = author;
     const config = { ...blank.config, algorithms };
     this.player = new Player({ scenario: { ...blank, config } });
-    this.#together = new SharedBranch(this.player);
-    const begun = this.state;
+    this.#branch = new SharedBranch(this.player);
+    const initial = this.state;
     this.peer = new Peer({
       author,
-      state: () => this.state,
-      show: (feeds) => this.#together.setActions(runOf(begun, feeds)),
+      getState: () => this.state,
+      applyLogs: (logs) => this.#branch.setActions(mergeLogs(initial, logs)),
       send: (message) => send(JSON.stringify(message)),
     });
   }
 
   get state(): SessionState {
-    return this.#together.lastFrame.state;
+    return this.#branch.lastFrame.state;
   }
 
   text(algorithm = 0): string {
-    return textOf(copyOf(this.state, algorithm, this.author).doc);
+    return getText(getReplica(this.state, algorithm, this.author).doc);
   }
 
-  /** `on` without a pause since the last. */
-  press(input: Input, on: boolean): void {
-    this.peer.write(editOf(this.state, 0, this.author, input), on);
+  /** Applies an input. With `coalesce` it may extend the previous edit. */
+  press(input: TextInput, coalesce: boolean): void {
+    this.peer.write(createEditAction(this.state, 0, this.author, input), coalesce);
   }
 
-  take(deed: Deed): void {
+  perform(typingAction: TypingAction): void {
     const { author } = this;
-    if (deed.kind === 'online') {
-      if (deed.online !== this.online) this.peer.connect(deed.online);
-      this.online = deed.online;
-    } else if (deed.kind === 'keys') {
-      for (const [i, input] of deed.inputs.entries()) this.press(input, i > 0);
+    if (typingAction.kind === 'online') {
+      if (typingAction.online !== this.online) this.peer.setOnline(typingAction.online);
+      this.online = typingAction.online;
+    } else if (typingAction.kind === 'keys') {
+      for (const [i, input] of typingAction.inputs.entries()) this.press(input, i > 0);
     } else {
-      const action: Entry['action'] = { type: deed.kind, author };
+      const action: LogEntry['action'] = { type: typingAction.kind, author };
       if (blank.engine.refusalReason(this.state, action) === null) this.peer.write(action);
     }
   }
 }
 
-/** The same two tabs as a desk, where everything arrives at once. */
-export class TabsDesk implements Desk {
+/** Drives two tabs whose messages are delivered immediately. */
+export class TabsDriver implements EditorDriver {
   readonly #tabs: readonly Tab[];
-  readonly #sent: (readonly [to: number, message: string])[] = [];
+  readonly #inFlight: (readonly [to: number, message: string])[] = [];
 
   constructor(algorithm: AlgorithmId) {
     this.#tabs = [0, 1].map(
-      (author) => new Tab(author, [algorithm], (message) => this.#sent.push([1 - author, message])),
+      (author) =>
+        new Tab(author, [algorithm], (message) => this.#inFlight.push([1 - author, message])),
     );
   }
 
-  take(deed: Deed): void {
-    this.#tabs[deed.author]!.take(deed);
-    for (let next = this.#sent.shift(); next; next = this.#sent.shift())
-      this.#tabs[next[0]]!.peer.hear(JSON.parse(next[1]));
+  perform(typingAction: TypingAction): void {
+    this.#tabs[typingAction.author]!.perform(typingAction);
+    for (let next = this.#inFlight.shift(); next; next = this.#inFlight.shift())
+      this.#tabs[next[0]]!.peer.receive(JSON.parse(next[1]));
   }
 
   text(author: number): string {

@@ -4,18 +4,17 @@ import { defineEngine } from '../../../../lab/engine.ts';
 import { formatInteger } from '../../../../lab/format.ts';
 import type { FastText } from '../fast/document.ts';
 import { loadText } from '../fast/save.ts';
-import type { Moment, Recording } from './record.ts';
+import type { Recording, TraceSnapshot } from './record.ts';
 
-/** A recording that is played moment by moment, and can be typed in once it has ended. */
+/** Playback of a recording, snapshot by snapshot. The reader can edit the text at its end. */
 export interface TraceState {
   readonly recording: Recording;
-  /** The moment that is shown. */
-  readonly at: number;
-  readonly typed: readonly Typed[];
+  readonly snapshotIndex: number;
+  readonly readerEdits: readonly ReaderEdit[];
 }
 
 /** One edit of the reader’s, in code points. */
-export interface Typed {
+export interface ReaderEdit {
   readonly at: number;
   readonly remove: number;
   readonly text: string;
@@ -31,31 +30,39 @@ export const traceActions = v.variant('type', [
 ]);
 export type TraceAction = ActionOf<typeof traceActions>;
 
+/** `count` edits were played (`handOver` if the author changed), or the reader edited. */
 export type TraceEvent =
   | { readonly kind: 'edits'; readonly count: number; readonly handOver: boolean }
   | { readonly kind: 'typed' };
 
-export const momentOf = ({ recording, at }: TraceState): Moment => recording.moments[at]!;
-const isOver = ({ recording, at }: TraceState) => at === recording.moments.length - 1;
+export const getSnapshot = ({ recording, snapshotIndex }: TraceState): TraceSnapshot =>
+  recording.snapshots[snapshotIndex]!;
+const isAtEnd = ({ recording, snapshotIndex }: TraceState) =>
+  snapshotIndex === recording.snapshots.length - 1;
 
-/** The reader’s documents by what was typed: the next keystroke goes into the last one. */
-const open = new WeakMap<Recording, { typed: readonly Typed[]; text: FastText }>();
+/**
+ * Last document built for each recording, with its edits, so that a keystroke is applied
+ * incrementally.
+ */
+const documentCache = new WeakMap<Recording, { typed: readonly ReaderEdit[]; text: FastText }>();
 
-/** Someone else than the authors of the recording. */
-const READER = 300;
+/** Replica index that no agent of a recording has. */
+const READER_REPLICA = 300;
 
-/** The text with what the reader has typed. Only for the end of a recording. */
-export function documentOf({ recording, typed }: TraceState): FastText {
-  const kept = open.get(recording);
-  const goesOn =
-    kept && kept.typed.length <= typed.length && kept.typed.every((edit, i) => edit === typed[i]);
-  const text = goesOn ? kept.text : loadText(recording.saved, READER);
-  for (const edit of typed.slice(goesOn ? kept.typed.length : 0)) apply(text, edit);
-  open.set(recording, { typed, text });
+/** Returns the recording's final document with the reader's edits applied. */
+export function getDocument({ recording, readerEdits }: TraceState): FastText {
+  const cached = documentCache.get(recording);
+  const isCacheUsable =
+    cached &&
+    cached.typed.length <= readerEdits.length &&
+    cached.typed.every((edit, i) => edit === readerEdits[i]);
+  const text = isCacheUsable ? cached.text : loadText(recording.savedText, READER_REPLICA);
+  for (const edit of readerEdits.slice(isCacheUsable ? cached.typed.length : 0)) apply(text, edit);
+  documentCache.set(recording, { typed: readerEdits, text });
   return text;
 }
 
-function apply(text: FastText, { at, remove, text: inserted }: Typed): void {
+function apply(text: FastText, { at, remove, text: inserted }: ReaderEdit): void {
   if (remove > 0) text.delete(at, remove);
   if (inserted !== '') text.insert(at, inserted);
 }
@@ -63,55 +70,57 @@ function apply(text: FastText, { at, remove, text: inserted }: Typed): void {
 const AUTHORS = ['the first author', 'the second author', 'the third author'];
 
 function refusalReason(state: TraceState, action: TraceAction): string | null {
-  if (action.type === 'play') return isOver(state) ? 'The recording is over.' : null;
-  if (!isOver(state)) return 'The recording is still being played; it can be typed in at its end.';
-  const { length } = documentOf(state);
+  if (action.type === 'play') return isAtEnd(state) ? 'The recording is over.' : null;
+  if (!isAtEnd(state)) return 'The recording is still being played; it can be typed in at its end.';
+  const { length } = getDocument(state);
   const { at, remove, text } = action;
   if (at + remove > length) return `The text has ${formatInteger(length)} characters.`;
   return remove === 0 && text === '' ? 'Nothing is typed, and nothing is deleted.' : null;
 }
 
 function caption(state: TraceState, events: readonly TraceEvent[]): string {
-  const { recording, typed } = state;
-  const { edits, length, total } = momentOf(state);
-  const of = `${formatInteger(edits)} of ${formatInteger(recording.edits)} edits`;
+  const { recording, readerEdits } = state;
+  const { editCount, length, totalLength } = getSnapshot(state);
+  const progress = `${formatInteger(editCount)} of ${formatInteger(recording.editCount)} edits`;
   if (events.some(({ kind }) => kind === 'typed')) {
-    const { at, remove, text } = typed.at(-1)!;
+    const { at, remove, text } = readerEdits.at(-1)!;
     const did =
       text === ''
         ? `delete ${remove === 1 ? 'a letter' : formatInteger(remove)}`
         : `type “${text}”`;
-    return `You ${did} at ${formatInteger(at)}, in a text of ${formatInteger(documentOf(state).length)} letters.`;
+    return `You ${did} at ${formatInteger(at)}, in a text of ${formatInteger(getDocument(state).length)} letters.`;
   }
-  if (edits === 0)
-    return `A recording of ${formatInteger(recording.edits)} edits, about to be played.`;
-  const ghosts = `${formatInteger(length)} letters, and ${formatInteger(total - length)} tombstones that are not shown`;
-  if (!isOver(state)) {
-    const who =
-      recording.agents > 1 ? `, the last by ${AUTHORS[momentOf(state).agent] ?? 'another'}` : '';
-    return `${of}${who}: ${ghosts}.`;
+  if (editCount === 0)
+    return `A recording of ${formatInteger(recording.editCount)} edits, about to be played.`;
+  const sizes = `${formatInteger(length)} letters, and ${formatInteger(totalLength - length)} tombstones that are not shown`;
+  if (!isAtEnd(state)) {
+    const lastAuthor =
+      recording.agentCount > 1
+        ? `, the last by ${AUTHORS[getSnapshot(state).agent] ?? 'another'}`
+        : '';
+    return `${progress}${lastAuthor}: ${sizes}.`;
   }
   const ends = recording.matches
     ? 'It ends with the very text that was recorded.'
     : 'It does not end with the text that was recorded.';
-  return `${of}: ${ghosts}. ${ends}`;
+  return `${progress}: ${sizes}. ${ends}`;
 }
 
 export const traceEngine = defineEngine<Recording, TraceState, TraceAction, TraceEvent>({
   actions: traceActions,
-  init: (recording) => ({ recording, at: 0, typed: [] }),
+  init: (recording) => ({ recording, snapshotIndex: 0, readerEdits: [] }),
   enabled: (state) =>
-    isOver(state) ? [{ type: 'type', at: 0, remove: 0, text: 'x' }] : [{ type: 'play' }],
+    isAtEnd(state) ? [{ type: 'type', at: 0, remove: 0, text: 'x' }] : [{ type: 'play' }],
   refusalReason,
   step(state, action) {
     if (action.type === 'type') {
       const { at, remove, text } = action;
-      const typed = [...state.typed, { at, remove, text }];
-      return { state: { ...state, typed }, events: [{ kind: 'typed' }] };
+      const readerEdits = [...state.readerEdits, { at, remove, text }];
+      return { state: { ...state, readerEdits }, events: [{ kind: 'typed' }] };
     }
-    const after = { ...state, at: state.at + 1 };
-    const [before, now] = [momentOf(state), momentOf(after)];
-    const count = now.edits - before.edits;
+    const after = { ...state, snapshotIndex: state.snapshotIndex + 1 };
+    const [before, now] = [getSnapshot(state), getSnapshot(after)];
+    const count = now.editCount - before.editCount;
     return {
       state: after,
       events: [{ kind: 'edits', count, handOver: now.agent !== before.agent }],
@@ -121,7 +130,7 @@ export const traceEngine = defineEngine<Recording, TraceState, TraceAction, Trac
   describe: (_, action) =>
     action.type === 'play' ? 'Play on' : `Type “${action.text}” at ${formatInteger(action.at)}`,
   invariants: {
-    // What is typed is checked when it is; a recording was, when it was made.
+    // Edits are validated when they are applied, and a recording when it is made.
   },
   markKinds: [
     { id: 'edits', label: 'edits', tone: 'soft' },

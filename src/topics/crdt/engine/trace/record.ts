@@ -1,94 +1,102 @@
 import type { SlicedTask } from '../../../../lab/slices.ts';
 import type { FastText } from '../fast/document.ts';
-import { metadataBytes, saveText } from '../fast/save.ts';
-import { type ReplayOptions, type ReplayProgress, replay } from '../replay/replay.ts';
+import { countMetadataBytes, saveText } from '../fast/save.ts';
+import { type ReplayOptions, type ReplayProgress, replayTrace } from '../replay/replay.ts';
 import type { Trace } from '../replay/trace.ts';
 
-/** One moment of a replay, as much of it as a picture shows. */
-export interface Moment {
-  /** Edits done by then. */
-  readonly edits: number;
-  /** Whose document it is. */
+/** Summary of one replica at one point of a replay, for the figure. */
+export interface TraceSnapshot {
+  /** Number of edits replayed so far. */
+  readonly editCount: number;
+  /** Author of the last transaction, whose replica this is. */
   readonly agent: number;
-  /** Code points, tombstones left out, and with them. */
+  /** Number of visible code points; `totalLength` includes tombstones. */
   readonly length: number;
-  readonly total: number;
-  /** Where the last edit was, and the text around it. */
-  readonly at: number;
-  readonly from: number;
-  readonly around: string;
-  /** What a saved copy takes besides the text; `null` where it was not measured. */
-  readonly metadata: number | null;
+  readonly totalLength: number;
+  /** Position of the last edit, in code points. `excerpt` is the text around it. */
+  readonly editIndex: number;
+  readonly excerptStart: number;
+  readonly excerpt: string;
+  /** Saved size without the visible text; `null` if it was not measured. */
+  readonly metadataBytes: number | null;
 }
 
-/** A replay to be stepped through: what a picture needs of some moments, and how it ended. */
+/** Snapshots and result of a replay. */
 export interface Recording {
   readonly name: string;
   readonly algorithm: 'fugue' | 'causal-tree';
-  readonly agents: number;
-  readonly edits: number;
-  readonly moments: readonly Moment[];
-  /** The document in the end, to be typed in: `loadText` reads it. */
-  readonly saved: Uint8Array;
-  /** Whether it ended as the trace says. */
+  readonly agentCount: number;
+  readonly editCount: number;
+  readonly snapshots: readonly TraceSnapshot[];
+  /** Final document, serialized for `loadText`. */
+  readonly savedText: Uint8Array;
+  /** Whether all replicas ended with the trace's `endContent`. */
   readonly matches: boolean;
 }
 
-/** Moments of a recording, the first and the last among them. */
-export const MOMENTS = 240;
-/** Each measure of what a saved copy takes costs as much as saving it. */
-const MEASURED_EVERY = 8;
-/** Letters shown on either side of an edit. */
-const AROUND = 420;
+/** Target number of snapshots, the first and the last included. */
+export const SNAPSHOT_COUNT = 240;
+/** Metadata is only sampled, since measuring it means saving the document. */
+const SNAPSHOTS_PER_MEASUREMENT = 8;
+/** Code points kept on either side of an edit. */
+const EXCERPT_RADIUS = 420;
 
-/** Replays a trace and keeps what a picture needs. Throws `BadTrace` as `replay` does. */
-export function* record(
+/** Replays a trace and takes snapshots. Throws `BadTrace` as `replayTrace` does. */
+export function* recordTrace(
   name: string,
   trace: Trace,
   algorithm: Recording['algorithm'],
 ): SlicedTask<ReplayProgress, Recording> {
-  const moments: Moment[] = [];
-  const every = Math.max(1, Math.ceil(trace.edits / (MOMENTS - 1)));
+  const snapshots: TraceSnapshot[] = [];
+  const every = Math.max(1, Math.ceil(trace.editCount / (SNAPSHOT_COUNT - 1)));
   let next = 0;
-  const watch: ReplayOptions['watch'] = (copy, agent, edit) => {
-    if (edit < next && edit < trace.edits) return;
+  const onTransaction: ReplayOptions['onTransaction'] = (copy, agent, edit) => {
+    if (edit < next && edit < trace.editCount) return;
     next = edit + every;
-    const measured = moments.length % MEASURED_EVERY === 0 || edit === trace.edits;
+    const shouldMeasure =
+      snapshots.length % SNAPSHOTS_PER_MEASUREMENT === 0 || edit === trace.editCount;
     const at = edit === 0 ? 0 : trace.positions[edit - 1]!;
-    moments.push(momentOf(copy as FastText, agent, edit, at, measured));
+    snapshots.push(takeSnapshot(copy as FastText, agent, edit, at, shouldMeasure));
   };
-  const replayed = yield* replay(trace, { algorithm, watch });
-  const [end] = replayed.copies as readonly FastText[];
-  // Whoever typed last may have been offline: in the end everybody has everything.
-  const last = moments.at(-1);
-  if (last) moments[moments.length - 1] = momentOf(end!, last.agent, trace.edits, last.at, true);
+  const replayed = yield* replayTrace(trace, { algorithm, onTransaction });
+  const [end] = replayed.replicas as readonly FastText[];
+  // The last author may have been offline, so the last snapshot is retaken after the final sync.
+  const last = snapshots.at(-1);
+  if (last)
+    snapshots[snapshots.length - 1] = takeSnapshot(
+      end!,
+      last.agent,
+      trace.editCount,
+      last.editIndex,
+      true,
+    );
   return {
     name,
     algorithm,
-    agents: trace.agents,
-    edits: trace.edits,
-    moments,
-    saved: saveText(end!),
-    matches: replayed.copies.every((copy) => copy.text() === trace.endContent),
+    agentCount: trace.agentCount,
+    editCount: trace.editCount,
+    snapshots,
+    savedText: saveText(end!),
+    matches: replayed.replicas.every((copy) => copy.text() === trace.endContent),
   };
 }
 
-function momentOf(
+function takeSnapshot(
   copy: FastText,
   agent: number,
-  edits: number,
-  at: number,
-  measured: boolean,
-): Moment {
-  const from = Math.max(0, Math.min(at, copy.length) - AROUND);
+  editCount: number,
+  editIndex: number,
+  shouldMeasure: boolean,
+): TraceSnapshot {
+  const excerptStart = Math.max(0, Math.min(editIndex, copy.length) - EXCERPT_RADIUS);
   return {
-    edits,
+    editCount,
     agent,
     length: copy.length,
-    total: copy.total,
-    at,
-    from,
-    around: copy.slice(from, Math.min(copy.length, at + AROUND)),
-    metadata: measured ? metadataBytes(copy) : null,
+    totalLength: copy.totalLength,
+    editIndex,
+    excerptStart,
+    excerpt: copy.slice(excerptStart, Math.min(copy.length, editIndex + EXCERPT_RADIUS)),
+    metadataBytes: shouldMeasure ? countMetadataBytes(copy) : null,
   };
 }

@@ -1,13 +1,15 @@
 import { runInSlices, type SlicedTask } from '../../../../lab/slices.ts';
-import { writeSample } from '../replay/sample.ts';
+import { createSampleTraceSliced } from '../replay/sample.ts';
 import { compileTrace } from '../replay/trace.ts';
-import { type Recording, record } from './record.ts';
+import { type Recording, recordTrace } from './record.ts';
 
-/** The sample, written and replayed where this is called; a page can answer in between. */
-export const recordSample = (): Promise<Recording> => runInSlices(recorded());
+/**
+ * Generates and records the sample on the calling thread, in slices that keep a page responsive.
+ */
+export const recordSample = (): Promise<Recording> => runInSlices(recordSampleSliced());
 
-function* recorded(): SlicedTask<unknown, Recording> {
-  const trace = compileTrace(yield* writeSample());
+function* recordSampleSliced(): SlicedTask<unknown, Recording> {
+  const trace = compileTrace(yield* createSampleTraceSliced());
   yield;
-  return yield* record('The sample', trace, 'fugue');
+  return yield* recordTrace('The sample', trace, 'fugue');
 }

@@ -1,29 +1,35 @@
 <script lang="ts">
-import type { Verdict } from '../../engine/complaints/judge.ts';
+import type { Blame } from '../../engine/complaints/blame.ts';
 
-/** Whose fault it is: three that it may be, of which one turns dark. A phone has room for that alone. */
+/**
+ * Three boxes for the possible causes, with the blamed one highlighted; only that one if compact.
+ */
 interface Props {
-  /** Of its things. */
+  /** Prefix of the shared-element IDs. */
   name: string;
-  verdict: Verdict | null;
+  verdict: Blame | null;
   y: number;
-  alone?: boolean;
+  isCompact?: boolean;
 }
-const { name, verdict, y, alone = false }: Props = $props();
+const { name, verdict, y, isCompact = false }: Props = $props();
 
-const BOXES: readonly { readonly id: Verdict; readonly title: string; readonly says: string }[] = [
-  { id: 'algorithm', title: 'The algorithm’s fault', says: 'Another one does better.' },
-  { id: 'nobody', title: 'Nobody’s fault', says: 'None of the five does better.' },
-  { id: 'editor', title: 'The editor’s fault', says: 'It passed on something else.' },
+const BOXES: readonly {
+  readonly id: Blame;
+  readonly title: string;
+  readonly description: string;
+}[] = [
+  { id: 'algorithm', title: 'The algorithm’s fault', description: 'Another one does better.' },
+  { id: 'nobody', title: 'Nobody’s fault', description: 'None of the five does better.' },
+  { id: 'editor', title: 'The editor’s fault', description: 'It passed on something else.' },
 ];
 </script>
 
-{#each BOXES.filter(({ id }) => !alone || id === verdict) as { id, title, says }, i (id)}
-  {@const on = verdict === id}
-  <svg x="{i * 33.5}%" {y} width={alone ? '100%' : '33%'} height="46" overflow="visible">
-    <rect class="box" data-shared-id="{name} box {id}" data-motion-phase="2" class:on width="100%" height="44" rx="4" />
-    <text class="title" class:on data-shared-id="{name} fault {id}" data-motion-phase="2" x="12" y="19">{title}</text>
-    <text class="says" class:on data-shared-id="{name} says {id}" data-motion-phase="2" x="12" y="36">{says}</text>
+{#each BOXES.filter(({ id }) => !isCompact || id === verdict) as { id, title, description }, i (id)}
+  {@const isSelected = verdict === id}
+  <svg x="{i * 33.5}%" {y} width={isCompact ? '100%' : '33%'} height="46" overflow="visible">
+    <rect class="box" data-shared-id="{name} box {id}" data-motion-phase="2" class:on={isSelected} width="100%" height="44" rx="4" />
+    <text class="title" class:on={isSelected} data-shared-id="{name} fault {id}" data-motion-phase="2" x="12" y="19">{title}</text>
+    <text class="says" class:on={isSelected} data-shared-id="{name} says {id}" data-motion-phase="2" x="12" y="36">{description}</text>
   </svg>
 {/each}
 

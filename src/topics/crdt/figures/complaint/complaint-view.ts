@@ -1,175 +1,193 @@
-import { editedBy, piecesBetween } from '../../engine/complaints/edits.ts';
-import { ASKED } from '../../engine/complaints/judge.ts';
+import { COMPARED_ALGORITHMS } from '../../engine/complaints/blame.ts';
+import { toSingleLine } from '../../engine/complaints/captions.ts';
+import { diffTokens, summarizeEdits } from '../../engine/complaints/edits.ts';
 import type { ComplaintState } from '../../engine/complaints/types.ts';
-import { onOneLine } from '../../engine/complaints/words.ts';
-import { graphemes } from '../../engine/script.ts';
+import { splitGraphemes } from '../../engine/script.ts';
 
-export const NAMES = ['Ada', 'Ben'] as const;
+export const AUTHOR_NAMES = ['Ada', 'Ben'] as const;
 
-/** Places and widths count letters. */
-interface Letter {
+/** Letter of the base text. Positions and widths in this file are in letter widths. */
+interface BaseLetter {
   readonly x: number;
   readonly value: string;
-  /** Whether each of the two has taken it out. */
-  readonly gone: readonly boolean[];
+  /** Whether the letter is deleted, by author index. */
+  readonly isDeletedBy: readonly boolean[];
 }
 
-interface Typed {
-  readonly by: number;
+interface InsertionTile {
+  readonly author: number;
   readonly x: number;
   readonly letters: readonly string[];
 }
 
-export interface Wishes {
+export interface EditsLayout {
   readonly width: number;
-  readonly letters: readonly Letter[];
-  readonly typed: readonly Typed[];
+  readonly letters: readonly BaseLetter[];
+  readonly insertions: readonly InsertionTile[];
 }
 
-/** Letters that one person has typed in one place, at most; of more the middle is left out. */
-const LONGEST = 14;
+/** Length above which the middle of an insertion is elided. */
+const MAX_INSERTION_LENGTH = 14;
 
-function shortened(text: string): readonly string[] {
-  const letters = graphemes(onOneLine(text));
-  if (letters.length <= LONGEST) return letters;
-  const half = (LONGEST - 2) / 2;
+function elide(text: string): readonly string[] {
+  const letters = splitGraphemes(toSingleLine(text));
+  if (letters.length <= MAX_INSERTION_LENGTH) return letters;
+  const half = (MAX_INSERTION_LENGTH - 2) / 2;
   return [...letters.slice(0, half), '…', ...letters.slice(-half)];
 }
 
-/** The text that both had, with room between its letters for what each of them has typed there. */
-export function wishesOf({ common, wishes }: ComplaintState): Wishes {
-  const edited = wishes.map((moves) => editedBy(common, moves));
-  const values = graphemes(onOneLine(common));
-  const letters: Letter[] = [];
-  const typed: Typed[] = [];
+/** Lays out the base text, with gaps for both authors' insertions. */
+export function layOutEdits({ baseText, intendedEdits }: ComplaintState): EditsLayout {
+  const edited = intendedEdits.map((moves) => summarizeEdits(baseText, moves));
+  const values = splitGraphemes(toSingleLine(baseText));
+  const letters: BaseLetter[] = [];
+  const insertions: InsertionTile[] = [];
   let x = 0;
   for (let place = 0; place <= values.length; place += 1) {
-    const here = edited.map(({ typed, gone }, by) => {
-      const found = shortened(typed[place]!);
-      // What is typed over letters stands over them, as far as it has room there.
+    const tiles = edited.map(({ insertions, deletedIndexes }, author) => {
+      const characters = elide(insertions[place]!);
+      // A replacement is placed over the letters that it replaces, as far as it fits.
       let first = place;
-      while (found.length > 0 && gone.has(first - 1)) first -= 1;
+      while (characters.length > 0 && deletedIndexes.has(first - 1)) first -= 1;
       const from = letters[first]?.x ?? x;
-      return { by, letters: found, from, room: Math.max(0, from + found.length - x) };
+      return {
+        by: author,
+        letters: characters,
+        from,
+        room: Math.max(0, from + characters.length - x),
+      };
     });
-    const room = Math.max(...here.map((typing) => typing.room));
-    for (const { by, letters: found, from } of here) {
-      const middle = (from + x + room - found.length) / 2;
-      if (found.length > 0) typed.push({ by, x: middle, letters: found });
+    const room = Math.max(...tiles.map((typing) => typing.room));
+    for (const { by: author, letters: characters, from } of tiles) {
+      const middle = (from + x + room - characters.length) / 2;
+      if (characters.length > 0) insertions.push({ author, x: middle, letters: characters });
     }
     x += room;
     if (place === values.length) break;
-    letters.push({ x, value: values[place]!, gone: edited.map(({ gone }) => gone.has(place)) });
+    letters.push({
+      x,
+      value: values[place]!,
+      isDeletedBy: edited.map(({ deletedIndexes }) => deletedIndexes.has(place)),
+    });
     x += 1;
   }
-  return { width: x, letters, typed };
+  return { width: x, letters, insertions };
 }
 
-/** A stretch of an answer; what is not as wanted is marked. */
-interface Part {
+/** Part of a merge result that matches the expected text, or differs from it. */
+interface DiffSpan {
   readonly text: string;
-  readonly other: boolean;
+  readonly isDifferent: boolean;
 }
 
-/** Letters that are not in the wanted text are marked, and those before which one is missing. */
-export function partsOf(wanted: string | null, answer: string): readonly Part[] {
-  const letters = graphemes(onOneLine(answer));
-  if (wanted === null) return [{ text: letters.join(''), other: false }];
-  const marked: { text: string; other: boolean }[] = [];
+/** Marks the letters that are not in the expected text, and those that follow a missing one. */
+export function markDifferences(wanted: string | null, answer: string): readonly DiffSpan[] {
+  const letters = splitGraphemes(toSingleLine(answer));
+  if (wanted === null) return [{ text: letters.join(''), isDifferent: false }];
+  const marked: { text: string; isDifferent: boolean }[] = [];
   let missing = false;
-  for (const { kind, parts } of piecesBetween(graphemes(onOneLine(wanted)), letters)) {
-    if (kind === 'gone') missing = true;
+  for (const { kind, tokens } of diffTokens(splitGraphemes(toSingleLine(wanted)), letters)) {
+    if (kind === 'delete') missing = true;
     else {
-      for (const text of parts) {
-        marked.push({ text, other: kind === 'new' || missing });
+      for (const text of tokens) {
+        marked.push({ text, isDifferent: kind === 'insert' || missing });
         missing = false;
       }
     }
   }
-  // At the end there is none behind it.
-  if (missing && marked.length > 0) marked.at(-1)!.other = true;
-  const joined: { text: string; other: boolean }[] = [];
-  for (const { text, other } of marked) {
+  // Letters missing at the end mark the last one.
+  if (missing && marked.length > 0) marked.at(-1)!.isDifferent = true;
+  const joined: { text: string; isDifferent: boolean }[] = [];
+  for (const { text, isDifferent } of marked) {
     const last = joined.at(-1);
-    if (last?.other === other) last.text += text;
-    else joined.push({ text, other });
+    if (last?.isDifferent === isDifferent) last.text += text;
+    else joined.push({ text, isDifferent });
   }
   return joined;
 }
 
-export interface Answer {
+export interface ResultCell {
   readonly key: string;
   readonly title: string;
-  /** The libraries that say so. */
+  /** Library that gives this result; empty for the expected text. */
   readonly library: string;
-  readonly parts: readonly Part[];
-  /** Letters in it. */
+  readonly spans: readonly DiffSpan[];
+  /** Number of graphemes. */
   readonly length: number;
 }
 
 /** Letters that a column has room for. */
-const FITTING = 22;
+const MAX_CELL_LENGTH = 22;
 
-/** Without what all texts begin and end with, where they are too long; and no longer than that. */
-function trimmed(texts: readonly string[]): readonly string[] {
-  const all = texts.map((text) => graphemes(text));
+/** Shortens overlong texts: drops their common prefix and suffix, and truncates the rest. */
+function trimCommonEnds(texts: readonly string[]): readonly string[] {
+  const all = texts.map((text) => splitGraphemes(text));
   const shortest = Math.min(...all.map(({ length }) => length));
-  if (all.every(({ length }) => length <= FITTING)) return texts;
+  if (all.every(({ length }) => length <= MAX_CELL_LENGTH)) return texts;
   const alike = (at: number) => all.every((letters) => letters.at(at) === all[0]!.at(at));
   let [start, end] = [0, 0];
   while (start < shortest && alike(start)) start += 1;
   while (end < shortest - start && alike(-end - 1)) end += 1;
-  // A few letters are left, to find the place by.
+  // A few letters are kept as context.
   const [from, to] = [Math.max(0, start - 4), Math.max(0, end - 4)];
   return all.map((letters) => {
-    const found = letters.slice(from, letters.length - to);
-    const cut = found.length > FITTING ? [...found.slice(0, FITTING - 1), '…'] : found;
-    return `${from > 0 ? '…' : ''}${cut.join('')}${to > 0 && cut === found ? '…' : ''}`;
+    const characters = letters.slice(from, letters.length - to);
+    const cut =
+      characters.length > MAX_CELL_LENGTH
+        ? [...characters.slice(0, MAX_CELL_LENGTH - 1), '…']
+        : characters;
+    return `${from > 0 ? '…' : ''}${cut.join('')}${to > 0 && cut === characters ? '…' : ''}`;
   });
 }
 
-/** What was wanted, if anything, and what each algorithm says. */
-export function answersOf({ answers, wanted, config }: ComplaintState): readonly Answer[] {
-  const texts = trimmed(wanted === null ? answers : [wanted, ...answers]);
-  const [hope, said] = wanted === null ? [null, texts] : [texts[0]!, texts.slice(1)];
-  const cell = (key: string, title: string, library: string, text: string): Answer => ({
+/** Returns a cell for the expected text, if any, and one for each algorithm's result. */
+export function listResultCells({
+  mergedTexts,
+  expectedText,
+  config,
+}: ComplaintState): readonly ResultCell[] {
+  const texts = trimCommonEnds(
+    expectedText === null ? mergedTexts : [expectedText, ...mergedTexts],
+  );
+  const [expected, results] = expectedText === null ? [null, texts] : [texts[0]!, texts.slice(1)];
+  const cell = (key: string, title: string, library: string, text: string): ResultCell => ({
     key,
     title,
     library,
-    parts: partsOf(hope, text),
-    length: graphemes(text).length,
+    spans: markDifferences(expected, text),
+    length: splitGraphemes(text).length,
   });
   const title = config.guess === null ? 'Suppose you want' : 'You wanted';
   return [
-    ...(hope === null ? [] : [cell('wanted', title, '', hope)]),
-    ...said.map((text, i) => {
-      const { algorithm, library } = ASKED[i]!;
+    ...(expected === null ? [] : [cell('wanted', title, '', expected)]),
+    ...results.map((text, i) => {
+      const { algorithm, library } = COMPARED_ALGORITHMS[i]!;
       return cell(algorithm.id, algorithm.title, library, text);
     }),
   ];
 }
 
-/** The same with one for each text, the most said last: those that agree speak together. */
-export function groupsOf(state: ComplaintState): readonly Answer[] {
-  const cells = answersOf(state);
-  const all = cells.slice(-ASKED.length);
-  const groups = [...new Set(state.answers)]
-    .map((text) => all.filter((_, i) => state.answers[i] === text))
+/** Like `listResultCells`, with one cell per distinct result, the most frequent last. */
+export function groupResultCells(state: ComplaintState): readonly ResultCell[] {
+  const cells = listResultCells(state);
+  const all = cells.slice(-COMPARED_ALGORITHMS.length);
+  const groups = [...new Set(state.mergedTexts)]
+    .map((text) => all.filter((_, i) => state.mergedTexts[i] === text))
     .toSorted((a, b) => a.length - b.length);
   return [
-    ...cells.slice(0, -ASKED.length),
-    ...groups.map((who) => ({ ...who[0]!, title: titleOf(who) })),
+    ...cells.slice(0, -COMPARED_ALGORITHMS.length),
+    ...groups.map((group) => ({ ...group[0]!, title: formatGroupTitle(group) })),
   ];
 }
 
-function titleOf(who: readonly Answer[]): string {
-  if (who.length === ASKED.length) return 'All five';
-  if (who.length > 2) return who.length === 4 ? 'The other four' : 'The other three';
-  return who.map(({ library }) => SHORT[library]).join(', ');
+function formatGroupTitle(group: readonly ResultCell[]): string {
+  if (group.length === COMPARED_ALGORITHMS.length) return 'All five';
+  if (group.length > 2) return group.length === 4 ? 'The other four' : 'The other three';
+  return group.map(({ library }) => SHORT_LIBRARY_NAMES[library]).join(', ');
 }
 
 /** Names for a narrow column. */
-const SHORT: Readonly<Record<string, string>> = {
+const SHORT_LIBRARY_NAMES: Readonly<Record<string, string>> = {
   Loro: 'Loro',
   'Diamond Types': 'Diamond',
   'a Yjs text': 'Yjs text',

@@ -1,37 +1,37 @@
 <script lang="ts" module>
 /** With more letters than this, each is a spot. */
-const READABLE = 8;
-const LETTER = 22;
+const MAX_READABLE_LETTERS = 8;
+const LETTER_SIZE = 22;
 const SPOT = { columns: 29, width: 5.5, height: 9 };
 
-/** From the top of the first letter to below the last. */
-export const heightOf = (letters: number): number =>
-  letters <= READABLE ? 28 : Math.ceil(letters / SPOT.columns) * SPOT.height + 4;
+/** Returns the height for this number of letters, in CSS pixels. */
+export const getHeight = (letters: number): number =>
+  letters <= MAX_READABLE_LETTERS ? 28 : Math.ceil(letters / SPOT.columns) * SPOT.height + 4;
 
-/** The middle of a letter; of one that is a spot nothing hangs by itself. */
-export const middleOf = (letter: number, letters: number): number =>
-  letters <= READABLE ? (letter + 0.5) * (LETTER + 2) : 6;
+/** Returns the centre of a letter; a fixed position if the letters are drawn as spots. */
+export const getLetterX = (letter: number, letters: number): number =>
+  letters <= MAX_READABLE_LETTERS ? (letter + 0.5) * (LETTER_SIZE + 2) : 6;
 </script>
 
 <script lang="ts">
 import Letter from '../../../../drawing/Letter.svelte';
 import SharedElement from '../../../../drawing/SharedElement.svelte';
-import { type Element, keyOf } from '../../engine/algorithm.ts';
+import { type ListElement, toKey } from '../../engine/algorithm.ts';
 
-/** Letters that are kept one by one, the deleted ones among them. */
+/** Elements of a CRDT, tombstones included, as tiles or as a grid of spots. */
 interface Props {
   name: string;
-  letters: readonly Element[];
+  letters: readonly ListElement[];
   /** CSS pixels. */
   top: number;
 }
 const { name, letters, top }: Props = $props();
 </script>
 
-{#each letters as { id, value, deleted }, i (keyOf(id))}
-  {#if letters.length <= READABLE}
-    <SharedElement name="{name} {keyOf(id)}" x={middleOf(i, letters.length)} y={top + LETTER / 2}>
-      <Letter text={value} author={id.replica} height={LETTER} state={deleted ? 'deleted' : 'plain'} />
+{#each letters as { id, value, deleted }, i (toKey(id))}
+  {#if letters.length <= MAX_READABLE_LETTERS}
+    <SharedElement name="{name} {toKey(id)}" x={getLetterX(i, letters.length)} y={top + LETTER_SIZE / 2}>
+      <Letter text={value} author={id.replica} height={LETTER_SIZE} state={deleted ? 'deleted' : 'plain'} />
     </SharedElement>
   {:else}
     <rect

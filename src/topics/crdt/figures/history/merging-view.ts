@@ -1,115 +1,123 @@
-import type { Doc, Element, Id } from '../../engine/algorithm.ts';
-import { HERE } from '../../engine/history/engine.ts';
-import type { History } from '../../engine/history/graph.ts';
+import type { Doc, Id, ListElement } from '../../engine/algorithm.ts';
+import { quote } from '../../engine/history/captions.ts';
+import { LOCAL } from '../../engine/history/engine.ts';
+import type { EventGraph } from '../../engine/history/graph.ts';
 import type { MergingState } from '../../engine/history/types.ts';
-import { PIECE } from '../../engine/history/walker.ts';
-import { quoted } from '../../engine/history/words.ts';
+import { PLACEHOLDER_REPLICA } from '../../engine/history/walker.ts';
 import type { MergingFrame } from '../../history-scenarios.ts';
-import { type Run, runsOf } from './runs.ts';
+import { groupIntoRuns, type TreeRun } from './runs.ts';
 
 /** An edit as a tile of the graph, or of a log. */
 export interface EditView {
   readonly key: number;
-  /** What it writes, with a dot for a space; or how many letters it deletes. */
+  /** Inserted text, with a dot for a space; or the number of deleted letters. */
   readonly text: string;
   readonly author: number;
   readonly at: number;
 }
 
 export interface GraphView {
-  /** The text that both had when they parted. */
-  readonly base: string;
+  /** Text at the fork. */
+  readonly baseText: string;
   readonly lanes: readonly { readonly name: string; readonly edits: readonly EditView[] }[];
-  /** Where eg-walker stands: at the fork, at the end of its own copy’s lane, or where both meet. */
-  readonly stands: 'fork' | 'here' | 'met';
+  /** Version of eg-walker: the fork, the end of the local lane, or the merge of both lanes. */
+  readonly walkerPosition: 'fork' | 'local' | 'merge';
 }
 
-/** An edit that is moved past others, and its place behind each; `null` while that is open. */
-export interface RewritingView {
+/** Remote edit, and its index (`to`) after each concurrent edit; `null` until it is transformed. */
+export interface TransformView {
   readonly edit: EditView;
-  readonly past: readonly { readonly edit: EditView; readonly to: number | null }[];
+  readonly steps: readonly { readonly edit: EditView; readonly to: number | null }[];
 }
 
 export interface MergingView {
   readonly graph: GraphView;
-  readonly rewriting: RewritingView | null;
-  /** Letters that the CRDT has from before the fork, and what hangs on them since. */
-  readonly letters: readonly Element[];
-  readonly hung: readonly Run[];
-  /** How many letters it has in all. */
-  readonly kept: string;
-  /** The whole text, as it is kept without a tree. */
-  readonly text: string;
-  /** What eg-walker has in one piece, and its tree while it has one. */
-  readonly piece: string;
-  /** Whether the piece is written out, so that runs can hang on its letters. */
-  readonly whole: boolean;
-  readonly tree: readonly Run[] | null;
+  readonly transform: TransformView | null;
+  /** CRDT elements from before the fork; `crdtRuns` are those inserted since. */
+  readonly baseElements: readonly ListElement[];
+  readonly crdtRuns: readonly TreeRun[];
+  /** Numbers of elements and tombstones, as displayed. */
+  readonly crdtSizeLabel: string;
+  readonly otText: string;
+  /**
+   * Plain text of eg-walker: the base text while it has internal state (`walkerRuns`), else all.
+   */
+  readonly walkerText: string;
+  /** Whether the base text is not elided, so that runs can be attached to its letters. */
+  readonly isBaseTextComplete: boolean;
+  readonly walkerRuns: readonly TreeRun[] | null;
 }
 
-const dotted = (text: readonly string[]): string => text.join('').replaceAll(' ', '·');
+const showSpaces = (text: readonly string[]): string => text.join('').replaceAll(' ', '·');
 
-/** The edit that wrote a letter. */
-const editOf = (history: History, id: Id): number =>
+/** Returns the index of the event that inserted an element. */
+const findEditIndex = (history: EventGraph, id: Id): number =>
   history.findLastIndex((edit) => edit.id.replica === id.replica && edit.id.counter <= id.counter);
 
-export function mergingView({ state, events: [event] }: MergingFrame): MergingView {
-  const { config, history, shared, piece, rewrites, walker, crdt } = state;
-  const since = [...history.keys()].slice(shared);
-  const { doc } = crdt.replicas[HERE]!;
+export function createMergingView({ state, events: [event] }: MergingFrame): MergingView {
+  const { config, history, forkIndex, baseText, transforms, walker, crdt } = state;
+  const since = [...history.keys()].slice(forkIndex);
+  const { doc } = crdt.replicas[LOCAL]!;
   const touched = event && 'edit' in event ? event.edit : null;
-  const runs = (letters: Doc, isThere = (_: number): boolean => true) =>
-    runsOf(
+  const runs = (letters: Doc, isInVersion = (_: number): boolean => true) =>
+    groupIntoRuns(
       letters,
-      ({ id }) => (id.replica === PIECE ? -1 : editOf(history, id) - shared),
-      (edit) => (isThere(edit + shared) ? edit + shared === touched && 'active' : 'compared'),
+      ({ id }) =>
+        id.replica === PLACEHOLDER_REPLICA ? -1 : findEditIndex(history, id) - forkIndex,
+      (edit) =>
+        isInVersion(edit + forkIndex) ? edit + forkIndex === touched && 'active' : 'compared',
     );
-  const met = rewrites.length > 0 || event?.kind === 'merged';
+  const hasMerged = transforms.length > 0 || event?.kind === 'merged';
   return {
     graph: {
-      base: shortened(piece),
+      baseText: elide(baseText),
       lanes: config.authors.map((name, place) => ({
         name,
         edits: since
           .filter((edit) => history[edit]!.id.replica === place)
-          .map((edit) => editView(state, edit)),
+          .map((edit) => createEditView(state, edit)),
       })),
-      stands: event?.kind === 'arrived' ? 'fork' : met ? 'met' : 'here',
+      walkerPosition: event?.kind === 'arrived' ? 'fork' : hasMerged ? 'merge' : 'local',
     },
-    rewriting: rewritingOf(state, event?.kind === 'arrived' ? event.edit : null),
-    letters: doc.filter(({ id }) => editOf(history, id) < shared),
-    hung: runs(doc),
-    kept: `${doc.length} letters, ${doc.filter(({ deleted }) => deleted).length || 'none'} deleted`,
-    text: shortened(state.transformed.text),
-    piece: shortened(walker.tree ? piece : walker.text),
-    whole: piece.length <= WRITTEN_OUT,
-    tree: walker.tree && runs(walker.tree.doc, (edit) => walker.tree!.at.has(edit)),
+    transform: createTransformView(state, event?.kind === 'arrived' ? event.edit : null),
+    baseElements: doc.filter(({ id }) => findEditIndex(history, id) < forkIndex),
+    crdtRuns: runs(doc),
+    crdtSizeLabel: `${doc.length} letters, ${doc.filter(({ deleted }) => deleted).length || 'none'} deleted`,
+    otText: elide(state.ot.text),
+    walkerText: elide(walker.internalState ? baseText : walker.text),
+    isBaseTextComplete: baseText.length <= MAX_TEXT_LENGTH,
+    walkerRuns:
+      walker.internalState &&
+      runs(walker.internalState.doc, (edit) => walker.internalState!.prepareVersion.has(edit)),
   };
 }
 
-const WRITTEN_OUT = 18;
-const shortened = (text: readonly string[]): string => quoted(text, WRITTEN_OUT).slice(1, -1);
+const MAX_TEXT_LENGTH = 18;
+const elide = (text: readonly string[]): string => quote(text, MAX_TEXT_LENGTH).slice(1, -1);
 
-function editView({ history }: MergingState, key: number): EditView {
+function createEditView({ history }: MergingState, key: number): EditView {
   const { id, at, remove, insert } = history[key]!;
-  return { key, at, author: id.replica, text: dotted(insert) || `−${remove}` };
+  return { key, at, author: id.replica, text: showSpaces(insert) || `−${remove}` };
 }
 
-/** What operational transformation does with the edit that came last, if it does anything. */
-function rewritingOf(state: MergingState, arrived: number | null): RewritingView | null {
-  const { transformed, rewrites, shared } = state;
+/** Returns the transformations of the latest remote edit; `null` if there are none. */
+function createTransformView(state: MergingState, arrived: number | null): TransformView | null {
+  const { ot, transforms, forkIndex } = state;
   if (arrived !== null) {
-    const past = transformed.unseen.filter(({ edit }) => edit >= shared);
+    const past = ot.unacknowledged.filter(({ edit }) => edit >= forkIndex);
     return {
-      edit: editView(state, arrived),
-      past: past.map(({ edit }) => ({ edit: editView(state, edit), to: null })),
+      edit: createEditView(state, arrived),
+      steps: past.map(({ edit }) => ({ edit: createEditView(state, edit), to: null })),
     };
   }
-  const last = rewrites.at(-1);
+  const last = transforms.at(-1);
   return last
     ? {
-        edit: editView(state, last.edit),
-        past: last.steps.map(({ past, to }) => ({ edit: editView(state, past), to })),
+        edit: createEditView(state, last.edit),
+        steps: last.steps.map(({ concurrentEdit, to }) => ({
+          edit: createEditView(state, concurrentEdit),
+          to,
+        })),
       }
     : null;
 }

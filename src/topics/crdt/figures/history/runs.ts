@@ -1,59 +1,60 @@
-import { type Doc, type Element, keyOf } from '../../engine/algorithm.ts';
+import { type Doc, type ListElement, toKey } from '../../engine/algorithm.ts';
 
-/** Letters of one edit that stand together, hung on a letter of the text above or of another run. */
-export interface Run {
+/** Adjacent letters of one edit, attached to a letter of the base text or to another run. */
+export interface TreeRun {
   readonly key: string;
   readonly text: string;
   readonly author: number;
   readonly state: 'plain' | 'active' | 'compared' | 'deleted';
-  /** Which run it hangs on, or −1; then `letter` counts in the text above. */
+  /** Index of the parent run; -1 if the parent is the letter at `baseIndex` of the base text. */
   readonly parent: number;
-  readonly letter: number;
+  readonly baseIndex: number;
 }
 
 /**
- * The runs of a tree, each behind the one that it hangs on. What hangs further right comes first,
- * so that no branch crosses a run. `editOf` is negative for a letter of the text above.
+ * Returns the runs of a tree in preorder, siblings from right to left so that no edge crosses a
+ * run. `getEditIndex` is negative for the base text.
  */
-export function runsOf(
+export function groupIntoRuns(
   doc: Doc,
-  editOf: (letter: Element) => number,
-  stateOf: (edit: number) => 'active' | 'compared' | false,
-): readonly Run[] {
-  const above = doc.filter((letter) => editOf(letter) < 0);
-  const groups: Element[][] = [];
-  let last: Element | null = null;
+  getEditIndex: (letter: ListElement) => number,
+  getState: (edit: number) => 'active' | 'compared' | false,
+): readonly TreeRun[] {
+  const baseElements = doc.filter((letter) => getEditIndex(letter) < 0);
+  const groups: ListElement[][] = [];
+  let last: ListElement | null = null;
   for (const letter of doc) {
-    const joins = last && editOf(last) === editOf(letter) && last.deleted === letter.deleted;
-    if (editOf(letter) >= 0) {
+    const joins =
+      last && getEditIndex(last) === getEditIndex(letter) && last.deleted === letter.deleted;
+    if (getEditIndex(letter) >= 0) {
       if (joins) groups.at(-1)!.push(letter);
       else groups.push([letter]);
     }
     last = letter;
   }
-  const groupBy = new Map(groups.flatMap((group) => group.map(({ id }) => [keyOf(id), group])));
-  const parentOf = (group: readonly Element[]) =>
-    group.map(({ parent }) => keyOf(parent)).find((key) => groupBy.get(key) !== group)!;
-  const runs: Run[] = [];
-  const hang = (parent: number, on: readonly Element[] | undefined) => {
+  const groupBy = new Map(groups.flatMap((group) => group.map(({ id }) => [toKey(id), group])));
+  const getParentKey = (group: readonly ListElement[]) =>
+    group.map(({ parent }) => toKey(parent)).find((key) => groupBy.get(key) !== group)!;
+  const runs: TreeRun[] = [];
+  const addChildren = (parent: number, on: readonly ListElement[] | undefined) => {
     for (const group of groups.toReversed()) {
-      const key = parentOf(group);
+      const key = getParentKey(group);
       if (groupBy.get(key) !== on) continue;
       const [first] = group;
       runs.push({
-        key: keyOf(first!.id),
+        key: toKey(first!.id),
         text: group
           .map(({ value }) => value)
           .join('')
           .replaceAll(' ', '·'),
         author: first!.id.replica,
-        state: first!.deleted ? 'deleted' : stateOf(editOf(first!)) || 'plain',
+        state: first!.deleted ? 'deleted' : getState(getEditIndex(first!)) || 'plain',
         parent,
-        letter: above.findIndex(({ id }) => keyOf(id) === key),
+        baseIndex: baseElements.findIndex(({ id }) => toKey(id) === key),
       });
-      hang(runs.length - 1, group);
+      addChildren(runs.length - 1, group);
     }
   };
-  hang(-1, undefined);
+  addChildren(-1, undefined);
   return runs;
 }

@@ -1,20 +1,20 @@
 <script lang="ts">
 import Letter from '../../../../drawing/Letter.svelte';
 import SharedElement from '../../../../drawing/SharedElement.svelte';
-import { acrossOf, downOf, shiftOf, type TreePlace } from './places.ts';
+import { getNodeX, getRowY, getTileOffset, type TreeLayout } from './layout.ts';
 import type { TreeRow, TreeRows } from './rows.ts';
 
-/** A tree to be read downwards, its letters on the branches that they hang on. */
+/** Drawing of a tree as an indented outline, in text order from top to bottom. */
 interface Props {
-  /** Tells its things from those of other trees. */
+  /** Prefix of the shared-element IDs. */
   name: string | number;
   tree: TreeRows;
-  place: TreePlace;
+  layout: TreeLayout;
 }
-const { name, tree, place }: Props = $props();
-const x = (depth: number) => `${acrossOf(place, depth, tree)}%`;
-const y = (row: number) => downOf(place, row);
-const stateOf = ({ letters: [letter] }: TreeRow) =>
+const { name, tree, layout }: Props = $props();
+const x = (depth: number) => `${getNodeX(layout, depth, tree)}%`;
+const y = (row: number) => getRowY(layout, row);
+const getLetterState = ({ letters: [letter] }: TreeRow) =>
   letter!.deleted ? 'deleted' : ((letter!.tone === 'moved' ? 'active' : letter!.tone) ?? 'plain');
 </script>
 
@@ -27,13 +27,13 @@ const stateOf = ({ letters: [letter] }: TreeRow) =>
 {/each}
 {#each tree.rows as one, row (one.key)}
   {@const { author } = one.letters[0]!}
-  <SharedElement name="{name} {one.key}" from="author {author.place}" x={x(one.depth)} y={y(row)}>
-    <g transform="translate({shiftOf(place, one)})">
-      <Letter text={one.text} author={author.place} height={place.step * 0.8} state={stateOf(one)} />
+  <SharedElement name="{name} {one.key}" from="author {author.index}" x={x(one.depth)} y={y(row)}>
+    <g transform="translate({getTileOffset(layout, one)})">
+      <Letter text={one.text} author={author.index} height={layout.rowHeight * 0.8} state={getLetterState(one)} />
     </g>
   </SharedElement>
-  {#if one.keys && place.step > 17}
-    <text class="small mono keys" data-shared-id="{name} keys {one.key}" data-motion-phase="2" x="{acrossOf(place, tree.deepest, tree) + 4}%" y={y(row) + 5}>{one.keys}</text>
+  {#if one.sortKeys && layout.rowHeight > 17}
+    <text class="small mono keys" data-shared-id="{name} keys {one.key}" data-motion-phase="2" x="{getNodeX(layout, tree.maxDepth, tree) + 4}%" y={y(row) + 5}>{one.sortKeys}</text>
   {/if}
 {/each}
 

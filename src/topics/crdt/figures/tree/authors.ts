@@ -1,9 +1,9 @@
 import type { SessionState } from '../../engine/session/types.ts';
 
-/** Colour and outline of an author go by the place: see `drawing/Letter`. */
+/** Author as displayed. The index determines colour and outline: see `drawing/Letter`. */
 export interface Author {
-  /** From 0. It stays with the author when ids are swapped. */
-  readonly place: number;
+  /** Author index from 0, independent of the order of replica IDs. */
+  readonly index: number;
   readonly name: string;
   /** One letter, for rows of ids. */
   readonly badge: string;
@@ -11,13 +11,12 @@ export interface Author {
 
 const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'];
 
-/** The author at a place, by the name usual there or another. Throws beyond the last place. */
-export function authorAt(place: number, name = NAMES[place]): Author {
-  if (!NAMES[place] || name === undefined)
-    throw new RangeError(`There is no author ${place}; there are ${NAMES.length}, from 0.`);
-  return { place, name, badge: 'ABCDE'[place]! };
+/** Creates an author, with a default name for the index. Throws beyond the fifth. */
+export function createAuthor(index: number, name = NAMES[index]): Author {
+  if (!NAMES[index] || name === undefined)
+    throw new RangeError(`There is no author ${index}; there are ${NAMES.length}, from 0.`);
+  return { index, name, badge: 'ABCDE'[index]! };
 }
 
-/** Authors by replica: a replica’s number is its author’s rank among the ids. */
-export const authorsByReplica = ({ order, config }: SessionState): readonly Author[] =>
-  order.map((author) => authorAt(author, config.authors[author]));
+export const listAuthorsByReplica = ({ order, config }: SessionState): readonly Author[] =>
+  order.map((author) => createAuthor(author, config.authors[author]));

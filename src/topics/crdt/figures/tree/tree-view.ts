@@ -1,50 +1,53 @@
-import { type Doc, type Element, type Id, keyOf } from '../../engine/algorithm.ts';
-import { authorSwitches, type Switches } from '../../engine/switches.ts';
+import { type Doc, type Id, type ListElement, toKey } from '../../engine/algorithm.ts';
+import { type InterleavingStats, measureInterleaving } from '../../engine/interleaving.ts';
 import type { Author } from './authors.ts';
-import { type PanelWords, panelWords } from './tree-words.ts';
+import { getPanelCaptions, type PanelCaptions } from './tree-captions.ts';
 
-/** What a frame picks out in a panel. Letters go by `keyOf(id)`. */
-export interface Marks {
+/** Emphasis of one frame in a tree panel. Letters are identified by `toKey(id)`. */
+export interface Highlights {
   /** The letter that this frame touches. */
   readonly active: string | null;
-  /** The one that it is compared with. */
+  /** The letter that `active` is compared with. */
   readonly compared: string | null;
-  /** Others that it touches, such as those that hang elsewhere now. */
+  /** Other affected letters, such as reparented ones. */
   readonly moved?: readonly string[];
   /**
-   * Up to three short lines, the last of them the outcome: “c before b”. Without
-   * any, a tree of two sides says of a letter that nothing is compared with it.
+   * Up to three short lines, ending with the outcome: “c before b”. If empty, a two-sided tree
+   * notes when the active letter has no sibling.
    */
-  readonly rule: readonly string[];
-  /** How many elements of the list the traversal has read; `null` while none is shown. */
+  readonly ruleLines: readonly string[];
+  /** Number of elements that the traversal has visited; `null` if none is displayed. */
   readonly cursor: number | null;
-  /** The one that a reader points at, in whatever panel. */
-  readonly lit: string | null;
+  /** The letter that the reader points at, in any panel. */
+  readonly hovered: string | null;
   /** Whether the author switches are counted. */
-  readonly switches: boolean;
+  readonly showSwitches: boolean;
 }
 
-export const NO_MARKS: Marks = {
+export const NO_HIGHLIGHTS: Highlights = {
   active: null,
   compared: null,
-  rule: [],
+  ruleLines: [],
   cursor: null,
-  lit: null,
-  switches: false,
+  hovered: null,
+  showSwitches: false,
 };
 
 export interface TreeOptions {
-  /** Tombstones are ghosts; without them only a dot remains where something hangs on one. */
-  readonly ghosts?: boolean;
-  /** The letters that the author switches are counted among; else all that are visible. */
-  readonly scored?: readonly Element[];
-  /** In place of the algorithm's own. */
+  /**
+   * Whether tombstones are drawn (the default); otherwise only those with descendants remain, as
+   * dots.
+   */
+  readonly showTombstones?: boolean;
+  /** Elements among which author switches are counted; by default all visible ones. */
+  readonly scoredElements?: readonly ListElement[];
+  /** Override of the algorithm's default caption, like `subtitle` and `rule`. */
   readonly title?: string;
-  readonly aside?: string;
-  readonly says?: string;
+  readonly subtitle?: string;
+  readonly rule?: string;
 }
 
-/** How a panel arranges its letters. */
+/** Layout of a panel's letters. */
 export type Arrangement =
   /** Children right of their parent, one level below or on the same. */
   | 'preorder'
@@ -57,49 +60,51 @@ export type Tone = 'active' | 'compared' | 'moved';
 
 export interface LetterView {
   readonly key: string;
-  /** As it is shown: a space is a dot. */
+  /** Displayed character: a space is a dot, a line break ¶. */
   readonly value: string;
   readonly author: Author;
   readonly id: Id;
   readonly time: number;
   readonly deleted: boolean;
-  /** A tombstone that is not to be seen, and that something hangs on. */
-  readonly hidden: boolean;
-  /** `''` is the root. */
+  /** Whether this is a tombstone that is kept only for its descendants. */
+  readonly isHidden: boolean;
+  /** Key of the parent; `''` is the root. */
   readonly parent: string;
   readonly side: 'left' | 'right';
-  /** `''` is the start. */
+  /** Key of the left origin; `''` is the start. */
   readonly leftOrigin: string;
-  /** `''` is the end. */
+  /** Key of the right origin; `''` is the end. */
   readonly rightOrigin: string;
   readonly tone: Tone | null;
-  readonly lit: boolean;
+  readonly isHovered: boolean;
   /** Whether the traversal has read it; `true` while none is shown. */
-  readonly read: boolean;
+  readonly isTraversed: boolean;
 }
 
 /** A row of sort keys under the letters. */
-export interface RowView {
+export interface SortKeyRow {
   readonly name: string;
-  /** By letter, in list order; `null` where there is none. */
+  /** Value for each letter, in list order; `null` if it has none. */
   readonly cells: readonly (string | null)[];
-  /** Between the active letter and the one compared with it: how their keys compare. */
+  /**
+   * Relation (`<`, `=`, `>`) between the active and the compared letter's values, in list order.
+   */
   readonly sign: string | null;
 }
 
 export interface TreeView {
   readonly algorithm: string;
   readonly arrangement: Arrangement;
-  readonly words: PanelWords;
-  /** In list order, which is that of the text. */
+  readonly captions: PanelCaptions;
+  /** Letters in list order. */
   readonly letters: readonly LetterView[];
-  readonly rows: readonly RowView[];
-  /** Lines, the first choice that has room. */
-  readonly rules: readonly (readonly string[])[];
-  /** Whether they name the letters that they are about. */
-  readonly named: boolean;
+  readonly sortKeyRows: readonly SortKeyRow[];
+  /** Alternative explanations of the step, as lines; the longest first. */
+  readonly ruleVariants: readonly (readonly string[])[];
+  /** Whether `ruleVariants` come from `Highlights.ruleLines`, and so name their letters. */
+  readonly hasExplicitRule: boolean;
   readonly cursor: number | null;
-  readonly switches: Switches | null;
+  readonly interleaving: InterleavingStats | null;
 }
 
 const ARRANGEMENTS: Readonly<Record<string, Arrangement>> = {
@@ -111,36 +116,42 @@ const ARRANGEMENTS: Readonly<Record<string, Arrangement>> = {
 };
 
 /**
- * What the panel of an algorithm shows of a document. `authors` goes by replica,
- * so that an author whose id was swapped keeps name and colour.
+ * Creates an algorithm's panel for a document. `authors` is indexed by replica, so that an author
+ * whose ID was swapped keeps name and colour.
  */
-export function treeView(
+export function createTreeView(
   algorithm: string,
   doc: Doc,
   authors: readonly Author[],
-  marks: Marks = NO_MARKS,
+  highlights: Highlights = NO_HIGHLIGHTS,
   options: TreeOptions = {},
 ): TreeView {
-  const ghosts = options.ghosts ?? true;
-  const shown = ghosts ? doc : withoutLeaves(doc);
-  const letters = shown.map((element) => letterView(element, doc, authors, marks, ghosts));
+  const showTombstones = options.showTombstones ?? true;
+  const displayed = showTombstones ? doc : pruneTombstones(doc);
+  const letters = displayed.map((element) =>
+    createLetterView(element, doc, authors, highlights, showTombstones),
+  );
   const visible = doc.filter(({ deleted }) => !deleted);
   return {
     algorithm,
     arrangement: ARRANGEMENTS[algorithm] ?? 'preorder',
-    words: panelWords(algorithm, letters, options),
+    captions: getPanelCaptions(algorithm, letters, options),
     letters,
-    rows: rowsOf(algorithm, letters),
-    named: marks.rule.length > 0,
-    rules:
-      marks.rule.length > 0 ? [marks.rule, marks.rule.slice(-1)] : aloneWords(algorithm, letters),
-    cursor: marks.cursor === null ? null : cursorAmong(doc, letters, marks.cursor),
-    switches: marks.switches ? authorSwitches(options.scored ?? visible) : null,
+    sortKeyRows: createSortKeyRows(algorithm, letters),
+    hasExplicitRule: highlights.ruleLines.length > 0,
+    ruleVariants:
+      highlights.ruleLines.length > 0
+        ? [highlights.ruleLines, highlights.ruleLines.slice(-1)]
+        : describeOnlyChild(algorithm, letters),
+    cursor: highlights.cursor === null ? null : countTraversed(doc, letters, highlights.cursor),
+    interleaving: highlights.showSwitches
+      ? measureInterleaving(options.scoredElements ?? visible)
+      : null,
   };
 }
 
-/** Of a letter in a tree of two sides: which child it is, where it is the only one. */
-function aloneWords(
+/** Describes the active letter of a two-sided tree if it has no sibling. */
+function describeOnlyChild(
   algorithm: string,
   letters: readonly LetterView[],
 ): readonly (readonly string[])[] {
@@ -150,88 +161,91 @@ function aloneWords(
   const siblings = letters.filter((other) => other.parent === parent && other.side === side);
   if (siblings.length > 1) return [];
   const on = letters.find(({ key }) => key === parent);
-  const whose = on ? `${on.author.name}’s ${on.value}` : 'start';
+  const parentLabel = on ? `${on.author.name}’s ${on.value}` : 'start';
   return [
-    [`${side} child of ${whose}:`, 'no sibling to compare'],
+    [`${side} child of ${parentLabel}:`, 'no sibling to compare'],
     [`${side} child of ${on?.value ?? 'start'}:`, 'no sibling here'],
     ['no sibling here'],
   ];
 }
 
-/** Tombstones that nothing hangs on can go unseen. */
-function withoutLeaves(doc: Doc): Doc {
+/** Removes tombstones without visible descendants. */
+function pruneTombstones(doc: Doc): Doc {
   const needed = new Set<string>();
-  // From the newest to the oldest: what hangs on a letter is later than it.
+  // Newest first, since a child is later than its parent.
   for (const element of doc.toSorted((a, b) => b.time - a.time)) {
-    if (!element.deleted || needed.has(keyOf(element.id))) needed.add(keyOf(element.parent));
+    if (!element.deleted || needed.has(toKey(element.id))) needed.add(toKey(element.parent));
   }
-  return doc.filter(({ id, deleted }) => !deleted || needed.has(keyOf(id)));
+  return doc.filter(({ id, deleted }) => !deleted || needed.has(toKey(id)));
 }
 
-function letterView(
-  element: Element,
+function createLetterView(
+  element: ListElement,
   doc: Doc,
   authors: readonly Author[],
-  marks: Marks,
-  ghosts: boolean,
+  highlights: Highlights,
+  showTombstones: boolean,
 ): LetterView {
-  const key = keyOf(element.id);
+  const key = toKey(element.id);
   const author = authors[element.id.replica];
   if (!author) throw new RangeError(`Nobody is the author at replica ${element.id.replica}.`);
   return {
     key,
-    value: shownAs(element.value),
+    value: showWhitespace(element.value),
     author,
     id: element.id,
     time: element.time,
     deleted: element.deleted,
-    hidden: element.deleted && !ghosts,
-    parent: keyOf(element.parent),
+    isHidden: element.deleted && !showTombstones,
+    parent: toKey(element.parent),
     side: element.side,
-    leftOrigin: keyOf(element.leftOrigin),
-    rightOrigin: keyOf(element.rightOrigin),
-    tone: toneOf(key, marks),
-    lit: key === marks.lit,
-    read: marks.cursor === null || doc.indexOf(element) < marks.cursor,
+    leftOrigin: toKey(element.leftOrigin),
+    rightOrigin: toKey(element.rightOrigin),
+    tone: getTone(key, highlights),
+    isHovered: key === highlights.hovered,
+    isTraversed: highlights.cursor === null || doc.indexOf(element) < highlights.cursor,
   };
 }
 
-function toneOf(key: string, { active, compared, moved }: Marks): Tone | null {
+function getTone(key: string, { active, compared, moved }: Highlights): Tone | null {
   if (key === active) return 'active';
   if (key === compared) return 'compared';
   return moved?.includes(key) ? 'moved' : null;
 }
 
-function shownAs(value: string): string {
+function showWhitespace(value: string): string {
   if (value === ' ') return '·';
   return value === '\n' ? '¶' : value;
 }
 
-function cursorAmong(doc: Doc, letters: readonly LetterView[], cursor: number): number {
-  const read = new Set(doc.slice(0, cursor).map(({ id }) => keyOf(id)));
+function countTraversed(doc: Doc, letters: readonly LetterView[], cursor: number): number {
+  const read = new Set(doc.slice(0, cursor).map(({ id }) => toKey(id)));
   return letters.filter(({ key }) => read.has(key)).length;
 }
 
-/** What siblings are sorted by, where a row of it helps. */
-function rowsOf(algorithm: string, letters: readonly LetterView[]): readonly RowView[] {
+/** Returns the rows of values by which the algorithm orders siblings. */
+function createSortKeyRows(
+  algorithm: string,
+  letters: readonly LetterView[],
+): readonly SortKeyRow[] {
   const active = letters.find(({ tone }) => tone === 'active');
   const compared = letters.find(({ tone }) => tone === 'compared');
   const sign = (key: (letter: LetterView) => number) => {
     if (!active || !compared) return null;
-    // As they stand: the one further left on the left.
+    // Operands are in list order.
     const inOrder = letters.indexOf(active) < letters.indexOf(compared);
     const [a, b] = inOrder ? [active, compared] : [compared, active];
     return key(a) === key(b) ? '=' : key(a) > key(b) ? '>' : '<';
   };
-  const time: RowView = {
+  const time: SortKeyRow = {
     name: 'time',
-    cells: letters.map((letter) => (letter.hidden ? null : String(letter.time))),
+    cells: letters.map((letter) => (letter.isHidden ? null : String(letter.time))),
     sign: sign((letter) => letter.time),
   };
-  const id: RowView = {
+  const id: SortKeyRow = {
     name: 'id',
-    cells: letters.map((letter) => (letter.hidden ? null : letter.author.badge)),
-    // It is looked at only where the times are a tie.
+    cells: letters.map((letter) => (letter.isHidden ? null : letter.author.badge)),
+    // IDs decide only if the timestamps tie.
     sign: time.sign === '=' || algorithm === 'yata' ? sign((letter) => letter.id.replica) : null,
   };
   switch (algorithm) {
@@ -240,24 +254,24 @@ function rowsOf(algorithm: string, letters: readonly LetterView[]): readonly Row
     case 'fugue':
       return [];
     case 'fugue-max':
-      return rightOriginRow(letters);
+      return createRightOriginRow(letters);
     default:
       return [time, id];
   }
 }
 
-/** Under right siblings that were typed before different letters: before which. */
-function rightOriginRow(letters: readonly LetterView[]): readonly RowView[] {
+/** Returns a row with the right origins of right siblings, if these differ. */
+function createRightOriginRow(letters: readonly LetterView[]): readonly SortKeyRow[] {
   const place = new Map(letters.map(({ key }, index) => [key, index]));
-  const placeOf = (letter: LetterView) => place.get(letter.rightOrigin) ?? letters.length;
+  const getOriginIndex = (letter: LetterView) => place.get(letter.rightOrigin) ?? letters.length;
   const groups = new Map<string, LetterView[]>();
   for (const letter of letters) {
-    if (letter.side === 'right' && !letter.hidden) {
+    if (letter.side === 'right' && !letter.isHidden) {
       groups.set(letter.parent, [...(groups.get(letter.parent) ?? []), letter]);
     }
   }
   const sorted = new Set(
-    [...groups.values()].filter((group) => new Set(group.map(placeOf)).size > 1).flat(),
+    [...groups.values()].filter((group) => new Set(group.map(getOriginIndex)).size > 1).flat(),
   );
   if (sorted.size === 0) return [];
   const compared = letters.filter(({ tone }) => tone === 'active' || tone === 'compared');
@@ -266,10 +280,10 @@ function rightOriginRow(letters: readonly LetterView[]): readonly RowView[] {
     {
       name: 'before',
       cells: letters.map((letter) =>
-        sorted.has(letter) ? (letters[placeOf(letter)]?.value ?? 'end') : null,
+        sorted.has(letter) ? (letters[getOriginIndex(letter)]?.value ?? 'end') : null,
       ),
       // A later right origin comes first.
-      sign: a && b ? (placeOf(a) === placeOf(b) ? '=' : '>') : null,
+      sign: a && b ? (getOriginIndex(a) === getOriginIndex(b) ? '=' : '>') : null,
     },
   ];
 }

@@ -1,74 +1,77 @@
 <script lang="ts">
 import { tick } from 'svelte';
-import type { Input } from '../../engine/session/input.ts';
+import type { TextInput } from '../../engine/session/input.ts';
 import type { Author } from '../tree/authors.ts';
 import type { Line } from './lines.ts';
-import { type Field, inputOf } from './range.ts';
+import { deriveInput, type FieldSnapshot } from './range.ts';
 
 /**
- * A text that one author writes in: a text field of the browser’s own, over lines that say who wrote
- * what and where the other’s caret is. Both are laid out by the same rules, so that they match.
+ * One author's editor: a native textarea over a backdrop that shows authorship and the remote
+ * caret. Both are laid out by the same rules, so that they match.
  */
 interface Props {
   author: Author;
   text: string;
   lines: readonly Line[];
-  /** Where the selection is by now: it stays with its letters when somebody else writes. */
+  /** Selection in code units, adjusted for remote edits. */
   selection: readonly [start: number, end: number];
-  /** Else the other’s caret is where it was last seen. */
+  /** Whether the remote caret is current; otherwise it is drawn at its last synced position. */
   connected: boolean;
-  /** Whether it is written elsewhere. */
+  /** Whether this author edits in another tab or device. */
   readonly: boolean;
-  /** Places in it are those of what the field shows, which is kept as it is while it is held. */
-  oninput: (input: Input) => void;
-  onhold: (still: boolean) => void;
+  /**
+   * Input handler. Offsets refer to the field's value, which ignores remote edits during
+   * composition.
+   */
+  oninput: (input: TextInput) => void;
+  oncomposing: (isComposing: boolean) => void;
   onselect: (start: number, end: number) => void;
-  onrevert: (how: 'undo' | 'redo') => void;
+  onrevert: (direction: 'undo' | 'redo') => void;
 }
 const props: Props = $props();
 const { author } = $derived(props);
 let field: HTMLTextAreaElement;
-/** As it was before the input that is under way, which a composition can be for long. */
-let before: Field | null = null;
+/** Snapshot from before the current input or IME composition. */
+let before: FieldSnapshot | null = null;
 let composing = false;
 
-const now = (): Field => ({
+const takeSnapshot = (): FieldSnapshot => ({
   value: field.value,
   start: field.selectionStart,
   end: field.selectionEnd,
 });
 
-function place() {
+function restoreSelection() {
   const [start, end] = props.selection;
   if (field.selectionStart !== start || field.selectionEnd !== end)
     field.setSelectionRange(start, end);
 }
 
-/** What others write, what is taken back and what was refused is not in the field yet. */
-function follow(text: string) {
+/** Updates the textarea after remote edits, undo, or a refused input. */
+function syncValue(text: string) {
   if (composing || field.value === text) return;
   field.value = text;
-  // Elsewhere it would take the focus in some browsers.
-  if (document.activeElement === field) place();
+  // Setting the selection of an unfocused field takes the focus in some browsers.
+  if (document.activeElement === field) restoreSelection();
 }
-$effect(() => follow(props.text));
+$effect(() => syncValue(props.text));
 
 function onbeforeinput(event: InputEvent) {
   const { inputType } = event;
   if (inputType === 'historyUndo' || inputType === 'historyRedo') {
     event.preventDefault();
     props.onrevert(inputType === 'historyUndo' ? 'undo' : 'redo');
-  } else if (!composing) before = now();
+  } else if (!composing) before = takeSnapshot();
 }
 
-function take(inputType?: string) {
-  const after = now();
+function emitInput(inputType?: string) {
+  const after = takeSnapshot();
   const was = before ?? { ...after, value: props.text };
   before = null;
   if (was.value === after.value) return;
-  props.oninput(inputOf(was, after, inputType));
-  // Where it was refused, the text is the same as before, and nothing else would say so.
-  tick().then(() => follow(props.text));
+  props.oninput(deriveInput(was, after, inputType));
+  // A refused input leaves `text` unchanged, so no effect would reset the field.
+  tick().then(() => syncValue(props.text));
 }
 
 function onkeydown(event: KeyboardEvent) {
@@ -82,16 +85,16 @@ function onkeydown(event: KeyboardEvent) {
   props.onrevert(key.toLowerCase() === 'y' || shiftKey ? 'redo' : 'undo');
 }
 
-/** A phone’s keyboard composes every word; one that is not gone on with is sent after a pause. */
-const PAUSE = 800;
-let paused = 0;
-function wait() {
-  clearTimeout(paused);
-  paused = window.setTimeout(() => {
+/** Pause after which an unfinished composition is sent; phone keyboards compose every word. */
+const COMPOSITION_FLUSH_MS = 800;
+let flushTimer = 0;
+function scheduleFlush() {
+  clearTimeout(flushTimer);
+  flushTimer = window.setTimeout(() => {
     if (!composing) return;
-    take();
-    before = now();
-  }, PAUSE);
+    emitInput();
+    before = takeSnapshot();
+  }, COMPOSITION_FLUSH_MS);
 }
 
 const onselect = () => !composing && props.onselect(field.selectionStart, field.selectionEnd);
@@ -99,15 +102,15 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
 
 <div class="text">
   <div class="lines" aria-hidden="true">
-    {#each props.lines as { key, parts, author: whole } (key)}
-      <div class="line {whole ? `whole by-${whole.place}` : ''}">
-        {#each parts as part, i (i)}<span class="by-{part.author.place}" class:caret={part.caret} class:last-seen={part.caret && !props.connected}>{part.text}</span>{/each}<br />
+    {#each props.lines as { key, spans, author: whole } (key)}
+      <div class="line {whole ? `whole by-${whole.index}` : ''}">
+        {#each spans as part, i (i)}<span class="by-{part.author.index}" class:caret={part.isCaret} class:last-seen={part.isCaret && !props.connected}>{part.text}</span>{/each}<br />
       </div>
     {/each}
   </div>
   <textarea
     bind:this={field}
-    class="by-{author.place}"
+    class="by-{author.index}"
     aria-label="{author.name}’s text"
     data-editor={author.name}
     readonly={props.readonly}
@@ -116,20 +119,20 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
     autocomplete="off"
     {onbeforeinput}
     oninput={(event) => {
-      if (composing) wait();
-      else take((event as unknown as InputEvent).inputType);
+      if (composing) scheduleFlush();
+      else emitInput((event as unknown as InputEvent).inputType);
     }}
     oncompositionstart={() => {
-      before = now();
+      before = takeSnapshot();
       composing = true;
-      props.onhold(true);
+      props.oncomposing(true);
     }}
     oncompositionend={() => {
       composing = false;
-      take();
-      props.onhold(false);
+      emitInput();
+      props.oncomposing(false);
     }}
-    onfocus={place}
+    onfocus={restoreSelection}
     onkeyup={onselect}
     onpointerup={onselect}
     {onselect}

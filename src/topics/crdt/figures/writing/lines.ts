@@ -1,94 +1,98 @@
-import { keyOf } from '../../engine/algorithm.ts';
-import { copyOf } from '../../engine/session/places.ts';
+import { toKey } from '../../engine/algorithm.ts';
+import { getReplica } from '../../engine/session/references.ts';
 import type { SessionState } from '../../engine/session/types.ts';
-import { type Author, authorsByReplica } from '../tree/authors.ts';
+import { type Author, listAuthorsByReplica } from '../tree/authors.ts';
 
-/** Neighbouring letters of one author; or the place of somebody else’s caret. */
-export interface Part {
+/** Adjacent characters of one author, or an empty span for a remote caret. */
+export interface LineSpan {
   readonly author: Author;
   readonly text: string;
-  readonly caret?: true;
+  readonly isCaret?: true;
 }
 
 export interface Line {
-  /** Of its first letter, which is the same one in every copy and every algorithm. */
+  /** Key of the line's first element, which is the same in every replica and algorithm. */
   readonly key: string;
   readonly text: string;
-  readonly parts: readonly Part[];
-  /** Who wrote all of it, the line break too; else `null`. */
+  readonly spans: readonly LineSpan[];
+  /** Sole author of the line and its line break; otherwise `null`. */
   readonly author: Author | null;
 }
 
-interface Written {
+interface MutableSpan {
   readonly author: Author;
   text: string;
 }
 
-/** A text by its lines, as an author sees it in one of the algorithms; or so many of them. */
-export function linesOf(
+/** Splits the text of author `viewer`, in the algorithm at this index, into lines. */
+export function listLines(
   state: SessionState,
   algorithm: number,
-  copy: number,
-  most = Number.POSITIVE_INFINITY,
+  viewer: number,
+  maxLines = Number.POSITIVE_INFINITY,
 ): readonly Line[] {
-  const authors = authorsByReplica(state);
-  const lines: { key: string; parts: Written[]; writers: Set<Author> }[] = [];
-  let begins = true;
-  for (const { id, value, deleted } of copyOf(state, algorithm, copy).doc) {
+  const authors = listAuthorsByReplica(state);
+  const lines: { key: string; spans: MutableSpan[]; writers: Set<Author> }[] = [];
+  let isLineStart = true;
+  for (const { id, value, deleted } of getReplica(state, algorithm, viewer).doc) {
     if (deleted) continue;
-    if (begins && lines.length === most) break;
-    if (begins) lines.push({ key: keyOf(id), parts: [], writers: new Set() });
-    const { parts, writers } = lines.at(-1)!;
+    if (isLineStart && lines.length === maxLines) break;
+    if (isLineStart) lines.push({ key: toKey(id), spans: [], writers: new Set() });
+    const { spans, writers } = lines.at(-1)!;
     const author = authors[id.replica]!;
-    begins = value === '\n';
+    isLineStart = value === '\n';
     writers.add(author);
-    const last = parts.at(-1);
-    if (begins) continue;
+    const last = spans.at(-1);
+    if (isLineStart) continue;
     if (last?.author === author) last.text += value;
-    else parts.push({ author, text: value });
+    else spans.push({ author, text: value });
   }
-  if (begins && lines.length < most) lines.push({ key: 'end', parts: [], writers: new Set() });
-  return lines.map(({ key, parts, writers }) => ({
+  if (isLineStart && lines.length < maxLines)
+    lines.push({ key: 'end', spans: [], writers: new Set() });
+  return lines.map(({ key, spans, writers }) => ({
     key,
-    parts,
-    text: parts.map(({ text }) => text).join(''),
+    spans,
+    text: spans.map(({ text }) => text).join(''),
     author: writers.size === 1 ? [...writers][0]! : null,
   }));
 }
 
-/** The same with somebody’s caret at a place in code units. */
-export function withCaret(lines: readonly Line[], place: number, author: Author): readonly Line[] {
-  let left = place;
+/** Adds an author's caret at an offset in code units. */
+export function withCaret(lines: readonly Line[], offset: number, author: Author): readonly Line[] {
+  let left = offset;
   return lines.map((line) => {
     const at = left;
     left -= line.text.length + 1;
     if (at < 0 || at > line.text.length) return line;
     let before = at;
-    const parts = line.parts.flatMap((part): readonly Part[] => {
-      const { length } = part.text;
-      const here = before;
+    const spans = line.spans.flatMap((span): readonly LineSpan[] => {
+      const { length } = span.text;
+      const spanOffset = before;
       before -= length;
-      if (here <= 0 || here > length) return [part];
-      const [head, tail] = [part.text.slice(0, here), part.text.slice(here)];
-      const caret: Part = { author, text: '', caret: true };
-      return [{ ...part, text: head }, caret, ...(tail ? [{ ...part, text: tail }] : [])];
+      if (spanOffset <= 0 || spanOffset > length) return [span];
+      const [head, tail] = [span.text.slice(0, spanOffset), span.text.slice(spanOffset)];
+      const caret: LineSpan = { author, text: '', isCaret: true };
+      return [{ ...span, text: head }, caret, ...(tail ? [{ ...span, text: tail }] : [])];
     });
-    return { ...line, parts: at === 0 ? [{ author, text: '', caret: true }, ...parts] : parts };
+    return { ...line, spans: at === 0 ? [{ author, text: '', isCaret: true }, ...spans] : spans };
   });
 }
 
-const isSame = (a: Part, b: Part) =>
-  a.author.place === b.author.place && a.text === b.text && a.caret === b.caret;
+const isSameSpan = (a: LineSpan, b: LineSpan) =>
+  a.author.index === b.author.index && a.text === b.text && a.isCaret === b.isCaret;
 
-/** A line in which nothing has changed is the one from before, and is not drawn anew. */
-export function kept(lines: readonly Line[], before: readonly Line[]): readonly Line[] {
+/** Keeps the previous object for each unchanged line, so that it is not rendered again. */
+export function reuseUnchangedLines(
+  lines: readonly Line[],
+  before: readonly Line[],
+): readonly Line[] {
   const old = new Map(before.map((line) => [line.key, line]));
   return lines.map((line) => {
     const was = old.get(line.key);
-    const still =
-      was?.parts.length === line.parts.length &&
-      was.author?.place === line.author?.place &&
-      was.parts.every((part, i) => isSame(part, line.parts[i]!));
-    return still ? was : line;
+    const isUnchanged =
+      was?.spans.length === line.spans.length &&
+      was.author?.index === line.author?.index &&
+      was.spans.every((span, i) => isSameSpan(span, line.spans[i]!));
+    return isUnchanged ? was : line;
   });
 }

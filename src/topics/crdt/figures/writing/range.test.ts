@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { type Field, inputOf } from './range.ts';
+import { deriveInput, type FieldSnapshot } from './range.ts';
 
 /** A text with its selection between bars, or one bar for a caret. */
-function field(marked: string): Field {
+function field(marked: string): FieldSnapshot {
   const [before, selected, after] = marked.split('|') as [string, string, string | undefined];
   const end = before.length + (after === undefined ? 0 : selected.length);
   return { value: marked.replaceAll('|', ''), start: before.length, end };
@@ -37,5 +37,5 @@ test.each([
   ['right to left', 'שלו|', 'שלום|', '', [3, 3, 'ם']],
   ['a line break', 'milk|eggs', 'milk\n|eggs', '', [4, 4, '\n']],
 ] as const)('%s', (_, before, after, inputType, [from, to, text]) => {
-  expect(inputOf(field(before), field(after), inputType)).toEqual({ from, to, text });
+  expect(deriveInput(field(before), field(after), inputType)).toEqual({ from, to, text });
 });

@@ -1,19 +1,23 @@
-import type { Input } from '../../engine/session/input.ts';
+import type { TextInput } from '../../engine/session/input.ts';
 
-/** A text field, as it is at one moment; places in code units. */
-export interface Field {
+/** Value and selection of a text field; offsets in code units. */
+export interface FieldSnapshot {
   readonly value: string;
   readonly start: number;
   readonly end: number;
 }
 
 /**
- * What an input event has done, from where the selection was before it and is behind it: all that
- * is behind the caret has stayed. Only a text field’s own events say less than that.
+ * Derives the replaced range from snapshots around an input event, which does not report it for
+ * text fields. Relies on the text after the caret being unchanged.
  */
-export function inputOf(before: Field, after: Field, inputType = ''): Input {
+export function deriveInput(
+  before: FieldSnapshot,
+  after: FieldSnapshot,
+  inputType = '',
+): TextInput {
   const tail = after.value.length - after.end;
-  // What is dropped is selected then.
+  // Dropped text is selected afterwards.
   const first = inputType === 'insertFromDrop' ? after.start : Math.min(before.start, after.end);
   const to = before.value.length - tail;
   let from = Math.min(first, to);

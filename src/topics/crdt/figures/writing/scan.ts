@@ -1,13 +1,12 @@
-/** Between two looks at what the camera sees, in milliseconds. */
-const PAUSE = 120;
+const SCAN_INTERVAL_MS = 120;
 /** Pixels across, enough for a code on a phone’s screen. */
-const WIDTH = 640;
+const VIDEO_WIDTH = 640;
 
-/** The text of the first code that is held before this device’s camera, shown in a video until then. */
+/** Shows the camera in `video`, and resolves with the text of the first QR code in view. */
 export async function scan(video: HTMLVideoElement, signal: AbortSignal): Promise<string> {
   const [{ default: decode }, stream] = await Promise.all([
     import('qr/decode.js'),
-    navigator.mediaDevices.getUserMedia({ video: { width: WIDTH } }),
+    navigator.mediaDevices.getUserMedia({ video: { width: VIDEO_WIDTH } }),
   ]);
   video.srcObject = stream;
   try {
@@ -16,9 +15,9 @@ export async function scan(video: HTMLVideoElement, signal: AbortSignal): Promis
     const context = canvas.getContext('2d', { willReadFrequently: true })!;
     while (!signal.aborted) {
       context.drawImage(video, 0, 0);
-      const found = read(decode, context.getImageData(0, 0, canvas.width, canvas.height));
-      if (found) return found;
-      await new Promise((resolve) => setTimeout(resolve, PAUSE));
+      const text = tryDecode(decode, context.getImageData(0, 0, canvas.width, canvas.height));
+      if (text) return text;
+      await new Promise((resolve) => setTimeout(resolve, SCAN_INTERVAL_MS));
     }
     throw signal.reason;
   } finally {
@@ -28,7 +27,7 @@ export async function scan(video: HTMLVideoElement, signal: AbortSignal): Promis
 }
 
 /** Most pictures hold no code, or half of one. */
-function read(decode: (image: ImageData) => string, image: ImageData): string | null {
+function tryDecode(decode: (image: ImageData) => string, image: ImageData): string | null {
   try {
     return decode(image);
   } catch {

@@ -2,175 +2,183 @@ import * as v from 'valibot';
 import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { SharedBranch } from '../../../../player/shared-branch.ts';
 import type { StageController } from '../../../../player/stage.ts';
+import { type LogEntry, mergeLogs } from '../../engine/session/author-log.ts';
+import { isFullySynced } from '../../engine/session/captions.ts';
 import { sessionEngine } from '../../engine/session/engine.ts';
 import { Peer } from '../../engine/session/peer.ts';
-import { type Entry, runOf } from '../../engine/session/shared.ts';
 import { type SessionState, sessionActions } from '../../engine/session/types.ts';
-import { haveAll } from '../../engine/session/words.ts';
 import { writingScenarios } from '../../writing-scenarios.ts';
-import type { Connect, Wire } from './wires.ts';
+import type { Channel, ChannelFactory } from './channels.ts';
 
-const spoken = v.variant('type', [
-  /** Somebody wants to come in. */
+const payloadSchema = v.variant('type', [
+  /** Request to join the session. */
   v.strictObject({ type: v.literal('join') }),
-  /** The frame at which the text began. */
+  /** Reply to `join`: the run and the frame at which sharing began. */
   v.strictObject({
     type: v.literal('begin'),
     scenario: v.string(),
     deviations: v.array(v.strictObject({ at: nonNegativeInteger, action: sessionActions })),
     frame: nonNegativeInteger,
-    /** What has been written since, for `Peer`. */
+    /** `Peer.snapshot`, with all edits since that frame. */
     all: v.unknown(),
   }),
-  /** The text itself, for `Peer`. */
+  /** Message of the `Peer` protocol, in `said`. */
   v.strictObject({ type: v.literal('text'), said: v.unknown() }),
-  /** It is over for whoever hears this. */
+  /** End of the session for the recipient. */
   v.strictObject({ type: v.literal('leave') }),
 ]);
-const message = v.strictObject({ from: v.string(), to: v.nullable(v.string()), spoken });
+const envelopeSchema = v.strictObject({
+  from: v.string(),
+  to: v.nullable(v.string()),
+  spoken: payloadSchema,
+});
 
-type Beginning = Extract<v.InferOutput<typeof spoken>, { type: 'begin' }>;
+type BeginPayload = Extract<v.InferOutput<typeof payloadSchema>, { type: 'begin' }>;
 
-interface Figure {
-  play(): StageController;
-  state(): SessionState;
+interface SharingHost {
+  getController(): StageController;
+  getState(): SessionState;
 }
 
-/** A text that Ada writes where it was begun, and Ben wherever he came in last. */
+/** Session shared by two tabs or devices: the host edits as Ada, the latest guest as Ben. */
 export class Sharing {
-  readonly #me = crypto.getRandomValues(new Uint32Array(2)).join('-');
-  readonly #figure: Figure;
-  readonly #wires = new Set<Wire>();
-  #other: { readonly name: string; readonly wire: Wire } | null = null;
-  #together = $state.raw<SharedBranch | null>(null);
+  readonly #localName = crypto.getRandomValues(new Uint32Array(2)).join('-');
+  readonly #figure: SharingHost;
+  readonly #channels = new Set<Channel>();
+  #remote: { readonly name: string; readonly channel: Channel } | null = null;
+  #branch = $state.raw<SharedBranch | null>(null);
   #peer: Peer | null = null;
-  /** Who writes here, once there is somebody else. */
+  /** Index of the local author; `null` until a peer has joined. */
   author = $state<number | null>(null);
-  /** The switch. */
+  /** State of the local online switch. */
   online = $state(true);
-  /** How often somebody has come in. */
-  met = $state(0);
-  /** Why it is over, in a sentence. */
+  /** Number of completed joins. */
+  joinCount = $state(0);
+  /** Status for the reader, such as why the session ended; empty if there is none. */
   notice = $state('');
 
-  constructor(figure: Figure) {
+  constructor(figure: SharingHost) {
     this.#figure = figure;
   }
 
-  /** Whether what is typed at the frame that is shown is typed for both. */
-  get here(): boolean {
-    return this.#together?.isAtEnd ?? false;
+  /** Whether the displayed frame is the end of the shared branch, so that edits are shared. */
+  get isAtSharedFrame(): boolean {
+    return this.#branch?.isAtEnd ?? false;
   }
 
-  /** Whether the reader has taken another text in the meantime. */
-  get over(): boolean {
-    return this.#together?.isDetached ?? false;
+  /** Whether the reader has opened another run since sharing began. */
+  get isDetached(): boolean {
+    return this.#branch?.isDetached ?? false;
   }
 
   /**
-   * Lets in whoever comes over a wire, or with `join` comes in over it. What it returns takes the wire
-   * away again, unless somebody is there.
+   * Opens a channel as the host, or with `join` as a guest. Returns a function that closes the
+   * channel unless a peer is using it.
    */
-  connect(connect: Connect, join = false): () => void {
+  connect(connect: ChannelFactory, join = false): () => void {
     this.notice = join ? 'Waiting for the place where this text was begun.' : '';
-    const wire = connect({
-      hear: (said) => this.#hear(wire, said),
-      open: () => {
-        if (this.#other?.wire === wire) this.#peer?.meet();
-        else if (join) this.#knock(wire);
+    const channel = connect({
+      onMessage: (payload) => this.#onMessage(channel, payload),
+      onOpen: () => {
+        if (this.#remote?.channel === channel) this.#peer?.resync();
+        else if (join) this.#requestJoin(channel);
       },
-      lost: () => {
-        if (this.#other?.wire === wire)
+      onClose: () => {
+        if (this.#remote?.channel === channel)
           this.#end('The other device is out of reach. What you write stays here.');
       },
     });
-    this.#wires.add(wire);
+    this.#channels.add(channel);
     return () => {
-      if (this.#other?.wire !== wire && this.#wires.delete(wire)) wire.close();
+      if (this.#remote?.channel !== channel && this.#channels.delete(channel)) channel.close();
     };
   }
 
-  /** Until somebody opens, who may come a moment later. */
-  #knock(wire: Wire): void {
-    if (this.#other || !this.#wires.has(wire)) return;
-    this.#say(wire, null, { type: 'join' });
-    setTimeout(() => this.#knock(wire), 1000);
+  /** Repeats the join request every second, since the host may connect later. */
+  #requestJoin(channel: Channel): void {
+    if (this.#remote || !this.#channels.has(channel)) return;
+    this.#send(channel, null, { type: 'join' });
+    setTimeout(() => this.#requestJoin(channel), 1000);
   }
 
-  #say(wire: Wire, to: string | null, said: Readonly<Record<string, unknown>>): void {
-    wire.say({ from: this.#me, to, spoken: said });
+  #send(channel: Channel, to: string | null, payload: Readonly<Record<string, unknown>>): void {
+    channel.send({ from: this.#localName, to, spoken: payload });
   }
 
-  #hear(wire: Wire, heard: unknown): void {
-    const parsed = v.safeParse(message, heard);
+  #onMessage(channel: Channel, data: unknown): void {
+    const parsed = v.safeParse(envelopeSchema, data);
     if (!parsed.success) return;
-    const { from, to, spoken: said } = parsed.output;
-    // In a room everybody hears everything.
-    if (from === this.#me || (to !== null && to !== this.#me)) return;
-    const known = from === this.#other?.name;
-    if (said.type === 'join' && this.author !== 1) this.#admit(wire, from);
-    if (said.type === 'begin' && !this.#other)
-      this.#enter(wire, from, said).catch((error) => this.#refuse(error));
-    if (said.type === 'leave' && known)
+    const { from, to, spoken: payload } = parsed.output;
+    // A room broadcasts every message to all members.
+    if (from === this.#localName || (to !== null && to !== this.#localName)) return;
+    const isFromPeer = from === this.#remote?.name;
+    if (payload.type === 'join' && this.author !== 1) this.#admit(channel, from);
+    if (payload.type === 'begin' && !this.#remote)
+      this.#joinSession(channel, from, payload).catch((error) => this.#refuse(error));
+    if (payload.type === 'leave' && isFromPeer)
       this.#end('This text is no longer written together. What you write stays here.');
-    if (said.type !== 'text') return;
-    if (known) this.#take(said.said);
-    // Ben was here before, and has come in elsewhere since.
-    else if (this.author === 0) this.#say(wire, from, { type: 'leave' });
+    if (payload.type !== 'text') return;
+    if (isFromPeer) this.#forwardToPeer(payload.said);
+    // The sender is a former guest, whom a later one has replaced.
+    else if (this.author === 0) this.#send(channel, from, { type: 'leave' });
   }
 
-  async #admit(wire: Wire, name: string): Promise<void> {
-    // It has knocked twice.
-    if (this.#other?.name === name) return;
-    if (this.#other) this.#say(this.#other.wire, this.#other.name, { type: 'leave' });
-    this.#other = { name, wire };
+  async #admit(channel: Channel, name: string): Promise<void> {
+    // Duplicate join request.
+    if (this.#remote?.name === name) return;
+    if (this.#remote) this.#send(this.#remote.channel, this.#remote.name, { type: 'leave' });
+    this.#remote = { name, channel };
     if (!this.#peer) await this.#begin(0);
-    this.#say(wire, name, { type: 'begin', ...this.#together!.start, all: this.#peer!.all });
-    this.met += 1;
+    this.#send(channel, name, {
+      type: 'begin',
+      ...this.#branch!.start,
+      all: this.#peer!.snapshot,
+    });
+    this.joinCount += 1;
   }
 
-  async #enter(
-    wire: Wire,
+  async #joinSession(
+    channel: Channel,
     name: string,
-    { scenario, deviations, frame, all }: Beginning,
+    { scenario, deviations, frame, all }: BeginPayload,
   ): Promise<void> {
-    const found = writingScenarios.find(({ id }) => id === scenario);
-    this.#other = { name, wire };
-    if (!found) throw new RangeError(`there is no “${scenario}” here.`);
-    await this.#figure.play().open(found, deviations, frame);
+    const knownScenario = writingScenarios.find(({ id }) => id === scenario);
+    this.#remote = { name, channel };
+    if (!knownScenario) throw new RangeError(`there is no “${scenario}” here.`);
+    await this.#figure.getController().open(knownScenario, deviations, frame);
     await this.#begin(1);
-    this.#take(all);
-    this.#peer?.meet();
-    this.met += 1;
+    this.#forwardToPeer(all);
+    this.#peer?.resync();
+    this.joinCount += 1;
   }
 
-  /** From where both have the same. */
+  /** Syncs both authors, and starts the shared branch from there. */
   async #begin(author: number): Promise<void> {
-    const play = this.#figure.play();
-    const { online } = this.#figure.state();
-    for (const [who, is] of online.entries())
-      if (!is) play.act({ type: 'online', author: who, online: true });
-    if (online.every(Boolean) && !haveAll(this.#figure.state()))
-      play.act({ type: 'sync', between: [0, 1] });
-    if (!haveAll(this.#figure.state())) play.playToEnd('end');
-    const together = await play.createSharedBranch!();
-    const begun: SessionState = together.lastFrame.state;
+    const controller = this.#figure.getController();
+    const { online } = this.#figure.getState();
+    for (const [index, isOnline] of online.entries())
+      if (!isOnline) controller.act({ type: 'online', author: index, online: true });
+    if (online.every(Boolean) && !isFullySynced(this.#figure.getState()))
+      controller.act({ type: 'sync', between: [0, 1] });
+    if (!isFullySynced(this.#figure.getState())) controller.playToEnd('end');
+    const branch = await controller.createSharedBranch!();
+    const initial: SessionState = branch.lastFrame.state;
     this.#peer = new Peer({
       author,
-      state: () => together.lastFrame.state,
-      show: (feeds) => together.setActions(runOf(begun, feeds)),
-      send: (said) => {
-        const { name, wire } = this.#other!;
-        this.#say(wire, name, { type: 'text', said });
+      getState: () => branch.lastFrame.state,
+      applyLogs: (logs) => branch.setActions(mergeLogs(initial, logs)),
+      send: (payload) => {
+        const { name, channel } = this.#remote!;
+        this.#send(channel, name, { type: 'text', said: payload });
       },
     });
-    this.#together = together;
+    this.#branch = branch;
     this.author = author;
   }
 
-  #take(said: unknown): void {
+  #forwardToPeer(payload: unknown): void {
     try {
-      this.#peer?.hear(said);
+      this.#peer?.receive(payload);
     } catch (error) {
       this.#refuse(error as Error);
     }
@@ -180,28 +188,31 @@ export class Sharing {
     this.#end(`What came in does not fit this text: ${message}`);
   }
 
-  /** `on` without a pause since the last. What may not be done is refused by the figure. */
-  write(action: Entry['action'], on = false): void {
-    if (sessionEngine.refusalReason(this.#figure.state(), action) !== null)
-      this.#figure.play().act(action);
-    else this.#peer!.write(action, on);
+  /**
+   * Shares a local action; `coalesce` may extend the previous edit. The figure reports illegal
+   * ones.
+   */
+  write(action: LogEntry['action'], coalesce = false): void {
+    if (sessionEngine.refusalReason(this.#figure.getState(), action) !== null)
+      this.#figure.getController().act(action);
+    else this.#peer!.write(action, coalesce);
   }
 
-  switch(online: boolean): void {
+  setOnline(online: boolean): void {
     this.online = online;
-    this.#peer?.connect(online);
+    this.#peer?.setOnline(online);
   }
 
-  /** Both go on alone, each with what is there. */
+  /** Ends the session; each side keeps its text. */
   leave(): void {
-    if (this.#other) this.#say(this.#other.wire, this.#other.name, { type: 'leave' });
+    if (this.#remote) this.#send(this.#remote.channel, this.#remote.name, { type: 'leave' });
     this.#end('');
   }
 
   #end(notice: string): void {
-    for (const wire of this.#wires) wire.close();
-    this.#wires.clear();
-    this.#other = this.#peer = this.#together = this.author = null;
+    for (const channel of this.#channels) channel.close();
+    this.#channels.clear();
+    this.#remote = this.#peer = this.#branch = this.author = null;
     this.online = true;
     this.notice = notice;
   }

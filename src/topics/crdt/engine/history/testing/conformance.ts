@@ -1,10 +1,10 @@
 import { gunzipSync } from 'fflate';
-import type { Edit, History } from '../graph.ts';
+import type { EditEvent, EventGraph } from '../graph.ts';
 
 /** A history as `dt export` writes it, with the text that it merges to. */
-interface Exported {
+interface ExportedHistory {
   readonly txns: readonly {
-    /** Of the letters that it wrote and deleted, numbered through all transactions. */
+    /** Range of the transaction's operations (end exclusive), numbered across all transactions. */
     readonly span: readonly [number, number];
     readonly parents: readonly number[];
     readonly agent: string;
@@ -14,16 +14,19 @@ interface Exported {
   readonly endContent: string;
 }
 
-export interface Conformance {
-  readonly history: History;
+/** Event graph with the text that it has to merge to. */
+export interface ConformanceCase {
+  readonly history: EventGraph;
   readonly text: string;
 }
 
-export function conformanceOf(bytes: Uint8Array): readonly Conformance[] {
-  const exported = JSON.parse(new TextDecoder().decode(gunzipSync(bytes))) as readonly Exported[];
+export function parseConformanceCases(bytes: Uint8Array): readonly ConformanceCase[] {
+  const exported = JSON.parse(
+    new TextDecoder().decode(gunzipSync(bytes)),
+  ) as readonly ExportedHistory[];
   return exported.map(({ txns, endContent }) => {
-    const history: Edit[] = [];
-    /** By the last letter of a transaction: its last edit. */
+    const history: EditEvent[] = [];
+    /** Index of each transaction's last event, by the number of its last operation. */
     const ends = new Map<number, number>();
     for (const { span, parents, agent, seqStart, ops } of txns) {
       let counter = seqStart + 1;

@@ -1,9 +1,9 @@
-import type { History } from '../graph.ts';
-import { receive, tidy, type Walker, walk } from '../walker.ts';
+import type { EventGraph } from '../graph.ts';
+import { clearAtCriticalVersion, mergeEdit, receiveEdits, type Walker } from '../walker.ts';
 
-/** Merges edits that arrive together, each behind its parents. */
-export const merge = (walker: Walker, history: History, edits: readonly number[]): Walker =>
+/** Merges a batch of edits, which must be in topological order. */
+export const mergeEdits = (walker: Walker, history: EventGraph, edits: readonly number[]): Walker =>
   edits.reduce(
-    (before, edit) => tidy(walk(before, history, edit).walker, history),
-    receive(walker, edits),
+    (before, edit) => clearAtCriticalVersion(mergeEdit(before, history, edit).walker, history),
+    receiveEdits(walker, edits),
   );

@@ -2,13 +2,13 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Where recorded traces are kept, beside the repository; CC BY 4.0, and none is shipped. */
+/** Folder of recorded traces, beside the repository. They are CC BY 4.0, and none is shipped. */
 const FOLDER = fileURLToPath(
   new URL('../../../../../../../shared/data/editing-traces', import.meta.url),
 );
 
-/** A recorded trace as it lies there, or `null` where there is none. */
-export async function recordedTrace(name: string): Promise<Uint8Array | null> {
+/** Returns a trace's gzipped bytes; `null` if the file cannot be read. */
+export async function readRecordedTrace(name: string): Promise<Uint8Array | null> {
   try {
     return new Uint8Array(await readFile(join(FOLDER, `${name}.json.gz`)));
   } catch {
@@ -16,4 +16,4 @@ export async function recordedTrace(name: string): Promise<Uint8Array | null> {
   }
 }
 
-export const WITHOUT_TRACES = `There are no traces in ${FOLDER}.`;
+export const MISSING_TRACES_MESSAGE = `There are no traces in ${FOLDER}.`;

@@ -1,0 +1,49 @@
+import { type Doc, type Id, type ListElement, listVisible, toKey } from './algorithm.ts';
+import type { Message } from './replica.ts';
+
+export interface InterleavingStats {
+  /** Number of adjacent pairs with different authors. */
+  readonly switches: number;
+  /** Switches if every author had one contiguous block. */
+  readonly minSwitches: number;
+  /** Switches in the most interleaved order of these elements. */
+  readonly maxSwitches: number;
+  /** `switches` scaled from 0 (the minimum) to 1 (the maximum). */
+  readonly score: number;
+}
+
+/** Counts changes of author among elements in list order. */
+export function measureInterleaving(elements: readonly ListElement[]): InterleavingStats {
+  const counts = new Map<number, number>();
+  let blocks = 0;
+  for (let from = 0, to = 0; from < elements.length; from = to) {
+    const { replica } = elements[from]!.id;
+    while (elements[to]?.id.replica === replica) to += 1;
+    counts.set(replica, (counts.get(replica) ?? 0) + to - from);
+    blocks += 1;
+  }
+  const switches = Math.max(0, blocks - 1);
+  const minSwitches = Math.max(0, counts.size - 1);
+  // Every letter that is not of the commonest author can break that author's block once.
+  const others = elements.length - Math.max(0, ...counts.values());
+  const maxSwitches = Math.max(0, Math.min(elements.length - 1, 2 * others));
+  const score =
+    maxSwitches === minSwitches ? 0 : (switches - minSwitches) / (maxSwitches - minSwitches);
+  return { switches, minSwitches, maxSwitches, score };
+}
+
+/** Lists the visible elements whose insertion is concurrent with one of another replica. */
+export function listConcurrentElements(doc: Doc, log: readonly Message[]): readonly ListElement[] {
+  const inserts = log.filter(({ operation }) => operation.kind === 'insert');
+  const dependsOn = (a: Message, { replica, counter }: Id) => a.dependencies[replica]! >= counter;
+  const contested = new Set<string>();
+  for (const a of inserts) {
+    const { id } = a.operation;
+    const isConcurrent = inserts.some(
+      (b) =>
+        b.operation.id.replica !== id.replica && !dependsOn(a, b.operation.id) && !dependsOn(b, id),
+    );
+    if (isConcurrent) contested.add(toKey(id));
+  }
+  return listVisible(doc).filter(({ id }) => contested.has(toKey(id)));
+}

@@ -1,0 +1,37 @@
+import type { ExploreResult } from '../../../lab/explore.ts';
+import { formatInteger } from '../../../lab/format.ts';
+import { type Guarantee, SEARCH_BOUNDS } from '../engine/deleting/search.ts';
+import type { DeletingAction } from '../engine/deleting/types.ts';
+import { GUARANTEE_LABELS } from './delete-view.ts';
+
+/** Result of searching for a violation of one guarantee. */
+export interface SearchSummary {
+  readonly guarantee: Guarantee;
+  readonly description: string;
+  /** Shortest counterexample; `null` if none was found. */
+  readonly actions: readonly DeletingAction[] | null;
+}
+
+export function summarizeSearch(
+  guarantee: Guarantee,
+  result: ExploreResult<DeletingAction>,
+): SearchSummary {
+  const name = GUARANTEE_LABELS[guarantee];
+  const states = `${formatInteger(result.distinct)} states`;
+  if (result.violation) {
+    const { actions, message } = result.violation;
+    return {
+      guarantee,
+      actions,
+      description: `${name}: broken after ${actions.length} steps, the fewest there can be. ${message}. ${states} were looked at.`,
+    };
+  }
+  const bounds = `${SEARCH_BOUNDS.letters} letters and ${SEARCH_BOUNDS.deletions === 1 ? 'one deletion' : `${SEARCH_BOUNDS.deletions} deletions`}`;
+  return {
+    guarantee,
+    actions: null,
+    description: result.complete
+      ? `${name}: kept in all ${states} that two authors can reach with ${bounds}.`
+      : `${name}: ${result.stopped} Until then it was kept, in ${states}.`,
+  };
+}
