@@ -152,11 +152,11 @@ describe('merge', () => {
 
   test('replicas with different version vectors need not agree', async () => {
     const typed: ScriptStep = { replica: 'A', at: 0, insert: 'abc' };
-    const oneWay = await runMerge(
+    const afterSend = await runMerge(
       createScript(['A', 'B', 'C'], typed, { send: ['A', 'B'] }),
       'yata',
     );
-    expect(oneWay).toMatchObject({ texts: { A: 'abc', B: 'abc', C: '' }, converged: true });
+    expect(afterSend).toMatchObject({ texts: { A: 'abc', B: 'abc', C: '' }, converged: true });
     const both: ScriptStep[] = [
       { replica: 'B', at: { after: 'b' }, insert: '!' },
       { sync: ['A', 'B'] },

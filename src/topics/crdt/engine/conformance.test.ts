@@ -18,12 +18,12 @@ import {
   yjsTextEditors,
 } from './testing/editors.ts';
 import {
-  editedWordHistory,
-  figure7History,
   findFirstDifference,
+  generateEditedWordHistory,
+  generateFigure7History,
+  generatePrependedHistory,
+  generateRandomHistory,
   type HistoryOptions,
-  prependedHistory,
-  randomHistory,
 } from './testing/histories.ts';
 
 const HISTORY_COUNT = 500;
@@ -34,14 +34,19 @@ const MIXES: readonly HistoryOptions[] = [3, 4].flatMap((replicas) =>
   [false, true].map((hasDeletions) => ({ replicas, hasDeletions })),
 );
 
-type HistoryGenerator = typeof randomHistory;
+type HistoryGenerator = typeof generateRandomHistory;
 
 /**
  * Cycles through four generators: Fugue against FugueMax, YATA against Fugue, edits of a word,
  * uniform.
  */
 const generateMixedHistory: HistoryGenerator = (seed, mix) =>
-  [figure7History, prependedHistory, editedWordHistory, randomHistory][seed % 4]!(seed, mix);
+  [
+    generateFigure7History,
+    generatePrependedHistory,
+    generateEditedWordHistory,
+    generateRandomHistory,
+  ][seed % 4]!(seed, mix);
 
 interface ComparisonResult {
   /** Messages, each with the seed that reproduces the difference. */
@@ -139,14 +144,14 @@ const MISMATCHED_PAIRS: readonly (readonly [string, Algorithm, EditorsFactory, n
 for (const [mistake, algorithm, theirs, minDifferences] of MISMATCHED_PAIRS) {
   test(`${mistake} is noticed in histories like Figure 7`, () => {
     const mix = { replicas: 4, hasDeletions: false };
-    const found = compare(plainEditors(algorithm), theirs, mix, figure7History, 60);
+    const found = compare(plainEditors(algorithm), theirs, mix, generateFigure7History, 60);
     expect(found.differences.length).toBeGreaterThanOrEqual(minDifferences);
   });
 }
 
 test('YATA for texts differs from a Yjs list in histories with deletions', () => {
   const mix = { replicas: 3, hasDeletions: true };
-  const found = compare(plainEditors(yata), yjsListEditors, mix, editedWordHistory);
+  const found = compare(plainEditors(yata), yjsListEditors, mix, generateEditedWordHistory);
   expect(found.differences.length).toBeGreaterThan(10);
 });
 
@@ -198,12 +203,12 @@ test.each([
 
 test('three replicas are enough for Figure 7 to be noticed', () => {
   const mix = { replicas: 3, hasDeletions: true };
-  const found = compare(plainEditors(fugue), plainEditors(fugueMax), mix, figure7History);
+  const found = compare(plainEditors(fugue), plainEditors(fugueMax), mix, generateFigure7History);
   expect(found.differences.length).toBeGreaterThan(20);
 });
 
 test('prepended insertions distinguish YATA from Fugue', () => {
   const mix = { replicas: 3, hasDeletions: false };
-  const found = compare(plainEditors(yata), plainEditors(fugue), mix, prependedHistory);
+  const found = compare(plainEditors(yata), plainEditors(fugue), mix, generatePrependedHistory);
   expect(found.differences.length).toBeGreaterThan(5);
 });

@@ -7,10 +7,10 @@ import { createNetwork, deliver, type Message, type Network } from './replica.ts
 import { runScript } from './script.ts';
 import { plainEditors } from './testing/editors.ts';
 import {
-  figure7History,
   findFirstDifference,
-  prependedHistory,
-  randomHistory,
+  generateFigure7History,
+  generatePrependedHistory,
+  generateRandomHistory,
 } from './testing/histories.ts';
 import { PRESETS } from './testing/presets.ts';
 
@@ -131,7 +131,9 @@ function countBrokenPairs(algorithm: Algorithm, hasDeletions: boolean) {
     },
   };
   for (let seed = 1; seed <= 400; seed++) {
-    const generate = [figure7History, prependedHistory, randomHistory][seed % 3]!;
+    const generate = [generateFigure7History, generatePrependedHistory, generateRandomHistory][
+      seed % 3
+    ]!;
     const mix = { replicas: 3 + (seed % 2), hasDeletions };
     const [watched, plain] = [watching, algorithm].map((each) => plainEditors(each)(mix.replicas));
     expect(findFirstDifference(generate(seed, mix), watched!, plain!)).toBeNull();

@@ -96,7 +96,7 @@ test('a causal tree does not interleave words with disjoint timestamps', () => {
   );
 });
 
-/** Four letters at three replicas are the fewest that tell the two apart. */
+/** Four insertions at three replicas are the smallest history that distinguishes the two. */
 test('Fugue and FugueMax differ in four letters already', () => {
   const script: Script = {
     replicas: ['Ada', 'Ben', 'Cleo'],

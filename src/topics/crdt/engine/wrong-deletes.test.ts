@@ -4,7 +4,11 @@ import { causalTree } from './plain/index.ts';
 import { getTexts } from './replica.ts';
 import { runScript, type Script, type ScriptStep } from './script.ts';
 import { plainEditors } from './testing/editors.ts';
-import { type Editors, editedWordHistory, findFirstDifference } from './testing/histories.ts';
+import {
+  type Editors,
+  findFirstDifference,
+  generateEditedWordHistory,
+} from './testing/histories.ts';
 import { dropChildren, reattachToParent, reattachToRoot } from './wrong-deletes.ts';
 
 const runSteps = (algorithm: Algorithm, steps: readonly ScriptStep[]) => {
@@ -55,7 +59,7 @@ test('reattaching to the parent makes a letter jump over its new siblings', () =
 function countDivergentHistories(algorithm: Algorithm): number {
   let count = 0;
   for (let seed = 1; seed <= 300; seed++) {
-    const history = editedWordHistory(seed, { replicas: 3, hasDeletions: true });
+    const history = generateEditedWordHistory(seed, { replicas: 3, hasDeletions: true });
     // One set of editors is enough: nothing is compared but its own replicas.
     const editors = plainEditors(algorithm)(3);
     const idle: Editors = { ...editors, insert() {}, erase() {}, send() {} };

@@ -10,7 +10,7 @@ import {
 import { causalTree } from './plain/index.ts';
 
 /**
- * Three deliberately faulty ways to delete from a causal tree without a tombstone. None keeps a
+ * Three deliberately faulty rules for deleting from a causal tree without a tombstone. None keeps a
  * trace of a deleted element, so each also has to handle an insertion whose parent is missing.
  */
 

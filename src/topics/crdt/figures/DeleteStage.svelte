@@ -34,7 +34,7 @@ const trees = $derived(
     copy,
     tree: layOutRows(tree),
     rule: tree.ruleVariants[0] ?? [],
-    place: {
+    layout: {
       left: (copy * 100) / view.replicas.length,
       top: HEADER_HEIGHT,
       rowHeight: fitRowHeight(TREE_HEIGHT, maxRows),
@@ -42,12 +42,12 @@ const trees = $derived(
   })),
 );
 /** A letter that is gone cannot stay picked. */
-const chosen = (copy: number) =>
+const getPickedKey = (copy: number) =>
   picked?.copy === copy &&
   view.replicas[copy]!.tree.letters.some(({ key, deleted }) => key === picked!.key && !deleted)
     ? picked.key
     : null;
-const lost = (copy: number) =>
+const listLost = (copy: number) =>
   view.replicas[copy]!.removedLetters.filter((letter) => letter.isLost);
 const pick = (copy: number, key: string) =>
   (picked = picked?.copy === copy && picked.key === key ? null : { copy, key });
@@ -55,13 +55,13 @@ const pick = (copy: number, key: string) =>
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 38} overlay={controller && presses}>
   {#snippet picture()}
-    {#each trees as { copy, tree, place, rule } (copy)}
+    {#each trees as { copy, tree, layout, rule } (copy)}
       {@const { name } = view.replicas[copy]!.author}
-      <text class="lane" x="{place.left}%" y="15">{name}’s copy</text>
-      <Branches name={copy} {tree} layout={place} />
-      {@const gone = lost(copy).map(({ value }) => value)}
-      <text class="small" class:lost={gone.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
-        {#each gone.length > 0 ? [`lost: ${gone.join(' ')}`] : rule as line, i (i)}<tspan x="{place.left}%" dy={i * 17}>{line}</tspan>{/each}
+      <text class="lane" x="{layout.left}%" y="15">{name}’s copy</text>
+      <Branches name={copy} {tree} {layout} />
+      {@const lostValues = listLost(copy).map(({ value }) => value)}
+      <text class="small" class:lost={lostValues.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
+        {#each lostValues.length > 0 ? [`lost: ${lostValues.join(' ')}`] : rule as line, i (i)}<tspan x="{layout.left}%" dy={i * 17}>{line}</tspan>{/each}
       </text>
     {/each}
   {/snippet}
@@ -84,10 +84,10 @@ const pick = (copy: number, key: string) =>
             {#each undelivered as { key, isDeletion, value, isDeliverable, description, action } (`${key} ${isDeletion}`)}
               <button type="button" data-name="deliver-{copy}-{key}" disabled={!isDeliverable} onclick={() => controller.act(action)}>Deliver {isDeletion ? `the deletion of ${value}` : value}<span class="visually-hidden">. {description}</span></button>
             {/each}
-            {#each listEditOptions(currentFrame.state, copy, chosen(copy)) as { action, text, description }, i (description)}
+            {#each listEditOptions(currentFrame.state, copy, getPickedKey(copy)) as { action, text, description }, i (description)}
               <button type="button" data-name="offer-{copy}-{i}" onclick={() => controller.act(action)}>{text}<span class="visually-hidden">. {description}</span></button>
             {/each}
-            {#if chosen(copy) === null}<span class="soft">or press a letter of the tree</span>{/if}
+            {#if getPickedKey(copy) === null}<span class="soft">or press a letter of the tree</span>{/if}
           </section>
         {/each}
       </div>
@@ -96,13 +96,13 @@ const pick = (copy: number, key: string) =>
 </Stage>
 
 {#snippet presses()}
-  {#each trees as { copy, tree, place } (copy)}
+  {#each trees as { copy, tree, layout } (copy)}
     <Leaves
       name={copy}
       label="{view.replicas[copy]!.author.name}’s letters"
       {tree}
-      layout={place}
-      highlightedKeys={[...highlightedKeys, chosen(copy) ?? '']}
+      {layout}
+      highlightedKeys={[...highlightedKeys, getPickedKey(copy) ?? '']}
       onhighlight={(keys) => (highlightedKeys = keys)}
       onpick={(key) => pick(copy, key)}
     />

@@ -25,8 +25,8 @@ $effect(() => {
     text = getDocument(state).text();
     field.value = text;
     if (appliedEdits === null) {
-      const { excerptStart, editIndex } = getSnapshot(state);
-      field.setSelectionRange(editIndex, editIndex);
+      const { excerptStart, editPosition } = getSnapshot(state);
+      field.setSelectionRange(editPosition, editPosition);
       field.scrollTop = (field.scrollHeight * excerptStart) / Math.max(1, text.length);
     }
     appliedEdits = state.readerEdits;

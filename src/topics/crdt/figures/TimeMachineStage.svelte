@@ -10,10 +10,10 @@ import Letters, { getHeight, getLetterX } from './history/Letters.svelte';
 import { createMergingView } from './history/merging-view.ts';
 import { getPaneCaptions } from './history/pane-captions.ts';
 import RunTree from './history/RunTree.svelte';
-import TextBlock, { getLetterX as middleInPiece } from './history/TextBlock.svelte';
+import TextBlock, { getLetterX as getBlockLetterX } from './history/TextBlock.svelte';
 import TransformSteps from './history/TransformSteps.svelte';
 
-/** One history of edits, merged in three ways at once. */
+/** Stage with an event graph, and a pane each for its merge by OT, a CRDT and eg-walker. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const view = $derived(createMergingView(frame as MergingFrame));
 const paneCaptions = $derived(getPaneCaptions(frame as MergingFrame));
@@ -36,13 +36,13 @@ const PANE_LEFTS = [25.6, 51, 76.4] as const;
 
 const baseHeight = $derived(getHeight(view.baseElements.length));
 const panes = $derived([
-  { id: 'ot', title: 'OT', does: 'rewrites places', keeps: 'a log of edits' },
-  { id: 'crdt', title: 'CRDT', does: 'hangs up letters', keeps: view.crdtSizeLabel },
+  { id: 'ot', title: 'OT', method: 'rewrites places', storage: 'a log of edits' },
+  { id: 'crdt', title: 'CRDT', method: 'hangs up letters', storage: view.crdtSizeLabel },
   {
     id: 'eg-walker',
     title: 'Eg-walker',
-    does: 'goes back to the fork',
-    keeps: 'the text and the graph',
+    method: 'goes back to the fork',
+    storage: 'the text and the graph',
   },
 ]);
 </script>
@@ -58,7 +58,7 @@ const panes = $derived([
     <svg x="0" y={TOP + 14} overflow="visible"><TextBlock name="{name} piece" text={view.walkerText} isLeftAligned /></svg>
     {#if view.walkerRuns}
       <rect class="fork" x="-8" y={TOP + 36} height={CONTENT_HEIGHT - 36} rx="6" />
-      <RunTree {name} runs={view.walkerRuns} from={lane} top={TOP + 32} maxHeight={CONTENT_HEIGHT - 36} getLetterX={(letter) => middleInPiece(view.isBaseTextComplete ? letter : 0)} />
+      <RunTree {name} runs={view.walkerRuns} from={lane} top={TOP + 32} maxHeight={CONTENT_HEIGHT - 36} getLetterX={(letter) => getBlockLetterX(view.isBaseTextComplete ? letter : 0)} />
     {/if}
   {/if}
   {#each paneCaptions[which]! as line, i (i)}<text class="says detail" y={TOP + CONTENT_HEIGHT + 16 + i * 18}>{line}</text>{/each}
@@ -71,7 +71,7 @@ const panes = $derived([
         <text class="title" y="22">What happened</text>
         <EditGraph name="lane" graph={view.graph} height={HEIGHT} />
       </svg>
-      {#each panes as { id, title, does: method, keeps: storage }, i (id)}
+      {#each panes as { id, title, method, storage }, i (id)}
         <rect class="card" x="{PANE_LEFTS[i]}%" width="{PANE_WIDTH}%" height={HEIGHT} rx="4" />
         <svg x="{PANE_LEFTS[i]! + 1.6}%" width="{PANE_WIDTH - 3.2}%" height={HEIGHT} overflow="visible">
           <text class="title" y="27">{title}</text>

@@ -15,7 +15,7 @@ const { snapshots } = $derived(recording);
 const snapshot = $derived(getSnapshot(current));
 const isAtEnd = $derived(current.snapshotIndex === snapshots.length - 1);
 /** Index of the caret in the excerpt. */
-const caret = $derived(snapshot.editIndex - snapshot.excerptStart);
+const caret = $derived(snapshot.editPosition - snapshot.excerptStart);
 const excerpt = $derived([...snapshot.excerpt]);
 const CHARACTERS_BEFORE_CARET = 260;
 

@@ -12,7 +12,9 @@ import { layOutRows } from './tree/rows.ts';
 import { createPanelView } from './trees-view.ts';
 import EditorPair from './writing/EditorPair.svelte';
 
-/** The same keystrokes in two algorithms, tree beside tree: read down, each is its text. */
+/**
+ * Stage with the trees of two algorithms for the same keystrokes, each in text order from the top.
+ */
 const props: StageProps = $props();
 const { controller } = $derived(props);
 const run = $derived(props.frames as readonly SessionFrame[]);
@@ -41,12 +43,12 @@ const maxRows = $derived(
 const trees = $derived(
   sides.map((algorithm, side) => {
     const view = createPanelView(current, algorithm, null);
-    const place = {
+    const layout = {
       left: side * 52,
       top: HEADER_HEIGHT,
       rowHeight: fitRowHeight(TREE_HEIGHT, maxRows),
     };
-    return { algorithm, view, tree: layOutRows(view), place };
+    return { algorithm, view, tree: layOutRows(view), layout };
   }),
 );
 /** Steps of the current merge; only at the `steps` detail. */
@@ -55,12 +57,12 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
 
 <Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 18} overlay={controller && presses}>
   {#snippet picture()}
-    {#each trees as { algorithm, view, tree, place } (algorithm)}
-      <text class="title" x="{place.left}%" y="16">{view.captions.title}</text>
-      <text class="small says" x="{place.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
-      <Branches name={algorithm} {tree} layout={place} />
+    {#each trees as { algorithm, view, tree, layout } (algorithm)}
+      <text class="title" x="{layout.left}%" y="16">{view.captions.title}</text>
+      <text class="small says" x="{layout.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
+      <Branches name={algorithm} {tree} {layout} />
       {#if view.interleaving}
-        <text class="label" x="{place.left}%" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
+        <text class="label" x="{layout.left}%" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
           <tspan class="count">{view.interleaving.switches}</tspan> author {view.interleaving.switches === 1 ? 'switch' : 'switches'}
         </text>
       {/if}
@@ -99,8 +101,8 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
 </Stage>
 
 {#snippet presses()}
-  {#each trees as { algorithm, view, tree, place } (algorithm)}
-    <Leaves name={algorithm} label={view.captions.title} {tree} layout={place} {highlightedKeys} onhighlight={(keys) => (highlightedKeys = keys)} />
+  {#each trees as { algorithm, view, tree, layout } (algorithm)}
+    <Leaves name={algorithm} label={view.captions.title} {tree} {layout} {highlightedKeys} onhighlight={(keys) => (highlightedKeys = keys)} />
   {/each}
 {/snippet}
 

@@ -46,7 +46,7 @@ export interface RemovedLetterView {
   readonly key: string;
   readonly author: Author;
   readonly value: string;
-  /** Whether the letter vanished although nobody deleted it. */
+  /** Whether the letter vanished without having been deleted. */
   readonly isLost: boolean;
 }
 
@@ -66,6 +66,7 @@ export interface DeleteView {
   }[];
   readonly replicas: readonly ReplicaView[];
   readonly guarantees: readonly { readonly label: string; readonly holds: boolean }[];
+  /** Sentence with the number of undelivered operations, or the final texts. */
   readonly status: string;
 }
 

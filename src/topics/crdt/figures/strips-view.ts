@@ -58,7 +58,7 @@ interface StripRun {
   readonly x: number;
 }
 
-/** As `drawing/Letter` draws them: the monospaced face’s advance, and how wide a piece is. */
+/** Character advance per unit of tile height. Like `getRunWidth`, it mirrors `drawing/Letter`. */
 const ADVANCE = 0.6 * 0.68;
 const getRunWidth = (letters: number, height: number): number =>
   letters === 1 ? height * 0.92 : letters * height * ADVANCE + 16;

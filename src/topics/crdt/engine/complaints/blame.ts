@@ -22,7 +22,7 @@ export function createConcurrentScript(
   ada: readonly TextEdit[],
   ben: readonly TextEdit[],
 ): Script {
-  const by = (replica: string) => (move: TextEdit) => ({ replica, ...move });
+  const by = (replica: string) => (edit: TextEdit) => ({ replica, ...edit });
   const setupSteps: readonly ScriptStep[] = [
     { replica: 'Ada', at: 0, insert: text },
     { send: ['Ada', 'Ben'] },
@@ -40,8 +40,8 @@ export const mergeWithEachAlgorithm = (script: Script): readonly string[] =>
 export type Blame = 'algorithm' | 'nobody' | 'editor';
 
 /**
- * Blames the algorithm if only some algorithms give an accepted text; the editor if none does, but
- * one would with the intended edits (`intendedTexts`); otherwise nobody.
+ * Returns `algorithm` if only some algorithms give an accepted text; `editor` if none does, but one
+ * would with the intended edits (`intendedTexts`); otherwise `nobody`.
  */
 export function assignBlame(
   acceptedTexts: readonly string[],

@@ -51,9 +51,12 @@ function describeCustomBlame({
 }
 
 /** Lists the libraries whose result is the expected text. */
-function formatMatchingLibraries(wanted: string | null, answers: readonly string[]): string {
+function formatMatchingLibraries(
+  expectedText: string | null,
+  mergedTexts: readonly string[],
+): string {
   const names = COMPARED_ALGORITHMS.map(({ library }) => library);
-  const others = names.filter((_, i) => answers[i] !== wanted);
+  const others = names.filter((_, i) => mergedTexts[i] !== expectedText);
   if (others.length === 0) return 'all five';
   if (others.length === 1) return `all but ${others[0]}`;
   return formatList(names.filter((name) => !others.includes(name)));

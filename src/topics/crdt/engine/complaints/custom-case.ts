@@ -71,7 +71,7 @@ export function evaluateCustomCase(
   };
   if (getValidationError(customCase)) return unmerged;
   const mergedTexts = mergeWithEachAlgorithm(createScript(customCase, typed));
-  const otherwise = mergeWithEachAlgorithm(
+  const alternatives = mergeWithEachAlgorithm(
     createScript(customCase, typed === 'letters' ? 'words' : 'letters'),
   );
   const hasMismatch =
@@ -79,7 +79,7 @@ export function evaluateCustomCase(
   return {
     ...unmerged,
     mergedTexts,
-    alternativeTexts: `${otherwise}` === `${mergedTexts}` ? null : otherwise,
-    blame: hasMismatch ? assignBlame([expectedText], mergedTexts, otherwise) : null,
+    alternativeTexts: `${alternatives}` === `${mergedTexts}` ? null : alternatives,
+    blame: hasMismatch ? assignBlame([expectedText], mergedTexts, alternatives) : null,
   };
 }

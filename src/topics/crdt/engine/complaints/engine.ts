@@ -17,10 +17,10 @@ interface ComplaintEvent {
 /** Returns a card's editor script, preceded by the steps that share the base text. */
 function createCardScript({
   baseText,
-  replicas: people,
+  replicas: customReplicas,
   editorScript = [],
 }: ComplaintCard): Script {
-  if (people) return { replicas: people, steps: editorScript };
+  if (customReplicas) return { replicas: customReplicas, steps: editorScript };
   const { replicas, steps } = createConcurrentScript(baseText, [], []);
   return { replicas, steps: [...steps, ...editorScript] };
 }
@@ -31,7 +31,7 @@ function createInitialState(config: ComplaintConfig): ComplaintState {
   const { baseText, ada, ben, acceptedTexts, editorScript, intendedScript } = card;
   const intentScript = createConcurrentScript(baseText, ada.edits, ben.edits);
   const mergedTexts = mergeWithEachAlgorithm(editorScript ? createCardScript(card) : intentScript);
-  const otherwise =
+  const alternatives =
     editorScript &&
     mergeWithEachAlgorithm(
       intendedScript ? createCardScript({ ...card, editorScript: intendedScript }) : intentScript,
@@ -42,8 +42,8 @@ function createInitialState(config: ComplaintConfig): ComplaintState {
     intendedEdits: [ada.edits, ben.edits],
     expectedText: config.guess ?? acceptedTexts[0]!,
     mergedTexts,
-    alternativeTexts: otherwise ?? null,
-    blame: assignBlame(acceptedTexts, mergedTexts, otherwise ?? null),
+    alternativeTexts: alternatives ?? null,
+    blame: assignBlame(acceptedTexts, mergedTexts, alternatives ?? null),
     phase: 'wishes',
   };
 }

@@ -112,9 +112,8 @@ function replayWithRule(state: DeletingState, rule: DeleteRule): DeletingState {
 }
 
 /**
- * A causal tree with a choice of what a deletion does, in two or three copies
- * that get each other's operations one by one, in any order that causality
- * allows.
+ * Engine for a causal tree with a selectable deletion rule. Two or three replicas receive each
+ * other's operations one by one, in any causal order.
  */
 export const deletingEngine = defineEngine<
   DeletingConfig,

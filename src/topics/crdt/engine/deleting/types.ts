@@ -79,7 +79,7 @@ export type DeletingEvent =
   | { readonly kind: 'delivered'; readonly to: number; readonly operation: Id }
   /** The rule has changed. `left` counts the actions that became illegal and were dropped. */
   | { readonly kind: 'rule'; readonly rule: DeleteRule; readonly left: number }
-  /** Elements that nobody deleted vanished from one replica in this step. */
+  /** Elements vanished from one replica in this step without having been deleted. */
   | { readonly kind: 'lost'; readonly author: number; readonly letters: readonly Id[] }
   | { readonly kind: 'jumped'; readonly jump: Jump }
   /** Divergence: two replicas have applied the same operations and show different texts. */

@@ -2,10 +2,9 @@ import { getIdAt } from './element-store.ts';
 import type { FastAlgorithm } from './fast-algorithm.ts';
 
 /**
- * A causal tree kept as the list of its preorder, as RGA does: behind the parent,
- * skip what is later, or as late and by a higher replica. Times count up in a
- * run, so it is skipped as a whole or not at all, and the index finds the first
- * that is not without looking at those before it.
+ * Causal tree stored as its preorder list, as in RGA: after the parent, skip elements with a later
+ * timestamp, or an equal one and a higher replica. Timestamps ascend within a run, so a run is
+ * skipped whole, and the index finds the first run to stop at without a scan.
  */
 export const causalTree: FastAlgorithm = {
   id: 'causal-tree',

@@ -104,13 +104,13 @@ export class FastText {
     const run = this.#find(at);
     const offset = this.#offset;
     const length = Math.min(maxLength, run.length - offset);
-    const author = store.getLog(replica);
+    const log = store.getLog(replica);
     if (this.#send !== null) {
-      const id = { replica, counter: author.operationCount + 1 };
+      const id = { replica, counter: log.operationCount + 1 };
       const target = getIdAt(run, offset);
       this.#send({ kind: 'delete', id, time: this.clock + 1, target, length });
     }
-    author.recordDeletions(length);
+    log.skipOperations(length);
     this.clock += length;
     store.markDeleted(run, offset, length);
     return length;
@@ -123,16 +123,16 @@ export class FastText {
     const { store } = this;
     const { id, time } = operation;
     const length = operation.kind === 'insert' ? countCodePoints(operation.text) : operation.length;
-    const author = store.getLog(id.replica);
-    if (id.counter + length <= author.operationCount + 1) return 'duplicate';
-    if (id.counter > author.operationCount + 1 || !this.#hasReferences(operation)) return 'early';
-    if (id.counter <= author.operationCount) {
+    const log = store.getLog(id.replica);
+    if (id.counter + length <= log.operationCount + 1) return 'duplicate';
+    if (id.counter > log.operationCount + 1 || !this.#hasReferences(operation)) return 'early';
+    if (id.counter <= log.operationCount) {
       throw new Error(`Operation ${toKey(id)} comes in other pieces than before.`);
     }
     this.#recent = null;
     if (operation.kind === 'insert') this.#integrate(operation, length);
     else {
-      author.recordDeletions(length);
+      log.skipOperations(length);
       this.#applyDelete(operation);
     }
     this.clock = Math.max(this.clock, time + length - 1);
@@ -259,14 +259,14 @@ export class FastText {
   /** Yields every element in list order, tombstones included. */
   *elements(): Generator<FastElement, void, void> {
     for (const run of this.store.index) {
-      const author = this.store.getLog(run.replica);
+      const log = this.store.getLog(run.replica);
       for (let i = 0; i < run.length; i++) {
         const before: Id | null = i === 0 ? null : getIdAt(run, i - 1);
         const id = getIdAt(run, i);
         yield {
           id,
           time: id.counter + run.timeOffset,
-          value: author.getText(id.counter, 1),
+          value: log.getText(id.counter, 1),
           leftOrigin: before ?? run.leftOrigin,
           parent: before ?? run.parent,
           side: i === 0 ? run.side : 'right',

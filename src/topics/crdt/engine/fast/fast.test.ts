@@ -4,11 +4,11 @@ import type { Algorithm, Operation } from '../algorithm.ts';
 import * as plain from '../plain/index.ts';
 import { PlainText } from '../replay/plain-text.ts';
 import {
-  editedWordHistory,
-  figure7History,
+  generateEditedWordHistory,
+  generateFigure7History,
+  generatePrependedHistory,
+  generateRandomHistory,
   type HistoryOptions,
-  prependedHistory,
-  randomHistory,
 } from '../testing/histories.ts';
 import { causalTree } from './causal-tree.ts';
 import { FastText } from './document.ts';
@@ -44,7 +44,12 @@ function createFastReplicas(order: FastAlgorithm, replicas: number, checkInterva
   });
 }
 
-const GENERATORS = [figure7History, prependedHistory, editedWordHistory, randomHistory];
+const GENERATORS = [
+  generateFigure7History,
+  generatePrependedHistory,
+  generateEditedWordHistory,
+  generateRandomHistory,
+];
 
 /** Every difference, with the seed that makes it again. */
 function findDifferences(

@@ -41,9 +41,9 @@ function hasRightChildAt(run: Run, offset: number): boolean {
 }
 
 /**
- * A left child has its parent's left origin. When it was typed, that stood right
- * before the parent, which was the first of all to the right of it, and so was
- * typed behind it too. Hence origins need not travel.
+ * Returns an insertion's left origin, which operations therefore need not carry. A left child has
+ * its parent's: the parent was the first element in that origin's right subtree, and so was
+ * inserted after it too.
  */
 export function deriveLeftOrigin(store: ElementStore, { parent, side }: InsertRun): Id | null {
   if (side === 'right' || parent === null) return parent;

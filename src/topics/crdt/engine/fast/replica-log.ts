@@ -23,7 +23,8 @@ export class ReplicaLog {
     }
   }
 
-  recordDeletions(count: number): void {
+  /** Counts operations without a run: deletions, or insertions that are yet to be loaded. */
+  skipOperations(count: number): void {
     for (let i = 0; i < count; i++) this.#append(null);
   }
 

@@ -21,7 +21,13 @@ const PARENT_KIND = { previousCounter: 0, previous: 1, next: 2, other: 3 } as co
  * Layout of a run's header: the length times 32, plus these flags. IDs are delta-encoded, so that
  * an uninterrupted insertion of any length takes two or three bytes.
  */
-const HEADER_BITS = { deleted: 1, parent: 2, otherReplica: 8, otherLag: 16, length: 32 } as const;
+const HEADER_BITS = {
+  deleted: 1,
+  parent: 2,
+  otherReplica: 8,
+  otherTimeOffset: 16,
+  length: 32,
+} as const;
 
 /** End of each replica's previous run in the list, against which the next run is delta-encoded. */
 class DeltaBase {
@@ -82,7 +88,7 @@ function writeRun(writer: ByteWriter, run: Run, next: Run | null, base: DeltaBas
   const otherTimeOffset = timeOffset !== base.timeOffset(replica);
   writer.writeUint(
     run.length * HEADER_BITS.length +
-      (otherTimeOffset ? HEADER_BITS.otherLag : 0) +
+      (otherTimeOffset ? HEADER_BITS.otherTimeOffset : 0) +
       (otherReplica ? HEADER_BITS.otherReplica : 0) +
       kind * HEADER_BITS.parent +
       (run.deleted ? HEADER_BITS.deleted : 0),
@@ -122,7 +128,7 @@ export function loadText(
   const replicas = reader.readUintAtMost(MAX_REPLICAS);
   let remaining = MAX_OPERATIONS;
   for (let r = 0; r < replicas; r++) {
-    store.getLog(r).recordDeletions(reader.readUintAtMost(remaining));
+    store.getLog(r).skipOperations(reader.readUintAtMost(remaining));
     remaining -= store.getLog(r).operationCount;
   }
   const base = new DeltaBase();
@@ -151,7 +157,7 @@ function readRun(reader: ByteReader, base: DeltaBase): Run {
     head & HEADER_BITS.otherReplica ? reader.readUintAtMost(MAX_REPLICAS - 1) : base.replica;
   const counter = base.counter(replica) + reader.readInt();
   const timeOffset =
-    base.timeOffset(replica) + (head & HEADER_BITS.otherLag ? reader.readInt() : 0);
+    base.timeOffset(replica) + (head & HEADER_BITS.otherTimeOffset ? reader.readInt() : 0);
   const kind = Math.floor(head / HEADER_BITS.parent) % 4;
   let parent: Id | null = null;
   let side: Side = 'right';

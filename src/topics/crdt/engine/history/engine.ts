@@ -209,8 +209,8 @@ function mergeStep(state: MergingState): {
 }
 
 /**
- * Two people write apart, and one text is merged in three ways: by operational transformation, by
- * a CRDT that keeps its tree, and by eg-walker, which builds one for the fork.
+ * Engine that merges two authors' concurrent edits by three methods: operational transformation, a
+ * CRDT that keeps its tree, and eg-walker, which builds one only for the fork.
  */
 export const mergingEngine = defineEngine<MergingConfig, MergingState, MergingAction, MergingEvent>(
   {

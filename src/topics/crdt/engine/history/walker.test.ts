@@ -6,10 +6,10 @@ import type { Algorithm } from '../algorithm.ts';
 import { fugue, fugueMax } from '../plain/index.ts';
 import { diamondEditors, loroEditors } from '../testing/editors.ts';
 import {
-  editedWordHistory,
-  figure7History,
   findFirstDifference,
-  randomHistory,
+  generateEditedWordHistory,
+  generateFigure7History,
+  generateRandomHistory,
   SeededRandom,
 } from '../testing/histories.ts';
 import type { EventGraph } from './graph.ts';
@@ -98,7 +98,9 @@ const LIBRARIES = [
 test.each(LIBRARIES)('random histories read as in %s', (_, algorithm, theirs) => {
   const ours = walkerEditors(algorithm);
   for (let seed = 1; seed <= 600; seed++) {
-    const generate = [figure7History, editedWordHistory, randomHistory][seed % 3]!;
+    const generate = [generateFigure7History, generateEditedWordHistory, generateRandomHistory][
+      seed % 3
+    ]!;
     const mix = { replicas: 2 + (seed % 2) + (seed % 5 === 0 ? 1 : 0), hasDeletions: seed % 4 > 0 };
     const pair = [ours(mix.replicas), theirs(mix.replicas)] as const;
     const difference = findFirstDifference(generate(seed, mix), ...pair);

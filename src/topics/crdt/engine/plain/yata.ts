@@ -74,15 +74,12 @@ export function skipTombstones(list: ElementList, after: Id | null): Id | null {
 }
 
 /**
- * YATA as Yjs has it (Nicolaescu and others 2016; Item.integrate in Yjs;
- * josephg/reference-crdts, integrateYjs). Look at what stands between the two
- * origins, left to right. An element with the same left origin is passed if its
- * replica is lower. If it is higher, it ends the search where the right origins
- * are the same, and else leaves open whether it is passed. What has its left
- * origin further right belongs to what was looked at before, and follows it.
- *
- * In a Yjs list the left origin is the visible element before the cursor, as everywhere else. (Only
- * `push` goes behind whatever was deleted at the end.)
+ * YATA as in Yjs (Nicolaescu and others 2016; Item.integrate in Yjs; josephg/reference-crdts,
+ * integrateYjs). Scans the elements between the two origins. One with the same left origin is
+ * passed if its replica is lower. If that is higher, it ends the scan when the right origins are
+ * equal, and is otherwise undecided. One with a later left origin shares the previous outcome. In a
+ * Yjs list the left origin is the visible element before the cursor, as in the other algorithms;
+ * only `push` goes after trailing tombstones.
  */
 export const yataList: Algorithm = {
   id: 'yata-list',

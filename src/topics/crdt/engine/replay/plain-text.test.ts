@@ -11,24 +11,29 @@ import {
 } from '../fast/testing/lockstep.ts';
 import { ALGORITHMS } from '../plain/index.ts';
 import {
-  editedWordHistory,
-  figure7History,
-  prependedHistory,
-  randomHistory,
+  generateEditedWordHistory,
+  generateFigure7History,
+  generatePrependedHistory,
+  generateRandomHistory,
 } from '../testing/histories.ts';
 import { ALGORITHM_IDS, type AlgorithmId, PlainText } from './plain-text.ts';
 
 const createPlainTexts = (algorithm: AlgorithmId, replicas: number): TestReplicas =>
   createMutableReplicas(replicas, (r, send) => new PlainText(algorithm, r, send));
 
-const GENERATORS = [figure7History, prependedHistory, editedWordHistory, randomHistory];
+const GENERATORS = [
+  generateFigure7History,
+  generatePrependedHistory,
+  generateEditedWordHistory,
+  generateRandomHistory,
+];
 
 /**
  * Generates conflicts around one position for three seeds in four, and typed words for the rest.
  */
 function generateActions(seed: number, replicas: number): readonly TestAction[] {
   const generate = GENERATORS[seed % GENERATORS.length]!;
-  if (generate === randomHistory) return generateTypingActions(seed, replicas, 30);
+  if (generate === generateRandomHistory) return generateTypingActions(seed, replicas, 30);
   return toTestActions(generate(seed, { replicas, hasDeletions: seed % 3 > 0 }));
 }
 

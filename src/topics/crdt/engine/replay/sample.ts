@@ -58,7 +58,7 @@ class SimulatedAuthor {
     this.text = new FastText(fugue, agent, (operation) => this.#outbox.push(operation));
   }
 
-  /** Applies the next keystroke, and returns it as transaction `t`. */
+  /** Applies the next keystroke, and returns it as the transaction with this index. */
   write(index: number, random: SeededRandom): TraceTransaction {
     const parents = this.#parents();
     const patches = [this.#press(random)];

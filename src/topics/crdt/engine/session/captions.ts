@@ -80,7 +80,7 @@ function describeRevert(
   return `${does}: ${[goes, returns].filter(Boolean).join(', and ')}.`;
 }
 
-/** “, before r, at time 5”, from the first algorithm’s list. */
+/** Describes an insertion's neighbour and Lamport time in the first algorithm’s list. */
 function describePosition(state: SessionState, { to, id }: MergeProgress): string {
   const { doc } = getReplica(state, 0, to);
   const elements = doc.filter(({ deleted }) => !deleted);

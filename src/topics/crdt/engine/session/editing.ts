@@ -136,23 +136,24 @@ export function applyRevert(
     direction === 'undo'
       ? (['undoStack', 'redoStack'] as const)
       : (['redoStack', 'undoStack'] as const);
-  const { gone, back, done } = planRevert(state, author, direction)!;
+  const { toDelete, toRestore, entries } = planRevert(state, author, direction)!;
   const r = getReplicaIndex(state, author);
   const { doc } = getReplica(state, 0, author);
   const networks = state.networks.map((network) => {
     const ids = (refs: readonly OperationRef[]) => refs.map((ref) => refToId(state, ref));
-    const left = gone.length > 0 ? deleteOrRestore(network, r, 'delete', ids(gone)) : network;
-    return back.length > 0 ? deleteOrRestore(left, r, 'restore', ids(back)) : left;
+    const left =
+      toDelete.length > 0 ? deleteOrRestore(network, r, 'delete', ids(toDelete)) : network;
+    return toRestore.length > 0 ? deleteOrRestore(left, r, 'restore', ids(toRestore)) : left;
   });
   const after: SessionState = {
     ...state,
     networks,
     focusedAuthor: author,
-    [from]: state[from].filter((edited) => !done.includes(edited)),
-    [to]: [...state[to], ...done],
+    [from]: state[from].filter((edited) => !entries.includes(edited)),
+    [to]: [...state[to], ...entries],
     history: [...state.history, { type: direction, author }],
   };
-  const [removed, text] = [gone, back].map((refs) => getTextByRefs(state, doc, refs)) as [
+  const [removed, text] = [toDelete, toRestore].map((refs) => getTextByRefs(state, doc, refs)) as [
     string,
     string,
   ];
@@ -185,9 +186,9 @@ export function planRevert(state: SessionState, author: number, direction: 'undo
       continue;
     const all = entries.map((each) => getRevertTargets(each, direction));
     return {
-      gone: all.flatMap(([refs]) => refs),
-      back: all.flatMap(([, refs]) => refs),
-      done: entries,
+      toDelete: all.flatMap(([refs]) => refs),
+      toRestore: all.flatMap(([, refs]) => refs),
+      entries,
     };
   }
   return null;

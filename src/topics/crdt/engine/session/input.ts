@@ -15,8 +15,7 @@ import type { Anchor, OperationRef, SessionState } from './types.ts';
 
 /**
  * Keystroke or paste as a text field reports it: the range `from` to `to`, in code units, is
- * replaced by `text`. A diff would not do, since it cannot tell which of two equal characters was
- * typed.
+ * replaced by `text`. A diff would be ambiguous between equal adjacent characters.
  */
 export interface TextInput {
   readonly from: number;

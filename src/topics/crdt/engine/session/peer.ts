@@ -27,7 +27,7 @@ interface PeerHost {
   /** Returns the session state with all logs applied. */
   getState(): SessionState;
   /** Rebuilds the session from the logs. Throws, without any change, if an action is illegal. */
-  applyLogs(feeds: readonly AuthorLog[]): void;
+  applyLogs(logs: readonly AuthorLog[]): void;
   send(message: unknown): void;
 }
 
@@ -45,9 +45,9 @@ export class Peer {
     this.#logs = host.getState().config.authors.map(() => ({ keys: 0, entries: [] }));
   }
 
-  #setLogs(feeds: readonly AuthorLog[]): void {
-    this.#host.applyLogs(feeds);
-    this.#logs = feeds;
+  #setLogs(logs: readonly AuthorLog[]): void {
+    this.#host.applyLogs(logs);
+    this.#logs = logs;
   }
 
   /** Message with all logs. */
@@ -100,9 +100,9 @@ export class Peer {
       this.write({ type: 'online', author, online: true });
   }
 
-  #adoptNewerLogs(feeds: readonly AuthorLog[]): void {
+  #adoptNewerLogs(logs: readonly AuthorLog[]): void {
     const newer = this.#logs.map((localLog, author) => {
-      const log = feeds[author];
+      const log = logs[author];
       return log && log.keys > localLog.keys ? log : localLog;
     });
     if (newer.some((log, author) => log !== this.#logs[author])) this.#setLogs(newer);

@@ -152,7 +152,7 @@ export type SessionEvent =
       readonly to: number;
       readonly value: string;
     }
-  /** A frame of a merge. `settled` once every algorithm has placed the letter. */
+  /** Frame of a merge. `settled` once every featured algorithm has placed the element. */
   | { readonly kind: 'merge'; readonly settled: boolean }
   /** The last operation of a direction has arrived. */
   | { readonly kind: 'delivered'; readonly from: number; readonly to: number }

@@ -100,7 +100,7 @@ function findDifference(
     for (const author of [0, 1]) {
       const [mine, other] = [ours.text(author), theirs.text(author)];
       if (mine === other) continue;
-      return `seed ${seed}, deed ${i}, ${JSON.stringify(action)}: “${mine}” against “${other}”`;
+      return `seed ${seed}, action ${i}, ${JSON.stringify(action)}: “${mine}” against “${other}”`;
     }
   }
   return ours.text(0) === ours.text(1) ? null : `seed ${seed}: the two do not agree`;

@@ -185,7 +185,7 @@ export class LibraryDriver implements EditorDriver {
 
 const range = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => String.fromCharCode(from + i));
-/** Each letter of a run is another one, so that all can be told apart. */
+/** Distinct characters, so that each identifies its element within a run. */
 const LETTERS = [
   ...range(0x41, 0x5a),
   ...range(0x61, 0x7a),

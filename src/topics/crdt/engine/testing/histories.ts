@@ -20,8 +20,8 @@ export class SeededRandom {
     return this.nextInt(1, 100) <= percent;
   }
 
-  nextOtherReplica(replicas: number, than: number): number {
-    return (than + this.nextInt(1, replicas - 1)) % replicas;
+  nextOtherReplica(replicas: number, excluded: number): number {
+    return (excluded + this.nextInt(1, replicas - 1)) % replicas;
   }
 }
 
@@ -59,7 +59,10 @@ export interface HistoryOptions {
 }
 
 /** Generates arbitrary steps, with insertions close together so that they conflict. */
-export function randomHistory(seed: number, { replicas, hasDeletions }: HistoryOptions): History {
+export function generateRandomHistory(
+  seed: number,
+  { replicas, hasDeletions }: HistoryOptions,
+): History {
   const random = new SeededRandom(seed);
   const steps: HistoryStep[] = [];
   const count = random.nextInt(5, 13);
@@ -80,7 +83,7 @@ export function randomHistory(seed: number, { replicas, hasDeletions }: HistoryO
 }
 
 /** Generates insertions at the start at several replicas, which YATA may interleave. */
-export function prependedHistory(
+export function generatePrependedHistory(
   seed: number,
   { replicas, hasDeletions }: HistoryOptions,
 ): History {
@@ -99,7 +102,7 @@ export function prependedHistory(
 }
 
 /** Generates concurrent edits of a shared word, so that insertions are adjacent to tombstones. */
-export function editedWordHistory(
+export function generateEditedWordHistory(
   seed: number,
   { replicas, hasDeletions }: HistoryOptions,
 ): History {
@@ -123,7 +126,10 @@ export function editedWordHistory(
  * first and some others, and inserts after the first. This gives right siblings with different
  * right origins.
  */
-export function figure7History(seed: number, { replicas, hasDeletions }: HistoryOptions): History {
+export function generateFigure7History(
+  seed: number,
+  { replicas, hasDeletions }: HistoryOptions,
+): History {
   const random = new SeededRandom(seed);
   const steps: HistoryStep[] = [];
   const allReplicas = Array.from({ length: replicas }, (_, r) => r);

@@ -14,7 +14,7 @@ export interface TraceSnapshot {
   readonly length: number;
   readonly totalLength: number;
   /** Position of the last edit, in code points. `excerpt` is the text around it. */
-  readonly editIndex: number;
+  readonly editPosition: number;
   readonly excerptStart: number;
   readonly excerpt: string;
   /** Saved size without the visible text; `null` if it was not measured. */
@@ -67,7 +67,7 @@ export function* recordTrace(
       end!,
       last.agent,
       trace.editCount,
-      last.editIndex,
+      last.editPosition,
       true,
     );
   return {
@@ -85,18 +85,18 @@ function takeSnapshot(
   copy: FastText,
   agent: number,
   editCount: number,
-  editIndex: number,
+  editPosition: number,
   shouldMeasure: boolean,
 ): TraceSnapshot {
-  const excerptStart = Math.max(0, Math.min(editIndex, copy.length) - EXCERPT_RADIUS);
+  const excerptStart = Math.max(0, Math.min(editPosition, copy.length) - EXCERPT_RADIUS);
   return {
     editCount,
     agent,
     length: copy.length,
     totalLength: copy.totalLength,
-    editIndex,
+    editPosition,
     excerptStart,
-    excerpt: copy.slice(excerptStart, Math.min(copy.length, editIndex + EXCERPT_RADIUS)),
+    excerpt: copy.slice(excerptStart, Math.min(copy.length, editPosition + EXCERPT_RADIUS)),
     metadataBytes: shouldMeasure ? countMetadataBytes(copy) : null,
   };
 }

@@ -28,7 +28,7 @@ test('a replacement is laid out over the deleted word, and adds no width', () =>
   expect(letters.every(({ isDeletedBy }) => isDeletedBy.every(Boolean))).toBe(true);
   expect(insertions).toEqual([
     { author: 0, x: 1, letters: [...'Arne'] },
-    { by: 1, x: 0, letters: [...'Bonnie'] },
+    { author: 1, x: 0, letters: [...'Bonnie'] },
   ]);
 });
 

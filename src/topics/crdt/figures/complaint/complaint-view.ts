@@ -38,7 +38,7 @@ function elide(text: string): readonly string[] {
 
 /** Lays out the base text, with gaps for both authors' insertions. */
 export function layOutEdits({ baseText, intendedEdits }: ComplaintState): EditsLayout {
-  const edited = intendedEdits.map((moves) => summarizeEdits(baseText, moves));
+  const edited = intendedEdits.map((edits) => summarizeEdits(baseText, edits));
   const values = splitGraphemes(toSingleLine(baseText));
   const letters: BaseLetter[] = [];
   const insertions: InsertionTile[] = [];
@@ -51,14 +51,14 @@ export function layOutEdits({ baseText, intendedEdits }: ComplaintState): EditsL
       while (characters.length > 0 && deletedIndexes.has(first - 1)) first -= 1;
       const from = letters[first]?.x ?? x;
       return {
-        by: author,
+        author,
         letters: characters,
         from,
         room: Math.max(0, from + characters.length - x),
       };
     });
     const room = Math.max(...tiles.map((typing) => typing.room));
-    for (const { by: author, letters: characters, from } of tiles) {
+    for (const { author, letters: characters, from } of tiles) {
       const middle = (from + x + room - characters.length) / 2;
       if (characters.length > 0) insertions.push({ author, x: middle, letters: characters });
     }
@@ -81,12 +81,15 @@ interface DiffSpan {
 }
 
 /** Marks the letters that are not in the expected text, and those that follow a missing one. */
-export function markDifferences(wanted: string | null, answer: string): readonly DiffSpan[] {
-  const letters = splitGraphemes(toSingleLine(answer));
-  if (wanted === null) return [{ text: letters.join(''), isDifferent: false }];
+export function markDifferences(
+  expectedText: string | null,
+  mergedText: string,
+): readonly DiffSpan[] {
+  const letters = splitGraphemes(toSingleLine(mergedText));
+  if (expectedText === null) return [{ text: letters.join(''), isDifferent: false }];
   const marked: { text: string; isDifferent: boolean }[] = [];
   let missing = false;
-  for (const { kind, tokens } of diffTokens(splitGraphemes(toSingleLine(wanted)), letters)) {
+  for (const { kind, tokens } of diffTokens(splitGraphemes(toSingleLine(expectedText)), letters)) {
     if (kind === 'delete') missing = true;
     else {
       for (const text of tokens) {

@@ -9,10 +9,12 @@ import { groupIntoRuns, type TreeRun } from './runs.ts';
 
 /** An edit as a tile of the graph, or of a log. */
 export interface EditView {
+  /** Index in the event graph. */
   readonly key: number;
   /** Inserted text, with a dot for a space; or the number of deleted letters. */
   readonly text: string;
   readonly author: number;
+  /** Position in the author's text, before any transformation. */
   readonly at: number;
 }
 

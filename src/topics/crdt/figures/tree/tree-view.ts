@@ -103,6 +103,7 @@ export interface TreeView {
   readonly ruleVariants: readonly (readonly string[])[];
   /** Whether `ruleVariants` come from `Highlights.ruleLines`, and so name their letters. */
   readonly hasExplicitRule: boolean;
+  /** Number of `letters` that the traversal has visited; `null` if none is displayed. */
   readonly cursor: number | null;
   readonly interleaving: InterleavingStats | null;
 }

@@ -124,17 +124,17 @@ function writeLocally(next: EditAction, coalesce: boolean) {
   if (connected) controller.playToEnd('end');
 }
 
-function revert(author: number, how: 'undo' | 'redo') {
-  const plan = planRevert(current, author, how);
+function revert(author: number, direction: 'undo' | 'redo') {
+  const plan = planRevert(current, author, direction);
   if (!plan) return;
   lastInputMs = 0;
   if (localAuthor === null) {
-    controller.act({ type: how, author });
+    controller.act({ type: direction, author });
     if (connected) controller.playToEnd('end');
-  } else sharing!.write({ type: how, author });
+  } else sharing!.write({ type: direction, author });
   // The caret goes to where something has changed.
-  const { gone, back } = plan;
-  const changed = back.length > 0 ? back : gone;
+  const { toDelete, toRestore } = plan;
+  const changed = toRestore.length > 0 ? toRestore : toDelete;
   const ends = [changed[0]!, changed.at(-1)!].map((of) =>
     anchorToOffset(current, algorithm, author, { of, side: 'after' }),
   );
@@ -185,12 +185,12 @@ function toggleOnline() {
           oninput={(input) => write(i, input)}
           oncomposing={(isComposing) => (frozenElements[i] = isComposing ? getDisplayed(i) : null)}
           onselect={(start, end) => select(i, start, end)}
-          onrevert={(how) => revert(i, how)}
+          onrevert={(direction) => revert(i, direction)}
         />
       </div>
       <div class="foot">
-        {#each ['undo', 'redo'] as const as how (how)}
-          <button type="button" data-name="{how}-{i}" aria-label="{how === 'undo' ? 'Undo' : 'Redo'} what {author.name} did" disabled={(localAuthor !== null && localAuthor !== i) || planRevert(current, i, how) === null} onclick={() => revert(i, how)}>{how === 'undo' ? 'Undo' : 'Redo'}</button>
+        {#each ['undo', 'redo'] as const as direction (direction)}
+          <button type="button" data-name="{direction}-{i}" aria-label="{direction === 'undo' ? 'Undo' : 'Redo'} what {author.name} did" disabled={(localAuthor !== null && localAuthor !== i) || planRevert(current, i, direction) === null} onclick={() => revert(i, direction)}>{direction === 'undo' ? 'Undo' : 'Redo'}</button>
         {/each}
       </div>
     </div>

@@ -6,6 +6,7 @@ import type { Sharing } from './sharing.svelte.ts';
 /** Buttons for sharing the text with another tab or device, and the status of the connection. */
 interface Props {
   sharing: Sharing | undefined;
+  /** Returns the `Sharing` instance, which it creates on first use. */
   share: () => Promise<Sharing>;
   names: readonly string[];
 }

@@ -25,8 +25,8 @@ const texts = $derived(
     const lines = listLines(current, i, current.focusedAuthor, MAX_LINES);
     return {
       title: algorithm.title,
-      says: i === chosen ? 'in the editors' : moved,
-      elsewhere: differingLines,
+      status: i === chosen ? 'in the editors' : moved,
+      differingLines,
       lines,
     };
   }),
@@ -34,7 +34,7 @@ const texts = $derived(
 </script>
 
 <div class="others" role="group" aria-label="The same keys in other algorithms">
-  {#each texts as { title, says: status, elsewhere: differingLines, lines }, i (title)}
+  {#each texts as { title, status, differingLines, lines }, i (title)}
     <button type="button" aria-pressed={i === chosen} data-name="algorithm-{i}" onclick={() => onchoose(i)}>
       <span class="bars">
         {#each lines as { key, text, spans } (key)}

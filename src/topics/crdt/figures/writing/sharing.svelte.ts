@@ -27,6 +27,7 @@ const payloadSchema = v.variant('type', [
   /** End of the session for the recipient. */
   v.strictObject({ type: v.literal('leave') }),
 ]);
+/** Message on a channel: random peer names (`to` is `null` for a broadcast) and the payload. */
 const envelopeSchema = v.strictObject({
   from: v.string(),
   to: v.nullable(v.string()),
@@ -35,7 +36,7 @@ const envelopeSchema = v.strictObject({
 
 type BeginPayload = Extract<v.InferOutput<typeof payloadSchema>, { type: 'begin' }>;
 
-interface SharingHost {
+interface SharingFigure {
   getController(): StageController;
   getState(): SessionState;
 }
@@ -43,7 +44,7 @@ interface SharingHost {
 /** Session shared by two tabs or devices: the host edits as Ada, the latest guest as Ben. */
 export class Sharing {
   readonly #localName = crypto.getRandomValues(new Uint32Array(2)).join('-');
-  readonly #figure: SharingHost;
+  readonly #figure: SharingFigure;
   readonly #channels = new Set<Channel>();
   #remote: { readonly name: string; readonly channel: Channel } | null = null;
   #branch = $state.raw<SharedBranch | null>(null);
@@ -57,7 +58,7 @@ export class Sharing {
   /** Status for the reader, such as why the session ended; empty if there is none. */
   notice = $state('');
 
-  constructor(figure: SharingHost) {
+  constructor(figure: SharingFigure) {
     this.#figure = figure;
   }
 

@@ -86,8 +86,8 @@ export class WebRtcConnection {
     return this.#ticket();
   }
 
-  async createAnswer(createOffer: string): Promise<string> {
-    await this.#connection.setRemoteDescription(decodeTicket('offer', createOffer));
+  async createAnswer(offer: string): Promise<string> {
+    await this.#connection.setRemoteDescription(decodeTicket('offer', offer));
     return this.#ticket();
   }
 

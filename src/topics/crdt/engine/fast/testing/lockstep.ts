@@ -188,7 +188,7 @@ export function findFirstDifference(
     const [a, b] = [ours.dump(r), theirs.dump(r)];
     const where = a.findIndex((letter, at) => letter !== b[at]);
     if (where < 0 && a.length === b.length) continue;
-    return `after deed ${i + 1}, replica ${r} has “${a[where]}” against “${b[where]}” at ${where}`;
+    return `after action ${i + 1}, replica ${r} has “${a[where]}” against “${b[where]}” at ${where}`;
   }
   return null;
 }
