@@ -7,8 +7,8 @@ import { UNIFORM_LOAD } from '../src/topics/lsm/engine/fast/loads.ts';
 import { runFast } from '../src/topics/lsm/engine/fast/run.ts';
 import { simCourse } from '../src/topics/lsm/engine/sim/course.ts';
 import { simEngine } from '../src/topics/lsm/engine/sim/engine.ts';
-import { checkBoard } from '../src/topics/paxos/engine/packed/check.ts';
-import { boardOf } from '../src/topics/paxos/engine/spec/board.ts';
+import { checkModel } from '../src/topics/paxos/engine/packed/check.ts';
+import { createModelConfig } from '../src/topics/paxos/engine/spec/model-config.ts';
 import { stepTimes } from './bench-steps.ts';
 
 /** One piece of work, done by an optimised engine and by the plain one that it has to agree with. */
@@ -20,7 +20,7 @@ interface Pair {
 
 const ROUNDS = 3;
 
-const board = boardOf({ acceptors: 3, values: 2, ballots: 2 });
+const board = createModelConfig({ acceptors: 3, values: 2, ballots: 2 });
 const trace = compileTrace(sample());
 const store = {
   ...UNIFORM_LOAD,
@@ -37,8 +37,8 @@ function runPlainStore(): void {
 const PAIRS: readonly Pair[] = [
   {
     title: 'Paxos: every state, two ballots',
-    fast: () => runToEnd(checkBoard(board)),
-    plain: () => runToEnd(checkBoard(board, { plain: true })),
+    fast: () => runToEnd(checkModel(board)),
+    plain: () => runToEnd(checkModel(board, { plain: true })),
   },
   {
     title: 'LSM: 10,000 operations',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { openTimeline } from '../lab/timeline.ts';
 import { gameEngine } from '../topics/paxos/engine/game/engine.ts';
-import { chosenAt } from '../topics/paxos/engine/spec/chosen.ts';
-import { disagreement } from '../topics/paxos/engine/spec/invariants.ts';
+import { listChosen } from '../topics/paxos/engine/spec/chosen.ts';
+import { checkAgreement } from '../topics/paxos/engine/spec/invariants.ts';
 import { type Attempt, createLosingAttempt, createRefusedAttempt } from './attempt.ts';
 import { findShortestLoss } from './shortest-loss.ts';
 
@@ -16,8 +16,8 @@ test('the home page’s game is the shortest, and the engine allows each of its 
   expect(lost.map(({ action }) => action).slice(1)).toEqual(loss.moves);
   expect(lost.flatMap(({ events }) => events).filter(({ kind }) => kind === 'refuse')).toEqual([]);
   // The value is lost with the last move, and not before.
-  expect(lost.findIndex(({ state }) => disagreement(state.spec) !== null)).toBe(17);
-  expect(chosenAt(lost[17]!.state.spec).map(({ value }) => value)).toHaveLength(2);
+  expect(lost.findIndex(({ state }) => checkAgreement(state.spec) !== null)).toBe(17);
+  expect(listChosen(lost[17]!.state.spec).map(({ value }) => value)).toHaveLength(2);
 });
 
 test('with the rule back, the move that lost it is refused, and nothing is lost', () => {
@@ -29,7 +29,7 @@ test('with the rule back, the move that lost it is refused, and nothing is lost'
     /Copy the reported vote that has the highest ballot/,
   );
   expect(state).toBe(safe[at - 1]!.state);
-  expect(safe.filter(({ state }) => disagreement(state.spec) !== null)).toEqual([]);
+  expect(safe.filter(({ state }) => checkAgreement(state.spec) !== null)).toEqual([]);
   // TLC counts as many positions of this board: src/topics/paxos/engine/spec.
   expect(loss.stateCount).toBe(185_369);
 });

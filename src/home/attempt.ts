@@ -6,7 +6,7 @@ import type {
   GameEvent,
   GameState,
 } from '../topics/paxos/engine/game/types.ts';
-import { played } from '../topics/paxos/played.ts';
+import { createScriptedGame } from '../topics/paxos/scripted-game.ts';
 import { createCaption } from './captions.ts';
 
 /** Smallest Paxos configuration in which disabling `DISABLED_RULE` loses a value. */
@@ -80,7 +80,7 @@ function createAttempt(rule: 'on' | 'off', moves: readonly GameAction[]): Attemp
   const broken = rule === 'off' ? DISABLED_RULE : null;
   return defineScenario(lenientEngine, {
     // Two of the three take turns as leaders, so that the third can be the slow one.
-    ...played({ board: { ...BOARD, broken }, leaders: 2, moves }),
+    ...createScriptedGame({ board: { ...BOARD, broken }, leaders: 2, moves }),
     id: `rule-${rule}`,
     title: `The attempt with the rule ${rule}`,
     summary: '',

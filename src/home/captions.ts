@@ -1,7 +1,11 @@
-import { heardBy, heardFrom, leaderOf } from '../topics/paxos/engine/game/messages.ts';
+import {
+  getLeader,
+  getPromiseSenders,
+  listReceivedPromises,
+} from '../topics/paxos/engine/game/messages.ts';
 import { memberName, valueName } from '../topics/paxos/engine/game/names.ts';
 import type { GameEvent, GameState } from '../topics/paxos/engine/game/types.ts';
-import { disagreement } from '../topics/paxos/engine/spec/invariants.ts';
+import { checkAgreement } from '../topics/paxos/engine/spec/invariants.ts';
 import { NONE } from '../topics/paxos/engine/spec/types.ts';
 import type { AttemptEvent, RefusalEvent } from './attempt.ts';
 
@@ -33,7 +37,7 @@ export function createCaption(state: GameState, events: readonly AttemptEvent[])
 }
 
 const listReportedVotes = (state: GameState, ballot: number) =>
-  heardBy(state, ballot)
+  listReceivedPromises(state, ballot)
     .filter(({ votedBallot }) => votedBallot !== NONE)
     .toSorted((a, b) => b.votedBallot - a.votedBallot);
 
@@ -43,7 +47,7 @@ function describePromise(state: GameState, { ballot, member }: GameEvent): strin
   const ownReport = reports.find(({ acceptor }) => acceptor === member);
   if (!ownReport) return `${name} holds nothing yet.`;
   const value = getValueLetter(ownReport.votedValue);
-  if (member === leaderOf(state, ballot)) {
+  if (member === getLeader(state, ballot)) {
     return `${name} itself holds ${value}, which is older.`;
   }
   const newer = reports.length > 1 && reports[0] === ownReport ? ', which is newer' : '';
@@ -52,7 +56,7 @@ function describePromise(state: GameState, { ballot, member }: GameEvent): strin
 
 /** Explains why the leader proceeds without the remaining member. */
 function describeSilentMember(state: GameState, ballot: number): string {
-  const promisedMask = heardFrom(state, ballot);
+  const promisedMask = getPromiseSenders(state, ballot);
   const silent = state.spec.maxBal.findIndex((_, member) => (promisedMask & (1 << member)) === 0);
   return `${memberName(silent)} is silent, but two are enough.`;
 }
@@ -72,7 +76,7 @@ function describeVote(state: GameState, { member, value }: GameEvent, decides: b
   const verb =
     votes.filter((m) => 'value' in m && m.value === value).length > 1 ? 'keeps' : 'takes';
   if (!decides) return `${name} ${verb} ${letter}.`;
-  if (disagreement(state.spec) !== null) {
+  if (checkAgreement(state.spec) !== null) {
     return `${name} takes ${letter} in place of your write. Now two of three hold ${letter}.`;
   }
   if (verb === 'keeps') return `${name} keeps ${letter}. Your write is as safe as before.`;
@@ -81,7 +85,7 @@ function describeVote(state: GameState, { member, value }: GameEvent, decides: b
 
 function describeRefusal(state: GameState, action: RefusalEvent['action']): string {
   if (action.type !== 'propose') return 'The rules do not allow that.';
-  const name = memberName(leaderOf(state, action.ballot));
+  const name = memberName(getLeader(state, action.ballot));
   const [newest] = listReportedVotes(state, action.ballot);
   return `${name} tries to send its old ${getValueLetter(action.value)}, and is stopped: ${getValueLetter(newest!.votedValue)} is newer, and the rule says to pass on the newest.`;
 }

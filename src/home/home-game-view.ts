@@ -1,10 +1,14 @@
 import type { Colour } from '../drawing/colours.ts';
 import type { Frame } from '../lab/engine.ts';
-import { heardBy, heardFrom, leaderOf } from '../topics/paxos/engine/game/messages.ts';
+import {
+  getLeader,
+  getPromiseSenders,
+  listReceivedPromises,
+} from '../topics/paxos/engine/game/messages.ts';
 import { memberName, valueName } from '../topics/paxos/engine/game/names.ts';
 import type { GameAction, GameState } from '../topics/paxos/engine/game/types.ts';
-import { chosenAt } from '../topics/paxos/engine/spec/chosen.ts';
-import { disagreement } from '../topics/paxos/engine/spec/invariants.ts';
+import { listChosen } from '../topics/paxos/engine/spec/chosen.ts';
+import { checkAgreement } from '../topics/paxos/engine/spec/invariants.ts';
 import { NONE } from '../topics/paxos/engine/spec/types.ts';
 import type { AttemptEvent } from './attempt.ts';
 import { getValueLetter } from './captions.ts';
@@ -67,7 +71,7 @@ export function createHomeGameView({ state, events }: AttemptFrame): HomeGameVie
       silent: isSilent(state, ballot, member),
       gaze: getGaze(member, getFocus(state, events)),
     })),
-    leader: open ? leaderOf(state, ballot) : null,
+    leader: open ? getLeader(state, ballot) : null,
     tokens,
     label: describeMachines(state, ballot, members),
   };
@@ -84,12 +88,14 @@ function createStoredToken(member: number, value: number): Token {
 /** Tests whether a ballot is in progress: it has chosen nothing, or agreement is violated. */
 function isOpen({ spec }: GameState, ballot: number): boolean {
   if (ballot === NONE) return false;
-  return !chosenAt(spec).some((chosen) => chosen.ballot === ballot) || disagreement(spec) !== null;
+  return (
+    !listChosen(spec).some((chosen) => chosen.ballot === ballot) || checkAgreement(spec) !== null
+  );
 }
 
 /** Lists the chosen values that a member voted for and no longer holds. */
 function listLostTokens({ spec }: GameState, member: number): readonly Token[] {
-  return chosenAt(spec)
+  return listChosen(spec)
     .filter(({ value, quorum }) => value !== spec.maxVal[member] && quorum & (1 << member))
     .map(({ value }) => ({ ...createStoredToken(member, value), place: 'beside', isLost: true }));
 }
@@ -97,7 +103,7 @@ function listLostTokens({ spec }: GameState, member: number): readonly Token[] {
 /** Tests whether a member has not promised although the leader already has a quorum. */
 function isSilent(state: GameState, ballot: number, member: number): boolean {
   if (!isOpen(state, ballot)) return false;
-  const promisedMask = heardFrom(state, ballot);
+  const promisedMask = getPromiseSenders(state, ballot);
   const hasQuorum = state.config.board.quorums1.some(
     (quorum) => (quorum & promisedMask) === quorum,
   );
@@ -106,11 +112,11 @@ function isSilent(state: GameState, ballot: number, member: number): boolean {
 
 /** Lists a ballot's messages in transit: prepare requests, promises or proposals. */
 function listTokensInTransit(state: GameState, ballot: number): readonly Token[] {
-  const leader = leaderOf(state, ballot);
-  const waiting = state.post.filter(
-    (l) => l.ballot === ballot && l.member !== leader && l.waiting > 0,
+  const leader = getLeader(state, ballot);
+  const waiting = state.network.filter(
+    (l) => l.ballot === ballot && l.member !== leader && l.inFlight > 0,
   );
-  const answers = heardBy(state, ballot).filter(
+  const answers = listReceivedPromises(state, ballot).filter(
     ({ acceptor, votedBallot }) => acceptor !== leader && votedBallot !== NONE,
   );
   const proposals = waiting.filter(({ kind }) => kind === '2a');
@@ -154,7 +160,7 @@ function listTokensInTransit(state: GameState, ballot: number): readonly Token[]
 
 /** Creates the token of a refused proposal. */
 function createRefusedToken(state: GameState, { ballot, value }: Proposal): Token {
-  const leader = leaderOf(state, ballot);
+  const leader = getLeader(state, ballot);
   const from = getTokenName(leader, value);
   return {
     ...createStoredToken(leader, value),
@@ -177,7 +183,7 @@ function getFocus(state: GameState, events: readonly AttemptEvent[]): Focus | nu
   if (!event) return null;
   const action = event.kind === 'refuse' ? event.action : { ...event, type: event.kind };
   if (!('ballot' in action)) return null;
-  const leader = leaderOf(state, action.ballot);
+  const leader = getLeader(state, action.ballot);
   switch (action.type) {
     case 'ask':
       return { member: leader, depth: 0 };

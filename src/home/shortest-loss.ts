@@ -1,7 +1,7 @@
 import { runToEnd } from '../lab/slices.ts';
-import { counterexample } from '../topics/paxos/counterexample.ts';
-import { packedSearch } from '../topics/paxos/engine/packed/search.ts';
-import { boardOf } from '../topics/paxos/engine/spec/board.ts';
+import { createCounterexampleRun } from '../topics/paxos/counterexample.ts';
+import { searchPacked } from '../topics/paxos/engine/packed/search.ts';
+import { createModelConfig } from '../topics/paxos/engine/spec/model-config.ts';
 import { BOARD, DISABLED_RULE, type LossSearchResult } from './attempt.ts';
 
 /**
@@ -9,11 +9,13 @@ import { BOARD, DISABLED_RULE, type LossSearchResult } from './attempt.ts';
  * on. Takes a fifth of a second, so the page does it anew whenever it is built.
  */
 export function findShortestLoss(): LossSearchResult {
-  const faultyBoard = boardOf({ ...BOARD, broken: DISABLED_RULE });
-  const { violation } = runToEnd(packedSearch(faultyBoard));
-  const safeSearch = runToEnd(packedSearch(boardOf(BOARD)));
+  const faultyBoard = createModelConfig({ ...BOARD, broken: DISABLED_RULE });
+  const { violation } = runToEnd(searchPacked(faultyBoard));
+  const safeSearch = runToEnd(searchPacked(createModelConfig(BOARD)));
   if (!violation) throw new Error(`Nothing is lost without the rule “${DISABLED_RULE}”.`);
   if (!safeSearch.complete) throw new Error('With every rule on, something is still lost.');
-  const [, ...moves] = counterexample(faultyBoard, violation.actions).map(({ action }) => action);
+  const [, ...moves] = createCounterexampleRun(faultyBoard, violation.actions).map(
+    ({ action }) => action,
+  );
   return { moves: moves as LossSearchResult['moves'], stateCount: safeSearch.distinct };
 }

@@ -2,7 +2,7 @@
 import Grid, { type Cell } from '../../drawing/Grid.svelte';
 import type { StageProps } from '../../player/stage.ts';
 import { memberName, valueName } from '../../topics/paxos/engine/game/names.ts';
-import { colourOf } from '../../topics/paxos/figures/colours.ts';
+import { getValueColour } from '../../topics/paxos/figures/colours.ts';
 import Choices from '../Choices.svelte';
 import { type FastAction, type FastState, listChosen, NONE } from './piece.ts';
 
@@ -32,12 +32,12 @@ function createCell(member: number, ballot: number): Cell {
   const { votes, promised } = state.members[member]!;
   const vote = votes[ballot]!;
   return {
-    value: vote === NONE ? undefined : colourOf(vote),
+    value: vote === NONE ? undefined : getValueColour(vote),
     tone: chosen.includes(`${ballot},${vote}`) ? 'chosen' : promised > ballot ? 'closed' : 'plain',
     choices: listActions(member, ballot).map((action) => ({
       action,
       label: engine.describe(state, action),
-      symbol: 'value' in action ? colourOf(action.value) : action.type,
+      symbol: 'value' in action ? getValueColour(action.value) : action.type,
     })),
     fallbackAction: { type: 'vote', ballot, member, value: 0 },
   };

@@ -2,9 +2,9 @@ import { cross, range } from 'd3-array';
 import { type ActionOf, nonNegativeInteger } from '../../lab/action.ts';
 import { createEngineTables } from '../../lab/engine-tables.ts';
 import {
-  inWords,
+  formatMembers,
   memberName,
-  membersNames,
+  spellNumber,
   upperFirst,
   valueName,
 } from '../../topics/paxos/engine/game/names.ts';
@@ -118,10 +118,10 @@ function explainPick(state: FastState, ballot: number): string {
     return `${upperFirst(colour)} and ${rival} may both have been chosen, and ${leader} cannot honour both.`;
   if (reported.length === 1) return `Only ${colour} is reported, so ${leader} has to copy it.`;
   const voters = listReporters(possible[0]!);
-  const has = `${upperFirst(colour)} has ${membersNames(voters)}`;
+  const has = `${upperFirst(colour)} has ${formatMembers(voters)}`;
   return voters.length >= needed
     ? `${has}: it has been chosen, so ${leader} has to propose it.`
-    : `${has}, and ${membersNames(nonResponders)}, not heard from, may be the ${ORDINALS[needed]}: it may have been chosen, so ${leader} has to propose it.`;
+    : `${has}, and ${formatMembers(nonResponders)}, not heard from, may be the ${ORDINALS[needed]}: it may have been chosen, so ${leader} has to propose it.`;
 }
 
 const describeNotAsked = (state: FastState, ballot: number) =>
@@ -146,11 +146,11 @@ function describeOutcome(state: FastState, ballot: number, value: number): strin
   const voters = listVoters(state, ballot, value);
   const needed = getQuorumSize(state, ballot);
   if (ballot === FAST && hasCollided(state))
-    return `The proposals have collided: no colour can reach ${inWords(needed)} votes in ballot 0 any more.`;
+    return `The proposals have collided: no colour can reach ${spellNumber(needed)} votes in ballot 0 any more.`;
   if (voters.length > needed) return 'It was chosen before.';
   if (voters.length < needed)
     return `${upperFirst(colour)} has ${voters.length} of the ${needed} it needs.`;
-  const chosen = `${membersNames(voters)} make ${inWords(needed)}: ${colour} is chosen`;
+  const chosen = `${formatMembers(voters)} make ${spellNumber(needed)}: ${colour} is chosen`;
   const [before, winner] = listChosen(state)[0]!;
   if (ballot === FAST) return `${chosen}, and no leader had to pass it on.`;
   if (winner !== value)
@@ -248,7 +248,7 @@ export const fastEngine = engine({
         const { quorum } = state.config;
         const pick = pickValues(state, ballot);
         if (pick.responders.length < quorum)
-          return `${leader} has heard ${pick.responders.length} of the ${quorum} promises that a proposal needs. ${membersNames(pick.nonResponders)} may have voted for what ${leader} does not know of.`;
+          return `${leader} has heard ${pick.responders.length} of the ${quorum} promises that a proposal needs. ${formatMembers(pick.nonResponders)} may have voted for what ${leader} does not know of.`;
         if (proposed !== NONE)
           return `${leader} has proposed ${valueName(proposed)} in ballot ${ballot}, and a classic ballot has one value.`;
         if (pick.values.includes(value)) return null;
@@ -258,7 +258,7 @@ export const fastEngine = engine({
         const voters = [...pick.listReporters(winner), ...pick.nonResponders].toSorted(
           (a, b) => a - b,
         );
-        return `${upperFirst(valueName(winner))} may have been chosen in ballot ${pick.latest}, by ${membersNames(voters)}, so ${leader} may not propose ${colour}.`;
+        return `${upperFirst(valueName(winner))} may have been chosen in ballot ${pick.latest}, by ${formatMembers(voters)}, so ${leader} may not propose ${colour}.`;
       },
       label: (state, { ballot, value }) =>
         `${getLeaderName(state, ballot)} proposes ${valueName(value)} in ballot ${ballot}`,
@@ -313,7 +313,7 @@ export const fastEngine = engine({
   stepSizes: { move: 'Move', phase: 'Phase' },
   caption: ({ config }, [event]) =>
     event?.caption ??
-    `${upperFirst(inWords(config.members))} members are to agree on one colour. In ballot 0, which is fast, ${inWords(config.fastQuorum)} equal votes decide; later ballots are classic and need ${inWords(config.quorum)}.`,
+    `${upperFirst(spellNumber(config.members))} members are to agree on one colour. In ballot 0, which is fast, ${spellNumber(config.fastQuorum)} equal votes decide; later ballots are classic and need ${spellNumber(config.quorum)}.`,
   invariants: {
     'one value chosen'(state) {
       const winners = [...new Set(listChosen(state).map(([, value]) => valueName(value)))];

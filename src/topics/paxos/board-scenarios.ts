@@ -2,13 +2,13 @@ import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { valueName } from './engine/game/names.ts';
 import type { GameEvent } from './engine/game/types.ts';
-import { on, played, twoWinners } from './played.ts';
+import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
-const FIVE = { acceptors: 5, values: 3, ballots: 6 } as const;
+const FIVE_ACCEPTORS = { acceptors: 5, values: 3, ballots: 6 } as const;
 
 const threeRivals = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
     moves: `
       ask 1
       promise 1: R1 R3 R4
@@ -29,13 +29,13 @@ const threeRivals = defineScenario(gameEngine, {
   summary:
     'Green and blue both have votes when R3 must choose, and its reports leave it one colour.',
   labels: {
-    'green-voted': on('vote', { ballot: 1, member: 3 }),
-    'blue-voted': on('vote', { ballot: 2 }),
-    'asked-3': on('ask', { ballot: 3 }),
-    'own-promise': on('promise', { ballot: 3, member: 3 }),
-    quorum: on('promise', { ballot: 3, member: 2 }),
-    proposed: on('propose', { ballot: 3 }),
-    decided: on('decide'),
+    'green-voted': matchEvent('vote', { ballot: 1, member: 3 }),
+    'blue-voted': matchEvent('vote', { ballot: 2 }),
+    'asked-3': matchEvent('ask', { ballot: 3 }),
+    'own-promise': matchEvent('promise', { ballot: 3, member: 3 }),
+    quorum: matchEvent('promise', { ballot: 3, member: 2 }),
+    proposed: matchEvent('propose', { ballot: 3 }),
+    decided: matchEvent('decide'),
   },
   questions: {
     choice: {
@@ -56,8 +56,8 @@ const threeRivals = defineScenario(gameEngine, {
 });
 
 const clean = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
     moves: `
       ask 0
       promise 0: R0 R1 R2
@@ -69,11 +69,11 @@ const clean = defineScenario(gameEngine, {
   title: 'A clean run',
   summary: 'One leader asks, hears a majority, proposes, and three votes decide.',
   labels: {
-    asked: on('ask'),
-    promised: on('promise', { member: 2 }),
-    proposed: on('propose'),
-    decided: on('decide'),
-    'late-vote': on('vote', { member: 4 }),
+    asked: matchEvent('ask'),
+    promised: matchEvent('promise', { member: 2 }),
+    proposed: matchEvent('propose'),
+    decided: matchEvent('decide'),
+    'late-vote': matchEvent('vote', { member: 4 }),
   },
   figures: ['Board', 'Fog'],
   isVariant: true,
@@ -81,7 +81,7 @@ const clean = defineScenario(gameEngine, {
 });
 
 const oneLeader = defineScenario(gameEngine, {
-  ...played({
+  ...createScriptedGame({
     board: { acceptors: 5, values: 3, ballots: 1, broken: 'skip-phase-1' },
     moves: `
       crash R0
@@ -90,14 +90,14 @@ const oneLeader = defineScenario(gameEngine, {
   id: 'leader-dead',
   title: 'One ballot, and its leader is gone',
   summary: 'A single leader cannot split the vote, but nobody can vote without it.',
-  labels: { gone: on('crash') },
+  labels: { gone: matchEvent('crash') },
   figures: ['Board'],
   isVariant: true,
   poster: 'gone',
 });
 
-const manyColumns = defineScenario(gameEngine, {
-  ...played({
+const uncoordinatedBallots = defineScenario(gameEngine, {
+  ...createScriptedGame({
     board: { acceptors: 5, values: 3, ballots: 6, broken: 'skip-phase-1' },
     moves: `
       propose 1 green
@@ -115,16 +115,16 @@ const manyColumns = defineScenario(gameEngine, {
   title: 'Many ballots, and no care',
   summary: 'Each column has a leader of its own who picks freely, and two colours win.',
   labels: {
-    'red-wins': on('decide', { value: 2 }),
-    'two-winners': twoWinners,
+    'red-wins': matchEvent('decide', { value: 2 }),
+    'two-winners': isSecondValueChosen,
   },
   figures: ['Board'],
   poster: 'two-winners',
 });
 
-const killRed = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
+const closedBallot = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
     moves: `
       ask 0
       promise 0: R0 R1 R2
@@ -140,18 +140,18 @@ const killRed = defineScenario(gameEngine, {
   title: 'Promises close a ballot',
   summary: 'Red lacks one vote. Three promises close its column, and it can never win.',
   labels: {
-    'red-close': on('vote', { ballot: 0, member: 1 }),
-    'one-cross': on('promise', { ballot: 1, member: 2 }),
-    'red-dead': on('promise', { ballot: 1, member: 4 }),
-    decided: on('decide'),
+    'red-close': matchEvent('vote', { ballot: 0, member: 1 }),
+    'one-cross': matchEvent('promise', { ballot: 1, member: 2 }),
+    'red-dead': matchEvent('promise', { ballot: 1, member: 4 }),
+    decided: matchEvent('decide'),
   },
   figures: ['Board'],
   poster: 'red-dead',
 });
 
 const deadLeader = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
     moves: `
       ask 0
       promise 0: R0 R1 R2
@@ -169,16 +169,16 @@ const deadLeader = defineScenario(gameEngine, {
   title: 'A dead leader, and the next ballot',
   summary: 'R0 falls silent with one vote cast. R1 takes the next ballot and finishes without it.',
   labels: {
-    gone: on('crash'),
-    free: on('promise', { ballot: 1, member: 2 }),
-    decided: on('decide'),
-    back: on('restart'),
+    gone: matchEvent('crash'),
+    free: matchEvent('promise', { ballot: 1, member: 2 }),
+    decided: matchEvent('decide'),
+    back: matchEvent('restart'),
   },
   figures: ['Board', 'Fog'],
   poster: 'free',
 });
 
-const LOST = `
+const LOST_PROPOSAL_SCRIPT = `
   ask 0
   promise 0: R0 R1 R2
   propose 0 green
@@ -188,9 +188,9 @@ const LOST = `
 `;
 
 const lostAccept = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
-    moves: `${LOST}
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
+    moves: `${LOST_PROPOSAL_SCRIPT}
       promise 1: R1 R2 R3
       propose 1 blue
       vote 1: R1 R2 R3
@@ -200,20 +200,20 @@ const lostAccept = defineScenario(gameEngine, {
   title: 'One vote, unheard',
   summary: 'Green has one vote, and the next leader’s quorum does not include it: blue wins.',
   labels: {
-    'one-vote': on('vote', { ballot: 0 }),
-    'asked-again': on('ask', { ballot: 1 }),
-    unheard: on('promise', { ballot: 1, member: 3 }),
-    decided: on('decide'),
+    'one-vote': matchEvent('vote', { ballot: 0 }),
+    'asked-again': matchEvent('ask', { ballot: 1 }),
+    unheard: matchEvent('promise', { ballot: 1, member: 3 }),
+    decided: matchEvent('decide'),
   },
   figures: ['Board', 'Fog'],
   isVariant: true,
   poster: 'unheard',
 });
 
-const lostAcceptHeard = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
-    moves: `${LOST}
+const lostAcceptReported = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
+    moves: `${LOST_PROPOSAL_SCRIPT}
       promise 1: R1 R2 R0
       propose 1 green
       vote 1: R1 R2 R0
@@ -223,18 +223,18 @@ const lostAcceptHeard = defineScenario(gameEngine, {
   title: 'One vote, heard',
   summary: 'The same vote, and it is in the next leader’s quorum: green must be carried on.',
   labels: {
-    'asked-again': on('ask', { ballot: 1 }),
-    heard: on('promise', { ballot: 1, member: 0 }),
-    decided: on('decide'),
+    'asked-again': matchEvent('ask', { ballot: 1 }),
+    heard: matchEvent('promise', { ballot: 1, member: 0 }),
+    decided: matchEvent('decide'),
   },
   figures: ['Board'],
   isVariant: true,
   poster: 'heard',
 });
 
-const locked = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
+const stableDecision = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
     moves: `
       ask 0
       promise 0: R0 R1 R2
@@ -254,17 +254,17 @@ const locked = defineScenario(gameEngine, {
   title: 'Try to change a decision',
   summary: 'Green has won. Every quorum that a later leader can ask has one of its voters in it.',
   labels: {
-    decided: on('decide'),
-    found: on('promise', { ballot: 1, member: 2 }),
-    again: on('decide', { ballot: 3 }),
+    decided: matchEvent('decide'),
+    found: matchEvent('promise', { ballot: 1, member: 2 }),
+    again: matchEvent('decide', { ballot: 3 }),
   },
   figures: ['Board'],
   poster: 'found',
 });
 
 const staleLeader = defineScenario(gameEngine, {
-  ...played({
-    board: FIVE,
+  ...createScriptedGame({
+    board: FIVE_ACCEPTORS,
     moves: `
       ask 1
       promise 1: R1 R3 R4
@@ -288,16 +288,16 @@ const staleLeader = defineScenario(gameEngine, {
   title: 'A leader whose time is over',
   summary: 'R3 may still propose, on promises it was given; its column can no longer win.',
   labels: {
-    'as-drawn': on('vote', { ballot: 5 }),
-    stale: on('propose', { ballot: 3 }),
-    'two-votes': on('vote', { ballot: 3, member: 1 }),
+    'as-drawn': matchEvent('vote', { ballot: 5 }),
+    stale: matchEvent('propose', { ballot: 3 }),
+    'two-votes': matchEvent('vote', { ballot: 3, member: 1 }),
   },
   figures: ['Board'],
   poster: 'as-drawn',
 });
 
 const byMessage = defineScenario(gameEngine, {
-  ...played({
+  ...createScriptedGame({
     board: { acceptors: 5, values: 3, ballots: 3 },
     replies: 'posted',
     moves: `
@@ -326,12 +326,12 @@ const byMessage = defineScenario(gameEngine, {
   summary:
     'Every message travels by itself: lost, held, copied, late. Nobody sees the whole board.',
   labels: {
-    asked: on('ask', { ballot: 0 }),
-    heard: on('hear', { member: 1 }),
+    asked: matchEvent('ask', { ballot: 0 }),
+    heard: matchEvent('hear', { member: 1 }),
     lost: ({ action }) => action?.type === 'drop',
-    decided: on('decide'),
-    'too-late': on('ignore', { member: 1 }),
-    known: on('learn'),
+    decided: matchEvent('decide'),
+    'too-late': matchEvent('ignore', { member: 1 }),
+    known: matchEvent('learn'),
   },
   figures: ['Fog', 'Board'],
   poster: 'decided',
@@ -342,12 +342,12 @@ export const boardScenarios: readonly AnyScenario[] = [
   threeRivals,
   clean,
   oneLeader,
-  manyColumns,
-  killRed,
+  uncoordinatedBallots,
+  closedBallot,
   deadLeader,
   lostAccept,
-  lostAcceptHeard,
-  locked,
+  lostAcceptReported,
+  stableDecision,
   staleLeader,
   byMessage,
 ];

@@ -1,33 +1,33 @@
 import type { SearchLimits } from '../../lab/packed/breadth-first.ts';
 import { SearchService, type TimedCheck, type TimedProgress } from '../../lab/search-service.ts';
 import { runInSlices } from '../../lab/slices.ts';
-import { type Harm, shortestHarm } from './engine/game/harm.ts';
+import { type DisagreementResult, findShortestDisagreement } from './engine/game/disagreement.ts';
 import type { GameState } from './engine/game/types.ts';
-import { checkBoard } from './engine/packed/check.ts';
-import type { Board, SpecAction } from './engine/spec/types.ts';
+import { checkModel } from './engine/packed/check.ts';
+import type { ModelConfig, SpecAction } from './engine/spec/types.ts';
 
-/** How a board is searched, as plain data that crosses into a worker. */
+/** Search options, as plain data that can be posted to a worker. */
 export interface CheckRequest extends SearchLimits {
-  /** Count states that differ in names of members and values as one. */
+  /** Whether states that differ only by a permutation of members and values count as one. */
   readonly symmetry?: boolean;
 }
 
-/** Searches every state of a board, or what follows from one. */
+/** Cancellable model checker for Paxos, usually run in a worker. */
 export class CheckService extends SearchService {
   /**
-   * Rejects with `Cancelled`, with `TooLarge` where no limit is given and the board's states
-   * would not fit, and with a `RangeError` for what is no board.
+   * Searches all states. Rejects with `Cancelled`, with `TooLarge` if there is no limit and the
+   * states would not fit in memory, and with a `RangeError` for an invalid model.
    */
   async check(
-    board: Board,
+    board: ModelConfig,
     request: CheckRequest,
     onProgress: (progress: TimedProgress) => unknown,
   ): Promise<TimedCheck<SpecAction>> {
-    return this.search(checkBoard(board, request), onProgress);
+    return this.search(checkModel(board, request), onProgress);
   }
 
-  /** What can come of a position in a game. It cancels whatever is running, as a check does. */
-  harm(state: GameState): Promise<Harm> {
-    return runInSlices(shortestHarm(state), { isCancelled: this.beginTask() });
+  /** Searches from a game state for two chosen values. Like `check`, cancels any running task. */
+  findDisagreement(state: GameState): Promise<DisagreementResult> {
+    return runInSlices(findShortestDisagreement(state), { isCancelled: this.beginTask() });
   }
 }

@@ -9,17 +9,17 @@ const context: CommandContext = {
 };
 
 async function explore(line: string) {
-  const words = line.split(' ').filter((word) => word !== '');
+  const tokens = line.split(' ').filter((token) => token !== '');
   const options: Record<string, string | true> = {};
-  words.forEach((word, i) => {
-    const next = words[i + 1];
-    if (word.startsWith('--'))
-      options[word.slice(2)] = next?.startsWith('--') ? true : (next ?? true);
+  tokens.forEach((token, i) => {
+    const next = tokens[i + 1];
+    if (token.startsWith('--'))
+      options[token.slice(2)] = next?.startsWith('--') ? true : (next ?? true);
   });
   const command = commands.find(({ name }) => name === 'explore')!;
   const { output, passed } = await command.run({ arguments: {}, options }, context);
   // biome-ignore lint/suspicious/noExplicitAny: a document is whatever JSON it prints
-  return { document: JSON.parse(JSON.stringify(output)) as any, good: passed };
+  return { document: JSON.parse(JSON.stringify(output)) as any, passed };
 }
 
 test.each<[string, [number, number, number]]>([
@@ -31,8 +31,8 @@ test.each<[string, [number, number, number]]>([
   ['--model ballot-vote', [761, 6_022, 7]],
   ['--model ballot-vote --ballots 3', [8_816, 82_435, 10]],
 ])('explore %s', async (line, [distinct, generated, depth]) => {
-  const { document, good } = await explore(line);
-  expect(good).toBe(true);
+  const { document, passed } = await explore(line);
+  expect(passed).toBe(true);
   expect(document).toMatchObject({
     distinct,
     generated,
@@ -46,7 +46,7 @@ test.each<[string, [number, number, number]]>([
   expect(document.statesPerSecond).toBeGreaterThan(0);
 });
 
-test('with names that do not matter there are 17,153', async () => {
+test('symmetry reduces three ballots to 17,153 states', async () => {
   expect((await explore('--ballots 3 --symmetry')).document.distinct).toBe(17_153);
 });
 
@@ -65,15 +65,15 @@ test.each<[string, number]>([
   ['--break amnesia', 13],
   ['--break skip-phase-1 --acceptors 9 --ballots 2 --symmetry', 12],
   ['--break copy-any --ballots 3', 17],
-])('explore %s finds %i moves, and that is no good', async (line, moves) => {
-  const { document, good } = await explore(line);
-  expect(good).toBe(false);
+])('explore %s finds %i moves, and fails', async (line, moves) => {
+  const { document, passed } = await explore(line);
+  expect(passed).toBe(false);
   expect(document.complete).toBe(false);
   expect(document.violation.invariant).toBe('agreement');
   expect(document.violation.moves).toHaveLength(moves);
 });
 
-test('moves are told by name', async () => {
+test('counterexamples name members and values', async () => {
   const { document } = await explore('--break ignore-votes');
   expect(document.violation.moves.slice(-4)).toMatchInlineSnapshot(`
     [
@@ -109,21 +109,21 @@ test('moves are told by name', async () => {
 });
 
 describe('limits', () => {
-  test('it stops where it is told, and says what was checked', async () => {
-    const { document, good } = await explore('--acceptors 7 --ballots 5 --max-states 1000');
-    expect(good).toBe(true);
+  test('stops at --max-states and reports the checked depth', async () => {
+    const { document, passed } = await explore('--acceptors 7 --ballots 5 --max-states 1000');
+    expect(passed).toBe(true);
     expect(document).toMatchObject({ distinct: 1_000, complete: false, violation: null });
     expect(document.stopped).toContain('the limit of 1,000 states');
     expect(document.stopped).toContain('every state within');
   });
 
-  test('a model of votes alone stops there too', async () => {
+  test('the voting model stops at --max-states', async () => {
     const { document } = await explore('--model voting --ballots 9 --max-states 2000');
     expect(document).toMatchObject({ distinct: 2_000, complete: false });
     expect(document.stopped).toContain('2000 states');
   });
 
-  test('memory too', async () => {
+  test('stops at --max-mib', async () => {
     const { document } = await explore('--acceptors 5 --ballots 5 --max-mib 4');
     expect(document.stopped).toContain('the limit of 4 MiB');
   });
@@ -147,7 +147,7 @@ test.each([
   ['--acceptors 7 --ballots 5', 'With --max-states or --max-mib'],
   ['--acceptors 9 --values 5 --ballots 16', 'That board has about'],
   ['--ballots 4 --plain', 'about 8'],
-])('explore %s is refused in words', async (line, words) => {
+])('explore %s is rejected with a message', async (line, words) => {
   await expect(explore(line)).rejects.toMatchObject({
     name: 'BadInput',
     message: expect.stringContaining(words),
@@ -156,18 +156,21 @@ test.each([
 
 describe('play', () => {
   const play = async (text: string) => {
-    const typed = { ...context, readFile: async () => new TextEncoder().encode(text) };
+    const stdinContext = { ...context, readFile: async () => new TextEncoder().encode(text) };
     const command = commands.find(({ name }) => name === 'play')!;
-    const { output, passed } = await command.run({ arguments: { game: '-' }, options: {} }, typed);
+    const { output, passed } = await command.run(
+      { arguments: { game: '-' }, options: {} },
+      stdinContext,
+    );
     // biome-ignore lint/suspicious/noExplicitAny: a document is whatever JSON it prints
-    return { document: JSON.parse(JSON.stringify(output)) as any, good: passed };
+    return { document: JSON.parse(JSON.stringify(output)) as any, passed };
   };
 
-  test('says who has won, and where to see it', async () => {
-    const { document, good } = await play(
+  test('prints the chosen value and a link', async () => {
+    const { document, passed } = await play(
       'ask 0\npromise 0: R0 R1\npropose 0 green\nvote 0: R0 R1',
     );
-    expect(good).toBe(true);
+    expect(passed).toBe(true);
     expect(document).toMatchObject({ won: ['green'], refused: null });
     expect(document.moves).toHaveLength(6);
     expect(document.link).toMatch(
@@ -175,13 +178,13 @@ describe('play', () => {
     );
   });
 
-  test('a refused move is no good, and is named with its line', async () => {
-    const { document, good } = await play('ask 0\npromise 0: R0\npropose 0 green');
-    expect(good).toBe(false);
+  test('fails at a refused move and reports its line', async () => {
+    const { document, passed } = await play('ask 0\npromise 0: R0\npropose 0 green');
+    expect(passed).toBe(false);
     expect(document.refused).toMatchObject({ line: 3, title: 'R0 may not propose green' });
   });
 
-  test('what is no game is bad input', async () => {
+  test('rejects an unparsable script as bad input', async () => {
     await expect(play('ask 0\nfetch the milk')).rejects.toMatchObject({
       name: 'BadInput',
       message: 'Line 2 is no move: “fetch the milk”.',

@@ -15,28 +15,30 @@ import {
   parseChoiceOption,
   parseIntegerOption,
 } from '../../lab/topic.ts';
-import { checkBoard, TooLarge } from './engine/packed/check.ts';
-import { ballotVoteEngine } from './engine/rungs/ballot-vote.ts';
-import { identifyVotes, type VotesAction, type VotesEngine } from './engine/rungs/votes.ts';
-import { votingEngine } from './engine/rungs/voting.ts';
-import { boardOf, majorityOf, membersOf } from './engine/spec/board.ts';
-import { chosenAt } from './engine/spec/chosen.ts';
-import { invariantsFor } from './engine/spec/invariants.ts';
-import { type Board, BROKEN_RULES, NONE, type SpecAction } from './engine/spec/types.ts';
-import { memberName, valueName } from './engine/spec/words.ts';
-import { linkOf, playText, type TextGame } from './text-game.ts';
+import { checkModel, TooLarge } from './engine/packed/check.ts';
+import { listChosen } from './engine/spec/chosen.ts';
+import { getInvariants } from './engine/spec/invariants.ts';
+import { createModelConfig, getMajoritySize, listMembers } from './engine/spec/model-config.ts';
+import { memberName, valueName } from './engine/spec/names.ts';
+import { BROKEN_RULES, type ModelConfig, NONE, type SpecAction } from './engine/spec/types.ts';
+import { ballotVoteEngine } from './engine/voting-specs/ballot-vote.ts';
+import { getVotesKey, type VotesAction, type VotesEngine } from './engine/voting-specs/votes.ts';
+import { votingEngine } from './engine/voting-specs/voting.ts';
+import { createGameLink, playText, type TextGame } from './text-game.ts';
 
-const RUNGS: Readonly<Record<string, VotesEngine>> = {
+const VOTING_ENGINES: Readonly<Record<string, VotesEngine>> = {
   voting: votingEngine,
   'ballot-vote': ballotVoteEngine,
 };
-/** States of a model of votes alone that are searched without being told how many: some seconds. */
-const MOST_WITHOUT_LIMIT = 300_000;
-const MODELS = ['paxos', ...Object.keys(RUNGS)];
+/** State limit for the voting models without `--max-states`; takes a few seconds. */
+const DEFAULT_MAX_VOTING_STATES = 300_000;
+const MODELS = ['paxos', ...Object.keys(VOTING_ENGINES)];
 
-type Found = CheckResult<SpecAction | VotesAction> & { readonly invariants: readonly string[] };
+type SearchResult = CheckResult<SpecAction | VotesAction> & {
+  readonly invariants: readonly string[];
+};
 
-const exploring: CliCommand = {
+const exploreCommand: CliCommand = {
   name: 'explore',
   summary: 'Counts every state of a small board as TLC does, and looks for two chosen values.',
   arguments: [],
@@ -53,77 +55,81 @@ const exploring: CliCommand = {
     ...LIMIT_OPTIONS,
   ],
   async run(input, context) {
-    const board = boardFrom(input);
+    const board = parseModelConfig(input);
     const model = parseChoiceOption(input, 'model', MODELS) ?? 'paxos';
-    const rung = RUNGS[model];
-    const begun = context.now();
-    const found = rung ? searchRung(rung, board, input) : searchPaxos(board, input);
-    const seconds = (context.now() - begun) / 1000;
-    return createSearchReport(model, found.invariants, found, seconds, readable);
+    const engine = VOTING_ENGINES[model];
+    const startTime = context.now();
+    const result = engine ? searchVotingSpec(engine, board, input) : searchPaxos(board, input);
+    const seconds = (context.now() - startTime) / 1000;
+    return createSearchReport(model, result.invariants, result, seconds, formatAction);
   },
 };
 
-function boardFrom(input: CommandInput): Board {
+function parseModelConfig(input: CommandInput): ModelConfig {
   const acceptors = parseIntegerOption(input, 'acceptors', 3, { min: 1, max: 9 });
   const values = parseIntegerOption(input, 'values', 2, { min: 1, max: 5 });
   const ballots = parseIntegerOption(input, 'ballots', 2, { min: 1, max: 16 });
   const quorum = (name: string) => {
-    const size = parseIntegerOption(input, name, majorityOf(acceptors), { min: 1, max: 9 });
+    const size = parseIntegerOption(input, name, getMajoritySize(acceptors), { min: 1, max: 9 });
     if (size <= acceptors) return size;
     throw new BadInput(`--${name} ${size} is more than the ${acceptors} members there are.`);
   };
   const broken = parseChoiceOption(input, 'break', BROKEN_RULES);
   const sizes = { quorum1: quorum('quorum1'), quorum2: quorum('quorum2') };
-  return boardOf({ acceptors, values, ballots, ...sizes, broken });
+  return createModelConfig({ acceptors, values, ballots, ...sizes, broken });
 }
 
-function searchPaxos(board: Board, input: CommandInput): Found {
+function searchPaxos(board: ModelConfig, input: CommandInput): SearchResult {
   const symmetry = input.options.symmetry === true;
   const plain = input.options.plain === true;
   if (symmetry && plain)
     throw new BadInput('--symmetry goes with the packed search, not with --plain.');
   const limits = parseLimits(input);
   try {
-    const found = runToEnd(checkBoard(board, { symmetry, plain, ...limits }));
-    assertComplete(found, limits);
-    return { ...found, invariants: plain ? Object.keys(invariantsFor(board)) : ['agreement'] };
+    const result = runToEnd(checkModel(board, { symmetry, plain, ...limits }));
+    assertComplete(result, limits);
+    return { ...result, invariants: plain ? Object.keys(getInvariants(board)) : ['agreement'] };
   } catch (error) {
     if (error instanceof RangeError) throw new BadInput(error.message);
     throw error instanceof TooLarge ? createLimitError(error.message) : error;
   }
 }
 
-function searchRung(engine: VotesEngine, board: Board, input: CommandInput): Found {
+function searchVotingSpec(
+  engine: VotesEngine,
+  board: ModelConfig,
+  input: CommandInput,
+): SearchResult {
   for (const option of ['break', 'symmetry', 'plain'] as const) {
     if (input.options[option] === undefined) continue;
     throw new BadInput(`--${option} goes with the model paxos alone.`);
   }
   const limits = parseLimits(input);
-  const options = { stateKey: identifyVotes, maxStates: MOST_WITHOUT_LIMIT, ...limits };
-  const found = exploreAll(engine, board, 0, options);
-  assertComplete(found, limits);
-  return { ...found, depth: found.levels.length, invariants: Object.keys(engine.invariants) };
+  const options = { stateKey: getVotesKey, maxStates: DEFAULT_MAX_VOTING_STATES, ...limits };
+  const result = exploreAll(engine, board, 0, options);
+  assertComplete(result, limits);
+  return { ...result, depth: result.levels.length, invariants: Object.keys(engine.invariants) };
 }
 
 /** A move with members and values by name, and sets as lists. */
-function readable(action: SpecAction | VotesAction) {
+function formatAction(action: SpecAction | VotesAction) {
   const { type } = action;
   return {
     type,
     ...('ballot' in action ? { ballot: action.ballot } : {}),
     ...('acceptor' in action ? { acceptor: memberName(action.acceptor) } : {}),
     ...('value' in action ? { value: valueName(action.value) } : {}),
-    ...('quorum' in action ? { quorum: membersOf(action.quorum).map(memberName) } : {}),
+    ...('quorum' in action ? { quorum: listMembers(action.quorum).map(memberName) } : {}),
     ...('because' in action
       ? { because: action.because === NONE ? null : memberName(action.because) }
       : {}),
   };
 }
 
-/** Far more than a game has, and little enough to be read at once. */
-const LONGEST_GAME = 100_000;
+/** Input limit: far above any real game, and small enough to read at once. */
+const MAX_SCRIPT_BYTES = 100_000;
 
-const playing: CliCommand = {
+const playCommand: CliCommand = {
   name: 'play',
   summary: 'Plays a game that is written down, and says what each move made possible or lost.',
   arguments: [
@@ -138,18 +144,18 @@ const playing: CliCommand = {
   ],
   async run(input, context) {
     const bytes = await context.readFile(input.arguments.game!);
-    if (bytes.length > LONGEST_GAME) throw new BadInput('That is too long for a game.');
-    const played = readGame(new TextDecoder().decode(bytes));
-    const { moves, refused, state } = played;
+    if (bytes.length > MAX_SCRIPT_BYTES) throw new BadInput('That is too long for a game.');
+    const game = playScript(new TextDecoder().decode(bytes));
+    const { moves, refused, state } = game;
     const site = input.options.site ?? 'http://localhost:4321';
-    const link = linkOf(played);
-    const won = [...new Set(chosenAt(state.spec).map(({ value }) => valueName(value)))];
+    const link = createGameLink(game);
+    const won = [...new Set(listChosen(state.spec).map(({ value }) => valueName(value)))];
     const output = { moves, refused, won, link: link && `${site}${link}` };
     return { output, passed: refused === null && won.length < 2 };
   },
 };
 
-function readGame(text: string): TextGame {
+function playScript(text: string): TextGame {
   try {
     return playText(text);
   } catch (error) {
@@ -157,4 +163,4 @@ function readGame(text: string): TextGame {
   }
 }
 
-export const commands: readonly CliCommand[] = [exploring, playing];
+export const commands: readonly CliCommand[] = [exploreCommand, playCommand];

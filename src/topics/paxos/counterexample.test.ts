@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { findViolation } from '../../lab/engine.ts';
 import { createLinkParameters, openLink } from '../../lab/link.ts';
 import { createMainRun, getBranch, openRun, openTimeline } from '../../lab/timeline.ts';
-import { counterexample } from './counterexample.ts';
-import { packedSearch } from './engine/packed/search.ts';
-import { type BoardSize, boardOf } from './engine/spec/board.ts';
-import { anyBoard } from './small-scenarios.ts';
+import { createCounterexampleRun } from './counterexample.ts';
+import { searchPacked } from './engine/packed/search.ts';
+import { createModelConfig, type ModelOptions } from './engine/spec/model-config.ts';
+import { checkerScenario } from './small-scenarios.ts';
 
 const small = { acceptors: 3, values: 2, ballots: 2 };
-/** The lengths that the fewest moves to two winners have, crashes not counted. */
-const CASES: readonly (readonly [string, BoardSize, number])[] = [
+/** Models and the lengths of their shortest counterexamples, excluding crashes. */
+const CASES: readonly (readonly [string, ModelOptions, number])[] = [
   ['phase 1 skipped', { ...small, broken: 'skip-phase-1' }, 6],
   ['two proposals', { ...small, broken: 'equivocate' }, 9],
   ['quorums of 1 and 2', { ...small, quorum1: 1, quorum2: 2 }, 10],
@@ -30,8 +30,8 @@ const CASES: readonly (readonly [string, BoardSize, number])[] = [
   ['votes deleted after the win', { ...small, broken: 'prune' }, 13],
 ];
 
-function found(size: BoardSize) {
-  const search = packedSearch(boardOf(size));
+function findCounterexample(size: ModelOptions) {
+  const search = searchPacked(createModelConfig(size));
   for (;;) {
     const next = search.next();
     if (next.done) return next.value.violation!.actions;
@@ -39,27 +39,32 @@ function found(size: BoardSize) {
 }
 
 describe.each(CASES)('%s', (_, size, moves) => {
-  const actions = found(size);
-  const deviations = counterexample(boardOf(size), actions);
-  const timeline = openRun(openTimeline(anyBoard), { ...createMainRun(anyBoard), deviations });
+  const actions = findCounterexample(size);
+  const deviations = createCounterexampleRun(createModelConfig(size), actions);
+  const timeline = openRun(openTimeline(checkerScenario), {
+    ...createMainRun(checkerScenario),
+    deviations,
+  });
 
   test(`takes ${moves} moves`, () => {
     expect(actions.filter((a) => a.type !== 'crash')).toHaveLength(moves);
   });
 
-  test('plays on the board as one branch, and is broken at its last frame alone', () => {
+  test('replays as one branch that violates agreement only in its last frame', () => {
     expect(timeline.branches).toHaveLength(2);
     const { frames } = getBranch(timeline, 1);
-    const broken = frames.filter((f) => anyBoard.engine.invariants.agreement!(f.state) !== null);
+    const broken = frames.filter(
+      (f) => checkerScenario.engine.invariants.agreement!(f.state) !== null,
+    );
     expect(broken.map((f) => f.index)).toEqual([frames.length - 1]);
-    expect(findViolation(anyBoard.engine, frames.at(-1)!.state)).not.toBeNull();
+    expect(findViolation(checkerScenario.engine, frames.at(-1)!.state)).not.toBeNull();
   });
 
-  test('comes back from its link', async () => {
+  test('round-trips through a link', async () => {
     const branch = getBranch(timeline, 1);
-    const link = createLinkParameters(branch, branch.frames.length - 1, anyBoard.seed);
+    const link = createLinkParameters(branch, branch.frames.length - 1, checkerScenario.seed);
     expect(link.get('a')!.length).toBeLessThan(1500);
-    const opened = await openLink(anyBoard, link);
+    const opened = await openLink(checkerScenario, link);
     expect(opened.notice).toBeNull();
     expect(getBranch(opened.timeline, opened.branch).frames).toEqual(branch.frames);
   });

@@ -1,13 +1,16 @@
 import type { Deviation } from '../../lab/timeline.ts';
 import type { GameAction } from './engine/game/types.ts';
-import type { Board, SpecAction } from './engine/spec/types.ts';
+import type { ModelConfig, SpecAction } from './engine/spec/types.ts';
 
-/** The specification's moves as the table plays them. A forgetful crash is two: gone, and back. */
-export function gameMoves(actions: readonly SpecAction[]): readonly GameAction[] {
-  return actions.flatMap(movesOf);
+/**
+ * Converts actions of the specification. Its `crash` becomes a crash and a restart with lost
+ * memory.
+ */
+export function toGameActions(actions: readonly SpecAction[]): readonly GameAction[] {
+  return actions.flatMap(convertAction);
 }
 
-function movesOf(action: SpecAction): readonly GameAction[] {
+function convertAction(action: SpecAction): readonly GameAction[] {
   switch (action.type) {
     case '1a':
       return [{ type: 'ask', ballot: action.ballot }];
@@ -29,8 +32,11 @@ function movesOf(action: SpecAction): readonly GameAction[] {
   }
 }
 
-/** A found game as a branch: the board it is played on, then its moves. A link can hold it. */
-export function counterexample(board: Board, actions: readonly SpecAction[]): readonly Deviation[] {
-  const moves: readonly GameAction[] = [{ type: 'set-up', board }, ...gameMoves(actions)];
+/** Converts a counterexample into deviations that a link can store: `set-up`, then its actions. */
+export function createCounterexampleRun(
+  board: ModelConfig,
+  actions: readonly SpecAction[],
+): readonly Deviation[] {
+  const moves: readonly GameAction[] = [{ type: 'set-up', board }, ...toGameActions(actions)];
   return moves.map((action, at) => ({ at, action }));
 }

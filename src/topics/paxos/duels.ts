@@ -1,5 +1,8 @@
-/** A round of the duel: a leader asks while its rival proposes, and so overtakes it. */
-function overtaking(ballot: number): string {
+/**
+ * Returns the script of one round, in which a leader's prepare request preempts its rival's
+ * proposal.
+ */
+function createPreemptionRound(ballot: number): string {
   const rival = (ballot - 1) % 2;
   return `
     ask ${ballot}
@@ -11,17 +14,17 @@ function overtaking(ballot: number): string {
 }
 
 /**
- * Two duels as `duel()` plays them, from seeds 1 and 9, written down so that a page
- * need not carry what works them out. A test works them out again.
+ * Scripts that `simulateDuel` produces for seeds 1 and 9, stored so that pages need not load the
+ * simulation. A test recomputes them.
  */
 export const DUELS = {
-  /** As many ballots as the board has. */
-  neverWait: (ballots: number): string =>
+  /** Returns a script that uses up the given number of ballots. */
+  withoutBackoff: (ballots: number): string =>
     [
       'ask 0\npromise 0: R2 R0',
-      ...Array.from({ length: ballots - 1 }, (_, i) => overtaking(i + 1)),
+      ...Array.from({ length: ballots - 1 }, (_, i) => createPreemptionRound(i + 1)),
     ].join('\n'),
-  waitAtRandom: `
+  withBackoff: `
     ask 0
     promise 0: R2
     promise 0: R0

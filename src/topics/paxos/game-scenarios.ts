@@ -1,11 +1,11 @@
 import type { AnyScenario } from '../../lab/engine.ts';
 import { boardScenarios } from './board-scenarios.ts';
-import { happenedScenarios } from './happened-scenarios.ts';
+import { incidentScenarios } from './incident-scenarios.ts';
 import { smallScenarios } from './small-scenarios.ts';
 
-/** Every game on the board of members and ballots. */
+/** All scenarios of `gameEngine`. */
 export const gameScenarios: readonly AnyScenario[] = [
   ...boardScenarios,
   ...smallScenarios,
-  ...happenedScenarios,
+  ...incidentScenarios,
 ];

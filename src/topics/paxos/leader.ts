@@ -1,14 +1,14 @@
 import type { Challenge } from '../../lab/challenge.ts';
 import { defineScenario } from '../../lab/engine.ts';
 import type { SlicedTask } from '../../lab/slices.ts';
-import { isSettled, type LeaderAction, leaderEngine, voterIn } from './engine/leader/engine.ts';
-import { type Position, safeIn } from './engine/leader/position.ts';
+import { INITIAL_CAPTION } from './engine/leader/captions.ts';
+import { getNextVoter, isSolved, type LeaderAction, leaderEngine } from './engine/leader/engine.ts';
+import { listSafeValues, type Position } from './engine/leader/position.ts';
 import type { LeaderState } from './engine/leader/types.ts';
-import { QUESTION } from './engine/leader/words.ts';
 import { NONE } from './engine/spec/types.ts';
 import pars from './pars.json' with { type: 'json' };
 
-interface Told {
+interface ChallengeSpec {
   readonly id: keyof typeof pars;
   readonly title: string;
   readonly position: Position;
@@ -18,7 +18,12 @@ interface Told {
 
 const [GREEN, BLUE, RED] = [0, 1, 2];
 
-function inTheFog({ id, title, position, ...after }: Told): Challenge<LeaderState, LeaderAction> {
+function createLeaderChallenge({
+  id,
+  title,
+  position,
+  ...debrief
+}: ChallengeSpec): Challenge<LeaderState, LeaderAction> {
   return {
     id,
     title,
@@ -36,37 +41,37 @@ function inTheFog({ id, title, position, ...after }: Told): Challenge<LeaderStat
     goal: 'Propose the colour that does no harm.',
     rules:
       'You are R3, one of five machines. Three votes in one ballot save a colour for good. You know your own votes and what two others have told you.',
-    initialCaption: QUESTION,
-    isWon: isSettled,
+    initialCaption: INITIAL_CAPTION,
+    isWon: isSolved,
     par: pars[id],
     answersAreFinal: true,
     refusalReason: (_, { type }) => (type === 'set-up' ? 'That is no move of this game.' : null),
     reply: (state) => {
-      const member = voterIn(state);
+      const member = getNextVoter(state);
       return member === null ? null : { type: 'vote', member };
     },
     moveCost: ({ action }) => (action?.type === 'choose' ? 1 : 0),
-    loadSolver: async () => harmless,
+    loadSolver: async () => solve,
     goalPhrase: { imperative: 'Get it right', past: 'Got it right' },
-    debrief: { ...after, section: 'proposals-the-rightmost-rule' },
+    debrief: { ...debrief, section: 'proposals-the-rightmost-rule' },
     shareText: (state) =>
-      state.tried.map((_, at) => (at < state.tried.length - 1 ? '❌' : '✅')).join(''),
+      state.triedValues.map((_, at) => (at < state.triedValues.length - 1 ? '❌' : '✅')).join(''),
   };
 }
 
-/** The votes that are still to come, and then the colour that does no harm. */
-function* harmless(state: LeaderState): SlicedTask<unknown, readonly LeaderAction[]> {
+/** Returns the outstanding votes, followed by the safe proposal. */
+function* solve(state: LeaderState): SlicedTask<unknown, readonly LeaderAction[]> {
   const votes: LeaderAction[] = [];
-  let now = state;
-  for (let member = voterIn(now); member !== null; member = voterIn(now)) {
+  let current = state;
+  for (let member = getNextVoter(current); member !== null; member = getNextVoter(current)) {
     votes.push({ type: 'vote', member });
-    now = leaderEngine.step(now, votes.at(-1)!).state;
+    current = leaderEngine.step(current, votes.at(-1)!).state;
     yield;
   }
-  return [...votes, { type: 'choose', value: safeIn(state.position)[0]! }];
+  return [...votes, { type: 'choose', value: listSafeValues(state.position)[0]! }];
 }
 
-const own = inTheFog({
+const ownVoteChallenge = createLeaderChallenge({
   id: 'leader-in-the-fog',
   title: 'Leader in the fog, board one',
   position: [
@@ -79,10 +84,10 @@ const own = inTheFog({
     'R2 told you of a vote from a later ballot than yours. Two machines were silent, and with R2 they may have saved that colour. So a leader takes over the latest vote that it hears of, even against its own.',
 });
 
-/** In the order in which they build on each other. */
-export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
-  own,
-  inTheFog({
+/** Challenges of `leaderEngine`; each builds on the previous one. */
+export const leaderChallenges: readonly Challenge<LeaderState, LeaderAction>[] = [
+  ownVoteChallenge,
+  createLeaderChallenge({
     id: 'leader-in-the-fog-2',
     title: 'Leader in the fog, board two',
     position: [
@@ -94,7 +99,7 @@ export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
     explanation:
       'Two votes for red look like more than one for green. But whoever proposed green in ballot 1 had asked a majority first, and found that red had not won and never would.',
   }),
-  inTheFog({
+  createLeaderChallenge({
     id: 'leader-in-the-fog-3',
     title: 'Leader in the fog, board three',
     position: [
@@ -106,7 +111,7 @@ export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
     explanation:
       'This time the latest vote was your own. The rule asks for the ballot of a vote alone, and never for who cast it or how many agree.',
   }),
-  inTheFog({
+  createLeaderChallenge({
     id: 'leader-in-the-fog-4',
     title: 'Leader in the fog, board four',
     position: [
@@ -119,16 +124,16 @@ export const leaders: readonly Challenge<LeaderState, LeaderAction>[] = [
       'Two of three had never voted, and the one vote was from the very first ballot. Still, the two that you did not hear may have voted the same, and three votes save a colour.',
   }),
   {
-    ...own,
+    ...ownVoteChallenge,
     id: 'position-of-the-day',
     title: 'Position of the day',
     refusalReason: () => null,
     findDailyPositions: async () =>
-      (await import('./engine/leader/traps.ts'))
-        .yearOfTraps()
+      (await import('./engine/leader/daily-positions.ts'))
+        .listDailyPositions()
         .map((position) => ({ type: 'set-up', position }) as LeaderAction),
     debrief: {
-      ...own.debrief,
+      ...ownVoteChallenge.debrief,
       lesson: 'Take over the latest vote you hear of.',
       explanation:
         'The machines that you did not hear may have cast the votes that were missing for it. Your own vote, the colour that most report and the one that you heard of first can all be out of date.',

@@ -6,7 +6,7 @@ import {
   type LabelPredicate,
   type Question,
 } from '../../lab/engine.ts';
-import { choosingBallots, dutiesOf } from './engine/log/derived.ts';
+import { listChoosingBallots, planSlots } from './engine/log/derived.ts';
 import { logEngine } from './engine/log/engine.ts';
 import type { LogAction } from './engine/log/rules.ts';
 import { type LogEvent, type LogState, NO_OP } from './engine/log/types.ts';
@@ -14,7 +14,7 @@ import { type LogEvent, type LogState, NO_OP } from './engine/log/types.ts';
 type LogFrame = Frame<LogState, LogAction, LogEvent>;
 type Label = LabelPredicate<LogState, LogAction, LogEvent>;
 
-const LOG = { seed: 0, maxFrames: 200, figures: ['Log'] };
+const SCENARIO_DEFAULTS = { seed: 0, maxFrames: 200, figures: ['Log'] };
 
 const ask = (ballot: number): LogAction => ({ type: 'ask', ballot });
 const promise = (ballot: number, member: number): LogAction => ({
@@ -23,7 +23,7 @@ const promise = (ballot: number, member: number): LogAction => ({
   member,
 });
 const submit: LogAction = { type: 'submit' };
-/** Slots as the captions count them, from 1. */
+/** The helpers below number slots from 1, like the captions. */
 const propose = (ballot: number, slot: number, value: string): LogAction => ({
   type: 'propose',
   ballot,
@@ -43,8 +43,11 @@ const learn = (member: number, slot: number): LogAction => ({
 });
 const catchUp = (member: number): LogAction => ({ type: 'catch-up', member });
 
-/** R0 keeps the log until it crashes: slot 3 is lost, slot 4 chosen unknown, slot 5 half done. */
-const REIGN_OF_R0: readonly LogAction[] = [
+/**
+ * R0 leads until it crashes: slot 3 is lost, slot 4 chosen but not learned, slot 5 accepted by a
+ * minority.
+ */
+const BALLOT_0_ACTIONS: readonly LogAction[] = [
   ask(0),
   promise(0, 1),
   promise(0, 2),
@@ -70,7 +73,7 @@ const REIGN_OF_R0: readonly LogAction[] = [
   accept(0, 4, 2),
 ];
 
-const REIGN_OF_R1: readonly LogAction[] = [
+const BALLOT_1_ACTIONS: readonly LogAction[] = [
   ask(1),
   promise(1, 2),
   promise(1, 3),
@@ -97,53 +100,53 @@ const REIGN_OF_R1: readonly LogAction[] = [
   catchUp(3),
 ];
 
-const has =
+const hasEvent =
   (kind: LogEvent['kind']): Label =>
   ({ events }) =>
     events.some((e) => e.kind === kind);
 
 const chooses =
-  (slot: number, known: boolean): Label =>
+  (slot: number, isLearned: boolean): Label =>
   ({ events }) =>
     events.some((e) => e.kind === 'chosen' && e.slot === slot - 1) &&
-    events.some((e) => e.kind === 'learn') === known;
+    events.some((e) => e.kind === 'learn') === isLearned;
 
 const proposes =
-  (ground: 'report' | 'gap' | 'client', ballot: number): Label =>
+  (reason: 'report' | 'gap' | 'client', ballot: number): Label =>
   ({ events }) =>
-    events.some((e) => e.kind === 'propose' && e.ground === ground && e.ballot === ballot);
+    events.some((e) => e.kind === 'propose' && e.ground === reason && e.ballot === ballot);
 
-const quorumFor =
+const completesQuorum =
   (ballot: number): Label =>
   ({ events }) =>
     events.some((e) => e.kind === 'promise' && e.ballot === ballot && e.quorum);
 
-const knowsAll: Label = ({ state }: LogFrame) =>
-  state.members.every((m) => m.up && m.known.every((value) => value !== null));
+const isFullyLearned: Label = ({ state }: LogFrame) =>
+  state.members.every((m) => m.isUp && m.learned.every((value) => value !== null));
 
-const FILLINGS = {
+const GAP_ANSWERS = {
   lost: 'z=3, which R0 had proposed there',
   noOp: 'A no-op',
   fresh: 'The next command that a client sends',
   nothing: 'Nothing: R1 begins behind the last vote',
 } as const;
 
-const whatFillsTheGap: Question<LogState, LogAction, LogEvent> = {
+const gapQuestion: Question<LogState, LogAction, LogEvent> = {
   text: 'R1 has its quorum, and nobody in it has a vote in slot 3. What does R1 put there, so that the log can go on at once?',
   at: 'gap',
   reveal: 'no-op',
-  choices: () => Object.values(FILLINGS),
+  choices: () => Object.values(GAP_ANSWERS),
   answer: ({ events }) => {
-    const put = events.find((e) => e.kind === 'propose' && e.slot === 2);
-    if (put?.kind !== 'propose') return FILLINGS.nothing;
-    if (put.value === NO_OP) return FILLINGS.noOp;
-    return put.value === 'z=3' ? FILLINGS.lost : FILLINGS.fresh;
+    const proposal = events.find((e) => e.kind === 'propose' && e.slot === 2);
+    if (proposal?.kind !== 'propose') return GAP_ANSWERS.nothing;
+    if (proposal.value === NO_OP) return GAP_ANSWERS.noOp;
+    return proposal.value === 'z=3' ? GAP_ANSWERS.lost : GAP_ANSWERS.fresh;
   },
 };
 
 const multiPaxos = defineScenario(logEngine, {
-  ...LOG,
-  course: createScriptedCourse([...REIGN_OF_R0, ...REIGN_OF_R1]),
+  ...SCENARIO_DEFAULTS,
+  course: createScriptedCourse([...BALLOT_0_ACTIONS, ...BALLOT_1_ACTIONS]),
   id: 'multi-paxos',
   title: 'A leader leaves a gap',
   summary:
@@ -156,31 +159,31 @@ const multiPaxos = defineScenario(logEngine, {
     crashes: 4,
     broken: null,
   },
-  questions: { 'fill-the-gap': whatFillsTheGap },
+  questions: { 'fill-the-gap': gapQuestion },
   labels: {
-    'phase-1-once': quorumFor(0),
+    'phase-1-once': completesQuorum(0),
     'committed-first': chooses(1, true),
     'second-slot': ({ events }) =>
       events.some((e) => e.kind === 'propose' && e.slot === 1 && e.ballot === 0),
-    'leader-dead': has('crash'),
+    'leader-dead': hasEvent('crash'),
     'chosen-unknown': chooses(4, false),
     'takes-over': ({ events }) => events.some((e) => e.kind === 'ask' && e.ballot === 1),
     gap: (frame) =>
-      quorumFor(1)(frame) && dutiesOf(frame.state, 1).some((duty) => duty.kind === 'gap'),
+      completesQuorum(1)(frame) && planSlots(frame.state, 1).some((plan) => plan.kind === 'gap'),
     copied: proposes('report', 1),
     'no-op': proposes('gap', 1),
     'gap-closed': ({ events }) => events.some((e) => e.kind === 'apply' && e.slots.length > 1),
     'minority-revived': ({ events, state }) =>
       events.some((e) => e.kind === 'chosen' && e.slot === 4 && !e.again) &&
-      choosingBallots(state, 4)[0] === 1,
+      listChoosingBallots(state, 4)[0] === 1,
     'new-command': proposes('client', 1),
-    back: has('restart'),
-    'caught-up': knowsAll,
+    back: hasEvent('restart'),
+    'caught-up': isFullyLearned,
   },
   poster: 'gap',
 });
 
-const LATE: readonly LogAction[] = [
+const LATE_LEARNER_ACTIONS: readonly LogAction[] = [
   ask(0),
   promise(0, 1),
   submit,
@@ -200,8 +203,8 @@ const LATE: readonly LogAction[] = [
 ];
 
 const learnerLate = defineScenario(logEngine, {
-  ...LOG,
-  course: createScriptedCourse(LATE),
+  ...SCENARIO_DEFAULTS,
+  course: createScriptedCourse(LATE_LEARNER_ACTIONS),
   id: 'learner-late',
   title: 'A learner that hears late',
   summary: 'A slot is chosen long before everyone knows, and no member applies past a hole.',
@@ -221,7 +224,7 @@ const learnerLate = defineScenario(logEngine, {
     'hole-closed': ({ events }) =>
       events.some((e) => e.kind === 'apply' && e.member === 2 && e.slots.length > 1),
     'caught-up': ({ state }) =>
-      state.members.every((m) => m.known.slice(0, 3).every((value) => value !== null)),
+      state.members.every((m) => m.learned.slice(0, 3).every((value) => value !== null)),
   },
   poster: 'hole',
 });

@@ -4,58 +4,58 @@ import { assertWon, getGameStatus } from '../../lab/challenge.ts';
 import { encodeRun, openLink } from '../../lab/link.ts';
 import { runToEnd } from '../../lab/slices.ts';
 import { type AnyFrame, computeFrames, createMainRun } from '../../lab/timeline.ts';
-import { saboteurEngine, winnersIn } from './engine/saboteur/engine.ts';
-import { fewestWords, movesIn } from './engine/saboteur/solve.ts';
+import { countChosenValues, saboteurEngine } from './engine/saboteur/engine.ts';
+import { countMoves, findCheapestSolution } from './engine/saboteur/solve.ts';
 import type { SaboteurAction, SaboteurState } from './engine/saboteur/types.ts';
-import { boardOf } from './engine/spec/board.ts';
-import { identify } from './engine/spec/paxos.ts';
-import { saboteurs } from './saboteur.ts';
+import { createModelConfig } from './engine/spec/model-config.ts';
+import { getStateKey } from './engine/spec/paxos.ts';
+import { saboteurChallenges } from './saboteur.ts';
 
-type Game = (typeof saboteurs)[number];
+type Game = (typeof saboteurChallenges)[number];
 
-const played = ({ scenario }: Game, actions: readonly SaboteurAction[]): readonly AnyFrame[] =>
+const playActions = ({ scenario }: Game, actions: readonly SaboteurAction[]): readonly AnyFrame[] =>
   computeFrames(scenario, {
     ...createMainRun(scenario),
     deviations: actions.map((action, at) => ({ at, action })),
   });
-const solved = (state: SaboteurState) => runToEnd(fewestWords(state));
+const solve = (state: SaboteurState) => runToEnd(findCheapestSolution(state));
 
-const shortestGames = new Map<Game, readonly SaboteurAction[]>();
+const solutions = new Map<Game, readonly SaboteurAction[]>();
 /** A shortest game from the start. Its search takes seconds, so it runs once for each game. */
-function shortestGame(game: Game): readonly SaboteurAction[] {
-  const found = shortestGames.get(game) ?? solved(played(game, [])[0]!.state)!;
-  shortestGames.set(game, found);
-  return found;
+function getSolution(game: Game): readonly SaboteurAction[] {
+  const solution = solutions.get(game) ?? solve(playActions(game, [])[0]!.state)!;
+  solutions.set(game, solution);
+  return solution;
 }
 
 /**
- * The shortest games of the specification, as TLC counts them. Here R0 has asked before the first
- * move, and machines that choose by themselves can never do it in fewer.
+ * Lengths of TLC's counterexamples. Here R0's prepare request precedes the first move, and members
+ * that act automatically cannot need fewer.
  */
-const SHORTEST: Readonly<Record<string, number>> = {
+const TLC_MIN_MOVES: Readonly<Record<string, number>> = {
   'break-promise': 12,
   'ignore-votes': 12,
   'copy-any': 17,
   'lower-overwrites': 17,
 };
 
-describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game) => {
-  const { board } = played(game, [])[0]!.state.spec;
+describe.each(saboteurChallenges.map((game) => [game.id, game] as const))('%s', (_, game) => {
+  const { board } = playActions(game, [])[0]!.state.spec;
 
-  test('has the par that a search of all games proves, and no less than the specification allows', async () => {
-    expect(await game.loadSolver()).toBe(fewestWords);
-    const shortest = getGameStatus(game, played(game, shortestGame(game)));
+  test('par equals the solver’s cost and respects TLC’s lower bound', async () => {
+    expect(await game.loadSolver()).toBe(findCheapestSolution);
+    const shortest = getGameStatus(game, playActions(game, getSolution(game)));
     expect(shortest).toEqual({ moves: game.par, outcome: 'won' });
-    expect(game.par).toBeGreaterThanOrEqual(SHORTEST[board.broken]! - 1);
+    expect(game.par).toBeGreaterThanOrEqual(TLC_MIN_MOVES[board.broken]! - 1);
   });
 
   test('a link replays a won game, and a wrong guess costs a move', async () => {
-    const way = shortestGame(game);
-    const wrong = saboteurs
+    const solution = getSolution(game);
+    const wrong = saboteurChallenges
       .map((other) => other.scenario.config.broken)
       .find((r) => r !== board.broken);
-    const actions = way.toSpliced(-1, 0, { type: 'guess', rule: wrong } as SaboteurAction);
-    expect(getGameStatus(game, played(game, actions))).toEqual({
+    const actions = solution.toSpliced(-1, 0, { type: 'guess', rule: wrong } as SaboteurAction);
+    expect(getGameStatus(game, playActions(game, actions))).toEqual({
       moves: game.par + 1,
       outcome: 'won',
     });
@@ -66,11 +66,11 @@ describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game)
     expect(() => assertWon(game, timeline.branches.at(-1)!.frames)).not.toThrow();
   });
 
-  test('can be played on from anywhere, and is never shorter than par', () => {
+  test('solutions from random states win, and never below par', () => {
     fc.assert(
       fc.property(fc.array(fc.nat({ max: 1000 }), { maxLength: 14 }), (draws) => {
         const actions: SaboteurAction[] = [];
-        let state: SaboteurState = played(game, [])[0]!.state;
+        let state: SaboteurState = playActions(game, [])[0]!.state;
         for (const draw of draws) {
           const menu = saboteurEngine.enabled(state);
           const action = menu[draw % menu.length];
@@ -80,9 +80,9 @@ describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game)
         }
         // From the start it is the shortest game, which is searched already.
         if (actions.length === 0) return;
-        const rest = game.isWon(state) ? [] : solved(state);
+        const rest = game.isWon(state) ? [] : solve(state);
         if (rest === null) return;
-        const { moves, outcome } = getGameStatus(game, played(game, [...actions, ...rest]));
+        const { moves, outcome } = getGameStatus(game, playActions(game, [...actions, ...rest]));
         expect(outcome).toBe('won');
         expect(moves).toBeGreaterThanOrEqual(game.par);
       }),
@@ -91,20 +91,21 @@ describe.each(saboteurs.map((game) => [game.id, game] as const))('%s', (_, game)
   });
 });
 
-/** The fewest moves over every action there is: to copy, to lose, and to silence anybody, too. */
-function fewestOfAll(start: SaboteurState): number | null {
-  const id = ({ spec, mail, silent, leads, heard }: SaboteurState) =>
-    `${identify(spec)} ${silent} ${leads} ${heard} ${JSON.stringify(mail)}`;
+/** Returns the minimum cost by a search over all actions, including copies, drops and any pause. */
+function findMinCost(start: SaboteurState): number | null {
+  const id = ({ spec, pendingRequests, paused, activeBallot, promiseSenders }: SaboteurState) =>
+    `${getStateKey(spec)} ${paused} ${activeBallot} ${promiseSenders} ${JSON.stringify(pendingRequests)}`;
   const best = new Map([[id(start), 0]]);
   const levels = [[start]];
   for (let moves = 0; moves < levels.length; moves += 1) {
     for (const state of levels[moves] ?? []) {
-      if (winnersIn(state) > 1) return moves;
+      if (countChosenValues(state) > 1) return moves;
       for (const action of saboteurEngine.enabled(state)) {
-        // With two copies there is all that more of them could do.
-        if (action.type === 'copy' && state.mail.some(({ copies }) => copies > 1)) continue;
+        // More than two copies add no behaviour.
+        if (action.type === 'copy' && state.pendingRequests.some(({ copies }) => copies > 1))
+          continue;
         const step = saboteurEngine.step(state, action);
-        const sum = moves + movesIn(step.events);
+        const sum = moves + countMoves(step.events);
         const key = id(step.state);
         if ((best.get(key) ?? Number.POSITIVE_INFINITY) <= sum) continue;
         best.set(key, sum);
@@ -116,41 +117,41 @@ function fewestOfAll(start: SaboteurState): number | null {
   return null;
 }
 
-test('three kinds of move are enough for the search: all kinds together find nothing shorter', () => {
-  // Two members that decide alone: a game short enough to look at with every action.
-  const board = boardOf({ acceptors: 2, values: 2, ballots: 2, quorum1: 1, quorum2: 1 });
+test('the solver’s reduced action set finds the same cost as all actions', () => {
+  // Two members with quorums of one keep the full search small.
+  const board = createModelConfig({ acceptors: 2, values: 2, ballots: 2, quorum1: 1, quorum2: 1 });
   const start = saboteurEngine.init(board, 0);
-  const way = solved(start)!;
-  const moves = way.reduce(
+  const solution = solve(start)!;
+  const moves = solution.reduce(
     ({ state, sum }, action) => {
       if (action.type === 'guess') return { state, sum };
       const step = saboteurEngine.step(state, action);
-      return { state: step.state, sum: sum + movesIn(step.events) };
+      return { state: step.state, sum: sum + countMoves(step.events) };
     },
     { state: start, sum: 0 },
   ).sum;
-  expect(fewestOfAll(start)).toBe(moves);
+  expect(findMinCost(start)).toBe(moves);
 });
 
-test('while all rules are kept, two colours never win, whatever is carried, lost or silenced', () => {
-  const start = saboteurEngine.init(boardOf({ acceptors: 3, values: 2, ballots: 3 }), 0);
-  expect(solved(start)).toBeNull();
+test('the solver finds no violation if no rule is disabled', () => {
+  const start = saboteurEngine.init(createModelConfig({ acceptors: 3, values: 2, ballots: 3 }), 0);
+  expect(solve(start)).toBeNull();
 });
 
-/** Else the question at the end would be one of luck. */
-test('what the machines say is enough to tell the rules apart', () => {
-  const told = (id: string) => {
-    const game = saboteurs.find((one) => one.id === id)!;
-    const frames = played(game, shortestGame(game));
+/** Otherwise the final guess would be luck. */
+test('captions distinguish the disabled rules', () => {
+  const listCaptions = (id: string) => {
+    const game = saboteurChallenges.find((one) => one.id === id)!;
+    const frames = playActions(game, getSolution(game));
     return frames.map(({ state, events }) => game.scenario.engine.caption(state, events as []));
   };
-  expect(told('saboteur-2').join(' ')).toMatch(
+  expect(listCaptions('saboteur-2').join(' ')).toMatch(
     /last voted green, in ballot 0\. R1 has heard enough, and proposes blue, its own choice\./,
   );
-  expect(told('saboteur-3').join(' ')).toMatch(
+  expect(listCaptions('saboteur-3').join(' ')).toMatch(
     /last voted blue, in ballot 1\. R2 has heard enough, and proposes green, as R0 voted\./,
   );
-  expect(told('saboteur-4').join(' ')).toMatch(
+  expect(listCaptions('saboteur-4').join(' ')).toMatch(
     /R2 votes blue in ballot 1\..*R2 votes green in ballot 0\..*last voted green, in ballot 0/,
   );
 });

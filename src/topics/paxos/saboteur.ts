@@ -1,26 +1,31 @@
 import type { Challenge } from '../../lab/challenge.ts';
 import { defineScenario } from '../../lab/engine.ts';
+import { formatEmojiBoard } from './emoji-board.ts';
 import { saboteurEngine } from './engine/saboteur/engine.ts';
-import { movesIn } from './engine/saboteur/solve.ts';
-import type { SaboteurAction, SaboteurState, Suspect } from './engine/saboteur/types.ts';
-import { boardOf } from './engine/spec/board.ts';
+import { countMoves } from './engine/saboteur/solve.ts';
+import type { CandidateRule, SaboteurAction, SaboteurState } from './engine/saboteur/types.ts';
+import { createModelConfig } from './engine/spec/model-config.ts';
 import pars from './pars.json' with { type: 'json' };
-import { signsOf } from './signs.ts';
 
-interface Told {
+interface ChallengeSpec {
   readonly id: keyof typeof pars;
   readonly title: string;
-  readonly broken: Suspect;
+  readonly broken: CandidateRule;
   readonly lesson: string;
   readonly explanation: string;
 }
 
-function saboteur({ id, title, broken, ...after }: Told): Challenge<SaboteurState, SaboteurAction> {
+function createSaboteurChallenge({
+  id,
+  title,
+  broken,
+  ...debrief
+}: ChallengeSpec): Challenge<SaboteurState, SaboteurAction> {
   return {
     id,
     title,
     scenario: defineScenario(saboteurEngine, {
-      config: boardOf({ acceptors: 3, values: 2, ballots: 3, broken }),
+      config: createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken }),
       course: () => null,
       maxFrames: 160,
       id,
@@ -37,17 +42,17 @@ function saboteur({ id, title, broken, ...after }: Told): Challenge<SaboteurStat
       'R0 leads, and asks for promises. Press a message to deliver it. Whatever a machine says is a move; all that you do is free.',
     isWon: ({ spec, guesses }) => guesses.some((rule) => rule === spec.board.broken),
     par: pars[id],
-    moveCost: ({ events }) => movesIn(events),
-    loadSolver: async () => (await import('./engine/saboteur/solve.ts')).fewestWords,
+    moveCost: ({ events }) => countMoves(events),
+    loadSolver: async () => (await import('./engine/saboteur/solve.ts')).findCheapestSolution,
     goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
-    debrief: { ...after, section: 'model-checking-what-breaks-if' },
-    shareText: ({ spec }) => signsOf(spec),
+    debrief: { ...debrief, section: 'model-checking-what-breaks-if' },
+    shareText: ({ spec }) => formatEmojiBoard(spec),
   };
 }
 
-/** None of their titles tells which rule is off. */
-export const saboteurs: readonly Challenge<SaboteurState, SaboteurAction>[] = [
-  saboteur({
+/** Challenges of `saboteurEngine`. Their titles must not reveal the disabled rule. */
+export const saboteurChallenges: readonly Challenge<SaboteurState, SaboteurAction>[] = [
+  createSaboteurChallenge({
     id: 'saboteur',
     title: 'Saboteur, board one',
     broken: 'break-promise',
@@ -55,7 +60,7 @@ export const saboteurs: readonly Challenge<SaboteurState, SaboteurAction>[] = [
     explanation:
       'The vote that you delivered late was for a ballot that its reader had promised to leave alone. A new leader had counted on that promise, and gone its own way.',
   }),
-  saboteur({
+  createSaboteurChallenge({
     id: 'saboteur-2',
     title: 'Saboteur, board two',
     broken: 'ignore-votes',
@@ -63,7 +68,7 @@ export const saboteurs: readonly Challenge<SaboteurState, SaboteurAction>[] = [
     explanation:
       'The new leader was told of a vote, and proposed its own colour all the same. It could not know that this vote was one of two that had won.',
   }),
-  saboteur({
+  createSaboteurChallenge({
     id: 'saboteur-3',
     title: 'Saboteur, board three',
     broken: 'copy-any',
@@ -71,7 +76,7 @@ export const saboteurs: readonly Challenge<SaboteurState, SaboteurAction>[] = [
     explanation:
       'The last leader heard of two votes and took over the older one, since it came first. A test at random hardly ever meets this: it takes three leaders, and the right machine speaking first.',
   }),
-  saboteur({
+  createSaboteurChallenge({
     id: 'saboteur-4',
     title: 'Saboteur, board four',
     broken: 'lower-overwrites',

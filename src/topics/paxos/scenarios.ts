@@ -4,7 +4,7 @@ import { gameScenarios } from './game-scenarios.ts';
 import { logScenarios } from './log-scenarios.ts';
 import { pollScenarios } from './poll-scenarios.ts';
 
-/** All of the topic's, of every engine. */
+/** Scenarios of all engines of this topic. */
 export const scenarios: readonly AnyScenario[] = [
   ...gameScenarios,
   ...pollScenarios,

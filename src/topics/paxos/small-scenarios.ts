@@ -3,16 +3,16 @@ import { DUELS } from './duels.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { valueName } from './engine/game/names.ts';
 import type { GameEvent } from './engine/game/types.ts';
-import { on, played, twoWinners } from './played.ts';
+import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
-const THREE = { acceptors: 3, values: 2, ballots: 2 } as const;
+const THREE_ACCEPTORS = { acceptors: 3, values: 2, ballots: 2 } as const;
 const DUEL = { acceptors: 3, values: 2, ballots: 8 } as const;
 /** The board of the duels in d334b5a. */
 const LONG_DUEL = { ...DUEL, ballots: 12 } as const;
 
 const amnesia = defineScenario(gameEngine, {
-  ...played({
-    board: { ...THREE, broken: 'amnesia' },
+  ...createScriptedGame({
+    board: { ...THREE_ACCEPTORS, broken: 'amnesia' },
     moves: `
       ask 0
       promise 0: R0 R1
@@ -31,18 +31,18 @@ const amnesia = defineScenario(gameEngine, {
   title: 'A crash that forgets',
   summary: 'Green has won; R1 comes back without its memory, and blue wins too.',
   labels: {
-    decided: on('decide', { ballot: 0 }),
-    forgot: on('restart'),
-    'two-winners': twoWinners,
+    decided: matchEvent('decide', { ballot: 0 }),
+    forgot: matchEvent('restart'),
+    'two-winners': isSecondValueChosen,
   },
   figures: ['Board', 'Checker'],
   poster: 'two-winners',
 });
 
-/** Where the checker puts what it finds: a fair game, and any board in its place. */
-export const anyBoard = defineScenario(gameEngine, {
-  ...played({
-    board: THREE,
+/** Scenario that hosts counterexamples and pasted games: a `set-up` action replaces its model. */
+export const checkerScenario = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: THREE_ACCEPTORS,
     moves: `
       ask 0
       promise 0: R0 R1
@@ -57,12 +57,12 @@ export const anyBoard = defineScenario(gameEngine, {
   id: 'any-board',
   title: 'Model checking a small board',
   summary: 'Three members, two colours, two ballots: small enough to check every position.',
-  labels: { decided: on('decide'), end: on('vote', { ballot: 1, member: 2 }) },
+  labels: { decided: matchEvent('decide'), end: matchEvent('vote', { ballot: 1, member: 2 }) },
   figures: ['Checker', 'Board'],
   poster: 'end',
 });
 
-const THREE_COLUMNS = `
+const TWO_REPORTS_SCRIPT = `
   ask 0
   promise 0: R0 R1
   propose 0 green
@@ -75,10 +75,10 @@ const THREE_COLUMNS = `
   promise 2: R0 R1
 `;
 
-const threeColumns = defineScenario(gameEngine, {
-  ...played({
+const threeBallots = defineScenario(gameEngine, {
+  ...createScriptedGame({
     board: { acceptors: 3, values: 2, ballots: 3 },
-    moves: `${THREE_COLUMNS}
+    moves: `${TWO_REPORTS_SCRIPT}
       propose 2 blue
       vote 2: R0 R1
     `,
@@ -87,10 +87,10 @@ const threeColumns = defineScenario(gameEngine, {
   title: 'Three ballots, the latest vote copied',
   summary: 'Two votes are reported, from different ballots, and only the higher one may be copied.',
   labels: {
-    'blue-won': on('decide', { ballot: 1 }),
-    'two-reports': on('promise', { ballot: 2, member: 1 }),
-    copied: on('propose', { ballot: 2 }),
-    end: on('decide', { ballot: 2 }),
+    'blue-won': matchEvent('decide', { ballot: 1 }),
+    'two-reports': matchEvent('promise', { ballot: 2, member: 1 }),
+    copied: matchEvent('propose', { ballot: 2 }),
+    end: matchEvent('decide', { ballot: 2 }),
   },
   questions: {
     copy: {
@@ -111,9 +111,9 @@ const threeColumns = defineScenario(gameEngine, {
 });
 
 const anyVote = defineScenario(gameEngine, {
-  ...played({
+  ...createScriptedGame({
     board: { acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' },
-    moves: `${THREE_COLUMNS}
+    moves: `${TWO_REPORTS_SCRIPT}
       propose 2 green
       vote 2: R0 R1
     `,
@@ -123,9 +123,9 @@ const anyVote = defineScenario(gameEngine, {
   title: 'Three ballots, any vote copied',
   summary: 'The same reports, the lower vote copied: after 17 moves two colours have won.',
   labels: {
-    'two-reports': on('promise', { ballot: 2, member: 1 }),
-    'wrong-copy': on('propose', { ballot: 2 }),
-    'two-winners': twoWinners,
+    'two-reports': matchEvent('promise', { ballot: 2, member: 1 }),
+    'wrong-copy': matchEvent('propose', { ballot: 2 }),
+    'two-winners': isSecondValueChosen,
   },
   figures: ['Board', 'Checker'],
   isVariant: true,
@@ -133,8 +133,8 @@ const anyVote = defineScenario(gameEngine, {
 });
 
 const flexible = defineScenario(gameEngine, {
-  ...played({
-    board: { ...THREE, quorum1: 3, quorum2: 1 },
+  ...createScriptedGame({
+    board: { ...THREE_ACCEPTORS, quorum1: 3, quorum2: 1 },
     moves: `
       ask 0
       promise 0: R0 R1 R2
@@ -150,17 +150,17 @@ const flexible = defineScenario(gameEngine, {
   title: 'Quorums: promises of all three, one vote',
   summary: 'One vote decides, because no leader may propose without hearing every member.',
   labels: {
-    decided: on('decide', { ballot: 0 }),
-    heard: on('promise', { ballot: 1, member: 0 }),
-    again: on('decide', { ballot: 1 }),
+    decided: matchEvent('decide', { ballot: 0 }),
+    heard: matchEvent('promise', { ballot: 1, member: 0 }),
+    again: matchEvent('decide', { ballot: 1 }),
   },
   figures: ['Checker', 'Board'],
   poster: 'heard',
 });
 
-const oneAndThree = defineScenario(gameEngine, {
-  ...played({
-    board: { ...THREE, quorum1: 1, quorum2: 3 },
+const singlePromise = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: { ...THREE_ACCEPTORS, quorum1: 1, quorum2: 3 },
     moves: `
       ask 0
       promise 0: R0
@@ -176,17 +176,17 @@ const oneAndThree = defineScenario(gameEngine, {
   title: 'Quorums: one promise, votes of all three',
   summary: 'A leader needs only its own promise, and a decision needs every member.',
   labels: {
-    own: on('promise', { ballot: 1 }),
-    decided: on('decide'),
+    own: matchEvent('promise', { ballot: 1 }),
+    decided: matchEvent('decide'),
   },
   figures: ['Checker', 'Board'],
   isVariant: true,
   poster: 'decided',
 });
 
-const apartQuorums = defineScenario(gameEngine, {
-  ...played({
-    board: { ...THREE, quorum1: 1, quorum2: 2 },
+const disjointQuorums = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: { ...THREE_ACCEPTORS, quorum1: 1, quorum2: 2 },
     moves: `
       ask 0
       promise 0: R0
@@ -203,73 +203,77 @@ const apartQuorums = defineScenario(gameEngine, {
   title: 'Quorums that need not meet: one promise, two votes',
   summary: 'R2 alone promises, and knows nothing of the two votes that have decided.',
   labels: {
-    decided: on('decide', { ballot: 0 }),
-    unheard: on('promise', { ballot: 1 }),
-    'two-winners': twoWinners,
+    decided: matchEvent('decide', { ballot: 0 }),
+    unheard: matchEvent('promise', { ballot: 1 }),
+    'two-winners': isSecondValueChosen,
   },
   figures: ['Checker', 'Board'],
   poster: 'two-winners',
 });
 
-const duelling = {
+const duelMetadata = {
   title: 'Duelling leaders, neither waits',
   summary: 'Each overtakes the other before its votes arrive, and nothing is ever decided.',
   figures: ['Board'],
   poster: 'end',
 };
 const duellingLabels = {
-  overtaken: on('vote', { ballot: 0, member: 0 }),
-  'one-vote-each': on('vote', { ballot: 3 }),
+  overtaken: matchEvent('vote', { ballot: 0, member: 0 }),
+  'one-vote-each': matchEvent('vote', { ballot: 3 }),
 };
 const longDuel = defineScenario(gameEngine, {
-  ...duelling,
-  ...played({ board: LONG_DUEL, leaders: 2, moves: DUELS.neverWait(LONG_DUEL.ballots) }),
+  ...duelMetadata,
+  ...createScriptedGame({
+    board: LONG_DUEL,
+    leaders: 2,
+    moves: DUELS.withoutBackoff(LONG_DUEL.ballots),
+  }),
   id: 'long-duel',
-  title: `${duelling.title}, with ${LONG_DUEL.ballots} ballots`,
-  labels: { ...duellingLabels, end: on('promise', { ballot: 11, member: 1 }) },
+  title: `${duelMetadata.title}, with ${LONG_DUEL.ballots} ballots`,
+  labels: { ...duellingLabels, end: matchEvent('promise', { ballot: 11, member: 1 }) },
   isVariant: true,
 });
 const duel = defineScenario(gameEngine, {
-  ...duelling,
-  ...played({ board: DUEL, leaders: 2, moves: DUELS.neverWait(DUEL.ballots) }),
+  ...duelMetadata,
+  ...createScriptedGame({ board: DUEL, leaders: 2, moves: DUELS.withoutBackoff(DUEL.ballots) }),
   id: 'duel',
-  labels: { ...duellingLabels, end: on('promise', { ballot: 7, member: 1 }) },
+  labels: { ...duellingLabels, end: matchEvent('promise', { ballot: 7, member: 1 }) },
   former: { scenario: longDuel },
 });
 
-const backingOff = {
+const backoffMetadata = {
   title: 'Duelling leaders who wait at random',
   summary:
     'An overtaken leader waits a random while, longer each time, and one of them gets through.',
   labels: {
-    overtaken: on('vote', { ballot: 0, member: 0 }),
-    decided: on('decide'),
+    overtaken: matchEvent('vote', { ballot: 0, member: 0 }),
+    decided: matchEvent('decide'),
   },
   figures: ['Board'],
   isVariant: true,
   poster: 'decided',
 };
 const longBackoff = defineScenario(gameEngine, {
-  ...backingOff,
-  ...played({ board: LONG_DUEL, leaders: 2, moves: DUELS.waitAtRandom }),
+  ...backoffMetadata,
+  ...createScriptedGame({ board: LONG_DUEL, leaders: 2, moves: DUELS.withBackoff }),
   id: 'long-duel-backoff',
-  title: `${backingOff.title}, with ${LONG_DUEL.ballots} ballots`,
+  title: `${backoffMetadata.title}, with ${LONG_DUEL.ballots} ballots`,
 });
 const backoff = defineScenario(gameEngine, {
-  ...backingOff,
-  ...played({ board: DUEL, leaders: 2, moves: DUELS.waitAtRandom }),
+  ...backoffMetadata,
+  ...createScriptedGame({ board: DUEL, leaders: 2, moves: DUELS.withBackoff }),
   id: 'duel-backoff',
   former: { scenario: longBackoff },
 });
 
-/** Games of three members: small enough to look at every position. */
+/** Scenarios with three members, small enough for an exhaustive search. */
 export const smallScenarios: readonly AnyScenario[] = [
-  threeColumns,
+  threeBallots,
   anyVote,
-  anyBoard,
+  checkerScenario,
   flexible,
-  oneAndThree,
-  apartQuorums,
+  singlePromise,
+  disjointQuorums,
   amnesia,
   duel,
   backoff,

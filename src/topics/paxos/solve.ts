@@ -1,15 +1,15 @@
 import type { SlicedTask } from '../../lab/slices.ts';
-import { gameMoves } from './counterexample.ts';
+import { toGameActions } from './counterexample.ts';
 import type { GameAction, GameState } from './engine/game/types.ts';
-import { packedSearch } from './engine/packed/search.ts';
+import { searchPacked } from './engine/packed/search.ts';
 
 /**
- * The shortest way to two winners from a game's state, found among all there are. Valid where
- * nobody is away: the search knows the specification's state alone.
+ * Finds a shortest sequence of actions to two chosen values, or `null`. Valid only if no member is
+ * crashed, since only `spec` is searched.
  */
-export function* fewestMoves({
+export function* findShortestSolution({
   spec,
 }: GameState): SlicedTask<unknown, readonly GameAction[] | null> {
-  const { violation } = yield* packedSearch(spec.board, { symmetry: true, from: spec });
-  return violation && gameMoves(violation.actions);
+  const { violation } = yield* searchPacked(spec.board, { symmetry: true, from: spec });
+  return violation && toGameActions(violation.actions);
 }

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { openLink } from '../../lab/link.ts';
 import { getBranch } from '../../lab/timeline.ts';
 import { gameEngine } from './engine/game/engine.ts';
-import { anyBoard } from './small-scenarios.ts';
-import { linkOf, playText } from './text-game.ts';
+import { checkerScenario } from './small-scenarios.ts';
+import { createGameLink, playText } from './text-game.ts';
 
 /** Reports about real systems, and what their maintainers or the specification say of them. */
-describe('a case from life', () => {
-  test('scylladb #6139: who has voted in ballot 1 may not vote in ballot 0', () => {
+describe('bug reports from real systems', () => {
+  test('scylladb #6139: a vote in ballot 1 forbids a vote in ballot 0', () => {
     const text = `
       board 3 members, 2 colours, 4 ballots
       ask 0
@@ -25,11 +25,11 @@ describe('a case from life', () => {
       rule: 'Keep the promise: never vote in an earlier ballot.',
       reasons: ['R2 voted in ballot 1, so ballot 0 is closed to it.'],
     });
-    const off = playText(text.replace('4 ballots', '4 ballots, without vote-no-promise'));
-    expect(off.refused).toBeNull();
+    const withoutRule = playText(text.replace('4 ballots', '4 ballots, without vote-no-promise'));
+    expect(withoutRule.refused).toBeNull();
   });
 
-  test('phxpaxos #98: a leader that hears of a vote has to propose it again', () => {
+  test('phxpaxos #98: a leader must propose the reported value', () => {
     const { refused, moves } = playText(`
       ask 0
       promise 0: R0 R1
@@ -60,7 +60,7 @@ describe('a case from life', () => {
 });
 
 /** The rivals of the first board of the article: R3 has to take blue over. */
-test('after each move it says what became possible, and what was lost', () => {
+test('each move lists newly allowed proposals and values that can no longer be chosen', () => {
   const { moves } = playText(`
     board 5 members, 3 colours, 4 ballots
     ask 1
@@ -101,15 +101,15 @@ test.each([
     'Line 1 switches off “honour”, which is none of skip-phase-1,',
   ],
   ['', 'There is no move in it.'],
-])('%j is refused in words', (text, words) => {
-  expect(() => playText(text)).toThrow(words);
+])('%j is rejected with a message', (text, message) => {
+  expect(() => playText(text)).toThrow(message);
 });
 
 test('the link opens the game where it ended', async () => {
-  const played = playText('ask 0\npromise 0: R0 R1\npropose 0 green\nvote 0: R1');
-  const url = new URL(linkOf(played)!, 'https://example.org');
+  const game = playText('ask 0\npromise 0: R0 R1\npropose 0 green\nvote 0: R1');
+  const url = new URL(createGameLink(game)!, 'https://example.org');
   expect(url.pathname).toBe('/embed/paxos/any-board/');
-  const { timeline, branch, frame, notice } = await openLink(anyBoard, url.searchParams);
+  const { timeline, branch, frame, notice } = await openLink(checkerScenario, url.searchParams);
   expect(notice).toBeNull();
-  expect(getBranch(timeline, branch).frames[frame]!.state).toEqual(played.state);
+  expect(getBranch(timeline, branch).frames[frame]!.state).toEqual(game.state);
 });

@@ -6,30 +6,38 @@ import {
   openRun,
   openTimeline,
 } from '../../lab/timeline.ts';
+import { listProposableValues } from './engine/game/captions.ts';
 import { gameEngine } from './engine/game/engine.ts';
-import { LARGEST } from './engine/game/fields.ts';
-import { leaderOf } from './engine/game/messages.ts';
+import { MAX_MODEL_SIZE } from './engine/game/fields.ts';
+import { getLeader } from './engine/game/messages.ts';
 import { rules } from './engine/game/rules.ts';
-import { type ScriptLine, scriptLines } from './engine/game/script.ts';
+import { parseScriptLines, type ScriptLine } from './engine/game/script.ts';
 import type { GameAction, GameState } from './engine/game/types.ts';
-import { mayPropose } from './engine/game/words.ts';
-import { type BoardSize, boardOf, majorityOf } from './engine/spec/board.ts';
-import { choosable } from './engine/spec/derived.ts';
+import {
+  createModelConfig,
+  getMajoritySize,
+  type ModelOptions,
+} from './engine/spec/model-config.ts';
+import { capitalize, memberName, valueName } from './engine/spec/names.ts';
+import { findChoosingQuorums } from './engine/spec/safety.ts';
 import { BROKEN_RULES } from './engine/spec/types.ts';
-import { capital, memberName, valueName } from './engine/spec/words.ts';
-import { anyBoard } from './small-scenarios.ts';
+import { checkerScenario } from './small-scenarios.ts';
 
-/** A move of a game that was read, and what it changed. */
-interface PlayedMove {
+/** Executed move and its effects, as the `play` command prints it. */
+interface MoveReport {
   readonly line: number;
   readonly move: string;
+  /** Caption of the move. */
   readonly says: string;
+  /** Sentences on the proposals that the move enabled. */
   readonly possible: readonly string[];
+  /** Sentences on the values that can no longer be chosen. */
   readonly lost: readonly string[];
 }
 
+/** Result of playing a script. */
 export interface TextGame {
-  readonly moves: readonly PlayedMove[];
+  readonly moves: readonly MoveReport[];
   /** The first move that may not be made: the game ends before it. */
   readonly refused: {
     readonly line: number;
@@ -39,21 +47,21 @@ export interface TextGame {
     readonly reasons: readonly string[];
   } | null;
   readonly state: GameState;
-  /** The game as a branch of `anyBoard`. */
+  /** The game as a branch of `checkerScenario`. */
   readonly deviations: readonly Deviation[];
 }
 
 /**
- * Plays a game that somebody has written down, as `game()` reads it. Its first line may set up the
- * board: `board 5 members, 2 colours, 4 ballots, 3 promises, 3 votes, without late-promises`, all
- * of it optional. Throws an `Error` that names the line where one cannot be read.
+ * Plays a script in the format of `parseScript`. An optional first line configures the model:
+ * `board 5 members, 2 colours, 4 ballots, 3 promises, 3 votes, without late-promises`, each part
+ * optional. Throws an `Error` that names the line that cannot be parsed.
  */
 export function playText(text: string): TextGame {
-  const { size, script } = read(text);
-  const setUp: GameAction = { type: 'set-up', board: boardOf(size) };
-  const taken: GameAction[] = [setUp];
-  const moves: PlayedMove[] = [];
-  let state = gameEngine.step(gameEngine.init(anyBoard.config, 0), setUp).state;
+  const { size, script } = parseGame(text);
+  const setUp: GameAction = { type: 'set-up', board: createModelConfig(size) };
+  const applied: GameAction[] = [setUp];
+  const moves: MoveReport[] = [];
+  let state = gameEngine.step(gameEngine.init(checkerScenario.config, 0), setUp).state;
   let refused: TextGame['refused'] = null;
   for (const { line, action } of script.flatMap(({ actions, ...at }) =>
     actions.map((one) => ({ ...at, action: one })),
@@ -61,77 +69,86 @@ export function playText(text: string): TextGame {
     const move = gameEngine.describe(state, action);
     const refusal = rules.getRefusal(state, action);
     if (refusal) {
-      const reasons = refusal.reasons.map((reason) => capital(reason.text));
+      const reasons = refusal.reasons.map((reason) => capitalize(reason.text));
       refused = { line, move, title: refusal.title, rule: refusal.rule, reasons };
       break;
     }
     const after = gameEngine.step(state, action);
-    const says = gameEngine.caption(after.state, after.events);
-    moves.push({ line, move, says, ...changes(state, after.state) });
-    taken.push(action);
+    const caption = gameEngine.caption(after.state, after.events);
+    moves.push({ line, move, says: caption, ...describeChanges(state, after.state) });
+    applied.push(action);
     state = after.state;
   }
-  return { moves, refused, state, deviations: taken.map((action, at) => ({ at, action })) };
+  return { moves, refused, state, deviations: applied.map((action, at) => ({ at, action })) };
 }
 
-/** The address, on this site, of the game as far as it went; `null` where it is too long for one. */
-export function linkOf({ deviations }: TextGame): string | null {
-  const timeline = openRun(openTimeline(anyBoard), { ...createMainRun(anyBoard), deviations });
+/**
+ * Creates a site-relative link to the last legal move; `null` if the run is too long for a link.
+ */
+export function createGameLink({ deviations }: TextGame): string | null {
+  const timeline = openRun(openTimeline(checkerScenario), {
+    ...createMainRun(checkerScenario),
+    deviations,
+  });
   const branch = getBranch(timeline, timeline.nextId - 1);
-  const parameters = createLinkParameters(branch, deviations.length, anyBoard.seed);
+  const parameters = createLinkParameters(branch, deviations.length, checkerScenario.seed);
   if (parameters.get('a')!.length > MAX_RUN_TEXT) return null;
-  return `/embed/paxos/${anyBoard.id}/?${parameters}`;
+  return `/embed/paxos/${checkerScenario.id}/?${parameters}`;
 }
 
-interface Read {
-  readonly size: BoardSize;
+interface ParsedGame {
+  readonly size: ModelOptions;
   readonly script: readonly ScriptLine[];
 }
 
-function read(text: string): Read {
+function parseGame(text: string): ParsedGame {
   const lines = text.split('\n');
   const first = lines.findIndex((line) => line.trim() !== '');
-  const late = lines.findIndex((line, i) => i > first && /^\s*board\b/.test(line));
-  if (late >= 0) throw new Error(`Line ${late + 1} sets up the board, which has to come first.`);
-  const own = first >= 0 && /^\s*board\b/.test(lines[first]!);
-  const script = scriptLines(own ? lines.slice(first + 1) : lines, own ? first + 2 : 1);
-  const least = smallestFor(script.flatMap(({ actions }) => actions));
-  const size = own ? boardIn(lines[first]!, first + 1, least) : least;
+  const misplacedHeader = lines.findIndex((line, i) => i > first && /^\s*board\b/.test(line));
+  if (misplacedHeader >= 0)
+    throw new Error(`Line ${misplacedHeader + 1} sets up the board, which has to come first.`);
+  const hasHeader = first >= 0 && /^\s*board\b/.test(lines[first]!);
+  const script = parseScriptLines(
+    hasHeader ? lines.slice(first + 1) : lines,
+    hasHeader ? first + 2 : 1,
+  );
+  const inferred = inferModelSize(script.flatMap(({ actions }) => actions));
+  const size = hasHeader ? parseHeader(lines[first]!, first + 1, inferred) : inferred;
   if (script.length === 0) throw new Error('There is no move in it.');
   return { script, size };
 }
 
-/** The smallest board of an odd number of members that has all that is named. */
-function smallestFor(actions: readonly GameAction[]): BoardSize {
-  const most = (name: 'member' | 'value' | 'ballot') =>
+/** Returns the smallest model with an odd number of members that covers all the actions. */
+function inferModelSize(actions: readonly GameAction[]): ModelOptions {
+  const max = (name: 'member' | 'value' | 'ballot') =>
     Math.max(
       -1,
       ...actions.map((action) => (name in action ? Number(Reflect.get(action, name)) : -1)),
     );
-  const members = Math.max(3, most('member') + 1);
+  const members = Math.max(3, max('member') + 1);
   return {
-    acceptors: Math.min(LARGEST.acceptors, members + 1 - (members % 2)),
-    values: Math.max(2, most('value') + 1),
-    ballots: Math.max(2, most('ballot') + 1),
+    acceptors: Math.min(MAX_MODEL_SIZE.acceptors, members + 1 - (members % 2)),
+    values: Math.max(2, max('value') + 1),
+    ballots: Math.max(2, max('ballot') + 1),
   };
 }
 
-const PARTS = {
-  member: ['acceptors', LARGEST.acceptors],
+const HEADER_FIELDS = {
+  member: ['acceptors', MAX_MODEL_SIZE.acceptors],
   colour: ['values', 3],
-  ballot: ['ballots', LARGEST.ballots],
-  promise: ['quorum1', LARGEST.acceptors],
-  vote: ['quorum2', LARGEST.acceptors],
+  ballot: ['ballots', MAX_MODEL_SIZE.ballots],
+  promise: ['quorum1', MAX_MODEL_SIZE.acceptors],
+  vote: ['quorum2', MAX_MODEL_SIZE.acceptors],
 } as const;
 
-function boardIn(text: string, line: number, least: BoardSize): BoardSize {
-  let size: BoardSize = least;
+function parseHeader(text: string, line: number, inferred: ModelOptions): ModelOptions {
+  let size: ModelOptions = inferred;
   for (const part of text.trim().slice('board'.length).split(',')) {
-    const said = part.trim();
-    if (said === '') continue;
-    const [, rule] = /^without (.+)$/.exec(said) ?? [];
+    const clause = part.trim();
+    if (clause === '') continue;
+    const [, rule] = /^without (.+)$/.exec(clause) ?? [];
     if (rule) {
-      const broken = BROKEN_RULES.find((known) => known === rule);
+      const broken = BROKEN_RULES.find((candidate) => candidate === rule);
       if (!broken) {
         throw new Error(
           `Line ${line} switches off “${rule}”, which is none of ${BROKEN_RULES.join(', ')}.`,
@@ -140,51 +157,60 @@ function boardIn(text: string, line: number, least: BoardSize): BoardSize {
       size = { ...size, broken };
       continue;
     }
-    const [, count, name] = /^(\d+) (member|colour|ballot|promise|vote)s?$/.exec(said) ?? [];
+    const [, count, name] = /^(\d+) (member|colour|ballot|promise|vote)s?$/.exec(clause) ?? [];
     if (!count) {
       throw new Error(
-        `Line ${line} says “${said}”, and a board has members, colours, ballots, promises and votes.`,
+        `Line ${line} says “${clause}”, and a board has members, colours, ballots, promises and votes.`,
       );
     }
-    const [key, most] = PARTS[name as keyof typeof PARTS];
+    const [key, max] = HEADER_FIELDS[name as keyof typeof HEADER_FIELDS];
     const number = Number(count);
-    if (number < 1 || number > most) {
-      throw new Error(`Line ${line} asks for ${said}, and 1 to ${most} are possible.`);
+    if (number < 1 || number > max) {
+      throw new Error(`Line ${line} asks for ${clause}, and 1 to ${max} are possible.`);
     }
     size = { ...size, [key]: number };
   }
-  const needed = Math.max(size.quorum1 ?? 1, size.quorum2 ?? majorityOf(size.acceptors));
+  const needed = Math.max(size.quorum1 ?? 1, size.quorum2 ?? getMajoritySize(size.acceptors));
   if (needed <= size.acceptors) return size;
   throw new Error(`Line ${line} needs ${needed} of ${size.acceptors} members.`);
 }
 
-/** What may be proposed now and could not before, and what can win no more. */
-function changes(before: GameState, after: GameState): Pick<PlayedMove, 'possible' | 'lost'> {
+/** Describes the newly allowed proposals and the values that can no longer be chosen. */
+function describeChanges(
+  before: GameState,
+  after: GameState,
+): Pick<MoveReport, 'possible' | 'lost'> {
   const possible: string[] = [];
   const lost: string[] = [];
   for (let ballot = 0; ballot < after.config.board.ballots; ballot += 1) {
-    const leader = memberName(leaderOf(after, ballot));
-    const could = mayPropose(before, ballot);
-    const may = mayPropose(after, ballot).filter((value) => !could.includes(value));
-    if (may.length > 0) {
-      possible.push(`${leader} may propose ${named(may, 'or')} in ballot ${ballot}.`);
+    const leader = memberName(getLeader(after, ballot));
+    const allowedBefore = listProposableValues(before, ballot);
+    const newlyAllowed = listProposableValues(after, ballot).filter(
+      (value) => !allowedBefore.includes(value),
+    );
+    if (newlyAllowed.length > 0) {
+      possible.push(
+        `${leader} may propose ${formatValues(newlyAllowed, 'or')} in ballot ${ballot}.`,
+      );
     }
-    const open = ({ spec }: GameState) =>
-      choosable(spec, ballot).flatMap((quorum, value) => (quorum === null ? [] : [value]));
-    const now = open(after);
-    const gone = open(before).filter((value) => !now.includes(value));
-    if (gone.length === 0) continue;
+    const listChoosable = ({ spec }: GameState) =>
+      findChoosingQuorums(spec, ballot).flatMap((quorum, value) =>
+        quorum === null ? [] : [value],
+      );
+    const now = listChoosable(after);
+    const ruledOut = listChoosable(before).filter((value) => !now.includes(value));
+    if (ruledOut.length === 0) continue;
     lost.push(
-      now.length === 0 && gone.length > 1
+      now.length === 0 && ruledOut.length > 1
         ? `No colour can win in ballot ${ballot} any more.`
-        : `${capital(named(gone, 'and'))} can no longer win in ballot ${ballot}.`,
+        : `${capitalize(formatValues(ruledOut, 'and'))} can no longer win in ballot ${ballot}.`,
     );
   }
   return { possible, lost };
 }
 
-function named(values: readonly number[], joined: 'and' | 'or'): string {
+function formatValues(values: readonly number[], conjunction: 'and' | 'or'): string {
   const names = values.map(valueName);
   if (names.length < 2) return names.join('');
-  return `${names.slice(0, -1).join(', ')} ${joined} ${names.at(-1)}`;
+  return `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`;
 }

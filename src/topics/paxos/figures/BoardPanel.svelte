@@ -1,120 +1,125 @@
 <script lang="ts">
 import Value from '../../../drawing/Value.svelte';
 import type { StageController } from '../../../player/stage.ts';
-import { membersNames, valueName } from '../engine/game/names.ts';
+import { formatMembers, valueName } from '../engine/game/names.ts';
 import type { GameAction, GameState } from '../engine/game/types.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import type { AnswerView } from './answer-view.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
 import type { BoardView, ChipView, GameFrame } from './board-view.ts';
-import { colourOf } from './colours.ts';
-import { heardSentence, waitingOf } from './waiting-view.ts';
+import { getValueColour } from './colours.ts';
+import type { FeedbackView } from './feedback-view.ts';
+import { createInFlightViews, describePromiseSenders } from './in-flight-view.ts';
 
-/** What may be done next or why not, the messages on their way, and what can still win. */
+/**
+ * Side panel of the board: hint or refusal, messages in flight, and values that can still be
+ * chosen.
+ */
 interface Props {
-  answer: AnswerView;
+  feedback: FeedbackView;
   view: BoardView;
   /** All frames of the branch: the panel keeps the height that the fullest needs. */
-  run: readonly GameFrame[];
+  frames: readonly GameFrame[];
   state: GameState;
-  play: StageController | undefined;
-  /** Makes a move against the rule that forbids it. */
+  controller: StageController | undefined;
+  /** Called with the `anyway` action that forces a refused move. */
   onbreak: (move: GameAction) => void;
 }
-const { answer, view, run, state, play, onbreak }: Props = $props();
+const { feedback, view, frames, state, controller, onbreak }: Props = $props();
 
-/** The button goes with the refusal; the keys of the figure are what comes next. */
+/** Moves the focus to the figure first, since the button disappears with the refusal. */
 function breakRule({ currentTarget }: Event, move: GameAction) {
   (currentTarget as Element).closest<HTMLElement>('.figure')?.focus({ preventScroll: true });
   onbreak(move);
 }
 
-const onTheirWay = (of: GameState) =>
+const listInFlight = (gameState: GameState) =>
   view.rows.flatMap(({ member, name }) =>
-    waitingOf(of, member).messages.map((message) => ({ name, ...message })),
+    createInFlightViews(gameState, member).messages.map((message) => ({ name, ...message })),
   );
-const messages = $derived(onTheirWay(state));
-const late = $derived(
-  view.rows.reduce((sum, { member }) => sum + waitingOf(state, member).late, 0),
+const messages = $derived(listInFlight(state));
+const staleTotal = $derived(
+  view.rows.reduce((sum, { member }) => sum + createInFlightViews(state, member).staleCount, 0),
 );
 /** A line holds two messages. */
-const lines = $derived(Math.ceil(Math.max(1, ...run.map((f) => onTheirWay(f.state).length)) / 2));
+const lineCount = $derived(
+  Math.ceil(Math.max(1, ...frames.map((f) => listInFlight(f.state).length)) / 2),
+);
 
-function says(ballot: number, { value, state: standing, safe, quorum }: ChipView): string {
-  const who = membersNames(membersOf(quorum));
-  const can = {
+function describeChip(ballot: number, { value, state: status, isSafe, quorum }: ChipView): string {
+  const voters = formatMembers(listMembers(quorum));
+  const outlook = {
     dead: 'can no longer win',
-    open: `can still win, by ${who}`,
-    live: `can still win, by ${who}`,
-    locked: `has won, by ${who}`,
-  }[standing];
-  return `${valueName(value)} ${can} in ballot ${ballot}${safe ? ', and is safe there' : ''}`;
+    open: `can still win, by ${voters}`,
+    live: `can still win, by ${voters}`,
+    locked: `has won, by ${voters}`,
+  }[status];
+  return `${valueName(value)} ${outlook} in ballot ${ballot}${isSafe ? ', and is safe there' : ''}`;
 }
-const look = { dead: 'trail', open: 'open', live: 'held', locked: 'held' } as const;
+const CHIP_STYLES = { dead: 'trail', open: 'open', live: 'held', locked: 'held' } as const;
 </script>
 
 <div class="board-panel">
-  <section class="answer" class:refused={answer.kind === 'refused'}>
+  <section class="answer" class:refused={feedback.kind === 'refused'}>
     <div class="head">
-      <h3>{answer.title}</h3>
-      {#if play && answer.anyway}
-        {@const move = answer.anyway}
+      <h3>{feedback.title}</h3>
+      {#if controller && feedback.forceAction}
+        {@const move = feedback.forceAction}
         <button type="button" data-name="anyway" class="anyway" onclick={(event) => breakRule(event, move)}>Do it anyway</button>
       {/if}
     </div>
-    {#if answer.rule}<p><strong>The rule:</strong> {answer.rule}</p>{/if}
-    {#if answer.kind === 'refused'}
-      <ol>{#each answer.reasons as { text } (text)}<li>{text}</li>{/each}</ol>
+    {#if feedback.rule}<p><strong>The rule:</strong> {feedback.rule}</p>{/if}
+    {#if feedback.kind === 'refused'}
+      <ol>{#each feedback.reasons as { text } (text)}<li>{text}</li>{/each}</ol>
     {:else}
-      {#each answer.reasons as { text } (text)}<p>{text}</p>{/each}
+      {#each feedback.reasons as { text } (text)}<p>{text}</p>{/each}
     {/if}
-    {#if play}
+    {#if controller}
       <p class="choices">
-        {#each answer.picks as { value, action, may, word } (value)}
-          <button type="button" data-name="pick-{value}" class:may onclick={() => play.act(action)}>
-            <svg width="26" height="28" viewBox="-13 -13 26 28" aria-hidden="true"><Value colour={colourOf(value)} size={20} state={may ? 'held' : 'open'} /></svg>
-            {word}
+        {#each feedback.options as { value, action, isLegal, label } (value)}
+          <button type="button" data-name="pick-{value}" class:may={isLegal} onclick={() => controller.act(action)}>
+            <svg width="26" height="28" viewBox="-13 -13 26 28" aria-hidden="true"><Value colour={getValueColour(value)} size={20} state={isLegal ? 'held' : 'open'} /></svg>
+            {label}
           </button>
         {/each}
-        {#if answer.move}
-          {@const move = answer.move}
-          <button type="button" data-name="hint" class="may" onclick={() => play.act(move)}>Make the move</button>
+        {#if feedback.hintAction}
+          {@const move = feedback.hintAction}
+          <button type="button" data-name="hint" class="may" onclick={() => controller.act(move)}>Make the move</button>
         {/if}
       </p>
     {/if}
   </section>
-  <section style:min-height="{30 + lines * 46}px">
+  <section style:min-height="{30 + lineCount * 46}px">
     <h3>On their way</h3>
     {#if messages.length === 0}<p>No message.</p>{/if}
     <ul>
-      {#each messages as { thing, from, to, name, action, words, value, after } (thing)}
-        <li data-shared-id={thing} data-from={from} data-to={to}>
-          <button type="button" class="told" disabled={!play} onclick={() => play?.act(action)}>
+      {#each messages as { sharedId, from, to, name, action, text, value, suffix } (sharedId)}
+        <li data-shared-id={sharedId} data-from={from} data-to={to}>
+          <button type="button" class="told" disabled={!controller} onclick={() => controller?.act(action)}>
             <b>{name}</b>
-            <span>{words}</span>
+            <span>{text}</span>
             {#if value !== null}
-              <svg width="20" height="22" viewBox="-10 -10 20 22" role="img" aria-label={valueName(value)}><Value colour={colourOf(value)} size={16} /></svg>
+              <svg width="20" height="22" viewBox="-10 -10 20 22" role="img" aria-label={valueName(value)}><Value colour={getValueColour(value)} size={16} /></svg>
             {/if}
-            <span>{after}</span>
-            {#if play}<span class="visually-hidden">. Press to deliver it.</span>{/if}
+            <span>{suffix}</span>
+            {#if controller}<span class="visually-hidden">. Press to deliver it.</span>{/if}
           </button>
         </li>
       {/each}
     </ul>
-    {#if late > 0}<p class="soft">{late} more will come too late.</p>{/if}
+    {#if staleTotal > 0}<p class="soft">{staleTotal} more will come too late.</p>{/if}
   </section>
   <section>
     <h3>What can still win</h3>
     <table>
-      <thead><tr>{#each view.columns as { ballot } (ballot)}<th scope="col" class:focused={ballot === view.focus}>{ballot}</th>{/each}</tr></thead>
+      <thead><tr>{#each view.columns as { ballot } (ballot)}<th scope="col" class:focused={ballot === view.focusedBallot}>{ballot}</th>{/each}</tr></thead>
       <tbody>
         {#each { length: view.columns[0]?.chips.length ?? 0 }, value}
           <tr>
             {#each view.columns as { ballot, chips } (ballot)}
               {@const chip = chips[value]!}
               <td>
-                <svg class:safe={chip.safe} class:dead={chip.state === 'dead'} width="26" height="26" viewBox="-13 -13 26 26" role="img" aria-label={says(ballot, chip)}>
-                  <title>{says(ballot, chip)}</title>
-                  <Value colour={colourOf(value)} size={16} state={look[chip.state]} />
+                <svg class:safe={chip.isSafe} class:dead={chip.state === 'dead'} width="26" height="26" viewBox="-13 -13 26 26" role="img" aria-label={describeChip(ballot, chip)}>
+                  <title>{describeChip(ballot, chip)}</title>
+                  <Value colour={getValueColour(value)} size={16} state={CHIP_STYLES[chip.state]} />
                 </svg>
               </td>
             {/each}
@@ -122,8 +127,8 @@ const look = { dead: 'trail', open: 'open', live: 'held', locked: 'held' } as co
         {/each}
       </tbody>
     </table>
-    {#if view.listens && view.focus !== null}
-      <p class="soft">{heardSentence(state, view.focus)}: {view.heardCount}.</p>
+    {#if view.hasPhase1 && view.focusedBallot !== null}
+      <p class="soft">{describePromiseSenders(state, view.focusedBallot)}: {view.promisesSummary}.</p>
     {/if}
   </section>
 </div>

@@ -8,12 +8,17 @@ import Stage from '../../../drawing/Stage.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { AnyFrame } from '../../../lab/timeline.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { leaderOf } from '../engine/game/messages.ts';
+import { getLeader } from '../engine/game/messages.ts';
 import type { GameAction } from '../engine/game/types.ts';
-import { type AnswerView, answerView, harmlessView, SEARCHING } from './answer-view.ts';
 import BoardPanel from './BoardPanel.svelte';
-import { boardView, type CellView, type GameFrame } from './board-view.ts';
-import { colourOf } from './colours.ts';
+import { type CellView, createBoardView, type GameFrame } from './board-view.ts';
+import { getValueColour } from './colours.ts';
+import {
+  createFeedbackView,
+  createNoViolationView,
+  type FeedbackView,
+  SEARCHING_VIEW,
+} from './feedback-view.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 /** A row for each acceptor, a column for each ballot, and what each has voted. */
@@ -24,115 +29,122 @@ const {
   controller,
   more,
 }: StageProps & { /** Below the panel. */ more?: Snippet } = $props();
-const now = $derived((frame as GameFrame).state);
-const view = $derived(boardView(frame as GameFrame, controller?.selection.ballot));
-const tried = $derived((controller?.refusedAction?.action ?? null) as GameAction | null);
-/** What has come of a broken rule, at the frame where it was broken. */
-let outcome = $state.raw<{ readonly at: AnyFrame; readonly answer: AnswerView } | null>(null);
-const answer = $derived(
-  outcome?.at === frame && !tried ? outcome.answer : answerView(now, view, tried),
+const gameState = $derived((frame as GameFrame).state);
+const view = $derived(createBoardView(frame as GameFrame, controller?.selection.ballot));
+const refusedAction = $derived((controller?.refusedAction?.action ?? null) as GameAction | null);
+/** Search status after a forced action, and the frame of that action. */
+let outcome = $state.raw<{ readonly at: AnyFrame; readonly feedback: FeedbackView } | null>(null);
+const feedback = $derived(
+  outcome?.at === frame && !refusedAction
+    ? outcome.feedback
+    : createFeedbackView(gameState, view, refusedAction),
 );
-/** The reasons against what was tried, by the cells that they are about. */
+/** Numbered refusal reasons, one entry per cell that they refer to. */
 const reasons = $derived(
-  answer.kind === 'refused'
-    ? answer.reasons.flatMap(({ cells }, i) => cells.map((cell) => ({ ...cell, number: i + 1 })))
+  feedback.kind === 'refused'
+    ? feedback.reasons.flatMap(({ cells }, i) => cells.map((cell) => ({ ...cell, number: i + 1 })))
     : [],
 );
-const refused = $derived.by(() => {
-  if (!tried || answer.kind !== 'refused' || !('ballot' in tried)) return null;
-  const member = 'member' in tried ? tried.member : leaderOf(now, tried.ballot);
-  return { member, ballot: tried.ballot };
+const refusedCell = $derived.by(() => {
+  if (!refusedAction || feedback.kind !== 'refused' || !('ballot' in refusedAction)) return null;
+  const member =
+    'member' in refusedAction ? refusedAction.member : getLeader(gameState, refusedAction.ballot);
+  return { member, ballot: refusedAction.ballot };
 });
 
 /** CSS pixels: the ballots' numbers and leaders, then a row each; never over 340 in all. */
-const HEAD = 40;
-const row = $derived(Math.min(56, Math.floor(298 / view.rows.length)));
-const y = (member: number) => HEAD + member * row;
-const middle = (member: number) => y(member) + row / 2 - 2;
+const HEADER_HEIGHT = 40;
+const rowHeight = $derived(Math.min(56, Math.floor(298 / view.rows.length)));
+const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
+const middle = (member: number) => y(member) + rowHeight / 2 - 2;
 const columns = $derived(view.columns.length);
 const left = (ballot: number) => `${(100 * ballot) / columns}%`;
 const centre = (ballot: number) => `${(100 * (ballot + 0.49)) / columns}%`;
 const width = $derived(`${98 / columns}%`);
-const piece = $derived(row * 0.58);
+const pieceSize = $derived(rowHeight * 0.58);
 
-/** What a cell shows: its votes, else a vote that may be cast, else what its leader proposes. */
-function piecesIn({ votes, pending, hat }: CellView) {
+/** Lists a cell's votes, or else its pending vote, or else the leader's proposal. */
+function listPieces({ votes, pendingVote, hat }: CellView) {
   if (votes.length > 0) return votes.map((value) => ({ value, state: 'held' as const }));
-  const value = pending ?? hat?.value ?? null;
+  const value = pendingVote ?? hat?.value ?? null;
   return value === null ? [] : [{ value, state: 'open' as const }];
 }
 
-/** Makes the move that was refused, and plays the shortest way to two winners that it opens. */
+/** Forces the refused move, then plays the shortest path to two chosen values. */
 async function breakRule(move: GameAction) {
   controller?.act(move);
   const at = frame;
-  outcome = { at, answer: SEARCHING };
-  const { harmFrom } = await import('../check-client.ts');
-  const harm = await harmFrom(at.state);
-  outcome = harm.moves ? null : { at, answer: harmlessView(harm) };
-  if (!harm.moves || frame !== at) return;
-  for (const next of harm.moves) controller?.act(next);
+  outcome = { at, feedback: SEARCHING_VIEW };
+  const { searchDisagreement } = await import('../check-client.ts');
+  const result = await searchDisagreement(at.state);
+  outcome = result.moves ? null : { at, feedback: createNoViolationView(result) };
+  if (!result.moves || frame !== at) return;
+  for (const next of result.moves) controller?.act(next);
   controller?.goToFrame(at.index);
   controller?.playToEnd('play');
 }
 
-function press(cell: CellView) {
-  if (!cell.press) return;
-  if (cell.press.type !== 'choose') return controller?.act(cell.press);
+function pressCell(cell: CellView) {
+  if (!cell.intent) return;
+  if (cell.intent.type !== 'choose') return controller?.act(cell.intent);
   controller?.select('ballot', cell.ballot);
-  // Too early to choose: the answer says why.
-  const { picks } = answerView(now, boardView(frame as GameFrame, cell.ballot), null);
-  if (!picks.some((pick) => pick.may))
+  // No proposal is legal yet: attempt one to show the refusal.
+  const { options } = createFeedbackView(
+    gameState,
+    createBoardView(frame as GameFrame, cell.ballot),
+    null,
+  );
+  if (!options.some((option) => option.isLegal))
     controller?.act({ type: 'propose', ballot: cell.ballot, value: 0 });
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + row * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + rowHeight * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
-    {#if view.focus !== null}
-      <rect class="focus" data-shared-id="focus" x={left(view.focus)} {width} y="1" height={HEAD + row * view.rows.length - 2} rx="5" />
+    {#if view.focusedBallot !== null}
+      <rect class="focus" data-shared-id="focus" x={left(view.focusedBallot)} {width} y="1" height={HEADER_HEIGHT + rowHeight * view.rows.length - 2} rx="5" />
     {/if}
     {#each view.columns as { ballot, leader } (ballot)}
       <text class="strong mono" x={centre(ballot)} y="17" text-anchor="middle">{ballot}</text>
       <text class="small" x={centre(ballot)} y="33" text-anchor="middle">{leader}</text>
     {/each}
-    {#each view.rows as { member, name, note, away, cells } (member)}
-      <text class="name" class:picked={controller?.selection.member === member} x="-54" y={middle(member) + (away ? 5 : -1)} text-anchor="end">{name}</text>
+    {#each view.rows as { member, name, note, isCrashed, cells } (member)}
+      <text class="name" class:picked={controller?.selection.member === member} x="-54" y={middle(member) + (isCrashed ? 5 : -1)} text-anchor="end">{name}</text>
       <text class="small note" data-shared-id="note {member}" data-motion-phase="2" x="-54" y={middle(member) + 15} text-anchor="end">{note}</text>
-      <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={Math.min(38, row - 12)} isSilent={away} gaze={[0.8, 0]} /></svg>
+      <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={Math.min(38, rowHeight - 12)} isSilent={isCrashed} gaze={[0.8, 0]} /></svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
-          class:shut={cell.shut}
-          class:legal={controller && cell.legal}
-          class:useful={controller && cell.useful}
-          class:fresh={cell.fresh}
-          class:refused={refused?.member === member && refused.ballot === cell.ballot}
+          class:shut={cell.isClosed}
+          class:legal={controller && cell.isLegal}
+          class:useful={controller && cell.isHinted}
+          class:fresh={cell.isChanged}
+          class:refused={refusedCell?.member === member && refusedCell.ballot === cell.ballot}
           data-shared-id="cell {member} {cell.ballot}"
           data-motion-phase="2"
           x={left(cell.ballot)}
           {width}
           y={y(member)}
-          height={row - 4}
+          height={rowHeight - 4}
           rx="3"
         />
       {/each}
     {/each}
-    {#each view.rows as { member, wall } (member)}
-      {#if wall !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={left(wall)} width="7" y={y(member) - 2} height={row} transform="translate(-6)" />
+    {#each view.rows as { member, promisedBallot } (member)}
+      {#if promisedBallot !== null}
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={left(promisedBallot)} width="7" y={y(member) - 2} height={rowHeight} transform="translate(-6)" />
       {/if}
     {/each}
     {#each view.rows as { member, cells } (member)}
       {#each cells as cell (cell.ballot)}
-        {#each piecesIn(cell) as { value, state }, i (value)}
+        {#each listPieces(cell) as { value, state }, i (value)}
           <SharedElement name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0) - i * 9} isDelayed={state === 'open'}>
-            <Value colour={colourOf(value)} size={cell.hat ? piece * 0.86 : piece} {state} />
+            <Value colour={getValueColour(value)} size={cell.hat ? pieceSize * 0.86 : pieceSize} {state} />
           </SharedElement>
         {/each}
         {#if cell.hat && cell.hat.state !== 'idle'}
-          <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (piecesIn(cell).length > 0 ? 5 - piece * 0.36 : 6)} isDelayed>
-            <Hat width={piece * 0.92} />
+          <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (listPieces(cell).length > 0 ? 5 - pieceSize * 0.36 : 6)} isDelayed>
+            <Hat width={pieceSize * 0.92} />
           </SharedElement>
         {/if}
       {/each}
@@ -142,7 +154,7 @@ function press(cell: CellView) {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <BoardPanel {answer} {view} run={frames as readonly GameFrame[]} state={now} play={controller} onbreak={breakRule} />
+    <BoardPanel {feedback} {view} frames={frames as readonly GameFrame[]} state={gameState} {controller} onbreak={breakRule} />
     {@render more?.()}
   {/snippet}
 </Stage>
@@ -154,9 +166,9 @@ function press(cell: CellView) {
         <button
           type="button"
           data-name="cell-{member}-{cell.ballot}"
-          aria-label={cell.says}
-          style="left: {left(cell.ballot)}; width: {width}; top: {y(member)}px; height: {row - 4}px"
-          onclick={() => press(cell)}
+          aria-label={cell.ariaLabel}
+          style="left: {left(cell.ballot)}; width: {width}; top: {y(member)}px; height: {rowHeight - 4}px"
+          onclick={() => pressCell(cell)}
         ></button>
       {/each}
     {/each}
@@ -169,7 +181,7 @@ function press(cell: CellView) {
         data-name="member-{member}"
         aria-pressed={picked}
         aria-label="{name}, {note}. Press to pick it out."
-        style="right: 100%; width: var(--names); top: {y(member)}px; height: {row - 4}px"
+        style="right: 100%; width: var(--names); top: {y(member)}px; height: {rowHeight - 4}px"
         onclick={() => controller?.select('member', picked ? null : member)}
       ></button>
     {/each}
@@ -180,7 +192,7 @@ function press(cell: CellView) {
         data-name="ballot-{ballot}"
         aria-pressed={picked}
         aria-label="Ballot {ballot}, led by {leader}. Press to look at it."
-        style="left: {left(ballot)}; width: {width}; top: 0; height: {HEAD - 2}px"
+        style="left: {left(ballot)}; width: {width}; top: 0; height: {HEADER_HEIGHT - 2}px"
         onclick={() => controller?.select('ballot', picked ? null : ballot)}
       ></button>
     {/each}

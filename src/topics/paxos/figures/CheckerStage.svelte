@@ -4,12 +4,12 @@ import type { GameState } from '../engine/game/types.ts';
 import BoardStage from './BoardStage.svelte';
 import QuorumTable from './QuorumTable.svelte';
 
-/** The board, and the sets of members that are enough on it. */
+/** The board with its quorum table. */
 const props: StageProps = $props();
 </script>
 
 <BoardStage {...props}>
   {#snippet more()}
-    <QuorumTable board={(props.frame.state as GameState).config.board} play={props.controller} />
+    <QuorumTable board={(props.frame.state as GameState).config.board} controller={props.controller} />
   {/snippet}
 </BoardStage>

@@ -1,31 +1,35 @@
 <script lang="ts">
 import type { StageProps } from '../../../player/stage.ts';
 import { memberName } from '../engine/game/names.ts';
-import type { GameAction, MessageName } from '../engine/game/types.ts';
+import type { GameAction, MessageKey } from '../engine/game/types.ts';
 import type { GameFrame } from './board-view.ts';
-import { fogView, truthOf } from './fog-view.ts';
+import { createLocalView, describeGlobalOutcome } from './local-view.ts';
 import MessageTable from './MessageTable.svelte';
-import { messagesView } from './messages-view.ts';
+import { createMessageRows } from './messages-view.ts';
 import Tools from './Tools.svelte';
 import type { MessageView } from './table-view.ts';
 
-/** Each message travels by itself, and each machine knows only what has reached it. */
+/** Figure with per-message delivery, optionally limited to one member's local view. */
 const { frame, scenario, controller }: StageProps = $props();
-const shown = $derived(frame as GameFrame);
-/** Through whose eyes the reader looks; a machine that is not on this board sees nothing. */
-let chosen = $state<number | null>(null);
-const eyes = $derived(
-  chosen !== null && chosen < shown.state.config.board.acceptors ? chosen : null,
+const gameFrame = $derived(frame as GameFrame);
+/** Member whose local view is displayed; ignored if the model has no such member. */
+let selectedMember = $state<number | null>(null);
+const observer = $derived(
+  selectedMember !== null && selectedMember < gameFrame.state.config.board.acceptors
+    ? selectedMember
+    : null,
 );
 const TOOLS = ['deliver', 'hold', 'copy', 'lose'] as const;
 let tool = $state<(typeof TOOLS)[number]>('deliver');
-const knows = $derived(eyes === null ? [] : fogView(shown, eyes, undefined).knows);
+const knowledge = $derived(
+  observer === null ? [] : createLocalView(gameFrame, observer, undefined).summary,
+);
 
-function carry({ message, held }: MessageView): void {
+function applyTool({ message, isHeld }: MessageView): void {
   const type = { deliver: 'deliver', hold: 'hold', copy: 'duplicate', lose: 'drop' } as const;
   const action: GameAction = {
-    type: held && tool === 'hold' ? 'release' : type[tool],
-    ...(message as MessageName),
+    type: isHeld && tool === 'hold' ? 'release' : type[tool],
+    ...(message as MessageKey),
   };
   controller?.act(action);
 }
@@ -33,21 +37,21 @@ function carry({ message, held }: MessageView): void {
 
 <MessageTable
   label={scenario.engine.caption(frame.state, frame.events)}
-  rows={messagesView(shown, eyes)}
-  carry={controller ? tool : null}
-  onmessage={carry}
-  onmachine={controller && (({ member }) => (chosen = chosen === member ? null : member))}
-  picked={eyes}
+  rows={createMessageRows(gameFrame, observer)}
+  messageAction={controller ? tool : null}
+  onmessage={applyTool}
+  onmachine={controller && (({ member }) => (selectedMember = selectedMember === member ? null : member))}
+  selectedMember={observer}
 >
   {#snippet panel()}
     <div class="row">
       {#if controller}<Tools tools={TOOLS} bind:tool label="What to do with a message that you press" />{/if}
       <div class="known">
-        {#if eyes === null}
-          <p>{truthOf(shown.state, null)}{#if controller}&ensp;Press a machine to see what it knows.{/if}</p>
+        {#if observer === null}
+          <p>{describeGlobalOutcome(gameFrame.state, null)}{#if controller}&ensp;Press a machine to see what it knows.{/if}</p>
         {:else}
-          <h3>What {memberName(eyes)} knows</h3>
-          <p>{knows.join(' ')} {truthOf(shown.state, eyes)}</p>
+          <h3>What {memberName(observer)} knows</h3>
+          <p>{knowledge.join(' ')} {describeGlobalOutcome(gameFrame.state, observer)}</p>
         {/if}
       </div>
     </div>

@@ -5,67 +5,73 @@ import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { BALLOT, BOARD, LEADER } from '../engine/leader/position.ts';
+import { BALLOT, LEADER, MODEL } from '../engine/leader/position.ts';
 import type { LeaderState } from '../engine/leader/types.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
-import { valueName } from '../engine/spec/words.ts';
-import { colourOf } from './colours.ts';
-import { rowsOf } from './leader-view.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { valueName } from '../engine/spec/names.ts';
+import { getValueColour } from './colours.ts';
+import { createLeaderRows } from './leader-view.ts';
 
-/** The board as R3 knows it, and the colours that it can propose. Then the fog lifts. */
+/** R3's partial view of the board and a button per value. A proposal reveals the hidden votes. */
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as LeaderState);
-const rows = $derived(rowsOf(now));
-const over = $derived(new Set(chosenAt(now.spec).map(({ value }) => value)).size > 1);
-const proposed = $derived(now.tried.at(-1) ?? null);
+const leaderState = $derived(frame.state as LeaderState);
+const rows = $derived(createLeaderRows(leaderState));
+const hasDisagreement = $derived(
+  new Set(listChosen(leaderState.spec).map(({ value }) => value)).size > 1,
+);
+const proposed = $derived(leaderState.triedValues.at(-1) ?? null);
 const label = $derived(
-  [scenario.engine.caption(frame.state, frame.events), ...rows.map(({ says }) => says)].join(' '),
+  [
+    scenario.engine.caption(frame.state, frame.events),
+    ...rows.map(({ ariaLabel }) => ariaLabel),
+  ].join(' '),
 );
 
 /** CSS pixels: the numbers of the ballots, then a row each. */
-const HEAD = 24;
-const ROW = 44;
-const y = (member: number) => HEAD + member * ROW;
-const middle = (member: number) => y(member) + ROW / 2 - 2;
-const across = (ballot: number, share = 0) => `${(100 * (ballot + 0.98 * share)) / BOARD.ballots}%`;
-const width = `${98 / BOARD.ballots}%`;
+const HEADER_HEIGHT = 24;
+const ROW_HEIGHT = 44;
+const y = (member: number) => HEADER_HEIGHT + member * ROW_HEIGHT;
+const middle = (member: number) => y(member) + ROW_HEIGHT / 2 - 2;
+const columnX = (ballot: number, share = 0) =>
+  `${(100 * (ballot + 0.98 * share)) / MODEL.ballots}%`;
+const width = `${98 / MODEL.ballots}%`;
 </script>
 
-<Stage {label} height={HEAD + ROW * rows.length} hasLaneNames>
+<Stage {label} height={HEADER_HEIGHT + ROW_HEIGHT * rows.length} hasLaneNames>
   {#snippet picture()}
-    <rect class="focus" x={across(BALLOT)} {width} y="1" height={HEAD + ROW * rows.length - 3} rx="5" />
-    {#each { length: BOARD.ballots }, ballot}
-      <text class="strong mono" x={across(ballot, 0.5)} y="17" text-anchor="middle">{ballot}</text>
+    <rect class="focus" x={columnX(BALLOT)} {width} y="1" height={HEADER_HEIGHT + ROW_HEIGHT * rows.length - 3} rx="5" />
+    {#each { length: MODEL.ballots }, ballot}
+      <text class="strong mono" x={columnX(ballot, 0.5)} y="17" text-anchor="middle">{ballot}</text>
     {/each}
-    {#each rows as { member, name, note, silent, cells } (member)}
+    {#each rows as { member, name, note, isSilent, cells } (member)}
       <text class="name" x="-48" y={middle(member) - 1} text-anchor="end">{name}</text>
-      <text class="small" x="-48" y={middle(member) + 14} text-anchor="end">{note}{#if note !== 'you' && !silent}<tspan class="wide">&nbsp;answer</tspan>{/if}</text>
-      <svg x="-24" y={middle(member)} overflow="visible"><Machine isHeadOnly width={33} isSilent={silent} gaze={[0.8, 0]} /></svg>
-      {#each cells as { ballot, fog, shut, won } (ballot)}
-        <rect class="cell" class:fog class:shut class:won class:lost={won && over} data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={across(ballot)} {width} y={y(member)} height={ROW - 4} rx="3" />
-        {#if fog}<text class="soft" x={across(ballot, 0.5)} y={middle(member) + 6} text-anchor="middle">?</text>{/if}
+      <text class="small" x="-48" y={middle(member) + 14} text-anchor="end">{note}{#if note !== 'you' && !isSilent}<tspan class="wide">&nbsp;answer</tspan>{/if}</text>
+      <svg x="-24" y={middle(member)} overflow="visible"><Machine isHeadOnly width={33} {isSilent} gaze={[0.8, 0]} /></svg>
+      {#each cells as { ballot, isUnknown, isClosed, isInChosenQuorum } (ballot)}
+        <rect class="cell" class:fog={isUnknown} class:shut={isClosed} class:won={isInChosenQuorum} class:lost={isInChosenQuorum && hasDisagreement} data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={columnX(ballot)} {width} y={y(member)} height={ROW_HEIGHT - 4} rx="3" />
+        {#if isUnknown}<text class="soft" x={columnX(ballot, 0.5)} y={middle(member) + 6} text-anchor="middle">?</text>{/if}
       {/each}
     {/each}
-    {#each rows as { member, wall, cells } (member)}
-      {#if wall !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={across(wall)} width="7" y={y(member) - 2} height={ROW} transform="translate(-6)" />
+    {#each rows as { member, promisedBallot, cells } (member)}
+      {#if promisedBallot !== null}
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={columnX(promisedBallot)} width="7" y={y(member) - 2} height={ROW_HEIGHT} transform="translate(-6)" />
       {/if}
       {#each cells as { ballot, vote } (ballot)}
         {#if vote !== null}
-          <SharedElement name="vote {ballot} {member}" from="proposal" x={across(ballot, 0.5)} y={middle(member)}><Value colour={colourOf(vote)} size={28} /></SharedElement>
+          <SharedElement name="vote {ballot} {member}" from="proposal" x={columnX(ballot, 0.5)} y={middle(member)}><Value colour={getValueColour(vote)} size={28} /></SharedElement>
         {:else if ballot === BALLOT && member === LEADER}
-          <SharedElement name="proposal" x={across(ballot, 0.5)} y={middle(member) + 5}><Value colour={colourOf(proposed ?? 1)} size={24} state="open" text={proposed === null ? '?' : undefined} /></SharedElement>
-          <svg x={across(ballot, 0.5)} y={middle(member) - 7} overflow="visible"><Hat width={24} /></svg>
+          <SharedElement name="proposal" x={columnX(ballot, 0.5)} y={middle(member) + 5}><Value colour={getValueColour(proposed ?? 1)} size={24} state="open" text={proposed === null ? '?' : undefined} /></SharedElement>
+          <svg x={columnX(ballot, 0.5)} y={middle(member) - 7} overflow="visible"><Hat width={24} /></svg>
         {/if}
       {/each}
     {/each}
   {/snippet}
 </Stage>
 <div class="choices" role="group" aria-label="The colour that you propose">
-  {#each { length: BOARD.values }, value}
-    {@const tried = now.tried.includes(value)}
-    <button type="button" data-name="choose-{value}" aria-disabled={!controller || tried} class:tried onclick={() => controller?.act({ type: 'choose', value })}>
-      <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={colourOf(value)} size={30} state={tried && value !== proposed ? 'trail' : 'held'} /></svg>
+  {#each { length: MODEL.values }, value}
+    {@const refusedAction = leaderState.triedValues.includes(value)}
+    <button type="button" data-name="choose-{value}" aria-disabled={!controller || refusedAction} class:tried={refusedAction} onclick={() => controller?.act({ type: 'choose', value })}>
+      <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={getValueColour(value)} size={30} state={refusedAction && value !== proposed ? 'trail' : 'held'} /></svg>
       {valueName(value)}
     </button>
   {/each}

@@ -1,13 +1,13 @@
 <script lang="ts">
 import type { StageProps } from '../../../player/stage.ts';
 import LogFormalPage from './LogFormalPage.svelte';
-import { logFormal } from './log-formal.ts';
+import { createLogFormalPage } from './log-formal.ts';
 import type { LogFrame } from './log-view.ts';
 
 const { frame, frames, controller }: StageProps = $props();
 const before = $derived((frames as readonly LogFrame[])[frame.index - 1] ?? null);
 const page = $derived(
-  logFormal(before, frame as LogFrame, controller?.refusedAction?.action ?? null),
+  createLogFormalPage(before, frame as LogFrame, controller?.refusedAction?.action ?? null),
 );
 </script>
 

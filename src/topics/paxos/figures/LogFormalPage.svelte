@@ -24,7 +24,7 @@ const { page }: { page: FormalPage } = $props();
   <div class="scroll" tabindex="0" role="group" aria-label="Variables">
     <table>
       <thead>
-        <tr><th scope="col">a</th>{#each page.heads as head (head)}<th scope="col">{head}</th>{/each}</tr>
+        <tr><th scope="col">a</th>{#each page.memberNames as head (head)}<th scope="col">{head}</th>{/each}</tr>
       </thead>
       <tbody>
         {#each page.rows as row (row.name)}
@@ -36,8 +36,8 @@ const { page }: { page: FormalPage } = $props();
       </tbody>
     </table>
   </div>
-  {#each page.more as line (line)}<p><code>{line}</code></p>{/each}
-  <p class="key">{page.key}</p>
+  {#each page.globalVariables as line (line)}<p><code>{line}</code></p>{/each}
+  <p class="key">{page.legend}</p>
 </div>
 
 <style>

@@ -6,60 +6,60 @@ import Packet from '../../../drawing/Packet.svelte';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import Value from '../../../drawing/Value.svelte';
-import { colourOf } from './colours.ts';
+import { getValueColour } from './colours.ts';
 import type { MessageView, TableRow } from './table-view.ts';
 
-/** Messages wait in the lane of the machine that will read them; beside it is its row of the board. */
+/** Table with one row per machine: its inbox, the machine, and its row of the board. */
 interface Props {
   label: string;
   rows: readonly TableRow[];
-  /** Two values have won. */
-  lost?: boolean;
-  /** The machine that the others look at; below 0 for none. */
-  seen?: number;
-  /** What a press on a message does, in a word; `null` where none is to be pressed. */
-  carry: string | null;
+  /** Whether two values are chosen. */
+  hasDisagreement?: boolean;
+  /** Machine towards which the drawn eyes turn; negative for none. */
+  gazeTarget?: number;
+  /** Verb for a press on a message; `null` disables the messages. */
+  messageAction: string | null;
   onmessage: (message: MessageView) => void;
-  /** A press on a machine; `machines` says that one is asked for. */
-  onmachine?: ((row: TableRow) => void) | undefined;
-  machines?: boolean;
-  picked?: number | null;
-  /** Stands where messages and machines stood. */
-  instead?: Snippet | undefined;
+  /** Called on a press on a machine. */
+  onmachine?: ((rowHeight: TableRow) => void) | undefined;
+  highlightsMachines?: boolean;
+  selectedMember?: number | null;
+  /** Replacement for the buttons of messages and machines. */
+  overlay?: Snippet | undefined;
   panel?: Snippet;
 }
 const {
   label,
   rows,
-  lost = false,
-  seen = -1,
-  carry,
+  hasDisagreement = false,
+  gazeTarget = -1,
+  messageAction,
   onmessage,
   onmachine,
-  machines = false,
-  picked = null,
-  instead,
+  highlightsMachines = false,
+  selectedMember = null,
+  overlay,
   panel,
 }: Props = $props();
 
 /** CSS pixels: the numbers of the ballots, then a row each. */
-const HEAD = 24;
-const row = $derived(Math.min(78, Math.floor(315 / rows.length)));
-const small = $derived(row < 78);
-const y = (member: number) => HEAD + member * row;
-const middle = (member: number) => y(member) + row / 2 - 2;
+const HEADER_HEIGHT = 24;
+const rowHeight = $derived(Math.min(78, Math.floor(315 / rows.length)));
+const small = $derived(rowHeight < 78);
+const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
+const middle = (member: number) => y(member) + rowHeight / 2 - 2;
 /** Shares of the width, in percent: lanes end here, then come the machines, then the board. */
-const LANE = 31;
-const MACHINE = 38;
-const BOARD = 45;
+const LANE_END_PERCENT = 31;
+const MACHINE_X_PERCENT = 38;
+const BOARD_X_PERCENT = 45;
 const ballots = $derived(rows[0]?.cells.length ?? 0);
-const across = (ballot: number, share = 0) =>
-  `${BOARD + ((100 - BOARD) * (ballot + 0.97 * share)) / ballots}%`;
-const width = $derived(`${((100 - BOARD) * 0.97) / ballots}%`);
-const piece = $derived(small ? 30 : 38);
-const size = $derived(small ? { width: 50, height: 25 } : { width: 92, height: 30 });
+const columnX = (ballot: number, share = 0) =>
+  `${BOARD_X_PERCENT + ((100 - BOARD_X_PERCENT) * (ballot + 0.97 * share)) / ballots}%`;
+const width = $derived(`${((100 - BOARD_X_PERCENT) * 0.97) / ballots}%`);
+const pieceSize = $derived(small ? 30 : 38);
+const packetSize = $derived(small ? { width: 50, height: 25 } : { width: 92, height: 30 });
 
-/** What is pressed may be gone afterwards, and the keyboard's place must not go with it. */
+/** Runs the action, and restores keyboard focus if it removed the pressed button. */
 async function press(event: Event, act: () => void) {
   const button = event.currentTarget as HTMLElement;
   const sheet = button.closest('.table')?.parentElement;
@@ -72,39 +72,39 @@ async function press(event: Event, act: () => void) {
 }
 </script>
 
-<Stage {label} height={HEAD + row * rows.length} overlay={instead ?? table} {panel}>
+<Stage {label} height={HEADER_HEIGHT + rowHeight * rows.length} overlay={overlay ?? table} {panel}>
   {#snippet picture()}
     {#each { length: ballots }, ballot}
-      <text class="strong mono" x={across(ballot, 0.5)} y="16" text-anchor="middle">{ballot}</text>
+      <text class="strong mono" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">{ballot}</text>
     {/each}
-    {#each rows as { member, name, silent, leads, cells } (member)}
-      <rect class="well" x="0" y={y(member)} width="{LANE}%" height={row - 6} rx="4" />
-      <svg x="{MACHINE}%" y={middle(member) - 6} overflow="visible">
-        <Machine isHeadOnly width={small ? 34 : 42} isSilent={silent} isLeader={leads} gaze={[0.6, seen < 0 ? 0 : Math.sign(seen - member)]} />
-        <text class="small name" class:picked={picked === member} y={small ? 31 : 37} text-anchor="middle">{name}</text>
+    {#each rows as { member, name, isSilent, isLeader, cells } (member)}
+      <rect class="well" x="0" y={y(member)} width="{LANE_END_PERCENT}%" height={rowHeight - 6} rx="4" />
+      <svg x="{MACHINE_X_PERCENT}%" y={middle(member) - 6} overflow="visible">
+        <Machine isHeadOnly width={small ? 34 : 42} {isSilent} {isLeader} gaze={[0.6, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]} />
+        <text class="small name" class:picked={selectedMember === member} y={small ? 31 : 37} text-anchor="middle">{name}</text>
       </svg>
-      {#each cells as { ballot, shut, won, fog } (ballot)}
-        <rect class="cell" class:shut class:won class:lost={won && lost} class:fog data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={across(ballot)} {width} y={y(member)} height={row - 6} rx="3" />
-        {#if fog}<text class="soft" x={across(ballot, 0.5)} y={middle(member) + 5} text-anchor="middle">?</text>{/if}
+      {#each cells as { ballot, isClosed, isInChosenQuorum, isUnknown } (ballot)}
+        <rect class="cell" class:shut={isClosed} class:won={isInChosenQuorum} class:lost={isInChosenQuorum && hasDisagreement} class:fog={isUnknown} data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={columnX(ballot)} {width} y={y(member)} height={rowHeight - 6} rx="3" />
+        {#if isUnknown}<text class="soft" x={columnX(ballot, 0.5)} y={middle(member) + 5} text-anchor="middle">?</text>{/if}
       {/each}
     {/each}
-    {#each rows as { member, wall, cells } (member)}
-      {#if wall !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={across(wall)} width="7" y={y(member) - 2} height={row - 2} transform="translate(-6)" />
+    {#each rows as { member, promisedBallot, cells } (member)}
+      {#if promisedBallot !== null}
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={columnX(promisedBallot)} width="7" y={y(member) - 2} height={rowHeight - 2} transform="translate(-6)" />
       {/if}
       {#each cells as { ballot, vote, hat } (ballot)}
         {#if vote !== null}
-          <SharedElement name="voted {ballot} {member}" from="vote {ballot} {member}" x={across(ballot, 0.5)} y={middle(member) + (hat ? 7 : 0)}>
-            <Value colour={colourOf(vote)} size={piece} />
+          <SharedElement name="voted {ballot} {member}" from="vote {ballot} {member}" x={columnX(ballot, 0.5)} y={middle(member) + (hat ? 7 : 0)}>
+            <Value colour={getValueColour(vote)} size={pieceSize} />
           </SharedElement>
         {/if}
         {#if hat}
           {#if vote === null}
-            <svg x={across(ballot, 0.5)} y={middle(member) + 7} overflow="visible">
-              <Value colour={colourOf(hat.value ?? 1)} size={piece - 2} state="open" text={hat.value === null ? '?' : undefined} />
+            <svg x={columnX(ballot, 0.5)} y={middle(member) + 7} overflow="visible">
+              <Value colour={getValueColour(hat.value ?? 1)} size={pieceSize - 2} state="open" text={hat.value === null ? '?' : undefined} />
             </svg>
           {/if}
-          <SharedElement name="hat {ballot}" x={across(ballot, 0.5)} y={middle(member) - piece * 0.26} isDelayed><Hat width={piece * 0.9} /></SharedElement>
+          <SharedElement name="hat {ballot}" x={columnX(ballot, 0.5)} y={middle(member) - pieceSize * 0.26} isDelayed><Hat width={pieceSize * 0.9} /></SharedElement>
         {/if}
       {/each}
     {/each}
@@ -114,18 +114,18 @@ async function press(event: Event, act: () => void) {
 {#snippet table()}
   <div class="table" class:small role="group" aria-label="Messages and machines">
     {#each rows as one (one.member)}
-      {@const { member, says, mail } = one}
-      {@const height = small || mail.length < 3 ? size.height : 26}
-      <ul style="width: {LANE}%; top: {y(member)}px; height: {row - 6}px">
-        {#each mail as message (message.name)}
+      {@const { member, ariaLabel, inbox } = one}
+      {@const height = small || inbox.length < 3 ? packetSize.height : 26}
+      <ul style="width: {LANE_END_PERCENT}%; top: {y(member)}px; height: {rowHeight - 6}px">
+        {#each inbox as message (message.name)}
           <li data-shared-id={message.name} data-from={message.from} data-to={message.to}>
-            <button type="button" class="message told" class:held={message.held} data-name={message.name.replaceAll(' ', '-')} disabled={carry === null} onclick={(event) => press(event, () => onmessage(message))}>
-              <svg viewBox="{-size.width / 2 - 1} {-height / 2 - 0.5} {size.width + 2} {height + 1}" aria-hidden="true">
-                {#if message.value === null}<Packet text={message.text} width={size.width} {height} />{:else}
-                  <Packet text={message.text} width={size.width} {height}><Value colour={colourOf(message.value)} size={height * 0.62} /></Packet>
+            <button type="button" class="message told" class:held={message.isHeld} data-name={message.name.replaceAll(' ', '-')} disabled={messageAction === null} onclick={(event) => press(event, () => onmessage(message))}>
+              <svg viewBox="{-packetSize.width / 2 - 1} {-height / 2 - 0.5} {packetSize.width + 2} {height + 1}" aria-hidden="true">
+                {#if message.value === null}<Packet text={message.text} width={packetSize.width} {height} />{:else}
+                  <Packet text={message.text} width={packetSize.width} {height}><Value colour={getValueColour(message.value)} size={height * 0.62} /></Packet>
                 {/if}
               </svg>
-              <span class="visually-hidden">{message.says}{carry ? `: ${carry}` : ''}</span>
+              <span class="visually-hidden">{message.ariaLabel}{messageAction ? `: ${messageAction}` : ''}</span>
               {#if message.copies > 1}<span class="copies" aria-hidden="true">×{message.copies}</span>{/if}
             </button>
           </li>
@@ -135,11 +135,11 @@ async function press(event: Event, act: () => void) {
         <button
           type="button"
           class="machine"
-          class:offered={machines}
+          class:offered={highlightsMachines}
           data-name="machine-{member}"
-          aria-label={says}
-          aria-pressed={picked === null ? undefined : picked === member}
-          style="left: calc({MACHINE}% - 24px); top: {y(member)}px; height: {row - 6}px"
+          aria-label={ariaLabel}
+          aria-pressed={selectedMember === null ? undefined : selectedMember === member}
+          style="left: calc({MACHINE_X_PERCENT}% - 24px); top: {y(member)}px; height: {rowHeight - 6}px"
           onclick={(event) => press(event, () => onmachine(one))}
         ></button>
       {/if}

@@ -6,52 +6,57 @@ import Stage from '../../../drawing/Stage.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { valueName } from '../engine/game/names.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
-import { boardView, type CellView, type GameFrame } from './board-view.ts';
-import { type CellMove, cellMoves } from './cell-moves.ts';
-import { colourOf } from './colours.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import { type CellView, createBoardView, type GameFrame } from './board-view.ts';
+import { type CellMove, listCellMoves } from './cell-moves.ts';
+import { getValueColour } from './colours.ts';
 
 /**
- * The board as a game for somebody who has never seen it: whatever may be done is a button that
- * says so, and nothing shows the way.
+ * Board of the one-rule challenges, for newcomers: each legal move is a labelled button, and there
+ * are no hints.
  */
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived((frame as GameFrame).state);
-const view = $derived(boardView(frame as GameFrame, undefined));
-const forgets = $derived(now.config.board.broken === 'amnesia');
-const chosen = $derived(chosenAt(now.spec));
-const over = $derived(new Set(chosen.map(({ value }) => value)).size > 1);
+const gameState = $derived((frame as GameFrame).state);
+const view = $derived(createBoardView(frame as GameFrame, undefined));
+const hasAmnesia = $derived(gameState.config.board.broken === 'amnesia');
+const chosen = $derived(listChosen(gameState.spec));
+const hasDisagreement = $derived(new Set(chosen.map(({ value }) => value)).size > 1);
 
 /** CSS pixels: the ballots and their leaders, then a row each, in which two buttons fit one over the other. */
-const HEAD = 40;
-const ROW = 80;
-const y = (member: number) => HEAD + member * ROW;
-const middle = (member: number) => y(member) + ROW / 2 - 2;
+const HEADER_HEIGHT = 40;
+const ROW_HEIGHT = 80;
+const y = (member: number) => HEADER_HEIGHT + member * ROW_HEIGHT;
+const middle = (member: number) => y(member) + ROW_HEIGHT / 2 - 2;
 const columns = $derived(view.columns.length);
-const across = (ballot: number, share = 0) => `${(100 * (ballot + 0.98 * share)) / columns}%`;
+const columnX = (ballot: number, share = 0) => `${(100 * (ballot + 0.98 * share)) / columns}%`;
 const width = $derived(`${98 / columns}%`);
-/** The row in which something has just happened: all eyes are on it. */
-const seen = $derived(view.rows.findIndex(({ cells }) => cells.some(({ fresh }) => fresh)));
+/** Row of the latest event, towards which the drawn eyes turn. */
+const gazeTarget = $derived(
+  view.rows.findIndex(({ cells }) => cells.some(({ isChanged }) => isChanged)),
+);
 
-const movesIn = ({ member, ballot }: CellView) => (over ? [] : cellMoves(now, member, ballot));
-const wins = ({ member, ballot }: CellView) =>
-  chosen.some((c) => c.ballot === ballot && membersOf(c.quorum).includes(member));
-/** In the middle of their cell, or on its left where there is something to be done beside them. */
-function placeOf(cell: CellView, vote: number): string {
-  const share = movesIn(cell).length > 0 ? 0.2 : (vote + 0.5) / cell.votes.length;
-  return across(cell.ballot, share);
+const listMoves = ({ member, ballot }: CellView) =>
+  hasDisagreement ? [] : listCellMoves(gameState, member, ballot);
+const isInChosenQuorum = ({ member, ballot }: CellView) =>
+  chosen.some((c) => c.ballot === ballot && listMembers(c.quorum).includes(member));
+/** Centres votes in their cell, or moves them left if the cell has buttons. */
+function getVoteX(cell: CellView, vote: number): string {
+  const share = listMoves(cell).length > 0 ? 0.2 : (vote + 0.5) / cell.votes.length;
+  return columnX(cell.ballot, share);
 }
 
-const says = (name: string, ballot: number, { verb, value }: CellMove) =>
+const describeMove = (name: string, ballot: number, { verb, value }: CellMove) =>
   `${name}, ballot ${ballot}: ${verb}${value === null ? '' : ` ${valueName(value)}`}`;
 
-/** What a cell that offers nothing is asked for all the same; the answer says why not. */
-function wishIn({ press, ballot }: CellView) {
-  return press?.type === 'choose' ? { type: 'propose', ballot, value: 0 } : press;
+/**
+ * Returns the action to attempt in a cell without legal moves, so that its refusal is displayed.
+ */
+function getRefusedAction({ intent, ballot }: CellView) {
+  return intent?.type === 'choose' ? { type: 'propose', ballot, value: 0 } : intent;
 }
 
-/** A move takes away the button that made it, and the keyboard's place must not go with it. */
+/** Runs the action, and restores keyboard focus if it removed the pressed button. */
 async function act(event: Event, action: unknown) {
   const button = event.currentTarget as HTMLElement;
   const cell = button.closest('li');
@@ -61,40 +66,40 @@ async function act(event: Event, action: unknown) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEAD + ROW * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + ROW_HEIGHT * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each view.columns as { ballot, leader } (ballot)}
-      <text class="label ballot" x={across(ballot, 0.5)} y="16" text-anchor="middle">ballot {ballot}</text>
-      <text class="small" x={across(ballot, 0.5)} y="33" text-anchor="middle">{leader} leads</text>
+      <text class="label ballot" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">ballot {ballot}</text>
+      <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">{leader} leads</text>
     {/each}
-    {#each view.rows as { member, name, away, cells } (member)}
-      {@const place = middle(member) - (forgets ? 16 : 0)}
+    {#each view.rows as { member, name, isCrashed, cells } (member)}
+      {@const place = middle(member) - (hasAmnesia ? 16 : 0)}
       <text class="name" x="-58" y={place + 6} text-anchor="end">{name}</text>
-      <svg x="-30" y={place} overflow="visible"><Machine isHeadOnly width={forgets ? 38 : 42} isSilent={away} gaze={[0.8, seen < 0 ? 0 : Math.sign(seen - member)]} /></svg>
+      <svg x="-30" y={place} overflow="visible"><Machine isHeadOnly width={hasAmnesia ? 38 : 42} isSilent={isCrashed} gaze={[0.8, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]} /></svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
-          class:shut={cell.shut}
-          class:fresh={cell.fresh}
-          class:saved={wins(cell)}
-          class:lost={over && wins(cell)}
+          class:shut={cell.isClosed}
+          class:fresh={cell.isChanged}
+          class:saved={isInChosenQuorum(cell)}
+          class:lost={hasDisagreement && isInChosenQuorum(cell)}
           data-shared-id="cell {member} {cell.ballot}"
           data-motion-phase="2"
-          x={across(cell.ballot)}
+          x={columnX(cell.ballot)}
           {width}
           y={y(member)}
-          height={ROW - 4}
+          height={ROW_HEIGHT - 4}
           rx="3"
         />
       {/each}
     {/each}
-    {#each view.rows as { member, wall, cells } (member)}
-      {#if wall !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={across(wall)} width="7" y={y(member) - 2} height={ROW} transform="translate(-6)" />
+    {#each view.rows as { member, promisedBallot, cells } (member)}
+      {#if promisedBallot !== null}
+        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={columnX(promisedBallot)} width="7" y={y(member) - 2} height={ROW_HEIGHT} transform="translate(-6)" />
       {/if}
       {#each cells as cell (cell.ballot)}
         {#each cell.votes as value, i (value)}
-          <SharedElement name="vote {cell.ballot} {member} {value}" x={placeOf(cell, i)} y={middle(member)}><Value colour={colourOf(value)} size={cell.votes.length > 1 ? 32 : 36} /></SharedElement>
+          <SharedElement name="vote {cell.ballot} {member} {value}" x={getVoteX(cell, i)} y={middle(member)}><Value colour={getValueColour(value)} size={cell.votes.length > 1 ? 32 : 36} /></SharedElement>
         {/each}
       {/each}
     {/each}
@@ -104,26 +109,26 @@ async function act(event: Event, action: unknown) {
 {#snippet presses()}
   <ul class="moves">
     {#each view.rows as { member, name, cells } (member)}
-      {#if forgets && !over}
-        <li style="right: 100%; width: var(--names); top: {y(member)}px; height: {ROW - 4}px" class="restart">
+      {#if hasAmnesia && !hasDisagreement}
+        <li style="right: 100%; width: var(--names); top: {y(member)}px; height: {ROW_HEIGHT - 4}px" class="restart">
           <button type="button" class="move" data-name="restart-{member}" aria-label="{name}: restart, and forget" onclick={(event) => act(event, { type: 'crash', member })}>restart</button>
         </li>
       {/if}
       {#each cells as cell (cell.ballot)}
-        <li style="left: {across(cell.ballot)}; width: {width}; top: {y(member)}px; height: {ROW - 4}px" class:holds={cell.votes.length > 0}>
-          {#each movesIn(cell) as move (`${move.verb} ${move.value}`)}
+        <li style="left: {columnX(cell.ballot)}; width: {width}; top: {y(member)}px; height: {ROW_HEIGHT - 4}px" class:holds={cell.votes.length > 0}>
+          {#each listMoves(cell) as move (`${move.verb} ${move.value}`)}
             <button
               type="button"
               class="move"
               data-name="{move.verb}-{member}-{cell.ballot}{move.value === null ? '' : `-${valueName(move.value)}`}"
-              aria-label={says(name, cell.ballot, move)}
+              aria-label={describeMove(name, cell.ballot, move)}
               onclick={(event) => act(event, move.action)}
             >
               {move.verb}
-              {#if move.value !== null}<svg width="24" height="26" viewBox="-12 -12 24 26" aria-hidden="true"><Value colour={colourOf(move.value)} size={20} /></svg>{/if}
+              {#if move.value !== null}<svg width="24" height="26" viewBox="-12 -12 24 26" aria-hidden="true"><Value colour={getValueColour(move.value)} size={20} /></svg>{/if}
             </button>
           {:else}
-            <button type="button" class="idle" data-name="cell-{member}-{cell.ballot}" aria-label={cell.says} onclick={(event) => act(event, wishIn(cell))}></button>
+            <button type="button" class="idle" data-name="cell-{member}-{cell.ballot}" aria-label={cell.ariaLabel} onclick={(event) => act(event, getRefusedAction(cell))}></button>
           {/each}
         </li>
       {/each}

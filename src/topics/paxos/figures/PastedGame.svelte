@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { FigureControlsProps } from '../../../player/stage.ts';
-import { anyBoard } from '../small-scenarios.ts';
+import { checkerScenario } from '../small-scenarios.ts';
 
 /** A game that the reader brings as text, such as one from a bug report. */
 const { open }: FigureControlsProps = $props();
@@ -8,19 +8,19 @@ const id = $props.id();
 const EXAMPLE =
   'board 3 members, 2 colours, 3 ballots\nask 0\npromise 0: R0 R1\npropose 0 green\nvote 0: R0 R1';
 let text = $state('');
-let said = $state('');
+let statusText = $state('');
 
 async function play() {
   try {
-    // Loaded when asked for: few readers bring a game of their own.
+    // Loaded on demand, since few readers paste a game.
     const { playText } = await import('../text-game.ts');
     const { moves, refused, deviations } = playText(text);
-    await open(anyBoard, deviations, deviations.length);
-    said = refused
+    await open(checkerScenario, deviations, deviations.length);
+    statusText = refused
       ? `Line ${refused.line}: ${refused.title}. The rule: ${refused.rule} ${refused.reasons.join(' ')} The figure shows the game up to there.`
       : `The figure shows the end of the game, after ${moves.length} ${moves.length === 1 ? 'move' : 'moves'}. Step back to see how it came about.`;
   } catch (error) {
-    said = (error as Error).message;
+    statusText = (error as Error).message;
   }
 }
 </script>
@@ -29,7 +29,7 @@ async function play() {
   <label for={id}>A game of your own, a move a line</label>
   <textarea {id} bind:value={text} rows="5" placeholder={EXAMPLE} spellcheck="false"></textarea>
   <button type="button" class="button" disabled={text.trim() === ''} onclick={play}>Play it</button>
-  <p role="status">{said}</p>
+  <p role="status">{statusText}</p>
 </div>
 
 <style>

@@ -6,66 +6,72 @@ import Stage from '../../../drawing/Stage.svelte';
 import Value from '../../../drawing/Value.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
-import { openValues, type PollState, tallyOf, winnerOf } from '../engine/poll/poll.ts';
-import { majorityOf } from '../engine/spec/board.ts';
+import {
+  countVotes,
+  getMajorityValue,
+  listViableValues,
+  type PollState,
+} from '../engine/majority-vote/poll.ts';
+import { getMajoritySize } from '../engine/spec/model-config.ts';
 import { NONE } from '../engine/spec/types.ts';
-import { colourOf } from './colours.ts';
+import { getValueColour } from './colours.ts';
 
-/** Each machine puts one vote into its cell; below, each value has the places that it must fill. */
+/** One row per member with its vote, and below a tally per value. */
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as PollState);
-const needed = $derived(majorityOf(now.members));
-const open = $derived(openValues(now));
-const won = $derived(winnerOf(now));
+const pollState = $derived(frame.state as PollState);
+const majority = $derived(getMajoritySize(pollState.members));
+const viableValues = $derived(listViableValues(pollState));
+const winner = $derived(getMajorityValue(pollState));
 
 /** CSS pixels: a row for each machine, then the count. */
-const ROW = 48;
-const PIECE = 30;
-const middle = (member: number) => member * ROW + ROW / 2 - 2;
-const count = $derived(now.members * ROW + 10);
-/** Shares of the width, in percent: the cell, and then what may be put into it. */
-const CELL = 26;
-const choice = (value: number) => 34 + value * 20;
-const place = (value: number, i: number) => `${(100 / now.values) * (value + 0.2 + 0.26 * i)}%`;
+const ROW_HEIGHT = 48;
+const PIECE_SIZE = 30;
+const middle = (member: number) => member * ROW_HEIGHT + ROW_HEIGHT / 2 - 2;
+const tallyY = $derived(pollState.members * ROW_HEIGHT + 10);
+/** Width of the vote cell; the buttons for the values follow it. */
+const CELL_WIDTH_PERCENT = 26;
+const choiceX = (value: number) => 34 + value * 20;
+const tallyX = (value: number, i: number) =>
+  `${(100 / pollState.values) * (value + 0.2 + 0.26 * i)}%`;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={count + 58} hasLaneNames overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={tallyY + 58} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
-    {#each range(now.members) as member (member)}
-      {@const vote = now.votes[member]!}
+    {#each range(pollState.members) as member (member)}
+      {@const vote = pollState.votes[member]!}
       <text class="lane" x="-54" y={middle(member) + 5} text-anchor="end">{memberName(member)}</text>
       <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={34} gaze={[0.8, 0]} /></svg>
-      <rect class="cell" width="{CELL}%" y={member * ROW} height={ROW - 4} rx="3" />
-      {#each range(now.values) as value (value)}
+      <rect class="cell" width="{CELL_WIDTH_PERCENT}%" y={member * ROW_HEIGHT} height={ROW_HEIGHT - 4} rx="3" />
+      {#each range(pollState.values) as value (value)}
         {#if vote !== value}
-          <svg class:gone={vote !== NONE} x="{choice(value) + 8}%" y={middle(member)} overflow="visible"><Value colour={colourOf(value)} size={PIECE * 0.8} state="open" /></svg>
+          <svg class:gone={vote !== NONE} x="{choiceX(value) + 8}%" y={middle(member)} overflow="visible"><Value colour={getValueColour(value)} size={PIECE_SIZE * 0.8} state="open" /></svg>
         {/if}
       {/each}
       {#if vote !== NONE}
-        <SharedElement name="vote {member}" from="choice {member} {vote}" x="{CELL / 2}%" y={middle(member)}><Value colour={colourOf(vote)} size={PIECE} /></SharedElement>
+        <SharedElement name="vote {member}" from="choice {member} {vote}" x="{CELL_WIDTH_PERCENT / 2}%" y={middle(member)}><Value colour={getValueColour(vote)} size={PIECE_SIZE} /></SharedElement>
       {/if}
     {/each}
-    <line class="rule" x1="-80" x2="100%" y1={count - 6} y2={count - 6} />
-    <text class="small" x="-12" y={count + 24} text-anchor="end">it takes {needed}</text>
-    {#each range(now.values) as value (value)}
-      {@const votes = Math.min(needed, tallyOf(now, value))}
-      {#each range(needed) as i (i)}
+    <line class="rule" x1="-80" x2="100%" y1={tallyY - 6} y2={tallyY - 6} />
+    <text class="small" x="-12" y={tallyY + 24} text-anchor="end">it takes {majority}</text>
+    {#each range(pollState.values) as value (value)}
+      {@const votes = Math.min(majority, countVotes(pollState, value))}
+      {#each range(majority) as i (i)}
         {#if i < votes}
-          <SharedElement name="count {value} {i}" x={place(value, i)} y={count + 18} isDelayed><Value colour={colourOf(value)} size={22} /></SharedElement>
+          <SharedElement name="count {value} {i}" x={tallyX(value, i)} y={tallyY + 18} isDelayed><Value colour={getValueColour(value)} size={22} /></SharedElement>
         {:else}
-          <circle class="spot" cx={place(value, i)} cy={count + 18} r="5" />
+          <circle class="spot" cx={tallyX(value, i)} cy={tallyY + 18} r="5" />
         {/if}
       {/each}
-      <text class="small" class:won={won === value} x={place(value, (needed - 1) / 2)} y={count + 48} text-anchor="middle">{won === value ? 'has won' : open.includes(value) ? 'can win' : 'cannot win'}</text>
+      <text class="small" class:won={winner === value} x={tallyX(value, (majority - 1) / 2)} y={tallyY + 48} text-anchor="middle">{winner === value ? 'has won' : viableValues.includes(value) ? 'can win' : 'cannot win'}</text>
     {/each}
   {/snippet}
 </Stage>
 
 {#snippet presses()}
   <div>
-    {#each range(now.members) as member (member)}
-      {#each range(now.values) as value (value)}
-        <button type="button" data-shared-id="choice {member} {value}" data-name="cast-{member}-{value}" aria-label="{memberName(member)} votes {valueName(value)}{now.votes[member] === NONE ? '' : ', which is refused'}" style="left: {choice(value)}%; width: 16%; top: {member * ROW}px; height: {ROW - 4}px" onclick={() => controller?.act({ type: 'cast', member, value })}></button>
+    {#each range(pollState.members) as member (member)}
+      {#each range(pollState.values) as value (value)}
+        <button type="button" data-shared-id="choice {member} {value}" data-name="cast-{member}-{value}" aria-label="{memberName(member)} votes {valueName(value)}{pollState.votes[member] === NONE ? '' : ', which is refused'}" style="left: {choiceX(value)}%; width: 16%; top: {member * ROW_HEIGHT}px; height: {ROW_HEIGHT - 4}px" onclick={() => controller?.act({ type: 'cast', member, value })}></button>
       {/each}
     {/each}
   </div>

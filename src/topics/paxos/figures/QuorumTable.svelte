@@ -1,38 +1,39 @@
 <script lang="ts">
 import type { StageController } from '../../../player/stage.ts';
-import { memberName, membersNames } from '../engine/game/names.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import type { Board, Quorum } from '../engine/spec/types.ts';
-import { pairWords, quorumView, toggled } from './quorum-view.ts';
+import { formatMembers, memberName } from '../engine/game/names.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import type { ModelConfig, Quorum } from '../engine/spec/types.ts';
+import { createQuorumView, describeQuorumPair, toggleMember } from './quorum-view.ts';
 
-/** Which sets may promise, which may decide, and whom each pair has in common. */
-const { board, play }: { board: Board; play: StageController | undefined } = $props();
-const view = $derived(quorumView(board));
+/** Editable table of phase 1 and phase 2 quorums and their intersections. */
+const { board, controller }: { board: ModelConfig; controller: StageController | undefined } =
+  $props();
+const view = $derived(createQuorumView(board));
 const members = $derived(Array.from({ length: board.acceptors }, (_, m) => m));
-/** The pair that is told in words: one that shares nobody, if there is any. */
-const told = $derived.by(() => {
-  for (const [i, first] of view.promises.entries())
-    for (const [j, second] of view.votes.entries())
-      if (view.shared[i]![j] === 0) return pairWords(first, second);
-  return pairWords(view.promises[0]!, view.votes.at(-1)!);
+/** Description of one pair of quorums, a disjoint one if there is any. */
+const exampleText = $derived.by(() => {
+  for (const [i, first] of view.phase1Quorums.entries())
+    for (const [j, second] of view.phase2Quorums.entries())
+      if (view.intersections[i]![j] === 0) return describeQuorumPair(first, second);
+  return describeQuorumPair(view.phase1Quorums[0]!, view.phase2Quorums.at(-1)!);
 });
 
 function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
-  const quorums = toggled(board[kind], index, member);
-  if (quorums.length > 0) play?.act({ type: 'set-up', board: { ...board, [kind]: quorums } });
+  const quorums = toggleMember(board[kind], index, member);
+  if (quorums.length > 0) controller?.act({ type: 'set-up', board: { ...board, [kind]: quorums } });
 }
 </script>
 
 {#snippet set(quorum: Quorum, kind: 'quorums1' | 'quorums2', index: number)}
   {#each members as member (member)}
     {@const inside = ((quorum >> member) & 1) === 1}
-    <button type="button" class="told" data-name="{kind}-{index}-{member}" aria-pressed={inside} disabled={!play} aria-label="{memberName(member)}, in a set whose {kind === 'quorums1' ? 'promises are enough' : 'votes decide'}" onclick={() => change(kind, index, member)}><span>{memberName(member)}</span></button>
+    <button type="button" class="told" data-name="{kind}-{index}-{member}" aria-pressed={inside} disabled={!controller} aria-label="{memberName(member)}, in a set whose {kind === 'quorums1' ? 'promises are enough' : 'votes decide'}" onclick={() => change(kind, index, member)}><span>{memberName(member)}</span></button>
   {/each}
 {/snippet}
 
 <section>
   <h3>Who has to meet whom</h3>
-  <p class:bad={view.apart > 0}><strong>{view.apart === 0 ? `All ${view.pairs} pairs meet.` : `${view.apart} of ${view.pairs} pairs share nobody.`}</strong> {told}</p>
+  <p class:bad={view.disjointPairCount > 0}><strong>{view.disjointPairCount === 0 ? `All ${view.pairCount} pairs meet.` : `${view.disjointPairCount} of ${view.pairCount} pairs share nobody.`}</strong> {exampleText}</p>
   <details>
     <summary>Which sets are enough</summary>
     <div class="scroll">
@@ -40,22 +41,22 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
         <thead>
           <tr>
             <th scope="row">promises of … and votes of …</th>
-            {#each view.votes as quorum, j (j)}<th scope="col">{@render set(quorum, 'quorums2', j)}</th>{/each}
+            {#each view.phase2Quorums as quorum, j (j)}<th scope="col">{@render set(quorum, 'quorums2', j)}</th>{/each}
           </tr>
         </thead>
         <tbody>
-          {#each view.promises as quorum, i (i)}
+          {#each view.phase1Quorums as quorum, i (i)}
             <tr>
               <th scope="row">{@render set(quorum, 'quorums1', i)}</th>
-              {#each view.shared[i]! as both, j (j)}
-                <td class:bad={both === 0}>{both === 0 ? 'nobody' : membersOf(both).length > 2 ? membersOf(both).length : membersNames(membersOf(both))}</td>
+              {#each view.intersections[i]! as both, j (j)}
+                <td class:bad={both === 0}>{both === 0 ? 'nobody' : listMembers(both).length > 2 ? listMembers(both).length : formatMembers(listMembers(both))}</td>
               {/each}
             </tr>
           {/each}
         </tbody>
       </table>
     </div>
-    {#if view.hidden > 0}<p>{view.hidden} sets more are counted, and not in the table.</p>{/if}
+    {#if view.hiddenCount > 0}<p>{view.hiddenCount} sets more are counted, and not in the table.</p>{/if}
   </details>
 </section>
 

@@ -1,31 +1,34 @@
 <script lang="ts">
 import type { StageController } from '../../../player/stage.ts';
-import { SUSPECTS, type Suspect } from '../engine/saboteur/types.ts';
+import { CANDIDATE_RULES, type CandidateRule } from '../engine/saboteur/types.ts';
 import type { BrokenRule } from '../engine/spec/types.ts';
 
-/** Which rule was off? It is asked where messages and machines stood, which are needed no more. */
+/**
+ * Buttons for guessing the disabled rule, displayed over the messages and machines once the game
+ * ends.
+ */
 interface Props {
-  guesses: readonly Suspect[];
-  off: BrokenRule | null;
-  play: StageController | undefined;
+  guesses: readonly CandidateRule[];
+  brokenRule: BrokenRule | null;
+  controller: StageController | undefined;
   width: string;
 }
-const { guesses, off, play, width }: Props = $props();
-/** Each as what machines do while it is off. */
-const WORDS: Readonly<Record<Suspect, string>> = {
+const { guesses, brokenRule, controller, width }: Props = $props();
+/** Behaviour of the machines without each rule. */
+const RULE_LABELS: Readonly<Record<CandidateRule, string>> = {
   'ignore-votes': 'Leaders ignore old votes',
   'break-promise': 'Promises are not kept',
   'copy-any': 'Leaders copy any old vote',
   'lower-overwrites': 'A late vote hides a newer one',
 };
-const found = $derived(guesses.some((rule) => rule === off));
+const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
 </script>
 
-<fieldset disabled={!play || found} style:width>
+<fieldset disabled={!controller || isSolved} style:width>
   <legend>Which rule was off?</legend>
-  {#each SUSPECTS as rule (rule)}
+  {#each CANDIDATE_RULES as rule (rule)}
     {@const said = guesses.includes(rule)}
-    <button type="button" data-name="guess-{rule}" class:wrong={said && rule !== off} class:right={said && rule === off} disabled={said} onclick={() => play?.act({ type: 'guess', rule })}>{WORDS[rule]}</button>
+    <button type="button" data-name="guess-{rule}" class:wrong={said && rule !== brokenRule} class:right={said && rule === brokenRule} disabled={said} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
   {/each}
 </fieldset>
 

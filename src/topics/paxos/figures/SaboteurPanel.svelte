@@ -5,27 +5,27 @@ export type Tool = 'deliver' | 'copy' | 'lose' | 'silence';
 <script lang="ts">
 import Value from '../../../drawing/Value.svelte';
 import type { StageController } from '../../../player/stage.ts';
-import { colourOf } from './colours.ts';
+import { getValueColour } from './colours.ts';
 import Tools from './Tools.svelte';
 
-/** What the reader does to messages and machines, and which colours have won. */
+/** Tool selector, and the values chosen so far. */
 interface Props {
   winners: readonly number[];
-  play: StageController | undefined;
+  controller: StageController | undefined;
   tool: Tool;
 }
-let { winners, play, tool = $bindable() }: Props = $props();
+let { winners, controller, tool = $bindable() }: Props = $props();
 const TOOLS: readonly Tool[] = ['deliver', 'copy', 'lose', 'silence'];
 </script>
 
   <div class="row">
-    <Tools tools={TOOLS} bind:tool label="What to do with what you press" disabled={!play || winners.length > 1} />
+    <Tools tools={TOOLS} bind:tool label="What to do with what you press" disabled={!controller || winners.length > 1} />
     <p class="goal">
       <span class="visually-hidden">Colours that have won: {winners.length} of 2</span>
       {#each [0, 1] as place (place)}
         <svg viewBox="-20 -20 40 40" width="40" height="40" aria-hidden="true">
           <circle class:won={winners[place] !== undefined} r="18" />
-          {#if winners[place] !== undefined}<Value colour={colourOf(winners[place]!)} size={20} />{/if}
+          {#if winners[place] !== undefined}<Value colour={getValueColour(winners[place]!)} size={20} />{/if}
         </svg>
       {/each}
     </p>

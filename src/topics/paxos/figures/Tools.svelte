@@ -1,5 +1,5 @@
 <script lang="ts" generics="Tool extends string">
-/** What a press does, as buttons of which one is down. */
+/** Radio group that selects the effect of a press. */
 interface Props {
   tools: readonly Tool[];
   tool: Tool;

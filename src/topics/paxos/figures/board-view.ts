@@ -1,81 +1,89 @@
 import { range } from 'd3-array';
-import { hintFor } from '../engine/game/hint.ts';
+import { findHint } from '../engine/game/hint.ts';
 import {
-  heardBy,
-  heardFrom,
-  isAsked,
-  isAway,
-  leaderOf,
-  proposedIn,
-  votesOf,
+  getLeader,
+  getPromiseSenders,
+  isBallotStarted,
+  isCrashed,
+  listProposedValues,
+  listReceivedPromises,
+  listVotedValues,
 } from '../engine/game/messages.ts';
-import { capital, memberName, valueName } from '../engine/game/names.ts';
+import { capitalize, memberName, valueName } from '../engine/game/names.ts';
 import { rules } from '../engine/game/rules.ts';
 import type { GameAction, GameEvent, GameState } from '../engine/game/types.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
-import { choosable, safeAt } from '../engine/spec/derived.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import { findChoosingQuorums, findConflictingChoice } from '../engine/spec/safety.ts';
 import { NONE } from '../engine/spec/types.ts';
 
-/** What a press on a cell asks for: a move, or the choice of a colour. */
-export type Press = GameAction | { readonly type: 'choose'; readonly ballot: number };
+/** Effect of a press on a cell: an action, or opening the choice of a value to propose. */
+export type CellIntent = GameAction | { readonly type: 'choose'; readonly ballot: number };
 
 export interface CellView {
   readonly member: number;
   readonly ballot: number;
-  /** The votes cast here; more than one only where a rule is off. */
+  /** Values voted for; more than one only if a rule is disabled. */
   readonly votes: readonly number[];
-  /** A vote that may be cast now. */
-  readonly pending: number | null;
-  /** Left of the member's wall. */
-  readonly shut: boolean;
-  /** No vote here, and there never will be. */
-  readonly crossed: boolean;
+  /** Value that the member may vote for now, if any. */
+  readonly pendingVote: number | null;
+  /** Whether the ballot is below the member's `maxBal`. */
+  readonly isClosed: boolean;
+  /** Whether the member has not voted in this ballot and never will. */
+  readonly isCrossedOut: boolean;
+  /** Leader marker; `null` unless the member leads this ballot. */
   readonly hat: HatView | null;
-  /** `null` where nothing can be asked of it. */
-  readonly press: Press | null;
-  readonly legal: boolean;
-  /** The next useful move. */
-  readonly useful: boolean;
-  /** What this frame touched. */
-  readonly fresh: boolean;
-  /** Not known to whoever looks at it. */
-  readonly fog: boolean;
-  /** In words, for whoever cannot see it. */
-  readonly says: string;
+  /** `null` if the cell cannot be pressed. */
+  readonly intent: CellIntent | null;
+  readonly isLegal: boolean;
+  /** Whether a press makes the hinted move. */
+  readonly isHinted: boolean;
+  /** Whether an event of this frame affected the cell. */
+  readonly isChanged: boolean;
+  /** Whether the cell is hidden in a member's local view. */
+  readonly isUnknown: boolean;
+  readonly ariaLabel: string;
 }
 
+/** Hat that marks a ballot's leader, with its progress. */
 export interface HatView {
   readonly state: 'idle' | 'asked' | 'choosing' | 'proposed';
-  /** What it is filled with: the proposed value, the later one where there are two. */
+  /** Proposed value, the later one if there are two; `null` before the proposal. */
   readonly value: number | null;
 }
 
-export interface HeardView {
-  readonly words: string;
+/** Vote that a member's promise reported to the focused ballot's leader. */
+export interface PromiseView {
+  readonly text: string;
   readonly value: number | null;
-  readonly highest: boolean;
+  readonly isHighest: boolean;
 }
 
 export interface RowView {
   readonly member: number;
   readonly name: string;
+  /** Status below the name, such as “promised 3”. */
   readonly note: string;
-  readonly strong: boolean;
-  /** Promised the ballot in focus. */
-  readonly promised: boolean;
-  readonly away: boolean;
-  /** The ballot at whose left edge its wall stands; `null` for none. */
-  readonly wall: number | null;
+  readonly isEmphasized: boolean;
+  /** Whether the member has promised the focused ballot. */
+  readonly hasPromised: boolean;
+  readonly isCrashed: boolean;
+  /** `maxBal`, drawn as a wall at the left edge of that column; `null` unless above 0. */
+  readonly promisedBallot: number | null;
   readonly cells: readonly CellView[];
-  readonly heard: HeardView | null;
+  readonly promise: PromiseView | null;
 }
 
+/** Status of one value in one ballot. */
 export interface ChipView {
   readonly value: number;
+  /**
+   * `dead`: cannot be chosen. `open`: can be. `live`: can be, and is proposed. `locked`: chosen.
+   */
   readonly state: 'dead' | 'open' | 'live' | 'locked';
-  readonly safe: boolean;
-  /** Who could still make it win, or did: one bit each. */
+  /** Whether the value is safe in this ballot while some other value is not. */
+  readonly isSafe: boolean;
+  /** Bit set of the quorum that chose the value or still can; 0 if there is none. */
   readonly quorum: number;
 }
 
@@ -83,23 +91,24 @@ export interface ColumnView {
   readonly ballot: number;
   readonly leader: string;
   readonly chips: readonly ChipView[];
-  /** The most votes that one value can still come to. */
-  readonly reach: number;
-  readonly word: string;
-  readonly strong: boolean;
+  /** Highest number of votes that one value can still reach. */
+  readonly maxVotes: number;
+  readonly statusText: string;
+  readonly isEmphasized: boolean;
 }
 
 export interface BoardView {
   readonly rows: readonly RowView[];
   readonly columns: readonly ColumnView[];
-  /** The ballot in focus; `null` where nothing has happened. */
-  readonly focus: number | null;
-  readonly needed: number;
-  readonly heardTitle: string;
-  readonly heardCount: string;
-  /** Whether leaders listen at all. */
-  readonly listens: boolean;
-  readonly hint: { readonly words: string; readonly move: GameAction } | null;
+  /** Selected or most recently active ballot; `null` before any has started. */
+  readonly focusedBallot: number | null;
+  /** Size of the smallest phase 2 quorum. */
+  readonly quorumSize: number;
+  readonly promisesTitle: string;
+  readonly promisesSummary: string;
+  /** False with `skip-phase-1`. */
+  readonly hasPhase1: boolean;
+  readonly hint: { readonly text: string; readonly move: GameAction } | null;
 }
 
 export interface GameFrame {
@@ -110,259 +119,273 @@ export interface GameFrame {
 }
 
 /** The letter that stands for a value, beside its shape and colour. */
-const LETTERS = ['g', 'b', 'r'];
+const VALUE_LETTERS = ['g', 'b', 'r'];
 
-/** The ballot that a frame is about: the one its event names, else the highest asked for. */
-export function focusOf({ state, events }: GameFrame): number | null {
+/** Returns the ballot of the frame's event, or else the highest one started. */
+export function getFocusedBallot({ state, events }: GameFrame): number | null {
   const event = events.find((e) => e.ballot !== NONE);
   if (event) return event.ballot;
   const { ballots } = state.config.board;
   return (
-    range(ballots).findLast((b) => isAsked(state, b) || proposedIn(state, b).length > 0) ?? null
+    range(ballots).findLast(
+      (b) => isBallotStarted(state, b) || listProposedValues(state, b).length > 0,
+    ) ?? null
   );
 }
 
-/** The board of a frame. `selected` is the ballot that the reader picked out, if any. */
-export function boardView(frame: GameFrame, selected: number | undefined): BoardView {
+/** Creates the view of a frame. `selected` is the ballot that the reader selected, if any. */
+export function createBoardView(frame: GameFrame, selected: number | undefined): BoardView {
   const { state, events } = frame;
   const { board } = state.config;
   const inRange = selected !== undefined && selected < board.ballots;
-  const focus = inRange ? selected : focusOf(frame);
-  const open = chosenAt(state.spec).length === 0 ? hintFor(state) : null;
+  const focusedBallot = inRange ? selected : getFocusedBallot(frame);
+  const hint = listChosen(state.spec).length === 0 ? findHint(state) : null;
   const rows = range(board.acceptors).map((member) =>
-    rowOf(state, events, member, focus, open?.moves[0]),
+    createRow(state, events, member, focusedBallot, hint?.moves[0]),
   );
-  const heard = focus === null ? 0 : heardFrom(state, focus);
-  const complete = board.quorums1.some((q) => (q & heard) === q);
-  const count = membersOf(heard).length;
-  const just =
-    complete &&
-    events.some((e) => (e.kind === 'promise' || e.kind === 'hear') && e.ballot === focus);
+  const promiseSenders = focusedBallot === null ? 0 : getPromiseSenders(state, focusedBallot);
+  const hasQuorum = board.quorums1.some((q) => (q & promiseSenders) === q);
+  const count = listMembers(promiseSenders).length;
+  const isJustComplete =
+    hasQuorum &&
+    events.some((e) => (e.kind === 'promise' || e.kind === 'hear') && e.ballot === focusedBallot);
   return {
     rows,
-    columns: range(board.ballots).map((ballot) => columnOf(state, ballot)),
-    focus,
-    needed: Math.min(...board.quorums2.map((q) => membersOf(q).length)),
-    heardTitle: focus === null ? '' : `${memberName(leaderOf(state, focus))} has heard`,
-    heardCount: `${count} of ${board.acceptors}: ${complete ? `a quorum${just ? ', just complete' : ''}` : 'no quorum yet'}`,
-    listens: board.broken !== 'skip-phase-1',
-    hint: open && { words: capital(open.reason), move: open.moves[0]! },
+    columns: range(board.ballots).map((ballot) => createColumn(state, ballot)),
+    focusedBallot,
+    quorumSize: Math.min(...board.quorums2.map((q) => listMembers(q).length)),
+    promisesTitle:
+      focusedBallot === null ? '' : `${memberName(getLeader(state, focusedBallot))} has heard`,
+    promisesSummary: `${count} of ${board.acceptors}: ${hasQuorum ? `a quorum${isJustComplete ? ', just complete' : ''}` : 'no quorum yet'}`,
+    hasPhase1: board.broken !== 'skip-phase-1',
+    hint: hint && { text: capitalize(hint.reason), move: hint.moves[0]! },
   };
 }
 
-function rowOf(
+function createRow(
   state: GameState,
   events: readonly GameEvent[],
   member: number,
   focus: number | null,
-  useful: GameAction | undefined,
+  hintAction: GameAction | undefined,
 ): RowView {
-  const most = state.spec.maxBal[member]!;
-  const now = events.find(
+  const maxBal = state.spec.maxBal[member]!;
+  const ownEvent = events.find(
     (e) => e.member === member && (e.kind === 'promise' || e.kind === 'vote'),
   );
-  const promised =
+  const hasPromised =
     focus !== null &&
     state.spec.messages.some((m) => m.type === '1b' && m.ballot === focus && m.acceptor === member);
-  const away = isAway(state, member);
+  const away = isCrashed(state, member);
   return {
     member,
     name: memberName(member),
-    note: away ? 'away' : noteOf(state, member),
-    strong: now !== undefined,
-    promised,
-    away,
-    wall: most > 0 ? most : null,
+    note: away ? 'away' : describeMaxBal(state, member),
+    isEmphasized: ownEvent !== undefined,
+    hasPromised,
+    isCrashed: away,
+    promisedBallot: maxBal > 0 ? maxBal : null,
     cells: range(state.config.board.ballots).map((ballot) =>
-      cellOf(state, events, member, ballot, useful),
+      createCell(state, events, member, ballot, hintAction),
     ),
-    heard: focus === null ? null : heardOf(state, focus, member),
+    promise: focus === null ? null : createPromiseView(state, focus, member),
   };
 }
 
-function noteOf({ spec }: GameState, member: number): string {
-  const most = spec.maxBal[member]!;
-  if (most === NONE) return 'no promise';
+function describeMaxBal({ spec }: GameState, member: number): string {
+  const maxBal = spec.maxBal[member]!;
+  if (maxBal === NONE) return 'no promise';
   const promised = spec.messages.some(
-    (m) => m.type === '1b' && m.acceptor === member && m.ballot === most,
+    (m) => m.type === '1b' && m.acceptor === member && m.ballot === maxBal,
   );
-  if (!promised) return `voted in ${most}`;
-  return `promised ${most}`;
+  if (!promised) return `voted in ${maxBal}`;
+  return `promised ${maxBal}`;
 }
 
-function heardOf(state: GameState, ballot: number, member: number): HeardView {
-  const reports = heardBy(state, ballot);
+function createPromiseView(state: GameState, ballot: number, member: number): PromiseView {
+  const reports = listReceivedPromises(state, ballot);
   const report = reports.findLast((r) => r.acceptor === member);
-  if (!report) return { words: 'not heard from', value: null, highest: false };
-  if (report.votedBallot === NONE) return { words: 'had not voted', value: null, highest: false };
+  if (!report) return { text: 'not heard from', value: null, isHighest: false };
+  if (report.votedBallot === NONE) return { text: 'had not voted', value: null, isHighest: false };
   const highest = reports.every((r) => r.votedBallot <= report.votedBallot);
-  const words = `in ballot ${report.votedBallot}`;
-  return { words, value: report.votedValue, highest: highest && reports.length > 1 };
+  const text = `in ballot ${report.votedBallot}`;
+  return { text, value: report.votedValue, isHighest: highest && reports.length > 1 };
 }
 
-function cellOf(
+function createCell(
   state: GameState,
   events: readonly GameEvent[],
   member: number,
   ballot: number,
-  useful: GameAction | undefined,
+  hintAction: GameAction | undefined,
 ): CellView {
-  const most = state.spec.maxBal[member]!;
-  const votes = votesOf(state, member, ballot);
-  const press = pressOn(state, member, ballot);
-  const legal = press.type === 'choose' ? canChoose(state, ballot) : rules.isLegal(state, press);
-  const shut = ballot < most && state.config.board.broken !== 'break-promise';
-  const hat = leaderOf(state, ballot) === member ? hatOf(state, ballot) : null;
-  // Asking for a ballot below one's own promise is legal and of no use.
-  const idle = press.type === 'ask' && ballot < most;
-  const fresh = events.some(
+  const maxBal = state.spec.maxBal[member]!;
+  const votes = listVotedValues(state, member, ballot);
+  const intent = getCellIntent(state, member, ballot);
+  const legal = intent.type === 'choose' ? canPropose(state, ballot) : rules.isLegal(state, intent);
+  const isClosed = ballot < maxBal && state.config.board.broken !== 'break-promise';
+  const hat = getLeader(state, ballot) === member ? createHat(state, ballot) : null;
+  // Starting a ballot below the leader's own promise is legal but useless.
+  const idle = intent.type === 'ask' && ballot < maxBal;
+  const isChanged = events.some(
     (e) =>
       e.ballot === ballot &&
       e.member === member &&
       ['vote', 'propose', 'ask', 'promise'].includes(e.kind),
   );
-  const useless = idle || isDead(press, state);
+  const useless = idle || isVoteByCrashedMember(intent, state);
   return {
     member,
     ballot,
     votes,
-    pending: press.type === 'vote' && legal ? press.value : null,
-    shut: ballot < most,
-    crossed: votes.length === 0 && shut,
+    pendingVote: intent.type === 'vote' && legal ? intent.value : null,
+    isClosed: ballot < maxBal,
+    isCrossedOut: votes.length === 0 && isClosed,
     hat,
-    press,
-    legal: legal && !useless,
-    useful: useful !== undefined && isSame(press, useful),
-    fresh,
-    fog: false,
-    says: cellWords(state, member, ballot, votes, legal, press),
+    intent,
+    isLegal: legal && !useless,
+    isHinted: hintAction !== undefined && matchesAction(intent, hintAction),
+    isChanged,
+    isUnknown: false,
+    ariaLabel: describeCell(state, member, ballot, votes, legal, intent),
   };
 }
 
-function isDead(press: Press, state: GameState): boolean {
-  return press.type === 'vote' && isAway(state, press.member);
+function isVoteByCrashedMember(intent: CellIntent, state: GameState): boolean {
+  return intent.type === 'vote' && isCrashed(state, intent.member);
 }
 
-/** Whether a press leads to the useful move; a choice of colour leads to each proposal. */
-function isSame(press: Press, move: GameAction): boolean {
-  if (press.type === 'choose') return move.type === 'propose' && move.ballot === press.ballot;
-  if (press.type === 'ask') return move.type === 'ask' && move.ballot === press.ballot;
-  if (press.type !== 'promise' && press.type !== 'vote') return false;
-  return move.type === press.type && move.ballot === press.ballot && move.member === press.member;
+/** Whether a press leads to an action; `choose` matches every proposal in its ballot. */
+function matchesAction(intent: CellIntent, move: GameAction): boolean {
+  if (intent.type === 'choose') return move.type === 'propose' && move.ballot === intent.ballot;
+  if (intent.type === 'ask') return move.type === 'ask' && move.ballot === intent.ballot;
+  if (intent.type !== 'promise' && intent.type !== 'vote') return false;
+  return (
+    move.type === intent.type && move.ballot === intent.ballot && move.member === intent.member
+  );
 }
 
-function hatOf(state: GameState, ballot: number): HatView {
-  const proposed = proposedIn(state, ballot);
+function createHat(state: GameState, ballot: number): HatView {
+  const proposed = listProposedValues(state, ballot);
   if (proposed.length > 0) return { state: 'proposed', value: proposed.at(-1)! };
-  if (canChoose(state, ballot)) return { state: 'choosing', value: null };
-  return { state: isAsked(state, ballot) ? 'asked' : 'idle', value: null };
+  if (canPropose(state, ballot)) return { state: 'choosing', value: null };
+  return { state: isBallotStarted(state, ballot) ? 'asked' : 'idle', value: null };
 }
 
-/** Whether the leader of a ballot may propose any colour at all now. */
-export function canChoose(state: GameState, ballot: number): boolean {
+/** Whether the leader of a ballot may propose at least one value now. */
+export function canPropose(state: GameState, ballot: number): boolean {
   return range(state.config.board.values).some((value) =>
     rules.isLegal(state, { type: 'propose', ballot, value }),
   );
 }
 
-/** What a press on a cell means there and then. */
-function pressOn(state: GameState, member: number, ballot: number): Press {
+function getCellIntent(state: GameState, member: number, ballot: number): CellIntent {
   const { broken } = state.config.board;
-  const proposed = proposedIn(state, ballot);
-  const leads = leaderOf(state, ballot) === member;
-  const voted = votesOf(state, member, ballot);
-  const open = proposed.find((value) => !voted.includes(value));
-  if (leads && broken === 'equivocate' && canChoose(state, ballot) && open === undefined) {
+  const proposed = listProposedValues(state, ballot);
+  const isLeader = getLeader(state, ballot) === member;
+  const voted = listVotedValues(state, member, ballot);
+  const unvotedValue = proposed.find((value) => !voted.includes(value));
+  if (
+    isLeader &&
+    broken === 'equivocate' &&
+    canPropose(state, ballot) &&
+    unvotedValue === undefined
+  ) {
     return { type: 'choose', ballot };
   }
   if (proposed.length > 0) {
-    return { type: 'vote', ballot, member, value: open ?? proposed[0]! };
+    return { type: 'vote', ballot, member, value: unvotedValue ?? proposed[0]! };
   }
-  if (!leads) return { type: 'promise', ballot, member };
+  if (!isLeader) return { type: 'promise', ballot, member };
   if (broken === 'skip-phase-1') return { type: 'choose', ballot };
-  if (!isAsked(state, ballot)) return { type: 'ask', ballot };
+  if (!isBallotStarted(state, ballot)) return { type: 'ask', ballot };
   const own: GameAction = { type: 'promise', ballot, member };
   return rules.isLegal(state, own) ? own : { type: 'choose', ballot };
 }
 
-function cellWords(
+function describeCell(
   state: GameState,
   member: number,
   ballot: number,
   votes: readonly number[],
   legal: boolean,
-  press: Press,
+  intent: CellIntent,
 ): string {
   const place = `${memberName(member)}, ballot ${ballot}`;
-  const shut = ballot < state.spec.maxBal[member]!;
-  const holds =
+  const isClosed = ballot < state.spec.maxBal[member]!;
+  const content =
     votes.length > 0
       ? `voted ${votes.map(valueName).join(' and ')}`
-      : shut
+      : isClosed
         ? 'will never vote here'
         : 'empty';
-  const deed =
-    press.type === 'choose'
+  const actionText =
+    intent.type === 'choose'
       ? 'choose a colour to propose'
-      : press.type === 'ask'
+      : intent.type === 'ask'
         ? 'ask for promises'
-        : press.type === 'vote'
-          ? `vote ${valueName(press.value)}`
+        : intent.type === 'vote'
+          ? `vote ${valueName(intent.value)}`
           : 'promise';
-  return `${place}: ${holds}. Press to ${deed}${legal ? '' : ', which is refused'}.`;
+  return `${place}: ${content}. Press to ${actionText}${legal ? '' : ', which is refused'}.`;
 }
 
-function columnOf(state: GameState, ballot: number): ColumnView {
+function createColumn(state: GameState, ballot: number): ColumnView {
   const { board } = state.config;
-  const quorums = choosable(state.spec, ballot);
-  const chosen = chosenAt(state.spec).filter((c) => c.ballot === ballot);
-  const proposed = proposedIn(state, ballot);
-  const safe = range(board.values).map((value) => safeAt(state.spec, ballot, value) === null);
-  // A ring on every value would say nothing.
-  const telling = safe.includes(false);
+  const quorums = findChoosingQuorums(state.spec, ballot);
+  const chosen = listChosen(state.spec).filter((c) => c.ballot === ballot);
+  const proposed = listProposedValues(state, ballot);
+  const safe = range(board.values).map(
+    (value) => findConflictingChoice(state.spec, ballot, value) === null,
+  );
+  // Safe values are marked only if some value is unsafe.
+  const hasUnsafeValue = safe.includes(false);
   const chips = range(board.values).map((value): ChipView => {
     const won = chosen.find((c) => c.value === value);
     const quorum = won?.quorum ?? quorums[value] ?? 0;
     const live = proposed.includes(value) && quorum !== 0;
-    const standing = won ? 'locked' : quorum === 0 ? 'dead' : live ? 'live' : 'open';
-    return { value, state: standing, safe: telling && safe[value]!, quorum };
+    const status = won ? 'locked' : quorum === 0 ? 'dead' : live ? 'live' : 'open';
+    return { value, state: status, isSafe: hasUnsafeValue && safe[value]!, quorum };
   });
   return {
     ballot,
-    leader: memberName(leaderOf(state, ballot)),
+    leader: memberName(getLeader(state, ballot)),
     chips,
-    reach: reachOf(state, ballot),
-    ...wordOf(chips, proposed),
+    maxVotes: countMaxVotes(state, ballot),
+    ...describeColumn(chips, proposed),
   };
 }
 
-function wordOf(
+function describeColumn(
   chips: readonly ChipView[],
   proposed: readonly number[],
-): { word: string; strong: boolean } {
-  const name = (chip: ChipView) => LETTERS[chip.value] ?? String(chip.value);
+): { statusText: string; isEmphasized: boolean } {
+  const name = (chip: ChipView) => VALUE_LETTERS[chip.value] ?? String(chip.value);
   const locked = chips.filter((c) => c.state === 'locked');
-  if (locked.length > 0) return { word: `${locked.map(name).join(', ')} won`, strong: true };
+  if (locked.length > 0)
+    return { statusText: `${locked.map(name).join(', ')} won`, isEmphasized: true };
   const able = chips.filter((c) => c.state !== 'dead');
-  if (able.length === 0) return { word: 'dead', strong: false };
-  if (proposed.length > 0) return { word: `${able.map(name).join(', ')} is live`, strong: true };
-  const safe = chips.filter((c) => c.safe);
+  if (able.length === 0) return { statusText: 'dead', isEmphasized: false };
+  if (proposed.length > 0)
+    return { statusText: `${able.map(name).join(', ')} is live`, isEmphasized: true };
+  const safe = chips.filter((c) => c.isSafe);
   return safe.length === 1
-    ? { word: `${name(safe[0]!)} is safe`, strong: true }
-    : { word: 'open', strong: false };
+    ? { statusText: `${name(safe[0]!)} is safe`, isEmphasized: true }
+    : { statusText: 'open', isEmphasized: false };
 }
 
-function reachOf(state: GameState, ballot: number): number {
+function countMaxVotes(state: GameState, ballot: number): number {
   const { board } = state.config;
-  const proposed = proposedIn(state, ballot);
+  const proposed = listProposedValues(state, ballot);
   const able = range(board.acceptors).filter(
-    (m) => votesOf(state, m, ballot).length === 0 && state.spec.maxBal[m]! <= ballot,
+    (m) => listVotedValues(state, m, ballot).length === 0 && state.spec.maxBal[m]! <= ballot,
   ).length;
   const counts = range(board.values).map((value) =>
     proposed.length > 0 && !proposed.includes(value)
       ? 0
       : able +
-        range(board.acceptors).filter((m) => votesOf(state, m, ballot).includes(value)).length,
+        range(board.acceptors).filter((m) => listVotedValues(state, m, ballot).includes(value))
+          .length,
   );
   return Math.max(...counts);
 }

@@ -3,4 +3,4 @@ import type { Colour } from '../../../drawing/colours.ts';
 const COLOURS: readonly Colour[] = ['green', 'blue', 'red'];
 
 /** The colour and shape that stand for a value, by its number. */
-export const colourOf = (value: number): Colour => COLOURS[value % COLOURS.length]!;
+export const getValueColour = (value: number): Colour => COLOURS[value % COLOURS.length]!;

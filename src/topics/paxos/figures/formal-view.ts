@@ -1,6 +1,6 @@
-import { type FormalAction, isFormal } from '../engine/game/formal.ts';
-import { leaderOf } from '../engine/game/messages.ts';
+import { getLeader } from '../engine/game/messages.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
+import { isProtocolAction, type ProtocolAction } from '../engine/game/protocol.ts';
 import { rules } from '../engine/game/rules.ts';
 import type { GameAction, GameState } from '../engine/game/types.ts';
 import { NONE } from '../engine/spec/types.ts';
@@ -10,31 +10,37 @@ import type { FormalPage } from './log-formal.ts';
 const VARIABLES = ['maxBal', 'maxVBal', 'maxVal'] as const;
 
 /** A frame in the terms of Paxos.tla: the action taken, its conjuncts, what it changed. */
-export function formalView(before: GameFrame | null, frame: GameFrame, tried: unknown): FormalPage {
+export function createFormalPage(
+  before: GameFrame | null,
+  frame: GameFrame,
+  refusedAction: unknown,
+): FormalPage {
   const { state } = frame;
-  const shown = tried ? { from: state, action: tried as GameAction } : taken(before, frame);
+  const transition = refusedAction
+    ? { from: state, action: refusedAction as GameAction }
+    : getTransition(before, frame);
   return {
-    ...namesOf(shown, Boolean(tried)),
-    conditions: shown ? rules.listConjuncts(shown.from, shown.action) : [],
-    effects: shown && !tried ? effectsOf(shown, state) : [],
-    heads: state.spec.maxBal.map((_, member) => memberName(member)),
-    rows: rowsOf(before?.state ?? null, state),
-    more: [],
-    key: messagesOf(state),
+    ...createHeading(transition, Boolean(refusedAction)),
+    conditions: transition ? rules.listConjuncts(transition.from, transition.action) : [],
+    effects: transition && !refusedAction ? listEffects(transition, state) : [],
+    memberNames: state.spec.maxBal.map((_, member) => memberName(member)),
+    rows: createVariableRows(before?.state ?? null, state),
+    globalVariables: [],
+    legend: summarizeMessages(state),
   };
 }
 
-interface Taken {
+interface Transition {
   readonly from: GameState;
   readonly action: GameAction;
-  /** Whether it was made against a rule. */
-  readonly forced?: true;
+  /** Set if `anyway` forced the action. */
+  readonly isForced?: true;
 }
 
-/** A message that arrives is the promise or the vote that it brings about. */
-function taken(before: GameFrame | null, { action, events }: GameFrame): Taken | null {
+/** Returns the frame's action; a delivery is mapped to the promise or vote that it triggers. */
+function getTransition(before: GameFrame | null, { action, events }: GameFrame): Transition | null {
   if (!before || !action) return null;
-  if (action.type === 'anyway') return { from: before.state, action: action.move, forced: true };
+  if (action.type === 'anyway') return { from: before.state, action: action.move, isForced: true };
   const event = events.find((e) => e.kind === 'promise' || e.kind === 'vote');
   if (action.type !== 'deliver' || !event) return { from: before.state, action };
   const { ballot, member, value } = event;
@@ -43,41 +49,44 @@ function taken(before: GameFrame | null, { action, events }: GameFrame): Taken |
     : { from: before.state, action: { type: 'vote', ballot, member, value } };
 }
 
-function namesOf(shown: Taken | null, tried: boolean): Pick<FormalPage, 'name' | 'note'> {
-  if (!shown)
+function createHeading(
+  transition: Transition | null,
+  refusedAction: boolean,
+): Pick<FormalPage, 'name' | 'note'> {
+  if (!transition)
     return { name: 'Init', note: 'Nobody has taken part in anything, and nothing is sent.' };
-  const { action, forced } = shown;
+  const { action, isForced } = transition;
   if (action.type === 'prune' || (action.type === 'restart' && action.memory === 'lost')) {
     return {
       name: `${memberName(action.member)} forgets`,
       note: 'The specification has no such action: what a member has written down stays.',
     };
   }
-  if (!isFormal(action)) {
+  if (!isProtocolAction(action)) {
     return {
       name: 'UNCHANGED vars',
       note: 'The specification does not see this: it is about the table, not the protocol.',
     };
   }
-  const note = forced ? 'was not enabled, and was done all the same.' : '';
-  const { name }: FormalRow<FormalAction> = FORMAL[action.type];
-  return { name: name(action), note: tried ? 'was tried, and is not enabled.' : note };
+  const note = isForced ? 'was not enabled, and was done all the same.' : '';
+  const { name }: ActionNotation<ProtocolAction> = NOTATION[action.type];
+  return { name: name(action), note: refusedAction ? 'was tried, and is not enabled.' : note };
 }
 
-function effectsOf({ from, action }: Taken, after: GameState): readonly string[] {
-  if (!isFormal(action)) return [];
-  const { writes }: FormalRow<FormalAction> = FORMAL[action.type];
+function listEffects({ from, action }: Transition, after: GameState): readonly string[] {
+  if (!isProtocolAction(action)) return [];
+  const { writes }: ActionNotation<ProtocolAction> = NOTATION[action.type];
   return writes(action, from, after);
 }
 
-interface FormalRow<Action> {
+interface ActionNotation<Action> {
   name(action: Action): string;
   writes(action: Action, from: GameState, after: GameState): readonly string[];
 }
 
-const FORMAL: {
-  readonly [Type in FormalAction['type']]: FormalRow<
-    Extract<FormalAction, { readonly type: Type }>
+const NOTATION: {
+  readonly [Type in ProtocolAction['type']]: ActionNotation<
+    Extract<ProtocolAction, { readonly type: Type }>
   >;
 } = {
   ask: {
@@ -93,7 +102,7 @@ const FORMAL: {
       const renumbered = config.board.broken === 'one-number' && value !== NONE;
       return [
         `maxBal′[${a}] = ${renumbered ? `maxVBal′[${a}] = ` : ''}${ballot}`,
-        `Send([type |-> "1b", acc |-> ${a}, bal |-> ${ballot}, mbal |-> ${voted}, mval |-> ${textOf(value)}])`,
+        `Send([type |-> "1b", acc |-> ${a}, bal |-> ${ballot}, mbal |-> ${voted}, mval |-> ${formatValue(value)}])`,
       ];
     },
   },
@@ -107,11 +116,11 @@ const FORMAL: {
     name: ({ ballot, member }) => `Phase2b(${memberName(member)}), m.bal = ${ballot}`,
     writes({ ballot, member, value }, _, { spec }) {
       const a = memberName(member);
-      const [most, voted] = [spec.maxBal[member]!, spec.maxVBal[member]!];
+      const [maxBal, voted] = [spec.maxBal[member]!, spec.maxVBal[member]!];
       const numbers =
-        most === voted
-          ? `maxBal′[${a}] = maxVBal′[${a}] = ${most}`
-          : `maxBal′[${a}] = ${most}, maxVBal′[${a}] = ${voted}`;
+        maxBal === voted
+          ? `maxBal′[${a}] = maxVBal′[${a}] = ${maxBal}`
+          : `maxBal′[${a}] = ${maxBal}, maxVBal′[${a}] = ${voted}`;
       return [
         `${numbers}, maxVal′[${a}] = ${valueName(spec.maxVal[member]!)}`,
         `Send([type |-> "2b", acc |-> ${a}, bal |-> ${ballot}, val |-> ${valueName(value)}])`,
@@ -120,25 +129,25 @@ const FORMAL: {
   },
 };
 
-const textOf = (value: number) => (value === NONE ? 'None' : valueName(value));
+const formatValue = (value: number) => (value === NONE ? 'None' : valueName(value));
 
-function rowsOf(before: GameState | null, { spec }: GameState): FormalPage['rows'] {
+function createVariableRows(before: GameState | null, { spec }: GameState): FormalPage['rows'] {
   return VARIABLES.map((variable) => ({
     name: `${variable}[a]`,
     cells: spec[variable].map((now, member) => ({
-      text: variable === 'maxVal' ? textOf(now) : String(now),
+      text: variable === 'maxVal' ? formatValue(now) : String(now),
       changed: before !== null && before.spec[variable][member] !== now,
     })),
   }));
 }
 
-function messagesOf(state: GameState): string {
+function summarizeMessages(state: GameState): string {
   const counts = ['1a', '1b', '2a', '2b'].map((type) => {
     const n = state.spec.messages.filter((m) => m.type === type).length;
     return `${n} of type ${type}`;
   });
   const leaders =
-    leaderOf(state, 0) === 0
+    getLeader(state, 0) === 0
       ? ' The specification names no leader: whoever has a quorum’s 1b may send the 2a.'
       : '';
   return `msgs holds ${counts.join(', ')}.${leaders}`;

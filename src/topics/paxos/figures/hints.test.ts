@@ -3,36 +3,37 @@ import type { AnyScenario } from '../../../lab/engine.ts';
 import { THOROUGH } from '../../../lab/testing/thorough.ts';
 import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
 import { gameEngine } from '../engine/game/engine.ts';
-import { hintFor } from '../engine/game/hint.ts';
-import { game } from '../engine/game/script.ts';
+import { findHint } from '../engine/game/hint.ts';
+import { parseScript } from '../engine/game/script.ts';
 import type { GameState } from '../engine/game/types.ts';
 import type { LogState } from '../engine/log/types.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
 import { BROKEN_RULES } from '../engine/spec/types.ts';
 import { gameScenarios } from '../game-scenarios.ts';
 import { logScenarios } from '../log-scenarios.ts';
-import { answerView } from './answer-view.ts';
-import { boardView, type GameFrame } from './board-view.ts';
-import { answerOf as logAnswer } from './log-play.ts';
-import { runOf } from './testing/frames.ts';
+import { createBoardView, type GameFrame } from './board-view.ts';
+import { createFeedbackView } from './feedback-view.ts';
+import { createLogFeedback as logAnswer } from './log-interaction.ts';
+import { runScenario } from './testing/frames.ts';
 
-/** Whether those who are there can promise and vote without anybody's return. */
-function isEnough({ config: { board }, away }: GameState): boolean {
-  return [board.quorums1, board.quorums2].every((qs) => qs.some((q) => (q & away) === 0));
+/** Whether the running members contain a quorum of each phase. */
+function hasRunningQuorums({ config: { board }, crashed }: GameState): boolean {
+  return [board.quorums1, board.quorums2].every((qs) => qs.some((q) => (q & crashed) === 0));
 }
 
-/** What the figure says in a state: a move that may be made, or that there is none, and why. */
+/** Asserts that the panel offers a legal hint or explains why there is none. */
 function checkHint(frame: GameFrame, state: GameState): 'move' | 'none' | 'other' {
-  const answer = answerView(state, boardView({ ...frame, state }, undefined), null);
-  const about = `${answer.title}. ${answer.reasons.map(({ text }) => text).join(' ')}`;
-  if (answer.kind === 'choice' || chosenAt(state.spec).length > 0) return 'other';
+  const answer = createFeedbackView(state, createBoardView({ ...frame, state }, undefined), null);
+  const panelText = `${answer.title}. ${answer.reasons.map(({ text }) => text).join(' ')}`;
+  if (answer.kind === 'choice' || listChosen(state.spec).length > 0) return 'other';
   if (answer.kind === 'done') {
-    expect(about).toMatch(/^Nothing can win (now|until)/);
+    expect(panelText).toMatch(/^Nothing can win (now|until)/);
     return 'none';
   }
-  expect(gameEngine.refusalReason(state, answer.move!), about).toBeNull();
-  if (answer.move!.type === 'restart') expect(isEnough(state), about).toBe(false);
+  expect(gameEngine.refusalReason(state, answer.hintAction!), panelText).toBeNull();
+  if (answer.hintAction!.type === 'restart')
+    expect(hasRunningQuorums(state), panelText).toBe(false);
   return 'move';
 }
 
@@ -42,14 +43,15 @@ describe.each(gameScenarios.map((scenario) => [scenario.id, scenario] as const))
     const all = computeFrames(scenario, createMainRun(scenario)) as readonly GameFrame[];
     const frames = all.filter((_, i) => THOROUGH || i % 3 === 2);
 
-    test('a hint can be followed, whoever is away', () => {
+    test('hints are legal for every set of crashed members', () => {
       for (const frame of frames) {
-        const everybody = 2 ** frame.state.config.board.acceptors;
-        for (let away = 0; away < everybody; away += 1) checkHint(frame, { ...frame.state, away });
+        const setCount = 2 ** frame.state.config.board.acceptors;
+        for (let crashed = 0; crashed < setCount; crashed += 1)
+          checkHint(frame, { ...frame.state, crashed });
       }
     });
 
-    test('a hint can be followed, whichever rule is off', () => {
+    test('hints are legal for every disabled rule', () => {
       for (const frame of frames) {
         for (const broken of [null, ...BROKEN_RULES]) {
           const { config, spec } = frame.state;
@@ -62,32 +64,32 @@ describe.each(gameScenarios.map((scenario) => [scenario.id, scenario] as const))
   },
 );
 
-/** The leader of the one ballot is away, and the others could vote if it had proposed. */
-test('with one ballot and its leader gone the figure says that nothing can happen', () => {
-  const { frames } = runOf('leader-dead');
+/** The only ballot's leader has crashed before proposing. */
+test('the panel reports an impasse if the only ballot’s leader has crashed', () => {
+  const { frames } = runScenario('leader-dead');
   const frame = frames.at(-1)!;
-  expect(answerView(frame.state, boardView(frame, undefined), null)).toMatchObject({
+  expect(createFeedbackView(frame.state, createBoardView(frame, undefined), null)).toMatchObject({
     title: 'Nothing can win until R0 is back',
     reasons: [{ text: 'Only R0 may propose in ballot 0, and there is no other ballot.' }],
-    move: null,
+    hintAction: null,
   });
 });
 
-/** R1 and R4 are gone, and R0, R2 and R3 are a majority: any ballot that one of them leads will do. */
-test('two of five may fall silent, and no hint wakes them', () => {
+/** R0, R2 and R3 remain a majority, so any ballot that one of them leads can decide. */
+test('hints restart no member while three of five are running', () => {
   const { engine, config } = gameScenarios.find(({ id }) => id === 'three-rivals')!;
   let state: GameState = engine.init(config, 0);
-  const moves = game('ask 1\npromise 1: R2\ncrash R1\ncrash R4\nask 0\npromise 0: R0 R3');
+  const moves = parseScript('ask 1\npromise 1: R2\ncrash R1\ncrash R4\nask 0\npromise 0: R0 R3');
   for (const action of moves) state = engine.step(state, action).state;
-  const hint = hintFor(state)!;
+  const hint = findHint(state)!;
   expect(hint.moves.map(({ type }) => type)).not.toContain('restart');
   expect(hint.ballot).toBe(2);
 });
 
-/** The state once some members have crashed. */
-function without({ engine }: AnyScenario, state: LogState, away: number): LogState {
+/** Crashes the members of a bit set, as far as the engine allows. */
+function crashMembers({ engine }: AnyScenario, state: LogState, crashed: number): LogState {
   let now = state;
-  for (const member of membersOf(away)) {
+  for (const member of listMembers(crashed)) {
     const crash = { type: 'crash', member };
     if (engine.refusalReason(now, crash) === null) now = engine.step(now, crash).state;
   }
@@ -98,12 +100,16 @@ test.each(logScenarios.map((scenario) => [scenario.id, scenario] as const))(
   'a hint for the log can be followed: %s',
   (_, scenario) => {
     for (const { state } of computeFrames(scenario, createMainRun(scenario))) {
-      for (let away = 0; away < 2 ** (state as LogState).members.length; away += 1) {
-        const now = without(scenario, state as LogState, away);
-        const { picks, title } = logAnswer(now, { tried: null, slot: null, member: null });
-        const up = now.members.filter((m) => m.up).length;
+      for (let crashed = 0; crashed < 2 ** (state as LogState).members.length; crashed += 1) {
+        const now = crashMembers(scenario, state as LogState, crashed);
+        const { options, title } = logAnswer(now, {
+          refusedAction: null,
+          slot: null,
+          member: null,
+        });
+        const up = now.members.filter((m) => m.isUp).length;
         if (up <= now.members.length / 2) expect(title).not.toBe('Nothing is left to do');
-        for (const { name, action } of picks) {
+        for (const { name, action } of options) {
           if (name === 'hint') expect(scenario.engine.refusalReason(now, action)).toBeNull();
         }
       }

@@ -1,69 +1,75 @@
 import { range } from 'd3-array';
-import { BALLOT, BOARD, LEADER } from '../engine/leader/position.ts';
+import { BALLOT, LEADER, MODEL } from '../engine/leader/position.ts';
 import type { LeaderState } from '../engine/leader/types.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
-import { votesAt } from '../engine/spec/messages.ts';
-import { memberName, valueName } from '../engine/spec/words.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { listVotes } from '../engine/spec/messages.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import { memberName, valueName } from '../engine/spec/names.ts';
 
 interface CellView {
   readonly ballot: number;
   readonly vote: number | null;
-  /** Nobody has told R3 what is there. */
-  readonly fog: boolean;
-  /** Left of the machine's promise: it votes there no more. */
-  readonly shut: boolean;
-  /** Whether its vote is one of those that made a colour win. */
-  readonly won: boolean;
+  /** Whether the cell is hidden from R3. */
+  readonly isUnknown: boolean;
+  /** Whether the ballot is below the member's promise. */
+  readonly isClosed: boolean;
+  /** Whether the vote belongs to a quorum that chose a value. */
+  readonly isInChosenQuorum: boolean;
 }
 
 export interface RowView {
   readonly member: number;
   readonly name: string;
+  /** Role below the name: “you”, “1st” or “2nd” (order of the promises), or “silent”. */
   readonly note: string;
-  readonly silent: boolean;
-  /** The ballot before which its promise stands as a wall. */
-  readonly wall: number | null;
+  /** Whether the member has not answered R3. */
+  readonly isSilent: boolean;
+  /** `maxBal`, drawn as a wall before that column; `null` if hidden or not above 0. */
+  readonly promisedBallot: number | null;
   readonly cells: readonly CellView[];
-  /** In words, for whoever cannot see it. */
-  readonly says: string;
+  readonly ariaLabel: string;
 }
 
-/** What R3 knows; once it has proposed, the whole board. */
-export function rowsOf(state: LeaderState): readonly RowView[] {
-  return range(BOARD.acceptors).map((member) => {
-    const cells = range(BOARD.ballots).map((ballot) => cellOf(state, member, ballot));
-    const answer = state.position.findIndex(([heard]) => heard === member);
-    const most = state.spec.maxBal[member]!;
-    const note = ['silent', 'you', '1st', '2nd'][answer + 1]!;
+/** Creates the rows of R3's partial view or, after a proposal, of the whole board. */
+export function createLeaderRows(state: LeaderState): readonly RowView[] {
+  return range(MODEL.acceptors).map((member) => {
+    const cells = range(MODEL.ballots).map((ballot) => createCell(state, member, ballot));
+    const positionIndex = state.position.findIndex(([responder]) => responder === member);
+    const maxBal = state.spec.maxBal[member]!;
+    const note = ['silent', 'you', '1st', '2nd'][positionIndex + 1]!;
     const votes = cells.flatMap(({ vote, ballot }) =>
       vote === null ? [] : [`voted ${valueName(vote)} in ballot ${ballot}`],
     );
-    const none = cells.some(({ fog }) => fog) ? 'nothing known' : 'no vote';
+    const none = cells.some(({ isUnknown }) => isUnknown) ? 'nothing known' : 'no vote';
     return {
       member,
       name: memberName(member),
       note,
-      silent: answer < 0,
-      wall: most > 0 && (answer >= 0 || state.tried.length > 0) ? most : null,
+      isSilent: positionIndex < 0,
+      promisedBallot:
+        maxBal > 0 && (positionIndex >= 0 || state.triedValues.length > 0) ? maxBal : null,
       cells,
-      says: `${memberName(member)} (${note}): ${votes.join(', ') || none}.`,
+      ariaLabel: `${memberName(member)} (${note}): ${votes.join(', ') || none}.`,
     };
   });
 }
 
-function cellOf({ position, spec, tried }: LeaderState, member: number, ballot: number): CellView {
-  const known = position.find(([heard]) => heard === member);
-  const told = known !== undefined && (ballot >= known[1] || member === LEADER);
-  const fog = tried.length === 0 && ballot < BALLOT && !told;
-  const vote = votesAt(spec.messages, ballot).find(({ acceptor }) => acceptor === member);
+function createCell(
+  { position, spec, triedValues }: LeaderState,
+  member: number,
+  ballot: number,
+): CellView {
+  const latestVote = position.find(([responder]) => responder === member);
+  const isReported = latestVote !== undefined && (ballot >= latestVote[1] || member === LEADER);
+  const isUnknown = triedValues.length === 0 && ballot < BALLOT && !isReported;
+  const vote = listVotes(spec.messages, ballot).find(({ acceptor }) => acceptor === member);
   return {
     ballot,
-    vote: fog ? null : (vote?.value ?? null),
-    fog,
-    shut: !fog && ballot < spec.maxBal[member]!,
-    won:
-      !fog &&
-      chosenAt(spec).some((c) => c.ballot === ballot && membersOf(c.quorum).includes(member)),
+    vote: isUnknown ? null : (vote?.value ?? null),
+    isUnknown,
+    isClosed: !isUnknown && ballot < spec.maxBal[member]!,
+    isInChosenQuorum:
+      !isUnknown &&
+      listChosen(spec).some((c) => c.ballot === ballot && listMembers(c.quorum).includes(member)),
   };
 }

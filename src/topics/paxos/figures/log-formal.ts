@@ -1,44 +1,45 @@
 import type { Conjunct } from '../../../lab/rules.ts';
-import { currentBallot, leaderOf } from '../engine/log/derived.ts';
-import { leaderName, memberName, quoted, slotList } from '../engine/log/names.ts';
+import { getCurrentBallot, getLeader } from '../engine/log/derived.ts';
+import { formatSlotNumbers, leaderName, memberName, quoteCommand } from '../engine/log/names.ts';
 import { type LogAction, rules } from '../engine/log/rules.ts';
 import { type Command, type LogEvent, type LogState, NONE } from '../engine/log/types.ts';
 import type { LogFrame } from './log-view.ts';
 
 /** A frame as an action in a notation like TLA+: its conjuncts, what it changed, what the variables are. */
 export interface FormalPage {
+  /** Action with its arguments, such as `Phase2a(3, green)`. */
   readonly name: string;
   readonly note: string;
   readonly conditions: readonly Conjunct[];
   readonly effects: readonly string[];
-  /** The members. */
-  readonly heads: readonly string[];
+  /** Column headers. */
+  readonly memberNames: readonly string[];
+  /** One row per variable, with a cell per member. */
   readonly rows: readonly {
     readonly name: string;
     readonly cells: readonly { readonly text: string; readonly changed: boolean }[];
   }[];
-  /** Variables that are not a member's. */
-  readonly more: readonly string[];
-  /** How to read the table. */
-  readonly key: string;
+  /** Formatted variables that belong to no member. */
+  readonly globalVariables: readonly string[];
+  readonly legend: string;
 }
 
-export function logFormal(
+export function createLogFormalPage(
   before: LogFrame | null,
   { state, action, events }: LogFrame,
-  tried: unknown,
+  refusedAction: unknown,
 ): FormalPage {
-  const shown = tried
-    ? formalAction(state, tried as LogAction, null)
+  const actionPart = refusedAction
+    ? describeAction(state, refusedAction as LogAction, null)
     : before && action
-      ? formalAction(before.state, action, events)
+      ? describeAction(before.state, action, events)
       : INIT;
   return {
-    ...shown,
-    heads: state.members.map((_, member) => memberName(member)),
-    rows: rowsOf(before?.state ?? null, state),
-    more: moreOf(state),
-    key: 'A vote is ballot: command. ✓: the member knows that the slot’s outcome is chosen.',
+    ...actionPart,
+    memberNames: state.members.map((_, member) => memberName(member)),
+    rows: createVariableRows(before?.state ?? null, state),
+    globalVariables: listGlobalVariables(state),
+    legend: 'A vote is ballot: command. ✓: the member knows that the slot’s outcome is chosen.',
   };
 }
 
@@ -50,41 +51,42 @@ const INIT = {
 };
 
 /** `events` is `null` where the action was refused. */
-function formalAction(from: LogState, action: LogAction, events: readonly LogEvent[] | null) {
-  const { name, writes }: FormalRow<LogAction> = FORMAL[action.type];
+function describeAction(from: LogState, action: LogAction, events: readonly LogEvent[] | null) {
+  const { name, writes }: ActionNotation<LogAction> = NOTATION[action.type];
   return {
     name: name(action, from),
     note: events ? '' : 'was tried, and is not enabled.',
     conditions: rules.listConjuncts(from, action),
     effects: events
-      ? [...(writes?.(action, from, events) ?? []), ...events.flatMap(consequence)]
+      ? [...(writes?.(action, from, events) ?? []), ...events.flatMap(listEventEffects)]
       : [],
   };
 }
 
-interface FormalRow<Action> {
+interface ActionNotation<Action> {
   name(action: Action, from: LogState): string;
-  /** What it writes; what follows from that is read off its events. */
+  /** Lists the action's direct assignments; further effects are derived from its events. */
   writes?(action: Action, from: LogState, events: readonly LogEvent[]): readonly string[];
 }
 
-const FORMAL: {
-  readonly [Type in LogAction['type']]: FormalRow<Extract<LogAction, { readonly type: Type }>>;
+const NOTATION: {
+  readonly [Type in LogAction['type']]: ActionNotation<Extract<LogAction, { readonly type: Type }>>;
 } = {
   submit: {
-    name: (_, { config, submitted }) => `Submit(${quoted(config.commands[submitted] ?? '')})`,
-    writes: (_, { config, submitted }) => [
-      `sent′ = Append(sent, ${quoted(config.commands[submitted]!)})`,
+    name: (_, { config, submittedCount }) =>
+      `Submit(${quoteCommand(config.commands[submittedCount] ?? '')})`,
+    writes: (_, { config, submittedCount }) => [
+      `sent′ = Append(sent, ${quoteCommand(config.commands[submittedCount]!)})`,
     ],
   },
   ask: {
     name: ({ ballot }) => `Ask(${ballot})`,
     writes({ ballot }, from) {
-      const l = leaderName(from, ballot);
+      const leader = leaderName(from, ballot);
       return [
         `asked′[${ballot}] = open′[${ballot}] = TRUE`,
-        `promised′[${l}] = ${ballot}`,
-        `heard′[${ballot}] = {⟨${l}, accepted[${l}]⟩}`,
+        `promised′[${leader}] = ${ballot}`,
+        `heard′[${ballot}] = {⟨${leader}, accepted[${leader}]⟩}`,
       ];
     },
   },
@@ -98,18 +100,23 @@ const FORMAL: {
     },
   },
   propose: {
-    name: ({ ballot, slot, value }) => `Propose(${ballot}, ${slot + 1}, ${quoted(value)})`,
+    name: ({ ballot, slot, value }) => `Propose(${ballot}, ${slot + 1}, ${quoteCommand(value)})`,
     writes: ({ ballot, slot, value }, from) => [
-      `proposed′[${ballot}][${slot + 1}] = ${quoted(value)}`,
-      acceptWrites(leaderOf(from, ballot), ballot, slot, value),
+      `proposed′[${ballot}][${slot + 1}] = ${quoteCommand(value)}`,
+      formatAcceptEffect(getLeader(from, ballot), ballot, slot, value),
     ],
   },
   accept: {
     name: ({ ballot, slot, member }) => `Accept(${ballot}, ${slot + 1}, ${memberName(member)})`,
-    writes({ ballot, slot, member }, { terms, members }) {
-      const accepts = acceptWrites(member, ballot, slot, terms[ballot]!.proposed[slot] ?? 'None');
-      const bound = members[member]!.promised < ballot;
-      return bound ? [accepts, `promised′[${memberName(member)}] = ${ballot}`] : [accepts];
+    writes({ ballot, slot, member }, { ballots, members }) {
+      const accepts = formatAcceptEffect(
+        member,
+        ballot,
+        slot,
+        ballots[ballot]!.proposals[slot] ?? 'None',
+      );
+      const raisesPromise = members[member]!.promisedBallot < ballot;
+      return raisesPromise ? [accepts, `promised′[${memberName(member)}] = ${ballot}`] : [accepts];
     },
   },
   learn: { name: ({ member, slot }) => `Learn(${memberName(member)}, ${slot + 1})` },
@@ -118,8 +125,8 @@ const FORMAL: {
     name: ({ member }) => `Crash(${memberName(member)})`,
     writes: ({ member }, from) => [
       `up′[${memberName(member)}] = FALSE`,
-      ...from.terms.flatMap((term, ballot) =>
-        term.open && leaderOf(from, ballot) === member
+      ...from.ballots.flatMap((ballotState, ballot) =>
+        ballotState.isLeaderRunning && getLeader(from, ballot) === member
           ? [`open′[${ballot}] = FALSE, heard′[${ballot}] = {}`]
           : [],
       ),
@@ -131,29 +138,29 @@ const FORMAL: {
   },
 };
 
-const acceptWrites = (member: number, ballot: number, slot: number, value: Command) =>
-  `accepted′[${memberName(member)}][${slot + 1}] = ⟨${ballot}, ${quoted(value)}⟩`;
+const formatAcceptEffect = (member: number, ballot: number, slot: number, value: Command) =>
+  `accepted′[${memberName(member)}][${slot + 1}] = ⟨${ballot}, ${quoteCommand(value)}⟩`;
 
-function consequence(event: LogEvent): readonly string[] {
+function listEventEffects(event: LogEvent): readonly string[] {
   switch (event.kind) {
     case 'chosen':
-      return [`Chosen(${event.slot + 1}, ${quoted(event.value)})′`];
+      return [`Chosen(${event.slot + 1}, ${quoteCommand(event.value)})′`];
     case 'learn': {
       const [a, c] = [memberName(event.member), memberName(event.from)];
       const where = event.slots.length === 1 ? 'slot' : 'slots';
       return a === c
         ? [`known′[${a}][${event.slots[0]! + 1}] = what was chosen`]
-        : [`known′[${a}] = known[${c}] in ${where} ${slotList(event.slots)}`];
+        : [`known′[${a}] = known[${c}] in ${where} ${formatSlotNumbers(event.slots)}`];
     }
     case 'apply':
-      return [`applied′[${memberName(event.member)}] gains ${slotList(event.slots)}`];
+      return [`applied′[${memberName(event.member)}] gains ${formatSlotNumbers(event.slots)}`];
     default:
       return [];
   }
 }
 
-function rowsOf(before: LogState | null, state: LogState): FormalPage['rows'] {
-  const row = (name: string, text: (of: LogState, member: number) => string) => ({
+function createVariableRows(before: LogState | null, state: LogState): FormalPage['rows'] {
+  const row = (name: string, text: (source: LogState, member: number) => string) => ({
     name,
     cells: state.members.map((_, member) => {
       const now = text(state, member);
@@ -162,29 +169,29 @@ function rowsOf(before: LogState | null, state: LogState): FormalPage['rows'] {
   });
   const slots = Array.from({ length: state.config.slots }, (_, slot) => slot);
   return [
-    row('up[a]', (of, member) => (of.members[member]!.up ? 'TRUE' : 'FALSE')),
-    row('promised[a]', (of, member) => number(of.members[member]!.promised)),
+    row('up[a]', (source, member) => (source.members[member]!.isUp ? 'TRUE' : 'FALSE')),
+    row('promised[a]', (source, member) => formatBallot(source.members[member]!.promisedBallot)),
     ...slots.map((slot) =>
-      row(`accepted[a][${slot + 1}]`, (of, member) => {
-        const { accepted, known } = of.members[member]!;
+      row(`accepted[a][${slot + 1}]`, (source, member) => {
+        const { accepted, learned } = source.members[member]!;
         const vote = accepted[slot];
         const text = vote ? `${vote.ballot}: ${vote.value}` : 'None';
-        return known[slot] === null ? text : `${text} ✓`;
+        return learned[slot] === null ? text : `${text} ✓`;
       }),
     ),
   ];
 }
 
-const number = (ballot: number) => (ballot === NONE ? 'None' : String(ballot));
+const formatBallot = (ballot: number) => (ballot === NONE ? 'None' : String(ballot));
 
-function moreOf(state: LogState): readonly string[] {
-  const sent = state.config.commands.slice(0, state.submitted).map(quoted);
-  const ballot = currentBallot(state);
+function listGlobalVariables(state: LogState): readonly string[] {
+  const sent = state.config.commands.slice(0, state.submittedCount).map(quoteCommand);
+  const ballot = getCurrentBallot(state);
   if (ballot === NONE) return [`sent = ⟨${sent.join(', ')}⟩`];
-  const { heard, proposed } = state.terms[ballot]!;
+  const { promises, proposals } = state.ballots[ballot]!;
   return [
     `sent = ⟨${sent.join(', ')}⟩`,
-    `heard[${ballot}] comes from {${heard.map((r) => memberName(r.member)).join(', ')}}`,
-    `proposed[${ballot}] = ⟨${proposed.map((v) => (v === null ? 'None' : quoted(v))).join(', ')}⟩`,
+    `heard[${ballot}] comes from {${promises.map((r) => memberName(r.member)).join(', ')}}`,
+    `proposed[${ballot}] = ⟨${proposals.map((v) => (v === null ? 'None' : quoteCommand(v))).join(', ')}⟩`,
   ];
 }

@@ -1,17 +1,17 @@
 import type { Frame } from '../../../lab/engine.ts';
 import {
-  appliedBy,
-  choosingBallots,
-  chosenIn,
-  currentBallot,
-  type Duty,
-  dutiesOf,
+  countVotes,
+  getChosenCommand,
+  getCurrentBallot,
+  getLeader,
+  getQuorumSize,
   isPrepared,
-  leaderOf,
-  quorumOf,
-  votesIn,
+  listAppliedSlots,
+  listChoosingBallots,
+  planSlots,
+  type SlotPlan,
 } from '../engine/log/derived.ts';
-import { memberName, membersNames } from '../engine/log/names.ts';
+import { formatMembers, memberName } from '../engine/log/names.ts';
 import type { LogAction } from '../engine/log/rules.ts';
 import { type Command, type LogEvent, type LogState, NONE } from '../engine/log/types.ts';
 
@@ -20,68 +20,67 @@ export type LogFrame = Frame<LogState, LogAction, LogEvent>;
 /** One member's copy of one slot. */
 interface LogCell {
   readonly slot: number;
-  /** What it knows to be there, else what it accepted. */
+  /** Learned command, or else the accepted one. */
   readonly value: Command | null;
-  /** It knows that this is chosen. */
-  readonly known: boolean;
-  /** Its vote is one of a quorum's. */
-  readonly solid: boolean;
-  /** Nothing is here, and a leader has found the slot to be a gap. */
-  readonly gap: boolean;
+  readonly isLearned: boolean;
+  /** Whether the command is learned, or the member's vote belongs to a quorum that chose it. */
+  readonly isChosen: boolean;
+  /** Whether the cell is empty and the leader has found the slot to be a gap. */
+  readonly isGap: boolean;
 }
 
 interface LogRow {
   readonly member: number;
   readonly name: string;
-  readonly up: boolean;
-  readonly promised: string;
-  /** “4 applied”. */
-  readonly applied: string;
-  /** How many slots it has applied. */
-  readonly prefix: number;
-  readonly leads: boolean;
+  readonly isUp: boolean;
+  readonly promiseText: string;
+  /** Text such as “4 applied”. */
+  readonly appliedText: string;
+  readonly appliedCount: number;
+  readonly isLeader: boolean;
   readonly cells: readonly LogCell[];
 }
 
 interface LogColumn {
   readonly slot: number;
+  /** `unknown`: chosen, but learned by no running member. `voted`: votes short of a quorum. */
   readonly status: 'chosen' | 'unknown' | 'gap' | 'voted' | 'open';
-  readonly word: string;
-  /** The same where there is little room. */
-  readonly short: string;
-  /** What the leader has to put there, once it has heard a quorum. */
+  readonly label: string;
+  /** Status text for narrow screens. */
+  readonly shortLabel: string;
+  /** Leader's plan for the slot; `null` until it has a quorum of promises. */
   readonly plan: {
-    readonly kind: Duty['kind'];
+    readonly kind: SlotPlan['kind'];
     readonly value: Command | null;
-    readonly word: string;
+    readonly label: string;
   } | null;
 }
 
 export interface LogView {
   readonly rows: readonly LogRow[];
   readonly columns: readonly LogColumn[];
-  /** Whom the leader has heard. */
-  readonly heard: string;
-  /** Commands sent that no running member knows to be chosen, in order. */
-  readonly waiting: readonly Command[];
+  /** Sentence on the promises that the leader has received. */
+  readonly promisesSummary: string;
+  /** Submitted commands that no running member has learned, in order. */
+  readonly pendingCommands: readonly Command[];
 }
 
 /** A log as rows of members and columns of slots, and what its leader has to do. */
-export function logView({ state }: LogFrame): LogView {
-  const ballot = currentBallot(state);
-  const columns = columnsOf(state, ballot);
+export function createLogView({ state }: LogFrame): LogView {
+  const ballot = getCurrentBallot(state);
+  const columns = createColumns(state, ballot);
   const { commands } = state.config;
   return {
-    rows: state.members.map((_, member) => rowOf(state, member, ballot, columns)),
+    rows: state.members.map((_, member) => createRow(state, member, ballot, columns)),
     columns,
-    heard: heardWords(state, ballot),
-    waiting: commands
-      .slice(0, state.submitted)
-      .filter((command) => !state.members.some((m) => m.up && m.known.includes(command))),
+    promisesSummary: describePromises(state, ballot),
+    pendingCommands: commands
+      .slice(0, state.submittedCount)
+      .filter((command) => !state.members.some((m) => m.isUp && m.learned.includes(command))),
   };
 }
 
-const WORDS: Readonly<Record<Duty['kind'], string>> = {
+const PLAN_LABELS: Readonly<Record<SlotPlan['kind'], string>> = {
   proposed: 'put',
   known: 'known',
   copy: 'copy',
@@ -89,75 +88,78 @@ const WORDS: Readonly<Record<Duty['kind'], string>> = {
   free: 'free',
 };
 
-function columnsOf(state: LogState, ballot: number): LogColumn[] {
-  const duties = ballot !== NONE && isPrepared(state, ballot) ? dutiesOf(state, ballot) : null;
+function createColumns(state: LogState, ballot: number): LogColumn[] {
+  const slotPlans = ballot !== NONE && isPrepared(state, ballot) ? planSlots(state, ballot) : null;
   return Array.from({ length: state.config.slots }, (_, slot) => {
-    const duty = duties?.[slot] ?? null;
-    const plan = duty && {
-      kind: duty.kind,
-      value: duty.value,
-      word: duty.kind === 'free' && duty.value !== null ? 'next' : WORDS[duty.kind],
+    const slotPlan = slotPlans?.[slot] ?? null;
+    const plan = slotPlan && {
+      kind: slotPlan.kind,
+      value: slotPlan.value,
+      label:
+        slotPlan.kind === 'free' && slotPlan.value !== null ? 'next' : PLAN_LABELS[slotPlan.kind],
     };
-    return { slot, plan, ...statusOf(state, slot, duty) };
+    return { slot, plan, ...getSlotStatus(state, slot, slotPlan) };
   });
 }
 
-function statusOf(
+function getSlotStatus(
   state: LogState,
   slot: number,
-  duty: Duty | null,
-): Pick<LogColumn, 'status' | 'word' | 'short'> {
-  if (chosenIn(state, slot) !== null) {
-    const known = state.members.some((m) => m.up && m.known[slot] !== null);
-    return known
-      ? { status: 'chosen', word: 'chosen', short: '✓' }
-      : { status: 'unknown', word: 'unknown', short: '?' };
+  slotPlan: SlotPlan | null,
+): Pick<LogColumn, 'status' | 'label' | 'shortLabel'> {
+  if (getChosenCommand(state, slot) !== null) {
+    const isLearned = state.members.some((m) => m.isUp && m.learned[slot] !== null);
+    return isLearned
+      ? { status: 'chosen', label: 'chosen', shortLabel: '✓' }
+      : { status: 'unknown', label: 'unknown', shortLabel: '?' };
   }
-  if (duty?.kind === 'gap') return { status: 'gap', word: 'gap', short: 'gap' };
-  const newest = state.terms.findLastIndex((_, ballot) => votesIn(state, ballot, slot) > 0);
-  if (newest < 0) return { status: 'open', word: 'open', short: '' };
-  const votes = votesIn(state, newest, slot);
-  const needed = quorumOf(state);
-  return { status: 'voted', word: `${votes} of ${needed}`, short: `${votes}/${needed}` };
+  if (slotPlan?.kind === 'gap') return { status: 'gap', label: 'gap', shortLabel: 'gap' };
+  const newest = state.ballots.findLastIndex((_, ballot) => countVotes(state, ballot, slot) > 0);
+  if (newest < 0) return { status: 'open', label: 'open', shortLabel: '' };
+  const votes = countVotes(state, newest, slot);
+  const needed = getQuorumSize(state);
+  return { status: 'voted', label: `${votes} of ${needed}`, shortLabel: `${votes}/${needed}` };
 }
 
-function rowOf(
+function createRow(
   state: LogState,
   member: number,
   ballot: number,
   columns: readonly LogColumn[],
 ): LogRow {
-  const { up, promised } = state.members[member]!;
-  const applied = appliedBy(state, state.members[member]!);
+  const { isUp, promisedBallot } = state.members[member]!;
+  const applied = listAppliedSlots(state, state.members[member]!);
   return {
     member,
     name: memberName(member),
-    up,
-    promised: promised === NONE ? 'no promise' : `promised ${promised}`,
-    applied: `${applied.length || 'none'} applied`,
-    prefix: applied.length,
-    leads: ballot !== NONE && leaderOf(state, ballot) === member,
-    cells: columns.map((column) => cellOf(state, member, column)),
+    isUp,
+    promiseText: promisedBallot === NONE ? 'no promise' : `promised ${promisedBallot}`,
+    appliedText: `${applied.length || 'none'} applied`,
+    appliedCount: applied.length,
+    isLeader: ballot !== NONE && getLeader(state, ballot) === member,
+    cells: columns.map((column) => createCell(state, member, column)),
   };
 }
 
-function cellOf(state: LogState, member: number, { slot, status }: LogColumn): LogCell {
-  const { accepted, known } = state.members[member]!;
+function createCell(state: LogState, member: number, { slot, status }: LogColumn): LogCell {
+  const { accepted, learned } = state.members[member]!;
   const vote = accepted[slot] ?? null;
-  const told = known[slot] ?? null;
+  const learnedValue = learned[slot] ?? null;
   return {
     slot,
-    value: told ?? vote?.value ?? null,
-    known: told !== null,
-    solid: told !== null || (vote !== null && choosingBallots(state, slot).includes(vote.ballot)),
-    gap: vote === null && told === null && status === 'gap',
+    value: learnedValue ?? vote?.value ?? null,
+    isLearned: learnedValue !== null,
+    isChosen:
+      learnedValue !== null ||
+      (vote !== null && listChoosingBallots(state, slot).includes(vote.ballot)),
+    isGap: vote === null && learnedValue === null && status === 'gap',
   };
 }
 
-function heardWords(state: LogState, ballot: number): string {
+function describePromises(state: LogState, ballot: number): string {
   if (ballot === NONE) return 'Nobody leads.';
-  const { heard } = state.terms[ballot]!;
-  const names = membersNames(heard.map(({ member }) => member));
-  const enough = isPrepared(state, ballot) ? 'a quorum' : 'no quorum yet';
-  return `${memberName(leaderOf(state, ballot))} has heard ${names}: ${enough}.`;
+  const { promises } = state.ballots[ballot]!;
+  const names = formatMembers(promises.map(({ member }) => member));
+  const quorumText = isPrepared(state, ballot) ? 'a quorum' : 'no quorum yet';
+  return `${memberName(getLeader(state, ballot))} has heard ${names}: ${quorumText}.`;
 }

@@ -1,79 +1,87 @@
-import { isAway, leaderOf, readerOf, writerOf } from '../engine/game/messages.ts';
+import { getLeader, getRecipient, getSender, isCrashed } from '../engine/game/messages.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
-import type { GameState, MessageName, SentMessage } from '../engine/game/types.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
-import { type BoardView, boardView, type CellView, type GameFrame } from './board-view.ts';
-import { fogView } from './fog-view.ts';
+import type { GameState, MessageKey, SentMessage } from '../engine/game/types.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import { type BoardView, type CellView, createBoardView, type GameFrame } from './board-view.ts';
+import { createLocalView } from './local-view.ts';
 import type { MessageView, TableCell, TableRow } from './table-view.ts';
 
-/** All machines with the messages on their way to them, or what one of them knows of that. */
-export function messagesView(
+/**
+ * Creates a row with an inbox per machine, limited to the local view of `observer` unless it is
+ * `null`.
+ */
+export function createMessageRows(
   frame: GameFrame,
-  eyes: number | null,
-): readonly TableRow<MessageName>[] {
+  observer: number | null,
+): readonly TableRow<MessageKey>[] {
   const { state } = frame;
   const board: BoardView =
-    eyes === null ? boardView(frame, undefined) : fogView(frame, eyes, undefined).board;
-  return board.rows.map(({ member, name, wall, cells }) => ({
+    observer === null
+      ? createBoardView(frame, undefined)
+      : createLocalView(frame, observer, undefined).board;
+  return board.rows.map(({ member, name, promisedBallot, cells }) => ({
     member,
     name,
-    // Slow and silent look the same from elsewhere.
-    silent: isAway(state, member) && (eyes === null || eyes === member),
-    leads: board.focus !== null && leaderOf(state, board.focus) === member,
-    wall,
-    says:
-      eyes === member
+    // Other members cannot distinguish a crash from a delay.
+    isSilent: isCrashed(state, member) && (observer === null || observer === member),
+    isLeader: board.focusedBallot !== null && getLeader(state, board.focusedBallot) === member,
+    promisedBallot,
+    ariaLabel:
+      observer === member
         ? `${name}. Press to see the whole table.`
         : `Look through the eyes of ${name}`,
-    cells: cells.map((cell) => cellOf(state, cell)),
-    mail: eyes === null || eyes === member ? mailTo(state, member) : [],
+    cells: cells.map((cell) => createCell(state, cell)),
+    inbox: observer === null || observer === member ? listInbox(state, member) : [],
   }));
 }
 
-function cellOf(state: GameState, { member, ballot, shut, votes, hat, fog }: CellView): TableCell {
+function createCell(
+  state: GameState,
+  { member, ballot, isClosed, votes, hat, isUnknown }: CellView,
+): TableCell {
   return {
     ballot,
-    shut,
+    isClosed,
     vote: votes[0] ?? null,
     hat: hat && hat.state !== 'idle' ? { value: hat.value } : null,
-    won: chosenAt(state.spec).some(
-      (chosen) => chosen.ballot === ballot && membersOf(chosen.quorum).includes(member),
+    isInChosenQuorum: listChosen(state.spec).some(
+      (chosen) => chosen.ballot === ballot && listMembers(chosen.quorum).includes(member),
     ),
-    fog,
+    isUnknown,
   };
 }
 
-/** The messages on their way to a machine, in the order in which they were written. */
-function mailTo(state: GameState, reader: number): readonly MessageView<MessageName>[] {
-  return state.post
-    .filter((message) => message.waiting > 0 && readerOf(state, message) === reader)
-    .map((message) => messageOf(state, message));
+/** Lists the messages in flight to a member, in the order sent. */
+function listInbox(state: GameState, recipient: number): readonly MessageView<MessageKey>[] {
+  return state.network
+    .filter((message) => message.inFlight > 0 && getRecipient(state, message) === recipient)
+    .map((message) => createMessageView(state, message));
 }
 
-function messageOf(state: GameState, message: SentMessage): MessageView<MessageName> {
-  const { kind, ballot, member, value, waiting, held } = message;
-  const [from, to] = [writerOf(state, message), readerOf(state, message)].map(memberName);
+function createMessageView(state: GameState, message: SentMessage): MessageView<MessageKey> {
+  const { kind, ballot, member, value, inFlight, isHeld } = message;
+  const [from, to] = [getSender(state, message), getRecipient(state, message)].map(memberName);
   const hat = `hat ${ballot}`;
-  const words = {
+  const content = {
     '1a': `will you promise ballot ${ballot}?`,
     '1b': `I promise ballot ${ballot}`,
     '2a': `vote ${valueName(value)} in ballot ${ballot}`,
     '2b': `I have voted ${valueName(value)} in ballot ${ballot}`,
   }[kind];
-  const way = {
+  const motion = {
     '1a': { name: `promise ${ballot} ${member}`, from: hat, to: `wall ${member}` },
     '1b': { name: `promised ${ballot} ${member}`, from: `wall ${member}`, to: hat },
     '2a': { name: `vote ${ballot} ${member}`, from: hat },
     '2b': { name: `told ${ballot} ${member}`, from: `voted ${ballot} ${member}`, to: hat },
   }[kind];
   return {
-    ...way,
+    ...motion,
     message: { kind, ballot, member, value },
     text: kind,
     value: kind === '2a' || kind === '2b' ? value : null,
-    copies: waiting,
-    held,
-    says: `${from} to ${to}: ${words}${held ? ', held back' : ''}${waiting > 1 ? `, ${waiting} copies` : ''}`,
+    copies: inFlight,
+    isHeld,
+    ariaLabel: `${from} to ${to}: ${content}${isHeld ? ', held back' : ''}${inFlight > 1 ? `, ${inFlight} copies` : ''}`,
   };
 }

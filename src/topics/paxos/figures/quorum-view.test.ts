@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { boardOf, membersOf, quorumsOfSize } from '../engine/spec/board.ts';
-import { pairWords, quorumView, toggled } from './quorum-view.ts';
+import { createModelConfig, listMembers, listQuorums } from '../engine/spec/model-config.ts';
+import { createQuorumView, describeQuorumPair, toggleMember } from './quorum-view.ts';
 
-const sized = (acceptors: number, quorum1: number, quorum2: number) =>
-  quorumView(boardOf({ acceptors, values: 2, ballots: 2, quorum1, quorum2 }));
+const createView = (acceptors: number, quorum1: number, quorum2: number) =>
+  createQuorumView(createModelConfig({ acceptors, values: 2, ballots: 2, quorum1, quorum2 }));
 
-describe('which pairs meet', () => {
-  test('majorities all do, by one member or more', () => {
-    const view = sized(3, 2, 2);
-    expect([view.pairs, view.apart, view.hidden]).toEqual([9, 0, 0]);
-    expect(view.promises).toEqual([0b011, 0b101, 0b110]);
-    expect(view.shared).toEqual([
+describe('quorum intersections', () => {
+  test('all majorities intersect', () => {
+    const view = createView(3, 2, 2);
+    expect([view.pairCount, view.disjointPairCount, view.hiddenCount]).toEqual([9, 0, 0]);
+    expect(view.phase1Quorums).toEqual([0b011, 0b101, 0b110]);
+    expect(view.intersections).toEqual([
       [0b011, 0b001, 0b010],
       [0b001, 0b101, 0b100],
       [0b010, 0b100, 0b110],
@@ -26,51 +26,53 @@ describe('which pairs meet', () => {
     [4, 3, 2, 24, 0],
     [5, 3, 3, 100, 0],
   ])('of %i members, %i to promise and %i to vote', (acceptors, one, two, pairs, apart) => {
-    const view = sized(acceptors, one, two);
-    expect([view.pairs, view.apart]).toEqual([pairs, apart]);
-    const empty = view.shared.flat().filter((both) => both === 0);
-    if (view.hidden === 0) expect(empty).toHaveLength(apart);
+    const view = createView(acceptors, one, two);
+    expect([view.pairCount, view.disjointPairCount]).toEqual([pairs, apart]);
+    const empty = view.intersections.flat().filter((both) => both === 0);
+    if (view.hiddenCount === 0) expect(empty).toHaveLength(apart);
   });
 
   test('sets that are too many to draw are counted, and their pairs too', () => {
-    const view = sized(7, 4, 4);
-    expect([view.promises.length, view.votes.length, view.hidden]).toEqual([10, 10, 50]);
-    expect([view.pairs, view.apart]).toEqual([35 * 35, 0]);
-    expect(sized(7, 3, 3).apart).toBe(35 * 4);
+    const view = createView(7, 4, 4);
+    expect([view.phase1Quorums.length, view.phase2Quorums.length, view.hiddenCount]).toEqual([
+      10, 10, 50,
+    ]);
+    expect([view.pairCount, view.disjointPairCount]).toEqual([35 * 35, 0]);
+    expect(createView(7, 3, 3).disjointPairCount).toBe(35 * 4);
   });
 });
 
-describe('a pair in words', () => {
-  test('one shared member reports, two report', () => {
-    expect(pairWords(0b011, 0b110)).toBe(
+describe('description of a quorum pair', () => {
+  test('uses singular and plural for the shared members', () => {
+    expect(describeQuorumPair(0b011, 0b110)).toBe(
       'Whatever R1 and R2 vote for, R1 reports it to a leader who asks R0 and R1.',
     );
-    expect(pairWords(0b011, 0b011)).toContain('R0 and R1 report it');
+    expect(describeQuorumPair(0b011, 0b011)).toContain('R0 and R1 report it');
   });
 
-  test('nobody shared: nobody tells', () => {
-    expect(pairWords(0b001, 0b110)).toBe(
+  test('explains a disjoint pair', () => {
+    expect(describeQuorumPair(0b001, 0b110)).toBe(
       'R0 can promise while R1 and R2 vote, and nobody is in both: the leader would not hear of the votes.',
     );
   });
 });
 
-describe('a set that is changed', () => {
-  const majorities = quorumsOfSize(3, 2);
+describe('toggling a member of a quorum', () => {
+  const majorities = listQuorums(3, 2);
 
-  test('takes a member in, or lets one go', () => {
-    expect(toggled(majorities, 0, 2)).toEqual([0b111, 0b101, 0b110]);
-    expect(toggled(majorities, 2, 2)).toEqual([0b011, 0b101, 0b010]);
+  test('adds or removes the member', () => {
+    expect(toggleMember(majorities, 0, 2)).toEqual([0b111, 0b101, 0b110]);
+    expect(toggleMember(majorities, 2, 2)).toEqual([0b011, 0b101, 0b010]);
   });
 
-  test('goes when it is empty, or equal to another', () => {
-    expect(toggled([0b001, 0b110], 0, 0)).toEqual([0b110]);
-    expect(toggled([0b011, 0b001], 0, 1)).toEqual([0b001]);
+  test('removes an empty or duplicate quorum', () => {
+    expect(toggleMember([0b001, 0b110], 0, 0)).toEqual([0b110]);
+    expect(toggleMember([0b011, 0b001], 0, 1)).toEqual([0b001]);
   });
 
-  test('is as it was after two presses, and names only members', () => {
-    const once = toggled(majorities, 1, 1);
-    expect(toggled(once, 1, 1)).toEqual(majorities);
-    expect(once.flatMap(membersOf).every((member) => member < 3)).toBe(true);
+  test('is its own inverse and stays within the members', () => {
+    const once = toggleMember(majorities, 1, 1);
+    expect(toggleMember(once, 1, 1)).toEqual(majorities);
+    expect(once.flatMap(listMembers).every((member) => member < 3)).toBe(true);
   });
 });

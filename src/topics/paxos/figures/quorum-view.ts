@@ -1,49 +1,49 @@
-import { setName } from '../engine/game/names.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import type { Board, Quorum } from '../engine/spec/types.ts';
+import { formatQuorum } from '../engine/game/names.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import type { ModelConfig, Quorum } from '../engine/spec/types.ts';
 
-/** More than this many of a kind are counted, not drawn. */
-const MOST = 10;
+/** Limit per phase; further quorums are only counted. */
+const MAX_VISIBLE_QUORUMS = 10;
 
 export interface QuorumView {
-  readonly promises: readonly Quorum[];
-  readonly votes: readonly Quorum[];
-  /** How many are not drawn. */
-  readonly hidden: number;
-  /** Shared members of each pair, by promise quorum and vote quorum. */
-  readonly shared: readonly (readonly Quorum[])[];
-  /** Pairs, the hidden ones too, that share nobody. */
-  readonly apart: number;
-  readonly pairs: number;
+  readonly phase1Quorums: readonly Quorum[];
+  readonly phase2Quorums: readonly Quorum[];
+  /** Number of quorums that are not drawn. */
+  readonly hiddenCount: number;
+  /** Common members, by phase 1 quorum and then phase 2 quorum. */
+  readonly intersections: readonly (readonly Quorum[])[];
+  /** Number of disjoint pairs, including hidden ones. */
+  readonly disjointPairCount: number;
+  readonly pairCount: number;
 }
 
-export function quorumView({ quorums1, quorums2 }: Board): QuorumView {
-  const promises = quorums1.slice(0, MOST);
-  const votes = quorums2.slice(0, MOST);
-  let apart = 0;
+export function createQuorumView({ quorums1, quorums2 }: ModelConfig): QuorumView {
+  const phase1Quorums = quorums1.slice(0, MAX_VISIBLE_QUORUMS);
+  const phase2Quorums = quorums2.slice(0, MAX_VISIBLE_QUORUMS);
+  let disjointPairCount = 0;
   for (const first of quorums1) {
-    for (const second of quorums2) if ((first & second) === 0) apart += 1;
+    for (const second of quorums2) if ((first & second) === 0) disjointPairCount += 1;
   }
   return {
-    promises,
-    votes,
-    hidden: quorums1.length - promises.length + quorums2.length - votes.length,
-    shared: promises.map((first) => votes.map((second) => first & second)),
-    apart,
-    pairs: quorums1.length * quorums2.length,
+    phase1Quorums,
+    phase2Quorums,
+    hiddenCount: quorums1.length - phase1Quorums.length + quorums2.length - phase2Quorums.length,
+    intersections: phase1Quorums.map((first) => phase2Quorums.map((second) => first & second)),
+    disjointPairCount,
+    pairCount: quorums1.length * quorums2.length,
   };
 }
 
-/** What a pair of quorums means, in words. */
-export function pairWords(first: Quorum, second: Quorum): string {
+/** Explains whether a phase 1 quorum would report the votes of a phase 2 quorum. */
+export function describeQuorumPair(first: Quorum, second: Quorum): string {
   const both = first & second;
   return both === 0
-    ? `${setName(first)} can promise while ${setName(second)} ${membersOf(second).length === 1 ? 'votes' : 'vote'}, and nobody is in both: the leader would not hear of the votes.`
-    : `Whatever ${setName(second)} ${membersOf(second).length === 1 ? 'votes' : 'vote'} for, ${setName(both)} ${membersOf(both).length === 1 ? 'reports' : 'report'} it to a leader who asks ${setName(first)}.`;
+    ? `${formatQuorum(first)} can promise while ${formatQuorum(second)} ${listMembers(second).length === 1 ? 'votes' : 'vote'}, and nobody is in both: the leader would not hear of the votes.`
+    : `Whatever ${formatQuorum(second)} ${listMembers(second).length === 1 ? 'votes' : 'vote'} for, ${formatQuorum(both)} ${listMembers(both).length === 1 ? 'reports' : 'report'} it to a leader who asks ${formatQuorum(first)}.`;
 }
 
-/** The quorums of one kind with a member put into one of them or taken out; empty ones go. */
-export function toggled(
+/** Toggles a member in the quorum at `index`, and removes empty and duplicate quorums. */
+export function toggleMember(
   quorums: readonly Quorum[],
   index: number,
   member: number,

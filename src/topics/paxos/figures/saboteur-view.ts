@@ -1,77 +1,88 @@
 import { range } from 'd3-array';
-import { isSilent, leaderOf } from '../engine/saboteur/machines.ts';
-import type { Mail, SaboteurEvent, SaboteurState } from '../engine/saboteur/types.ts';
-import { messageWords } from '../engine/saboteur/words.ts';
-import { membersOf } from '../engine/spec/board.ts';
-import { chosenAt } from '../engine/spec/chosen.ts';
-import { proposalsAt, votesAt } from '../engine/spec/messages.ts';
+import { describeRequest } from '../engine/saboteur/captions.ts';
+import { getLeader, isPaused } from '../engine/saboteur/machines.ts';
+import type { PendingRequest, SaboteurEvent, SaboteurState } from '../engine/saboteur/types.ts';
+import { listChosen } from '../engine/spec/chosen.ts';
+import { listProposals, listVotes } from '../engine/spec/messages.ts';
+import { listMembers } from '../engine/spec/model-config.ts';
+import { memberName, valueName } from '../engine/spec/names.ts';
 import { NONE } from '../engine/spec/types.ts';
-import { memberName, valueName } from '../engine/spec/words.ts';
 import type { MessageView, TableCell, TableRow } from './table-view.ts';
 
-type Message = Pick<Mail, 'kind' | 'ballot' | 'to'>;
+type RequestKey = Pick<PendingRequest, 'kind' | 'ballot' | 'to'>;
 
 export interface SaboteurView {
-  readonly machines: readonly TableRow<Message>[];
-  /** The colours that have won, by ballot. */
+  readonly machines: readonly TableRow<RequestKey>[];
+  /** Distinct chosen values, in ballot order. */
   readonly winners: readonly number[];
-  /** The row that something has just happened in; `NONE` where it is nobody’s. */
-  readonly seen: number;
+  /** Member of the frame's first event that has one, or `NONE`. */
+  readonly activeMember: number;
 }
 
-export function saboteurView(state: SaboteurState, events: readonly SaboteurEvent[]): SaboteurView {
+export function createSaboteurView(
+  state: SaboteurState,
+  events: readonly SaboteurEvent[],
+): SaboteurView {
   const { board } = state.spec;
   return {
-    machines: range(board.acceptors).map((member) => machineOf(state, member)),
-    winners: [...new Set(chosenAt(state.spec).map(({ value }) => value))],
-    seen: events.find(({ member }) => member !== NONE)?.member ?? NONE,
+    machines: range(board.acceptors).map((member) => createRow(state, member)),
+    winners: [...new Set(listChosen(state.spec).map(({ value }) => value))],
+    activeMember: events.find(({ member }) => member !== NONE)?.member ?? NONE,
   };
 }
 
-function machineOf(state: SaboteurState, member: number): TableRow<Message> {
-  const { spec, leads } = state;
-  const most = spec.maxBal[member]!;
-  const silent = isSilent(state, member);
+function createRow(state: SaboteurState, member: number): TableRow<RequestKey> {
+  const { spec, activeBallot } = state;
+  const maxBal = spec.maxBal[member]!;
+  const isSilent = isPaused(state, member);
   const name = memberName(member);
-  const cells = range(spec.board.ballots).map((ballot) => cellOf(state, member, ballot));
+  const cells = range(spec.board.ballots).map((ballot) => createCell(state, member, ballot));
   const votes = cells.flatMap(({ ballot, vote }) =>
     vote === null ? [] : [`voted ${valueName(vote)} in ballot ${ballot}`],
   );
-  const done = [most === NONE ? 'promised nothing' : `promised ballot ${most}`, ...votes];
+  const clauses = [maxBal === NONE ? 'promised nothing' : `promised ballot ${maxBal}`, ...votes];
   return {
     member,
     name,
-    silent,
-    leads: leads !== NONE && leaderOf(state, leads) === member,
-    wall: most > 0 ? most : null,
-    says: `${name} has ${done.join(', ')}. Press to ${silent ? 'wake' : 'silence'} it.`,
+    isSilent,
+    isLeader: activeBallot !== NONE && getLeader(state, activeBallot) === member,
+    promisedBallot: maxBal > 0 ? maxBal : null,
+    ariaLabel: `${name} has ${clauses.join(', ')}. Press to ${isSilent ? 'wake' : 'silence'} it.`,
     cells,
-    mail: state.mail.filter(({ to }) => to === member).map((one) => messageOf(state, one)),
+    inbox: state.pendingRequests
+      .filter(({ to }) => to === member)
+      .map((one) => createMessageView(state, one)),
   };
 }
 
-function cellOf(state: SaboteurState, member: number, ballot: number): TableCell {
-  const { spec, leads } = state;
-  const vote = votesAt(spec.messages, ballot).find(({ acceptor }) => acceptor === member);
-  const value = proposalsAt(spec.messages, ballot)[0]?.value ?? null;
-  const leading = leaderOf(state, ballot) === member && (value !== null || leads === ballot);
+function createCell(state: SaboteurState, member: number, ballot: number): TableCell {
+  const { spec, activeBallot } = state;
+  const vote = listVotes(spec.messages, ballot).find(({ acceptor }) => acceptor === member);
+  const value = listProposals(spec.messages, ballot)[0]?.value ?? null;
+  const leading =
+    getLeader(state, ballot) === member && (value !== null || activeBallot === ballot);
   return {
     ballot,
-    shut: ballot < spec.maxBal[member]!,
+    isClosed: ballot < spec.maxBal[member]!,
     vote: vote?.value ?? null,
     hat: leading ? { value } : null,
-    won: chosenAt(spec).some((c) => c.ballot === ballot && membersOf(c.quorum).includes(member)),
+    isInChosenQuorum: listChosen(spec).some(
+      (c) => c.ballot === ballot && listMembers(c.quorum).includes(member),
+    ),
   };
 }
 
-function messageOf(state: SaboteurState, { copies, ...message }: Mail): MessageView<Message> {
+function createMessageView(
+  state: SaboteurState,
+  { copies, ...message }: PendingRequest,
+): MessageView<RequestKey> {
   const { kind, ballot, to } = message;
   return {
     message,
     name: `${kind} ${ballot} ${to}`,
     text: kind === 'promise' ? 'promise?' : `vote ${ballot}`,
     copies,
-    value: kind === 'vote' ? proposalsAt(state.spec.messages, ballot)[0]!.value : null,
-    says: `${memberName(to)}, ${messageWords(state, message)}${copies > 1 ? `, ${copies} copies` : ''}`,
+    value: kind === 'vote' ? listProposals(state.spec.messages, ballot)[0]!.value : null,
+    ariaLabel: `${memberName(to)}, ${describeRequest(state, message)}${copies > 1 ? `, ${copies} copies` : ''}`,
   };
 }

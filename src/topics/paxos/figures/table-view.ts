@@ -1,41 +1,45 @@
-/** What a table of machines shows, whichever engine plays on it. */
+/** View types of `MessageTable.svelte`, independent of the engine. */
 
-/** A message in the lane of the machine that will read it. */
+/** Message in its recipient's inbox. */
 export interface MessageView<Message = unknown> {
   readonly message: Message;
-  /** As a thing that travels; and what it sets out from and ends at, where that is drawn. */
+  /**
+   * Shared-element ID for the animation. `from` and `to` are the IDs of its origin and target, if
+   * drawn.
+   */
   readonly name: string;
   readonly from?: string | undefined;
   readonly to?: string | undefined;
   readonly text: string;
-  /** The value that it carries, if it carries one. */
+  /** Value in the message; `null` in phase 1. */
   readonly value: number | null;
   readonly copies: number;
-  readonly held?: boolean;
-  readonly says: string;
+  readonly isHeld?: boolean;
+  readonly ariaLabel: string;
 }
 
 export interface TableCell {
   readonly ballot: number;
-  /** Left of the machine’s promise: it votes there no more. */
-  readonly shut: boolean;
+  /** Whether the ballot is below the machine's promise. */
+  readonly isClosed: boolean;
   readonly vote: number | null;
-  /** Where its machine leads the ballot: what it has proposed, if anything yet. */
+  /** Leader marker with the proposed value, if any; `null` unless the machine leads the ballot. */
   readonly hat: { readonly value: number | null } | null;
-  /** Whether its vote is one of those that made a value win. */
-  readonly won: boolean;
-  /** Whoever looks does not know what is there. */
-  readonly fog?: boolean;
+  /** Whether the vote belongs to a quorum that chose a value. */
+  readonly isInChosenQuorum: boolean;
+  /** Whether the cell is hidden in the observer's local view. */
+  readonly isUnknown?: boolean;
 }
 
 export interface TableRow<Message = unknown> {
   readonly member: number;
   readonly name: string;
-  readonly silent: boolean;
-  readonly leads: boolean;
-  /** The ballot before which its promise stands as a wall. */
-  readonly wall: number | null;
-  readonly says: string;
+  /** Whether the machine is drawn as crashed or paused. */
+  readonly isSilent: boolean;
+  readonly isLeader: boolean;
+  /** `maxBal`, drawn as a wall before that column; `null` unless above 0. */
+  readonly promisedBallot: number | null;
+  readonly ariaLabel: string;
   readonly cells: readonly TableCell[];
-  readonly mail: readonly MessageView<Message>[];
+  readonly inbox: readonly MessageView<Message>[];
 }

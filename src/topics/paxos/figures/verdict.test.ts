@@ -1,54 +1,58 @@
 import { describe, expect, test } from 'vitest';
 import type { CheckRequest } from '../check-service.ts';
-import { checkBoard } from '../engine/packed/check.ts';
-import { type BoardSize, boardOf } from '../engine/spec/board.ts';
-import { apart, verdictOf } from './verdict.ts';
+import { checkModel } from '../engine/packed/check.ts';
+import { createModelConfig, type ModelOptions } from '../engine/spec/model-config.ts';
+import { describeCheckResult, findDisjointQuorums } from './verdict.ts';
 
-const THREE = { acceptors: 3, values: 2, ballots: 2 };
+const THREE_ACCEPTORS = { acceptors: 3, values: 2, ballots: 2 };
 
-/** What a reader is told after a search of a board. */
-function told(size: BoardSize, request: CheckRequest = {}): string {
-  const board = boardOf(size);
-  const search = checkBoard(board, request);
+/** Searches a model and returns the text of the result. */
+function getVerdict(size: ModelOptions, request: CheckRequest = {}): string {
+  const board = createModelConfig(size);
+  const search = checkModel(board, request);
   for (;;) {
     const next = search.next();
-    if (next.done) return verdictOf(next.value, board);
+    if (next.done) return describeCheckResult(next.value, board);
   }
 }
 
 describe('the verdict', () => {
-  test('of a fair board names every position and how deep they lie', () => {
-    expect(told(THREE)).toBe('All 3,921 positions checked, 16 moves deep: two colours never win.');
+  test('of a sound model gives the state count and depth', () => {
+    expect(getVerdict(THREE_ACCEPTORS)).toBe(
+      'All 3,921 positions checked, 16 moves deep: two colours never win.',
+    );
   });
 
-  test('of a rule that is off without harm says so', () => {
-    expect(told({ ...THREE, broken: 'copy-any' })).toMatch(
+  test('mentions a disabled rule that causes no violation', () => {
+    expect(getVerdict({ ...THREE_ACCEPTORS, broken: 'copy-any' })).toMatch(
       /^All [\d,]+ positions checked, 16 moves deep: two colours never win, although a rule is off\.$/,
     );
   });
 
-  test('of a broken one counts the moves, and a crash apart from them', () => {
-    expect(told({ ...THREE, broken: 'skip-phase-1' })).toMatch(
+  test('of a violation counts moves and crashes separately', () => {
+    expect(getVerdict({ ...THREE_ACCEPTORS, broken: 'skip-phase-1' })).toMatch(
       /^Two colours win after 6 moves, the fewest there can be\. It is loaded below, found among [\d,]+ positions\.$/,
     );
-    expect(told({ ...THREE, broken: 'amnesia' })).toMatch(/after 12 moves and a crash, the fewest/);
+    expect(getVerdict({ ...THREE_ACCEPTORS, broken: 'amnesia' })).toMatch(
+      /after 12 moves and a crash, the fewest/,
+    );
   });
 
-  test('of quorums that need not meet names two that do not', () => {
-    expect(told({ ...THREE, quorum1: 1, quorum2: 2 })).toMatch(
+  test('names a pair of disjoint quorums', () => {
+    expect(getVerdict({ ...THREE_ACCEPTORS, quorum1: 1, quorum2: 2 })).toMatch(
       /after 10 moves, .* R0 can promise, and R1 and R2 vote, without one member in both\.$/,
     );
   });
 
-  test('of a search that stopped says why, and claims no more than it saw', () => {
-    const words = told(THREE, { maxStates: 500 });
-    expect(words).toMatch(/Until then: [\d,]+ positions, and two colours win in none\.$/);
-    expect(words).not.toMatch(/^All/);
+  test('of a stopped search gives the reason and claims no completeness', () => {
+    const verdict = getVerdict(THREE_ACCEPTORS, { maxStates: 500 });
+    expect(verdict).toMatch(/Until then: [\d,]+ positions, and two colours win in none\.$/);
+    expect(verdict).not.toMatch(/^All/);
   });
 });
 
-test('two quorums are apart where they share nobody', () => {
-  expect(apart([0b011, 0b101], [0b001, 0b110])).toBeNull();
-  expect(apart([0b011, 0b100], [0b111, 0b011])).toEqual([0b100, 0b011]);
-  expect(apart([], [0b1])).toBeNull();
+test('findDisjointQuorums returns a pair without common members', () => {
+  expect(findDisjointQuorums([0b011, 0b101], [0b001, 0b110])).toBeNull();
+  expect(findDisjointQuorums([0b011, 0b100], [0b111, 0b011])).toEqual([0b100, 0b011]);
+  expect(findDisjointQuorums([], [0b1])).toBeNull();
 });

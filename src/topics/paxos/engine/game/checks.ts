@@ -1,39 +1,48 @@
 import { type Condition, createRuleTables } from '../../../../lab/rules.ts';
 import { NONE } from '../spec/types.ts';
-import { isAway } from './messages.ts';
+import { isCrashed } from './messages.ts';
 import { memberName } from './names.ts';
 import type { Cell } from './reasons.ts';
 import type { GameEvent, GameState } from './types.ts';
 
 export const { row, rulesOf } = createRuleTables<GameState, GameEvent, Cell>();
 
-export type Checks = Iterable<Condition<Cell>>;
+export type Conditions = Iterable<Condition<Cell>>;
 
-export const happened = (
+export const createEvent = (
   kind: GameEvent['kind'],
-  where: Omit<Partial<GameEvent>, 'kind'> = {},
-): GameEvent => ({ ballot: NONE, member: NONE, value: NONE, ...where, kind });
+  fields: Omit<Partial<GameEvent>, 'kind'> = {},
+): GameEvent => ({ ballot: NONE, member: NONE, value: NONE, ...fields, kind });
 
-export const isPresent = (state: GameState, member: number): Condition<Cell> => ({
-  holds: !isAway(state, member),
+export const requireRunning = (state: GameState, member: number): Condition<Cell> => ({
+  holds: !isCrashed(state, member),
   rule: `${memberName(member)} has to be there.`,
   explainFailure: () => `${memberName(member)} is away. It can return with what it wrote down.`,
 });
 
-export const isBallot = ({ config: { board } }: GameState, ballot: number): Condition<Cell> => ({
+export const requireValidBallot = (
+  { config: { board } }: GameState,
+  ballot: number,
+): Condition<Cell> => ({
   holds: Number.isInteger(ballot) && ballot >= 0 && ballot < board.ballots,
   formula: () => `${ballot} ∈ Ballot`,
   rule: `Ballots go from 0 to ${board.ballots - 1} here.`,
   explainFailure: () => `There is no ballot ${ballot} on this board.`,
 });
 
-export const isMember = ({ config: { board } }: GameState, member: number): Condition<Cell> => ({
+export const requireValidMember = (
+  { config: { board } }: GameState,
+  member: number,
+): Condition<Cell> => ({
   holds: member >= 0 && member < board.acceptors,
   rule: `Members go from R0 to R${board.acceptors - 1} here.`,
   explainFailure: () => `There is no member R${member}.`,
 });
 
-export const isColour = ({ config: { board } }: GameState, value: number): Condition<Cell> => ({
+export const requireValidValue = (
+  { config: { board } }: GameState,
+  value: number,
+): Condition<Cell> => ({
   holds: value >= 0 && value < board.values,
   rule: `There are ${board.values} colours here.`,
   explainFailure: () => `There is no colour ${value}.`,

@@ -1,41 +1,46 @@
 import { describe, expect, test } from 'vitest';
 import { DUELS } from '../../duels.ts';
-import { chosenAt } from '../spec/chosen.ts';
+import { listChosen } from '../spec/chosen.ts';
 import { gameEngine } from './engine.ts';
-import { game } from './script.ts';
-import { DUEL, duel } from './testing/duel.ts';
+import { parseScript } from './script.ts';
+import { DUEL_CONFIG, simulateDuel } from './testing/duel.ts';
 import type { GameAction } from './types.ts';
 
-function end(moves: readonly GameAction[]) {
+function playToEnd(moves: readonly GameAction[]) {
   return moves.reduce(
     (state, action) => gameEngine.step(state, action).state,
-    gameEngine.init(DUEL, 1),
+    gameEngine.init(DUEL_CONFIG, 1),
   );
 }
 
-describe('two leaders', () => {
-  test('who never wait use up every ballot and decide nothing', () => {
+describe('duelling leaders', () => {
+  test('without backoff exhaust all ballots and choose nothing', () => {
     for (let seed = 1; seed <= 20; seed += 1) {
-      const moves = duel({ backoff: false, seed });
-      expect(chosenAt(end(moves).spec)).toEqual([]);
-      expect(moves.filter((m) => m.type === 'ask')).toHaveLength(DUEL.board.ballots);
+      const moves = simulateDuel({ backoff: false, seed });
+      expect(listChosen(playToEnd(moves).spec)).toEqual([]);
+      expect(moves.filter((m) => m.type === 'ask')).toHaveLength(DUEL_CONFIG.board.ballots);
     }
   });
 
-  test('who wait at random decide, nearly always', () => {
+  test('with random backoff almost always choose a value', () => {
     let decided = 0;
     for (let seed = 1; seed <= 200; seed += 1) {
-      if (chosenAt(end(duel({ backoff: true, seed })).spec).length > 0) decided += 1;
+      if (listChosen(playToEnd(simulateDuel({ backoff: true, seed })).spec).length > 0)
+        decided += 1;
     }
     expect(decided).toBeGreaterThan(190);
   });
 
-  test('are written down as they play', () => {
-    expect(game(DUELS.neverWait(DUEL.board.ballots))).toEqual(duel({ backoff: false, seed: 1 }));
-    expect(game(DUELS.waitAtRandom)).toEqual(duel({ backoff: true, seed: 9 }));
+  test('match the scripts in DUELS', () => {
+    expect(parseScript(DUELS.withoutBackoff(DUEL_CONFIG.board.ballots))).toEqual(
+      simulateDuel({ backoff: false, seed: 1 }),
+    );
+    expect(parseScript(DUELS.withBackoff)).toEqual(simulateDuel({ backoff: true, seed: 9 }));
   });
 
-  test('play the same game again from the same seed', () => {
-    expect(duel({ backoff: true, seed: 7 })).toEqual(duel({ backoff: true, seed: 7 }));
+  test('are deterministic for a seed', () => {
+    expect(simulateDuel({ backoff: true, seed: 7 })).toEqual(
+      simulateDuel({ backoff: true, seed: 7 }),
+    );
   });
 });

@@ -1,35 +1,34 @@
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { listCandidateActions } from './candidate-actions.ts';
+import { createCaption } from './captions.ts';
 import { invariants } from './invariants.ts';
-import { menu } from './menu.ts';
-import { actions, firstState, rules } from './rules.ts';
+import { actions, createGameState, rules } from './rules.ts';
 import type { GameConfig, GameEvent, GameState } from './types.ts';
-import { captionOf } from './words.ts';
 
-const MESSAGE = { mark: ['message', 'soft'] } as const;
-const AWAY = { mark: ['away', 'danger'] } as const;
+const MESSAGE_MARK = { mark: ['message', 'soft'] } as const;
+const CRASH_MARK = { mark: ['away', 'danger'] } as const;
 
 /**
- * The board game: Lamport's Paxos, and around it the table it is played at. Every
- * change of the counted state is a step of the specification's own engine; where
- * messages are and who is away stands beside it.
+ * Single-decree Paxos with a network and crashes. Every change of `spec` is a step of the
+ * specification; message delivery and crashed members are tracked beside it.
  */
 export const gameEngine = createEngineTables<GameConfig, GameState, GameEvent>().engine({
-  init: firstState,
+  init: createGameState,
   actions,
   rules,
-  menu,
-  // A phase ends where something is asked, proposed or decided.
+  menu: listCandidateActions,
+  // A phase ends at a prepare request, a proposal or a decision.
   events: {
-    hear: MESSAGE,
-    learn: MESSAGE,
-    ignore: MESSAGE,
-    hold: MESSAGE,
-    release: MESSAGE,
-    drop: MESSAGE,
-    duplicate: MESSAGE,
-    crash: AWAY,
-    restart: AWAY,
-    prune: AWAY,
+    hear: MESSAGE_MARK,
+    learn: MESSAGE_MARK,
+    ignore: MESSAGE_MARK,
+    hold: MESSAGE_MARK,
+    release: MESSAGE_MARK,
+    drop: MESSAGE_MARK,
+    duplicate: MESSAGE_MARK,
+    crash: CRASH_MARK,
+    restart: CRASH_MARK,
+    prune: CRASH_MARK,
     ask: { mark: ['ask', 'soft'], stepSize: 'phase' },
     promise: { mark: ['promise', 'active'] },
     propose: { mark: ['propose', 'ink'], stepSize: 'phase' },
@@ -37,6 +36,6 @@ export const gameEngine = createEngineTables<GameConfig, GameState, GameEvent>()
     decide: { mark: ['decided', 'accent'], stepSize: 'phase' },
   },
   stepSizes: { move: 'Move', phase: 'Phase' },
-  caption: captionOf,
+  caption: createCaption,
   invariants,
 });

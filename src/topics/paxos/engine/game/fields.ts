@@ -2,13 +2,17 @@ import * as v from 'valibot';
 import { nonNegativeInteger } from '../../../../lab/action.ts';
 import { BROKEN_RULES } from '../spec/types.ts';
 
-/** The largest board that a game may be played on. */
-export const LARGEST = { acceptors: 9, values: 6, ballots: 16 } as const;
+/** Upper limits that the action schemas enforce. */
+export const MAX_MODEL_SIZE = { acceptors: 9, values: 6, ballots: 16 } as const;
 
-const upTo = (most: number) => v.pipe(nonNegativeInteger, v.maxValue(most));
-export const ballot = upTo(LARGEST.ballots - 1);
-export const member = upTo(LARGEST.acceptors - 1);
-export const value = upTo(LARGEST.values - 1);
+const upTo = (max: number) => v.pipe(nonNegativeInteger, v.maxValue(max));
+/** Schema of a ballot number. */
+export const ballot = upTo(MAX_MODEL_SIZE.ballots - 1);
+/** Schema of a member's index. */
+export const member = upTo(MAX_MODEL_SIZE.acceptors - 1);
+/** Schema of a value's index. */
+export const value = upTo(MAX_MODEL_SIZE.values - 1);
+/** Field schemas of a `MessageKey`. */
 export const message = {
   kind: v.picklist(['1a', '1b', '2a', '2b']),
   ballot,
@@ -16,13 +20,18 @@ export const message = {
   value: v.union([v.literal(-1), value]),
 } as const;
 
-const size = (most: number) => v.pipe(upTo(most), v.minValue(1));
-const quorums = v.pipe(v.array(size(2 ** LARGEST.acceptors - 1)), v.minLength(1), v.maxLength(130));
+const size = (max: number) => v.pipe(upTo(max), v.minValue(1));
+const quorums = v.pipe(
+  v.array(size(2 ** MAX_MODEL_SIZE.acceptors - 1)),
+  v.minLength(1),
+  v.maxLength(130),
+);
+/** Schema of a `ModelConfig`. */
 export const board = v.pipe(
   v.strictObject({
-    acceptors: size(LARGEST.acceptors),
-    values: size(LARGEST.values),
-    ballots: size(LARGEST.ballots),
+    acceptors: size(MAX_MODEL_SIZE.acceptors),
+    values: size(MAX_MODEL_SIZE.values),
+    ballots: size(MAX_MODEL_SIZE.ballots),
     quorums1: quorums,
     quorums2: quorums,
     broken: v.nullable(v.picklist(BROKEN_RULES)),

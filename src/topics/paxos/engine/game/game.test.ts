@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { findViolation } from '../../../../lab/engine.ts';
-import { boardOf } from '../spec/board.ts';
-import { chosenAt } from '../spec/chosen.ts';
+import { listChosen } from '../spec/chosen.ts';
+import { createModelConfig } from '../spec/model-config.ts';
 import type { BrokenRule } from '../spec/types.ts';
 import { gameEngine } from './engine.ts';
 import { rules } from './rules.ts';
-import { game } from './script.ts';
+import { parseScript } from './script.ts';
 import type { GameConfig, GameState } from './types.ts';
 
 const { getRefusal } = rules;
 
-const five: GameConfig = {
-  board: boardOf({ acceptors: 5, values: 3, ballots: 6 }),
+const FIVE_ACCEPTORS: GameConfig = {
+  board: createModelConfig({ acceptors: 5, values: 3, ballots: 6 }),
   replies: 'at-once',
 };
 
-function play(text: string, config = five): GameState {
+function play(text: string, config = FIVE_ACCEPTORS): GameState {
   let state = gameEngine.init(config, 1);
-  for (const action of game(text)) {
+  for (const action of parseScript(text)) {
     const step = gameEngine.step(state, action);
     state = step.state;
     expect(gameEngine.caption(state, step.events)).toMatch(/\.$/);
@@ -42,7 +42,7 @@ const RIVALS = `
 describe('the board of three rival ballots', () => {
   const state = play(RIVALS);
 
-  test('leaves R3 one colour, and says why not the others', () => {
+  test('allows R3 one value and explains the refusal of the others', () => {
     const refusal = getRefusal(state, { type: 'propose', ballot: 3, value: 0 })!;
     expect(refusal.title).toBe('R3 may not propose green');
     expect(refusal.rule).toBe('Copy the reported vote that has the highest ballot.');
@@ -63,7 +63,7 @@ describe('the board of three rival ballots', () => {
     );
   });
 
-  test('closes what was promised away', () => {
+  test('refuses a vote below the promised ballot', () => {
     const refusal = getRefusal(state, { type: 'vote', ballot: 1, member: 0, value: 0 });
     expect(refusal?.rule).toBe('Keep the promise: never vote in an earlier ballot.');
     expect(refusal?.reasons[0]).toEqual({
@@ -72,27 +72,27 @@ describe('the board of three rival ballots', () => {
     });
   });
 
-  test('ends in blue', () => {
+  test('chooses blue', () => {
     const end = play(`${RIVALS}
       propose 3 blue
       vote 3: R3 R0 R2`);
-    expect(chosenAt(end.spec)).toMatchObject([{ ballot: 3, value: 1 }]);
+    expect(listChosen(end.spec)).toMatchObject([{ ballot: 3, value: 1 }]);
     expect(gameEngine.enabled(end).length).toBeGreaterThan(0);
   });
 });
 
-describe('a rule that is off', () => {
-  const three = (broken: BrokenRule | null): GameConfig => ({
-    board: boardOf({ acceptors: 3, values: 2, ballots: 3, broken }),
+describe('a disabled rule', () => {
+  const createConfig = (broken: BrokenRule | null): GameConfig => ({
+    board: createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken }),
     replies: 'at-once',
   });
-  const WON = `
+  const GREEN_CHOSEN = `
     ask 0
     promise 0: R0 R1
     propose 0 green
     vote 0: R0 R1`;
   /** R2 votes in ballot 1, which it never promised, and then in ballot 0. */
-  const DOWNWARDS = `
+  const VOTE_WITHOUT_PROMISE = `
     ask 0
     promise 0: R0 R1
     ask 1
@@ -102,10 +102,10 @@ describe('a rule that is off', () => {
 
   test('lets a leader count promises for a ballot that it led before', () => {
     const propose = { type: 'propose', ballot: 2, value: 1 } as const;
-    expect(getRefusal(play(WON, three(null)), propose)?.rule).toBe(
+    expect(getRefusal(play(GREEN_CHOSEN, createConfig(null)), propose)?.rule).toBe(
       'Propose only when a quorum has promised.',
     );
-    const late = play(WON, three('late-promises'));
+    const late = play(GREEN_CHOSEN, createConfig('late-promises'));
     expect(getRefusal(late, propose)).toBeNull();
     // R1 leads ballot 1, and nobody has promised it anything.
     expect(getRefusal(late, { ...propose, ballot: 1 })).not.toBeNull();
@@ -115,26 +115,28 @@ describe('a rule that is off', () => {
 
   test('lets a member delete its votes, and only once a colour has won', () => {
     const prune = { type: 'prune', member: 0 } as const;
-    expect(getRefusal(play(WON, three(null)), prune)?.rule).toBe(
+    expect(getRefusal(play(GREEN_CHOSEN, createConfig(null)), prune)?.rule).toBe(
       'Keep promise and votes, also when a colour has won.',
     );
-    expect(getRefusal(play('ask 0\npromise 0: R0', three('prune')), prune)?.reasons[0]?.text).toBe(
-      'No colour has won yet.',
-    );
-    const { spec } = gameEngine.step(play(WON, three('prune')), prune).state;
+    expect(
+      getRefusal(play('ask 0\npromise 0: R0', createConfig('prune')), prune)?.reasons[0]?.text,
+    ).toBe('No colour has won yet.');
+    const { spec } = gameEngine.step(play(GREEN_CHOSEN, createConfig('prune')), prune).state;
     expect([spec.maxBal[0], spec.maxVBal[0], spec.maxVal[0]]).toEqual([-1, -1, -1]);
   });
 
-  test('leaves an earlier ballot open to whoever has voted, if a vote is no promise', () => {
+  test('vote-no-promise allows a promise below an earlier vote', () => {
     const promise = { type: 'promise', ballot: 0, member: 2 } as const;
-    expect(getRefusal(play(DOWNWARDS, three(null)), promise)?.reasons[0]?.text).toBe(
-      'R2 voted in ballot 1, so ballot 0 is closed to it.',
-    );
-    expect(getRefusal(play(DOWNWARDS, three('vote-no-promise')), promise)).toBeNull();
+    expect(
+      getRefusal(play(VOTE_WITHOUT_PROMISE, createConfig(null)), promise)?.reasons[0]?.text,
+    ).toBe('R2 voted in ballot 1, so ballot 0 is closed to it.');
+    expect(
+      getRefusal(play(VOTE_WITHOUT_PROMISE, createConfig('vote-no-promise')), promise),
+    ).toBeNull();
   });
 
-  test('makes an old vote look new, if one number stands for promise and vote', () => {
-    const { spec } = play(`${WON}\nask 1\npromise 1: R0`, three('one-number'));
+  test('one-number renumbers a stored vote on a promise', () => {
+    const { spec } = play(`${GREEN_CHOSEN}\nask 1\npromise 1: R0`, createConfig('one-number'));
     expect([spec.maxVBal[0], spec.maxVal[0]]).toEqual([1, 0]);
   });
 });

@@ -1,48 +1,50 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { boardOf } from '../spec/board.ts';
-import { chosenAt } from '../spec/chosen.ts';
+import { listChosen } from '../spec/chosen.ts';
+import { createModelConfig } from '../spec/model-config.ts';
 import { gameEngine } from './engine.ts';
-import { hintFor } from './hint.ts';
+import { findHint } from './hint.ts';
 import type { GameAction, GameConfig, GameState } from './types.ts';
 
 const configs: readonly GameConfig[] = [
-  { board: boardOf({ acceptors: 3, values: 2, ballots: 2 }), replies: 'at-once' },
-  { board: boardOf({ acceptors: 3, values: 2, ballots: 2 }), replies: 'posted' },
+  { board: createModelConfig({ acceptors: 3, values: 2, ballots: 2 }), replies: 'at-once' },
+  { board: createModelConfig({ acceptors: 3, values: 2, ballots: 2 }), replies: 'posted' },
   {
-    board: boardOf({ acceptors: 3, values: 2, ballots: 3, quorum1: 3, quorum2: 1 }),
+    board: createModelConfig({ acceptors: 3, values: 2, ballots: 3, quorum1: 3, quorum2: 1 }),
     replies: 'at-once',
   },
 ];
 
-const identity = ({ spec, post, away }: GameState) => JSON.stringify([spec, post, away]);
-const decided = (state: GameState) => chosenAt(state.spec).length > 0;
+const getKey = ({ spec, network, crashed }: GameState) => JSON.stringify([spec, network, crashed]);
+const isDecided = (state: GameState) => listChosen(state.spec).length > 0;
 
-/** Moves to the nearest decision by search over every move; `null` beyond `most`. */
-function searched(start: GameState, most: number): number | null {
-  const seen = new Set([identity(start)]);
+/**
+ * Returns the distance to the nearest decision by breadth-first search; `null` beyond `maxDepth`.
+ */
+function findDecisionDepth(start: GameState, maxDepth: number): number | null {
+  const seen = new Set([getKey(start)]);
   let level = [start];
-  for (let depth = 0; depth <= most; depth += 1) {
-    if (level.some(decided)) return depth;
-    level = depth === most ? [] : successors(level, seen);
+  for (let depth = 0; depth <= maxDepth; depth += 1) {
+    if (level.some(isDecided)) return depth;
+    level = depth === maxDepth ? [] : expandLevel(level, seen);
   }
   return null;
 }
 
-function isEnough({ config: { board }, away }: GameState): boolean {
-  return [board.quorums1, board.quorums2].every((qs) => qs.some((q) => (q & away) === 0));
+function hasRunningQuorums({ config: { board }, crashed }: GameState): boolean {
+  return [board.quorums1, board.quorums2].every((qs) => qs.some((q) => (q & crashed) === 0));
 }
 
-function successors(level: readonly GameState[], seen: Set<string>): GameState[] {
+function expandLevel(level: readonly GameState[], seen: Set<string>): GameState[] {
   const next: GameState[] = [];
   for (const state of level) {
     for (const action of gameEngine.enabled(state)) {
-      // To leave, or to lose a message, brings nobody nearer.
+      // Crashes and drops never shorten a path.
       if (action.type === 'crash' || action.type === 'drop') continue;
-      // Who is away is left alone while the others are enough.
-      if (action.type === 'restart' && isEnough(state)) continue;
+      // Hints restart no member while a quorum is running.
+      if (action.type === 'restart' && hasRunningQuorums(state)) continue;
       const after = gameEngine.step(state, action).state;
-      const id = identity(after);
+      const id = getKey(after);
       if (seen.has(id)) continue;
       seen.add(id);
       next.push(after);
@@ -51,31 +53,31 @@ function successors(level: readonly GameState[], seen: Set<string>): GameState[]
   return next;
 }
 
-function wander(config: GameConfig, picks: readonly number[]): GameState {
+function playRandomly(config: GameConfig, picks: readonly number[]): GameState {
   let state = gameEngine.init(config, 1);
   for (const pick of picks) {
     const moves = gameEngine.enabled(state);
-    if (moves.length === 0 || decided(state)) break;
+    if (moves.length === 0 || isDecided(state)) break;
     state = gameEngine.step(state, moves[pick % moves.length]!).state;
   }
   return state;
 }
 
 describe('a hint', () => {
-  test('is as short as any way there is', { timeout: 60_000 }, () => {
+  test('is as short as the result of a breadth-first search', { timeout: 60_000 }, () => {
     let compared = 0;
     fc.assert(
       fc.property(
         fc.constantFrom(...configs),
         fc.array(fc.nat({ max: 60 }), { minLength: 3, maxLength: 14 }),
         (config, picks) => {
-          const state = wander(config, picks);
-          if (decided(state)) return;
-          const hint = hintFor(state);
-          const most = Math.min(4, hint ? hint.moves.length : 4);
-          const found = searched(state, most);
-          if (hint && hint.moves.length <= 4) expect(found).toBe(hint.moves.length);
-          else expect(found).toBeNull();
+          const state = playRandomly(config, picks);
+          if (isDecided(state)) return;
+          const hint = findHint(state);
+          const maxDepth = Math.min(4, hint ? hint.moves.length : 4);
+          const depth = findDecisionDepth(state, maxDepth);
+          if (hint && hint.moves.length <= 4) expect(depth).toBe(hint.moves.length);
+          else expect(depth).toBeNull();
           compared += 1;
         },
       ),
@@ -84,19 +86,19 @@ describe('a hint', () => {
     expect(compared).toBeGreaterThan(40);
   });
 
-  test('can be followed to the end', () => {
+  test('is legal and leads to a decision', () => {
     fc.assert(
       fc.property(
         fc.constantFrom(...configs),
         fc.array(fc.nat({ max: 60 }), { maxLength: 16 }),
         (config, picks) => {
-          let state = wander(config, picks);
-          const hint = hintFor(state);
-          if (!hint || decided(state)) return;
+          let state = playRandomly(config, picks);
+          const hint = findHint(state);
+          if (!hint || isDecided(state)) return;
           for (const move of hint.moves as GameAction[]) {
             state = gameEngine.step(state, move).state;
           }
-          expect(chosenAt(state.spec).map((c) => c.value)).toContain(hint.value);
+          expect(listChosen(state.spec).map((c) => c.value)).toContain(hint.value);
         },
       ),
       { numRuns: 500 },

@@ -1,237 +1,248 @@
-import { membersOf } from '../spec/board.ts';
-import { forcingReports } from '../spec/rules.ts';
+import { listMembers } from '../spec/model-config.ts';
+import { listForcingPromises } from '../spec/rules.ts';
 import { NONE } from '../spec/types.ts';
 import {
   findMessage,
-  heardBy,
-  heardFrom,
-  isAsked,
-  isAway,
-  leaderOf,
-  proposedIn,
-  type Report,
-  votesOf,
+  getLeader,
+  getPromiseSenders,
+  isBallotStarted,
+  isCrashed,
+  listProposedValues,
+  listReceivedPromises,
+  listVotedValues,
+  type Promise1b,
 } from './messages.ts';
-import { inWords, memberName, membersNames, valueName } from './names.ts';
-import type { GameAction, GameState, MessageName } from './types.ts';
+import { formatMembers, memberName, spellNumber, valueName } from './names.ts';
+import type { GameAction, GameState, MessageKey } from './types.ts';
 
 export interface Hint {
-  /** The shortest way to a decision from here, in order. */
+  /** Shortest sequence of actions that gets `value` chosen in `ballot`. */
   readonly moves: readonly GameAction[];
   readonly ballot: number;
   readonly value: number;
-  /** Why the first of them, in one or two sentences. */
+  /** Explanation of the first action, in one or two sentences. */
   readonly reason: string;
 }
 
 /**
- * The shortest way to a decision by fair moves; `null` where there is none. A
- * move in one ballot never shortens the way in another: it can only raise a
- * promise. So the shortest way lies within one ballot, and it is enough to try
- * each of them with each pair of quorums. A test holds it against a search.
- * Nobody is asked to return while enough are there: that Paxos does without
- * them is what a reader is to see.
+ * Finds the shortest legal path to a decision; `null` if there is none. An action in one ballot
+ * never shortens the path in another, since it can only raise a promise. So it suffices to try each
+ * ballot with each pair of quorums; a test compares this with a full search. No member is restarted
+ * while a quorum is running, to show that Paxos tolerates those crashes.
  */
-export function hintFor(state: GameState): Hint | null {
-  const best = shortestWay(state, (moves) => needsReturns(state, moves));
-  return best && best.moves.length > 0 ? { ...best, reason: reasonFor(state, best) } : null;
+export function findHint(state: GameState): Hint | null {
+  const best = findShortestPath(state, (moves) => areRestartsNecessary(state, moves));
+  return best && best.moves.length > 0 ? { ...best, reason: explainFirstMove(state, best) } : null;
 }
 
-/** Why there is no hint: what it waits for, in one line, and the reason. */
-export function impasseIn(state: GameState): { readonly title: string; readonly why: string } {
+/** Explains why `findHint` has no result. */
+export function describeImpasse(state: GameState): {
+  readonly title: string;
+  readonly reason: string;
+} {
   const { ballots } = state.config.board;
-  const way = shortestWay(state, () => true);
-  if (!way) {
-    const held = state.post.some((message) => message.held);
+  const path = findShortestPath(state, () => true);
+  if (!path) {
+    const held = state.network.some((message) => message.isHeld);
     const where = ballots === 1 ? 'the one ballot there is' : 'any ballot';
-    const why = `No colour can still get enough votes in ${where}.`;
+    const reason = `No colour can still get enough votes in ${where}.`;
     return {
       title: 'Nothing can win now',
-      why: held ? `${why} A message that is held back might change that.` : why,
+      reason: held ? `${reason} A message that is held back might change that.` : reason,
     };
   }
-  const back = way.moves.flatMap((move) => (move.type === 'restart' ? [move.member] : []));
-  const leader = leaderOf(state, way.ballot);
+  const restarted = path.moves.flatMap((move) => (move.type === 'restart' ? [move.member] : []));
+  const leader = getLeader(state, path.ballot);
   const other = ballots === 1 ? 'there is no other ballot' : 'no other ballot can be won';
-  const leads = back.includes(leader) && proposedIn(state, way.ballot).length === 0;
+  const needsLeader =
+    restarted.includes(leader) && listProposedValues(state, path.ballot).length === 0;
   return {
-    title: `Nothing can win until ${membersNames(back)} ${back.length === 1 ? 'is' : 'are'} back`,
-    why: leads
-      ? `Only ${memberName(leader)} may propose in ballot ${way.ballot}, and ${other}.`
-      : `Ballot ${way.ballot} still needs a vote from there, and ${other}.`,
+    title: `Nothing can win until ${formatMembers(restarted)} ${restarted.length === 1 ? 'is' : 'are'} back`,
+    reason: needsLeader
+      ? `Only ${memberName(leader)} may propose in ballot ${path.ballot}, and ${other}.`
+      : `Ballot ${path.ballot} still needs a vote from there, and ${other}.`,
   };
 }
 
-function shortestWay(
+function findShortestPath(
   state: GameState,
   allows: (moves: readonly GameAction[]) => boolean,
-): Way | null {
-  let best: Way | null = null;
+): DecisionPath | null {
+  let best: DecisionPath | null = null;
   for (let ballot = 0; ballot < state.config.board.ballots; ballot += 1) {
-    for (const way of waysIn(state, ballot)) {
-      if (best && way.moves.length >= best.moves.length) continue;
-      if (allows(way.moves)) best = way;
+    for (const path of listPaths(state, ballot)) {
+      if (best && path.moves.length >= best.moves.length) continue;
+      if (allows(path.moves)) best = path;
     }
   }
   return best;
 }
 
-/** Whether each return among the moves comes while too few are there to decide anything. */
-function needsReturns({ config, away }: GameState, moves: readonly GameAction[]): boolean {
+/** Whether each restart among the actions occurs while no quorum is running. */
+function areRestartsNecessary(
+  { config, crashed }: GameState,
+  moves: readonly GameAction[],
+): boolean {
   const { quorums1, quorums2 } = config.board;
-  let gone = away;
+  let stillCrashed = crashed;
   for (const move of moves) {
     if (move.type !== 'restart') continue;
-    if ([quorums1, quorums2].every((qs) => qs.some((q) => (q & gone) === 0))) return false;
-    gone &= ~(1 << move.member);
+    if ([quorums1, quorums2].every((qs) => qs.some((q) => (q & stillCrashed) === 0))) return false;
+    stillCrashed &= ~(1 << move.member);
   }
   return true;
 }
 
-type Way = Omit<Hint, 'reason'>;
+type DecisionPath = Omit<Hint, 'reason'>;
 
-function* waysIn(state: GameState, ballot: number): Generator<Way> {
-  const proposed = proposedIn(state, ballot);
-  for (const value of proposed) yield* voting(state, ballot, value, [], 0, false);
+function* listPaths(state: GameState, ballot: number): Generator<DecisionPath> {
+  const proposed = listProposedValues(state, ballot);
+  for (const value of proposed) yield* planPhase2(state, ballot, value, [], 0, false);
   if (proposed.length > 0) return;
-  for (const asking of [false, true]) {
+  for (const sendsPrepare of [false, true]) {
     for (const quorum of state.config.board.quorums1) {
-      const prepared = preparing(state, ballot, quorum, asking);
+      const prepared = planPhase1(state, ballot, quorum, sendsPrepare);
       if (!prepared) continue;
-      for (const value of valuesAfter(state, ballot, quorum)) {
+      for (const value of listAllowedValues(state, ballot, quorum)) {
         const moves: GameAction[] = [...prepared.moves, { type: 'propose', ballot, value }];
-        yield* voting(state, ballot, value, moves, prepared.back, true);
+        yield* planPhase2(state, ballot, value, moves, prepared.restarted, true);
       }
     }
   }
 }
 
-/** A member comes back first, where it is away. */
-function returning(state: GameState, members: number, back: number): GameAction[] {
-  return membersOf(members & ~back)
-    .filter((member) => isAway(state, member))
+/**
+ * Lists restarts for the crashed ones among `members`, except those in `restarted` (both bit sets).
+ */
+function listRestarts(state: GameState, members: number, restarted: number): GameAction[] {
+  return listMembers(members & ~restarted)
+    .filter((member) => isCrashed(state, member))
     .map((member) => ({ type: 'restart', member, memory: 'kept' }));
 }
 
-/** Whether a message can arrive now, or after the leader has asked again. */
-function arrives(state: GameState, name: MessageName, again: boolean): boolean {
-  const message = findMessage(state, name);
-  if (!message) return again;
-  return (message.waiting > 0 && !message.held) || (message.dropped && again);
+/** Whether a message can be delivered now or, with `isResent`, after the leader sends it again. */
+function isDeliverable(state: GameState, key: MessageKey, isResent: boolean): boolean {
+  const message = findMessage(state, key);
+  if (!message) return isResent;
+  return (message.inFlight > 0 && !message.isHeld) || (message.isDropped && isResent);
 }
 
-function preparing(
+function planPhase1(
   state: GameState,
   ballot: number,
   quorum: number,
-  asking: boolean,
-): { readonly moves: GameAction[]; readonly back: number } | null {
-  const leader = leaderOf(state, ballot);
+  sendsPrepare: boolean,
+): { readonly moves: GameAction[]; readonly restarted: number } | null {
+  const leader = getLeader(state, ballot);
   if (state.config.board.broken === 'skip-phase-1') {
-    const back = 1 << leader;
-    return asking ? null : { moves: returning(state, back, 0), back };
+    const restarted = 1 << leader;
+    return sendsPrepare ? null : { moves: listRestarts(state, restarted, 0), restarted };
   }
-  const asked = isAsked(state, ballot);
-  const lost = state.post.some((l) => l.kind === '1a' && l.ballot === ballot && l.dropped);
-  if (asking ? asked && !lost : !asked) return null;
-  const missing = membersOf(quorum & ~heardFrom(state, ballot));
+  const hasStarted = isBallotStarted(state, ballot);
+  const hasDroppedPrepare = state.network.some(
+    (message) => message.kind === '1a' && message.ballot === ballot && message.isDropped,
+  );
+  if (sendsPrepare ? hasStarted && !hasDroppedPrepare : !hasStarted) return null;
+  const missing = listMembers(quorum & ~getPromiseSenders(state, ballot));
   const moves: GameAction[] = [];
-  let back = 1 << leader;
+  let restarted = 1 << leader;
   for (const member of missing) {
-    const answer: MessageName = { kind: '1b', ballot, member, value: NONE };
-    const sent = findMessage(state, answer);
+    const reply: MessageKey = { kind: '1b', ballot, member, value: NONE };
+    const sent = findMessage(state, reply);
     if (sent) {
-      if (sent.waiting === 0 || sent.held) return null;
-      moves.push({ type: 'deliver', ...answer });
+      if (sent.inFlight === 0 || sent.isHeld) return null;
+      moves.push({ type: 'deliver', ...reply });
       continue;
     }
     if ((state.spec.maxBal[member] ?? NONE) >= ballot) return null;
-    if (!arrives(state, { ...answer, kind: '1a' }, asking)) return null;
-    back |= 1 << member;
+    if (!isDeliverable(state, { ...reply, kind: '1a' }, sendsPrepare)) return null;
+    restarted |= 1 << member;
     moves.push({ type: 'promise', ballot, member });
-    if (state.config.replies === 'posted') moves.push({ type: 'deliver', ...answer });
+    if (state.config.replies === 'posted') moves.push({ type: 'deliver', ...reply });
   }
-  const first: GameAction[] = asking ? [{ type: 'ask', ballot }] : [];
-  return { moves: [...returning(state, back, 0), ...first, ...moves], back };
+  const first: GameAction[] = sendsPrepare ? [{ type: 'ask', ballot }] : [];
+  return { moves: [...listRestarts(state, restarted, 0), ...first, ...moves], restarted };
 }
 
-/** The colours that a quorum's reports will allow, those not yet given included. */
-function valuesAfter(state: GameState, ballot: number, quorum: number): readonly number[] {
+/** Lists the values that a quorum's promises allow, including promises not yet sent. */
+function listAllowedValues(state: GameState, ballot: number, quorum: number): readonly number[] {
   const { board } = state.config;
   const all = Array.from({ length: board.values }, (_, value) => value);
   if (board.broken === 'skip-phase-1') return all;
-  const heard = heardBy(state, ballot).filter((r) => (quorum >> r.acceptor) & 1);
-  const given = new Set(heard.map((r) => r.acceptor));
+  const received = listReceivedPromises(state, ballot).filter((r) => (quorum >> r.acceptor) & 1);
+  const senders = new Set(received.map((r) => r.acceptor));
   const reports = [
-    ...heard,
-    ...membersOf(quorum)
-      .filter((member) => !given.has(member))
-      .map((member) => reportToCome(state, ballot, member)),
+    ...received,
+    ...listMembers(quorum)
+      .filter((member) => !senders.has(member))
+      .map((member) => predictPromise(state, ballot, member)),
   ];
-  const forcing = forcingReports({ broken: null }, reports);
+  const forcing = listForcingPromises({ broken: null }, reports);
   return forcing.length === 0 ? all : [...new Set(forcing.map((r) => r.votedValue))];
 }
 
-function reportToCome(state: GameState, ballot: number, member: number): Report {
+function predictPromise(state: GameState, ballot: number, member: number): Promise1b {
   const sent = state.spec.messages.find(
-    (m): m is Report => m.type === '1b' && m.ballot === ballot && m.acceptor === member,
+    (m): m is Promise1b => m.type === '1b' && m.ballot === ballot && m.acceptor === member,
   );
-  const silent = state.config.board.broken === 'omit-votes';
+  const omitsVotes = state.config.board.broken === 'omit-votes';
   return (
     sent ?? {
       type: '1b',
       ballot,
       acceptor: member,
-      votedBallot: silent ? NONE : state.spec.maxVBal[member]!,
-      votedValue: silent ? NONE : state.spec.maxVal[member]!,
+      votedBallot: omitsVotes ? NONE : state.spec.maxVBal[member]!,
+      votedValue: omitsVotes ? NONE : state.spec.maxVal[member]!,
     }
   );
 }
 
-/** Each quorum that can vote, after the moves before it. */
-function* voting(
+/** Yields one path for each quorum that can vote after the actions in `before`. */
+function* planPhase2(
   state: GameState,
   ballot: number,
   value: number,
   before: readonly GameAction[],
-  back: number,
-  fresh: boolean,
-): Generator<Way> {
+  restarted: number,
+  isNewProposal: boolean,
+): Generator<DecisionPath> {
   const promising = before.reduce(
     (set, m) => (m.type === 'promise' ? set | (1 << m.member) : set),
     0,
   );
   for (const quorum of state.config.board.quorums2) {
-    const missing = membersOf(quorum).filter((m) => !votesOf(state, m, ballot).includes(value));
-    const able = missing.every(
+    const missing = listMembers(quorum).filter(
+      (m) => !listVotedValues(state, m, ballot).includes(value),
+    );
+    const canAllVote = missing.every(
       (member) =>
         ((state.spec.maxBal[member] ?? NONE) <= ballot || (promising >> member) & 1) &&
-        votesOf(state, member, ballot).length === 0 &&
-        (fresh || arrives(state, { kind: '2a', ballot, member, value }, false)),
+        listVotedValues(state, member, ballot).length === 0 &&
+        (isNewProposal || isDeliverable(state, { kind: '2a', ballot, member, value }, false)),
     );
-    if (!able) continue;
+    if (!canAllVote) continue;
     const needed = missing.reduce((set, member) => set | (1 << member), 0);
     const moves: GameAction[] = [
       ...before,
-      ...returning(state, needed, back),
+      ...listRestarts(state, needed, restarted),
       ...missing.map((member): GameAction => ({ type: 'vote', ballot, member, value })),
     ];
     yield { moves, ballot, value };
   }
 }
 
-function reasonFor(state: GameState, { moves, ballot, value }: Way): string {
+function explainFirstMove(state: GameState, { moves, ballot, value }: DecisionPath): string {
   const first = moves[0]!;
-  const left = `${inWords(moves.length)} ${moves.length === 1 ? 'move' : 'moves'}`;
-  const leader = memberName(leaderOf(state, ballot));
+  const left = `${spellNumber(moves.length)} ${moves.length === 1 ? 'move' : 'moves'}`;
+  const leader = memberName(getLeader(state, ballot));
   const end = `${valueName(value)} can win in ballot ${ballot} in ${left}`;
   switch (first.type) {
     case 'ask':
-      return state.post.length === 0
+      return state.network.length === 0
         ? `Somebody has to begin: ${end}.`
         : `No ballot that is open can be finished sooner: ${end}.`;
     case 'promise':
-      return `${leader} has heard ${membersNames(membersOf(heardFrom(state, ballot)))} and needs a quorum; then ${end}.`;
+      return `${leader} has heard ${formatMembers(listMembers(getPromiseSenders(state, ballot)))} and needs a quorum; then ${end}.`;
     case 'propose':
       if (state.config.board.broken === 'skip-phase-1') {
         return `${leader} need not ask anybody here: ${end}.`;

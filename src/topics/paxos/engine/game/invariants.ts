@@ -2,9 +2,9 @@ import { isSound, specInvariants } from '../spec/invariants.ts';
 import type { GameState } from './types.ts';
 
 /**
- * The promises of the specification, asked of the counted state. Where a rule is
- * off, or quorums need not meet, only that two colours do not win: the others are
- * broken on the way there, and that is what the reader came to see.
+ * Invariants of the specification, applied to `spec`. With a disabled rule or disjoint quorums only
+ * agreement is checked, since the others fail before the violation that the figure is meant to
+ * show.
  */
 export const invariants: Readonly<Record<string, (state: GameState) => string | null>> =
   Object.fromEntries(

@@ -1,123 +1,142 @@
-import { leadersOf } from '../spec/board.ts';
-import { promisesFor } from '../spec/messages.ts';
+import { listUsablePromises } from '../spec/messages.ts';
+import { countLeaders } from '../spec/model-config.ts';
 import { type Message, NONE } from '../spec/types.ts';
-import type { GameState, MessageKind, MessageName, SentMessage } from './types.ts';
+import type { GameState, MessageKey, MessageKind, SentMessage } from './types.ts';
 
-/** Ballots have their leaders in turn. */
-export function leaderOf(state: GameState, ballot: number): number {
-  return ballot % (state.config.leaders ?? leadersOf(state.config.board));
+/** Returns the leader of a ballot, assigned round-robin. */
+export function getLeader(state: GameState, ballot: number): number {
+  return ballot % (state.config.leaders ?? countLeaders(state.config.board));
 }
 
-export function isAway(state: GameState, member: number): boolean {
-  return (state.away & (1 << member)) !== 0;
+export function isCrashed(state: GameState, member: number): boolean {
+  return (state.crashed & (1 << member)) !== 0;
 }
 
-export function sameMessage(a: MessageName, b: MessageName): boolean {
+export function isSameMessage(a: MessageKey, b: MessageKey): boolean {
   return a.kind === b.kind && a.ballot === b.ballot && a.member === b.member && a.value === b.value;
 }
 
-export function findMessage(state: GameState, name: MessageName): SentMessage | null {
-  return state.post.find((message) => sameMessage(message, name)) ?? null;
+export function findMessage(state: GameState, key: MessageKey): SentMessage | null {
+  return state.network.find((message) => isSameMessage(message, key)) ?? null;
 }
 
-/** Who reads it: the member where the leader writes, the leader where a member answers. */
-export function readerOf(state: GameState, { kind, ballot, member }: MessageName): number {
-  return kind === '1a' || kind === '2a' ? member : leaderOf(state, ballot);
+/** Returns the acceptor for a request (1a, 2a) and the leader for a reply (1b, 2b). */
+export function getRecipient(state: GameState, { kind, ballot, member }: MessageKey): number {
+  return kind === '1a' || kind === '2a' ? member : getLeader(state, ballot);
 }
 
-export function writerOf(state: GameState, { kind, ballot, member }: MessageName): number {
-  return kind === '1a' || kind === '2a' ? leaderOf(state, ballot) : member;
+export function getSender(state: GameState, { kind, ballot, member }: MessageKey): number {
+  return kind === '1a' || kind === '2a' ? getLeader(state, ballot) : member;
 }
 
-export type Report = Extract<Message, { type: '1b' }>;
+export type Promise1b = Extract<Message, { type: '1b' }>;
 
 /** The promises that the leader of a ballot has received and may count, by member; a member's newest last. */
-export function heardBy(state: GameState, ballot: number): readonly Report[] {
-  const arrived = state.post.filter((l) => l.kind === '1b' && l.arrived > 0);
+export function listReceivedPromises(state: GameState, ballot: number): readonly Promise1b[] {
+  const arrived = state.network.filter((sent) => sent.kind === '1b' && sent.deliveries > 0);
   const received = state.spec.messages.filter(
-    (m) => m.type === '1b' && arrived.some((l) => l.ballot === m.ballot && l.member === m.acceptor),
+    (m) =>
+      m.type === '1b' &&
+      arrived.some((sent) => sent.ballot === m.ballot && sent.member === m.acceptor),
   );
-  return promisesFor(state.config.board, received, ballot);
+  return listUsablePromises(state.config.board, received, ballot);
 }
 
-/** The same as a set of members. */
-export function heardFrom(state: GameState, ballot: number): number {
-  return heardBy(state, ballot).reduce((set, { acceptor }) => set | (1 << acceptor), 0);
+/** Returns the senders of `listReceivedPromises` as a bit set. */
+export function getPromiseSenders(state: GameState, ballot: number): number {
+  return listReceivedPromises(state, ballot).reduce(
+    (set, { acceptor }) => set | (1 << acceptor),
+    0,
+  );
 }
 
 /** The values proposed in a ballot: one, unless its leader may equivocate. */
-export function proposedIn(state: GameState, ballot: number): readonly number[] {
-  const found: number[] = [];
+export function listProposedValues(state: GameState, ballot: number): readonly number[] {
+  const values: number[] = [];
   for (const m of state.spec.messages) {
-    if (m.type === '2a' && m.ballot === ballot) found.push(m.value);
+    if (m.type === '2a' && m.ballot === ballot) values.push(m.value);
   }
-  return found;
+  return values;
 }
 
-export function isAsked(state: GameState, ballot: number): boolean {
+/** Whether the ballot's 1a message was sent. */
+export function isBallotStarted(state: GameState, ballot: number): boolean {
   return state.spec.messages.some((m) => m.type === '1a' && m.ballot === ballot);
 }
 
-/** What a member voted for in a ballot; more than one value only where a rule is off. */
-export function votesOf(state: GameState, member: number, ballot: number): readonly number[] {
-  const found: number[] = [];
+/** Lists a member's votes in a ballot; more than one only if a rule is disabled. */
+export function listVotedValues(
+  state: GameState,
+  member: number,
+  ballot: number,
+): readonly number[] {
+  const values: number[] = [];
   for (const m of state.spec.messages) {
-    if (m.type === '2b' && m.ballot === ballot && m.acceptor === member) found.push(m.value);
+    if (m.type === '2b' && m.ballot === ballot && m.acceptor === member) values.push(m.value);
   }
-  return found;
+  return values;
 }
 
-/** The quorum of votes that the leader of a ballot has received, and for what; `NONE` if none. */
-export function learnedBy(state: GameState, ballot: number): number {
+/** Returns the value for which the ballot's leader has received a quorum of votes, or `NONE`. */
+export function getLearnedValue(state: GameState, ballot: number): number {
   const { board } = state.config;
   for (let value = 0; value < board.values; value += 1) {
-    const from = state.post
-      .filter((l) => l.kind === '2b' && l.ballot === ballot && l.value === value && l.arrived > 0)
-      .reduce((set, l) => set | (1 << l.member), 0);
+    const from = state.network
+      .filter(
+        (sent) =>
+          sent.kind === '2b' &&
+          sent.ballot === ballot &&
+          sent.value === value &&
+          sent.deliveries > 0,
+      )
+      .reduce((set, sent) => set | (1 << sent.member), 0);
     if (board.quorums2.some((q) => (q & from) === q)) return value;
   }
   return NONE;
 }
 
 /** Whether members that have reported no vote are a quorum by themselves, whatever others reported. */
-export function quorumWithoutVotes(state: GameState, ballot: number): boolean {
-  const silent = heardBy(state, ballot)
+export function hasQuorumWithoutVotes(state: GameState, ballot: number): boolean {
+  const nonVoters = listReceivedPromises(state, ballot)
     .filter(({ votedBallot }) => votedBallot === NONE)
     .reduce((members, { acceptor }) => members | (1 << acceptor), 0);
-  return state.config.board.quorums1.some((quorum) => (quorum & silent) === quorum);
+  return state.config.board.quorums1.some((quorum) => (quorum & nonVoters) === quorum);
 }
 
-/** A leader's messages of one kind, to every member. */
-export const messagesTo = (
+/** Creates the keys of a leader's message to every member. */
+export const createBroadcast = (
   { config }: GameState,
   kind: MessageKind,
   ballot: number,
   value: number,
-): readonly MessageName[] =>
+): readonly MessageKey[] =>
   Array.from({ length: config.board.acceptors }, (_, member) => ({ kind, ballot, member, value }));
 
 /** Changes one message. */
 export function withMessage(
-  post: readonly SentMessage[],
-  name: MessageName,
+  network: readonly SentMessage[],
+  key: MessageKey,
   change: Partial<SentMessage>,
 ): readonly SentMessage[] {
-  return post.map((message) => (sameMessage(message, name) ? { ...message, ...change } : message));
+  return network.map((message) =>
+    isSameMessage(message, key) ? { ...message, ...change } : message,
+  );
 }
 
-/** Puts messages on their way; one that is there already and lost goes again. */
-export function posted(
-  post: readonly SentMessage[],
-  names: readonly MessageName[],
-  arrives: boolean,
+/** Adds messages to the network. One that was dropped earlier is put in flight again. */
+export function sendMessages(
+  network: readonly SentMessage[],
+  keys: readonly MessageKey[],
+  deliversAtOnce: boolean,
 ): readonly SentMessage[] {
-  let now = post;
-  for (const name of names) {
-    const old = now.find((message) => sameMessage(message, name));
-    const fresh = { waiting: arrives ? 0 : 1, arrived: arrives ? 1 : 0 };
-    if (!old) now = [...now, { ...name, held: false, dropped: false, ...fresh }];
-    else if (arrives) now = withMessage(now, name, { arrived: old.arrived + 1 });
-    else if (old.dropped) now = withMessage(now, name, { dropped: false, waiting: 1 });
+  let updated = network;
+  for (const key of keys) {
+    const old = updated.find((message) => isSameMessage(message, key));
+    const counts = { inFlight: deliversAtOnce ? 0 : 1, deliveries: deliversAtOnce ? 1 : 0 };
+    if (!old) updated = [...updated, { ...key, isHeld: false, isDropped: false, ...counts }];
+    else if (deliversAtOnce)
+      updated = withMessage(updated, key, { deliveries: old.deliveries + 1 });
+    else if (old.isDropped) updated = withMessage(updated, key, { isDropped: false, inFlight: 1 });
   }
-  return now;
+  return updated;
 }

@@ -1,19 +1,19 @@
-import { capital, memberName } from '../spec/words.ts';
+import { capitalize, memberName } from '../spec/names.ts';
 
-export { capital, memberName, setName, valueName } from '../spec/words.ts';
+export { capitalize, formatQuorum, memberName, valueName } from '../spec/names.ts';
 
 /** `R0`, `R0 and R2`, `R0, R2 and R3`. */
-export function membersNames(members: readonly number[]): string {
+export function formatMembers(members: readonly number[]): string {
   const names = members.map(memberName);
   if (names.length < 2) return names[0] ?? 'nobody';
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+const NUMBER_NAMES = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export function inWords(n: number): string {
-  return NUMBERS[n] ?? String(n);
+export function spellNumber(n: number): string {
+  return NUMBER_NAMES[n] ?? String(n);
 }
 
-/** The first letter large, for the start of a sentence. */
-export const upperFirst = capital;
+/** Alias of `capitalize`. */
+export const upperFirst = capitalize;

@@ -1,28 +1,30 @@
-import { apply } from '../spec/rules.ts';
+import { applyAction } from '../spec/rules.ts';
 import { NONE } from '../spec/types.ts';
-import { answered, arrives } from './arrivals.ts';
-import { happened, isBallot, isPresent, row } from './checks.ts';
+import { createEvent, requireRunning, requireValidBallot, row } from './checks.ts';
+import { deliverAndReply, requireDeliverable } from './delivery.ts';
 import { ballot, member } from './fields.ts';
-import { isAsked, leaderOf, messagesTo, posted } from './messages.ts';
+import { createBroadcast, getLeader, isBallotStarted, sendMessages } from './messages.ts';
 import { memberName } from './names.ts';
-import { closedWords } from './reasons.ts';
+import { explainClosedBallot } from './reasons.ts';
 
-/** The leader of a ballot asks everybody for a promise, or asks those again whose message was lost. */
+/** Phase 1a: the leader broadcasts a prepare request, or resends those that were dropped. */
 export const ask = row(
   { ballot },
   {
     label: (state, { ballot }) =>
-      `${memberName(leaderOf(state, ballot))} asks for ballot ${ballot}`,
+      `${memberName(getLeader(state, ballot))} asks for ballot ${ballot}`,
     title: (state, { ballot }) =>
-      `${memberName(leaderOf(state, ballot))} may not ask for ballot ${ballot}`,
+      `${memberName(getLeader(state, ballot))} may not ask for ballot ${ballot}`,
     *conditions(state, { ballot }) {
-      const leader = leaderOf(state, ballot);
-      yield isBallot(state, ballot);
-      yield isPresent(state, leader);
+      const leader = getLeader(state, ballot);
+      yield requireValidBallot(state, ballot);
+      yield requireRunning(state, leader);
       yield {
         holds:
-          !isAsked(state, ballot) ||
-          state.post.some((l) => l.kind === '1a' && l.ballot === ballot && l.dropped),
+          !isBallotStarted(state, ballot) ||
+          state.network.some(
+            (sent) => sent.kind === '1a' && sent.ballot === ballot && sent.isDropped,
+          ),
         rule: 'Ask again only those whose message was lost.',
         explainFailure: () =>
           `${memberName(leader)} has asked everyone for ballot ${ballot}, and no message of that was lost.`,
@@ -33,27 +35,28 @@ export const ask = row(
       return {
         state: {
           ...state,
-          spec: apply(state.spec, { type: '1a', ballot }),
-          post: posted(state.post, messagesTo(state, '1a', ballot, NONE), false),
+          spec: applyAction(state.spec, { type: '1a', ballot }),
+          network: sendMessages(state.network, createBroadcast(state, '1a', ballot, NONE), false),
         },
-        events: [happened('ask', { ballot, member: leaderOf(state, ballot) })],
+        events: [createEvent('ask', { ballot, member: getLeader(state, ballot) })],
       };
     },
   },
 );
 
+/** Phase 1b: an acceptor promises the ballot and reports its latest vote. */
 export const promise = row(
   { ballot, member },
   {
     label: (_, { ballot, member }) => `${memberName(member)} promises ${ballot}`,
     title: (_, { ballot, member }) => `${memberName(member)} may not promise ballot ${ballot}`,
     *conditions(state, { ballot, member }) {
-      const leader = leaderOf(state, ballot);
-      const most = state.spec.maxBal[member] ?? NONE;
-      yield isBallot(state, ballot);
-      yield isPresent(state, member);
+      const leader = getLeader(state, ballot);
+      const promisedBallot = state.spec.maxBal[member] ?? NONE;
+      yield requireValidBallot(state, ballot);
+      yield requireRunning(state, member);
       yield {
-        holds: isAsked(state, ballot),
+        holds: isBallotStarted(state, ballot),
         formula: () => `∃ m ∈ msgs : m.type = "1a" ∧ m.bal = ${ballot}`,
         rule: 'Promise only what somebody asks for.',
         explainFailure: () =>
@@ -61,20 +64,20 @@ export const promise = row(
         places: [{ member: leader, ballot }],
       };
       yield {
-        holds: ballot > most,
+        holds: ballot > promisedBallot,
         formula: () => `${ballot} > maxBal[${memberName(member)}]`,
         rule: 'Promise only a higher ballot than ever before.',
-        explainFailure: () => closedWords(state, member, ballot),
-        places: [{ member, ballot: most }],
+        explainFailure: () => explainClosedBallot(state, member, ballot),
+        places: [{ member, ballot: promisedBallot }],
       };
-      yield arrives(state, { kind: '1a', ballot, member, value: NONE });
+      yield requireDeliverable(state, { kind: '1a', ballot, member, value: NONE });
     },
     apply(state, { ballot, member }) {
-      const spec = apply(state.spec, { type: '1b', ballot, acceptor: member });
+      const spec = applyAction(state.spec, { type: '1b', ballot, acceptor: member });
       const message = { ballot, member, value: NONE };
       return {
-        state: answered(state, spec, { ...message, kind: '1a' }, { ...message, kind: '1b' }),
-        events: [happened('promise', message)],
+        state: deliverAndReply(state, spec, { ...message, kind: '1a' }, { ...message, kind: '1b' }),
+        events: [createEvent('promise', message)],
       };
     },
   },

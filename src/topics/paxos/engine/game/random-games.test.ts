@@ -3,26 +3,33 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findViolation, IllegalAction } from '../../../../lab/engine.ts';
 import { scaleRuns, THOROUGH } from '../../../../lab/testing/thorough.ts';
-import { chosenAt } from '../spec/chosen.ts';
+import { listChosen } from '../spec/chosen.ts';
 import { specEngine } from '../spec/paxos.ts';
 import type { SpecState } from '../spec/types.ts';
 import { gameEngine } from './engine.ts';
-import { findMessage, isAway, leaderOf, readerOf, votesOf, writerOf } from './messages.ts';
+import {
+  findMessage,
+  getLeader,
+  getRecipient,
+  getSender,
+  isCrashed,
+  listVotedValues,
+} from './messages.ts';
 import {
   anyAction,
-  drawsOf,
-  FAIR,
-  isBeyond,
+  arbitraryDraws,
+  BROKEN_CONFIGS,
   isContested,
-  type Played,
-  playedFrom,
-  UNFAIR,
+  isOutOfRange,
+  playRandomGame,
+  type RandomGameFrame,
+  SOUND_CONFIGS,
 } from './testing/games.ts';
-import type { GameAction, GameState, MessageName } from './types.ts';
+import type { GameAction, GameState, MessageKey } from './types.ts';
 
 const SEED = 20_261_121;
-const GAMES = scaleRuns(10_000);
-/** Every kind of event, and each kind of move that brings it about on a fair board. */
+const GAME_COUNT = scaleRuns(10_000);
+/** All pairs of event kind and causing action type in a sound model. */
 const EVENTS = [
   'ask by ask',
   'crash by crash',
@@ -43,7 +50,7 @@ const EVENTS = [
   'vote by deliver',
   'vote by vote',
 ];
-/** Those of the rules that are the protocol’s, or the messages’, and are the same on every board. */
+/** Texts of the protocol and network rules that do not depend on the model's size. */
 const RULES = [
   'A message has to arrive before it can be answered.',
   'A lost message cannot be copied.',
@@ -67,12 +74,12 @@ const RULES = [
   'Vote once for a proposal.',
   'Vote only for what the ballot’s leader proposed.',
 ];
-const config = fc.constantFrom(...FAIR);
-/** Fair boards, and those with a rule off. */
-const anyConfig = fc.constantFrom(...FAIR, ...UNFAIR);
+const config = fc.constantFrom(...SOUND_CONFIGS);
+/** Sound configurations, and those with a disabled rule. */
+const anyConfig = fc.constantFrom(...SOUND_CONFIGS, ...BROKEN_CONFIGS);
 
 /** The same three variables and the same messages; messages are shared between states. */
-function isSame(one: SpecState, other: SpecState): boolean {
+function isSameSpecState(one: SpecState, other: SpecState): boolean {
   return (
     one.messages.length === other.messages.length &&
     one.maxBal.every((b, a) => b === other.maxBal[a]) &&
@@ -89,46 +96,56 @@ function isSame(one: SpecState, other: SpecState): boolean {
 function isSpecStep(before: SpecState, after: SpecState): boolean {
   return specEngine
     .enabled(before)
-    .some((action) => isSame(specEngine.step(before, action).state, after));
+    .some((action) => isSameSpecState(specEngine.step(before, action).state, after));
 }
 
-/** The messages that a move put on their way for the first time. */
-function written(before: GameState, after: GameState): readonly MessageName[] {
-  return after.post.filter((message) => findMessage(before, message) === null);
+/** Lists the messages that an action sent for the first time. */
+function listNewMessages(before: GameState, after: GameState): readonly MessageKey[] {
+  return after.network.filter((message) => findMessage(before, message) === null);
 }
 
-/** What each move may do to the counted state, whatever else it does. */
-function checkMove(before: GameState, { state, action, events }: Played): void {
+/** Asserts that an action changes `spec` and the network only as permitted. */
+function checkMove(before: GameState, { state, action, events }: RandomGameFrame): void {
   if (!action) return;
-  const unchanged = state.spec === before.spec || isSame(state.spec, before.spec);
+  const unchanged = state.spec === before.spec || isSameSpecState(state.spec, before.spec);
   if (!unchanged) expect(isSpecStep(before.spec, state.spec)).toBe(true);
   if (!['ask', 'promise', 'propose', 'vote', 'deliver'].includes(action.type)) {
     expect(unchanged, `${action.type} is about the table alone`).toBe(true);
   }
   if (action.type === 'deliver') {
     const old = findMessage(before, action)!;
-    const again = old.arrived > 0 || action.kind === '1b' || action.kind === '2b';
-    if (again) expect(unchanged, 'a second copy changes nothing').toBe(true);
-    expect(isAway(before, readerOf(before, action)), 'who is away reads nothing').toBe(false);
+    const isRedundant = old.deliveries > 0 || action.kind === '1b' || action.kind === '2b';
+    if (isRedundant) expect(unchanged, 'a second copy changes nothing').toBe(true);
+    expect(isCrashed(before, getRecipient(before, action)), 'who is away reads nothing').toBe(
+      false,
+    );
   }
-  for (const message of written(before, state)) {
-    expect(isAway(before, writerOf(before, message)), 'who is away writes nothing').toBe(false);
+  for (const message of listNewMessages(before, state)) {
+    expect(isCrashed(before, getSender(before, message)), 'who is away writes nothing').toBe(false);
   }
-  for (const message of state.post) {
-    const was = findMessage(before, message)?.arrived ?? 0;
-    if (message.arrived === was) continue;
-    expect(isAway(before, readerOf(before, message)), 'who is away hears nothing').toBe(false);
+  for (const message of state.network) {
+    const deliveriesBefore = findMessage(before, message)?.deliveries ?? 0;
+    if (message.deliveries === deliveriesBefore) continue;
+    expect(isCrashed(before, getRecipient(before, message)), 'who is away hears nothing').toBe(
+      false,
+    );
   }
   expect(gameEngine.caption(state, events)).toMatch(/^[A-Z].*\.$/);
   expect(gameEngine.describe(before, action)).toMatch(/^[A-Z]/);
 }
 
-describe(`${GAMES} random games (fast-check seed ${SEED})`, () => {
-  test('keep every promise, and the counted state changes by the specification’s steps alone', () => {
-    const seen = { moves: 0, decided: 0, contested: 0, again: 0, kinds: new Set<string>() };
+describe(`${GAME_COUNT} random games (fast-check seed ${SEED})`, () => {
+  test('satisfy all invariants and change `spec` only by steps of the specification', () => {
+    const coverage = {
+      moves: 0,
+      decided: 0,
+      contested: 0,
+      chosenTwice: 0,
+      kinds: new Set<string>(),
+    };
     fc.assert(
-      fc.property(config, drawsOf(32), (setup, draws) => {
-        const frames = playedFrom(setup, draws);
+      fc.property(config, arbitraryDraws(32), (setup, draws) => {
+        const frames = playRandomGame(setup, draws);
         for (const frame of frames) {
           const before = frames[frame.index - 1]?.state;
           if (!before) continue;
@@ -136,28 +153,31 @@ describe(`${GAMES} random games (fast-check seed ${SEED})`, () => {
           if (frame.state.spec !== before.spec) {
             expect(findViolation(gameEngine, frame.state)).toBeNull();
           }
-          for (const { kind } of frame.events) seen.kinds.add(`${kind} by ${frame.action!.type}`);
+          for (const { kind } of frame.events)
+            coverage.kinds.add(`${kind} by ${frame.action!.type}`);
         }
         const { state } = frames.at(-1)!;
-        const chosen = chosenAt(state.spec);
-        seen.moves += frames.length - 1;
-        seen.decided += Number(chosen.length > 0);
-        seen.again += Number(chosen.length > 1);
-        seen.contested += Number(isContested(state));
+        const chosen = listChosen(state.spec);
+        coverage.moves += frames.length - 1;
+        coverage.decided += Number(chosen.length > 0);
+        coverage.chosenTwice += Number(chosen.length > 1);
+        coverage.contested += Number(isContested(state));
       }),
-      { seed: SEED, numRuns: GAMES },
+      { seed: SEED, numRuns: GAME_COUNT },
     );
-    // Games that come to nothing would prove nothing.
-    expect(seen.moves / GAMES).toBeGreaterThan(12);
-    expect(seen.decided).toBeGreaterThan(GAMES / 4);
-    expect(seen.contested).toBeGreaterThan(GAMES / 50);
-    expect(seen.again).toBeGreaterThan(GAMES / 200);
-    expect([...seen.kinds].toSorted()).toEqual(EVENTS);
+    // Guards against vacuous runs.
+    expect(coverage.moves / GAME_COUNT).toBeGreaterThan(12);
+    expect(coverage.decided).toBeGreaterThan(GAME_COUNT / 4);
+    expect(coverage.contested).toBeGreaterThan(GAME_COUNT / 50);
+    expect(coverage.chosenTwice).toBeGreaterThan(GAME_COUNT / 200);
+    expect([...coverage.kinds].toSorted()).toEqual(EVENTS);
   });
 });
 
-/** What a move that is tried comes to: taken without a word, or refused in the same words twice. */
-function tried(state: GameState, action: GameAction): string | null {
+/**
+ * Asserts that `step` succeeds, or throws the text of `refusalReason`. Returns that text or `null`.
+ */
+function checkAction(state: GameState, action: GameAction): string | null {
   const reason = gameEngine.refusalReason(state, action);
   const act = () => gameEngine.step(state, action);
   if (reason === null) {
@@ -173,35 +193,35 @@ function tried(state: GameState, action: GameAction): string | null {
 describe(`any action at all, legal or not (fast-check seed ${SEED})`, () => {
   const actions = fc.array(anyAction, { minLength: 30, maxLength: 30 });
 
-  test('is taken, or refused in words that name a rule, and then thrown in the same words', () => {
-    const seen = { taken: 0, refused: 0, rules: new Set<string>() };
+  test('is applied, or refused and thrown with the same text, which names a rule', () => {
+    const coverage = { accepted: 0, refused: 0, rules: new Set<string>() };
     fc.assert(
-      fc.property(anyConfig, drawsOf(30), actions, (setup, draws, some) => {
-        const { state } = playedFrom(setup, draws).at(-1)!;
-        for (const action of some) {
-          const reason = tried(state, action);
-          if (isBeyond(state, action)) expect(reason, JSON.stringify(action)).not.toBeNull();
-          if (reason === null) seen.taken += 1;
+      fc.property(anyConfig, arbitraryDraws(30), actions, (setup, draws, sample) => {
+        const { state } = playRandomGame(setup, draws).at(-1)!;
+        for (const action of sample) {
+          const reason = checkAction(state, action);
+          if (isOutOfRange(state, action)) expect(reason, JSON.stringify(action)).not.toBeNull();
+          if (reason === null) coverage.accepted += 1;
           else {
-            seen.refused += 1;
-            seen.rules.add(/The rule: ([^.]+\.)/.exec(reason)![1]!);
+            coverage.refused += 1;
+            coverage.rules.add(/The rule: ([^.]+\.)/.exec(reason)![1]!);
           }
         }
       }),
       { seed: SEED, numRuns: scaleRuns(3_000) },
     );
-    expect(seen.taken).toBeGreaterThan(scaleRuns(1_000));
-    expect(seen.refused).toBeGreaterThan(scaleRuns(20_000));
-    // Some are broken by one game in a thousand.
-    if (THOROUGH) for (const rule of RULES) expect(seen.rules).toContain(rule);
+    expect(coverage.accepted).toBeGreaterThan(scaleRuns(1_000));
+    expect(coverage.refused).toBeGreaterThan(scaleRuns(20_000));
+    // Some rules are hit by only one game in a thousand.
+    if (THOROUGH) for (const rule of RULES) expect(coverage.rules).toContain(rule);
   });
 
-  test('the menu offers what may be done, and nothing else', () => {
+  test('enabled actions are legal and distinct', () => {
     fc.assert(
-      fc.property(config, drawsOf(30), (setup, draws) => {
-        const { state } = playedFrom(setup, draws).at(-1)!;
+      fc.property(config, arbitraryDraws(30), (setup, draws) => {
+        const { state } = playRandomGame(setup, draws).at(-1)!;
         const menu = gameEngine.enabled(state);
-        for (const action of menu) expect(tried(state, action)).toBeNull();
+        for (const action of menu) expect(checkAction(state, action)).toBeNull();
         const names = menu.map((action) => JSON.stringify(action));
         expect(new Set(names).size).toBe(names.length);
       }),
@@ -211,24 +231,23 @@ describe(`any action at all, legal or not (fast-check seed ${SEED})`, () => {
 });
 
 describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
-  /** Whether a message lies with its reader to be answered. */
-  const lies = (state: GameState, name: MessageName) => {
-    const message = findMessage(state, name);
-    return message !== null && message.waiting > 0 && !message.held;
+  const isDeliverable = (state: GameState, key: MessageKey) => {
+    const message = findMessage(state, key);
+    return message !== null && message.inFlight > 0 && !message.isHeld;
   };
-  const promises = (state: GameState, ballot: number, member: number) =>
+  const canPromise = (state: GameState, ballot: number, member: number) =>
     specEngine.refusalReason(state.spec, { type: '1b', ballot, acceptor: member }) === null &&
-    !isAway(state, member) &&
-    lies(state, { kind: '1a', ballot, member, value: -1 });
-  const votes = (state: GameState, ballot: number, member: number, value: number) =>
+    !isCrashed(state, member) &&
+    isDeliverable(state, { kind: '1a', ballot, member, value: -1 });
+  const canVote = (state: GameState, ballot: number, member: number, value: number) =>
     specEngine.refusalReason(state.spec, { type: '2b', ballot, acceptor: member, value }) ===
       null &&
-    !votesOf(state, member, ballot).includes(value) &&
-    !isAway(state, member) &&
-    lies(state, { kind: '2a', ballot, member, value });
-  const proposes = (state: GameState, ballot: number, value: number) => {
-    const heard = state.post
-      .filter((l) => l.kind === '1b' && l.ballot === ballot && l.arrived > 0)
+    !listVotedValues(state, member, ballot).includes(value) &&
+    !isCrashed(state, member) &&
+    isDeliverable(state, { kind: '2a', ballot, member, value });
+  const canPropose = (state: GameState, ballot: number, value: number) => {
+    const promiseSenders = state.network
+      .filter((l) => l.kind === '1b' && l.ballot === ballot && l.deliveries > 0)
       .reduce((set, l) => set | (1 << l.member), 0);
     const allowed = specEngine
       .enabled(state.spec)
@@ -237,37 +256,47 @@ describe(`promise, proposal and vote (fast-check seed ${SEED})`, () => {
           a.type === '2a' &&
           a.ballot === ballot &&
           a.value === value &&
-          (a.quorum & heard) === a.quorum,
+          (a.quorum & promiseSenders) === a.quorum,
       );
-    return allowed && !isAway(state, leaderOf(state, ballot));
+    return allowed && !isCrashed(state, getLeader(state, ballot));
   };
 
-  test('may be made exactly where the specification allows them and the table does not stand in the way', () => {
-    const seen = { may: 0, not: 0 };
-    const agree = (state: GameState, action: GameAction, may: boolean) => {
-      seen[may ? 'may' : 'not'] += 1;
-      expect(gameEngine.refusalReason(state, action) === null, JSON.stringify(action)).toBe(may);
+  test('are legal exactly if the specification, the network and crashes allow them', () => {
+    const coverage = { legal: 0, illegal: 0 };
+    const expectLegality = (state: GameState, action: GameAction, isLegal: boolean) => {
+      coverage[isLegal ? 'legal' : 'illegal'] += 1;
+      expect(gameEngine.refusalReason(state, action) === null, JSON.stringify(action)).toBe(
+        isLegal,
+      );
     };
     fc.assert(
-      fc.property(config, drawsOf(36), (setup, draws) => {
-        const { state } = playedFrom(setup, draws).at(-1)!;
+      fc.property(config, arbitraryDraws(36), (setup, draws) => {
+        const { state } = playRandomGame(setup, draws).at(-1)!;
         const { acceptors, ballots, values } = state.config.board;
         for (const ballot of range(ballots)) {
           for (const value of range(values)) {
-            agree(state, { type: 'propose', ballot, value }, proposes(state, ballot, value));
+            expectLegality(
+              state,
+              { type: 'propose', ballot, value },
+              canPropose(state, ballot, value),
+            );
           }
           for (const member of range(acceptors)) {
-            agree(state, { type: 'promise', ballot, member }, promises(state, ballot, member));
+            expectLegality(
+              state,
+              { type: 'promise', ballot, member },
+              canPromise(state, ballot, member),
+            );
             for (const value of range(values)) {
-              const may = votes(state, ballot, member, value);
-              agree(state, { type: 'vote', ballot, member, value }, may);
+              const isLegal = canVote(state, ballot, member, value);
+              expectLegality(state, { type: 'vote', ballot, member, value }, isLegal);
             }
           }
         }
       }),
       { seed: SEED, numRuns: scaleRuns(1_000) },
     );
-    expect(seen.may).toBeGreaterThan(scaleRuns(1_000));
-    expect(seen.not).toBeGreaterThan(scaleRuns(10_000));
+    expect(coverage.legal).toBeGreaterThan(scaleRuns(1_000));
+    expect(coverage.illegal).toBeGreaterThan(scaleRuns(10_000));
   });
 });

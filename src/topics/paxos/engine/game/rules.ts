@@ -1,18 +1,25 @@
 import * as v from 'valibot';
 import { actionSchema } from '../../../../lab/action.ts';
 import type { ActionIn } from '../../../../lab/engine-tables.ts';
-import { initialState } from '../spec/rules.ts';
-import { happened, isBallot, isColour, isMember, row, rulesOf } from './checks.ts';
+import { createInitialState } from '../spec/rules.ts';
+import {
+  createEvent,
+  requireValidBallot,
+  requireValidMember,
+  requireValidValue,
+  row,
+  rulesOf,
+} from './checks.ts';
+import { crash, prune, restart } from './crashes.ts';
 import { board } from './fields.ts';
-import { formalActions, formalRules, perform } from './formal.ts';
-import { leaderOf } from './messages.ts';
-import { postActions } from './post.ts';
-import { crash, prune, restart } from './presence.ts';
+import { getLeader } from './messages.ts';
+import { networkActions } from './network.ts';
+import { applyUnchecked, protocolActions, protocolRules } from './protocol.ts';
 import type { GameConfig, GameState } from './types.ts';
 
-const { ask, promise, propose, vote } = formalActions;
+const { ask, promise, propose, vote } = protocolActions;
 
-/** One that is refused is made all the same, and then the rules hold again. */
+/** Forces one illegal protocol action. Later actions are checked as usual. */
 const anyway = row(
   {
     move: v.variant('type', [
@@ -24,60 +31,60 @@ const anyway = row(
   },
   {
     label: (state, { move }) =>
-      `${formalActions[move.type].label(state, move as never)}, against the rule`,
+      `${protocolActions[move.type].label(state, move as never)}, against the rule`,
     title: () => 'No rule can be broken by that',
-    /** It has to be a move of this board, and one that a rule stands against. */
+    /** The forced action must be within the model's ranges, and illegal. */
     *conditions(state, { move }) {
-      yield isBallot(state, move.ballot);
-      if ('member' in move) yield isMember(state, move.member);
-      if ('value' in move) yield isColour(state, move.value);
+      yield requireValidBallot(state, move.ballot);
+      if ('member' in move) yield requireValidMember(state, move.member);
+      if ('value' in move) yield requireValidValue(state, move.value);
       yield {
-        holds: !formalRules.isLegal(state, move),
+        holds: !protocolRules.isLegal(state, move),
         rule: 'Break a rule only where one stands against the move.',
         explainFailure: () => 'The rules allow this move as it is.',
       };
     },
     apply(state, { move }) {
-      const member = 'member' in move ? move.member : leaderOf(state, move.ballot);
-      // Who does something was only slow.
-      const done = perform({ ...state, away: state.away & ~(1 << member) }, move);
-      return { ...done, events: done.events.map((each) => ({ ...each, against: move.type })) };
+      const member = 'member' in move ? move.member : getLeader(state, move.ballot);
+      // A crashed member that acts is treated as having only been slow.
+      const step = applyUnchecked({ ...state, crashed: state.crashed & ~(1 << member) }, move);
+      return { ...step, events: step.events.map((each) => ({ ...each, against: move.type })) };
     },
   },
 );
 
-export const firstState = (config: GameConfig): GameState => ({
+export const createGameState = (config: GameConfig): GameState => ({
   config,
-  spec: initialState(config.board),
-  post: [],
-  away: 0,
+  spec: createInitialState(config.board),
+  network: [],
+  crashed: 0,
 });
 
-/** Before the first move: another board, or another rule switched off. */
+/** Replaces the model configuration. Legal only before the first move. */
 const setUp = row(
   { board },
   {
     label: (_, { board: { acceptors, values, ballots } }) =>
       `Set up ${acceptors} members, ${values} colours, ${ballots} ballots`,
     title: () => 'The board cannot be changed now',
-    *conditions({ post, away }) {
+    *conditions({ network, crashed }) {
       yield {
-        holds: post.length === 0 && away === 0,
+        holds: network.length === 0 && crashed === 0,
         rule: 'Set the board up before the first move.',
         explainFailure: () => 'The game has begun.',
       };
     },
     apply: ({ config }, { board }) => ({
-      state: firstState({ board, replies: config.replies }),
-      events: [happened('set-up')],
+      state: createGameState({ board, replies: config.replies }),
+      events: [createEvent('set-up')],
     }),
   },
 );
 
 export const actions = {
-  ...formalActions,
+  ...protocolActions,
   anyway,
-  ...postActions,
+  ...networkActions,
   crash,
   restart,
   prune,

@@ -3,11 +3,11 @@ import { NONE } from '../spec/types.ts';
 import { gameEngine } from './engine.ts';
 import type { GameAction, MessageKind } from './types.ts';
 
-const VALUES = ['green', 'blue', 'red'];
+const VALUE_NAMES = ['green', 'blue', 'red'];
 
 /** A line of a game, and the moves that it stands for. */
 export interface ScriptLine {
-  /** From 1. */
+  /** Line number, from 1. */
   readonly line: number;
   readonly text: string;
   readonly actions: readonly GameAction[];
@@ -25,18 +25,21 @@ export interface ScriptLine {
  *
  * Throws an `Error` that names the line. Whether a move is legal, the engine says.
  */
-export function game(text: string): readonly GameAction[] {
-  return scriptLines(text.split('\n')).flatMap(({ actions }) => actions);
+export function parseScript(text: string): readonly GameAction[] {
+  return parseScriptLines(text.split('\n')).flatMap(({ actions }) => actions);
 }
 
-/** The same line by line; empty ones are passed over. `first` is the number of the first. */
-export function scriptLines(lines: readonly string[], first = 1): readonly ScriptLine[] {
+/** Parses a script line by line, skipping empty lines. Throws like `parseScript`. */
+export function parseScriptLines(
+  lines: readonly string[],
+  firstLineNumber = 1,
+): readonly ScriptLine[] {
   const proposed = new Map<number, number>();
   return lines.flatMap((raw, index) => {
     const text = raw.trim();
     if (text === '') return [];
-    const line = first + index;
-    const actions = movesOf(text.replace(':', '').split(/\s+/), proposed);
+    const line = firstLineNumber + index;
+    const actions = parseActions(text.replace(':', '').split(/\s+/), proposed);
     if (!actions?.length || !actions.every((action) => v.is(gameEngine.actions, action))) {
       throw new Error(`Line ${line} is no move: “${text}”.`);
     }
@@ -44,37 +47,44 @@ export function scriptLines(lines: readonly string[], first = 1): readonly Scrip
   });
 }
 
-function member(word: string | undefined): number {
-  return Number(word?.slice(1));
+function parseMember(token: string | undefined): number {
+  return Number(token?.slice(1));
 }
 
-function movesOf(words: readonly string[], proposed: Map<number, number>): GameAction[] | null {
-  const [verb, first, second] = words;
+function parseActions(
+  tokens: readonly string[],
+  proposed: Map<number, number>,
+): GameAction[] | null {
+  const [verb, first, second] = tokens;
   const ballot = Number(first);
   switch (verb) {
     case 'ask':
       return [{ type: 'ask', ballot }];
     case 'propose': {
-      const value = VALUES.indexOf(second ?? '');
+      const value = VALUE_NAMES.indexOf(second ?? '');
       proposed.set(ballot, value);
       return value < 0 ? null : [{ type: 'propose', ballot, value }];
     }
     case 'promise':
-      return words.slice(2).map((w) => ({ type: 'promise', ballot, member: member(w) }));
+      return tokens.slice(2).map((w) => ({ type: 'promise', ballot, member: parseMember(w) }));
     case 'vote': {
-      // The colour is said only where a ballot has two.
-      const said = VALUES.indexOf(second ?? '');
-      const value = said < 0 ? (proposed.get(ballot) ?? 0) : said;
-      return words
-        .slice(said < 0 ? 2 : 3)
-        .map((w) => ({ type: 'vote', ballot, member: member(w), value }));
+      // The value needs to be named only if a ballot has two proposals.
+      const explicitValue = VALUE_NAMES.indexOf(second ?? '');
+      const value = explicitValue < 0 ? (proposed.get(ballot) ?? 0) : explicitValue;
+      return tokens
+        .slice(explicitValue < 0 ? 2 : 3)
+        .map((w) => ({ type: 'vote', ballot, member: parseMember(w), value }));
     }
     case 'crash':
     case 'prune':
-      return [{ type: verb, member: member(first) }];
+      return [{ type: verb, member: parseMember(first) }];
     case 'restart':
       return [
-        { type: 'restart', member: member(first), memory: second === 'lost' ? 'lost' : 'kept' },
+        {
+          type: 'restart',
+          member: parseMember(first),
+          memory: second === 'lost' ? 'lost' : 'kept',
+        },
       ];
     case 'deliver':
     case 'hold':
@@ -82,11 +92,11 @@ function movesOf(words: readonly string[], proposed: Map<number, number>): GameA
     case 'drop':
     case 'duplicate': {
       const kind = first as MessageKind;
-      const at = Number(second);
-      const value = kind === '2a' || kind === '2b' ? (proposed.get(at) ?? NONE) : NONE;
-      return words
+      const messageBallot = Number(second);
+      const value = kind === '2a' || kind === '2b' ? (proposed.get(messageBallot) ?? NONE) : NONE;
+      return tokens
         .slice(3)
-        .map((w) => ({ type: verb, kind, ballot: at, member: member(w), value }));
+        .map((w) => ({ type: verb, kind, ballot: messageBallot, member: parseMember(w), value }));
     }
     default:
       return null;

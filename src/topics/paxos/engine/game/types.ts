@@ -1,52 +1,62 @@
-import type { Board, SpecState } from '../spec/types.ts';
-import type { FormalAction } from './formal.ts';
+import type { ModelConfig, SpecState } from '../spec/types.ts';
+import type { ProtocolAction } from './protocol.ts';
 import type { GameAction } from './rules.ts';
 
-/** The kinds of message that travel: those of the specification, each to one reader. */
+/** Message types of Paxos.tla. Here each message has a single recipient. */
 export type MessageKind = '1a' | '1b' | '2a' | '2b';
 
 /**
- * One message on its way to one reader. `member` is the acceptor at its one end;
- * the leader of the ballot is at the other. The specification knows only that it
- * was sent: where it is now is kept here, outside the counted state.
+ * Identity of a message between the leader of `ballot` and the acceptor `member`. The specification
+ * records only that it was sent; delivery is tracked outside `SpecState`.
  */
-export interface MessageName {
+export interface MessageKey {
   readonly kind: MessageKind;
   readonly ballot: number;
   readonly member: number;
-  /** What a 2a proposes or a 2b is a vote for; `NONE` in phase 1. */
+  /** Value of a 2a or 2b message; `NONE` in phase 1. */
   readonly value: number;
 }
 
-export interface SentMessage extends MessageName {
-  /** Copies that are on their way. */
-  readonly waiting: number;
-  readonly held: boolean;
-  readonly dropped: boolean;
-  /** How often it has arrived. */
-  readonly arrived: number;
+export interface SentMessage extends MessageKey {
+  /** Number of copies in flight. */
+  readonly inFlight: number;
+  /** Whether delivery is suspended until a `release` action. */
+  readonly isHeld: boolean;
+  readonly isDropped: boolean;
+  /** Number of times that the message was delivered. */
+  readonly deliveries: number;
 }
 
 export interface GameConfig {
-  readonly board: Board;
-  /** Whether a member's answer reaches the leader with the move itself, or as a message of its own. */
+  readonly board: ModelConfig;
+  /**
+   * Delivery of 1b and 2b replies: within the same action (`at-once`) or by a separate one
+   * (`posted`).
+   */
   readonly replies: 'at-once' | 'posted';
-  /** How many members take turns as leaders; all of them where it is not said. */
+  /** Number of members that lead ballots in turn; all by default. */
   readonly leaders?: number;
 }
 
 export interface GameState {
   readonly config: GameConfig;
-  /** The counted state. */
+  /** State of the specification. */
   readonly spec: SpecState;
-  readonly post: readonly SentMessage[];
-  /** Who is away, one bit each. */
-  readonly away: number;
+  /** All messages sent so far: in flight, dropped or delivered. */
+  readonly network: readonly SentMessage[];
+  /** Bit set of crashed members: bit 0 is R0. */
+  readonly crashed: number;
 }
 
-export type { FormalAction, GameAction };
+export type { GameAction, ProtocolAction };
 
+/** Event of the game. `ballot`, `member` and `value` are `NONE` if they do not apply. */
 export interface GameEvent {
+  /**
+   * Action type, or a consequence: `decide` (a value is chosen), `hear` (a reply reaches the
+   * leader), `learn` (the leader has a quorum of votes), `ignore` (a stale or duplicate message
+   * arrives).
+   */
   readonly kind:
     | 'ask'
     | 'promise'
@@ -67,10 +77,10 @@ export interface GameEvent {
   readonly ballot: number;
   readonly member: number;
   readonly value: number;
-  /** Kind of the message that it is about. */
+  /** Kind of the affected message, in network events. */
   readonly message?: MessageKind;
-  /** The member has returned without its memory. */
+  /** Set if the member restarted without its promise and vote. */
   readonly forgets?: true;
-  /** Kind of the action that was taken against a rule. */
-  readonly against?: FormalAction['type'];
+  /** Type of the illegal action that `anyway` forced. */
+  readonly against?: ProtocolAction['type'];
 }

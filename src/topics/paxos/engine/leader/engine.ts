@@ -1,39 +1,39 @@
 import * as v from 'valibot';
 import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { chosenAt } from '../spec/chosen.ts';
-import { disagreement } from '../spec/invariants.ts';
-import { proposalsAt, votesAt } from '../spec/messages.ts';
-import { apply } from '../spec/rules.ts';
+import { listChosen } from '../spec/chosen.ts';
+import { checkAgreement } from '../spec/invariants.ts';
+import { listProposals, listVotes } from '../spec/messages.ts';
+import { memberName, valueName } from '../spec/names.ts';
+import { applyAction } from '../spec/rules.ts';
 import { NONE, type SpecState } from '../spec/types.ts';
-import { memberName, valueName } from '../spec/words.ts';
-import { historyOf, type Votes, winnerOf } from './hidden.ts';
+import { createCaption } from './captions.ts';
 import {
   BALLOT,
-  BOARD,
-  boardsLike,
-  fewestVotes,
+  findConflictingHistory,
+  findSmallestHistory,
   LEADER,
+  listConsistentHistories,
+  listSafeValues,
+  MODEL,
   type Position,
-  safeIn,
-  worstFor,
 } from './position.ts';
 import type { LeaderEvent, LeaderState } from './types.ts';
-import { captionOf } from './words.ts';
+import { findChosenValue, replayHistory, type VoteHistory } from './vote-histories.ts';
 
 const { row, engine } = createEngineTables<Position, LeaderState, LeaderEvent>();
 const member = v.pipe(nonNegativeInteger, v.maxValue(4));
-const upTo2 = v.pipe(v.number(), v.safeInteger(), v.minValue(-1), v.maxValue(2));
+const ballotOrValue = v.pipe(v.number(), v.safeInteger(), v.minValue(-1), v.maxValue(2));
 
 function init(position: Position): LeaderState {
-  const boards = boardsLike(position);
-  const spec = boardWith(position, fewestVotes(boards)!);
-  return { position, spec, boards: boards.length, tried: [] };
+  const histories = listConsistentHistories(position);
+  const spec = createSpecState(position, findSmallestHistory(histories)!);
+  return { position, spec, historyCount: histories.length, triedValues: [] };
 }
 
 /**
- * R3 leads, and knows its own row and what two others have told it. Whatever it proposes, the rest
- * of the board is then the worst that this can be, and everybody votes by the rules.
+ * Puzzle in which the reader, as leader R3, has its own vote and two promises and picks a value.
+ * The hidden votes are then set to the worst case for that value, and the acceptors vote legally.
  */
 export const leaderEngine = engine({
   init,
@@ -44,10 +44,10 @@ export const leaderEngine = engine({
       {
         candidates: ({ position }) => position.map(([member]) => ({ member })),
         refusal: (state, { member }) =>
-          member === voterIn(state) ? null : 'It is not its turn to vote.',
+          member === getNextVoter(state) ? null : 'It is not its turn to vote.',
         label: (_, { member }) => `${memberName(member)} votes`,
         apply: (state, { member }) => ({
-          state: { ...state, spec: voted(state.spec, member, state.tried.at(-1)!) },
+          state: { ...state, spec: applyVote(state.spec, member, state.triedValues.at(-1)!) },
           events: [{ kind: 'vote', member }],
         }),
       },
@@ -55,26 +55,32 @@ export const leaderEngine = engine({
     choose: row(
       { value: v.pipe(nonNegativeInteger, v.maxValue(2)) },
       {
-        candidates: () => Array.from({ length: BOARD.values }, (_, value) => ({ value })),
+        candidates: () => Array.from({ length: MODEL.values }, (_, value) => ({ value })),
         refusal(state, { value }) {
-          if (voterIn(state) !== null) return 'The others are still voting.';
-          return state.tried.includes(value) ? `You have tried ${valueName(value)} already.` : null;
+          if (getNextVoter(state) !== null) return 'The others are still voting.';
+          return state.triedValues.includes(value)
+            ? `You have tried ${valueName(value)} already.`
+            : null;
         },
         label: (_, { value }) => `Propose ${valueName(value)}`,
         apply: (state, { value }) => ({
-          state: { ...state, spec: proposed(state, value), tried: [...state.tried, value] },
+          state: {
+            ...state,
+            spec: proposeInWorstCase(state, value),
+            triedValues: [...state.triedValues, value],
+          },
           events: [{ kind: 'choose', member: LEADER }],
         }),
       },
     ),
-    /** Before the first choice: another position. */
+    /** Replaces the position. Legal only before the first proposal. */
     'set-up': row(
-      { position: v.pipe(v.array(v.tuple([member, upTo2, upTo2])), v.length(3)) },
+      { position: v.pipe(v.array(v.tuple([member, ballotOrValue, ballotOrValue])), v.length(3)) },
       {
         candidates: () => [],
-        refusal({ tried }, { position }) {
-          if (tried.length > 0) return 'The game has begun.';
-          return isPosition(position) ? null : 'No game of Paxos leads to that position.';
+        refusal({ triedValues }, { position }) {
+          if (triedValues.length > 0) return 'The game has begun.';
+          return isValidPosition(position) ? null : 'No game of Paxos leads to that position.';
         },
         label: () => 'Set up a position',
         apply: (_, { position }) => ({
@@ -89,61 +95,72 @@ export const leaderEngine = engine({
     choose: { mark: ['proposal', 'accent'] },
   },
   stepSizes: { move: 'Move' },
-  caption: captionOf,
-  invariants: { agreement: ({ spec }) => disagreement(spec) },
+  caption: createCaption,
+  invariants: { agreement: ({ spec }) => checkAgreement(spec) },
 });
 
 export type LeaderAction = ActionOf<typeof leaderEngine.actions>;
 
-/** Who votes next for what R3 has proposed; `null` where it is R3's turn, or all is over. */
-export function voterIn({ position, spec }: LeaderState): number | null {
-  if (proposalsAt(spec.messages, BALLOT).length === 0) return null;
-  if (chosenAt(spec).some(({ ballot }) => ballot === BALLOT)) return null;
-  const voted = votesAt(spec.messages, BALLOT).map(({ acceptor }) => acceptor);
-  const [own, ...others] = position.map(([member]) => member);
-  return [...others, own!].find((member) => !voted.includes(member)) ?? null;
+/**
+ * Returns the next member to vote for R3's proposal; `null` if there is no proposal or it is
+ * chosen.
+ */
+export function getNextVoter({ position, spec }: LeaderState): number | null {
+  if (listProposals(spec.messages, BALLOT).length === 0) return null;
+  if (listChosen(spec).some(({ ballot }) => ballot === BALLOT)) return null;
+  const voted = listVotes(spec.messages, BALLOT).map(({ acceptor }) => acceptor);
+  const [leader, ...others] = position.map(([member]) => member);
+  return [...others, leader!].find((member) => !voted.includes(member)) ?? null;
 }
 
-/** Whether R3 has proposed something that can do no harm. */
-export function isSettled({ position, tried }: LeaderState): boolean {
-  return tried.length > 0 && safeIn(position).includes(tried.at(-1)!);
+/** Whether R3's latest proposal is safe. */
+export function isSolved({ position, triedValues }: LeaderState): boolean {
+  return triedValues.length > 0 && listSafeValues(position).includes(triedValues.at(-1)!);
 }
 
-function isPosition(position: Position): boolean {
+function isValidPosition(position: Position): boolean {
   const members = new Set(position.map(([member]) => member));
-  const whole = position.every(([, ballot, value]) => (ballot === NONE) === (value === NONE));
-  const own = position[0]![0] === LEADER && members.size === position.length;
-  return whole && own && boardsLike(position).length > 0;
+  const areVotesComplete = position.every(
+    ([, ballot, value]) => (ballot === NONE) === (value === NONE),
+  );
+  const areMembersValid = position[0]![0] === LEADER && members.size === position.length;
+  return areVotesComplete && areMembersValid && listConsistentHistories(position).length > 0;
 }
 
-/** The worst board for a proposal; where it does no harm, everybody has voted for it. */
-function proposed({ position }: LeaderState, value: number): SpecState {
-  const boards = boardsLike(position);
-  const harm = worstFor(boards, value);
-  const spec = apply(boardWith(position, harm ?? closest(boards)), {
-    type: '2a',
-    ballot: BALLOT,
-    value,
-    quorum: 0,
-    because: NONE,
-  });
-  return harm ? spec : position.reduce((now, [member]) => voted(now, member, value), spec);
+/** Proposes a value on its worst-case history. A safe value gets its votes at once. */
+function proposeInWorstCase({ position }: LeaderState, value: number): SpecState {
+  const histories = listConsistentHistories(position);
+  const conflicting = findConflictingHistory(histories, value);
+  const spec = applyAction(
+    createSpecState(position, conflicting ?? findForcingHistory(histories)),
+    {
+      type: '2a',
+      ballot: BALLOT,
+      value,
+      quorum: 0,
+      because: NONE,
+    },
+  );
+  return conflicting
+    ? spec
+    : position.reduce((now, [member]) => applyVote(now, member, value), spec);
 }
 
-/** The board that shows why it has to be this value: it has won already, where that can be. */
-function closest(boards: readonly Votes[]): Votes {
-  return (fewestVotes(boards.filter((votes) => winnerOf(BOARD, votes))) ?? fewestVotes(boards))!;
+/** Finds the smallest history in which a value is already chosen, or else the smallest of all. */
+function findForcingHistory(histories: readonly VoteHistory[]): VoteHistory {
+  return (findSmallestHistory(histories.filter((votes) => findChosenValue(MODEL, votes))) ??
+    findSmallestHistory(histories))!;
 }
 
-function voted(spec: SpecState, acceptor: number, value: number): SpecState {
-  return apply(spec, { type: '2b', ballot: BALLOT, acceptor, value });
+function applyVote(spec: SpecState, acceptor: number, value: number): SpecState {
+  return applyAction(spec, { type: '2b', ballot: BALLOT, acceptor, value });
 }
 
-/** A board with these votes, on which R3 has asked and heard what it knows. */
-function boardWith(position: Position, votes: Votes): SpecState {
-  const asked = apply(historyOf(BOARD, votes).state, { type: '1a', ballot: BALLOT });
+/** Creates a state with these votes in which R3 has received the promises of the position. */
+function createSpecState(position: Position, votes: VoteHistory): SpecState {
+  const started = applyAction(replayHistory(MODEL, votes).state, { type: '1a', ballot: BALLOT });
   return position.reduce(
-    (now, [acceptor]) => apply(now, { type: '1b', ballot: BALLOT, acceptor }),
-    asked,
+    (now, [acceptor]) => applyAction(now, { type: '1b', ballot: BALLOT, acceptor }),
+    started,
   );
 }

@@ -1,99 +1,110 @@
 import { describe, expect, test } from 'vitest';
 import { gameEngine } from '../game/engine.ts';
-import { heardBy } from '../game/messages.ts';
+import { listReceivedPromises } from '../game/messages.ts';
 import type { GameAction, GameState } from '../game/types.ts';
-import { disagreement } from '../spec/invariants.ts';
+import { checkAgreement } from '../spec/invariants.ts';
 import { NONE } from '../spec/types.ts';
-import { isSettled, leaderEngine, voterIn } from './engine.ts';
-import { BALLOT, BOARD, LEADER, type Position, safeIn } from './position.ts';
-import { traps, yearOfTraps } from './traps.ts';
+import { listDailyPositions, listMisleadingPositions } from './daily-positions.ts';
+import { getNextVoter, isSolved, leaderEngine } from './engine.ts';
+import { BALLOT, LEADER, listSafeValues, MODEL, type Position } from './position.ts';
 import type { LeaderState } from './types.ts';
 
 const [GREEN, BLUE, RED] = [0, 1, 2];
 /** R3 has voted green itself; R2 reports blue from a later ballot. */
-const OWN: Position = [
+const OUTDATED_OWN_VOTE: Position = [
   [3, 1, GREEN],
   [0, NONE, NONE],
   [2, 2, BLUE],
 ];
-const year = yearOfTraps();
+const dailyPositions = listDailyPositions();
 
-/** Proposes a colour, and lets everybody vote who then would. */
+/** Proposes a value and applies all votes that follow. */
 function propose(position: Position, value: number): readonly LeaderState[] {
   const states = [
     leaderEngine.step(leaderEngine.init(position, 0), { type: 'choose', value }).state,
   ];
   for (;;) {
-    const member = voterIn(states.at(-1)!);
+    const member = getNextVoter(states.at(-1)!);
     if (member === null) return states;
     states.push(leaderEngine.step(states.at(-1)!, { type: 'vote', member }).state);
   }
 }
 
 /** Phase 2a of Paxos.tla: the latest vote reported, and any value where there is none. */
-function ruleFor(position: Position): readonly number[] {
+function listPhase2aValues(position: Position): readonly number[] {
   const highest = Math.max(...position.map(([, ballot]) => ballot));
   return highest === NONE
     ? [GREEN, BLUE, RED]
     : [position.find(([, ballot]) => ballot === highest)![2]];
 }
 
-test('what does no harm on any board is what the rule of Paxos allows', () => {
-  const alike: Position = [
+test('the values safe in every history are those that Phase2a allows', () => {
+  const equalVotes: Position = [
     [3, 0, RED],
     [4, 0, RED],
     [1, NONE, NONE],
   ];
-  const nobody: Position = [0, 1, 2].map((at) => [[3, 0, 1][at]!, NONE, NONE]);
-  for (const position of [OWN, alike, nobody, ...traps()]) {
-    expect(safeIn(position)).toEqual(ruleFor(position));
+  const noVotes: Position = [0, 1, 2].map((at) => [[3, 0, 1][at]!, NONE, NONE]);
+  for (const position of [OUTDATED_OWN_VOTE, equalVotes, noVotes, ...listMisleadingPositions()]) {
+    expect(listSafeValues(position)).toEqual(listPhase2aValues(position));
   }
 });
 
-test('no game leads to two colours in one ballot', () => {
-  const position = OWN.with(1, [0, 2, RED]) as [number, number, number][];
+test('refuses a position with two values in one ballot', () => {
+  const position = OUTDATED_OWN_VOTE.with(1, [0, 2, RED]) as [number, number, number][];
   expect(
-    leaderEngine.refusalReason(leaderEngine.init(OWN, 0), { type: 'set-up', position }),
+    leaderEngine.refusalReason(leaderEngine.init(OUTDATED_OWN_VOTE, 0), {
+      type: 'set-up',
+      position,
+    }),
   ).toContain('No game');
 });
 
-describe('the positions of the days', () => {
-  test('are all different, and neighbours have their votes in other places', () => {
-    expect(new Set(year.map((position) => JSON.stringify(position))).size).toBe(year.length);
-    expect(year.length).toBeGreaterThan(350);
-    for (const [day, position] of year.slice(1).entries()) {
-      const places = [year[day]!, position].map((one) =>
+describe('daily positions', () => {
+  test('are distinct, and consecutive days differ in voters or ballots', () => {
+    expect(new Set(dailyPositions.map((position) => JSON.stringify(position))).size).toBe(
+      dailyPositions.length,
+    );
+    expect(dailyPositions.length).toBeGreaterThan(350);
+    for (const [day, position] of dailyPositions.slice(1).entries()) {
+      const places = [dailyPositions[day]!, position].map((one) =>
         one.map((report) => report.slice(0, 2)).join(),
       );
       expect(places[0]).not.toBe(places[1]);
     }
   });
 
-  test('are lost by R3’s own colour, by what most report, and by what is heard first', () => {
-    for (const position of year) {
+  test('make R3’s own, the most frequent and the first reported value unsafe', () => {
+    for (const position of dailyPositions) {
       const votes = position.filter(([, ballot]) => ballot !== NONE);
-      const [right] = ruleFor(position);
+      const [safeValue] = listPhase2aValues(position);
       const first = position.slice(1).find(([, ballot]) => ballot !== NONE)!;
-      expect(first[2]).not.toBe(right);
-      expect(position[0]![2]).not.toBe(right);
-      expect(votes.filter(([, , value]) => value === right)).toHaveLength(1);
+      expect(first[2]).not.toBe(safeValue);
+      expect(position[0]![2]).not.toBe(safeValue);
+      expect(votes.filter(([, , value]) => value === safeValue)).toHaveLength(1);
       for (const value of [GREEN, BLUE, RED]) {
         const end = propose(position, value).at(-1)!;
-        expect(isSettled(end)).toBe(value === right);
-        expect(disagreement(end.spec) === null).toBe(value === right);
+        expect(isSolved(end)).toBe(value === safeValue);
+        expect(checkAgreement(end.spec) === null).toBe(value === safeValue);
       }
     }
   });
 });
 
-test('the board that is shown was come to by the rules, but for the one proposal', () => {
-  for (const position of [OWN, ...traps()]) {
-    for (const value of [GREEN, BLUE, RED].filter((one) => !ruleFor(position).includes(one))) {
+test('the revealed history is legal up to the unsafe proposal', () => {
+  for (const position of [OUTDATED_OWN_VOTE, ...listMisleadingPositions()]) {
+    for (const value of [GREEN, BLUE, RED].filter(
+      (one) => !listPhase2aValues(position).includes(one),
+    )) {
       const [chosen, ...votes] = propose(position, value);
       expect(votes).toHaveLength(3);
       const before = replay(chosen!, position);
-      const told = heardBy(before, BALLOT).map((m) => [m.acceptor, m.votedBallot, m.votedValue]);
-      expect(told).toEqual(position.toSorted(([one], [other]) => one - other));
+      const reported = listReceivedPromises(before, BALLOT).map((m) => [
+        m.acceptor,
+        m.votedBallot,
+        m.votedValue,
+      ]);
+      expect(reported).toEqual(position.toSorted(([one], [other]) => one - other));
       expect(
         gameEngine.refusalReason(before, { type: 'propose', ballot: BALLOT, value }),
       ).toContain('may not');
@@ -101,33 +112,33 @@ test('the board that is shown was come to by the rules, but for the one proposal
         gameEngine.refusalReason(before, {
           type: 'propose',
           ballot: BALLOT,
-          value: ruleFor(position)[0]!,
+          value: listPhase2aValues(position)[0]!,
         }),
       ).toBeNull();
-      // Another colour has won, and R3 cannot know.
-      expect(disagreement(before.spec)).toBeNull();
+      // Another value is chosen, which R3's promises do not reveal.
+      expect(checkAgreement(before.spec)).toBeNull();
       expect(LEADER).toBe(position[0]![0]);
     }
   }
 });
 
-/** Plays everything on a leader's board that came before its proposal in the game of the article. */
+/** Replays in `gameEngine` all actions that precede R3's proposal. */
 function replay({ spec }: LeaderState, position: Position): GameState {
   const moves: GameAction[] = [];
-  for (let ballot = 0; ballot < BOARD.ballots; ballot += 1) {
-    const here = spec.messages.filter((m) => m.ballot === ballot);
+  for (let ballot = 0; ballot < MODEL.ballots; ballot += 1) {
+    const messages = spec.messages.filter((m) => m.ballot === ballot);
     const order = position.map(([member]) => member);
-    if (here.some((m) => m.type === '1a')) moves.push({ type: 'ask', ballot });
-    const promised = here.flatMap((m) => (m.type === '1b' ? [m.acceptor] : []));
+    if (messages.some((m) => m.type === '1a')) moves.push({ type: 'ask', ballot });
+    const promised = messages.flatMap((m) => (m.type === '1b' ? [m.acceptor] : []));
     promised.sort((one, other) => order.indexOf(one) - order.indexOf(other));
     moves.push(...promised.map((member): GameAction => ({ type: 'promise', ballot, member })));
     if (ballot === BALLOT) break;
-    for (const m of here)
+    for (const m of messages)
       if (m.type === '2a') moves.push({ type: 'propose', ballot, value: m.value });
-    for (const m of here) {
+    for (const m of messages) {
       if (m.type === '2b') moves.push({ type: 'vote', ballot, member: m.acceptor, value: m.value });
     }
   }
-  const start = gameEngine.init({ board: BOARD, replies: 'at-once' }, 0);
+  const start = gameEngine.init({ board: MODEL, replies: 'at-once' }, 0);
   return moves.reduce((state, move) => gameEngine.step(state, move).state, start);
 }

@@ -3,12 +3,12 @@ import type { Position } from './position.ts';
 
 export interface LeaderState {
   readonly position: Position;
-  /** The whole board. Until R3 has proposed, it is one of many that look the same to R3. */
+  /** Full state. Until R3 proposes, an arbitrary one among those that fit the position. */
   readonly spec: SpecState;
-  /** How many of those there are. */
-  readonly boards: number;
-  /** What R3 has proposed, each time on a board of its own. */
-  readonly tried: readonly number[];
+  /** Number of vote histories that fit the position. */
+  readonly historyCount: number;
+  /** Values that R3 has proposed, in order, each on a history of its own. */
+  readonly triedValues: readonly number[];
 }
 
 export interface LeaderEvent {

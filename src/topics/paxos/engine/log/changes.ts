@@ -1,67 +1,83 @@
 import type { Step } from '../../../../lab/engine.ts';
-import { appliedBy, choosingBallots, isChosenIn, isPrepared, leaderOf } from './derived.ts';
-import type { LogEvent, LogState, Member, Report, Term } from './types.ts';
+import {
+  getLeader,
+  isChosen,
+  isPrepared,
+  listAppliedSlots,
+  listChoosingBallots,
+} from './derived.ts';
+import type { BallotState, LogEvent, LogPromise, LogState, Member } from './types.ts';
 
-type Done = Step<LogState, LogEvent>;
+type LogStep = Step<LogState, LogEvent>;
 
 export function withMember(state: LogState, member: number, change: Partial<Member>): LogState {
   const changed = { ...state.members[member]!, ...change };
   return { ...state, members: state.members.with(member, changed) };
 }
 
-export function withTerm(state: LogState, ballot: number, change: Partial<Term>): LogState {
-  const changed = { ...state.terms[ballot]!, ...change };
-  return { ...state, terms: state.terms.with(ballot, changed) };
+export function withBallot(
+  state: LogState,
+  ballot: number,
+  change: Partial<BallotState>,
+): LogState {
+  const changed = { ...state.ballots[ballot]!, ...change };
+  return { ...state, ballots: state.ballots.with(ballot, changed) };
 }
 
-/** A member promises a ballot, and its leader hears of it unless it has crashed. */
-export function promised(state: LogState, ballot: number, member: number): Done {
-  const { open, heard } = state.terms[ballot]!;
+/** Records a member's promise, which the leader receives unless it has crashed. */
+export function applyPromise(state: LogState, ballot: number, member: number): LogStep {
+  const { isLeaderRunning, promises } = state.ballots[ballot]!;
   const { accepted } = state.members[member]!;
   const votes = state.config.broken === 'omit-votes' ? accepted.map(() => null) : accepted;
-  const report: Report = { member, votes };
-  const reports = [...heard, report].toSorted((a, b) => a.member - b.member);
-  const bound = withMember(state, member, { promised: ballot });
-  const after = open ? withTerm(bound, ballot, { heard: reports }) : bound;
-  const quorum = open && isPrepared(after, ballot) && !isPrepared(state, ballot);
-  return { state: after, events: [{ kind: 'promise', ballot, member, heard: open, quorum }] };
+  const promise: LogPromise = { member, votes };
+  const nextPromises = [...promises, promise].toSorted((a, b) => a.member - b.member);
+  const updated = withMember(state, member, { promisedBallot: ballot });
+  const after = isLeaderRunning ? withBallot(updated, ballot, { promises: nextPromises }) : updated;
+  const quorum = isLeaderRunning && isPrepared(after, ballot) && !isPrepared(state, ballot);
+  return {
+    state: after,
+    events: [{ kind: 'promise', ballot, member, heard: isLeaderRunning, quorum }],
+  };
 }
 
-/** A member accepts what is proposed, and the leader, if it is there, counts. */
-export function voted(state: LogState, ballot: number, slot: number, member: number): Done {
-  const term = state.terms[ballot]!;
-  const value = term.proposed[slot]!;
+/** Records a member's vote. A running leader learns the value when the vote completes a quorum. */
+export function applyVote(state: LogState, ballot: number, slot: number, member: number): LogStep {
+  const ballotState = state.ballots[ballot]!;
+  const value = ballotState.proposals[slot]!;
   const { accepted } = state.members[member]!;
-  const bound = withMember(state, member, {
-    promised: ballot,
+  const updated = withMember(state, member, {
+    promisedBallot: ballot,
     accepted: accepted.with(slot, { ballot, value }),
   });
-  const votes = term.votes.with(slot, term.votes[slot]! | (1 << member));
-  const after = withTerm(bound, ballot, { votes });
-  if (!isChosenIn(after, ballot, slot) || isChosenIn(state, ballot, slot)) {
+  const voters = ballotState.voters.with(slot, ballotState.voters[slot]! | (1 << member));
+  const after = withBallot(updated, ballot, { voters });
+  if (!isChosen(after, ballot, slot) || isChosen(state, ballot, slot)) {
     return { state: after, events: [] };
   }
-  const again = choosingBallots(after, slot)[0]! < ballot;
+  const again = listChoosingBallots(after, slot)[0]! < ballot;
   const chosen: LogEvent = { kind: 'chosen', ballot, slot, value, again };
-  const leader = leaderOf(state, ballot);
-  const { known } = after.members[leader]!;
-  if (!term.open || known[slot] !== null) return { state: after, events: [chosen] };
-  const informed = learnt(after, leader, leader, known.with(slot, value));
-  return { state: informed.state, events: [chosen, ...informed.events] };
+  const leader = getLeader(state, ballot);
+  const { learned } = after.members[leader]!;
+  if (!ballotState.isLeaderRunning || learned[slot] !== null)
+    return { state: after, events: [chosen] };
+  const learnStep = applyLearn(after, leader, leader, learned.with(slot, value));
+  return { state: learnStep.state, events: [chosen, ...learnStep.events] };
 }
 
-/** A member knows more than before, and applies what it can. */
-export function learnt(
+/** Replaces a member's learned commands, and reports the slots that it can now apply. */
+export function applyLearn(
   state: LogState,
   member: number,
   from: number,
-  known: Member['known'],
-): Done {
-  const old = state.members[member]!.known;
-  const slots = known.flatMap((value, slot) => (value === old[slot] ? [] : [slot]));
-  const after = withMember(state, member, { known });
-  const before = appliedBy(state, state.members[member]!);
-  const applied = appliedBy(after, after.members[member]!).filter((s) => !before.includes(s));
+  learned: Member['learned'],
+): LogStep {
+  const old = state.members[member]!.learned;
+  const slots = learned.flatMap((value, slot) => (value === old[slot] ? [] : [slot]));
+  const after = withMember(state, member, { learned });
+  const before = listAppliedSlots(state, state.members[member]!);
+  const applied = listAppliedSlots(after, after.members[member]!).filter(
+    (s) => !before.includes(s),
+  );
   const learn: LogEvent = { kind: 'learn', member, from, slots };
   const apply: LogEvent = { kind: 'apply', member, slots: applied };
   return { state: after, events: applied.length > 0 ? [learn, apply] : [learn] };

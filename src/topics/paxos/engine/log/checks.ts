@@ -1,36 +1,40 @@
 import { type Condition, createRuleTables } from '../../../../lab/rules.ts';
-import { leaderOf } from './derived.ts';
+import { getLeader } from './derived.ts';
 import { ballotName, memberName } from './names.ts';
 import type { LogEvent, LogState } from './types.ts';
 
-/** A place in the log: one member's copy of a slot, or with `null` the member itself. */
-export interface Place {
+/** Target of a refusal: one member's copy of a slot, or with `slot: null` the member itself. */
+export interface LogLocation {
   readonly member: number;
   readonly slot: number | null;
 }
 
-export const wholeOf = (member: number): Place => ({ member, slot: null });
+export const locateMember = (member: number): LogLocation => ({ member, slot: null });
 
-export const { row, rulesOf } = createRuleTables<LogState, LogEvent, Place>();
+export const { row, rulesOf } = createRuleTables<LogState, LogEvent, LogLocation>();
 
-export function isRunning(state: LogState, member: number): Condition<Place> {
+export function requireRunning(state: LogState, member: number): Condition<LogLocation> {
   const name = memberName(member);
   return {
-    holds: state.members[member]!.up,
+    holds: state.members[member]!.isUp,
     formula: () => `up[${name}]`,
     rule: `${name} has to be there.`,
     explainFailure: () => `${name} is down.`,
-    places: [wholeOf(member)],
+    places: [locateMember(member)],
   };
 }
 
-export function isAsked(state: LogState, ballot: number, rule: string): Condition<Place> {
-  const leader = leaderOf(state, ballot);
+export function requireStarted(
+  state: LogState,
+  ballot: number,
+  rule: string,
+): Condition<LogLocation> {
+  const leader = getLeader(state, ballot);
   return {
-    holds: state.terms[ballot]!.asked,
+    holds: state.ballots[ballot]!.isStarted,
     formula: () => `asked[${ballot}]`,
     rule,
     explainFailure: () => `${memberName(leader)} has not asked for ${ballotName(ballot)}.`,
-    places: [wholeOf(leader)],
+    places: [locateMember(leader)],
   };
 }

@@ -1,137 +1,157 @@
-import { majorityOf, membersOf } from '../spec/board.ts';
+import { getMajoritySize, listMembers } from '../spec/model-config.ts';
 import { type Command, type LogState, type Member, NO_OP, NONE, type Vote } from './types.ts';
 
-/** Ballots have their leaders in turn. */
-export function leaderOf({ config }: LogState, ballot: number): number {
+/** Returns the leader of a ballot, assigned round-robin. */
+export function getLeader({ config }: LogState, ballot: number): number {
   return ballot % config.members;
 }
 
-export function quorumOf({ config }: LogState): number {
-  return majorityOf(config.members);
+export function getQuorumSize({ config }: LogState): number {
+  return getMajoritySize(config.members);
 }
 
-/** The ballot that has a leader now: the highest whose leader is there and bound to no other. */
-export function currentBallot(state: LogState): number {
-  return state.terms.findLastIndex(
-    (term, ballot) => term.open && state.members[leaderOf(state, ballot)]!.promised === ballot,
+/** Returns the highest ballot whose leader is running and has promised no higher one, or `NONE`. */
+export function getCurrentBallot(state: LogState): number {
+  return state.ballots.findLastIndex(
+    (ballotState, ballot) =>
+      ballotState.isLeaderRunning &&
+      state.members[getLeader(state, ballot)]!.promisedBallot === ballot,
   );
 }
 
-/** Enough promises have been heard: phase 1 of this ballot is over, for every slot. */
+/** Whether the leader has a quorum of promises, which completes phase 1 for all slots. */
 export function isPrepared(state: LogState, ballot: number): boolean {
-  return state.terms[ballot]!.heard.length >= quorumOf(state);
+  return state.ballots[ballot]!.promises.length >= getQuorumSize(state);
 }
 
-/** The members whose promises the leader of a ballot has not heard. */
-export function unheardIn(state: LogState, ballot: number): readonly number[] {
-  const heard = new Set(state.terms[ballot]!.heard.map((r) => r.member));
-  return state.members.map((_, member) => member).filter((member) => !heard.has(member));
+/** Lists the members whose promise the ballot's leader has not received. */
+export function listNonResponders(state: LogState, ballot: number): readonly number[] {
+  const responders = new Set(state.ballots[ballot]!.promises.map((r) => r.member));
+  return state.members.map((_, member) => member).filter((member) => !responders.has(member));
 }
 
-/** How many have accepted in one ballot and slot. */
-export function votesIn(state: LogState, ballot: number, slot: number): number {
-  return membersOf(state.terms[ballot]!.votes[slot]!).length;
+export function countVotes(state: LogState, ballot: number, slot: number): number {
+  return listMembers(state.ballots[ballot]!.voters[slot]!).length;
 }
 
-export function isChosenIn(state: LogState, ballot: number, slot: number): boolean {
-  return votesIn(state, ballot, slot) >= quorumOf(state);
+export function isChosen(state: LogState, ballot: number, slot: number): boolean {
+  return countVotes(state, ballot, slot) >= getQuorumSize(state);
 }
 
 /** The ballots in which a slot is chosen, ascending. */
-export function choosingBallots(state: LogState, slot: number): readonly number[] {
-  return state.terms.map((_, ballot) => ballot).filter((b) => isChosenIn(state, b, slot));
+export function listChoosingBallots(state: LogState, slot: number): readonly number[] {
+  return state.ballots.map((_, ballot) => ballot).filter((b) => isChosen(state, b, slot));
 }
 
-/** What is chosen in a slot, whether anybody knows it or not. */
-export function chosenIn(state: LogState, slot: number): Command | null {
-  const ballot = choosingBallots(state, slot)[0];
-  return ballot === undefined ? null : state.terms[ballot]!.proposed[slot]!;
+/** Returns the command chosen in a slot, even if no member has learned it; otherwise `null`. */
+export function getChosenCommand(state: LogState, slot: number): Command | null {
+  const ballot = listChoosingBallots(state, slot)[0];
+  return ballot === undefined ? null : state.ballots[ballot]!.proposals[slot]!;
 }
 
-/** The slots a member has applied: what it knows, up to its first hole. */
-export function appliedBy(state: LogState, { known }: Member): readonly number[] {
-  const slots = known.map((_, slot) => slot).filter((slot) => known[slot] !== null);
+/** Lists a member's learned slots up to the first hole. */
+export function listAppliedSlots(state: LogState, { learned }: Member): readonly number[] {
+  const slots = learned.map((_, slot) => slot).filter((slot) => learned[slot] !== null);
   if (state.config.broken === 'apply-over-holes') return slots;
   return slots.filter((slot, i) => slot === i);
 }
 
-/** The reported vote with the highest ballot in one slot, as the leader has heard. */
-export function highestReport(state: LogState, ballot: number, slot: number): Vote | null {
+/** Finds the highest-ballot vote for a slot among the promises that the leader has received. */
+export function findHighestReportedVote(
+  state: LogState,
+  ballot: number,
+  slot: number,
+): Vote | null {
   let highest: Vote | null = null;
-  for (const { votes } of state.terms[ballot]!.heard) {
+  for (const { votes } of state.ballots[ballot]!.promises) {
     const vote = votes[slot];
     if (vote && (highest === null || vote.ballot > highest.ballot)) highest = vote;
   }
   return highest;
 }
 
-/** What a leader has to put into a slot, as far as it has heard. */
-export type Duty =
-  /** It has proposed there in this ballot. */
+/**
+ * Value that a leader must propose in a slot. `copy` repeats the vote reported from ballot `from`;
+ * `gap` is an empty slot below a used one.
+ */
+export type SlotPlan =
+  /** The leader has already proposed in this slot and ballot. */
   | { readonly kind: 'proposed'; readonly value: Command }
-  /** It knows what is chosen there. */
+  /** The leader has learned the chosen value. */
   | { readonly kind: 'known'; readonly value: Command }
   | { readonly kind: 'copy'; readonly value: Command; readonly from: number }
   | { readonly kind: 'gap'; readonly value: Command }
-  /** `value` is the client's command whose turn it is; `null` where none waits or another slot is first. */
+  /** `value` is the next client command; `null` if none is pending or an earlier slot is free. */
   | { readonly kind: 'free'; readonly value: Command | null };
 
-/** By slot. Means what it says once a quorum has been heard. */
-export function dutiesOf(state: LogState, ballot: number): readonly Duty[] {
-  const term = state.terms[ballot]!;
-  const { known } = state.members[leaderOf(state, ballot)]!;
-  const reports = term.proposed.map((_, slot) => highestReport(state, ballot, slot));
-  const top = reports.findLastIndex((r, slot) => r !== null || known[slot] !== null);
-  const next = nextCommand(state, ballot);
-  let free = true;
-  return term.proposed.map((proposed, slot): Duty => {
-    const [report, chosen] = [reports[slot], known[slot]];
+/** Returns the plan for each slot. Valid only once the ballot is prepared. */
+export function planSlots(state: LogState, ballot: number): readonly SlotPlan[] {
+  const ballotState = state.ballots[ballot]!;
+  const { learned } = state.members[getLeader(state, ballot)]!;
+  const reports = ballotState.proposals.map((_, slot) =>
+    findHighestReportedVote(state, ballot, slot),
+  );
+  const lastUsedSlot = reports.findLastIndex((r, slot) => r !== null || learned[slot] !== null);
+  const next = getNextCommand(state, ballot);
+  let isFirstFree = true;
+  return ballotState.proposals.map((proposed, slot): SlotPlan => {
+    const [report, chosen] = [reports[slot], learned[slot]];
     if (proposed !== null) return { kind: 'proposed', value: proposed };
     if (chosen) return { kind: 'known', value: chosen };
     if (report) return { kind: 'copy', value: report.value, from: report.ballot };
-    if (slot < top) return { kind: 'gap', value: NO_OP };
-    const duty: Duty = { kind: 'free', value: free ? next : null };
-    free = false;
-    return duty;
+    if (slot < lastUsedSlot) return { kind: 'gap', value: NO_OP };
+    const plan: SlotPlan = { kind: 'free', value: isFirstFree ? next : null };
+    isFirstFree = false;
+    return plan;
   });
 }
 
-/** The commands that the leader of a ballot has a slot for, as far as it has heard. */
-export function placedBy(state: LogState, ballot: number): ReadonlySet<Command> {
-  const term = state.terms[ballot]!;
-  const { known } = state.members[leaderOf(state, ballot)]!;
-  const reported = term.proposed.map((_, slot) => highestReport(state, ballot, slot)?.value);
-  const all = [...term.proposed, ...known, ...reported];
+/** Returns the client commands that the ballot's leader has proposed, learned or must copy. */
+export function getAssignedCommands(state: LogState, ballot: number): ReadonlySet<Command> {
+  const ballotState = state.ballots[ballot]!;
+  const { learned } = state.members[getLeader(state, ballot)]!;
+  const reported = ballotState.proposals.map(
+    (_, slot) => findHighestReportedVote(state, ballot, slot)?.value,
+  );
+  const all = [...ballotState.proposals, ...learned, ...reported];
   return new Set(all.filter((value): value is Command => value != null && value !== NO_OP));
 }
 
 /** The first of the clients' commands that the leader of a ballot has no slot for. */
-export function nextCommand(state: LogState, ballot: number): Command | null {
-  const placed = placedBy(state, ballot);
-  const sent = state.config.commands.slice(0, state.submitted);
-  return sent.find((command) => !placed.has(command)) ?? null;
+export function getNextCommand(state: LogState, ballot: number): Command | null {
+  const assigned = getAssignedCommands(state, ballot);
+  const sent = state.config.commands.slice(0, state.submittedCount);
+  return sent.find((command) => !assigned.has(command)) ?? null;
 }
 
-/** Who is there to tell a member of a slot: the leader if it knows, else the first who does. */
-export function tellerOf(state: LogState, member: number, slot: number): number {
-  const knows = (other: number) =>
-    other !== member && state.members[other]!.up && state.members[other]!.known[slot] !== null;
-  const ballot = currentBallot(state);
-  if (ballot !== NONE && knows(leaderOf(state, ballot))) return leaderOf(state, ballot);
-  return state.members.findIndex((_, other) => knows(other));
+/**
+ * Finds another running member that has learned a slot, preferably the leader; `NONE` if there is
+ * none.
+ */
+export function findLearnSource(state: LogState, member: number, slot: number): number {
+  const hasLearned = (other: number) =>
+    other !== member && state.members[other]!.isUp && state.members[other]!.learned[slot] !== null;
+  const ballot = getCurrentBallot(state);
+  if (ballot !== NONE && hasLearned(getLeader(state, ballot))) return getLeader(state, ballot);
+  return state.members.findIndex((_, other) => hasLearned(other));
 }
 
-/** Who of the others knows most that a member does not; `NONE` if nobody knows anything new. */
-export function bestTeller(state: LogState, member: number): number {
-  const mine = state.members[member]!.known;
+/**
+ * Finds the running member that has learned the most slots that `member` lacks; `NONE` if there is
+ * none.
+ */
+export function findCatchUpSource(state: LogState, member: number): number {
+  const ownLearned = state.members[member]!.learned;
   let best = NONE;
-  let most = 0;
-  state.members.forEach(({ up, known }, other) => {
-    if (!up || other === member) return;
-    const news = known.filter((value, slot) => value !== null && mine[slot] === null).length;
-    if (news > most) {
+  let maxNewSlots = 0;
+  state.members.forEach(({ isUp, learned }, other) => {
+    if (!isUp || other === member) return;
+    const newSlots = learned.filter(
+      (value, slot) => value !== null && ownLearned[slot] === null,
+    ).length;
+    if (newSlots > maxNewSlots) {
       best = other;
-      most = news;
+      maxNewSlots = newSlots;
     }
   });
   return best;

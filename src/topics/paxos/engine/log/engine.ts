@@ -1,20 +1,20 @@
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { listCandidateActions } from './candidate-actions.ts';
+import { createCaption } from './captions.ts';
 import { invariants } from './invariants.ts';
-import { menu } from './menu.ts';
 import { actions, rules } from './rules.ts';
 import { type LogConfig, type LogEvent, type LogState, NONE } from './types.ts';
-import { captionOf } from './words.ts';
 
 /**
  * Multi-Paxos: Lamport's “Paxos Made Simple”, section 3. Every slot of the log is
  * an instance of Paxos, and one ballot's phase 1 serves all of them.
  */
 export const logEngine = createEngineTables<LogConfig, LogState, LogEvent>().engine({
-  init: firstState,
+  init: createLogState,
   actions,
   rules,
-  menu,
-  // A phase ends where a quorum is complete, in either phase, or a member comes or goes.
+  menu: listCandidateActions,
+  // A phase ends when a quorum of promises or votes is complete, or a member crashes or restarts.
   events: {
     learn: { mark: ['learn', 'soft'] },
     ask: { mark: ['ask', 'soft'] },
@@ -26,28 +26,29 @@ export const logEngine = createEngineTables<LogConfig, LogState, LogEvent>().eng
     restart: { stepSize: 'phase' },
   },
   stepSizes: { move: 'Move', phase: 'Phase' },
-  caption: captionOf,
+  caption: createCaption,
   invariants,
 });
 
-function firstState(config: LogConfig): LogState {
-  const empty = <T>(value: T): readonly T[] => Array.from({ length: config.slots }, () => value);
+function createLogState(config: LogConfig): LogState {
+  const fillSlots = <T>(value: T): readonly T[] =>
+    Array.from({ length: config.slots }, () => value);
   return {
     config,
-    submitted: 0,
+    submittedCount: 0,
     crashes: 0,
-    terms: Array.from({ length: config.ballots }, () => ({
-      asked: false,
-      open: false,
-      heard: [],
-      proposed: empty(null),
-      votes: empty(0),
+    ballots: Array.from({ length: config.ballots }, () => ({
+      isStarted: false,
+      isLeaderRunning: false,
+      promises: [],
+      proposals: fillSlots(null),
+      voters: fillSlots(0),
     })),
     members: Array.from({ length: config.members }, () => ({
-      up: true,
-      promised: NONE,
-      accepted: empty(null),
-      known: empty(null),
+      isUp: true,
+      promisedBallot: NONE,
+      accepted: fillSlots(null),
+      learned: fillSlots(null),
     })),
   };
 }

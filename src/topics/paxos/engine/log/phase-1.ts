@@ -1,10 +1,10 @@
 import { nonNegativeInteger } from '../../../../lab/action.ts';
-import { promised, withTerm } from './changes.ts';
-import { isAsked, isRunning, row, wholeOf } from './checks.ts';
-import { leaderOf } from './derived.ts';
+import { applyPromise, withBallot } from './changes.ts';
+import { locateMember, requireRunning, requireStarted, row } from './checks.ts';
+import { getLeader } from './derived.ts';
 import { ballotName, leaderName, memberName } from './names.ts';
 
-/** The leader of a ballot asks for promises, and makes its own. */
+/** Phase 1a for all slots: the leader requests promises and makes its own. */
 export const ask = row(
   { ballot: nonNegativeInteger },
   {
@@ -12,16 +12,16 @@ export const ask = row(
     title: (state, { ballot }) =>
       `${leaderName(state, ballot)} may not ask for ${ballotName(ballot)}`,
     *conditions(state, { ballot }) {
-      const leader = leaderOf(state, ballot);
+      const leader = getLeader(state, ballot);
       const name = memberName(leader);
-      const highest = state.members[leader]!.promised;
-      yield isRunning(state, leader);
+      const highest = state.members[leader]!.promisedBallot;
+      yield requireRunning(state, leader);
       yield {
-        holds: !state.terms[ballot]!.asked,
+        holds: !state.ballots[ballot]!.isStarted,
         formula: () => `¬asked[${ballot}]`,
         rule: 'Ask for a ballot once.',
         explainFailure: () => `${name} has asked for ${ballotName(ballot)} before.`,
-        places: [wholeOf(leader)],
+        places: [locateMember(leader)],
       };
       yield {
         holds: highest < ballot,
@@ -29,30 +29,31 @@ export const ask = row(
         rule: 'Ask only with a higher ballot than ever before.',
         explainFailure: () =>
           `${name} has promised ${ballotName(highest)}, so it has to ask with a higher one.`,
-        places: [wholeOf(leader)],
+        places: [locateMember(leader)],
       };
     },
     apply(state, { ballot }) {
-      const member = leaderOf(state, ballot);
-      const asked = withTerm(state, ballot, { asked: true, open: true });
+      const member = getLeader(state, ballot);
+      const started = withBallot(state, ballot, { isStarted: true, isLeaderRunning: true });
       return {
-        state: promised(asked, ballot, member).state,
+        state: applyPromise(started, ballot, member).state,
         events: [{ kind: 'ask', ballot, member }],
       };
     },
   },
 );
 
+/** Phase 1b: a member promises the ballot for all slots and reports its votes. */
 export const promise = row(
   { ballot: nonNegativeInteger, member: nonNegativeInteger },
   {
     label: (_, { ballot, member }) => `${memberName(member)} promises ${ballotName(ballot)}`,
     title: (_, { ballot, member }) => `${memberName(member)} may not promise ${ballotName(ballot)}`,
     *conditions(state, { ballot, member }) {
-      const highest = state.members[member]!.promised;
+      const highest = state.members[member]!.promisedBallot;
       const name = memberName(member);
-      yield isRunning(state, member);
-      yield isAsked(state, ballot, 'Promise only what somebody asks for.');
+      yield requireRunning(state, member);
+      yield requireStarted(state, ballot, 'Promise only what somebody asks for.');
       yield {
         holds: highest < ballot,
         formula: () => `${ballot} > promised[${name}]`,
@@ -61,9 +62,9 @@ export const promise = row(
           highest === ballot
             ? `${name} takes part in ${ballotName(ballot)} already.`
             : `${name} has promised ${ballotName(highest)}, so ${ballotName(ballot)} is closed to it.`,
-        places: [wholeOf(member)],
+        places: [locateMember(member)],
       };
     },
-    apply: (state, { ballot, member }) => promised(state, ballot, member),
+    apply: (state, { ballot, member }) => applyPromise(state, ballot, member),
   },
 );

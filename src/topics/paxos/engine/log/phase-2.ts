@@ -1,19 +1,19 @@
 import * as v from 'valibot';
 import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Condition, Reason } from '../../../../lab/rules.ts';
-import { voted, withTerm } from './changes.ts';
-import { isAsked, isRunning, type Place, row, wholeOf } from './checks.ts';
-import { dutiesOf, isPrepared, leaderOf, quorumOf, unheardIn } from './derived.ts';
+import { applyVote, withBallot } from './changes.ts';
+import { type LogLocation, locateMember, requireRunning, requireStarted, row } from './checks.ts';
+import { getLeader, getQuorumSize, isPrepared, listNonResponders, planSlots } from './derived.ts';
 import {
   ballotName,
   commandName,
+  formatMembers,
   leaderName,
   memberName,
-  membersNames,
   slotName,
 } from './names.ts';
-import { type Proposal, valueChecks } from './proposed-value.ts';
-import type { Ground, LogState } from './types.ts';
+import { listValueConditions, type Proposal } from './proposed-value.ts';
+import type { LogState, ProposalReason } from './types.ts';
 
 /** The leader of a ballot proposes for one slot, and accepts it itself. */
 export const propose = row(
@@ -28,17 +28,17 @@ export const propose = row(
     title: (state, { ballot, slot, value }) =>
       `${leaderName(state, ballot)} may not propose ${value} for ${slotName(slot)}`,
     *conditions(state, proposal) {
-      yield* leadingChecks(state, proposal);
-      yield* slotChecks(state, proposal);
-      yield* valueChecks(state, proposal);
+      yield* listLeaderConditions(state, proposal);
+      yield* listSlotConditions(state, proposal);
+      yield* listValueConditions(state, proposal);
     },
     apply(state, proposal) {
       const { ballot, slot, value } = proposal;
-      const member = leaderOf(state, ballot);
-      const proposed = state.terms[ballot]!.proposed.with(slot, value);
-      const open = withTerm(state, ballot, { proposed });
-      const { state: after, events } = voted(open, ballot, slot, member);
-      const ground = groundOf(state, proposal);
+      const member = getLeader(state, ballot);
+      const proposals = state.ballots[ballot]!.proposals.with(slot, value);
+      const withProposal = withBallot(state, ballot, { proposals });
+      const { state: after, events } = applyVote(withProposal, ballot, slot, member);
+      const ground = getProposalReason(state, proposal);
       return {
         state: after,
         events: [{ kind: 'propose', ballot, slot, member, value, ground }, ...events],
@@ -47,22 +47,25 @@ export const propose = row(
   },
 );
 
-function groundOf(state: LogState, { ballot, slot, value }: Proposal): Ground {
-  const duty = dutiesOf(state, ballot)[slot]!;
-  if (duty.kind === 'copy' && duty.value === value) return 'report';
-  return duty.kind === 'gap' ? 'gap' : 'client';
+function getProposalReason(state: LogState, { ballot, slot, value }: Proposal): ProposalReason {
+  const plan = planSlots(state, ballot)[slot]!;
+  if (plan.kind === 'copy' && plan.value === value) return 'report';
+  return plan.kind === 'gap' ? 'gap' : 'client';
 }
 
-/** Whether the leader of a ballot may propose anything in it. */
-function* leadingChecks(state: LogState, { ballot }: Proposal): Iterable<Condition<Place>> {
-  const leader = leaderOf(state, ballot);
-  const { promised } = state.members[leader]!;
+/** Yields the conditions for the leader to propose anything in its ballot. */
+function* listLeaderConditions(
+  state: LogState,
+  { ballot }: Proposal,
+): Iterable<Condition<LogLocation>> {
+  const leader = getLeader(state, ballot);
+  const { promisedBallot } = state.members[leader]!;
   const name = memberName(leader);
-  const places = [wholeOf(leader)];
-  yield isRunning(state, leader);
-  yield isAsked(state, ballot, 'Propose only in a ballot that was asked for.');
+  const places = [locateMember(leader)];
+  yield requireRunning(state, leader);
+  yield requireStarted(state, ballot, 'Propose only in a ballot that was asked for.');
   yield {
-    holds: state.terms[ballot]!.open,
+    holds: state.ballots[ballot]!.isLeaderRunning,
     formula: () => `open[${ballot}]`,
     rule: 'Ask again after a crash.',
     explainFailure: () =>
@@ -70,43 +73,46 @@ function* leadingChecks(state: LogState, { ballot }: Proposal): Iterable<Conditi
     places,
   };
   yield {
-    holds: promised <= ballot,
+    holds: promisedBallot <= ballot,
     formula: () => `${ballot} ≥ promised[${name}]`,
     rule: 'Keep the promise: propose nothing in an earlier ballot.',
     explainFailure: () =>
-      `${name} has promised ${ballotName(promised)}, so it proposes nothing more in ${ballotName(ballot)}.`,
+      `${name} has promised ${ballotName(promisedBallot)}, so it proposes nothing more in ${ballotName(ballot)}.`,
     places,
   };
   yield {
     holds: isPrepared(state, ballot),
     isDisabled: state.config.broken === 'skip-phase-1',
-    formula: () => `Cardinality(heard[${ballot}]) ≥ ${quorumOf(state)}`,
+    formula: () => `Cardinality(heard[${ballot}]) ≥ ${getQuorumSize(state)}`,
     rule: 'Propose only when a quorum has promised.',
-    explainFailure: () => silentReasons(state, ballot),
+    explainFailure: () => explainMissingQuorum(state, ballot),
   };
 }
 
-function silentReasons(state: LogState, ballot: number): readonly Reason<Place>[] {
+function explainMissingQuorum(state: LogState, ballot: number): readonly Reason<LogLocation>[] {
   const leader = leaderName(state, ballot);
-  const silent = unheardIn(state, ballot);
-  const count = state.terms[ballot]!.heard.length;
+  const nonResponders = listNonResponders(state, ballot);
+  const count = state.ballots[ballot]!.promises.length;
   return [
     {
-      text: `${leader} has heard ${count} of the ${quorumOf(state)} promises that a proposal needs.`,
+      text: `${leader} has heard ${count} of the ${getQuorumSize(state)} promises that a proposal needs.`,
       cells: [],
     },
     {
-      text: `${membersNames(silent)} may have accepted what ${leader} does not know of.`,
-      cells: silent.map(wholeOf),
+      text: `${formatMembers(nonResponders)} may have accepted what ${leader} does not know of.`,
+      cells: nonResponders.map(locateMember),
     },
   ];
 }
 
-/** Whether a slot is open for a proposal. */
-function* slotChecks(state: LogState, { ballot, slot }: Proposal): Iterable<Condition<Place>> {
-  const leader = leaderOf(state, ballot);
-  const proposed = state.terms[ballot]!.proposed[slot];
-  const known = state.members[leader]!.known[slot];
+/** Yields the conditions for a slot to take a proposal. */
+function* listSlotConditions(
+  state: LogState,
+  { ballot, slot }: Proposal,
+): Iterable<Condition<LogLocation>> {
+  const leader = getLeader(state, ballot);
+  const proposed = state.ballots[ballot]!.proposals[slot];
+  const learned = state.members[leader]!.learned[slot];
   const name = memberName(leader);
   const places = [{ member: leader, slot }];
   yield {
@@ -118,53 +124,54 @@ function* slotChecks(state: LogState, { ballot, slot }: Proposal): Iterable<Cond
     places,
   };
   yield {
-    holds: known === null,
+    holds: learned === null,
     formula: () => `known[${name}][${slot + 1}] = None`,
     rule: 'Propose nothing where the outcome is known.',
-    explainFailure: () => `${name} knows that ${known} is chosen in ${slotName(slot)}.`,
+    explainFailure: () => `${name} knows that ${learned} is chosen in ${slotName(slot)}.`,
     places,
   };
 }
 
+/** Phase 2b: a member accepts the proposal for one slot. */
 export const accept = row(
   { ballot: nonNegativeInteger, slot: nonNegativeInteger, member: nonNegativeInteger },
   {
-    label: ({ terms }, { ballot, slot, member }) =>
-      `${memberName(member)} accepts ${commandName(terms[ballot]?.proposed[slot] ?? 'a value')} in ${slotName(slot)}, ${ballotName(ballot)}`,
+    label: ({ ballots }, { ballot, slot, member }) =>
+      `${memberName(member)} accepts ${commandName(ballots[ballot]?.proposals[slot] ?? 'a value')} in ${slotName(slot)}, ${ballotName(ballot)}`,
     title: (_, { slot, member }) => `${memberName(member)} may not accept in ${slotName(slot)}`,
     *conditions(state, { ballot, slot, member }) {
-      const { proposed, votes } = state.terms[ballot]!;
-      const { promised } = state.members[member]!;
+      const { proposals, voters } = state.ballots[ballot]!;
+      const { promisedBallot } = state.members[member]!;
       const name = memberName(member);
-      yield isRunning(state, member);
+      yield requireRunning(state, member);
       yield {
-        holds: proposed[slot] !== null,
+        holds: proposals[slot] !== null,
         formula: () => `proposed[${ballot}][${slot + 1}] ≠ None`,
         rule: 'Accept only what the ballot’s leader proposed.',
         explainFailure: () => `Nothing is proposed for ${slotName(slot)} in ${ballotName(ballot)}.`,
-        places: [{ member: leaderOf(state, ballot), slot }],
+        places: [{ member: getLeader(state, ballot), slot }],
       };
       yield {
-        holds: ((votes[slot]! >> member) & 1) === 0,
+        holds: ((voters[slot]! >> member) & 1) === 0,
         formula: () => `${name} ∉ votes[${ballot}][${slot + 1}]`,
         rule: 'Accept a proposal once.',
         explainFailure: () =>
-          `${name} has accepted ${proposed[slot]} in ${slotName(slot)}, ${ballotName(ballot)}.`,
+          `${name} has accepted ${proposals[slot]} in ${slotName(slot)}, ${ballotName(ballot)}.`,
         places: [{ member, slot }],
       };
       yield {
-        holds: promised <= ballot,
+        holds: promisedBallot <= ballot,
         isDisabled: state.config.broken === 'break-promise',
         formula: () => `${ballot} ≥ promised[${name}]`,
         rule: 'Keep the promise: accept nothing in an earlier ballot.',
         explainFailure: () =>
-          `${name} has promised ${ballotName(promised)}, so ${ballotName(ballot)} is closed to it, in every slot.`,
-        places: [wholeOf(member)],
+          `${name} has promised ${ballotName(promisedBallot)}, so ${ballotName(ballot)} is closed to it, in every slot.`,
+        places: [locateMember(member)],
       };
     },
     apply(state, { ballot, slot, member }) {
-      const value = state.terms[ballot]!.proposed[slot]!;
-      const { state: after, events } = voted(state, ballot, slot, member);
+      const value = state.ballots[ballot]!.proposals[slot]!;
+      const { state: after, events } = applyVote(state, ballot, slot, member);
       return { state: after, events: [{ kind: 'accept', ballot, slot, member, value }, ...events] };
     },
   },

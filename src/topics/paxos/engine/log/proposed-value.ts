@@ -1,105 +1,112 @@
 import type { Condition, Reason } from '../../../../lab/rules.ts';
-import type { Place } from './checks.ts';
+import type { LogLocation } from './checks.ts';
 import {
-  dutiesOf,
-  highestReport,
+  findHighestReportedVote,
+  getAssignedCommands,
+  getLeader,
+  getNextCommand,
+  getQuorumSize,
   isPrepared,
-  leaderOf,
-  nextCommand,
-  placedBy,
-  quorumOf,
-  unheardIn,
+  listNonResponders,
+  planSlots,
 } from './derived.ts';
-import { leaderName, membersNames, quoted, slotName } from './names.ts';
+import { formatMembers, leaderName, quoteCommand, slotName } from './names.ts';
 import { type Command, type LogState, NO_OP } from './types.ts';
 
-/** A proposal that is made, or tried. */
+/** Fields of a `propose` action. */
 export interface Proposal {
   readonly ballot: number;
   readonly slot: number;
   readonly value: Command;
 }
 
-/** What the reports, and the clients, leave the leader to propose for one slot. */
-export function* valueChecks(state: LogState, proposal: Proposal): Iterable<Condition<Place>> {
+/** Yields the conditions that reported votes and submitted commands put on a proposed value. */
+export function* listValueConditions(
+  state: LogState,
+  proposal: Proposal,
+): Iterable<Condition<LogLocation>> {
   const { ballot, slot, value } = proposal;
   const { commands, broken } = state.config;
-  const at = `${ballot}, ${slot + 1}`;
+  const formulaArguments = `${ballot}, ${slot + 1}`;
   yield {
-    holds: value === NO_OP || commands.slice(0, state.submitted).includes(value),
-    formula: () => `${quoted(value)} ∈ Range(sent) ∪ {NoOp}`,
+    holds: value === NO_OP || commands.slice(0, state.submittedCount).includes(value),
+    formula: () => `${quoteCommand(value)} ∈ Range(sent) ∪ {NoOp}`,
     rule: 'Propose only what a client has sent, or a no-op.',
     explainFailure: () => `No client has sent ${value}.`,
   };
-  // Before a quorum is heard the reports do not say what has to be done.
-  const early = !isPrepared(state, ballot) && broken !== 'skip-phase-1';
-  const isDisabled = early || broken === 'ignore-reports';
-  const { kind } = dutiesOf(state, ballot)[slot]!;
-  const votes = state.terms[ballot]!.heard.flatMap((r) => r.votes[slot] ?? []);
-  const any = broken === 'copy-any';
-  const copied = any
+  // Without a quorum of promises the reported votes do not determine the value.
+  const lacksQuorum = !isPrepared(state, ballot) && broken !== 'skip-phase-1';
+  const isDisabled = lacksQuorum || broken === 'ignore-reports';
+  const { kind } = planSlots(state, ballot)[slot]!;
+  const votes = state.ballots[ballot]!.promises.flatMap((r) => r.votes[slot] ?? []);
+  const allowsAnyVote = broken === 'copy-any';
+  const copied = allowsAnyVote
     ? votes.some((vote) => vote.value === value)
-    : highestReport(state, ballot, slot)?.value === value;
+    : findHighestReportedVote(state, ballot, slot)?.value === value;
   yield {
     holds: kind !== 'copy' || copied,
     isDisabled,
     formula: () =>
-      `Votes(${at}) = {} ∨ ∃ u ∈ Votes(${at}) : u.val = ${quoted(value)} ∧ ∀ w ∈ Votes(${at}) : u.bal ≥ w.bal`,
-    rule: any
+      `Votes(${formulaArguments}) = {} ∨ ∃ u ∈ Votes(${formulaArguments}) : u.val = ${quoteCommand(value)} ∧ ∀ w ∈ Votes(${formulaArguments}) : u.bal ≥ w.bal`,
+    rule: allowsAnyVote
       ? 'Copy any vote that was reported for the slot.'
       : 'Copy the reported vote that has the highest ballot.',
-    explainFailure: () => copyReasons(state, proposal),
+    explainFailure: () => explainForcedValue(state, proposal),
   };
   yield {
-    holds: kind !== 'gap' || !placedBy(state, ballot).has(value),
+    holds: kind !== 'gap' || !getAssignedCommands(state, ballot).has(value),
     isDisabled,
-    formula: () => `Gap(${at}) ⇒ ${quoted(value)} ∉ Placed(${ballot})`,
+    formula: () => `Gap(${formulaArguments}) ⇒ ${quoteCommand(value)} ∉ Placed(${ballot})`,
     rule: 'Place each command once.',
     explainFailure: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,
   };
-  const fault = freeFault(state, proposal);
+  const fault = checkFreeSlot(state, proposal);
   yield {
     holds: fault === null,
     isDisabled,
     formula() {
-      const next = nextCommand(state, ballot);
-      const turn = next === null ? 'None' : quoted(next);
-      return `Free(${at}) ⇒ FirstFree(${ballot}) = ${slot + 1} ∧ ${quoted(value)} = ${turn}`;
+      const next = getNextCommand(state, ballot);
+      const nextText = next === null ? 'None' : quoteCommand(next);
+      return `Free(${formulaArguments}) ⇒ FirstFree(${ballot}) = ${slot + 1} ∧ ${quoteCommand(value)} = ${nextText}`;
     },
     ...(fault ?? { rule: 'Give new commands the free slots in order.', explainFailure: () => '' }),
   };
 }
 
-/** Why no other value may be proposed: the report, and what may have come of it. */
-function copyReasons(state: LogState, { ballot, slot }: Proposal): readonly Reason<Place>[] {
-  const highest = highestReport(state, ballot, slot)!;
-  const holders = state.terms[ballot]!.heard.filter(
+/** Explains which reported vote forces the value, and whether it may be chosen already. */
+function explainForcedValue(
+  state: LogState,
+  { ballot, slot }: Proposal,
+): readonly Reason<LogLocation>[] {
+  const highest = findHighestReportedVote(state, ballot, slot)!;
+  const holders = state.ballots[ballot]!.promises.filter(
     ({ votes }) => votes[slot]?.ballot === highest.ballot,
   ).map(({ member }) => member);
-  const copies = {
+  const copyReason = {
     text: `${leaderName(state, ballot)} has to copy ${highest.value}: of the votes reported for ${slotName(slot)} it has the highest ballot, ${highest.ballot}.`,
     cells: holders.map((member) => ({ member, slot })),
   };
-  const silent = unheardIn(state, ballot);
-  if (silent.length === 0 || holders.length + silent.length < quorumOf(state)) return [copies];
-  const verb = silent.length === 1 ? 'is' : 'are';
+  const nonResponders = listNonResponders(state, ballot);
+  if (nonResponders.length === 0 || holders.length + nonResponders.length < getQuorumSize(state))
+    return [copyReason];
+  const verb = nonResponders.length === 1 ? 'is' : 'are';
   return [
-    copies,
+    copyReason,
     {
-      text: `${membersNames(silent)} ${verb} not heard from: with ${membersNames(holders)} that may be a quorum, and ${highest.value} may be chosen.`,
-      cells: silent.map((member) => ({ member, slot })),
+      text: `${formatMembers(nonResponders)} ${verb} not heard from: with ${formatMembers(holders)} that may be a quorum, and ${highest.value} may be chosen.`,
+      cells: nonResponders.map((member) => ({ member, slot })),
     },
   ];
 }
 
-/** What is wrong with a proposal for a slot that is free; `null` if nothing is. */
-function freeFault(
+/** Returns the rule that a proposal for a free slot violates, or `null`. */
+function checkFreeSlot(
   state: LogState,
   { ballot, slot, value }: Proposal,
-): Pick<Condition<Place>, 'rule' | 'explainFailure' | 'places'> | null {
-  const duties = dutiesOf(state, ballot);
-  if (duties[slot]!.kind !== 'free') return null;
-  const leader = leaderOf(state, ballot);
+): Pick<Condition<LogLocation>, 'rule' | 'explainFailure' | 'places'> | null {
+  const plans = planSlots(state, ballot);
+  if (plans[slot]!.kind !== 'free') return null;
+  const leader = getLeader(state, ballot);
   if (value === NO_OP) {
     return {
       rule: 'Put a no-op only into a gap.',
@@ -107,7 +114,7 @@ function freeFault(
       places: [{ member: leader, slot }],
     };
   }
-  const first = duties.findIndex((d) => d.kind === 'free');
+  const first = plans.findIndex((d) => d.kind === 'free');
   if (slot !== first) {
     return {
       rule: 'Give a new command the first free slot.',
@@ -116,7 +123,7 @@ function freeFault(
       places: [{ member: leader, slot: first }],
     };
   }
-  const next = nextCommand(state, ballot);
+  const next = getNextCommand(state, ballot);
   if (next === value) return null;
   const { commands } = state.config;
   const rule = 'Place each command once, in the order they were sent.';
@@ -125,10 +132,10 @@ function freeFault(
       `${next} was sent before ${value}, and the commands are placed in order.`;
     return { rule, explainFailure };
   }
-  const has = duties.findIndex((d) => d.value === value);
+  const assignedSlot = plans.findIndex((d) => d.value === value);
   return {
     rule,
     explainFailure: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,
-    places: has < 0 ? [] : [{ member: leader, slot: has }],
+    places: assignedSlot < 0 ? [] : [{ member: leader, slot: assignedSlot }],
   };
 }

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { findViolation } from '../../../../lab/engine.ts';
 import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import { logEngine } from './engine.ts';
+import { suggestNextAction } from './hint.ts';
 import type { LogConfig } from './types.ts';
-import { nextUseful } from './useful.ts';
 
 const GAMES = scaleRuns(10_000);
 const config: fc.Arbitrary<LogConfig> = fc.record({
@@ -25,9 +25,9 @@ test(`${GAMES} random games keep every promise, and say what happens`, () => {
         let state = logEngine.init(setup, 0);
         for (const draw of draws) {
           const legal = logEngine.enabled(state);
-          // Every third move brings the game on, so that logs fill and leaders change.
-          const useful = draw % 3 === 0 ? nextUseful(state) : null;
-          const action = useful ?? legal[draw % Math.max(1, legal.length)];
+          // Every third action makes progress, so that logs fill and leaders change.
+          const suggestion = draw % 3 === 0 ? suggestNextAction(state) : null;
+          const action = suggestion ?? legal[draw % Math.max(1, legal.length)];
           if (!action) break;
           if (logEngine.describe(state, action) === '') return false;
           const step = logEngine.step(state, action);

@@ -1,28 +1,29 @@
 import type { ActionIn } from '../../../../lab/engine-tables.ts';
 import type { Condition } from '../../../../lab/rules.ts';
-import { type Place, row, rulesOf } from './checks.ts';
+import { type LogLocation, row, rulesOf } from './checks.ts';
+import { crash, restart } from './crashes.ts';
 import { catchUp, learn } from './learning.ts';
 import { ask, promise } from './phase-1.ts';
 import { accept, propose } from './phase-2.ts';
-import { crash, restart } from './presence.ts';
 
 /** A client sends the next command, to every member. */
 const submit = row(
   {},
   {
-    label: ({ config, submitted }) => `A client sends ${config.commands[submitted] ?? 'a command'}`,
+    label: ({ config, submittedCount }) =>
+      `A client sends ${config.commands[submittedCount] ?? 'a command'}`,
     title: () => 'No client can send more',
-    *conditions({ config, submitted }) {
+    *conditions({ config, submittedCount }) {
       yield {
-        holds: submitted < config.commands.length,
+        holds: submittedCount < config.commands.length,
         formula: () => 'Len(sent) < Len(Commands)',
         rule: 'Send each command once.',
         explainFailure: () => 'The clients have sent all their commands.',
       };
     },
     apply: (state) => ({
-      state: { ...state, submitted: state.submitted + 1 },
-      events: [{ kind: 'submit', command: state.config.commands[state.submitted]! }],
+      state: { ...state, submittedCount: state.submittedCount + 1 },
+      events: [{ kind: 'submit', command: state.config.commands[state.submittedCount]! }],
     }),
   },
 );
@@ -42,7 +43,7 @@ export type LogAction = ActionIn<typeof actions>;
 
 const isIndex = (value: number, length: number) =>
   Number.isInteger(value) && value >= 0 && value < length;
-const outside = (rule: string, text: string = rule): Condition<Place> => ({
+const createRangeFailure = (rule: string, text: string = rule): Condition<LogLocation> => ({
   holds: false,
   rule,
   explainFailure: () => text,
@@ -52,10 +53,15 @@ export const rules = rulesOf(actions, {
   member({ config: { members } }, member) {
     if (isIndex(member, members)) return null;
     const all = `R0 to R${members - 1}`;
-    return outside(`Members go from ${all}.`, `There is no member ${member}: they are ${all}.`);
+    return createRangeFailure(
+      `Members go from ${all}.`,
+      `There is no member ${member}: they are ${all}.`,
+    );
   },
   ballot: ({ config: { ballots } }, ballot) =>
-    isIndex(ballot, ballots) ? null : outside(`Ballots go from 0 to ${ballots - 1} here.`),
+    isIndex(ballot, ballots)
+      ? null
+      : createRangeFailure(`Ballots go from 0 to ${ballots - 1} here.`),
   slot: ({ config: { slots } }, slot) =>
-    isIndex(slot, slots) ? null : outside(`The log has slots 1 to ${slots}.`),
+    isIndex(slot, slots) ? null : createRangeFailure(`The log has slots 1 to ${slots}.`),
 });

@@ -4,13 +4,13 @@ import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
 import { logEngine } from './engine.ts';
 import type { BrokenLogRule, LogConfig, LogState } from './types.ts';
 
-/** Everything but the configuration. */
+/** Serializes a state without its configuration. */
 const stateKey = ({ config: _, ...rest }: LogState) => JSON.stringify(rest);
 
-const TWO = ['x=1', 'y=2'];
+const TWO_COMMANDS = ['x=1', 'y=2'];
 const AGREEMENT = 'one value chosen in a slot';
 
-function small(change: Partial<LogConfig>): LogConfig {
+function createConfig(change: Partial<LogConfig>): LogConfig {
   return {
     members: 3,
     slots: 2,
@@ -23,30 +23,33 @@ function small(change: Partial<LogConfig>): LogConfig {
 }
 
 function search(change: Partial<LogConfig>) {
-  return exploreAll(logEngine, small(change), 0, { stateKey, maxStates: 1_500_000 });
+  return exploreAll(logEngine, createConfig(change), 0, { stateKey, maxStates: 1_500_000 });
 }
 
-describe('every state of a tiny log keeps every promise', () => {
+describe('all states of a small log satisfy the invariants', () => {
   test.each<[string, Partial<LogConfig>]>([
     ['one command, two slots', {}],
-    ...thoroughOnly<[string, Partial<LogConfig>]>(['two commands, two slots', { commands: TWO }]),
-    ['two commands, one slot, a crash', { slots: 1, commands: TWO, crashes: 1 }],
+    ...thoroughOnly<[string, Partial<LogConfig>]>([
+      'two commands, two slots',
+      { commands: TWO_COMMANDS },
+    ]),
+    ['two commands, one slot, a crash', { slots: 1, commands: TWO_COMMANDS, crashes: 1 }],
     ['one command, two slots, a crash', { crashes: 1 }],
   ])('%s', (_, change) => {
     expect(search(change)).toMatchObject({ complete: true, stopped: null, violation: null });
   });
 });
 
-describe('a broken rule is noticed', () => {
+describe('a disabled rule violates an invariant', () => {
   test.each<[BrokenLogRule, Partial<LogConfig>, string, number]>([
     ['ignore-reports', {}, AGREEMENT, 9],
-    ['skip-phase-1', { commands: TWO }, AGREEMENT, 10],
-    ['omit-votes', { commands: TWO }, AGREEMENT, 13],
-    ['break-promise', { commands: TWO }, AGREEMENT, 12],
-    ['apply-over-holes', { commands: TWO }, 'the same commands in the same order', 9],
+    ['skip-phase-1', { commands: TWO_COMMANDS }, AGREEMENT, 10],
+    ['omit-votes', { commands: TWO_COMMANDS }, AGREEMENT, 13],
+    ['break-promise', { commands: TWO_COMMANDS }, AGREEMENT, 12],
+    ['apply-over-holes', { commands: TWO_COMMANDS }, 'the same commands in the same order', 9],
     ...thoroughOnly<[BrokenLogRule, Partial<LogConfig>, string, number]>([
       'copy-any',
-      { commands: TWO, ballots: 3 },
+      { commands: TWO_COMMANDS, ballots: 3 },
       AGREEMENT,
       15,
     ]),

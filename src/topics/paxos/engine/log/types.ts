@@ -1,91 +1,97 @@
-/**
- * A log kept by Paxos: one decree for each slot, and one phase 1 for all of them.
- * Members, slots and ballots are numbers from 0; ballot b is led by member b mod n.
- */
+/** Absent member, slot or ballot. All three are numbered from 0; member b mod n leads ballot b. */
 export const NONE = -1;
 
-/** What a slot may hold: a client's command, such as "x=1", or `NO_OP`. */
+/** Content of a slot: a client's command, such as "x=1", or `NO_OP`. */
 export type Command = string;
 
 /** Changes nothing when it is applied. A leader fills a gap with it. */
 export const NO_OP: Command = 'no-op';
 
-/** A rule that is switched off, to see what it was for. */
+/** Rule of Multi-Paxos that can be disabled. */
 export type BrokenLogRule =
-  /** The leader proposes what it likes, whatever its quorum reports. */
+  /** The leader proposes any value, regardless of the reported votes. */
   | 'ignore-reports'
-  /** It copies any reported vote, not the one with the highest ballot. */
+  /** The leader copies any reported vote, not the one with the highest ballot. */
   | 'copy-any'
-  /** It proposes before a quorum has promised. */
+  /** The leader proposes before a quorum has promised. */
   | 'skip-phase-1'
-  /** A promise does not say what was accepted. */
+  /** A promise reports no votes. */
   | 'omit-votes'
   /** A member accepts in a ballot lower than it promised. */
   | 'break-promise'
-  /** A member applies what it knows, slots missing or not. */
+  /** A member applies learned slots even if earlier ones are missing. */
   | 'apply-over-holes';
 
+/**
+ * Multi-Paxos: one decree per slot, one phase 1 for all. `members`, `slots` and `ballots` are
+ * counts.
+ */
 export interface LogConfig {
   readonly members: number;
   readonly slots: number;
   readonly ballots: number;
-  /** What clients will send, in this order. Each once. */
+  /** Commands that clients submit, once each and in this order. */
   readonly commands: readonly Command[];
-  /** How often a member may crash in one run. */
+  /** Maximum number of crashes in a run. */
   readonly crashes: number;
+  /** Disabled rule; `null` for none. */
   readonly broken: BrokenLogRule | null;
 }
 
-/** What a member accepted last in one slot. */
+/** Proposal that a member accepted last in one slot. */
 export interface Vote {
   readonly ballot: number;
   readonly value: Command;
 }
 
 export interface Member {
-  readonly up: boolean;
-  /** The highest ballot it has taken part in, for all slots; `NONE` at first. */
-  readonly promised: number;
-  /** By slot. */
+  readonly isUp: boolean;
+  /** Highest ballot promised or voted in, for all slots; initially `NONE`. */
+  readonly promisedBallot: number;
+  /** Latest vote by slot. */
   readonly accepted: readonly (Vote | null)[];
-  /** By slot: what it knows to be chosen. */
-  readonly known: readonly (Command | null)[];
+  /** By slot: the command that the member has learned to be chosen. */
+  readonly learned: readonly (Command | null)[];
 }
 
-/** A promise as the leader heard it: the member's votes when it was made, by slot. */
-export interface Report {
+/** 1b message: the member's votes by slot at the time of its promise. */
+export interface LogPromise {
   readonly member: number;
   readonly votes: readonly (Vote | null)[];
 }
 
-/** One ballot. */
-export interface Term {
-  readonly asked: boolean;
-  /** Its leader has not crashed since it asked, so it hears what is answered. */
-  readonly open: boolean;
-  /** The promises heard, by member. */
-  readonly heard: readonly Report[];
-  /** By slot. */
-  readonly proposed: readonly (Command | null)[];
-  /** By slot: who accepted in this ballot, one bit each. */
-  readonly votes: readonly number[];
+export interface BallotState {
+  /** Whether the leader has sent its prepare request (1a). */
+  readonly isStarted: boolean;
+  /**
+   * Whether the leader has kept running since phase 1a. After a crash it collects no more promises
+   * or votes for this ballot.
+   */
+  readonly isLeaderRunning: boolean;
+  /** Promises that the leader has received, sorted by member. */
+  readonly promises: readonly LogPromise[];
+  /** Proposed command by slot. */
+  readonly proposals: readonly (Command | null)[];
+  /** By slot: bit set of the members that accepted in this ballot. */
+  readonly voters: readonly number[];
 }
 
 /**
- * Messages are not kept: what was asked or proposed can be answered at any later
- * time, and what is lost is never answered.
+ * State of Multi-Paxos. Messages are not stored: a request can be answered at any later time, and a
+ * lost one is never answered.
  */
 export interface LogState {
   readonly config: LogConfig;
-  /** The commands that clients have sent so far, in order. */
-  readonly submitted: number;
+  /** Number of `config.commands` submitted so far. */
+  readonly submittedCount: number;
+  /** Number of crashes so far. */
   readonly crashes: number;
-  readonly terms: readonly Term[];
+  readonly ballots: readonly BallotState[];
   readonly members: readonly Member[];
 }
 
-/** Why a leader proposed what it did. */
-export type Ground = 'report' | 'gap' | 'client';
+/** Reason for a proposal: a reported vote, a gap to fill, or a new client command. */
+export type ProposalReason = 'report' | 'gap' | 'client';
 
 export type LogEvent =
   | { readonly kind: 'submit'; readonly command: Command }
@@ -94,9 +100,9 @@ export type LogEvent =
       readonly kind: 'promise';
       readonly ballot: number;
       readonly member: number;
-      /** The leader hears it. */
+      /** Whether the leader received the promise. */
       readonly heard: boolean;
-      /** It is the one that makes a quorum. */
+      /** Whether this promise completes the quorum. */
       readonly quorum: boolean;
     }
   | {
@@ -105,7 +111,7 @@ export type LogEvent =
       readonly slot: number;
       readonly member: number;
       readonly value: Command;
-      readonly ground: Ground;
+      readonly ground: ProposalReason;
     }
   | {
       readonly kind: 'accept';
@@ -120,10 +126,12 @@ export type LogEvent =
       readonly ballot: number;
       readonly slot: number;
       readonly value: Command;
-      /** It was chosen in an earlier ballot as well. */
+      /** Whether the slot was also chosen in an earlier ballot. */
       readonly again: boolean;
     }
-  /** A member comes to know; `from` is itself where it counted the votes. */
+  /**
+   * A member learns chosen slots from `from`, which is the member itself if it counted the votes.
+   */
   | {
       readonly kind: 'learn';
       readonly member: number;

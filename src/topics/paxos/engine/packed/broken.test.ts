@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../../../lab/slices.ts';
-import { boardOf } from '../spec/board.ts';
+import { createModelConfig } from '../spec/model-config.ts';
 import type { BrokenRule } from '../spec/types.ts';
-import { packedSearch } from './search.ts';
+import { searchPacked } from './search.ts';
 
-const FOLDER = join(import.meta.dirname, '../../compared/tlc/broken');
+const TLC_OUTPUT_DIR = join(import.meta.dirname, '../../compared/tlc/broken');
 
-/** What TLC said of `Broken.tla` with a rule off: all states, or the moves to two chosen values. */
-function askedOfTlc(rule: BrokenRule, ballots: number) {
-  const text = readFileSync(join(FOLDER, `${rule}-${ballots}.txt`), 'utf8');
+/** Reads TLC's result for `Broken.tla`: state counts, or the length of the counterexample. */
+function readTlcResult(rule: BrokenRule, ballots: number) {
+  const text = readFileSync(join(TLC_OUTPUT_DIR, `${rule}-${ballots}.txt`), 'utf8');
   const moves = text.match(/^State \d+:/gm)?.length;
   if (moves) return { moves: moves - 1 };
   const [, generated, distinct] =
@@ -19,7 +19,7 @@ function askedOfTlc(rule: BrokenRule, ballots: number) {
   return { generated: Number(generated), distinct: Number(distinct), depth: Number(depth) };
 }
 
-/** The rules that real systems have left out, beside Lamport's own specification without them. */
+/** Compares the bugs of real systems with Lamport's specification, modified likewise. */
 test.each<[BrokenRule, number]>([
   ['vote-no-promise', 2],
   ['vote-no-promise', 3],
@@ -31,8 +31,8 @@ test.each<[BrokenRule, number]>([
   ['late-promises', 3],
   ['prune', 2],
 ])('%s, %i ballots: as TLC says', (broken, ballots) => {
-  const board = boardOf({ acceptors: 3, values: 2, ballots, broken });
-  const { violation, distinct, generated, depth } = runToEnd(packedSearch(board));
-  const found = violation ? { moves: violation.actions.length } : { generated, distinct, depth };
-  expect(found).toEqual(askedOfTlc(broken, ballots));
+  const board = createModelConfig({ acceptors: 3, values: 2, ballots, broken });
+  const { violation, distinct, generated, depth } = runToEnd(searchPacked(board));
+  const actual = violation ? { moves: violation.actions.length } : { generated, distinct, depth };
+  expect(actual).toEqual(readTlcResult(broken, ballots));
 });

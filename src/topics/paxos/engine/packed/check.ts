@@ -6,71 +6,76 @@ import {
   DEFAULT_MAX_BYTES,
 } from '../../../../lab/packed/breadth-first.ts';
 import type { SlicedTask } from '../../../../lab/slices.ts';
-import { assertBoard } from '../spec/board.ts';
-import { invariantsFor, isSound } from '../spec/invariants.ts';
-import { identify, specEngine } from '../spec/paxos.ts';
-import type { Board, SpecAction } from '../spec/types.ts';
-import { type Estimate, estimate } from './estimate.ts';
-import { type CheckOptions, packedForm, packedSearch } from './search.ts';
+import { getInvariants, isSound } from '../spec/invariants.ts';
+import { assertValidModel } from '../spec/model-config.ts';
+import { getStateKey, specEngine } from '../spec/paxos.ts';
+import type { ModelConfig, SpecAction } from '../spec/types.ts';
+import { estimateSize, type SizeEstimate } from './estimate.ts';
+import { type CheckOptions, createPackedEncoding, searchPacked } from './search.ts';
 
-/** A state of the plain engine with its messages, and its place in the set, about. */
-const PLAIN_BYTES = 800;
+/** Approximate memory of one `SpecState`, with its messages and its entry in the visited set. */
+const PLAIN_STATE_BYTES = 800;
 
-/** A board that no search could finish: the message says how large it is. */
+/** Error for a model whose states do not fit in memory. The message gives the estimate. */
 export class TooLarge extends Error {
   override readonly name = 'TooLarge';
 }
 
-export interface Checking extends CheckOptions {
-  /** Search the plain engine, which checks more invariants and is some thirty times slower. */
+export interface ModelCheckOptions extends CheckOptions {
+  /**
+   * Whether to search `specEngine` unpacked, which checks more invariants and is about 30 times
+   * slower.
+   */
   readonly plain?: boolean;
 }
 
 /**
- * Every state of a board, in the packed form where there is one. Without a limit of the
- * caller's own, throws `TooLarge` where the board's states would not fit into
- * `DEFAULT_MAX_BYTES`; but where a rule is broken or quorums need not meet it goes
- * ahead, for two chosen values are found long before the last state. Throws a `RangeError` for what is no board, and for symmetry
- * where the search is plain.
+ * Searches all states of a model, packed if possible. Without a caller's limit, throws `TooLarge`
+ * if a sound model would exceed `DEFAULT_MAX_BYTES`; an unsound one is searched anyway, since its
+ * violation comes long before the last state. Throws a `RangeError` for an invalid model, and for
+ * symmetry in an unpacked search.
  */
-export function checkBoard(
-  board: Board,
-  options: Checking = {},
+export function checkModel(
+  board: ModelConfig,
+  options: ModelCheckOptions = {},
 ): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
-  assertBoard(board);
-  const plain = options.plain === true || packedForm(board) === null;
+  assertValidModel(board);
+  const plain = options.plain === true || createPackedEncoding(board) === null;
   if (plain && options.symmetry) throw new RangeError('The plain search tells all names apart.');
   if (options.maxStates === undefined && options.maxBytes === undefined && isSound(board)) {
-    const { states, bytes } = estimate(board, options);
-    assertFits({ states, bytes: plain ? states * PLAIN_BYTES : bytes });
+    const { states, bytes } = estimateSize(board, options);
+    assertFits({ states, bytes: plain ? states * PLAIN_STATE_BYTES : bytes });
   }
-  return plain ? plainSearch(board, options) : packedSearch(board, options);
+  return plain ? searchPlain(board, options) : searchPacked(board, options);
 }
 
-function assertFits({ states, bytes }: Estimate): void {
+function assertFits({ states, bytes }: SizeEstimate): void {
   if (bytes <= DEFAULT_MAX_BYTES) return;
-  const gib = (count: number) => `${roughly(count / 2 ** 30)} GiB`;
+  const gib = (count: number) => `${formatEstimate(count / 2 ** 30)} GiB`;
   throw new TooLarge(
-    `That board has about ${roughly(states)} states, which would take ${gib(bytes)} and not the ${gib(DEFAULT_MAX_BYTES)} there are.`,
+    `That board has about ${formatEstimate(states)} states, which would take ${gib(bytes)} and not the ${gib(DEFAULT_MAX_BYTES)} there are.`,
   );
 }
 
-/** Two digits are all that an estimate is good for. */
-function roughly(count: number): string {
+/** Rounds to two significant digits, the precision of an estimate. */
+function formatEstimate(count: number): string {
   const rounded = Number(count.toPrecision(2));
   return rounded < 1e12 ? formatInteger(rounded) : rounded.toExponential().replace('e+', 'e');
 }
 
-/** The same over the plain engine: every invariant that the board should keep. */
-function* plainSearch(
-  board: Board,
+/** Searches `specEngine` with all invariants that apply to the model. */
+function* searchPlain(
+  board: ModelConfig,
   { agreement = true, maxStates, maxBytes = DEFAULT_MAX_BYTES }: CheckOptions,
 ): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
-  const engine = { ...specEngine, invariants: agreement ? invariantsFor(board) : {} };
+  const engine = { ...specEngine, invariants: agreement ? getInvariants(board) : {} };
   const search = explore(engine, board, 0, {
-    stateKey: identify,
+    stateKey: getStateKey,
     sliceSize: 50,
-    maxStates: Math.min(maxStates ?? Number.POSITIVE_INFINITY, Math.ceil(maxBytes / PLAIN_BYTES)),
+    maxStates: Math.min(
+      maxStates ?? Number.POSITIVE_INFINITY,
+      Math.ceil(maxBytes / PLAIN_STATE_BYTES),
+    ),
     maxBytes,
   });
   for (;;) {

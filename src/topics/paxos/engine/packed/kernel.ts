@@ -1,12 +1,15 @@
-import type { Board, BrokenRule, Quorum, SpecState } from '../spec/types.ts';
+import type { BrokenRule, ModelConfig, Quorum, SpecState } from '../spec/types.ts';
 
-/** The parts of a packed state: what was asked for, what is proposed, then the acceptors. */
-export const ASKED = 0;
-export const PROPOSED = 1;
-export const FIRST_ACCEPTOR = 2;
+/**
+ * Indices of the integers (“parts”) of a packed state: 1a messages, 2a messages, then one per
+ * acceptor.
+ */
+export const PREPARES_PART = 0;
+export const PROPOSALS_PART = 1;
+export const FIRST_ACCEPTOR_PART = 2;
 
-/** With these broken, what an acceptor knows does not follow from what it sent. */
-export const STORED: readonly (BrokenRule | null)[] = [
+/** Disabled rules under which an acceptor's variables do not follow from its sent messages. */
+export const STORED_KERNEL_RULES: readonly (BrokenRule | null)[] = [
   'amnesia',
   'break-promise',
   'equivocate',
@@ -17,7 +20,7 @@ export const STORED: readonly (BrokenRule | null)[] = [
   'prune',
 ];
 
-/** No vote was cast. */
+/** `ballot` argument of `EmitSuccessor` for a step that is not a vote. */
 export const NO_VOTE = -1;
 
 /**
@@ -25,27 +28,27 @@ export const NO_VOTE = -1;
  * witnesses lead there, each of which TLC generates. `ballot` is that of a new vote,
  * else `NO_VOTE`.
  */
-export type Emit = (part: number, value: number, times: number, ballot: number) => void;
+export type EmitSuccessor = (part: number, value: number, times: number, ballot: number) => void;
 
-/** The rules of a board over packed states: each part of a state a whole number. */
+/** Transition relation of a model over packed states, each an array of integer parts. */
 export interface Kernel {
-  /** Bits of each part. */
+  /** Width of each part in bits. */
   readonly widths: readonly number[];
-  /** The parts of a state of the plain engine. */
+  /** Writes the packed form of a state to `parts`. */
   encode(state: SpecState, parts: Int32Array): void;
   /**
    * Emits every successor but the state itself, in an order that only the state decides.
    * Returns how many times the state itself is generated.
    */
-  expand(parts: Int32Array, emit: Emit): number;
-  /** Whether the value or values chosen in a ballot are not all that is chosen. */
-  disagrees(parts: Int32Array, ballot: number): boolean;
-  /** A part after value v is called `names[v]`. */
-  rename(part: number, value: number, names: readonly number[]): number;
+  expand(parts: Int32Array, emit: EmitSuccessor): number;
+  /** Whether two values are chosen after a new vote in `ballot`. */
+  violatesAgreement(parts: Int32Array, ballot: number): boolean;
+  /** Returns the bits of a part with each value v replaced by `permutation[v]`. */
+  permuteValues(part: number, value: number, permutation: readonly number[]): number;
 }
 
-/** Which sets of acceptors contain a quorum: 1 at their index, else 0. */
-export function coverOf(acceptors: number, quorums: readonly Quorum[]): Uint8Array {
+/** Creates a table by bit set of acceptors: 1 if the set contains a quorum, otherwise 0. */
+export function createQuorumTable(acceptors: number, quorums: readonly Quorum[]): Uint8Array {
   const cover = new Uint8Array(2 ** acceptors);
   for (let set = 0; set < cover.length; set += 1) {
     if (quorums.some((quorum) => (quorum & ~set) === 0)) cover[set] = 1;
@@ -53,14 +56,17 @@ export function coverOf(acceptors: number, quorums: readonly Quorum[]): Uint8Arr
   return cover;
 }
 
-/** The phase-1 quorums within a set of acceptors, worked out when first asked for. */
-export function quorumsWithin({ acceptors, quorums1 }: Board): (set: number) => readonly Quorum[] {
-  const known: (readonly Quorum[] | undefined)[] = Array.from({ length: 2 ** acceptors });
+/** Creates a memoized lookup of the phase 1 quorums within a bit set of acceptors. */
+export function createQuorumLookup({
+  acceptors,
+  quorums1,
+}: ModelConfig): (set: number) => readonly Quorum[] {
+  const cache: (readonly Quorum[] | undefined)[] = Array.from({ length: 2 ** acceptors });
   return (set) => {
-    const there = known[set];
-    if (there) return there;
+    const cached = cache[set];
+    if (cached) return cached;
     const within = quorums1.filter((quorum) => (quorum & ~set) === 0);
-    known[set] = within;
+    cache[set] = within;
     return within;
   };
 }

@@ -3,39 +3,40 @@ import { describe, expect, test } from 'vitest';
 import { type ExploreOptions, exploreAll } from '../../../../lab/explore.ts';
 import { runToEnd } from '../../../../lab/slices.ts';
 import { scaleRuns, thoroughOnly } from '../../../../lab/testing/thorough.ts';
-import { type BoardSize, boardOf } from '../spec/board.ts';
-import { disagreement } from '../spec/invariants.ts';
-import { identify, specEngine } from '../spec/paxos.ts';
-import type { Board, SpecState } from '../spec/types.ts';
-import { type CheckOptions, packedForm, packedSearch } from './search.ts';
-import { anyBoard, RULES } from './testing/boards.ts';
-import { identifyUpToNames } from './testing/rename.ts';
+import { checkAgreement } from '../spec/invariants.ts';
+import { createModelConfig, type ModelOptions } from '../spec/model-config.ts';
+import { getStateKey, specEngine } from '../spec/paxos.ts';
+import type { ModelConfig, SpecState } from '../spec/types.ts';
+import { type CheckOptions, createPackedEncoding, searchPacked } from './search.ts';
+import { arbitraryModel, BROKEN_RULE_OPTIONS } from './testing/boards.ts';
+import { createSymmetricKey } from './testing/rename.ts';
 
 const SEED = 20_241;
-const SMALL: BoardSize = { acceptors: 3, values: 2, ballots: 2 };
+const SMALL: ModelOptions = { acceptors: 3, values: 2, ballots: 2 };
 
-const packed = (board: Board, options: CheckOptions = {}) => runToEnd(packedSearch(board, options));
+const runPacked = (board: ModelConfig, options: CheckOptions = {}) =>
+  runToEnd(searchPacked(board, options));
 
-function plain(board: Board, options: ExploreOptions<SpecState> = {}, agreement = false) {
-  const invariants: typeof specEngine.invariants = agreement ? { agreement: disagreement } : {};
-  return exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: identify, ...options });
+function runPlain(board: ModelConfig, options: ExploreOptions<SpecState> = {}, agreement = false) {
+  const invariants: typeof specEngine.invariants = agreement ? { agreement: checkAgreement } : {};
+  return exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: getStateKey, ...options });
 }
 
-const sized = (size: Partial<BoardSize>) => boardOf({ ...SMALL, ...size });
+const createModel = (size: Partial<ModelOptions>) => createModelConfig({ ...SMALL, ...size });
 
 describe('counts', () => {
-  test.each<[string, Partial<BoardSize>, [number, number, number]]>([
+  test.each<[string, Partial<ModelOptions>, [number, number, number]]>([
     ['one ballot', { ballots: 1 }, [73, 314, 9]],
     ['two ballots', { ballots: 2 }, [3_921, 23_563, 17]],
     ['three ballots', { ballots: 3 }, [185_369, 1_361_380, 25]],
     ['MCPaxos: one acceptor, one value', { acceptors: 1, values: 1 }, [25, 82, 9]],
-    ...thoroughOnly<[string, Partial<BoardSize>, [number, number, number]]>([
+    ...thoroughOnly<[string, Partial<ModelOptions>, [number, number, number]]>([
       'four ballots',
       { ballots: 4 },
       [8_220_065, 70_696_917, 33],
     ]),
   ])('%s', (_, size, [distinct, generated, depth]) => {
-    expect(packed(sized(size))).toMatchObject({
+    expect(runPacked(createModel(size))).toMatchObject({
       distinct,
       generated,
       depth,
@@ -50,22 +51,22 @@ describe('counts', () => {
     [3, 17_153],
     [4, 710_709],
   ])('%i ballots with members and values alike', (ballots, distinct) => {
-    const found = packed(sized({ ballots }), { symmetry: true });
-    expect(found).toMatchObject({ distinct, complete: true, depth: 8 * ballots + 1 });
+    const result = runPacked(createModel({ ballots }), { symmetry: true });
+    expect(result).toMatchObject({ distinct, complete: true, depth: 8 * ballots + 1 });
   });
 
   test.each([2, ...thoroughOnly(3)])(
     '%i ballots, level by level, as the plain search',
     (ballots) => {
-      const board = sized({ ballots });
-      const { levels, generated } = plain(board);
-      expect(packed(board)).toMatchObject({ levels, generated });
+      const board = createModel({ ballots });
+      const { levels, generated } = runPlain(board);
+      expect(runPacked(board)).toMatchObject({ levels, generated });
     },
   );
 });
 
-describe('the shortest way to two chosen values', () => {
-  test.each<[Partial<BoardSize>, number]>([
+describe('shortest agreement violation', () => {
+  test.each<[Partial<ModelOptions>, number]>([
     [{ broken: 'skip-phase-1' }, 6],
     [{ broken: 'equivocate' }, 9],
     [{ quorum1: 1, quorum2: 2 }, 10],
@@ -81,20 +82,20 @@ describe('the shortest way to two chosen values', () => {
     [{ broken: 'one-number', ballots: 3 }, 18],
     [{ broken: 'prune' }, 13],
   ])('%o: %i moves, with names told apart or not', (size, moves) => {
-    const board = sized(size);
+    const board = createModel(size);
     for (const symmetry of [false, true]) {
-      const { violation, complete, stopped, levels } = packed(board, { symmetry });
+      const { violation, complete, stopped, levels } = runPacked(board, { symmetry });
       expect(violation?.actions).toHaveLength(moves);
       expect({ complete, stopped }).toEqual({ complete: false, stopped: null });
       expect(levels).toHaveLength(moves + 1);
       const play = (state: SpecState, action: (typeof violation & object)['actions'][number]) =>
         specEngine.step(state, action).state;
       const end = violation!.actions.reduce(play, specEngine.init(board, 1));
-      expect(disagreement(end)).toBe(violation!.message);
+      expect(checkAgreement(end)).toBe(violation!.message);
     }
   });
 
-  test.each<Partial<BoardSize>>([
+  test.each<Partial<ModelOptions>>([
     { broken: 'copy-any' },
     { broken: 'vote-no-promise', ballots: 3 },
     { broken: 'lower-overwrites' },
@@ -103,51 +104,53 @@ describe('the shortest way to two chosen values', () => {
     { quorum1: 1, quorum2: 3 },
     { quorum1: 3, quorum2: 1 },
   ])('there is none with %o', (size) => {
-    expect(packed(sized(size))).toMatchObject({ complete: true, violation: null });
+    expect(runPacked(createModel(size))).toMatchObject({ complete: true, violation: null });
   });
 });
 
-/** What both searches are sure of: every level but the last they began. */
-function sameLevels(one: readonly number[], other: readonly number[]): void {
-  const sure = Math.min(one.length, other.length) - 1;
-  expect(one.slice(0, sure)).toEqual(other.slice(0, sure));
+/** Compares all levels but the last, which may be incomplete. */
+function expectSameLevels(one: readonly number[], other: readonly number[]): void {
+  const completeLevels = Math.min(one.length, other.length) - 1;
+  expect(one.slice(0, completeLevels)).toEqual(other.slice(0, completeLevels));
 }
 
 describe(`on random boards (fast-check seed ${SEED})`, () => {
-  const MOST = 4_000;
+  const MAX_STATES = 4_000;
 
   test('the same levels and generated states as the plain search', () => {
-    const reached = { whole: 0, rules: new Set<unknown>() };
-    const board = anyBoard({ acceptors: 4, values: 3, ballots: 3 });
+    const coverage = { whole: 0, rules: new Set<unknown>() };
+    const board = arbitraryModel({ acceptors: 4, values: 3, ballots: 3 });
     fc.assert(
-      fc.property(board, (some) => {
-        const slow = plain(some, { maxStates: MOST });
-        const fast = packed(some, { agreement: false, maxStates: MOST });
-        sameLevels(fast.levels, slow.levels);
-        if (!slow.complete) return;
-        reached.whole += 1;
-        reached.rules.add(some.broken);
-        const { distinct, generated, levels } = slow;
-        expect(fast).toMatchObject({ distinct, generated, levels, complete: true });
+      fc.property(board, (model) => {
+        const plainResult = runPlain(model, { maxStates: MAX_STATES });
+        const packedResult = runPacked(model, { agreement: false, maxStates: MAX_STATES });
+        expectSameLevels(packedResult.levels, plainResult.levels);
+        if (!plainResult.complete) return;
+        coverage.whole += 1;
+        coverage.rules.add(model.broken);
+        const { distinct, generated, levels } = plainResult;
+        expect(packedResult).toMatchObject({ distinct, generated, levels, complete: true });
       }),
       { seed: SEED, numRuns: 250 },
     );
-    expect(reached.whole).toBeGreaterThan(80);
-    expect(reached.rules.size).toBe(RULES.length);
+    expect(coverage.whole).toBeGreaterThan(80);
+    expect(coverage.rules.size).toBe(BROKEN_RULE_OPTIONS.length);
   });
 
-  test('violations as far away as the plain search’s, and none where it has none', () => {
+  test('the same counterexample lengths as the plain search', () => {
     const outcomes = { violated: 0, safe: 0 };
-    const board = anyBoard({ acceptors: 4, values: 3, ballots: 3 });
+    const board = arbitraryModel({ acceptors: 4, values: 3, ballots: 3 });
     fc.assert(
-      fc.property(board, fc.boolean(), (some, symmetry) => {
-        const slow = plain(some, { maxStates: MOST }, true);
-        const fast = packed(some, { maxStates: 2 * MOST, symmetry });
-        if (slow.violation) {
-          expect(fast.violation?.actions).toHaveLength(slow.violation.actions.length);
+      fc.property(board, fc.boolean(), (model, symmetry) => {
+        const plainResult = runPlain(model, { maxStates: MAX_STATES }, true);
+        const packedResult = runPacked(model, { maxStates: 2 * MAX_STATES, symmetry });
+        if (plainResult.violation) {
+          expect(packedResult.violation?.actions).toHaveLength(
+            plainResult.violation.actions.length,
+          );
           outcomes.violated += 1;
-        } else if (slow.complete) {
-          expect(fast).toMatchObject({ complete: true, violation: null });
+        } else if (plainResult.complete) {
+          expect(packedResult).toMatchObject({ complete: true, violation: null });
           outcomes.safe += 1;
         }
       }),
@@ -157,50 +160,50 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
     expect(outcomes.safe).toBeGreaterThan(scaleRuns(50));
   });
 
-  test('with names that do not matter: as many as the plain search up to every renaming', () => {
-    let whole = 0;
-    const board = anyBoard({ acceptors: 3, values: 3, ballots: 2 });
+  test('symmetry reduction matches the plain search up to permutations', () => {
+    let completeRuns = 0;
+    const board = arbitraryModel({ acceptors: 3, values: 3, ballots: 2 });
     fc.assert(
-      fc.property(board, (some) => {
-        const options = { stateKey: identifyUpToNames(some), maxStates: 300 };
-        const slow = plain(some, options);
-        const fast = packed(some, { symmetry: true, agreement: false, maxStates: 300 });
-        sameLevels(fast.levels, slow.levels);
-        if (!slow.complete) return;
-        whole += 1;
-        const { distinct, generated, levels } = slow;
-        expect(fast).toMatchObject({ distinct, generated, levels, complete: true });
+      fc.property(board, (model) => {
+        const options = { stateKey: createSymmetricKey(model), maxStates: 300 };
+        const plainResult = runPlain(model, options);
+        const packedResult = runPacked(model, { symmetry: true, agreement: false, maxStates: 300 });
+        expectSameLevels(packedResult.levels, plainResult.levels);
+        if (!plainResult.complete) return;
+        completeRuns += 1;
+        const { distinct, generated, levels } = plainResult;
+        expect(packedResult).toMatchObject({ distinct, generated, levels, complete: true });
       }),
       { seed: SEED, numRuns: scaleRuns(150) },
     );
-    expect(whole).toBeGreaterThan(scaleRuns(30));
+    expect(completeRuns).toBeGreaterThan(scaleRuns(30));
   });
 });
 
 describe('limits', () => {
-  test('a number of states: it stops at it, and says what was checked', () => {
-    const found = packed(sized({}), { maxStates: 100 });
-    expect(found).toMatchObject({ distinct: 100, complete: false, violation: null });
-    expect(found.levels).toEqual([1, 2, 7, 12, 29, 49]);
-    expect(found.stopped).toBe(
+  test('stops at maxStates and reports the checked depth', () => {
+    const result = runPacked(createModel({}), { maxStates: 100 });
+    expect(result).toMatchObject({ distinct: 100, complete: false, violation: null });
+    expect(result.levels).toEqual([1, 2, 7, 12, 29, 49]);
+    expect(result.stopped).toBe(
       'It reached the limit of 100 states. It has checked every state within 4 moves, and 49 of those one move further.',
     );
   });
 
-  test('as many states as there are is no limit', () => {
-    expect(packed(sized({}), { maxStates: 3_921 }).complete).toBe(true);
-    expect(packed(sized({}), { maxStates: 3_920 }).complete).toBe(false);
+  test('completes if maxStates equals the state count', () => {
+    expect(runPacked(createModel({}), { maxStates: 3_921 }).complete).toBe(true);
+    expect(runPacked(createModel({}), { maxStates: 3_920 }).complete).toBe(false);
   });
 
-  test('a number of bytes', () => {
-    const { distinct, stopped } = packed(sized({ ballots: 4 }), { maxBytes: 8 * 2 ** 20 });
+  test('stops at maxBytes', () => {
+    const { distinct, stopped } = runPacked(createModel({ ballots: 4 }), { maxBytes: 8 * 2 ** 20 });
     expect(distinct).toBeGreaterThan(50_000);
     expect(distinct).toBeLessThan(500_000);
     expect(stopped).toContain('the limit of 8 MiB');
   });
 
-  test('it reports as it goes, a few thousand successors at a time', () => {
-    const work = packedSearch(sized({ ballots: 3 }));
+  test('reports progress every few thousand successors', () => {
+    const work = searchPacked(createModel({ ballots: 3 }));
     let [reports, distinct, generated, depth] = [0, 0, 0, 0];
     for (let next = work.next(); !next.done; next = work.next()) {
       const { value } = next;
@@ -215,9 +218,9 @@ describe('limits', () => {
   });
 
   test('states with a part wider than a word are refused', () => {
-    const wide = boardOf({ acceptors: 3, values: 2, ballots: 17 });
-    expect(packedForm(wide)).toBeNull();
-    expect(() => packed(wide)).toThrow('too wide');
+    const wide = createModelConfig({ acceptors: 3, values: 2, ballots: 17 });
+    expect(createPackedEncoding(wide)).toBeNull();
+    expect(() => runPacked(wide)).toThrow('too wide');
   });
 
   test.each([
@@ -227,7 +230,7 @@ describe('limits', () => {
     [{ acceptors: 0 }, '1 to 20 members'],
     [{ values: 0 }, '1 to 20 values'],
     [{ ballots: 1.5 }, '1 to 30 ballots'],
-  ])('no such board: %o', (wrong, words) => {
-    expect(() => packed({ ...sized({}), ...wrong })).toThrow(words);
+  ])('no such board: %o', (override, message) => {
+    expect(() => runPacked({ ...createModel({}), ...override })).toThrow(message);
   });
 });

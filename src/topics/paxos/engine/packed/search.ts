@@ -6,38 +6,40 @@ import {
 } from '../../../../lab/packed/breadth-first.ts';
 import { type BitLayout, createLayout, pack, unpack } from '../../../../lab/packed/layout.ts';
 import type { SlicedTask } from '../../../../lab/slices.ts';
-import { assertBoard } from '../spec/board.ts';
-import { disagreement } from '../spec/invariants.ts';
+import { checkAgreement } from '../spec/invariants.ts';
+import { assertValidModel } from '../spec/model-config.ts';
 import { specEngine } from '../spec/paxos.ts';
-import type { Board, SpecAction, SpecState } from '../spec/types.ts';
-import { derivedKernel } from './derived-kernel.ts';
-import { type Emit, type Kernel, NO_VOTE, STORED } from './kernel.ts';
-import { storedKernel } from './stored-kernel.ts';
-import { type Canonicalise, canonicaliser } from './symmetry.ts';
+import type { ModelConfig, SpecAction, SpecState } from '../spec/types.ts';
+import { createDerivedKernel } from './derived-kernel.ts';
+import { type EmitSuccessor, type Kernel, NO_VOTE, STORED_KERNEL_RULES } from './kernel.ts';
+import { createStoredKernel } from './stored-kernel.ts';
+import { type Canonicalise, createCanonicaliser } from './symmetry.ts';
 
 export interface CheckOptions extends SearchLimits {
-  /** Count states that differ in names of members and values as one. */
+  /** Whether states that differ only by a permutation of members and values count as one. */
   readonly symmetry?: boolean;
-  /** Whether to look for two chosen values; true unless told. */
+  /** Whether to check agreement; true by default. */
   readonly agreement?: boolean;
-  /** The state to begin at, where that is not the first one. */
+  /** Start state; the initial state by default. */
   readonly from?: SpecState;
 }
 
-const MOST_WORDS = 8;
-const MOST_ACCEPTORS = 12;
+const MAX_STATE_WORDS = 8;
+const MAX_ACCEPTORS = 12;
 
-interface Packed {
+interface PackedEncoding {
   readonly kernel: Kernel;
   readonly layout: BitLayout;
 }
 
-/** How a board's states are packed, exactly; null where they are wider than 256 bits. */
-export function packedForm(board: Board): Packed | null {
-  if (board.acceptors > MOST_ACCEPTORS) return null;
-  const kernel = STORED.includes(board.broken) ? storedKernel(board) : derivedKernel(board);
+/** Creates the lossless encoding of a model's states; `null` if they are wider than 256 bits. */
+export function createPackedEncoding(board: ModelConfig): PackedEncoding | null {
+  if (board.acceptors > MAX_ACCEPTORS) return null;
+  const kernel = STORED_KERNEL_RULES.includes(board.broken)
+    ? createStoredKernel(board)
+    : createDerivedKernel(board);
   const layout = createLayout(kernel.widths);
-  return layout && layout.wordCount <= MOST_WORDS ? { kernel, layout } : null;
+  return layout && layout.wordCount <= MAX_STATE_WORDS ? { kernel, layout } : null;
 }
 
 /**
@@ -47,23 +49,24 @@ export function packedForm(board: Board): Packed | null {
  * other invariants are the plain search's, and broken rules break them sooner. Throws a
  * `RangeError` where the board cannot be packed.
  */
-export function* packedSearch(
-  board: Board,
+export function* searchPacked(
+  board: ModelConfig,
   options: CheckOptions = {},
 ): SlicedTask<CheckProgress, CheckResult<SpecAction>> {
-  assertBoard(board);
-  const form = packedForm(board);
-  if (form === null) throw new RangeError('The states of such a board are too wide to be packed.');
+  assertValidModel(board);
+  const encoding = createPackedEncoding(board);
+  if (encoding === null)
+    throw new RangeError('The states of such a board are too wide to be packed.');
   const start = options.from ?? specEngine.init(board, 0);
-  const expander = new Expander(board, form, options);
-  const first = new Int32Array(form.layout.wordCount);
-  expander.write(start, first);
-  const search = new BreadthFirstSearch(form.layout.wordCount, first, options);
+  const expander = new Expander(board, encoding, options);
+  const first = new Int32Array(encoding.layout.wordCount);
+  expander.encode(start, first);
+  const search = new BreadthFirstSearch(encoding.layout.wordCount, first, options);
   yield* search.run((states) => expander.expand(states));
-  const way = search.tracePath(specEngine, start, (state, key) => expander.write(state, key));
-  const message = way && disagreement(way.state);
-  if (way && !message) throw new Error('The plain engine sees no disagreement there.');
-  const violation = way && { invariant: 'agreement', message: message!, actions: way.actions };
+  const path = search.tracePath(specEngine, start, (state, key) => expander.encode(state, key));
+  const message = path && checkAgreement(path.state);
+  if (path && !message) throw new Error('The plain engine sees no disagreement there.');
+  const violation = path && { invariant: 'agreement', message: message!, actions: path.actions };
   return { ...search.result(), violation };
 }
 
@@ -77,13 +80,13 @@ class Expander {
   readonly #changed: Int32Array;
   readonly #base: Int32Array;
   readonly #key: Int32Array;
-  readonly #emit: Emit;
+  readonly #emit: EmitSuccessor;
   #states!: BreadthFirstSearch;
 
-  constructor(board: Board, { kernel, layout }: Packed, options: CheckOptions) {
+  constructor(board: ModelConfig, { kernel, layout }: PackedEncoding, options: CheckOptions) {
     this.#kernel = kernel;
     this.#layout = layout;
-    this.#canonicalise = options.symmetry ? canonicaliser(board, kernel) : null;
+    this.#canonicalise = options.symmetry ? createCanonicaliser(board, kernel) : null;
     this.#agreement = options.agreement ?? true;
     this.#parts = new Int32Array(kernel.widths.length);
     this.#changed = new Int32Array(kernel.widths.length);
@@ -113,7 +116,7 @@ class Expander {
     if (!this.#states.addSuccessor(key, times) || ballot === NO_VOTE || !this.#agreement) return;
     // Renaming leaves ballots as they are, so that either form of the state will do.
     if (this.#canonicalise === null) this.#change(part, value);
-    if (this.#kernel.disagrees(this.#changed, ballot)) this.#states.markFound();
+    if (this.#kernel.violatesAgreement(this.#changed, ballot)) this.#states.markFound();
   }
 
   #change(part: number, value: number): void {
@@ -121,8 +124,8 @@ class Expander {
     this.#changed[part] = value;
   }
 
-  /** A state of the plain engine, packed. */
-  write(state: SpecState, key: Int32Array): void {
+  /** Packs a `SpecState` into `key`. */
+  encode(state: SpecState, key: Int32Array): void {
     this.#kernel.encode(state, this.#changed);
     this.#canonicalise?.(this.#changed);
     pack(this.#layout, this.#changed, key);

@@ -1,48 +1,53 @@
 import { countBits } from '../../../../lab/packed/layout.ts';
-import { leadersOf } from '../spec/board.ts';
-import { type Board, NONE, type SpecState } from '../spec/types.ts';
+import { countLeaders } from '../spec/model-config.ts';
+import { type ModelConfig, NONE, type SpecState } from '../spec/types.ts';
 import {
-  ASKED,
-  coverOf,
-  type Emit,
-  FIRST_ACCEPTOR,
+  createQuorumLookup,
+  createQuorumTable,
+  type EmitSuccessor,
+  FIRST_ACCEPTOR_PART,
   type Kernel,
   NO_VOTE,
-  PROPOSED,
-  quorumsWithin,
+  PREPARES_PART,
+  PROPOSALS_PART,
 } from './kernel.ts';
 
-/** Where things lie in an acceptor's part. */
-interface Places {
-  /** Values told apart in votes and reports, where the ballot does not tell; else 1. */
-  readonly kinds: number;
-  /** How many ballots a report in this one may name: all, where it may be of a later vote. */
-  reportable(ballot: number): number;
-  /** First bit of the reports in a ballot: "no vote", then a bit for each ballot and kind. */
-  report(ballot: number): number;
-  readonly memory: number;
+/** Bit layout of an acceptor's part: votes, reported votes, then variables. */
+interface AcceptorLayout {
+  /** Number of values that votes and reports distinguish; 1 if the ballot determines the value. */
+  readonly valueCount: number;
+  /**
+   * Counts the ballots that a promise for `ballot` may report: the lower ones, or all if a later
+   * vote is possible.
+   */
+  countReportable(ballot: number): number;
+  /** Returns the first bit of a ballot's reports: "no vote", then one bit per ballot and value. */
+  getReportOffset(ballot: number): number;
+  readonly variablesOffset: number;
   readonly ballotBits: number;
   readonly valueBits: number;
   readonly width: number;
 }
 
-function placesOf({ values, ballots, broken }: Board): Places {
-  const kinds = broken === 'equivocate' || broken === 'one-number' ? values : 1;
-  const later = broken === 'vote-no-promise' || broken === 'lower-overwrites';
-  const reportable = (b: number) => (later ? ballots : b);
-  const report = (b: number) =>
-    ballots * kinds + b + (later ? kinds * b * ballots : (kinds * b * (b - 1)) / 2);
+function createAcceptorLayout({ values, ballots, broken }: ModelConfig): AcceptorLayout {
+  const valueCount = broken === 'equivocate' || broken === 'one-number' ? values : 1;
+  const allowsLaterVotes = broken === 'vote-no-promise' || broken === 'lower-overwrites';
+  const countReportable = (b: number) => (allowsLaterVotes ? ballots : b);
+  const getReportOffset = (b: number) =>
+    ballots * valueCount +
+    b +
+    (allowsLaterVotes ? valueCount * b * ballots : (valueCount * b * (b - 1)) / 2);
   const ballotBits = countBits(ballots + 1);
-  const valueBits = kinds > 1 ? countBits(values + 1) : 0;
-  const memory = report(ballots);
+  const valueBits = valueCount > 1 ? countBits(values + 1) : 0;
+  const variablesOffset = getReportOffset(ballots);
   return {
-    kinds,
-    reportable,
-    report,
-    memory,
+    valueCount,
+    countReportable,
+    getReportOffset,
+    variablesOffset,
     ballotBits,
     valueBits,
-    width: memory + 2 * ballotBits + valueBits,
+    width: variablesOffset + 2 * ballotBits + valueBits,
   };
 }
 
@@ -53,91 +58,97 @@ function placesOf({ values, ballots, broken }: Board): Places {
  * votes, the set of its reports in each ballot, and its variables. Proposals are a bit
  * for each value in each ballot.
  */
-export function storedKernel(board: Board): Kernel {
+export function createStoredKernel(board: ModelConfig): Kernel {
   const { acceptors, values, ballots } = board;
-  const places = placesOf(board);
-  const valuesInAcceptors = places.kinds > 1;
+  const layout = createAcceptorLayout(board);
+  const valuesInAcceptors = layout.valueCount > 1;
   return {
-    widths: [ballots, ballots * values, ...Array.from({ length: acceptors }, () => places.width)],
-    encode: encoder(board, places),
-    expand: expander(board, places),
-    disagrees: judge(board, places),
-    rename: (part, bits, names) => {
-      if (part === PROPOSED) return renameKinds(bits, ballots, names);
-      return part >= FIRST_ACCEPTOR && valuesInAcceptors
-        ? renameAcceptor(bits, board, places, names)
+    widths: [ballots, ballots * values, ...Array.from({ length: acceptors }, () => layout.width)],
+    encode: createEncoder(board, layout),
+    expand: createExpander(board, layout),
+    violatesAgreement: createDisagreementCheck(board, layout),
+    permuteValues: (part, bits, permutation) => {
+      if (part === PROPOSALS_PART) return permuteValueBits(bits, ballots, permutation);
+      return part >= FIRST_ACCEPTOR_PART && valuesInAcceptors
+        ? permuteAcceptor(bits, board, layout, permutation)
         : bits;
     },
   };
 }
 
-/** What an acceptor remembers, each plus one, as the upper bits of its part. */
-function remember(
-  { memory, ballotBits, kinds }: Places,
+/** Encodes an acceptor's variables, each plus one, as the upper bits of its part. */
+function encodeVariables(
+  { variablesOffset, ballotBits, valueCount }: AcceptorLayout,
   maxBal: number,
   maxVBal: number,
   maxVal: number,
 ): number {
-  const value = kinds > 1 ? (maxVal + 1) << (2 * ballotBits) : 0;
-  return ((maxBal + 1) | ((maxVBal + 1) << ballotBits) | value) << memory;
+  const value = valueCount > 1 ? (maxVal + 1) << (2 * ballotBits) : 0;
+  return ((maxBal + 1) | ((maxVBal + 1) << ballotBits) | value) << variablesOffset;
 }
 
-function encoder({ values }: Board, places: Places): Kernel['encode'] {
-  const { kinds, report } = places;
+function createEncoder({ values }: ModelConfig, layout: AcceptorLayout): Kernel['encode'] {
+  const { valueCount, getReportOffset } = layout;
   return ({ maxBal, maxVBal, maxVal, messages }: SpecState, parts) => {
     parts.fill(0);
     maxBal.forEach((ballot, a) => {
-      parts[FIRST_ACCEPTOR + a] = remember(places, ballot, maxVBal[a]!, maxVal[a]!);
+      parts[FIRST_ACCEPTOR_PART + a] = encodeVariables(layout, ballot, maxVBal[a]!, maxVal[a]!);
     });
     for (const message of messages) {
       const { type, ballot } = message;
-      if (type === '1a') parts[ASKED]! |= 1 << ballot;
-      else if (type === '2a') parts[PROPOSED]! |= 1 << (ballot * values + message.value);
+      if (type === '1a') parts[PREPARES_PART]! |= 1 << ballot;
+      else if (type === '2a') parts[PROPOSALS_PART]! |= 1 << (ballot * values + message.value);
       else if (type === '2b') {
-        const kind = kinds > 1 ? message.value : 0;
-        parts[FIRST_ACCEPTOR + message.acceptor]! |= 1 << (ballot * kinds + kind);
+        const valueIndex = valueCount > 1 ? message.value : 0;
+        parts[FIRST_ACCEPTOR_PART + message.acceptor]! |= 1 << (ballot * valueCount + valueIndex);
       } else {
-        const kind = kinds > 1 ? message.votedValue : 0;
-        const bit = message.votedBallot === NONE ? 0 : 1 + message.votedBallot * kinds + kind;
-        parts[FIRST_ACCEPTOR + message.acceptor]! |= 1 << (report(ballot) + bit);
+        const valueIndex = valueCount > 1 ? message.votedValue : 0;
+        const bit =
+          message.votedBallot === NONE ? 0 : 1 + message.votedBallot * valueCount + valueIndex;
+        parts[FIRST_ACCEPTOR_PART + message.acceptor]! |= 1 << (getReportOffset(ballot) + bit);
       }
     }
   };
 }
 
-/** How often each value may be proposed in a ballot, into `counts`. */
-function witnessCounter(board: Board, { kinds, reportable, report }: Places) {
+/** Creates a function that writes to `counts` the number of Phase2a witnesses for each value. */
+function createWitnessCounter(
+  board: ModelConfig,
+  { valueCount, countReportable, getReportOffset }: AcceptorLayout,
+) {
   const { acceptors, values } = board;
-  const within = quorumsWithin(board);
+  const getQuorumsWithin = createQuorumLookup(board);
   const reports = new Int32Array(acceptors);
-  // Those for this ballot, or the latest for one that its leader has had, where these count too.
-  const before = board.broken === 'late-promises' ? leadersOf(board) : board.ballots;
-  const reportsOf = (part: number, ballot: number): number => {
-    for (let asked = ballot; asked >= 0; asked -= before) {
-      const said = (part >>> report(asked)) & ((1 << (1 + reportable(asked) * kinds)) - 1);
-      if (said !== 0) return said;
+  // With `late-promises`, the latest promise for an earlier ballot of the same leader counts too.
+  const ballotStride = board.broken === 'late-promises' ? countLeaders(board) : board.ballots;
+  const getReports = (part: number, ballot: number): number => {
+    for (let ledBallot = ballot; ledBallot >= 0; ledBallot -= ballotStride) {
+      const reportBits =
+        (part >>> getReportOffset(ledBallot)) &
+        ((1 << (1 + countReportable(ledBallot) * valueCount)) - 1);
+      if (reportBits !== 0) return reportBits;
     }
     return 0;
   };
   return (parts: Int32Array, ballot: number, counts: Int32Array): void => {
     counts.fill(0);
-    let present = 0;
+    let promisers = 0;
     for (let a = 0; a < acceptors; a += 1) {
-      reports[a] = reportsOf(parts[FIRST_ACCEPTOR + a]!, ballot);
-      if (reports[a] !== 0) present |= 1 << a;
+      reports[a] = getReports(parts[FIRST_ACCEPTOR_PART + a]!, ballot);
+      if (reports[a] !== 0) promisers |= 1 << a;
     }
-    for (const quorum of within(present)) {
+    for (const quorum of getQuorumsWithin(promisers)) {
       let highest = -1;
       for (let a = 0; a < acceptors; a += 1) {
         if ((quorum >>> a) & 1) highest = Math.max(highest, 31 - Math.clz32(reports[a]! >>> 1));
       }
       if (highest < 0) for (let v = 0; v < values; v += 1) counts[v]! += 1;
-      const voted = Math.floor(highest / kinds);
-      for (let kind = 0; kind < kinds && highest >= 0; kind += 1) {
-        const proposed = (parts[PROPOSED]! >>> (voted * values)) & ((1 << values) - 1);
-        const value = kinds > 1 ? kind : 31 - Math.clz32(proposed);
+      const voted = Math.floor(highest / valueCount);
+      for (let valueIndex = 0; valueIndex < valueCount && highest >= 0; valueIndex += 1) {
+        const proposed = (parts[PROPOSALS_PART]! >>> (voted * values)) & ((1 << values) - 1);
+        const value = valueCount > 1 ? valueIndex : 31 - Math.clz32(proposed);
         for (let a = 0; a < acceptors; a += 1) {
-          const bit = 1 + voted * kinds + kind;
+          const bit = 1 + voted * valueCount + valueIndex;
           if ((quorum >>> a) & 1) counts[value]! += (reports[a]! >>> bit) & 1;
         }
       }
@@ -145,131 +156,145 @@ function witnessCounter(board: Board, { kinds, reportable, report }: Places) {
   };
 }
 
-function expander(board: Board, places: Places): Kernel['expand'] {
+function createExpander(board: ModelConfig, layout: AcceptorLayout): Kernel['expand'] {
   const { acceptors, values, ballots, broken } = board;
-  const { kinds, report, memory, ballotBits, valueBits } = places;
-  const promises = broken !== 'vote-no-promise' && broken !== 'lower-overwrites';
-  const chosen = chosenIn(board, places);
-  const countWitnesses = witnessCounter(board, places);
+  const { valueCount, getReportOffset, variablesOffset, ballotBits, valueBits } = layout;
+  const raisesMaxBal = broken !== 'vote-no-promise' && broken !== 'lower-overwrites';
+  const chosen = createChosenLookup(board, layout);
+  const countWitnesses = createWitnessCounter(board, layout);
   const counts = new Int32Array(values);
   const ballotMask = (1 << ballotBits) - 1;
-  const sentMask = (1 << memory) - 1;
+  const sentMask = (1 << variablesOffset) - 1;
 
-  const leaders = (parts: Int32Array, emit: Emit): number => {
-    const asked = parts[ASKED]!;
-    const proposals = parts[PROPOSED]!;
-    let again = 0;
+  const expandLeaders = (parts: Int32Array, emit: EmitSuccessor): number => {
+    const startedBallots = parts[PREPARES_PART]!;
+    const proposals = parts[PROPOSALS_PART]!;
+    let selfLoops = 0;
     for (let ballot = 0; ballot < ballots; ballot += 1) {
-      if ((asked >>> ballot) & 1) again += 1;
-      else emit(ASKED, asked | (1 << ballot), 1, NO_VOTE);
-      const there = (proposals >>> (ballot * values)) & ((1 << values) - 1);
-      if (there !== 0 && broken !== 'equivocate') continue;
+      if ((startedBallots >>> ballot) & 1) selfLoops += 1;
+      else emit(PREPARES_PART, startedBallots | (1 << ballot), 1, NO_VOTE);
+      const proposedValues = (proposals >>> (ballot * values)) & ((1 << values) - 1);
+      if (proposedValues !== 0 && broken !== 'equivocate') continue;
       countWitnesses(parts, ballot, counts);
       for (let v = 0; v < values; v += 1) {
         if (counts[v] === 0) continue;
-        if ((there >>> v) & 1) again += counts[v]!;
-        else emit(PROPOSED, proposals | (1 << (ballot * values + v)), counts[v]!, NO_VOTE);
+        if ((proposedValues >>> v) & 1) selfLoops += counts[v]!;
+        else emit(PROPOSALS_PART, proposals | (1 << (ballot * values + v)), counts[v]!, NO_VOTE);
       }
     }
-    return again;
+    return selfLoops;
   };
 
-  const acceptor = (parts: Int32Array, part: number, forgets: boolean, emit: Emit): number => {
-    const now = parts[part]!;
-    const maxBal = ((now >>> memory) & ballotMask) - 1;
-    const maxVBal = ((now >>> (memory + ballotBits)) & ballotMask) - 1;
+  const expandAcceptor = (
+    parts: Int32Array,
+    part: number,
+    canReset: boolean,
+    emit: EmitSuccessor,
+  ): number => {
+    const bits = parts[part]!;
+    const maxBal = ((bits >>> variablesOffset) & ballotMask) - 1;
+    const maxVBal = ((bits >>> (variablesOffset + ballotBits)) & ballotMask) - 1;
     const maxVal =
-      kinds > 1 ? ((now >>> (memory + 2 * ballotBits)) & ((1 << valueBits) - 1)) - 1 : 0;
-    const sent = now & sentMask;
-    let again = 0;
+      valueCount > 1
+        ? ((bits >>> (variablesOffset + 2 * ballotBits)) & ((1 << valueBits) - 1)) - 1
+        : 0;
+    const sent = bits & sentMask;
+    let selfLoops = 0;
     for (let ballot = 0; ballot < ballots; ballot += 1) {
-      if (ballot > maxBal && (parts[ASKED]! >>> ballot) & 1) {
-        const bit = report(ballot) + (maxVBal < 0 ? 0 : 1 + maxVBal * kinds + maxVal);
+      if (ballot > maxBal && (parts[PREPARES_PART]! >>> ballot) & 1) {
+        const bit = getReportOffset(ballot) + (maxVBal < 0 ? 0 : 1 + maxVBal * valueCount + maxVal);
         const record = broken === 'one-number' && maxVBal >= 0 ? ballot : maxVBal;
-        emit(part, sent | (1 << bit) | remember(places, ballot, record, maxVal), 1, NO_VOTE);
+        emit(part, sent | (1 << bit) | encodeVariables(layout, ballot, record, maxVal), 1, NO_VOTE);
       }
       if (ballot < maxBal && broken !== 'break-promise') continue;
       for (let v = 0; v < values; v += 1) {
-        if (((parts[PROPOSED]! >>> (ballot * values + v)) & 1) === 0) continue;
-        const kind = kinds > 1 ? v : 0;
-        const voted = sent | (1 << (ballot * kinds + kind));
-        const memories =
+        if (((parts[PROPOSALS_PART]! >>> (ballot * values + v)) & 1) === 0) continue;
+        const valueIndex = valueCount > 1 ? v : 0;
+        const voted = sent | (1 << (ballot * valueCount + valueIndex));
+        const variables =
           ballot < maxVBal && broken !== 'lower-overwrites'
-            ? now & ~sentMask
-            : remember(places, promises ? Math.max(ballot, maxBal) : maxBal, ballot, v);
-        const next = voted | memories;
-        if (next === now) again += 1;
+            ? bits & ~sentMask
+            : encodeVariables(layout, raisesMaxBal ? Math.max(ballot, maxBal) : maxBal, ballot, v);
+        const next = voted | variables;
+        if (next === bits) selfLoops += 1;
         else emit(part, next, 1, ballot);
       }
     }
-    if (forgets && maxBal >= 0) emit(part, sent, 1, NO_VOTE);
-    return again;
+    if (canReset && maxBal >= 0) emit(part, sent, 1, NO_VOTE);
+    return selfLoops;
   };
 
   return (parts, emit) => {
-    const forgets = broken === 'amnesia' || (broken === 'prune' && chosen(parts) !== 0);
-    let again = leaders(parts, emit);
+    const canReset = broken === 'amnesia' || (broken === 'prune' && chosen(parts) !== 0);
+    let selfLoops = expandLeaders(parts, emit);
     for (let a = 0; a < acceptors; a += 1) {
-      again += acceptor(parts, FIRST_ACCEPTOR + a, forgets, emit);
+      selfLoops += expandAcceptor(parts, FIRST_ACCEPTOR_PART + a, canReset, emit);
     }
-    return again;
+    return selfLoops;
   };
 }
 
-function judge(board: Board, places: Places): Kernel['disagrees'] {
-  const chosen = chosenIn(board, places);
+function createDisagreementCheck(
+  board: ModelConfig,
+  layout: AcceptorLayout,
+): Kernel['violatesAgreement'] {
+  const chosen = createChosenLookup(board, layout);
   return (parts) => {
     const values = chosen(parts);
     return (values & (values - 1)) !== 0;
   };
 }
 
-/** The values that are chosen, one bit each. */
-function chosenIn({ acceptors, values, ballots, quorums2 }: Board, { kinds }: Places) {
-  const chooses = coverOf(acceptors, quorums2);
+/** Creates a function that returns the bit set of chosen values. */
+function createChosenLookup(
+  { acceptors, values, ballots, quorums2 }: ModelConfig,
+  { valueCount }: AcceptorLayout,
+) {
+  const containsQuorum = createQuorumTable(acceptors, quorums2);
   return (parts: Int32Array): number => {
     let chosen = 0;
     for (let ballot = 0; ballot < ballots; ballot += 1) {
       for (let v = 0; v < values; v += 1) {
-        if (((parts[PROPOSED]! >>> (ballot * values + v)) & 1) === 0) continue;
-        const bit = ballot * kinds + (kinds > 1 ? v : 0);
+        if (((parts[PROPOSALS_PART]! >>> (ballot * values + v)) & 1) === 0) continue;
+        const bit = ballot * valueCount + (valueCount > 1 ? v : 0);
         let voters = 0;
         for (let a = 0; a < acceptors; a += 1) {
-          voters |= ((parts[FIRST_ACCEPTOR + a]! >>> bit) & 1) << a;
+          voters |= ((parts[FIRST_ACCEPTOR_PART + a]! >>> bit) & 1) << a;
         }
-        if (chooses[voters] === 1) chosen |= 1 << v;
+        if (containsQuorum[voters] === 1) chosen |= 1 << v;
       }
     }
     return chosen;
   };
 }
 
-/** Bits that stand for values, in groups of one for each value, with the values renamed. */
-function renameKinds(bits: number, groups: number, names: readonly number[]): number {
+/** Permutes the bits within each of `groups` groups of one bit per value. */
+function permuteValueBits(bits: number, groups: number, permutation: readonly number[]): number {
   let renamed = 0;
   for (let group = 0; group < groups; group += 1) {
-    for (let v = 0; v < names.length; v += 1) {
-      const from = group * names.length + v;
-      renamed |= ((bits >>> from) & 1) << (group * names.length + names[v]!);
+    for (let v = 0; v < permutation.length; v += 1) {
+      const from = group * permutation.length + v;
+      renamed |= ((bits >>> from) & 1) << (group * permutation.length + permutation[v]!);
     }
   }
   return renamed;
 }
 
-function renameAcceptor(
+function permuteAcceptor(
   bits: number,
-  { ballots }: Board,
-  { report, reportable, memory, ballotBits, valueBits }: Places,
-  names: readonly number[],
+  { ballots }: ModelConfig,
+  { getReportOffset, countReportable, variablesOffset, ballotBits, valueBits }: AcceptorLayout,
+  permutation: readonly number[],
 ): number {
-  let renamed = renameKinds(bits, ballots, names);
+  let renamed = permuteValueBits(bits, ballots, permutation);
   for (let ballot = 0; ballot < ballots; ballot += 1) {
-    const at = report(ballot);
+    const at = getReportOffset(ballot);
     renamed |= bits & (1 << at);
-    renamed |= renameKinds(bits >>> (at + 1), reportable(ballot), names) << (at + 1);
+    renamed |=
+      permuteValueBits(bits >>> (at + 1), countReportable(ballot), permutation) << (at + 1);
   }
-  const ballotsEnd = memory + 2 * ballotBits;
-  renamed |= bits & ((2 ** (2 * ballotBits) - 1) << memory);
+  const ballotsEnd = variablesOffset + 2 * ballotBits;
+  renamed |= bits & ((2 ** (2 * ballotBits) - 1) << variablesOffset);
   const maxVal = (bits >>> ballotsEnd) & (2 ** valueBits - 1);
-  return maxVal === 0 ? renamed : renamed | ((names[maxVal - 1]! + 1) << ballotsEnd);
+  return maxVal === 0 ? renamed : renamed | ((permutation[maxVal - 1]! + 1) << ballotsEnd);
 }

@@ -1,13 +1,13 @@
 import { isLessThan, listPermutations } from '../../../../lab/packed/symmetry.ts';
-import { membersOf } from '../spec/board.ts';
-import type { Board, Quorum } from '../spec/types.ts';
-import { FIRST_ACCEPTOR, type Kernel } from './kernel.ts';
+import { listMembers } from '../spec/model-config.ts';
+import type { ModelConfig, Quorum } from '../spec/types.ts';
+import { FIRST_ACCEPTOR_PART, type Kernel } from './kernel.ts';
 
-/** Turns the parts of a state into those of the least state that differs in names alone. */
+/** Replaces a packed state, in place, by the least state that is symmetric to it. */
 export type Canonicalise = (parts: Int32Array) => void;
 
 /** Beyond this, permutations of acceptors are too many to try one by one. */
-const MOST_LISTED = 8;
+const MAX_PERMUTED_ACCEPTORS = 8;
 
 /**
  * The exact canonical form under every renaming of values, and every renaming of
@@ -15,44 +15,46 @@ const MOST_LISTED = 8;
  * if, such a renaming turns one into the other. Throws a `RangeError` where quorums
  * are not all sets of some sizes and there are more than eight acceptors.
  */
-export function canonicaliser(board: Board, kernel: Kernel): Canonicalise {
+export function createCanonicaliser(board: ModelConfig, kernel: Kernel): Canonicalise {
   const renamings = listPermutations(board.values);
-  const first = FIRST_ACCEPTOR;
+  const first = FIRST_ACCEPTOR_PART;
   const count = board.acceptors;
-  const orders = bySize(board) ? null : acceptorOrders(board);
-  const tried = new Int32Array(first + count);
+  const orders = hasSizeBasedQuorums(board) ? null : listAcceptorSymmetries(board);
+  const candidate = new Int32Array(first + count);
   const best = new Int32Array(first + count);
   const renamed = new Int32Array(first + count);
-  const keepBest = (fresh: boolean): void => {
-    if (fresh || isLessThan(tried, best)) best.set(tried);
+  const keepBest = (isFirst: boolean): void => {
+    if (isFirst || isLessThan(candidate, best)) best.set(candidate);
   };
   return (parts) => {
-    let fresh = true;
-    for (const names of renamings) {
+    let isFirst = true;
+    for (const permutation of renamings) {
       for (let part = 0; part < parts.length; part += 1) {
-        renamed[part] = kernel.rename(part, parts[part]!, names);
+        renamed[part] = kernel.permuteValues(part, parts[part]!, permutation);
       }
-      tried.set(renamed);
+      candidate.set(renamed);
       if (orders === null) {
-        sortFrom(tried, first);
-        keepBest(fresh);
+        sortFrom(candidate, first);
+        keepBest(isFirst);
       } else {
         for (const order of orders) {
-          for (let a = 0; a < count; a += 1) tried[first + order[a]!] = renamed[first + a]!;
-          keepBest(fresh);
-          fresh = false;
+          for (let a = 0; a < count; a += 1) candidate[first + order[a]!] = renamed[first + a]!;
+          keepBest(isFirst);
+          isFirst = false;
         }
       }
-      fresh = false;
+      isFirst = false;
     }
     parts.set(best);
   };
 }
 
-/** How many renamings of acceptors and values leave a board as it is. */
-export function groupSize(board: Board): number {
+/** Counts the permutations of acceptors and values that leave the model unchanged. */
+export function countSymmetries(board: ModelConfig): number {
   const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1));
-  const orders = bySize(board) ? factorial(board.acceptors) : acceptorOrders(board).length;
+  const orders = hasSizeBasedQuorums(board)
+    ? factorial(board.acceptors)
+    : listAcceptorSymmetries(board).length;
   return orders * factorial(board.values);
 }
 
@@ -69,36 +71,42 @@ function sortFrom(parts: Int32Array, first: number): void {
   }
 }
 
-/** Whether a quorum of either kind is so for its size alone, and any two acceptors are alike. */
-function bySize({ acceptors, quorums1, quorums2 }: Board): boolean {
+/** Whether both quorum systems depend on size alone, so that all acceptors are interchangeable. */
+function hasSizeBasedQuorums({ acceptors, quorums1, quorums2 }: ModelConfig): boolean {
   return [quorums1, quorums2].every((quorums) => {
     const sizes = new Map<number, number>();
     for (const quorum of new Set(quorums)) {
-      const size = membersOf(quorum).length;
+      const size = listMembers(quorum).length;
       sizes.set(size, (sizes.get(size) ?? 0) + 1);
     }
-    return [...sizes].every(([size, count]) => count === choose(acceptors, size));
+    return [...sizes].every(([size, count]) => count === binomial(acceptors, size));
   });
 }
 
-function choose(n: number, k: number): number {
-  let ways = 1;
-  for (let i = 1; i <= k; i += 1) ways = (ways * (n - k + i)) / i;
-  return ways;
+function binomial(n: number, k: number): number {
+  let result = 1;
+  for (let i = 1; i <= k; i += 1) result = (result * (n - k + i)) / i;
+  return result;
 }
 
 /** The permutations of acceptors under which both quorum systems stay what they are. */
-function acceptorOrders({ acceptors, quorums1, quorums2 }: Board): readonly (readonly number[])[] {
-  if (acceptors > MOST_LISTED) {
-    throw new RangeError(`Symmetry with such quorums takes ${MOST_LISTED} members at most.`);
+function listAcceptorSymmetries({
+  acceptors,
+  quorums1,
+  quorums2,
+}: ModelConfig): readonly (readonly number[])[] {
+  if (acceptors > MAX_PERMUTED_ACCEPTORS) {
+    throw new RangeError(
+      `Symmetry with such quorums takes ${MAX_PERMUTED_ACCEPTORS} members at most.`,
+    );
   }
-  const keeps = (quorums: readonly Quorum[], order: readonly number[]) => {
-    const known = new Set(quorums);
+  const preserves = (quorums: readonly Quorum[], order: readonly number[]) => {
+    const quorumSet = new Set(quorums);
     return quorums.every((quorum) =>
-      known.has(membersOf(quorum).reduce((set, a) => set | (1 << order[a]!), 0)),
+      quorumSet.has(listMembers(quorum).reduce((set, a) => set | (1 << order[a]!), 0)),
     );
   };
   return listPermutations(acceptors).filter(
-    (order) => keeps(quorums1, order) && keeps(quorums2, order),
+    (order) => preserves(quorums1, order) && preserves(quorums2, order),
   );
 }

@@ -2,17 +2,17 @@ import * as v from 'valibot';
 import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
 import type { BrokenRule, SpecState } from '../spec/types.ts';
 
-/** The rules among which the reader looks for the one that is off. */
-export const SUSPECTS = [
+/** Rules among which the reader has to identify the disabled one. */
+export const CANDIDATE_RULES = [
   'ignore-votes',
   'break-promise',
   'copy-any',
   'lower-overwrites',
 ] as const satisfies readonly BrokenRule[];
-export type Suspect = (typeof SUSPECTS)[number];
+export type CandidateRule = (typeof CANDIDATE_RULES)[number];
 
-/** A leader's message that has not been read: a request for a promise, or for a vote. */
-export interface Mail {
+/** Undelivered request from a leader for a promise (1a) or a vote (2a). */
+export interface PendingRequest {
   readonly kind: 'promise' | 'vote';
   readonly ballot: number;
   readonly to: number;
@@ -20,17 +20,17 @@ export interface Mail {
 }
 
 export interface SaboteurState {
-  /** The counted state: what the machines have written down and sent. */
+  /** State of the specification. */
   readonly spec: SpecState;
-  readonly mail: readonly Mail[];
-  /** Who is silent, one bit each. */
-  readonly silent: number;
-  /** The ballot whose leader is at work; `NONE` where nobody leads. */
-  readonly leads: number;
-  /** Who has promised that leader, in the order in which it heard of it. */
-  readonly heard: readonly number[];
-  /** What the reader has said of the missing rule. */
-  readonly guesses: readonly Suspect[];
+  readonly pendingRequests: readonly PendingRequest[];
+  /** Bit set of the members paused by `silence`: bit 0 is R0. */
+  readonly paused: number;
+  /** Ballot of the current leader; `NONE` if there is no leader. */
+  readonly activeBallot: number;
+  /** Members that have promised `activeBallot`, in order of arrival. */
+  readonly promiseSenders: readonly number[];
+  /** Rules that the reader has guessed so far. */
+  readonly guesses: readonly CandidateRule[];
 }
 
 const message = {
@@ -46,12 +46,15 @@ export const saboteurActions = v.variant('type', [
   actionSchema('lose', message),
   actionSchema('silence', machine),
   actionSchema('wake', machine),
-  actionSchema('guess', { rule: v.picklist(SUSPECTS) }),
+  actionSchema('guess', { rule: v.picklist(CANDIDATE_RULES) }),
 ]);
 export type SaboteurAction = ActionOf<typeof saboteurActions>;
 
-/** What happened, the machines' own deeds included. */
+/** Action of the reader or automatic reaction of a member. Unused fields are `NONE`. */
 export interface SaboteurEvent {
+  /**
+   * `win`: a value is chosen. `late`: a request is ignored. `right`, `wrong`: result of a guess.
+   */
   readonly kind:
     | 'ask'
     | 'promise'
@@ -68,6 +71,6 @@ export interface SaboteurEvent {
   readonly ballot: number;
   readonly member: number;
   readonly value: number;
-  /** Of a proposal: whose vote it takes over; `NONE` where the leader chose by itself. */
+  /** Acceptor whose vote forces a proposal's value; `NONE` if the leader chose freely. */
   readonly because: number;
 }

@@ -1,15 +1,12 @@
-import { leadersOf } from './board.ts';
-import type { Board, Message } from './types.ts';
+import { countLeaders } from './model-config.ts';
+import type { Message, ModelConfig } from './types.ts';
 
 export type Promise1b = Extract<Message, { type: '1b' }>;
 export type Proposal = Extract<Message, { type: '2a' }>;
 export type Vote = Extract<Message, { type: '2b' }>;
 
-/**
- * A number for every message that a board allows, none for two: 1a messages
- * first, then 2a, 2b and 1b, each by ballot.
- */
-export function messageCode(board: Board, message: Message): number {
+/** Maps each possible message to a unique integer: 1a first, then 2a, 2b and 1b, each by ballot. */
+export function encodeMessage(board: ModelConfig, message: Message): number {
   const { acceptors, values, ballots } = board;
   switch (message.type) {
     case '1a':
@@ -17,65 +14,68 @@ export function messageCode(board: Board, message: Message): number {
     case '2a':
       return ballots + message.ballot * values + message.value;
     case '2b': {
-      const before = ballots * (1 + values);
-      return before + (message.ballot * acceptors + message.acceptor) * values + message.value;
+      const offset = ballots * (1 + values);
+      return offset + (message.ballot * acceptors + message.acceptor) * values + message.value;
     }
     case '1b': {
-      const before = ballots * (1 + values + acceptors * values);
+      const offset = ballots * (1 + values + acceptors * values);
       const reports = ballots * values + 1;
       const report =
         message.votedBallot < 0 ? 0 : 1 + message.votedBallot * values + message.votedValue;
-      return before + (message.ballot * acceptors + message.acceptor) * reports + report;
+      return offset + (message.ballot * acceptors + message.acceptor) * reports + report;
     }
   }
 }
 
-/** The messages with one more, in the order of their codes; the same array if it is there already. */
-export function send(
-  board: Board,
+/**
+ * Inserts a message in the order of `encodeMessage`. Returns the same array if it is already
+ * present.
+ */
+export function addMessage(
+  board: ModelConfig,
   messages: readonly Message[],
   message: Message,
 ): readonly Message[] {
-  const code = messageCode(board, message);
+  const code = encodeMessage(board, message);
   let low = 0;
   let high = messages.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (messageCode(board, messages[middle]!) < code) low = middle + 1;
+    if (encodeMessage(board, messages[middle]!) < code) low = middle + 1;
     else high = middle;
   }
-  const there = messages[low];
-  if (there && messageCode(board, there) === code) return messages;
+  const existing = messages[low];
+  if (existing && encodeMessage(board, existing) === code) return messages;
   return [...messages.slice(0, low), message, ...messages.slice(low)];
 }
 
-export function promisesAt(messages: readonly Message[], ballot: number): Promise1b[] {
+export function listPromises(messages: readonly Message[], ballot: number): Promise1b[] {
   return messages.filter((m): m is Promise1b => m.type === '1b' && m.ballot === ballot);
 }
 
 /**
- * The promises that a proposal in a ballot may count: those for that ballot. Where late ones count
- * as well, each member's latest for any ballot that the same leader has had so far.
+ * Lists the promises that a proposal may count: those for its ballot or, with `late-promises`, each
+ * acceptor's latest for any ballot of the same leader so far.
  */
-export function promisesFor(
-  board: Board,
+export function listUsablePromises(
+  board: ModelConfig,
   messages: readonly Message[],
   ballot: number,
 ): readonly Promise1b[] {
-  if (board.broken !== 'late-promises') return promisesAt(messages, ballot);
+  if (board.broken !== 'late-promises') return listPromises(messages, ballot);
   const latest = new Map<number, Promise1b>();
-  for (let asked = ballot; asked >= 0; asked -= leadersOf(board)) {
-    for (const promise of promisesAt(messages, asked)) {
+  for (let ledBallot = ballot; ledBallot >= 0; ledBallot -= countLeaders(board)) {
+    for (const promise of listPromises(messages, ledBallot)) {
       if (!latest.has(promise.acceptor)) latest.set(promise.acceptor, promise);
     }
   }
   return [...latest.values()];
 }
 
-export function proposalsAt(messages: readonly Message[], ballot: number): Proposal[] {
+export function listProposals(messages: readonly Message[], ballot: number): Proposal[] {
   return messages.filter((m): m is Proposal => m.type === '2a' && m.ballot === ballot);
 }
 
-export function votesAt(messages: readonly Message[], ballot: number): Vote[] {
+export function listVotes(messages: readonly Message[], ballot: number): Vote[] {
   return messages.filter((m): m is Vote => m.type === '2b' && m.ballot === ballot);
 }

@@ -4,35 +4,36 @@ import { describe, expect, test } from 'vitest';
 import type { Comparison } from '../../../../lab/comparison.ts';
 import { type ExploreResult, exploreAll } from '../../../../lab/explore.ts';
 import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { type BoardSize, boardOf } from './board.ts';
-import { specExplain } from './explain.ts';
-import { disagreement, specInvariants } from './invariants.ts';
-import { identify, specEngine } from './paxos.ts';
-import { initialState } from './rules.ts';
+import { checkAgreement, specInvariants } from './invariants.ts';
+import { createModelConfig, type ModelOptions } from './model-config.ts';
+import { getStateKey, specEngine } from './paxos.ts';
+import { getRefusalReason } from './refusals.ts';
+import { createInitialState } from './rules.ts';
 import { BROKEN_RULES, type BrokenRule, type SpecAction, type SpecState } from './types.ts';
 
-const SMALL: BoardSize = { acceptors: 3, values: 2, ballots: 2 };
+const SMALL: ModelOptions = { acceptors: 3, values: 2, ballots: 2 };
 
-function search(size: Partial<BoardSize>, invariants: typeof specEngine.invariants) {
-  const board = boardOf({ ...SMALL, ...size });
-  return exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: identify });
+function search(size: Partial<ModelOptions>, invariants: typeof specEngine.invariants) {
+  const board = createModelConfig({ ...SMALL, ...size });
+  return exploreAll({ ...specEngine, invariants }, board, 1, { stateKey: getStateKey });
 }
 
-const counts = (size: Partial<BoardSize>) => search(size, specInvariants);
-const agreeing = (size: Partial<BoardSize>) => search(size, { agreement: disagreement });
+const searchAllInvariants = (size: Partial<ModelOptions>) => search(size, specInvariants);
+const searchAgreement = (size: Partial<ModelOptions>) =>
+  search(size, { agreement: checkAgreement });
 
-const summary = ({ distinct, generated, levels, violation }: ExploreResult<SpecAction>) => ({
+const summarize = ({ distinct, generated, levels, violation }: ExploreResult<SpecAction>) => ({
   distinct,
   generated,
   depth: levels.length,
   violation,
 });
 
-const COMPARED = join(import.meta.dirname, '../../compared');
+const COMPARISON_DIR = join(import.meta.dirname, '../../compared');
 
-/** What TLC said of a board, and the day on which it did. */
-function askedOfTlc(ballots: number) {
-  const text = readFileSync(join(COMPARED, `tlc/ballots-${ballots}.txt`), 'utf8');
+/** Reads TLC's counts for a number of ballots, and the date of its run. */
+function readTlcResult(ballots: number) {
+  const text = readFileSync(join(COMPARISON_DIR, `tlc/ballots-${ballots}.txt`), 'utf8');
   const number = (pattern: RegExp) => Number(pattern.exec(text)![1]);
   return {
     date: /^Starting\.\.\. \((\S+)/m.exec(text)![1]!,
@@ -45,22 +46,30 @@ function askedOfTlc(ballots: number) {
   };
 }
 
-/** Every invariant is checked in every state, there as here. */
+/** TLC and this search both check every invariant in every state. */
 test('TLC counts the same states', async () => {
   const answers: Comparison['answers'][number][] = [];
-  const told = ({ distinct, generated, depth }: Omit<ReturnType<typeof summary>, 'violation'>) =>
+  const formatCounts = ({
+    distinct,
+    generated,
+    depth,
+  }: Omit<ReturnType<typeof summarize>, 'violation'>) =>
     [
       `${distinct.toLocaleString('en')} positions`,
       `${generated.toLocaleString('en')} moves`,
       `${depth} deep`,
     ].join(' · ');
   for (const ballots of [1, 2, 3]) {
-    const { found } = askedOfTlc(ballots);
-    const ours = summary(counts({ ballots }));
-    expect(ours).toEqual(found);
-    answers.push([`${ballots} ${ballots === 1 ? 'ballot' : 'ballots'}`, told(found), told(ours)]);
+    const { found: counts } = readTlcResult(ballots);
+    const ours = summarize(searchAllInvariants({ ballots }));
+    expect(ours).toEqual(counts);
+    answers.push([
+      `${ballots} ${ballots === 1 ? 'ballot' : 'ballots'}`,
+      formatCounts(counts),
+      formatCounts(ours),
+    ]);
   }
-  const { date } = askedOfTlc(3);
+  const { date } = readTlcResult(3);
   const comparison = {
     referenceSystem: 'TLC',
     date,
@@ -68,11 +77,13 @@ test('TLC counts the same states', async () => {
     total: answers.length,
     answers,
   };
-  await expect(serializeComparison(comparison)).toMatchFileSnapshot(join(COMPARED, 'tlc.json'));
+  await expect(serializeComparison(comparison)).toMatchFileSnapshot(
+    join(COMPARISON_DIR, 'tlc.json'),
+  );
 });
 
 test('MCPaxos, one acceptor and one value, has the states that TLC counts', () => {
-  expect(summary(counts({ acceptors: 1, values: 1 }))).toEqual({
+  expect(summarize(searchAllInvariants({ acceptors: 1, values: 1 }))).toEqual({
     distinct: 25,
     generated: 82,
     depth: 9,
@@ -81,13 +92,13 @@ test('MCPaxos, one acceptor and one value, has the states that TLC counts', () =
 });
 
 test('the levels of two ballots are TLC’s', () => {
-  expect(counts({}).levels).toEqual([
+  expect(searchAllInvariants({}).levels).toEqual([
     1, 2, 7, 12, 29, 72, 139, 234, 341, 464, 646, 780, 670, 372, 126, 24, 2,
   ]);
 });
 
-test('JSON of a state identifies it as well as the short text does', () => {
-  const board = boardOf(SMALL);
+test('JSON and the compact state key distinguish the same states', () => {
+  const board = createModelConfig(SMALL);
   const plain = exploreAll({ ...specEngine, invariants: {} }, board, 1);
   expect(plain.distinct).toBe(3_921);
 });
@@ -96,11 +107,11 @@ test.each([
   [1, 3],
   [3, 1],
 ])('quorums of %i and %i of three are safe', (quorum1, quorum2) => {
-  expect(counts({ quorum1, quorum2 }).violation).toBeNull();
+  expect(searchAllInvariants({ quorum1, quorum2 }).violation).toBeNull();
 });
 
-/** Agreement alone is checked, for a broken rule breaks the other promises sooner. */
-describe('the shortest way to two chosen values', () => {
+/** Only agreement is checked, since a disabled rule violates the other invariants earlier. */
+describe('shortest agreement violation', () => {
   test.each<[BrokenRule, number]>([
     ['skip-phase-1', 6],
     ['equivocate', 9],
@@ -109,33 +120,33 @@ describe('the shortest way to two chosen values', () => {
     ['break-promise', 12],
     ['amnesia', 13],
   ])('%s: %i moves', (broken, moves) => {
-    const { violation } = agreeing({ broken });
+    const { violation } = searchAgreement({ broken });
     expect(violation?.actions).toHaveLength(moves);
     const crashes = violation!.actions.filter(({ type }) => type === 'crash');
     expect(crashes).toHaveLength(broken === 'amnesia' ? 1 : 0);
   });
 
-  test.each<[Partial<BoardSize>, number]>([
+  test.each<[Partial<ModelOptions>, number]>([
     [{ quorum1: 1, quorum2: 2 }, 10],
     [{ quorum1: 2, quorum2: 1 }, 10],
     [{ acceptors: 4, quorum1: 2, quorum2: 2 }, 12],
   ])('quorums that need not meet %o: %i moves', (size, moves) => {
-    expect(agreeing(size).violation?.actions).toHaveLength(moves);
+    expect(searchAgreement(size).violation?.actions).toHaveLength(moves);
   });
 
   test('copying any vote is safe with two ballots', () => {
-    expect(summary(agreeing({ broken: 'copy-any' }))).toMatchObject({
+    expect(summarize(searchAgreement({ broken: 'copy-any' }))).toMatchObject({
       distinct: 3_921,
       violation: null,
     });
   });
 
   test('copying any vote takes 17 moves and three ballots', () => {
-    expect(agreeing({ broken: 'copy-any', ballots: 3 }).violation?.actions).toHaveLength(17);
+    expect(searchAgreement({ broken: 'copy-any', ballots: 3 }).violation?.actions).toHaveLength(17);
   });
 
-  test('is told in words', () => {
-    const { violation } = agreeing({ broken: 'skip-phase-1' });
+  test('has a message that names both chosen values', () => {
+    const { violation } = searchAgreement({ broken: 'skip-phase-1' });
     expect(violation?.message).toBe(
       'Green is chosen in ballot 0 by R0 and R1, and blue is chosen in ballot 1 by R0 and R1.',
     );
@@ -143,11 +154,11 @@ describe('the shortest way to two chosen values', () => {
 });
 
 test('one proposal in a ballot, proposals for votes, and their safety are checked too', () => {
-  const message = (size: Partial<BoardSize>) => counts(size).violation?.invariant;
+  const message = (size: Partial<ModelOptions>) => searchAllInvariants(size).violation?.invariant;
   expect(message({ broken: 'equivocate' })).toBe('one value in a ballot');
   expect(message({ broken: 'ignore-votes' })).toBe('what is proposed is safe');
   const state: SpecState = {
-    ...initialState(boardOf(SMALL)),
+    ...createInitialState(createModelConfig(SMALL)),
     messages: [{ type: '2b', ballot: 0, acceptor: 1, value: 1 }],
   };
   expect(specInvariants.validity(state)).toBe(
@@ -155,8 +166,8 @@ test('one proposal in a ballot, proposals for votes, and their safety are checke
   );
 });
 
-/** Every action that can be written down, sensible or not. */
-function everyAction({ board }: SpecState): SpecAction[] {
+/** Lists all well-typed actions, legal or not. */
+function listAllActions({ board }: SpecState): SpecAction[] {
   const { acceptors, values, ballots } = board;
   const upTo = (n: number) => Array.from({ length: n + 1 }, (_, i) => i);
   const quorums = upTo(2 ** acceptors - 1);
@@ -186,27 +197,34 @@ test.each([null, ...BROKEN_RULES])(
       return null;
     };
     const engine = { ...specEngine, invariants: { keep } };
-    exploreAll(engine, boardOf({ ...SMALL, broken }), 1, { stateKey: identify, maxStates: 20_000 });
+    exploreAll(engine, createModelConfig({ ...SMALL, broken }), 1, {
+      stateKey: getStateKey,
+      maxStates: 20_000,
+    });
     const text = (actions: readonly SpecAction[]) =>
       actions.map((action) => JSON.stringify(Object.entries(action).sort())).sort();
     for (let i = 0; i < states.length; i += Math.ceil(states.length / 150)) {
       const state = states[i]!;
-      const accepted = everyAction(state).filter((action) => specExplain(state, action) === null);
+      const accepted = listAllActions(state).filter(
+        (action) => getRefusalReason(state, action) === null,
+      );
       expect(text(specEngine.enabled(state))).toEqual(text(accepted));
       for (const action of accepted) {
         const step = specEngine.step(state, action);
         expect(specEngine.caption(step.state, step.events)).toMatch(/^[A-Z].*\.$/);
-        expect(step.events[0]!.kind === 'again').toBe(identify(step.state) === identify(state));
+        expect(step.events[0]!.kind === 'again').toBe(
+          getStateKey(step.state) === getStateKey(state),
+        );
       }
     }
   },
 );
 
 describe('a refused move says which condition fails', () => {
-  const play = (actions: readonly SpecAction[], size: Partial<BoardSize> = {}) =>
+  const play = (actions: readonly SpecAction[], size: Partial<ModelOptions> = {}) =>
     actions.reduce(
       (state, action) => specEngine.step(state, action).state,
-      specEngine.init(boardOf({ ...SMALL, ballots: 4, ...size }), 1),
+      specEngine.init(createModelConfig({ ...SMALL, ballots: 4, ...size }), 1),
     );
   const promise = (ballot: number, ...members: number[]): SpecAction[] => [
     { type: '1a', ballot },
@@ -248,14 +266,14 @@ describe('a refused move says which condition fails', () => {
     [{ type: '1a', ballot: 4 }, 'There is no ballot 4.'],
     [{ type: '1b', ballot: 1, acceptor: 3 }, 'There is no member R3.'],
     [propose(1, 2, 6), 'There is no value 2.'],
-  ])('%o', (action, words) => {
-    expect(specExplain(voted, action)).toBe(words);
-    expect(() => specEngine.step(voted, action)).toThrow(words);
+  ])('%o', (action, reason) => {
+    expect(getRefusalReason(voted, action)).toBe(reason);
+    expect(() => specEngine.step(voted, action)).toThrow(reason);
   });
 
-  test('captions say what happened and why', () => {
+  test('captions describe each action and its reason', () => {
     const captions: string[] = [];
-    let state = specEngine.init(boardOf(SMALL), 1);
+    let state = specEngine.init(createModelConfig(SMALL), 1);
     for (const action of [
       ...promise(0, 0, 1),
       propose(0, 0, 3),

@@ -1,13 +1,16 @@
 import { assertLegal, type Engine } from '../../../../lab/engine.ts';
-import { captionOf, describeAction } from './captions.ts';
-import { specExplain } from './explain.ts';
+import { createCaption, describeAction } from './captions.ts';
 import { specInvariants } from './invariants.ts';
-import { messageCode } from './messages.ts';
-import { apply, enabledActions, initialState } from './rules.ts';
-import type { Board, SpecAction, SpecEvent, SpecState } from './types.ts';
+import { encodeMessage } from './messages.ts';
+import { getRefusalReason } from './refusals.ts';
+import { applyAction, createInitialState, listEnabledActions } from './rules.ts';
+import type { ModelConfig, SpecAction, SpecEvent, SpecState } from './types.ts';
 
-/** Equal text means equal state, on one board: all four variables, a character a piece. */
-export function identify({ board, maxBal, maxVBal, maxVal, messages }: SpecState): string {
+/**
+ * Encodes all four variables, one character per entry. Within one model, equal keys mean equal
+ * states.
+ */
+export function getStateKey({ board, maxBal, maxVBal, maxVal, messages }: SpecState): string {
   let text = '';
   for (let acceptor = 0; acceptor < board.acceptors; acceptor += 1) {
     text += String.fromCharCode(
@@ -16,7 +19,7 @@ export function identify({ board, maxBal, maxVBal, maxVal, messages }: SpecState
       maxVal[acceptor]! + 1,
     );
   }
-  for (const message of messages) text += String.fromCharCode(messageCode(board, message));
+  for (const message of messages) text += String.fromCharCode(encodeMessage(board, message));
   return text;
 }
 
@@ -32,16 +35,17 @@ export function identify({ board, maxBal, maxVBal, maxVal, messages }: SpecState
  * `maxVBal`, and with `late-promises` those for a leader's earlier ballots count. Quorums need not
  * meet.
  */
-export const specEngine: Engine<Board, SpecState, SpecAction, SpecEvent> = {
-  init: initialState,
-  enabled: enabledActions,
-  refusalReason: specExplain,
+export const specEngine: Engine<ModelConfig, SpecState, SpecAction, SpecEvent> = {
+  init: createInitialState,
+  enabled: listEnabledActions,
+  refusalReason: getRefusalReason,
   step(state, action) {
     assertLegal(specEngine, state, action);
-    const after = apply(state, action);
+    const after = applyAction(state, action);
     return { state: after, events: [{ kind: after === state ? 'again' : action.type, action }] };
   },
-  caption: (state, events) => (events[0] ? captionOf(state, events[0]) : 'Nothing is sent yet.'),
+  caption: (state, events) =>
+    events[0] ? createCaption(state, events[0]) : 'Nothing is sent yet.',
   describe: (_, action) => describeAction(action),
   invariants: specInvariants,
   markKinds: [

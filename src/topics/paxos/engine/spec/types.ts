@@ -1,15 +1,15 @@
 /**
- * The vocabulary of single-decree Paxos as Lamport's Paxos.tla has it: acceptors,
- * values and ballots are numbers from 0, and `NONE` stands where there is none.
+ * Absent acceptor, value or ballot. As in Lamport's Paxos.tla (single-decree Paxos), all three are
+ * numbered from 0.
  */
 export const NONE = -1;
 
-/** A set of acceptors, one bit each. */
+/** Bit set of acceptors: bit 0 is R0. */
 export type Quorum = number;
 
 /**
- * The rules that a reader may switch off, the last five as real systems have left them out.
- * Quorums that need not meet are a matter of `quorums1` and `quorums2`.
+ * Rules that can be disabled; `specEngine` describes each. The last five are bugs found in real
+ * systems. Disjoint quorums are configured through `quorums1` and `quorums2` instead.
  */
 export const BROKEN_RULES = [
   'skip-phase-1',
@@ -27,26 +27,36 @@ export const BROKEN_RULES = [
 ] as const;
 export type BrokenRule = (typeof BROKEN_RULES)[number];
 
-export interface Board {
+/** Constants of the model, and the disabled rule. Links store it as `board`. */
+export interface ModelConfig {
+  /** Number of acceptors (“members” in captions). */
   readonly acceptors: number;
+  /** Number of values (“colours” in captions). */
   readonly values: number;
-  /** How many ballots there are: 3 means 0, 1, 2. */
+  /** Number of ballots: 3 means 0, 1 and 2. */
   readonly ballots: number;
-  /** Those that a proposal needs promises from. */
+  /** Phase 1 quorums: a proposal needs the promises of one of them. */
   readonly quorums1: readonly Quorum[];
-  /** Those whose votes in one ballot choose a value. */
+  /** Phase 2 quorums: the votes of one of them in one ballot choose a value. */
   readonly quorums2: readonly Quorum[];
+  /** Disabled rule; `null` for correct Paxos. */
   readonly broken: BrokenRule | null;
 }
 
-/** What is sent is there for good: loss is a message never received. */
+/**
+ * Prepare (1a), promise (1b), proposal (2a) or vote (2b). Sent messages are never removed: a lost
+ * one is simply never received.
+ */
 export type Message =
   | { readonly type: '1a'; readonly ballot: number }
   | {
       readonly type: '1b';
       readonly ballot: number;
       readonly acceptor: number;
-      /** The highest ballot it has voted in, and what for; `NONE` if it has not. */
+      /**
+       * Ballot of the acceptor's highest vote (`mbal`); `NONE`, like `votedValue`, if it has not
+       * voted.
+       */
       readonly votedBallot: number;
       readonly votedValue: number;
     }
@@ -58,15 +68,16 @@ export type Message =
       readonly value: number;
     };
 
-/** The counted state: what TLC would call one state, and nothing else. */
+/** Variables of Paxos.tla: exactly one state as TLC counts them. */
 export interface SpecState {
-  readonly board: Board;
+  readonly board: ModelConfig;
   /** By acceptor: the highest ballot it has taken part in. */
   readonly maxBal: readonly number[];
-  /** By acceptor: the ballot of its latest vote, and the value. */
+  /** By acceptor: the ballot of its latest vote, or `NONE`. */
   readonly maxVBal: readonly number[];
+  /** By acceptor: the value of its latest vote, or `NONE`. */
   readonly maxVal: readonly number[];
-  /** Every message ever sent, once each, in an order that does not tell when. */
+  /** Set of all messages ever sent, sorted by `encodeMessage` and thus not by time. */
   readonly messages: readonly Message[];
 }
 
@@ -77,9 +88,11 @@ export type SpecAction =
       readonly type: '2a';
       readonly ballot: number;
       readonly value: number;
-      /** The quorum whose promises allow it: TLC counts each that does. */
+      /** Quorum whose promises allow the proposal. TLC generates a state for each such quorum. */
       readonly quorum: Quorum;
-      /** Whose report in that quorum forces the value; `NONE` where none reports a vote. */
+      /**
+       * Acceptor in `quorum` whose reported vote forces the value; `NONE` if none reports a vote.
+       */
       readonly because: number;
     }
   | {
@@ -88,12 +101,12 @@ export type SpecAction =
       readonly acceptor: number;
       readonly value: number;
     }
-  /** With amnesia: it forgets all three of its variables. */
+  /** Resets the acceptor's three variables. Enabled only with `amnesia`. */
   | { readonly type: 'crash'; readonly acceptor: number }
-  /** It deletes the three by itself, once a value is chosen. */
+  /** Resets the acceptor's three variables once a value is chosen. Enabled only with `prune`. */
   | { readonly type: 'prune'; readonly acceptor: number };
 
-/** What an action did; `again` where it changed nothing. */
+/** Event of one action. The kind is `again` if the state did not change. */
 export interface SpecEvent {
   readonly kind: '1a' | '1b' | '2a' | '2b' | 'crash' | 'prune' | 'again';
   readonly action: SpecAction;

@@ -2,17 +2,18 @@ import { computeFrames, createMainRun, labelFrames } from '../../../../lab/timel
 import { scenarios } from '../../scenarios.ts';
 import type { GameFrame } from '../board-view.ts';
 
-/** The same random games each time: that they are worth having is tested too. */
+/** Fixed fast-check seed, since the tests also assert the coverage of the random games. */
 export const SEED = 20_261_121;
 
-export interface Run {
+export interface ScenarioRun {
   readonly frames: readonly GameFrame[];
+  /** Frame index by label. */
   readonly labels: Readonly<Record<string, number>>;
   at(label: string): GameFrame;
 }
 
-/** A named game as its figures get it. Throws a `RangeError` for a name or a label that there is not. */
-export function runOf(id: string): Run {
+/** Computes a scenario's frames. Throws a `RangeError` for an unknown ID or label. */
+export function runScenario(id: string): ScenarioRun {
   const scenario = scenarios.find((s) => s.id === id);
   if (!scenario) throw new RangeError(`There is no scenario ${id}.`);
   const frames = computeFrames(scenario, createMainRun(scenario)) as readonly GameFrame[];

@@ -1,8 +1,8 @@
 import { defineEngine } from '../../../../lab/engine.ts';
-import { boardOf } from '../../../paxos/engine/spec/board.ts';
-import { disagreement } from '../../../paxos/engine/spec/invariants.ts';
-import { proposalsAt } from '../../../paxos/engine/spec/messages.ts';
-import { initialState } from '../../../paxos/engine/spec/rules.ts';
+import { checkAgreement } from '../../../paxos/engine/spec/invariants.ts';
+import { listProposals } from '../../../paxos/engine/spec/messages.ts';
+import { createModelConfig } from '../../../paxos/engine/spec/model-config.ts';
+import { createInitialState } from '../../../paxos/engine/spec/rules.ts';
 import { board } from '../boards.ts';
 import { candidacyOf } from '../derived.ts';
 import { raftEngine } from '../engine.ts';
@@ -31,7 +31,9 @@ export const bothEngine = defineEngine<BothConfig, BothState, BothAction, BothEv
     return {
       config,
       raft: firstState({ ...board([terms, 3, 9]), servers }),
-      paxos: initialState(boardOf({ acceptors: servers, values: servers, ballots: terms })),
+      paxos: createInitialState(
+        createModelConfig({ acceptors: servers, values: servers, ballots: terms }),
+      ),
       crashed: 0,
     };
   },
@@ -49,7 +51,7 @@ export const bothEngine = defineEngine<BothConfig, BothState, BothAction, BothEv
   describe: describeAction,
   invariants: {
     raft: ({ raft }) => INVARIANTS.doomed(raft) ?? INVARIANTS['two-truths'](raft),
-    paxos: ({ paxos }) => disagreement(paxos),
+    paxos: ({ paxos }) => checkAgreement(paxos),
   },
   markKinds: [
     { id: 'take', label: 'copy', tone: 'soft' },
@@ -97,7 +99,9 @@ type Taken = Extract<BothAction, { readonly from: number }>;
 /** Whoever leads in Raft has proposed in Paxos, and sometimes somebody has who does not lead in Raft. */
 function isSent({ raft, paxos }: BothState, { type, term, from }: Taken): boolean {
   const { asked } = candidacyOf(raft, term, from);
-  return asked !== null && (type === 'answer' || proposalsAt(paxos.messages, term - 1).length > 0);
+  return (
+    asked !== null && (type === 'answer' || listProposals(paxos.messages, term - 1).length > 0)
+  );
 }
 
 function* menu({ config }: BothState): Generator<BothAction> {

@@ -1,4 +1,4 @@
-import { chosenAt } from '../../../paxos/engine/spec/chosen.ts';
+import { listChosen } from '../../../paxos/engine/spec/chosen.ts';
 import type { BothState } from './types.ts';
 
 /** A value of Paxos, and the term of Raft that its ballot corresponds to. */
@@ -16,5 +16,5 @@ export function votesIn({ paxos }: BothState, server: number): readonly BothVote
 
 /** What a majority has voted for in one ballot. */
 export function chosenIn({ paxos }: BothState): readonly BothVote[] {
-  return chosenAt(paxos).map(({ ballot, value }) => ({ term: ballot + 1, value }));
+  return listChosen(paxos).map(({ ballot, value }) => ({ term: ballot + 1, value }));
 }

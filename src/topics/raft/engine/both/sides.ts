@@ -1,6 +1,10 @@
-import { type Promise1b, promisesAt, proposalsAt } from '../../../paxos/engine/spec/messages.ts';
+import {
+  listPromises,
+  listProposals,
+  type Promise1b,
+} from '../../../paxos/engine/spec/messages.ts';
 import { specEngine } from '../../../paxos/engine/spec/paxos.ts';
-import { allowedProposals, forcingReports } from '../../../paxos/engine/spec/rules.ts';
+import { listAllowedProposals, listForcingPromises } from '../../../paxos/engine/spec/rules.ts';
 import type { SpecAction, SpecState } from '../../../paxos/engine/spec/types.ts';
 import { candidacyOf } from '../derived.ts';
 import { raftEngine } from '../engine.ts';
@@ -93,7 +97,7 @@ export function playPaxos(
     }
     case 'take': {
       const ballot = action.term - 1;
-      for (const { value } of proposalsAt(paxos.messages, ballot)) {
+      for (const { value } of listProposals(paxos.messages, ballot)) {
         const voted = paxos.maxVBal[acceptor] === ballot;
         if (!voted) take({ type: '2b', ballot, acceptor, value });
       }
@@ -105,7 +109,7 @@ export function playPaxos(
 /** What the leader of a ballot proposes once enough have promised: its own value where it may. */
 function proposalOf(paxos: SpecState, leader: number, ballot: number) {
   const value = latestReport(paxos, ballot)?.votedValue ?? leader;
-  return allowedProposals(paxos, ballot).find((proposal) => proposal.value === value);
+  return listAllowedProposals(paxos, ballot).find((proposal) => proposal.value === value);
 }
 
 /** The latest vote that was reported to the leader of a ballot; it has to propose that. */
@@ -113,5 +117,5 @@ export function latestReport(
   { board, messages }: SpecState,
   ballot: number,
 ): Promise1b | undefined {
-  return forcingReports(board, promisesAt(messages, ballot))[0];
+  return listForcingPromises(board, listPromises(messages, ballot))[0];
 }

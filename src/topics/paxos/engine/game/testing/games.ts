@@ -1,18 +1,18 @@
 import fc from 'fast-check';
-import { type BoardSize, boardOf } from '../../spec/board.ts';
+import { createModelConfig, type ModelOptions } from '../../spec/model-config.ts';
 import { BROKEN_RULES, NONE } from '../../spec/types.ts';
 import { gameEngine } from '../engine.ts';
-import { isAsked, proposedIn } from '../messages.ts';
+import { isBallotStarted, listProposedValues } from '../messages.ts';
 import type {
   GameAction,
   GameConfig,
   GameEvent,
   GameState,
+  MessageKey,
   MessageKind,
-  MessageName,
 } from '../types.ts';
 
-const SIZES: readonly BoardSize[] = [
+const SIZES: readonly ModelOptions[] = [
   { acceptors: 3, values: 2, ballots: 2 },
   { acceptors: 3, values: 3, ballots: 4 },
   { acceptors: 4, values: 2, ballots: 3 },
@@ -22,25 +22,27 @@ const SIZES: readonly BoardSize[] = [
   { acceptors: 3, values: 2, ballots: 3, quorum1: 3, quorum2: 1 },
 ];
 
-/** Fair boards of several sizes, with answers at once and as messages, led by all or by two. */
-export const FAIR: readonly GameConfig[] = SIZES.map((size) => boardOf(size)).flatMap((board) => [
+/** Sound models of several sizes, with both reply modes, led by all members or by two. */
+export const SOUND_CONFIGS: readonly GameConfig[] = SIZES.map((size) =>
+  createModelConfig(size),
+).flatMap((board) => [
   { board, replies: 'at-once' },
   { board, replies: 'posted' },
   { board, replies: 'at-once', leaders: 2 },
 ]);
 
-/** A small board with each of the rules off. */
-export const UNFAIR: readonly GameConfig[] = BROKEN_RULES.map((broken) => ({
-  board: boardOf({ acceptors: 3, values: 2, ballots: 3, broken }),
+/** One small model for each disabled rule. */
+export const BROKEN_CONFIGS: readonly GameConfig[] = BROKEN_RULES.map((broken) => ({
+  board: createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken }),
   replies: 'at-once',
 }));
 
-/** What a random game is made of: each number is one move, or the try at one. */
-export const drawsOf = (most: number): fc.Arbitrary<number[]> =>
-  fc.array(fc.nat({ max: 0x7fffffff }), { minLength: 8, maxLength: most, size: 'max' });
+/** Random numbers for `playRandomGame`, one per attempted action. */
+export const arbitraryDraws = (maxLength: number): fc.Arbitrary<number[]> =>
+  fc.array(fc.nat({ max: 0x7fffffff }), { minLength: 8, maxLength, size: 'max' });
 
-/** Several small numbers out of one large one. */
-function dice(draw: number): (sides: number) => number {
+/** Splits one large random number into several small ones. */
+function createRoller(draw: number): (sides: number) => number {
   let left = draw;
   return (sides) => {
     const rolled = left % sides;
@@ -49,73 +51,84 @@ function dice(draw: number): (sides: number) => number {
   };
 }
 
-const effectOf = ({ kind, ballot, member, value }: MessageName): GameAction => {
+const getDeliveryAction = ({ kind, ballot, member, value }: MessageKey): GameAction => {
   if (kind === '1a') return { type: 'promise', ballot, member };
   if (kind === '2a') return { type: 'vote', ballot, member, value };
   return { type: 'deliver', kind, ballot, member, value };
 };
 
-const HANDLING = ['deliver', 'hold', 'release', 'drop', 'duplicate'] as const;
+const NETWORK_ACTION_TYPES = ['deliver', 'hold', 'release', 'drop', 'duplicate'] as const;
 
-/** The ballot whose leader spoke last, or at times any: rivals should meet, and come through. */
-function someBallot(state: GameState, roll: (sides: number) => number): number {
+/**
+ * Picks mostly the ballot of the latest message and sometimes any, so that ballots both compete and
+ * finish.
+ */
+function pickBallot(state: GameState, roll: (sides: number) => number): number {
   const { ballots } = state.config.board;
   const any = roll(ballots);
-  const open = state.post.at(-1)?.ballot;
-  return open === undefined || roll(4) === 0 ? any : open;
+  const latest = state.network.at(-1)?.ballot;
+  return latest === undefined || roll(4) === 0 ? any : latest;
 }
 
-/** What a ballot wants next: to be asked for, promised, proposed in or voted in. */
-function forward(state: GameState, roll: (sides: number) => number): GameAction {
+/** Picks an action for a ballot's current phase. */
+function pickProtocolAction(state: GameState, roll: (sides: number) => number): GameAction {
   const { acceptors, values } = state.config.board;
-  const ballot = someBallot(state, roll);
+  const ballot = pickBallot(state, roll);
   const member = roll(acceptors);
   const value = roll(values);
-  if (!isAsked(state, ballot)) return { type: 'ask', ballot };
-  const [proposed] = proposedIn(state, ballot);
+  if (!isBallotStarted(state, ballot)) return { type: 'ask', ballot };
+  const [proposed] = listProposedValues(state, ballot);
   if (proposed !== undefined) return { type: 'vote', ballot, member, value: proposed };
   return roll(3) === 0 ? { type: 'propose', ballot, value } : { type: 'promise', ballot, member };
 }
 
-/** The move, or the try at one, that a draw stands for; most bring the game on. */
-function suggested(state: GameState, draw: number): GameAction {
-  const roll = dice(draw);
+/** Maps a draw to an action, which may be illegal. Most actions advance the protocol. */
+function pickAction(state: GameState, draw: number): GameAction {
+  const roll = createRoller(draw);
   const kind = roll(16);
-  if (kind < 8 || state.post.length === 0) return forward(state, roll);
+  if (kind < 8 || state.network.length === 0) return pickProtocolAction(state, roll);
   if (kind < 15) {
-    const message = state.post[roll(state.post.length)]!;
-    const { kind: what, ballot, member, value } = message;
-    if (kind < 13) return effectOf(message);
-    return { type: HANDLING[roll(HANDLING.length)]!, kind: what, ballot, member, value };
+    const message = state.network[roll(state.network.length)]!;
+    const { kind: messageKind, ballot, member, value } = message;
+    if (kind < 13) return getDeliveryAction(message);
+    return {
+      type: NETWORK_ACTION_TYPES[roll(NETWORK_ACTION_TYPES.length)]!,
+      kind: messageKind,
+      ballot,
+      member,
+      value,
+    };
   }
   const member = roll(state.config.board.acceptors);
   return roll(3) === 0 ? { type: 'crash', member } : { type: 'restart', member, memory: 'kept' };
 }
 
-const TRIES = 4;
+const MAX_ATTEMPTS = 4;
 
-/** A move that may be made, by the draw; `null` where none of those that it meant may. */
-function moveFrom(state: GameState, draw: number): GameAction | null {
-  for (let attempt = 0; attempt < TRIES; attempt += 1) {
-    const action = suggested(state, Math.floor(draw / 5 ** attempt));
+/** Maps a draw to a legal action; `null` if all attempts are illegal. */
+function pickLegalAction(state: GameState, draw: number): GameAction | null {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
+    const action = pickAction(state, Math.floor(draw / 5 ** attempt));
     if (gameEngine.refusalReason(state, action) === null) return action;
   }
   return null;
 }
 
-export interface Played {
+export interface RandomGameFrame {
   readonly index: number;
   readonly state: GameState;
   readonly action: GameAction | null;
   readonly events: readonly GameEvent[];
 }
 
-/** The frames of a random game. */
-export function playedFrom(config: GameConfig, draws: readonly number[]): readonly Played[] {
+export function playRandomGame(
+  config: GameConfig,
+  draws: readonly number[],
+): readonly RandomGameFrame[] {
   let state = gameEngine.init(config, 1);
-  const frames: Played[] = [{ index: 0, state, action: null, events: [] }];
+  const frames: RandomGameFrame[] = [{ index: 0, state, action: null, events: [] }];
   for (const draw of draws) {
-    const action = moveFrom(state, draw);
+    const action = pickLegalAction(state, draw);
     if (!action) continue;
     const step = gameEngine.step(state, action);
     state = step.state;
@@ -127,7 +140,7 @@ export function playedFrom(config: GameConfig, draws: readonly number[]): readon
 /** Members, ballots and colours, also some that no board has. */
 const anyNumber = fc.integer({ min: NONE, max: 9 });
 const anyKind = fc.constantFrom<MessageKind>('1a', '1b', '2a', '2b');
-const handled = (type: (typeof HANDLING)[number]) =>
+const arbitraryNetworkAction = (type: (typeof NETWORK_ACTION_TYPES)[number]) =>
   fc.record({
     type: fc.constant(type),
     kind: anyKind,
@@ -147,7 +160,7 @@ export const anyAction: fc.Arbitrary<GameAction> = fc.oneof(
     member: anyNumber,
     value: anyNumber,
   }),
-  ...HANDLING.map(handled),
+  ...NETWORK_ACTION_TYPES.map(arbitraryNetworkAction),
   fc.record({ type: fc.constantFrom('crash' as const, 'prune' as const), member: anyNumber }),
   fc.record({
     type: fc.constant('restart' as const),
@@ -163,12 +176,12 @@ export const anyAction: fc.Arbitrary<GameAction> = fc.oneof(
         ballots: fc.integer({ min: 1, max: 4 }),
         broken: fc.constantFrom(null, ...BROKEN_RULES),
       })
-      .map(boardOf),
+      .map(createModelConfig),
   }),
 );
 
 /** Whether an action names a member, a ballot or a colour that its board does not have. */
-export function isBeyond({ config: { board } }: GameState, action: GameAction): boolean {
+export function isOutOfRange({ config: { board } }: GameState, action: GameAction): boolean {
   if (action.type === 'set-up') return false;
   const within = (n: number, size: number) => n >= 0 && n < size;
   if ('member' in action && !within(action.member, board.acceptors)) return true;
@@ -178,9 +191,11 @@ export function isBeyond({ config: { board } }: GameState, action: GameAction): 
   return 'value' in action && !phase1 && !within(action.value, board.values);
 }
 
-/** Whether two colours are proposed in different ballots: a game worth having. */
+/** Whether at least two different values were proposed. */
 export function isContested(state: GameState): boolean {
   const { ballots } = state.config.board;
-  const proposed = Array.from({ length: ballots }, (_, ballot) => proposedIn(state, ballot)).flat();
+  const proposed = Array.from({ length: ballots }, (_, ballot) =>
+    listProposedValues(state, ballot),
+  ).flat();
   return new Set(proposed).size > 1;
 }

@@ -1,0 +1,33 @@
+import { isCrashed, listProposedValues } from './messages.ts';
+import { getRequestedAction, protocolRules } from './protocol.ts';
+import type { GameAction } from './rules.ts';
+import type { GameState } from './types.ts';
+
+/** Yields the candidates for `enabled`, the most useful first. */
+export function* listCandidateActions(state: GameState): Generator<GameAction> {
+  const { board, replies } = state.config;
+  const pending = state.network.filter((message) => message.inFlight > 0);
+  for (const { kind, ballot, member, value } of pending) {
+    const key = { kind, ballot, member, value };
+    const effect = getRequestedAction(key);
+    if (effect && protocolRules.isLegal(state, effect)) yield effect;
+    else if (replies === 'posted' || !effect) yield { type: 'deliver', ...key };
+  }
+  for (let ballot = 0; ballot < board.ballots; ballot += 1) {
+    if (listProposedValues(state, ballot).length > 0 && board.broken !== 'equivocate') continue;
+    for (let value = 0; value < board.values; value += 1) yield { type: 'propose', ballot, value };
+  }
+  for (let ballot = 0; ballot < board.ballots; ballot += 1) yield { type: 'ask', ballot };
+  for (let member = 0; member < board.acceptors; member += 1) {
+    if (board.broken === 'prune') yield { type: 'prune', member };
+    if (!isCrashed(state, member)) yield { type: 'crash', member };
+    else {
+      yield { type: 'restart', member, memory: 'kept' };
+      if (board.broken === 'amnesia') yield { type: 'restart', member, memory: 'lost' };
+    }
+  }
+  if (replies !== 'posted') return;
+  for (const { kind, ballot, member, value } of pending) {
+    yield { type: 'drop', kind, ballot, member, value };
+  }
+}

@@ -1,0 +1,119 @@
+import { range } from 'd3-array';
+import * as v from 'valibot';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
+import { defineEngine, type LabEvent } from '../../../../lab/engine.ts';
+import { capitalize, formatMembers, memberName, spellNumber, valueName } from '../game/names.ts';
+import { getMajoritySize } from '../spec/model-config.ts';
+import { NONE } from '../spec/types.ts';
+
+/**
+ * Numbers of members and values in “Majority Vote” of matklad's “Notes on Paxos”: one ballot, no
+ * leader, one free vote per member. The protocol is safe but easily deadlocks.
+ */
+export interface PollConfig {
+  readonly members: number;
+  readonly values: number;
+}
+
+export interface PollState extends PollConfig {
+  /** By member: the value it voted for, or `NONE`. */
+  readonly votes: readonly number[];
+}
+
+const smallIndex = v.pipe(nonNegativeInteger, v.maxValue(9));
+export const pollActions = actionSchema('cast', { member: smallIndex, value: smallIndex });
+export type PollAction = ActionOf<typeof pollActions>;
+
+export interface PollEvent extends LabEvent {
+  readonly kind: 'cast' | 'decide' | 'stuck';
+  readonly member: number;
+  readonly value: number;
+}
+
+export function countVotes({ votes }: PollState, value: number): number {
+  return votes.filter((v) => v === value).length;
+}
+
+/** The value that a majority voted for, or `NONE`. */
+export function getMajorityValue(state: PollState): number {
+  const needed = getMajoritySize(state.members);
+  return range(state.values).find((value) => countVotes(state, value) >= needed) ?? NONE;
+}
+
+/** Lists the values that can still reach a majority with the remaining votes. */
+export function listViableValues(state: PollState): readonly number[] {
+  const left = state.votes.filter((v) => v === NONE).length;
+  const needed = getMajoritySize(state.members);
+  const won = getMajorityValue(state);
+  if (won !== NONE) return [won];
+  return range(state.values).filter((value) => countVotes(state, value) + left >= needed);
+}
+
+export const pollEngine = defineEngine<PollConfig, PollState, PollAction, PollEvent>({
+  actions: pollActions,
+  init: (config) => ({ ...config, votes: range(config.members).map(() => NONE) }),
+  enabled: (state) =>
+    range(state.members).flatMap((member) =>
+      state.votes[member] === NONE
+        ? range(state.values).map((value) => ({ type: 'cast' as const, member, value }))
+        : [],
+    ),
+  refusalReason(state, { member, value }) {
+    if (state.votes[member] === undefined) return `There is no member ${member}.`;
+    if (value < 0 || value >= state.values) return `There is no value ${value}.`;
+    const cast = state.votes[member];
+    return cast === NONE
+      ? null
+      : `${memberName(member)} has voted ${valueName(cast)}. A vote is cast once and cannot be taken back.`;
+  },
+  step(state, action) {
+    const after = { ...state, votes: state.votes.with(action.member, action.value) };
+    const events: PollEvent[] = [{ kind: 'cast', member: action.member, value: action.value }];
+    const won = getMajorityValue(after);
+    if (won !== NONE && getMajorityValue(state) === NONE) {
+      events.push({ kind: 'decide', member: NONE, value: won });
+    }
+    if (listViableValues(after).length === 0 && listViableValues(state).length > 0) {
+      events.push({ kind: 'stuck', member: NONE, value: NONE });
+    }
+    return { state: after, events };
+  },
+  caption: createCaption,
+  describe: (_, { member, value }) => `${memberName(member)} votes ${valueName(value)}`,
+  invariants: {
+    agreement: (state) => {
+      const needed = getMajoritySize(state.members);
+      const won = range(state.values).filter((value) => countVotes(state, value) >= needed);
+      return won.length > 1 ? `${won.map(valueName).join(' and ')} have both won` : null;
+    },
+  },
+  markKinds: [
+    { id: 'cast', label: 'vote', tone: 'accent' },
+    { id: 'stuck', label: 'stuck', tone: 'danger' },
+    { id: 'decide', label: 'decided', tone: 'accent' },
+  ],
+  markKind: (events) => events.at(-1)?.kind ?? null,
+  stepSizes: [{ id: 'move', label: 'Move' }],
+  stepSize: () => 0,
+});
+
+function createCaption(state: PollState, events: readonly PollEvent[]): string {
+  const needed = spellNumber(getMajoritySize(state.members));
+  const [cast] = events;
+  if (!cast) {
+    return `${capitalize(spellNumber(state.members))} members, one vote each, and no leader. A colour wins with ${needed} votes.`;
+  }
+  const vote = `${memberName(cast.member)} votes ${valueName(cast.value)}.`;
+  if (events.some((e) => e.kind === 'decide')) {
+    const voters = range(state.members).filter((m) => state.votes[m] === cast.value);
+    return `${vote} With the votes of ${formatMembers(voters)} ${valueName(cast.value)} has won; nobody needs to wait for the others.`;
+  }
+  if (events.some((e) => e.kind === 'stuck')) {
+    return `${vote} No colour can come to ${needed} any more, whoever still votes. The column is stuck for good.`;
+  }
+  const left = listViableValues(state).map(valueName);
+  if (getMajorityValue(state) !== NONE) return `${vote} It changes nothing: the column is decided.`;
+  return left.length === 0
+    ? `${vote} It changes nothing: the column is stuck.`
+    : `${vote} ${capitalize(left.join(' or '))} can still win.`;
+}
