@@ -2,10 +2,10 @@ import { cross, range } from 'd3-array';
 import { type ActionOf, nonNegativeInteger } from '../../lab/action.ts';
 import { createEngineTables } from '../../lab/engine-tables.ts';
 import {
+  capitalize,
   formatMembers,
   memberName,
   spellNumber,
-  upperFirst,
   valueName,
 } from '../../topics/paxos/engine/game/names.ts';
 import { createLabelledCourse, definePiece } from '../piece.ts';
@@ -115,10 +115,10 @@ function explainPick(state: FastState, ballot: number): string {
   if (!colour)
     return `No colour can have ${needed} votes in ballot ${latest} any more, so ${leader} is free.`;
   if (rival)
-    return `${upperFirst(colour)} and ${rival} may both have been chosen, and ${leader} cannot honour both.`;
+    return `${capitalize(colour)} and ${rival} may both have been chosen, and ${leader} cannot honour both.`;
   if (reported.length === 1) return `Only ${colour} is reported, so ${leader} has to copy it.`;
   const voters = listReporters(possible[0]!);
-  const has = `${upperFirst(colour)} has ${formatMembers(voters)}`;
+  const has = `${capitalize(colour)} has ${formatMembers(voters)}`;
   return voters.length >= needed
     ? `${has}: it has been chosen, so ${leader} has to propose it.`
     : `${has}, and ${formatMembers(nonResponders)}, not heard from, may be the ${ORDINALS[needed]}: it may have been chosen, so ${leader} has to propose it.`;
@@ -136,7 +136,7 @@ function describeProposal(state: FastState, ballot: number, value: number): stri
   if (rival !== undefined) return `It had to drop ${valueName(rival)}, which may have won as well.`;
   if (possible.length === 0) return 'It was free to choose.';
   return listChosen(state).some(([, winner]) => winner === value)
-    ? `${upperFirst(colour)} has in fact won in ballot ${latest}, and so it stays.`
+    ? `${capitalize(colour)} has in fact won in ballot ${latest}, and so it stays.`
     : `As it happens ${colour} has not won in ballot ${latest}, but ${getLeaderName(state, ballot)} cannot know that.`;
 }
 
@@ -149,7 +149,7 @@ function describeOutcome(state: FastState, ballot: number, value: number): strin
     return `The proposals have collided: no colour can reach ${spellNumber(needed)} votes in ballot 0 any more.`;
   if (voters.length > needed) return 'It was chosen before.';
   if (voters.length < needed)
-    return `${upperFirst(colour)} has ${voters.length} of the ${needed} it needs.`;
+    return `${capitalize(colour)} has ${voters.length} of the ${needed} it needs.`;
   const chosen = `${formatMembers(voters)} make ${spellNumber(needed)}: ${colour} is chosen`;
   const [before, winner] = listChosen(state)[0]!;
   if (ballot === FAST) return `${chosen}, and no leader had to pass it on.`;
@@ -258,7 +258,7 @@ export const fastEngine = engine({
         const voters = [...pick.listReporters(winner), ...pick.nonResponders].toSorted(
           (a, b) => a - b,
         );
-        return `${upperFirst(valueName(winner))} may have been chosen in ballot ${pick.latest}, by ${formatMembers(voters)}, so ${leader} may not propose ${colour}.`;
+        return `${capitalize(valueName(winner))} may have been chosen in ballot ${pick.latest}, by ${formatMembers(voters)}, so ${leader} may not propose ${colour}.`;
       },
       label: (state, { ballot, value }) =>
         `${getLeaderName(state, ballot)} proposes ${valueName(value)} in ballot ${ballot}`,
@@ -294,7 +294,7 @@ export const fastEngine = engine({
         const [name, colour] = [memberName(member), valueName(value)];
         const vote =
           ballot === FAST
-            ? `${upperFirst(colour)} is the first proposal to reach ${name}, which votes for it in ballot 0.`
+            ? `${capitalize(colour)} is the first proposal to reach ${name}, which votes for it in ballot 0.`
             : `${name} votes for ${colour} in ballot ${ballot}.`;
         return step(state, kind, `${vote} ${describeOutcome(state, ballot, value)}`);
       },
@@ -313,7 +313,7 @@ export const fastEngine = engine({
   stepSizes: { move: 'Move', phase: 'Phase' },
   caption: ({ config }, [event]) =>
     event?.caption ??
-    `${upperFirst(spellNumber(config.members))} members are to agree on one colour. In ballot 0, which is fast, ${spellNumber(config.fastQuorum)} equal votes decide; later ballots are classic and need ${spellNumber(config.quorum)}.`,
+    `${capitalize(spellNumber(config.members))} members are to agree on one colour. In ballot 0, which is fast, ${spellNumber(config.fastQuorum)} equal votes decide; later ballots are classic and need ${spellNumber(config.quorum)}.`,
   invariants: {
     'one value chosen'(state) {
       const winners = [...new Set(listChosen(state).map(([, value]) => valueName(value)))];

@@ -20,7 +20,7 @@ const MIN_MOVES: Readonly<Record<string, number>> = {
 };
 
 test.each(incidentScenarios.map((one) => [one.id, one] as const))(
-  '%s: two colours win, with the last of the fewest moves',
+  '%s: violates agreement at the last move of a minimal run',
   (id, scenario) => {
     const frames = computeFrames(scenario, createMainRun(scenario));
     const broken = frames.map(
@@ -31,26 +31,23 @@ test.each(incidentScenarios.map((one) => [one.id, one] as const))(
   },
 );
 
-test.runIf(THOROUGH)(
-  'a game played at random hardly ever finds out that any vote may be copied',
-  () => {
-    const board = createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' });
-    let random = seedRandom(7);
-    let violations = 0;
-    for (let game = 0; game < 20_000; game += 1) {
-      let state = gameEngine.init({ board, replies: 'at-once' }, 0);
-      for (let move = 0; move < 40; move += 1) {
-        const moves = gameEngine
-          .enabled(state)
-          .filter(({ type }) => PROTOCOL_ACTION_TYPES.includes(type));
-        if (moves.length === 0) break;
-        const [pick, next] = drawInt(random, 0, moves.length - 1);
-        random = next;
-        state = gameEngine.step(state, moves[pick]!).state;
-      }
-      if (gameEngine.invariants.agreement!(state)) violations += 1;
+test.runIf(THOROUGH)('random play rarely exposes the copy-any bug', () => {
+  const board = createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' });
+  let random = seedRandom(7);
+  let violations = 0;
+  for (let game = 0; game < 20_000; game += 1) {
+    let state = gameEngine.init({ board, replies: 'at-once' }, 0);
+    for (let move = 0; move < 40; move += 1) {
+      const moves = gameEngine
+        .enabled(state)
+        .filter(({ type }) => PROTOCOL_ACTION_TYPES.includes(type));
+      if (moves.length === 0) break;
+      const [pick, next] = drawInt(random, 0, moves.length - 1);
+      random = next;
+      state = gameEngine.step(state, moves[pick]!).state;
     }
-    // The article says 14.
-    expect(violations).toBe(14);
-  },
-);
+    if (gameEngine.invariants.agreement!(state)) violations += 1;
+  }
+  // The article quotes this number.
+  expect(violations).toBe(14);
+});

@@ -5,7 +5,7 @@ import { gameEngine } from './engine/game/engine.ts';
 import { checkerScenario } from './small-scenarios.ts';
 import { createGameLink, playText } from './text-game.ts';
 
-/** Reports about real systems, and what their maintainers or the specification say of them. */
+/** Expected results follow the projects' maintainers or the specification. */
 describe('bug reports from real systems', () => {
   test('scylladb #6139: a vote in ballot 1 forbids a vote in ballot 0', () => {
     const text = `

@@ -52,7 +52,9 @@ const refusedCell = $derived.by(() => {
   return { member, ballot: refusedAction.ballot };
 });
 
-/** CSS pixels: the ballots' numbers and leaders, then a row each; never over 340 in all. */
+/**
+ * Height in CSS pixels of the ballot numbers and leaders. With the rows the board is at most 340.
+ */
 const HEADER_HEIGHT = 40;
 const rowHeight = $derived(Math.min(56, Math.floor(298 / view.rows.length)));
 const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
@@ -213,7 +215,7 @@ function pressCell(cell: CellView) {
     fill: var(--accent);
     text-decoration: underline;
   }
-  /* In the dark a card and a well are too close to each other. */
+  /* The card and well colours have too little contrast in dark mode. */
   .cell {
     fill: light-dark(var(--card), var(--paper));
   }

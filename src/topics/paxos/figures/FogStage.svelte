@@ -65,7 +65,7 @@ function applyTool({ message, isHeld }: MessageView): void {
     align-items: start;
     gap: 10px 28px;
   }
-  /* Room for what most machines know. */
+  /* Reserves room for a typical local summary. */
   .known {
     flex: 1 1 300px;
     min-height: 72px;

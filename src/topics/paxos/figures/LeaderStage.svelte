@@ -69,9 +69,9 @@ const width = `${98 / MODEL.ballots}%`;
 </Stage>
 <div class="choices" role="group" aria-label="The colour that you propose">
   {#each { length: MODEL.values }, value}
-    {@const refusedAction = leaderState.triedValues.includes(value)}
-    <button type="button" data-name="choose-{value}" aria-disabled={!controller || refusedAction} class:tried={refusedAction} onclick={() => controller?.act({ type: 'choose', value })}>
-      <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={getValueColour(value)} size={30} state={refusedAction && value !== proposed ? 'trail' : 'held'} /></svg>
+    {@const wasTried = leaderState.triedValues.includes(value)}
+    <button type="button" data-name="choose-{value}" aria-disabled={!controller || wasTried} class:tried={wasTried} onclick={() => controller?.act({ type: 'choose', value })}>
+      <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={getValueColour(value)} size={30} state={wasTried && value !== proposed ? 'trail' : 'held'} /></svg>
       {valueName(value)}
     </button>
   {/each}
@@ -87,7 +87,7 @@ const width = `${98 / MODEL.ballots}%`;
     font-size: 16px;
     font-weight: 700;
   }
-  /* In the dark a card and a well are too close to each other. */
+  /* The card and well colours have too little contrast in dark mode. */
   .cell {
     fill: light-dark(var(--card), var(--paper));
   }

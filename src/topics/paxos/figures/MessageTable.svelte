@@ -21,7 +21,7 @@ interface Props {
   messageAction: string | null;
   onmessage: (message: MessageView) => void;
   /** Called on a press on a machine. */
-  onmachine?: ((rowHeight: TableRow) => void) | undefined;
+  onmachine?: ((row: TableRow) => void) | undefined;
   highlightsMachines?: boolean;
   selectedMember?: number | null;
   /** Replacement for the buttons of messages and machines. */
@@ -48,7 +48,7 @@ const rowHeight = $derived(Math.min(78, Math.floor(315 / rows.length)));
 const small = $derived(rowHeight < 78);
 const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
 const middle = (member: number) => y(member) + rowHeight / 2 - 2;
-/** Shares of the width, in percent: lanes end here, then come the machines, then the board. */
+/** Horizontal layout: inboxes, then machines, then the board. */
 const LANE_END_PERCENT = 31;
 const MACHINE_X_PERCENT = 38;
 const BOARD_X_PERCENT = 45;
@@ -156,7 +156,7 @@ async function press(event: Event, act: () => void) {
     fill: var(--accent);
     text-decoration: underline;
   }
-  /* In the dark a card and a well are too close to each other. */
+  /* The card and well colours have too little contrast in dark mode. */
   .cell {
     fill: light-dark(var(--card), var(--paper));
   }
@@ -234,7 +234,7 @@ async function press(event: Event, act: () => void) {
       justify-content: center;
       gap: 0;
     }
-    /* Three are a little higher than a lane, and than the next one is away. */
+    /* Three stacked messages are slightly taller than a lane and its gap. */
     .table:not(.small) li:nth-last-child(n + 3),
     .table:not(.small) li:nth-last-child(n + 3) ~ li {
       height: 26px;

@@ -73,9 +73,9 @@ async function act(event: Event, action: unknown) {
       <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">{leader} leads</text>
     {/each}
     {#each view.rows as { member, name, isCrashed, cells } (member)}
-      {@const place = middle(member) - (hasAmnesia ? 16 : 0)}
-      <text class="name" x="-58" y={place + 6} text-anchor="end">{name}</text>
-      <svg x="-30" y={place} overflow="visible"><Machine isHeadOnly width={hasAmnesia ? 38 : 42} isSilent={isCrashed} gaze={[0.8, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]} /></svg>
+      {@const machineY = middle(member) - (hasAmnesia ? 16 : 0)}
+      <text class="name" x="-58" y={machineY + 6} text-anchor="end">{name}</text>
+      <svg x="-30" y={machineY} overflow="visible"><Machine isHeadOnly width={hasAmnesia ? 38 : 42} isSilent={isCrashed} gaze={[0.8, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]} /></svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
@@ -144,7 +144,7 @@ async function act(event: Event, action: unknown) {
   .ballot {
     font-weight: 700;
   }
-  /* In the dark a card and a well are too close to each other. */
+  /* The card and well colours have too little contrast in dark mode. */
   .cell {
     fill: light-dark(var(--card), var(--paper));
   }
@@ -178,7 +178,7 @@ async function act(event: Event, action: unknown) {
     justify-content: center;
     gap: 4px 10px;
   }
-  /* Beside a vote that lies there. */
+  /* Buttons go beside the cell's existing vote. */
   .holds:has(.move) {
     flex-wrap: nowrap;
     padding-left: 13%;
@@ -219,7 +219,7 @@ async function act(event: Event, action: unknown) {
   .restart .move {
     min-height: 26px;
   }
-  /* Where two do not fit beside each other, they stand one over the other. */
+  /* Buttons are stacked if two do not fit side by side. */
   @container (max-width: 839px) {
     .move {
       min-height: 32px;

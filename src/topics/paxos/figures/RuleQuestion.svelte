@@ -27,8 +27,8 @@ const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
 <fieldset disabled={!controller || isSolved} style:width>
   <legend>Which rule was off?</legend>
   {#each CANDIDATE_RULES as rule (rule)}
-    {@const said = guesses.includes(rule)}
-    <button type="button" data-name="guess-{rule}" class:wrong={said && rule !== brokenRule} class:right={said && rule === brokenRule} disabled={said} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
+    {@const wasGuessed = guesses.includes(rule)}
+    <button type="button" data-name="guess-{rule}" class:wrong={wasGuessed && rule !== brokenRule} class:right={wasGuessed && rule === brokenRule} disabled={wasGuessed} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
   {/each}
 </fieldset>
 

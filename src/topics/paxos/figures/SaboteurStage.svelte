@@ -6,7 +6,7 @@ import RuleQuestion from './RuleQuestion.svelte';
 import SaboteurPanel, { type Tool } from './SaboteurPanel.svelte';
 import { createSaboteurView } from './saboteur-view.ts';
 
-/** The reader carries the messages, and says in the end which rule was off. */
+/** Figure in which the reader delivers messages and finally guesses the disabled rule. */
 const { frame, scenario, controller }: StageProps = $props();
 const saboteurState = $derived(frame.state as SaboteurState);
 const view = $derived(createSaboteurView(saboteurState, frame.events as readonly SaboteurEvent[]));

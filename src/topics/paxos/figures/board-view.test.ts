@@ -53,10 +53,10 @@ describe('the board when R3 has its quorum', () => {
     expect(view.promisesSummary).toBe('3 of 5: a quorum, just complete');
     expect(view.rows.map((row) => row.promise)).toEqual([
       { text: 'had not voted', value: null, isHighest: false },
-      { words: 'not heard from', value: null, highest: false },
+      { text: 'not heard from', value: null, isHighest: false },
       { text: 'in ballot 2', value: BLUE, isHighest: true },
       { text: 'in ballot 1', value: GREEN, isHighest: false },
-      { words: 'not heard from', value: null, highest: false },
+      { text: 'not heard from', value: null, isHighest: false },
     ]);
     expect(view.rows.map((row) => row.note)).toEqual([
       ...['promised 3', 'promised 1', 'promised 3', 'promised 3', 'promised 2'],

@@ -35,6 +35,7 @@ export interface CellView {
   readonly hat: HatView | null;
   /** `null` if the cell cannot be pressed. */
   readonly intent: CellIntent | null;
+  /** Whether the intent is legal and not useless. */
   readonly isLegal: boolean;
   /** Whether a press makes the hinted move. */
   readonly isHinted: boolean;
@@ -64,6 +65,7 @@ export interface RowView {
   readonly name: string;
   /** Status below the name, such as “promised 3”. */
   readonly note: string;
+  /** Whether the member promised or voted in this frame. */
   readonly isEmphasized: boolean;
   /** Whether the member has promised the focused ballot. */
   readonly hasPromised: boolean;
@@ -176,14 +178,14 @@ function createRow(
   const hasPromised =
     focus !== null &&
     state.spec.messages.some((m) => m.type === '1b' && m.ballot === focus && m.acceptor === member);
-  const away = isCrashed(state, member);
+  const hasCrashed = isCrashed(state, member);
   return {
     member,
     name: memberName(member),
-    note: away ? 'away' : describeMaxBal(state, member),
+    note: hasCrashed ? 'away' : describeMaxBal(state, member),
     isEmphasized: ownEvent !== undefined,
     hasPromised,
-    isCrashed: away,
+    isCrashed: hasCrashed,
     promisedBallot: maxBal > 0 ? maxBal : null,
     cells: range(state.config.board.ballots).map((ballot) =>
       createCell(state, events, member, ballot, hintAction),
@@ -223,7 +225,7 @@ function createCell(
   const votes = listVotedValues(state, member, ballot);
   const intent = getCellIntent(state, member, ballot);
   const legal = intent.type === 'choose' ? canPropose(state, ballot) : rules.isLegal(state, intent);
-  const isClosed = ballot < maxBal && state.config.board.broken !== 'break-promise';
+  const isBarred = ballot < maxBal && state.config.board.broken !== 'break-promise';
   const hat = getLeader(state, ballot) === member ? createHat(state, ballot) : null;
   // Starting a ballot below the leader's own promise is legal but useless.
   const idle = intent.type === 'ask' && ballot < maxBal;
@@ -240,7 +242,7 @@ function createCell(
     votes,
     pendingVote: intent.type === 'vote' && legal ? intent.value : null,
     isClosed: ballot < maxBal,
-    isCrossedOut: votes.length === 0 && isClosed,
+    isCrossedOut: votes.length === 0 && isBarred,
     hat,
     intent,
     isLegal: legal && !useless,
@@ -364,10 +366,10 @@ function describeColumn(
   const locked = chips.filter((c) => c.state === 'locked');
   if (locked.length > 0)
     return { statusText: `${locked.map(name).join(', ')} won`, isEmphasized: true };
-  const able = chips.filter((c) => c.state !== 'dead');
-  if (able.length === 0) return { statusText: 'dead', isEmphasized: false };
+  const choosable = chips.filter((c) => c.state !== 'dead');
+  if (choosable.length === 0) return { statusText: 'dead', isEmphasized: false };
   if (proposed.length > 0)
-    return { statusText: `${able.map(name).join(', ')} is live`, isEmphasized: true };
+    return { statusText: `${choosable.map(name).join(', ')} is live`, isEmphasized: true };
   const safe = chips.filter((c) => c.isSafe);
   return safe.length === 1
     ? { statusText: `${name(safe[0]!)} is safe`, isEmphasized: true }
@@ -377,13 +379,13 @@ function describeColumn(
 function countMaxVotes(state: GameState, ballot: number): number {
   const { board } = state.config;
   const proposed = listProposedValues(state, ballot);
-  const able = range(board.acceptors).filter(
+  const undecidedCount = range(board.acceptors).filter(
     (m) => listVotedValues(state, m, ballot).length === 0 && state.spec.maxBal[m]! <= ballot,
   ).length;
   const counts = range(board.values).map((value) =>
     proposed.length > 0 && !proposed.includes(value)
       ? 0
-      : able +
+      : undecidedCount +
         range(board.acceptors).filter((m) => listVotedValues(state, m, ballot).includes(value))
           .length,
   );

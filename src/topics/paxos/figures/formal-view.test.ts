@@ -48,16 +48,16 @@ describe('the frame at which R3 has its quorum', () => {
 
   test('green is not enabled, by one conjunct and no other', () => {
     const green: GameAction = { type: 'propose', ballot: 3, value: 0 };
-    const refusedAction = createFormalPage(rivals.frames[quorum.index - 1]!, quorum, green);
-    expect([refusedAction.name, refusedAction.note]).toEqual([
+    const refusedPage = createFormalPage(rivals.frames[quorum.index - 1]!, quorum, green);
+    expect([refusedPage.name, refusedPage.note]).toEqual([
       'Phase2a(3, green)',
       'was tried, and is not enabled.',
     ]);
-    const failing = refusedAction.conditions.filter((c) => !c.holds && !c.isDisabled);
+    const failing = refusedPage.conditions.filter((c) => !c.holds && !c.isDisabled);
     expect(failing.map((c) => c.formula)).toEqual([
       'Q1bv = {} ∨ ∃ m ∈ Q1bv : m.mval = green ∧ ∀ n ∈ Q1bv : m.mbal ≥ n.mbal',
     ]);
-    expect(refusedAction.effects).toEqual([]);
+    expect(refusedPage.effects).toEqual([]);
   });
 
   test('a vote in a closed ballot fails by maxBal, and by that alone', () => {

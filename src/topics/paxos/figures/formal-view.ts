@@ -51,7 +51,7 @@ function getTransition(before: GameFrame | null, { action, events }: GameFrame):
 
 function createHeading(
   transition: Transition | null,
-  refusedAction: boolean,
+  isRefused: boolean,
 ): Pick<FormalPage, 'name' | 'note'> {
   if (!transition)
     return { name: 'Init', note: 'Nobody has taken part in anything, and nothing is sent.' };
@@ -70,7 +70,7 @@ function createHeading(
   }
   const note = isForced ? 'was not enabled, and was done all the same.' : '';
   const { name }: ActionNotation<ProtocolAction> = NOTATION[action.type];
-  return { name: name(action), note: refusedAction ? 'was tried, and is not enabled.' : note };
+  return { name: name(action), note: isRefused ? 'was tried, and is not enabled.' : note };
 }
 
 function listEffects({ from, action }: Transition, after: GameState): readonly string[] {

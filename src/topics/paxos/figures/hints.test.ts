@@ -14,7 +14,7 @@ import { gameScenarios } from '../game-scenarios.ts';
 import { logScenarios } from '../log-scenarios.ts';
 import { createBoardView, type GameFrame } from './board-view.ts';
 import { createFeedbackView } from './feedback-view.ts';
-import { createLogFeedback as logAnswer } from './log-interaction.ts';
+import { createLogFeedback } from './log-interaction.ts';
 import { runScenario } from './testing/frames.ts';
 
 /** Whether the running members contain a quorum of each phase. */
@@ -97,12 +97,12 @@ function crashMembers({ engine }: AnyScenario, state: LogState, crashed: number)
 }
 
 test.each(logScenarios.map((scenario) => [scenario.id, scenario] as const))(
-  'a hint for the log can be followed: %s',
+  'log hints are legal: %s',
   (_, scenario) => {
     for (const { state } of computeFrames(scenario, createMainRun(scenario))) {
       for (let crashed = 0; crashed < 2 ** (state as LogState).members.length; crashed += 1) {
         const now = crashMembers(scenario, state as LogState, crashed);
-        const { options, title } = logAnswer(now, {
+        const { options, title } = createLogFeedback(now, {
           refusedAction: null,
           slot: null,
           member: null,

@@ -9,6 +9,7 @@ import type { LogFrame } from './log-view.ts';
 export interface FormalPage {
   /** Action with its arguments, such as `Phase2a(3, green)`. */
   readonly name: string;
+  /** Remark after the name, for instance that the action is not enabled; may be empty. */
   readonly note: string;
   readonly conditions: readonly Conjunct[];
   readonly effects: readonly string[];
@@ -24,6 +25,7 @@ export interface FormalPage {
   readonly legend: string;
 }
 
+/** Renders the refused action, or else the frame's action, in TLA+-like notation. */
 export function createLogFormalPage(
   before: LogFrame | null,
   { state, action, events }: LogFrame,
@@ -94,9 +96,9 @@ const NOTATION: {
     name: ({ ballot, member }) => `Promise(${ballot}, ${memberName(member)})`,
     writes({ ballot, member }, _, events) {
       const a = memberName(member);
-      const heard = events.some((e) => e.kind === 'promise' && e.heard);
+      const isReceived = events.some((e) => e.kind === 'promise' && e.heard);
       const report = `heard′[${ballot}] = heard[${ballot}] ∪ {⟨${a}, accepted[${a}]⟩}`;
-      return [`promised′[${a}] = ${ballot}`, ...(heard ? [report] : [])];
+      return [`promised′[${a}] = ${ballot}`, ...(isReceived ? [report] : [])];
     },
   },
   propose: {
@@ -147,10 +149,10 @@ function listEventEffects(event: LogEvent): readonly string[] {
       return [`Chosen(${event.slot + 1}, ${quoteCommand(event.value)})′`];
     case 'learn': {
       const [a, c] = [memberName(event.member), memberName(event.from)];
-      const where = event.slots.length === 1 ? 'slot' : 'slots';
+      const noun = event.slots.length === 1 ? 'slot' : 'slots';
       return a === c
         ? [`known′[${a}][${event.slots[0]! + 1}] = what was chosen`]
-        : [`known′[${a}] = known[${c}] in ${where} ${formatSlotNumbers(event.slots)}`];
+        : [`known′[${a}] = known[${c}] in ${noun} ${formatSlotNumbers(event.slots)}`];
     }
     case 'apply':
       return [`applied′[${memberName(event.member)}] gains ${formatSlotNumbers(event.slots)}`];

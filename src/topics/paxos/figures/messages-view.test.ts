@@ -11,7 +11,7 @@ const formatInboxes = (at: number, observer: number | null = null) =>
   );
 
 test('messages, held or not, are in their recipient’s inbox', () => {
-  // R0’s proposal is on its way; of the votes, two have been cast.
+  // R0’s proposal is in flight, and two votes have been cast.
   expect(formatInboxes(12)).toEqual(['2b 2b', '1a', '2a', '1a 2a held', '1a 2a']);
 });
 

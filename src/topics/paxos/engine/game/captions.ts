@@ -11,7 +11,7 @@ import {
   listVotedValues,
   type Promise1b,
 } from './messages.ts';
-import { formatMembers, memberName, spellNumber, upperFirst, valueName } from './names.ts';
+import { capitalize, formatMembers, memberName, spellNumber, valueName } from './names.ts';
 import { describeMessage } from './network.ts';
 import { protocolRules } from './protocol.ts';
 import type { GameEvent, GameState, ProtocolAction } from './types.ts';
@@ -49,7 +49,7 @@ function describeInitialState(state: GameState): string {
   const { board, replies } = state.config;
   const needed = Math.min(...board.quorums2.map((q) => listMembers(q).length));
   const deliveryNote = replies === 'posted' ? ' Every message has to be delivered by itself.' : '';
-  return `${upperFirst(spellNumber(board.acceptors))} members, and nobody has asked for anything yet. A colour wins with ${spellNumber(needed)} ${needed === 1 ? 'vote' : 'votes'} in one ballot.${deliveryNote}`;
+  return `${capitalize(spellNumber(board.acceptors))} members, and nobody has asked for anything yet. A colour wins with ${spellNumber(needed)} ${needed === 1 ? 'vote' : 'votes'} in one ballot.${deliveryNote}`;
 }
 
 function describeEvent(state: GameState, event: GameEvent): string {
@@ -190,7 +190,7 @@ function describeVote(state: GameState, { ballot, member, value }: GameEvent): s
   const count = voters.length;
   const tally =
     count < needed
-      ? ` ${upperFirst(spellNumber(count))} of the ${spellNumber(needed)} it takes.`
+      ? ` ${capitalize(spellNumber(count))} of the ${spellNumber(needed)} it takes.`
       : '';
   const voteSentence = `${memberName(member)} votes ${valueName(value)} in ballot ${ballot}.`;
   return `${voteSentence}${describeStoredVote(state, member, ballot)}${tally}`;
@@ -217,7 +217,7 @@ function describeDecision(state: GameState, { ballot, value }: GameEvent): strin
   const wasChosenBefore = chosen.some((c) => c.ballot !== ballot);
   const voters = formatMembers(listVoters(state, ballot, value));
   return wasChosenBefore
-    ? `${upperFirst(valueName(value))} wins again, in ballot ${ballot}: that changes nothing.`
+    ? `${capitalize(valueName(value))} wins again, in ballot ${ballot}: that changes nothing.`
     : `With the votes of ${voters} ${valueName(value)} has won, for good.`;
 }
 

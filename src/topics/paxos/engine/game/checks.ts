@@ -5,6 +5,7 @@ import { memberName } from './names.ts';
 import type { Cell } from './reasons.ts';
 import type { GameEvent, GameState } from './types.ts';
 
+/** `row` defines one action; `rulesOf` derives the legality checks from a table of actions. */
 export const { row, rulesOf } = createRuleTables<GameState, GameEvent, Cell>();
 
 export type Conditions = Iterable<Condition<Cell>>;

@@ -107,7 +107,7 @@ describe('a disabled rule', () => {
     );
     const late = play(GREEN_CHOSEN, createConfig('late-promises'));
     expect(getRefusal(late, propose)).toBeNull();
-    // R1 leads ballot 1, and nobody has promised it anything.
+    // R1 leads ballot 1 and has received no promise.
     expect(getRefusal(late, { ...propose, ballot: 1 })).not.toBeNull();
     const { state, events } = gameEngine.step(late, propose);
     expect(gameEngine.caption(state, events)).toContain('promises for ballot 0, which came late');

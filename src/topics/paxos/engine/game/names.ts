@@ -1,8 +1,8 @@
-import { capitalize, memberName } from '../spec/names.ts';
+import { memberName } from '../spec/names.ts';
 
 export { capitalize, formatQuorum, memberName, valueName } from '../spec/names.ts';
 
-/** `R0`, `R0 and R2`, `R0, R2 and R3`. */
+/** Formats members as "R0", "R0 and R2" or "R0, R2 and R3". */
 export function formatMembers(members: readonly number[]): string {
   const names = members.map(memberName);
   if (names.length < 2) return names[0] ?? 'nobody';
@@ -11,9 +11,7 @@ export function formatMembers(members: readonly number[]): string {
 
 const NUMBER_NAMES = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
+/** Spells 0 ("no") to 9 as words, and larger numbers as digits. */
 export function spellNumber(n: number): string {
   return NUMBER_NAMES[n] ?? String(n);
 }
-
-/** Alias of `capitalize`. */
-export const upperFirst = capitalize;

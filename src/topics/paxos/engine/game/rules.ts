@@ -81,6 +81,7 @@ const setUp = row(
   },
 );
 
+/** Definitions of all actions, by `type`. */
 export const actions = {
   ...protocolActions,
   anyway,
@@ -92,4 +93,5 @@ export const actions = {
 };
 export type GameAction = ActionIn<typeof actions>;
 
+/** Legality checks, refusals and conjuncts derived from `actions`. */
 export const rules = rulesOf(actions);

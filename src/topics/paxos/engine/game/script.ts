@@ -14,7 +14,7 @@ export interface ScriptLine {
 }
 
 /**
- * A game written down, a move a line, several members in one:
+ * Parses a script with one action type per line, possibly for several members:
  *
  *     ask 1
  *     promise 1: R1 R3 R4
@@ -23,7 +23,7 @@ export interface ScriptLine {
  *     crash R2
  *     deliver 1b 2: R0 R4
  *
- * Throws an `Error` that names the line. Whether a move is legal, the engine says.
+ * Throws an `Error` that names the line. Legality is left to the engine.
  */
 export function parseScript(text: string): readonly GameAction[] {
   return parseScriptLines(text.split('\n')).flatMap(({ actions }) => actions);

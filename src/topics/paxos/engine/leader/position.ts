@@ -12,7 +12,7 @@ export const MODEL: ModelConfig = createModelConfig({
   ballots: BALLOT + 1,
 });
 
-/** The latest vote of a member: in which ballot, and for what. Both are `NONE` where it has not voted. */
+/** Latest vote of a member. `ballot` and `value` are `NONE` if it has not voted. */
 export type LatestVote = readonly [member: number, ballot: number, value: number];
 
 /** Leader R3's information: its own only vote, if any, then two promises in order of arrival. */

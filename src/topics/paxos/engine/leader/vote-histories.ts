@@ -74,7 +74,10 @@ function isProposable(
   });
 }
 
-/** The value that a quorum has voted for, and in which ballot first; `null` for none. */
+/**
+ * Finds the first ballot in which a quorum voted, with its value and voters; `null` if there is
+ * none.
+ */
 export function findChosenValue({ quorums2 }: ModelConfig, { values, voters }: VoteHistory) {
   const ballot = voters.findIndex((voterSet) =>
     quorums2.some((quorum) => (quorum & ~voterSet) === 0),

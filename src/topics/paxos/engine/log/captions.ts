@@ -28,7 +28,6 @@ const findEvent = <Kind extends LogEvent['kind']>(
   kind: Kind,
 ): EventOfKind<Kind> | undefined => events.find((e): e is EventOfKind<Kind> => e.kind === kind);
 
-/** One or two plain sentences: what happened and why. */
 export function createCaption(state: LogState, events: readonly LogEvent[]): string {
   const first = events[0];
   if (!first) return describeInitialState(state);
@@ -65,7 +64,7 @@ function describeSubmit(state: LogState, { command }: EventOfKind<'submit'>): st
     return `A client sends ${command}. It waits until there is a leader to give it a slot.`;
   }
   const leader = leaderName(state, ballot);
-  const slot = planSlots(state, ballot).findIndex((d) => d.kind === 'free');
+  const slot = planSlots(state, ballot).findIndex((plan) => plan.kind === 'free');
   if (slot < 0) return `A client sends ${command}, but the log has no slot left.`;
   if (getNextCommand(state, ballot) !== command) {
     return `A client sends ${command}. It waits behind those that ${leader} has yet to place.`;
@@ -108,7 +107,8 @@ function describePromise(
 function describeSlotPlans(state: LogState, ballot: number): string {
   const leader = leaderName(state, ballot);
   const plans = planSlots(state, ballot);
-  const listSlots = (kind: string) => plans.flatMap((d, slot) => (d.kind === kind ? [slot] : []));
+  const listSlots = (kind: string) =>
+    plans.flatMap((plan, slot) => (plan.kind === kind ? [slot] : []));
   const [copies, gaps] = [listSlots('copy'), listSlots('gap')];
   if (copies.length === 0 && gaps.length === 0) {
     return `That is a quorum, and phase 1 is over for every slot: ${leader} is free to propose.`;
@@ -228,7 +228,7 @@ function describeLearn(
 function describeCrash(state: LogState, { member }: EventOfKind<'crash'>): string {
   const name = memberName(member);
   const ledBallot = state.ballots.findLastIndex(
-    (t, b) => t.isStarted && getLeader(state, b) === member,
+    (ballotState, b) => ballotState.isStarted && getLeader(state, b) === member,
   );
   const current = getCurrentBallot(state);
   if (ledBallot === NONE || (current !== NONE && current > ledBallot)) {

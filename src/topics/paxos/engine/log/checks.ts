@@ -11,6 +11,7 @@ export interface LogLocation {
 
 export const locateMember = (member: number): LogLocation => ({ member, slot: null });
 
+/** `row` defines one action; `rulesOf` derives the legality checks from a table of actions. */
 export const { row, rulesOf } = createRuleTables<LogState, LogEvent, LogLocation>();
 
 export function requireRunning(state: LogState, member: number): Condition<LogLocation> {

@@ -28,7 +28,7 @@ export function suggestNextAction(state: LogState): LogAction | null {
     if (vote) return vote;
   }
   const slot = planSlots(state, ballot).findIndex(
-    (d) => d.kind !== 'known' && d.kind !== 'proposed' && d.value !== null,
+    (plan) => plan.kind !== 'known' && plan.kind !== 'proposed' && plan.value !== null,
   );
   if (slot >= 0) {
     return { type: 'propose', ballot, slot, value: planSlots(state, ballot)[slot]!.value! };

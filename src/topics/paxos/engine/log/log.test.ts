@@ -280,7 +280,7 @@ describe('a refusal names its rule and locations:', () => {
       [atSlot(0, 0)],
     ],
     [
-      'led by one who crashed',
+      'leader has crashed',
       FIVE_MEMBERS,
       [...firstProposed, crash(0), { type: 'restart', member: 0 }],
       propose(0, 1, 'y=2'),
@@ -288,7 +288,7 @@ describe('a refusal names its rule and locations:', () => {
       [atMember(0)],
     ],
     [
-      'led by one who promised another',
+      'leader has promised a higher ballot',
       FIVE_MEMBERS,
       [...firstProposed, ask(1), promise(1, 0)],
       propose(0, 1, 'y=2'),
@@ -352,10 +352,10 @@ describe('a refusal names its rule and locations:', () => {
       /^Keep the promise/,
       [atMember(2)],
     ],
-    ['known already', FIVE_MEMBERS, chosen, learn(0, 0), /does not know/, [atSlot(0, 0)]],
-    ['nobody knows', FIVE_MEMBERS, firstProposed, learn(1, 0), /^Only who knows what/, [[]]],
+    ['learned already', FIVE_MEMBERS, chosen, learn(0, 0), /does not know/, [atSlot(0, 0)]],
+    ['no learn source', FIVE_MEMBERS, firstProposed, learn(1, 0), /^Only who knows what/, [[]]],
     [
-      'nobody knows more',
+      'no catch-up source',
       FIVE_MEMBERS,
       firstProposed,
       { type: 'catch-up', member: 1 },

@@ -15,7 +15,9 @@ export const ballotName = (ballot: number): string => `ballot ${ballot}`;
 export const slotName = (slot: number, isCapitalized = false): string =>
   `${isCapitalized ? 'Slot' : 'slot'} ${slot + 1}`;
 
-/** "1", "1 and 2", "1, 2 and 4", and "1 to 4" for a run of three and more. */
+/**
+ * Formats slots as "1", "1 and 2", "1, 2 and 4", or "1 to 4" for three or more consecutive ones.
+ */
 export function formatSlotNumbers(slots: readonly number[]): string {
   const numbers = slots.map((slot) => slot + 1);
   const last = numbers.at(-1)!;
@@ -25,6 +27,6 @@ export function formatSlotNumbers(slots: readonly number[]): string {
   return `${numbers.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** "slot 3", "slots 1 and 2". */
+/** Formats slots as "slot 3" or "slots 1 and 2". */
 export const formatSlots = (slots: readonly number[]): string =>
   `${slots.length === 1 ? 'slot' : 'slots'} ${formatSlotNumbers(slots)}`;

@@ -114,7 +114,7 @@ function checkFreeSlot(
       places: [{ member: leader, slot }],
     };
   }
-  const first = plans.findIndex((d) => d.kind === 'free');
+  const first = plans.findIndex((plan) => plan.kind === 'free');
   if (slot !== first) {
     return {
       rule: 'Give a new command the first free slot.',
@@ -132,7 +132,7 @@ function checkFreeSlot(
       `${next} was sent before ${value}, and the commands are placed in order.`;
     return { rule, explainFailure };
   }
-  const assignedSlot = plans.findIndex((d) => d.value === value);
+  const assignedSlot = plans.findIndex((plan) => plan.value === value);
   return {
     rule,
     explainFailure: () => `${leaderName(state, ballot)} has a slot for ${value} already.`,

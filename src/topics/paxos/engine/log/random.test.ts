@@ -16,7 +16,7 @@ const config: fc.Arbitrary<LogConfig> = fc.record({
   broken: fc.constant(null),
 });
 
-test(`${GAMES} random games keep every promise, and say what happens`, () => {
+test(`${GAMES} random games satisfy all invariants and have captions`, () => {
   fc.assert(
     fc.property(
       config,

@@ -28,6 +28,7 @@ const submit = row(
   },
 );
 
+/** Definitions of all actions, by `type`. */
 export const actions = {
   submit,
   ask,
@@ -49,6 +50,7 @@ const createRangeFailure = (rule: string, text: string = rule): Condition<LogLoc
   explainFailure: () => text,
 });
 
+/** Legality checks derived from `actions`, with range checks for members, ballots and slots. */
 export const rules = rulesOf(actions, {
   member({ config: { members } }, member) {
     if (isIndex(member, members)) return null;

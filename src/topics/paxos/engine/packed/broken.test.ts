@@ -30,7 +30,7 @@ test.each<[BrokenRule, number]>([
   ['late-promises', 2],
   ['late-promises', 3],
   ['prune', 2],
-])('%s, %i ballots: as TLC says', (broken, ballots) => {
+])('%s, %i ballots: matches TLC', (broken, ballots) => {
   const board = createModelConfig({ acceptors: 3, values: 2, ballots, broken });
   const { violation, distinct, generated, depth } = runToEnd(searchPacked(board));
   const actual = violation ? { moves: violation.actions.length } : { generated, distinct, depth };

@@ -46,7 +46,7 @@ test.each<ModelOptions>([
   { acceptors: 3, values: 2, ballots: 2, broken: 'break-promise' },
   { acceptors: 2, values: 2, ballots: 3, broken: 'break-promise' },
   { acceptors: 2, values: 1, ballots: 3, broken: 'amnesia' },
-])('within an order of magnitude where what is known is stored: %o', (size) => {
+])('within an order of magnitude with the stored kernel: %o', (size) => {
   const { states } = estimateSize(createModelConfig(size));
   const actual = countStates(size);
   expect(states).toBeGreaterThan(actual / 10);

@@ -12,21 +12,20 @@ export interface SizeEstimate {
 }
 
 const SAMPLE_COUNT = 2_000;
-/** Hash table entries of eight bytes at half load, and the parent, beside a state's own words. */
+/**
+ * Memory per state besides its own words: 8-byte hash entries at half load, and the parent index.
+ */
 const OVERHEAD_BYTES = 20;
 /** Search limit of `extrapolateOneBallot`. */
 const MAX_ONE_BALLOT_STATES = 100_000;
 
 /**
- * About how many distinct states a board has, without searching it.
- *
- * Where a state follows from its messages, it is one choice for each ballot (asked or
- * not, who promised, whether there is a proposal, who voted) times the values that the
- * proposals may have. The first is counted exactly, for ballots do not depend on each
- * other there; the second is the mean over random choices, from a fixed seed: within a
- * few percent. With `amnesia`, `break-promise` and `equivocate` it is the states of one
- * ballot to the power of ballots, which is good to an order of magnitude at best. With
- * symmetry it is divided by the number of renamings, which is a little too few.
+ * Estimates a model's state count without a full search. If states follow from their messages, the
+ * count is the number of per-ballot choices (started, promisers, proposal, voters), which is exact
+ * since ballots are independent, times the mean number of value assignments, sampled with a fixed
+ * seed: accurate within a few percent. For `STORED_KERNEL_RULES` it is the state count of one
+ * ballot to the power of `ballots`: an order of magnitude at best. With symmetry it is divided by
+ * the number of permutations, which slightly underestimates.
  */
 export function estimateSize(board: ModelConfig, { symmetry = false } = {}): SizeEstimate {
   const unreduced = STORED_KERNEL_RULES.includes(board.broken)

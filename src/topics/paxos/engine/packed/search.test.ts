@@ -50,7 +50,7 @@ describe('counts', () => {
     [2, 443],
     [3, 17_153],
     [4, 710_709],
-  ])('%i ballots with members and values alike', (ballots, distinct) => {
+  ])('%i ballots with symmetry reduction', (ballots, distinct) => {
     const result = runPacked(createModel({ ballots }), { symmetry: true });
     expect(result).toMatchObject({ distinct, complete: true, depth: 8 * ballots + 1 });
   });
@@ -81,7 +81,7 @@ describe('shortest agreement violation', () => {
     [{ broken: 'lower-overwrites', ballots: 3 }, 17],
     [{ broken: 'one-number', ballots: 3 }, 18],
     [{ broken: 'prune' }, 13],
-  ])('%o: %i moves, with names told apart or not', (size, moves) => {
+  ])('%o: %i moves, with and without symmetry', (size, moves) => {
     const board = createModel(size);
     for (const symmetry of [false, true]) {
       const { violation, complete, stopped, levels } = runPacked(board, { symmetry });
@@ -230,7 +230,7 @@ describe('limits', () => {
     [{ acceptors: 0 }, '1 to 20 members'],
     [{ values: 0 }, '1 to 20 values'],
     [{ ballots: 1.5 }, '1 to 30 ballots'],
-  ])('no such board: %o', (override, message) => {
+  ])('rejects the invalid model %o', (override, message) => {
     expect(() => runPacked({ ...createModel({}), ...override })).toThrow(message);
   });
 });

@@ -43,11 +43,10 @@ export function createPackedEncoding(board: ModelConfig): PackedEncoding | null 
 }
 
 /**
- * Breadth-first search over every state of a board, with the counts of Paxos.tla. The
- * first violation found is a shortest one, and it is replayed on the plain engine,
- * which has to agree, move by move. Checks agreement alone: while rules are kept the
- * other invariants are the plain search's, and broken rules break them sooner. Throws a
- * `RangeError` where the board cannot be packed.
+ * Searches all states breadth-first, with TLC's counts for Paxos.tla. The first violation is a
+ * shortest one, and is verified by replaying it on `specEngine`. Checks only agreement: the
+ * unpacked search covers the other invariants for sound models, and disabled rules violate them
+ * earlier. Throws a `RangeError` if the model cannot be packed.
  */
 export function* searchPacked(
   board: ModelConfig,

@@ -52,11 +52,10 @@ function createAcceptorLayout({ values, ballots, broken }: ModelConfig): Accepto
 }
 
 /**
- * Paxos where an acceptor's variables or its reports do not follow from what it sent:
- * after a crash that forgets (`amnesia`), a vote below a promise (`break-promise`), two
- * proposals in a ballot (`equivocate`), and the like. So an acceptor's part holds the set of its
- * votes, the set of its reports in each ballot, and its variables. Proposals are a bit
- * for each value in each ballot.
+ * Creates the kernel for models in which an acceptor's variables or reported votes do not follow
+ * from its sent messages: loss of state (`amnesia`), a vote below a promise (`break-promise`), two
+ * proposals in a ballot (`equivocate`) and the like. An acceptor's part then stores its votes, its
+ * reports in each ballot, and its variables. Proposals take one bit per value and ballot.
  */
 export function createStoredKernel(board: ModelConfig): Kernel {
   const { acceptors, values, ballots } = board;

@@ -7,11 +7,12 @@ export function memberName(acceptor: number): string {
   return `R${acceptor}`;
 }
 
+/** Returns the colour that captions use for a value: green, blue or red. */
 export function valueName(value: number): string {
   return VALUE_NAMES[value] ?? `value ${value}`;
 }
 
-/** "R0", "R0 and R2", "R0, R1 and R2". */
+/** Formats a bit set as "R0", "R0 and R2" or "R0, R1 and R2". */
 export function formatQuorum(quorum: Quorum): string {
   const names = listMembers(quorum).map(memberName);
   if (names.length < 2) return names[0] ?? 'nobody';

@@ -130,7 +130,7 @@ describe('shortest agreement violation', () => {
     [{ quorum1: 1, quorum2: 2 }, 10],
     [{ quorum1: 2, quorum2: 1 }, 10],
     [{ acceptors: 4, quorum1: 2, quorum2: 2 }, 12],
-  ])('quorums that need not meet %o: %i moves', (size, moves) => {
+  ])('disjoint quorums %o: %i moves', (size, moves) => {
     expect(searchAgreement(size).violation?.actions).toHaveLength(moves);
   });
 
@@ -189,7 +189,7 @@ function listAllActions({ board }: SpecState): SpecAction[] {
 }
 
 test.each([null, ...BROKEN_RULES])(
-  'enabled lists exactly what explain accepts (broken: %s)',
+  'enabled lists exactly the actions without a refusal (broken: %s)',
   (broken) => {
     const states: SpecState[] = [];
     const keep = (state: SpecState) => {
@@ -220,7 +220,7 @@ test.each([null, ...BROKEN_RULES])(
   },
 );
 
-describe('a refused move says which condition fails', () => {
+describe('a refusal names which condition fails', () => {
   const play = (actions: readonly SpecAction[], size: Partial<ModelOptions> = {}) =>
     actions.reduce(
       (state, action) => specEngine.step(state, action).state,

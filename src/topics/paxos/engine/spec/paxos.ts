@@ -24,16 +24,20 @@ export function getStateKey({ board, maxBal, maxVBal, maxVal, messages }: SpecSt
 }
 
 /**
- * Paxos.tla of tlaplus/Examples, by Lamport: Phase1a, Phase1b, Phase2a and Phase2b over
- * a set of messages that only grows. `board.broken` leaves out one conjunct:
- * `skip-phase-1` the promises, `equivocate` that a ballot has one proposal,
- * `ignore-votes` what reports say, `copy-any` that the highest report counts,
- * `omit-votes` the report in 1b, `break-promise` that votes are at `maxBal` or above;
- * `amnesia` adds a crash that resets a member's three variables, and `prune` does so once a value
- * is chosen. Without raising `maxBal`, a vote can be followed by a lower one: `vote-no-promise`
- * keeps the higher on record, `lower-overwrites` the later. `one-number` writes a promise over
- * `maxVBal`, and with `late-promises` those for a leader's earlier ballots count. Quorums need not
- * meet.
+ * Lamport's Paxos.tla from tlaplus/Examples: Phase1a, Phase1b, Phase2a and Phase2b over a set of
+ * messages that only grows. Quorums need not intersect. `board.broken` disables one rule:
+ * - `skip-phase-1`: a proposal needs no promises.
+ * - `equivocate`: a ballot may have several proposals.
+ * - `ignore-votes`: reported votes do not restrict the value.
+ * - `copy-any`: any reported vote may be copied, not only the highest.
+ * - `omit-votes`: 1b messages report no vote.
+ * - `break-promise`: votes below `maxBal` are allowed.
+ * - `amnesia`: a crash resets an acceptor's three variables.
+ * - `prune`: an acceptor may reset them once a value is chosen.
+ * - `vote-no-promise`: a vote does not raise `maxBal`; the highest vote stays stored.
+ * - `lower-overwrites`: likewise, but the most recent vote is stored, even if it is lower.
+ * - `one-number`: a promise overwrites `maxVBal`.
+ * - `late-promises`: promises for the same leader's earlier ballots count.
  */
 export const specEngine: Engine<ModelConfig, SpecState, SpecAction, SpecEvent> = {
   init: createInitialState,

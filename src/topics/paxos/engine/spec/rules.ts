@@ -13,9 +13,9 @@ export function createInitialState(board: ModelConfig): SpecState {
 }
 
 /**
- * Next of Paxos.tla, and every witness by itself: for a proposal each quorum, and
- * in it each report that forces the value, so that there are as many actions as
- * states that TLC generates. Sending a message again is among them.
+ * Next of Paxos.tla, with one action per witness (for a proposal, each quorum and each forcing
+ * promise in it), so that actions correspond to the states that TLC generates. Includes resending a
+ * message.
  */
 export function listEnabledActions(state: SpecState): SpecAction[] {
   const { board, maxBal, messages } = state;

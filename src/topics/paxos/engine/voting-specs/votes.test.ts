@@ -18,7 +18,7 @@ test.each<[string, VotesEngine, number, [number, number, number]]>([
   expect(result).toMatchObject({ complete: true, violation: null });
 });
 
-test.each([votingEngine, ballotVoteEngine])('quorums that need not meet choose two', (engine) => {
+test.each([votingEngine, ballotVoteEngine])('disjoint quorums violate agreement', (engine) => {
   const disjoint = createModelConfig({
     acceptors: 3,
     values: 2,

@@ -87,7 +87,7 @@ export function checkConflictingVote(
   return `${memberName(acceptor)} voted for ${otherValue} in ballot ${ballot}, and a ballot has one value.`;
 }
 
-function agreement({ board, votes }: VotesState): string | null {
+function checkAgreement({ board, votes }: VotesState): string | null {
   let first: { value: number; description: string } | null = null;
   for (let ballot = 0; ballot < board.ballots; ballot += 1) {
     for (let value = 0; value < board.values; value += 1) {
@@ -201,7 +201,7 @@ export function createVotesEngine({ checkVote, listSafetyWitnesses }: VotingRule
     caption: (_, [event]) =>
       event ? `${describeAction(event.action)}.` : 'Nobody has promised or voted yet.',
     describe: (_, action) => describeAction(action),
-    invariants: { agreement },
+    invariants: { agreement: checkAgreement },
     markKinds: [
       { id: 'raise', label: 'promises', tone: 'ink' },
       { id: 'vote', label: 'votes', tone: 'fresh' },

@@ -137,7 +137,7 @@ export function playRandomGame(
   return frames;
 }
 
-/** Members, ballots and colours, also some that no board has. */
+/** Index of a member, ballot or value, possibly out of range. */
 const anyNumber = fc.integer({ min: NONE, max: 9 });
 const anyKind = fc.constantFrom<MessageKind>('1a', '1b', '2a', '2b');
 const arbitraryNetworkAction = (type: (typeof NETWORK_ACTION_TYPES)[number]) =>
@@ -149,7 +149,7 @@ const arbitraryNetworkAction = (type: (typeof NETWORK_ACTION_TYPES)[number]) =>
     value: anyNumber,
   });
 
-/** An action of any type, most of which may not be taken. */
+/** Arbitrary action of any type; most are illegal. */
 export const anyAction: fc.Arbitrary<GameAction> = fc.oneof(
   fc.record({ type: fc.constant('ask' as const), ballot: anyNumber }),
   fc.record({ type: fc.constant('promise' as const), ballot: anyNumber, member: anyNumber }),
