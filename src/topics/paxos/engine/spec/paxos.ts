@@ -1,13 +1,16 @@
 import { assertLegal, type Engine } from '../../../../lab/engine.ts';
-import { captionOf, describeAction } from './captions.ts';
-import { specExplain } from './explain.ts';
+import { createCaption, describeAction } from './captions.ts';
 import { specInvariants } from './invariants.ts';
-import { messageCode } from './messages.ts';
-import { apply, enabledActions, initialState } from './rules.ts';
-import type { Board, SpecAction, SpecEvent, SpecState } from './types.ts';
+import { encodeMessage } from './messages.ts';
+import { getRefusalReason } from './refusals.ts';
+import { applyAction, createInitialState, listEnabledActions } from './rules.ts';
+import type { ModelConfig, SpecAction, SpecEvent, SpecState } from './types.ts';
 
-/** Equal text means equal state, on one board: all four variables, a character a piece. */
-export function identify({ board, maxBal, maxVBal, maxVal, messages }: SpecState): string {
+/**
+ * Encodes all four variables, one character per entry. Within one model, equal keys mean equal
+ * states.
+ */
+export function getStateKey({ board, maxBal, maxVBal, maxVal, messages }: SpecState): string {
   let text = '';
   for (let acceptor = 0; acceptor < board.acceptors; acceptor += 1) {
     text += String.fromCharCode(
@@ -16,32 +19,37 @@ export function identify({ board, maxBal, maxVBal, maxVal, messages }: SpecState
       maxVal[acceptor]! + 1,
     );
   }
-  for (const message of messages) text += String.fromCharCode(messageCode(board, message));
+  for (const message of messages) text += String.fromCharCode(encodeMessage(board, message));
   return text;
 }
 
 /**
- * Paxos.tla of tlaplus/Examples, by Lamport: Phase1a, Phase1b, Phase2a and Phase2b over
- * a set of messages that only grows. `board.broken` leaves out one conjunct:
- * `skip-phase-1` the promises, `equivocate` that a ballot has one proposal,
- * `ignore-votes` what reports say, `copy-any` that the highest report counts,
- * `omit-votes` the report in 1b, `break-promise` that votes are at `maxBal` or above;
- * `amnesia` adds a crash that resets a member's three variables, and `prune` does so once a value
- * is chosen. Without raising `maxBal`, a vote can be followed by a lower one: `vote-no-promise`
- * keeps the higher on record, `lower-overwrites` the later. `one-number` writes a promise over
- * `maxVBal`, and with `late-promises` those for a leader's earlier ballots count. Quorums need not
- * meet.
+ * Lamport's Paxos.tla from tlaplus/Examples: Phase1a, Phase1b, Phase2a and Phase2b over a set of
+ * messages that only grows. Quorums need not intersect. `board.broken` disables one rule:
+ * - `skip-phase-1`: a proposal needs no promises.
+ * - `equivocate`: a ballot may have several proposals.
+ * - `ignore-votes`: reported votes do not restrict the value.
+ * - `copy-any`: any reported vote may be copied, not only the highest.
+ * - `omit-votes`: 1b messages report no vote.
+ * - `break-promise`: votes below `maxBal` are allowed.
+ * - `amnesia`: a crash resets an acceptor's three variables.
+ * - `prune`: an acceptor may reset them once a value is chosen.
+ * - `vote-no-promise`: a vote does not raise `maxBal`; the highest vote stays stored.
+ * - `lower-overwrites`: likewise, but the most recent vote is stored, even if it is lower.
+ * - `one-number`: a promise overwrites `maxVBal`.
+ * - `late-promises`: promises for the same leader's earlier ballots count.
  */
-export const specEngine: Engine<Board, SpecState, SpecAction, SpecEvent> = {
-  init: initialState,
-  enabled: enabledActions,
-  refusalReason: specExplain,
+export const specEngine: Engine<ModelConfig, SpecState, SpecAction, SpecEvent> = {
+  init: createInitialState,
+  enabled: listEnabledActions,
+  refusalReason: getRefusalReason,
   step(state, action) {
     assertLegal(specEngine, state, action);
-    const after = apply(state, action);
+    const after = applyAction(state, action);
     return { state: after, events: [{ kind: after === state ? 'again' : action.type, action }] };
   },
-  caption: (state, events) => (events[0] ? captionOf(state, events[0]) : 'Nothing is sent yet.'),
+  caption: (state, events) =>
+    events[0] ? createCaption(state, events[0]) : 'Nothing is sent yet.',
   describe: (_, action) => describeAction(action),
   invariants: specInvariants,
   markKinds: [
