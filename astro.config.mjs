@@ -14,7 +14,7 @@ const topicOf = (id) => {
   // An opening figure that stands by itself needs none of what the others share.
   if (/\/lsm\/(engine\/space-growth|space-growth-scenarios)/.test(id)) return 'growth';
   // What reads SQL needs a parser, which is fetched when there is some.
-  if (/\/isolation\/sql\/(?!texts|parameters|begin-at|cures)/.test(id)) return 'sql';
+  if (/\/isolation\/sql\/(?!format|parameters|set-level|fixes)/.test(id)) return 'sql';
   return /\/src\/topics\/(\w+)\//.exec(id)?.[1] ?? null;
 };
 const groups = [

@@ -1,5 +1,10 @@
-import { begin, type Config, leftOf, play } from '../src/topics/isolation/engine/play.ts';
-import { systemOf } from '../src/topics/isolation/engine/systems/levels.ts';
+import {
+  type Config,
+  createInitialState,
+  formatFinalRows,
+  runInterleaving,
+} from '../src/topics/isolation/engine/scheduler.ts';
+import { findSystem } from '../src/topics/isolation/engine/systems/levels.ts';
 import { mariadb, mysql } from './databases/innodb.ts';
 import { comparePastedSql } from './databases/pasted.ts';
 import { postgresql } from './databases/postgresql.ts';
@@ -17,8 +22,8 @@ import { sqlite } from './databases/sqlite.ts';
 const RUNS = 100;
 
 function runOnEngine(config: Config, order: readonly number[]): string {
-  const { trace, state } = play(begin(config), order);
-  return `${trace.join(' ')} | ${leftOf(state)}`;
+  const { trace, state } = runInterleaving(createInitialState(config), order);
+  return `${trace.join(' ')} | ${formatFinalRows(state)}`;
 }
 
 /** Attempts per case: sessions that are unblocked together may run in either order. */
@@ -28,11 +33,11 @@ async function compareSmallCases(database: Database, seed: number, runs: number)
   const { system } = database;
   const consoles = await Promise.all([0, 1, 2].map(() => database.connect()));
   let differences = 0;
-  const { levels, lacks } = systemOf(system)!;
+  const { levels, unsupported } = findSystem(system)!;
   for (const level of [...levels, { id: 'mixed', title: 'Each at a level of its own' }]) {
     let same = 0;
     for (let each = seed; each < seed + runs; each++) {
-      const { order, ...testCase } = drawTestCase(each, !lacks.includes('row locks'));
+      const { order, ...testCase } = drawTestCase(each, !unsupported.includes('row locks'));
       const mixed = testCase.txns.map((_, txn) => levels[(each + txn) % levels.length]!.id);
       const own = level.id === 'mixed' ? { levels: mixed } : {};
       const config: Config = { ...testCase, system, level: level.id, ...own };

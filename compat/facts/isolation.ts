@@ -1,21 +1,21 @@
+import type { ExplorationState } from '../../src/topics/isolation/engine/exploration/engine.ts';
 import type { ModelsState } from '../../src/topics/isolation/engine/models/engine.ts';
-import type { TrialState } from '../../src/topics/isolation/engine/trial/engine.ts';
-import type { State as ConsolesState } from '../../src/topics/isolation/engine/world.ts';
+import type { State as ConsolesState } from '../../src/topics/isolation/engine/state.ts';
 
 /** The newest committed value of each row, and how each transaction stands. */
-const worldFacts = ({ rows, txns, sent }: ConsolesState) => ({
+const worldFacts = ({ rows, txns, sendOrder }: ConsolesState) => ({
   rows: rows.map(
     ({ key, versions }) => `${key}: ${versions.map(({ value }) => value?.v).join(' ')}`,
   ),
   transactions: txns.map(({ status, line }) => `${status} ${line}`),
-  sent: sent.join(''),
+  sent: sendOrder.join(''),
 });
 
-export function isolationFacts(state: ModelsState | TrialState | ConsolesState): unknown {
+export function isolationFacts(state: ModelsState | ExplorationState | ConsolesState): unknown {
   if ('axioms' in state) return { axioms: state.axioms };
-  if ('trial' in state) {
-    const { system, level } = state.trial;
-    return { system, level, tried: state.tried, opened: state.opened !== null };
+  if ('exploration' in state) {
+    const { system, level } = state.exploration;
+    return { system, level, tried: state.revealedCount, opened: state.replay !== null };
   }
   return worldFacts(state);
 }

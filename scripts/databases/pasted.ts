@@ -1,22 +1,26 @@
 import { runToEnd } from '../../src/lab/slices.ts';
 import {
+  createClientScope,
   type Expression,
   evaluate,
-  holds,
-  programScope,
+  isSatisfied,
 } from '../../src/topics/isolation/engine/expressions.ts';
-import { Misread } from '../../src/topics/isolation/engine/language/parse.ts';
-import { begin, type Config, play } from '../../src/topics/isolation/engine/play.ts';
-import { queryIn, sqlOf } from '../../src/topics/isolation/engine/print.ts';
-import { placeOf } from '../../src/topics/isolation/engine/queries.ts';
-import type { Query, Select, StartRow } from '../../src/topics/isolation/engine/statements.ts';
-import { systemOf } from '../../src/topics/isolation/engine/systems/levels.ts';
+import { formatQuery, getQuery } from '../../src/topics/isolation/engine/format-sql.ts';
+import { ParseError } from '../../src/topics/isolation/engine/language/parse.ts';
+import { createRowId } from '../../src/topics/isolation/engine/queries.ts';
+import {
+  type Config,
+  createInitialState,
+  runInterleaving,
+} from '../../src/topics/isolation/engine/scheduler.ts';
+import { listCommittedRows } from '../../src/topics/isolation/engine/state.ts';
+import type { InitialRow, Query, Select } from '../../src/topics/isolation/engine/statements.ts';
+import { findSystem } from '../../src/topics/isolation/engine/systems/levels.ts';
 import type { Cells, Value } from '../../src/topics/isolation/engine/values.ts';
-import { partsOf, replaced } from '../../src/topics/isolation/engine/walk.ts';
-import { rowsLeft } from '../../src/topics/isolation/engine/world.ts';
-import type { Line } from '../../src/topics/isolation/sql/program.ts';
-import { type Reading, readingOf } from '../../src/topics/isolation/sql/reading.ts';
-import type { KnownTable } from '../../src/topics/isolation/sql/tables.ts';
+import { rewriteExpression, walkExpression } from '../../src/topics/isolation/engine/walk.ts';
+import { type CompiledSql, compileSql } from '../../src/topics/isolation/sql/compile.ts';
+import type { ProgramLine } from '../../src/topics/isolation/sql/program.ts';
+import type { InferredTable } from '../../src/topics/isolation/sql/tables.ts';
 import { runSchedule, Terminal } from './consoles.ts';
 import { createRandomSource, drawOrder, type RandomSource } from './random.ts';
 import { COLUMNS, type ColumnType, drawPasted, drawValue } from './random-sql.ts';
@@ -45,9 +49,12 @@ const listExpressions = (query: Query): readonly Expression[] => {
 function bindParameters(query: Query, variables: Cells): Query {
   if (query.kind === 'lock') return query;
   const filled = (expression: Expression): Expression =>
-    replaced(expression, (part) =>
+    rewriteExpression(expression, (part) =>
       isFilledIn(part)
-        ? { kind: 'value', value: evaluate(part, { ...programScope(variables), names: {} }) }
+        ? {
+            kind: 'value',
+            value: evaluate(part, { ...createClientScope(variables), bindings: {} }),
+          }
         : undefined,
     );
   const all = (sets: Readonly<Record<string, Expression>>) =>
@@ -59,11 +66,11 @@ function bindParameters(query: Query, variables: Cells): Query {
 
 /** Sends the lines of a pasted transaction as its program would. */
 class PastedTerminal extends Terminal {
-  readonly #lines: readonly Line[];
-  readonly #tables: readonly KnownTable[];
+  readonly #lines: readonly ProgramLine[];
+  readonly #tables: readonly InferredTable[];
   readonly #variables: Record<string, Value> = {};
 
-  constructor({ tables, lines }: Reading, txn: number, connection: Connection, place: string) {
+  constructor({ tables, lines }: CompiledSql, txn: number, connection: Connection, place: string) {
     super(txn, connection, place);
     this.#lines = lines[txn]!;
     this.#tables = tables;
@@ -72,16 +79,21 @@ class PastedTerminal extends Terminal {
   protected async send(line: number): Promise<string> {
     const { text, statements } = this.#lines[line]!;
     const statement = statements.at(-1)!;
-    if (statement.kind === 'guard' && !holds(statement.holds, programScope(this.#variables)))
+    if (
+      statement.kind === 'guard' &&
+      !isSatisfied(statement.holds, createClientScope(this.#variables))
+    )
       return '-';
     const effect = statement.kind === 'guard' ? statement.does : statement;
     if (effect.kind === 'commit' || effect.kind === 'rollback') {
       await this.end(effect.kind);
       return '';
     }
-    const query = queryIn(effect)!;
-    const isWhole = !listExpressions(query).some((each) => [...partsOf(each)].some(isFilledIn));
-    const sql = isWhole ? text : sqlOf(bindParameters(query, this.#variables));
+    const query = getQuery(effect)!;
+    const isWhole = !listExpressions(query).some((each) =>
+      [...walkExpression(each)].some(isFilledIn),
+    );
+    const sql = isWhole ? text : formatQuery(bindParameters(query, this.#variables));
     const { rows, changed } = await this.connection.query(sql);
     if (query.kind === 'select') return `=${this.#read(query, rows)}`;
     // MySQL counts 2 where an insert has changed the row that was there.
@@ -103,7 +115,7 @@ class PastedTerminal extends Terminal {
     });
     // Without an order, the program takes the row with the lowest key.
     const getKey = (row: readonly unknown[]) =>
-      placeOf(
+      createRowId(
         table,
         key.map((column) => normalizeValue(row[names.indexOf(column)])),
       ).key;
@@ -124,7 +136,7 @@ const TYPES: Readonly<Record<ColumnType, readonly [postgresql: string, mysql: st
 };
 
 /** A table as the reading has it. Without a key, it numbers its rows, and the number is not compared. */
-function formatCreateTable({ name, key, columns }: KnownTable, isMysql: boolean): string {
+function formatCreateTable({ name, key, columns }: InferredTable, isMysql: boolean): string {
   const own = columns.map((column) => `${column} ${TYPES[COLUMNS[column]!][isMysql ? 1 : 0]}`);
   const number = isMysql ? 'int auto_increment primary key' : 'serial primary key';
   const keyed = key.length > 0 ? `primary key (${key.join(', ')})` : `id ${number}`;
@@ -134,7 +146,11 @@ function formatCreateTable({ name, key, columns }: KnownTable, isMysql: boolean)
 const quoteValue = (value: Value): string =>
   typeof value === 'string' ? `'${value}'` : String(value);
 
-async function fillTables(connection: Connection, reading: Reading, rows: readonly StartRow[]) {
+async function fillTables(
+  connection: Connection,
+  reading: CompiledSql,
+  rows: readonly InitialRow[],
+) {
   const isMysql = !reading.config.system.startsWith('postgresql');
   for (const table of reading.tables) {
     await connection.query(`DROP TABLE IF EXISTS ${table.name}`);
@@ -149,11 +165,14 @@ async function fillTables(connection: Connection, reading: Reading, rows: readon
   }
 }
 
-function drawRows(dice: RandomSource, { name, key, columns }: KnownTable): readonly StartRow[] {
-  const rows = Array.from({ length: dice.draw(1, 4) }, (_, at): StartRow => {
+function drawRows(
+  dice: RandomSource,
+  { name, key, columns }: InferredTable,
+): readonly InitialRow[] {
+  const rows = Array.from({ length: dice.draw(1, 4) }, (_, at): InitialRow => {
     const value = Object.fromEntries(columns.map((column) => [column, drawValue(dice, column)]));
     const own = key.length > 0 ? key.map((column) => value[column]!) : [`~0.${at}`];
-    return { ...placeOf(name, own), value, times: 1 };
+    return { ...createRowId(name, own), value, times: 1 };
   });
   return rows.filter((row, at) => rows.findIndex(({ key: same }) => same === row.key) === at);
 }
@@ -173,8 +192,8 @@ const truthAsNumber = (text: string): string =>
   text === 'true' ? '1' : text === 'false' ? '0' : text;
 
 const formatTables = (
-  tables: readonly KnownTable[],
-  getRows: (table: KnownTable) => readonly Cells[],
+  tables: readonly InferredTable[],
+  getRows: (table: InferredTable) => readonly Cells[],
 ) =>
   tables
     .map((table) => {
@@ -183,9 +202,9 @@ const formatTables = (
     })
     .join('; ');
 
-function runOnEngine(reading: Reading, config: Config, order: readonly number[]): string {
-  const { trace, state } = play(begin(config), order);
-  const rows = rowsLeft(state);
+function runOnEngine(reading: CompiledSql, config: Config, order: readonly number[]): string {
+  const { trace, state } = runInterleaving(createInitialState(config), order);
+  const rows = listCommittedRows(state);
   const left = formatTables(reading.tables, ({ name }) =>
     rows.filter(({ table }) => table === name).map(({ value }) => value),
   );
@@ -195,7 +214,7 @@ function runOnEngine(reading: Reading, config: Config, order: readonly number[])
 async function runOnDatabase(
   database: Database,
   consoles: readonly Connection[],
-  reading: Reading,
+  reading: CompiledSql,
   { level, system, script }: Config,
   order: readonly number[],
 ): Promise<string> {
@@ -213,7 +232,7 @@ async function runOnDatabase(
 }
 
 /** `select *` names its columns, so that answers can be compared. */
-function withColumns(reading: Reading, rows: readonly StartRow[]): Config {
+function withColumns(reading: CompiledSql, rows: readonly InitialRow[]): Config {
   const { config, tables } = reading;
   const program = config.script!.program.map((lines) =>
     lines.map((line) =>
@@ -240,13 +259,13 @@ export async function comparePastedSql(
 ): Promise<number> {
   const { system, version } = database;
   const consoles = await Promise.all([0, 1].map(() => database.connect()));
-  const { levels } = systemOf(system)!;
+  const { levels } = findSystem(system)!;
   const same = new Map(levels.map(({ title }) => [title, 0]));
   for (let each = seed; each < seed + runs; each++) {
     const dice = createRandomSource(each);
     const text = drawPasted(dice, system !== 'postgresql-15');
     try {
-      const reading = runToEnd(readingOf([text], system, levels[0]!.id));
+      const reading = runToEnd(compileSql([text], system, levels[0]!.id));
       const rows = reading.tables.flatMap((table) => drawRows(dice, table));
       const lines = reading.lines.map(({ length }) => length);
       const order = drawOrder(dice, lines);
@@ -271,7 +290,7 @@ export async function comparePastedSql(
         );
       }
     } catch (error) {
-      if (!(error instanceof Misread)) throw error;
+      if (!(error instanceof ParseError)) throw error;
       console.log(`Pasted text of seed ${each} is not read: ${error.message}\n${text}`);
     }
   }

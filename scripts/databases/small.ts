@@ -1,9 +1,9 @@
-import { holds, programScope } from '../../src/topics/isolation/engine/expressions.ts';
-import { computed } from '../../src/topics/isolation/engine/language/lower.ts';
+import { createClientScope, isSatisfied } from '../../src/topics/isolation/engine/expressions.ts';
+import { lowerExpression } from '../../src/topics/isolation/engine/language/lower.ts';
 import { parseTransaction } from '../../src/topics/isolation/engine/language/parse.ts';
-import { sqlOf } from '../../src/topics/isolation/engine/language/sql.ts';
+import { formatQuery } from '../../src/topics/isolation/engine/language/sql.ts';
 import type { Statement } from '../../src/topics/isolation/engine/language/statements.ts';
-import type { Config } from '../../src/topics/isolation/engine/play.ts';
+import type { Config } from '../../src/topics/isolation/engine/scheduler.ts';
 import { runSchedule, Terminal } from './consoles.ts';
 import type { Connection, Database } from './servers.ts';
 
@@ -39,7 +39,8 @@ class SmallTerminal extends Terminal {
     for (const each of this.#program[line]!) {
       if (this.isEnded) break;
       const effect =
-        each.kind !== 'guard' || holds(computed(each.holds), programScope(this.#variables))
+        each.kind !== 'guard' ||
+        isSatisfied(lowerExpression(each.holds), createClientScope(this.#variables))
           ? each
           : null;
       if (effect)
@@ -55,7 +56,7 @@ class SmallTerminal extends Terminal {
       await this.end(statement.kind);
       return [];
     }
-    const sql = sqlOf(statement, this.#system, this.#variables);
+    const sql = formatQuery(statement, this.#system, this.#variables);
     const { rows: found, changed } = await this.connection.query(sql);
     const rows = found as readonly Row[];
     const variables = this.#variables;

@@ -1,5 +1,5 @@
 import type { AnyChallenge } from '../../lab/challenge.ts';
-import { breakingGames } from './breaking.ts';
-import { mending } from './mending.ts';
+import { anomalyGames } from './anomaly-games.ts';
+import { fixGames } from './fix-games.ts';
 
-export const challenges: readonly AnyChallenge[] = [...breakingGames, ...mending];
+export const challenges: readonly AnyChallenge[] = [...anomalyGames, ...fixGames];

@@ -2,22 +2,27 @@ import { describe, expect, test } from 'vitest';
 import type { CommandContext } from '../../lab/topic.ts';
 import { commands } from './commands.ts';
 
-const contextOf = (file: unknown): CommandContext => ({
+const createContext = (file: unknown): CommandContext => ({
   readFile: async () => new TextEncoder().encode(JSON.stringify(file)),
   listFiles: () => Promise.reject(new Error('It lists no files.')),
   now: () => 0,
 });
 
-async function orders(name: string, place: string, file: unknown = null, cures = false) {
-  const [system, level] = place.split(' ');
-  const options = { system, level, ...(cures && { cures: true as const }) };
+async function runOrders(
+  name: string,
+  systemAndLevel: string,
+  file: unknown = null,
+  fixes = false,
+) {
+  const [system, level] = systemAndLevel.split(' ');
+  const options = { system, level, ...(fixes && { cures: true as const }) };
   const input = { arguments: { case: name }, options };
-  const { output } = await commands[0]!.run(input, contextOf(file));
+  const { output } = await commands[0]!.run(input, createContext(file));
   return JSON.parse(JSON.stringify(output));
 }
 
-test('orders counts what goes wrong, and shows one of each outcome', async () => {
-  const document = await orders('doctors', 'postgresql-15 repeatable-read');
+test('orders counts anomalies and gives one example per outcome', async () => {
+  const document = await runOrders('doctors', 'postgresql-15 repeatable-read');
   expect(document).toMatchObject({
     orders: 20,
     wrong: { state: 18, reads: 0 },
@@ -33,18 +38,18 @@ test('orders counts what goes wrong, and shows one of each outcome', async () =>
   });
 });
 
-describe('cures', () => {
-  const cured = async (name: string, place: string, file: unknown = null) => {
-    const { cures } = await orders(name, place, file, true);
-    return cures.map((each: Record<string, unknown>) => {
-      const { cure, level, cures: helps, waits, aborts, impossible } = each;
-      if (impossible) return `${cure}: ${impossible}`;
-      return `${cure}${cure === 'level' ? ` ${level}` : ''}: ${helps} ${waits}/${aborts}`;
+describe('orders --cures', () => {
+  const summarizeFixes = async (name: string, systemAndLevel: string, file: unknown = null) => {
+    const { cures: fixes } = await runOrders(name, systemAndLevel, file, true);
+    return fixes.map((each: Record<string, unknown>) => {
+      const { cure: fix, level, cures: helps, waits, aborts, impossible } = each;
+      if (impossible) return `${fix}: ${impossible}`;
+      return `${fix}${fix === 'level' ? ` ${level}` : ''}: ${helps} ${waits}/${aborts}`;
     });
   };
 
-  test('for a booking, in the order in which to try them', async () => {
-    expect(await cured('booking', 'postgresql-15 read-committed')).toEqual([
+  test('lists the fixes for a double booking in order of preference', async () => {
+    expect(await summarizeFixes('booking', 'postgresql-15 read-committed')).toEqual([
       'constraint: true 12/18',
       'atomic: No new value is an old one plus or minus a number.',
       'for-update: false 0/0',
@@ -55,8 +60,8 @@ describe('cures', () => {
     ]);
   });
 
-  test('for a lost update', async () => {
-    expect(await cured('lost-update', 'postgresql-15 repeatable-read')).toEqual([
+  test('lists the fixes for a lost update', async () => {
+    expect(await summarizeFixes('lost-update', 'postgresql-15 repeatable-read')).toEqual([
       'constraint: No two transactions insert a row of the same value.',
       'atomic: true 4/4',
       'for-update: true 18/18',
@@ -67,45 +72,45 @@ describe('cures', () => {
     ]);
   });
 
-  test('and each names the levels at which it is none', async () => {
-    const { cures } = await orders('booking', 'postgresql-15 read-committed', null, true);
-    const parent = cures.find(({ cure }: { cure: string }) => cure === 'parent-row');
+  test('names the levels at which a fix fails', async () => {
+    const { cures: fixes } = await runOrders('booking', 'postgresql-15 read-committed', null, true);
+    const parent = fixes.find(({ cure: fix }: { cure: string }) => fix === 'parent-row');
     expect(parent.failsAt).toEqual([
       { system: 'postgresql-15', level: 'repeatable-read', wrong: 68 },
     ]);
   });
 
-  test('a row is still read where something else depends on it', async () => {
+  test('the atomic fix keeps a read that another statement depends on', async () => {
     const txn = ['read x', 'set x = x - 5', 'set y = x', 'commit'];
     const file = { start: { x: 9, y: 0 }, txns: [txn, ['add x 1; commit']] };
-    const { cures } = await orders('my.json', 'postgresql-15 read-committed', file, true);
-    const atomic = cures.find(({ cure }: { cure: string }) => cure === 'atomic');
+    const { cures: fixes } = await runOrders('my.json', 'postgresql-15 read-committed', file, true);
+    const atomic = fixes.find(({ cure: fix }: { cure: string }) => fix === 'atomic');
     expect(atomic.txns[0]).toEqual(['read x', 'add x -5', 'set y = x', 'commit']);
   });
 });
 
-describe('what is wrong is said', () => {
-  const place = 'postgresql-15 read-committed';
+describe('invalid input is reported', () => {
+  const systemAndLevel = 'postgresql-15 read-committed';
   const txns = [['read x', 'commit']];
   test.each([
-    ['nobody', place, null, 'There is no case nobody; there are dirty-write, '],
+    ['nobody', systemAndLevel, null, 'There is no case nobody; there are dirty-write, '],
     ['doctors', 'oracle serializable', null, '--system takes one of postgresql-15, '],
     ['doctors', 'sqlite-3 serializable', null, '--level takes one of deferred and immediate'],
-    ['my.json', place, { txns }, 'my.json: start: '],
-    ['my.json', place, { start: { 'x’': 1 }, txns }, 'my.json: start.x’: '],
+    ['my.json', systemAndLevel, { txns }, 'my.json: start: '],
+    ['my.json', systemAndLevel, { start: { 'x’': 1 }, txns }, 'my.json: start.x’: '],
     [
       'my.json',
-      place,
+      systemAndLevel,
       { start: {}, txns: [['raed x', 'commit']] },
       'Console 1, line 1, “raed x”: ',
     ],
     [
       'my.json',
-      place,
+      systemAndLevel,
       { start: {}, txns: Array(4).fill(Array(9).fill('commit')) },
       ' orders of these lines',
     ],
-  ])('%s, %s, %j', async (name, where, file, message) => {
-    await expect(orders(name, where, file)).rejects.toThrow(message);
+  ])('%s, %s, %j', async (name, systemAndLevel, file, message) => {
+    await expect(runOrders(name, systemAndLevel, file)).rejects.toThrow(message);
   });
 });

@@ -9,17 +9,22 @@ import {
 } from '../../lab/topic.ts';
 import { decodeText } from '../../reading/text.ts';
 import { CASES, type Case } from './engine/cases.ts';
-import { curesOf, failsAt, tried } from './engine/cures.ts';
-import { Misread } from './engine/language/parse.ts';
-import { alike, everyOrder, howMany, tallyOf } from './engine/orders.ts';
-import type { Config } from './engine/play.ts';
+import { evaluateFix, listFailingLevels, listFixes } from './engine/fixes.ts';
+import {
+  countInterleavings,
+  groupOutcomes,
+  runAllInterleavings,
+  tallyOutcomes,
+} from './engine/interleavings.ts';
+import { ParseError } from './engine/language/parse.ts';
+import type { Config } from './engine/scheduler.ts';
 import { SYSTEMS } from './engine/systems/levels.ts';
-import type { Cure } from './sql/cures/cures.ts';
+import type { SqlFix } from './sql/fixes/find-fixes.ts';
 
-/** A cure can add a line to each transaction, and is tried at every level. */
-const MOST_ORDERS = 20_000;
+/** Limit on interleavings. A fix can add a line to each transaction, and is run at every level. */
+const MAX_CLI_ORDERS = 20_000;
 
-const given = v.object({
+const caseFileSchema = v.object({
   start: v.record(
     v.pipe(v.string(), v.regex(/^[a-z]\w{0,19}$/)),
     v.pipe(v.number(), v.safeInteger()),
@@ -32,12 +37,12 @@ const given = v.object({
   rule: v.optional(v.string()),
 });
 
-async function caseFrom(
+async function loadCase(
   name: string,
   context: CommandContext,
 ): Promise<Pick<Case, 'start' | 'txns'>> {
-  const known = CASES.find(({ id }) => id === name);
-  if (known) return known;
+  const builtIn = CASES.find(({ id }) => id === name);
+  if (builtIn) return builtIn;
   if (/^[\w-]+$/.test(name)) {
     throw new BadInput(
       `There is no case ${name}; there are ${formatList(CASES.map(({ id }) => id))}.`,
@@ -45,15 +50,15 @@ async function caseFrom(
   }
   const text = new TextDecoder().decode(await context.readFile(name));
   try {
-    return v.parse(given, JSON.parse(text));
+    return v.parse(caseFileSchema, JSON.parse(text));
   } catch (error) {
-    const place = v.isValiError(error) ? `${v.getDotPath(error.issues[0])}: ` : '';
-    throw new BadInput(`${name}: ${place}${(error as Error).message}`);
+    const path = v.isValiError(error) ? `${v.getDotPath(error.issues[0])}: ` : '';
+    throw new BadInput(`${name}: ${path}${(error as Error).message}`);
   }
 }
 
-/** The choice that an option names; without the option, the first. */
-function chosen<Choice extends { readonly id: string }>(
+/** Returns the choice that an option names, or the first if the option is absent. */
+function resolveOption<Choice extends { readonly id: string }>(
   input: CommandInput,
   option: string,
   choices: readonly Choice[],
@@ -65,31 +70,31 @@ function chosen<Choice extends { readonly id: string }>(
   throw new BadInput(`--${option} takes one of ${ids}, not ${id}.`);
 }
 
-/** What a cure gives here, and where else it would not be one. */
-function curesFor(config: Config): readonly unknown[] {
-  return curesOf(config).map((cure) => {
-    const { id, title } = cure;
-    const result = tried(cure);
+/** Reports each fix's result at the configured level, and the levels at which it fails. */
+function reportFixes(config: Config): readonly unknown[] {
+  return listFixes(config).map((fix) => {
+    const { id, title } = fix;
+    const result = evaluateFix(fix);
     if (typeof result === 'string') return { cure: id, title, impossible: result };
-    const { txns, level } = cure.config as Config;
+    const { txns, level } = fix.config as Config;
     const { orders, wrong, waits, aborts } = result;
-    const cures = wrong.state + wrong.reads === 0;
+    const fixes = wrong.state + wrong.reads === 0;
     return {
       cure: id,
       title,
       level,
       txns,
-      cures,
+      cures: fixes,
       orders,
       wrong,
       waits,
       aborts,
-      failsAt: failsAt(cure),
+      failsAt: listFailingLevels(fix),
     };
   });
 }
 
-const orders: CliCommand = {
+const ordersCommand: CliCommand = {
   name: 'orders',
   summary: 'plays transactions in every order of their lines, and says which orders go wrong',
   arguments: [
@@ -112,44 +117,46 @@ const orders: CliCommand = {
     { flag: '--cures', value: null, summary: 'tries what people change, and says what each costs' },
   ],
   async run(input, context) {
-    const { start, txns } = await caseFrom(input.arguments.case ?? '', context);
-    const system = chosen(input, 'system', SYSTEMS);
-    const level = chosen(input, 'level', system.levels);
-    const count = howMany(txns.map(({ length }) => length));
-    if (count > MOST_ORDERS) {
-      const most = formatInteger(MOST_ORDERS);
+    const { start, txns } = await loadCase(input.arguments.case ?? '', context);
+    const system = resolveOption(input, 'system', SYSTEMS);
+    const level = resolveOption(input, 'level', system.levels);
+    const count = countInterleavings(txns.map(({ length }) => length));
+    if (count > MAX_CLI_ORDERS) {
+      const limit = formatInteger(MAX_CLI_ORDERS);
       throw new BadInput(
-        `There are ${formatInteger(count)} orders of these lines, and ${most} are played at most.`,
+        `There are ${formatInteger(count)} orders of these lines, and ${limit} are played at most.`,
       );
     }
     const config: Config = { start, txns, system: system.id, level: level.id };
     try {
-      const outcomes = runToEnd(everyOrder(config));
+      const outcomes = runToEnd(runAllInterleavings(config));
       const output = {
         system: system.id,
         level: level.id,
-        ...tallyOf(outcomes),
-        outcomes: alike(outcomes).map(({ orders, example: { order, trace, left, verdict } }) => ({
-          orders,
-          order,
-          trace: trace.join(' '),
-          left,
-          verdict,
-        })),
-        ...(input.options.cures && { cures: curesFor(config) }),
+        ...tallyOutcomes(outcomes),
+        outcomes: groupOutcomes(outcomes).map(
+          ({ orders, example: { order, trace, left, verdict } }) => ({
+            orders,
+            order,
+            trace: trace.join(' '),
+            left,
+            verdict,
+          }),
+        ),
+        ...(input.options.cures && { cures: reportFixes(config) }),
       };
       return { output, passed: true };
     } catch (error) {
-      if (error instanceof Misread) throw new BadInput(error.message);
+      if (error instanceof ParseError) throw new BadInput(error.message);
       throw error;
     }
   },
 };
 
-/** A cure by the name that it has in an answer. */
-const cureId = ({ id, config }: Cure): string => (id === 'level' ? config.level : id);
+/** Returns the ID that the command prints: for a change of level, that of the level. */
+const getOutputFixId = ({ id, config }: SqlFix): string => (id === 'level' ? config.level : id);
 
-const NOTHING = {
+const EMPTY_OUTPUT = {
   refusal: null,
   orders: 0,
   wrong: { state: 0, reads: 0 },
@@ -160,7 +167,7 @@ const NOTHING = {
   cures: [],
 };
 
-const ask: CliCommand = {
+const askCommand: CliCommand = {
   name: 'ask',
   summary:
     'plays pasted SQL in every order of its lines, and says what goes wrong and what mends it',
@@ -176,28 +183,30 @@ const ask: CliCommand = {
     { flag: '--level', value: 'name', summary: 'one of the system’s; its default unless told' },
   ],
   async run(input, context) {
-    const system = chosen(input, 'system', SYSTEMS);
+    const system = resolveOption(input, 'system', SYSTEMS);
     const level = input.options.level
-      ? chosen(input, 'level', system.levels)
-      : system.levels.find(({ id }) => id === system.usual)!;
+      ? resolveOption(input, 'level', system.levels)
+      : system.levels.find(({ id }) => id === system.defaultLevel)!;
     const text = decodeText(await context.readFile(input.arguments.file ?? ''));
-    const { judged } = await import('./sql/answer.ts');
+    const { analyzeSql } = await import('./sql/analyze.ts');
     try {
-      const { tally, reading, harmed, says, cures } = runToEnd(judged([text], system.id, level.id));
+      const { tally, compiled, anomalyCount, summary, fixes } = runToEnd(
+        analyzeSql([text], system.id, level.id),
+      );
       const { orders, wrong, waits, aborts } = tally;
       const output = {
-        ...NOTHING,
-        ...{ orders, wrong, waits, aborts, never: !reading.works },
-        harm: harmed > 0 ? says : null,
-        cures: cures.map(cureId),
+        ...EMPTY_OUTPUT,
+        ...{ orders, wrong, waits, aborts, never: !compiled.isViable },
+        harm: anomalyCount > 0 ? summary : null,
+        cures: fixes.map(getOutputFixId),
       };
       return { output, passed: true };
     } catch (error) {
-      if (error instanceof Misread)
-        return { output: { ...NOTHING, refusal: error.message }, passed: true };
+      if (error instanceof ParseError)
+        return { output: { ...EMPTY_OUTPUT, refusal: error.message }, passed: true };
       throw error;
     }
   },
 };
 
-export const commands: readonly CliCommand[] = [orders, ask];
+export const commands: readonly CliCommand[] = [ordersCommand, askCommand];

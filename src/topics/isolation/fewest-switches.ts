@@ -1,37 +1,40 @@
 import type { Solver } from '../../lab/challenge.ts';
 import type { SlicedTask } from '../../lab/slices.ts';
-import { isFree, press } from './engine/play.ts';
-import { verdictIn } from './engine/verdict.ts';
-import type { State } from './engine/world.ts';
+import { canSend, stepTransaction } from './engine/scheduler.ts';
+import { getSerialMatch } from './engine/serializability.ts';
+import type { State } from './engine/state.ts';
 
-interface Press {
+interface SendAction {
   readonly txn: number;
 }
 
-/** Whether somebody else has pressed Enter than the time before. */
-export const hasSwitched = ({ sent }: State): boolean =>
-  sent.length > 1 && sent.at(-1) !== sent.at(-2);
+/** Whether the last two lines were sent by different transactions. */
+export const hasSwitched = ({ sendOrder }: State): boolean =>
+  sendOrder.length > 1 && sendOrder.at(-1) !== sendOrder.at(-2);
 
-/** The way to an outcome that no order of whole transactions explains, among all that there are. */
-export const fewestSwitches: Solver<State, Press> = function* (start) {
-  let best: { readonly switches: number; readonly presses: readonly Press[] } | null = null;
-  function* from(
+/**
+ * Searches all interleavings for a non-serializable one with the fewest switches between
+ * transactions.
+ */
+export const solveFewestSwitches: Solver<State, SendAction> = function* (start) {
+  let best: { readonly switches: number; readonly actions: readonly SendAction[] } | null = null;
+  function* search(
     state: State,
-    presses: readonly Press[],
+    actions: readonly SendAction[],
     switches: number,
   ): SlicedTask<void, void> {
     if (best && switches >= best.switches) return;
-    const free = state.txns.flatMap((_, txn) => (isFree(state, txn) ? [txn] : []));
-    if (free.length === 0) {
+    const readyTxns = state.txns.flatMap((_, txn) => (canSend(state, txn) ? [txn] : []));
+    if (readyTxns.length === 0) {
       yield;
-      if (typeof verdictIn(state) === 'string') best = { switches, presses };
+      if (typeof getSerialMatch(state) === 'string') best = { switches, actions };
     }
-    for (const txn of free) {
-      const next = press(state, txn).state;
-      yield* from(next, [...presses, { txn }], switches + Number(hasSwitched(next)));
+    for (const txn of readyTxns) {
+      const next = stepTransaction(state, txn).state;
+      yield* search(next, [...actions, { txn }], switches + Number(hasSwitched(next)));
     }
   }
-  yield* from(start, [], 0);
-  // The search has filled it in, which the compiler does not follow.
-  return (best as { readonly presses: readonly Press[] } | null)?.presses ?? null;
+  yield* search(start, [], 0);
+  // The cast is needed because the compiler does not track the assignment in `search`.
+  return (best as { readonly actions: readonly SendAction[] } | null)?.actions ?? null;
 };

@@ -1,8 +1,11 @@
 import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
-import { AXIOMS, type ModelsAction, modelOf, modelsEngine } from './engine/models/engine.ts';
+import { AXIOMS, findModel, type ModelsAction, modelsEngine } from './engine/models/engine.ts';
 
-/** Down from serialisability by one rule at a time, and up again on the other side. */
-const WAY: readonly ModelsAction[] = [
+/**
+ * Actions that go from serialisability down to read atomic, one axiom at a time, then up to prefix
+ * consistency.
+ */
+const TOUR: readonly ModelsAction[] = [
   { type: 'switch', axiom: 'TOTALVIS', on: false },
   { type: 'switch', axiom: 'PREFIX', on: false },
   { type: 'switch', axiom: 'NOCONFLICT', on: false },
@@ -12,7 +15,7 @@ const WAY: readonly ModelsAction[] = [
 
 export const sixModels: AnyScenario = defineScenario(modelsEngine, {
   config: { axioms: AXIOMS },
-  course: createScriptedCourse(WAY),
+  course: createScriptedCourse(TOUR),
   maxFrames: 60,
   id: 'six-models',
   title: 'The map of six models',
@@ -27,7 +30,7 @@ export const sixModels: AnyScenario = defineScenario(modelsEngine, {
       ['prefix', 'PC'],
     ].map(([label, id]) => [
       label,
-      ({ state }: { readonly state: never }) => modelOf(state)?.id === id,
+      ({ state }: { readonly state: never }) => findModel(state)?.id === id,
     ]),
   ),
   opening: {

@@ -9,12 +9,12 @@ import { recogniseKind } from '../../reading/recognise.ts';
 import { expectHeading } from '../../reading/testing/heading.ts';
 import { cleanText, decodeText } from '../../reading/text.ts';
 import { loadGrammars } from '../../readings.ts';
-import { type Trial, wholeOf } from './engine/trial/engine.ts';
+import { customScenarios } from './custom-scenarios.ts';
+import { type Exploration, exploreAll } from './engine/exploration/engine.ts';
 import { reading } from './reading.ts';
-import { databaseOf } from './sql/databases.ts';
-import { yoursScenarios } from './yours-scenarios.ts';
+import { detectSystem } from './sql/detect-system.ts';
 
-const answerTo = async (text: string) => (await readText(text, reading)).answer;
+const getAnswer = async (text: string) => (await readText(text, reading)).answer;
 
 const COUPON = `\`\`\`sql
 BEGIN;
@@ -25,8 +25,8 @@ UPDATE coupons
 COMMIT;
 \`\`\``;
 
-test('an answer says what each line was read as, and shows all orders', async () => {
-  const answer = await answerTo(COUPON);
+test('the answer annotates each line and links to all interleavings', async () => {
+  const answer = await getAnswer(COUPON);
   expectHeading(answer);
   expect(answer.summary).toContain('in 18 of 20 possible timings');
   expect(answer.lines.map(({ line, meaning }) => `${line} ${meaning}`)).toEqual([
@@ -43,16 +43,16 @@ test('an answer says what each line was read as, and shows all orders', async ()
     config: { system: 'postgresql-15' },
   });
   const scenario = withCustomConfig(
-    yoursScenarios.find(({ id }) => id === 'yours')!,
+    customScenarios.find(({ id }) => id === 'yours')!,
     answer.visualization!.config,
   );
   const run = createMainRun(scenario);
-  expect(wholeOf(answer.visualization!.config as Trial).tally.wrong.state).toBe(18);
+  expect(exploreAll(answer.visualization!.config as Exploration).tally.wrong.state).toBe(18);
   expect(await roundTripRun(scenario, run)).toEqual(run);
 });
 
-test('a statement that is not played is named, and nothing is judged', async () => {
-  const answer = await answerTo(COUPON.replace('UPDATE coupons', 'MERGE INTO coupons'));
+test('an unsupported statement is named and stops the analysis', async () => {
+  const answer = await getAnswer(COUPON.replace('UPDATE coupons', 'MERGE INTO coupons'));
   expectHeading(answer);
   expect(answer.verdict).toBe('Line 5 is not played here.');
   expect(answer.summary).toContain('“MERGE INTO coupons');
@@ -69,7 +69,7 @@ test.each([
   ['update items set n = $1', 'postgresql-15'],
   ['update items set n = 1', null],
 ])('%s comes from %s', (text, system) => {
-  expect(databaseOf(text)).toBe(system);
+  expect(detectSystem(text)).toBe(system);
 });
 
 const FOLDER = '../shared/data/pastes/sql';

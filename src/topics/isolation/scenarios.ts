@@ -1,45 +1,48 @@
 import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
+import { customScenarios } from './custom-scenarios.ts';
 import { CASES } from './engine/cases.ts';
 import { isolationEngine } from './engine/engine.ts';
-import { nextOf, trialEngine, wholeOf } from './engine/trial/engine.ts';
+import { explorationEngine, exploreAll, getNextAction } from './engine/exploration/engine.ts';
 import { sixModels } from './models-scenario.ts';
-import { yoursScenarios } from './yours-scenarios.ts';
 
-/** Every order of a case, at the level where it surprises most. */
-const trial = (told: {
+/**
+ * Defines a scenario that runs all interleavings of a case, at the level where the result is most
+ * surprising.
+ */
+const defineExploration = (options: {
   readonly id: string;
   readonly title: string;
   readonly summary: string;
   readonly case: string;
   readonly level: string;
-  readonly says: string;
+  readonly prompt: string;
 }): AnyScenario => {
   const config = {
-    id: told.case,
+    id: options.case,
     system: 'postgresql-15',
-    level: told.level,
+    level: options.level,
     again: false,
   } as const;
-  return defineScenario(trialEngine, {
+  return defineScenario(explorationEngine, {
     config,
-    course: nextOf,
+    course: getNextAction,
     maxFrames: 250,
-    id: told.id,
-    title: told.title,
-    summary: told.summary,
+    id: options.id,
+    title: options.title,
+    summary: options.summary,
     labels: {
       start: ({ index }) => index === 0,
-      'first-wrong': ({ state }) => state.tried === 2,
-      tried: ({ state }) => state.tried === wholeOf(state.trial).tiles.length,
+      'first-wrong': ({ state }) => state.revealedCount === 2,
+      tried: ({ state }) => state.revealedCount === exploreAll(state.exploration).tiles.length,
     },
-    opening: { from: 0, prompt: told.says, buttonLabel: 'Try every order' },
+    opening: { from: 0, prompt: options.prompt, buttonLabel: 'Try every order' },
     figures: ['Orders'],
     poster: 'tried',
   });
 };
 
-/** One order of a case, such as `121212`, line by line. */
-const order = (told: {
+/** Defines a scenario that steps through one interleaving, such as `121212`. */
+const defineInterleaving = (options: {
   readonly id: string;
   readonly title: string;
   readonly summary: string;
@@ -47,66 +50,68 @@ const order = (told: {
   readonly system: string;
   readonly level: string;
   readonly order: string;
-  /** Only the first so many of the case. */
-  readonly consoles?: number;
-  /** Frames that have a name. */
+  /** Number of the case's transactions to use, from the first; all by default. */
+  readonly txnCount?: number;
+  /** Frame index of each label. */
   readonly labels: Readonly<Record<string, number>>;
   readonly poster: string;
 }): AnyScenario => {
-  const { start, txns } = CASES.find(({ id }) => id === told.case)!;
+  const { start, txns } = CASES.find(({ id }) => id === options.case)!;
   return defineScenario(isolationEngine, {
     config: {
       start,
-      txns: txns.slice(0, told.consoles),
-      system: told.system,
-      level: told.level,
-      story: told.case,
+      txns: txns.slice(0, options.txnCount),
+      system: options.system,
+      level: options.level,
+      story: options.case,
     },
-    course: createScriptedCourse([...told.order].map((digit) => ({ txn: Number(digit) - 1 }))),
+    course: createScriptedCourse([...options.order].map((digit) => ({ txn: Number(digit) - 1 }))),
     maxFrames: 40,
-    id: told.id,
-    title: told.title,
-    summary: told.summary,
+    id: options.id,
+    title: options.title,
+    summary: options.summary,
     labels: Object.fromEntries(
-      Object.entries(told.labels).map(([name, at]) => [
+      Object.entries(options.labels).map(([name, at]) => [
         name,
         ({ index }: { readonly index: number }) => index === at,
       ]),
     ),
     figures: ['Consoles'],
-    poster: told.poster,
+    poster: options.poster,
   });
 };
 
 export const scenarios: readonly AnyScenario[] = [
-  trial({
+  defineExploration({
     id: 'doctors',
     title: 'Two doctors, every order',
     summary: 'Two are on call, each leaves if somebody stays, and in 18 of 20 orders nobody does.',
     case: 'doctors-rows',
     level: 'repeatable-read',
-    says: 'Two doctors are on call, and one must stay. Their lines can fall in 20 orders. How many go wrong?',
+    prompt:
+      'Two doctors are on call, and one must stay. Their lines can fall in 20 orders. How many go wrong?',
   }),
-  trial({
+  defineExploration({
     id: 'both-add',
     title: 'Both add 10, every order',
     summary:
       'Each reads a number, adds 10 and writes it back. At the default level one addition is lost.',
     case: 'lost-update',
     level: 'read-committed',
-    says: 'x is 50, and two people add 10 to it. In how many of 20 orders does it end as 70?',
+    prompt: 'x is 50, and two people add 10 to it. In how many of 20 orders does it end as 70?',
   }),
-  trial({
+  defineExploration({
     id: 'report-orders',
     title: 'Two and a report, every order',
     summary:
       'One pays in, one takes out, and a third prints a report. In 3 of 20 orders that is wrong.',
     case: 'read-only',
     level: 'repeatable-read',
-    says: 'Ann pays in, Bob takes out, and Cleo prints a report. Can a report that changes nothing make an order go wrong?',
+    prompt:
+      'Ann pays in, Bob takes out, and Cleo prints a report. Can a report that changes nothing make an order go wrong?',
   }),
-  ...yoursScenarios,
-  order({
+  ...customScenarios,
+  defineInterleaving({
     id: 'both-leave',
     title: 'Two doctors, turn by turn',
     summary: 'Each looks at the rows as they were when it began, and each leaves.',
@@ -117,7 +122,7 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, both: 2, 'first-leaves': 3, 'both-leave': 4, end: 6 },
     poster: 'both-leave',
   }),
-  order({
+  defineInterleaving({
     id: 'one-is-stopped',
     title: 'The same at serializable',
     summary: 'PostgreSQL sees that each has read what the other writes, and stops one of them.',
@@ -128,7 +133,7 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, both: 2, stopped: 6 },
     poster: 'stopped',
   }),
-  order({
+  defineInterleaving({
     id: 'fifty-plus-ten',
     title: '50 + 10 = 70',
     summary: 'MariaDB at its default level: reads see the old rows, and writes the newest.',
@@ -139,7 +144,7 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, read: 1, 'other-adds': 3, adds: 4, seventy: 5 },
     poster: 'seventy',
   }),
-  order({
+  defineInterleaving({
     id: 'read-twice',
     title: 'One row, read twice',
     summary: 'At read committed each line sees what is committed by then, so the answers differ.',
@@ -150,7 +155,7 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, read: 1, again: 4 },
     poster: 'again',
   }),
-  order({
+  defineInterleaving({
     id: 'dirty-read',
     title: 'A read of what is taken back',
     summary: 'At read uncommitted one is told a value that never was.',
@@ -161,7 +166,7 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, dirty: 2, 'taken-back': 3 },
     poster: 'taken-back',
   }),
-  order({
+  defineInterleaving({
     id: 'lock-too-late',
     title: 'The lock that comes too late',
     summary: 'Both lock the room before they look. At repeatable read both still book it.',
@@ -172,19 +177,19 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, locked: 1, waits: 2, booked: 4, late: 5, free: 6, twice: 8 },
     poster: 'free',
   }),
-  order({
+  defineInterleaving({
     id: 'no-report',
     title: 'Two accounts, and nobody looks',
     summary: 'Whatever order their lines are sent in, it is as if one had come after the other.',
     case: 'read-only',
     system: 'postgresql-15',
     level: 'repeatable-read',
-    consoles: 2,
+    txnCount: 2,
     order: '2122',
     labels: { start: 0, read: 1, paid: 2, end: 4 },
     poster: 'end',
   }),
-  order({
+  defineInterleaving({
     id: 'report',
     title: 'The report that ruins it',
     summary: 'The same lines, and somebody who only reads. Now no order explains what was seen.',
@@ -195,7 +200,7 @@ export const scenarios: readonly AnyScenario[] = [
     labels: { start: 0, paid: 2, report: 3, end: 5 },
     poster: 'end',
   }),
-  order({
+  defineInterleaving({
     id: 'two-in-a-row',
     title: 'The report at serializable',
     summary:

@@ -1,10 +1,12 @@
-/** Transactions that meet in a table; `lab isolation orders` takes each by its id. */
+/** Built-in set of concurrent transactions. `lab isolation orders` accepts its ID. */
 export interface Case {
   readonly id: string;
   readonly title: string;
+  /** Initial value of each row, by key. */
   readonly start: Readonly<Record<string, number>>;
+  /** Lines of each transaction, in the mini-language of `language/parse.ts`. */
   readonly txns: readonly (readonly string[])[];
-  /** What has to hold of the rows in the end. */
+  /** Invariant over the final rows, such as `ann + bob >= 1`. */
   readonly rule?: string;
 }
 

@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../../lab/slices.ts';
-import { alike, everyOrder, howMany, tallyOf } from './orders.ts';
-import { configOf } from './testing/recorded.ts';
+import {
+  countInterleavings,
+  groupOutcomes,
+  runAllInterleavings,
+  tallyOutcomes,
+} from './interleavings.ts';
+import { createCaseConfig } from './testing/recorded.ts';
 
 /*
- * Wrong orders, orders with a wait, orders with an abort: counted on the databases themselves. An r
- * says that the rows are fine, and only what somebody read fits no order.
+ * Cells count the interleavings with an anomaly / a wait / an abort, measured on the real
+ * databases. An `r` means that the final rows match a serial order and only the reads do not.
  */
 const LEVELS = [
   'postgresql-15 read-committed',
@@ -20,7 +25,7 @@ const LEVELS = [
   'duckdb-1.5 snapshot',
 ] as const;
 
-const COUNTED = `
+const MEASURED_COUNTS = `
 dirty-write      20 0/18/0 0/18/18 0/18/18 0/18/0 0/18/0 0/18/0 0/18/0 0/18/0 0/18/0 0/0/18
 dirty-read       6 0/0/0 0/0/0 0/0/0 2r/0/0 0/0/0 0/0/0 0/0/0 0/4/0 0/0/0 0/0/0
 non-repeatable   10 2r/0/0 0/0/0 0/0/0 3r/0/0 2r/0/0 0/0/0 0/0/0 0/8/0 0/0/0 0/0/0
@@ -38,22 +43,24 @@ insert-strangers 20 0/0/0 0/0/0 0/0/12 0/0/0 0/0/0 0/0/0 0/0/0 0/16/12 0/12/18 0
 deadlock         20 0/18/12 0/18/18 0/18/18 0/18/12 0/18/12 0/18/12 0/18/12 0/18/12 0/18/0 0/0/18
 `;
 
-function counted(id: string, place: string, retry = false): string {
-  const [system, level] = place.split(' ');
-  const { orders, wrong, waits, aborts } = tallyOf(
-    runToEnd(everyOrder(configOf(id, system!, level!), retry)),
+function formatCounts(id: string, target: string, retry = false): string {
+  const [system, level] = target.split(' ');
+  const { orders, wrong, waits, aborts } = tallyOutcomes(
+    runToEnd(runAllInterleavings(createCaseConfig(id, system!, level!), retry)),
   );
   const all = wrong.state + wrong.reads;
   return `${orders} ${all}${all > 0 && wrong.state === 0 ? 'r' : ''}/${waits}/${aborts}`;
 }
 
-test.each(COUNTED.trim().split('\n'))('%s', (line) => {
-  const [id, of, ...cells] = line.split(/ +/);
-  expect(LEVELS.map((level) => counted(id!, level))).toEqual(cells.map((cell) => `${of} ${cell}`));
+test.each(MEASURED_COUNTS.trim().split('\n'))('%s', (line) => {
+  const [id, orderCount, ...cells] = line.split(/ +/);
+  expect(LEVELS.map((level) => formatCounts(id!, level))).toEqual(
+    cells.map((cell) => `${orderCount} ${cell}`),
+  );
 });
 
 /** PostgreSQL’s three levels, and MariaDB’s repeatable read. */
-const CURES: readonly (readonly [id: string, ...counts: string[]])[] = [
+const FIX_COUNTS: readonly (readonly [id: string, ...counts: string[]])[] = [
   ['counter', '6 0/4/0', '6 0/4/4', '6 0/4/4', '6 0/4/0'],
   ['lost-update-for-update', '20 0/18/0', '20 0/18/18', '20 0/18/18', '20 0/18/0'],
   ['lost-update-compare', '20 0/12/0', '20 0/12/18', '20 0/12/18', '20 0/12/0'],
@@ -62,34 +69,40 @@ const CURES: readonly (readonly [id: string, ...counts: string[]])[] = [
   ['booking-parent', '70 0/68/0', '70 68/68/0', '70 0/68/68', '70 0/68/0'],
 ];
 
-test.each(CURES)('what cures, and what it costs: %s', (id, ...counts) => {
+test.each(FIX_COUNTS)('anomalies, waits and aborts after the fix %s', (id, ...counts) => {
   const levels = [...LEVELS.slice(0, 3), LEVELS[5]];
-  expect(levels.map((level) => counted(id, level))).toEqual(counts);
+  expect(levels.map((level) => formatCounts(id, level))).toEqual(counts);
 });
 
 test('a lock on rows that are not there locks nothing in PostgreSQL, and the gap in MariaDB', () => {
-  expect(counted('booking-for-update', LEVELS[1])).toBe('20 18/0/0');
-  expect(counted('booking-for-update', LEVELS[5])).toBe('20 0/18/12');
+  expect(formatCounts('booking-for-update', LEVELS[1])).toBe('20 18/0/0');
+  expect(formatCounts('booking-for-update', LEVELS[5])).toBe('20 0/18/12');
 });
 
-test('half a lock is no lock', () => {
-  const { start, txns, ...place } = configOf('doctors-rows', 'postgresql-15', 'read-committed');
+test('FOR UPDATE in only one transaction does not prevent write skew', () => {
+  const { start, txns, ...target } = createCaseConfig(
+    'doctors-rows',
+    'postgresql-15',
+    'read-committed',
+  );
   const [first, second] = txns;
   const half = [['read ann, bob for update', ...first!.slice(1)], second!];
-  expect(tallyOf(runToEnd(everyOrder({ start, txns: half, ...place }))).wrong.state).toBe(15);
+  expect(
+    tallyOutcomes(runToEnd(runAllInterleavings({ start, txns: half, ...target }))).wrong.state,
+  ).toBe(15);
 });
 
-test('serializable protects only against others who use it', () => {
-  const config = configOf('doctors', 'postgresql-15', 'serializable');
+test('serializable gives no protection from a transaction at a lower level', () => {
+  const config = createCaseConfig('doctors', 'postgresql-15', 'serializable');
   const levels = ['serializable', 'read-committed'];
-  const { wrong, aborts } = tallyOf(runToEnd(everyOrder({ ...config, levels })));
+  const { wrong, aborts } = tallyOutcomes(runToEnd(runAllInterleavings({ ...config, levels })));
   expect([wrong.state, aborts]).toEqual([18, 0]);
 });
 
-test('beginning again cures a lost update at repeatable read, and write skew only at serializable', () => {
-  expect(counted('lost-update', LEVELS[1], true)).toBe('20 0/12/18');
-  expect(counted('doctors', LEVELS[1], true)).toBe('20 18/0/0');
-  expect(counted('doctors', LEVELS[2], true)).toBe('20 0/0/18');
+test('retrying fixes a lost update at repeatable read, and write skew only at serializable', () => {
+  expect(formatCounts('lost-update', LEVELS[1], true)).toBe('20 0/12/18');
+  expect(formatCounts('doctors', LEVELS[1], true)).toBe('20 18/0/0');
+  expect(formatCounts('doctors', LEVELS[2], true)).toBe('20 0/0/18');
 });
 
 test.each([
@@ -98,12 +111,12 @@ test.each([
   [[1, 3, 1], 20],
   [[1, 1, 2, 2], 180],
 ])('consoles with %j lines have %i orders', (lines, orders) => {
-  expect(howMany(lines)).toBe(orders);
+  expect(countInterleavings(lines)).toBe(orders);
 });
 
-test('orders in which everybody is told the same are one outcome', () => {
-  const config = configOf('doctors', 'postgresql-15', 'repeatable-read');
-  const kinds = alike(runToEnd(everyOrder(config)));
+test('interleavings with equal results are grouped', () => {
+  const config = createCaseConfig('doctors', 'postgresql-15', 'repeatable-read');
+  const kinds = groupOutcomes(runToEnd(runAllInterleavings(config)));
   expect(kinds.map(({ orders, example }) => [orders, example.order, example.verdict])).toEqual([
     [18, '112122', 'state'],
     [1, '111222', ['12']],
@@ -118,6 +131,6 @@ test.each([
   ['read-only', 3],
   ['long-fork', 4],
 ])('the nearest wrong order of %s takes %i switches between consoles', (id, switches) => {
-  const config = configOf(id, 'postgresql-15', 'read-committed');
-  expect(tallyOf(runToEnd(everyOrder(config))).nearest?.switches).toBe(switches);
+  const config = createCaseConfig(id, 'postgresql-15', 'read-committed');
+  expect(tallyOutcomes(runToEnd(runAllInterleavings(config))).nearest?.switches).toBe(switches);
 });

@@ -1,43 +1,53 @@
 import * as v from 'valibot';
 import { type Immutable, nonNegativeInteger } from '../../../lab/action.ts';
 import { defineEngine } from '../../../lab/engine.ts';
+import {
+  describeSerialMatch,
+  describeStep,
+  describeWait,
+  getCapitalizedTxnName,
+  getDisplayLines,
+  getTxnName,
+} from './captions.ts';
 import { parseRule } from './language/rule.ts';
-import { barring, waitingOf } from './locks.ts';
-import { begin, type Config, isFree, press } from './play.ts';
-import { verdictIn } from './verdict.ts';
-import { captionOf, first, inside, linesOf, verdictWords, waitsFor } from './words.ts';
-import { type IsolationEvent, isOver, numbersLeft, type State } from './world.ts';
+import { findPendingLock, listBlockers } from './locks.ts';
+import { type Config, canSend, createInitialState, stepTransaction } from './scheduler.ts';
+import { getSerialMatch } from './serializability.ts';
+import { type IsolationEvent, isFinished, listCommittedMiniValues, type State } from './state.ts';
 
-/** This console sends its next line. */
+/** Action schema: transaction `txn` sends its next line. */
 const actions = v.strictObject({ txn: nonNegativeInteger });
 type Action = Immutable<v.InferOutput<typeof actions>>;
 
-/** Transactions that meet in a table: each action is one press of Enter in one of the consoles. */
+/** Engine for one interleaving of concurrent transactions. Each action sends one line. */
 export const isolationEngine = defineEngine<Config, State, Action, IsolationEvent>({
   actions,
-  init: begin,
-  enabled: (state) => state.txns.flatMap((_, txn) => (isFree(state, txn) ? [{ txn }] : [])),
+  init: createInitialState,
+  enabled: (state) => state.txns.flatMap((_, txn) => (canSend(state, txn) ? [{ txn }] : [])),
   refusalReason(state, { txn }) {
     const { status, line } = state.txns[txn] ?? {};
     if (status === undefined) return `There are only ${state.txns.length} consoles.`;
-    if (status === 'waiting') return waitsFor(state, txn, barring(state, waitingOf(state, txn)!));
-    if (status !== 'open') return `The transaction of ${inside(state, txn)} has ended.`;
+    if (status === 'waiting')
+      return describeWait(state, txn, listBlockers(state, findPendingLock(state, txn)!));
+    if (status !== 'open') return `The transaction of ${getTxnName(state, txn)} has ended.`;
     return line! < state.lines[txn]!.length
       ? null
-      : `${first(state, txn)} has no line left to send.`;
+      : `${getCapitalizedTxnName(state, txn)} has no line left to send.`;
   },
-  step: (state, { txn }) => press(state, txn),
+  step: (state, { txn }) => stepTransaction(state, txn),
   caption(state, events) {
-    const verdict = events.length > 0 ? verdictIn(state) : null;
-    return `${captionOf(state, events)}${verdict ? verdictWords(state, verdict) : ''}`;
+    const verdict = events.length > 0 ? getSerialMatch(state) : null;
+    return `${describeStep(state, events)}${verdict ? describeSerialMatch(state, verdict) : ''}`;
   },
   describe: (state, { txn }) =>
-    `${first(state, txn)} sends “${linesOf(state, txn)[state.txns[txn]!.line]}”`,
+    `${getCapitalizedTxnName(state, txn)} sends “${getDisplayLines(state, txn)[state.txns[txn]!.line]}”`,
   invariants: {
-    /** The reader's own, over the rows that are there once everybody is done. */
+    /** User-defined invariant, checked on the final rows once all transactions have ended. */
     rule(state) {
-      if (!state.rule || !state.txns.every(isOver)) return null;
-      return parseRule(state.rule)(numbersLeft(state)) ? null : `“${state.rule}” does not hold.`;
+      if (!state.rule || !state.txns.every(isFinished)) return null;
+      return parseRule(state.rule)(listCommittedMiniValues(state))
+        ? null
+        : `“${state.rule}” does not hold.`;
     },
   },
   markKinds: [

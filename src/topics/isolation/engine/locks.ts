@@ -1,97 +1,135 @@
+import type { Lock, State, StateDraft } from './state.ts';
 import type { LockMode } from './statements.ts';
-import type { Held, State, World } from './world.ts';
 
-/** InnoDB locks the gap before a row; this is beyond the last one of a table. */
-export const endOf = (table: string): string => `end ${table}`;
+/**
+ * Returns the resource after a table's last row. InnoDB locks the gap before a row, so the last gap
+ * needs one.
+ */
+export const getSupremum = (table: string): string => `end ${table}`;
 
-/** What is asked for. */
-export type Ask = Pick<Held, 'on' | 'mode' | 'part'>;
+export type LockRequest = Pick<Lock, 'resource' | 'mode' | 'kind'>;
 
-/** Whether two cannot have both at once. Gaps bar nobody but an insert, and an insert bars nobody. */
-function clash(ask: Readonly<Ask> & { readonly txn: number }, other: Readonly<Held>): boolean {
-  if (ask.txn === other.txn || ask.on !== other.on) return false;
-  if (ask.mode === 'share' && other.mode === 'share') return false;
-  if (other.part === 'insert' || ask.part === 'gap') return false;
-  return ask.part === 'insert' ? other.part !== 'row' : other.part !== 'gap';
+/**
+ * Whether a request must wait for another lock. Gap locks block only inserts; insert intentions
+ * block nothing.
+ */
+function conflicts(
+  request: Readonly<LockRequest> & { readonly txn: number },
+  other: Readonly<Lock>,
+): boolean {
+  if (request.txn === other.txn || request.resource !== other.resource) return false;
+  if (request.mode === 'share' && other.mode === 'share') return false;
+  if (other.kind === 'insert-intention' || request.kind === 'gap') return false;
+  return request.kind === 'insert-intention' ? other.kind !== 'record' : other.kind !== 'gap';
 }
 
-/** Whom a waiting lock waits for: all ahead of it that clash, whether they have theirs or wait. */
-export function barring({ locks }: Pick<State, 'locks'>, lock: Readonly<Held>): readonly number[] {
+/** Lists the transactions with a conflicting lock ahead in the queue, granted or waiting. */
+export function listBlockers(
+  { locks }: Pick<State, 'locks'>,
+  lock: Readonly<Lock>,
+): readonly number[] {
   const ahead = locks.slice(0, locks.indexOf(lock));
-  return [...new Set(ahead.filter((other) => clash(lock, other)).map(({ txn }) => txn))];
+  return [...new Set(ahead.filter((other) => conflicts(lock, other)).map(({ txn }) => txn))];
 }
 
-const covers = (held: Held, { on, mode, part }: Ask): boolean =>
+const covers = (held: Lock, { resource, mode, kind }: LockRequest): boolean =>
   held.granted &&
-  held.on === on &&
+  held.resource === resource &&
   (held.mode === 'exclusive' || mode === 'share') &&
-  (held.part === part || held.part === 'both');
+  (held.kind === kind || held.kind === 'next-key');
 
-export const holds = (world: World, me: number, ask: Ask): boolean =>
-  world.locks.some((held) => held.txn === me && covers(held, ask));
+export const holdsLock = (draft: StateDraft, txnId: number, request: LockRequest): boolean =>
+  draft.locks.some((held) => held.txn === txnId && covers(held, request));
 
-/** Asks for a lock: whether it is there at once. If not, the request stands in the queue. */
-export function acquire(world: World, me: number, ask: Ask, passes = false): boolean {
-  if (ask.part !== 'insert' && holds(world, me, ask)) return true;
-  const lock: Held = { txn: me, ...ask, granted: true, record: null };
-  const barred = world.locks.some((other) => clash(lock, other) && (other.granted || !passes));
-  lock.granted = !barred;
+/**
+ * Requests a lock and returns whether it was granted; otherwise it is queued. With `skipsQueue`,
+ * only granted locks block it.
+ */
+export function acquireLock(
+  draft: StateDraft,
+  txnId: number,
+  request: LockRequest,
+  skipsQueue = false,
+): boolean {
+  if (request.kind !== 'insert-intention' && holdsLock(draft, txnId, request)) return true;
+  const lock: Lock = { txn: txnId, ...request, granted: true, structId: null };
+  const isBlocked = draft.locks.some(
+    (other) => conflicts(lock, other) && (other.granted || !skipsQueue),
+  );
+  lock.granted = !isBlocked;
   // An insert that need not wait leaves no lock in the gap.
-  if (ask.part === 'insert' && !barred) return true;
-  lock.record = recordFor(world, lock);
-  world.locks.push(lock);
-  return !barred;
+  if (request.kind === 'insert-intention' && !isBlocked) return true;
+  lock.structId = assignLockStruct(draft, lock);
+  draft.locks.push(lock);
+  return !isBlocked;
 }
 
-export function letGo(world: World, me: number, { on, mode, part }: Ask): void {
-  world.locks = world.locks.filter(
-    (held) => held.txn !== me || held.on !== on || held.mode !== mode || held.part !== part,
+export function releaseLock(
+  draft: StateDraft,
+  txnId: number,
+  { resource, mode, kind }: LockRequest,
+): void {
+  draft.locks = draft.locks.filter(
+    (held) =>
+      held.txn !== txnId || held.resource !== resource || held.mode !== mode || held.kind !== kind,
   );
 }
 
-/** Beyond the last row there is nothing but a gap, and InnoDB writes its lock down like any other. */
-const kindOf = ({ on, mode, part }: Held): string =>
-  `${mode} ${on.startsWith('end ') && part === 'gap' ? 'both' : part}`;
-
-/** A lock that had to wait is a record of its own; others join one of their kind. */
-export function recordFor(world: World, lock: Held): number {
-  const alike = (other: Held) =>
-    other.granted && other.txn === lock.txn && kindOf(other) === kindOf(lock);
-  const known = lock.granted && world.locks.find((other) => alike(other) && other.record !== null);
-  if (known) return known.record!;
-  world.next += 1;
-  return world.next - 1;
-}
-
-export const waitingOf = <Lock extends Readonly<Held>>(
-  { locks }: { readonly locks: readonly Lock[] },
-  me: number,
-): Lock | undefined => locks.find(({ txn, granted }) => txn === me && !granted);
+/** A gap lock on the supremum is stored like a next-key lock, as in InnoDB. */
+const getStructType = ({ resource, mode, kind }: Lock): string =>
+  `${mode} ${resource.startsWith('end ') && kind === 'gap' ? 'next-key' : kind}`;
 
 /**
- * A ring of transactions that wait for each other, with this one in it; or none. Some systems follow
- * only the first of those that bar a lock.
+ * Returns the ID of the InnoDB lock struct for a lock: a new one if it waits, else one of the same
+ * type if that exists.
  */
-export function ringOf(world: World, me: number, onlyFirst: boolean): readonly number[] | null {
-  const seen = new Set<number>();
-  const from = (txn: number): readonly number[] | null => {
-    const lock = waitingOf(world, txn);
+export function assignLockStruct(draft: StateDraft, lock: Lock): number {
+  const hasSameType = (other: Lock) =>
+    other.granted && other.txn === lock.txn && getStructType(other) === getStructType(lock);
+  const existing =
+    lock.granted && draft.locks.find((other) => hasSameType(other) && other.structId !== null);
+  if (existing) return existing.structId!;
+  draft.nextId += 1;
+  return draft.nextId - 1;
+}
+
+export const findPendingLock = <Entry extends Readonly<Lock>>(
+  { locks }: { readonly locks: readonly Entry[] },
+  txnId: number,
+): Entry | undefined => locks.find(({ txn, granted }) => txn === txnId && !granted);
+
+/**
+ * Finds a cycle through `txnId` in the wait-for graph; `null` if there is none. Some systems follow
+ * only each lock's first blocker.
+ */
+export function findDeadlock(
+  draft: StateDraft,
+  txnId: number,
+  followsFirstBlocker: boolean,
+): readonly number[] | null {
+  const visited = new Set<number>();
+  const findPath = (txn: number): readonly number[] | null => {
+    const lock = findPendingLock(draft, txn);
     if (!lock) return null;
-    for (const next of barring(world, lock).slice(0, onlyFirst ? 1 : undefined)) {
-      if (next === me) return [txn];
-      if (seen.has(next)) continue;
-      seen.add(next);
-      const rest = from(next);
+    for (const next of listBlockers(draft, lock).slice(0, followsFirstBlocker ? 1 : undefined)) {
+      if (next === txnId) return [txn];
+      if (visited.has(next)) continue;
+      visited.add(next);
+      const rest = findPath(next);
       if (rest) return [txn, ...rest];
     }
     return null;
   };
-  return from(me);
+  return findPath(txnId);
 }
 
-export const exclusive = (on: string): Ask => ({ on, mode: 'exclusive', part: 'row' });
-export const rowLock = (key: string, mode: LockMode): Ask => ({
-  on: `row ${key}`,
+export const exclusiveLock = (resource: string): LockRequest => ({
+  resource,
+  mode: 'exclusive',
+  kind: 'record',
+});
+export const rowLock = (key: string, mode: LockMode): LockRequest => ({
+  resource: `row ${key}`,
   mode,
-  part: 'row',
+  kind: 'record',
 });

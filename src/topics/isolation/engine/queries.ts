@@ -1,290 +1,367 @@
-import { type Expression, evaluate, holds, type Scope } from './expressions.ts';
-import { type Range, rangeOf } from './ranges.ts';
-import type { Change, Column, Insert, Key, Query, Select, Statement } from './statements.ts';
-import { rulesOf, systemOf } from './systems/levels.ts';
-import { type Halt, isHalt, type Scan } from './systems/system.ts';
-import { wayOf } from './systems/ways.ts';
-import { type Cells, compare, compute, type Value } from './values.ts';
+import { type Expression, evaluate, isSatisfied, type Scope } from './expressions.ts';
+import { getIndexRange, type IndexRange } from './ranges.ts';
 import {
-  lastCellsOf,
-  type Place,
+  findRow,
+  getLastCells,
+  type LineExecution,
   type Row,
-  rowOf,
-  type Seen,
-  type Task,
-  type World,
-  write,
-} from './world.ts';
+  type RowId,
+  type RowImage,
+  type StateDraft,
+  writeVersion,
+} from './state.ts';
+import type {
+  Insert,
+  Key,
+  Query,
+  ResultColumn,
+  Select,
+  Statement,
+  UpdateOrDelete,
+} from './statements.ts';
+import { type Interruption, isInterruption, type Scan } from './systems/concurrency-control.ts';
+import { findSystem, getLevelRules } from './systems/levels.ts';
+import { getConcurrencyControl } from './systems/registry.ts';
+import { applyOperator, type Cells, compareValues, type Value } from './values.ts';
 
-/** The statement that a query is a part of, if it is one. */
-function outerOf(world: World, me: number): Statement | null {
-  const { line, task } = world.txns[me]!;
-  const next = world.program[me]![line]![task!.statement + 1];
+/** Returns the statement of which the current one is a subquery; `null` if there is none. */
+function getOuterStatement(draft: StateDraft, txnId: number): Statement | null {
+  const { line, execution } = draft.txns[txnId]!;
+  const next = draft.program[txnId]![line]![execution!.statementIndex + 1];
   if (!next?.isJoined) return null;
   return next.kind === 'guard' ? next.does : next;
 }
 
-/** InnoDB locks what a query finds inside a statement that writes, where it locks gaps. */
-function locksInside(world: World, me: number): boolean {
-  const outer = outerOf(world, me)?.kind;
-  return (rulesOf(world, me).gaps && (outer === 'insert' || outer === 'change')) ?? false;
+/**
+ * Whether the current subquery takes locks: InnoDB does so inside a write, at levels with gap
+ * locks.
+ */
+function locksSubquery(draft: StateDraft, txnId: number): boolean {
+  const outer = getOuterStatement(draft, txnId)?.kind;
+  return (
+    (getLevelRules(draft, txnId).usesGapLocks && (outer === 'insert' || outer === 'change')) ??
+    false
+  );
 }
 
-/** Performs a statement as far as it goes, or says why it does not go on. */
-export function ask(world: World, me: number, asked: Query): Halt | null {
-  const isLocked = asked.kind === 'select' && locksInside(world, me);
-  const query: Query = isLocked ? { ...asked, lock: 'share' } : asked;
-  const halt = wayOf(world).begin(world, me, query);
-  if (halt) return halt;
+/** Executes or resumes a query. Returns `null` once it has completed. */
+export function executeQuery(
+  draft: StateDraft,
+  txnId: number,
+  original: Query,
+): Interruption | null {
+  const isLocked = original.kind === 'select' && locksSubquery(draft, txnId);
+  const query: Query = isLocked ? { ...original, lock: 'share' } : original;
+  const interruption = getConcurrencyControl(draft).beforeStatement(draft, txnId, query);
+  if (interruption) return interruption;
   if (query.kind === 'lock') {
-    world.events.push({ kind: 'locked', txn: me, name: query.name });
+    draft.events.push({ kind: 'locked', txn: txnId, name: query.name });
     return null;
   }
-  return query.kind === 'insert' ? insert(world, me, query) : scan(world, me, query);
+  return query.kind === 'insert'
+    ? executeInsert(draft, txnId, query)
+    : executeScan(draft, txnId, query);
 }
 
-/** What the database computes with, for a row or without one. */
-export const scopeOf = (world: World, me: number, names: Cells = {}): Scope => ({
-  names,
-  known: world.txns[me]!.known,
-  isProgram: false,
-  foldsCase: systemOf(world.system)?.foldsCase ?? false,
+/** Creates the scope in which the database evaluates expressions, optionally on a row. */
+export const createRowScope = (draft: StateDraft, txnId: number, bindings: Cells = {}): Scope => ({
+  bindings,
+  variables: draft.txns[txnId]!.variables,
+  isClient: false,
+  ignoresCase: findSystem(draft.system)?.ignoresCase ?? false,
 });
 
-/** In the order of its numbers. */
-const sortable = (value: Value): string =>
+/** Pads numbers, so that string order is numeric order. */
+const toSortable = (value: Value): string =>
   typeof value === 'number' ? String(value).padStart(12, '0') : String(value);
 
-/** Keys of the small language's table stand by themselves. */
-export const placeOf = (table: string, values: readonly Value[]): Place => ({
+/**
+ * Builds a row ID from primary key values. Keys in the mini-language's table have no table prefix.
+ */
+export const createRowId = (table: string, values: readonly Value[]): RowId => ({
   table,
-  key: table === '' ? String(values[0]) : [table, ...values.map(sortable)].join(' '),
+  key: table === '' ? String(values[0]) : [table, ...values.map(toSortable)].join(' '),
 });
 
-const evaluated = (cells: Insert['cells'], scope: Scope): Cells =>
+const evaluateCells = (cells: Insert['cells'], scope: Scope): Cells =>
   Object.fromEntries(Object.entries(cells).map(([name, by]) => [name, evaluate(by, scope)]));
 
-/** Where a new row goes. A table that numbers its rows puts it behind all others. */
-function newPlace(world: World, me: number, { table, key }: Insert, cells: Cells): Place {
-  const columns = world.tables.find(({ name }) => name === table)!.key;
-  if (key) return placeOf(table, valuesOf(key, scopeOf(world, me)));
+/** Returns the ID for a new row. A generated key sorts after all others. */
+function createInsertRowId(
+  draft: StateDraft,
+  txnId: number,
+  { table, key }: Insert,
+  cells: Cells,
+): RowId {
+  const columns = draft.tables.find(({ name }) => name === table)!.key;
+  if (key) return createRowId(table, evaluateKey(key, createRowScope(draft, txnId)));
   if (columns.length > 0)
-    return placeOf(
+    return createRowId(
       table,
       columns.map((column) => cells[column] ?? null),
     );
-  const { line, task } = world.txns[me]!;
-  return placeOf(table, [`~${me + 1}.${line + 1}.${task!.statement}`]);
+  const { line, execution } = draft.txns[txnId]!;
+  return createRowId(table, [`~${txnId + 1}.${line + 1}.${execution!.statementIndex}`]);
 }
 
-const valuesOf = (key: Key, scope: Scope): readonly Value[] =>
+const evaluateKey = (key: Key, scope: Scope): readonly Value[] =>
   key.map((each) => evaluate(each, scope));
 
-function insert(world: World, me: number, query: Insert): Halt | null {
-  const scope = scopeOf(world, me);
-  const { known } = world.txns[me]!;
-  known.changed = 0;
-  if (query.where && !holds(query.where, scope)) return null;
-  const cells = evaluated(query.cells, scope);
-  const place = newPlace(world, me, query, cells);
-  const refused = wayOf(world).insert(world, me, place, query);
-  if (refused === 'duplicate' && query.ifThere !== 'fail') {
-    if (isUnseen(world, me, place.key)) return 'newer';
-    return query.ifThere === 'ignore' ? null : changeInstead(world, me, place, query.ifThere);
+function executeInsert(draft: StateDraft, txnId: number, query: Insert): Interruption | null {
+  const scope = createRowScope(draft, txnId);
+  const { variables } = draft.txns[txnId]!;
+  variables.changed = 0;
+  if (query.where && !isSatisfied(query.where, scope)) return null;
+  const cells = evaluateCells(query.cells, scope);
+  const rowId = createInsertRowId(draft, txnId, query, cells);
+  const interruption = getConcurrencyControl(draft).beforeInsert(draft, txnId, rowId, query);
+  if (interruption === 'duplicate' && query.ifThere !== 'fail') {
+    if (conflictsWithSnapshot(draft, txnId, rowId.key)) return 'newer';
+    return query.ifThere === 'ignore' ? null : updateOnConflict(draft, txnId, rowId, query.ifThere);
   }
-  if (refused) return refused;
-  write(world, me, place, cells);
-  known.changed = 1;
+  if (interruption) return interruption;
+  writeVersion(draft, txnId, rowId, cells);
+  variables.changed = 1;
   return null;
 }
 
-/** Whether the row that is in the way, as it is now, is newer than the transaction’s snapshot. */
-function isUnseen(world: World, me: number, key: string): boolean {
-  const { snapshot, changed } = rulesOf(world, me);
-  const isFixed = snapshot === 'transaction' && world.txns[me]!.snapshot !== null;
-  const newest = rowOf(world, key)?.versions.at(-1);
-  return isFixed && changed === 'abort' && wayOf(world).see(world, me, key)?.id !== newest?.id;
+/**
+ * Whether the conflicting row is newer than the transaction's snapshot, at a level that aborts for
+ * that.
+ */
+function conflictsWithSnapshot(draft: StateDraft, txnId: number, key: string): boolean {
+  const { snapshot, onNewerVersion } = getLevelRules(draft, txnId);
+  const isFixed = snapshot === 'transaction' && draft.txns[txnId]!.snapshot !== null;
+  const newest = findRow(draft, key)?.versions.at(-1);
+  return (
+    isFixed &&
+    onNewerVersion === 'abort' &&
+    getConcurrencyControl(draft).readVersion(draft, txnId, key)?.id !== newest?.id
+  );
 }
 
-/** The row that is there already is changed as it is now. */
-function changeInstead(
-  world: World,
-  me: number,
-  { table, key }: Place,
-  sets: Change['sets'],
-): Halt | null {
-  const { task } = world.txns[me]!;
-  if (rulesOf(world, me).snapshot === 'statement') task!.snapshot = world.clock;
-  task!.keys = [key];
-  return scan(world, me, { kind: 'change', how: 'update', table, keys: [], where: null, sets });
+/** Updates the latest version of the conflicting row (upsert). */
+function updateOnConflict(
+  draft: StateDraft,
+  txnId: number,
+  { table, key }: RowId,
+  sets: UpdateOrDelete['sets'],
+): Interruption | null {
+  const { execution } = draft.txns[txnId]!;
+  if (getLevelRules(draft, txnId).snapshot === 'statement') execution!.snapshot = draft.clock;
+  execution!.keys = [key];
+  return executeScan(draft, txnId, {
+    kind: 'change',
+    how: 'update',
+    table,
+    keys: [],
+    where: null,
+    sets,
+  });
 }
 
-/** The keys that a statement names, or those of all rows in the order that it asks for. */
-function keysFor(
-  world: World,
-  me: number,
-  query: Select | Change,
-  range: Range | null,
+/**
+ * Returns the keys that the query names, or all keys sorted by its ORDER BY; `null` for a scan in
+ * key order.
+ */
+function listScanKeys(
+  draft: StateDraft,
+  txnId: number,
+  query: Select | UpdateOrDelete,
+  range: IndexRange | null,
 ): readonly string[] | null {
-  const scope = scopeOf(world, me);
+  const scope = createRowScope(draft, txnId);
   if (query.keys) {
-    const keys = query.keys.map((key) => placeOf(query.table, valuesOf(key, scope)).key);
+    const keys = query.keys.map((key) => createRowId(query.table, evaluateKey(key, scope)).key);
     return [...new Set(keys)].sort();
   }
   if (query.kind === 'change' || query.order.length === 0) return null;
-  // Rows that are not to be seen, yet or any more, are met as well.
-  const rows = rowsIn(world, query.table, range).map(({ key, versions }) => ({
+  // The scan also visits rows that are not yet or no longer visible.
+  const rows = listRows(draft, query.table, range).map(({ key, versions }) => ({
     key,
-    names: wayOf(world).see(world, me, key)?.value ?? lastCellsOf({ versions }),
-    added: versions[0]!.id,
+    names:
+      getConcurrencyControl(draft).readVersion(draft, txnId, key)?.value ??
+      getLastCells({ versions }),
+    firstVersionId: versions[0]!.id,
   }));
-  // A column that the table fills by itself grows with each new row.
-  const by = (expression: Expression, { names, added }: (typeof rows)[number]): Value =>
+  // A generated column increases with each inserted row.
+  const by = (expression: Expression, { names, firstVersionId }: (typeof rows)[number]): Value =>
     expression.kind === 'name' && !(expression.name in names)
-      ? added
-      : evaluate(expression, { ...scope, names });
-  const before = (a: (typeof rows)[number], b: (typeof rows)[number]): number => {
+      ? firstVersionId
+      : evaluate(expression, { ...scope, bindings: names });
+  const compareRows = (a: (typeof rows)[number], b: (typeof rows)[number]): number => {
     for (const { by: expression, isDown } of query.order) {
-      const order = compare(by(expression, a), by(expression, b)) ?? 0;
+      const order = compareValues(by(expression, a), by(expression, b)) ?? 0;
       if (order !== 0) return isDown ? -order : order;
     }
     return 0;
   };
-  return rows.toSorted(before).map(({ key }) => key);
+  return rows.toSorted(compareRows).map(({ key }) => key);
 }
 
-/** Goes by the rows in order, from where it was when it had to wait. */
-function scan(world: World, me: number, query: Select | Change): Halt | null {
-  const way = wayOf(world);
-  const task = world.txns[me]!.task!;
+/** Visits the rows in order, resuming at the row where it was blocked. */
+function executeScan(
+  draft: StateDraft,
+  txnId: number,
+  query: Select | UpdateOrDelete,
+): Interruption | null {
+  const control = getConcurrencyControl(draft);
+  const task = draft.txns[txnId]!.execution!;
   const { where, table } = query;
-  const plain = rulesOf(world, me).readsLock ? 'share' : null;
-  const [first = ''] = world.tables.find(({ name }) => name === table)!.key;
-  const range = query.keys ? null : rangeOf(where, first, scopeOf(world, me));
-  const scanned: Scan = {
+  const implicitLock = getLevelRules(draft, txnId).usesLockingReads ? 'share' : null;
+  const [firstKeyColumn = ''] = draft.tables.find(({ name }) => name === table)!.key;
+  const range = query.keys
+    ? null
+    : getIndexRange(where, firstKeyColumn, createRowScope(draft, txnId));
+  const context: Scan = {
     query,
-    lock: query.kind === 'change' ? 'exclusive' : (query.lock ?? plain),
-    fits: (value) => !where || holds(where, scopeOf(world, me, value)),
+    lock: query.kind === 'change' ? 'exclusive' : (query.lock ?? implicitLock),
+    matches: (value) => !where || isSatisfied(where, createRowScope(draft, txnId, value)),
     range,
   };
-  task.keys ??= keysFor(world, me, query, range);
-  const keys = task.keys ?? rowsIn(world, table, range).map(({ key }) => key);
-  const from = task.keys ? keys.indexOf(task.done ?? '') + 1 : 0;
+  task.keys ??= listScanKeys(draft, txnId, query, range);
+  const keys = task.keys ?? listRows(draft, table, range).map(({ key }) => key);
+  const from = task.keys ? keys.indexOf(task.lastScannedKey ?? '') + 1 : 0;
   for (const key of keys.slice(from)) {
-    if (!task.keys && task.done !== null && key <= task.done) continue;
-    if (!task.keys && task.stopped !== null && key < task.stopped) continue;
-    if (isFull(query, task)) break;
-    const halt = way.pass?.(world, me, key, scanned) ?? visit(world, me, key, scanned);
-    if (halt) {
-      task.stopped = key;
-      return halt;
+    if (!task.keys && task.lastScannedKey !== null && key <= task.lastScannedKey) continue;
+    if (!task.keys && task.blockedAtKey !== null && key < task.blockedAtKey) continue;
+    if (hasReachedLimit(query, task)) break;
+    const interruption =
+      control.visitRow?.(draft, txnId, key, context) ?? processRow(draft, txnId, key, context);
+    if (interruption) {
+      task.blockedAtKey = key;
+      return interruption;
     }
-    task.done = key;
+    task.lastScannedKey = key;
   }
-  const isToEnd = !query.keys && !isFull(query, task);
-  const halt = (isToEnd && scanned.lock && way.end?.(world, me, scanned)) || null;
-  if (!halt) answer(world, me, query, task);
-  return halt;
+  const reachedEnd = !query.keys && !hasReachedLimit(query, task);
+  const interruption =
+    (reachedEnd && context.lock && control.afterScan?.(draft, txnId, context)) || null;
+  if (!interruption) storeResult(draft, txnId, query, task);
+  return interruption;
 }
 
-const isFull = (query: Select | Change, { found }: Task): boolean =>
-  query.kind === 'select' && found.length === query.limit;
+const hasReachedLimit = (query: Select | UpdateOrDelete, { resultRows }: LineExecution): boolean =>
+  query.kind === 'select' && resultRows.length === query.limit;
 
-const rowsIn = ({ rows }: World, name: string, range: Range | null): readonly Row[] =>
-  rows.filter((row) => row.table === name && (!range || range.has(lastCellsOf(row))));
+const listRows = ({ rows }: StateDraft, name: string, range: IndexRange | null): readonly Row[] =>
+  rows.filter((row) => row.table === name && (!range || range.has(getLastCells(row))));
 
-/** Takes back the request of a statement that does not wait. */
-function withdraw(world: World, me: number): void {
-  world.locks = world.locks.filter(({ txn, granted }) => txn !== me || granted);
+/** Withdraws the queued lock request, for NOWAIT and SKIP LOCKED. */
+function cancelPendingLock(draft: StateDraft, txnId: number): void {
+  draft.locks = draft.locks.filter(({ txn, granted }) => txn !== txnId || granted);
 }
 
-function visit(world: World, me: number, key: string, scanned: Scan): Halt | null {
-  const way = wayOf(world);
-  const task = world.txns[me]!.task!;
-  const { query, lock, fits } = scanned;
-  const row = lock ? way.take(world, me, key, scanned) : way.see(world, me, key);
+function processRow(
+  draft: StateDraft,
+  txnId: number,
+  key: string,
+  context: Scan,
+): Interruption | null {
+  const control = getConcurrencyControl(draft);
+  const task = draft.txns[txnId]!.execution!;
+  const { query, lock, matches } = context;
+  const row = lock
+    ? control.lockRow(draft, txnId, key, context)
+    : control.readVersion(draft, txnId, key);
   if (row === 'waits' && query.kind === 'select' && query.ifLocked !== 'wait') {
-    withdraw(world, me);
+    cancelPendingLock(draft, txnId);
     return query.ifLocked === 'skip' ? null : 'locked';
   }
-  if (isHalt(row)) return row;
+  if (isInterruption(row)) return row;
   const value = row?.value ?? null;
-  const found = row && value !== null && fits(value);
+  const found = row && value !== null && matches(value);
   const { table } = query;
   if (query.kind === 'select') {
-    const times = world.rows.find((each) => each.key === key)?.times ?? 1;
-    const seen: Seen = found
+    const times = draft.rows.find((each) => each.key === key)?.times ?? 1;
+    const image: RowImage = found
       ? { table, key, value, version: row.id, times }
       : { table, key, value: null, version: null, times };
-    if (found || query.keeps.kind === 'values') task.found.push(seen);
+    if (found || query.keeps.kind === 'values') task.resultRows.push(image);
     return null;
   }
   if (!found) return null;
-  const halt = way.change?.(world, me, row, query) ?? null;
-  if (halt) return halt;
-  const next = { ...value, ...evaluated(query.sets, scopeOf(world, me, value)) };
-  task.changed += 1;
-  if (query.how === 'update' && way.keepsEqualRows && isEqual(value, next)) return null;
-  write(world, me, { table, key }, query.how === 'delete' ? null : next, row);
+  const interruption = control.beforeUpdate?.(draft, txnId, row, query) ?? null;
+  if (interruption) return interruption;
+  const next = { ...value, ...evaluateCells(query.sets, createRowScope(draft, txnId, value)) };
+  task.affectedRows += 1;
+  if (query.how === 'update' && control.skipsNoOpUpdates && isEqual(value, next)) return null;
+  writeVersion(draft, txnId, { table, key }, query.how === 'delete' ? null : next, row);
   return null;
 }
 
 const isEqual = (row: Cells, next: Cells): boolean =>
-  Object.entries(next).every(([name, to]) => to === row[name] || compare(to, row[name]!) === 0);
+  Object.entries(next).every(
+    ([name, to]) => to === row[name] || compareValues(to, row[name]!) === 0,
+  );
 
-/** What the console now knows, and what the line says of it. */
-function answer(world: World, me: number, query: Select | Change, task: Task): void {
-  const { known } = world.txns[me]!;
+/** Stores the query's result in the client variables and in the line's results. */
+function storeResult(
+  draft: StateDraft,
+  txnId: number,
+  query: Select | UpdateOrDelete,
+  task: LineExecution,
+): void {
+  const { variables } = draft.txns[txnId]!;
   if (query.kind === 'change') {
-    known.changed = task.changed;
+    variables.changed = task.affectedRows;
     return;
   }
-  const { found } = task;
-  world.events.push({ kind: 'read', txn: me, rows: found, locks: query.lock !== null });
+  const { resultRows } = task;
+  draft.events.push({ kind: 'read', txn: txnId, rows: resultRows, locks: query.lock !== null });
   const { keeps } = query;
   if (keeps.kind === 'values') {
-    const numbers = found.map(({ key, value }) => [key, value && value.v!] as const);
-    for (const [key, value] of numbers) known[key] = value;
-    task.answers.push(numbers.map(([, value]) => value ?? 'none').join(','));
+    const numbers = resultRows.map(({ key, value }) => [key, value && value.v!] as const);
+    for (const [key, value] of numbers) variables[key] = value;
+    task.results.push(numbers.map(([, value]) => value ?? 'none').join(','));
   } else if (keeps.kind === 'sums') {
-    known.n = found.length;
-    known.s = found.reduce((sum, { value }) => sum + Number(value!.v), 0);
-    task.answers.push(found.map(({ key, value }) => `${key}:${value!.v}`).join(',') || 'none');
-  } else answerInColumns(world, me, query, found);
+    variables.n = resultRows.length;
+    variables.s = resultRows.reduce((sum, { value }) => sum + Number(value!.v), 0);
+    task.results.push(resultRows.map(({ key, value }) => `${key}:${value!.v}`).join(',') || 'none');
+  } else storeColumns(draft, txnId, query, resultRows);
 }
 
-/** Begins the names of variables that sum up what all queries of a transaction have read. */
-export const ALL = 'all ';
+/** Prefix of the variables that sum a column over all queries of a transaction. */
+export const RUNNING_SUM_PREFIX = 'all ';
 
 /** The first row's columns become variables, and so does the number of rows. */
-function answerInColumns(world: World, me: number, query: Select, found: readonly Seen[]): void {
-  const { known, task } = world.txns[me]!;
-  const { columns } = query.keeps as { readonly columns: readonly Column[] | null };
+function storeColumns(
+  draft: StateDraft,
+  txnId: number,
+  query: Select,
+  found: readonly RowImage[],
+): void {
+  const { variables, execution } = draft.txns[txnId]!;
+  const { columns } = query.keeps as { readonly columns: readonly ResultColumn[] | null };
   const rows = found.map(({ value, times }) => ({ value: value!, times }));
-  const isTotal = columns?.some(({ by }) => hasTotal(by)) ?? false;
-  const answered = (isTotal ? [{}] : rows.map(({ value }) => value)).map((value) =>
+  const isAggregate = columns?.some(({ by }) => hasAggregate(by)) ?? false;
+  const resultRows = (isAggregate ? [{}] : rows.map(({ value }) => value)).map((value) =>
     columns
       ? Object.fromEntries(
           columns.map(({ name, by }) => [
             name,
-            evaluate(by, { ...scopeOf(world, me, value), rows }),
+            evaluate(by, { ...createRowScope(draft, txnId, value), rows }),
           ]),
         )
       : value,
   );
-  for (const [name, value] of Object.entries(answered[0] ?? {})) {
-    known[name] = value;
-    known[`${ALL}${name}`] = compute('+', known[`${ALL}${name}`] ?? 0, value);
+  for (const [name, value] of Object.entries(resultRows[0] ?? {})) {
+    variables[name] = value;
+    variables[`${RUNNING_SUM_PREFIX}${name}`] = applyOperator(
+      '+',
+      variables[`${RUNNING_SUM_PREFIX}${name}`] ?? 0,
+      value,
+    );
   }
-  // The program gets no answer of a query inside a statement.
-  if (outerOf(world, me)) return;
-  known.found = isTotal ? 1 : rows.reduce((sum, { times }) => sum + times, 0);
-  const inWords = answered.map((row) => Object.values(row).join(','));
-  task!.answers.push(inWords.join('|') || 'none');
+  // A subquery's result is not returned to the client.
+  if (getOuterStatement(draft, txnId)) return;
+  variables.found = isAggregate ? 1 : rows.reduce((sum, { times }) => sum + times, 0);
+  const formattedRows = resultRows.map((row) => Object.values(row).join(','));
+  execution!.results.push(formattedRows.join('|') || 'none');
 }
 
-function hasTotal(expression: Expression): boolean {
+function hasAggregate(expression: Expression): boolean {
   if (expression.kind === 'total') return true;
-  if (expression.kind === 'pair') return [expression.left, expression.right].some(hasTotal);
-  return expression.kind === 'call' && expression.of.some(hasTotal);
+  if (expression.kind === 'pair') return [expression.left, expression.right].some(hasAggregate);
+  return expression.kind === 'call' && expression.of.some(hasAggregate);
 }

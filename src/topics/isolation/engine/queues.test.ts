@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { begin, leftOf, play } from './play.ts';
+import { createInitialState, formatFinalRows, runInterleaving } from './scheduler.ts';
 
-/** MariaDB and MySQL end another one of a ring of waits. */
-const FORK = [
+/** Transactions for which MariaDB and MySQL choose different deadlock victims. */
+const LONG_FORK = [
   ['set a = 101', 'commit'],
   ['set b = 102', 'commit'],
   ['read a', 'read b', 'commit'],
@@ -10,10 +10,10 @@ const FORK = [
 ];
 
 /**
- * Rows that others delete, and queues of three: what the databases showed, and the rows that they
- * left. Random runs found these.
+ * Traces and final rows from real databases, for concurrent deletes and lock queues of three.
+ * Random runs found these cases.
  */
-const SEEN: readonly (readonly [
+const OBSERVED_RUNS: readonly (readonly [
   place: string,
   order: string,
   txns: readonly (readonly string[])[],
@@ -269,23 +269,28 @@ const SEEN: readonly (readonly [
   [
     'mariadb-10.11 serializable',
     '314234134',
-    FORK,
+    LONG_FORK,
     '3=10 1~ 4=20 2~ 3~ 1!deadlock 4=10 4 2 | a:10 b:20 c:30',
   ],
   [
     'mysql-9 serializable',
     '314234134',
-    FORK,
+    LONG_FORK,
     '3=10 1~ 4=20 2~ 3~ 2!deadlock 4~ 3=20 3 1 1 4=101 4 | a:101 b:20 c:30',
   ],
 ];
 
-test.each(SEEN)('%s, %s', (place, order, txns, seen) => {
-  const [system, level] = place.split(' ');
-  const start = begin({ start: { a: 10, b: 20, c: 30 }, txns, system: system!, level: level! });
-  const { trace, state } = play(
+test.each(OBSERVED_RUNS)('%s, %s', (systemAndLevel, order, txns, expected) => {
+  const [system, level] = systemAndLevel.split(' ');
+  const start = createInitialState({
+    start: { a: 10, b: 20, c: 30 },
+    txns,
+    system: system!,
+    level: level!,
+  });
+  const { trace, state } = runInterleaving(
     start,
     [...order].map((digit) => Number(digit) - 1),
   );
-  expect(`${trace.join(' ')} | ${leftOf(state)}`).toBe(seen);
+  expect(`${trace.join(' ')} | ${formatFinalRows(state)}`).toBe(expected);
 });

@@ -6,104 +6,113 @@ export type LockMode = 'share' | 'exclusive';
 /** A value for each column of a table's key. */
 export type Key = readonly Expression[];
 
-/** Rows by their keys, or every row of the table that fits the condition, or both. */
-interface Rows {
+/** Selection of a table's rows by key, by predicate, or by both. */
+interface RowFilter {
   readonly table: string;
   readonly keys: readonly Key[] | null;
   readonly where: Expression | null;
 }
 
-/** A column of the answer, and the variable that gets it. */
-export interface Column {
+/** Select-list item: the value of `by` is stored in the client variable `name`. */
+export interface ResultColumn {
   readonly name: string;
   readonly by: Expression;
 }
 
 /**
- * What a program keeps of an answer: each row's `v` by its key; their number `n` and sum `s`; or
- * the columns of the first row, with the number of rows as `found`.
+ * Mapping of a result to client variables. `values`: each row's `v` under its key. `sums`: the row
+ * count `n` and sum `s`. `columns`: the first row's columns, and the row count as `found`.
  */
-export type Kept =
+export type ResultBinding =
   | { readonly kind: 'values' }
   | { readonly kind: 'sums' }
   /** `null` for all columns. */
-  | { readonly kind: 'columns'; readonly columns: readonly Column[] | null };
+  | { readonly kind: 'columns'; readonly columns: readonly ResultColumn[] | null };
 
-export interface Select extends Rows {
+export interface Select extends RowFilter {
   readonly kind: 'select';
+  /** FOR SHARE or FOR UPDATE; `null` for a plain read. */
   readonly lock: LockMode | null;
-  /** At a row that somebody else has locked. */
+  /** Behaviour at a row that another transaction has locked: wait, SKIP LOCKED or NOWAIT. */
   readonly ifLocked: 'wait' | 'skip' | 'fail';
-  readonly keeps: Kept;
+  readonly keeps: ResultBinding;
+  /** ORDER BY terms; `isDown` means DESC. */
   readonly order: readonly { readonly by: Expression; readonly isDown: boolean }[];
   readonly limit: number | null;
 }
 
-type Sets = Readonly<Record<string, Expression>>;
+type Assignments = Readonly<Record<string, Expression>>;
 
-export interface Change extends Rows {
+export interface UpdateOrDelete extends RowFilter {
   readonly kind: 'change';
   readonly how: 'update' | 'delete';
-  readonly sets: Sets;
+  readonly sets: Assignments;
 }
 
 export interface Insert {
   readonly kind: 'insert';
   readonly table: string;
-  /** `null` where it follows from the cells, or the table numbers its rows. */
+  /** Primary key; `null` if it follows from `cells` or is generated. */
   readonly key: Key | null;
-  readonly cells: Sets;
-  /** Only where this holds. */
+  readonly cells: Assignments;
+  /** Condition of `INSERT … SELECT … WHERE`; `null` if unconditional. */
   readonly where: Expression | null;
-  /** Where there is a row with this key: an error, nothing, or a change of that row. */
-  readonly ifThere: 'fail' | 'ignore' | Sets;
+  /**
+   * ON CONFLICT action for a duplicate key: an error, DO NOTHING, or DO UPDATE with these
+   * assignments.
+   */
+  readonly ifThere: 'fail' | 'ignore' | Assignments;
 }
 
-/** A whole table; or a name that means what its users agree on. */
-export interface Lock {
+/** Table lock on `table`, or advisory lock on `name`; the other field is `null`. */
+export interface LockStatement {
   readonly kind: 'lock';
   readonly table: string | null;
   readonly name: string | null;
 }
 
-/** What a database is asked for, besides the end of the transaction. */
-export type Query = Select | Change | Insert | Lock;
+/** Statement that the database executes, other than commit and rollback. */
+export type Query = Select | UpdateOrDelete | Insert | LockStatement;
 
+/** Engine statement. A `guard` is a client-side `if`: it sends `does` if `holds` is true. */
 export type Statement = (
   | Query
   | { readonly kind: 'guard'; readonly holds: Expression; readonly does: Statement }
   | { readonly kind: 'commit' }
   | { readonly kind: 'rollback' }
 ) & {
-  /** A part of the statement before it, with the same snapshot: that one's inner query. */
+  /** Whether the preceding statement is a subquery of this one, so that both share a snapshot. */
   readonly isJoined?: true;
 };
 
-/** Transactions in SQL, with the rows that they meet. */
+/** Compiled transactions with their tables and initial rows. All keys in it are stored in links. */
 export interface Script {
   readonly tables: readonly Table[];
-  readonly rows: readonly StartRow[];
-  /** Of each console, line by line. */
+  readonly rows: readonly InitialRow[];
+  /** Statements by transaction and line. */
   readonly program: readonly (readonly (readonly Statement[])[])[];
-  /** What has to hold in the end. */
+  /** Invariant over the final rows. */
   readonly rule?: Rule;
 }
 
-/** A condition on each row of a table, or on all of them together where it has a total. */
+/**
+ * Invariant: `holds` must not be false for any row of the table, or for the whole table if it has
+ * an aggregate.
+ */
 export interface Rule {
   readonly table: string;
   readonly holds: Expression;
 }
 
-/** A row that is there at the start, and how many like it. */
-export interface StartRow {
+/** Row that exists at the start. It stands for `times` identical rows in aggregates. */
+export interface InitialRow {
   readonly table: string;
   readonly key: string;
   readonly value: Cells;
   readonly times: number;
 }
 
-/** A table whose rows are told apart by these columns; without any it numbers them itself. */
+/** Table with its primary key columns. An empty `key` means generated row keys. */
 export interface Table {
   readonly name: string;
   readonly key: readonly string[];

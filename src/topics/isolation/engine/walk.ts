@@ -1,68 +1,71 @@
 import type { Expression } from './expressions.ts';
 import type { Query } from './statements.ts';
 
-/** All parts of an expression, itself first. */
-export function* partsOf(expression: Expression): Generator<Expression> {
+/** Yields all nodes of an expression in pre-order. */
+export function* walkExpression(expression: Expression): Generator<Expression> {
   yield expression;
   switch (expression.kind) {
     case 'pair':
-      yield* partsOf(expression.left);
-      yield* partsOf(expression.right);
+      yield* walkExpression(expression.left);
+      yield* walkExpression(expression.right);
       break;
     case 'call':
-      for (const each of expression.of) yield* partsOf(each);
+      for (const each of expression.of) yield* walkExpression(each);
       break;
     case 'given':
-      yield* partsOf(expression.by);
+      yield* walkExpression(expression.by);
       break;
     case 'total':
-      if (expression.of) yield* partsOf(expression.of);
+      if (expression.of) yield* walkExpression(expression.of);
       break;
     case 'case':
       for (const { when, by } of expression.branches) {
-        yield* partsOf(when);
-        yield* partsOf(by);
+        yield* walkExpression(when);
+        yield* walkExpression(by);
       }
-      yield* partsOf(expression.otherwise);
+      yield* walkExpression(expression.otherwise);
   }
 }
 
-/** The same with some parts replaced; `undefined` leaves one as it is. */
-export function replaced(
+/**
+ * Replaces nodes top-down. If the callback returns `undefined`, the node is kept and its children
+ * are visited.
+ */
+export function rewriteExpression(
   expression: Expression,
   by: (part: Expression) => Expression | undefined,
 ): Expression {
-  const made = by(expression);
-  if (made) return made;
-  const inside = (part: Expression) => replaced(part, by);
+  const replacement = by(expression);
+  if (replacement) return replacement;
+  const rewrite = (part: Expression) => rewriteExpression(part, by);
   switch (expression.kind) {
     case 'pair':
-      return { ...expression, left: inside(expression.left), right: inside(expression.right) };
+      return { ...expression, left: rewrite(expression.left), right: rewrite(expression.right) };
     case 'call':
-      return { ...expression, of: expression.of.map(inside) };
+      return { ...expression, of: expression.of.map(rewrite) };
     case 'given':
-      return { ...expression, by: inside(expression.by) };
+      return { ...expression, by: rewrite(expression.by) };
     case 'total':
-      return { ...expression, of: expression.of && inside(expression.of) };
+      return { ...expression, of: expression.of && rewrite(expression.of) };
     case 'case':
       return {
         ...expression,
         branches: expression.branches.map(({ when, by: to }) => ({
-          when: inside(when),
-          by: inside(to),
+          when: rewrite(when),
+          by: rewrite(to),
         })),
-        otherwise: inside(expression.otherwise),
+        otherwise: rewrite(expression.otherwise),
       };
     default:
       return expression;
   }
 }
 
-/** Conditions that all have to hold. */
-export const conjuncts = (where: Expression | null): readonly Expression[] => {
+/** Splits a predicate at its top-level ANDs. */
+export const listConjuncts = (where: Expression | null): readonly Expression[] => {
   if (!where) return [];
   if (where.kind !== 'pair' || where.sign !== 'and') return [where];
-  return [...conjuncts(where.left), ...conjuncts(where.right)];
+  return [...listConjuncts(where.left), ...listConjuncts(where.right)];
 };
 
 /** A column that has to have one of these values. */
@@ -74,16 +77,18 @@ export interface Equality {
 const isFixed = (expression: Expression): boolean =>
   expression.kind === 'value' || expression.kind === 'given';
 
-/** `id = 7`, `id in (1, 2)` or `id = 2 or id = 3`. */
-export function equalityIn(condition: Expression): Equality | null {
+/** Matches `id = 7`, `id in (1, 2)` or `id = 2 or id = 3`; `null` for any other form. */
+export function matchEquality(condition: Expression): Equality | null {
   if (condition.kind === 'call' && condition.name === 'in') {
-    const [of, ...values] = condition.of;
-    return of?.kind === 'name' && values.every(isFixed) ? { column: of.name, values } : null;
+    const [operand, ...values] = condition.of;
+    return operand?.kind === 'name' && values.every(isFixed)
+      ? { column: operand.name, values }
+      : null;
   }
   if (condition.kind !== 'pair') return null;
   const { sign, left, right } = condition;
   if (sign === 'or') {
-    const [one, other] = [equalityIn(left), equalityIn(right)];
+    const [one, other] = [matchEquality(left), matchEquality(right)];
     if (!one || one.column !== other?.column) return null;
     return { column: one.column, values: [...one.values, ...other.values] };
   }
@@ -93,13 +98,13 @@ export function equalityIn(condition: Expression): Equality | null {
   return null;
 }
 
-export const equalitiesIn = (where: Expression | null): readonly Equality[] =>
-  conjuncts(where).flatMap((each) => equalityIn(each) ?? []);
+export const listEqualities = (where: Expression | null): readonly Equality[] =>
+  listConjuncts(where).flatMap((each) => matchEquality(each) ?? []);
 
-/** Whether a query gives one value over all rows that it finds: a count, a sum. */
-export const isTotal = (query: Query | null): boolean =>
+/** Whether the query selects an aggregate, such as a count or sum. */
+export const isAggregateQuery = (query: Query | null): boolean =>
   query?.kind === 'select' &&
   query.keeps.kind === 'columns' &&
   (query.keeps.columns ?? []).some(({ by }) =>
-    [...partsOf(by)].some(({ kind }) => kind === 'total'),
+    [...walkExpression(by)].some(({ kind }) => kind === 'total'),
   );

@@ -2,7 +2,7 @@
 import type { StageProps } from '../../../player/stage.ts';
 import ConsolesStage from './ConsolesStage.svelte';
 
-/** The consoles, for somebody who wants to break a rule. */
+/** Stage of the games in which the player provokes an anomaly. */
 const props: StageProps = $props();
 </script>
 

@@ -2,53 +2,53 @@
 import Letter from '../../../drawing/Letter.svelte';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import type { LineView } from './consoles-view.ts';
-import { markOf, type Place, type Width } from './places.ts';
+import { type ConsoleBox, getMarkerPath, type Layout } from './layout.ts';
 
-/** Somebody's lines, which they send one by one, and how they stand. */
+/** Card with one transaction's name, status and lines. */
 interface Props {
-  width: Width;
-  place: Place;
+  layout: Layout;
+  box: ConsoleBox;
   txn: number;
   name: string;
   status: string;
   lines: readonly LineView[];
-  /** Whether a press of Enter would send the next line. */
-  free?: boolean;
-  /** How far it leans over to the rows, in shares of the picture. */
-  leans?: number;
+  /** Whether the Enter key is drawn beside the next line. */
+  canSend?: boolean;
+  /** Shift towards the rows while blocked, in percent of the stage width. */
+  offsetX?: number;
 }
-const { width, place, txn, name, status, lines, free = false, leans = 0 }: Props = $props();
-const small = $derived(width === 'narrow');
-const { head, line } = $derived(place);
-const upcoming = $derived(free ? lines.findIndex(({ as }) => as === 'next') : -1);
-const size = $derived(small ? 22 : Math.min(34, head - 22));
+const { layout, box, txn, name, status, lines, canSend = false, offsetX = 0 }: Props = $props();
+const isNarrow = $derived(layout === 'narrow');
+const { headerHeight, lineHeight } = $derived(box);
+const nextLineIndex = $derived(canSend ? lines.findIndex(({ phase }) => phase === 'next') : -1);
+const size = $derived(isNarrow ? 22 : Math.min(34, headerHeight - 22));
 
-/** A long condition is on a line of its own, and on a phone left out. */
-function inLines(text: string): readonly string[] {
+/** Wraps a long line after its guard; the narrow layout shortens the guard instead. */
+function wrapLine(text: string): readonly string[] {
   if (text.length < 20) return [text];
-  if (!small) return text.replace(': ', ':\n').split('\n');
+  if (!isNarrow) return text.replace(': ', ':\n').split('\n');
   const short = text.replace(/^if .*?:( set)?/, 'if so:');
   return [short.length < 20 ? short : short.replace('if so: ', '')];
 }
 </script>
 
-<SharedElement name="{width} console {txn}" x="{place.x + leans}%" y={place.y}>
-  <svg width="{place.width}%" height={place.height} overflow="hidden" class="console by-{txn}">
-    <rect class="card" x="0.5" y="0.5" width="calc(100% - 1px)" height={place.height - 1} rx="4" />
-    <g transform="translate({name.length > 1 ? 12 + size : 8 + size * 0.7} {head / 2})"><Letter text={name} author={txn} height={size} /></g>
-    <text class="small" x="96%" y={head / 2 + 5} text-anchor="end">{status}</text>
-    {#each lines as { text, answer, as }, i (i)}
-      {@const y = head + i * line}
-      {@const [typed, more = ''] = inLines(text)}
-      {@const low = !small && `${more}${answer}` !== ''}
-      {#if as === 'now' || as === 'waits' || as === 'refused'}<rect class="lit {as}" x="1" width="calc(100% - 2px)" {y} height={line} />
-      {:else if !small}<line class="rule" x1="4%" x2="96%" y1={y} y2={y} />{/if}
-      <path class="mark {as}" d={markOf(txn, small ? 3.6 : 4.5)} transform="translate({small ? 13 : 22} {y + line / 2 - (low ? 9 : 0)})" />
-      <text class="typed {as}" class:tight={small} x={small ? 23 : 38} y={y + line / 2 + (low ? -4 : 4.5)}>{typed}</text>
-      {#if low}<text class="{more ? 'typed' : 'answer'} {as}" x="38" y={y + line / 2 + 15}>{more}{more && answer ? ': ' : ''}{answer}</text>
-      {:else if text.length + answer.length < (small ? 16 : 20)}<text class="answer tight {as}" x="96%" y={y + line / 2 + 4.5} text-anchor="end">{answer}</text>{/if}
-      {#if i === upcoming}
-        <svg x="96%" y={y + line / 2} overflow="visible" class="detail key">
+<SharedElement name="{layout} console {txn}" x="{box.x + offsetX}%" y={box.y}>
+  <svg width="{box.width}%" height={box.height} overflow="hidden" class="console by-{txn}">
+    <rect class="card" x="0.5" y="0.5" width="calc(100% - 1px)" height={box.height - 1} rx="4" />
+    <g transform="translate({name.length > 1 ? 12 + size : 8 + size * 0.7} {headerHeight / 2})"><Letter text={name} author={txn} height={size} /></g>
+    <text class="small" x="96%" y={headerHeight / 2 + 5} text-anchor="end">{status}</text>
+    {#each lines as { text, result, phase }, i (i)}
+      {@const y = headerHeight + i * lineHeight}
+      {@const [typed, more = ''] = wrapLine(text)}
+      {@const low = !isNarrow && `${more}${result}` !== ''}
+      {#if phase === 'now' || phase === 'waits' || phase === 'refused'}<rect class="lit {phase}" x="1" width="calc(100% - 2px)" {y} height={lineHeight} />
+      {:else if !isNarrow}<line class="rule" x1="4%" x2="96%" y1={y} y2={y} />{/if}
+      <path class="mark {phase}" d={getMarkerPath(txn, isNarrow ? 3.6 : 4.5)} transform="translate({isNarrow ? 13 : 22} {y + lineHeight / 2 - (low ? 9 : 0)})" />
+      <text class="typed {phase}" class:tight={isNarrow} x={isNarrow ? 23 : 38} y={y + lineHeight / 2 + (low ? -4 : 4.5)}>{typed}</text>
+      {#if low}<text class="{more ? 'typed' : 'answer'} {phase}" x="38" y={y + lineHeight / 2 + 15}>{more}{more && result ? ': ' : ''}{result}</text>
+      {:else if text.length + result.length < (isNarrow ? 16 : 20)}<text class="answer tight {phase}" x="96%" y={y + lineHeight / 2 + 4.5} text-anchor="end">{result}</text>{/if}
+      {#if i === nextLineIndex}
+        <svg x="96%" y={y + lineHeight / 2} overflow="visible" class="detail key">
           <rect x="-21" y="-8" width="21" height="16" rx="3" />
           <path d="M-6 -4V1H-15M-12 -2L-15 1L-12 4" />
         </svg>

@@ -2,133 +2,137 @@
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Console from './Console.svelte';
 import type { ConsolesView } from './consoles-view.ts';
-import { consolePlaces, markOf, ROWS, type Width } from './places.ts';
+import { getMarkerPath, type Layout, layOutConsoles, ROW_METRICS } from './layout.ts';
 
-/** Consoles, the rows with all their versions, and who holds on to which. */
+/** Diagram of the consoles, the row versions, and which version is visible to each transaction. */
 interface Props {
   view: ConsolesView;
-  width: Width;
-  /** CSS pixels: where it begins, and how high it is. */
+  layout: Layout;
+  /** Top edge in CSS pixels, the unit of `height` too. */
   top?: number;
   height: number;
-  /** Whether each console can send a line, where a reader may have it do so. */
-  free?: readonly boolean[] | undefined;
+  /** Whether each transaction can send a line; `undefined` if the figure is not interactive. */
+  canSend?: readonly boolean[] | undefined;
 }
-const { view, width, top = 0, height, free }: Props = $props();
-const wide = $derived(width === 'wide');
-const places = $derived(
-  consolePlaces(
+const { view, layout, top = 0, height, canSend }: Props = $props();
+const wide = $derived(layout === 'wide');
+const boxes = $derived(
+  layOutConsoles(
     view.consoles.map(({ lines }) => lines.length),
-    width,
+    layout,
     top,
     height,
   ),
 );
-const sizes = $derived(ROWS[width]);
-const edge = (txn: number) => (txn % 2 === 0 ? sizes.x : sizes.x + sizes.width);
+const sizes = $derived(ROW_METRICS[layout]);
+const getRowEdgeX = (txn: number) => (txn % 2 === 0 ? sizes.x : sizes.x + sizes.width);
 
-/** As much of a row as there is room for beside its writer, in characters. */
-function fitting(value: string, by: string): string {
-  const most = wide ? 38 - 0.9 * by.length : 29 - 0.95 * by.length;
-  return value.length > most ? `${value.slice(0, Math.max(6, most - 1)).trimEnd()}…` : value;
+/** Truncates a row's text to the space beside its writer label. */
+function truncateValue(value: string, by: string): string {
+  const maxChars = wide ? 38 - 0.9 * by.length : 29 - 0.95 * by.length;
+  return value.length > maxChars
+    ? `${value.slice(0, Math.max(6, maxChars - 1)).trimEnd()}…`
+    : value;
 }
 
-/** Where each version lies: under its row’s name, the newest on top. */
+/** Y coordinate of each version by ID: under its row's name, newest on top. */
 const versions = $derived.by(() => {
-  const found = new Map<number, number>();
-  let y = wide ? top : Math.max(...places.map((place) => place.y + place.height)) + 6;
+  const tops = new Map<number, number>();
+  let y = wide ? top : Math.max(...boxes.map((box) => box.y + box.height)) + 6;
   for (const row of view.rows) {
-    y += sizes.name;
+    y += sizes.titleHeight;
     for (const { id } of row.versions) {
-      found.set(id, y);
-      y += sizes.high + 4;
+      tops.set(id, y);
+      y += sizes.versionHeight + 4;
     }
     y += 6;
   }
-  return found;
+  return tops;
 });
-/** The first of the arrows between those who read and those who changed it. */
-const arrows = $derived(
+/** Y coordinate of the first rw-conflict arrow. */
+const arrowsTop = $derived(
   wide
-    ? top + height - 30 * view.dependencies.length
-    : Math.max(...versions.values()) + sizes.high + 15,
+    ? top + height - 30 * view.rwConflicts.length
+    : Math.max(...versions.values()) + sizes.versionHeight + 15,
 );
-/** The newest version of the row that a console waits for. */
-const barredBy = (txn: number) =>
+/** Returns the y of the newest version of the row that the transaction waits for, if any. */
+const getBlockingVersionY = (txn: number) =>
   versions.get(
-    view.rows.find(({ key }) => key === view.consoles[txn]!.behind)?.versions[0]?.id ?? -1,
+    view.rows.find(({ key }) => key === view.consoles[txn]!.blockedOn)?.versions[0]?.id ?? -1,
   );
-/** Over to the rows, as far as there is room. */
-const leanOf = (txn: number) =>
-  wide && barredBy(txn) !== undefined
-    ? edge(txn) - (txn % 2 === 0 ? places[txn]!.width : 0) - places[txn]!.x
+/** Returns the shift that moves a blocked console up to the rows. */
+const getOffsetX = (txn: number) =>
+  wide && getBlockingVersionY(txn) !== undefined
+    ? getRowEdgeX(txn) - (txn % 2 === 0 ? boxes[txn]!.width : 0) - boxes[txn]!.x
     : 0;
 /**
- * From a console to a row, in shares across. On a phone it leaves below, or beside the consoles
- * where another one is below.
+ * Returns the SVG path from a console to a row, with x in percent. In the narrow layout it leaves
+ * at the bottom, or at the side if another console is below.
  */
-function threadOf(txn: number, to: number): string {
-  const { x, width: across, y, height: high } = places[txn]!;
-  const [isLeft, middle, end] = [txn % 2 === 0, y + high / 2, edge(txn)];
+function getLinkPath(txn: number, to: number): string {
+  const { x, width: boxWidth, y, height: boxHeight } = boxes[txn]!;
+  const [isLeft, middle, end] = [txn % 2 === 0, y + boxHeight / 2, getRowEdgeX(txn)];
   if (wide) {
-    const side = isLeft ? x + across : x;
+    const side = isLeft ? x + boxWidth : x;
     const half = (side + end) / 2;
     return `M${side} ${middle}C${half} ${middle} ${half} ${to} ${end} ${to}`;
   }
   const isAbove = view.consoles.length > 2 && txn < 2;
   const away = isAbove ? -2 : 5;
   const out = isLeft ? away : 100 - away;
-  return `M${isAbove ? out + (isLeft ? 2 : -2) : out} ${isAbove ? middle : y + high}H${out}V${to}H${end}`;
+  return `M${isAbove ? out + (isLeft ? 2 : -2) : out} ${isAbove ? middle : y + boxHeight}H${out}V${to}H${end}`;
 }
-/** Threads to versions that are drawn, and on a phone from who waits to what is in the way. */
-const threads = $derived([
-  ...view.threads.flatMap(({ txn, key, version }) => {
+/** Links to the drawn versions and, in the narrow layout, from blocked consoles to their rows. */
+const links = $derived([
+  ...view.links.flatMap(({ txn, key, version }) => {
     const y = versions.get(version);
-    return y === undefined ? [] : [{ txn, key, y: y + sizes.high / 2, waits: false }];
+    return y === undefined ? [] : [{ txn, key, y: y + sizes.versionHeight / 2, waits: false }];
   }),
   ...view.consoles.flatMap((_, txn) => {
-    const y = wide ? undefined : barredBy(txn);
-    return y === undefined ? [] : [{ txn, key: 'lock', y: y + sizes.high / 2, waits: true }];
+    const y = wide ? undefined : getBlockingVersionY(txn);
+    return y === undefined
+      ? []
+      : [{ txn, key: 'lock', y: y + sizes.versionHeight / 2, waits: true }];
   }),
 ]);
 </script>
 
 <svg width="100%" height={top + height} viewBox="0 0 100 {top + height}" preserveAspectRatio="none" overflow="visible">
-  {#each threads as { txn, key, y, waits } (`${txn} ${key}`)}
-    <path class="thread by-{txn}" class:waits data-shared-id="{width} thread {txn} {key}" d={threadOf(txn, y)} />
+  {#each links as { txn, key, y, waits } (`${txn} ${key}`)}
+    <path class="thread by-{txn}" class:waits data-shared-id="{layout} thread {txn} {key}" d={getLinkPath(txn, y)} />
   {/each}
 </svg>
-{#each view.consoles as { name, status, sees, lines }, txn (txn)}
-  <Console {width} place={places[txn]!} {txn} {name} status={status || (wide ? sees : '')} {lines} free={free?.[txn] ?? false} leans={leanOf(txn)} />
+{#each view.consoles as { name, status, snapshotSummary, lines }, txn (txn)}
+  <Console {layout} box={boxes[txn]!} {txn} {name} status={status || (wide ? snapshotSummary : '')} {lines} canSend={canSend?.[txn] ?? false} offsetX={getOffsetX(txn)} />
 {/each}
-{#each view.rows as { key, title, versions: own } (key)}
-  <SharedElement name="{width} row {key}" x="{sizes.x}%" y={versions.get(own[0]!.id)! - 5}><text class="label">{title}</text></SharedElement>
-  {#each own as { id, value, by, now } (id)}
-    <SharedElement name="{width} version {id}" x="{sizes.x}%" y={versions.get(id)!}>
-      <svg width="{sizes.width}%" height={sizes.high} overflow="visible">
-        <rect class="side" class:now y="3" width="100%" height={sizes.high} rx="3" />
-        <rect class="version" class:now width="100%" height={sizes.high} rx="3" />
-        <text class="value" class:now x="12" y={sizes.high / 2 + 5}>{fitting(value, by)}</text>
-        <text class="small" class:now x="96%" y={sizes.high / 2 + 4} text-anchor="end">{by}</text>
+{#each view.rows as { key, title, versions: rowVersions } (key)}
+  <SharedElement name="{layout} row {key}" x="{sizes.x}%" y={versions.get(rowVersions[0]!.id)! - 5}><text class="label">{title}</text></SharedElement>
+  {#each rowVersions as { id, value, writerLabel, isNew } (id)}
+    <SharedElement name="{layout} version {id}" x="{sizes.x}%" y={versions.get(id)!}>
+      <svg width="{sizes.width}%" height={sizes.versionHeight} overflow="visible">
+        <rect class="side" class:now={isNew} y="3" width="100%" height={sizes.versionHeight} rx="3" />
+        <rect class="version" class:now={isNew} width="100%" height={sizes.versionHeight} rx="3" />
+        <text class="value" class:now={isNew} x="12" y={sizes.versionHeight / 2 + 5}>{truncateValue(value, writerLabel)}</text>
+        <text class="small" class:now={isNew} x="96%" y={sizes.versionHeight / 2 + 4} text-anchor="end">{writerLabel}</text>
       </svg>
     </SharedElement>
   {/each}
 {/each}
-{#each threads.filter(({ waits }) => !waits) as { txn, key, y } (`${txn} ${key}`)}
-  <SharedElement name="{width} end {txn} {key}" x="{edge(txn)}%" y={y + (txn > 1 ? 8 : 0)}><path class="end by-{txn}" d={markOf(txn, 5)} /></SharedElement>
+{#each links.filter(({ waits }) => !waits) as { txn, key, y } (`${txn} ${key}`)}
+  <SharedElement name="{layout} end {txn} {key}" x="{getRowEdgeX(txn)}%" y={y + (txn > 1 ? 8 : 0)}><path class="end by-{txn}" d={getMarkerPath(txn, 5)} /></SharedElement>
 {/each}
 {#each view.consoles as _, txn (txn)}
-  {@const y = barredBy(txn)}
-  {#if y !== undefined}<svg x="{edge(txn)}%" {y} overflow="visible"><rect class="wall" x="-4" y="-3" width="8" height={sizes.high + 6} rx="2" /></svg>{/if}
+  {@const y = getBlockingVersionY(txn)}
+  {#if y !== undefined}<svg x="{getRowEdgeX(txn)}%" {y} overflow="visible"><rect class="wall" x="-4" y="-3" width="8" height={sizes.versionHeight + 6} rx="2" /></svg>{/if}
 {/each}
-{#each view.dependencies as { reader, writer, says, inRow }, i (`${reader} ${writer}`)}
+{#each view.rwConflicts as { reader, writer, caption, isChained }, i (`${reader} ${writer}`)}
   {@const right = reader % 2 === 0}
-  <SharedElement name="{width} arrow {reader} {writer}" x={wide ? '26%' : '2%'} y={arrows + i * (wide ? 30 : 19)} from="{width} console {reader}">
-    <svg width={wide ? '48%' : '96%'} overflow="visible" class="arrow" class:row={inRow}>
+  <SharedElement name="{layout} arrow {reader} {writer}" x={wide ? '26%' : '2%'} y={arrowsTop + i * (wide ? 30 : 19)} from="{layout} console {reader}">
+    <svg width={wide ? '48%' : '96%'} overflow="visible" class="arrow" class:row={isChained}>
       <line x1="0%" x2="100%" />
       <svg x={right ? '100%' : '0%'} overflow="visible"><path class="head" d={right ? 'M0 0l-12 -7v14z' : 'M0 0l12 -7v14z'} /></svg>
-      <svg x={right ? '0%' : '100%'} overflow="visible"><path class="end by-{reader}" d={markOf(reader, 5)} /></svg>
-      <text x="50%" y="4.5" text-anchor="middle">{says}</text>
+      <svg x={right ? '0%' : '100%'} overflow="visible"><path class="end by-{reader}" d={getMarkerPath(reader, 5)} /></svg>
+      <text x="50%" y="4.5" text-anchor="middle">{caption}</text>
     </svg>
   </SharedElement>
 {/each}

@@ -2,17 +2,17 @@
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
-import { sqlLine } from '../engine/language/sql.ts';
-import type { IsolationEvent, State } from '../engine/world.ts';
+import { formatLine } from '../engine/language/sql.ts';
+import type { IsolationEvent, State } from '../engine/state.ts';
 import Consoles from './Consoles.svelte';
-import { consolesView } from './consoles-view.ts';
-import Enter from './Enter.svelte';
-import { consolePlaces } from './places.ts';
-import Widths from './Widths.svelte';
+import { createConsolesView } from './consoles-view.ts';
+import Layouts from './Layouts.svelte';
+import { layOutConsoles } from './layout.ts';
+import SendButtons from './SendButtons.svelte';
 
-/** Two or more consoles, line by line. */
+/** Stage for one interleaving of two or more transactions. */
 interface Props extends StageProps {
-  /** A game has more of its own on the screen, and no arrows. */
+  /** Whether to leave room for a game's controls, instead of for arrows and the panel. */
   inGame?: boolean;
 }
 const { frame, frames, scenario, controller, inGame = false }: Props = $props();
@@ -20,15 +20,21 @@ const state = $derived(frame.state as State);
 const events = $derived(
   frames.slice(0, frame.index + 1).map((each) => each.events as readonly IsolationEvent[]),
 );
-const view = $derived(consolesView(state, events));
-const lines = $derived(state.lines.map(({ length }) => length));
-/** On a phone, two rows with two versions each stand below the consoles, and below them arrows. */
+const view = $derived(createConsolesView(state, events));
+const lineCounts = $derived(state.lines.map(({ length }) => length));
+/**
+ * Stage height in CSS pixels. The narrow layout needs two rows of two versions below the consoles,
+ * then the arrows.
+ */
 const height = $derived(
   inGame
-    ? 160 + Math.max(...consolePlaces(lines, 'narrow', 0, 0).map((place) => place.y + place.height))
+    ? 160 +
+        Math.max(
+          ...layOutConsoles(lineCounts, 'narrow', 0, 0).map((place) => place.y + place.height),
+        )
     : 322,
 );
-const next = $derived(
+const sendLabels = $derived(
   state.txns.map((_, txn) =>
     scenario.engine.refusalReason(state, { txn }) ? null : scenario.engine.describe(state, { txn }),
   ),
@@ -37,7 +43,7 @@ const next = $derived(
 
 <Stage label={scenario.engine.caption(state, frame.events)} {height} overlay={controller && presses} panel={inGame ? undefined : tools}>
   {#snippet picture()}
-    <Widths>{#snippet children(width)}<Consoles {view} {width} {height} free={controller && next.map(Boolean)} />{/snippet}</Widths>
+    <Layouts>{#snippet children(layout)}<Consoles {view} {layout} {height} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
   {/snippet}
 </Stage>
 
@@ -46,17 +52,17 @@ const next = $derived(
   <details>
     <summary>The same in SQL</summary>
     {#each state.lines as lines, txn (txn)}
-      <pre>{parseTransaction(lines).flatMap((line) => sqlLine(line, state.system)).map((line) => `${line};`).join('\n')}</pre>
+      <pre>{parseTransaction(lines).flatMap((line) => formatLine(line, state.system)).map((line) => `${line};`).join('\n')}</pre>
     {/each}
   </details>
 {/snippet}
 
 {#snippet presses()}
-  <Widths html>
-    {#snippet children(width)}
-      <Enter {lines} {width} {height} {next} press={(txn) => controller?.act({ txn })} />
+  <Layouts html>
+    {#snippet children(layout)}
+      <SendButtons {lineCounts} {layout} {height} {sendLabels} onSend={(txn) => controller?.act({ txn })} />
     {/snippet}
-  </Widths>
+  </Layouts>
 {/snippet}
 
 <style>

@@ -1,8 +1,8 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import MendStage from './MendStage.svelte';
+import FixStage from './FixStage.svelte';
 
 export default {
   title: 'One change to two transactions',
-  stage: MendStage,
+  stage: FixStage,
   scenarios: [],
 } satisfies FigureSpec;

@@ -4,72 +4,89 @@ import Stage from '../../../drawing/Stage.svelte';
 import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { ANOMALIES, type Anomaly } from '../engine/formal/anomalies.ts';
-import { COUNTS } from '../engine/formal/counts.ts';
-import { START } from '../engine/formal/history.ts';
+import { HISTORY_COUNTS } from '../engine/formal/counts.ts';
+import { INITIAL_WRITER } from '../engine/formal/history.ts';
 import { MODELS } from '../engine/formal/models.ts';
-import { AXIOMS, allowedBy, type ModelsState, modelOf } from '../engine/models/engine.ts';
-import { LEVELS, LINES, PLACES, RULES, SHORT } from './models-view.ts';
+import {
+  AXIOMS,
+  findModel,
+  listAllowedAnomalies,
+  type ModelsState,
+} from '../engine/models/engine.ts';
+import {
+  AXIOM_DESCRIPTIONS,
+  HIERARCHY_EDGES,
+  MATCHING_LEVELS,
+  MODEL_BOXES,
+  SHORT_TITLES,
+} from './models-view.ts';
 
-/** Six models from strict to loose, four rules to switch, and the accidents that these let happen. */
+/**
+ * Stage with the hierarchy of six consistency models, four axiom switches, and the anomalies
+ * allowed.
+ */
 const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as ModelsState);
-const model = $derived(modelOf(now)?.id);
-const allowed = $derived(allowedBy(now));
-const { all, models: counts } = COUNTS.at(-1)!;
+const current = $derived(frame.state as ModelsState);
+const model = $derived(findModel(current)?.id);
+const allowed = $derived(listAllowedAnomalies(current));
+const { total, allowedCounts: counts } = HISTORY_COUNTS.at(-1)!;
 
-const ROOMS = ['wide', 'narrow'] as const;
-/** CSS pixels down: of a model, and of an accident. */
-const HIGH = { wide: 42, narrow: 23 };
+const LAYOUTS = ['wide', 'narrow'] as const;
+/** Height of a model's box. */
+const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
 
-interface Piece {
+interface AccessGlyph {
   readonly text: string;
   readonly author: number;
   readonly isRead: boolean;
 }
-/** What a transaction does, object by object: it reads somebody's version, and then writes its own. */
-const piecesOf = ({ history }: Anomaly, txn: number): readonly Piece[] =>
+/**
+ * Lists a transaction's accesses per object: the read, attributed to the version's writer, then the
+ * write.
+ */
+const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGlyph[] =>
   history.flatMap((item, object) => {
-    const { reads, writes } = item[txn]!;
+    const { readsFrom, writes } = item[txn]!;
     const text = 'xy'[object]!;
     return [
-      ...(reads === null ? [] : [{ text, author: reads, isRead: true }]),
+      ...(readsFrom === null ? [] : [{ text, author: readsFrom, isRead: true }]),
       ...(writes ? [{ text, author: txn, isRead: false }] : []),
     ];
   });
 </script>
 
-{#snippet map(room: 'wide' | 'narrow')}
-  {#if room === 'wide'}
-    {#each LINES as [from, to] (from + to)}
-      {@const [a, b] = [PLACES[from]!.wide, PLACES[to]!.wide]}
+{#snippet map(layout: 'wide' | 'narrow')}
+  {#if layout === 'wide'}
+    {#each HIERARCHY_EDGES as [from, to] (from + to)}
+      {@const [a, b] = [MODEL_BOXES[from]!.wide, MODEL_BOXES[to]!.wide]}
       {@const x = a.width < b.width ? a.x + a.width / 2 : b.x + b.width / 2}
-      <line class="way" x1="{x}%" x2="{x}%" y1={a.y + HIGH.wide} y2={b.y} />
+      <line class="way" x1="{x}%" x2="{x}%" y1={a.y + BOX_HEIGHT_PX.wide} y2={b.y} />
     {/each}
   {/if}
   {#each MODELS as { id, title }, i (id)}
-    {@const { x, y, width } = PLACES[id]![room]}
-    <svg x="{x}%" {y} width="{width}%" height={HIGH[room]} overflow="visible" class="model" class:here={id === model}>
-      <rect width="100%" height={HIGH[room]} rx="4" />
-      {#if room === 'narrow'}
-        <text class="tight" x="8" y="16">{SHORT[id] ?? title}</text>
+    {@const { x, y, width } = MODEL_BOXES[id]![layout]}
+    <svg x="{x}%" {y} width="{width}%" height={BOX_HEIGHT_PX[layout]} overflow="visible" class="model" class:here={id === model}>
+      <rect width="100%" height={BOX_HEIGHT_PX[layout]} rx="4" />
+      {#if layout === 'narrow'}
+        <text class="tight" x="8" y="16">{SHORT_TITLES[id] ?? title}</text>
       {:else}
         <text class="name" x="10" y="18">{title}</text>
-        <text class="more" x="10" y="35">{formatInteger(counts[i]!)}{LEVELS[id] ? ` · ${LEVELS[id]}` : ''}</text>
+        <text class="more" x="10" y="35">{formatInteger(counts[i]!)}{MATCHING_LEVELS[id] ? ` · ${MATCHING_LEVELS[id]}` : ''}</text>
       {/if}
     </svg>
   {/each}
 {/snippet}
 
-{#snippet accident(anomaly: Anomaly, i: number)}
+{#snippet anomalyCard(anomaly: Anomaly, i: number)}
   {@const can = allowed.includes(anomaly.id)}
   <svg class="accident wide" class:can x="{50 + (i % 3) * 17}%" y={Math.floor(i / 3) * 131} width="16%" height="127" overflow="visible">
     <rect width="100%" height="127" rx="4" />
     <text class="name" x="10" y="19">{anomaly.title}</text>
     {#each anomaly.history[0]! as _, txn (txn)}
       <text class="who" x="10" y={43 + txn * 20}>{txn + 1}</text>
-      {#each piecesOf(anomaly, txn) as { text, author, isRead }, at (at)}
+      {#each listAccessGlyphs(anomaly, txn) as { text, author, isRead }, at (at)}
         <g transform="translate({38 + at * 25} {38 + txn * 20})" class:read={isRead}>
-          {#if author === START}<rect class="old" x="-8" y="-8" width="16" height="16" /><text class="letter" y="4" text-anchor="middle">{text}</text>
+          {#if author === INITIAL_WRITER}<rect class="old" x="-8" y="-8" width="16" height="16" /><text class="letter" y="4" text-anchor="middle">{text}</text>
           {:else}<Letter {text} {author} height={16} />{/if}
         </g>
       {/each}
@@ -84,21 +101,21 @@ const piecesOf = ({ history }: Anomaly, txn: number): readonly Piece[] =>
 {/snippet}
 
 <div class="sheet models" style:height="334px">
-  <Stage label={scenario.engine.caption(now, frame.events)} height={262}>
+  <Stage label={scenario.engine.caption(current, frame.events)} height={262}>
     {#snippet picture()}
-      {#each ROOMS as room (room)}<g class={room}>{@render map(room)}</g>{/each}
-      {#each ANOMALIES as anomaly, i (anomaly.id)}{@render accident(anomaly, i)}{/each}
+      {#each LAYOUTS as layout (layout)}<g class={layout}>{@render map(layout)}</g>{/each}
+      {#each ANOMALIES as anomaly, i (anomaly.id)}{@render anomalyCard(anomaly, i)}{/each}
     {/snippet}
     {#snippet panel()}
-      <p>Below a model stands what allows more. The number says how many of {formatInteger(all)} histories of four transactions it allows. A thick letter is written, a flat one is read, in the colour of whoever wrote it.</p>
+      <p>Below a model stands what allows more. The number says how many of {formatInteger(total)} histories of four transactions it allows. A thick letter is written, a flat one is read, in the colour of whoever wrote it.</p>
       <p>Read committed is below all six. The repeatable read of MariaDB and MySQL is none of them: there a transaction can read something else than it has just written.</p>
     {/snippet}
   </Stage>
   <div class="rules" role="group" aria-label="Rules" data-kept>
     {#each AXIOMS as axiom (axiom)}
-      {@const on = now.axioms.includes(axiom)}
+      {@const on = current.axioms.includes(axiom)}
       <button type="button" class="told" data-name="rule-{axiom}" aria-pressed={on} disabled={!controller} onclick={() => controller?.act({ type: 'switch', axiom, on: !on })}>
-        <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="says">{RULES[axiom]}</span>
+        <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="says">{AXIOM_DESCRIPTIONS[axiom]}</span>
       </button>
     {/each}
   </div>

@@ -2,164 +2,175 @@
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { SYSTEMS, systemOf } from '../engine/systems/levels.ts';
+import { describeSerialOrder } from '../engine/captions.ts';
 import {
-  type Trial,
-  type TrialState,
+  describeTile,
+  type Exploration,
+  type ExplorationState,
+  exploreAll,
   type Tile as Tried,
-  tileWords,
-  wholeOf,
-} from '../engine/trial/engine.ts';
-import { stillPossible } from '../engine/trial/opened.ts';
-import { storyOf } from '../engine/trial/stories.ts';
-import { asIf } from '../engine/words.ts';
+} from '../engine/exploration/engine.ts';
+import { listReachableTiles } from '../engine/exploration/replay.ts';
+import { getWording } from '../engine/exploration/wording.ts';
+import { findSystem, SYSTEMS } from '../engine/systems/levels.ts';
 import Console from './Console.svelte';
 import Consoles from './Consoles.svelte';
-import { consolesView } from './consoles-view.ts';
-import Enter from './Enter.svelte';
-import { consolePlaces, type Width } from './places.ts';
+import { createConsolesView } from './consoles-view.ts';
+import Layouts from './Layouts.svelte';
+import { type Layout, layOutConsoles } from './layout.ts';
+import SendButtons from './SendButtons.svelte';
 import Tile from './Tile.svelte';
-import { tilePlaces } from './tile-places.ts';
-import Widths from './Widths.svelte';
+import { layOutTiles } from './tile-layout.ts';
 
-/** Two consoles, and a tile for each order in which their lines can be sent. */
+/** Stage with the consoles and one tile per interleaving. */
 const { frame, frames, scenario, controller }: StageProps = $props();
-const { trial, tried, opened } = $derived(frame.state as TrialState);
-const whole = $derived(wholeOf(trial));
-const story = $derived(storyOf(trial));
+const { exploration, revealedCount, replay } = $derived(frame.state as ExplorationState);
+const result = $derived(exploreAll(exploration));
+const wording = $derived(getWording(exploration));
 const picked = $derived(controller?.selection.order ?? null);
-/** The order whose end the consoles show: the one picked out, or the last that was tried. */
-const shown = $derived(whole.tiles[picked ?? tried - 1]);
-const done = $derived(tried === whole.tiles.length);
-const system = $derived(systemOf(trial.system)!);
-const lines = $derived(story.lines.map(({ length }) => length));
+/** Tile whose outcome the consoles display: the selected one, or the last revealed. */
+const focusedTile = $derived(result.tiles[picked ?? revealedCount - 1]);
+const isComplete = $derived(revealedCount === result.tiles.length);
+const system = $derived(findSystem(exploration.system)!);
+const lineCounts = $derived(wording.lines.map(({ length }) => length));
 
 const HEIGHT = 322;
-/** Where the consoles begin, below the tiles that have stepped back. */
+/** Y coordinate of the consoles during a replay, below the row of small tiles, in CSS pixels. */
 const TOP = { wide: 52, narrow: 21 };
 
-const tilesOf = (width: Width) =>
-  tilePlaces(whole.tiles.length, width, consolePlaces(lines, width, 0, 300), opened !== null);
+const getTileBoxes = (width: Layout) =>
+  layOutTiles(
+    result.tiles.length,
+    width,
+    layOutConsoles(lineCounts, width, 0, 300),
+    replay !== null,
+  );
 
-/** The frames since an order was opened, each with what its press of Enter has done. */
+/** View of the replay, built from the events of the frames since it started. */
 const view = $derived.by(() => {
-  if (!opened) return null;
-  const played = frames.slice(frame.index + 1 - opened.state.sent.length, frame.index + 1);
-  return consolesView(
-    opened.state,
+  if (!replay) return null;
+  const played = frames.slice(frame.index + 1 - replay.state.sendOrder.length, frame.index + 1);
+  return createConsolesView(
+    replay.state,
     played.map(({ events: [event] }) => event.events),
   );
 });
-/** Which order of whole transactions a tile equals. */
-function explained({ verdict }: Tried): string {
+/** Describes the serial order that a tile is equivalent to, if any. */
+function describeSerialEquivalent({ verdict }: Tried): string {
   if (typeof verdict === 'string') return 'No order of whole transactions explains it.';
-  const order = [...verdict[0]!].map((digit) => story.names[Number(digit) - 1]!);
-  return order.length > 1 ? asIf(order) : '';
+  const order = [...verdict[0]!].map((digit) => wording.names[Number(digit) - 1]!);
+  return order.length > 1 ? describeSerialOrder(order) : '';
 }
 
-const { nearest } = $derived(whole.tally);
-const possible = $derived(opened && stillPossible(whole, opened));
-const next = $derived(
-  lines.map((_, txn) => {
+const { nearest } = $derived(result.tally);
+const possible = $derived(replay && listReachableTiles(result, replay));
+const sendLabels = $derived(
+  lineCounts.map((_, txn) => {
     const press = { type: 'press', txn } as const;
     const { engine } = scenario;
     return engine.refusalReason(frame.state, press) ? null : engine.describe(frame.state, press);
   }),
 );
 
-/** Another order takes the place of the one that is open. */
+/** Starts a replay, replacing one that has just been started. */
 function open(order: string) {
-  const wanted = { type: 'open', order } as const;
+  const action = { type: 'open', order } as const;
   const isOpen = (controller?.lastAction as { type?: string } | undefined)?.type === 'open';
-  if (opened && isOpen) controller?.replaceLastAction?.(wanted);
-  else controller?.act(wanted);
+  if (replay && isOpen) controller?.replaceLastAction?.(action);
+  else controller?.act(action);
 }
-/** Back to the last frame that has all tiles. */
+/** Returns to the last frame without a replay. */
 const close = () =>
-  controller?.goToFrame(frames.slice(0, frame.index).findLastIndex(({ state }) => !state.opened));
+  controller?.goToFrame(frames.slice(0, frame.index).findLastIndex(({ state }) => !state.replay));
 
-/** The same orders elsewhere: only tiles whose end differs change. */
-function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
-  const { levels } = systemOf(id ?? trial.system)!;
-  const known = levels.find((each) => each.id === (level ?? trial.level)) ?? levels[0]!;
-  controller?.act({ type: 'at', system: id ?? trial.system, level: known.id, again });
+/** Reruns the interleavings with other settings. Only tiles with a different outcome change. */
+function changeSettings({ system: id, level, again = false }: Partial<Omit<Exploration, 'id'>>) {
+  const { levels } = findSystem(id ?? exploration.system)!;
+  const supportedLevel =
+    levels.find((each) => each.id === (level ?? exploration.level)) ?? levels[0]!;
+  controller?.act({
+    type: 'at',
+    system: id ?? exploration.system,
+    level: supportedLevel.id,
+    again,
+  });
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && buttons}>
   {#snippet picture()}
-    <Widths>
-      {#snippet children(width)}
+    <Layouts>
+      {#snippet children(layout)}
         {#if view}
-          <Consoles {view} {width} top={TOP[width]} height={HEIGHT - TOP[width]} free={controller && next.map(Boolean)} />
+          <Consoles {view} {layout} top={TOP[layout]} height={HEIGHT - TOP[layout]} canSend={controller && sendLabels.map(Boolean)} />
         {:else}
-          {#each consolePlaces(lines, width, 0, 300) as place, txn (txn)}
+          {#each layOutConsoles(lineCounts, layout, 0, 300) as box, txn (txn)}
             <Console
-              {width}
-              {place}
+              {layout}
+              {box}
               {txn}
-              name={story.names[txn]!}
-              status={(shown && story.standing?.(shown.left, txn)) ?? ''}
-              lines={story.lines[txn]!.map((text) => ({ text, answer: '', as: 'plain' }))}
+              name={wording.names[txn]!}
+              status={(focusedTile && wording.describeStatus?.(focusedTile.left, txn)) ?? ''}
+              lines={wording.lines[txn]!.map((text) => ({ text, result: '', phase: 'plain' }))}
             />
           {/each}
         {/if}
-        {#each tilesOf(width) as { x, y, ...size }, i (whole.tiles[i]!.order)}
-          {@const tile = whole.tiles[i]!}
-          {@const isOpened = tile.order === opened?.order}
-          <SharedElement name="{width} tile {tile.order}" x="{x}%" y={isOpened ? y - 5 : y}>
+        {#each getTileBoxes(layout) as { x, y, ...size }, i (result.tiles[i]!.order)}
+          {@const tile = result.tiles[i]!}
+          {@const isOpened = tile.order === replay?.order}
+          <SharedElement name="{layout} tile {tile.order}" x="{x}%" y={isOpened ? y - 5 : y}>
             <Tile
-              tile={i < tried ? tile : null}
-              number={opened ? null : story.number(tile.left)}
+              tile={i < revealedCount ? tile : null}
+              label={replay ? null : wording.formatTileLabel(tile.left)}
               {...size}
-              picked={isOpened || i === picked}
-              possible={possible?.includes(tile) ?? true}
+              isSelected={isOpened || i === picked}
+              isReachable={possible?.includes(tile) ?? true}
             />
           </SharedElement>
         {/each}
       {/snippet}
-    </Widths>
+    </Layouts>
   {/snippet}
   {#snippet panel()}
-    {#if controller && done}
+    {#if controller && isComplete}
       <div class="where">
-        {#if opened}<button type="button" class="back" onclick={close}>All orders</button>
+        {#if replay}<button type="button" class="back" onclick={close}>All orders</button>
         {:else if nearest}<button type="button" class="button main" onclick={() => open(nearest.order)}>Watch one go wrong</button>{/if}
-        <select aria-label="Database" value={trial.system} onchange={(e) => at({ system: e.currentTarget.value as Trial['system'] })}>
+        <select aria-label="Database" value={exploration.system} onchange={(e) => changeSettings({ system: e.currentTarget.value as Exploration['system'] })}>
           {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
         </select>
         <div class="levels" role="group" aria-label="Isolation level">
           {#each system.levels as { id, title } (id)}
-            <button type="button" aria-pressed={id === trial.level} onclick={() => at({ level: id })}>{title}</button>
+            <button type="button" aria-pressed={id === exploration.level} onclick={() => changeSettings({ level: id })}>{title}</button>
           {/each}
         </div>
-        {#if whole.tally.aborts > 0 && !trial.again && !opened}
-          <button type="button" class="button main" onclick={() => at({ again: true })}>Start them again</button>
+        {#if result.tally.aborts > 0 && !exploration.again && !replay}
+          <button type="button" class="button main" onclick={() => changeSettings({ again: true })}>Start them again</button>
         {/if}
       </div>
     {/if}
-    {#if opened}<p>Press a console to send its next line. Tiles that stay bright are the orders that can still come of it.</p>
-    {:else if picked !== null && shown}<p><strong>{shown.order}</strong> {tileWords(trial, shown)} {explained(shown)}</p>
-    {:else if tried > 0}<p>Each tile is one order, from left to right: a mark for each press of Enter, {story.names[0]}’s on top. A cross is an error, and a pale mark had to wait.</p>{/if}
+    {#if replay}<p>Press a console to send its next line. Tiles that stay bright are the orders that can still come of it.</p>
+    {:else if picked !== null && focusedTile}<p><strong>{focusedTile.order}</strong> {describeTile(exploration, focusedTile)} {describeSerialEquivalent(focusedTile)}</p>
+    {:else if revealedCount > 0}<p>Each tile is one order, from left to right: a mark for each press of Enter, {wording.names[0]}’s on top. A cross is an error, and a pale mark had to wait.</p>{/if}
   {/snippet}
 </Stage>
 
-{#snippet presses()}
-  {#if opened}<nav><button type="button" class="button" onclick={close}>All orders</button></nav>{/if}
-  <Widths html>
-    {#snippet children(width)}
-      {#if opened}
-        <Enter {lines} {width} top={TOP[width]} height={HEIGHT - TOP[width]} {next} press={(txn) => controller?.act({ type: 'press', txn })} />
+{#snippet buttons()}
+  {#if replay}<nav><button type="button" class="button" onclick={close}>All orders</button></nav>{/if}
+  <Layouts html>
+    {#snippet children(layout)}
+      {#if replay}
+        <SendButtons {lineCounts} {layout} top={TOP[layout]} height={HEIGHT - TOP[layout]} {sendLabels} onSend={(txn) => controller?.act({ type: 'press', txn })} />
       {/if}
-      {#if !opened || width === 'wide'}
-        {#each tilesOf(width).slice(0, tried) as { x, y, width: across, height }, i (whole.tiles[i]!.order)}
-          {@const tile = whole.tiles[i]!}
+      {#if !replay || layout === 'wide'}
+        {#each getTileBoxes(layout).slice(0, revealedCount) as { x, y, width: tileWidth, height }, i (result.tiles[i]!.order)}
+          {@const tile = result.tiles[i]!}
           <button
             type="button"
             data-name="order-{tile.order}"
-            aria-label={tileWords(trial, tile)}
-            aria-pressed={tile.order === opened?.order}
-            style="left: {x}%; top: {y}px; width: {across}%; height: {height}px"
+            aria-label={describeTile(exploration, tile)}
+            aria-pressed={tile.order === replay?.order}
+            style="left: {x}%; top: {y}px; width: {tileWidth}%; height: {height}px"
             onpointerenter={() => controller?.select('order', i)}
             onpointerleave={() => controller?.select('order', null)}
             onfocus={() => controller?.select('order', i)}
@@ -168,11 +179,11 @@ function at({ system: id, level, again = false }: Partial<Omit<Trial, 'id'>>) {
         {/each}
       {/if}
     {/snippet}
-  </Widths>
+  </Layouts>
 {/snippet}
 
 <style>
-  /* On a phone the panel is too far down; beside the number of the frame there is room. */
+  /* Phones have the panel too far down, but room beside the frame number. */
   nav {
     display: none;
     position: absolute;

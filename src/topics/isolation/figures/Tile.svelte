@@ -1,54 +1,57 @@
 <script lang="ts" module>
-import { isWrong, type Tile } from '../engine/trial/engine.ts';
+import { isAnomalous, type Tile } from '../engine/exploration/engine.ts';
 
-export type Kind = 'blank' | 'right' | 'wrong' | 'told' | 'stopped';
+export type TileKind = 'blank' | 'right' | 'wrong' | 'told' | 'stopped';
 
-/** Rows that no order explains, a reading that none does, or an end by the database. */
-export function kindOf(tile: Tile): Kind {
-  if (isWrong(tile)) return tile.verdict === 'reads' ? 'told' : 'wrong';
+/**
+ * Returns the tile's CSS class: `wrong` for non-serializable rows, `told` for non-serializable
+ * reads, `stopped` for an abort, else `right`.
+ */
+export function classifyTile(tile: Tile): TileKind {
+  if (isAnomalous(tile)) return tile.verdict === 'reads' ? 'told' : 'wrong';
   return tile.marks.some(({ as }) => as === 'refused') ? 'stopped' : 'right';
 }
 </script>
 
 <script lang="ts">
-import { markOf } from './places.ts';
+import { getMarkerPath } from './layout.ts';
 
-/** One order, read from left to right: the first console's presses on top, the last one's below. */
+/** Tile of one interleaving: a mark per line from left to right, in one lane per transaction. */
 interface Props {
-  /** Nothing is on it while it has not been tried. */
+  /** Outcome to draw; `null` while it is not revealed. */
   tile: Tile | null;
-  /** `null` where there is no room for one. */
-  number: string | null;
-  /** A share of the picture, and CSS pixels. */
+  /** Text at the right edge; `null` if there is no room. */
+  label: string | null;
+  /** Width in percent of the stage; `height` is in CSS pixels. */
   width: number;
   height: number;
-  picked?: boolean;
-  /** Whether what is played can still come to this. */
-  possible?: boolean;
+  isSelected?: boolean;
+  /** Whether the current replay can still end in this interleaving. */
+  isReachable?: boolean;
 }
-const { tile, number, width, height, picked = false, possible = true }: Props = $props();
-const kind = $derived<Kind>(tile ? kindOf(tile) : 'blank');
+const { tile, label, width, height, isSelected = false, isReachable = true }: Props = $props();
+const kind = $derived<TileKind>(tile ? classifyTile(tile) : 'blank');
 const size = $derived(height > 50 ? 4.2 : 2.8);
-const says = $derived(kind === 'told' && number !== null ? '?' : number);
-/** Of the tile’s width, before that. */
-const room = $derived(says ? ([66, 56][says.length - 1] ?? 48) : 84);
-/** One below the other, a lane for each console. */
+const displayLabel = $derived(kind === 'told' && label !== null ? '?' : label);
+/** Space for the marks left of the label, in percent of the tile's width. */
+const marksWidth = $derived(displayLabel ? ([66, 56][displayLabel.length - 1] ?? 48) : 84);
+/** Number of lanes, one per transaction. */
 const lanes = $derived(Math.max(1, ...(tile?.marks.map(({ txn }) => txn) ?? [])) + 1);
-const laneOf = (txn: number) => height * (lanes === 2 ? 0.34 + txn * 0.32 : (txn + 0.8) / (lanes + 0.6));
+const getLaneY = (txn: number) => height * (lanes === 2 ? 0.34 + txn * 0.32 : (txn + 0.8) / (lanes + 0.6));
 </script>
 
-<svg width="{width}%" {height} overflow="visible" class="tile {kind}" class:picked class:impossible={!possible}>
+<svg width="{width}%" {height} overflow="visible" class="tile {kind}" class:picked={isSelected} class:impossible={!isReachable}>
   <rect class="side" y="4" width="100%" {height} rx="3" />
   <rect class="face" width="100%" {height} rx="3" />
   {#if tile && height > 20}
     {#each tile.marks as { txn, as }, i (i)}
-      <svg x="{8 + ((i + 0.5) * room) / tile.marks.length}%" y={laneOf(txn)} overflow="visible">
+      <svg x="{8 + ((i + 0.5) * marksWidth) / tile.marks.length}%" y={getLaneY(txn)} overflow="visible">
         {#if as === 'refused'}<path class="cross" d="M{-size} {-size}L{size} {size}M{size} {-size}L{-size} {size}" />
-        {:else}<path class="press {as}" d={markOf(txn, size)} />{/if}
+        {:else}<path class="press {as}" d={getMarkerPath(txn, size)} />{/if}
       </svg>
     {/each}
-    {#if kind === 'wrong' && number === ''}<svg x="100%" overflow="visible"><path class="broken" d="M{-height / 3} -2H2V{height / 3}z" /></svg>{/if}
-    {#if says}<text x="97%" y={height / 2 + (height > 50 ? 8 : 6)} text-anchor="end" class:large={height > 50}>{says}</text>{/if}
+    {#if kind === 'wrong' && label === ''}<svg x="100%" overflow="visible"><path class="broken" d="M{-height / 3} -2H2V{height / 3}z" /></svg>{/if}
+    {#if displayLabel}<text x="97%" y={height / 2 + (height > 50 ? 8 : 6)} text-anchor="end" class:large={height > 50}>{displayLabel}</text>{/if}
   {/if}
 </svg>
 

@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { yoursScenarios } from '../yours-scenarios.ts';
-import YoursStage from './YoursStage.svelte';
+import { customScenarios } from '../custom-scenarios.ts';
+import CustomStage from './CustomStage.svelte';
 
 export default {
   title: 'Your transactions',
   panelHeight: 205,
-  stage: YoursStage,
-  scenarios: yoursScenarios,
+  stage: CustomStage,
+  scenarios: customScenarios,
 } satisfies FigureSpec;

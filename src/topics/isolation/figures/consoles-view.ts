@@ -1,41 +1,45 @@
-import { barring, waitingOf } from '../engine/locks.ts';
-import { inShort } from '../engine/print.ts';
-import { cellWords, rowName } from '../engine/row-words.ts';
-import { viewOf } from '../engine/run.ts';
-import { toldAs } from '../engine/trial/stories.ts';
-import { first, inside, linesOf } from '../engine/words.ts';
+import { getCapitalizedTxnName, getDisplayLines, getTxnName } from '../engine/captions.ts';
+import { getVisibleVersions } from '../engine/executor.ts';
+import { findWording } from '../engine/exploration/wording.ts';
+import { formatCells, formatRowName } from '../engine/format-row.ts';
+import { abbreviateLine } from '../engine/format-sql.ts';
+import { findPendingLock, listBlockers } from '../engine/locks.ts';
 import {
+  getMiniValue,
+  getMiniValuesByKey,
+  INITIAL_WRITER,
   type IsolationEvent,
-  isOver,
-  numberIn,
-  numbersOf,
-  START,
+  isFinished,
   type State,
-} from '../engine/world.ts';
+} from '../engine/state.ts';
 
 export interface LineView {
   readonly text: string;
-  /** What the database answered, once it has. */
-  readonly answer: string;
-  readonly as: 'plain' | 'next' | 'sent' | 'waits' | 'now' | 'refused';
+  /** Query result or “error”; empty until the line has completed. */
+  readonly result: string;
+  /**
+   * CSS class: `next` is unsent, `now` just sent, `refused` aborted, and `plain` outside a replay.
+   */
+  readonly phase: 'plain' | 'next' | 'sent' | 'waits' | 'now' | 'refused';
 }
 
 export interface ConsoleView {
   readonly name: string;
   readonly status: string;
-  /** What somebody would read now, where the story has words for it. */
-  readonly sees: string;
+  /** Phrase for what the transaction would read now; empty if the case has no wording for it. */
+  readonly snapshotSummary: string;
   readonly lines: readonly LineView[];
-  /** The row that it waits for. */
-  readonly behind: string | null;
+  /** Row key or other lock resource that the transaction waits for; `null` if not blocked. */
+  readonly blockedOn: string | null;
 }
 
 export interface VersionView {
   readonly id: number;
   readonly value: string;
-  /** Who wrote it, and whether that is committed. */
-  readonly by: string;
-  readonly now: boolean;
+  /** Writer and commit status: “by Ann, not committed”. */
+  readonly writerLabel: string;
+  /** Whether the latest step wrote the version. */
+  readonly isNew: boolean;
 }
 
 export interface RowView {
@@ -45,30 +49,30 @@ export interface RowView {
   readonly versions: readonly VersionView[];
 }
 
-/** From a console to the version of a row that it would see now. */
-export interface Thread {
+/** Line from a console to the row version that it would read now. */
+export interface VisibilityLink {
   readonly txn: number;
   readonly key: string;
   readonly version: number;
 }
 
-/** Somebody has read what another then changed. */
-export interface Dependency {
+/** Arrow for an rw-conflict: `writer` overwrote data that `reader` read. */
+export interface RwConflictView {
   readonly reader: number;
   readonly writer: number;
-  readonly says: string;
-  /** Whether it meets another, head to tail. */
-  readonly inRow: boolean;
+  readonly caption: string;
+  /** Whether the arrow joins another head to tail. */
+  readonly isChained: boolean;
 }
 
 export interface ConsolesView {
   readonly consoles: readonly ConsoleView[];
   readonly rows: readonly RowView[];
-  readonly threads: readonly Thread[];
-  readonly dependencies: readonly Dependency[];
+  readonly links: readonly VisibilityLink[];
+  readonly rwConflicts: readonly RwConflictView[];
 }
 
-const STATUS: Readonly<Record<State['txns'][number]['status'], string>> = {
+const STATUS_LABELS: Readonly<Record<State['txns'][number]['status'], string>> = {
   open: '',
   waiting: 'waits',
   committed: 'committed',
@@ -76,137 +80,156 @@ const STATUS: Readonly<Record<State['txns'][number]['status'], string>> = {
   aborted: 'stopped',
 };
 
-/** `events` are those of each press of Enter so far, the last one at the end. */
-export function consolesView(
+/** Builds the view from the state and the events of each step so far, oldest first. */
+export function createConsolesView(
   state: State,
   events: readonly (readonly IsolationEvent[])[],
 ): ConsolesView {
-  const now = events.at(-1) ?? [];
-  const threads = threadsOf(state);
+  const latestEvents = events.at(-1) ?? [];
+  const links = listVisibilityLinks(state);
   return {
-    consoles: state.txns.map((_, txn) => consoleOf(state, txn, events.flat(), now, threads)),
-    rows: rowsOf(state, now),
-    threads,
-    dependencies: dependenciesOf(state, events.flat(), now),
+    consoles: state.txns.map((_, txn) =>
+      createConsoleView(state, txn, events.flat(), latestEvents, links),
+    ),
+    rows: createRowViews(state, latestEvents),
+    links,
+    rwConflicts: listRwConflicts(state, events.flat(), latestEvents),
   };
 }
 
-/** Those that the database remembers, and of whom it has just ended for them, what it did. */
-function dependenciesOf(
+/** Lists the tracked rw-conflicts, plus those of transactions that the latest step aborted. */
+function listRwConflicts(
   state: State,
   past: readonly IsolationEvent[],
-  now: readonly IsolationEvent[],
-): readonly Dependency[] {
-  const ended = now.flatMap((each) => (each.kind === 'aborted' ? [each.txn] : []));
-  const gone = past.flatMap((each) =>
-    each.kind === 'depends' && [each.reader, each.writer].some((txn) => ended.includes(txn))
+  latestEvents: readonly IsolationEvent[],
+): readonly RwConflictView[] {
+  const abortedTxns = latestEvents.flatMap((each) => (each.kind === 'aborted' ? [each.txn] : []));
+  const dropped = past.flatMap((each) =>
+    each.kind === 'depends' && [each.reader, each.writer].some((txn) => abortedTxns.includes(txn))
       ? [[each.reader, each.writer] as const]
       : [],
   );
-  const all = [...state.edges, ...gone];
+  const all = [...state.rwConflicts, ...dropped];
   return all.map(([reader, writer]) => ({
     reader,
     writer,
-    says: `${first(state, reader)} read what ${inside(state, writer)} then changed`,
-    inRow: all.some(([from, to]) => from === writer || to === reader),
+    caption: `${getCapitalizedTxnName(state, reader)} read what ${getTxnName(state, writer)} then changed`,
+    isChained: all.some(([from, to]) => from === writer || to === reader),
   }));
 }
 
-function consoleOf(
+function createConsoleView(
   state: State,
   txn: number,
   past: readonly IsolationEvent[],
   events: readonly IsolationEvent[],
-  threads: readonly Thread[],
+  links: readonly VisibilityLink[],
 ): ConsoleView {
   const { status, line } = state.txns[txn]!;
-  const story = toldAs(state.story);
-  const lock = status === 'waiting' ? waitingOf(state, txn) : undefined;
+  const wording = findWording(state.wordingId);
+  const lock = status === 'waiting' ? findPendingLock(state, txn) : undefined;
   const isSql = state.tables.some(({ name }) => name !== '');
-  const texts = isSql ? state.program[txn]!.map(inShort) : linesOf(state, txn);
+  const texts = isSql ? state.program[txn]!.map(abbreviateLine) : getDisplayLines(state, txn);
   const lines = texts.map((text, i): LineView => {
-    const now = events.some((each) => each.kind === 'sent' && each.txn === txn && each.line === i);
+    const isJustSent = events.some(
+      (each) => each.kind === 'sent' && each.txn === txn && each.line === i,
+    );
     const stopped = status === 'aborted' && line === i;
     const waits = status === 'waiting' && line === i;
-    const as = stopped ? 'refused' : waits ? 'waits' : now ? 'now' : i < line ? 'sent' : 'next';
-    const answer = i < line ? answerOf(past, txn, i, state) : stopped ? 'error' : '';
-    return { text, answer, as };
+    const phase = stopped
+      ? 'refused'
+      : waits
+        ? 'waits'
+        : isJustSent
+          ? 'now'
+          : i < line
+            ? 'sent'
+            : 'next';
+    const result = i < line ? formatLineResult(past, txn, i, state) : stopped ? 'error' : '';
+    return { text, result, phase };
   });
   return {
-    name: story?.names[txn] ?? String(txn + 1),
-    status: STATUS[status],
-    sees: seenBy(state, txn, threads),
+    name: wording?.names[txn] ?? String(txn + 1),
+    status: STATUS_LABELS[status],
+    snapshotSummary: describeSnapshot(state, txn, links),
     lines,
-    behind: lock && barring(state, lock).length > 0 ? lock.on.replace(/^row /, '') : null,
+    blockedOn:
+      lock && listBlockers(state, lock).length > 0 ? lock.resource.replace(/^row /, '') : null,
   };
 }
 
-/** What a line has brought: the values, or what they mean. */
-function answerOf(
+/** Formats a line's query result, in the case's wording if it has one. */
+function formatLineResult(
   past: readonly IsolationEvent[],
   txn: number,
   line: number,
-  { story }: State,
+  { wordingId }: State,
 ): string {
-  const own = past.filter((each) => each.txn === txn);
-  const to = own.findLastIndex((each) => each.kind === 'answered' && each.line === line);
-  const answered = own[to];
-  const sees = toldAs(story)?.sees;
-  const read = own.slice(0, to).findLast(({ kind }) => kind === 'read' || kind === 'sent');
-  if (sees && read?.kind === 'read') {
-    return sees(numbersOf(read.rows));
+  const txnEvents = past.filter((each) => each.txn === txn);
+  const to = txnEvents.findLastIndex((each) => each.kind === 'answered' && each.line === line);
+  const answered = txnEvents[to];
+  const describeRead = findWording(wordingId)?.describeRead;
+  const read = txnEvents.slice(0, to).findLast(({ kind }) => kind === 'read' || kind === 'sent');
+  if (describeRead && read?.kind === 'read') {
+    return describeRead(getMiniValuesByKey(read.rows));
   }
   return answered?.kind === 'answered' ? answered.answers.join(',').replaceAll(',', ', ') : '';
 }
 
-function seenBy({ rows, story }: State, txn: number, threads: readonly Thread[]): string {
-  const sees = toldAs(story)?.sees;
-  const own = threads.filter((thread) => thread.txn === txn);
-  if (!sees || own.length === 0) return '';
+function describeSnapshot(
+  { rows, wordingId }: State,
+  txn: number,
+  links: readonly VisibilityLink[],
+): string {
+  const describeRead = findWording(wordingId)?.describeRead;
+  const txnLinks = links.filter((link) => link.txn === txn);
+  if (!describeRead || txnLinks.length === 0) return '';
   const found = rows.flatMap(({ key, versions }) =>
     versions.flatMap(({ id, value }) =>
-      own.some(({ version }) => version === id) ? [{ key, value }] : [],
+      txnLinks.some(({ version }) => version === id) ? [{ key, value }] : [],
     ),
   );
-  const what = sees(numbersOf(found));
-  return what && `sees ${what}`;
+  const phrase = describeRead(getMiniValuesByKey(found));
+  return phrase && `sees ${phrase}`;
 }
 
-/** Versions of a row that there is room for; the oldest are left out. */
-const mostOf = (rows: number): number => (rows > 2 ? 1 : 3);
+/** Returns how many versions fit per row; the oldest are left out. */
+const getMaxVersions = (rows: number): number => (rows > 2 ? 1 : 3);
 
-function rowsOf(state: State, events: readonly IsolationEvent[]): readonly RowView[] {
-  const story = toldAs(state.story);
+function createRowViews(state: State, events: readonly IsolationEvent[]): readonly RowView[] {
+  const wording = findWording(state.wordingId);
   return state.rows.map(({ table, key, versions }) => ({
     key,
-    title: story?.row?.(key) ?? rowName(state, { table, key }),
+    title: wording?.formatRow?.(key) ?? formatRowName(state, { table, key }),
     versions: versions
       .toReversed()
-      .slice(0, mostOf(state.rows.length))
-      .map(({ id, value, by }) => ({
+      .slice(0, getMaxVersions(state.rows.length))
+      .map(({ id, value, writer }) => ({
         id,
         value:
           value === null
             ? 'deleted'
-            : (story?.value?.(numberIn(value)) ?? cellWords(state, { table, key }, value)),
-        by: by === START ? 'from the start' : writtenBy(state, by),
-        now: events.some((each) => each.kind === 'wrote' && each.version === id),
+            : (wording?.formatValue?.(getMiniValue(value)) ??
+              formatCells(state, { table, key }, value)),
+        writerLabel:
+          writer === INITIAL_WRITER ? 'from the start' : formatWriterLabel(state, writer),
+        isNew: events.some((each) => each.kind === 'wrote' && each.version === id),
       })),
   }));
 }
 
-function writtenBy(state: State, txn: number): string {
+function formatWriterLabel(state: State, txn: number): string {
   const { status } = state.txns[txn]!;
-  const by = `by ${inside(state, txn)}`;
+  const by = `by ${getTxnName(state, txn)}`;
   if (status === 'committed') return by;
-  return isOver(state.txns[txn]!) ? `${by}, taken back` : `${by}, not committed`;
+  return isFinished(state.txns[txn]!) ? `${by}, taken back` : `${by}, not committed`;
 }
 
-/** Who has not begun sees nothing yet, and who has ended looks no more. */
-const threadsOf = (state: State): readonly Thread[] =>
+/** Lists links for the transactions that have started and are neither blocked nor finished. */
+const listVisibilityLinks = (state: State): readonly VisibilityLink[] =>
   state.txns.flatMap(({ status, line }, txn) =>
     status === 'open' && line > 0
-      ? Object.entries(viewOf(state, txn)).flatMap(([key, version]) =>
+      ? Object.entries(getVisibleVersions(state, txn)).flatMap(([key, version]) =>
           version === null ? [] : [{ txn, key, version }],
         )
       : [],

@@ -1,14 +1,16 @@
 import type { Axiom } from '../engine/formal/models.ts';
 
-/** A model's place: shares across, CSS pixels down. */
-interface Place {
+/** Position of a model: `x` and `width` in percent, `y` in CSS pixels. */
+interface ModelBox {
   readonly x: number;
   readonly width: number;
   readonly y: number;
 }
 
-/** On the map, what is below allows more. Two of them are not above one another. */
-export const PLACES: Readonly<Record<string, { readonly wide: Place; readonly narrow: Place }>> = {
+/** Positions by model ID, weaker models lower. PC and PSI are incomparable. */
+export const MODEL_BOXES: Readonly<
+  Record<string, { readonly wide: ModelBox; readonly narrow: ModelBox }>
+> = {
   SER: { wide: { x: 4, width: 38, y: 0 }, narrow: { x: 12, width: 76, y: 0 } },
   SI: { wide: { x: 4, width: 38, y: 54 }, narrow: { x: 12, width: 76, y: 27 } },
   PC: { wide: { x: 0, width: 22, y: 108 }, narrow: { x: 0, width: 49, y: 54 } },
@@ -17,8 +19,8 @@ export const PLACES: Readonly<Record<string, { readonly wide: Place; readonly na
   RA: { wide: { x: 4, width: 38, y: 216 }, narrow: { x: 51, width: 49, y: 81 } },
 };
 
-/** Which model allows more than which, with nothing between them. */
-export const LINES: readonly (readonly [string, string])[] = [
+/** Edges of the Hasse diagram, as [stronger, weaker]. */
+export const HIERARCHY_EDGES: readonly (readonly [string, string])[] = [
   ['SER', 'SI'],
   ['SI', 'PC'],
   ['SI', 'PSI'],
@@ -27,20 +29,20 @@ export const LINES: readonly (readonly [string, string])[] = [
   ['CC', 'RA'],
 ];
 
-/** The databases whose levels are this model. */
-export const LEVELS: Readonly<Record<string, string>> = {
+/** Real isolation levels that implement a model, by model ID. */
+export const MATCHING_LEVELS: Readonly<Record<string, string>> = {
   SER: 'serializable in PostgreSQL and MariaDB',
   SI: 'repeatable read in PostgreSQL',
 };
 
-/** Where there is little room. */
-export const SHORT: Readonly<Record<string, string>> = {
+/** Titles for the narrow layout. */
+export const SHORT_TITLES: Readonly<Record<string, string>> = {
   PC: 'Prefix',
   PSI: 'Parallel snapshot',
   CC: 'Causal',
 };
 
-export const RULES: Readonly<Record<Axiom, string>> = {
+export const AXIOM_DESCRIPTIONS: Readonly<Record<Axiom, string>> = {
   TRANSVIS: 'Who sees you sees what you saw',
   PREFIX: 'Who sees you sees all before you',
   NOCONFLICT: 'Of two writers of a row, one sees the other',

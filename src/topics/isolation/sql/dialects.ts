@@ -1,27 +1,32 @@
-/** Quoted texts and names, comments, and whatever the parser has other words for. */
-const PARTS =
+/**
+ * Quoted strings and identifiers, parameters, and dialect syntax that the parser does not accept.
+ */
+const TOKEN =
   /'(?:[^'\\]|''|\\.)*'|"[^"]*"|`([^`]*)`|\[([a-z_][\w ]*)\](?=\s*[.,)=<>]|\s+(?:set|where|from|values)|\s*$)|::\w+(?:\[\])?|\block\s+in\s+share\s+mode\b|\binsert\s+ignore\s+into\b|\bon\s+duplicate\s+key\s+update\b|[$#]?\{[^}]*\}|%\((\w+)\)s|%s|\$(\d+)|[:@]+([\p{L}\p{N}_]+)|\?|\b\d{16,}\b|(?<=[\w)"\]])\s*-\s*(?=\d)|[\p{L}_][\p{L}\p{N}_]*/giu;
 
 const isAscii = (text: string): boolean => /^[\w]+$/.test(text);
 
-/** A statement in PostgreSQL's words, and what its parameters `$1`, `$2` … were called. */
-interface InPostgresql {
+/** Statement in PostgreSQL syntax, with the original names of its parameters `$1`, `$2` … */
+interface NormalizedSql {
   readonly sql: string;
-  readonly names: readonly string[];
+  readonly parameterNames: readonly string[];
 }
 
-/** What a program fills in, `?`, `%s`, `:name` or `@p0`, becomes `$1` and so on. */
-export function inPostgresql(sql: string): InPostgresql {
-  const names: string[] = [];
-  let ignores = false;
-  const numbered = (name: string): string => {
-    if (!names.includes(name)) names.push(name);
-    return `$${names.indexOf(name) + 1}`;
+/**
+ * Rewrites other dialects for the parser. Placeholders (`?`, `%s`, `:name`, `@p0`) become `$1` and
+ * so on.
+ */
+export function toPostgresql(sql: string): NormalizedSql {
+  const parameterNames: string[] = [];
+  let isInsertIgnore = false;
+  const toPositional = (name: string): string => {
+    if (!parameterNames.includes(name)) parameterNames.push(name);
+    return `$${parameterNames.indexOf(name) + 1}`;
   };
   const translated = sql.replace(
-    PARTS,
+    TOKEN,
     (
-      found,
+      token,
       ticked?: string,
       bracketed?: string,
       named?: string,
@@ -30,23 +35,23 @@ export function inPostgresql(sql: string): InPostgresql {
     ) => {
       if (ticked !== undefined) return `"${ticked}"`;
       if (bracketed !== undefined) return `"${bracketed}"`;
-      if (found.startsWith("'")) return found.replaceAll("\\'", "''");
-      if (found.startsWith('"')) return found;
-      if (found.startsWith('::')) return '';
-      if (/^lock\s/i.test(found)) return 'for share';
-      if (/^insert\s/i.test(found)) {
-        ignores = true;
+      if (token.startsWith("'")) return token.replaceAll("\\'", "''");
+      if (token.startsWith('"')) return token;
+      if (token.startsWith('::')) return '';
+      if (/^lock\s/i.test(token)) return 'for share';
+      if (/^insert\s/i.test(token)) {
+        isInsertIgnore = true;
         return 'insert into';
       }
-      if (/^on\s+dup/i.test(found)) return 'on conflict (duplicate) do update set';
-      if (/^\s*-\s*$/.test(found)) return ' - ';
-      if (/^\d/.test(found)) return `'${found}'`;
-      if (number !== undefined) return numbered(number);
-      if (colon !== undefined || named !== undefined) return numbered((colon ?? named)!);
-      if (/^[\p{L}_]/u.test(found)) return isAscii(found) ? found : `"${found}"`;
-      return numbered(`?${names.length + 1}`);
+      if (/^on\s+dup/i.test(token)) return 'on conflict (duplicate) do update set';
+      if (/^\s*-\s*$/.test(token)) return ' - ';
+      if (/^\d/.test(token)) return `'${token}'`;
+      if (number !== undefined) return toPositional(number);
+      if (colon !== undefined || named !== undefined) return toPositional((colon ?? named)!);
+      if (/^[\p{L}_]/u.test(token)) return isAscii(token) ? token : `"${token}"`;
+      return toPositional(`?${parameterNames.length + 1}`);
     },
   );
-  const whole = ignores ? `${translated} on conflict do nothing` : translated;
-  return { sql: whole, names };
+  const normalized = isInsertIgnore ? `${translated} on conflict do nothing` : translated;
+  return { sql: normalized, parameterNames };
 }

@@ -1,74 +1,88 @@
 import type { Expression } from '../engine/expressions.ts';
-import { isVersion } from '../engine/row-words.ts';
-import type { Change, Insert, Key, Query, Select, Statement } from '../engine/statements.ts';
+import { isVersionColumn } from '../engine/format-row.ts';
+import type {
+  Insert,
+  Key,
+  Query,
+  Select,
+  Statement,
+  UpdateOrDelete,
+} from '../engine/statements.ts';
 import type { Value } from '../engine/values.ts';
-import { conjuncts, equalitiesIn, replaced } from '../engine/walk.ts';
-import { conditionOf } from './conditions.ts';
-import { likelyCondition } from './likely.ts';
-import { atLine } from './misread-line.ts';
-import { isMoney } from './money.ts';
-import { printedRow } from './printed.ts';
-import type { KnownTable } from './tables.ts';
-import type { Sent, Transaction } from './transactions.ts';
-import { PARAMETER } from './translate.ts';
-import { Variables } from './variables.ts';
+import { listConjuncts, listEqualities, rewriteExpression } from '../engine/walk.ts';
+import { parseOutputRow } from './console-output.ts';
+import { inferGuard } from './infer-guard.ts';
+import { withLineContext } from './line-parse-error.ts';
+import { isMoneyColumn } from './money.ts';
+import { parseGuard } from './parse-guard.ts';
+import type { InferredTable } from './tables.ts';
+import type { ParsedStatement, SqlTransaction } from './transactions.ts';
+import { PARAMETER_PREFIX } from './translate.ts';
+import { VariableTracker } from './variables.ts';
 
-/** A line of a console: one press of Enter. */
-export interface Line {
+/** Statements that a client sends in one step, with their source. */
+export interface ProgramLine {
   readonly text: string;
-  /** Its number in the pasted text; `null` for what the page has added. */
+  /** 1-based line number in the pasted text; `null` for a generated line. */
   readonly line: number | null;
-  /** Where it ends. */
-  readonly last?: number;
-  /** As the program has it, with parameters in the place of values. */
-  readonly written?: string;
+  /** Number of the last source line. */
+  readonly endLine?: number;
+  /** Original text, with placeholders instead of values. */
+  readonly parameterizedSql?: string;
   readonly statements: readonly Statement[];
 }
 
-/** What is taken for granted about a text, for both of its consoles. */
+/** Assumptions collected while both transactions are compiled. */
 export interface Assumptions {
-  /** In sentences. */
+  /** Sentences that state the assumptions to the user. */
   readonly notes: Set<string>;
-  /** What a column has to hold at the start, by `table.column`. */
-  readonly starts: Map<string, Value>;
-  /** What a console has printed of a column. */
-  readonly printed: Map<string, Value>;
+  /**
+   * Required initial values, by `table.column`. Keys that start with `$` track parameters instead.
+   */
+  readonly initialValues: Map<string, Value>;
+  /** Values found in console output, by `table.column`. */
+  readonly observedValues: Map<string, Value>;
 }
 
-const value = (of: Value): Expression => ({ kind: 'value', value: of });
-const given = (by: Expression): Expression => ({ kind: 'given', by });
+const value = (operand: Value): Expression => ({ kind: 'value', value: operand });
+const clientValue = (by: Expression): Expression => ({ kind: 'given', by });
 const variable = (name: string): Expression => ({ kind: 'name', name });
 
-/** When something was written, which nobody compares. */
-const STAMP = /(_at|_on|_time|_date|timestamp|modified|updated|created|touched)$/i;
-/** Who has something: a name or a number that was not computed from the one before. */
-const WHO =
+/** Columns for write times, whose new value does not depend on the old. */
+const TIMESTAMP_COLUMN = /(_at|_on|_time|_date|timestamp|modified|updated|created|touched)$/i;
+/** Columns that identify an owner, whose new value is not computed from the old. */
+const OWNER_COLUMN =
   /(_id|_by|owner|user|person|holder|worker|guest|driver|assignee|player|member|customer|van)$/i;
-/** What usually gets less. */
-const FALLS =
+/** Columns that are usually decremented. */
+const DECREASING_COLUMN =
   /stock|qty|quantity|free|left|avail|on_?hand|balance|credit|remain|seats|amount|coins|cents|gold|gems|money|sum\b|notes|^n$/i;
-/** What a program adds to what it has read, where the text does not say how much. */
-const SOMETHING = 10;
-/** Products that look at the number of changed rows by themselves. */
-const LOOKS = /hibernate|executed dbcommand|doctrine|jpa\b/i;
+/** Increment assumed if the text does not give one. */
+const DEFAULT_AMOUNT = 10;
+/** Libraries that check the affected row count themselves. */
+const OPTIMISTIC_ORM = /hibernate|executed dbcommand|doctrine|jpa\b/i;
 
-const isParameter = (of: Expression): boolean =>
-  of.kind === 'given' && of.by.kind === 'name' && of.by.name.startsWith(PARAMETER);
-const isNumber = (of: Expression): boolean => of.kind === 'value' && typeof of.value === 'number';
+const isParameter = (operand: Expression): boolean =>
+  operand.kind === 'given' &&
+  operand.by.kind === 'name' &&
+  operand.by.name.startsWith(PARAMETER_PREFIX);
+const isNumber = (operand: Expression): boolean =>
+  operand.kind === 'value' && typeof operand.value === 'number';
 
-/** Works out what one of the two programs does between its statements. */
-export class Programmer {
-  readonly #tables: readonly KnownTable[];
+/**
+ * Compiles one transaction, inferring the client's guards and computations between its statements.
+ */
+export class ProgramBuilder {
+  readonly #tables: readonly InferredTable[];
   readonly #assumptions: Assumptions;
   readonly #txn: number;
-  readonly #looks: boolean;
-  #variables = new Variables();
+  readonly #isOptimisticOrm: boolean;
+  #variables = new VariableTracker();
   #condition: Expression | null = null;
   /** Parameters that the program computes with: each has one value in a transaction. */
   readonly #amounts = new Set<string>();
 
   constructor(
-    tables: readonly KnownTable[],
+    tables: readonly InferredTable[],
     assumptions: Assumptions,
     txn: number,
     pasted: string,
@@ -76,58 +90,62 @@ export class Programmer {
     this.#tables = tables;
     this.#assumptions = assumptions;
     this.#txn = txn;
-    this.#looks = LOOKS.test(pasted);
+    this.#isOptimisticOrm = OPTIMISTIC_ORM.test(pasted);
   }
 
-  linesOf({ sent }: Transaction): readonly Line[] {
-    const lines = sent.flatMap((each) => atLine(each.line, each.sql, () => this.#lines(each)));
+  buildLines({ statements }: SqlTransaction): readonly ProgramLine[] {
+    const lines = statements.flatMap((each) =>
+      withLineContext(each.line, each.sql, () => this.#compileStatement(each)),
+    );
     const last = lines.at(-1)?.statements.at(-1)?.kind;
     if (last === 'commit' || last === 'rollback') return lines;
     return [...lines, { text: 'COMMIT', line: null, statements: [{ kind: 'commit' }] }];
   }
 
-  #lines(sent: Sent): readonly Line[] {
-    const { asked, sql: text, line, last, written } = sent;
-    if (asked.kind === 'commit') return [{ text, line, statements: [{ kind: 'commit' }] }];
-    if (asked.kind === 'rollback') return this.#rollback(sent);
-    if (asked.kind === 'lock') return [{ text, line, statements: [asked] }];
-    for (const { select } of asked.inner) this.#fixed(select);
-    const query = this.#resolved(asked.query);
-    const condition = this.#conditionFor(sent, query);
-    const inner = asked.inner.map(
-      ({ select }): Statement => ({ ...this.#withKeys(select, this.#whereOf(select)) }),
+  #compileStatement(sent: ParsedStatement): readonly ProgramLine[] {
+    const { parsed, sql: text, line, endLine, parameterizedSql } = sent;
+    if (parsed.kind === 'commit') return [{ text, line, statements: [{ kind: 'commit' }] }];
+    if (parsed.kind === 'rollback') return this.#compileRollback(sent);
+    if (parsed.kind === 'lock') return [{ text, line, statements: [parsed] }];
+    for (const { select } of parsed.subqueries) this.#resolveSubquery(select);
+    const query = this.#resolveQuery(parsed.query);
+    const condition = this.#resolveGuard(sent, query);
+    const inner = parsed.subqueries.map(
+      ({ select }): Statement => ({ ...this.#withKeys(select, this.#resolveWhere(select)) }),
     );
-    const own: readonly Statement[] = [
+    const binding: readonly Statement[] = [
       ...inner,
       inner.length > 0 ? { ...query, isJoined: true } : query,
     ];
-    const statements = own.map((does): Statement => {
+    const statements = binding.map((does): Statement => {
       if (!condition) return does;
       const { isJoined, ...rest } = does;
       const guard = { kind: 'guard', holds: condition, does: rest as Statement } as const;
       return isJoined ? { ...guard, isJoined } : guard;
     });
     if (query.kind === 'select') {
-      this.#keepPrinted(sent, query);
-      this.#variables.add(asked.query as Select);
+      this.#recordOutput(sent, query);
+      this.#variables.addRead(parsed.query as Select);
       this.#condition = null;
-    } else this.#variables.hasChanged = true;
-    const whole = [{ text, line, last, written, statements }];
-    return this.#looksAt(query) ? [...whole, this.#look()] : whole;
+    } else this.#variables.isAfterWrite = true;
+    const lines = [{ text, line, endLine, parameterizedSql, statements }];
+    return this.#needsAffectedRowsCheck(query)
+      ? [...lines, this.#createAffectedRowsCheck()]
+      : lines;
   }
 
-  #keepPrinted(sent: Sent, { table, keeps }: Select): void {
-    const row = printedRow(sent);
+  #recordOutput(sent: ParsedStatement, { table, keeps }: Select): void {
+    const row = parseOutputRow(sent);
     const columns = keeps.kind === 'columns' ? keeps.columns : null;
     for (const [at, { by }] of (columns ?? []).entries()) {
       if (by.kind === 'name' && row?.length === columns?.length)
-        this.#assumptions.printed.set(`${table}.${by.name}`, row![at]!);
+        this.#assumptions.observedValues.set(`${table}.${by.name}`, row![at]!);
     }
   }
 
-  /** An error, or an end that was not asked for, is no part of the program. */
-  #rollback({ condition, sql: text, line }: Sent): readonly Line[] {
-    const holds = condition === null ? null : this.#said(condition, null);
+  /** An unconditional ROLLBACK is taken to follow an error, and is compiled as a commit. */
+  #compileRollback({ condition, sql: text, line }: ParsedStatement): readonly ProgramLine[] {
+    const holds = condition === null ? null : this.#parseGuard(condition, null);
     if (!holds) {
       this.#assumptions.notes.add(
         'Why it ends in a ROLLBACK. Here it is a COMMIT, as if an error had come before it.',
@@ -139,7 +157,7 @@ export class Programmer {
     return [{ text: holds ? `${text} -- if ${condition}` : text, line, statements: [last] }];
   }
 
-  #look(): Line {
+  #createAffectedRowsCheck(): ProgramLine {
     this.#assumptions.notes.add(
       'Whether your library looks at how many rows were changed. Here it does, and takes everything back where it is none.',
     );
@@ -156,47 +174,51 @@ export class Programmer {
     };
   }
 
-  #looksAt(query: Query): boolean {
-    if (!this.#looks || query.kind !== 'change') return false;
-    return conjuncts(query.where).some(
-      (each) => each.kind === 'pair' && each.left.kind === 'name' && isVersion(each.left.name),
+  #needsAffectedRowsCheck(query: Query): boolean {
+    if (!this.#isOptimisticOrm || query.kind !== 'change') return false;
+    return listConjuncts(query.where).some(
+      (each) =>
+        each.kind === 'pair' && each.left.kind === 'name' && isVersionColumn(each.left.name),
     );
   }
 
-  #said(said: string, query: Query | null): Expression | null {
-    return conditionOf({ said, variables: this.#variables, tables: this.#tables, query });
+  #parseGuard(source: string, query: Query | null): Expression | null {
+    return parseGuard({ source, variables: this.#variables, tables: this.#tables, query });
   }
 
-  #conditionFor({ condition, line }: Sent, query: Query): Expression | null {
+  #resolveGuard({ condition, line }: ParsedStatement, query: Query): Expression | null {
     if (condition !== null) {
-      this.#condition = this.#said(condition, query);
+      this.#condition = this.#parseGuard(condition, query);
       return this.#condition;
     }
     if (query.kind === 'select') return null;
     if (this.#condition) return this.#condition;
-    const likely = likelyCondition(query, this.#variables);
-    if (!likely) return null;
+    const inferred = inferGuard(query, this.#variables);
+    if (!inferred) return null;
     this.#assumptions.notes.add(
-      `Whether line ${line} is always sent. Here it is only if ${likely.inWords}; if that is wrong, write “-- always” above it.`,
+      `Whether line ${line} is always sent. Here it is only if ${inferred.description}; if that is wrong, write “-- always” above it.`,
     );
-    this.#condition = likely.holds;
-    return likely.holds;
+    this.#condition = inferred.condition;
+    return inferred.condition;
   }
 
-  #resolved(query: Query): Query {
-    if (query.kind === 'select') return this.#withKeys(query, this.#whereOf(query));
-    if (query.kind === 'insert') return this.#insert(query);
+  #resolveQuery(query: Query): Query {
+    if (query.kind === 'select') return this.#withKeys(query, this.#resolveWhere(query));
+    if (query.kind === 'insert') return this.#resolveInsert(query);
     if (query.kind === 'lock') return query;
     const sets = Object.fromEntries(
-      Object.entries(query.sets).map(([column, to]) => [column, this.#newValue(query, column, to)]),
+      Object.entries(query.sets).map(([column, to]) => [
+        column,
+        this.#resolveAssignment(query, column, to),
+      ]),
     );
-    return this.#withKeys({ ...query, sets }, this.#whereOf(query));
+    return this.#withKeys({ ...query, sets }, this.#resolveWhere(query));
   }
 
-  /** The keys that a condition names, so that no other row is looked at. */
-  #withKeys<Rows extends Select | Change>(query: Rows, where: Expression | null): Rows {
+  /** Adds the primary keys that the predicate names, so that no other row is scanned. */
+  #withKeys<Rows extends Select | UpdateOrDelete>(query: Rows, where: Expression | null): Rows {
     const table = this.#tables.find(({ name }) => name === query.table)!;
-    const equal = equalitiesIn(where);
+    const equal = listEqualities(where);
     const columns = table.key.map((column) => equal.find((each) => each.column === column)?.values);
     if (columns.length === 0 || columns.includes(undefined)) return { ...query, where };
     const keys = columns.reduce<readonly Key[]>(
@@ -206,98 +228,108 @@ export class Programmer {
     return { ...query, keys, where };
   }
 
-  /** What a program fills in, where nothing else says it: the same in both, or each its own. */
-  #filled(column: string, name: string, sign = '='): Expression {
-    // What is inserted lies between both ends of what is looked for.
-    const range = `${PARAMETER} range ${column}`;
+  /** Picks a value for an unbound parameter: equal in both transactions unless its names differ. */
+  #chooseParameterValue(column: string, name: string, sign = '='): Expression {
+    // The inserted value 2 lies within the searched range from 1 to 3.
+    const range = `${PARAMETER_PREFIX} range ${column}`;
     if (/[<>]/.test(sign) && sign !== '<>') {
-      this.#assumptions.starts.set(range, true);
+      this.#assumptions.initialValues.set(range, true);
       return value(sign.startsWith('<') ? 3 : 1);
     }
-    if (this.#assumptions.starts.has(range)) return value(2);
-    const own = /^[a-z]/i.test(name.slice(PARAMETER.length)) ? name : column;
-    const known = this.#assumptions.starts;
-    const key = `${PARAMETER} ${column}`;
-    const names = String(known.get(key) ?? '')
+    if (this.#assumptions.initialValues.has(range)) return value(2);
+    const binding = /^[a-z]/i.test(name.slice(PARAMETER_PREFIX.length)) ? name : column;
+    const store = this.#assumptions.initialValues;
+    const key = `${PARAMETER_PREFIX} ${column}`;
+    const names = String(store.get(key) ?? '')
       .split(' ')
       .filter(Boolean);
-    if (!names.includes(own)) names.push(own);
-    known.set(key, names.join(' '));
-    return value(names.indexOf(own) + 1);
+    if (!names.includes(binding)) names.push(binding);
+    store.set(key, names.join(' '));
+    return value(names.indexOf(binding) + 1);
   }
 
-  /** A condition's values: constants, or what the program has read before. */
-  #whereOf({ table, where }: Select | Change): Expression | null {
+  /** Resolves a predicate's operands to constants or to variables read earlier. */
+  #resolveWhere({ table, where }: Select | UpdateOrDelete): Expression | null {
     if (!where) return null;
     const key = this.#tables.find(({ name }) => name === table)!.key;
-    return replaced(where, (part) => {
+    return rewriteExpression(where, (part) => {
       if (part.kind !== 'pair' || part.left.kind !== 'name') return undefined;
       const { left, right } = part;
       if (!isParameter(right) && !isNumber(right)) return undefined;
-      const own = this.#variables.of(table, left.name);
-      const isFixed = own?.read.fixed.includes(left.name) ?? true;
-      const isRead = own && !own.read.isTotal && part.sign === '=' && !isFixed;
+      const binding = this.#variables.findBinding(table, left.name);
+      const isFixed = binding?.read.fixedColumns.includes(left.name) ?? true;
+      const isRead = binding && !binding.read.isAggregate && part.sign === '=' && !isFixed;
       if (isRead) {
         if (right.kind === 'value') {
-          const { starts, printed } = this.#assumptions;
-          const known = key.includes(left.name) ? printed : starts;
-          known.set(`${table}.${left.name}`, right.value);
+          const { initialValues, observedValues } = this.#assumptions;
+          const store = key.includes(left.name) ? observedValues : initialValues;
+          store.set(`${table}.${left.name}`, right.value);
         }
-        return { ...part, right: given(variable(own.name)) };
+        return { ...part, right: clientValue(variable(binding.name)) };
       }
       if (!isParameter(right)) return undefined;
-      if (this.#amounts.has(nameOf(right))) return { ...part, right: value(SOMETHING) };
-      return { ...part, right: this.#filled(left.name, nameOf(right), part.sign) };
+      if (this.#amounts.has(getParameterName(right)))
+        return { ...part, right: value(DEFAULT_AMOUNT) };
+      return {
+        ...part,
+        right: this.#chooseParameterValue(left.name, getParameterName(right), part.sign),
+      };
     });
   }
 
-  /** Fills the parameters of a query that stands inside another. */
-  #fixed(select: Select): Select {
-    return { ...select, where: this.#whereOf(select) };
+  #resolveSubquery(select: Select): Select {
+    return { ...select, where: this.#resolveWhere(select) };
   }
 
-  #newValue({ table }: Change, column: string, to: Expression): Expression {
-    const own = this.#variables.of(table, column);
+  #resolveAssignment({ table }: UpdateOrDelete, column: string, to: Expression): Expression {
+    const binding = this.#variables.findBinding(table, column);
     if (isNumber(to) || isParameter(to)) {
-      const isOwn = own && !own.read.isTotal && !STAMP.test(column) && !WHO.test(column);
-      if (isOwn) return this.#computed(table, column, own.name, to);
+      const isDerived =
+        binding &&
+        !binding.read.isAggregate &&
+        !TIMESTAMP_COLUMN.test(column) &&
+        !OWNER_COLUMN.test(column);
+      if (isDerived) return this.#inferComputation(table, column, binding.name, to);
       return isParameter(to) ? value(`${column} of ${this.#txn + 1}`) : to;
     }
     // In `:balance - 100` the program computes with what it has read.
-    return replaced(to, (part) => {
+    return rewriteExpression(to, (part) => {
       if (!isParameter(part)) return undefined;
-      const name = nameOf(part).slice(PARAMETER.length);
-      this.#amounts.add(nameOf(part));
-      const read = this.#variables.of(table, name) ?? (/^[a-z]/i.test(name) ? own : null);
-      return read ? given(variable(read.name)) : value(SOMETHING);
+      const name = getParameterName(part).slice(PARAMETER_PREFIX.length);
+      this.#amounts.add(getParameterName(part));
+      const read =
+        this.#variables.findBinding(table, name) ?? (/^[a-z]/i.test(name) ? binding : null);
+      return read ? clientValue(variable(read.name)) : value(DEFAULT_AMOUNT);
     });
   }
 
-  /** A number that stands in the text was worked out from the one that was read. */
-  #computed(table: string, column: string, name: string, to: Expression): Expression {
-    const { starts, notes } = this.#assumptions;
-    const place = `${table}.${column}`;
-    const counts = isVersion(column);
-    const falls = FALLS.test(column) && !counts;
-    let by = falls ? -1 : 1;
+  /** Expresses a written literal or parameter as the value read plus or minus an amount. */
+  #inferComputation(table: string, column: string, name: string, to: Expression): Expression {
+    const { initialValues, notes } = this.#assumptions;
+    const qualifiedColumn = `${table}.${column}`;
+    const isCounter = isVersionColumn(column);
+    const decreases = DECREASING_COLUMN.test(column) && !isCounter;
+    let by = decreases ? -1 : 1;
     if (to.kind === 'value') {
-      const printed = this.#assumptions.printed.get(place);
-      const likely = typeof printed === 'number' && printed !== to.value ? printed : null;
-      const usual =
-        falls && isMoney(column) && to.value ? 2 * Number(to.value) : Number(to.value) - by;
-      const before = starts.get(place) ?? likely ?? usual;
-      starts.set(place, before);
+      const printed = this.#assumptions.observedValues.get(qualifiedColumn);
+      const inferred = typeof printed === 'number' && printed !== to.value ? printed : null;
+      const fallback =
+        decreases && isMoneyColumn(column) && to.value
+          ? 2 * Number(to.value)
+          : Number(to.value) - by;
+      const before = initialValues.get(qualifiedColumn) ?? inferred ?? fallback;
+      initialValues.set(qualifiedColumn, before);
       by = Number(to.value) - Number(before);
       notes.add(
         `How the program gets the new ${column}, ${to.value}. Here it computes it from what it read.`,
       );
-    } else if (!counts) {
-      by *= SOMETHING;
+    } else if (!isCounter) {
+      by *= DEFAULT_AMOUNT;
       notes.add(
-        `What the program writes into ${column}. Here it is what it read, ${by < 0 ? 'less' : 'plus'} ${SOMETHING}.`,
+        `What the program writes into ${column}. Here it is what it read, ${by < 0 ? 'less' : 'plus'} ${DEFAULT_AMOUNT}.`,
       );
     }
-    return given({
+    return clientValue({
       kind: 'pair',
       sign: by < 0 ? '-' : '+',
       left: variable(name),
@@ -305,34 +337,49 @@ export class Programmer {
     });
   }
 
-  #insert(query: Insert): Insert {
+  #resolveInsert(query: Insert): Insert {
     const { table } = query;
     const cells = Object.entries(query.cells).map(([column, to]) => {
-      const own = this.#variables.of(table, column);
-      const isOwn = own && (own.read.isTotal || own.read.select.limit === 1);
-      if (isOwn && !own.read.fixed.includes(column) && (isNumber(to) || isParameter(to))) {
-        return [column, this.#next(query, column, own.name, to)] as const;
+      const binding = this.#variables.findBinding(table, column);
+      const isDerived = binding && (binding.read.isAggregate || binding.read.select.limit === 1);
+      if (
+        isDerived &&
+        !binding.read.fixedColumns.includes(column) &&
+        (isNumber(to) || isParameter(to))
+      ) {
+        return [column, this.#inferSuccessor(query, column, binding.name, to)] as const;
       }
-      return [column, isParameter(to) ? this.#filled(column, nameOf(to)) : to] as const;
+      return [
+        column,
+        isParameter(to) ? this.#chooseParameterValue(column, getParameterName(to)) : to,
+      ] as const;
     });
     return { ...query, cells: Object.fromEntries(cells) };
   }
 
-  /** A number that goes on from the newest one: by another that is inserted beside it, or by 1. */
-  #next({ table, cells }: Insert, column: string, name: string, to: Expression): Expression {
+  /**
+   * Expresses an inserted number as the latest one read plus the amount in the same insert, or plus
+   * 1.
+   */
+  #inferSuccessor(
+    { table, cells }: Insert,
+    column: string,
+    name: string,
+    to: Expression,
+  ): Expression {
     const amount = Object.entries(cells).find(
       ([other, by]) => /amount|delta|change|value|points/i.test(other) && isNumber(by),
     )?.[1];
     const by = amount?.kind === 'value' ? Number(amount.value) : 1;
     if (to.kind === 'value') {
-      this.#assumptions.starts.set(`${table}.${column}`, Number(to.value) - by);
+      this.#assumptions.initialValues.set(`${table}.${column}`, Number(to.value) - by);
       this.#assumptions.notes.add(
         `How the program gets the ${column} ${to.value}. Here it computes it from what it read.`,
       );
     }
-    return given({ kind: 'pair', sign: '+', left: variable(name), right: value(by) });
+    return clientValue({ kind: 'pair', sign: '+', left: variable(name), right: value(by) });
   }
 }
 
-const nameOf = (parameter: Expression): string =>
+const getParameterName = (parameter: Expression): string =>
   parameter.kind === 'given' && parameter.by.kind === 'name' ? parameter.by.name : '';

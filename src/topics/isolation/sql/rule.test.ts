@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../../lab/slices.ts';
-import { everyOrder, tallyOf } from '../engine/orders.ts';
-import { readingOf } from './reading.ts';
-import { ruleIn } from './rule.ts';
+import { runAllInterleavings, tallyOutcomes } from '../engine/interleavings.ts';
+import { compileSql } from './compile.ts';
+import { parseSqlRule } from './rule.ts';
 
 const PAYMENT = `begin;
 select balance from accounts where id = 5;
@@ -15,10 +15,10 @@ select count(*) from signups where course = 6;
 insert into signups (course, person) values (6, 412);
 commit;`;
 
-const broken = (text: string, rule: string): number => {
-  const { config } = runToEnd(readingOf([text], 'postgresql-15', 'read-committed'));
-  const script = { ...config.script!, rule: ruleIn(rule, config.script!) };
-  return tallyOf(runToEnd(everyOrder({ ...config, script }))).wrong.state;
+const countViolations = (text: string, rule: string): number => {
+  const { config } = runToEnd(compileSql([text], 'postgresql-15', 'read-committed'));
+  const script = { ...config.script!, rule: parseSqlRule(rule, config.script!) };
+  return tallyOutcomes(runToEnd(runAllInterleavings({ ...config, script }))).wrong.state;
 };
 
 // Two payments of 100 from 100, and two people for the last of 30 places.
@@ -28,11 +28,13 @@ test.each([
   [PAYMENT, 'sum(balance) >= 0', 18],
   [SIGNUP, 'count(*) <= 30', 18],
   [SIGNUP, 'count(*) <= 31', 0],
-])('of %s, “%s” is broken in %i orders', (text, rule, orders) => {
-  expect(broken(text, rule)).toBe(orders);
+])('in %s, “%s” is violated in %i interleavings', (text, rule, orders) => {
+  expect(countViolations(text, rule)).toBe(orders);
 });
 
-test('a rule about something else is refused', () => {
-  expect(() => broken(PAYMENT, 'stock >= 0')).toThrow('No table of these has stock.');
-  expect(() => broken(PAYMENT, 'nobody is poor')).toThrow('A rule is written as balance >= 0');
+test('an invariant with unknown columns or invalid syntax is rejected', () => {
+  expect(() => countViolations(PAYMENT, 'stock >= 0')).toThrow('No table of these has stock.');
+  expect(() => countViolations(PAYMENT, 'nobody is poor')).toThrow(
+    'A rule is written as balance >= 0',
+  );
 });

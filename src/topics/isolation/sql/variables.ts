@@ -1,61 +1,67 @@
 import type { Expression } from '../engine/expressions.ts';
 import type { Select } from '../engine/statements.ts';
-import { equalitiesIn, partsOf } from '../engine/walk.ts';
-import type { KnownTable } from './tables.ts';
+import { listEqualities, walkExpression } from '../engine/walk.ts';
+import type { InferredTable } from './tables.ts';
 
-/** What a program has read, and from where. */
-export interface Read {
+/** Select whose result the client holds in variables. */
+export interface ReadRecord {
   readonly table: string;
   readonly select: Select;
-  /** Whether it is one value over all rows. */
-  readonly isTotal: boolean;
-  /** Columns whose value the query itself has fixed. */
-  readonly fixed: readonly string[];
+  readonly isAggregate: boolean;
+  /** Columns that the WHERE clause pins to a single value. */
+  readonly fixedColumns: readonly string[];
 }
 
-const sourceOf = (by: Expression): string | null => {
-  const names = [...partsOf(by)].flatMap((part) => (part.kind === 'name' ? [part.name] : []));
+const getSourceColumn = (by: Expression): string | null => {
+  const names = [...walkExpression(by)].flatMap((part) =>
+    part.kind === 'name' ? [part.name] : [],
+  );
   return names.length === 1 ? names[0]! : null;
 };
 
-/** The variables of one program, as its statements fill them. */
-export class Variables {
-  readonly reads: Read[] = [];
-  /** Whether its last statement has changed rows, and not read any. */
-  hasChanged = false;
+/** Tracks during compilation which client variables a transaction's selects define. */
+export class VariableTracker {
+  readonly reads: ReadRecord[] = [];
+  /** Whether the last query was a write. */
+  isAfterWrite = false;
 
-  get last(): Read | undefined {
+  get lastRead(): ReadRecord | undefined {
     return this.reads.at(-1);
   }
 
-  add(select: Select): void {
+  addRead(select: Select): void {
     const { keeps } = select;
     const columns = keeps.kind === 'columns' ? (keeps.columns ?? []) : [];
-    const isTotal = columns.some(({ by }) => [...partsOf(by)].some(({ kind }) => kind === 'total'));
-    const fixed = equalitiesIn(select.where).flatMap(({ column, values }) =>
+    const isAggregate = columns.some(({ by }) =>
+      [...walkExpression(by)].some(({ kind }) => kind === 'total'),
+    );
+    const fixedColumns = listEqualities(select.where).flatMap(({ column, values }) =>
       values.length === 1 ? [column] : [],
     );
-    this.reads.push({ table: select.table, select, isTotal, fixed });
-    this.hasChanged = false;
+    this.reads.push({ table: select.table, select, isAggregate, fixedColumns });
+    this.isAfterWrite = false;
   }
 
-  /** All names that a condition may use. */
-  names(tables: readonly KnownTable[]): readonly string[] {
-    const own = this.reads.flatMap(({ table, select: { keeps } }) =>
+  /** Lists all names that a guard may use. */
+  listNames(tables: readonly InferredTable[]): readonly string[] {
+    const selected = this.reads.flatMap(({ table, select: { keeps } }) =>
       keeps.kind === 'columns' && keeps.columns
         ? keeps.columns.map(({ name }) => name)
         : (tables.find(({ name }) => name === table)?.columns ?? []),
     );
-    return [...own, 'found', 'changed'];
+    return [...selected, 'found', 'changed'];
   }
 
-  /** The variable that holds a column of a table, and the query that filled it. */
-  of(table: string, column: string): { readonly name: string; readonly read: Read } | null {
+  /** Finds the variable that holds a table's column, and the latest read that set it. */
+  findBinding(
+    table: string,
+    column: string,
+  ): { readonly name: string; readonly read: ReadRecord } | null {
     for (const read of this.reads.toReversed()) {
       const { keeps } = read.select;
       if (read.table !== table || keeps.kind !== 'columns') continue;
       if (!keeps.columns) return { name: column, read };
-      const found = keeps.columns.find(({ by }) => sourceOf(by) === column);
+      const found = keeps.columns.find(({ by }) => getSourceColumn(by) === column);
       if (found) return { name: found.name, read };
     }
     return null;

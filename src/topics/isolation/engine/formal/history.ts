@@ -1,35 +1,39 @@
-/** What was there at the start. */
-export const START = -1;
+/** Pseudo transaction ID of the writer of initial values. */
+export const INITIAL_WRITER = -1;
 
-/** What a transaction does with one object: it may read it, and then write it. */
+/** One transaction's access to one object: an optional read, then an optional write. */
 export interface Access {
-  /** Whose write it reads; `null` where it does not read. */
-  readonly reads: number | null;
+  /** ID of the transaction whose write is read; `null` without a read. */
+  readonly readsFrom: number | null;
   readonly writes: boolean;
 }
 
-/** What every transaction does with one object. */
-export type Item = readonly Access[];
+/** Accesses to one object, indexed by transaction. */
+export type ObjectHistory = readonly Access[];
 
-/** What a few transactions have read and written, object by object; nothing says in which order. */
-export type History = readonly Item[];
+/** Reads and writes of a set of transactions, per object, without an order of the transactions. */
+export type History = readonly ObjectHistory[];
 
-export const writersOf = (item: Item): readonly number[] =>
+export const listWriters = (item: ObjectHistory): readonly number[] =>
   item.flatMap(({ writes }, txn) => (writes ? [txn] : []));
 
-/** The same with other names: transaction `i` is called `names[i]`. */
-export function renamed(item: Item, names: readonly number[]): Item {
-  const made: Access[] = [];
-  for (const [txn, { reads, writes }] of item.entries()) {
-    const source = reads === null || reads === START ? reads : names[reads]!;
-    made[names[txn]!] = { reads: source, writes };
+/** Returns a copy in which transaction `i` has the ID `newIds[i]`. */
+export function renumberTransactions(
+  item: ObjectHistory,
+  newIds: readonly number[],
+): ObjectHistory {
+  const result: Access[] = [];
+  for (const [txn, { readsFrom, writes }] of item.entries()) {
+    const source =
+      readsFrom === null || readsFrom === INITIAL_WRITER ? readsFrom : newIds[readsFrom]!;
+    result[newIds[txn]!] = { readsFrom: source, writes };
   }
-  return made;
+  return result;
 }
 
-export const permutations = (of: readonly number[]): readonly (readonly number[])[] =>
-  of.length === 0
+export const listPermutations = (values: readonly number[]): readonly (readonly number[])[] =>
+  values.length === 0
     ? [[]]
-    : of.flatMap((first) =>
-        permutations(of.filter((each) => each !== first)).map((rest) => [first, ...rest]),
+    : values.flatMap((first) =>
+        listPermutations(values.filter((each) => each !== first)).map((rest) => [first, ...rest]),
       );

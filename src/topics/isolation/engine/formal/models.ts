@@ -1,25 +1,28 @@
 /**
- * What holds of whom a transaction sees. A transaction always agrees with its own writes (INT), and
- * reads the last write that it sees (EXT).
+ * Optional constraint on visibility. Two always hold: a transaction agrees with its own writes
+ * (INT), and reads the last visible write (EXT).
  */
 export type Axiom =
-  /** Whoever sees somebody sees all that they saw. */
+  /** Visibility is transitive. */
   | 'TRANSVIS'
-  /** Whoever sees somebody sees all before them. */
+  /** A visible transaction's predecessors in arbitration order are visible too. */
   | 'PREFIX'
-  /** Of two that write one object, one sees the other. */
+  /** Visibility relates any two writers of the same object. */
   | 'NOCONFLICT'
-  /** Of any two, one sees the other. */
+  /** Visibility relates any two transactions. */
   | 'TOTALVIS';
 
-export interface Model {
+export interface ConsistencyModel {
   readonly id: string;
   readonly title: string;
   readonly axioms: readonly Axiom[];
 }
 
-/** After Cerone, Bernardi and Gotsman, “A Framework for Transactional Consistency Models” (2015). */
-export const MODELS: readonly Model[] = [
+/**
+ * Models of Cerone, Bernardi and Gotsman, “A Framework for Transactional Consistency Models”
+ * (2015).
+ */
+export const MODELS: readonly ConsistencyModel[] = [
   {
     id: 'RA',
     title: 'Read atomic',

@@ -1,27 +1,26 @@
-/** Who stands before whom among up to four transactions: bit 4a + b where a is before b. */
+/** Binary relation on up to four transactions as a bit matrix: bit 4a + b is the edge a → b. */
 export type Relation = number;
 
-export const MOST_TRANSACTIONS = 4;
-const ROW = 0b1111;
+export const MAX_TRANSACTIONS = 4;
+const ROW_MASK = 0b1111;
 
-export const pair = (a: number, b: number): Relation => 1 << (MOST_TRANSACTIONS * a + b);
-export const has = (relation: Relation, a: number, b: number): boolean =>
-  (relation & pair(a, b)) !== 0;
+export const createEdge = (a: number, b: number): Relation => 1 << (MAX_TRANSACTIONS * a + b);
+export const hasEdge = (relation: Relation, a: number, b: number): boolean =>
+  (relation & createEdge(a, b)) !== 0;
 
-/** One step of the first, then one of the second. */
-export function chain(first: Relation, second: Relation): Relation {
-  let made = 0;
-  for (let from = 0; from < MOST_TRANSACTIONS; from++) {
-    for (let by = 0; by < MOST_TRANSACTIONS; by++) {
-      if (!has(first, from, by)) continue;
-      made |= ((second >> (MOST_TRANSACTIONS * by)) & ROW) << (MOST_TRANSACTIONS * from);
+/** Returns the composition: an edge of `first`, then one of `second`. */
+export function compose(first: Relation, second: Relation): Relation {
+  let result = 0;
+  for (let from = 0; from < MAX_TRANSACTIONS; from++) {
+    for (let via = 0; via < MAX_TRANSACTIONS; via++) {
+      if (!hasEdge(first, from, via)) continue;
+      result |= ((second >> (MAX_TRANSACTIONS * via)) & ROW_MASK) << (MAX_TRANSACTIONS * from);
     }
   }
-  return made;
+  return result;
 }
 
-/** One step or more. */
-export function plus(relation: Relation): Relation {
-  const twice = relation | chain(relation, relation);
-  return twice | chain(twice, twice);
+export function transitiveClosure(relation: Relation): Relation {
+  const upToTwoSteps = relation | compose(relation, relation);
+  return upToTwoSteps | compose(upToTwoSteps, upToTwoSteps);
 }

@@ -1,13 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { CASES } from '../cases.ts';
-import { evaluate, programScope } from '../expressions.ts';
-import { computed } from './lower.ts';
+import { createClientScope, evaluate } from '../expressions.ts';
+import { lowerExpression } from './lower.ts';
 import { parseExpression, parseTransaction } from './parse.ts';
-import { sqlLine } from './sql.ts';
+import { formatLine } from './sql.ts';
 
-/** The SQL beside a line. */
-const sql = (line: string, system = 'postgresql-15') =>
-  sqlLine(parseTransaction([line, 'commit'])[0]!, system).join('; ');
+const toSql = (line: string, system = 'postgresql-15') =>
+  formatLine(parseTransaction([line, 'commit'])[0]!, system).join('; ');
 
 test.each([
   ['read x', `SELECT k, v FROM t WHERE k = 'x'`],
@@ -25,13 +24,13 @@ test.each([
   ['lock table', 'LOCK TABLE t'],
   ['lock rota', `SELECT pg_advisory_xact_lock(hashtext('rota'))`],
   ['set x = 1; rollback', `UPDATE t SET v = 1 WHERE k = 'x'; ROLLBACK`],
-])('%s', (line, expected) => expect(sql(line)).toBe(expected));
+])('%s', (line, expected) => expect(toSql(line)).toBe(expected));
 
-test('MariaDB has words of its own for a shared lock', () => {
-  expect(sql('read x for share', 'mariadb-10.11')).toMatch(/LOCK IN SHARE MODE$/);
+test('MariaDB uses LOCK IN SHARE MODE', () => {
+  expect(toSql('read x for share', 'mariadb-10.11')).toMatch(/LOCK IN SHARE MODE$/);
 });
 
-test('every case is understood', () => {
+test('every built-in case parses', () => {
   for (const { txns, rule } of CASES) {
     for (const lines of txns) expect(parseTransaction(lines)).toHaveLength(lines.length);
     if (rule) expect(() => parseExpression(rule)).not.toThrow();
@@ -46,12 +45,12 @@ test.each([
   ['gone = null', 1],
   ['gone + 1', 1],
 ])('%s is %i', (text, value) => {
-  expect(Number(evaluate(computed(parseExpression(text)), programScope({ x: 0, y: 0 })))).toBe(
-    value,
-  );
+  expect(
+    Number(evaluate(lowerExpression(parseExpression(text)), createClientScope({ x: 0, y: 0 }))),
+  ).toBe(value);
 });
 
-describe('a line that is not understood is named, with what would be right', () => {
+describe('a parse error names the line and the expected token', () => {
   test.each([
     ['raed x', 'line 1, “raed x”: read, find, set, add, insert, delete, if, lock, commit'],
     ['read', 'line 1, “read”: a key is expected at its end.'],
@@ -66,7 +65,7 @@ describe('a line that is not understood is named, with what would be right', () 
     expect(() => parseTransaction([line, 'commit'])).toThrow(message);
   });
 
-  test('and so is a transaction without an end', () => {
+  test('a transaction without commit or rollback is rejected', () => {
     expect(() => parseTransaction(['read x'])).toThrow(
       'its last line has to be commit or rollback.',
     );

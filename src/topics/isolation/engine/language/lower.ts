@@ -2,54 +2,65 @@ import type { Expression } from '../expressions.ts';
 import type * as engine from '../statements.ts';
 import type * as small from './statements.ts';
 
-/** The small language has one table, with a key and a number `v` in each row. */
-export const TABLE: engine.Table = { name: '', key: ['k'] };
+/** The mini-language's only table: each row has a key `k` and a number `v`. */
+export const MINI_TABLE: engine.Table = { name: '', key: ['k'] };
 
-/** What the owner of a console computes. */
-export function computed(expression: small.Expression): Expression {
+/** Converts a mini-language expression to an engine expression. */
+export function lowerExpression(expression: small.Expression): Expression {
   if (expression.kind === 'number') return { kind: 'value', value: expression.value };
   if (expression.kind === 'name') return expression;
   const { sign, left, right } = expression;
-  return { kind: 'pair', sign, left: computed(left), right: computed(right) };
+  return { kind: 'pair', sign, left: lowerExpression(left), right: lowerExpression(right) };
 }
 
-const given = (by: small.Expression): Expression => ({ kind: 'given', by: computed(by) });
-/** What is written into a row is a number, whatever it was computed from. */
-const number = (by: small.Expression): Expression => ({
+const lowerParameter = (by: small.Expression): Expression => ({
+  kind: 'given',
+  by: lowerExpression(by),
+});
+/** Casts to a number, since rows hold only numbers. */
+const lowerNumber = (by: small.Expression): Expression => ({
   kind: 'call',
   name: 'number',
-  of: [given(by)],
+  of: [lowerParameter(by)],
 });
-const V: Expression = { kind: 'name', name: 'v' };
+const VALUE_COLUMN: Expression = { kind: 'name', name: 'v' };
 
-const keyOf = (key: string): engine.Key => [{ kind: 'value', value: key }];
+const lowerKey = (key: string): engine.Key => [{ kind: 'value', value: key }];
 
-const rowsOf = ({ keys, where }: Pick<small.Select, 'keys' | 'where'>) => ({
-  table: TABLE.name,
-  keys: keys?.map(keyOf) ?? null,
-  where: where && ({ kind: 'pair', sign: where.sign, left: V, right: given(where.to) } as const),
+const lowerRowFilter = ({ keys, where }: Pick<small.Select, 'keys' | 'where'>) => ({
+  table: MINI_TABLE.name,
+  keys: keys?.map(lowerKey) ?? null,
+  where:
+    where &&
+    ({
+      kind: 'pair',
+      sign: where.sign,
+      left: VALUE_COLUMN,
+      right: lowerParameter(where.operand),
+    } as const),
 });
 
-const HOW: Readonly<Record<small.Change['how'], (by: small.Expression) => engine.Change['sets']>> =
-  {
-    set: (by) => ({ v: number(by) }),
-    add: (by) => ({ v: { kind: 'pair', sign: '+', left: V, right: number(by) } }),
-    delete: () => ({}),
-  };
+const ASSIGNMENTS: Readonly<
+  Record<small.UpdateOrDelete['how'], (by: small.Expression) => engine.UpdateOrDelete['sets']>
+> = {
+  set: (by) => ({ v: lowerNumber(by) }),
+  add: (by) => ({ v: { kind: 'pair', sign: '+', left: VALUE_COLUMN, right: lowerNumber(by) } }),
+  delete: () => ({}),
+};
 
-/** A statement of the small language in the engine's terms. */
-export function lowered(statement: small.Statement): engine.Statement {
+/** Converts a mini-language statement to an engine statement. */
+export function lowerStatement(statement: small.Statement): engine.Statement {
   switch (statement.kind) {
     case 'guard':
       return {
         kind: 'guard',
-        holds: computed(statement.holds),
-        does: lowered(statement.does),
+        holds: lowerExpression(statement.holds),
+        does: lowerStatement(statement.does),
       };
     case 'select':
       return {
         kind: 'select',
-        ...rowsOf(statement),
+        ...lowerRowFilter(statement),
         lock: statement.lock,
         ifLocked: 'wait',
         keeps: { kind: statement.keys ? 'values' : 'sums' },
@@ -58,21 +69,26 @@ export function lowered(statement: small.Statement): engine.Statement {
       };
     case 'change': {
       const how = statement.how === 'delete' ? 'delete' : 'update';
-      return { kind: 'change', ...rowsOf(statement), how, sets: HOW[statement.how](statement.by) };
+      return {
+        kind: 'change',
+        ...lowerRowFilter(statement),
+        how,
+        sets: ASSIGNMENTS[statement.how](statement.by),
+      };
     }
     case 'insert':
       return {
         kind: 'insert',
-        table: TABLE.name,
-        key: keyOf(statement.key),
-        cells: { v: number(statement.value) },
+        table: MINI_TABLE.name,
+        key: lowerKey(statement.key),
+        cells: { v: lowerNumber(statement.value) },
         where: null,
         ifThere: 'fail',
       };
     case 'lock':
       return {
         kind: 'lock',
-        table: statement.name === null ? TABLE.name : null,
+        table: statement.name === null ? MINI_TABLE.name : null,
         name: statement.name,
       };
     default:

@@ -1,5 +1,11 @@
 import type { Comparison } from '../expressions.ts';
-import type { Change, Condition, Expression, Sign, Statement } from './statements.ts';
+import type {
+  BinaryOperator,
+  Condition,
+  Expression,
+  Statement,
+  UpdateOrDelete,
+} from './statements.ts';
 
 /*
  * The small language of the consoles, a line of which is a press of Enter. What a console has read
@@ -12,22 +18,34 @@ import type { Change, Condition, Expression, Sign, Statement } from './statement
  *   lock table           lock rota              commit                 rollback
  */
 
-/** A line that is not understood. The message names it, and what would have been right. */
-export class Misread extends Error {
-  override readonly name = 'Misread';
+/**
+ * Input that is malformed or unsupported. The message, for the user, names the line and what was
+ * expected.
+ */
+export class ParseError extends Error {
+  override readonly name = 'ParseError';
 }
 
 const TOKEN = /\s*(?:(\d+)|([a-z][a-z0-9_]*)|(<=|>=|<>|[-+*=<>():,]))/iy;
 const COMPARISONS: readonly string[] = ['=', '<>', '<', '<=', '>', '>='];
-const LEVELS: readonly (readonly string[])[] = [COMPARISONS, ['+', '-'], ['*']];
-/** What a console knows of its last statement, the column, and words of the language. */
-const TAKEN: readonly string[] = ['n', 's', 'changed', 'v', 'null', 'where', 'for', 'table'];
-const KNOWN =
+const PRECEDENCE_LEVELS: readonly (readonly string[])[] = [COMPARISONS, ['+', '-'], ['*']];
+/** Result variables of the last statement, the value column, and keywords. */
+const RESERVED_WORDS: readonly string[] = [
+  'n',
+  's',
+  'changed',
+  'v',
+  'null',
+  'where',
+  'for',
+  'table',
+];
+const STATEMENT_HINT =
   'read, find, set, add, insert, delete, if, lock, commit and rollback begin a statement';
 
 /**
- * A console's lines; statements joined by a semicolon go to the database together. `assert` may
- * refuse one by throwing `Misread`.
+ * Parses a transaction into statements per line; those joined by a semicolon are sent together.
+ * `assert` may reject a statement by throwing `ParseError`.
  */
 export function parseTransaction(
   lines: readonly string[],
@@ -35,86 +53,88 @@ export function parseTransaction(
 ): readonly (readonly Statement[])[] {
   const program = lines.map((line, index) => {
     try {
-      const statements = line.split(';').map((text) => new Reader(text).whole());
+      const statements = line.split(';').map((text) => new Parser(text).parseStatement());
       statements.forEach(assert);
       return statements;
     } catch (error) {
-      if (!(error instanceof Misread)) throw error;
-      throw new Misread(`line ${index + 1}, “${line}”: ${error.message}`);
+      if (!(error instanceof ParseError)) throw error;
+      throw new ParseError(`line ${index + 1}, “${line}”: ${error.message}`);
     }
   });
   const last = program.at(-1)?.at(-1)?.kind;
   if (last === 'commit' || last === 'rollback') return program;
-  throw new Misread('its last line has to be commit or rollback.');
+  throw new ParseError('its last line has to be commit or rollback.');
 }
 
-/** A condition by itself, such as `ann + bob >= 1`. */
-export const parseExpression = (text: string): Expression => new Reader(text).expressionAlone();
+/** Parses a standalone expression, such as `ann + bob >= 1`. */
+export const parseExpression = (text: string): Expression => new Parser(text).parseExpression();
 
-function tokensOf(text: string): readonly string[] {
+function tokenize(text: string): readonly string[] {
   const tokens: string[] = [];
   TOKEN.lastIndex = 0;
   const end = text.trimEnd().length;
   while (TOKEN.lastIndex < end) {
     const from = TOKEN.lastIndex;
     const match = TOKEN.exec(text);
-    if (!match) throw new Misread(`“${text.slice(from).trim()}” is not understood.`);
+    if (!match) throw new ParseError(`“${text.slice(from).trim()}” is not understood.`);
     tokens.push(match[0].trim());
   }
   return tokens;
 }
 
-class Reader {
+class Parser {
   readonly #tokens: readonly string[];
-  #at = 0;
+  #position = 0;
 
   constructor(text: string) {
-    this.#tokens = tokensOf(text);
+    this.#tokens = tokenize(text);
   }
 
-  whole(): Statement {
-    return this.#toTheEnd(this.#statement());
+  parseStatement(): Statement {
+    return this.#expectEnd(this.#statement());
   }
 
-  expressionAlone(): Expression {
-    return this.#toTheEnd(this.#expression());
+  parseExpression(): Expression {
+    return this.#expectEnd(this.#expression());
   }
 
-  #toTheEnd<T>(read: T): T {
-    if (this.#at < this.#tokens.length) {
-      const rest = this.#tokens.slice(this.#at).join(' ');
-      throw new Misread(`“${rest}” is more than can be understood here.`);
+  #expectEnd<T>(result: T): T {
+    if (this.#position < this.#tokens.length) {
+      const rest = this.#tokens.slice(this.#position).join(' ');
+      throw new ParseError(`“${rest}” is more than can be understood here.`);
     }
-    return read;
+    return result;
   }
 
   #accept(token: string): boolean {
-    const found = this.#tokens[this.#at]?.toLowerCase() === token;
-    if (found) this.#at += 1;
+    const found = this.#tokens[this.#position]?.toLowerCase() === token;
+    if (found) this.#position += 1;
     return found;
   }
 
   #expect(token: string): void {
-    if (!this.#accept(token)) throw new Misread(`“${token}” is expected ${this.#place()}.`);
+    if (!this.#accept(token))
+      throw new ParseError(`“${token}” is expected ${this.#describePosition()}.`);
   }
 
-  #place(): string {
-    const next = this.#tokens[this.#at];
+  #describePosition(): string {
+    const next = this.#tokens[this.#position];
     return next === undefined ? 'at its end' : `before “${next}”`;
   }
 
-  #name(what: string): string {
-    const next = this.#tokens[this.#at];
-    if (!next || !/^[a-z]/i.test(next)) throw new Misread(`${what} is expected ${this.#place()}.`);
-    if (TAKEN.includes(next))
-      throw new Misread(`“${next}” has a meaning of its own, and is no key.`);
-    this.#at += 1;
+  #name(expected: string): string {
+    const next = this.#tokens[this.#position];
+    if (!next || !/^[a-z]/i.test(next))
+      throw new ParseError(`${expected} is expected ${this.#describePosition()}.`);
+    if (RESERVED_WORDS.includes(next))
+      throw new ParseError(`“${next}” has a meaning of its own, and is no key.`);
+    this.#position += 1;
     return next;
   }
 
   #statement(): Statement {
-    const word = this.#tokens[this.#at]?.toLowerCase();
-    this.#at += 1;
+    const word = this.#tokens[this.#position]?.toLowerCase();
+    this.#position += 1;
     if (word === 'read' || word === 'find') return this.#select(word);
     if (word === 'set' || word === 'add' || word === 'delete') return this.#change(word);
     if (word === 'insert') {
@@ -131,7 +151,9 @@ class Reader {
       return { kind: 'lock', name: this.#accept('table') ? null : this.#name('“table” or a name') };
     }
     if (word === 'commit' || word === 'rollback') return { kind: word };
-    throw new Misread(word === undefined ? `it is empty; ${KNOWN}.` : `${KNOWN}, not “${word}”.`);
+    throw new ParseError(
+      word === undefined ? `it is empty; ${STATEMENT_HINT}.` : `${STATEMENT_HINT}, not “${word}”.`,
+    );
   }
 
   #select(word: 'read' | 'find'): Statement {
@@ -149,33 +171,33 @@ class Reader {
     return [...new Set(keys)].sort();
   }
 
-  #change(how: Change['how']): Statement {
-    const some = this.#accept('where');
-    const keys = some ? null : [this.#name('a key')];
+  #change(how: UpdateOrDelete['how']): Statement {
+    const hasLeadingWhere = this.#accept('where');
+    const keys = hasLeadingWhere ? null : [this.#name('a key')];
     // In `add where v > 0 10` the amount follows without a word between.
-    let where = some ? this.#condition(how === 'add') : null;
+    let where = hasLeadingWhere ? this.#condition(how === 'add') : null;
     if (how === 'set') this.#expect('=');
     const by: Expression = how === 'delete' ? { kind: 'number', value: null } : this.#expression();
-    if (!some && this.#accept('where')) where = this.#condition();
+    if (!hasLeadingWhere && this.#accept('where')) where = this.#condition();
     return { kind: 'change', how, keys, where, by };
   }
 
-  #condition(short = false): Condition {
+  #condition(isAtomOnly = false): Condition {
     this.#expect('v');
-    const sign = this.#tokens[this.#at] ?? '';
+    const sign = this.#tokens[this.#position] ?? '';
     if (!COMPARISONS.includes(sign))
-      throw new Misread(`a comparison is expected ${this.#place()}.`);
-    this.#at += 1;
-    return { sign: sign as Comparison, to: short ? this.#atom() : this.#expression(1) };
+      throw new ParseError(`a comparison is expected ${this.#describePosition()}.`);
+    this.#position += 1;
+    return { sign: sign as Comparison, operand: isAtomOnly ? this.#atom() : this.#expression(1) };
   }
 
   #expression(level = 0): Expression {
-    const signs = LEVELS[level];
+    const signs = PRECEDENCE_LEVELS[level];
     if (!signs) return this.#atom();
     let left = this.#expression(level + 1);
-    while (signs.includes(this.#tokens[this.#at] ?? '')) {
-      const sign = this.#tokens[this.#at] as Sign;
-      this.#at += 1;
+    while (signs.includes(this.#tokens[this.#position] ?? '')) {
+      const sign = this.#tokens[this.#position] as BinaryOperator;
+      this.#position += 1;
       left = { kind: 'pair', sign, left, right: this.#expression(level + 1) };
     }
     return left;
@@ -194,11 +216,11 @@ class Reader {
       const zero = { kind: 'number', value: 0 } as const;
       return { kind: 'pair', sign: '-', left: zero, right: inner };
     }
-    const next = this.#tokens[this.#at];
+    const next = this.#tokens[this.#position];
     if (!next || !/^\w/.test(next)) {
-      throw new Misread(`a number or a name is expected ${this.#place()}.`);
+      throw new ParseError(`a number or a name is expected ${this.#describePosition()}.`);
     }
-    this.#at += 1;
+    this.#position += 1;
     if (/^\d/.test(next)) return { kind: 'number', value: Number(next) };
     return { kind: 'name', name: next };
   }

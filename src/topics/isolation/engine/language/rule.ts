@@ -1,39 +1,39 @@
-import { type Comparison, holds, programScope } from '../expressions.ts';
-import { computed } from './lower.ts';
+import { type Comparison, createClientScope, isSatisfied } from '../expressions.ts';
+import { lowerExpression } from './lower.ts';
 import { parseExpression } from './parse.ts';
 
 type Rows = readonly (readonly [key: string, value: number])[];
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five'];
-const COUNTED =
+const NUMERALS = ['no', 'one', 'two', 'three', 'four', 'five'];
+const ROW_COUNT_RULE =
   /^(?:there is |there are )?(at most |at least |exactly )?(no|one|two|three|four|five|\d{1,3}) rows? (?:with|where) v *(=|<>|<=|>=|<|>) *(-?\d{1,9})$/i;
-const HOW_MANY: Readonly<Record<string, Comparison>> = { 'at most ': '<=', 'at least ': '>=' };
+const QUANTIFIERS: Readonly<Record<string, Comparison>> = { 'at most ': '<=', 'at least ': '>=' };
 
 /**
- * What has to hold of the rows in the end: `ann + bob >= 1`, or `one row with v = 7`. Throws
- * `Misread` where it is neither.
+ * Parses an invariant over the final rows: `ann + bob >= 1`, or `one row with v = 7`. Throws
+ * `ParseError` on any other form.
  */
 export function parseRule(text: string): (rows: Rows) => boolean {
-  const counted = COUNTED.exec(text.trim());
-  if (!counted) {
-    const expression = computed(parseExpression(text));
-    return (rows) => holds(expression, programScope(Object.fromEntries(rows)));
+  const match = ROW_COUNT_RULE.exec(text.trim());
+  if (!match) {
+    const expression = lowerExpression(parseExpression(text));
+    return (rows) => isSatisfied(expression, createClientScope(Object.fromEntries(rows)));
   }
-  const [, how = '', number, sign, to] = counted;
-  const word = NUMBERS.indexOf(number!.toLowerCase());
-  const wanted = word < 0 ? Number(number) : word;
+  const [, quantifier = '', number, sign, to] = match;
+  const word = NUMERALS.indexOf(number!.toLowerCase());
+  const expectedCount = word < 0 ? Number(number) : word;
   const compares = (left: number, by: Comparison, right: number) =>
-    holds(
+    isSatisfied(
       {
         kind: 'pair',
         sign: by,
         left: { kind: 'value', value: left },
         right: { kind: 'value', value: right },
       },
-      programScope({}),
+      createClientScope({}),
     );
   return (rows) => {
     const found = rows.filter(([, value]) => compares(value, sign as Comparison, Number(to)));
-    return compares(found.length, HOW_MANY[how.toLowerCase()] ?? '=', wanted);
+    return compares(found.length, QUANTIFIERS[quantifier.toLowerCase()] ?? '=', expectedCount);
   };
 }

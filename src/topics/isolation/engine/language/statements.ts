@@ -1,39 +1,43 @@
 import type { Comparison } from '../expressions.ts';
 import type { LockMode } from '../statements.ts';
 
-/** What the console's owner computes from what was read: never what the database computes. */
+/**
+ * Mini-language expression, always evaluated by the client. A `pair` is a binary operation with the
+ * operator `sign`.
+ */
 export type Expression =
   | { readonly kind: 'number'; readonly value: number | null }
   | { readonly kind: 'name'; readonly name: string }
   | {
       readonly kind: 'pair';
-      readonly sign: Sign;
+      readonly sign: BinaryOperator;
       readonly left: Expression;
       readonly right: Expression;
     };
 
-export type Sign = '+' | '-' | '*' | Comparison;
+export type BinaryOperator = '+' | '-' | '*' | Comparison;
 
-/** The rows whose value compares so with what the owner of the console has computed. */
+/** Row predicate `v <sign> <operand>`. */
 export interface Condition {
   readonly sign: Comparison;
-  readonly to: Expression;
+  readonly operand: Expression;
 }
 
-/** Rows by their keys, or every row that fits the condition, or both. */
-interface Rows {
+/** Selection of rows by key, by predicate, or by both. */
+interface RowFilter {
   readonly keys: readonly string[] | null;
   readonly where: Condition | null;
 }
 
-export interface Select extends Rows {
+export interface Select extends RowFilter {
   readonly kind: 'select';
   readonly lock: LockMode | null;
 }
 
-export interface Change extends Rows {
+export interface UpdateOrDelete extends RowFilter {
   readonly kind: 'change';
   readonly how: 'set' | 'add' | 'delete';
+  /** New value for `set`, increment for `add`; unused for `delete`. */
   readonly by: Expression;
 }
 
@@ -43,15 +47,16 @@ export interface Insert {
   readonly value: Expression;
 }
 
-/** The whole table where it has no name; otherwise a lock that means what its users agree on. */
-export interface Lock {
+/** Advisory lock on `name`, or a table lock if `name` is `null`. */
+export interface LockStatement {
   readonly kind: 'lock';
   readonly name: string | null;
 }
 
-/** What a database is asked for, besides the end of the transaction. */
-export type Query = Select | Change | Insert | Lock;
+/** Statement that the database executes, other than commit and rollback. */
+export type Query = Select | UpdateOrDelete | Insert | LockStatement;
 
+/** Mini-language statement. A `guard` is a client-side `if`: it sends `does` if `holds` is true. */
 export type Statement =
   | Query
   | { readonly kind: 'guard'; readonly holds: Expression; readonly does: Statement }

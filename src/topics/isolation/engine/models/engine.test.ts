@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../../../lab/slices.ts';
-import { everyOrder, tallyOf } from '../orders.ts';
-import { configOf } from '../testing/recorded.ts';
-import { allowedBy, type ModelsState, modelOf, modelsEngine } from './engine.ts';
+import { runAllInterleavings, tallyOutcomes } from '../interleavings.ts';
+import { createCaseConfig } from '../testing/recorded.ts';
+import { findModel, listAllowedAnomalies, type ModelsState, modelsEngine } from './engine.ts';
 
-const after = (...switches: readonly string[]): ModelsState =>
+const applySwitches = (...switches: readonly string[]): ModelsState =>
   switches.reduce<ModelsState>(
     (state, each) => {
       const [axiom, on] = each.split(' ');
@@ -24,11 +24,11 @@ test.each<[string | undefined, ...string[]]>([
   ['PSI', 'TOTALVIS on', 'PREFIX off'],
   [undefined, 'NOCONFLICT on'],
 ])('%s', (model, ...switches) => {
-  expect(modelOf(after(...switches))?.id).toBe(model);
+  expect(findModel(applySwitches(...switches))?.id).toBe(model);
 });
 
-/** The accidents that are cases of two databases too. */
-const CASES = {
+/** Built-in case that reproduces each formal anomaly. */
+const CASE_BY_ANOMALY = {
   'fractured-read': 'read-skew',
   'lost-update': 'lost-update',
   'long-fork': 'long-fork',
@@ -37,14 +37,16 @@ const CASES = {
 };
 
 test.each([
-  ['postgresql-15', 'serializable', after('TOTALVIS on')],
-  ['mariadb-10.11', 'serializable', after('TOTALVIS on')],
-  ['postgresql-15', 'repeatable-read', after('TOTALVIS on', 'TOTALVIS off')],
-  ['duckdb-1.5', 'snapshot', after('TOTALVIS on', 'TOTALVIS off')],
-])('%s at %s lets happen what its model allows', (system, level, model) => {
-  const happens = Object.entries(CASES).flatMap(([id, name]) => {
-    const { wrong } = tallyOf(runToEnd(everyOrder(configOf(name, system, level))));
+  ['postgresql-15', 'serializable', applySwitches('TOTALVIS on')],
+  ['mariadb-10.11', 'serializable', applySwitches('TOTALVIS on')],
+  ['postgresql-15', 'repeatable-read', applySwitches('TOTALVIS on', 'TOTALVIS off')],
+  ['duckdb-1.5', 'snapshot', applySwitches('TOTALVIS on', 'TOTALVIS off')],
+])('%s at %s shows exactly the anomalies that its model allows', (system, level, model) => {
+  const observed = Object.entries(CASE_BY_ANOMALY).flatMap(([id, name]) => {
+    const { wrong } = tallyOutcomes(
+      runToEnd(runAllInterleavings(createCaseConfig(name, system, level))),
+    );
     return wrong.state + wrong.reads > 0 ? [id] : [];
   });
-  expect(happens).toEqual(allowedBy(model));
+  expect(observed).toEqual(listAllowedAnomalies(model));
 });

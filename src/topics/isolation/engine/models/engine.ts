@@ -2,11 +2,11 @@ import * as v from 'valibot';
 import { actionSchema, type Immutable } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import { formatList } from '../../../../lab/format.ts';
+import { findExecution } from '../formal/abstract-execution.ts';
 import { ANOMALIES } from '../formal/anomalies.ts';
-import { explained } from '../formal/explanation.ts';
-import { type Axiom, MODELS, type Model } from '../formal/models.ts';
+import { type Axiom, type ConsistencyModel, MODELS } from '../formal/models.ts';
 
-/** The weakest first. */
+/** All axioms, weakest first. */
 export const AXIOMS = ['TRANSVIS', 'PREFIX', 'NOCONFLICT', 'TOTALVIS'] as const satisfies Axiom[];
 
 const actions = v.variant('type', [
@@ -21,7 +21,7 @@ export interface ModelsState {
 
 type ModelsEvent = { readonly kind: 'stricter' | 'looser' };
 
-/** What else holds where an axiom does. */
+/** Axioms that each axiom implies, including itself. */
 const IMPLIED: Readonly<Record<Axiom, readonly Axiom[]>> = {
   TRANSVIS: ['TRANSVIS'],
   PREFIX: ['PREFIX', 'TRANSVIS'],
@@ -29,30 +29,30 @@ const IMPLIED: Readonly<Record<Axiom, readonly Axiom[]>> = {
   TOTALVIS: AXIOMS,
 };
 
-function switched({ axioms }: ModelsState, { axiom, on }: ModelsAction): ModelsState {
+function toggleAxiom({ axioms }: ModelsState, { axiom, on }: ModelsAction): ModelsState {
   const next = on
     ? [...axioms, ...IMPLIED[axiom]]
     : axioms.filter((each) => !IMPLIED[each].includes(axiom));
   return { axioms: AXIOMS.filter((each) => next.includes(each)) };
 }
 
-/** The model that has just these axioms, if it is one of the six. */
-export function modelOf({ axioms }: ModelsState): Model | undefined {
-  const all = (of: readonly Axiom[]) =>
-    AXIOMS.filter((each) => of.some((axiom) => IMPLIED[axiom].includes(each)));
-  return MODELS.find((model) => `${all(model.axioms)}` === `${axioms}`);
+/** Finds the model with exactly these axioms, if it is one of the six. */
+export function findModel({ axioms }: ModelsState): ConsistencyModel | undefined {
+  const withImplied = (base: readonly Axiom[]) =>
+    AXIOMS.filter((each) => base.some((axiom) => IMPLIED[axiom].includes(each)));
+  return MODELS.find((model) => `${withImplied(model.axioms)}` === `${axioms}`);
 }
 
-/** The anomalies that the axioms let happen. */
-export const allowedBy = ({ axioms }: ModelsState): readonly string[] =>
-  ANOMALIES.filter(({ history }) => explained(history, axioms)).map(({ id }) => id);
+/** Returns the IDs of the anomalies that the axioms allow. */
+export const listAllowedAnomalies = ({ axioms }: ModelsState): readonly string[] =>
+  ANOMALIES.filter(({ history }) => findExecution(history, axioms)).map(({ id }) => id);
 
-const titles = (ids: readonly string[]): string =>
+const formatAnomalyTitles = (ids: readonly string[]): string =>
   formatList(
     ANOMALIES.filter(({ id }) => ids.includes(id)).map(({ title }) => title.toLowerCase()),
   );
 
-/** What a database promises of whom a transaction sees, rule by rule. */
+/** Engine that moves between consistency models by toggling visibility axioms. */
 export const modelsEngine = defineEngine<ModelsState, ModelsState, ModelsAction, ModelsEvent>({
   actions,
   init: (config) => config,
@@ -60,18 +60,18 @@ export const modelsEngine = defineEngine<ModelsState, ModelsState, ModelsAction,
     AXIOMS.map((axiom) => ({ type: 'switch', axiom, on: !axioms.includes(axiom) }) as const),
   refusalReason: ({ axioms }, { axiom, on }) =>
     axioms.includes(axiom) === on ? `${axiom} is ${on ? 'on' : 'off'} already.` : null,
-  step: (state, wanted) => ({
-    state: switched(state, wanted),
-    events: [{ kind: wanted.on ? 'stricter' : 'looser' }],
+  step: (state, action) => ({
+    state: toggleAxiom(state, action),
+    events: [{ kind: action.on ? 'stricter' : 'looser' }],
   }),
   caption(state) {
-    const allowed = allowedBy(state);
-    const model = modelOf(state)?.title;
+    const allowed = listAllowedAnomalies(state);
+    const model = findModel(state)?.title;
     const name = model
       ? `This is ${model.toLowerCase()}.`
       : 'None of the six models has just these rules.';
     if (allowed.length === 0) return `${name} None of the six accidents can happen.`;
-    return `${name} What can happen: ${titles(allowed)}.`;
+    return `${name} What can happen: ${formatAnomalyTitles(allowed)}.`;
   },
   describe: (_, { axiom, on }) => `${axiom} ${on ? 'on' : 'off'}`,
   invariants: {},

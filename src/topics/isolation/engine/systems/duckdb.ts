@@ -1,49 +1,54 @@
-import { committedAt, rowOf, visible } from '../world.ts';
-import type { System } from './system.ts';
+import { findRow, findVisibleVersion, getCommitTime } from '../state.ts';
+import type { ConcurrencyControl } from './concurrency-control.ts';
 
-/** Nobody waits: whoever changes what another has changed since the snapshot has to end. */
-export const duckdb: System = {
-  begin(world, me) {
-    world.txns[me]!.snapshot ??= world.clock;
+/**
+ * Optimistic MVCC: nothing blocks, and writing a row that another transaction has written since the
+ * snapshot aborts.
+ */
+export const duckdb: ConcurrencyControl = {
+  beforeStatement(draft, txnId) {
+    draft.txns[txnId]!.snapshot ??= draft.clock;
     return null;
   },
 
-  see(world, me, key) {
-    const row = rowOf(world, key);
-    return row && visible(world, me, row, world.txns[me]!.snapshot!);
+  readVersion(draft, txnId, key) {
+    const row = findRow(draft, key);
+    return row && findVisibleVersion(draft, txnId, row, draft.txns[txnId]!.snapshot!);
   },
 
-  take(world, me, key, { query, fits }) {
-    const seen = this.see(world, me, key);
-    if (!seen || seen.value === null || !fits(seen.value)) return undefined;
+  lockRow(draft, txnId, key, { query, matches }) {
+    const version = this.readVersion(draft, txnId, key);
+    if (!version || version.value === null || !matches(version.value)) return undefined;
     const deletes = query.kind === 'change' && query.how === 'delete';
-    // An update and a delete of one row pass each other, and the delete wins.
-    const { snapshot } = world.txns[me]!;
-    const clash = rowOf(world, key)!.versions.some((each, at, all) => {
-      if (each.by === me || committedAt(world, each) <= snapshot!) return false;
+    // An update and a delete of the same row do not conflict; the delete wins.
+    const { snapshot } = draft.txns[txnId]!;
+    const hasConflict = findRow(draft, key)!.versions.some((each, at, all) => {
+      if (each.writer === txnId || getCommitTime(draft, each) <= snapshot!) return false;
       const isNewRow = (all[at - 1]?.value ?? null) === null;
-      return deletes ? each.value === null : each.value !== null && !isNewRow && seen.by !== me;
+      return deletes
+        ? each.value === null
+        : each.value !== null && !isNewRow && version.writer !== txnId;
     });
-    return clash ? 'conflict' : seen;
+    return hasConflict ? 'conflict' : version;
   },
 
-  insert(world, me, { key }) {
-    const there = rowOf(world, key)?.versions.findLast(
-      (each) => each.by === me || committedAt(world, each) <= world.clock,
+  beforeInsert(draft, txnId, { key }) {
+    const existing = findRow(draft, key)?.versions.findLast(
+      (each) => each.writer === txnId || getCommitTime(draft, each) <= draft.clock,
     );
-    return (there?.value ?? null) === null ? null : 'duplicate';
+    return (existing?.value ?? null) === null ? null : 'duplicate';
   },
 
-  /** The primary key is checked once more, against what others have committed meanwhile. */
-  commit(world, me) {
-    const { snapshot } = world.txns[me]!;
-    const twice = world.rows.some(({ versions }) => {
-      if (!versions.some(({ by }) => by === me)) return false;
-      const others = versions.filter(({ by }) => by !== me);
-      const live = (clock: number) =>
-        (others.findLast((each) => committedAt(world, each) <= clock)?.value ?? null) !== null;
-      return !live(snapshot!) && live(world.clock);
+  /** Rechecks the primary key against rows committed since the snapshot. */
+  beforeCommit(draft, txnId) {
+    const { snapshot } = draft.txns[txnId]!;
+    const hasDuplicate = draft.rows.some(({ versions }) => {
+      if (!versions.some(({ writer }) => writer === txnId)) return false;
+      const others = versions.filter(({ writer }) => writer !== txnId);
+      const existsAt = (clock: number) =>
+        (others.findLast((each) => getCommitTime(draft, each) <= clock)?.value ?? null) !== null;
+      return !existsAt(snapshot!) && existsAt(draft.clock);
     });
-    return twice ? 'duplicate' : null;
+    return hasDuplicate ? 'duplicate' : null;
   },
 };

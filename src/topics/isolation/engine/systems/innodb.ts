@@ -1,220 +1,311 @@
-import { type Ask, acquire, endOf, exclusive, holds, letGo, recordFor, rowLock } from '../locks.ts';
 import {
-  committedAt,
-  type Held,
+  acquireLock,
+  assignLockStruct,
+  exclusiveLock,
+  getSupremum,
+  holdsLock,
+  type LockRequest,
+  releaseLock,
+  rowLock,
+} from '../locks.ts';
+import {
+  findRow,
+  findVisibleVersion,
+  getCommitTime,
+  getLastCells,
   isRunning,
-  lastCellsOf,
-  type Place,
+  type Lock,
   type Row,
-  rowOf,
-  type Version,
-  visible,
-  type World,
-} from '../world.ts';
-import { rulesOf } from './levels.ts';
-import type { Halt, Scan, System } from './system.ts';
+  type RowId,
+  type RowVersion,
+  type StateDraft,
+} from '../state.ts';
+import type { ConcurrencyControl, Interruption, Scan } from './concurrency-control.ts';
+import { getLevelRules } from './levels.ts';
 
-const GONE: Ask = { on: 'gone', mode: 'share', part: 'row' };
+const PURGED_ROW_LOCK: LockRequest = { resource: 'gone', mode: 'share', kind: 'record' };
 
-const isMysql = ({ system }: World): boolean => system === 'mysql-9';
+const isMysql = ({ system }: StateDraft): boolean => system === 'mysql-9';
 
-const nextKey = (world: World, { table, key }: Place): string => {
-  const next = world.rows.find((row) => row.table === table && row.key > key);
-  return next ? `row ${next.key}` : endOf(table);
+const getNextResource = (draft: StateDraft, { table, key }: RowId): string => {
+  const next = draft.rows.find((row) => row.table === table && row.key > key);
+  return next ? `row ${next.key}` : getSupremum(table);
 };
 
-const newestOf = (world: World, key: string): Version | undefined =>
-  rowOf(world, key)?.versions.at(-1);
+const getNewestVersion = (draft: StateDraft, key: string): RowVersion | undefined =>
+  findRow(draft, key)?.versions.at(-1);
 
-/** An insert's own lock is written down only when somebody else asks for the row. */
-function lock(world: World, me: number, ask: Ask): boolean {
-  for (const held of world.locks) {
-    if (held.on === ask.on && held.txn !== me && held.record === null) {
-      held.record = recordFor(world, held);
+/**
+ * Acquires a lock. An insert's implicit lock becomes explicit only when another transaction
+ * requests the row.
+ */
+function requestLock(draft: StateDraft, txnId: number, request: LockRequest): boolean {
+  for (const held of draft.locks) {
+    if (held.resource === request.resource && held.txn !== txnId && held.structId === null) {
+      held.structId = assignLockStruct(draft, held);
     }
   }
-  // Who holds the row already passes those that wait for it; in MariaDB only if as strongly.
-  const held: Ask = { ...ask, part: 'row', mode: isMysql(world) ? 'share' : ask.mode };
-  return acquire(world, me, ask, ask.part !== 'insert' && holds(world, me, held));
+  // A holder of the row skips its wait queue; in MariaDB only if the held mode is at least as
+  // strong.
+  const held: LockRequest = {
+    ...request,
+    kind: 'record',
+    mode: isMysql(draft) ? 'share' : request.mode,
+  };
+  return acquireLock(
+    draft,
+    txnId,
+    request,
+    request.kind !== 'insert-intention' && holdsLock(draft, txnId, held),
+  );
 }
 
-/** With `innodb_snapshot_isolation`, a row that is newer than one's snapshot ends everything. */
-function isTooNew(world: World, me: number, key: string): boolean {
-  const { snapshot } = world.txns[me]!;
-  const newest = newestOf(world, key);
-  if (rulesOf(world, me).changed !== 'abort' || snapshot === null || !newest) return false;
-  return newest.by !== me && !isRunning(world, newest.by) && committedAt(world, newest) > snapshot;
+/**
+ * Whether `innodb_snapshot_isolation` aborts the transaction, as the row is newer than its
+ * snapshot.
+ */
+function hasChangedSinceSnapshot(draft: StateDraft, txnId: number, key: string): boolean {
+  const { snapshot } = draft.txns[txnId]!;
+  const newest = getNewestVersion(draft, key);
+  if (getLevelRules(draft, txnId).onNewerVersion !== 'abort' || snapshot === null || !newest)
+    return false;
+  return (
+    newest.writer !== txnId &&
+    !isRunning(draft, newest.writer) &&
+    getCommitTime(draft, newest) > snapshot
+  );
 }
 
 const isUpdate = (query: Scan['query']): boolean =>
   query.kind === 'change' && query.how === 'update';
 
-/** An update that scans the table passes over a locked row that did not fit when last committed. */
-function passesOver(world: World, me: number, row: Row, { query, fits }: Scan): boolean {
-  if (rulesOf(world, me).gaps || !isUpdate(query)) return false;
-  const isLocked = world.locks.some(
-    ({ on, txn, part }) => on === `row ${row.key}` && txn !== me && part !== 'gap',
+/** Whether a scanning update skips a locked row, as its last committed version does not match. */
+function skipsSemiConsistently(
+  draft: StateDraft,
+  txnId: number,
+  row: Row,
+  { query, matches }: Scan,
+): boolean {
+  if (getLevelRules(draft, txnId).usesGapLocks || !isUpdate(query)) return false;
+  const isLocked = draft.locks.some(
+    ({ resource, txn, kind }) => resource === `row ${row.key}` && txn !== txnId && kind !== 'gap',
   );
   if (!isLocked) return false;
-  const committed = visible(world, me, row, world.clock);
-  return !committed || committed.value === null || !fits(committed.value);
+  const committed = findVisibleVersion(draft, txnId, row, draft.clock);
+  return !committed || committed.value === null || !matches(committed.value);
 }
 
-/** A row that somebody else has deleted is let go even so, unless others wait for it. */
-function isLetGo(world: World, me: number, key: string): boolean {
-  const { value, by } = newestOf(world, key)!;
-  const isWanted = world.locks.some(({ on, granted }) => on === `row ${key}` && !granted);
-  return value === null && by !== me && !isWanted;
+/**
+ * Whether another transaction deleted the row and none waits for it. Then even a lock held before
+ * is released.
+ */
+function canUnlockDeletedRow(draft: StateDraft, txnId: number, key: string): boolean {
+  const { value, writer } = getNewestVersion(draft, key)!;
+  const hasWaiters = draft.locks.some(
+    ({ resource, granted }) => resource === `row ${key}` && !granted,
+  );
+  return value === null && writer !== txnId && !hasWaiters;
 }
 
-function takeByKey(world: World, me: number, key: string, { query, fits, lock: mode }: Scan) {
-  const { gaps } = rulesOf(world, me);
-  if (rowOf(world, key)) {
-    if (isTooNew(world, me, key)) return 'changed';
-    const { value, by } = newestOf(world, key)!;
-    const isGone = value === null && (by === me || !isRunning(world, by));
-    const ask: Ask = { ...rowLock(key, mode!), part: gaps && isGone ? 'both' : 'row' };
-    const had = holds(world, me, ask);
-    if (!lock(world, me, ask)) return 'waits';
-    if (isTooNew(world, me, key)) return 'changed';
-    const newest = newestOf(world, key)!;
-    if (newest.value !== null && fits(newest.value)) return newest;
-    if (!gaps && (newest.value === null ? isLetGo(world, me, key) : !had)) letGo(world, me, ask);
+function lockByKey(
+  draft: StateDraft,
+  txnId: number,
+  key: string,
+  { query, matches, lock: mode }: Scan,
+) {
+  const { usesGapLocks } = getLevelRules(draft, txnId);
+  if (findRow(draft, key)) {
+    if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
+    const { value, writer } = getNewestVersion(draft, key)!;
+    const isDeleted = value === null && (writer === txnId || !isRunning(draft, writer));
+    const request: LockRequest = {
+      ...rowLock(key, mode!),
+      kind: usesGapLocks && isDeleted ? 'next-key' : 'record',
+    };
+    const wasHeld = holdsLock(draft, txnId, request);
+    if (!requestLock(draft, txnId, request)) return 'waits';
+    if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
+    const newest = getNewestVersion(draft, key)!;
+    if (newest.value !== null && matches(newest.value)) return newest;
+    if (
+      !usesGapLocks &&
+      (newest.value === null ? canUnlockDeletedRow(draft, txnId, key) : !wasHeld)
+    )
+      releaseLock(draft, txnId, request);
     if (newest.value !== null) return undefined;
   }
-  if (gaps) lock(world, me, { on: nextKey(world, { ...query, key }), mode: mode!, part: 'gap' });
+  if (usesGapLocks)
+    requestLock(draft, txnId, {
+      resource: getNextResource(draft, { ...query, key }),
+      mode: mode!,
+      kind: 'gap',
+    });
   return undefined;
 }
 
-function takeInScan(world: World, me: number, key: string, scan: Scan) {
-  const { gaps } = rulesOf(world, me);
-  const row = rowOf(world, key);
+function lockInScan(draft: StateDraft, txnId: number, key: string, scan: Scan) {
+  const { usesGapLocks } = getLevelRules(draft, txnId);
+  const row = findRow(draft, key);
   if (!row) return undefined;
-  if (isTooNew(world, me, key)) return 'changed';
-  const ask: Ask = { ...rowLock(key, scan.lock!), part: gaps ? 'both' : 'row' };
-  const had = holds(world, me, ask);
-  if (!had && passesOver(world, me, row, scan)) return undefined;
-  if (!lock(world, me, ask)) return 'waits';
-  if (isTooNew(world, me, key)) return 'changed';
-  const newest = newestOf(world, key)!;
-  if (newest.value !== null && scan.fits(newest.value)) return newest;
-  // Without gaps, a row that does not fit is let go, unless it was waited for.
-  if (!gaps && (!had || isLetGo(world, me, key))) letGo(world, me, ask);
+  if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
+  const request: LockRequest = {
+    ...rowLock(key, scan.lock!),
+    kind: usesGapLocks ? 'next-key' : 'record',
+  };
+  const wasHeld = holdsLock(draft, txnId, request);
+  if (!wasHeld && skipsSemiConsistently(draft, txnId, row, scan)) return undefined;
+  if (!requestLock(draft, txnId, request)) return 'waits';
+  if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
+  const newest = getNewestVersion(draft, key)!;
+  if (newest.value !== null && scan.matches(newest.value)) return newest;
+  // Without gap locks, a non-matching row is unlocked, unless the lock was waited for.
+  if (!usesGapLocks && (!wasHeld || canUnlockDeletedRow(draft, txnId, key)))
+    releaseLock(draft, txnId, request);
   return undefined;
 }
 
-/** A new row takes over the locks of the gap that it falls into. */
-function settleIn(world: World, me: number, place: Place): void {
-  const { key } = place;
-  const gap = nextKey(world, place);
-  const inGap = world.locks.filter(({ on, part }) => on === gap && /gap|both/.test(part));
-  for (const { txn, mode } of inGap) inherit(world, txn, `row ${key}`, mode);
-  world.locks.push({ txn: me, ...rowLock(key, 'exclusive'), granted: true, record: null });
+/** Locks a new row implicitly. The row inherits the locks of the gap that it splits. */
+function lockInsertedRow(draft: StateDraft, txnId: number, rowId: RowId): void {
+  const { key } = rowId;
+  const gap = getNextResource(draft, rowId);
+  const inGap = draft.locks.filter(
+    ({ resource, kind }) => resource === gap && /gap|next-key/.test(kind),
+  );
+  for (const { txn, mode } of inGap) inheritGapLock(draft, txn, `row ${key}`, mode);
+  draft.locks.push({ txn: txnId, ...rowLock(key, 'exclusive'), granted: true, structId: null });
 }
 
-const inherit = (world: World, txn: number, on: string, mode: Ask['mode']): boolean =>
-  acquire(world, txn, { on, mode, part: 'gap' });
+const inheritGapLock = (
+  draft: StateDraft,
+  txn: number,
+  resource: string,
+  mode: LockRequest['mode'],
+): boolean => acquireLock(draft, txn, { resource, mode, kind: 'gap' });
 
-/** Once a row is cleared away, whoever has locked it keeps the gap that it leaves. */
-function clear(world: World, row: Row): void {
+/** Removes a row. Its locks become locks on the gap that it leaves. */
+function purgeRow(draft: StateDraft, row: Row): void {
   const { key } = row;
-  const gap = nextKey(world, row);
-  const left = world.locks.filter(({ on }) => on === `row ${key}`);
-  const kept = ({ txn, mode, part }: Held) =>
-    part !== 'insert' && (rulesOf(world, txn).gaps || mode === 'share');
-  for (const { txn, mode } of left.filter(kept)) inherit(world, txn, gap, mode);
-  world.rows = world.rows.filter((each) => each.key !== key);
-  world.locks = world.locks.filter(({ on, granted }) => on !== `row ${key}` || !granted);
-  // Who waited for the row has nothing to wait for, and looks again.
-  for (const held of left.filter(({ granted }) => !granted)) Object.assign(held, GONE);
+  const gap = getNextResource(draft, row);
+  const rowLocks = draft.locks.filter(({ resource }) => resource === `row ${key}`);
+  const isInherited = ({ txn, mode, kind }: Lock) =>
+    kind !== 'insert-intention' && (getLevelRules(draft, txn).usesGapLocks || mode === 'share');
+  for (const { txn, mode } of rowLocks.filter(isInherited)) inheritGapLock(draft, txn, gap, mode);
+  draft.rows = draft.rows.filter((each) => each.key !== key);
+  draft.locks = draft.locks.filter(
+    ({ resource, granted }) => resource !== `row ${key}` || !granted,
+  );
+  // Waiting requests become grantable, so that their statements retry.
+  for (const held of rowLocks.filter(({ granted }) => !granted))
+    Object.assign(held, PURGED_ROW_LOCK);
 }
 
-const tableOf = (world: World, on: string): string | undefined =>
-  on.startsWith('end ') ? on.slice(4) : world.rows.find(({ key }) => on === `row ${key}`)?.table;
+const findResourceTable = (draft: StateDraft, on: string): string | undefined =>
+  on.startsWith('end ') ? on.slice(4) : draft.rows.find(({ key }) => on === `row ${key}`)?.table;
 
-/** A table is locked for reading, then for writing; who begins with writing needs one lock. */
-function tableLocks([first, ...others]: readonly Held[]): number {
+/**
+ * Counts the table locks implied by row locks: two if a shared one preceded an exclusive one, else
+ * one.
+ */
+function countIntentionLocks([first, ...others]: readonly Lock[]): number {
   if (!first) return 0;
   return first.mode === 'share' && others.some(({ mode }) => mode !== 'share') ? 2 : 1;
 }
 
-export const innodb: System = {
-  keepsEqualRows: true,
+export const innodb: ConcurrencyControl = {
+  skipsNoOpUpdates: true,
 
-  begin(world, me, query) {
+  beforeStatement(draft, txnId, query) {
     // GET_LOCK reads no table, and so takes no snapshot.
     if (query.kind === 'lock' && query.name !== null) {
-      return acquire(world, me, exclusive(`name ${query.name}`)) ? null : 'waits';
+      return acquireLock(draft, txnId, exclusiveLock(`name ${query.name}`)) ? null : 'waits';
     }
     if (query.kind !== 'select' || query.lock) return null;
-    world.txns[me]!.snapshot ??= world.clock;
-    world.txns[me]!.task!.snapshot ??= world.clock;
+    draft.txns[txnId]!.snapshot ??= draft.clock;
+    draft.txns[txnId]!.execution!.snapshot ??= draft.clock;
     return null;
   },
 
-  see(world, me, key) {
-    const { snapshot, task } = world.txns[me]!;
-    const rules = rulesOf(world, me);
-    if (rules.snapshot === 'none') return newestOf(world, key);
-    const row = rowOf(world, key);
+  readVersion(draft, txnId, key) {
+    const { snapshot, execution } = draft.txns[txnId]!;
+    const rules = getLevelRules(draft, txnId);
+    if (rules.snapshot === 'none') return getNewestVersion(draft, key);
+    const row = findRow(draft, key);
     return (
       row &&
-      visible(world, me, row, (rules.snapshot === 'statement' ? task! : { snapshot }).snapshot!)
+      findVisibleVersion(
+        draft,
+        txnId,
+        row,
+        (rules.snapshot === 'statement' ? execution! : { snapshot }).snapshot!,
+      )
     );
   },
 
-  take: (world, me, key, scan): Version | Halt | undefined =>
-    (scan.query.keys ? takeByKey : takeInScan)(world, me, key, scan),
+  lockRow: (draft, txnId, key, scan): RowVersion | Interruption | undefined =>
+    (scan.query.keys ? lockByKey : lockInScan)(draft, txnId, key, scan),
 
-  end(world, me, { query: { table }, lock: mode, range }) {
-    if (!rulesOf(world, me).gaps) return null;
+  afterScan(draft, txnId, { query: { table }, lock: mode, range }) {
+    if (!getLevelRules(draft, txnId).usesGapLocks) return null;
     const next =
-      range && world.rows.find((row) => row.table === table && range.isPassed(lastCellsOf(row)));
-    if (!next) lock(world, me, { on: endOf(table), mode: mode!, part: 'gap' });
+      range && draft.rows.find((row) => row.table === table && range.endsBefore(getLastCells(row)));
+    if (!next)
+      requestLock(draft, txnId, { resource: getSupremum(table), mode: mode!, kind: 'gap' });
     // MariaDB also locks the row behind a range.
     else if (
-      !lock(world, me, { ...rowLock(next.key, mode!), part: isMysql(world) ? 'gap' : 'both' })
+      !requestLock(draft, txnId, {
+        ...rowLock(next.key, mode!),
+        kind: isMysql(draft) ? 'gap' : 'next-key',
+      })
     )
       return 'waits';
     return null;
   },
 
-  insert(world, me, place, { ifThere }) {
-    const { key } = place;
-    if (rowOf(world, key)) {
-      if (isTooNew(world, me, key)) return 'changed';
-      const isUpdated = typeof ifThere === 'object' && newestOf(world, key)!.value !== null;
-      if (!lock(world, me, rowLock(key, isUpdated ? 'exclusive' : 'share'))) return 'waits';
-      if (isTooNew(world, me, key)) return 'changed';
-      if (newestOf(world, key)!.value !== null) return 'duplicate';
-      return lock(world, me, rowLock(key, 'exclusive')) ? null : 'waits';
+  beforeInsert(draft, txnId, rowId, { ifThere }) {
+    const { key } = rowId;
+    if (findRow(draft, key)) {
+      if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
+      const isUpdated = typeof ifThere === 'object' && getNewestVersion(draft, key)!.value !== null;
+      if (!requestLock(draft, txnId, rowLock(key, isUpdated ? 'exclusive' : 'share')))
+        return 'waits';
+      if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
+      if (getNewestVersion(draft, key)!.value !== null) return 'duplicate';
+      return requestLock(draft, txnId, rowLock(key, 'exclusive')) ? null : 'waits';
     }
-    if (!lock(world, me, { on: nextKey(world, place), mode: 'exclusive', part: 'insert' }))
+    if (
+      !requestLock(draft, txnId, {
+        resource: getNextResource(draft, rowId),
+        mode: 'exclusive',
+        kind: 'insert-intention',
+      })
+    )
       return 'waits';
-    settleIn(world, me, place);
+    lockInsertedRow(draft, txnId, rowId);
     return null;
   },
 
-  ended(world) {
-    for (const row of world.rows) if (row.versions.length === 0) clear(world, row);
+  afterEnd(draft) {
+    for (const row of draft.rows) if (row.versions.length === 0) purgeRow(draft, row);
   },
 
   /**
-   * Whoever has the least to undo; of equals, the one that closed the ring. Without it among them,
-   * MariaDB takes the first along the waits, and MySQL the last.
+   * Picks the transaction with the least to undo; on a tie, the requester. If that is not among the
+   * lightest, MariaDB takes the first along the cycle and MySQL the last.
    */
-  victim(world, ring, closer) {
+  chooseVictim(draft, cycle, requester) {
     const weight = (txn: number): number => {
-      const own = world.locks.filter((held) => held.txn === txn && held.record !== null);
-      const tables = world.tables.map(({ name }) =>
-        tableLocks(own.filter(({ on }) => tableOf(world, on) === name)),
+      const txnLocks = draft.locks.filter((held) => held.txn === txn && held.structId !== null);
+      const tables = draft.tables.map(({ name }) =>
+        countIntentionLocks(
+          txnLocks.filter(({ resource }) => findResourceTable(draft, resource) === name),
+        ),
       );
-      const records = new Set(own.map(({ record }) => record)).size;
-      return tables.reduce((sum, locks) => sum + locks, world.txns[txn]!.changes + records);
+      const structCount = new Set(txnLocks.map(({ structId }) => structId)).size;
+      return tables.reduce((sum, locks) => sum + locks, draft.txns[txn]!.writeCount + structCount);
     };
-    const least = Math.min(...ring.map(weight));
-    if (weight(closer) === least) return closer;
-    const lightest = ring.filter((txn) => weight(txn) === least);
-    return lightest.at(isMysql(world) ? -1 : 0)!;
+    const minWeight = Math.min(...cycle.map(weight));
+    if (weight(requester) === minWeight) return requester;
+    const lightest = cycle.filter((txn) => weight(txn) === minWeight);
+    return lightest.at(isMysql(draft) ? -1 : 0)!;
   },
 };

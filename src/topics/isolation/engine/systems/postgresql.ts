@@ -1,118 +1,166 @@
-import { programScope } from '../expressions.ts';
-import { acquire, exclusive, letGo, rowLock } from '../locks.ts';
-import { rangeOf } from '../ranges.ts';
-import type { Change, Select } from '../statements.ts';
-import { committedAt, isRunning, rowOf, type Version, visible, type World } from '../world.ts';
-import { rulesOf } from './levels.ts';
-import { beforeCommit, forget, markRead, meetWriters, onInsert, onUpdate } from './marks.ts';
-import type { System } from './system.ts';
+import { createClientScope } from '../expressions.ts';
+import { acquireLock, exclusiveLock, releaseLock, rowLock } from '../locks.ts';
+import { getIndexRange } from '../ranges.ts';
+import {
+  findRow,
+  findVisibleVersion,
+  getCommitTime,
+  isRunning,
+  type RowVersion,
+  type StateDraft,
+} from '../state.ts';
+import type { Select, UpdateOrDelete } from '../statements.ts';
+import type { ConcurrencyControl } from './concurrency-control.ts';
+import { getLevelRules } from './levels.ts';
+import {
+  checkConflictsOut,
+  checkInsert,
+  checkUpdate,
+  clearAfterRollback,
+  flagPivotsOnCommit,
+  takeSiReadLock,
+} from './ssi.ts';
 
 /** Both kinds of snapshot are taken when a statement starts, before it waits for a row. */
-function takeSnapshot(world: World, me: number): void {
-  const txn = world.txns[me]!;
-  txn.snapshot ??= world.clock;
-  txn.task!.snapshot ??= world.clock;
+function takeSnapshot(draft: StateDraft, txnId: number): void {
+  const txn = draft.txns[txnId]!;
+  txn.snapshot ??= draft.clock;
+  txn.execution!.snapshot ??= draft.clock;
 }
 
-function see(world: World, me: number, key: string): Version | undefined {
-  const { snapshot, task } = world.txns[me]!;
-  const row = rowOf(world, key);
-  const clock = rulesOf(world, me).snapshot === 'statement' ? task!.snapshot : snapshot;
-  return row && visible(world, me, row, clock!);
+function readVersion(draft: StateDraft, txnId: number, key: string): RowVersion | undefined {
+  const { snapshot, execution } = draft.txns[txnId]!;
+  const row = findRow(draft, key);
+  const clock =
+    getLevelRules(draft, txnId).snapshot === 'statement' ? execution!.snapshot : snapshot;
+  return row && findVisibleVersion(draft, txnId, row, clock!);
 }
 
-/** What others have committed on top of a version. */
-const since = (world: World, me: number, key: string, seen: Version): readonly Version[] =>
-  rowOf(world, key)!.versions.filter(
-    (each) => each.id > seen.id && each.by !== me && committedAt(world, each) <= world.clock,
+/** Lists the versions that other transactions have committed after `version`. */
+const listNewerCommitted = (
+  draft: StateDraft,
+  txnId: number,
+  key: string,
+  version: RowVersion,
+): readonly RowVersion[] =>
+  findRow(draft, key)!.versions.filter(
+    (each) =>
+      each.id > version.id && each.writer !== txnId && getCommitTime(draft, each) <= draft.clock,
   );
 
-/** Rows by their keys, or in the order of them, are read from an index and not from the table. */
-function usesIndex(world: World, me: number, query: Select | Change): boolean {
-  const [first] = world.tables.find(({ name }) => name === query.table)!.key;
-  if (query.keys || first === undefined) return query.keys !== null;
+/** Whether the query uses an index scan: it selects or orders by the primary key. */
+function usesIndex(draft: StateDraft, txnId: number, query: Select | UpdateOrDelete): boolean {
+  const [firstKeyColumn] = draft.tables.find(({ name }) => name === query.table)!.key;
+  if (query.keys || firstKeyColumn === undefined) return query.keys !== null;
   const by = query.kind === 'select' ? query.order[0]?.by : null;
-  if (by?.kind === 'name' && by.name === first) return true;
-  return rangeOf(query.where, first, programScope(world.txns[me]!.known)) !== null;
-}
-
-/** Whether its own row stands in place of one that others have deleted, and its snapshot still has. */
-function isReplaced(world: World, me: number, key: string): boolean {
-  const { versions } = rowOf(world, key)!;
-  const { snapshot } = world.txns[me]!;
-  const before = versions.findLast(
-    (each) => each.by !== me && committedAt(world, each) <= snapshot!,
+  if (by?.kind === 'name' && by.name === firstKeyColumn) return true;
+  return (
+    getIndexRange(query.where, firstKeyColumn, createClientScope(draft.txns[txnId]!.variables)) !==
+    null
   );
-  return (before?.value ?? null) !== null && since(world, me, key, before!).length > 0;
 }
 
-/** Who holds a row in any mode passes those that wait for it. */
-const lockRow = (world: World, me: number, key: string, mode: 'share' | 'exclusive'): boolean =>
-  acquire(world, me, rowLock(key, mode), true);
+/**
+ * Whether the transaction's row replaces one that another deleted and that is still in its
+ * snapshot.
+ */
+function isReplaced(draft: StateDraft, txnId: number, key: string): boolean {
+  const { versions } = findRow(draft, key)!;
+  const { snapshot } = draft.txns[txnId]!;
+  const before = versions.findLast(
+    (each) => each.writer !== txnId && getCommitTime(draft, each) <= snapshot!,
+  );
+  return (
+    (before?.value ?? null) !== null && listNewerCommitted(draft, txnId, key, before!).length > 0
+  );
+}
 
-export const postgresql: System = {
-  begin(world, me, query) {
+/** Locks a row. Only granted locks block the request, so a holder in any mode overtakes waiters. */
+const acquireRowLock = (
+  draft: StateDraft,
+  txnId: number,
+  key: string,
+  mode: 'share' | 'exclusive',
+): boolean => acquireLock(draft, txnId, rowLock(key, mode), true);
+
+export const postgresql: ConcurrencyControl = {
+  beforeStatement(draft, txnId, query) {
     if (query.kind === 'lock') {
       // LOCK TABLE takes no snapshot. The function that takes a named lock is a query, and does.
-      if (query.name !== null) takeSnapshot(world, me);
+      if (query.name !== null) takeSnapshot(draft, txnId);
       const on = query.name === null ? `table ${query.table}` : `name ${query.name}`;
-      return acquire(world, me, exclusive(on)) ? null : 'waits';
+      return acquireLock(draft, txnId, exclusiveLock(on)) ? null : 'waits';
     }
-    const { snapshot, marks } = rulesOf(world, me);
-    if (snapshot === 'transaction') takeSnapshot(world, me);
-    if (!acquire(world, me, { on: `table ${query.table}`, mode: 'share', part: 'row' }))
+    const { snapshot, usesSsi } = getLevelRules(draft, txnId);
+    if (snapshot === 'transaction') takeSnapshot(draft, txnId);
+    if (
+      !acquireLock(draft, txnId, {
+        resource: `table ${query.table}`,
+        mode: 'share',
+        kind: 'record',
+      })
+    )
       return 'waits';
-    takeSnapshot(world, me);
-    if (marks && query.kind !== 'insert')
-      markRead(world, me, `${usesIndex(world, me, query) ? 'index' : 'table'} ${query.table}`);
+    takeSnapshot(draft, txnId);
+    if (usesSsi && query.kind !== 'insert')
+      takeSiReadLock(
+        draft,
+        txnId,
+        `${usesIndex(draft, txnId, query) ? 'index' : 'table'} ${query.table}`,
+      );
     return null;
   },
 
-  see,
+  readVersion,
 
-  pass: (world, me, key, { query }) =>
-    rulesOf(world, me).marks ? meetWriters(world, me, key, usesIndex(world, me, query)) : null,
+  visitRow: (draft, txnId, key, { query }) =>
+    getLevelRules(draft, txnId).usesSsi
+      ? checkConflictsOut(draft, txnId, key, usesIndex(draft, txnId, query))
+      : null,
 
-  take(world, me, key, { fits, lock }) {
-    const aborts = rulesOf(world, me).changed === 'abort';
-    const seen = see(world, me, key);
-    if (!seen || seen.value === null || !fits(seen.value)) return undefined;
-    if (aborts && since(world, me, key, seen).length > 0) return 'newer';
-    if (aborts && seen.by === me && isReplaced(world, me, key)) return 'newer';
-    if (!lockRow(world, me, key, lock!)) return 'waits';
-    const later = since(world, me, key, seen);
-    if (later.length === 0) return seen;
+  lockRow(draft, txnId, key, { matches, lock }) {
+    const aborts = getLevelRules(draft, txnId).onNewerVersion === 'abort';
+    const version = readVersion(draft, txnId, key);
+    if (!version || version.value === null || !matches(version.value)) return undefined;
+    if (aborts && listNewerCommitted(draft, txnId, key, version).length > 0) return 'newer';
+    if (aborts && version.writer === txnId && isReplaced(draft, txnId, key)) return 'newer';
+    if (!acquireRowLock(draft, txnId, key, lock!)) return 'waits';
+    const later = listNewerCommitted(draft, txnId, key, version);
+    if (later.length === 0) return version;
     if (aborts) return 'newer';
-    // Read committed looks again: the same row, as it is now.
+    // Read committed re-evaluates the predicate on the row's latest version.
     if (later.some(({ value }) => value === null)) {
-      letGo(world, me, rowLock(key, lock!));
+      releaseLock(draft, txnId, rowLock(key, lock!));
       return undefined;
     }
-    const now = later.at(-1)!;
-    return fits(now.value!) ? now : undefined;
+    const latest = later.at(-1)!;
+    return matches(latest.value!) ? latest : undefined;
   },
 
-  change: (world, me, old, { table }) =>
-    rulesOf(world, me).marks ? onUpdate(world, me, old, table) : null,
+  beforeUpdate: (draft, txnId, old, { table }) =>
+    getLevelRules(draft, txnId).usesSsi ? checkUpdate(draft, txnId, old, table) : null,
 
-  insert(world, me, place, { ifThere }) {
-    const { key } = place;
-    const newest = rowOf(world, key)?.versions.at(-1);
-    if (newest && newest.by !== me && isRunning(world, newest.by)) {
-      // It is the other transaction that an insert waits for, and no row.
-      const on = `console ${newest.by + 1}`;
-      acquire(world, newest.by, exclusive(on));
-      acquire(world, me, { ...exclusive(on), mode: 'share' });
+  beforeInsert(draft, txnId, rowId, { ifThere }) {
+    const { key } = rowId;
+    const newest = findRow(draft, key)?.versions.at(-1);
+    if (newest && newest.writer !== txnId && isRunning(draft, newest.writer)) {
+      // An insert waits on the other transaction, not on a row lock.
+      const on = `console ${newest.writer + 1}`;
+      acquireLock(draft, newest.writer, exclusiveLock(on));
+      acquireLock(draft, txnId, { ...exclusiveLock(on), mode: 'share' });
       return 'waits';
     }
-    const isThere = (newest?.value ?? null) !== null;
-    // ON CONFLICT looks before it writes.
-    if (isThere && ifThere !== 'fail') return 'duplicate';
-    const halt = rulesOf(world, me).marks ? onInsert(world, me, place) : null;
-    return halt ?? (isThere ? 'duplicate' : null);
+    const exists = (newest?.value ?? null) !== null;
+    // ON CONFLICT checks for the row before it writes.
+    if (exists && ifThere !== 'fail') return 'duplicate';
+    const interruption = getLevelRules(draft, txnId).usesSsi
+      ? checkInsert(draft, txnId, rowId)
+      : null;
+    return interruption ?? (exists ? 'duplicate' : null);
   },
 
-  commit: (world, me) => (rulesOf(world, me).marks ? beforeCommit(world, me) : null),
+  beforeCommit: (draft, txnId) =>
+    getLevelRules(draft, txnId).usesSsi ? flagPivotsOnCommit(draft, txnId) : null,
 
-  ended: forget,
+  afterEnd: clearAfterRollback,
 };

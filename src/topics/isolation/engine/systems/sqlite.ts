@@ -1,33 +1,37 @@
-import { acquire, exclusive } from '../locks.ts';
-import { rowOf, visible } from '../world.ts';
-import { rulesOf } from './levels.ts';
-import type { System } from './system.ts';
+import { acquireLock, exclusiveLock } from '../locks.ts';
+import { findRow, findVisibleVersion } from '../state.ts';
+import type { ConcurrencyControl } from './concurrency-control.ts';
+import { getLevelRules } from './levels.ts';
 
-/** One transaction writes at a time, and only on top of the newest rows. */
-export const sqlite: System = {
-  begin(world, me, query) {
-    const txn = world.txns[me]!;
+/**
+ * Single-writer concurrency: one transaction writes at a time, and only if its snapshot is current.
+ */
+export const sqlite: ConcurrencyControl = {
+  beforeStatement(draft, txnId, query) {
+    const txn = draft.txns[txnId]!;
     const writes = query.kind === 'insert' || query.kind === 'change';
-    if (writes || rulesOf(world, me).writer === 'start') {
-      if (!acquire(world, me, exclusive('writer'))) return 'waits';
+    if (writes || getLevelRules(draft, txnId).writerLockFrom === 'start') {
+      if (!acquireLock(draft, txnId, exclusiveLock('writer'))) return 'waits';
     }
-    const snapshot = txn.snapshot ?? world.clock;
+    const snapshot = txn.snapshot ?? draft.clock;
     txn.snapshot = snapshot;
-    const old = world.txns.some(({ committed, changes }) => changes > 0 && committed! > snapshot);
-    return writes && old ? 'stale' : null;
+    const isStale = draft.txns.some(
+      ({ commitTime, writeCount }) => writeCount > 0 && commitTime! > snapshot,
+    );
+    return writes && isStale ? 'stale' : null;
   },
 
-  see(world, me, key) {
-    const row = rowOf(world, key);
-    return row && visible(world, me, row, world.txns[me]!.snapshot!);
+  readVersion(draft, txnId, key) {
+    const row = findRow(draft, key);
+    return row && findVisibleVersion(draft, txnId, row, draft.txns[txnId]!.snapshot!);
   },
 
-  take(world, me, key, { fits }) {
-    const seen = this.see(world, me, key);
-    return seen && seen.value !== null && fits(seen.value) ? seen : undefined;
+  lockRow(draft, txnId, key, { matches }) {
+    const version = this.readVersion(draft, txnId, key);
+    return version && version.value !== null && matches(version.value) ? version : undefined;
   },
 
-  insert(world, me, { key }) {
-    return (this.see(world, me, key)?.value ?? null) === null ? null : 'duplicate';
+  beforeInsert(draft, txnId, { key }) {
+    return (this.readVersion(draft, txnId, key)?.value ?? null) === null ? null : 'duplicate';
   },
 };

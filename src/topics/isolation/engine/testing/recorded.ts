@@ -1,26 +1,29 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { CASES } from '../cases.ts';
-import { begin, type Config, play } from '../play.ts';
+import { type Config, createInitialState, runInterleaving } from '../scheduler.ts';
+import { createOutcomeChecker } from '../serializability.ts';
 import type { SystemInfo } from '../systems/levels.ts';
-import { judgeOf } from '../verdict.ts';
 
 /** All recorded runs, beside the repository. */
 const FOLDER = fileURLToPath(new URL('../../../../../../shared/data/isolation', import.meta.url));
 
-export const WITHOUT_RECORDS = `There are no recorded runs in ${FOLDER}; those in the repository are played.`;
+export const MISSING_RECORDINGS_WARNING = `There are no recorded runs in ${FOLDER}; those in the repository are played.`;
 
-/** What a system showed when its consoles were pressed in an order, what it left, and the verdict. */
-export type Recorded = readonly [order: string, trace: string, left: string, verdict: string];
+/**
+ * One interleaving on a real database: its order, trace tokens, final rows and serializability
+ * verdict.
+ */
+export type RecordedRun = readonly [order: string, trace: string, left: string, verdict: string];
 
-export interface Records {
+export interface Recording {
   readonly system: string;
   readonly version: string;
-  readonly cases: Readonly<Record<string, readonly Recorded[]>>;
+  readonly cases: Readonly<Record<string, readonly RecordedRun[]>>;
 }
 
-/** Each system's levels by the names of their files. */
-export const FILES: Readonly<Record<SystemInfo['id'], Readonly<Record<string, string>>>> = {
+/** Isolation level of each recording, by system and file name. */
+export const LEVEL_BY_FILE: Readonly<Record<SystemInfo['id'], Readonly<Record<string, string>>>> = {
   'postgresql-15': {
     'pg-rc': 'read-committed',
     'pg-rr': 'repeatable-read',
@@ -43,7 +46,7 @@ export const FILES: Readonly<Record<SystemInfo['id'], Readonly<Record<string, st
   'duckdb-1.5': { duck: 'snapshot' },
 };
 
-export function recordsIn(file: string): Records | null {
+export function loadRecording(file: string): Recording | null {
   try {
     return JSON.parse(readFileSync(`${FOLDER}/${file}.json`, 'utf8'));
   } catch {
@@ -51,21 +54,24 @@ export function recordsIn(file: string): Records | null {
   }
 }
 
-export function configOf(id: string, system: string, level: string): Config {
+export function createCaseConfig(id: string, system: string, level: string): Config {
   const { start, txns } = CASES.find((each) => each.id === id)!;
   return { start, txns, system, level };
 }
 
-/** Plays orders of a case, and says what came of each as the records do. */
-export function player(config: Config): (order: string) => Recorded {
-  const judge = judgeOf(config);
-  const start = begin(config);
+/**
+ * Returns a function that runs an interleaving in the engine and reports it in the recordings'
+ * format.
+ */
+export function createReplayer(config: Config): (order: string) => RecordedRun {
+  const check = createOutcomeChecker(config);
+  const start = createInitialState(config);
   return (order) => {
-    const run = play(
+    const run = runInterleaving(
       start,
       [...order].map((digit) => Number(digit) - 1),
     );
-    const { trace, left, verdict } = judge(run, order);
+    const { trace, left, verdict } = check(run, order);
     return [order, trace.join(' '), left, [verdict].flat().join('/')];
   };
 }

@@ -1,18 +1,31 @@
-import { holds, isInLine, noConflict, readsLast, seeing } from '../explanation.ts';
-import { type Item, permutations, renamed, START } from '../history.ts';
+import {
+  enumerateVisibilities,
+  readsOnlyFromEarlier,
+  satisfiesAxiom,
+  satisfiesExt,
+  satisfiesNoConflict,
+} from '../abstract-execution.ts';
+import {
+  INITIAL_WRITER,
+  listPermutations,
+  type ObjectHistory,
+  renumberTransactions,
+} from '../history.ts';
 import { MODELS } from '../models.ts';
-import { dependenciesOf, FORBIDDEN_LOOPS, isLoop } from './forbidden-loops.ts';
+import { computeDependencies, FORBIDDEN_CYCLES, hasSelfLoop } from './forbidden-cycles.ts';
 
-/** Everything that so many transactions can do with one object. */
-export function itemsOf(txns: number): readonly Item[] {
+/** Lists every combination of accesses by `txns` transactions to one object. */
+export function listObjectHistories(txns: number): readonly ObjectHistory[] {
   const all = Array.from({ length: txns }, (_, txn) => txn);
-  return Array.from({ length: 2 ** txns }, (_, written) => {
-    const writers = all.filter((txn) => written & (1 << txn));
-    return all.reduce<readonly Item[]>(
+  return Array.from({ length: 2 ** txns }, (_, writerMask) => {
+    const writers = all.filter((txn) => writerMask & (1 << txn));
+    return all.reduce<readonly ObjectHistory[]>(
       (items, txn) => {
-        const sources = [null, START, ...writers.filter((writer) => writer !== txn)];
+        const sources = [null, INITIAL_WRITER, ...writers.filter((writer) => writer !== txn)];
         const writes = writers.includes(txn);
-        return items.flatMap((item) => sources.map((reads) => [...item, { reads, writes }]));
+        return items.flatMap((item) =>
+          sources.map((readsFrom) => [...item, { readsFrom, writes }]),
+        );
       },
       [[]],
     );
@@ -20,79 +33,92 @@ export function itemsOf(txns: number): readonly Item[] {
 }
 
 /**
- * All histories of so many transactions and two objects, and which of `MODELS` allow each: the bit
- * `1 << i` stands for the model `i`.
+ * Classification of all histories over two objects. Bit `i` of a mask is set if `MODELS[i]` allows
+ * the history.
  */
-export interface Allowed {
-  readonly histories: number;
-  /** By the places of both objects in `itemsOf`. */
-  readonly models: Uint8Array;
+export interface AllowedHistories {
+  readonly historyCount: number;
+  /** Mask at `a * n + b`, where `a` and `b` index the `n` results of `listObjectHistories`. */
+  readonly modelMasks: Uint8Array;
 }
 
-/** How many histories each model allows. */
-export const countsOf = ({ models }: Allowed): readonly number[] =>
-  MODELS.map((_, bit) => models.reduce((sum, each) => sum + ((each >> bit) & 1), 0));
+/** Counts the histories that each model allows. */
+export const countPerModel = ({ modelMasks }: AllowedHistories): readonly number[] =>
+  MODELS.map((_, bit) => modelMasks.reduce((sum, each) => sum + ((each >> bit) & 1), 0));
 
 /*
- * In every model transactions can be put in a line, so that nobody reads or overwrites what comes
- * later. Both ways below look at histories in the line 0, 1, 2, 3 alone; the others differ by names.
+ * Every model orders the transactions so that none reads from or overwrites a later one. Both
+ * classifiers therefore check only the order 0, 1, 2, 3; all other histories are renumberings.
  */
 
-function inAllNames(txns: number, items: readonly Item[], inLine: Uint8Array): Allowed {
-  const places = new Map(items.map((item, place) => [JSON.stringify(item), place]));
-  const line = Array.from({ length: txns }, (_, txn) => txn);
-  const models = new Uint8Array(inLine.length);
-  const those = items.flatMap((item, place) => (isInLine(item) ? [place] : []));
-  for (const names of permutations(line)) {
-    const to = items.map((item) => places.get(JSON.stringify(renamed(item, names)))!);
-    for (const a of those) {
-      for (const b of those) {
-        models[to[a]! * items.length + to[b]!]! |= inLine[a * items.length + b]!;
+function expandToPermutations(
+  txns: number,
+  items: readonly ObjectHistory[],
+  canonicalMasks: Uint8Array,
+): AllowedHistories {
+  const indices = new Map(items.map((item, index) => [JSON.stringify(item), index]));
+  const txnIds = Array.from({ length: txns }, (_, txn) => txn);
+  const modelMasks = new Uint8Array(canonicalMasks.length);
+  const canonical = items.flatMap((item, index) => (readsOnlyFromEarlier(item) ? [index] : []));
+  for (const newIds of listPermutations(txnIds)) {
+    const to = items.map(
+      (item) => indices.get(JSON.stringify(renumberTransactions(item, newIds)))!,
+    );
+    for (const a of canonical) {
+      for (const b of canonical) {
+        modelMasks[to[a]! * items.length + to[b]!]! |= canonicalMasks[a * items.length + b]!;
       }
     }
   }
-  return { histories: inLine.length, models };
+  return { historyCount: canonicalMasks.length, modelMasks };
 }
 
-/** By the loops that a model forbids. */
-export function allowedByLoops(txns: number): Allowed {
-  const items = itemsOf(txns);
-  const inLine = new Uint8Array(items.length ** 2);
-  const those = items.flatMap((item, place) =>
-    isInLine(item) ? [{ place, own: dependenciesOf([item]) }] : [],
+/** Classifies all histories by the dependency cycles that each model forbids. */
+export function classifyByCycles(txns: number): AllowedHistories {
+  const items = listObjectHistories(txns);
+  const canonicalMasks = new Uint8Array(items.length ** 2);
+  const canonical = items.flatMap((item, index) =>
+    readsOnlyFromEarlier(item) ? [{ place: index, dependencies: computeDependencies([item]) }] : [],
   );
-  for (const { place: a, own: x } of those) {
-    for (const { place: b, own: y } of those) {
+  for (const { place: a, dependencies: x } of canonical) {
+    for (const { place: b, dependencies: y } of canonical) {
       const all = { wr: x.wr | y.wr, ww: x.ww | y.ww, rw: x.rw | y.rw };
       let bits = 0;
       for (const [bit, { id }] of MODELS.entries()) {
-        if (!FORBIDDEN_LOOPS[id]!(all).some(isLoop)) bits |= 1 << bit;
+        if (!FORBIDDEN_CYCLES[id]!(all).some(hasSelfLoop)) bits |= 1 << bit;
       }
-      inLine[a * items.length + b] = bits;
+      canonicalMasks[a * items.length + b] = bits;
     }
   }
-  return inAllNames(txns, items, inLine);
+  return expandToPermutations(txns, items, canonicalMasks);
 }
 
-/** By the axioms: there is a way of seeing each other that explains what was read. */
-export function allowedByAxioms(txns: number): Allowed {
-  const items = itemsOf(txns);
-  const inLine = new Uint8Array(items.length ** 2);
-  for (const sees of seeing(txns)) {
-    const those = items.flatMap((item, place) =>
-      isInLine(item) && readsLast(item, sees) ? [{ place, free: noConflict(item, sees) }] : [],
+/**
+ * Classifies all histories by searching for a visibility relation that satisfies each model's
+ * axioms.
+ */
+export function classifyByAxioms(txns: number): AllowedHistories {
+  const items = listObjectHistories(txns);
+  const canonicalMasks = new Uint8Array(items.length ** 2);
+  for (const visibility of enumerateVisibilities(txns)) {
+    const canonical = items.flatMap((item, index) =>
+      readsOnlyFromEarlier(item) && satisfiesExt(item, visibility)
+        ? [{ place: index, free: satisfiesNoConflict(item, visibility) }]
+        : [],
     );
-    const bitsWhere = (free: boolean) =>
+    const getModelMask = (isConflictFree: boolean) =>
       MODELS.reduce((bits, { axioms }, bit) => {
-        const isFree = free || !axioms.includes('NOCONFLICT');
-        return isFree && axioms.every((each) => holds(each, sees, txns)) ? bits | (1 << bit) : bits;
+        const passesNoConflict = isConflictFree || !axioms.includes('NOCONFLICT');
+        return passesNoConflict && axioms.every((each) => satisfiesAxiom(each, visibility, txns))
+          ? bits | (1 << bit)
+          : bits;
       }, 0);
-    const [some, all] = [bitsWhere(false), bitsWhere(true)];
-    for (const a of those) {
-      for (const b of those) {
-        inLine[a.place * items.length + b.place]! |= a.free && b.free ? all : some;
+    const [some, all] = [getModelMask(false), getModelMask(true)];
+    for (const a of canonical) {
+      for (const b of canonical) {
+        canonicalMasks[a.place * items.length + b.place]! |= a.free && b.free ? all : some;
       }
     }
   }
-  return inAllNames(txns, items, inLine);
+  return expandToPermutations(txns, items, canonicalMasks);
 }

@@ -1,0 +1,139 @@
+import type { Expression } from './expressions.ts';
+import type { Insert, Query, Statement } from './statements.ts';
+import type { Value } from './values.ts';
+
+const RESERVED = /^(order|user|group|table|select|from|where|to|end|all|column|check|key)$/i;
+const quoteIdentifier = (identifier: string): string =>
+  /^[a-z_][a-z0-9_]*$/.test(identifier) && !RESERVED.test(identifier)
+    ? identifier
+    : `"${identifier}"`;
+
+const formatLiteral = (value: Value): string =>
+  typeof value === 'string' && !/^\d{16,}$/.test(value)
+    ? `'${value.replaceAll("'", "''")}'`
+    : String(value);
+
+const PRECEDENCE: Readonly<Record<string, number>> = {
+  or: 1,
+  and: 2,
+  '+': 5,
+  '-': 5,
+  '*': 6,
+  '/': 6,
+};
+const getPrecedence = (expression: Expression): number =>
+  expression.kind === 'pair' ? (PRECEDENCE[expression.sign] ?? 4) : 9;
+
+/** Formats an expression as SQL. Client variables become parameters, as in `:stock - 1`. */
+export function formatExpression(expression: Expression, isClient = false): string {
+  const format = (each: Expression) => formatExpression(each, isClient);
+  switch (expression.kind) {
+    case 'value':
+      return formatLiteral(expression.value);
+    case 'name':
+      return isClient
+        ? `:${expression.name.replace(/\W+/g, '_')}`
+        : quoteIdentifier(expression.name);
+    case 'given':
+      return formatExpression(expression.by, true);
+    case 'total':
+      return `${expression.name}(${expression.of ? format(expression.of) : '*'})`;
+    case 'case': {
+      const branches = expression.branches.map(
+        ({ when, by }) => `when ${format(when)} then ${format(by)}`,
+      );
+      return `case ${branches.join(' ')} else ${format(expression.otherwise)} end`;
+    }
+    case 'call': {
+      const [operand, ...others] = expression.of;
+      if (expression.name === 'is null') return `${format(operand!)} is null`;
+      if (expression.name === 'not') {
+        const isNull = operand!.kind === 'call' && operand!.name === 'is null';
+        return isNull ? `${format(operand!.of[0]!)} is not null` : `not ${format(operand!)}`;
+      }
+      if (expression.name === 'in')
+        return `${format(operand!)} in (${others.map(format).join(', ')})`;
+      return `${expression.name}(${expression.of.map(format).join(', ')})`;
+    }
+    case 'pair': {
+      const { sign, left, right } = expression;
+      const precedence = getPrecedence(expression);
+      const formatOperand = (each: Expression, isRight: boolean) =>
+        getPrecedence(each) < precedence ||
+        (isRight && getPrecedence(each) === precedence && /[-/]/.test(sign))
+          ? `(${format(each)})`
+          : format(each);
+      return `${formatOperand(left, false)} ${sign} ${formatOperand(right, true)}`;
+    }
+  }
+}
+
+const formatAssignments = (sets: Insert['cells']): string =>
+  Object.entries(sets)
+    .map(([column, to]) => `${quoteIdentifier(column)} = ${formatExpression(to)}`)
+    .join(', ');
+
+function formatOnConflict({ ifThere }: Insert): string {
+  if (ifThere === 'fail') return '';
+  return ` ON CONFLICT DO ${ifThere === 'ignore' ? 'NOTHING' : `UPDATE SET ${formatAssignments(ifThere)}`}`;
+}
+
+/** Formats a query as SQL. */
+export function formatQuery(query: Query): string {
+  if (query.kind === 'lock') {
+    return query.name === null
+      ? `LOCK TABLE ${quoteIdentifier(query.table!)}`
+      : `SELECT pg_advisory_xact_lock(${query.name})`;
+  }
+  const table = quoteIdentifier(query.table);
+  if (query.kind === 'insert') {
+    const columns = Object.keys(query.cells).map(quoteIdentifier).join(', ');
+    const values = Object.values(query.cells)
+      .map((each) => formatExpression(each))
+      .join(', ');
+    const source = query.where
+      ? `SELECT ${values} WHERE ${formatExpression(query.where)}`
+      : `VALUES (${values})`;
+    return `INSERT INTO ${table} (${columns}) ${source}${formatOnConflict(query)}`;
+  }
+  const where = query.where ? ` WHERE ${formatExpression(query.where)}` : '';
+  if (query.kind === 'change') {
+    return query.how === 'delete'
+      ? `DELETE FROM ${table}${where}`
+      : `UPDATE ${table} SET ${formatAssignments(query.sets)}${where}`;
+  }
+  const { keeps, order, limit, lock, ifLocked } = query;
+  const columns = keeps.kind === 'columns' ? keeps.columns : null;
+  const skip = { wait: '', skip: ' SKIP LOCKED', fail: ' NOWAIT' }[ifLocked];
+  return [
+    `SELECT ${columns?.map(({ by }) => formatExpression(by)).join(', ') ?? '*'} FROM ${table}${where}`,
+    ...(order.length > 0
+      ? [
+          `ORDER BY ${order.map(({ by, isDown }) => `${formatExpression(by)}${isDown ? ' DESC' : ''}`).join(', ')}`,
+        ]
+      : []),
+    ...(limit === null ? [] : [`LIMIT ${limit}`]),
+    ...(lock ? [`FOR ${lock === 'share' ? 'SHARE' : 'UPDATE'}${skip}`] : []),
+  ].join(' ');
+}
+
+/** Returns a short label for a line, such as `if so: UPDATE jobs`. */
+export function abbreviateLine(statements: readonly Statement[]): string {
+  const last = statements.at(-1)!;
+  const query = getQuery(last);
+  const end = last.kind === 'guard' ? last.does.kind : last.kind;
+  const text = query ? abbreviateQuery(query) : end.toUpperCase();
+  return last.kind === 'guard' ? `if so: ${text}` : text;
+}
+
+function abbreviateQuery(query: Query): string {
+  if (query.kind === 'lock') return `LOCK ${query.table ?? query.name}`;
+  const verb = query.kind === 'change' ? query.how : query.kind;
+  return `${verb.toUpperCase()} ${query.table}`;
+}
+
+/** Returns the query beneath any guards; `null` for commit and rollback. */
+export const getQuery = (statement: Statement): Query | null => {
+  if (statement.kind === 'guard') return getQuery(statement.does);
+  return statement.kind === 'commit' || statement.kind === 'rollback' ? null : statement;
+};

@@ -1,0 +1,306 @@
+import type { Immutable } from '../../../lab/action.ts';
+import type { LockMode, Statement, Table } from './statements.ts';
+import type { Cells, Value } from './values.ts';
+
+/** Pseudo transaction ID of the writer of the initial rows. */
+export const INITIAL_WRITER = -1;
+
+/**
+ * Reason why the database aborts a transaction; the values appear in events. `newer`: concurrent
+ * update (PostgreSQL). `pattern`: dangerous structure in SSI. `duplicate`: duplicate key.
+ * `changed`: row newer than the snapshot (InnoDB). `stale`: write on an outdated snapshot (SQLite).
+ * `conflict`: write-write conflict (DuckDB). `locked`: NOWAIT on a locked row.
+ */
+export type AbortReason =
+  | 'newer'
+  | 'pattern'
+  | 'deadlock'
+  | 'duplicate'
+  | 'changed'
+  | 'stale'
+  | 'conflict'
+  | 'locked';
+
+/** MVCC version of a row. `value` is `null` for a deletion; `writer` is a transaction ID. */
+export interface RowVersion {
+  id: number;
+  value: Cells | null;
+  writer: number;
+}
+
+/** Identity of a row. `key` is unique across all tables. */
+export interface RowId {
+  readonly table: string;
+  readonly key: string;
+}
+
+/** Row with its version chain, newest last. */
+export interface Row extends RowId {
+  versions: RowVersion[];
+  /** Number of identical rows that this one represents in aggregates. */
+  times: number;
+}
+
+/**
+ * Granted or waiting entry of the lock queue, which is in request order. The kinds are InnoDB's;
+ * other systems use only `record`.
+ */
+export interface Lock {
+  txn: number;
+  /**
+   * Locked object: `row x`, `table t`, `name rota` (advisory), `end t` (after the last row),
+   * `console 1` (a transaction) or `writer` (SQLite's only lock).
+   */
+  resource: string;
+  mode: LockMode;
+  kind: 'record' | 'gap' | 'next-key' | 'insert-intention';
+  granted: boolean;
+  /**
+   * ID of the InnoDB lock struct, which locks of one type share and which counts towards the
+   * deadlock weight; `null` for an implicit lock.
+   */
+  structId: number | null;
+}
+
+/** Progress of the line being executed, from which it resumes after a lock wait. */
+export interface LineExecution {
+  /** Index of the current statement within the line. */
+  statementIndex: number;
+  /** Clock value of the statement's snapshot; `null` until it is taken. */
+  snapshot: number | null;
+  /** Keys to visit, in order; `null` to scan the existing rows in key order. */
+  keys: readonly string[] | null;
+  /** Last key that the scan has finished; `null` at the start. */
+  lastScannedKey: string | null;
+  /** Key at which the scan had to wait. Rows inserted before it are not visited. */
+  blockedAtKey: string | null;
+  resultRows: RowImage[];
+  affectedRows: number;
+  /** Formatted result of each select in the line so far. */
+  results: string[];
+  /** Whether all guards (client-side conditions) of the line were true. */
+  guardsPassed: boolean;
+  /** Value of `nextId` at the line's first wait; `null` if it has not waited. */
+  waitingSince: number | null;
+}
+
+export interface Transaction {
+  status: 'open' | 'waiting' | 'committed' | 'rolled back' | 'aborted';
+  /** Index of the line being executed, or else of the next one. */
+  line: number;
+  /** Client variables, set by query results. */
+  variables: Record<string, Value>;
+  /** Clock value of the transaction's snapshot; `null` until it is taken. */
+  snapshot: number | null;
+  /** Clock value of the commit; `null` unless committed. */
+  commitTime: number | null;
+  /** Number of row versions written. */
+  writeCount: number;
+  execution: LineExecution | null;
+  /** Whether PostgreSQL's SSI has flagged the transaction to fail at its next line. */
+  mustAbort: boolean;
+}
+
+/**
+ * PostgreSQL's non-blocking record of a serializable read. A numeric `target` is a row version's
+ * ID.
+ */
+export interface SiReadLock {
+  txn: number;
+  target: number | `index ${string}` | `table ${string}`;
+}
+
+/** Mutable copy of the database and its clients during one step. */
+export interface StateDraft {
+  system: string;
+  /** Isolation level ID of each transaction. */
+  levels: readonly string[];
+  /** Source lines of each transaction. */
+  lines: readonly (readonly string[])[];
+  /** User-defined invariant over the final rows, if any. */
+  rule: string | null;
+  /** ID of the case whose wording the captions use; `null` for generic wording. */
+  wordingId: string | null;
+  /** Transaction ID of each line sent so far. */
+  sendOrder: number[];
+  /** Statements by transaction and line. */
+  program: readonly (readonly (readonly Statement[])[])[];
+  tables: readonly Table[];
+  rows: Row[];
+  txns: Transaction[];
+  locks: Lock[];
+  siReadLocks: SiReadLock[];
+  /** SSI anti-dependencies: `writer` overwrote data that `reader` read. */
+  rwConflicts: [reader: number, writer: number][];
+  /** Logical time: the number of commits so far. A snapshot is a value of this clock. */
+  clock: number;
+  /** Counter shared by version IDs, lock struct IDs and wait timestamps. */
+  nextId: number;
+  events: IsolationEvent[];
+}
+
+export type State = Immutable<Omit<StateDraft, 'events'>>;
+
+/**
+ * Event of transaction `txn`; keys and values appear in exported runs. `on` is a lock's resource,
+ * `behind` lists the blocking transactions, and `keys` the rows written. `answered` completes a
+ * line: `answers` are its query results, and `held` is whether its guards passed.
+ */
+export type IsolationEvent =
+  | { readonly kind: 'sent'; readonly txn: number; readonly line: number }
+  | {
+      readonly kind: 'read';
+      readonly txn: number;
+      readonly rows: readonly RowImage[];
+      /** Whether the read locks the rows. */
+      readonly locks: boolean;
+    }
+  | ({ readonly kind: 'wrote'; readonly txn: number; readonly isNew: boolean } & RowImage)
+  | {
+      readonly kind: 'waits';
+      readonly txn: number;
+      readonly on: string;
+      readonly behind: readonly number[];
+      /** Whether the same line has waited before. */
+      readonly again: boolean;
+    }
+  | {
+      readonly kind: 'resumed';
+      readonly txn: number;
+      readonly on: string;
+      /** Logical time at which the wait began. */
+      readonly since: number;
+    }
+  | {
+      readonly kind: 'answered';
+      readonly txn: number;
+      readonly line: number;
+      readonly answers: readonly string[];
+      readonly held: boolean;
+    }
+  | {
+      readonly kind: 'aborted';
+      readonly txn: number;
+      readonly why: AbortReason;
+      readonly keys: readonly string[];
+    }
+  /** New rw-conflict: `writer` overwrote data that `reader` read. `txn` is one of the two. */
+  | {
+      readonly kind: 'depends';
+      readonly txn: number;
+      readonly reader: number;
+      readonly writer: number;
+    }
+  /** Advisory lock on `name`, or a table lock if that is `null`. */
+  | { readonly kind: 'locked'; readonly txn: number; readonly name: string | null }
+  | { readonly kind: 'committed'; readonly txn: number; readonly keys: readonly string[] }
+  | { readonly kind: 'rolled back'; readonly txn: number; readonly keys: readonly string[] };
+
+/**
+ * Row as read or written. `value` is `null` if it is absent or deleted; `version` is the version's
+ * ID; `times` is as in `Row`.
+ */
+export interface RowImage extends RowId {
+  readonly value: Cells | null;
+  readonly version: number | null;
+  readonly times: number;
+}
+
+/** Copies the state deeply, sharing the parts that never change. */
+export function createDraft({ program, tables, lines, levels, ...rest }: State): StateDraft {
+  return { ...(deepCopy(rest) as object), program, tables, lines, levels, events: [] } as never;
+}
+
+function deepCopy(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(deepCopy);
+  if (typeof value !== 'object' || value === null) return value;
+  const copy: Record<string, unknown> = {};
+  for (const key in value) copy[key] = deepCopy((value as Record<string, unknown>)[key]);
+  return copy;
+}
+
+export const isFinished = ({ status }: { readonly status: Transaction['status'] }): boolean =>
+  status !== 'open' && status !== 'waiting';
+
+/**
+ * Returns the cells of the newest version that is not a deletion. The key is the same in all
+ * versions.
+ */
+export const getLastCells = ({ versions }: Pick<Row, 'versions'>): Cells =>
+  versions.findLast(({ value }) => value !== null)?.value ?? {};
+
+export const findRow = (draft: StateDraft, key: string): Row | undefined =>
+  draft.rows.find((row) => row.key === key);
+
+/** Returns the clock value at which a version was committed; infinity while it is uncommitted. */
+export const getCommitTime = (draft: StateDraft, { writer }: RowVersion): number =>
+  writer === INITIAL_WRITER ? 0 : (draft.txns[writer]!.commitTime ?? Number.POSITIVE_INFINITY);
+
+export const isRunning = (draft: StateDraft, txn: number): boolean =>
+  txn !== INITIAL_WRITER && !isFinished(draft.txns[txn]!);
+
+/**
+ * Finds the newest version that the transaction wrote itself or that was committed by `snapshot`.
+ */
+export const findVisibleVersion = (
+  draft: StateDraft,
+  txnId: number,
+  row: Row,
+  snapshot: number,
+): RowVersion | undefined =>
+  row.versions.findLast((each) => each.writer === txnId || getCommitTime(draft, each) <= snapshot);
+
+/** Adds a version after `base`, or inserts a row. A `value` of `null` deletes. */
+export function writeVersion(
+  draft: StateDraft,
+  txnId: number,
+  { table, key }: RowId,
+  value: Cells | null,
+  base?: RowVersion,
+): void {
+  const version = { id: draft.nextId, value, writer: txnId };
+  draft.nextId += 1;
+  draft.txns[txnId]!.writeCount += 1;
+  const image = { table, key, value, version: version.id, times: 1 };
+  draft.events.push({ kind: 'wrote', txn: txnId, ...image, isNew: !base });
+  const row = findRow(draft, key);
+  if (!row) {
+    draft.rows.push({ table, key, versions: [version], times: 1 });
+    draft.rows.sort((a, b) => (a.key < b.key ? -1 : 1));
+    return;
+  }
+  // A delete goes last, in systems where it does not conflict with a concurrent update.
+  const index = base && value !== null ? row.versions.indexOf(base) + 1 : row.versions.length;
+  row.versions.splice(index, 0, version);
+}
+
+export const listWrittenKeys = (draft: StateDraft, txnId: number): readonly string[] =>
+  draft.rows
+    .filter(({ versions }) => versions.some(({ writer }) => writer === txnId))
+    .map(({ key }) => key);
+
+/** Lists the newest committed contents of all rows that are not deleted. */
+export const listCommittedRows = (state: State): readonly (RowId & { readonly value: Cells })[] =>
+  state.rows.flatMap(({ table, key, versions }) => {
+    const newest = versions.findLast(
+      ({ writer }) => writer === INITIAL_WRITER || state.txns[writer]!.commitTime !== null,
+    );
+    return newest && newest.value !== null ? [{ table, key, value: newest.value }] : [];
+  });
+
+/** Returns column `v` of a row of the mini-language's table. */
+export const getMiniValue = (value: Cells): number => Number(value.v);
+
+/** Maps keys to column `v`, omitting absent rows. */
+export const getMiniValuesByKey = (
+  rows: readonly { readonly key: string; readonly value: Cells | null }[],
+): Readonly<Record<string, number>> =>
+  Object.fromEntries(
+    rows.flatMap(({ key, value }) => (value ? [[key, getMiniValue(value)] as const] : [])),
+  );
+
+/** Lists key and `v` of the committed rows of the mini-language's table. */
+export const listCommittedMiniValues = (
+  state: State,
+): readonly (readonly [key: string, value: number])[] =>
+  listCommittedRows(state).map(({ key, value }) => [key, getMiniValue(value)]);

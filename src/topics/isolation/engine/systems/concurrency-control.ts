@@ -1,0 +1,63 @@
+import type { IndexRange } from '../ranges.ts';
+import type { AbortReason, RowId, RowVersion, StateDraft } from '../state.ts';
+import type { Insert, LockMode, Query, Select, UpdateOrDelete } from '../statements.ts';
+import type { Cells } from '../values.ts';
+
+/** Reason why a statement stops: a lock wait or an abort. */
+export type Interruption = 'waits' | AbortReason;
+
+export const isInterruption = (
+  result: RowVersion | Interruption | null | undefined,
+): result is Interruption => typeof result === 'string';
+
+/** Parameters of the row scan of a select, update or delete. */
+export interface Scan {
+  readonly query: Select | UpdateOrDelete;
+  readonly matches: (value: Cells) => boolean;
+  /** Mode of the row locks; `null` for a plain read. */
+  readonly lock: LockMode | null;
+  /** Scanned range of the primary index; `null` for a full scan or key lookups. */
+  readonly range: IndexRange | null;
+}
+
+/**
+ * System-specific hooks of the executor. Each may mutate the draft; a result of `null` lets the
+ * statement continue.
+ */
+export interface ConcurrencyControl {
+  /** Takes the statement's snapshot and any locks other than row locks. */
+  beforeStatement(draft: StateDraft, txnId: number, query: Query): Interruption | null;
+  /** Returns the version that is visible to a plain read. */
+  readVersion(draft: StateDraft, txnId: number, key: string): RowVersion | undefined;
+  /** Runs for every scanned row, matching or not. */
+  visitRow?(draft: StateDraft, txnId: number, key: string, scan: Scan): Interruption | null;
+  /** Locks a row and returns the version to use; `undefined` if the row is skipped. */
+  lockRow(
+    draft: StateDraft,
+    txnId: number,
+    key: string,
+    scan: Scan,
+  ): RowVersion | Interruption | undefined;
+  /** Runs after the last row of a locking table or range scan. */
+  afterScan?(draft: StateDraft, txnId: number, scan: Scan): Interruption | null;
+  /** Whether an update that changes no column writes no new version. */
+  readonly skipsNoOpUpdates?: true;
+  /** Runs before a locked row is updated or deleted. */
+  beforeUpdate?(
+    draft: StateDraft,
+    txnId: number,
+    old: RowVersion,
+    query: UpdateOrDelete | Select,
+  ): Interruption | null;
+  /** Checks for a duplicate key and takes the locks for a new row. */
+  beforeInsert(draft: StateDraft, txnId: number, rowId: RowId, query: Insert): Interruption | null;
+  /** Runs the last checks that can abort the transaction. */
+  beforeCommit?(draft: StateDraft, txnId: number): Interruption | null;
+  /** Cleans up after commit, rollback or abort. */
+  afterEnd?(draft: StateDraft, txnId: number): void;
+  /**
+   * Picks the transaction to abort in a deadlock. The default is `requester`, whose request closed
+   * the cycle.
+   */
+  chooseVictim?(draft: StateDraft, cycle: readonly number[], requester: number): number;
+}

@@ -1,0 +1,169 @@
+import {
+  findRow,
+  findVisibleVersion,
+  INITIAL_WRITER,
+  type RowId,
+  type RowVersion,
+  type SiReadLock,
+  type StateDraft,
+} from '../state.ts';
+import type { Interruption } from './concurrency-control.ts';
+import { getLevelRules } from './levels.ts';
+
+/*
+ * Serializable snapshot isolation (SSI): repeatable read plus tracking of rw-conflicts. One
+ * conflict is harmless; two in a row, R → W → T with T the first to commit, may close a cycle.
+ * Follows `predicate.c` and `README-SSI` of PostgreSQL.
+ */
+
+/**
+ * Takes a non-blocking SIREAD lock on a row version, an index (one leaf, in a small table) or a
+ * table.
+ */
+export function takeSiReadLock(
+  draft: StateDraft,
+  txnId: number,
+  target: SiReadLock['target'],
+): void {
+  if (!draft.siReadLocks.some((lock) => lock.txn === txnId && lock.target === target)) {
+    draft.siReadLocks.push({ txn: txnId, target });
+  }
+}
+
+/**
+ * Records rw-conflicts from a read to the writers of newer versions: only the next one for an index
+ * lookup, all for a table scan.
+ */
+export function checkConflictsOut(
+  draft: StateDraft,
+  txnId: number,
+  key: string,
+  byKey: boolean,
+): Interruption | null {
+  const row = findRow(draft, key);
+  if (!row) return null;
+  const { snapshot } = draft.txns[txnId]!;
+  const version = findVisibleVersion(draft, txnId, row, snapshot!);
+  if (byKey && version && version.value !== null && version.writer !== txnId)
+    takeSiReadLock(draft, txnId, version.id);
+  const newerVersions = row.versions.filter(
+    ({ id, writer }) => writer !== txnId && id > (version?.id ?? -1),
+  );
+  for (const { writer } of byKey && version ? newerVersions.slice(0, 1) : newerVersions) {
+    const interruption = recordRwConflict(draft, txnId, writer, txnId);
+    if (interruption) return interruption;
+  }
+  return null;
+}
+
+/**
+ * Drops the writer's SIREAD lock on the version, and records rw-conflicts from its other readers.
+ */
+export function checkUpdate(
+  draft: StateDraft,
+  txnId: number,
+  { id }: RowVersion,
+  table: string,
+): Interruption | null {
+  draft.siReadLocks = draft.siReadLocks.filter(({ txn, target }) => txn !== txnId || target !== id);
+  return checkConflictsIn(draft, txnId, [id, `table ${table}`]);
+}
+
+export const checkInsert = (
+  draft: StateDraft,
+  txnId: number,
+  { table }: RowId,
+): Interruption | null => checkConflictsIn(draft, txnId, [`table ${table}`, `index ${table}`]);
+
+function checkConflictsIn(
+  draft: StateDraft,
+  txnId: number,
+  targets: readonly SiReadLock['target'][],
+): Interruption | null {
+  const { snapshot } = draft.txns[txnId]!;
+  for (const { txn, target } of draft.siReadLocks) {
+    const { commitTime } = draft.txns[txn]!;
+    if (
+      txn === txnId ||
+      !targets.includes(target) ||
+      (commitTime !== null && commitTime <= snapshot!)
+    )
+      continue;
+    const interruption = recordRwConflict(draft, txn, txnId, txnId);
+    if (interruption) return interruption;
+  }
+  return null;
+}
+
+const hasRwConflict = (draft: StateDraft, reader: number, writer: number): boolean =>
+  draft.rwConflicts.some(([r, w]) => r === reader && w === writer);
+
+/** Records the rw-conflict `reader` → `writer`. A dangerous structure aborts one of them. */
+function recordRwConflict(
+  draft: StateDraft,
+  reader: number,
+  writer: number,
+  txnId: number,
+): Interruption | null {
+  // Writers at other levels are not tracked.
+  if (writer === INITIAL_WRITER || !getLevelRules(draft, writer).usesSsi) return null;
+  const other = draft.txns[reader === txnId ? writer : reader]!;
+  if (other.mustAbort) return null;
+  if (hasRwConflict(draft, reader, writer)) return null;
+  draft.rwConflicts.push([reader, writer]);
+  draft.events.push({ kind: 'depends', txn: txnId, reader, writer });
+  if (!formsDangerousStructure(draft, reader, writer)) return null;
+  if (writer === txnId || draft.txns[writer]!.commitTime !== null) return 'pattern';
+  draft.txns[writer]!.mustAbort = true;
+  return null;
+}
+
+const NOT_COMMITTED = Number.POSITIVE_INFINITY;
+
+function formsDangerousStructure(draft: StateDraft, reader: number, writer: number): boolean {
+  const [r, w] = [draft.txns[reader]!, draft.txns[writer]!];
+  const [rEnd, wEnd] = [r.commitTime ?? NOT_COMMITTED, w.commitTime ?? NOT_COMMITTED];
+  /** A transaction that committed without writes is serialized at its snapshot. */
+  const isReadOnly = ({ commitTime, writeCount }: typeof r) =>
+    commitTime !== null && writeCount === 0;
+  const successors = draft.rwConflicts
+    .filter(([from]) => from === writer)
+    .map(([, to]) => draft.txns[to]!);
+  const pivotIsWriter = successors.some(({ commitTime }) => {
+    if (commitTime === null) return false;
+    return (
+      commitTime <= wEnd && commitTime <= rEnd && (!isReadOnly(r) || commitTime <= r.snapshot!)
+    );
+  });
+  if (pivotIsWriter) return true;
+  if (w.commitTime === null || isReadOnly(r)) return false;
+  const predecessors = draft.rwConflicts
+    .filter(([, to]) => to === reader)
+    .map(([from]) => draft.txns[from]!);
+  return predecessors.some((t) => {
+    if (t.mustAbort || (t.commitTime !== null && t.commitTime < wEnd)) return false;
+    return !isReadOnly(t) || t.snapshot! >= wEnd;
+  });
+}
+
+/** Flags for abort each pivot of a dangerous structure in which this transaction commits first. */
+export function flagPivotsOnCommit(draft: StateDraft, txnId: number): null {
+  const isActive = (txn: number) => {
+    const { commitTime, mustAbort } = draft.txns[txn]!;
+    return commitTime === null && !mustAbort;
+  };
+  const listReaders = (txn: number) =>
+    draft.rwConflicts.filter(([, to]) => to === txn).map(([from]) => from);
+  for (const pivot of listReaders(txnId).filter(isActive)) {
+    if (listReaders(pivot).some((reader) => reader === txnId || isActive(reader)))
+      draft.txns[pivot]!.mustAbort = true;
+  }
+  return null;
+}
+
+/** Drops the SIREAD locks and rw-conflicts of a transaction that ended without committing. */
+export function clearAfterRollback(draft: StateDraft, txnId: number): void {
+  if (draft.txns[txnId]!.commitTime !== null) return;
+  draft.siReadLocks = draft.siReadLocks.filter(({ txn }) => txn !== txnId);
+  draft.rwConflicts = draft.rwConflicts.filter((edge) => !edge.includes(txnId));
+}

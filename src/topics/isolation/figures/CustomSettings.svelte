@@ -1,0 +1,165 @@
+<script lang="ts">
+import type { Exploration } from '../engine/exploration/engine.ts';
+import { parseTransaction } from '../engine/language/parse.ts';
+import { formatTransaction } from '../engine/language/sql.ts';
+import { findSystem, SYSTEMS } from '../engine/systems/levels.ts';
+import { formatCompiledLine } from '../sql/format.ts';
+import { withLevel } from '../sql/set-level.ts';
+import InitialRows from './InitialRows.svelte';
+import { type CustomInput, formatInitialRows } from './parse-input.ts';
+
+/**
+ * Panel for custom transactions: system, levels, initial rows, invariant, and how the input was
+ * parsed.
+ */
+interface Props {
+  exploration: Exploration;
+  input: CustomInput;
+  notes: readonly string[];
+  onInput: (patch: Partial<CustomInput>) => void;
+  onChange: (exploration: Exploration, keptInput?: CustomInput) => void;
+}
+const { exploration, input, notes, onInput, onChange }: Props = $props();
+const system = $derived(findSystem(exploration.system)!);
+const own = $derived(exploration.own!);
+let isCopied = $state(false);
+
+/** Falls back to the system's first level if it has none with this ID. */
+function setSystemAndLevel(id: string, level: string) {
+  const { levels } = findSystem(id)!;
+  const supportedLevel = levels.find((each) => each.id === level) ?? levels[0]!;
+  const { second: _, ...rest } = exploration;
+  onChange(
+    {
+      ...rest,
+      system: system.id === id ? system.id : (id as Exploration['system']),
+      level: supportedLevel.id,
+    },
+    input,
+  );
+}
+
+/** Resets the menu, so that it keeps the old system if the new one rejects the statements. */
+function selectSystem(menu: HTMLSelectElement) {
+  setSystemAndLevel(menu.value, exploration.level);
+  menu.value = exploration.system;
+}
+
+async function copy() {
+  const sql = own.script
+    ? own.texts
+    : own.txns.map((lines) => formatTransaction(parseTransaction(lines), exploration.system));
+  const level = system.levels.find(({ id }) => id === exploration.level)!.title;
+  const text = sql.map((each, txn) => {
+    const txnLevel = (txn === 1 && exploration.second) || exploration.level;
+    const sqlWithLevel =
+      txnLevel === system.defaultLevel ? each : withLevel(each, system.id, txnLevel);
+    return `-- Console ${txn + 1}, ${level.toLowerCase()}\n${sqlWithLevel}\n`;
+  });
+  await navigator.clipboard.writeText(text.join('\n')).then(
+    () => (isCopied = true),
+    () => {},
+  );
+  setTimeout(() => (isCopied = false), 2000);
+}
+</script>
+
+<div class="row">
+  <select aria-label="Database" value={exploration.system} onchange={(event) => selectSystem(event.currentTarget)}>
+    {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
+  </select>
+  <div class="levels" role="group" aria-label="Isolation level">
+    {#each system.levels as { id, title } (id)}
+      <button type="button" aria-pressed={id === exploration.level && (exploration.second ?? id) === id} onclick={() => setSystemAndLevel(system.id, id)}>{title}</button>
+    {/each}
+  </div>
+  {#if system.levels.length > 1}
+    <label>Console 2 <select value={exploration.second ?? exploration.level} onchange={(event) => onChange({ ...exploration, second: event.currentTarget.value }, input)}>
+      {#each system.levels as { id, title } (id)}<option value={id}>{title}</option>{/each}
+    </select></label>
+  {/if}
+  <button type="button" class="button main" onclick={copy}>{isCopied ? 'Copied' : 'Copy both transactions'}</button>
+</div>
+{#if own.script}
+  <InitialRows script={own.script} onChange={(rows) => onChange({ ...exploration, id: 'own', own: { ...own, script: { ...own.script!, rows } } }, input)} />
+  <label class="wide">This must hold <input type="text" spellcheck="false" maxlength="200" placeholder="balance >= 0" value={input.rule} oninput={(event) => onInput({ rule: event.currentTarget.value })} /></label>
+{:else}
+  <div class="row">
+    <label class="wide">Rows at the start <input type="text" spellcheck="false" maxlength="200" value={input.rows ?? formatInitialRows(own.start)} oninput={(event) => onInput({ rows: event.currentTarget.value })} /></label>
+    <label class="wide">This must hold <input type="text" spellcheck="false" maxlength="200" placeholder="one row with v = 7" value={input.rule} oninput={(event) => onInput({ rule: event.currentTarget.value })} /></label>
+  </div>
+{/if}
+<details>
+  <summary>How this was read</summary>
+  <div class="read">
+    {#each own.txns as lines, txn (txn)}<pre>{own.script ? own.script.program[txn]!.map(formatCompiledLine).join('\n') : lines.join('\n')}</pre>{/each}
+    <ul>
+      {#if !own.script}<li>All rows stand in one table with a key and a number, v.</li>{/if}
+      {#each notes as note (note)}<li>{note}</li>{/each}
+      <li>Nothing that you type or paste leaves this page.</li>
+    </ul>
+  </div>
+</details>
+
+<style>
+  .row,
+  .levels,
+  label {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  .row {
+    gap: 8px 14px;
+    margin-bottom: 8px;
+  }
+  .levels {
+    gap: 4px;
+  }
+  .levels button[aria-pressed='true'] {
+    background: var(--ink);
+    color: var(--paper);
+  }
+  .main {
+    margin-left: auto;
+  }
+  label {
+    flex-wrap: nowrap;
+    font-weight: 650;
+  }
+  .wide {
+    flex: 1 1 340px;
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    min-height: 40px;
+    padding: 0 12px;
+    border: 1.5px solid var(--edge);
+    border-radius: 6px;
+    background: var(--card);
+    color: var(--ink);
+    font: 600 15px var(--mono);
+  }
+  summary {
+    width: fit-content;
+    font-weight: 650;
+    cursor: pointer;
+  }
+  .read {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 30px;
+    font-size: 14px;
+  }
+  pre {
+    margin: 6px 0;
+    font: 14px / 1.5 var(--mono);
+  }
+  ul {
+    flex: 1 1 380px;
+    margin: 6px 0;
+    padding-left: 18px;
+  }
+</style>

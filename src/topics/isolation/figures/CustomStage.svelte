@@ -1,0 +1,299 @@
+<script lang="ts">
+import CodeEditor from '../../../drawing/CodeEditor.svelte';
+import Stage from '../../../drawing/Stage.svelte';
+import { withCustomConfig } from '../../../lab/engine.ts';
+import type { StageProps } from '../../../player/stage.ts';
+import {
+  type CustomCase,
+  describeTile,
+  type Exploration,
+  type ExplorationState,
+  exploreAll,
+  getValidationError,
+  toConfig,
+} from '../engine/exploration/engine.ts';
+import { formatTransactions } from '../sql/format.ts';
+import CustomSettings from './CustomSettings.svelte';
+import Cures, { type SelectedFix } from './FixList.svelte';
+import OrdersStage from './OrdersStage.svelte';
+import { type CustomInput, type InputError, isSql, parseInput } from './parse-input.ts';
+import Tile from './Tile.svelte';
+import { COMPACT_GRID_HEIGHT_PX, layOutCompactGrid } from './tile-layout.ts';
+
+/** Stage with two editors for custom transactions, the tiles of their interleavings, and fixes. */
+const { frame, frames, scenario, controller }: StageProps = $props();
+const { exploration, revealedCount, replay } = $derived(frame.state as ExplorationState);
+const own = $derived(exploration.own!);
+const result = $derived(exploreAll(exploration));
+const isComplete = $derived(revealedCount === result.tiles.length);
+
+const TOKEN_PATTERN =
+  /(--.*|\/\*.*?\*\/)|('[^']*')|\b(begin|start|transaction|select|from|where|and|for|update|share|insert|into|values|set|delete|commit|rollback|alter|table|add|unique|exclude|using|with|isolation|level|read|find|if|lock)\b/gi;
+/** Pause in typing after which the input is parsed. */
+const DEBOUNCE_MS = 120;
+
+/** Edited input, valid while `source` is the displayed case. */
+let draft = $state.raw<(CustomInput & { readonly source: CustomCase }) | null>(null);
+const input = $derived<CustomInput>(
+  draft?.source === own ? draft : { texts: own.texts, rows: null, rule: own.rule ?? '' },
+);
+/** Whether the input differs from the one whose result is displayed. */
+const isStale = $derived(
+  input.rule !== (own.rule ?? '') || input.texts.some((text, txn) => text !== own.texts[txn]),
+);
+let lastError = $state.raw<(InputError & { readonly source: CustomInput }) | null>(null);
+const error = $derived(lastError?.source === input ? lastError : null);
+let notes = $state.raw<readonly string[]>([]);
+/** Latest fix, with the exploration before it and the case after it. */
+let lastFix = $state.raw<{
+  readonly from: Exploration;
+  readonly title: string;
+  readonly fixedCase: CustomCase;
+} | null>(null);
+const appliedFix = $derived(lastFix?.fixedCase === own ? lastFix : null);
+/** Whether the editors are displayed instead of the result, on narrow screens. */
+let editing = $state(false);
+
+async function showExploration(next: Exploration, keptInput: CustomInput | null = null) {
+  const message = getValidationError(next);
+  if (message) {
+    lastError = { message, txn: null, line: null, source: input };
+    return;
+  }
+  draft = keptInput && { ...keptInput, source: next.own! };
+  await controller?.open(withCustomConfig(scenario, next));
+  controller?.playToEnd('end');
+}
+
+let timer: ReturnType<typeof setTimeout>;
+function updateInput(patch: Partial<CustomInput>) {
+  draft = { ...input, ...patch, source: own };
+  clearTimeout(timer);
+  timer = setTimeout(parseDraft, DEBOUNCE_MS);
+}
+
+async function parseDraft() {
+  const submitted = draft!;
+  const parsed = await parseInput(submitted, exploration);
+  if (draft !== submitted) return;
+  if ('message' in parsed) {
+    // Delay the error: the user may be in the middle of a word.
+    timer = setTimeout(() => {
+      lastError = { ...parsed, source: submitted };
+      controller?.goToFrame(0);
+    }, 5 * DEBOUNCE_MS);
+  } else {
+    notes = parsed.notes;
+    // One text may have been for both consoles.
+    await showExploration(parsed.exploration, {
+      ...submitted,
+      texts: parsed.exploration.own!.texts,
+    });
+  }
+}
+
+/**
+ * Sets an editor's text. SQL pasted over the first editor replaces both: it usually races with
+ * itself, or has both transactions.
+ */
+function setText(txn: number, text: string, isPasted: boolean) {
+  const replacesBoth =
+    isPasted && txn === 0 && isSql([text]) && text.length > (input.texts[0]?.length ?? 0) / 2;
+  updateInput({ texts: replacesBoth ? [text, ''] : input.texts.with(txn, text) });
+}
+
+/** Applies a fix, or reverts it if it is the applied one. */
+async function toggleFix({ title, config, setupSql }: SelectedFix) {
+  const from = appliedFix?.from ?? exploration;
+  if (appliedFix?.title === title) return showExploration(from);
+  const { level, script, txns, start } = config;
+  const { second: _, ...base } = from;
+  if (level !== from.level) {
+    lastFix = { from, title, fixedCase: from.own! };
+    return showExploration({ ...base, level });
+  }
+  const texts = script
+    ? formatTransactions(config, setupSql)
+    : txns.map((lines) => lines.join('\n'));
+  const own: CustomCase = { ...from.own!, texts, start, txns, ...(script && { script }) };
+  lastFix = { from, title, fixedCase: own };
+  await showExploration({ ...from, own });
+}
+
+const picked = $derived(controller?.selection.order ?? null);
+const nearest = $derived(
+  isComplete ? result.tiles.findIndex(({ order }) => order === result.tally.nearest?.order) : -1,
+);
+const focusedTile = $derived(result.tiles[picked ?? nearest]);
+
+/** Tally of the transactions without the applied fix. */
+const originalTally = $derived(exploreAll(appliedFix?.from ?? exploration).tally);
+
+/** Replays the selected interleaving, or else the anomalous one with the fewest switches. */
+function playReplay() {
+  controller?.act({ type: 'open', order: focusedTile!.order });
+  controller?.playToEnd('play');
+}
+
+const grid = $derived(layOutCompactGrid(result.tiles));
+</script>
+
+{#if replay}<OrdersStage {frame} {frames} {scenario} {controller} />{:else}
+<!-- The height is declared like a stage's, since it is reported to embedding pages. -->
+<div class="sheet yours" class:editing class:dense={grid.isDense} style:height="340px">
+  <div class="texts">
+    {#each input.texts as text, txn (txn)}
+      <div class="console by-{txn}">
+        <CodeEditor
+          label="Console {txn + 1}"
+          tokenPattern={TOKEN_PATTERN}
+          {text}
+          previousText={appliedFix?.from.own!.texts[txn]}
+          activeLines={[]}
+          errorLine={error?.txn === txn ? error.line : null}
+          editable={controller !== undefined}
+          oninput={(next, isPasted) => setText(txn, next, isPasted)}
+        />
+      </div>
+    {/each}
+  </div>
+  <div class="answer" class:stale={isStale}>
+    <Stage label={scenario.engine.caption(frame.state, frame.events)} height={COMPACT_GRID_HEIGHT_PX} overlay={controller && buttons}>
+      {#snippet picture()}
+        {#each result.tiles as tile, i (tile.order)}
+          {@const { x, y, ...size } = grid.getBox(i)}
+          <svg x="{x}%" {y} overflow="visible">
+            <Tile tile={i < revealedCount ? tile : null} label={tile.orders > 1 ? `×${tile.orders}` : ''} {...size} isSelected={i === (picked ?? nearest)} />
+          </svg>
+        {/each}
+      {/snippet}
+      {#snippet panel()}
+        {#if controller}<CustomSettings {exploration} {input} {notes} onInput={updateInput} onChange={showExploration} />{/if}
+      {/snippet}
+    </Stage>
+    <p class="which" class:idle={!error && picked === null}>
+      {#if error}<span class="trouble" role="alert">{error.message}</span>
+      {:else if focusedTile}
+        {describeTile(exploration, focusedTile)}
+        {#if controller}<button type="button" class="play" onclick={playReplay}>Play it</button>{/if}
+      {:else}Each tile is one order. Round marks are console 1, square ones console 2.{/if}
+    </p>
+    {#if !error}<Cures {isComplete} isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0} hasOnlyReadAnomalies={originalTally.wrong.state === 0} config={toConfig(appliedFix?.from ?? exploration)} selectedTitle={appliedFix?.title ?? null} onSelect={controller && toggleFix} />{/if}
+  </div>
+  {#if controller}
+    <div class="phone">
+      <button type="button" class="button" onclick={() => (editing = !editing)}>
+        {editing ? 'Show the answer' : 'Edit the two transactions'}
+      </button>
+      {#if focusedTile && !editing}<button type="button" class="button" onclick={playReplay}>Play it</button>{/if}
+    </div>
+  {/if}
+</div>
+
+{/if}
+
+{#snippet buttons()}
+  <div>
+    {#each result.tiles.slice(0, revealedCount) as tile, i (tile.order)}
+      {@const { x, y, width, height } = grid.getBox(i)}
+      <button
+        type="button"
+        data-name="order-{tile.order}"
+        aria-label={describeTile(exploration, tile)}
+        aria-pressed={i === picked}
+        style="left: {x}%; top: {y}px; width: {width}%; height: {height}px"
+        onclick={() => controller?.select('order', i === picked ? null : i)}
+      ></button>
+    {/each}
+  </div>
+{/snippet}
+
+<style>
+  .yours {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.9fr);
+    gap: 0 28px;
+    --code: 14px / 20px;
+  }
+  .texts {
+    display: grid;
+    grid-template-rows: repeat(2, minmax(0, 1fr));
+    gap: 8px;
+    min-height: 0;
+  }
+  .console {
+    display: grid;
+    min-height: 0;
+    border-left: 5px solid var(--own);
+    border-radius: 6px;
+  }
+  .by-0 {
+    --own: var(--a);
+  }
+  .by-1 {
+    --own: var(--b);
+  }
+  .answer {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .stale > :global(*:not(:has([role="alert"]))) {
+    opacity: 0.35;
+  }
+  .dense :global(.press) {
+    transform: scale(0.5);
+  }
+  .which {
+    flex: none;
+    margin: 2px 0 4px;
+    min-height: 20px;
+    font-size: 14px;
+    line-height: 20px;
+    color: var(--soft);
+  }
+  .trouble {
+    font-weight: 600;
+    color: var(--danger-ink);
+  }
+  .play {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font: inherit;
+    font-weight: 700;
+    text-decoration: underline;
+    cursor: pointer;
+  }
+  .phone {
+    display: none;
+  }
+  :global(.inviting) .phone {
+    visibility: hidden;
+  }
+  @container (max-width: 699px) {
+    .yours {
+      grid-template-columns: minmax(0, 1fr);
+      grid-template-rows: minmax(0, 1fr) 44px;
+      gap: 6px;
+    }
+    .phone {
+      display: flex;
+      gap: 8px;
+    }
+    .phone :first-child {
+      flex: 1;
+    }
+    .idle {
+      display: none;
+    }
+    .yours :global(.press) {
+      transform: scale(0.75);
+    }
+    :global(html[data-js]) .yours:not(.editing) .texts,
+    .editing .answer {
+      display: none;
+    }
+  }
+</style>

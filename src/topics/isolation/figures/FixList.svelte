@@ -1,0 +1,146 @@
+<script module lang="ts">
+import type { Config } from '../engine/scheduler.ts';
+
+/** Fix that the user has chosen to apply to the editors. */
+export interface SelectedFix {
+  readonly title: string;
+  readonly config: Config;
+  /** SQL to run once beforehand, such as a constraint; `null` if none. */
+  readonly setupSql: string | null;
+}
+</script>
+
+<script lang="ts">
+import { runInSlices } from '../../../lab/slices.ts';
+import { listFixes, evaluateFix } from '../engine/fixes.ts';
+import type { Tally } from '../engine/interleavings.ts';
+import { findSqlFixes, getProgramLines } from '../sql/fixes/find-fixes.ts';
+import { createPatch } from '../sql/fixes/patch.ts';
+
+/** List of selectable fixes, each verified on all interleavings. */
+interface Props {
+  config: Config;
+  /** Whether no interleaving is anomalous. */
+  isSafe: boolean;
+  /** Whether the final rows are serializable in every interleaving. */
+  hasOnlyReadAnomalies: boolean;
+  /** Whether all tiles are revealed; until then only the heading is drawn. */
+  isComplete: boolean;
+  /** Title of the applied fix; `null` if none. */
+  selectedTitle: string | null;
+  onSelect?: ((fix: SelectedFix) => void) | undefined;
+}
+const { config, isSafe, hasOnlyReadAnomalies, isComplete, selectedTitle, onSelect }: Props = $props();
+
+interface FixRow extends SelectedFix {
+  /** New or changed SQL, to copy. */
+  readonly sql: string;
+  readonly tradeoff: string;
+  readonly tally: Tally;
+}
+
+const TRADEOFFS: Readonly<Record<string, string>> = {
+  constraint: 'The second one gets an error, which your program has to catch.',
+  atomic: 'Nothing can come between reading and writing.',
+  'for-update': 'The second one waits.',
+  'parent-row': 'Everybody waits in turn who locks the same row.',
+  level: 'Whoever gets an error has to begin again.',
+};
+const isAnomalyFree = ({ wrong }: Tally): boolean => wrong.state + wrong.reads === 0;
+
+const listMiniLanguageFixes = (): readonly FixRow[] =>
+  listFixes(config).flatMap((fix) => {
+    const tally = fix.id === 'retry' ? 'not here' : evaluateFix(fix);
+    if (typeof tally === 'string' || typeof fix.config === 'string' || !isAnomalyFree(tally)) return [];
+    return [{ title: fix.title, sql: '', tradeoff: TRADEOFFS[fix.id]!, config: fix.config, setupSql: null, tally }];
+  });
+
+let computed = $state.raw<{ readonly source: Config; readonly rows: readonly FixRow[] } | null>(null);
+const rows = $derived(computed?.source === config ? computed.rows : null);
+$effect(() => {
+  if (!isComplete || computed?.source === config) return;
+  const source = config;
+  let isStale = false;
+  const hasAnomaly = ({ wrong }: Tally) => wrong.state + (hasOnlyReadAnomalies ? wrong.reads : 0) > 0;
+  const computeRows = async (): Promise<readonly FixRow[]> => {
+    if (isSafe) return [];
+    if (!source.script) return listMiniLanguageFixes();
+    const results = await runInSlices(findSqlFixes(source, hasAnomaly), { isCancelled: () => isStale });
+    return results.map((fix) => ({ ...fix, sql: createPatch(fix, getProgramLines(source)).sql }));
+  };
+  computeRows().then(
+    (results) => (computed = { source, rows: results }),
+    () => {},
+  );
+  return () => (isStale = true);
+});
+</script>
+
+<div class="cures" role="group" aria-label="What mends it?">
+  {#if !isSafe}<p class="head"><strong>What mends it?</strong></p>{/if}
+  {#if isComplete && rows}
+    {#each rows as { title, sql, tradeoff, config: fixedConfig, setupSql, tally } (title)}
+      <button type="button" class="cure told" disabled={!onSelect} aria-pressed={title === selectedTitle} onclick={() => onSelect?.({ title, config: fixedConfig, setupSql })}>
+        <strong>{title}</strong>
+        {#if sql}<code>{sql}</code>{/if}
+        <span>{tradeoff}{tally.aborts > 0 ? ` Errors in ${tally.aborts} of ${tally.orders} orders.` : ''}</span>
+      </button>
+    {:else}<p>{isSafe ? 'Nothing goes wrong.' : 'Nothing that is tried here.'}</p>{/each}
+  {:else if isComplete}<p>Each change is tried in every order …</p>{/if}
+</div>
+
+<style>
+  .cures {
+    flex: 1;
+    min-height: 0;
+    overflow-y: auto;
+  }
+  p {
+    margin: 0;
+    padding: 4px 10px;
+    font-size: 14px;
+    color: var(--soft);
+  }
+  .head strong {
+    font: 800 17px var(--display);
+    color: var(--ink);
+  }
+  .cure {
+    display: block;
+    width: 100%;
+    min-height: 44px;
+    padding: 4px 10px;
+    border: 2px solid transparent;
+    border-top: 1px solid var(--rule);
+    background: none;
+    color: var(--ink);
+    font: inherit;
+    line-height: 1.25;
+    text-align: left;
+    cursor: pointer;
+  }
+  .cure:disabled {
+    cursor: default;
+  }
+  .cure:not(:disabled):hover,
+  .cure[aria-pressed='true'] {
+    border: 2px solid var(--accent);
+    border-radius: 5px;
+    background: var(--card);
+  }
+  .cure strong {
+    display: block;
+    font-size: 15px;
+  }
+  .cure code {
+    display: block;
+    font: 12.5px/1.35 var(--mono);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  .cure span {
+    font-size: 13.5px;
+    color: var(--soft);
+    overflow-wrap: anywhere;
+  }
+</style>

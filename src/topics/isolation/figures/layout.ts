@@ -1,0 +1,78 @@
+/** Geometry of a console: `x` and `width` in percent of the stage, the rest in CSS pixels. */
+export interface ConsoleBox {
+  readonly x: number;
+  readonly width: number;
+  readonly y: number;
+  readonly height: number;
+  readonly headerHeight: number;
+  readonly lineHeight: number;
+}
+
+/** Responsive variant: consoles on either side (`wide`) or on top (`narrow`). */
+export type Layout = 'wide' | 'narrow';
+export const LAYOUTS: readonly Layout[] = ['wide', 'narrow'];
+
+const COLUMNS = {
+  wide: { x: [0, 76], width: 24, gap: 10 },
+  narrow: { x: [0, 51.5], width: 48.5, gap: 5 },
+};
+
+/** Places the consoles in two columns, the first on the left. */
+export function layOutConsoles(
+  lineCounts: readonly number[],
+  layout: Layout,
+  top: number,
+  height: number,
+): readonly ConsoleBox[] {
+  const { x, width: columnWidth, gap } = COLUMNS[layout];
+  const isSingleRow = lineCounts.length < 3;
+  const maxLines = Math.max(...lineCounts);
+  return lineCounts.map((lineCount, txn) => {
+    const column = lineCounts.filter((_, other) => other % 2 === txn % 2);
+    const above = column.slice(0, Math.floor(txn / 2));
+    const at = { x: x[txn % 2]!, width: columnWidth };
+    if (layout === 'narrow') {
+      const [headerHeight, lineHeight] = [isSingleRow ? 34 : 29, 21];
+      const boxHeight = (count: number) =>
+        headerHeight + (isSingleRow ? maxLines : count) * lineHeight + 4;
+      const y = above.reduce((sum, count) => sum + boxHeight(count) + gap, top);
+      return { ...at, y, height: boxHeight(lineCount), headerHeight, lineHeight };
+    }
+    const boxHeight = (height + gap) / column.length - gap;
+    const headerHeight = isSingleRow ? 70 : 50;
+    const lineHeight = Math.min(
+      64,
+      (boxHeight - headerHeight - 6) / (isSingleRow ? maxLines : lineCount),
+    );
+    return {
+      ...at,
+      y: top + above.length * (boxHeight + gap),
+      height: boxHeight,
+      headerHeight,
+      lineHeight,
+    };
+  });
+}
+
+/**
+ * Geometry of the rows, between or below the consoles: `x` and `width` in percent, heights in CSS
+ * pixels.
+ */
+export const ROW_METRICS = {
+  wide: { x: 34, width: 32, titleHeight: 18, versionHeight: 34 },
+  narrow: { x: 12, width: 76, titleHeight: 16, versionHeight: 23 },
+};
+
+/**
+ * Returns the SVG path of a transaction's marker, centred on the origin: circle, square, triangle
+ * or diamond.
+ */
+export function getMarkerPath(txn: number, size: number): string {
+  const [s, t] = [size, size * 1.2];
+  return [
+    `M${-s} 0a${s} ${s} 0 1 0 ${2 * s} 0a${s} ${s} 0 1 0 ${-2 * s} 0z`,
+    `M${-s} ${-s}H${s}V${s}H${-s}z`,
+    `M0 ${-t}L${t} ${s}H${-t}z`,
+    `M0 ${-t}L${t} 0L0 ${t}L${-t} 0z`,
+  ][txn % 4]!;
+}

@@ -1,0 +1,273 @@
+import { type ParameterValues, stripDecorations } from './strip.ts';
+
+/** Text of one statement, with the context found around it. */
+export interface StatementSource {
+  readonly sql: string;
+  /** Original text with placeholders; `sql` has the logged values instead. */
+  readonly parameterizedSql: string;
+  /** 1-based number of the first line. */
+  readonly line: number;
+  readonly endLine: number;
+  /** Text of the client-side condition that guards the statement; `null` if none. */
+  readonly condition: string | null;
+  /** Variable to which the result is assigned; `null` if none. */
+  readonly variable: string | null;
+  /** Lines that the console printed below the statement. */
+  readonly output: readonly string[];
+}
+
+const STATEMENT_START =
+  /^\s*(select|insert|replace|update|delete|with|begin|start\s+transaction|commit|rollback|abort|end|savepoint|release|set|lock|alter|create|call|truncate|raise|throw|signal|execute|merge\s+into|copy|drop|perform|explain|prepare|declare|fetch\s+(?:next|from|all)|handler|refresh|notify|listen|load\s+data|vacuum)\b/i;
+const CLAUSE_START =
+  /^\s*(from|where|and|or|set|values?|order|group|having|limit|offset|returning|on|for|left|right|inner|join|union|into|as|when|then|else|end|do|using|[(),+*/|=<>-])/i;
+/** Ending at which a statement is incomplete. */
+const OPEN_END =
+  /(?:[(,=<>+*/|-]|\b(?:select|from|where|and|or|set|into|values|in|exists|any|by|on|then|else|when|as|for|key|do|between|not|like))\s*$/i;
+const ASSIGNMENT =
+  /^\s*(?:(?:let|const|var|my|int|long|auto)\s+)?[$@]?([\w.]+)\s*(?::=|=)\s*\(?\s*(select\b[\s\S]*)$/i;
+const INTO = /^(\s*select\s+)(.+?)\s+into\s+(?:strict\s+)?(\w+)\s+(from\b[\s\S]*)$/i;
+const BRANCH =
+  /^\s*(?:\}?\s*else\s*)?(?:els)?if\b\s*(.+?)\s*(?:\bthen\b|:\s*$|:(?=\s)|\{)\s*(.*)$/i;
+const ABORT_WORD =
+  /\b(rollback|roll back|abort|throw|raise|error|exception|stop|give up|cancel)\b/i;
+const CONDITION_COMMENT =
+  /^\s*(?:then\s+)?(?:only\s+)?(?:if|when|unless|always|as long as|provided)\b|^\s*(?:nothing|nobody|none|no\b.*\brows?|not found|not there|no such|(?:0|zero|1|one)\s+rows?|found|free|exists|missing|there is)\b[^.]*[?:]?/i;
+const TOKEN =
+  /'(?:[^'\\]|''|\\.)*'|"[^"]*"|`[^`]*`|--.*$|\/\*.*?\*\/|(?:(?<=\s)|^)#.*$|;|[^'"`;#/\s-]+|\s+|./g;
+/** Output of loggers and consoles between statements, which can be ignored. */
+const CONSOLE_OUTPUT =
+  /\||^\W*(?:\d|debug|info|log|notice|warn|query ok|empty set|records:|rows matched|affected)/i;
+/** Two words, or a call. */
+const POSSIBLE_STATEMENT = /[a-z]\w*[\s.(]+\w/i;
+const TRANSACTION_END = /^\s*(?:commit|rollback|abort|end)\b/i;
+/** Line that is certainly input, not console output. */
+const STATEMENT =
+  /^\s*(?:select\s.*(?:\sfrom\s|\()|update\s+\S+\s+(?:\w+\s+)?set\s|insert\s+(?:ignore\s+)?into\s|delete\s+from\s|--\s*if\b|(?:begin|start|commit|rollback|set|alter)\b.*;\s*$)/i;
+const COMMENT = /^(?:--|\/\*|#(?!\d*>))/;
+
+const countOpenParentheses = (sql: string): number =>
+  (sql.replace(/'[^']*'/g, '').match(/\(/g)?.length ?? 0) -
+  (sql.replace(/'[^']*'/g, '').match(/\)/g)?.length ?? 0);
+
+/** Whether the line `next` continues `sql`. */
+function continuesStatement(sql: string, next: string): boolean {
+  if (countOpenParentheses(sql) > 0 || OPEN_END.test(sql)) return true;
+  if (/^\s*set\b/i.test(next)) return /^\s*update\b(?!.*\bset\b)/is.test(sql);
+  if (/^\s*(select|with)\b/i.test(next)) {
+    return /^\s*insert\b(?!.*\b(values|select)\b)/is.test(sql) || /^\s*with\b/i.test(sql);
+  }
+  return !STATEMENT_START.test(next) && CLAUSE_START.test(next);
+}
+
+/** Replaces `$1`, `?` or `@p0` by the logged values. */
+function bindParameters(sql: string, values: ParameterValues): string {
+  // A name stands for the same value each time; a question mark is the next one.
+  const indexByName = new Map<string, number>();
+  let next = 0;
+  const getIndex = (name: string | undefined): number => {
+    if (name === undefined) return next++;
+    if (!indexByName.has(name)) indexByName.set(name, next++);
+    return indexByName.get(name)!;
+  };
+  return sql.replace(
+    /'[^']*'|"[^"]*"|::\w+|\$(\d+)|[@:](\w+)|\?/g,
+    (token, number?: string, name?: string) => {
+      if (/^(?:['"]|::)/.test(token)) return token;
+      const key = number ? Number(number) - 1 : name;
+      const value = Array.isArray(values)
+        ? values[typeof key === 'number' ? key : getIndex(key)]
+        : (values as Readonly<Record<string, string>>)[String(key)];
+      return value ?? token;
+    },
+  );
+}
+
+interface PendingStatement {
+  sql: string;
+  readonly line: number;
+  endLine: number;
+  readonly condition: string | null;
+}
+
+/** Collects statements line by line. */
+class StatementCollector {
+  readonly statements: StatementSource[] = [];
+  #open: PendingStatement | null = null;
+  #condition: string | null = null;
+  #values: ParameterValues | null = null;
+  /** Lines since the last statement that were not understood. */
+  #unknown: { readonly text: string; readonly line: number }[] = [];
+
+  begin(sql: string, line: number): void {
+    this.close();
+    this.#keepUnknown();
+    this.#open = { sql, line, endLine: line, condition: this.#condition };
+    this.#condition = null;
+  }
+
+  close(): void {
+    const open = this.#open;
+    this.#open = null;
+    if (!open) return;
+    const [, variable = null, assignedQuery] = ASSIGNMENT.exec(open.sql) ?? [];
+    const into = INTO.exec(assignedQuery ?? open.sql);
+    const sql = into
+      ? `${into[1]}${into[2]} as ${into[3]} ${into[4]}`
+      : (assignedQuery ?? open.sql);
+    const plain = /^\s*(raise|throw|signal)\b/i.test(sql) ? 'rollback' : sql.trim();
+    const { line, endLine, condition } = open;
+    const bound = this.#values ? bindParameters(plain, this.#values) : plain;
+    this.#values = null;
+    this.statements.push({
+      sql: bound,
+      parameterizedSql: plain,
+      line,
+      endLine,
+      condition,
+      variable,
+      output: [],
+    });
+  }
+
+  condition(phrase: string): void {
+    this.close();
+    this.#condition = phrase.replace(/^\s*(?:then\s+)?(?:only\s+)?(?:if|when)\s+/i, '').trim();
+  }
+
+  answer(text: string): void {
+    this.close();
+    const last = this.statements.at(-1);
+    if (last && text.trim())
+      this.statements[this.statements.length - 1] = { ...last, output: [...last.output, text] };
+  }
+
+  /** Binds logged values, which may come with, after or before their statement. */
+  values(values: ParameterValues): void {
+    const last = this.statements.at(-1);
+    if (this.#open) this.#values = values;
+    else if (last && /[?$@:]/.test(last.sql) && bindParameters(last.sql, values) !== last.sql) {
+      this.statements[this.statements.length - 1] = {
+        ...last,
+        sql: bindParameters(last.sql, values),
+      };
+    } else this.#values = values;
+  }
+
+  dropLast(): void {
+    this.close();
+    this.statements.pop();
+  }
+
+  text(text: string, line: number): void {
+    const branch = BRANCH.exec(text);
+    if (branch && !this.isContinuation(text)) {
+      this.condition(branch[1]!);
+      if (branch[2]?.trim()) this.text(branch[2], line);
+    } else if (/^\s*(end\s+if|\}|fi)\s*$/i.test(text)) this.close();
+    else if (this.isContinuation(text)) {
+      this.#open!.sql += `\n${text}`;
+      this.#open!.endLine = line;
+    } else if (STATEMENT_START.test(text) || ASSIGNMENT.test(text)) this.begin(text, line);
+    else {
+      if (POSSIBLE_STATEMENT.test(text) && !CONSOLE_OUTPUT.test(text))
+        this.#unknown.push({ text, line });
+      this.answer(text);
+    }
+  }
+
+  /**
+   * Keeps an unrecognised line inside a transaction as a statement, to be rejected later: it might
+   * change rows.
+   */
+  #keepUnknown(): void {
+    const [first] = this.#unknown;
+    this.#unknown = [];
+    const last = this.statements.at(-1);
+    if (!first || !last || TRANSACTION_END.test(last.sql)) return;
+    const { text: sql, line } = first;
+    const none = { condition: null, variable: null, output: [] };
+    this.statements.push({ sql, parameterizedSql: sql, line, endLine: line, ...none });
+  }
+
+  /** Whether a text neither starts nor continues a statement. */
+  isOutput(text: string): boolean {
+    return (
+      !this.isContinuation(text) &&
+      !STATEMENT_START.test(text) &&
+      !ASSIGNMENT.test(text) &&
+      !BRANCH.test(text)
+    );
+  }
+
+  isContinuation(text: string): boolean {
+    return this.#open !== null && continuesStatement(this.#open.sql, text);
+  }
+
+  comment(text: string, line: number): void {
+    const phrase = text
+      .replace(/^(?:--+|\/\*+|#+)|\*\/\s*$/g, '')
+      .replace(/^\s*in your program, /i, '')
+      .trim();
+    if (!CONDITION_COMMENT.test(phrase) || this.#open?.line === line) return;
+    if (!ABORT_WORD.test(phrase)) {
+      this.condition(phrase);
+      return;
+    }
+    this.condition(
+      phrase.replace(
+        /[\s:,?]*(?:then\s+)?\b(rollback|roll back|abort|throw|raise|error|exception|stop|give up|cancel)\b.*$/i,
+        '',
+      ),
+    );
+    this.begin('rollback', line);
+    this.close();
+  }
+}
+
+/** Splits a pasted text into statements, in source order. */
+export function splitStatements(pasted: string): readonly StatementSource[] {
+  const collector = new StatementCollector();
+  const lines = stripDecorations(pasted);
+  let isConsole = false;
+  /** Whether a statement without a prompt is open, in a text that has prompts. */
+  let isUnprompted = false;
+  for (const { number, text, prefix, isPrompt, values } of lines) {
+    isConsole ||= isPrompt;
+    // Server logs and statements without a prompt may be mixed into a console transcript.
+    if (isConsole && !isPrompt && prefix === null && values === null) {
+      isUnprompted = STATEMENT.test(text) || (isUnprompted && collector.isContinuation(text));
+      if (!isUnprompted) {
+        collector.answer(text);
+        continue;
+      }
+    } else isUnprompted = false;
+    if (prefix !== null) {
+      collector.close();
+      // jOOQ writes a statement once more, with its values.
+      if (/with bind values/i.test(prefix)) collector.dropLast();
+    }
+    let sql = '';
+    const flush = () => {
+      if (sql.trim()) collector.text(sql, number);
+      sql = '';
+    };
+    for (const [part] of text.matchAll(TOKEN)) {
+      if (COMMENT.test(part)) {
+        flush();
+        collector.comment(part, number);
+      } else if (part === ';') {
+        // Unknown text that ends in a semicolon counts as a statement, so that the error can name
+        // it.
+        const isUnknown = /^\s*[a-z]\w*\s+\w/i.test(sql) && collector.isOutput(sql);
+        if (isUnknown) collector.begin(sql, number);
+        else flush();
+        sql = '';
+        collector.close();
+      } else sql += part;
+    }
+    flush();
+    if (values) collector.values(values);
+  }
+  collector.close();
+  return collector.statements;
+}
