@@ -78,13 +78,13 @@ function reportFixes(config: Config): readonly unknown[] {
     if (typeof result === 'string') return { cure: id, title, impossible: result };
     const { txns, level } = fix.config as Config;
     const { orders, wrong, waits, aborts } = result;
-    const fixes = wrong.state + wrong.reads === 0;
+    const isEffective = wrong.state + wrong.reads === 0;
     return {
       cure: id,
       title,
       level,
       txns,
-      cures: fixes,
+      cures: isEffective,
       orders,
       wrong,
       waits,

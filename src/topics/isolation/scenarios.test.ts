@@ -52,14 +52,14 @@ test('each frame reveals one interleaving, and the last has the summary', () => 
 });
 
 test('send results distinguish blocked, aborted and dropped lines', () => {
-  const as = (id: Exploration['id'], level: string, order: string) =>
+  const formatResults = (id: Exploration['id'], level: string, order: string) =>
     listSendResults(exploreAll(createExploration(id, level)).config, order)
       .map((mark) => `${mark.txn + 1} ${mark.as}`)
       .join(', ');
-  expect(as('lost-update', 'read-committed', '121212')).toBe(
+  expect(formatResults('lost-update', 'read-committed', '121212')).toBe(
     '1 sent, 2 sent, 1 sent, 2 waits, 1 sent, 2 sent',
   );
-  expect(as('lost-update', 'repeatable-read', '121122')).toBe(
+  expect(formatResults('lost-update', 'repeatable-read', '121122')).toBe(
     '1 sent, 2 sent, 1 sent, 1 sent, 2 refused, 2 dropped',
   );
 });
@@ -105,7 +105,7 @@ test('rw-conflict arrows accumulate up to the abort', () => {
 });
 
 test('custom transactions are explored or rejected with a message', () => {
-  const own = (
+  const createCustom = (
     start: Record<string, number>,
     ...txns: readonly (readonly string[])[]
   ): Exploration => ({
@@ -113,40 +113,43 @@ test('custom transactions are explored or rejected with a message', () => {
     own: { texts: txns.map((lines) => lines.join('\n')), start, txns },
   });
   const add = ['read x', 'set x = x + 10', 'commit'];
-  expect(getValidationError(own({ x: 50 }, add, add))).toBeNull();
-  expect(exploreAll(own({ x: 50 }, add, add)).tally.wrong.state).toBe(18);
-  expect(getValidationError(own({ x: 50 }, add, ['raed x']))).toMatch(
+  expect(getValidationError(createCustom({ x: 50 }, add, add))).toBeNull();
+  expect(exploreAll(createCustom({ x: 50 }, add, add)).tally.wrong.state).toBe(18);
+  expect(getValidationError(createCustom({ x: 50 }, add, ['raed x']))).toMatch(
     /^Console 2, line 1, “raed x”: /,
   );
-  expect(getValidationError(own({ x: 50 }, add, []))).toBe('Both consoles need a line.');
+  expect(getValidationError(createCustom({ x: 50 }, add, []))).toBe('Both consoles need a line.');
   const five = [...add.slice(0, 2), ...add];
-  const { tiles, tally } = exploreAll(own({ x: 50 }, five, five));
+  const { tiles, tally } = exploreAll(createCustom({ x: 50 }, five, five));
   expect(tally.orders).toBe(252);
   // Equal outcomes share a tile.
   expect(tiles.length).toBeLessThan(30);
   expect(tiles.reduce((sum, { orders }) => sum + orders, 0)).toBe(252);
   const seven = [...add.slice(0, 2), ...five];
-  expect(getValidationError(own({ x: 50 }, seven, seven))).toContain('3,432 orders');
+  expect(getValidationError(createCustom({ x: 50 }, seven, seven))).toContain('3,432 orders');
 });
 
 test('a custom invariant defines what counts as an anomaly', () => {
   const add = ['read x', 'set x = x + 10', 'commit'];
-  const wrong = (rule: string) => {
+  const countViolations = (rule: string) => {
     const own = { texts: ['', ''], start: { x: 50 }, txns: [add, add], rule };
     return exploreAll({ ...createExploration('own', 'read-committed'), own }).tally.wrong.state;
   };
-  expect(wrong('x = 70')).toBe(18);
-  expect(wrong('x >= 60')).toBe(0);
-  expect(wrong('one row with v = 70')).toBe(18);
-  expect(wrong('at most one row where v > 0')).toBe(0);
-  expect(() => wrong('one row too many')).toThrow(ParseError);
+  expect(countViolations('x = 70')).toBe(18);
+  expect(countViolations('x >= 60')).toBe(0);
+  expect(countViolations('one row with v = 70')).toBe(18);
+  expect(countViolations('at most one row where v > 0')).toBe(0);
+  expect(() => countViolations('one row too many')).toThrow(ParseError);
 });
 
 describe('each example gives the same counts in SQL and in the mini-language', () => {
   test.each(customScenarios)('$title', ({ id, config }) => {
     const { orders, wrong } = exploreAll(config).tally;
-    const pasted = runToEnd(analyzeSql(config.own.texts, config.system, config.level));
-    expect([pasted.tally.orders, pasted.anomalyCount]).toEqual([orders, wrong.state + wrong.reads]);
+    const analysis = runToEnd(analyzeSql(config.own.texts, config.system, config.level));
+    expect([analysis.tally.orders, analysis.anomalyCount]).toEqual([
+      orders,
+      wrong.state + wrong.reads,
+    ]);
     const captions = getCaptions(id);
     expect(captions.at(-1)).toBe(FINAL_CAPTIONS[id]);
   });

@@ -80,7 +80,7 @@ function describeRowLocks(state: State, rows: readonly RowImage[]): string {
   return names.length > 0 ? `locks ${formatList(names)}` : '';
 }
 
-/** Returns a clause without a subject; `null` for events that are not described this way. */
+/** Returns a clause without a subject; `null` for event kinds that have none. */
 function describeEvent(state: State, event: IsolationEvent): string | null {
   if (event.kind === 'read') {
     const read = describeReadRows(state, event.rows);

@@ -139,19 +139,23 @@ function runUntilBlocked(draft: StateDraft, txnId: number): void {
 
 function finishLine(draft: StateDraft, txnId: number): Interruption | null {
   const txn = draft.txns[txnId]!;
-  const task = txn.execution!;
+  const execution = txn.execution!;
   const line = draft.program[txnId]![txn.line]!;
-  while (task.statementIndex < line.length && txn.commitTime === null && txn.status === 'open') {
-    const interruption = executeStatement(draft, txnId, line[task.statementIndex]!);
+  while (
+    execution.statementIndex < line.length &&
+    txn.commitTime === null &&
+    txn.status === 'open'
+  ) {
+    const interruption = executeStatement(draft, txnId, line[execution.statementIndex]!);
     if (interruption) return interruption;
-    const snapshot = line[task.statementIndex + 1]?.isJoined ? task.snapshot : null;
-    Object.assign(task, STATEMENT_RESET, {
+    const snapshot = line[execution.statementIndex + 1]?.isJoined ? execution.snapshot : null;
+    Object.assign(execution, STATEMENT_RESET, {
       resultRows: [],
-      statementIndex: task.statementIndex + 1,
+      statementIndex: execution.statementIndex + 1,
       snapshot,
     });
   }
-  const { results, guardsPassed } = task;
+  const { results, guardsPassed } = execution;
   draft.events.push({
     kind: 'answered',
     txn: txnId,
@@ -176,7 +180,7 @@ function executeStatement(
     return null;
   }
   const { mustAbort, execution } = draft.txns[txnId]!;
-  // A statement that has waited is still finished.
+  // A statement that resumes after a wait completes despite the flag.
   if (mustAbort && execution!.waitingSince === null) return 'pattern';
   if (statement.kind === 'rollback') {
     endTransaction(draft, txnId, 'rolled back');

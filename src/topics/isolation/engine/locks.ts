@@ -123,12 +123,12 @@ export function findDeadlock(
   return findPath(txnId);
 }
 
-export const exclusiveLock = (resource: string): LockRequest => ({
+export const createExclusiveRequest = (resource: string): LockRequest => ({
   resource,
   mode: 'exclusive',
   kind: 'record',
 });
-export const rowLock = (key: string, mode: LockMode): LockRequest => ({
+export const createRowRequest = (key: string, mode: LockMode): LockRequest => ({
   resource: `row ${key}`,
   mode,
   kind: 'record',

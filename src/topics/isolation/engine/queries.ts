@@ -185,13 +185,16 @@ function listScanKeys(
     firstVersionId: versions[0]!.id,
   }));
   // A generated column increases with each inserted row.
-  const by = (expression: Expression, { names, firstVersionId }: (typeof rows)[number]): Value =>
+  const getSortValue = (
+    expression: Expression,
+    { names, firstVersionId }: (typeof rows)[number],
+  ): Value =>
     expression.kind === 'name' && !(expression.name in names)
       ? firstVersionId
       : evaluate(expression, { ...scope, bindings: names });
   const compareRows = (a: (typeof rows)[number], b: (typeof rows)[number]): number => {
     for (const { by: expression, isDown } of query.order) {
-      const order = compareValues(by(expression, a), by(expression, b)) ?? 0;
+      const order = compareValues(getSortValue(expression, a), getSortValue(expression, b)) ?? 0;
       if (order !== 0) return isDown ? -order : order;
     }
     return 0;
@@ -206,7 +209,7 @@ function executeScan(
   query: Select | UpdateOrDelete,
 ): Interruption | null {
   const control = getConcurrencyControl(draft);
-  const task = draft.txns[txnId]!.execution!;
+  const execution = draft.txns[txnId]!.execution!;
   const { where, table } = query;
   const implicitLock = getLevelRules(draft, txnId).usesLockingReads ? 'share' : null;
   const [firstKeyColumn = ''] = draft.tables.find(({ name }) => name === table)!.key;
@@ -219,25 +222,27 @@ function executeScan(
     matches: (value) => !where || isSatisfied(where, createRowScope(draft, txnId, value)),
     range,
   };
-  task.keys ??= listScanKeys(draft, txnId, query, range);
-  const keys = task.keys ?? listRows(draft, table, range).map(({ key }) => key);
-  const from = task.keys ? keys.indexOf(task.lastScannedKey ?? '') + 1 : 0;
+  execution.keys ??= listScanKeys(draft, txnId, query, range);
+  const keys = execution.keys ?? listRows(draft, table, range).map(({ key }) => key);
+  const from = execution.keys ? keys.indexOf(execution.lastScannedKey ?? '') + 1 : 0;
   for (const key of keys.slice(from)) {
-    if (!task.keys && task.lastScannedKey !== null && key <= task.lastScannedKey) continue;
-    if (!task.keys && task.blockedAtKey !== null && key < task.blockedAtKey) continue;
-    if (hasReachedLimit(query, task)) break;
+    if (!execution.keys && execution.lastScannedKey !== null && key <= execution.lastScannedKey)
+      continue;
+    if (!execution.keys && execution.blockedAtKey !== null && key < execution.blockedAtKey)
+      continue;
+    if (hasReachedLimit(query, execution)) break;
     const interruption =
       control.visitRow?.(draft, txnId, key, context) ?? processRow(draft, txnId, key, context);
     if (interruption) {
-      task.blockedAtKey = key;
+      execution.blockedAtKey = key;
       return interruption;
     }
-    task.lastScannedKey = key;
+    execution.lastScannedKey = key;
   }
-  const reachedEnd = !query.keys && !hasReachedLimit(query, task);
+  const reachedEnd = !query.keys && !hasReachedLimit(query, execution);
   const interruption =
     (reachedEnd && context.lock && control.afterScan?.(draft, txnId, context)) || null;
-  if (!interruption) storeResult(draft, txnId, query, task);
+  if (!interruption) storeResult(draft, txnId, query, execution);
   return interruption;
 }
 
@@ -259,7 +264,7 @@ function processRow(
   context: Scan,
 ): Interruption | null {
   const control = getConcurrencyControl(draft);
-  const task = draft.txns[txnId]!.execution!;
+  const execution = draft.txns[txnId]!.execution!;
   const { query, lock, matches } = context;
   const row = lock
     ? control.lockRow(draft, txnId, key, context)
@@ -277,14 +282,14 @@ function processRow(
     const image: RowImage = found
       ? { table, key, value, version: row.id, times }
       : { table, key, value: null, version: null, times };
-    if (found || query.keeps.kind === 'values') task.resultRows.push(image);
+    if (found || query.keeps.kind === 'values') execution.resultRows.push(image);
     return null;
   }
   if (!found) return null;
   const interruption = control.beforeUpdate?.(draft, txnId, row, query) ?? null;
   if (interruption) return interruption;
   const next = { ...value, ...evaluateCells(query.sets, createRowScope(draft, txnId, value)) };
-  task.affectedRows += 1;
+  execution.affectedRows += 1;
   if (query.how === 'update' && control.skipsNoOpUpdates && isEqual(value, next)) return null;
   writeVersion(draft, txnId, { table, key }, query.how === 'delete' ? null : next, row);
   return null;
@@ -300,24 +305,26 @@ function storeResult(
   draft: StateDraft,
   txnId: number,
   query: Select | UpdateOrDelete,
-  task: LineExecution,
+  execution: LineExecution,
 ): void {
   const { variables } = draft.txns[txnId]!;
   if (query.kind === 'change') {
-    variables.changed = task.affectedRows;
+    variables.changed = execution.affectedRows;
     return;
   }
-  const { resultRows } = task;
+  const { resultRows } = execution;
   draft.events.push({ kind: 'read', txn: txnId, rows: resultRows, locks: query.lock !== null });
   const { keeps } = query;
   if (keeps.kind === 'values') {
     const numbers = resultRows.map(({ key, value }) => [key, value && value.v!] as const);
     for (const [key, value] of numbers) variables[key] = value;
-    task.results.push(numbers.map(([, value]) => value ?? 'none').join(','));
+    execution.results.push(numbers.map(([, value]) => value ?? 'none').join(','));
   } else if (keeps.kind === 'sums') {
     variables.n = resultRows.length;
     variables.s = resultRows.reduce((sum, { value }) => sum + Number(value!.v), 0);
-    task.results.push(resultRows.map(({ key, value }) => `${key}:${value!.v}`).join(',') || 'none');
+    execution.results.push(
+      resultRows.map(({ key, value }) => `${key}:${value!.v}`).join(',') || 'none',
+    );
   } else storeColumns(draft, txnId, query, resultRows);
 }
 

@@ -96,7 +96,7 @@ function assertSupported(statement: Statement, system: string): void {
     throw new ParseError(`there are no ${feature} here in ${title}.`);
 }
 
-/** Throws `Misread` where the SQL asks for locks that a system does not have. */
+/** Throws `ParseError` if the SQL uses locks that the system does not support. */
 function assertLocksSupported({ program }: Script, system: string): void {
   const { title, unsupported = [] } = findSystem(system) ?? {};
   for (const query of program.flat(2).flatMap((each) => getQuery(each) ?? [])) {
@@ -209,6 +209,7 @@ function sendAndTrace(run: Execution, txn: number): Execution {
   };
 }
 
+/** Schedules one line per entry of `order`, a list of 0-based transaction IDs. */
 export const runInterleaving = (start: State, order: readonly number[]): Execution =>
   order.reduce(scheduleLine, createExecution(start));
 

@@ -26,7 +26,7 @@ export interface ResultColumn {
 export type ResultBinding =
   | { readonly kind: 'values' }
   | { readonly kind: 'sums' }
-  /** `null` for all columns. */
+  /** Select list; `columns` is `null` for `SELECT *`. */
   | { readonly kind: 'columns'; readonly columns: readonly ResultColumn[] | null };
 
 export interface Select extends RowFilter {

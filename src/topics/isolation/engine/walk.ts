@@ -33,11 +33,11 @@ export function* walkExpression(expression: Expression): Generator<Expression> {
  */
 export function rewriteExpression(
   expression: Expression,
-  by: (part: Expression) => Expression | undefined,
+  replace: (part: Expression) => Expression | undefined,
 ): Expression {
-  const replacement = by(expression);
+  const replacement = replace(expression);
   if (replacement) return replacement;
-  const rewrite = (part: Expression) => rewriteExpression(part, by);
+  const rewrite = (part: Expression) => rewriteExpression(part, replace);
   switch (expression.kind) {
     case 'pair':
       return { ...expression, left: rewrite(expression.left), right: rewrite(expression.right) };

@@ -39,13 +39,13 @@ function wrapLine(text: string): readonly string[] {
     <text class="small" x="96%" y={headerHeight / 2 + 5} text-anchor="end">{status}</text>
     {#each lines as { text, result, phase }, i (i)}
       {@const y = headerHeight + i * lineHeight}
-      {@const [typed, more = ''] = wrapLine(text)}
-      {@const low = !isNarrow && `${more}${result}` !== ''}
+      {@const [firstRow, secondRow = ''] = wrapLine(text)}
+      {@const hasSecondRow = !isNarrow && `${secondRow}${result}` !== ''}
       {#if phase === 'now' || phase === 'waits' || phase === 'refused'}<rect class="lit {phase}" x="1" width="calc(100% - 2px)" {y} height={lineHeight} />
       {:else if !isNarrow}<line class="rule" x1="4%" x2="96%" y1={y} y2={y} />{/if}
-      <path class="mark {phase}" d={getMarkerPath(txn, isNarrow ? 3.6 : 4.5)} transform="translate({isNarrow ? 13 : 22} {y + lineHeight / 2 - (low ? 9 : 0)})" />
-      <text class="typed {phase}" class:tight={isNarrow} x={isNarrow ? 23 : 38} y={y + lineHeight / 2 + (low ? -4 : 4.5)}>{typed}</text>
-      {#if low}<text class="{more ? 'typed' : 'answer'} {phase}" x="38" y={y + lineHeight / 2 + 15}>{more}{more && result ? ': ' : ''}{result}</text>
+      <path class="mark {phase}" d={getMarkerPath(txn, isNarrow ? 3.6 : 4.5)} transform="translate({isNarrow ? 13 : 22} {y + lineHeight / 2 - (hasSecondRow ? 9 : 0)})" />
+      <text class="typed {phase}" class:tight={isNarrow} x={isNarrow ? 23 : 38} y={y + lineHeight / 2 + (hasSecondRow ? -4 : 4.5)}>{firstRow}</text>
+      {#if hasSecondRow}<text class="{secondRow ? 'typed' : 'answer'} {phase}" x="38" y={y + lineHeight / 2 + 15}>{secondRow}{secondRow && result ? ': ' : ''}{result}</text>
       {:else if text.length + result.length < (isNarrow ? 16 : 20)}<text class="answer tight {phase}" x="96%" y={y + lineHeight / 2 + 4.5} text-anchor="end">{result}</text>{/if}
       {#if i === nextLineIndex}
         <svg x="96%" y={y + lineHeight / 2} overflow="visible" class="detail key">

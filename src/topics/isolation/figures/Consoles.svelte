@@ -28,8 +28,8 @@ const sizes = $derived(ROW_METRICS[layout]);
 const getRowEdgeX = (txn: number) => (txn % 2 === 0 ? sizes.x : sizes.x + sizes.width);
 
 /** Truncates a row's text to the space beside its writer label. */
-function truncateValue(value: string, by: string): string {
-  const maxChars = wide ? 38 - 0.9 * by.length : 29 - 0.95 * by.length;
+function truncateValue(value: string, writerLabel: string): string {
+  const maxChars = wide ? 38 - 0.9 * writerLabel.length : 29 - 0.95 * writerLabel.length;
   return value.length > maxChars
     ? `${value.slice(0, Math.max(6, maxChars - 1)).trimEnd()}…`
     : value;
@@ -78,9 +78,9 @@ function getLinkPath(txn: number, to: number): string {
     return `M${side} ${middle}C${half} ${middle} ${half} ${to} ${end} ${to}`;
   }
   const isAbove = view.consoles.length > 2 && txn < 2;
-  const away = isAbove ? -2 : 5;
-  const out = isLeft ? away : 100 - away;
-  return `M${isAbove ? out + (isLeft ? 2 : -2) : out} ${isAbove ? middle : y + boxHeight}H${out}V${to}H${end}`;
+  const margin = isAbove ? -2 : 5;
+  const railX = isLeft ? margin : 100 - margin;
+  return `M${isAbove ? railX + (isLeft ? 2 : -2) : railX} ${isAbove ? middle : y + boxHeight}H${railX}V${to}H${end}`;
 }
 /** Links to the drawn versions and, in the narrow layout, from blocked consoles to their rows. */
 const links = $derived([

@@ -28,10 +28,7 @@ const lineCounts = $derived(state.lines.map(({ length }) => length));
  */
 const height = $derived(
   inGame
-    ? 160 +
-        Math.max(
-          ...layOutConsoles(lineCounts, 'narrow', 0, 0).map((place) => place.y + place.height),
-        )
+    ? 160 + Math.max(...layOutConsoles(lineCounts, 'narrow', 0, 0).map((box) => box.y + box.height))
     : 322,
 );
 const sendLabels = $derived(
@@ -41,7 +38,7 @@ const sendLabels = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} {height} overlay={controller && presses} panel={inGame ? undefined : tools}>
+<Stage label={scenario.engine.caption(state, frame.events)} {height} overlay={controller && buttons} panel={inGame ? undefined : tools}>
   {#snippet picture()}
     <Layouts>{#snippet children(layout)}<Consoles {view} {layout} {height} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
   {/snippet}
@@ -57,7 +54,7 @@ const sendLabels = $derived(
   </details>
 {/snippet}
 
-{#snippet presses()}
+{#snippet buttons()}
   <Layouts html>
     {#snippet children(layout)}
       <SendButtons {lineCounts} {layout} {height} {sendLabels} onSend={(txn) => controller?.act({ txn })} />

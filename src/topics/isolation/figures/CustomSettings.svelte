@@ -21,7 +21,7 @@ interface Props {
 }
 const { exploration, input, notes, onInput, onChange }: Props = $props();
 const system = $derived(findSystem(exploration.system)!);
-const own = $derived(exploration.own!);
+const customCase = $derived(exploration.own!);
 let isCopied = $state(false);
 
 /** Falls back to the system's first level if it has none with this ID. */
@@ -46,9 +46,11 @@ function selectSystem(menu: HTMLSelectElement) {
 }
 
 async function copy() {
-  const sql = own.script
-    ? own.texts
-    : own.txns.map((lines) => formatTransaction(parseTransaction(lines), exploration.system));
+  const sql = customCase.script
+    ? customCase.texts
+    : customCase.txns.map((lines) =>
+        formatTransaction(parseTransaction(lines), exploration.system),
+      );
   const level = system.levels.find(({ id }) => id === exploration.level)!.title;
   const text = sql.map((each, txn) => {
     const txnLevel = (txn === 1 && exploration.second) || exploration.level;
@@ -80,21 +82,21 @@ async function copy() {
   {/if}
   <button type="button" class="button main" onclick={copy}>{isCopied ? 'Copied' : 'Copy both transactions'}</button>
 </div>
-{#if own.script}
-  <InitialRows script={own.script} onChange={(rows) => onChange({ ...exploration, id: 'own', own: { ...own, script: { ...own.script!, rows } } }, input)} />
+{#if customCase.script}
+  <InitialRows script={customCase.script} onChange={(rows) => onChange({ ...exploration, id: 'own', own: { ...customCase, script: { ...customCase.script!, rows } } }, input)} />
   <label class="wide">This must hold <input type="text" spellcheck="false" maxlength="200" placeholder="balance >= 0" value={input.rule} oninput={(event) => onInput({ rule: event.currentTarget.value })} /></label>
 {:else}
   <div class="row">
-    <label class="wide">Rows at the start <input type="text" spellcheck="false" maxlength="200" value={input.rows ?? formatInitialRows(own.start)} oninput={(event) => onInput({ rows: event.currentTarget.value })} /></label>
+    <label class="wide">Rows at the start <input type="text" spellcheck="false" maxlength="200" value={input.rows ?? formatInitialRows(customCase.start)} oninput={(event) => onInput({ rows: event.currentTarget.value })} /></label>
     <label class="wide">This must hold <input type="text" spellcheck="false" maxlength="200" placeholder="one row with v = 7" value={input.rule} oninput={(event) => onInput({ rule: event.currentTarget.value })} /></label>
   </div>
 {/if}
 <details>
   <summary>How this was read</summary>
   <div class="read">
-    {#each own.txns as lines, txn (txn)}<pre>{own.script ? own.script.program[txn]!.map(formatCompiledLine).join('\n') : lines.join('\n')}</pre>{/each}
+    {#each customCase.txns as lines, txn (txn)}<pre>{customCase.script ? customCase.script.program[txn]!.map(formatCompiledLine).join('\n') : lines.join('\n')}</pre>{/each}
     <ul>
-      {#if !own.script}<li>All rows stand in one table with a key and a number, v.</li>{/if}
+      {#if !customCase.script}<li>All rows stand in one table with a key and a number, v.</li>{/if}
       {#each notes as note (note)}<li>{note}</li>{/each}
       <li>Nothing that you type or paste leaves this page.</li>
     </ul>

@@ -14,7 +14,7 @@ import {
 } from '../engine/exploration/engine.ts';
 import { formatTransactions } from '../sql/format.ts';
 import CustomSettings from './CustomSettings.svelte';
-import Cures, { type SelectedFix } from './FixList.svelte';
+import FixList, { type SelectedFix } from './FixList.svelte';
 import OrdersStage from './OrdersStage.svelte';
 import { type CustomInput, type InputError, isSql, parseInput } from './parse-input.ts';
 import Tile from './Tile.svelte';
@@ -23,7 +23,7 @@ import { COMPACT_GRID_HEIGHT_PX, layOutCompactGrid } from './tile-layout.ts';
 /** Stage with two editors for custom transactions, the tiles of their interleavings, and fixes. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const { exploration, revealedCount, replay } = $derived(frame.state as ExplorationState);
-const own = $derived(exploration.own!);
+const customCase = $derived(exploration.own!);
 const result = $derived(exploreAll(exploration));
 const isComplete = $derived(revealedCount === result.tiles.length);
 
@@ -35,11 +35,14 @@ const DEBOUNCE_MS = 120;
 /** Edited input, valid while `source` is the displayed case. */
 let draft = $state.raw<(CustomInput & { readonly source: CustomCase }) | null>(null);
 const input = $derived<CustomInput>(
-  draft?.source === own ? draft : { texts: own.texts, rows: null, rule: own.rule ?? '' },
+  draft?.source === customCase
+    ? draft
+    : { texts: customCase.texts, rows: null, rule: customCase.rule ?? '' },
 );
 /** Whether the input differs from the one whose result is displayed. */
 const isStale = $derived(
-  input.rule !== (own.rule ?? '') || input.texts.some((text, txn) => text !== own.texts[txn]),
+  input.rule !== (customCase.rule ?? '') ||
+    input.texts.some((text, txn) => text !== customCase.texts[txn]),
 );
 let lastError = $state.raw<(InputError & { readonly source: CustomInput }) | null>(null);
 const error = $derived(lastError?.source === input ? lastError : null);
@@ -50,7 +53,7 @@ let lastFix = $state.raw<{
   readonly title: string;
   readonly fixedCase: CustomCase;
 } | null>(null);
-const appliedFix = $derived(lastFix?.fixedCase === own ? lastFix : null);
+const appliedFix = $derived(lastFix?.fixedCase === customCase ? lastFix : null);
 /** Whether the editors are displayed instead of the result, on narrow screens. */
 let editing = $state(false);
 
@@ -67,7 +70,7 @@ async function showExploration(next: Exploration, keptInput: CustomInput | null 
 
 let timer: ReturnType<typeof setTimeout>;
 function updateInput(patch: Partial<CustomInput>) {
-  draft = { ...input, ...patch, source: own };
+  draft = { ...input, ...patch, source: customCase };
   clearTimeout(timer);
   timer = setTimeout(parseDraft, DEBOUNCE_MS);
 }
@@ -115,16 +118,16 @@ async function toggleFix({ title, config, setupSql }: SelectedFix) {
   const texts = script
     ? formatTransactions(config, setupSql)
     : txns.map((lines) => lines.join('\n'));
-  const own: CustomCase = { ...from.own!, texts, start, txns, ...(script && { script }) };
-  lastFix = { from, title, fixedCase: own };
-  await showExploration({ ...from, own });
+  const customCase: CustomCase = { ...from.own!, texts, start, txns, ...(script && { script }) };
+  lastFix = { from, title, fixedCase: customCase };
+  await showExploration({ ...from, own: customCase });
 }
 
-const picked = $derived(controller?.selection.order ?? null);
+const selectedIndex = $derived(controller?.selection.order ?? null);
 const nearest = $derived(
   isComplete ? result.tiles.findIndex(({ order }) => order === result.tally.nearest?.order) : -1,
 );
-const focusedTile = $derived(result.tiles[picked ?? nearest]);
+const focusedTile = $derived(result.tiles[selectedIndex ?? nearest]);
 
 /** Tally of the transactions without the applied fix. */
 const originalTally = $derived(exploreAll(appliedFix?.from ?? exploration).tally);
@@ -163,7 +166,7 @@ const grid = $derived(layOutCompactGrid(result.tiles));
         {#each result.tiles as tile, i (tile.order)}
           {@const { x, y, ...size } = grid.getBox(i)}
           <svg x="{x}%" {y} overflow="visible">
-            <Tile tile={i < revealedCount ? tile : null} label={tile.orders > 1 ? `×${tile.orders}` : ''} {...size} isSelected={i === (picked ?? nearest)} />
+            <Tile tile={i < revealedCount ? tile : null} label={tile.orders > 1 ? `×${tile.orders}` : ''} {...size} isSelected={i === (selectedIndex ?? nearest)} />
           </svg>
         {/each}
       {/snippet}
@@ -171,14 +174,14 @@ const grid = $derived(layOutCompactGrid(result.tiles));
         {#if controller}<CustomSettings {exploration} {input} {notes} onInput={updateInput} onChange={showExploration} />{/if}
       {/snippet}
     </Stage>
-    <p class="which" class:idle={!error && picked === null}>
+    <p class="which" class:idle={!error && selectedIndex === null}>
       {#if error}<span class="trouble" role="alert">{error.message}</span>
       {:else if focusedTile}
         {describeTile(exploration, focusedTile)}
         {#if controller}<button type="button" class="play" onclick={playReplay}>Play it</button>{/if}
       {:else}Each tile is one order. Round marks are console 1, square ones console 2.{/if}
     </p>
-    {#if !error}<Cures {isComplete} isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0} hasOnlyReadAnomalies={originalTally.wrong.state === 0} config={toConfig(appliedFix?.from ?? exploration)} selectedTitle={appliedFix?.title ?? null} onSelect={controller && toggleFix} />{/if}
+    {#if !error}<FixList {isComplete} isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0} hasOnlyReadAnomalies={originalTally.wrong.state === 0} config={toConfig(appliedFix?.from ?? exploration)} selectedTitle={appliedFix?.title ?? null} onSelect={controller && toggleFix} />{/if}
   </div>
   {#if controller}
     <div class="phone">
@@ -200,9 +203,9 @@ const grid = $derived(layOutCompactGrid(result.tiles));
         type="button"
         data-name="order-{tile.order}"
         aria-label={describeTile(exploration, tile)}
-        aria-pressed={i === picked}
+        aria-pressed={i === selectedIndex}
         style="left: {x}%; top: {y}px; width: {width}%; height: {height}px"
-        onclick={() => controller?.select('order', i === picked ? null : i)}
+        onclick={() => controller?.select('order', i === selectedIndex ? null : i)}
       ></button>
     {/each}
   </div>

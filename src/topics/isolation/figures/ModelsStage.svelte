@@ -78,8 +78,8 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
 {/snippet}
 
 {#snippet anomalyCard(anomaly: Anomaly, i: number)}
-  {@const can = allowed.includes(anomaly.id)}
-  <svg class="accident wide" class:can x="{50 + (i % 3) * 17}%" y={Math.floor(i / 3) * 131} width="16%" height="127" overflow="visible">
+  {@const isAllowed = allowed.includes(anomaly.id)}
+  <svg class="accident wide" class:can={isAllowed} x="{50 + (i % 3) * 17}%" y={Math.floor(i / 3) * 131} width="16%" height="127" overflow="visible">
     <rect width="100%" height="127" rx="4" />
     <text class="name" x="10" y="19">{anomaly.title}</text>
     {#each anomaly.history[0]! as _, txn (txn)}
@@ -91,12 +91,12 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
         </g>
       {/each}
     {/each}
-    <text class="verdict" x="96%" y="118" text-anchor="end">{can ? 'can happen' : 'cannot'}</text>
+    <text class="verdict" x="96%" y="118" text-anchor="end">{isAllowed ? 'can happen' : 'cannot'}</text>
   </svg>
-  <svg class="accident narrow" class:can x="{(i % 2) * 51}%" y={114 + Math.floor(i / 2) * 27} width="49%" height="23" overflow="visible">
+  <svg class="accident narrow" class:can={isAllowed} x="{(i % 2) * 51}%" y={114 + Math.floor(i / 2) * 27} width="49%" height="23" overflow="visible">
     <rect width="100%" height="23" rx="4" />
     <text class="tight" x="8" y="16">{anomaly.title}</text>
-    <text class="verdict" x="96%" y="16" text-anchor="end">{can ? 'yes' : 'no'}</text>
+    <text class="verdict" x="96%" y="16" text-anchor="end">{isAllowed ? 'yes' : 'no'}</text>
   </svg>
 {/snippet}
 

@@ -8,7 +8,7 @@ import {
   type Exploration,
   type ExplorationState,
   exploreAll,
-  type Tile as Tried,
+  type Tile as TileOutcome,
 } from '../engine/exploration/engine.ts';
 import { listReachableTiles } from '../engine/exploration/replay.ts';
 import { getWording } from '../engine/exploration/wording.ts';
@@ -27,9 +27,9 @@ const { frame, frames, scenario, controller }: StageProps = $props();
 const { exploration, revealedCount, replay } = $derived(frame.state as ExplorationState);
 const result = $derived(exploreAll(exploration));
 const wording = $derived(getWording(exploration));
-const picked = $derived(controller?.selection.order ?? null);
+const selectedIndex = $derived(controller?.selection.order ?? null);
 /** Tile whose outcome the consoles display: the selected one, or the last revealed. */
-const focusedTile = $derived(result.tiles[picked ?? revealedCount - 1]);
+const focusedTile = $derived(result.tiles[selectedIndex ?? revealedCount - 1]);
 const isComplete = $derived(revealedCount === result.tiles.length);
 const system = $derived(findSystem(exploration.system)!);
 const lineCounts = $derived(wording.lines.map(({ length }) => length));
@@ -38,32 +38,35 @@ const HEIGHT = 322;
 /** Y coordinate of the consoles during a replay, below the row of small tiles, in CSS pixels. */
 const TOP = { wide: 52, narrow: 21 };
 
-const getTileBoxes = (width: Layout) =>
+const getTileBoxes = (layout: Layout) =>
   layOutTiles(
     result.tiles.length,
-    width,
-    layOutConsoles(lineCounts, width, 0, 300),
+    layout,
+    layOutConsoles(lineCounts, layout, 0, 300),
     replay !== null,
   );
 
 /** View of the replay, built from the events of the frames since it started. */
 const view = $derived.by(() => {
   if (!replay) return null;
-  const played = frames.slice(frame.index + 1 - replay.state.sendOrder.length, frame.index + 1);
+  const replayFrames = frames.slice(
+    frame.index + 1 - replay.state.sendOrder.length,
+    frame.index + 1,
+  );
   return createConsolesView(
     replay.state,
-    played.map(({ events: [event] }) => event.events),
+    replayFrames.map(({ events: [event] }) => event.events),
   );
 });
 /** Describes the serial order that a tile is equivalent to, if any. */
-function describeSerialEquivalent({ verdict }: Tried): string {
+function describeSerialEquivalent({ verdict }: TileOutcome): string {
   if (typeof verdict === 'string') return 'No order of whole transactions explains it.';
   const order = [...verdict[0]!].map((digit) => wording.names[Number(digit) - 1]!);
   return order.length > 1 ? describeSerialOrder(order) : '';
 }
 
 const { nearest } = $derived(result.tally);
-const possible = $derived(replay && listReachableTiles(result, replay));
+const reachableTiles = $derived(replay && listReachableTiles(result, replay));
 const sendLabels = $derived(
   lineCounts.map((_, txn) => {
     const press = { type: 'press', txn } as const;
@@ -123,8 +126,8 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
               tile={i < revealedCount ? tile : null}
               label={replay ? null : wording.formatTileLabel(tile.left)}
               {...size}
-              isSelected={isOpened || i === picked}
-              isReachable={possible?.includes(tile) ?? true}
+              isSelected={isOpened || i === selectedIndex}
+              isReachable={reachableTiles?.includes(tile) ?? true}
             />
           </SharedElement>
         {/each}
@@ -150,7 +153,7 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
       </div>
     {/if}
     {#if replay}<p>Press a console to send its next line. Tiles that stay bright are the orders that can still come of it.</p>
-    {:else if picked !== null && focusedTile}<p><strong>{focusedTile.order}</strong> {describeTile(exploration, focusedTile)} {describeSerialEquivalent(focusedTile)}</p>
+    {:else if selectedIndex !== null && focusedTile}<p><strong>{focusedTile.order}</strong> {describeTile(exploration, focusedTile)} {describeSerialEquivalent(focusedTile)}</p>
     {:else if revealedCount > 0}<p>Each tile is one order, from left to right: a mark for each press of Enter, {wording.names[0]}’s on top. A cross is an error, and a pale mark had to wait.</p>{/if}
   {/snippet}
 </Stage>

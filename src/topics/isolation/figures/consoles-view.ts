@@ -45,7 +45,7 @@ export interface VersionView {
 export interface RowView {
   readonly key: string;
   readonly title: string;
-  /** Newest first. */
+  /** Versions to draw, newest first. */
   readonly versions: readonly VersionView[];
 }
 

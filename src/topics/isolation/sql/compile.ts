@@ -90,8 +90,8 @@ function describeAssumedRows(config: Config, fixedColumns: ReadonlySet<string>):
 }
 
 const isLoneRead = ({ statements }: SqlTransaction): boolean => {
-  const asked = statements.flatMap(({ parsed }) => (parsed.kind === 'query' ? parsed.query : []));
-  return asked.length === 1 && asked[0]!.kind === 'select' && asked[0]!.lock === null;
+  const queries = statements.flatMap(({ parsed }) => (parsed.kind === 'query' ? parsed.query : []));
+  return queries.length === 1 && queries[0]!.kind === 'select' && queries[0]!.lock === null;
 };
 
 /** Refuses a row that is read in one transaction and changed in the next: no lock or level helps. */

@@ -72,7 +72,7 @@ export function inferGuard(query: Query, variables: VariableTracker): InferredGu
     const equality = matchEquality(test);
     return !equality || !lastRead.select.keys || tests.length > 1;
   });
-  const isState = tests.length > 1 || (tests.length === 1 && !matchEquality(tests[0]!));
-  if (!hasFilter || !isState) return null;
+  const testsState = tests.length > 1 || (tests.length === 1 && !matchEquality(tests[0]!));
+  if (!hasFilter || !testsState) return null;
   return { condition: createComparison('found', '>=', 1), description: 'a row was found' };
 }

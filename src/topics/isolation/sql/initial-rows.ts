@@ -181,8 +181,8 @@ function listTableCandidates(input: SearchInput): readonly (readonly (readonly I
     const tableQueries = queries.filter((query) => query.table === table.name);
     const keys = table.key.length > 0 ? listLiteralKeys(table, queries) : [];
     const isInserted = tableQueries.some(({ kind }) => kind === 'insert');
-    const hasInitialValue = [...initialValues.keys()].some((place) =>
-      place.startsWith(`${table.name}.`),
+    const hasInitialValue = [...initialValues.keys()].some((qualifiedColumn) =>
+      qualifiedColumn.startsWith(`${table.name}.`),
     );
     const counts = isInserted
       ? hasInitialValue
@@ -197,8 +197,8 @@ function listTableCandidates(input: SearchInput): readonly (readonly (readonly I
     );
     const domains = columns.map((column) => {
       const domain = listColumnValues(input, table.name, column, queries, boundaries);
-      const printed = input.observedValues.get(`${table.name}.${column}`);
-      const all = printed === undefined ? domain : [...new Set([printed, ...domain])];
+      const observed = input.observedValues.get(`${table.name}.${column}`);
+      const all = observed === undefined ? domain : [...new Set([observed, ...domain])];
       return used.has(column) ? all : all.slice(0, 1);
     });
     const firstKey = Number(input.observedValues.get(`${table.name}.${table.key[0]}`) ?? 1) || 1;
@@ -272,11 +272,11 @@ export function* findInitialRows(
   let first: readonly InitialRow[] | null = null;
   let fallback: readonly InitialRow[] | null = null;
   let [tries, explorations] = [0, 0];
-  for (const chosen of cartesianProduct(listTableCandidates(input))) {
+  for (const combination of cartesianProduct(listTableCandidates(input))) {
     tries += 1;
     yield 0;
     if (tries > MAX_COMBINATIONS || explorations > MAX_EXPLORATIONS) break;
-    const rows = chosen.flat();
+    const rows = combination.flat();
     fallback ??= rows;
     const config = createConfig(rows);
     if (!input.lines.every((lines, txn) => isViableAlone(config, lines, txn))) continue;

@@ -102,29 +102,29 @@ export class ProgramBuilder {
     return [...lines, { text: 'COMMIT', line: null, statements: [{ kind: 'commit' }] }];
   }
 
-  #compileStatement(sent: ParsedStatement): readonly ProgramLine[] {
-    const { parsed, sql: text, line, endLine, parameterizedSql } = sent;
+  #compileStatement(statement: ParsedStatement): readonly ProgramLine[] {
+    const { parsed, sql: text, line, endLine, parameterizedSql } = statement;
     if (parsed.kind === 'commit') return [{ text, line, statements: [{ kind: 'commit' }] }];
-    if (parsed.kind === 'rollback') return this.#compileRollback(sent);
+    if (parsed.kind === 'rollback') return this.#compileRollback(statement);
     if (parsed.kind === 'lock') return [{ text, line, statements: [parsed] }];
     for (const { select } of parsed.subqueries) this.#resolveSubquery(select);
     const query = this.#resolveQuery(parsed.query);
-    const condition = this.#resolveGuard(sent, query);
+    const condition = this.#resolveGuard(statement, query);
     const inner = parsed.subqueries.map(
       ({ select }): Statement => ({ ...this.#withKeys(select, this.#resolveWhere(select)) }),
     );
-    const binding: readonly Statement[] = [
+    const unguarded: readonly Statement[] = [
       ...inner,
       inner.length > 0 ? { ...query, isJoined: true } : query,
     ];
-    const statements = binding.map((does): Statement => {
+    const statements = unguarded.map((does): Statement => {
       if (!condition) return does;
       const { isJoined, ...rest } = does;
       const guard = { kind: 'guard', holds: condition, does: rest as Statement } as const;
       return isJoined ? { ...guard, isJoined } : guard;
     });
     if (query.kind === 'select') {
-      this.#recordOutput(sent, query);
+      this.#recordOutput(statement, query);
       this.#variables.addRead(parsed.query as Select);
       this.#condition = null;
     } else this.#variables.isAfterWrite = true;
@@ -134,8 +134,8 @@ export class ProgramBuilder {
       : lines;
   }
 
-  #recordOutput(sent: ParsedStatement, { table, keeps }: Select): void {
-    const row = parseOutputRow(sent);
+  #recordOutput(statement: ParsedStatement, { table, keeps }: Select): void {
+    const row = parseOutputRow(statement);
     const columns = keeps.kind === 'columns' ? keeps.columns : null;
     for (const [at, { by }] of (columns ?? []).entries()) {
       if (by.kind === 'name' && row?.length === columns?.length)
@@ -237,15 +237,15 @@ export class ProgramBuilder {
       return value(sign.startsWith('<') ? 3 : 1);
     }
     if (this.#assumptions.initialValues.has(range)) return value(2);
-    const binding = /^[a-z]/i.test(name.slice(PARAMETER_PREFIX.length)) ? name : column;
+    const label = /^[a-z]/i.test(name.slice(PARAMETER_PREFIX.length)) ? name : column;
     const store = this.#assumptions.initialValues;
     const key = `${PARAMETER_PREFIX} ${column}`;
     const names = String(store.get(key) ?? '')
       .split(' ')
       .filter(Boolean);
-    if (!names.includes(binding)) names.push(binding);
+    if (!names.includes(label)) names.push(label);
     store.set(key, names.join(' '));
-    return value(names.indexOf(binding) + 1);
+    return value(names.indexOf(label) + 1);
   }
 
   /** Resolves a predicate's operands to constants or to variables read earlier. */
@@ -311,8 +311,8 @@ export class ProgramBuilder {
     const decreases = DECREASING_COLUMN.test(column) && !isCounter;
     let by = decreases ? -1 : 1;
     if (to.kind === 'value') {
-      const printed = this.#assumptions.observedValues.get(qualifiedColumn);
-      const inferred = typeof printed === 'number' && printed !== to.value ? printed : null;
+      const observed = this.#assumptions.observedValues.get(qualifiedColumn);
+      const inferred = typeof observed === 'number' && observed !== to.value ? observed : null;
       const fallback =
         decreases && isMoneyColumn(column) && to.value
           ? 2 * Number(to.value)

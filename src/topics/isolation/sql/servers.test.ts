@@ -29,7 +29,7 @@ interface ObservedRun {
  */
 const OBSERVED_RUNS: readonly ObservedRun[] = [
   {
-    title: 'an insert that gives way to a row which has changed since the snapshot is an error',
+    title: 'DO NOTHING aborts on a row updated since the snapshot',
     systemAndLevel: 'postgresql-15 repeatable-read',
     rows: [
       { name: 'bob', n: 9 },
@@ -48,7 +48,7 @@ insert into counters (name, n) values ('cleo', 8);`,
     expected: '1 1=7 2~ 1 1 2!serialize | counters: bob,9 | cleo,8',
   },
   {
-    title: 'a change that waits at a row does not visit what is added before it',
+    title: 'a blocked update skips rows inserted before its scan position',
     systemAndLevel: 'mysql-9 read-committed',
     rows: [{ name: 'cleo', on_call: true }],
     txnSql: [
@@ -62,7 +62,7 @@ update doctors set on_call = false where name = 'ann';`,
     expected: '2 1~ 2 2 1 1=ann|cleo 1 1 | doctors: ann,false | cleo,true',
   },
   {
-    title: 'InnoDB locks what a query inside an insert reads',
+    title: 'InnoDB locks the rows that the subquery of an insert reads',
     systemAndLevel: 'mariadb-10.11 repeatable-read',
     rows: [{ room_id: 1, slot: 2, guest: 'ann' }],
     txnSql: [
@@ -73,7 +73,7 @@ update doctors set on_call = false where name = 'ann';`,
     expected: '1 2~ 1 2 2 | bookings: 1,1,bob | 1,2,ann | 1,3,cleo',
   },
   {
-    title: 'but only up to the row that answers “exists”',
+    title: 'an EXISTS subquery locks rows only up to its first match',
     systemAndLevel: 'mariadb-10.11 repeatable-read',
     rows: [
       { room_id: 1, slot: 1, guest: 'ann' },
@@ -84,7 +84,7 @@ update doctors set on_call = false where name = 'ann';`,
     expected: '1 2 1 2 | bookings: 1,1,ann | 1,2,bob',
   },
   {
-    title: 'a query inside an insert leaves the number of found rows',
+    title: 'a subquery does not change the client’s row count',
     systemAndLevel: 'postgresql-15 read-committed',
     rows: [{ room_id: 2, slot: 1, guest: 'ann' }],
     txnSql: [
@@ -98,7 +98,7 @@ ${bookIfFree(2, 'bob')}`,
     expected: '1=none 1 1 1 2 2 | bookings: 1,1,bob | 1,2,bob | 1,3,cleo | 2,1,ann',
   },
   {
-    title: 'at read committed, InnoDB lets go of a row by its key that does not fit',
+    title: 'at read committed, InnoDB unlocks a non-matching row after a key lookup',
     systemAndLevel: 'mariadb-10.11 read-committed',
     rows: [{ id: 1, status: 'new', tries: 0 }],
     txnSql: [
@@ -109,7 +109,7 @@ ${bookIfFree(2, 'bob')}`,
     expected: '1 2 1 2 | jobs: 1,new,1',
   },
   {
-    title: 'a scan in an order also meets rows that are being deleted',
+    title: 'an ordered scan waits for uncommitted deletes',
     systemAndLevel: 'mysql-9 read-uncommitted',
     rows: [
       { id: 1, status: 'new' },
@@ -145,7 +145,7 @@ ${bookIfFree(2, 'bob')}`,
     expected: '1 2~ 1 2 2 | jobs: 1,1 | 3,5',
   },
   {
-    title: 'MySQL locks only the gap before that row',
+    title: 'MySQL locks only the gap before the row after a key range',
     systemAndLevel: 'mysql-9 repeatable-read',
     rows: [
       { id: 1, tries: 0 },
@@ -159,7 +159,7 @@ ${bookIfFree(2, 'bob')}`,
     expected: '1 2 1 2 | jobs: 1,1 | 3,5',
   },
   {
-    title: 'a row that is not in the snapshot ends an insert that would do nothing',
+    title: 'DO NOTHING aborts on a row inserted since the snapshot',
     systemAndLevel: 'postgresql-15 repeatable-read',
     rows: [{ name: 'bob', n: 1 }],
     txnSql: [
@@ -171,7 +171,7 @@ insert into counters (name, n) values ('ann', 1) on conflict (name) do nothing;`
     expected: '1=none 2 2 1!serialize | counters: ann,1 | bob,1',
   },
   {
-    title: 'ON CONFLICT writes nothing to the index where the row is there',
+    title: 'ON CONFLICT writes nothing to the index if the row exists',
     systemAndLevel: 'postgresql-15 serializable',
     rows: [
       { name: 'ann', n: 1 },
@@ -200,7 +200,7 @@ update jobs set status = 'taken' where id = 1;`,
     expected: '2=new 1=1 2 2 1 1 | jobs: 1,taken',
   },
   {
-    title: 'a new row cannot be changed where the snapshot has the one that it replaces',
+    title: 'updating a reinserted row aborts if the snapshot has the deleted one',
     systemAndLevel: 'postgresql-15 repeatable-read',
     rows: [{ id: 1, stock: 4 }],
     txnSql: [

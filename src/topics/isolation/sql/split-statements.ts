@@ -129,12 +129,12 @@ class StatementCollector {
     });
   }
 
-  condition(phrase: string): void {
+  setCondition(phrase: string): void {
     this.close();
     this.#condition = phrase.replace(/^\s*(?:then\s+)?(?:only\s+)?(?:if|when)\s+/i, '').trim();
   }
 
-  answer(text: string): void {
+  addOutput(text: string): void {
     this.close();
     const last = this.statements.at(-1);
     if (last && text.trim())
@@ -142,7 +142,7 @@ class StatementCollector {
   }
 
   /** Binds logged values, which may come with, after or before their statement. */
-  values(values: ParameterValues): void {
+  bindValues(values: ParameterValues): void {
     const last = this.statements.at(-1);
     if (this.#open) this.#values = values;
     else if (last && /[?$@:]/.test(last.sql) && bindParameters(last.sql, values) !== last.sql) {
@@ -158,11 +158,11 @@ class StatementCollector {
     this.statements.pop();
   }
 
-  text(text: string, line: number): void {
+  addText(text: string, line: number): void {
     const branch = BRANCH.exec(text);
     if (branch && !this.isContinuation(text)) {
-      this.condition(branch[1]!);
-      if (branch[2]?.trim()) this.text(branch[2], line);
+      this.setCondition(branch[1]!);
+      if (branch[2]?.trim()) this.addText(branch[2], line);
     } else if (/^\s*(end\s+if|\}|fi)\s*$/i.test(text)) this.close();
     else if (this.isContinuation(text)) {
       this.#open!.sql += `\n${text}`;
@@ -171,7 +171,7 @@ class StatementCollector {
     else {
       if (POSSIBLE_STATEMENT.test(text) && !CONSOLE_OUTPUT.test(text))
         this.#unknown.push({ text, line });
-      this.answer(text);
+      this.addOutput(text);
     }
   }
 
@@ -203,17 +203,17 @@ class StatementCollector {
     return this.#open !== null && continuesStatement(this.#open.sql, text);
   }
 
-  comment(text: string, line: number): void {
+  addComment(text: string, line: number): void {
     const phrase = text
       .replace(/^(?:--+|\/\*+|#+)|\*\/\s*$/g, '')
       .replace(/^\s*in your program, /i, '')
       .trim();
     if (!CONDITION_COMMENT.test(phrase) || this.#open?.line === line) return;
     if (!ABORT_WORD.test(phrase)) {
-      this.condition(phrase);
+      this.setCondition(phrase);
       return;
     }
-    this.condition(
+    this.setCondition(
       phrase.replace(
         /[\s:,?]*(?:then\s+)?\b(rollback|roll back|abort|throw|raise|error|exception|stop|give up|cancel)\b.*$/i,
         '',
@@ -237,7 +237,7 @@ export function splitStatements(pasted: string): readonly StatementSource[] {
     if (isConsole && !isPrompt && prefix === null && values === null) {
       isUnprompted = STATEMENT.test(text) || (isUnprompted && collector.isContinuation(text));
       if (!isUnprompted) {
-        collector.answer(text);
+        collector.addOutput(text);
         continue;
       }
     } else isUnprompted = false;
@@ -248,13 +248,13 @@ export function splitStatements(pasted: string): readonly StatementSource[] {
     }
     let sql = '';
     const flush = () => {
-      if (sql.trim()) collector.text(sql, number);
+      if (sql.trim()) collector.addText(sql, number);
       sql = '';
     };
     for (const [part] of text.matchAll(TOKEN)) {
       if (COMMENT.test(part)) {
         flush();
-        collector.comment(part, number);
+        collector.addComment(part, number);
       } else if (part === ';') {
         // Unknown text that ends in a semicolon counts as a statement, so that the error can name
         // it.
@@ -266,7 +266,7 @@ export function splitStatements(pasted: string): readonly StatementSource[] {
       } else sql += part;
     }
     flush();
-    if (values) collector.values(values);
+    if (values) collector.bindValues(values);
   }
   collector.close();
   return collector.statements;

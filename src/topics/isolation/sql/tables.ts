@@ -110,14 +110,14 @@ export function inferTables(
   const names = [...new Set(queries.flatMap((query) => query.table ?? []))];
   return names.map((name) => {
     const tableQueries = queries.filter(({ table }) => table === name);
-    const asked = transactions.flatMap(({ statements }) =>
+    const conflictTargets = transactions.flatMap(({ statements }) =>
       statements.flatMap(({ parsed }) =>
         parsed.kind === 'query' && parsed.query.table === name
           ? (parsed.conflictColumns ?? [])
           : [],
       ),
     );
-    const conflictColumns = asked.filter((column) => column !== 'duplicate');
+    const conflictColumns = conflictTargets.filter((column) => column !== 'duplicate');
     const declaredKey =
       conflictColumns.length > 0
         ? [...new Set(conflictColumns)]

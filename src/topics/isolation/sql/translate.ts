@@ -256,7 +256,9 @@ export class SqlTranslator {
     };
   }
 
-  /** `select count(*) from (select * from shifts for update) as locked` */
+  /**
+   * Flattens a query such as `select count(*) from (select * from shifts for update) as locked`.
+   */
   #derivedTable(inner: Parsed, columns: readonly SelectedColumn[]): Select {
     const select = inner.type === 'select' ? this.select(inner) : null;
     if (select?.keeps.kind !== 'columns' || select.keeps.columns || select.limit !== null) {
@@ -298,7 +300,7 @@ export class SqlTranslator {
   insert({ into, columns, insert, onConflict }: InsertStatement): Insert {
     const table = tableName(into);
     const names = columns?.map(({ name }) => name);
-    // The parser leaves it out where a statement ends after the table.
+    // The parser omits `insert` if the statement ends after the table name.
     if (!insert) throw new ParseError('it does not say what it inserts.');
     const isValues = insert.type === 'values';
     if (isValues && insert.values.length > 1) {

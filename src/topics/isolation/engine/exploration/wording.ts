@@ -11,6 +11,7 @@ export interface CaseWording {
   readonly names: readonly string[];
   /** Short paraphrase of each transaction's lines. */
   readonly lines: readonly (readonly string[])[];
+  /** Caption of the first frame. */
   readonly intro: string;
   /** Describes the final rows: “nobody is on call”. */
   describeEnd(finalRows: string): string;
@@ -21,13 +22,13 @@ export interface CaseWording {
   readonly anomalySummary: string | null;
   /** Clause that names the contradiction if only the reads are anomalous. */
   readonly readAnomalySummary?: string;
-  /** Returns a row's display name, if its key says too little. */
+  /** Returns a row's display name, to use instead of its key. */
   formatRow?(key: string): string;
-  formatValue?(formatValue: number): string;
+  formatValue?(value: number): string;
   /** Describes the result of a read: “both on call”. */
   describeRead?(rows: Rows): string;
   /** Describes a write in the present and perfect tense: “leaves”, “has left”. */
-  describeWrite?(key: string): readonly [does: string, has: string];
+  describeWrite?(key: string): readonly [present: string, perfect: string];
 }
 
 /** Display names by transaction ID; `PRONOUNS` has the same order. */

@@ -5,6 +5,7 @@ import { type Exploration, exploreAll } from '../exploration/engine.ts';
 import { compareScores, computeScore, listBestFixIds, listFixOptions } from './options.ts';
 
 const actions = v.variant('type', [actionSchema('change', { to: v.string() })]);
+/** Action that tries the fix with the ID `to`. */
 export type FixAction = Immutable<v.InferOutput<typeof actions>>;
 
 export interface FixState {

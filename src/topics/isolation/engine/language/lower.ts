@@ -1,24 +1,24 @@
 import type { Expression } from '../expressions.ts';
 import type * as engine from '../statements.ts';
-import type * as small from './statements.ts';
+import type * as mini from './statements.ts';
 
 /** The mini-language's only table: each row has a key `k` and a number `v`. */
 export const MINI_TABLE: engine.Table = { name: '', key: ['k'] };
 
 /** Converts a mini-language expression to an engine expression. */
-export function lowerExpression(expression: small.Expression): Expression {
+export function lowerExpression(expression: mini.Expression): Expression {
   if (expression.kind === 'number') return { kind: 'value', value: expression.value };
   if (expression.kind === 'name') return expression;
   const { sign, left, right } = expression;
   return { kind: 'pair', sign, left: lowerExpression(left), right: lowerExpression(right) };
 }
 
-const lowerParameter = (by: small.Expression): Expression => ({
+const lowerParameter = (by: mini.Expression): Expression => ({
   kind: 'given',
   by: lowerExpression(by),
 });
 /** Casts to a number, since rows hold only numbers. */
-const lowerNumber = (by: small.Expression): Expression => ({
+const lowerNumber = (by: mini.Expression): Expression => ({
   kind: 'call',
   name: 'number',
   of: [lowerParameter(by)],
@@ -27,7 +27,7 @@ const VALUE_COLUMN: Expression = { kind: 'name', name: 'v' };
 
 const lowerKey = (key: string): engine.Key => [{ kind: 'value', value: key }];
 
-const lowerRowFilter = ({ keys, where }: Pick<small.Select, 'keys' | 'where'>) => ({
+const lowerRowFilter = ({ keys, where }: Pick<mini.Select, 'keys' | 'where'>) => ({
   table: MINI_TABLE.name,
   keys: keys?.map(lowerKey) ?? null,
   where:
@@ -41,7 +41,7 @@ const lowerRowFilter = ({ keys, where }: Pick<small.Select, 'keys' | 'where'>) =
 });
 
 const ASSIGNMENTS: Readonly<
-  Record<small.UpdateOrDelete['how'], (by: small.Expression) => engine.UpdateOrDelete['sets']>
+  Record<mini.UpdateOrDelete['how'], (by: mini.Expression) => engine.UpdateOrDelete['sets']>
 > = {
   set: (by) => ({ v: lowerNumber(by) }),
   add: (by) => ({ v: { kind: 'pair', sign: '+', left: VALUE_COLUMN, right: lowerNumber(by) } }),
@@ -49,7 +49,7 @@ const ASSIGNMENTS: Readonly<
 };
 
 /** Converts a mini-language statement to an engine statement. */
-export function lowerStatement(statement: small.Statement): engine.Statement {
+export function lowerStatement(statement: mini.Statement): engine.Statement {
   switch (statement.kind) {
     case 'guard':
       return {

@@ -8,9 +8,9 @@ import type {
 } from './statements.ts';
 
 /*
- * The small language of the consoles, a line of which is a press of Enter. What a console has read
- * it may use: a row's value by its key, `n` and `s`, the number and sum of what it found, and
- * `changed`. Only `add` lets the database compute.
+ * Mini-language for transactions; each line is sent in one step. Expressions may use these client
+ * variables: a row's key for the value read, `n` and `s` for the count and sum of the last `find`,
+ * and `changed` for the affected rows. Only `add` is computed by the database.
  *
  *   read x, y            find v = 1             set x = x + 10         add x 10
  *   read x for update    find v > 5 for share   set x = 1 where v = x  add where v > 0 10

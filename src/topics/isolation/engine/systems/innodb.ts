@@ -1,12 +1,12 @@
 import {
   acquireLock,
   assignLockStruct,
-  exclusiveLock,
+  createExclusiveRequest,
+  createRowRequest,
   getSupremum,
   holdsLock,
   type LockRequest,
   releaseLock,
-  rowLock,
 } from '../locks.ts';
 import {
   findRow,
@@ -119,7 +119,7 @@ function lockByKey(
     const { value, writer } = getNewestVersion(draft, key)!;
     const isDeleted = value === null && (writer === txnId || !isRunning(draft, writer));
     const request: LockRequest = {
-      ...rowLock(key, mode!),
+      ...createRowRequest(key, mode!),
       kind: usesGapLocks && isDeleted ? 'next-key' : 'record',
     };
     const wasHeld = holdsLock(draft, txnId, request);
@@ -149,7 +149,7 @@ function lockInScan(draft: StateDraft, txnId: number, key: string, scan: Scan) {
   if (!row) return undefined;
   if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
   const request: LockRequest = {
-    ...rowLock(key, scan.lock!),
+    ...createRowRequest(key, scan.lock!),
     kind: usesGapLocks ? 'next-key' : 'record',
   };
   const wasHeld = holdsLock(draft, txnId, request);
@@ -172,7 +172,12 @@ function lockInsertedRow(draft: StateDraft, txnId: number, rowId: RowId): void {
     ({ resource, kind }) => resource === gap && /gap|next-key/.test(kind),
   );
   for (const { txn, mode } of inGap) inheritGapLock(draft, txn, `row ${key}`, mode);
-  draft.locks.push({ txn: txnId, ...rowLock(key, 'exclusive'), granted: true, structId: null });
+  draft.locks.push({
+    txn: txnId,
+    ...createRowRequest(key, 'exclusive'),
+    granted: true,
+    structId: null,
+  });
 }
 
 const inheritGapLock = (
@@ -199,8 +204,10 @@ function purgeRow(draft: StateDraft, row: Row): void {
     Object.assign(held, PURGED_ROW_LOCK);
 }
 
-const findResourceTable = (draft: StateDraft, on: string): string | undefined =>
-  on.startsWith('end ') ? on.slice(4) : draft.rows.find(({ key }) => on === `row ${key}`)?.table;
+const findResourceTable = (draft: StateDraft, resource: string): string | undefined =>
+  resource.startsWith('end ')
+    ? resource.slice(4)
+    : draft.rows.find(({ key }) => resource === `row ${key}`)?.table;
 
 /**
  * Counts the table locks implied by row locks: two if a shared one preceded an exclusive one, else
@@ -217,7 +224,9 @@ export const innodb: ConcurrencyControl = {
   beforeStatement(draft, txnId, query) {
     // GET_LOCK reads no table, and so takes no snapshot.
     if (query.kind === 'lock' && query.name !== null) {
-      return acquireLock(draft, txnId, exclusiveLock(`name ${query.name}`)) ? null : 'waits';
+      return acquireLock(draft, txnId, createExclusiveRequest(`name ${query.name}`))
+        ? null
+        : 'waits';
     }
     if (query.kind !== 'select' || query.lock) return null;
     draft.txns[txnId]!.snapshot ??= draft.clock;
@@ -253,7 +262,7 @@ export const innodb: ConcurrencyControl = {
     // MariaDB also locks the row behind a range.
     else if (
       !requestLock(draft, txnId, {
-        ...rowLock(next.key, mode!),
+        ...createRowRequest(next.key, mode!),
         kind: isMysql(draft) ? 'gap' : 'next-key',
       })
     )
@@ -266,11 +275,11 @@ export const innodb: ConcurrencyControl = {
     if (findRow(draft, key)) {
       if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
       const isUpdated = typeof ifThere === 'object' && getNewestVersion(draft, key)!.value !== null;
-      if (!requestLock(draft, txnId, rowLock(key, isUpdated ? 'exclusive' : 'share')))
+      if (!requestLock(draft, txnId, createRowRequest(key, isUpdated ? 'exclusive' : 'share')))
         return 'waits';
       if (hasChangedSinceSnapshot(draft, txnId, key)) return 'changed';
       if (getNewestVersion(draft, key)!.value !== null) return 'duplicate';
-      return requestLock(draft, txnId, rowLock(key, 'exclusive')) ? null : 'waits';
+      return requestLock(draft, txnId, createRowRequest(key, 'exclusive')) ? null : 'waits';
     }
     if (
       !requestLock(draft, txnId, {

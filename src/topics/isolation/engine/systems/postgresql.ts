@@ -1,5 +1,5 @@
 import { createClientScope } from '../expressions.ts';
-import { acquireLock, exclusiveLock, releaseLock, rowLock } from '../locks.ts';
+import { acquireLock, createExclusiveRequest, createRowRequest, releaseLock } from '../locks.ts';
 import { getIndexRange } from '../ranges.ts';
 import {
   findRow,
@@ -81,15 +81,15 @@ const acquireRowLock = (
   txnId: number,
   key: string,
   mode: 'share' | 'exclusive',
-): boolean => acquireLock(draft, txnId, rowLock(key, mode), true);
+): boolean => acquireLock(draft, txnId, createRowRequest(key, mode), true);
 
 export const postgresql: ConcurrencyControl = {
   beforeStatement(draft, txnId, query) {
     if (query.kind === 'lock') {
       // LOCK TABLE takes no snapshot. The function that takes a named lock is a query, and does.
       if (query.name !== null) takeSnapshot(draft, txnId);
-      const on = query.name === null ? `table ${query.table}` : `name ${query.name}`;
-      return acquireLock(draft, txnId, exclusiveLock(on)) ? null : 'waits';
+      const resource = query.name === null ? `table ${query.table}` : `name ${query.name}`;
+      return acquireLock(draft, txnId, createExclusiveRequest(resource)) ? null : 'waits';
     }
     const { snapshot, usesSsi } = getLevelRules(draft, txnId);
     if (snapshot === 'transaction') takeSnapshot(draft, txnId);
@@ -130,7 +130,7 @@ export const postgresql: ConcurrencyControl = {
     if (aborts) return 'newer';
     // Read committed re-evaluates the predicate on the row's latest version.
     if (later.some(({ value }) => value === null)) {
-      releaseLock(draft, txnId, rowLock(key, lock!));
+      releaseLock(draft, txnId, createRowRequest(key, lock!));
       return undefined;
     }
     const latest = later.at(-1)!;
@@ -145,9 +145,9 @@ export const postgresql: ConcurrencyControl = {
     const newest = findRow(draft, key)?.versions.at(-1);
     if (newest && newest.writer !== txnId && isRunning(draft, newest.writer)) {
       // An insert waits on the other transaction, not on a row lock.
-      const on = `console ${newest.writer + 1}`;
-      acquireLock(draft, newest.writer, exclusiveLock(on));
-      acquireLock(draft, txnId, { ...exclusiveLock(on), mode: 'share' });
+      const resource = `console ${newest.writer + 1}`;
+      acquireLock(draft, newest.writer, createExclusiveRequest(resource));
+      acquireLock(draft, txnId, { ...createExclusiveRequest(resource), mode: 'share' });
       return 'waits';
     }
     const exists = (newest?.value ?? null) !== null;

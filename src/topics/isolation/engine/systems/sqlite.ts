@@ -1,4 +1,4 @@
-import { acquireLock, exclusiveLock } from '../locks.ts';
+import { acquireLock, createExclusiveRequest } from '../locks.ts';
 import { findRow, findVisibleVersion } from '../state.ts';
 import type { ConcurrencyControl } from './concurrency-control.ts';
 import { getLevelRules } from './levels.ts';
@@ -11,7 +11,7 @@ export const sqlite: ConcurrencyControl = {
     const txn = draft.txns[txnId]!;
     const writes = query.kind === 'insert' || query.kind === 'change';
     if (writes || getLevelRules(draft, txnId).writerLockFrom === 'start') {
-      if (!acquireLock(draft, txnId, exclusiveLock('writer'))) return 'waits';
+      if (!acquireLock(draft, txnId, createExclusiveRequest('writer'))) return 'waits';
     }
     const snapshot = txn.snapshot ?? draft.clock;
     txn.snapshot = snapshot;

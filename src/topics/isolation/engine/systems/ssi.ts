@@ -69,6 +69,7 @@ export function checkUpdate(
   return checkConflictsIn(draft, txnId, [id, `table ${table}`]);
 }
 
+/** Records rw-conflicts from the holders of SIREAD locks on the table or its index. */
 export const checkInsert = (
   draft: StateDraft,
   txnId: number,

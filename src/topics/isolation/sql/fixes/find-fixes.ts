@@ -15,6 +15,7 @@ import { addConstraint } from './constraint.ts';
 import { addForUpdate, addParentLock, addSkipLocked, PARENT_TABLE } from './locks.ts';
 import type { Rewrite, RewriteInput } from './rewrite.ts';
 
+/** Kind of fix, as in the command output. `changed` checks the number of affected rows. */
 export type SqlFixId =
   | 'constraint'
   | 'changed'

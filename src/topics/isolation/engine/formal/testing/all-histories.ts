@@ -78,10 +78,10 @@ export function classifyByCycles(txns: number): AllowedHistories {
   const items = listObjectHistories(txns);
   const canonicalMasks = new Uint8Array(items.length ** 2);
   const canonical = items.flatMap((item, index) =>
-    readsOnlyFromEarlier(item) ? [{ place: index, dependencies: computeDependencies([item]) }] : [],
+    readsOnlyFromEarlier(item) ? [{ index, dependencies: computeDependencies([item]) }] : [],
   );
-  for (const { place: a, dependencies: x } of canonical) {
-    for (const { place: b, dependencies: y } of canonical) {
+  for (const { index: a, dependencies: x } of canonical) {
+    for (const { index: b, dependencies: y } of canonical) {
       const all = { wr: x.wr | y.wr, ww: x.ww | y.ww, rw: x.rw | y.rw };
       let bits = 0;
       for (const [bit, { id }] of MODELS.entries()) {
@@ -103,7 +103,7 @@ export function classifyByAxioms(txns: number): AllowedHistories {
   for (const visibility of enumerateVisibilities(txns)) {
     const canonical = items.flatMap((item, index) =>
       readsOnlyFromEarlier(item) && satisfiesExt(item, visibility)
-        ? [{ place: index, free: satisfiesNoConflict(item, visibility) }]
+        ? [{ index, isConflictFree: satisfiesNoConflict(item, visibility) }]
         : [],
     );
     const getModelMask = (isConflictFree: boolean) =>
@@ -116,7 +116,8 @@ export function classifyByAxioms(txns: number): AllowedHistories {
     const [some, all] = [getModelMask(false), getModelMask(true)];
     for (const a of canonical) {
       for (const b of canonical) {
-        canonicalMasks[a.place * items.length + b.place]! |= a.free && b.free ? all : some;
+        canonicalMasks[a.index * items.length + b.index]! |=
+          a.isConflictFree && b.isConflictFree ? all : some;
       }
     }
   }
