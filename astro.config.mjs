@@ -3,17 +3,17 @@ import sitemap from '@astrojs/sitemap';
 import svelte from '@astrojs/svelte';
 import { defineConfig } from 'astro/config';
 import { headers } from './scripts/headers.ts';
-import { arrange } from './scripts/optimize-html.ts';
+import { optimizeHtml } from './scripts/optimize-html.ts';
 import { searchIndex } from './scripts/search-index.ts';
 
 /**
- * What figures share comes in three files. Left to itself the bundler makes thirty, and each is a
- * request that a phone waits for.
+ * Returns the chunk name for a topic's module. Explicit groups keep shared code in three files; by
+ * default the bundler makes thirty, each a request.
  */
-const topicOf = (id) => {
+const getTopicChunk = (id) => {
   // An opening figure that stands by itself needs none of what the others share.
   if (/\/lsm\/(engine\/space-growth|space-growth-scenarios)/.test(id)) return 'growth';
-  // What reads SQL needs a parser, which is fetched when there is some.
+  // The SQL parser is fetched only when there is SQL to read.
   if (/\/isolation\/sql\/(?!format|parameters|set-level|fixes)/.test(id)) return 'sql';
   return /\/src\/topics\/(\w+)\//.exec(id)?.[1] ?? null;
 };
@@ -27,15 +27,14 @@ const groups = [
   { name: 'libraries', test: /\/node_modules\//, minShareCount: 10, priority: 2 },
   // Three topics need it; left to itself, one of them would have to bring the others.
   { name: 'rules', test: /\/src\/lab\/rules/, priority: 2 },
-  // Codes for a camera, rooms and exports are fetched when somebody asks for them; searches are for
-  // few topics, and axes for few figures.
+  // QR codes, rooms and exports are loaded on demand; searches and axes are used by few figures.
   {
     name: 'figures',
     test: /\/src\/(drawing|lab|player)\/(?!Axis|QrCode|room|scale|export|html-layer|embed\/|game\/[Rr]esult|packed|[Ss]earch)/,
     minShareCount: 2,
     priority: 1,
   },
-  { name: topicOf, minShareCount: 3 },
+  { name: getTopicChunk, minShareCount: 3 },
 ];
 
 export default defineConfig({
@@ -48,7 +47,7 @@ export default defineConfig({
     svelte({ emitCss: false }),
     mdx(),
     sitemap({ filter: (page) => !new URL(page).pathname.startsWith('/embed/') }),
-    arrange(),
+    optimizeHtml(),
     headers(),
     searchIndex(),
   ],

@@ -1,7 +1,7 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 
-/** These draw figures in Node, as when the site is built, or import what only Vite can. */
+/** Tests that need Vite, since they render Svelte components or use its imports. */
 const BUILT = [
   'src/components/**/*.test.ts',
   'src/drawing/**/*.test.ts',
@@ -14,7 +14,7 @@ const BUILT = [
 const shared = {
   testTimeout: 240_000,
   hookTimeout: 240_000,
-  // What is tested is pure, so files of one worker may share its modules.
+  // The tested code is pure, so the files of one worker may share modules.
   isolate: false,
 };
 

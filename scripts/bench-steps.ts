@@ -30,7 +30,7 @@ const timeSteps = (page: Page): Promise<number[]> =>
   }, STEPS);
 
 /** Steps through each topic's first scenario of the built site in Chromium. */
-export async function stepTimes(): Promise<readonly StepTimes[]> {
+export async function measureStepTimes(): Promise<readonly StepTimes[]> {
   const server = serveBuilt('dist');
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;

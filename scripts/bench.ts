@@ -9,10 +9,10 @@ import { simCourse } from '../src/topics/lsm/engine/sim/course.ts';
 import { simEngine } from '../src/topics/lsm/engine/sim/engine.ts';
 import { checkModel } from '../src/topics/paxos/engine/packed/check.ts';
 import { createModelConfig } from '../src/topics/paxos/engine/spec/model-config.ts';
-import { stepTimes } from './bench-steps.ts';
+import { measureStepTimes } from './bench-steps.ts';
 
 /** One piece of work, done by an optimised engine and by the plain one that it has to agree with. */
-interface Pair {
+interface EnginePair {
   readonly title: string;
   readonly fast: () => unknown;
   readonly plain: () => unknown;
@@ -34,7 +34,7 @@ function runPlainStore(): void {
   }
 }
 
-const PAIRS: readonly Pair[] = [
+const PAIRS: readonly EnginePair[] = [
   {
     title: 'Paxos: every state, two ballots',
     fast: () => runToEnd(checkModel(board)),
@@ -53,17 +53,17 @@ const PAIRS: readonly Pair[] = [
 ];
 
 /** Milliseconds of the shortest of some rounds. */
-function shortest(work: () => unknown): number {
+function measureBest(work: () => unknown): number {
   const times = Array.from({ length: ROUNDS }, () => {
     globalThis.gc?.();
-    const begun = performance.now();
+    const startTime = performance.now();
     work();
-    return performance.now() - begun;
+    return performance.now() - startTime;
   });
   return Math.min(...times);
 }
 
-const cell = (value: number): string =>
+const formatCell = (value: number): string =>
   value.toLocaleString('en', { maximumFractionDigits: 1 }).padStart(10);
 
 function print(
@@ -73,7 +73,7 @@ function print(
   const [title, ...columns] = heading;
   console.log(`\n${title!.padEnd(40)}${columns.map((name) => name.padStart(10)).join('')}`);
   for (const [name, ...values] of rows) {
-    console.log(`${name.padEnd(40)}${values.map(cell).join('')}`);
+    console.log(`${name.padEnd(40)}${values.map(formatCell).join('')}`);
   }
 }
 
@@ -82,12 +82,12 @@ if (!existsSync('dist')) throw new Error('There is no built site: run npm run bu
 print(
   ['Engines', 'fast, ms', 'plain, ms', 'ratio'],
   PAIRS.map(({ title, fast, plain }) => {
-    const [short, long] = [shortest(fast), shortest(plain)];
+    const [short, long] = [measureBest(fast), measureBest(plain)];
     return [title, short, long, long / short];
   }),
 );
 
-const steps = await stepTimes();
+const steps = await measureStepTimes();
 const quickest = Math.min(...steps.map(({ median }) => median));
 print(
   ['One step of a figure', 'median, ms', 'p95, ms', 'ratio'],

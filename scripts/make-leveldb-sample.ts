@@ -52,8 +52,8 @@ const load: Load = {
   },
 };
 
-/** Thread numbers are the machine's own and no reader's business; nor are paths. */
-function withoutMachine(file: NamedFile): NamedFile {
+/** Removes thread IDs and lines with paths from a LOG. */
+function anonymizeLog(file: NamedFile): NamedFile {
   if (file.name !== 'LOG') return file;
   const lines = decodeLatin1(file.bytes)
     .split('\n')
@@ -79,7 +79,7 @@ function showsEverything(files: readonly NamedFile[]): boolean {
 
 async function makeSample(attempts: number): Promise<readonly NamedFile[]> {
   for (let attempt = 0; attempt < attempts; attempt++) {
-    const files = (await createLoadedStore(load)).files.map(withoutMachine);
+    const files = (await createLoadedStore(load)).files.map(anonymizeLog);
     if (showsEverything(files)) return files;
   }
   throw new Error(`none of ${attempts} stores showed everything that the sample is for`);

@@ -81,7 +81,7 @@ export function hoistStyles(html: string): string {
   return rest.replace('</head>', (end) => styles.join('') + end);
 }
 
-export function arrange(): AstroIntegration {
+export function optimizeHtml(): AstroIntegration {
   const chunks: Chunk[] = [];
   return {
     name: 'arrange',

@@ -11,7 +11,15 @@ import {
   ROUNDS,
   simulateCase,
 } from '../src/topics/nat/engine/testing/kernel-case.ts';
-import { BUILT, build, CHANGED, cannot, clear, outsideOf, SERVERS } from './kernel/network.ts';
+import {
+  buildNetwork,
+  CHANGED_ADDRESS,
+  deleteNamespaces,
+  getPublicEndpoint,
+  getSkipReason,
+  SERVERS,
+  SUPPORTED_KINDS,
+} from './kernel/network.ts';
 
 /**
  * Builds pairs of peers out of Linux network namespaces and iptables, lets them punch with real
@@ -22,7 +30,7 @@ interface Endpoint {
   readonly port: number;
 }
 
-const endpoint = (text: string | undefined): Endpoint => {
+const parseEndpoint = (text: string | undefined): Endpoint => {
   const [ip = '', port = '0'] = (text ?? '').split(':');
   return { ip, port: Number(port) };
 };
@@ -32,42 +40,44 @@ interface Found extends KernelOutcome {
   readonly seen: { readonly a: readonly string[]; readonly b: readonly string[] };
 }
 
-/** A SYN each, again and again: each makes a hole, and the other’s comes in through it. */
-async function call({ a, b, first, change }: KernelCase): Promise<Found> {
+/** Runs a TCP simultaneous open with repeated SYNs. */
+async function punchTcp({ a, b, first, change }: KernelCase): Promise<Found> {
   const refuses = change === 'over TCP, both refuse early packets';
-  const net = await build(a, b, { a: { refuses }, b: { refuses } });
+  const net = await buildNetwork(a, b, { a: { refuses }, b: { refuses } });
   try {
-    const order = (side: 'a' | 'b') => ({
+    const createCommand = (side: 'a' | 'b') => ({
       do: 'call',
-      to: endpoint(outsideOf(side === 'a' ? 'b' : 'a', side === 'a' ? b : a)),
+      to: parseEndpoint(getPublicEndpoint(side === 'a' ? 'b' : 'a', side === 'a' ? b : a)),
       waits: first === side ? 0 : LEAD_MS,
       rounds: ROUNDS,
       interval: INTERVAL_MS,
     });
-    net.a.tell(order('a'));
-    net.b.tell(order('b'));
-    type Said = { through: boolean };
-    const said = await Promise.all([net.a.hear<Said>(), net.b.hear<Said>()]);
-    const connected = said.every(({ through }) => through);
+    net.a.send(createCommand('a'));
+    net.b.send(createCommand('b'));
+    type PeerReply = { through: boolean };
+    const replies = await Promise.all([net.a.receive<PeerReply>(), net.b.receive<PeerReply>()]);
+    const connected = replies.every(({ through }) => through);
     return { connected, learned: false, seen: { a: [], b: [] } };
   } finally {
     net.stop();
   }
 }
 
-async function punch({ a, b, first, change }: KernelCase): Promise<Found> {
+async function punchUdp({ a, b, first, change }: KernelCase): Promise<Found> {
   const forwards = change === 'port forwarded to A';
   const refuses = change === 'A refuses early packets';
-  const net = await build(a, b, { a: { forwards, refuses } });
+  const net = await buildNetwork(a, b, { a: { forwards, refuses } });
   try {
     const ask = { do: 'ask', servers: SERVERS };
-    net.a.tell(ask);
-    const seenA = (await net.a.hear<{ seen: string[] }>()).seen;
-    net.b.tell(ask);
-    const seenB = (await net.b.hear<{ seen: string[] }>()).seen;
-    const toA = [...new Set([seenA[0], ...(forwards ? [outsideOf('a', a)] : [])])].map(endpoint);
-    const toB = [endpoint(seenB[0])];
-    const order = (to: readonly Endpoint[], kind: DeviceKindId, waits: number) => ({
+    net.a.send(ask);
+    const seenA = (await net.a.receive<{ seen: string[] }>()).seen;
+    net.b.send(ask);
+    const seenB = (await net.b.receive<{ seen: string[] }>()).seen;
+    const toA = [...new Set([seenA[0], ...(forwards ? [getPublicEndpoint('a', a)] : [])])].map(
+      parseEndpoint,
+    );
+    const toB = [parseEndpoint(seenB[0])];
+    const createCommand = (to: readonly Endpoint[], kind: DeviceKindId, waits: number) => ({
       do: 'probe',
       to,
       ttl: change === 'low time to live' ? (kind === 'none' ? 1 : 2) : null,
@@ -75,15 +85,20 @@ async function punch({ a, b, first, change }: KernelCase): Promise<Found> {
       rounds: ROUNDS,
       interval: INTERVAL_MS,
     });
-    net.a.tell(order(toB, a, first === 'a' ? 0 : LEAD_MS));
-    net.b.tell(order(toA, b, first === 'b' ? 0 : LEAD_MS));
-    type Said = { answered: Endpoint | null; data: Endpoint | null };
-    const [saidA, saidB] = await Promise.all([net.a.hear<Said>(), net.b.hear<Said>()]);
+    net.a.send(createCommand(toB, a, first === 'a' ? 0 : LEAD_MS));
+    net.b.send(createCommand(toA, b, first === 'b' ? 0 : LEAD_MS));
+    type PeerReply = { answered: Endpoint | null; data: Endpoint | null };
+    const [replyA, replyB] = await Promise.all([
+      net.a.receive<PeerReply>(),
+      net.b.receive<PeerReply>(),
+    ]);
     const offered = new Set([...toA, ...toB].map(({ ip, port }) => `${ip}:${port}`));
-    const ways = [saidA, saidB].flatMap((s) => [s.answered, s.data]).filter((way) => way !== null);
+    const remoteEndpoints = [replyA, replyB]
+      .flatMap((s) => [s.answered, s.data])
+      .filter((remote) => remote !== null);
     return {
-      connected: ways.length > 0,
-      learned: ways.some(({ ip, port }) => !offered.has(`${ip}:${port}`)),
+      connected: remoteEndpoints.length > 0,
+      learned: remoteEndpoints.some(({ ip, port }) => !offered.has(`${ip}:${port}`)),
       seen: { a: seenA, b: seenB },
     };
   } finally {
@@ -91,28 +106,30 @@ async function punch({ a, b, first, change }: KernelCase): Promise<Found> {
   }
 }
 
-/** What the test of RFC 3489 calls a router, asked behind a real one. */
-async function classified(kind: DeviceKindId): Promise<string> {
-  const net = await build(kind, 'none', {});
+/** Runs the classification of RFC 3489 behind a real router. */
+async function classifyRouter(kind: DeviceKindId): Promise<string> {
+  const net = await buildNetwork(kind, 'none', {});
   try {
-    net.a.tell({ do: 'classify', server: SERVERS[0], other: CHANGED });
-    return (await net.a.hear<{ verdict: string }>()).verdict;
+    net.a.send({ do: 'classify', server: SERVERS[0], other: CHANGED_ADDRESS });
+    return (await net.a.receive<{ verdict: string }>()).verdict;
   } finally {
     net.stop();
   }
 }
 
 /** Every pair as it is, then what changes some of them. */
-function cells(): readonly KernelCase[] {
+function listCells(): readonly KernelCase[] {
   const pairs = (
     kinds: readonly DeviceKindId[],
     change: KernelCase['change'],
   ): readonly KernelCase[] =>
     kinds.flatMap((a) =>
-      BUILT.flatMap((b) => (['a', 'b'] as const).map((first) => ({ a, b, first, change }))),
+      SUPPORTED_KINDS.flatMap((b) =>
+        (['a', 'b'] as const).map((first) => ({ a, b, first, change })),
+      ),
     );
   return [
-    ...pairs(BUILT, null),
+    ...pairs(SUPPORTED_KINDS, null),
     ...pairs(['firewall', 'linux', 'linux-open', 'linux-random'], 'port forwarded to A'),
     ...pairs(['linux', 'linux-open'], 'low time to live'),
     ...pairs(['linux'], 'A refuses early packets'),
@@ -122,9 +139,9 @@ function cells(): readonly KernelCase[] {
 }
 
 async function main(): Promise<number> {
-  const why = cannot();
-  if (why) {
-    console.log(`Skipped: ${why}.`);
+  const skipReason = getSkipReason();
+  if (skipReason) {
+    console.log(`Skipped: ${skipReason}.`);
     return 0;
   }
   console.log(`Linux ${/^[\d.]+/.exec(release())}, ${new Date().toISOString().slice(0, 10)}`);
@@ -134,14 +151,14 @@ async function main(): Promise<number> {
     else differed += 1;
   };
   // `npm run test:kernel -- forwarded` plays only the lines that have the word.
-  const wanted = process.argv[2] ?? '';
-  for (const kind of BUILT.filter((each) => `classic test of ${each}`.includes(wanted))) {
-    const [real, ours] = [await classified(kind), discoverClassic(kind, 1).verdict];
+  const filter = process.argv[2] ?? '';
+  for (const kind of SUPPORTED_KINDS.filter((each) => `classic test of ${each}`.includes(filter))) {
+    const [real, ours] = [await classifyRouter(kind), discoverClassic(kind, 1).verdict];
     count(real === ours);
     console.log(`classic test of ${kind}: ${real}: ${real === ours ? 'same' : `DIFFERS: ${ours}`}`);
   }
-  for (const cell of cells().filter((each) => formatCase(each).includes(wanted))) {
-    const real = await (cell.change?.startsWith('over TCP') ? call(cell) : punch(cell));
+  for (const cell of listCells().filter((each) => formatCase(each).includes(filter))) {
+    const real = await (cell.change?.startsWith('over TCP') ? punchTcp(cell) : punchUdp(cell));
     const ours = simulateCase(cell);
     const same = real.connected === ours.connected && real.learned === ours.learned;
     count(same);
@@ -154,5 +171,5 @@ async function main(): Promise<number> {
   return differed === 0 ? 0 : 1;
 }
 
-process.on('exit', clear);
+process.on('exit', deleteNamespaces);
 process.exitCode = await main();

@@ -5,8 +5,8 @@ import type * as Link from '../../src/lab/link.ts';
 import type * as Timelines from '../../src/lab/timeline.ts';
 import type { Topic } from '../../src/lab/topic.ts';
 import { FACTS } from '../facts/index.ts';
-import { pressed } from './pressed.ts';
 import { collectValues, createDraw, type Draw, sampleValue } from './sample.ts';
+import { listStageActions } from './stage-actions.ts';
 
 /** A link as a commit wrote it, and what that commit's own code showed there. */
 export interface RecordedLink {
@@ -146,7 +146,7 @@ async function sampleWhatIfs(
     const first = parent ? parent.forkAt + 1 : 0;
     const at = first + draw(from.frames.length - first);
     const { state } = from.frames[at]!;
-    const menu = [...engine.enabled(state), ...pressed(topic, state)];
+    const menu = [...engine.enabled(state), ...listStageActions(topic, state)];
     const action =
       i % 2 === 0 && menu.length > 0
         ? menu[draw(menu.length)]

@@ -3,9 +3,9 @@ import { createInterface, type Interface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { DeviceKindId } from '../../src/topics/nat/engine/kinds.ts';
 
-/** Networks out of Linux's own parts: namespaces, cables between them, and iptables. */
+/** Test networks of Linux namespaces, veth pairs and iptables rules. */
 
-export const BUILT: readonly DeviceKindId[] = [
+export const SUPPORTED_KINDS: readonly DeviceKindId[] = [
   'none',
   'firewall',
   'full-cone',
@@ -22,9 +22,9 @@ export const SERVERS = [
   { ip: `${WAN}.2`, port: 3478 },
 ] as const;
 
-/** Where the server can answer from when it is asked to: RFC 3489’s CHANGED-ADDRESS. */
-export const CHANGED = { ip: `${WAN}.2`, port: 3479 } as const;
-const ENDS = [...SERVERS, CHANGED];
+/** Alternate address of the server: RFC 3489’s CHANGED-ADDRESS. */
+export const CHANGED_ADDRESS = { ip: `${WAN}.2`, port: 3479 } as const;
+const SERVER_ENDPOINTS = [...SERVERS, CHANGED_ADDRESS];
 
 const SIDES = {
   a: {
@@ -45,25 +45,25 @@ const namespaces: string[] = [];
 function run(command: string, ...args: readonly string[]): void {
   execFileSync(command, args, { stdio: ['ignore', 'ignore', 'pipe'] });
 }
-const inside = (ns: string, command: string, ...args: readonly string[]): void =>
+const runInNamespace = (ns: string, command: string, ...args: readonly string[]): void =>
   run('ip', 'netns', 'exec', ns, command, ...args);
 
 function makeNamespace(name: string): string {
   const ns = `${RUN}-${name}`;
   run('ip', 'netns', 'add', ns);
   namespaces.push(ns);
-  inside(ns, 'ip', 'link', 'set', 'lo', 'up');
+  runInNamespace(ns, 'ip', 'link', 'set', 'lo', 'up');
   return ns;
 }
 
-/** A cable between two namespaces, its ends named and up. */
-function cable(a: string, aEnd: string, b: string, bEnd: string): void {
+/** Connects two namespaces by a veth pair, and brings both ends up. */
+function connectVeth(a: string, aEnd: string, b: string, bEnd: string): void {
   run('ip', 'link', 'add', aEnd, 'netns', a, 'type', 'veth', 'peer', 'name', bEnd, 'netns', b);
-  inside(a, 'ip', 'link', 'set', aEnd, 'up');
-  inside(b, 'ip', 'link', 'set', bEnd, 'up');
+  runInNamespace(a, 'ip', 'link', 'set', aEnd, 'up');
+  runInNamespace(b, 'ip', 'link', 'set', bEnd, 'up');
 }
 
-export function clear(): void {
+export function deleteNamespaces(): void {
   for (const ns of namespaces.splice(0)) {
     try {
       run('ip', 'netns', 'del', ns);
@@ -73,8 +73,8 @@ export function clear(): void {
   }
 }
 
-/** Why this machine cannot do it, in words; `null` where it can. */
-export function cannot(): string | null {
+/** Returns the reason why the test cannot run on this machine; `null` if it can. */
+export function getSkipReason(): string | null {
   if (process.platform !== 'linux') return 'this is not Linux';
   if (process.getuid?.() !== 0) return 'it needs root, to make network namespaces';
   try {
@@ -83,7 +83,7 @@ export function cannot(): string | null {
     return '`ip netns add` does not work here';
   }
   try {
-    inside(`${RUN}-try`, 'iptables', '-t', 'nat', '-A', 'POSTROUTING', '-j', 'MASQUERADE');
+    runInNamespace(`${RUN}-try`, 'iptables', '-t', 'nat', '-A', 'POSTROUTING', '-j', 'MASQUERADE');
   } catch {
     return 'iptables with a nat table is not there (Debian: apt-get install iptables)';
   } finally {
@@ -92,42 +92,42 @@ export function cannot(): string | null {
   return null;
 }
 
-/** The middle: a bridge to which servers, routers and open hosts are plugged in. */
+/** Creates the public network: a bridge for servers, routers and hosts without a NAT. */
 function makeWan(): string {
   const wan = makeNamespace('wan');
-  inside(wan, 'ip', 'link', 'add', 'name', 'hub', 'type', 'bridge');
-  inside(wan, 'ip', 'link', 'set', 'hub', 'up');
+  runInNamespace(wan, 'ip', 'link', 'add', 'name', 'hub', 'type', 'bridge');
+  runInNamespace(wan, 'ip', 'link', 'set', 'hub', 'up');
   return wan;
 }
 
 function plugIn(wan: string, ns: string, name: string, addresses: readonly string[]): void {
-  cable(wan, name, ns, 'wan');
-  inside(wan, 'ip', 'link', 'set', name, 'master', 'hub');
-  for (const ip of addresses) inside(ns, 'ip', 'addr', 'add', `${ip}/24`, 'dev', 'wan');
+  connectVeth(wan, name, ns, 'wan');
+  runInNamespace(wan, 'ip', 'link', 'set', name, 'master', 'hub');
+  for (const ip of addresses) runInNamespace(ns, 'ip', 'addr', 'add', `${ip}/24`, 'dev', 'wan');
   // On the internet a packet that may pass no further router would have died before it came here.
   const last = ['-i', 'wan', '-m', 'ttl', '--ttl-eq', '1', '-j', 'DROP'] as const;
-  inside(ns, 'iptables', '-t', 'raw', '-A', 'PREROUTING', ...last);
+  runInNamespace(ns, 'iptables', '-t', 'raw', '-A', 'PREROUTING', ...last);
   // Hosts behind a firewall keep addresses of their own.
   for (const { outside, own } of Object.values(SIDES)) {
     if (addresses.includes(outside)) continue;
-    inside(ns, 'ip', 'route', 'add', `${own}/32`, 'via', outside);
+    runInNamespace(ns, 'ip', 'route', 'add', `${own}/32`, 'via', outside);
   }
 }
 
-/** What is set beside the kind of a router. */
-interface Settings {
-  /** A port is forwarded to the peer. */
+/** Options of a router beyond its kind. */
+interface RouterOptions {
+  /** Whether a port is forwarded to the peer. */
   readonly forwards?: boolean;
-  /** Its INPUT answers with an error, where it would drop. */
+  /** Whether the INPUT chain rejects packets instead of dropping them. */
   readonly refuses?: boolean;
 }
 
-/** What stands in front of a side; the address that its host has. */
+/** Creates a peer's host and router, and returns the host's namespace and address. */
 function makeSide(
   wan: string,
   side: SideId,
   kind: DeviceKindId,
-  { forwards, refuses }: Settings,
+  { forwards, refuses }: RouterOptions,
 ): { readonly ns: string; readonly ip: string } {
   const { outside, lan, host, own } = SIDES[side];
   const peer = makeNamespace(`h${side}`);
@@ -137,23 +137,28 @@ function makeSide(
   }
   const router = makeNamespace(`n${side}`);
   plugIn(wan, router, `n${side}`, [outside]);
-  cable(router, 'lan', peer, 'eth0');
+  connectVeth(router, 'lan', peer, 'eth0');
   const ip = kind === 'firewall' ? own : host;
   const gateway =
     kind === 'firewall' ? own.replace(/\d+$/, (n) => String(Number(n) - 1)) : `${lan}.1`;
   const bits = kind === 'firewall' ? 30 : 24;
-  inside(router, 'ip', 'addr', 'add', `${gateway}/${bits}`, 'dev', 'lan');
-  inside(peer, 'ip', 'addr', 'add', `${ip}/${bits}`, 'dev', 'eth0');
-  inside(peer, 'ip', 'route', 'add', 'default', 'via', gateway);
-  inside(router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1');
-  rules(router, kind, host, refuses ? 'REJECT' : 'DROP');
-  if (forwards) forward(router, kind, `${ip}:${SIDES[side].port}`);
+  runInNamespace(router, 'ip', 'addr', 'add', `${gateway}/${bits}`, 'dev', 'lan');
+  runInNamespace(peer, 'ip', 'addr', 'add', `${ip}/${bits}`, 'dev', 'eth0');
+  runInNamespace(peer, 'ip', 'route', 'add', 'default', 'via', gateway);
+  runInNamespace(router, 'sysctl', '-qw', 'net.ipv4.ip_forward=1');
+  installRules(router, kind, host, refuses ? 'REJECT' : 'DROP');
+  if (forwards) forwardPort(router, kind, `${ip}:${SIDES[side].port}`);
   return { ns: peer, ip };
 }
 
 /** The rules of a router; what makes each kind is one line. */
-function rules(router: string, kind: DeviceKindId, host: string, early: 'DROP' | 'REJECT'): void {
-  const filter = (...args: readonly string[]) => inside(router, 'iptables', ...args);
+function installRules(
+  router: string,
+  kind: DeviceKindId,
+  host: string,
+  early: 'DROP' | 'REJECT',
+): void {
+  const filter = (...args: readonly string[]) => runInNamespace(router, 'iptables', ...args);
   const translate = (...args: readonly string[]) => filter('-t', 'nat', '-A', ...args);
   const masquerade = ['POSTROUTING', '-o', 'wan', '-j', 'MASQUERADE'] as const;
   if (kind === 'firewall') {
@@ -185,21 +190,22 @@ function rules(router: string, kind: DeviceKindId, host: string, early: 'DROP' |
 }
 
 /** Forwards a port by hand; a firewall only has to let it through. */
-function forward(router: string, kind: DeviceKindId, to: string): void {
+function forwardPort(router: string, kind: DeviceKindId, to: string): void {
   const port = to.split(':')[1]!;
-  const wanted = ['-i', 'wan', '-p', 'udp', '--dport', port] as const;
-  if (kind === 'firewall') inside(router, 'iptables', '-I', 'FORWARD', ...wanted, '-j', 'ACCEPT');
+  const match = ['-i', 'wan', '-p', 'udp', '--dport', port] as const;
+  if (kind === 'firewall')
+    runInNamespace(router, 'iptables', '-I', 'FORWARD', ...match, '-j', 'ACCEPT');
   else {
     const dnat = ['-j', 'DNAT', '--to', to] as const;
-    inside(router, 'iptables', '-t', 'nat', '-A', 'PREROUTING', ...wanted, ...dnat);
+    runInNamespace(router, 'iptables', '-t', 'nat', '-A', 'PREROUTING', ...match, ...dnat);
   }
 }
 
-/** A process in a namespace, that is told and answers in lines of JSON. */
-export class Told {
+/** Process in a namespace that exchanges lines of JSON. */
+export class PeerProcess {
   readonly #process: ChildProcess;
   readonly #lines: Interface;
-  readonly #heard: unknown[] = [];
+  readonly #inbox: unknown[] = [];
   #waiting: ((line: unknown) => void) | null = null;
 
   constructor(ns: string, script: string, args: readonly string[]) {
@@ -209,17 +215,17 @@ export class Told {
     });
     this.#lines = createInterface({ input: this.#process.stdout! });
     this.#lines.on('line', (line) => {
-      const said: unknown = line.startsWith('{') ? JSON.parse(line) : line;
-      if (this.#waiting) this.#waiting(said);
-      else this.#heard.push(said);
+      const message: unknown = line.startsWith('{') ? JSON.parse(line) : line;
+      if (this.#waiting) this.#waiting(message);
+      else this.#inbox.push(message);
       this.#waiting = null;
     });
   }
-  tell(order: unknown): void {
-    this.#process.stdin!.write(`${JSON.stringify(order)}\n`);
+  send(command: unknown): void {
+    this.#process.stdin!.write(`${JSON.stringify(command)}\n`);
   }
-  hear<T>(): Promise<T> {
-    if (this.#heard.length > 0) return Promise.resolve(this.#heard.shift() as T);
+  receive<T>(): Promise<T> {
+    if (this.#inbox.length > 0) return Promise.resolve(this.#inbox.shift() as T);
     return new Promise((done) => {
       this.#waiting = done as (line: unknown) => void;
     });
@@ -229,16 +235,16 @@ export class Told {
   }
 }
 
-/** Where a side’s own port is reached from outside, if its router keeps it. */
-export const outsideOf = (side: SideId, kind: DeviceKindId): string =>
+/** Returns a peer's public endpoint if its router preserves the port. */
+export const getPublicEndpoint = (side: SideId, kind: DeviceKindId): string =>
   `${kind === 'firewall' ? SIDES[side].own : SIDES[side].outside}:${SIDES[side].port}`;
 
-/** Two peers behind these kinds, and the servers; all of it running. */
-export async function build(
+/** Builds and starts a network with the servers and two peers behind the given kinds of NAT. */
+export async function buildNetwork(
   a: DeviceKindId,
   b: DeviceKindId,
-  settings: Readonly<Partial<Record<SideId, Settings>>>,
-): Promise<{ a: Told; b: Told; stop(): void }> {
+  settings: Readonly<Partial<Record<SideId, RouterOptions>>>,
+): Promise<{ a: PeerProcess; b: PeerProcess; stop(): void }> {
   const wan = makeWan();
   const servers = makeNamespace('s');
   plugIn(wan, servers, 's', [...new Set(SERVERS.map(({ ip }) => ip))]);
@@ -246,22 +252,22 @@ export async function build(
     a: makeSide(wan, 'a', a, settings.a ?? {}),
     b: makeSide(wan, 'b', b, settings.b ?? {}),
   };
-  const server = new Told(
+  const server = new PeerProcess(
     servers,
     './server.ts',
-    ENDS.flatMap(({ ip, port }) => [ip, String(port)]),
+    SERVER_ENDPOINTS.flatMap(({ ip, port }) => [ip, String(port)]),
   );
-  await server.hear();
+  await server.receive();
   const peers = Object.fromEntries(
     (['a', 'b'] as const).map((side) => {
       const { ns, ip } = sides[side];
-      return [side, new Told(ns, './peer.ts', [ip, String(SIDES[side].port)])];
+      return [side, new PeerProcess(ns, './peer.ts', [ip, String(SIDES[side].port)])];
     }),
-  ) as { a: Told; b: Told };
-  await Promise.all([peers.a.hear(), peers.b.hear()]);
+  ) as { a: PeerProcess; b: PeerProcess };
+  await Promise.all([peers.a.receive(), peers.b.receive()]);
   const stop = () => {
     for (const process of [server, peers.a, peers.b]) process.stop();
-    clear();
+    deleteNamespaces();
   };
   return { ...peers, stop };
 }

@@ -3,9 +3,9 @@ import type { TraversalState } from '../../src/topics/nat/engine/traversal/types
 import type { GameState } from '../../src/topics/paxos/engine/game/types.ts';
 
 /** Actions that readers take in a picture, and that the what-if menu of the engine leaves out. */
-export function pressed(topic: string, state: object): readonly unknown[] {
-  if (topic === 'nat' && 'lastDrop' in state) return rowsOf(state as TraversalState);
-  if (topic === 'crdt' && 'networks' in state) return deletionsOf(state as SessionState);
+export function listStageActions(topic: string, state: object): readonly unknown[] {
+  if (topic === 'nat' && 'lastDrop' in state) return listExpiries(state as TraversalState);
+  if (topic === 'crdt' && 'networks' in state) return listDeletions(state as SessionState);
   if (topic === 'paxos' && 'spec' in state) {
     const { board } = (state as GameState).config;
     return [{ type: 'set-up', board: { ...board, broken: 'skip-phase-1' } }];
@@ -13,7 +13,7 @@ export function pressed(topic: string, state: object): readonly unknown[] {
   return [];
 }
 
-const rowsOf = ({ net }: TraversalState) =>
+const listExpiries = ({ net }: TraversalState) =>
   Object.entries(net.tables).flatMap(([device, { mappings }]) =>
     mappings.flatMap(({ id, filterRules }) =>
       [id, ...filterRules.map((permission) => permission.id)].map((row) => ({
@@ -25,7 +25,7 @@ const rowsOf = ({ net }: TraversalState) =>
   );
 
 /** The last letter that each author typed, deleted by its author. */
-const deletionsOf = ({ networks, order }: SessionState) =>
+const listDeletions = ({ networks, order }: SessionState) =>
   order.flatMap((author, replica) => {
     const own = networks[0]!.replicas[replica]!.doc.filter(
       ({ id, deleted }) => id.replica === replica && !deleted,
