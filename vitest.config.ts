@@ -2,7 +2,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig } from 'vitest/config';
 
 /** Tests that need Vite, since they render Svelte components or use its imports. */
-const BUILT = [
+const VITE_TESTS = [
   'src/components/**/*.test.ts',
   'src/drawing/**/*.test.ts',
   'src/embed/**/*.test.ts',
@@ -28,14 +28,14 @@ export default defineConfig({
           ...shared,
           name: 'plain',
           include: ['{src,scripts,compat}/**/*.test.ts'],
-          exclude: BUILT,
+          exclude: VITE_TESTS,
           // Node reads our TypeScript by itself, and engines are faster for it.
           experimental: { viteModuleRunner: false },
         },
       },
       {
         plugins: [svelte({ emitCss: false })],
-        test: { ...shared, name: 'built', include: BUILT },
+        test: { ...shared, name: 'built', include: VITE_TESTS },
       },
     ],
   },

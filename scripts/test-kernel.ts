@@ -35,13 +35,13 @@ const parseEndpoint = (text: string | undefined): Endpoint => {
   return { ip, port: Number(port) };
 };
 
-interface Found extends KernelOutcome {
-  /** The ports at which three servers saw each. */
+interface PairResult extends KernelOutcome {
+  /** Mapped ports of each peer, as observed by three servers. */
   readonly seen: { readonly a: readonly string[]; readonly b: readonly string[] };
 }
 
 /** Runs a TCP simultaneous open with repeated SYNs. */
-async function punchTcp({ a, b, first, change }: KernelCase): Promise<Found> {
+async function punchTcp({ a, b, first, change }: KernelCase): Promise<PairResult> {
   const refuses = change === 'over TCP, both refuse early packets';
   const net = await buildNetwork(a, b, { a: { refuses }, b: { refuses } });
   try {
@@ -63,7 +63,7 @@ async function punchTcp({ a, b, first, change }: KernelCase): Promise<Found> {
   }
 }
 
-async function punchUdp({ a, b, first, change }: KernelCase): Promise<Found> {
+async function punchUdp({ a, b, first, change }: KernelCase): Promise<PairResult> {
   const forwards = change === 'port forwarded to A';
   const refuses = change === 'A refuses early packets';
   const net = await buildNetwork(a, b, { a: { forwards, refuses } });

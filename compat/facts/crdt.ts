@@ -10,7 +10,7 @@ type State = SessionState | DeletingState | ComplaintState | MergingState | Trac
 const textOf = (doc: Doc): string =>
   doc.map(({ value, deleted }) => (deleted ? '' : value)).join('');
 
-/** Each author's visible text, by algorithm, and who is connected. */
+/** Each author's visible text, by algorithm, and the connection state of each replica. */
 export function crdtFacts(state: State): unknown {
   if ('networks' in state) {
     const { networks, online, order, config } = state;

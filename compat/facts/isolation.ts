@@ -2,7 +2,7 @@ import type { ExplorationState } from '../../src/topics/isolation/engine/explora
 import type { ModelsState } from '../../src/topics/isolation/engine/models/engine.ts';
 import type { State as ConsolesState } from '../../src/topics/isolation/engine/state.ts';
 
-/** The newest committed value of each row, and how each transaction stands. */
+/** The newest committed value of each row, and the status of each transaction. */
 const worldFacts = ({ rows, txns, sendOrder }: ConsolesState) => ({
   rows: rows.map(
     ({ key, versions }) => `${key}: ${versions.map(({ value }) => value?.v).join(' ')}`,

@@ -15,7 +15,7 @@ type State =
   | ReplayState
   | StallState;
 
-/** The tree's files by level, what is in memory, the merge in progress and the last read. */
+/** The tree's files by level, the memtables, the merge in progress and the last read. */
 function storeFacts({ version, memtable, seq, job, lastRead, isCrashed, snapshots }: SimState) {
   return {
     files: version.levels.map((level) => level.length).join(' '),

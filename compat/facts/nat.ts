@@ -6,7 +6,7 @@ import type { TraversalState } from '../../src/topics/nat/engine/traversal/types
 
 type State = Pick<TraversalState, 'net'> | BirthdayState | InspectorState | MatrixState;
 
-/** Packets under way, the mappings and permissions of each device, and the path that each peer found. */
+/** Packets in flight, the mappings and permissions of each device, and the path that each peer found. */
 function netFacts({ now, queue, tables, agents }: NetState) {
   return {
     milliseconds: now,

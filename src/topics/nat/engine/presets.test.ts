@@ -10,8 +10,8 @@ const path = (a: PresetId, b: PresetId) =>
 
 test('each preset has a unique ID, evidence and a source', () => {
   expect(new Set(PRESETS.map(({ id }) => id)).size).toBe(PRESETS.length);
-  for (const { says, source } of PRESETS) {
-    expect(says).toMatch(/^[A-Z“].*[.”]$/);
+  for (const { says: description, source } of PRESETS) {
+    expect(description).toMatch(/^[A-Z“].*[.”]$/);
     expect(source).toMatch(/\w\/\w|https:/);
   }
 });

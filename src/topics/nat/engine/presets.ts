@@ -53,7 +53,7 @@ type Row = readonly [
   place: DevicePreset['place'],
   kind: DeviceKindId,
   rules: Partial<DeviceBehavior>,
-  says: string,
+  description: string,
   source: string,
 ];
 
@@ -106,13 +106,13 @@ const TABLE: readonly Row[] = [
 ];
 
 export const PRESETS: readonly DevicePreset[] = TABLE.map(
-  ([id, title, place, kind, rules, says, source]) => ({
+  ([id, title, place, kind, rules, description, source]) => ({
     id,
     title,
     place,
     kind,
     rules,
-    says,
+    says: description,
     source,
   }),
 );
