@@ -13,20 +13,36 @@ const formatLiteral = (value: Value): string =>
     ? `'${value.replaceAll("'", "''")}'`
     : String(value);
 
+const COMPARISON_PRECEDENCE = 4;
+/** Binding strength of the other operators. `IN`, `IS NULL` and `LIKE` rank as comparisons. */
 const PRECEDENCE: Readonly<Record<string, number>> = {
   or: 1,
   and: 2,
-  '+': 5,
-  '-': 5,
-  '*': 6,
-  '/': 6,
+  not: 3,
+  in: COMPARISON_PRECEDENCE,
+  'is null': COMPARISON_PRECEDENCE,
+  '||': 5,
+  '+': 6,
+  '-': 6,
+  '*': 7,
+  '/': 7,
+  '%': 7,
 };
-const getPrecedence = (expression: Expression): number =>
-  expression.kind === 'pair' ? (PRECEDENCE[expression.sign] ?? 4) : 9;
+/** Operators whose right operand needs no parentheses at equal precedence. */
+const ASSOCIATIVE_OPERATORS: readonly string[] = ['or', 'and', '||', '+'];
+
+function getPrecedence(expression: Expression): number {
+  if (expression.kind === 'given') return getPrecedence(expression.by);
+  if (expression.kind === 'pair') return PRECEDENCE[expression.sign] ?? COMPARISON_PRECEDENCE;
+  return expression.kind === 'call' ? (PRECEDENCE[expression.name] ?? Infinity) : Infinity;
+}
 
 /** Formats an expression as SQL. Client variables become parameters, as in `:stock - 1`. */
 export function formatExpression(expression: Expression, isClient = false): string {
   const format = (each: Expression) => formatExpression(each, isClient);
+  const formatOperand = (operand: Expression, minPrecedence = COMPARISON_PRECEDENCE + 1) =>
+    getPrecedence(operand) < minPrecedence ? `(${format(operand)})` : format(operand);
+  const precedence = getPrecedence(expression);
   switch (expression.kind) {
     case 'value':
       return formatLiteral(expression.value);
@@ -46,24 +62,22 @@ export function formatExpression(expression: Expression, isClient = false): stri
     }
     case 'call': {
       const [operand, ...others] = expression.of;
-      if (expression.name === 'is null') return `${format(operand!)} is null`;
+      if (expression.name === 'is null') return `${formatOperand(operand!)} is null`;
       if (expression.name === 'not') {
         const isNull = operand!.kind === 'call' && operand!.name === 'is null';
-        return isNull ? `${format(operand!.of[0]!)} is not null` : `not ${format(operand!)}`;
+        return isNull
+          ? `${formatOperand(operand!.of[0]!)} is not null`
+          : `not ${formatOperand(operand!, precedence)}`;
       }
       if (expression.name === 'in')
-        return `${format(operand!)} in (${others.map(format).join(', ')})`;
+        return `${formatOperand(operand!)} in (${others.map(format).join(', ')})`;
       return `${expression.name}(${expression.of.map(format).join(', ')})`;
     }
     case 'pair': {
       const { sign, left, right } = expression;
-      const precedence = getPrecedence(expression);
-      const formatOperand = (each: Expression, isRight: boolean) =>
-        getPrecedence(each) < precedence ||
-        (isRight && getPrecedence(each) === precedence && /[-/]/.test(sign))
-          ? `(${format(each)})`
-          : format(each);
-      return `${formatOperand(left, false)} ${sign} ${formatOperand(right, true)}`;
+      const leftMin = precedence === COMPARISON_PRECEDENCE ? precedence + 1 : precedence;
+      const rightMin = ASSOCIATIVE_OPERATORS.includes(sign) ? precedence : precedence + 1;
+      return `${formatOperand(left, leftMin)} ${sign} ${formatOperand(right, rightMin)}`;
     }
   }
 }
