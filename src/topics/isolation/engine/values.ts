@@ -54,15 +54,31 @@ const ARITHMETIC: Readonly<
   '%': (left, right) => left % right,
 };
 
+/** Exact integer arithmetic; `null` if the result is not an integer. */
+function applyToIntegers(
+  operator: keyof typeof ARITHMETIC,
+  left: bigint,
+  right: bigint,
+): bigint | null {
+  if (operator === '+') return left + right;
+  if (operator === '-') return left - right;
+  if (operator === '*') return left * right;
+  if (right === 0n) return null;
+  if (operator === '%') return left % right;
+  return left % right === 0n ? left / right : null;
+}
+
+/** Returns `null` for a NULL or non-numeric operand, and for a division by zero. */
 export function applyOperator(operator: Operator, left: Value, right: Value): Value {
   if (left === null || right === null) return null;
   if (operator === '||') return `${left}${right}`;
   const [one, other] = [toNumber(left), toNumber(right)];
   if (one === null || other === null) return null;
-  if (typeof one === 'bigint' || typeof other === 'bigint') {
-    const [a, b] = [BigInt(one), BigInt(other)];
-    return String(operator === '+' ? a + b : operator === '-' ? a - b : a * b);
+  const isLarge = typeof one === 'bigint' || typeof other === 'bigint';
+  if (isLarge && Number.isInteger(Number(one)) && Number.isInteger(Number(other))) {
+    const exact = applyToIntegers(operator, BigInt(one), BigInt(other));
+    if (exact !== null) return BIG_INTEGER.test(String(exact)) ? String(exact) : Number(exact);
   }
-  const result = ARITHMETIC[operator](one, other);
+  const result = ARITHMETIC[operator](Number(one), Number(other));
   return Number.isFinite(result) ? Number(result.toFixed(DECIMAL_PLACES)) : null;
 }
