@@ -128,7 +128,8 @@ function formatReads(trace: readonly string[], txns: readonly number[]): string 
     const lastAbort = trace.findLastIndex((token) => token.startsWith(`${txn + 1}!`));
     return trace.slice(lastAbort + 1).filter((token) => token.startsWith(`${txn + 1}=`));
   });
-  return reads.join(' ').replaceAll('-', '');
+  // A trailing `-` marks a failed guard; any other belongs to a value.
+  return reads.map((token) => token.replace(/-$/, '')).join(' ');
 }
 
 const listPermutations = (values: readonly number[]): readonly (readonly number[])[] =>
