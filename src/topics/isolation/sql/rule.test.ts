@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { runToEnd } from '../../../lab/slices.ts';
 import { runAllInterleavings, tallyOutcomes } from '../engine/interleavings.ts';
 import { compileSql } from './compile.ts';
+import { findSqlFixes } from './fixes/find-fixes.ts';
 import { parseSqlRule } from './rule.ts';
 
 const PAYMENT = `begin;
@@ -37,4 +38,16 @@ test('an invariant with unknown columns or invalid syntax is rejected', () => {
   expect(() => countViolations(PAYMENT, 'nobody is poor')).toThrow(
     'A rule is written as balance >= 0',
   );
+});
+
+test('fixes are verified against the invariant', () => {
+  const findFixIds = (rule: string) => {
+    const { config } = runToEnd(compileSql([PAYMENT], 'postgresql-15', 'read-committed'));
+    const script = { ...config.script!, rule: parseSqlRule(rule, config.script!) };
+    const fixes = runToEnd(findSqlFixes({ ...config, script }, ({ wrong }) => wrong.state > 0));
+    return fixes.map(({ id }) => id);
+  };
+  expect(findFixIds('balance >= 0')).toContain('for-update');
+  // One payment alone leaves 0, so no lock can help.
+  expect(findFixIds('balance >= 50')).toEqual([]);
 });

@@ -112,6 +112,7 @@ function applyRewrite({ config }: RewriteInput, { lines, tables }: Rewrite): Con
     ...config,
     txns: lines.map((txnLines) => txnLines.map(({ text }) => text)),
     script: {
+      ...script,
       tables: newTables,
       rows: [...script.rows.map((row) => rekeyRow(row, newTables)), ...(hasParent ? [parent] : [])],
       program: lines.map((txnLines) => txnLines.map(({ statements }) => statements)),
