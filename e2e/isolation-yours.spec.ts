@@ -100,6 +100,11 @@ test('a rule of one’s own, and a level of its own for the second console', asy
   await expect(figure.caption).toContainText('None goes wrong.');
   await figure.root.getByRole('combobox', { name: 'Console 2' }).selectOption('read-committed');
   await expect(figure.caption).toContainText('In 18 of 20 orders');
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await figure.root.getByRole('button', { name: 'Copy both transactions' }).click();
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/Console 1, serializable.*Console 2, read committed/s);
   await figure.root.getByLabel('This must hold').fill('ann + bob >= 0');
   await expect(figure.caption).toContainText('None goes wrong');
 });

@@ -51,12 +51,12 @@ async function copy() {
     : customCase.txns.map((lines) =>
         formatTransaction(parseTransaction(lines), exploration.system),
       );
-  const level = system.levels.find(({ id }) => id === exploration.level)!.title;
   const text = sql.map((each, txn) => {
     const txnLevel = (txn === 1 && exploration.second) || exploration.level;
     const sqlWithLevel =
       txnLevel === system.defaultLevel ? each : withLevel(each, system.id, txnLevel);
-    return `-- Console ${txn + 1}, ${level.toLowerCase()}\n${sqlWithLevel}\n`;
+    const { title } = system.levels.find(({ id }) => id === txnLevel)!;
+    return `-- Console ${txn + 1}, ${title.toLowerCase()}\n${sqlWithLevel}\n`;
   });
   await navigator.clipboard.writeText(text.join('\n')).then(
     () => (isCopied = true),
