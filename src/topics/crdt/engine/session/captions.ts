@@ -113,7 +113,7 @@ function describeOrder(state: SessionState): string {
 
 function describeArrival(
   state: SessionState,
-  event: EventByKind<'arrive' | 'early' | 'duplicate' | 'removed'>,
+  event: EventByKind<'arrive' | 'early' | 'duplicate' | 'removed' | 'restored'>,
 ) {
   const { from, to, value } = event;
   const [sender, receiver] = [getAuthorName(state, from), getAuthorName(state, to)];
@@ -125,6 +125,8 @@ function describeArrival(
       return `The operation for ${letter} reaches ${receiver} a second time, and changes nothing.`;
     case 'removed':
       return `The deletion of ${letter} reaches ${receiver}: a tombstone stays in its place.`;
+    case 'restored':
+      return `The undoing of the deletion of ${letter} reaches ${receiver}: unless somebody else deleted it too, the tombstone is a letter again.`;
     default:
       return `${getMergingAuthorName(state)}’s ${formatCharacter(value)} reaches ${receiver}. ${describeBeat(state, state.merging!)}`;
   }

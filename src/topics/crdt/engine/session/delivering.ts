@@ -23,6 +23,8 @@ interface SessionStep {
   readonly events: readonly SessionEvent[];
 }
 
+const APPLIED_EVENT_KINDS = { insert: 'arrive', delete: 'removed', restore: 'restored' } as const;
+
 /** Delivers the first operation that `from` has and `to` lacks. */
 export function deliverNext(state: SessionState, from: number, to: number): SessionStep {
   const message = listUndelivered(state, from, to)[0]!;
@@ -90,8 +92,7 @@ export function deliver(
     focusedAuthor: to,
     history: [...state.history, { type: 'deliver', from, to, which: ref }],
   };
-  const applied = operation.kind === 'delete' ? 'removed' : 'arrive';
-  const kind = deliveries[0] === 'applied' ? applied : deliveries[0]!;
+  const kind = deliveries[0] === 'applied' ? APPLIED_EVENT_KINDS[operation.kind] : deliveries[0]!;
   const done = !merging || merging.beatCount === 1;
   const { state: queued, events } = dequeueIfDrained(after, from, to, done);
   const merge: readonly SessionEvent[] = merging ? [{ kind: 'merge', settled: done }] : [];

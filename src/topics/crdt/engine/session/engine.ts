@@ -197,7 +197,7 @@ function getMarkKind(events: readonly SessionEvent[]): string | null {
   const kinds = new Set(events.map(({ kind }) => kind));
   if (kinds.has('order')) return 'order';
   if (kinds.has('delivered')) return 'sent';
-  if (kinds.has('removed')) return 'deletion';
+  if (kinds.has('removed') || kinds.has('restored')) return 'deletion';
   if (kinds.has('early') || kinds.has('duplicate')) return 'early';
   const merge = events.find((event) => event.kind === 'merge');
   if (merge) return merge.settled ? 'letter' : 'comparison';

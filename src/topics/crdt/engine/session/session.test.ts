@@ -236,3 +236,18 @@ test('everything on the menu is legal, in random sessions, and all copies agree 
     expect(findViolation(sessionEngine, state)).toBeNull();
   }
 });
+
+test('the delivery of an undone deletion has a caption', () => {
+  const delivery = { type: 'deliver', from: 0, to: 1 } as const;
+  const before = applyActions([
+    appendAction(0, 'a'),
+    { type: 'edit', author: 0, at: { of: [0, 1], side: 'before' }, remove: [[0, 1, 1]], text: '' },
+    { type: 'undo', author: 0 },
+    delivery,
+    delivery,
+  ]);
+  expect(getTexts(before, 1)).toEqual(ALGORITHM_IDS.map(() => ''));
+  const { state, events } = sessionEngine.step(before, delivery);
+  expect(getTexts(state, 1)).toEqual(ALGORITHM_IDS.map(() => 'a'));
+  expect(sessionEngine.caption(state, events)).toMatch(/tombstone is a letter again/);
+});

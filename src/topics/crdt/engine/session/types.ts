@@ -147,7 +147,7 @@ export type SessionEvent =
   | { readonly kind: 'send'; readonly from: number; readonly to: number }
   | { readonly kind: 'sync'; readonly between: readonly number[] }
   | {
-      readonly kind: 'arrive' | 'early' | 'duplicate' | 'removed';
+      readonly kind: 'arrive' | 'early' | 'duplicate' | 'removed' | 'restored';
       readonly from: number;
       readonly to: number;
       readonly value: string;
