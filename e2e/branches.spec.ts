@@ -62,9 +62,9 @@ test('Compare shows the other branch at the same frame', async ({ page }) => {
   const opposite = figure.root.locator('.opposite');
   await expect(opposite.locator('svg.picture').filter({ visible: true }).first()).toBeVisible();
   await expect(opposite).toContainText('Main line');
-  await expect(opposite.locator('p.said')).toHaveText(run.captionAt(fork + 1));
+  await expect(opposite.locator('p.compared-caption')).toHaveText(run.captionAt(fork + 1));
   await figure.press('Step');
-  await expect(opposite.locator('p.said')).toHaveText(run.captionAt(fork + 2));
+  await expect(opposite.locator('p.compared-caption')).toHaveText(run.captionAt(fork + 2));
   await compare.click();
   await expect(opposite).toHaveCount(0);
 });

@@ -20,7 +20,7 @@ for (const path of articles) {
       await page.setViewportSize(screen);
       // All of it, without scrolling.
       await expect(opening.picture).toBeInViewport({ ratio: 0.99 });
-      await expect(opening.root.locator('p.says')).toBeInViewport({ ratio: 0.99 });
+      await expect(opening.root.locator('p.prompt')).toBeInViewport({ ratio: 0.99 });
       await expect(button).toBeInViewport({ ratio: 0.99 });
     }
     const before = await opening.getFrame();
@@ -82,7 +82,7 @@ test.describe('without JavaScript', () => {
     await page.goto(scenarioPages[0]!.path);
     const figure = new FigureView(page);
     await expect(figure.caption).toBeVisible();
-    await expect(figure.root.locator('p.says')).toBeHidden();
+    await expect(figure.root.locator('p.prompt')).toBeHidden();
     await expect(figure.picture.locator('.small').first()).toBeVisible();
   });
 });

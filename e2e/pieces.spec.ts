@@ -31,7 +31,7 @@ for (const piece of pieces) {
       const figure = new FigureView(page, 'piece');
       await figure.waitUntilReady();
       await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
-      await expect(figure.root.locator('p.says')).toBeInViewport({ ratio: 0.99 });
+      await expect(figure.root.locator('p.prompt')).toBeInViewport({ ratio: 0.99 });
       const last = answers(page).last();
       await expect(last).toBeInViewport({ ratio: 0.99 });
       const { y, height } = (await last.boundingBox())!;

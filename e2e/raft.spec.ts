@@ -29,7 +29,7 @@ sharedPageTest('Compare sets the run with the rule on beside the one without', a
   await figure.press('Compare');
   const opposite = figure.root.locator('.opposite');
   await expect(opposite.locator('.which')).toHaveText('The rule that saves it, at the same frame');
-  await expect(opposite.locator('.said')).toHaveText(/^C does not vote for E/);
+  await expect(opposite.locator('.compared-caption')).toHaveText(/^C does not vote for E/);
   await expect(opposite).toBeInViewport({ ratio: 1 });
   await figure.press('Compare');
   await expect(opposite).toHaveCount(0);

@@ -10,7 +10,7 @@ const EXCLUDED_IN_FIGURES = [
   '.figure footer',
   '.panel',
   '.sheet',
-  '.says',
+  '.prompt',
 ];
 const EXCLUDED_IN_PAGES = [
   '.article .figure-mount',

@@ -40,7 +40,8 @@ export async function startFigure(
   const run: LinkedRun = inArticle
     ? await (await import('./linked-run.ts')).resolveLinkedRun(element, mount.topic, link, resolved)
     : {};
-  const linkProps = link && !run.notice ? { link, linkedScenario: run.scenario ?? loadedScenario } : {};
+  const linkProps =
+    link && !run.notice ? { link, linkedScenario: run.scenario ?? loadedScenario } : {};
   // Yielding between the steps keeps a slow device responsive.
   const timeline = await runInSlices(openTimelineSliced(loadedScenario));
   await yieldToEventLoop();

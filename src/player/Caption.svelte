@@ -42,7 +42,7 @@ $effect(() => {
   <span class="count">{`${player.index} of ${player.last}`}</span>
   <!-- The visible caption changes after the motion; the live region below does not wait for it. -->
   {#key player.caption}<p data-shared-id="words" class="words">{player.caption}</p>{/key}
-  {#if prompt}<p class="says">{prompt}</p>{/if}
+  {#if prompt}<p class="prompt">{prompt}</p>{/if}
   {#if player.violation}
     <p class="notice"><strong>Broken:</strong> {player.violation}</p>
   {/if}
@@ -75,21 +75,21 @@ $effect(() => {
     min-width: 8ch;
   }
   .words,
-  .says {
+  .prompt {
     margin: 0;
     font-size: 20px;
     line-height: 28px;
     max-width: 66ch;
   }
-  .says {
+  .prompt {
     grid-column: 1 / -1;
   }
-  :global(html:not([data-js])) .says,
-  :global(html[data-controls]) .says {
+  :global(html:not([data-js])) .prompt,
+  :global(html[data-controls]) .prompt {
     display: none;
   }
   @media print {
-    .says {
+    .prompt {
       display: none;
     }
     :global(.article) .caption {
@@ -120,7 +120,7 @@ $effect(() => {
       line-height: 20px;
     }
     .words,
-    .says {
+    .prompt {
       font-size: 17px;
       line-height: 24px;
     }

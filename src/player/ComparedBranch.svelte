@@ -21,7 +21,7 @@ const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length
 <div class="opposite">
   <p class="which">{branch.title}, at the same frame</p>
   <StageFrame {stage} {frame} frames={branch.frames} scenario={player.scenario} />
-  <p class="said">{player.getCaption(frame)}</p>
+  <p class="compared-caption">{player.getCaption(frame)}</p>
 </div>
 
 <style>
@@ -34,7 +34,7 @@ const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length
     font-weight: 600;
     color: var(--accent);
   }
-  .said {
+  .compared-caption {
     margin: 0 30px 18px;
   }
   /* A window has no room for two pictures one above the other. */
@@ -62,7 +62,7 @@ const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length
       order: 1;
       margin-top: 0;
     }
-    .said {
+    .compared-caption {
       order: 2;
     }
   }

@@ -19,7 +19,7 @@ async function copy(text: string): Promise<void> {
 
 <div class="answer" role="status">
   <h2>{heading}</h2>
-  {#if answer.verdict && answer.summary}<p class="says">{answer.summary}</p>{/if}
+  {#if answer.verdict && answer.summary}<p class="answer-summary">{answer.summary}</p>{/if}
   {#if answer.advice.length > 0}
     <ul>
       {#each answer.advice as advice (advice)}
@@ -77,7 +77,7 @@ async function copy(text: string): Promise<void> {
     min-width: 68px;
     font: 650 13px var(--sans);
   }
-  .says {
+  .answer-summary {
     font-size: 1.15em;
   }
 </style>

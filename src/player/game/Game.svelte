@@ -163,7 +163,7 @@ onMount(async () => {
   <section class="board" tabindex="-1" aria-label="The board" bind:this={board}>
     <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} controller={player.isReplay ? undefined : controller} speed={isHydrated ? 1 : 0} />
 
-    <div class="said" aria-live="polite">
+    <div class="game-caption" aria-live="polite">
       {#if player.notice}
         <p class="notice">{player.notice}</p>
       {:else if sharedMoves !== null && player.index === player.startIndex}
@@ -234,18 +234,18 @@ onMount(async () => {
   .board:focus {
     outline: none;
   }
-  .said {
+  .game-caption {
     /* Room for a result, so that nothing below it moves. */
     min-height: 84px;
     padding: 6px 30px 14px;
     font-size: 19px;
     line-height: 1.45;
   }
-  .said p {
+  .game-caption p {
     max-width: 76ch;
     margin: 0;
   }
-  .said .result {
+  .game-caption .result {
     margin-bottom: 4px;
     font: 800 32px / 1.1 var(--display);
     letter-spacing: -0.03em;
@@ -298,13 +298,13 @@ onMount(async () => {
       margin-inline: calc(-1 * var(--gutter));
       border-radius: 0;
     }
-    .said {
+    .game-caption {
       min-height: 88px;
       padding: 2px 18px 8px;
       font-size: 16px;
       line-height: 1.4;
     }
-    .said .result {
+    .game-caption .result {
       font-size: 26px;
     }
     .tray {

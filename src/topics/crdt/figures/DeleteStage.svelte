@@ -73,7 +73,7 @@ const pick = (copy: number, key: string) =>
     <div class="choices" role="group" aria-label="Deleting a letter">
       <span>Deleting a letter:</span>
       {#each view.rules as { rule, name, isSelected: current } (rule)}
-        <button type="button" class="told" data-name="rule-{rule}" aria-pressed={current} disabled={!controller} onclick={() => !current && controller?.act({ type: 'rule', rule })}><span>{name}</span></button>
+        <button type="button" class="has-content" data-name="rule-{rule}" aria-pressed={current} disabled={!controller} onclick={() => !current && controller?.act({ type: 'rule', rule })}><span>{name}</span></button>
       {/each}
     </div>
     {#if controller}

@@ -61,7 +61,7 @@ const panes = $derived([
       <RunTree {name} runs={view.walkerRuns} from={lane} top={TOP + 32} maxHeight={CONTENT_HEIGHT - 36} getLetterX={(letter) => getBlockLetterX(view.isBaseTextComplete ? letter : 0)} />
     {/if}
   {/if}
-  {#each paneCaptions[which]! as line, i (i)}<text class="says detail" y={TOP + CONTENT_HEIGHT + 16 + i * 18}>{line}</text>{/each}
+  {#each paneCaptions[which]! as line, i (i)}<text class="description detail" y={TOP + CONTENT_HEIGHT + 16 + i * 18}>{line}</text>{/each}
 {/snippet}
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && tabs}>
@@ -116,7 +116,7 @@ const panes = $derived([
   .keeps {
     font-weight: 700;
   }
-  .says {
+  .description {
     font-size: 14px;
   }
   .fork {

@@ -59,7 +59,7 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, layout } (algorithm)}
       <text class="title" x="{layout.left}%" y="16">{view.captions.title}</text>
-      <text class="small says" x="{layout.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
+      <text class="small description" x="{layout.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
       <Branches name={algorithm} {tree} {layout} />
       {#if view.interleaving}
         <text class="label" x="{layout.left}%" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
@@ -138,7 +138,7 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
     text-align: right;
   }
   @container (max-width: 759px) {
-    .says {
+    .description {
       display: none;
     }
     .title {

@@ -46,7 +46,7 @@ const fair = $derived.by(() => {
   <ul>
     {#each row.chips as chip, i (`${chip.message} ${chip.action.coins}`)}
       <li>
-        <button type="button" class="told" data-name="chip-{first + i}" class:idle={chip.idle} disabled={!onstep} onclick={() => onstep?.(chip)}>
+        <button type="button" class="has-content" data-name="chip-{first + i}" class:idle={chip.idle} disabled={!onstep} onclick={() => onstep?.(chip)}>
           <b>{chip.name}</b> <span>{chip.what}</span>
           <i class="visually-hidden">{then(chip)}</i>
           {#if !chip.barred}<svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph label={hidden ? null : chip.label} x={0} y={0} /></svg>{/if}

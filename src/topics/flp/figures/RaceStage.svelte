@@ -46,7 +46,7 @@ const lanes = $derived(
         {/if}
       </SharedElement>
       {#if steps > 0}
-        <text class="small told" x={x(1)} y={y + 55}>{value === null ? 'no decision' : `${steps} steps`}, longest wait {wait}</text>
+        <text class="small lane-result" x={x(1)} y={y + 55}>{value === null ? 'no decision' : `${steps} steps`}, longest wait {wait}</text>
       {/if}
     {/each}
   {/snippet}
@@ -57,7 +57,7 @@ const lanes = $derived(
     font-size: 13px;
   }
   /* The lines of the scale end where words stand. */
-  .told {
+  .lane-result {
     paint-order: stroke;
     stroke: var(--board);
     stroke-width: 6;

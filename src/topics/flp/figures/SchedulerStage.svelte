@@ -99,7 +99,7 @@ const look = (p: number) =>
           {#if names === null}no schedule decides {value} any more
           {:else if names.length === 0}has been decided
           {:else}
-            <span class="way">{shortened(names, 60)}</span>
+            <span class="schedule-text">{shortened(names, 60)}</span>
             {#if controller && actions.length > 0}
               <button type="button" data-name="why-{value}" aria-label="Play it: the shortest way to {value}, {names.join(' ')}" onclick={() => actions.forEach(controller.act)}>Play it</button>
             {/if}
@@ -192,7 +192,7 @@ const look = (p: number) =>
   .why {
     justify-content: start;
   }
-  .way {
+  .schedule-text {
     font-family: var(--mono);
   }
   .cards {

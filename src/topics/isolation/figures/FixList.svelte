@@ -80,7 +80,7 @@ $effect(() => {
   {#if !isSafe}<p class="head"><strong>What mends it?</strong></p>{/if}
   {#if isComplete && rows}
     {#each rows as { title, sql, tradeoff, config: fixedConfig, setupSql, tally } (title)}
-      <button type="button" class="cure told" disabled={!onSelect} aria-pressed={title === selectedTitle} onclick={() => onSelect?.({ title, config: fixedConfig, setupSql })}>
+      <button type="button" class="cure has-content" disabled={!onSelect} aria-pressed={title === selectedTitle} onclick={() => onSelect?.({ title, config: fixedConfig, setupSql })}>
         <strong>{title}</strong>
         {#if sql}<code>{sql}</code>{/if}
         <span>{tradeoff}{tally.aborts > 0 ? ` Errors in ${tally.aborts} of ${tally.orders} orders.` : ''}</span>

@@ -60,7 +60,7 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
     {#each HIERARCHY_EDGES as [from, to] (from + to)}
       {@const [a, b] = [MODEL_BOXES[from]!.wide, MODEL_BOXES[to]!.wide]}
       {@const x = a.width < b.width ? a.x + a.width / 2 : b.x + b.width / 2}
-      <line class="way" x1="{x}%" x2="{x}%" y1={a.y + BOX_HEIGHT_PX.wide} y2={b.y} />
+      <line class="connector" x1="{x}%" x2="{x}%" y1={a.y + BOX_HEIGHT_PX.wide} y2={b.y} />
     {/each}
   {/if}
   {#each MODELS as { id, title }, i (id)}
@@ -83,7 +83,7 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
     <rect width="100%" height="127" rx="4" />
     <text class="name" x="10" y="19">{anomaly.title}</text>
     {#each anomaly.history[0]! as _, txn (txn)}
-      <text class="who" x="10" y={43 + txn * 20}>{txn + 1}</text>
+      <text class="lane-label" x="10" y={43 + txn * 20}>{txn + 1}</text>
       {#each listAccessGlyphs(anomaly, txn) as { text, author, isRead }, at (at)}
         <g transform="translate({38 + at * 25} {38 + txn * 20})" class:read={isRead}>
           {#if author === INITIAL_WRITER}<rect class="old" x="-8" y="-8" width="16" height="16" /><text class="letter" y="4" text-anchor="middle">{text}</text>
@@ -114,8 +114,8 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
   <div class="rules" role="group" aria-label="Rules" data-kept>
     {#each AXIOMS as axiom (axiom)}
       {@const on = current.axioms.includes(axiom)}
-      <button type="button" class="told" data-name="rule-{axiom}" aria-pressed={on} disabled={!controller} onclick={() => controller?.act({ type: 'switch', axiom, on: !on })}>
-        <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="says">{AXIOM_DESCRIPTIONS[axiom]}</span>
+      <button type="button" class="has-content" data-name="rule-{axiom}" aria-pressed={on} disabled={!controller} onclick={() => controller?.act({ type: 'switch', axiom, on: !on })}>
+        <span><strong>{axiom}</strong> {on ? 'on' : 'off'}</span><span class="description">{AXIOM_DESCRIPTIONS[axiom]}</span>
       </button>
     {/each}
   </div>
@@ -125,7 +125,7 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
   .narrow {
     display: none;
   }
-  .way {
+  .connector {
     stroke: var(--edge);
     stroke-width: 2;
   }
@@ -147,7 +147,7 @@ const listAccessGlyphs = ({ history }: Anomaly, txn: number): readonly AccessGly
     font-weight: 700;
   }
   .more,
-  .who {
+  .lane-label {
     font-size: 12.5px;
   }
   .tight {

@@ -1,14 +1,14 @@
 <script lang="ts" module>
 import { isAnomalous, type Tile } from '../engine/exploration/engine.ts';
 
-export type TileKind = 'blank' | 'right' | 'wrong' | 'told' | 'stopped';
+export type TileKind = 'blank' | 'right' | 'wrong' | 'read-anomaly' | 'stopped';
 
 /**
- * Returns the tile's CSS class: `wrong` for non-serializable rows, `told` for non-serializable
+ * Returns the tile's CSS class: `wrong` for non-serializable rows, `read-anomaly` for non-serializable
  * reads, `stopped` for an abort, else `right`.
  */
 export function classifyTile(tile: Tile): TileKind {
-  if (isAnomalous(tile)) return tile.verdict === 'reads' ? 'told' : 'wrong';
+  if (isAnomalous(tile)) return tile.verdict === 'reads' ? 'read-anomaly' : 'wrong';
   return tile.marks.some(({ as }) => as === 'refused') ? 'stopped' : 'right';
 }
 </script>
@@ -32,7 +32,7 @@ interface Props {
 const { tile, label, width, height, isSelected = false, isReachable = true }: Props = $props();
 const kind = $derived<TileKind>(tile ? classifyTile(tile) : 'blank');
 const size = $derived(height > 50 ? 4.2 : 2.8);
-const displayLabel = $derived(kind === 'told' && label !== null ? '?' : label);
+const displayLabel = $derived(kind === 'read-anomaly' && label !== null ? '?' : label);
 /** Space for the marks left of the label, in percent of the tile's width. */
 const marksWidth = $derived(displayLabel ? ([66, 56][displayLabel.length - 1] ?? 48) : 84);
 /** Number of lanes, one per transaction. */
@@ -71,7 +71,7 @@ const getLaneY = (txn: number) => height * (lanes === 2 ? 0.34 + txn * 0.32 : (t
     --on: var(--on-danger);
     --rim: var(--danger);
   }
-  .told {
+  .read-anomaly {
     --rim: var(--danger);
   }
   .stopped {
@@ -90,7 +90,7 @@ const getLaneY = (txn: number) => height * (lanes === 2 ? 0.34 + txn * 0.32 : (t
   .side {
     fill: color-mix(in oklab, var(--rim), black 40%);
   }
-  :is(.told, .stopped) .face {
+  :is(.read-anomaly, .stopped) .face {
     stroke-width: 2.5;
   }
   .picked .face {
@@ -124,7 +124,7 @@ const getLaneY = (txn: number) => height * (lanes === 2 ? 0.34 + txn * 0.32 : (t
   .large {
     font-size: 22px;
   }
-  .told text {
+  .read-anomaly text {
     fill: var(--danger-ink);
   }
 </style>

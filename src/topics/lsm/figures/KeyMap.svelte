@@ -128,7 +128,7 @@ const MIN_LABELLED_WIDTH = 0.09;
           {@render drawLabels(file, at)}
         {/each}
         {#if view.merge.progress < 0.7}
-          <text class="said detail" data-shared-id="merged" x={toPercent(view.merge.progress)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
+          <text class="annotation detail" data-shared-id="merged" x={toPercent(view.merge.progress)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
         {/if}
       {/if}
       {#if view.cursor !== null}
@@ -234,7 +234,7 @@ const MIN_LABELLED_WIDTH = 0.09;
   @container (max-width: 559px) {
     .note,
     .number,
-    .said {
+    .annotation {
       display: none;
     }
   }

@@ -64,7 +64,7 @@ function betOn(lane: number): void {
     {#each lanes as lane, i (lane.store)}
       {@const y = TOP + i * STEP}
       {#if !started}<line class="choice" stroke-width={STEP - 16} x1="-112" x2="101%" y1={y + HEIGHT / 2 - 8} y2={y + HEIGHT / 2 - 8} />{/if}
-      {#if started && captionLanes.includes(lane)}<line class="told" stroke-width={STEP - 4} x1="-112" x2="101%" y1={y + STEP / 2 - 7} y2={y + STEP / 2 - 7} />{/if}
+      {#if started && captionLanes.includes(lane)}<line class="caption-lane" stroke-width={STEP - 4} x1="-112" x2="101%" y1={y + STEP / 2 - 7} y2={y + STEP / 2 - 7} />{/if}
       {#if i > 0 && started}<line class="rule" x1="-112" x2="101%" y1={y - 7} y2={y - 7} />{/if}
       <text class="lane" x="-12" y={y + HEIGHT / 2 - 3} text-anchor="end">{STORE_TITLES[lane.store]}</text>
       {#if started}<text class={lane.lostKeys > 0 ? 'lost' : 'small'} x="-12" y={y + HEIGHT / 2 + 13} text-anchor="end">{formatLaneNote(lane, i)}</text>{/if}
@@ -127,7 +127,7 @@ function betOn(lane: number): void {
   symbol {
     overflow: visible;
   }
-  .told,
+  .caption-lane,
   .choice {
     stroke: var(--card);
   }

@@ -78,8 +78,8 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
         {@const [x, y] = [column * cell, TOP + row * ROW_HEIGHT]}
         <rect class="cell {tone(played)}" class:picked={isPicked(a, b)} x={toPercent(x)} width={toPercent(cell * 0.96)} {y} height={ROW_HEIGHT - 3} rx="3" />
         {#if played?.outcome.path}
-          <text class="way wide {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{formatPath(played.outcome)}</text>
-          <text class="way narrow {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{letter(played)}</text>
+          <text class="route-label wide {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{formatPath(played.outcome)}</text>
+          <text class="route-label narrow {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{letter(played)}</text>
         {/if}
       {/each}
     {/each}
@@ -113,7 +113,7 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
   .head {
     font-size: 12.5px;
   }
-  .way {
+  .route-label {
     font-size: 12.5px;
     font-weight: 550;
   }
@@ -141,10 +141,10 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
     stroke-width: 2.5;
     stroke-dasharray: none;
   }
-  .way.direct {
+  .route-label.direct {
     fill: var(--on-fresh);
   }
-  .way.relayed {
+  .route-label.relayed {
     fill: var(--danger-ink);
   }
   .narrow {

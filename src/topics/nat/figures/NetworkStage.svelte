@@ -183,7 +183,7 @@ function restartWith(config: TraversalConfig) {
           {@const end = opensTo === 'right'}
           <g class="detail" class:open class:chosen={id === selectedDevice} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
             <text x={end ? -12 : 12} y={y - 23}>
-              {#if scene.walls.length < 3}<tspan class="said">{note}</tspan>{/if}
+              {#if scene.walls.length < 3}<tspan class="annotation">{note}</tspan>{/if}
               <tspan class="port" class:many={scene.walls.length > 2}>{port}</tspan>
             </text>
           </g>
@@ -299,11 +299,11 @@ function restartWith(config: TraversalConfig) {
   .detail.chosen text {
     stroke: var(--card);
   }
-  .said {
+  .annotation {
     font-size: 14px;
     fill: var(--danger-ink);
   }
-  .open .said {
+  .open .annotation {
     fill: var(--fresh-ink);
   }
   .fix {
@@ -344,7 +344,7 @@ function restartWith(config: TraversalConfig) {
   }
   @container (max-width: 799px) {
     .internet,
-    .said {
+    .annotation {
       display: none;
     }
   }

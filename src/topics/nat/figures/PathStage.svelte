@@ -42,7 +42,7 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
       <text class="lane" x="-12" y={top + 15} text-anchor="end">{side.toUpperCase()} sends</text>
       {#each view.periods.filter((each) => each.side === side) as { from, to, route } (from)}
         <rect class="stretch {route}" x={x(from)} width={x(Math.max(0, to - from))} y={top} height="20" rx="3" />
-        {#if to - from > end / 6}<text class="way {route}" data-shared-id="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{route === 'relay' ? 'relayed' : 'directly'}</text>{/if}
+        {#if to - from > end / 6}<text class="route-label {route}" data-shared-id="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{route === 'relay' ? 'relayed' : 'directly'}</text>{/if}
       {/each}
       {#each view.droppedProbes.filter(({ by }) => by === side) as { at }, i (i)}<circle class="died" cx={x(at)} cy={top + 22} r="3" />{/each}
     {/each}
@@ -85,12 +85,12 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
   .direct {
     fill: var(--fresh);
   }
-  .way {
+  .route-label {
     font-size: 13px;
     font-weight: 600;
     fill: var(--ink);
   }
-  .way.direct {
+  .route-label.direct {
     fill: var(--on-fresh);
   }
   .died {

@@ -93,7 +93,7 @@ const CHIP_STYLES = { dead: 'trail', open: 'open', live: 'held', locked: 'held' 
     <ul>
       {#each messages as { sharedId, from, to, name, action, text, value, suffix } (sharedId)}
         <li data-shared-id={sharedId} data-from={from} data-to={to}>
-          <button type="button" class="told" disabled={!controller} onclick={() => controller?.act(action)}>
+          <button type="button" class="has-content" disabled={!controller} onclick={() => controller?.act(action)}>
             <b>{name}</b>
             <span>{text}</span>
             {#if value !== null}

@@ -119,7 +119,7 @@ async function press(event: Event, act: () => void) {
       <ul style="width: {LANE_END_PERCENT}%; top: {y(member)}px; height: {rowHeight - 6}px">
         {#each inbox as message (message.name)}
           <li data-shared-id={message.name} data-from={message.from} data-to={message.to}>
-            <button type="button" class="message told" class:held={message.isHeld} data-name={message.name.replaceAll(' ', '-')} disabled={messageAction === null} onclick={(event) => press(event, () => onmessage(message))}>
+            <button type="button" class="message has-content" class:held={message.isHeld} data-name={message.name.replaceAll(' ', '-')} disabled={messageAction === null} onclick={(event) => press(event, () => onmessage(message))}>
               <svg viewBox="{-packetSize.width / 2 - 1} {-height / 2 - 0.5} {packetSize.width + 2} {height + 1}" aria-hidden="true">
                 {#if message.value === null}<Packet text={message.text} width={packetSize.width} {height} />{:else}
                   <Packet text={message.text} width={packetSize.width} {height}><Value colour={getValueColour(message.value)} size={height * 0.62} /></Packet>

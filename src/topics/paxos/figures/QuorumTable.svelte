@@ -27,7 +27,7 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
 {#snippet set(quorum: Quorum, kind: 'quorums1' | 'quorums2', index: number)}
   {#each members as member (member)}
     {@const inside = ((quorum >> member) & 1) === 1}
-    <button type="button" class="told" data-name="{kind}-{index}-{member}" aria-pressed={inside} disabled={!controller} aria-label="{memberName(member)}, in a set whose {kind === 'quorums1' ? 'promises are enough' : 'votes decide'}" onclick={() => change(kind, index, member)}><span>{memberName(member)}</span></button>
+    <button type="button" class="has-content" data-name="{kind}-{index}-{member}" aria-pressed={inside} disabled={!controller} aria-label="{memberName(member)}, in a set whose {kind === 'quorums1' ? 'promises are enough' : 'votes decide'}" onclick={() => change(kind, index, member)}><span>{memberName(member)}</span></button>
   {/each}
 {/snippet}
 

@@ -23,7 +23,7 @@ async function set(sends: ReadConfig['sends']) {
 </script>
 
 {#if play}
-  <div class="ways" role="group" aria-label="When A cannot write">
+  <div class="variants" role="group" aria-label="When A cannot write">
     <span>When A cannot write:</span>
     {#each WAYS as { sends, name } (sends)}
       <button type="button" aria-pressed={config.sends === sends} onclick={() => set(sends)}>{name}</button>
@@ -35,7 +35,7 @@ async function set(sends: ReadConfig['sends']) {
 </p>
 
 <style>
-  .ways {
+  .variants {
     display: flex;
     flex-wrap: wrap;
     align-items: center;

@@ -64,7 +64,7 @@ const MOVES: readonly ReadAction[] = [
 </script>
 
 {#snippet head(name: string, y: number, isLeader: boolean, isSilent = false)}
-  <g class="who">
+  <g class="lane-label">
     <g transform="translate(0 {y + BAR / 2})"><Machine width={42} isHeadOnly {isLeader} {isSilent} gaze={[0.9, 0]} /></g>
     <text class="strong" x="32" y={y + BAR / 2 + 6}>{name}</text>
   </g>
@@ -80,7 +80,7 @@ const MOVES: readonly ReadAction[] = [
 <Stage label={scenario.engine.caption(now, frame.events)} height={isGame ? 292 : END + 14} hasLaneNames overlay={controller && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
   {#snippet picture()}
     {@render head('A', LANES.a, answer !== 'asks' && !exited, exited)}
-    {#if isLame}<g class="who"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}
+    {#if isLame}<g class="lane-label"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}
     {@render head('B', LANES.b, lease.rival === 'leads')}
     {#if !exited}{@render bars([leaseBar(now)], LANES.a)}{/if}
     {#if stale}
@@ -136,7 +136,7 @@ const MOVES: readonly ReadAction[] = [
 {/snippet}
 
 <style>
-  .who {
+  .lane-label {
     translate: calc(34px - var(--names));
   }
   .in {
@@ -196,7 +196,7 @@ const MOVES: readonly ReadAction[] = [
     opacity: 0.55;
   }
   @container (max-width: 559px) {
-    .who {
+    .lane-label {
       translate: calc(21px - var(--names));
     }
     .wide {

@@ -42,7 +42,7 @@ const TONES = ['calm', 'green', 'blue', 'red'];
       <svg x={across(first + i + 0.5)} overflow="visible"><text class="small" y="14" text-anchor="middle">{first + i}</text></svg>
     {/each}
     {#each rows as { id, hat, look } (id)}
-      <g class="who">
+      <g class="lane-label">
         <g data-shared-id="head {id}" transform="translate(0 {middle(id) + 4})"><Machine width={size} isHeadOnly isLeader={hat} gaze={[0.6, look]} /></g>
         <text class="label name" x={size / 2 + 4} y={middle(id) + 8}>S{id}</text>
       </g>
@@ -79,7 +79,7 @@ const TONES = ['calm', 'green', 'blue', 'red'];
 </Stage>
 
 <style>
-  .who {
+  .lane-label {
     translate: calc(16px - var(--names));
   }
   .name {
@@ -142,7 +142,7 @@ const TONES = ['calm', 'green', 'blue', 'red'];
     font-size: 14px;
   }
   @container (max-width: 559px) {
-    .who {
+    .lane-label {
       translate: calc(8px - var(--names));
     }
     .packet {

@@ -40,7 +40,7 @@ const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || shar
 
 <Stage label={scenario.engine.caption(now, frame.events)} height={218} hasLaneNames>
   {#snippet picture()}
-    <g class="who">
+    <g class="lane-label">
       <g transform="translate(0 {LANES.a + BAR / 2})"><Machine width={42} isHeadOnly isLeader={!isPast('leads')} isSilent={isPast('silent')} gaze={[0.9, 0]} /></g>
       <text class="strong" x="32" y={LANES.a + BAR / 2 + 6}>A</text>
       <g transform="translate(0 {LANES.b + BAR / 2})"><Machine width={42} isHeadOnly isLeader={isPast('leads')} gaze={[0.9, 0]} /></g>
@@ -49,7 +49,7 @@ const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || shar
     {#each beats as beat (beat)}
       <svg x={at(beat)} y={LANES.a} overflow="visible"><rect class="beat" x="-2" height={BAR} rx="2" style:--pitch="{100 * share(tuning.heartbeat)}%" /></svg>
     {/each}
-    <svg x={at(0)} y={LANES.a} overflow="visible"><text class="said" data-shared-id="said" data-motion-phase="2" x="12" y="22">{isPast('silent') ? 'silent' : `heard every ${inTime(tuning.heartbeat)}`}</text></svg>
+    <svg x={at(0)} y={LANES.a} overflow="visible"><text class="annotation" data-shared-id="said" data-motion-phase="2" x="12" y="22">{isPast('silent') ? 'silent' : `heard every ${inTime(tuning.heartbeat)}`}</text></svg>
     {#if isPast('silent')}
       <Block name="wait" tone="calm" x={at(0)} width={at(earliest - before)} y={LANES.b} height={BAR} />
       {#if share(earliest) > 0.25}<svg x={at(0)} y={LANES.b} overflow="visible"><text class="in" data-shared-id="wait text" x="10" y="23">B waits</text></svg>{/if}
@@ -71,14 +71,14 @@ const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || shar
 </Stage>
 
 <style>
-  .who {
+  .lane-label {
     translate: calc(34px - var(--names));
   }
   .beat {
     width: clamp(1px, var(--pitch) / 2, 4px);
     fill: var(--active-line);
   }
-  .said {
+  .annotation {
     fill: var(--soft);
   }
   .in {
@@ -93,7 +93,7 @@ const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || shar
     stroke-width: 2.5;
   }
   @container (max-width: 559px) {
-    .who {
+    .lane-label {
       translate: calc(21px - var(--names));
     }
   }

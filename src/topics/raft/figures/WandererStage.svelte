@@ -58,7 +58,7 @@ async function ask(preVote: boolean) {
   {/snippet}
   {#snippet panel()}
     {#if controller}
-      <div class="ways" role="group" aria-label="Before an election">
+      <div class="variants" role="group" aria-label="Before an election">
         <button type="button" aria-pressed={!config.preVote} onclick={() => ask(false)}>Stand at once</button>
         <button type="button" aria-pressed={config.preVote} onclick={() => ask(true)}>Ask first (PreVote)</button>
       </div>
@@ -94,7 +94,7 @@ async function ask(preVote: boolean) {
     font-size: 30px;
     font-weight: 750;
   }
-  .ways {
+  .variants {
     display: flex;
     flex-wrap: wrap;
     gap: 8px;

@@ -29,7 +29,7 @@ const BOXES: readonly {
   <svg x="{i * 33.5}%" {y} width={isCompact ? '100%' : '33%'} height="46" overflow="visible">
     <rect class="box" data-shared-id="{name} box {id}" data-motion-phase="2" class:on={isSelected} width="100%" height="44" rx="4" />
     <text class="title" class:on={isSelected} data-shared-id="{name} fault {id}" data-motion-phase="2" x="12" y="19">{title}</text>
-    <text class="says" class:on={isSelected} data-shared-id="{name} says {id}" data-motion-phase="2" x="12" y="36">{description}</text>
+    <text class="description" class:on={isSelected} data-shared-id="{name} says {id}" data-motion-phase="2" x="12" y="36">{description}</text>
   </svg>
 {/each}
 
@@ -46,10 +46,10 @@ const BOXES: readonly {
     font-size: 15px;
     font-weight: 750;
   }
-  .says {
+  .description {
     font-size: 13px;
   }
-  :is(.title, .says).on {
+  :is(.title, .description).on {
     fill: var(--eye);
   }
 </style>

@@ -55,14 +55,14 @@ const marker = $derived.by((): Point => {
 </script>
 
 <svg width="100%" {height} viewBox="0 0 100 {height}" preserveAspectRatio="none">
-  {#each edges as { lane, d } (lane)}<path class="way" {d} />{/each}
-  <path class="way" d="M{start.join(' ')}L{fork.join(' ')}" />
+  {#each edges as { lane, d } (lane)}<path class="connector" {d} />{/each}
+  <path class="connector" d="M{start.join(' ')}L{fork.join(' ')}" />
 </svg>
 <svg x="{isHorizontal ? 0 : 50}%" y={start[1]} overflow="visible">
   <TextBlock name="{name} base" text={graph.baseText} isLeftAligned={isHorizontal} />
 </svg>
 {#each graph.lanes as { name: authorName, edits }, lane (lane)}
-  <SharedElement name="{name} {lane}" x="{isHorizontal ? 39 : lane ? 91 : 9}%" y={isHorizontal ? getEditPoint(lane, 0)[1] + (lane ? 14 : -4) : 106}><text class="who by-{lane}">{authorName}</text></SharedElement>
+  <SharedElement name="{name} {lane}" x="{isHorizontal ? 39 : lane ? 91 : 9}%" y={isHorizontal ? getEditPoint(lane, 0)[1] + (lane ? 14 : -4) : 106}><text class="lane-label by-{lane}">{authorName}</text></SharedElement>
   {#each edits as { key, text, at }, i (key)}
     {@const [x, y] = getEditPoint(lane, i)}
     <SharedElement name="{name} edit {key}" x="{x}%" {y}>
@@ -77,13 +77,13 @@ const marker = $derived.by((): Point => {
 </SharedElement>
 
 <style>
-  .way {
+  .connector {
     fill: none;
     stroke: var(--edge);
     stroke-width: 2;
     vector-effect: non-scaling-stroke;
   }
-  .who {
+  .lane-label {
     text-anchor: middle;
     font-weight: 700;
     fill: var(--a-ink);

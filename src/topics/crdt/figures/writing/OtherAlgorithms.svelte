@@ -42,7 +42,7 @@ const texts = $derived(
         {/each}
       </span>
       <span class="title">{title}</span>
-      <span class="says" class:moved={differingLines > 0}>{status}</span>
+      <span class="description" class:moved={differingLines > 0}>{status}</span>
     </button>
   {/each}
 </div>
@@ -97,7 +97,7 @@ const texts = $derived(
     align-self: end;
     font-weight: 700;
   }
-  .says {
+  .description {
     font-size: 13px;
     color: var(--soft);
   }
@@ -128,7 +128,7 @@ const texts = $derived(
       align-self: stretch;
       font-size: 12px;
     }
-    .says {
+    .description {
       position: absolute;
       clip-path: inset(50%);
     }

@@ -43,7 +43,7 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
   <ul>
     {#each tried as each (`${each.remedy} ${each.side} ${each.and?.remedy} ${each.and?.side}`)}
       <li>
-        <button type="button" class="told" aria-pressed={selected === each} onclick={() => onselect(each)}>
+        <button type="button" class="has-content" aria-pressed={selected === each} onclick={() => onselect(each)}>
           {@render picture(works)}
           <span>
             <strong>{each.words}</strong> {describeTarget(each)}
@@ -113,7 +113,7 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
     background: var(--tile);
     color: var(--eye);
   }
-  .told {
+  .has-content {
     display: grid;
     grid-template-columns: auto 1fr auto;
     gap: 14px;
@@ -129,7 +129,7 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
     text-align: left;
     cursor: pointer;
   }
-  .told[aria-pressed='true'] {
+  .has-content[aria-pressed='true'] {
     background: var(--card);
     box-shadow: 0 0 0 2px var(--accent);
   }
@@ -167,7 +167,7 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
     margin-bottom: 14px;
   }
   @container (max-width: 559px) {
-    .told {
+    .has-content {
       grid-template-columns: auto 1fr;
     }
     b {

@@ -44,9 +44,9 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
           <tr class:active={row.tone === 'active'} data-shared-id="row {device.id} {mapping.id} {row.id}" data-motion-phase="2">
             <td title="{mapping.inside} is seen as {mapping.outside}">{@render address(device.firewall ? mapping.inside : portOf(mapping.outside))}</td>
             <td>
-              {#if row.remoteName}<span class="who">{row.remoteName}</span>{/if}
+              {#if row.remoteName}<span class="remote-name">{row.remoteName}</span>{/if}
               {#if onexpire && !mapping.isExplicit}
-                <button type="button" class="told" aria-label="Expire the row for {row.remote}" onclick={() => onexpire(row.id)}><span>{@render address(row.remote)}</span></button>
+                <button type="button" class="has-content" aria-label="Expire the row for {row.remote}" onclick={() => onexpire(row.id)}><span>{@render address(row.remote)}</span></button>
               {:else}
                 {@render address(row.remote)}
               {/if}
@@ -80,7 +80,7 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
   td {
     font: 600 14px var(--mono);
   }
-  .who {
+  .remote-name {
     margin-right: 6px;
     font: 400 15px var(--sans);
   }
