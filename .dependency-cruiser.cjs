@@ -49,7 +49,7 @@ module.exports = {
       comment:
         'What two topics share moves down into lab or player. Only the figure that plays one run under Raft and under Paxos needs two engines.',
       severity: 'error',
-      from: { path: '^src/topics/([^/]+)/', pathNot: '^src/topics/raft/engine/both/' },
+      from: { path: '^src/topics/([^/]+)/', pathNot: '^src/topics/raft/engine/raft-vs-paxos/' },
       to: { path: '^src/topics/([^/]+)/', pathNot: '^src/topics/$1/' },
     },
     {

@@ -1,16 +1,16 @@
-import type { BothState } from '../../src/topics/raft/engine/both/types.ts';
-import type { SteppedState } from '../../src/topics/raft/engine/etcd/stepping.ts';
-import type { WandererState } from '../../src/topics/raft/engine/etcd/wanderer.ts';
+import type { DisruptiveServerState } from '../../src/topics/raft/engine/etcd/disruptive-server.ts';
+import type { RecordingState } from '../../src/topics/raft/engine/etcd/recording-engine.ts';
 import type { ReadState } from '../../src/topics/raft/engine/lease/read.ts';
+import type { RaftVsPaxosState } from '../../src/topics/raft/engine/raft-vs-paxos/types.ts';
 import type { ClusterState } from '../../src/topics/raft/engine/status/engine.ts';
 import type { TuningState } from '../../src/topics/raft/engine/tuning/engine.ts';
 import type { RaftState } from '../../src/topics/raft/engine/types.ts';
 
 type State =
   | RaftState
-  | BothState
-  | SteppedState
-  | WandererState
+  | RaftVsPaxosState
+  | RecordingState
+  | DisruptiveServerState
   | ReadState
   | ClusterState
   | TuningState;
@@ -25,19 +25,19 @@ export function raftFacts(state: State): unknown {
     return { raft: raft.servers.map(serverFacts), paxos: paxos.maxVal, crashed };
   }
   if ('run' in state) {
-    return { run: state.run.name, at: state.at, compared: state.run.compared };
+    return { run: state.run.name, at: state.stepIndex, compared: state.run.compared };
   }
   if ('nodes' in state) {
     return {
       servers: state.nodes.map(({ term, role, commit }) => `${role} ${term} ${commit}`),
-      disconnected: state.out,
+      disconnected: state.disconnected,
     };
   }
   if ('lease' in state) {
     return { now: state.lease.now, rival: state.lease.rival, answer: state.answer };
   }
   if ('findings' in state) {
-    return { findings: state.findings.map(({ id }) => id), shown: state.said };
+    return { findings: state.findings.map(({ id }) => id), shown: state.shownCount };
   }
   return { phase: state.phase, ...state.tuning };
 }

@@ -1,14 +1,14 @@
-import { candidacyOf, decides, decidingIn, endOf } from './engine/derived.ts';
+import { getLastEntry, getLatestConfig, getTermRecord, hasQuorum } from './engine/derived.ts';
 import { raftEngine } from './engine/engine.ts';
+import { formatServer, formatServers, formatTally, joinNames } from './engine/format.ts';
 import { INVARIANTS } from './engine/invariants.ts';
-import { joined, serverName, serversNames, tally } from './engine/names.ts';
 import type { BrokenRule, Entry, RaftEvent, RaftState } from './engine/types.ts';
-import { type EntryLook, entryAt, savedIn } from './entries.ts';
+import { type EntryView, getEntryView, listCommittedEntries } from './entries.ts';
 
-type Told<Kind extends RaftEvent['kind']> = Extract<RaftEvent, { readonly kind: Kind }>;
+type EventOfKind<Kind extends RaftEvent['kind']> = Extract<RaftEvent, { readonly kind: Kind }>;
 
-/** The rule that was off, where its absence can lose an entry. */
-const RULES: Readonly<Partial<Record<BrokenRule, string>>> = {
+/** Wording of each rule whose absence can lose a committed entry. */
+const MISSING_RULE_TEXTS: Readonly<Partial<Record<BrokenRule, string>>> = {
   'commit-by-counting': 'first save an entry of your own term.',
   'longest-log-wins': 'the later term wins a vote.',
   'stamp-anew': 'an entry keeps its term.',
@@ -17,33 +17,33 @@ const RULES: Readonly<Partial<Record<BrokenRule, string>>> = {
   'change-before-own-entry': 'first save an entry of your own term.',
 };
 
-function ruleOff(broken: BrokenRule | null): string {
-  const rule = broken && RULES[broken];
+function describeMissingRule(broken: BrokenRule | null): string {
+  const rule = broken && MISSING_RULE_TEXTS[broken];
   return rule ? ` Missing rule: ${rule}` : '';
 }
 
-/** What a client was told is saved stays where it is, and whoever leads has it. */
-function isKept(state: RaftState): string | null {
+/** Invariant: every committed entry stays on a majority and in the log of every later leader. */
+function checkDurability(state: RaftState): string | null {
   const { servers, config } = state;
   if (config.members && INVARIANTS['two-truths'](state)) {
-    return `Two leaders saved different things.${ruleOff(config.broken)}`;
+    return `Two leaders saved different things.${describeMissingRule(config.broken)}`;
   }
-  for (const { entry, term } of savedIn(state)) {
+  for (const { entry, term } of listCommittedEntries(state)) {
     const holds = servers.map(({ log }) =>
-      log.some((_, i) => entryAt(log, i + 1, servers.length).id === entry.id),
+      log.some((_, i) => getEntryView(log, i + 1, servers.length).id === entry.id),
     );
     const holders = [...holds.keys()].filter((server) => holds[server]);
     const { name } = entry;
     if (holders.length === 0) {
-      return `Nobody holds ${name}, which was saved.${ruleOff(config.broken)}`;
+      return `Nobody holds ${name}, which was saved.${describeMissingRule(config.broken)}`;
     }
     const leader = servers.findIndex(
       (server, s) => server.role === 'leader' && server.term > term && !holds[s],
     );
-    if (leader >= 0) return `${serverName(leader)} leads without ${name}, which is saved.`;
+    if (leader >= 0) return `${formatServer(leader)} leads without ${name}, which is saved.`;
     if (holders.length * 2 <= servers.length && !config.members) {
       const have = holders.length > 1 ? 'have' : 'has';
-      return `Only ${serversNames(holders)} still ${have} ${name}, which was saved.`;
+      return `Only ${formatServers(holders)} still ${have} ${name}, which was saved.`;
     }
   }
   return null;
@@ -51,24 +51,24 @@ function isKept(state: RaftState): string | null {
 
 function caption(state: RaftState, [event]: readonly RaftEvent[]): string {
   if (!event) return 'Nobody leads yet. Whoever runs out of patience first will stand for term 1.';
-  const name = serverName(event.server);
+  const name = formatServer(event.server);
   switch (event.kind) {
     case 'stand':
       return `${name} has waited long enough for a leader. It stands for term ${event.term}, and asks for votes.`;
     case 'vote':
-      return voteWords(state, event);
+      return describeVote(state, event);
     case 'refuse':
-      return refusalWords(state, event);
+      return describeRefusal(state, event);
     case 'lead':
-      return leadWords(state, event);
+      return describeElection(state, event);
     case 'write':
-      return writeWords(state, event);
+      return describeWrite(state, event);
     case 'append':
-      return appendWords(state, event);
+      return describeAppend(state, event);
     case 'commit':
-      return commitWords(state, event);
+      return describeCommit(state, event);
     case 'learn':
-      return `${name} hears from ${serverName(event.from)} what is saved.`;
+      return `${name} hears from ${formatServer(event.from)} what is saved.`;
     case 'restart':
       return state.config.broken === 'forget-vote'
         ? `${name} restarts, and no longer knows for whom it voted.`
@@ -76,33 +76,42 @@ function caption(state: RaftState, [event]: readonly RaftEvent[]): string {
   }
 }
 
-function leadWords({ servers, config }: RaftState, { server, term }: Told<'lead'>): string {
+function describeElection(
+  { servers, config }: RaftState,
+  { server, term }: EventOfKind<'lead'>,
+): string {
   const stamps = config.broken === 'stamp-anew' && servers[server]!.log.length > 0;
-  return `${serverName(server)} leads term ${term}${stamps ? ', and puts that term on the entries that it has' : ''}.`;
+  return `${formatServer(server)} leads term ${term}${stamps ? ', and puts that term on the entries that it has' : ''}.`;
 }
 
-function voteWords(state: RaftState, { server, from, term }: Told<'vote'>): string {
-  const { votes } = candidacyOf(state, term, from);
-  const deciding = decidingIn(state, state.servers[from]!.log);
-  const enough = decides(votes, deciding) ? ': enough to lead' : '';
-  return `${serverName(server)} votes for ${serverName(from)}. That makes ${tally(votes, deciding)}${enough}.`;
+function describeVote(state: RaftState, { server, from, term }: EventOfKind<'vote'>): string {
+  const { votes } = getTermRecord(state, term, from);
+  const voterConfig = getLatestConfig(state, state.servers[from]!.log);
+  const enough = hasQuorum(votes, voterConfig) ? ': enough to lead' : '';
+  return `${formatServer(server)} votes for ${formatServer(from)}. That makes ${formatTally(votes, voterConfig)}${enough}.`;
 }
 
-function refusalWords(state: RaftState, { server, from, term }: Told<'refuse'>): string {
-  const [own, theirs] = [endOf(state.servers[server]!.log), candidacyOf(state, term, from).asked!];
+function describeRefusal(state: RaftState, { server, from, term }: EventOfKind<'refuse'>): string {
+  const [own, theirs] = [
+    getLastEntry(state.servers[server]!.log),
+    getTermRecord(state, term, from).voteRequest!,
+  ];
   const newer = own.term > theirs.term ? 'newest entry is of a later term' : 'log is longer';
-  const why =
-    theirs.place === 0
+  const reason =
+    theirs.index === 0
       ? 'it has an entry, and the other had none when it asked'
       : `its own ${newer}`;
-  return `${serverName(server)} does not vote for ${serverName(from)}: ${why}.`;
+  return `${formatServer(server)} does not vote for ${formatServer(from)}: ${reason}.`;
 }
 
-function writeWords({ servers }: RaftState, { server, place }: Told<'write'>): string {
+function describeWrite(
+  { servers }: RaftState,
+  { server, place: index }: EventOfKind<'write'>,
+): string {
   const { log, term } = servers[server]!;
-  const entry = entryAt(log, place, servers.length);
-  const name = serverName(server);
-  const { members } = log[place - 1]!;
+  const entry = getEntryView(log, index, servers.length);
+  const name = formatServer(server);
+  const { members } = log[index - 1]!;
   if (members) {
     return members.joint
       ? `${name} writes ${entry.name}. From now on the old members and the new ones both have to agree.`
@@ -113,43 +122,46 @@ function writeWords({ servers }: RaftState, { server, place }: Told<'write'>): s
     : `${name} begins with an entry that holds nothing but its term, ${term}.`;
 }
 
-function appendWords({ servers }: RaftState, event: Told<'append'>): string {
+function describeAppend({ servers }: RaftState, event: EventOfKind<'append'>): string {
   const { server, from, upTo, kept, cut, apart } = event;
-  const [name, leader] = [serverName(server), serverName(from)];
+  const [name, leader] = [formatServer(server), formatServer(from)];
   if (apart) return `${name} takes nothing from ${leader}: their logs differ before that.`;
   if (upTo === 0) return `${name} hears that ${leader} leads.`;
   const { log } = servers[server]!;
-  const looks = (entries: readonly Entry[]) =>
-    entries.map((_, i) => entryAt(entries, i + 1, servers.length));
-  const now = looks(log);
-  const names = (entries: readonly EntryLook[]) => joined(entries.map(({ name }) => name));
-  const gone = looks([...log.slice(0, kept), ...cut]).filter(
-    ({ id }) => !now.some((each) => each.id === id),
+  const toViews = (entries: readonly Entry[]) =>
+    entries.map((_, i) => getEntryView(entries, i + 1, servers.length));
+  const current = toViews(log);
+  const names = (entries: readonly EntryView[]) => joinNames(entries.map(({ name }) => name));
+  const dropped = toViews([...log.slice(0, kept), ...cut]).filter(
+    ({ id }) => !current.some((each) => each.id === id),
   );
   if (kept < upTo) {
-    const drops = gone.length > 0 ? `, and drops ${names(gone)}` : '';
-    return `${name} takes ${names(now.slice(kept, upTo))} from ${leader}${drops}.`;
+    const drops = dropped.length > 0 ? `, and drops ${names(dropped)}` : '';
+    return `${name} takes ${names(current.slice(kept, upTo))} from ${leader}${drops}.`;
   }
-  const rest = gone.length > 0 ? ` It drops ${names(gone)}.` : '';
-  const keeps = upTo < log.length ? ` It keeps ${names(now.slice(upTo))}.` : rest;
-  return `${leader} sends ${names(now.slice(0, upTo))} to ${name}, which has that already.${keeps}`;
+  const rest = dropped.length > 0 ? ` It drops ${names(dropped)}.` : '';
+  const keeps = upTo < log.length ? ` It keeps ${names(current.slice(upTo))}.` : rest;
+  return `${leader} sends ${names(current.slice(0, upTo))} to ${name}, which has that already.${keeps}`;
 }
 
-function commitWords({ servers }: RaftState, { server, after, upTo }: Told<'commit'>): string {
+function describeCommit(
+  { servers }: RaftState,
+  { server, after, upTo }: EventOfKind<'commit'>,
+): string {
   const { log } = servers[server]!;
-  const entries = log.map((_, i) => entryAt(log, i + 1, servers.length)).slice(after, upTo);
-  const told = entries.filter(({ text }) => text);
-  const name = serverName(server);
-  if (told.length === 0) return `A majority holds the first entry of ${name}.`;
-  const [are, them] = told.length > 1 ? ['are', 'them'] : ['is', 'it'];
-  const says = told.some(({ tone }) => tone !== 'empty') ? 'tells the client' : 'knows now';
-  const names = joined(told.map((entry) => entry.name));
-  return `${name} ${says} that ${names} ${are} saved, since a majority holds ${them}.`;
+  const entries = log.map((_, i) => getEntryView(log, i + 1, servers.length)).slice(after, upTo);
+  const nonEmpty = entries.filter(({ text }) => text);
+  const name = formatServer(server);
+  if (nonEmpty.length === 0) return `A majority holds the first entry of ${name}.`;
+  const [are, them] = nonEmpty.length > 1 ? ['are', 'them'] : ['is', 'it'];
+  const verb = nonEmpty.some(({ tone }) => tone !== 'empty') ? 'tells the client' : 'knows now';
+  const names = joinNames(nonEmpty.map((entry) => entry.name));
+  return `${name} ${verb} that ${names} ${are} saved, since a majority holds ${them}.`;
 }
 
-/** Raft’s own engine, which tells of entries by the letters that they have on the board. */
+/** `raftEngine` with captions that name entries by their letters in the figures. */
 export const boardEngine = {
   ...raftEngine,
   caption,
-  invariants: { 'one-leader': INVARIANTS['one-leader'], kept: isKept },
+  invariants: { 'one-leader': INVARIANTS['one-leader'], kept: checkDurability },
 };

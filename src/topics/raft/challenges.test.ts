@@ -2,17 +2,20 @@ import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../lab/slices.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
 import { challenges } from './challenges.ts';
-import { TICKS } from './engine/lease/read.ts';
-import { offersIn } from './offers.ts';
+import { TICKS_PER_TIMEOUT } from './engine/lease/read.ts';
+import { listOffers } from './offers.ts';
 
 /**
- * As exhaustive searches of other programs have them. Where a lease is played with, a read is old
- * after 3 moves and the time that the others wait, or after 6 and one tick more; and it is a move.
+ * Pars from independent exhaustive searches. A stale read takes 3 moves plus the election timeout,
+ * or 6 moves and one more tick; the read itself is one more move.
  */
 const PARS = {
   'you-lead': 4,
   ...{ 'forgotten-vote': 13, 'two-groups': 16, 'lose-a-saved-entry': 18 },
-  ...{ 'yesterdays-value': TICKS + 3 + 1, 'late-answer': TICKS + 1 + 6 + 1 },
+  ...{
+    'yesterdays-value': TICKS_PER_TIMEOUT + 3 + 1,
+    'late-answer': TICKS_PER_TIMEOUT + 1 + 6 + 1,
+  },
 };
 
 describe.each(challenges.map((game) => [game.id, game] as const))('%s', (id, game) => {
@@ -26,8 +29,8 @@ describe.each(challenges.map((game) => [game.id, game] as const))('%s', (id, gam
     const solve = await game.loadSolver();
     let state = engine.init(config, 1);
     for (const action of runToEnd(solve(state))!) {
-      const offered = offersIn(state).flat();
-      expect(offered.filter(({ free }) => free).map((offer) => offer.action)).toContainEqual(
+      const offered = listOffers(state).flat();
+      expect(offered.filter(({ isLegal }) => isLegal).map((offer) => offer.action)).toContainEqual(
         action,
       );
       state = engine.step(state, action).state;

@@ -1,29 +1,38 @@
 import type { AnyChallenge, Challenge } from '../../lab/challenge.ts';
 import { defineScenario } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
-import { clockGames } from './clock-challenges.ts';
-import { board } from './engine/boards.ts';
+import { createRaftConfig } from './engine/builders.ts';
 import { INVARIANTS, type InvariantId } from './engine/invariants.ts';
 import type { RaftAction, RaftConfig, RaftState } from './engine/types.ts';
-import { entryAt } from './entries.ts';
+import { getEntryView } from './entries.ts';
+import { leaseChallenges } from './lease-challenges.ts';
 import pars from './pars.json' with { type: 'json' };
-import { rivalGame } from './rival-challenge.ts';
+import { createRivalChallenge } from './rival-challenge.ts';
 
-interface Told
+interface ChallengeSpec
   extends Pick<
     Challenge<RaftState, RaftAction>,
     'title' | 'goal' | 'rules' | 'initialCaption' | 'debrief'
   > {
   readonly id: keyof typeof pars;
   readonly config: RaftConfig;
-  /** What the reader is to bring about. */
-  readonly breach: InvariantId;
+  /** Invariant that the player has to violate. */
+  readonly invariant: InvariantId;
 }
 
-/** The reader is the network, the clocks and the clients, and one rule of Raft is off. */
-function breaking({ id, title, config, breach, ...told }: Told): Challenge<RaftState, RaftAction> {
+/**
+ * Creates a challenge in which one Raft rule is off and the player controls network, timers and
+ * clients.
+ */
+function createViolationChallenge({
+  id,
+  title,
+  config,
+  invariant,
+  ...texts
+}: ChallengeSpec): Challenge<RaftState, RaftAction> {
   return {
-    ...told,
+    ...texts,
     id,
     title,
     scenario: defineScenario(boardEngine, {
@@ -32,37 +41,37 @@ function breaking({ id, title, config, breach, ...told }: Told): Challenge<RaftS
       maxFrames: 120,
       id,
       title,
-      summary: told.goal,
+      summary: texts.goal,
       figures: ['Board'],
       poster: 0,
     }),
     figure: 'Board',
-    isWon: (state) => INVARIANTS[breach](state) !== null,
+    isWon: (state) => INVARIANTS[invariant](state) !== null,
     par: pars[id],
-    loadSolver: async () => (await import('./solve.ts')).fewestMoves(breach),
+    loadSolver: async () => (await import('./solve.ts')).createViolationSolver(invariant),
     goalPhrase: { imperative: 'Lose the data', past: 'Lost the data' },
-    shareText: signsOf,
+    shareText: formatEmojiBoard,
   };
 }
 
-const SIGNS = { blue: '🟦', green: '🟩', red: '🟥', empty: '⬛' } as const;
+const EMOJIS = { blue: '🟦', green: '🟩', red: '🟥', empty: '⬛' } as const;
 
-/** The newest entry of each machine. */
-function signsOf({ servers }: RaftState): string {
-  const signs = servers.map(({ log }) =>
-    log.length > 0 ? SIGNS[entryAt(log, log.length, servers.length).tone] : '⬜',
+/** Returns one emoji per server, in the colour of its last entry. */
+function formatEmojiBoard({ servers }: RaftState): string {
+  const emojis = servers.map(({ log }) =>
+    log.length > 0 ? EMOJIS[getEntryView(log, log.length, servers.length).tone] : '⬜',
   );
-  return signs.join('');
+  return emojis.join('');
 }
 
 export const challenges: readonly AnyChallenge[] = [
-  rivalGame(signsOf),
-  ...clockGames,
-  breaking({
+  createRivalChallenge(formatEmojiBoard),
+  ...leaseChallenges,
+  createViolationChallenge({
     id: 'forgotten-vote',
     title: 'Two truths, one forgotten vote',
-    config: board([1, 1, 2], { broken: 'forget-vote', restarts: true }),
-    breach: 'two-truths',
+    config: createRaftConfig([1, 1, 2], { broken: 'forget-vote', restarts: true }),
+    invariant: 'two-truths',
     goal: 'Have two clients told that different writes are saved in the same place.',
     rules:
       'Two of three elect a leader, and save a write. One rule is off: a machine that restarts forgets its vote.',
@@ -74,14 +83,14 @@ export const challenges: readonly AnyChallenge[] = [
       section: 'who-may-lead',
     },
   }),
-  breaking({
+  createViolationChallenge({
     id: 'two-groups',
     title: 'Tear four machines apart',
     config: {
-      ...board([3, 1, 2], { members: 'single', broken: 'change-before-own-entry' }),
+      ...createRaftConfig([3, 1, 2], { members: 'single', broken: 'change-before-own-entry' }),
       servers: 4,
     },
-    breach: 'doomed',
+    invariant: 'doomed',
     goal: 'Save a change of the members, and then elect a leader that knows nothing of it.',
     rules:
       'A leader may drop one machine at a time. One rule is off: it need not save an entry of its own term first.',
@@ -93,11 +102,11 @@ export const challenges: readonly AnyChallenge[] = [
       section: 'changing-the-members-one-at-a-time',
     },
   }),
-  breaking({
+  createViolationChallenge({
     id: 'lose-a-saved-entry',
     title: 'Lose a saved entry',
-    config: board([4, 1, 2], { broken: 'commit-by-counting' }),
-    breach: 'doomed',
+    config: createRaftConfig([4, 1, 2], { broken: 'commit-by-counting' }),
+    invariant: 'doomed',
     goal: 'Save a write, and then elect a leader that has never seen it.',
     rules:
       'Two of three elect a leader, and save a write. One rule is off: a leader may call saved what is older than its own term.',

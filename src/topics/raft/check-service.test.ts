@@ -2,28 +2,39 @@ import { expect, test } from 'vitest';
 import { findViolation } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
 import { CheckService } from './check-service.ts';
-import { checkedBoard, type RuleOff, verdictOf } from './checked.ts';
+import { createSearchConfig, type DisabledRule, formatVerdict } from './search-config.ts';
 
-const check = (broken: RuleOff | null) => new CheckService().check(checkedBoard(broken), () => {});
+const check = (broken: DisabledRule | null) =>
+  new CheckService().check(createSearchConfig(broken), () => {});
 
-test('no position of three machines and four terms loses a saved entry', async () => {
-  const found = await check(null);
-  expect(found).toMatchObject({ distinct: 54_666, generated: 258_676, depth: 24, violation: null });
-  expect(verdictOf(found)).toContain('All 54,666 positions checked: none loses a saved entry.');
+test('no state of three servers and four terms loses a committed entry', async () => {
+  const result = await check(null);
+  expect(result).toMatchObject({
+    distinct: 54_666,
+    generated: 258_676,
+    depth: 24,
+    violation: null,
+  });
+  expect(formatVerdict(result)).toContain(
+    'All 54,666 positions checked: none loses a saved entry.',
+  );
 });
 
-/** The lengths are those that other searches of the same model have found. */
-test.each<[RuleOff, number]>([
+/** Path lengths come from independent searches of the same model. */
+test.each<[DisabledRule, number]>([
   ['commit-by-counting', 18],
   ['longest-log-wins', 14],
   ['vote-for-any-log', 9],
-])('with %s an entry is lost after %i moves, and the board says so', async (broken, moves) => {
-  const found = await check(broken);
-  expect(verdictOf(found)).toContain(`After ${moves} moves, the fewest`);
-  const first = boardEngine.init(checkedBoard(broken), 1);
-  const last = found.violation!.actions.reduce(
-    (state, action) => boardEngine.step(state, action).state,
-    first,
-  );
-  expect(findViolation(boardEngine, last)?.message).toMatch(/leads without ., which is saved/);
-});
+])(
+  'with %s an entry is lost after %i moves, and boardEngine reports the violation',
+  async (broken, moves) => {
+    const result = await check(broken);
+    expect(formatVerdict(result)).toContain(`After ${moves} moves, the fewest`);
+    const first = boardEngine.init(createSearchConfig(broken), 1);
+    const last = result.violation!.actions.reduce(
+      (state, action) => boardEngine.step(state, action).state,
+      first,
+    );
+    expect(findViolation(boardEngine, last)?.message).toMatch(/leads without ., which is saved/);
+  },
+);

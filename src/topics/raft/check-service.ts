@@ -2,7 +2,7 @@ import { SearchService, type TimedCheck, type TimedProgress } from '../../lab/se
 import { packedSearch } from './engine/packed/search.ts';
 import type { RaftAction, RaftConfig } from './engine/types.ts';
 
-/** Searches every position of a board for one in which a saved entry is lost, or will be. */
+/** Worker service that model-checks Leader Completeness and State Machine Safety. */
 export class CheckService extends SearchService {
   async check(
     config: RaftConfig,
@@ -10,7 +10,7 @@ export class CheckService extends SearchService {
   ): Promise<TimedCheck<RaftAction>> {
     const invariants = ['doomed', 'two-truths'] as const;
     return this.search(
-      packedSearch(config, { symmetry: true, tidy: true, invariants }),
+      packedSearch(config, { symmetry: true, pruneMessages: true, invariants }),
       onProgress,
     );
   }

@@ -1,16 +1,21 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { clusterScenarios } from './cluster-scenarios.ts';
+import { disruptiveServerScenarios } from './disruptive-server-scenarios.ts';
 import { rivalMayCommit } from './engine/lease/engine.ts';
 import {
-  isLogOld,
+  isLogLeaseExpiring,
   lameDuckCourse,
   lameDuckEngine,
-  lameDuckShape,
+  lameDuckSchema,
 } from './engine/lease/lame-duck.ts';
-import { readEngine, readShape, soonest, TICKS } from './engine/lease/read.ts';
+import {
+  getNextRivalAction,
+  readConfigSchema,
+  readEngine,
+  TICKS_PER_TIMEOUT,
+} from './engine/lease/read.ts';
 import { runScenarios } from './run-scenarios.ts';
 import { tuningScenarios } from './tuning-scenarios.ts';
-import { wandererScenarios } from './wanderer-scenarios.ts';
 
 export const readScenarios: readonly AnyScenario[] = [
   defineScenario(readEngine, {
@@ -18,10 +23,10 @@ export const readScenarios: readonly AnyScenario[] = [
     title: 'Two leaders, two clocks, one read',
     summary: 'A was replaced and has not heard of it. By its slow clock it may still answer reads.',
     config: { guard: 'voters', lease: 11, timeout: 11, error: 10, from: 'sent' },
-    configSchema: readShape,
+    configSchema: readConfigSchema,
     course: ({ lease, answer }) => {
       if (answer) return null;
-      return rivalMayCommit(lease) ? { type: 'read' } : soonest(lease);
+      return rivalMayCommit(lease) ? { type: 'read' } : getNextRivalAction(lease);
     },
     maxFrames: 40,
     labels: {
@@ -52,15 +57,15 @@ export const readScenarios: readonly AnyScenario[] = [
       from: 'sent',
       sends: 'heartbeats',
     },
-    configSchema: lameDuckShape,
+    configSchema: lameDuckSchema,
     course: lameDuckCourse,
     maxFrames: 40,
     labels: {
       start: ({ index }) => index === 0,
       renewed: ({ events: [event] }) => event?.kind === 'hear',
-      'log-is-old': ({ state }) => isLogOld(state),
+      'log-is-old': ({ state }) => isLogLeaseExpiring(state),
       stuck: ({ events: [event], state }) =>
-        event?.kind === 'hear' && state.lease.now === 2 * TICKS,
+        event?.kind === 'hear' && state.lease.now === 2 * TICKS_PER_TIMEOUT,
     },
     opening: {
       from: 'start',
@@ -73,11 +78,11 @@ export const readScenarios: readonly AnyScenario[] = [
   }),
 ];
 
-/** What leaders may say by themselves, and what clocks have to do with it. */
+/** Scenarios on leases, recorded etcd runs, cluster status, timeouts and PreVote. */
 export const clockScenarios: readonly AnyScenario[] = [
   ...readScenarios,
   ...runScenarios,
   ...clusterScenarios,
   ...tuningScenarios,
-  ...wandererScenarios,
+  ...disruptiveServerScenarios,
 ];

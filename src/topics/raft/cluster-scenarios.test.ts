@@ -11,7 +11,7 @@ test.each([
   ['etcd-even', 'four.txt'],
   ['etcd-one-silent', 'one-dead.txt'],
   ['etcd-full', 'no-space.txt'],
-])('%s is a cluster that there was', async (id, name) => {
+])('%s matches recorded etcdctl output', async (id, name) => {
   const text = readFileSync(join(import.meta.dirname, 'compared/status', name), 'utf8');
   const { visualization } = (await readText(text, reading)).answer;
   const { config } = clusterScenarios.find((scenario) => scenario.id === id)!;

@@ -12,24 +12,29 @@ async function explore(options: CommandInput['options']) {
   const command = commands.find(({ name }) => name === 'explore')!;
   const { output, passed } = await command.run({ arguments: {}, options }, context);
   // biome-ignore lint/suspicious/noExplicitAny: a document is whatever JSON it prints
-  return { document: JSON.parse(JSON.stringify(output)) as any, good: passed };
+  return { document: JSON.parse(JSON.stringify(output)) as any, passed };
 }
 
-test('it counts every state', async () => {
-  const { document, good } = await explore({ log: '2', requests: '2', terms: '1', restarts: true });
-  expect(good).toBe(true);
+test('explore counts every state', async () => {
+  const { document, passed } = await explore({
+    log: '2',
+    requests: '2',
+    terms: '1',
+    restarts: true,
+  });
+  expect(passed).toBe(true);
   expect(document).toMatchObject({ distinct: 2_619, generated: 8_815, depth: 13, violation: null });
 });
 
-test('it finds a loss, and that is no good', async () => {
+test('explore fails when it finds a violation', async () => {
   const options = {
     break: 'vote-for-any-log',
     requests: '2',
     tidy: true,
     until: 'doomed',
   } as const;
-  const { document, good } = await explore(options);
-  expect(good).toBe(false);
+  const { document, passed } = await explore(options);
+  expect(passed).toBe(false);
   expect(document.violation.moves).toHaveLength(9);
   expect(document.violation.moves[1]).toEqual({
     type: 'request-vote',
@@ -46,26 +51,26 @@ test.each<[CommandInput['options'], string]>([
   [{ terms: '9' }, 'from 1 to 6'],
   [{ terms: '6', log: '5', servers: '5', members: 'single' }, 'too long to be packed'],
   [{ break: 'stamp-anew', members: 'joint' }, 'no term is put on an entry anew'],
-])('%j is refused in words', async (options, words) => {
+])('%j is rejected with a message', async (options, message) => {
   await expect(explore(options)).rejects.toMatchObject({
     name: 'BadInput',
-    message: expect.stringContaining(words),
+    message: expect.stringContaining(message),
   });
 });
 
-test('a limit is kept, and said', async () => {
+test('explore stops at --max-states and reports it', async () => {
   const { document } = await explore({ 'max-states': '100' });
   expect(document).toMatchObject({ distinct: 100, complete: false });
   expect(document.stopped).toContain('every state within');
 });
 
 const replay = async (text: string, options: CommandInput['options'] = {}) => {
-  const typed = { ...context, readFile: async () => new TextEncoder().encode(text) };
+  const stdinContext = { ...context, readFile: async () => new TextEncoder().encode(text) };
   const command = commands.find(({ name }) => name === 'replay')!;
-  return command.run({ arguments: { file: '-' }, options }, typed);
+  return command.run({ arguments: { file: '-' }, options }, stdinContext);
 };
 
-test('a scripted run is played, and a difference is no good', async () => {
+test('replay passes on a matching script and fails on a mismatch', async () => {
   const script = ['vote cfg=(1,2,3) votes=(y,y,_)', '----', 'VoteWon'].join('\n');
   expect(await replay(script)).toEqual({
     output: { compared: 1, same: 1, first: null },

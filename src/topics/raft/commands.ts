@@ -13,15 +13,15 @@ import {
   parseIntegerOption,
 } from '../../lab/topic.ts';
 import { Unreadable } from '../../reading/reading.ts';
-import type { Run } from './engine/etcd/moments.ts';
-import { NoScript } from './engine/etcd/script.ts';
+import type { ReplayResult } from './engine/etcd/run-steps.ts';
+import { InvalidRecording } from './engine/etcd/script.ts';
+import { formatServer } from './engine/format.ts';
 import { INVARIANT_IDS } from './engine/invariants.ts';
-import { serverName } from './engine/names.ts';
 import { type CheckOptions, packedSearch } from './engine/packed/search.ts';
 import { BROKEN_RULES, type BrokenRule, type RaftAction, type RaftConfig } from './engine/types.ts';
-import { recordedRun } from './recorded-run.ts';
+import { replayRecording } from './recorded-run.ts';
 
-const exploring: CliCommand = {
+const exploreCommand: CliCommand = {
   name: 'explore',
   summary: 'Counts every state of a small board as TLC does, and looks for a lost entry.',
   arguments: [],
@@ -48,21 +48,33 @@ const exploring: CliCommand = {
     ...LIMIT_OPTIONS,
   ],
   async run(input, context) {
-    const config = configFrom(input);
+    const config = parseConfig(input);
     const until = parseChoiceOption(input, 'until', INVARIANT_IDS);
     const invariants = until ? [until] : INVARIANT_IDS;
     const symmetry = input.options.symmetry === true;
-    const tidy = input.options.tidy === true;
-    const news = input.options['without-news'] !== true;
+    const pruneMessages = input.options.tidy === true;
+    const commitMessages = input.options['without-news'] !== true;
     const limits = parseLimits(input);
-    const begun = context.now();
-    const found = searched(config, { symmetry, tidy, news, invariants, ...limits });
-    assertComplete(found, limits);
-    return createSearchReport('raft', invariants, found, (context.now() - begun) / 1000, readable);
+    const startMs = context.now();
+    const result = runSearch(config, {
+      symmetry,
+      pruneMessages,
+      commitMessages,
+      invariants,
+      ...limits,
+    });
+    assertComplete(result, limits);
+    return createSearchReport(
+      'raft',
+      invariants,
+      result,
+      (context.now() - startMs) / 1000,
+      withServerNames,
+    );
   },
 };
 
-function searched(config: RaftConfig, options: CheckOptions) {
+function runSearch(config: RaftConfig, options: CheckOptions) {
   try {
     return runToEnd(packedSearch(config, options));
   } catch (error) {
@@ -70,7 +82,7 @@ function searched(config: RaftConfig, options: CheckOptions) {
   }
 }
 
-function configFrom(input: CommandInput): RaftConfig {
+function parseConfig(input: CommandInput): RaftConfig {
   const broken = parseChoiceOption(input, 'break', BROKEN_RULES);
   const restarts = input.options.restarts === true;
   if (!restarts && (broken === 'forget-vote' || broken === 'answer-before-disk')) {
@@ -87,13 +99,13 @@ function configFrom(input: CommandInput): RaftConfig {
   };
 }
 
-/** A move with servers by name. */
-function readable({ type, server, ...rest }: RaftAction) {
-  const from = 'from' in rest ? { from: serverName(rest.from) } : {};
-  return { type, server: serverName(server), ...rest, ...from };
+/** Replaces the server numbers in an action with letters. */
+function withServerNames({ type, server, ...rest }: RaftAction) {
+  const from = 'from' in rest ? { from: formatServer(rest.from) } : {};
+  return { type, server: formatServer(server), ...rest, ...from };
 }
 
-const replaying: CliCommand = {
+const replayCommand: CliCommand = {
   name: 'replay',
   summary: 'Plays what etcd’s Raft has recorded, and says where it goes another way here.',
   arguments: [
@@ -102,21 +114,24 @@ const replaying: CliCommand = {
   options: [{ flag: '--break', value: 'rule', summary: 'to see whether the record notices' }],
   async run(input, context) {
     const bytes = await context.readFile(input.arguments.file!);
-    const { compared, partings } = replayed(bytes, parseChoiceOption(input, 'break', BROKEN_RULES));
-    const parted = new Set(partings.map(({ line }) => line)).size;
-    const [first = null] = partings;
-    return { output: { compared, same: compared - parted, first }, passed: first === null };
+    const { compared, mismatches } = runReplay(
+      bytes,
+      parseChoiceOption(input, 'break', BROKEN_RULES),
+    );
+    const mismatchCount = new Set(mismatches.map(({ line }) => line)).size;
+    const [first = null] = mismatches;
+    return { output: { compared, same: compared - mismatchCount, first }, passed: first === null };
   },
 };
 
-function replayed(bytes: Uint8Array, broken: BrokenRule | null): Run {
+function runReplay(bytes: Uint8Array, broken: BrokenRule | null): ReplayResult {
   try {
-    return runToEnd(recordedRun(bytes, broken));
+    return runToEnd(replayRecording(bytes, broken));
   } catch (error) {
-    throw error instanceof NoScript || error instanceof Unreadable
+    throw error instanceof InvalidRecording || error instanceof Unreadable
       ? new BadInput(error.message)
       : error;
   }
 }
 
-export const commands: readonly CliCommand[] = [exploring, replaying];
+export const commands: readonly CliCommand[] = [exploreCommand, replayCommand];

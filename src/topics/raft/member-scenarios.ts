@@ -1,15 +1,24 @@
 import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
-import { board, change, commit, copy, lead, stand, vote, write } from './engine/boards.ts';
+import {
+  becomeLeader,
+  campaign,
+  changeMembers,
+  commit,
+  createRaftConfig,
+  replicate,
+  vote,
+  write,
+} from './engine/builders.ts';
 
-const four = { ...board([3, 2, 4], { members: 'single' }), servers: 4 };
+const fourServers = { ...createRaftConfig([3, 2, 4], { members: 'single' }), servers: 4 };
 
-const LED = [stand('A'), vote(1, 'A', 'B', 'C'), lead('A')].flat();
+const ELECT_A = [campaign('A'), vote(1, 'A', 'B', 'C'), becomeLeader('A')].flat();
 
-/** The frame after so many moves. */
-const after = (moves: number) => (frame: { readonly index: number }) => frame.index === moves;
+/** Creates a predicate for the frame after `moves` actions. */
+const atFrame = (moves: number) => (frame: { readonly index: number }) => frame.index === moves;
 
-/** How a machine is taken out of the group while it runs. */
+/** Scenarios on membership changes. */
 export const memberScenarios: readonly AnyScenario[] = [
   defineScenario(boardEngine, {
     id: 'each-drops-one',
@@ -17,21 +26,26 @@ export const memberScenarios: readonly AnyScenario[] = [
     title: 'Two leaders each drop one',
     summary:
       'One machine at a time, and still two groups that know nothing of each other: the known bug of 2015.',
-    config: { ...four, broken: 'change-before-own-entry' },
+    config: { ...fourServers, broken: 'change-before-own-entry' },
     course: createScriptedCourse([
-      ...[...LED, ...change('A', 'ABC')],
-      ...[...stand('B'), ...vote(2, 'B', 'C', 'D'), ...lead('B'), ...change('B', 'ABD')],
-      ...[...copy(2, 'B', 1, 'D'), ...commit('B', 1)],
-      ...[...vote(2, 'B', 'A'), ...stand('A'), ...vote(3, 'A', 'C'), ...lead('A')],
-      ...[...write('A'), ...copy(3, 'A', 2, 'C'), ...commit('A', 2)],
+      ...[...ELECT_A, ...changeMembers('A', 'ABC')],
+      ...[
+        ...campaign('B'),
+        ...vote(2, 'B', 'C', 'D'),
+        ...becomeLeader('B'),
+        ...changeMembers('B', 'ABD'),
+      ],
+      ...[...replicate(2, 'B', 1, 'D'), ...commit('B', 1)],
+      ...[...vote(2, 'B', 'A'), ...campaign('A'), ...vote(3, 'A', 'C'), ...becomeLeader('A')],
+      ...[...write('A'), ...replicate(3, 'A', 2, 'C'), ...commit('A', 2)],
     ]),
     maxFrames: 80,
     labels: {
-      'drops-d': after(5),
-      'drops-c': after(10),
-      saved: after(12),
-      'two-groups': after(16),
-      torn: after(19),
+      'drops-d': atFrame(5),
+      'drops-c': atFrame(10),
+      saved: atFrame(12),
+      'two-groups': atFrame(16),
+      torn: atFrame(19),
     },
     opening: {
       from: 'drops-d',
@@ -39,7 +53,7 @@ export const memberScenarios: readonly AnyScenario[] = [
         'Four machines, and A has just dropped D. It has told nobody yet, when B becomes leader and drops C. One at a time is safe, isn’t it?',
       buttonLabel: 'Let B drop C',
     },
-    next: { buttonLabel: 'Put the rule back', scenario: 'drop-by-the-rules', from: LED.length },
+    next: { buttonLabel: 'Put the rule back', scenario: 'drop-by-the-rules', from: ELECT_A.length },
     figures: ['Members'],
     poster: 'torn',
   }),
@@ -47,10 +61,10 @@ export const memberScenarios: readonly AnyScenario[] = [
     id: 'drop-by-the-rules',
     title: 'Drop one by the rules',
     summary: 'A leads four machines and wants to drop D. Raft has something for it to do first.',
-    config: four,
-    course: createScriptedCourse(LED),
+    config: fourServers,
+    course: createScriptedCourse(ELECT_A),
     maxFrames: 80,
-    labels: { yours: after(LED.length) },
+    labels: { yours: atFrame(ELECT_A.length) },
     opening: {
       from: 'yours',
       prompt: 'Every rule is on. A leads four machines, and wants to drop D.',
@@ -64,14 +78,14 @@ export const memberScenarios: readonly AnyScenario[] = [
     title: 'Joint consensus drops two',
     summary:
       'For a while both the old and the new members have to agree. So any number can change at once.',
-    config: { ...board([1, 3, 3], { members: 'joint' }), servers: 4 },
+    config: { ...createRaftConfig([1, 3, 3], { members: 'joint' }), servers: 4 },
     course: createScriptedCourse([
-      ...[...LED, ...write('A'), ...copy(1, 'A', 1, 'B', 'C'), ...commit('A', 1)],
-      ...[...change('A', 'AB'), ...copy(1, 'A', 2, 'B', 'C'), ...commit('A', 2)],
-      ...[...change('A', 'AB'), ...copy(1, 'A', 3, 'B'), ...commit('A', 3)],
+      ...[...ELECT_A, ...write('A'), ...replicate(1, 'A', 1, 'B', 'C'), ...commit('A', 1)],
+      ...[...changeMembers('A', 'AB'), ...replicate(1, 'A', 2, 'B', 'C'), ...commit('A', 2)],
+      ...[...changeMembers('A', 'AB'), ...replicate(1, 'A', 3, 'B'), ...commit('A', 3)],
     ]),
     maxFrames: 80,
-    labels: { saved: after(8), joint: after(9), agreed: after(12), left: after(15) },
+    labels: { saved: atFrame(8), joint: atFrame(9), agreed: atFrame(12), left: atFrame(15) },
     opening: {
       from: 'saved',
       prompt:

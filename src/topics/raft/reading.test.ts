@@ -9,15 +9,15 @@ import { cleanText, decodeText } from '../../reading/text.ts';
 import { reading } from './reading.ts';
 
 const read = async (text: string): Promise<Answer> => (await readText(text, reading)).answer;
-const wordsOf = ({ summary, advice, missing }: Answer) =>
+const getAnswerText = ({ summary, advice, missing }: Answer) =>
   [summary, ...advice, ...missing].join('\n');
 
-/** What no answer may tell anybody to do, or promise. */
+/** Advice and promises that no answer may contain. */
 const HARMFUL =
   /take (?:one|it) away|member remove|remove (?:a|the|one|192)|force-new-cluster|writes go on|rm -|restart etcd/i;
 
-/** What each answer has to say, and what it must not: says, advice, missing, never. */
-type Expected = readonly [says: RegExp, advice: RegExp, missing: RegExp, never?: RegExp];
+/** Patterns that an answer’s fields must match, and one that none may match. */
+type Expected = readonly [summary: RegExp, advice: RegExp, missing: RegExp, never?: RegExp];
 const LIST = /member list/;
 const HEALTHY: Expected = [
   /leads, in term \d+\. All 3 voters answered\. One of them may fail, if/,
@@ -141,22 +141,22 @@ describe('pasted texts', () => {
       expect(causes).toHaveLength(forms.length);
       for (const [i, form] of forms.entries()) expect(causes[i]).toMatch(form);
       expect(answer.facts).toMatchObject(pasted.facts);
-      const [says, advice, missing, never] = EXPECTED[id]!;
-      expect(answer.summary).toMatch(says);
+      const [summary, advice, missing, never] = EXPECTED[id]!;
+      expect(answer.summary).toMatch(summary);
       expect(answer.advice.join('\n')).toMatch(advice);
       expect(answer.missing.join('\n')).toMatch(missing);
-      expect(wordsOf(answer)).not.toMatch(HARMFUL);
-      if (never) expect(wordsOf(answer)).not.toMatch(never);
+      expect(getAnswerText(answer)).not.toMatch(HARMFUL);
+      if (never) expect(getAnswerText(answer)).not.toMatch(never);
     },
   );
 });
 
-/** What a real etcd 3.4.16 has printed; what was done to it stands beside the samples. */
+/** Reads recorded output of etcd 3.4.16; the README beside the samples describes the setups. */
 const sample = (name: string) =>
   readFileSync(join(import.meta.dirname, 'compared/status', name), 'utf8');
 
 test.each(['two-leaders', 'learner', 'no-space'])(
-  'the table and the JSON of %s tell of the same members',
+  'the table and the JSON of %s give the same members',
   async (name) => {
     const members = async (file: string) =>
       ((await read(sample(file))).visualization!.config as { members: readonly object[] }).members;
@@ -168,7 +168,7 @@ test.each(['two-leaders', 'learner', 'no-space'])(
   },
 );
 
-test('a laid out JSON and an excerpt of it are read as well', async () => {
+test('pretty-printed JSON and an excerpt of it are parsed', async () => {
   const json = JSON.stringify(JSON.parse(sample('learner.json')), null, 2)
     // JavaScript has rounded the IDs; here they need only differ.
     .replaceAll('"member_id": 11421296392866156000', '"member_id": 11421296392866155331')
@@ -206,7 +206,7 @@ describe('own cases', () => {
     expect(missing.join()).not.toContain('How many voters');
   });
 
-  test('a listed member that was not asked is asked for, and not called silent', async () => {
+  test('a listed but unqueried member is reported as missing information, not as unreachable', async () => {
     const list =
       'd1b2c3d4e5f60718, started, d, https://192.0.2.4:2380, https://192.0.2.4:2379, false';
     const { missing, facts } = await read(`${STATUS}\n${list}`);
@@ -214,13 +214,13 @@ describe('own cases', () => {
     expect(facts).not.toHaveProperty('silent');
   });
 
-  test('one follower says nothing of a cluster without a leader', async () => {
+  test('a single follower’s status does not imply a leaderless cluster', async () => {
     const answer = await read(STATUS.split('\n')[1]!);
     expect(answer.summary).toContain('does not lead');
     expect(answer.summary).not.toContain('Nobody leads');
   });
 
-  test('a damaged row leads to no good news, and is named', async () => {
+  test('a damaged row suppresses positive findings and is quoted', async () => {
     const answer = await read(`${STATUS}\n| https://192.0.2.4:23?? | ~~~ | 3.5 |`);
     expect(answer.summary).toBeNull();
     expect(answer.missing[0]).toContain('Line 4, which was not understood');
@@ -239,7 +239,7 @@ describe('own cases', () => {
     expect(facts).not.toHaveProperty('unhealthy');
   });
 
-  test('a member without a leader beside others that have one is no reserve', async () => {
+  test('no fault tolerance is reported if one member has no leader', async () => {
     const cut = row(
       4,
       'd1b2c3d4e5f60718, 3.5.9, 20 MB, false, false, 5, 870, 870, etcdserver: no leader',
@@ -279,8 +279,8 @@ describe('own cases', () => {
     ['Error: etcdserver: re-configuration failed due to not enough started members', /majority/],
     ['memberID:10501334649042878790 alarm:NOSPACE', /quota/],
     ['rabbit@node1 │ leader │ 12', /RabbitMQ, not etcd/],
-  ])('%s', async (text, says) => {
-    expect((await read(text)).summary).toMatch(says);
+  ])('%s', async (text, summary) => {
+    expect((await read(text)).summary).toMatch(summary);
   });
 
   test('a member that did not answer counts however its line is spaced or worded', async () => {
@@ -293,7 +293,7 @@ describe('own cases', () => {
     expect(worded.missing[0]).toContain('Line 1, which was not understood');
   });
 
-  test('columns in another order are told apart by their form', async () => {
+  test('reordered columns are identified by their value formats', async () => {
     const rows = STATUS.split('\n').map((line) => line.split(', '));
     const swapped = rows.map(([endpoint, id, ...rest]) => [id, endpoint, ...rest].join(' | '));
     expect((await read(swapped.join('\n'))).facts).toMatchObject({
@@ -301,7 +301,7 @@ describe('own cases', () => {
       term: 5,
       mayFail: 1,
     });
-    // Term and index are both numbers, and here nothing tells which is which.
+    // Term and index are both numbers, so they are ambiguous here.
     const mixed = rows.map((row) => [4, 7, 6, 0, 1, 2, 3].map((at) => row[at]).join(' | '));
     const { facts, summary, missing } = await read(mixed.join('\n'));
     expect(facts).toMatchObject({ answered: 3, leader: '192.0.2.1', term: null });
@@ -309,7 +309,7 @@ describe('own cases', () => {
     expect(missing[0]).toContain('-w json');
   });
 
-  test('a stranger’s text is asked for what would help', async () => {
+  test('unrelated text gets a request for endpoint status', async () => {
     const answer = await read('It does not work any more.\nWhat now?');
     expect(answer).toMatchObject({ summary: null, visualization: null });
     expect(answer.missing[0]).toContain('endpoint status');

@@ -1,34 +1,34 @@
 import { type Grammar, markCauses, type Visualization } from '../../reading/reading.ts';
-import { type ClusterConfig, MOST_MEMBERS } from './engine/status/members.ts';
-import { alarmParts } from './reading/alarms.ts';
+import { type ClusterConfig, MAX_MEMBERS } from './engine/status/members.ts';
+import { reportAlarms } from './reading/alarms.ts';
 import { assembleCluster } from './reading/assemble.ts';
-import { clusterPart, listPart } from './reading/cluster.ts';
+import { CLIENT_ERRORS } from './reading/client-errors.ts';
+import { reportCluster, reportMemberList } from './reading/cluster.ts';
 import { composeAnswer } from './reading/compose.ts';
-import { type Evidence, factsOf, linesOf } from './reading/evidence.ts';
-import { foreignPart } from './reading/foreign.ts';
-import { healthPart } from './reading/health.ts';
-import { isRaftLine, parsing } from './reading/parse.ts';
-import type { Part } from './reading/part.ts';
-import { REFUSALS } from './reading/refusals.ts';
-import { logParts } from './reading/server-log.ts';
+import { type Evidence, filterFacts, listFactLines } from './reading/evidence.ts';
+import { reportForeignCluster } from './reading/foreign.ts';
+import { reportHealth } from './reading/health.ts';
+import { isRaftLine, parseText } from './reading/parse.ts';
+import type { Report } from './reading/report.ts';
+import { reportServerLog } from './reading/server-log.ts';
 
-/** Errors that tell of the whole cluster; others are causes of what the statuses tell. */
+/** IDs of cluster-wide errors; other errors only explain a status. */
 const ALARMS = ['no-space', 'corrupt'];
 
-/** Errors of clients, apart from those that the other parts explain already. */
-function refusalParts(evidence: Evidence, known: readonly Part[]): readonly Part[] {
-  const ids = new Set(factsOf(evidence, 'refusal').map(({ id }) => id));
-  const explained = new Set(known.flatMap(({ findings }) => findings.map(({ id }) => id)));
-  const isOnly = known.length === 0;
+/** Reports the client errors that no other report explains. */
+function reportClientErrors(evidence: Evidence, reports: readonly Report[]): readonly Report[] {
+  const ids = new Set(filterFacts(evidence, 'refusal').map(({ id }) => id));
+  const explained = new Set(reports.flatMap(({ findings }) => findings.map(({ id }) => id)));
+  const isOnly = reports.length === 0;
   // A time-out beside an error with a cause is its consequence.
-  const some = REFUSALS.filter(({ id }) => ids.has(id) && !explained.has(id)).filter(
+  const unexplained = CLIENT_ERRORS.filter(({ id }) => ids.has(id) && !explained.has(id)).filter(
     ({ id }) => (isOnly && ids.size === 1) || id !== 'timeout',
   );
-  return some.map(({ id, verdict, says, help, missing }) => ({
+  return unexplained.map(({ id, verdict, message, help, missing }) => ({
     findings: [
       {
-        ...{ id, tone: isOnly || ALARMS.includes(id) ? 'bad' : 'watch', verdict, says, help },
-        lines: linesOf(evidence, 'refusal', (refusal) => refusal.id === id),
+        ...{ id, tone: isOnly || ALARMS.includes(id) ? 'bad' : 'watch', verdict, message, help },
+        lines: listFactLines(evidence, 'refusal', (refusal) => refusal.id === id),
       },
     ],
     facts: {
@@ -41,24 +41,27 @@ function refusalParts(evidence: Evidence, known: readonly Part[]): readonly Part
   }));
 }
 
-function partsOf(evidence: Evidence, cluster: Part | null): readonly Part[] {
-  const has = (kind: Parameters<typeof factsOf>[1]) => factsOf(evidence, kind).length > 0;
+function collectReports(evidence: Evidence, cluster: Report | null): readonly Report[] {
+  const has = (kind: Parameters<typeof filterFacts>[1]) => filterFacts(evidence, kind).length > 0;
   const parts = [
     ...(cluster ? [cluster] : []),
-    ...(has('listed') && !cluster ? [listPart(evidence)] : []),
-    ...(cluster ? [] : alarmParts(evidence)),
-    ...(has('health') ? [healthPart(evidence)] : []),
-    ...logParts(evidence),
-    ...(has('foreign') ? [foreignPart(evidence)] : []),
+    ...(has('listed') && !cluster ? [reportMemberList(evidence)] : []),
+    ...(cluster ? [] : reportAlarms(evidence)),
+    ...(has('health') ? [reportHealth(evidence)] : []),
+    ...reportServerLog(evidence),
+    ...(has('foreign') ? [reportForeignCluster(evidence)] : []),
   ];
-  return [...parts, ...refusalParts(evidence, parts)];
+  return [...parts, ...reportClientErrors(evidence, parts)];
 }
 
-/** A picture counts the members, so that it needs all of them. */
-const shownBy = (config: ClusterConfig, { unknown }: Evidence): Visualization | null =>
+/**
+ * Returns the cluster figure; `null` if members may be missing, none answered, or there are too
+ * many.
+ */
+const createVisualization = (config: ClusterConfig, { unknown }: Evidence): Visualization | null =>
   unknown.rows.length === 0 &&
   config.members.some(({ answered }) => answered) &&
-  config.members.length <= MOST_MEMBERS
+  config.members.length <= MAX_MEMBERS
     ? { scenario: 'your-cluster', config, frame: 'first' }
     : null;
 
@@ -80,16 +83,20 @@ export const reading: Grammar = {
   maxBytes: 20e6,
   recognises: isRaftLine,
   *read(text) {
-    const { evidence, lines } = yield* parsing(text);
+    const { evidence, lines } = yield* parseText(text);
     const assembled = assembleCluster(evidence);
     const { config } = assembled;
-    const isStatus = factsOf(evidence, 'status').length + factsOf(evidence, 'silent').length > 0;
-    const cluster = isStatus ? clusterPart(assembled, evidence) : null;
-    const { causes, ...answer } = composeAnswer(partsOf(evidence, cluster), evidence.unknown);
+    const isStatus =
+      filterFacts(evidence, 'status').length + filterFacts(evidence, 'silent').length > 0;
+    const cluster = isStatus ? reportCluster(assembled, evidence) : null;
+    const { causes, ...answer } = composeAnswer(
+      collectReports(evidence, cluster),
+      evidence.unknown,
+    );
     return {
       ...answer,
       lines: markCauses(lines, causes),
-      visualization: shownBy(config, evidence),
+      visualization: createVisualization(config, evidence),
     };
   },
 };

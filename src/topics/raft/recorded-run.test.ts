@@ -2,32 +2,37 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../lab/slices.ts';
-import { KEPT, keptScript, sharedTrace, WITHOUT_SCRIPTS } from './engine/etcd/testing/scripts.ts';
+import {
+  BUNDLED_DIR,
+  MISSING_DATA_WARNING,
+  readBundledScript,
+  readSharedTrace,
+} from './engine/etcd/testing/scripts.ts';
 import type { BrokenRule } from './engine/types.ts';
-import { recordedRun } from './recorded-run.ts';
+import { replayRecording } from './recorded-run.ts';
 
-const bytesOf = (text: string) => new TextEncoder().encode(text);
-const played = (bytes: Uint8Array, broken: BrokenRule | null = null) =>
-  runToEnd(recordedRun(bytes, broken));
+const encode = (text: string) => new TextEncoder().encode(text);
+const replay = (bytes: Uint8Array, broken: BrokenRule | null = null) =>
+  runToEnd(replayRecording(bytes, broken));
 
 /** The first 300 events of etcd’s own trace of ten servers. */
-const kept = new Uint8Array(readFileSync(`${KEPT}/trace.ndjson.gz`));
-const lines = new TextDecoder().decode(gunzipSync(kept)).split('\n');
-const shared = sharedTrace();
-if (!shared) console.warn(WITHOUT_SCRIPTS);
+const bundledTrace = new Uint8Array(readFileSync(`${BUNDLED_DIR}/trace.ndjson.gz`));
+const lines = new TextDecoder().decode(gunzipSync(bundledTrace)).split('\n');
+const shared = readSharedTrace();
+if (!shared) console.warn(MISSING_DATA_WARNING);
 
 describe('a trace of real servers', () => {
   test('has the same answers and the same states at every event', () => {
-    expect(played(kept)).toMatchObject({ compared: 300, partings: [] });
+    expect(replay(bundledTrace)).toMatchObject({ compared: 300, mismatches: [] });
   });
 
-  test.skipIf(!shared)('the whole of it, too', () => {
-    expect(played(shared!)).toMatchObject({ compared: 4_888, partings: [] });
+  test.skipIf(!shared)('matches in its full length', () => {
+    expect(replay(shared!)).toMatchObject({ compared: 4_888, mismatches: [] });
   });
 
-  /** Which no script does. */
-  test('notices a follower that cuts its log at every message', () => {
-    expect(played(kept, 'cut-every-time').partings[0]).toMatchObject({ line: 268 });
+  /** No script detects this bug. */
+  test('detects a follower that truncates its log on every append', () => {
+    expect(replay(bundledTrace, 'cut-every-time').mismatches[0]).toMatchObject({ line: 268 });
   });
 
   test.each([
@@ -37,32 +42,32 @@ describe('a trace of real servers', () => {
       '"Ready","nid":"2","state":{"term":2,"vote":"2","commit":7},"role":"StateLeader","log":7',
       149,
     ],
-  ])('that was changed from %s is found out', (from, to, line) => {
+  ])('gives a mismatch if %s is altered', (from, to, line) => {
     const text = lines.join('\n');
     expect(text).toContain(from);
-    expect(played(bytesOf(text.replace(from, to))).partings[0]).toMatchObject({ line });
+    expect(replay(encode(text.replace(from, to))).mismatches[0]).toMatchObject({ line });
   });
 
   test.each([
     [[...lines.slice(0, 3), '{"event":'], 'Line 4 is no JSON: “{"event":”.'],
     [[lines[0]!, '{"level":"debug"}'], 'Line 2 is no event of a trace: at event'],
     [lines.slice(75, 80), 'Line 1: server 2 has not begun yet.'],
-  ])('with a wrong line is refused, and the line named', (wrong, words) => {
-    expect(() => played(bytesOf(wrong.join('\n')))).toThrow(words);
+  ])('with a wrong line is refused, and the line named', (wrong, message) => {
+    expect(() => replay(encode(wrong.join('\n')))).toThrow(message);
   });
 });
 
 describe('a run as editors and loggers save it', () => {
-  const script = keptScript('campaign');
+  const script = readBundledScript('campaign');
   test.each([
-    ['with the line ends of Windows', bytesOf(script.replaceAll('\n', '\r\n'))],
+    ['with the line ends of Windows', encode(script.replaceAll('\n', '\r\n'))],
     ['in UTF-16', new Uint8Array(Buffer.from(`\ufeff${script}`, 'utf16le'))],
-    ['in a fence of Markdown', bytesOf(`\`\`\`\n${script}\n\`\`\``)],
-    ['with blanks at the ends of lines', bytesOf(script.replaceAll('\n', ' \n'))],
+    ['in a fence of Markdown', encode(`\`\`\`\n${script}\n\`\`\``)],
+    ['with blanks at the ends of lines', encode(script.replaceAll('\n', ' \n'))],
   ])('%s', (_, bytes) => {
-    expect(played(bytes)).toMatchObject({
-      compared: played(bytesOf(script)).compared,
-      partings: [],
+    expect(replay(bytes)).toMatchObject({
+      compared: replay(encode(script)).compared,
+      mismatches: [],
     });
   });
 
@@ -70,20 +75,20 @@ describe('a run as editors and loggers save it', () => {
     const wrapped = lines
       .filter(Boolean)
       .map((line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr' }));
-    expect(played(bytesOf(wrapped.join('\n')))).toMatchObject({ compared: 300, partings: [] });
+    expect(replay(encode(wrapped.join('\n')))).toMatchObject({ compared: 300, mismatches: [] });
   });
 });
 
 test('a file that is too large is refused with its size', () => {
-  expect(() => played(new Uint8Array(21_000_000))).toThrow(/21 MB, and 20 MB are read at most/);
+  expect(() => replay(new Uint8Array(21_000_000))).toThrow(/21 MB, and 20 MB are read at most/);
 });
 
 describe('a message', () => {
-  const { moments } = played(bytesOf(keptScript('probe_and_replicate')));
-  const at = (line: number, type: string) =>
-    moments
-      .filter((moment) => moment.line === line && moment.taken?.type === type)
-      .map(({ words }) => words);
+  const { steps } = replay(encode(readBundledScript('probe_and_replicate')));
+  const getCaptions = (line: number, type: string) =>
+    steps
+      .filter((moment) => moment.line === line && moment.received?.type === type)
+      .map(({ caption }) => caption);
 
   /** The script has the same numbers, in etcd’s words. */
   test.each([
@@ -111,15 +116,15 @@ describe('a message', () => {
       0,
       'S4 has all up to 21. With that a majority has 21, which is of term 8, so it is committed.',
     ],
-  ])('at line %i, %s, comes with the rule behind its answer', (line, type, which, words) => {
-    expect(at(line, type)[which]).toBe(words);
+  ])('at line %i, %s, comes with the rule behind its answer', (line, type, which, message) => {
+    expect(getCaptions(line, type)[which]).toBe(message);
   });
 });
 
 test.each([
-  [bytesOf('\n\n'), 'There is no command in it, and no event.'],
-  [bytesOf('campaign 1'), 'Line 1 has no ---- after it'],
-  [gzipSync(bytesOf('x')).fill(7, 10, 14), 'It begins as gzip does, and is none'],
-])('a file that is no run is refused in words', (bytes, words) => {
-  expect(() => played(bytes)).toThrow(words);
+  [encode('\n\n'), 'There is no command in it, and no event.'],
+  [encode('campaign 1'), 'Line 1 has no ---- after it'],
+  [gzipSync(encode('x')).fill(7, 10, 14), 'It begins as gzip does, and is none'],
+])('a file that is no recording is rejected with a message', (bytes, message) => {
+  expect(() => replay(bytes)).toThrow(message);
 });

@@ -3,44 +3,46 @@ import { formatInteger } from '../../lab/format.ts';
 import type { SlicedTask } from '../../lab/slices.ts';
 import { Unreadable } from '../../reading/reading.ts';
 import { cleanTextSliced, decodeText } from '../../reading/text.ts';
-import { type Run, scriptRun } from './engine/etcd/moments.ts';
-import { NoScript } from './engine/etcd/script.ts';
-import { traceRun } from './engine/etcd/traced.ts';
+import { compareScript, type ReplayResult } from './engine/etcd/run-steps.ts';
+import { InvalidRecording } from './engine/etcd/script.ts';
+import { compareTrace } from './engine/etcd/trace-validator.ts';
 import type { BrokenRule } from './engine/types.ts';
 
-/** In bytes, unpacked: ten times as long as the trace that comes with etcd. */
-const LIMIT = 20_000_000;
-/** Some twenty times as long as its longest script. */
-const LONGEST_SCRIPT = 1_000_000;
+/** Limit after decompression: ten times the size of etcd’s example trace. */
+const MAX_BYTES = 20_000_000;
+/** Limit in characters: about twenty times etcd’s longest script. */
+const MAX_SCRIPT_LENGTH = 1_000_000;
 
 /** Throws `Unreadable` where a file is larger than is read. A run is followed from its first line on. */
 export function assertLength(bytes: number): void {
-  if (bytes <= LIMIT) return;
-  const [has, most] = [bytes, LIMIT].map((size) => `${formatInteger(Math.round(size / 1e6))} MB`);
+  if (bytes <= MAX_BYTES) return;
+  const [actual, limit] = [bytes, MAX_BYTES].map(
+    (size) => `${formatInteger(Math.round(size / 1e6))} MB`,
+  );
   throw new Unreadable(
-    `The run has ${has}, and ${most} are read at most. Its beginning is enough, up to the moment that matters.`,
+    `The run has ${actual}, and ${limit} are read at most. Its beginning is enough, up to the moment that matters.`,
   );
 }
 
 /**
- * Plays what etcd’s Raft has recorded, and compares: a scripted run, or a trace of real servers,
- * gzipped or not. Reports the steps that are compared. Throws `NoScript`, with the line where there
- * is one, or `Unreadable`.
+ * Replays and compares an etcd script or trace, gzipped or not. Yields the number of steps
+ * compared. Throws `InvalidRecording`, with the line if known, or `Unreadable`.
  */
-export function* recordedRun(
+export function* replayRecording(
   bytes: Uint8Array,
   broken: BrokenRule | null = null,
-): SlicedTask<number, Run> {
-  const source = yield* textOf(bytes);
-  if (source.trimStart().startsWith('{')) return yield* traceRun(source, broken);
-  if (source.length > LONGEST_SCRIPT) throw new NoScript('That is too long for a scripted run.');
-  const run = yield* scriptRun(source, broken);
-  if (run.compared === 0) throw new NoScript('There is no command in it, and no event.');
+): SlicedTask<number, ReplayResult> {
+  const source = yield* decodeRecording(bytes);
+  if (source.trimStart().startsWith('{')) return yield* compareTrace(source, broken);
+  if (source.length > MAX_SCRIPT_LENGTH)
+    throw new InvalidRecording('That is too long for a scripted run.');
+  const run = yield* compareScript(source, broken);
+  if (run.compared === 0) throw new InvalidRecording('There is no command in it, and no event.');
   return run;
 }
 
 /** The text of a file without what editors and loggers have added; each line keeps its number. */
-function* textOf(bytes: Uint8Array): SlicedTask<number, string> {
+function* decodeRecording(bytes: Uint8Array): SlicedTask<number, string> {
   const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? inflate(bytes) : bytes;
   assertLength(plain.length);
   const work = cleanTextSliced(decodeText(plain));
@@ -64,6 +66,6 @@ function inflate(bytes: Uint8Array): Uint8Array {
   try {
     return gunzipSync(bytes, { out: new Uint8Array(size) });
   } catch (error) {
-    throw new NoScript(`It begins as gzip does, and is none: ${(error as Error).message}.`);
+    throw new InvalidRecording(`It begins as gzip does, and is none: ${(error as Error).message}.`);
   }
 }

@@ -2,21 +2,31 @@ import type { Challenge } from '../../lab/challenge.ts';
 import { defineScenario } from '../../lab/engine.ts';
 import type { RaftAction } from './engine/types.ts';
 import pars from './pars.json' with { type: 'json' };
-import { isKept, RIVAL, RIVALRY, type RivalState, rivalEngine, rivalMove } from './rival-engine.ts';
+import {
+  chooseRivalMove,
+  isSafelyCommitted,
+  RIVAL,
+  RIVAL_CONFIG,
+  type RivalState,
+  rivalEngine,
+} from './rival-engine.ts';
 
 const title = 'You lead, and have a rival';
 const goal = 'Have the write b saved for good.';
 
-const replyOf = (state: RivalState) => (state.turn === RIVAL ? rivalMove(state) : null);
+const getReply = (state: RivalState) => (state.turn === RIVAL ? chooseRivalMove(state) : null);
 
-/** The games of the other kind turned round: here the reader keeps what the network would lose. */
-export const rivalGame = (
+/**
+ * Creates the challenge in which the player, as leader, must commit an entry safely against a
+ * rival.
+ */
+export const createRivalChallenge = (
   shareText: (state: RivalState) => string,
 ): Challenge<RivalState, RaftAction> => ({
   id: 'you-lead',
   title,
   scenario: defineScenario(rivalEngine, {
-    ...{ id: 'you-lead', title, config: RIVALRY, summary: goal },
+    ...{ id: 'you-lead', title, config: RIVAL_CONFIG, summary: goal },
     course: () => null,
     maxFrames: 60,
     figures: ['Rival'],
@@ -27,20 +37,20 @@ export const rivalGame = (
   rules:
     'You are A, just elected, and only you hold b. E wants to lead too: after each of your moves it makes one. You and E cannot hear each other, and the others hear you both.',
   initialCaption: 'You wrote b in term 1, and now you lead term 3. What do you do first?',
-  isWon: isKept,
+  isWon: isSafelyCommitted,
   par: pars['you-lead'],
   answersAreFinal: true,
-  reply: replyOf,
+  reply: getReply,
   loadSolver: async () => {
     const { createSolver } = await import('../../lab/solver.ts');
-    const answered = {
+    const engineWithReplies = {
       ...rivalEngine,
       enabled: (state: RivalState) => {
-        const reply = replyOf(state);
+        const reply = getReply(state);
         return reply ? [reply] : rivalEngine.enabled(state);
       },
     };
-    return createSolver(answered, isKept, () => true, JSON.stringify);
+    return createSolver(engineWithReplies, isSafelyCommitted, () => true, JSON.stringify);
   },
   goalPhrase: { imperative: 'Keep the data', past: 'Kept the data' },
   debrief: {

@@ -1,73 +1,77 @@
 import { expect, test } from 'vitest';
 import type { RaftAction } from './engine/types.ts';
 import {
-  isKept,
+  chooseRivalMove,
+  isRivalLeader,
+  isSafelyCommitted,
   LEADER,
   RIVAL,
-  RIVALRY,
+  RIVAL_CONFIG,
   type RivalState,
   rivalEngine,
-  rivalLeads,
-  rivalMove,
 } from './rival-engine.ts';
 
-const start = rivalEngine.init(RIVALRY, 1);
-const after = (state: RivalState, action: RaftAction) => rivalEngine.step(state, action).state;
+const start = rivalEngine.init(RIVAL_CONFIG, 1);
+const applyAction = (state: RivalState, action: RaftAction) =>
+  rivalEngine.step(state, action).state;
 
-const known = new Map<string, number>();
+const cache = new Map<string, number>();
 
 /**
- * The fewest moves in which A wins, whatever E does: every answer of E is tried, and doing nothing
- * too. No game goes on for more than `most`.
+ * Returns the fewest moves in which A wins against every reply of E, including a pass; infinite
+ * beyond `maxMoves`.
  */
-function fewest(state: RivalState, most = 8): number {
-  if (isKept(state)) return 0;
-  if (most === 0 || rivalLeads(state)) return Number.POSITIVE_INFINITY;
-  const key = JSON.stringify([most, state.turn, state.servers, state.candidacies]);
-  const found = known.get(key) ?? searched(state, most);
-  known.set(key, found);
+function countMovesToWin(state: RivalState, maxMoves = 8): number {
+  if (isSafelyCommitted(state)) return 0;
+  if (maxMoves === 0 || isRivalLeader(state)) return Number.POSITIVE_INFINITY;
+  const key = JSON.stringify([maxMoves, state.turn, state.servers, state.termRecords]);
+  const found = cache.get(key) ?? minimax(state, maxMoves);
+  cache.set(key, found);
   return found;
 }
 
-function searched(state: RivalState, most: number): number {
-  const next = rivalEngine.enabled(state).map((action) => after(state, action));
-  if (state.turn === LEADER) return Math.min(...next.map((now) => 1 + fewest(now, most - 1)));
+function minimax(state: RivalState, maxMoves: number): number {
+  const next = rivalEngine.enabled(state).map((action) => applyAction(state, action));
+  if (state.turn === LEADER)
+    return Math.min(...next.map((now) => 1 + countMovesToWin(now, maxMoves - 1)));
   const waits = { ...state, turn: LEADER };
-  return Math.max(...[waits, ...next].map((now) => fewest(now, most)));
+  return Math.max(...[waits, ...next].map((now) => countMovesToWin(now, maxMoves)));
 }
 
 test('A can have b saved in 4 moves against every defence, and only by writing first', () => {
-  expect(fewest(start)).toBe(4);
+  expect(countMovesToWin(start)).toBe(4);
   const first = rivalEngine.enabled(start).map((action) => {
-    return [action.type, 1 + fewest(after(start, action))] as const;
+    return [action.type, 1 + countMovesToWin(applyAction(start, action))] as const;
   });
   expect(first.filter(([, moves]) => moves < Number.POSITIVE_INFINITY)).toEqual([
     ['client-request', 4],
   ]);
 });
 
-/** Every position that a reader can bring about, while E plays as it does. */
-function* played(state: RivalState): Generator<RivalState> {
+/** Yields every state that the player can reach against `chooseRivalMove`. */
+function* listReachableStates(state: RivalState): Generator<RivalState> {
   yield state;
-  if (isKept(state)) return;
-  const moves = state.turn === RIVAL ? [rivalMove(state)!] : rivalEngine.enabled(state);
-  for (const action of moves) yield* played(after(state, action));
+  if (isSafelyCommitted(state)) return;
+  const moves = state.turn === RIVAL ? [chooseRivalMove(state)!] : rivalEngine.enabled(state);
+  for (const action of moves) yield* listReachableStates(applyAction(state, action));
 }
 
-test('E never lets a game go that it could still win', () => {
+test('E’s strategy preserves every winning position', () => {
   let lost = 0;
-  for (const state of played(start)) {
-    if (state.turn !== RIVAL || rivalLeads(state)) continue;
-    if (fewest(state) < Number.POSITIVE_INFINITY) continue;
+  for (const state of listReachableStates(start)) {
+    if (state.turn !== RIVAL || isRivalLeader(state)) continue;
+    if (countMovesToWin(state) < Number.POSITIVE_INFINITY) continue;
     lost += 1;
-    expect(fewest(after(state, rivalMove(state)!))).toBe(Number.POSITIVE_INFINITY);
+    expect(countMovesToWin(applyAction(state, chooseRivalMove(state)!))).toBe(
+      Number.POSITIVE_INFINITY,
+    );
   }
   expect(lost).toBeGreaterThan(0);
 });
 
-test('what was promised too early is written over', () => {
-  const ends = [...played(start)].filter(
-    (state) => rivalLeads(state) && state.turn === LEADER && state.servers[LEADER]!.commit > 0,
+test('a prematurely committed entry is overwritten', () => {
+  const ends = [...listReachableStates(start)].filter(
+    (state) => isRivalLeader(state) && state.turn === LEADER && state.servers[LEADER]!.commit > 0,
   );
   expect(ends.length).toBeGreaterThan(0);
   for (const { servers } of ends) {

@@ -1,76 +1,86 @@
 import { defineEngine, type Step } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
-import { board, lead, stand, vote, write } from './engine/boards.ts';
-import { candidacyOf, wouldVote } from './engine/derived.ts';
-import { isLate } from './engine/menu.ts';
-import { serverName } from './engine/names.ts';
+import { becomeLeader, campaign, createRaftConfig, vote, write } from './engine/builders.ts';
+import { isStaleMessage } from './engine/candidate-actions.ts';
+import { getTermRecord, wouldVote } from './engine/derived.ts';
+import { formatServer } from './engine/format.ts';
 import type { RaftAction, RaftConfig, RaftEvent, RaftState } from './engine/types.ts';
 
 /**
- * Raft with an opponent. The reader is A, which leads, and after each of its moves E makes one. The
- * two cannot hear each other, and the other three hear both. A decides by itself when to call a
- * write saved, so the rule for that is off.
+ * Two-player Raft: the reader plays leader A, and E moves after each of A’s moves. A and E are
+ * partitioned from each other but reach the other three. The commit rule is off, so A decides when
+ * to commit.
  */
 export interface RivalState extends RaftState {
-  /** Whose move it is. */
+  /** Server to move: `LEADER` or `RIVAL`. */
   readonly turn: number;
 }
 
 export const LEADER = 0;
 export const RIVAL = 4;
 
-export const RIVALRY: RaftConfig = {
-  ...board([4, 2, 3], { broken: 'commit-by-counting' }),
+export const RIVAL_CONFIG: RaftConfig = {
+  ...createRaftConfig([4, 2, 3], { broken: 'commit-by-counting' }),
   servers: 5,
 };
 
-/** A has led term 1 and E term 2, each with one write that nobody else holds; now A leads term 3. */
-const BEFORE: readonly RaftAction[] = [
-  ...[stand('A'), vote(1, 'A', 'E', 'D'), lead('A'), write('A')],
-  ...[stand('E'), vote(2, 'E', 'A'), stand('A'), vote(2, 'E', 'D', 'C'), lead('E'), write('E')],
-  ...[vote(3, 'A', 'E', 'B', 'C', 'D'), lead('A')],
+/** A has led term 1 and E term 2, each with one unreplicated entry; now A leads term 3. */
+const SETUP_ACTIONS: readonly RaftAction[] = [
+  ...[campaign('A'), vote(1, 'A', 'E', 'D'), becomeLeader('A'), write('A')],
+  ...[
+    campaign('E'),
+    vote(2, 'E', 'A'),
+    campaign('A'),
+    vote(2, 'E', 'D', 'C'),
+    becomeLeader('E'),
+    write('E'),
+  ],
+  ...[vote(3, 'A', 'E', 'B', 'C', 'D'), becomeLeader('A')],
 ].flat();
 
-/** Who has brought a move about: the sender of a message, or whoever acts by itself. */
-const moverOf = (action: RaftAction): number => ('from' in action ? action.from : action.server);
+/** Returns the server that causes an action: the sender of a message, or else the acting server. */
+const getMover = (action: RaftAction): number => ('from' in action ? action.from : action.server);
 
-/** What one of the two may do. A message brings the whole log, and none is late. */
-function movesOf(state: RivalState, mover: number): readonly RaftAction[] {
+/** Lists a player’s legal actions. Appends carry the whole log, and no message is stale. */
+function listMoves(state: RivalState, mover: number): readonly RaftAction[] {
   const other = mover === LEADER ? RIVAL : LEADER;
   return boardEngine
     .enabled(state)
     .filter(
       (action) =>
-        moverOf(action) === mover &&
+        getMover(action) === mover &&
         action.server !== other &&
         action.type !== 'commit-index' &&
-        !isLate(state, action),
+        !isStaleMessage(state, action),
     );
 }
 
-export const rivalLeads = ({ servers }: RaftState): boolean => servers[RIVAL]!.role === 'leader';
+export const isRivalLeader = ({ servers }: RaftState): boolean => servers[RIVAL]!.role === 'leader';
 
-/** Whether a majority holds an entry of A’s own term, and a client has been told. */
-export function isKept(state: RaftState): boolean {
+/** Whether A has committed and a majority holds an entry of A’s own term. */
+export function isSafelyCommitted(state: RaftState): boolean {
   const { term, log, commit } = state.servers[LEADER]!;
-  const { acks } = candidacyOf(state, term, LEADER);
+  const { matchIndex } = getTermRecord(state, term, LEADER);
   const own = log.findIndex((entry) => entry.term === term) + 1;
-  const holders = acks.filter((upTo) => own > 0 && upTo >= own).length + 1;
+  const holders = matchIndex.filter((upTo) => own > 0 && upTo >= own).length + 1;
   return commit > 0 && holders * 2 > state.servers.length;
 }
 
 /**
- * What E does next, on its shortest way to lead: it stands, asks those who would vote for it, and
- * leads. Then it writes over what a client was told is saved. `null` where nothing of this is left.
+ * Returns E’s next action on its shortest path to leadership: campaign, request winnable votes,
+ * lead, then overwrite the committed entry. `null` if none is left.
  */
-export function rivalMove(state: RivalState): RaftAction | null {
-  const moves = movesOf(state, RIVAL);
+export function chooseRivalMove(state: RivalState): RaftAction | null {
+  const moves = listMoves(state, RIVAL);
   const { servers } = state;
-  if (rivalLeads(state)) {
-    const told = servers[LEADER]!.commit > 0;
+  if (isRivalLeader(state)) {
+    const hasCommitted = servers[LEADER]!.commit > 0;
     const holds = ({ server }: RaftAction) =>
       servers[server]!.log.some(({ writer }) => writer === LEADER);
-    return moves.findLast((move) => told && move.type === 'append-entries' && holds(move)) ?? null;
+    return (
+      moves.findLast((move) => hasCommitted && move.type === 'append-entries' && holds(move)) ??
+      null
+    );
   }
   return (
     moves.find(({ type }) => type === 'become-leader' || type === 'timeout') ??
@@ -80,9 +90,9 @@ export function rivalMove(state: RivalState): RaftAction | null {
 }
 
 function refusalReason(state: RivalState, action: RaftAction): string | null {
-  const mover = moverOf(action);
-  if (state.turn === LEADER && rivalLeads(state)) return 'E leads now.';
-  if (mover !== state.turn) return `It is ${serverName(state.turn)}’s turn.`;
+  const mover = getMover(action);
+  if (state.turn === LEADER && isRivalLeader(state)) return 'E leads now.';
+  if (mover !== state.turn) return `It is ${formatServer(state.turn)}’s turn.`;
   if (action.server === (mover === LEADER ? RIVAL : LEADER))
     return 'A and E cannot hear each other.';
   return boardEngine.refusalReason(state, action);
@@ -92,8 +102,9 @@ function refusalReason(state: RivalState, action: RaftAction): string | null {
 function perform(before: RivalState, action: RaftAction): Step<RivalState, RaftEvent> {
   const { state, events } = boardEngine.step(before, action);
   const next = { ...state, turn: RIVAL };
-  const goesOn = before.turn === LEADER || rivalLeads(state) || movesOf(next, LEADER).length === 0;
-  const turn = goesOn && rivalMove(next) ? RIVAL : LEADER;
+  const goesOn =
+    before.turn === LEADER || isRivalLeader(state) || listMoves(next, LEADER).length === 0;
+  const turn = goesOn && chooseRivalMove(next) ? RIVAL : LEADER;
   return { state: { ...next, turn }, events };
 }
 
@@ -101,12 +112,12 @@ function caption(state: RivalState, events: readonly RaftEvent[]): string {
   const [event] = events;
   if (!event)
     return 'A has just been elected for term 3, and only A holds b. E would like to lead.';
-  const said = boardEngine.caption(state, events);
-  const told = state.servers[LEADER]!.commit > 0;
+  const baseCaption = boardEngine.caption(state, events);
+  const hasCommitted = state.servers[LEADER]!.commit > 0;
   if (event.kind === 'lead')
-    return `${said} It has never seen b${told ? '' : ', which will not be saved any more'}.`;
-  const isLast = rivalLeads(state) && state.turn === LEADER;
-  return isLast ? `${said} A client was told that b is saved.` : said;
+    return `${baseCaption} It has never seen b${hasCommitted ? '' : ', which will not be saved any more'}.`;
+  const isLast = isRivalLeader(state) && state.turn === LEADER;
+  return isLast ? `${baseCaption} A client was told that b is saved.` : baseCaption;
 }
 
 const { actions, describe, stepSize, stepSizes, invariants, markKind, markKinds } = boardEngine;
@@ -115,11 +126,11 @@ export const rivalEngine = defineEngine<RaftConfig, RivalState, RaftAction, Raft
   ...{ actions, describe, stepSize, stepSizes, invariants, markKind, markKinds },
   init: (config, seed) => {
     const start = boardEngine.init(config, seed);
-    const state = BEFORE.reduce((now, action) => boardEngine.step(now, action).state, start);
+    const state = SETUP_ACTIONS.reduce((now, action) => boardEngine.step(now, action).state, start);
     return { ...state, turn: LEADER };
   },
   enabled: (state) =>
-    movesOf(state, state.turn).filter((action) => refusalReason(state, action) === null),
+    listMoves(state, state.turn).filter((action) => refusalReason(state, action) === null),
   refusalReason,
   step: perform,
   caption,

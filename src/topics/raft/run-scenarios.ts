@@ -1,23 +1,23 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import {
-  areEqual,
-  momentOf,
-  type SteppedRun,
-  type SteppedState,
-  steppedEngine,
-} from './engine/etcd/stepping.ts';
+  areLogsEqual,
+  getCurrentStep,
+  type RecordedRun,
+  type RecordingState,
+  recordingEngine,
+} from './engine/etcd/recording-engine.ts';
 
-const shape = {
-  course: ({ run, at }: SteppedState) =>
-    at + 1 < run.moments.length ? ({ type: 'next' } as const) : null,
+const common = {
+  course: ({ run, stepIndex }: RecordingState) =>
+    stepIndex + 1 < run.steps.length ? ({ type: 'next' } as const) : null,
   maxFrames: 4_000,
   figures: ['Runs'],
 };
 
-/** What a reader has dropped on the page. No link can hold it. */
-export const ownRun = (run: SteppedRun): AnyScenario =>
-  defineScenario(steppedEngine, {
-    ...shape,
+/** Creates a scenario for the reader’s own recording, which cannot be shared by link. */
+export const createLocalScenario = (run: RecordedRun): AnyScenario =>
+  defineScenario(recordingEngine, {
+    ...common,
     id: 'local',
     title: `${run.name}, yours`,
     summary: 'A recorded run from your own machine.',
@@ -26,22 +26,22 @@ export const ownRun = (run: SteppedRun): AnyScenario =>
   });
 
 export const runScenarios: readonly AnyScenario[] = [
-  defineScenario(steppedEngine, {
-    ...shape,
+  defineScenario(recordingEngine, {
+    ...common,
     id: 'seven-logs',
     title: 'Seven logs that become one',
     summary:
       'Figure 7 of the Raft paper, message by message: a new leader makes six other logs equal to its own.',
-    load: async () => (await import('./engine/etcd/figure-seven.ts')).figureSeven(),
+    load: async () => (await import('./engine/etcd/figure-seven.ts')).createFigureSevenRun(),
     labels: {
       start: ({ index }) => index === 0,
       refuses: ({ state }) => {
-        const { refused, taken } = momentOf(state);
-        return refused && taken?.type === 'MsgApp';
+        const { isRejected, received } = getCurrentStep(state);
+        return isRejected && received?.type === 'MsgApp';
       },
       leads: ({ events: [event] }) => event?.kind === 'leads',
-      committed: ({ state }) => momentOf(state).words.includes('so it is committed'),
-      equal: ({ state }) => areEqual(momentOf(state)),
+      committed: ({ state }) => getCurrentStep(state).caption.includes('so it is committed'),
+      equal: ({ state }) => areLogsEqual(getCurrentStep(state)),
     },
     opening: {
       from: 'leads',

@@ -1,9 +1,9 @@
 import type { AnyScenario } from '../../lab/engine.ts';
 import { boardScenarios } from './board-scenarios.ts';
-import { bothScenarios } from './both-scenarios.ts';
 import { clockScenarios } from './clock-scenarios.ts';
 import { memberScenarios } from './member-scenarios.ts';
 import { cutScenarios, voteScenarios } from './question-scenarios.ts';
+import { raftVsPaxosScenarios } from './raft-vs-paxos-scenarios.ts';
 
 export const scenarios: readonly AnyScenario[] = [
   ...boardScenarios,
@@ -11,5 +11,5 @@ export const scenarios: readonly AnyScenario[] = [
   ...cutScenarios,
   ...memberScenarios,
   ...clockScenarios,
-  ...bothScenarios,
+  ...raftVsPaxosScenarios,
 ];

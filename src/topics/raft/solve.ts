@@ -3,17 +3,17 @@ import type { InvariantId } from './engine/invariants.ts';
 import { packedSearch } from './engine/packed/search.ts';
 import type { RaftAction, RaftState } from './engine/types.ts';
 
-/** The shortest way from a board to a breach, found among all there are. */
-export const fewestMoves = (breach: InvariantId): Solver<RaftState, RaftAction> =>
+/** Creates a solver that searches exhaustively for the shortest path to a violation. */
+export const createViolationSolver = (invariant: InvariantId): Solver<RaftState, RaftAction> =>
   function* (from) {
     const { violation } = yield* packedSearch(from.config, {
       from,
-      invariants: [breach],
+      invariants: [invariant],
       symmetry: true,
-      tidy: true,
-      // No board offers what followers hear of commits, nor a message that comes late.
-      news: false,
-      late: false,
+      pruneMessages: true,
+      // Challenges offer neither commit messages nor stale messages.
+      commitMessages: false,
+      staleMessages: false,
     });
     return violation?.actions ?? null;
   };

@@ -1,5 +1,5 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
-import { tuningShape } from './engine/tuning/advice.ts';
+import { tuningSchema } from './engine/tuning/advice.ts';
 import { PHASES, type Phase, type TuningState, tuningEngine } from './engine/tuning/engine.ts';
 
 const at =
@@ -14,7 +14,7 @@ export const tuningScenarios: readonly AnyScenario[] = [
     summary:
       'Five numbers of your cluster, what comes of them when a leader dies, and what to change.',
     config: { fsync: 5, roundTrip: 2, heartbeat: 100, timeout: 1000, clockError: 1 },
-    configSchema: tuningShape,
+    configSchema: tuningSchema,
     course: ({ phase }) => (phase === PHASES.at(-1) ? null : { type: 'next' }),
     maxFrames: 20,
     labels: {

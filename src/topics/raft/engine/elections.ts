@@ -1,34 +1,34 @@
 import { nonNegativeInteger } from '../../../lab/action.ts';
-import { adopt, become, noted } from './changes.ts';
-import { row } from './checks.ts';
+import { row } from './conditions.ts';
 import {
-  candidacyOf,
-  decides,
-  decidingIn,
-  endOf,
+  getLastEntry,
+  getLatestConfig,
+  getSenderRecord,
+  getTermRecord,
+  hasQuorum,
   isUpToDate,
-  senderOf,
   wouldVote,
 } from './derived.ts';
-import { message, takenChecks } from './messages.ts';
-import { endName, serverName, tally } from './names.ts';
+import { describeLogEnd, formatServer, formatTally } from './format.ts';
+import { deliveryFields, requireDeliverable } from './messages.ts';
 import { NONE } from './types.ts';
+import { updateTerm, withServer, withTermRecord } from './updates.ts';
 
-/** The timer of a server runs out, and it stands for the next term. */
+/** Action: a server’s election timer expires, and it becomes a candidate in the next term. */
 export const timeout = row(
   { server: nonNegativeInteger },
   {
-    label: (_, { server }) => `The timer of ${serverName(server)} runs out`,
-    title: (_, { server }) => `${serverName(server)} cannot stand for a term`,
+    label: (_, { server }) => `The timer of ${formatServer(server)} runs out`,
+    title: (_, { server }) => `${formatServer(server)} cannot stand for a term`,
     *conditions(state, { server }) {
       const { role, term, log } = state.servers[server]!;
-      const name = serverName(server);
+      const name = formatServer(server);
       yield {
         holds: role !== 'leader',
         rule: 'A leader does not stand against itself.',
         explainFailure: () => `${name} leads term ${term}.`,
       };
-      const { voters, outgoing } = decidingIn(state, log);
+      const { voters, outgoing } = getLatestConfig(state, log);
       yield {
         holds: ((voters | outgoing) >>> server) % 2 === 1,
         rule: 'Only a member stands.',
@@ -43,55 +43,58 @@ export const timeout = row(
     apply(state, { server }) {
       const { term: before, log } = state.servers[server]!;
       const term = before + 1;
-      const standing = become(state, server, { term, role: 'candidate', vote: server });
+      const asCandidate = withServer(state, server, { term, role: 'candidate', vote: server });
       return {
-        state: noted(standing, term, server, { asked: endOf(log), votes: 1 << server }),
+        state: withTermRecord(asCandidate, term, server, {
+          voteRequest: getLastEntry(log),
+          votes: 1 << server,
+        }),
         events: [{ kind: 'stand', server, term }],
       };
     },
   },
 );
 
-/** A server takes a candidate's request for votes. */
-export const requestVote = row(message, {
+/** Action: a server receives a RequestVote. */
+export const requestVote = row(deliveryFields, {
   label: (_, { server, term, from }) =>
-    `${serverName(server)} hears that ${serverName(from)} stands for term ${term}`,
-  title: (_, { server, from }) => `${serverName(server)} does not vote for ${serverName(from)}`,
-  *conditions(state, taken) {
-    const { server, term, from } = taken;
-    const { asked } = senderOf(state, taken);
-    const [name, candidate] = [serverName(server), serverName(from)];
-    yield* takenChecks(
+    `${formatServer(server)} hears that ${formatServer(from)} stands for term ${term}`,
+  title: (_, { server, from }) => `${formatServer(server)} does not vote for ${formatServer(from)}`,
+  *conditions(state, delivery) {
+    const { server, term, from } = delivery;
+    const { voteRequest } = getSenderRecord(state, delivery);
+    const [name, candidate] = [formatServer(server), formatServer(from)];
+    yield* requireDeliverable(
       state,
-      taken,
-      asked !== null,
+      delivery,
+      voteRequest !== null,
       `${candidate} did not stand for term ${term}.`,
     );
-    if (!asked) return;
-    const { term: own, vote, log } = state.servers[server]!;
+    if (!voteRequest) return;
+    const { term: currentTerm, vote, log } = state.servers[server]!;
     // A newer term changes its receiver, whether it votes or not.
-    const newer = term > own;
+    const newer = term > currentTerm;
     yield {
       holds: newer || vote === NONE,
       rule: 'Vote once in a term.',
-      explainFailure: () => `${name} has voted for ${serverName(vote)} in term ${own}.`,
+      explainFailure: () => `${name} has voted for ${formatServer(vote)} in term ${currentTerm}.`,
     };
     yield {
-      holds: newer || isUpToDate(asked, endOf(log), state.config.broken),
+      holds: newer || isUpToDate(voteRequest, getLastEntry(log), state.config.broken),
       rule: 'Vote only for a log that is as up to date as your own.',
       explainFailure: () =>
-        `The log of ${name} ${endName(endOf(log))}. That of ${candidate} ${endName(asked)}.`,
+        `The log of ${name} ${describeLogEnd(getLastEntry(log))}. That of ${candidate} ${describeLogEnd(voteRequest)}.`,
     };
   },
-  apply(state, taken) {
-    const { server, term, from } = taken;
-    const now = adopt(state, server, term);
-    if (!wouldVote(state, taken)) {
+  apply(state, delivery) {
+    const { server, term, from } = delivery;
+    const now = updateTerm(state, server, term);
+    if (!wouldVote(state, delivery)) {
       return { state: now, events: [{ kind: 'refuse', server, from, term }] };
     }
-    const votes = candidacyOf(state, term, from).votes | (1 << server);
+    const votes = getTermRecord(state, term, from).votes | (1 << server);
     return {
-      state: noted(become(now, server, { vote: from }), term, from, { votes }),
+      state: withTermRecord(withServer(now, server, { vote: from }), term, from, { votes }),
       events: [{ kind: 'vote', server, from, term }],
     };
   },
@@ -100,33 +103,34 @@ export const requestVote = row(message, {
 export const becomeLeader = row(
   { server: nonNegativeInteger },
   {
-    label: ({ servers }, { server }) => `${serverName(server)} leads term ${servers[server]!.term}`,
-    title: (_, { server }) => `${serverName(server)} cannot lead`,
+    label: ({ servers }, { server }) =>
+      `${formatServer(server)} leads term ${servers[server]!.term}`,
+    title: (_, { server }) => `${formatServer(server)} cannot lead`,
     *conditions(state, { server }) {
       const { role, term, log } = state.servers[server]!;
-      const name = serverName(server);
+      const name = formatServer(server);
       yield {
         holds: role === 'candidate',
         rule: 'Only a candidate can win.',
         explainFailure: () => `${name} does not stand for term ${term}.`,
       };
-      const { votes } = candidacyOf(state, term, server);
-      const deciding = decidingIn(state, log);
+      const { votes } = getTermRecord(state, term, server);
+      const voterConfig = getLatestConfig(state, log);
       yield {
-        holds: decides(votes, deciding),
+        holds: hasQuorum(votes, voterConfig),
         rule: 'Lead only with the votes of a majority.',
-        explainFailure: () => `${name} has the votes of ${tally(votes, deciding)}.`,
+        explainFailure: () => `${name} has the votes of ${formatTally(votes, voterConfig)}.`,
       };
     },
     apply(state, { server }) {
       const { term, log } = state.servers[server]!;
-      const book =
+      const leaderLog =
         state.config.broken === 'stamp-anew'
           ? log.map((entry) => ({ ...entry, term, written: entry.written ?? entry.term }))
           : log;
-      const leading = become(state, server, { role: 'leader', log: book });
+      const asLeader = withServer(state, server, { role: 'leader', log: leaderLog });
       return {
-        state: noted(leading, term, server, { book }),
+        state: withTermRecord(asLeader, term, server, { leaderLog }),
         events: [{ kind: 'lead', server, term }],
       };
     },

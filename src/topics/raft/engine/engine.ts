@@ -1,17 +1,17 @@
 import { createEngineTables } from '../../../lab/engine-tables.ts';
+import { listCandidateActions } from './candidate-actions.ts';
+import { formatCaption } from './captions.ts';
+import { createRaftState } from './initial-state.ts';
 import { INVARIANTS } from './invariants.ts';
-import { menu } from './menu.ts';
 import { actions, rules } from './rules.ts';
-import { firstState } from './start.ts';
 import type { RaftConfig, RaftEvent, RaftState } from './types.ts';
-import { captionOf } from './words.ts';
 
 /** Raft without snapshots: figure 2 of Ongaro and Ousterhout's paper. */
 export const raftEngine = createEngineTables<RaftConfig, RaftState, RaftEvent>().engine({
-  init: firstState,
+  init: createRaftState,
   actions,
   rules,
-  menu,
+  menu: listCandidateActions,
   events: {
     append: { mark: ['copy', 'soft'] },
     learn: { mark: ['copy', 'soft'] },
@@ -24,6 +24,6 @@ export const raftEngine = createEngineTables<RaftConfig, RaftState, RaftEvent>()
     restart: { mark: ['restart', 'danger'] },
   },
   stepSizes: { move: 'Move', turn: 'Turn' },
-  caption: captionOf,
+  caption: formatCaption,
   invariants: INVARIANTS,
 });

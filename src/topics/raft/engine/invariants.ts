@@ -1,52 +1,60 @@
-import { isSame } from './derived.ts';
-import { serverName } from './names.ts';
-import { staleRead } from './reads.ts';
+import { isSameRequest } from './derived.ts';
+import { formatServer } from './format.ts';
+import { checkReadFreshness } from './reads.ts';
 import type { RaftState } from './types.ts';
 
 type Check = (state: RaftState) => string | null;
 
-/** Election safety. */
-const oneLeader: Check = ({ candidacies }) => {
-  for (const [t, row] of candidacies.entries()) {
-    const [one, two] = [...row.keys()].filter((server) => row[server]!.book !== null);
+/** At most one server wins each term (figure 3 of the paper). */
+const checkElectionSafety: Check = ({ termRecords }) => {
+  for (const [t, row] of termRecords.entries()) {
+    const [one, two] = [...row.keys()].filter((server) => row[server]!.leaderLog !== null);
     if (two !== undefined) {
-      return `${serverName(one!)} and ${serverName(two)} have both won term ${t + 1}.`;
+      return `${formatServer(one!)} and ${formatServer(two)} have both won term ${t + 1}.`;
     }
   }
   return null;
 };
 
-function differing(one: number, other: number, place: number, { servers }: RaftState): string {
-  const without = [one, other].find((server) => servers[server]!.log.length < place);
+function describeConflict(
+  one: number,
+  other: number,
+  index: number,
+  { servers }: RaftState,
+): string {
+  const without = [one, other].find((server) => servers[server]!.log.length < index);
   return without === undefined
-    ? `${serverName(one)} and ${serverName(other)} both take place ${place} for committed, and hold different entries there.`
-    : `Place ${place} is committed, and ${serverName(without)}, which knew that, no longer holds its entry.`;
+    ? `${formatServer(one)} and ${formatServer(other)} both take place ${index} for committed, and hold different entries there.`
+    : `Place ${index} is committed, and ${formatServer(without)}, which knew that, no longer holds its entry.`;
 }
 
-/** Two servers that know a place to be committed hold the same entry there. */
-const oneTruth: Check = (state) => {
+/** Two servers that have committed an index hold the same entry there. */
+const checkStateMachineSafety: Check = (state) => {
   const { servers } = state;
   for (const [s, one] of servers.entries()) {
     for (const [o, other] of servers.slice(0, s).entries()) {
-      for (let place = 1; place <= Math.min(one.commit, other.commit); place += 1) {
-        if (isSame(one.log[place - 1], other.log[place - 1])) continue;
-        return differing(o, s, place, state);
+      for (let index = 1; index <= Math.min(one.commit, other.commit); index += 1) {
+        if (isSameRequest(one.log[index - 1], other.log[index - 1])) continue;
+        return describeConflict(o, s, index, state);
       }
     }
   }
   return null;
 };
 
-/** Leader completeness: from a breach on, the loss of a committed entry is a matter of time. */
-const leaderHasAll: Check = ({ servers, candidacies }) => {
+/**
+ * Every leader holds all entries committed in earlier terms. After a violation such an entry can be
+ * overwritten.
+ */
+const checkLeaderCompleteness: Check = ({ servers, termRecords }) => {
   for (const [leader, { role, term, log }] of servers.entries()) {
     if (role !== 'leader') continue;
-    for (const row of candidacies.slice(0, term - 1)) {
-      for (const [writer, { book, told }] of row.entries()) {
-        for (let place = 1; place <= told; place += 1) {
-          if (isSame(log[place - 1], book![place - 1])) continue;
-          const who = writer === leader ? 'it' : serverName(writer);
-          return `${serverName(leader)} leads term ${term} without the entry at place ${place}, which ${who} has committed: it can be written over.`;
+    for (const row of termRecords.slice(0, term - 1)) {
+      for (const [writer, { leaderLog, leaderCommit }] of row.entries()) {
+        for (let index = 1; index <= leaderCommit; index += 1) {
+          if (isSameRequest(log[index - 1], leaderLog![index - 1])) continue;
+          const committer = writer === leader ? 'it' : formatServer(writer);
+          return `${formatServer(leader)} leads term ${term} without the entry at place ${index}, which ${committer} has committed: it can be written over.`;
         }
       }
     }
@@ -55,12 +63,11 @@ const leaderHasAll: Check = ({ servers, candidacies }) => {
 };
 
 export const INVARIANTS = {
-  'one-leader': oneLeader,
-  doomed: leaderHasAll,
-  'two-truths': oneTruth,
-  'stale-read': staleRead,
+  'one-leader': checkElectionSafety,
+  doomed: checkLeaderCompleteness,
+  'two-truths': checkStateMachineSafety,
+  'stale-read': checkReadFreshness,
 } as const;
 
-/** What a search can look for. */
 export type InvariantId = keyof typeof INVARIANTS;
 export const INVARIANT_IDS = Object.keys(INVARIANTS) as readonly InvariantId[];

@@ -1,42 +1,43 @@
 import { nonNegativeInteger } from '../../../lab/action.ts';
-import type { Checks } from './checks.ts';
-import { isOld } from './derived.ts';
-import { serverName } from './names.ts';
-import type { RaftState, Taken } from './types.ts';
+import type { Conditions } from './conditions.ts';
+import { isStaleTerm } from './derived.ts';
+import { formatServer } from './format.ts';
+import type { Delivery, RaftState } from './types.ts';
 
-/** Fields of each action in which a server takes a message. */
-export const message = {
+/** Schema fields of every action in which `server` receives a message. */
+export const deliveryFields = {
   server: nonNegativeInteger,
   term: nonNegativeInteger,
   from: nonNegativeInteger,
 } as const;
 
-/** A message is there to be taken, by somebody else, and is not of a term left behind. */
-export function* takenChecks(
+/** Conditions that a message was sent, by another server, and that its term is not stale. */
+export function* requireDeliverable(
   state: RaftState,
-  message: Taken,
-  sent: boolean,
-  unsent: string,
-): Checks {
+  message: Delivery,
+  wasSent: boolean,
+  unsentReason: string,
+): Conditions {
   const { server, from, term } = message;
   yield {
-    holds: sent && server !== from,
+    holds: wasSent && server !== from,
     rule: 'A server can only take what another has sent.',
-    explainFailure: () => (server === from ? `${serverName(from)} sends itself nothing.` : unsent),
+    explainFailure: () =>
+      server === from ? `${formatServer(from)} sends itself nothing.` : unsentReason,
   };
-  const name = serverName(server);
+  const name = formatServer(server);
   yield {
-    holds: !isOld(state, message),
+    holds: !isStaleTerm(state, message),
     rule: 'Leave messages of older terms unanswered.',
     explainFailure: () =>
       `${name} is in term ${state.servers[server]!.term}, and the message is of term ${term}.`,
   };
 }
 
-/** The leader of a term takes no orders in it; nor does one of a later term. */
-export function* followerChecks(state: RaftState, { server, term }: Taken): Checks {
+/** Condition that the receiver does not lead the message’s term or a later one. */
+export function* requireFollower(state: RaftState, { server, term }: Delivery): Conditions {
   const { role, term: own } = state.servers[server]!;
-  const name = serverName(server);
+  const name = formatServer(server);
   yield {
     holds: role !== 'leader' || term > own,
     rule: 'A leader writes its log alone.',

@@ -1,5 +1,5 @@
-import { decides, decidingIn, isSame, setOf } from './derived.ts';
-import { serverName } from './names.ts';
+import { getLatestConfig, hasQuorum, isSameRequest, toBitSet } from './derived.ts';
+import { formatServer } from './format.ts';
 import type { RaftState } from './types.ts';
 
 /**
@@ -10,22 +10,25 @@ function mayRead(state: RaftState, leader: number): boolean {
   const { broken } = state.config;
   const { term, log, commit } = state.servers[leader]!;
   if (broken === 'read-alone') return true;
-  // A majority has answered a heartbeat that was sent after the read came. Whoever is in a later
-  // term refuses it.
+  // A majority must acknowledge a heartbeat sent after the read arrived. Servers in a later term
+  // reject it.
   const reached = state.servers.flatMap((other, s) => (other.term > term ? [] : [s]));
-  if (!decides(setOf(reached), decidingIn(state, log))) return false;
+  if (!hasQuorum(toBitSet(reached), getLatestConfig(state, log))) return false;
   return broken === 'read-before-own-entry' || log[commit - 1]?.term === term;
 }
 
-/** A client was told of an entry, and a leader may answer another without it. */
-export function staleRead(state: RaftState): string | null {
+/**
+ * Invariant: no leader may serve a read that misses a committed entry. Returns the violation, or
+ * `null`.
+ */
+export function checkReadFreshness(state: RaftState): string | null {
   for (const [reader, { role, log, commit }] of state.servers.entries()) {
     if (role !== 'leader' || !mayRead(state, reader)) continue;
-    for (const row of state.candidacies) {
-      for (const [writer, { book, told }] of row.entries()) {
-        for (let place = 1; place <= told; place += 1) {
-          if (place <= commit && isSame(log[place - 1], book![place - 1])) continue;
-          return `${serverName(writer)} has told a client of place ${place}, and ${serverName(reader)} answers a read without it.`;
+    for (const row of state.termRecords) {
+      for (const [writer, { leaderLog, leaderCommit }] of row.entries()) {
+        for (let index = 1; index <= leaderCommit; index += 1) {
+          if (index <= commit && isSameRequest(log[index - 1], leaderLog![index - 1])) continue;
+          return `${formatServer(writer)} has told a client of place ${index}, and ${formatServer(reader)} answers a read without it.`;
         }
       }
     }

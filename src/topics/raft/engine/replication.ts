@@ -1,88 +1,93 @@
 import { nonNegativeInteger } from '../../../lab/action.ts';
-import { become, follow, noted } from './changes.ts';
-import { isLeader, row } from './checks.ts';
+import { requireLeader, row } from './conditions.ts';
 import {
-  agrees,
-  appended,
-  decides,
-  decidingIn,
-  fits,
-  holdersOf,
-  senderOf,
-  setOf,
+  getLatestConfig,
+  getSenderRecord,
+  hasQuorum,
+  hasSameEntry,
+  listReplicas,
+  matchesPrevEntry,
+  mergeEntries,
+  toBitSet,
 } from './derived.ts';
-import { followerChecks, message, takenChecks } from './messages.ts';
-import { placesName, serverName, serversNames } from './names.ts';
+import { formatIndexRange, formatServer, formatServers } from './format.ts';
+import { deliveryFields, requireDeliverable, requireFollower } from './messages.ts';
+import { followLeader, withServer, withTermRecord } from './updates.ts';
 
-/** A server takes a leader's entries after the place `after`, up to `upTo`. */
+/** Action: a server receives a leader’s entries with the indexes `after + 1` to `upTo`. */
 export const appendEntries = row(
-  { ...message, after: nonNegativeInteger, upTo: nonNegativeInteger },
+  { ...deliveryFields, after: nonNegativeInteger, upTo: nonNegativeInteger },
   {
     label(_, { server, term, from, after, upTo }) {
-      const [name, leader] = [serverName(server), serverName(from)];
+      const [name, leader] = [formatServer(server), formatServer(from)];
       return upTo > after
-        ? `${name} takes ${placesName(after + 1, upTo)} from ${leader}, leader of term ${term}`
+        ? `${name} takes ${formatIndexRange(after + 1, upTo)} from ${leader}, leader of term ${term}`
         : `${name} hears that ${leader} leads term ${term}`;
     },
-    title: (_, { server, from }) => `${serverName(server)} takes nothing from ${serverName(from)}`,
-    *conditions(state, taken) {
-      const { server, term, from, after, upTo } = taken;
-      const { book, acks } = senderOf(state, taken);
-      const [name, leader] = [serverName(server), serverName(from)];
-      const sent = book !== null && after <= upTo && upTo <= book.length;
-      const unsent = book
+    title: (_, { server, from }) =>
+      `${formatServer(server)} takes nothing from ${formatServer(from)}`,
+    *conditions(state, delivery) {
+      const { server, term, from, after, upTo } = delivery;
+      const { leaderLog, matchIndex } = getSenderRecord(state, delivery);
+      const [name, leader] = [formatServer(server), formatServer(from)];
+      const sent = leaderLog !== null && after <= upTo && upTo <= leaderLog.length;
+      const unsent = leaderLog
         ? `${leader} has written no such entries in term ${term}.`
         : `${leader} did not lead term ${term}.`;
-      yield* takenChecks(state, taken, sent, unsent);
+      yield* requireDeliverable(state, delivery, sent, unsent);
       if (!sent) return;
-      yield* followerChecks(state, taken);
-      const { term: own, role, log } = state.servers[server]!;
-      // Its receiver follows from now on, whatever the message brings.
-      const turns = term > own || (term === own && role === 'candidate');
+      yield* requireFollower(state, delivery);
+      const { term: currentTerm, role, log } = state.servers[server]!;
+      // The receiver becomes a follower even if it rejects the entries.
+      const becomesFollower = term > currentTerm || (term === currentTerm && role === 'candidate');
       yield {
-        holds: turns || fits(state, taken),
+        holds: becomesFollower || matchesPrevEntry(state, delivery),
         rule: 'Take entries only where the one before them is the same.',
         explainFailure: () => `${name} does not hold the entry of ${leader} at place ${after}.`,
       };
       yield {
-        holds: turns || acks[server]! < upTo || appended(state, taken) !== log,
+        holds:
+          becomesFollower || matchIndex[server]! < upTo || mergeEntries(state, delivery) !== log,
         rule: 'A message that changes nothing is no move.',
         explainFailure: () => `${name} has all of it, and ${leader} knows that.`,
       };
     },
-    apply(state, taken) {
-      const { server, term, from, after, upTo } = taken;
-      const following = follow(state, taken);
+    apply(state, delivery) {
+      const { server, term, from, after, upTo } = delivery;
+      const following = followLeader(state, delivery);
       const before = state.servers[server]!.log;
       const event = { kind: 'append', server, from, after, upTo } as const;
-      if (!fits(state, taken)) {
+      if (!matchesPrevEntry(state, delivery)) {
         return {
           state: following,
           events: [{ ...event, kept: before.length, cut: [], apart: true }],
         };
       }
-      const log = appended(state, taken);
-      const { acks } = senderOf(state, taken);
-      const confirmed = acks.with(server, Math.max(acks[server]!, upTo));
+      const log = mergeEntries(state, delivery);
+      const { matchIndex } = getSenderRecord(state, delivery);
+      const confirmed = matchIndex.with(server, Math.max(matchIndex[server]!, upTo));
       const other = before.findIndex((entry, i) => entry !== log[i]);
       const kept = other < 0 ? before.length : other;
       return {
-        state: noted(become(following, server, { log }), term, from, { acks: confirmed }),
+        state: withTermRecord(withServer(following, server, { log }), term, from, {
+          matchIndex: confirmed,
+        }),
         events: [{ ...event, kept, cut: before.slice(kept), apart: false }],
       };
     },
   },
 );
 
+/** Action: a leader advances its commit index to `upTo`. */
 export const advanceCommit = row(
   { server: nonNegativeInteger, upTo: nonNegativeInteger },
   {
-    label: (_, { server, upTo }) => `${serverName(server)} commits place ${upTo}`,
-    title: (_, { server, upTo }) => `${serverName(server)} may not commit place ${upTo}`,
+    label: (_, { server, upTo }) => `${formatServer(server)} commits place ${upTo}`,
+    title: (_, { server, upTo }) => `${formatServer(server)} may not commit place ${upTo}`,
     *conditions(state, { server, upTo }) {
-      yield isLeader(state, server, 'Only a leader commits.');
+      yield requireLeader(state, server, 'Only a leader commits.');
       const { log, term, commit } = state.servers[server]!;
-      const name = serverName(server);
+      const name = formatServer(server);
       const entry = log[upTo - 1];
       yield {
         holds: entry !== undefined && upTo > commit,
@@ -92,12 +97,12 @@ export const advanceCommit = row(
             ? `${name} has committed place ${commit}.`
             : `${name} has nothing at place ${upTo}.`,
       };
-      const holders = holdersOf(state, server, upTo);
+      const holders = listReplicas(state, server, upTo);
       yield {
-        holds: decides(setOf(holders), decidingIn(state, log)),
+        holds: hasQuorum(toBitSet(holders), getLatestConfig(state, log)),
         rule: 'Commit only what a majority holds.',
         explainFailure: () =>
-          `${name} knows of ${holders.length} that hold place ${upTo}: ${serversNames(holders)}.`,
+          `${name} knows of ${holders.length} that hold place ${upTo}: ${formatServers(holders)}.`,
       };
       yield {
         holds: entry?.term === term,
@@ -110,47 +115,49 @@ export const advanceCommit = row(
     apply(state, { server, upTo }) {
       const { term, commit: after } = state.servers[server]!;
       return {
-        state: noted(become(state, server, { commit: upTo }), term, server, { told: upTo }),
+        state: withTermRecord(withServer(state, server, { commit: upTo }), term, server, {
+          leaderCommit: upTo,
+        }),
         events: [{ kind: 'commit', server, after, upTo }],
       };
     },
   },
 );
 
-/** A server takes a leader's word for how far the log is committed. */
+/** Action: a server receives the leader’s commit index, `upTo`. */
 export const commitIndex = row(
-  { ...message, upTo: nonNegativeInteger },
+  { ...deliveryFields, upTo: nonNegativeInteger },
   {
     label: (_, { server, from, upTo }) =>
-      `${serverName(server)} hears from ${serverName(from)} that place ${upTo} is committed`,
+      `${formatServer(server)} hears from ${formatServer(from)} that place ${upTo} is committed`,
     title: (_, { server, upTo }) =>
-      `${serverName(server)} does not take place ${upTo} for committed`,
-    *conditions(state, taken) {
-      const { server, from, term, upTo } = taken;
-      const { book, told } = senderOf(state, taken);
+      `${formatServer(server)} does not take place ${upTo} for committed`,
+    *conditions(state, delivery) {
+      const { server, from, term, upTo } = delivery;
+      const { leaderLog, leaderCommit } = getSenderRecord(state, delivery);
       const { log, commit } = state.servers[server]!;
-      const [name, leader] = [serverName(server), serverName(from)];
-      const sent = upTo > 0 && upTo <= told;
+      const [name, leader] = [formatServer(server), formatServer(from)];
+      const sent = upTo > 0 && upTo <= leaderCommit;
       const unsent = `${leader} has not committed place ${upTo} in term ${term}.`;
-      yield* takenChecks(state, taken, sent, unsent);
+      yield* requireDeliverable(state, delivery, sent, unsent);
       if (!sent) return;
-      yield* followerChecks(state, taken);
+      yield* requireFollower(state, delivery);
       yield {
         holds: upTo > commit,
         rule: 'A message that changes nothing is no move.',
         explainFailure: () => `${name} knows that place ${commit} is committed.`,
       };
-      const believes = state.config.broken === 'believe-commit-index' && upTo <= log.length;
+      const skipsMatchCheck = state.config.broken === 'believe-commit-index' && upTo <= log.length;
       yield {
-        holds: believes || agrees(log, book!, upTo),
+        holds: skipsMatchCheck || hasSameEntry(log, leaderLog!, upTo),
         rule: 'Believe a commit index only as far as your log is the leader’s.',
         explainFailure: () => `${name} does not hold the entry of ${leader} at place ${upTo}.`,
       };
     },
-    apply(state, taken) {
-      const { server, from, upTo } = taken;
+    apply(state, delivery) {
+      const { server, from, upTo } = delivery;
       return {
-        state: become(follow(state, taken), server, { commit: upTo }),
+        state: withServer(followLeader(state, delivery), server, { commit: upTo }),
         events: [{ kind: 'learn', server, from, upTo }],
       };
     },

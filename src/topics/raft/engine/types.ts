@@ -1,16 +1,12 @@
 import type { RaftAction } from './rules.ts';
 
-/**
- * Raft as in figure 2 of Ongaro and Ousterhout's paper. Servers are numbers from 0, terms from 1,
- * places in a log from 1. Every message that was ever sent stays on the table: one that is lost is
- * never taken, and one that is late or comes twice is taken when it comes. So nobody “sends”.
- */
+/** Value of `Server.vote` before the server has voted in its term. */
 export const NONE = -1;
 
 export const BROKEN_RULES = [
   /** A leader commits an entry of an earlier term because a majority holds it. */
   'commit-by-counting',
-  /** A vote does not ask how up to date the candidate's log is. */
+  /** Voters skip the up-to-date check of the candidate’s log. */
   'vote-for-any-log',
   /** The longer log wins a vote, whatever the term of its last entry. */
   'longest-log-wins',
@@ -18,15 +14,15 @@ export const BROKEN_RULES = [
   'forget-vote',
   /** A server answers before its disk has the last entry, and a restart loses that. */
   'answer-before-disk',
-  /** A follower's log ends where the message ends. */
+  /** A follower truncates its log after every append, even without a conflict. */
   'cut-every-time',
   /** A follower does not compare the entry before the first that a message brings. */
   'skip-previous-entry',
-  /** A follower believes the leader's commit index beyond what it has compared. */
+  /** A follower accepts the leader’s commit index beyond the matched prefix. */
   'believe-commit-index',
   /** A server takes messages of older terms. */
   'accept-older-terms',
-  /** A leader counts what it was told when it led an earlier term. */
+  /** A leader counts acknowledgements from an earlier term that it led. */
   'count-earlier-acks',
   /** A leader changes members before it has committed an entry of its own term. */
   'change-before-own-entry',
@@ -34,48 +30,48 @@ export const BROKEN_RULES = [
   'any-change-at-once',
   /** Members change again before the last change is committed. */
   'change-before-last',
-  /** The old members are let go before the joint entry is committed. */
+  /** The joint configuration is left before its entry is committed. */
   'leave-joint-early',
   /** A new leader puts its own term on the entries that it has, as Paxos does. */
   'stamp-anew',
-  /** A leader answers reads by itself. */
+  /** A leader serves reads without confirming its leadership with a quorum. */
   'read-alone',
   /** A leader answers reads before it has committed an entry of its own term. */
   'read-before-own-entry',
 ] as const;
 
-/** A rule that is switched off, to see what it was for. */
+/** Injected bug: one rule of Raft that is disabled. */
 export type BrokenRule = (typeof BROKEN_RULES)[number];
 
 export interface RaftConfig {
   readonly servers: number;
-  /** Terms that anybody may stand for. */
+  /** Highest term. */
   readonly terms: number;
-  /** Entries that a log may have. */
+  /** Maximum log length. */
   readonly places: number;
-  /** What clients may ask for, in all. */
+  /** Maximum number of client requests in a run. */
   readonly requests: number;
   /** Whether candidates and leaders may restart. */
   readonly restarts: boolean;
-  /** How members change, if they do: one at a time, or by an entry that both sets have to agree to. */
+  /** Membership changes: single-server, joint consensus, or `null` for none. */
   readonly members: 'single' | 'joint' | null;
   readonly broken: BrokenRule | null;
 }
 
 export interface Entry {
   readonly term: number;
-  /** The leader that wrote it. */
+  /** Leader that created the entry. */
   readonly writer: number;
-  /** When it was written, where a later leader has put its own term on it. */
+  /** Original term, if a later leader has restamped the entry (`stamp-anew`). */
   readonly written?: number;
-  /** It makes these servers the members. */
+  /** New membership, in a configuration entry. */
   readonly members?: MemberSet;
 }
 
 export interface MemberSet {
-  /** One bit each. */
+  /** Bit set of servers. */
   readonly voters: number;
-  /** Those before them go on deciding too, until the next such entry. */
+  /** Whether the previous voters also need a majority, until the next configuration entry. */
   readonly joint: boolean;
 }
 
@@ -84,62 +80,74 @@ export type Role = 'follower' | 'candidate' | 'leader';
 export interface Server {
   readonly term: number;
   readonly role: Role;
-  /** Whom it voted for in its term, or `NONE`. */
+  /** `votedFor` in the current term, or `NONE`. */
   readonly vote: number;
   readonly log: readonly Entry[];
-  /** How many entries it knows to be committed. */
+  /** Commit index. */
   readonly commit: number;
 }
 
-/** The end of a log, as a candidate tells it. An empty log ends in term 0, at place 0. */
-export interface LogEnd {
+/** `lastLogTerm` and `lastLogIndex` of a RequestVote; both 0 for an empty log. */
+export interface LastEntry {
   readonly term: number;
-  readonly place: number;
+  readonly index: number;
 }
 
-/** What one server has sent in one term, and what came back. */
-export interface Candidacy {
-  /** What its request for votes says of its log; `null` if it did not stand. */
-  readonly asked: LogEnd | null;
-  /** Who voted for it, one bit each. */
+/** Messages that one server has sent in one term, and the replies to them. */
+export interface TermRecord {
+  /** Content of the server’s RequestVote; `null` if it was no candidate in this term. */
+  readonly voteRequest: LastEntry | null;
+  /** Bit set of the servers that granted their vote. */
   readonly votes: number;
-  /** Its log as the leader of that term; `null` if it did not win. */
-  readonly book: readonly Entry[] | null;
-  /** How far it has committed as the leader of that term. */
-  readonly told: number;
-  /** By server: how far that one has confirmed the book. */
-  readonly acks: readonly number[];
+  /** The server’s log as leader of this term; `null` if it did not win. */
+  readonly leaderLog: readonly Entry[] | null;
+  /** Highest index that the server has committed as leader of this term; 0 if none. */
+  readonly leaderCommit: number;
+  /** Highest index that each server has acknowledged to this leader. */
+  readonly matchIndex: readonly number[];
 }
 
+/**
+ * Raft as in figure 2 of Ongaro and Ousterhout’s paper. Servers count from 0, terms and log indexes
+ * from 1. Every message ever sent stays deliverable, which models loss, delay and duplication
+ * without a send action.
+ */
 export interface RaftState {
   readonly config: RaftConfig;
   readonly servers: readonly Server[];
-  /** By term, from term 1 on, then by server. */
-  readonly candidacies: readonly (readonly Candidacy[])[];
+  /** Records indexed by `[term - 1][server]`. */
+  readonly termRecords: readonly (readonly TermRecord[])[];
 }
 
 export type { RaftAction };
-export type Of<Type extends RaftAction['type']> = Extract<RaftAction, { readonly type: Type }>;
+export type ActionOfType<Type extends RaftAction['type']> = Extract<
+  RaftAction,
+  { readonly type: Type }
+>;
 
-/** A message that a server takes. */
-export interface Taken {
+/** Delivery to `server` of a message that `from` sent in `term`. */
+export interface Delivery {
   readonly server: number;
   readonly term: number;
   readonly from: number;
 }
 
-interface Answer<Kind extends string> {
+interface VoteReplyEvent<Kind extends string> {
   readonly kind: Kind;
   readonly server: number;
   readonly from: number;
   readonly term: number;
 }
 
+/**
+ * Effect of an action on `server`. `stand` starts a candidacy; `learn` receives a commit index.
+ * `place`, `after` and `upTo` are log indexes.
+ */
 export type RaftEvent =
   | { readonly kind: 'stand'; readonly server: number; readonly term: number }
-  | Answer<'vote'>
-  /** It takes the newer term, and does not vote. */
-  | Answer<'refuse'>
+  | VoteReplyEvent<'vote'>
+  /** The server adopts the newer term but denies its vote. */
+  | VoteReplyEvent<'refuse'>
   | { readonly kind: 'lead'; readonly server: number; readonly term: number }
   | { readonly kind: 'write'; readonly server: number; readonly place: number }
   | {
@@ -148,13 +156,13 @@ export type RaftEvent =
       readonly from: number;
       readonly after: number;
       readonly upTo: number;
-      /** How many entries of its own log it kept, and those that it cut off behind them. */
+      /** Length of the retained log prefix; `cut` holds the truncated entries after it. */
       readonly kept: number;
       readonly cut: readonly Entry[];
-      /** It held something else before the first entry, and so it took none. */
+      /** Whether the previous-entry check failed, so that nothing was appended. */
       readonly apart: boolean;
     }
-  /** It had committed places up to `after` before. */
+  /** The commit index advances from `after` to `upTo`. */
   | {
       readonly kind: 'commit';
       readonly server: number;

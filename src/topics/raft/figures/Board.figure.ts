@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
 import { boardScenarios } from '../board-scenarios.ts';
-import SafeStage from './SafeStage.svelte';
+import SearchableBoardStage from './SearchableBoardStage.svelte';
 
 export default {
   title: 'Is it safe?',
-  stage: SafeStage,
+  stage: SearchableBoardStage,
   panelHeight: 120,
   scenarios: boardScenarios,
 } satisfies FigureSpec;

@@ -7,109 +7,116 @@ import { hasPanelOutlet } from '../../../drawing/panel-outlet.svelte.ts';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { serverName } from '../engine/names.ts';
+import { formatServer } from '../engine/format.ts';
 import type { RaftState } from '../engine/types.ts';
-import { type Offer, offersIn } from '../offers.ts';
+import { listOffers, type Offer } from '../offers.ts';
 import { QUESTIONS } from '../question-scenarios.ts';
-import Asked from './Asked.svelte';
-import { boardView, HEIGHT, isLow, MACHINE, type RaftFrame, WIRE } from './board-view.ts';
-import Compared from './Compared.svelte';
+import {
+  createServerViews,
+  HEIGHT,
+  isCompact,
+  MACHINE,
+  type RaftFrame,
+  WIRE_Y,
+} from './board-view.ts';
 import Entry from './Entry.svelte';
 import Offers from './Offers.svelte';
+import QuestionPrompt from './QuestionPrompt.svelte';
+import VoteComparison from './VoteComparison.svelte';
 
 /** Machines with their logs as piles, the newest entry on top, and the wire between them. */
 interface Props extends StageProps {
-  /** Below the legend. */
-  more?: Snippet;
-  /** What a reader may press beside each machine; all that can happen, if not said. */
-  offered?: (state: RaftState) => readonly (readonly Offer[])[];
+  /** Content below the legend. */
+  panelExtra?: Snippet;
+  /** Returns the action buttons of each server. Default: `listOffers`. */
+  getOffers?: (state: RaftState) => readonly (readonly Offer[])[];
 }
-const { frame, frames, scenario, controller, more, offered = offersIn }: Props = $props();
+const { frame, frames, scenario, controller, panelExtra, getOffers = listOffers }: Props = $props();
 const past = $derived((frames as readonly RaftFrame[]).slice(0, frame.index + 1));
-const servers = $derived(boardView(past));
+const servers = $derived(createServerViews(past));
 const state = $derived(frame.state as RaftState);
-const low = $derived(isLow(state));
-/** Where a vote can be forgotten, a term may have two leaders. */
-const first = $derived(servers.find(({ hat }) => hat === 'on')?.server);
+const low = $derived(isCompact(state));
+/** First leader of the highest term; with `forget-vote` there may be two. */
+const firstLeader = $derived(servers.find(({ hat }) => hat === 'on')?.server);
 const question = $derived(QUESTIONS[scenario.id]);
-/** A run that leads nowhere else is the reader's to go on with. */
-const yours = $derived(controller !== undefined && !scenario.next && !question);
-/** Where a machine stands in its column, as a share of the picture: what may be done is beside it. */
-const left = $derived(yours || servers.length > 4 ? 7 : 50 / servers.length - 2);
-/** How wide a candidate’s question is above it, and each vote beside that. */
-const BALLOT = 100;
-const VOTE = 30;
-/** The outermost machines have theirs above them and inwards, and none leaves the picture. */
-const startOf = (server: number, votes: number) => {
-  const wide = BALLOT + votes * VOTE;
-  return -wide / 2 + (wide - BALLOT) * (0.5 - server / (servers.length - 1));
+/** Whether the reader continues the run: the scenario has no follow-up and no question. */
+const isInteractive = $derived(controller !== undefined && !scenario.next && !question);
+/** Offset of a machine in its column, in percent of the stage width, leaving room for buttons. */
+const left = $derived(isInteractive || servers.length > 4 ? 7 : 50 / servers.length - 2);
+/** Widths of a candidate’s vote request and of each vote, in CSS pixels. */
+const BALLOT_WIDTH = 100;
+const VOTE_WIDTH = 30;
+/** Returns the left edge of a ballot row, shifted inwards so that it stays in the picture. */
+const getBallotX = (server: number, votes: number) => {
+  const wide = BALLOT_WIDTH + votes * VOTE_WIDTH;
+  return -wide / 2 + (wide - BALLOT_WIDTH) * (0.5 - server / (servers.length - 1));
 };
-const across = (server: number) => `${left + (100 * server) / servers.length}%`;
+const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
 </script>
 
 {#snippet legend()}
   <p>
-    {#if yours}Press what happens next. A dashed move breaks a rule of Raft, and its answer says which. “What if…” has every move there is, such as half a message.{:else}Below its line a machine keeps its term and its log, with the newest entry on top: a letter, and the term in which it was written. A ring says that {state.config.members ? 'it is saved. ABC are the members from there on, and with a + the old ones have to agree as well' : 'a client was told it is saved'}.{/if}
+    {#if isInteractive}Press what happens next. A dashed move breaks a rule of Raft, and its answer says which. “What if…” has every move there is, such as half a message.{:else}Below its line a machine keeps its term and its log, with the newest entry on top: a letter, and the term in which it was written. A ring says that {state.config.members ? 'it is saved. ABC are the members from there on, and with a + the old ones have to agree as well' : 'a client was told it is saved'}.{/if}
   </p>
-  {@render more?.()}
+  {@render panelExtra?.()}
 {/snippet}
 
-<div class="board" class:yours style:--servers={servers.length} style:--shift={50 / servers.length - left} style:--left={left}>
+<div class="board" class:yours={isInteractive} style:--servers={servers.length} style:--shift={50 / servers.length - left} style:--left={left}>
   <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} panel={hasPanelOutlet() ? legend : undefined}>
     {#snippet picture()}
       <g class="wires">
-        <line x1={across(0)} x2={across(servers.length - 1)} y1={WIRE} y2={WIRE} />
-        {#each servers as { server } (server)}<line x1={across(server)} x2={across(server)} y1={MACHINE.bottom + 6} y2={WIRE} />{/each}
+        <line x1={getX(0)} x2={getX(servers.length - 1)} y1={WIRE_Y} y2={WIRE_Y} />
+        {#each servers as { server } (server)}<line x1={getX(server)} x2={getX(server)} y1={MACHINE.bottom + 6} y2={WIRE_Y} />{/each}
       </g>
-      {#each servers as { server, name, term, look, trail, hat } (server)}
-        <svg x={across(server)} overflow="visible">
+      {#each servers as { server, name, term, gaze, trail, hat } (server)}
+        <svg x={getX(server)} overflow="visible">
           <g class="size">
-            <g transform="translate(0 {(MACHINE.top + MACHINE.bottom) / 2})"><Machine width={MACHINE.width} gaze={look} /></g>
+            <g transform="translate(0 {(MACHINE.top + MACHINE.bottom) / 2})"><Machine width={MACHINE.width} {gaze} /></g>
             <rect class="slab" x="-43" y={MACHINE.bottom - 14} width="86" height="9" rx="1" />
             <text class="term detail" y={MACHINE.line + 16} text-anchor="middle">{term > 0 ? `term ${term}` : ''}</text>
-            {#if trail}<g transform="translate(0 {WIRE})"><Entry entry={trail} state="trail" {low} /></g>{/if}
+            {#if trail}<g transform="translate(0 {WIRE_Y})"><Entry entry={trail} state="trail" {low} /></g>{/if}
             {#if hat === 'old'}<g class="old" transform="translate(0 {MACHINE.top + 4})"><Hat width={95} /></g>{/if}
           </g>
           <text class="name" data-shared-id="name {server}" x="64" y="62">{name}</text>
         </svg>
       {/each}
-      {#each servers as { server, hat, votes, pieces, refused } (server)}
-        <svg x={across(server)} overflow="visible">
+      {#each servers as { server, hat, votes, entries, rejectedRequests } (server)}
+        <svg x={getX(server)} overflow="visible">
           <g class="size">
-            {#each pieces as { entry, name, from, y, state, saved } (name)}
-              <svg {y} overflow="visible"><Entry {entry} {name} {from} {state} {saved} {low} /></svg>
+            {#each entries as { entry, name, from, y, state, isCommitted } (name)}
+              <svg {y} overflow="visible"><Entry {entry} {name} {from} {state} {isCommitted} {low} /></svg>
             {/each}
             {#if votes}
-              {@const start = startOf(server, votes.length)}
-              <SharedElement name="ballot {server}" x={start + BALLOT / 2} y={28}>
+              {@const start = getBallotX(server, votes.length)}
+              <SharedElement name="ballot {server}" x={start + BALLOT_WIDTH / 2} y={28}>
                 <g class="ballot detail">
-                  <rect x={3 - BALLOT / 2} y="-13" width={BALLOT - 6} height="26" rx="3" />
-                  <text y="6" text-anchor="middle">vote {serverName(server)}?</text>
+                  <rect x={3 - BALLOT_WIDTH / 2} y="-13" width={BALLOT_WIDTH - 6} height="26" rx="3" />
+                  <text y="6" text-anchor="middle">vote {formatServer(server)}?</text>
                 </g>
               </SharedElement>
               {#each votes as voter, i (voter)}
-                <SharedElement name="vote {voter}" from="name {voter}" x={start + BALLOT + VOTE * (i + 0.5)} y={28}>
+                <SharedElement name="vote {voter}" from="name {voter}" x={start + BALLOT_WIDTH + VOTE_WIDTH * (i + 0.5)} y={28}>
                   <g class="ballot detail">
                     <rect x="-13" y="-13" width="26" height="26" rx="3" />
-                    <text y="6" text-anchor="middle">{serverName(voter)}</text>
+                    <text y="6" text-anchor="middle">{formatServer(voter)}</text>
                   </g>
                 </SharedElement>
               {/each}
             {/if}
-            {#each refused as { name, text, from, to } (name)}
-              <SharedElement {name} {from} x={0} y={WIRE}><Packet {text} direction={to} width={112} height={34} state="lost" /></SharedElement>
+            {#each rejectedRequests as { name, text, from, to } (name)}
+              <SharedElement {name} {from} x={0} y={WIRE_Y}><Packet {text} direction={to} width={112} height={34} state="lost" /></SharedElement>
             {/each}
-            {#if hat === 'on'}<SharedElement name={server === first ? 'hat' : `hat ${server}`} x={0} y={MACHINE.top + 4}><Hat width={95} /></SharedElement>{/if}
+            {#if hat === 'on'}<SharedElement name={server === firstLeader ? 'hat' : `hat ${server}`} x={0} y={MACHINE.top + 4}><Hat width={95} /></SharedElement>{/if}
           </g>
         </svg>
       {/each}
     {/snippet}
   </Stage>
-  {#if yours}
-    <Offers state={(frame as RaftFrame).state} play={controller} offers={offered((frame as RaftFrame).state)} />
+  {#if isInteractive}
+    <Offers state={(frame as RaftFrame).state} {controller} offers={getOffers((frame as RaftFrame).state)} />
   {:else if question && controller && frame.index === frames.length - 1}
-    <Asked {question} play={controller} at={frame.index} />
-  {:else}<Compared frames={past} />{/if}
+    <QuestionPrompt {question} {controller} frameIndex={frame.index} />
+  {:else}<VoteComparison frames={past} />{/if}
 </div>
 
 <style>
@@ -175,7 +182,7 @@ const across = (server: number) => `${left + (100 * server) / servers.length}%`;
     .board {
       --fit: min(0.7, 3 / var(--servers));
     }
-    /* Leaves room for what may be done: more of it, the more machines there are. */
+    /* Leaves room for the action buttons, growing with the number of machines. */
     .yours {
       --fit: max(0.5, 1.92 / var(--servers));
     }

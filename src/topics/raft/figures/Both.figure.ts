@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { bothScenarios } from '../both-scenarios.ts';
-import BothStage from './BothStage.svelte';
+import { raftVsPaxosScenarios } from '../raft-vs-paxos-scenarios.ts';
+import RaftVsPaxosStage from './RaftVsPaxosStage.svelte';
 
 export default {
   title: 'The same crash, twice',
-  stage: BothStage,
+  stage: RaftVsPaxosStage,
   panelHeight: 76,
-  scenarios: bothScenarios,
+  scenarios: raftVsPaxosScenarios,
 } satisfies FigureSpec;

@@ -5,7 +5,7 @@ import PasteField from '../../../reading/PasteField.svelte';
 import type { Answer } from '../../../reading/reading.ts';
 import { clusterScenarios } from '../cluster-scenarios.ts';
 
-/** What a reader’s own cluster printed. */
+/** Paste field for the reader’s own etcd output. */
 const { open, controller }: FigureControlsProps = $props();
 const [example] = clusterScenarios;
 /** Whether the figure shows the reader’s cluster. */
@@ -15,12 +15,12 @@ const loadGrammar = async () => (await import('../reading.ts')).reading;
 
 /** Shows the case, or the example where there is none that can be shown. */
 async function show(answer: Answer | null): Promise<void> {
-  const shown = answer?.visualization ?? null;
-  // A link may have opened somebody else’s cluster.
-  if (!shown && !isOwn && !answer) return;
-  isOwn = shown !== null;
-  await open(shown ? withCustomConfig(example!, shown.config) : example!);
-  if (shown) controller?.goToFrame(1);
+  const visualization = answer?.visualization ?? null;
+  // Keep a cluster that a shared link has opened.
+  if (!visualization && !isOwn && !answer) return;
+  isOwn = visualization !== null;
+  await open(visualization ? withCustomConfig(example!, visualization.config) : example!);
+  if (visualization) controller?.goToFrame(1);
 }
 </script>
 

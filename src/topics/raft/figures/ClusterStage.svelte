@@ -3,37 +3,37 @@ import Machine from '../../../drawing/Machine.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { type ClusterState, findingOf } from '../engine/status/engine.ts';
-import { namesOf } from '../engine/status/members.ts';
+import { type ClusterState, getCurrentFinding } from '../engine/status/engine.ts';
+import { getShortNames } from '../engine/status/members.ts';
 
-/** The members of somebody’s cluster, and one thing after the other that their status says. */
+/** Members of an etcd cluster, with one finding per frame. */
 const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as ClusterState);
-const { members, findings, said } = $derived(now);
-const finding = $derived(findingOf(now));
-const names = $derived(namesOf(members));
+const { members, findings, shownCount } = $derived(now);
+const finding = $derived(getCurrentFinding(now));
+const names = $derived(getShortNames(members));
 
-/** Long numbers that differ in their last digits alone are shown by these. */
-const answered = $derived(members.flatMap(({ index }) => index ?? []));
+/** Known Raft indexes. Long ones that are close together are shown by their last five digits. */
+const indexes = $derived(members.flatMap(({ index }) => index ?? []));
 const isLong = $derived(
-  Math.min(...answered) > 99_999 && Math.max(...answered) - Math.min(...answered) < 50_000,
+  Math.min(...indexes) > 99_999 && Math.max(...indexes) - Math.min(...indexes) < 50_000,
 );
-const indexWords = (index: number) => (isLong ? String(index).slice(-5) : formatInteger(index));
+const formatIndex = (index: number) => (isLong ? String(index).slice(-5) : formatInteger(index));
 
-/** Letters that a name has room for: on a wide page, and on a phone. */
-const ROOMS = { wide: 130, phone: 38 } as const;
-/** Members are told apart by the end of their names. A dot is half as wide as a letter. */
-function endOfName(name: string, room: number) {
+/** Characters available for all names together, by layout. */
+const NAME_BUDGET_CHARS = { wide: 130, phone: 38 } as const;
+/** Truncates from the left, since names differ at the end. A dot counts as half a character. */
+function truncateName(name: string, room: number) {
   const wide = name.length - name.split('.').length / 2;
   return wide > room ? `…${name.slice(1 - room).replace(/^[.-]+/, '')}` : name;
 }
 
 const MIDDLE = 132;
 const WIDTH = 100;
-const across = (at: number) => `${Math.round((1e4 * (at + 0.5)) / members.length) / 100}%`;
-/** All look at whom it is about, and that one ahead. */
-const look = (at: number): [number, number] => {
-  const [first] = finding?.about ?? [];
+const getX = (at: number) => `${Math.round((1e4 * (at + 0.5)) / members.length) / 100}%`;
+/** Returns a machine’s gaze: towards the first member of the current finding. */
+const getGaze = (at: number): [number, number] => {
+  const [first] = finding?.memberIndexes ?? [];
   return [first === undefined ? 0 : Math.sign(first - at), 0];
 };
 </script>
@@ -42,22 +42,22 @@ const look = (at: number): [number, number] => {
   <Stage label={scenario.engine.caption(now, frame.events)} height={284}>
     {#snippet picture()}
       {#each members as { leads, learner, answered, term, index, unstarted }, at (at)}
-        <svg x={across(at)} overflow="visible">
+        <svg x={getX(at)} overflow="visible">
           <g class="size">
             <g transform="translate(0 {MIDDLE})">
-              <Machine width={WIDTH} isLeader={leads === true} isSilent={!answered} gaze={look(at)}>
+              <Machine width={WIDTH} isLeader={leads === true} isSilent={!answered} gaze={getGaze(at)}>
                 {#if answered}
                   <text class="term" y="-12" text-anchor="middle"><tspan class="spare">{'term '}</tspan>{term ?? '?'}</text>
-                  <text class="index" y="20" text-anchor="middle">{#if index !== null}<tspan class="spare">{isLong ? '…' : ''}</tspan>{indexWords(index)}{:else}?{/if}</text>
+                  <text class="index" y="20" text-anchor="middle">{#if index !== null}<tspan class="spare">{isLong ? '…' : ''}</tspan>{formatIndex(index)}{:else}?{/if}</text>
                 {/if}
               </Machine>
             </g>
           </g>
           <g class="below">
-            {#each Object.entries(ROOMS) as [where, room] (where)}
-              {@const name = endOfName(names[at]!, Math.floor(room / members.length))}
+            {#each Object.entries(NAME_BUDGET_CHARS) as [where, room] (where)}
+              {@const name = truncateName(names[at]!, Math.floor(room / members.length))}
               <g class={where} style:--letters={name.length}>
-                <rect class="plate" class:about={finding?.about.includes(at)} y="-18" height="26" rx="4" />
+                <rect class="plate" class:about={finding?.memberIndexes.includes(at)} y="-18" height="26" rx="4" />
                 <text class="name" text-anchor="middle">{name}</text>
               </g>
             {/each}
@@ -72,7 +72,7 @@ const look = (at: number): [number, number] => {
         <ol>
           {#each findings as { id, tone, verdict }, i (id)}
             <li class={tone}>
-              <button type="button" class:on={i === said - 1} disabled={!controller} onclick={() => controller?.goToFrame(i + 1)}>{verdict}</button>
+              <button type="button" class:on={i === shownCount - 1} disabled={!controller} onclick={() => controller?.goToFrame(i + 1)}>{verdict}</button>
             </li>
           {/each}
         </ol>

@@ -3,7 +3,7 @@
 export const WIDTH = 86;
 export const HEIGHT = 30;
 
-/** By who wrote it: round, square, or pointed. */
+/** SVG outline by tone: round, square or pointed. */
 const OUTLINES = {
   blue: (w: number, h: number) =>
     `M${h - w} ${-h}H${w - h}a${h} ${h} 0 0 1 0 ${2 * h}H${h - w}a${h} ${h} 0 0 1 0 ${-2 * h}z`,
@@ -15,26 +15,26 @@ const OUTLINES = {
 </script>
 
 <script lang="ts">
-import type { EntryLook } from '../entries.ts';
+import type { EntryView } from '../entries.ts';
 
-/** An entry of a log about the point 0, 0: what it holds, and the term in which it was written. */
+/** A log entry with its label and term, centred on the origin. */
 interface Props {
-  entry: EntryLook;
-  /** Cut off its log; or where it has just been. */
+  entry: EntryView;
+  /** `held` in a log, `lost` by truncation, or the `trail` of a transfer. */
   state?: 'held' | 'lost' | 'trail';
-  /** Where a log has many. */
+  /** Whether to use the reduced height for long logs. */
   low?: boolean;
-  /** Known to be committed by the machine that holds it. */
-  saved?: boolean;
-  /** As a thing that travels: its name, and the one that it is a copy of. */
+  /** Whether to draw the ring of a committed entry. */
+  isCommitted?: boolean;
+  /** Shared-element ID for animation; `from` is the ID of the element that it is copied from. */
   name?: string;
   from?: string | undefined;
 }
-const { entry, state = 'held', low = false, saved = false, name, from }: Props = $props();
+const { entry, state = 'held', low = false, isCommitted = false, name, from }: Props = $props();
 const outline = $derived(OUTLINES[entry.tone](WIDTH / 2, low ? 9 : HEIGHT / 2));
 </script>
 
-<g class="entry {entry.tone} {state}" class:saved class:low class:long={entry.text.length > 1} data-shared-id={name} data-from={from}>
+<g class="entry {entry.tone} {state}" class:saved={isCommitted} class:low class:long={entry.text.length > 1} data-shared-id={name} data-from={from}>
   {#if state === 'held'}<path class="side" d={outline} transform="translate(0 3)" />{/if}
   <path class="top" d={outline} />
   {#if state !== 'trail'}
@@ -109,7 +109,7 @@ const outline = $derived(OUTLINES[entry.tone](WIDTH / 2, low ? 9 : HEIGHT / 2));
   .entry.lost text {
     fill: var(--danger-ink);
   }
-  /* A picture is drawn smaller there, and its words are not. */
+  /* The picture is scaled down here, but its text must keep its size. */
   @container (max-width: 559px) {
     .entry .term,
     .entry.low text,

@@ -3,29 +3,29 @@ import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
 import type { StageController } from '../../../player/stage.ts';
 import type { ReadConfig } from '../engine/lease/read.ts';
 
-/** What a leader may do when it cannot write, and what etcd does before it comes to that. */
+/** Selector for the behaviour of a leader with a full disk, and a note on etcd’s quota. */
 interface Props {
   config: ReadConfig;
   scenario: AnyScenario;
-  play: StageController | undefined;
+  controller: StageController | undefined;
 }
-const { config, scenario, play }: Props = $props();
+const { config, scenario, controller }: Props = $props();
 
-const WAYS = [
+const OPTIONS = [
   { sends: 'heartbeats', name: 'Go on with heartbeats' },
   { sends: 'nothing', name: 'Exit, as etcd does' },
 ] as const;
 
 async function set(sends: ReadConfig['sends']) {
-  await play?.open(withCustomConfig(scenario, { ...config, sends }));
-  play?.playToEnd('through');
+  await controller?.open(withCustomConfig(scenario, { ...config, sends }));
+  controller?.playToEnd('through');
 }
 </script>
 
-{#if play}
+{#if controller}
   <div class="ways" role="group" aria-label="When A cannot write">
     <span>When A cannot write:</span>
-    {#each WAYS as { sends, name } (sends)}
+    {#each OPTIONS as { sends, name } (sends)}
       <button type="button" aria-pressed={config.sends === sends} onclick={() => set(sends)}>{name}</button>
     {/each}
   </div>

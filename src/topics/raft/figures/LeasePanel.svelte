@@ -1,16 +1,25 @@
 <script lang="ts">
 import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
 import type { StageController } from '../../../player/stage.ts';
-import { leaseOf, longestLease, type ReadConfig, secondsOf, TICKS } from '../engine/lease/read.ts';
-import { untilStale } from '../engine/lease/search.ts';
+import {
+  getMaxSafeLease,
+  type ReadConfig,
+  TICKS_PER_TIMEOUT,
+  ticksToSeconds,
+  toLeaseConfig,
+} from '../engine/lease/read.ts';
+import { findStaleRead } from '../engine/lease/search.ts';
 
-/** The three numbers that decide, the formula, and what a search of every course says to it. */
+/**
+ * Sliders for lease, timeout and clock drift, with the safety bound and the result of an exhaustive
+ * search.
+ */
 interface Props {
   config: ReadConfig;
   scenario: AnyScenario;
-  play: StageController | undefined;
+  controller: StageController | undefined;
 }
-const { config, scenario, play }: Props = $props();
+const { config, scenario, controller }: Props = $props();
 
 const SLIDERS = [
   { key: 'lease', name: 'Lease', unit: 's', min: 1, max: 15, step: 1 },
@@ -18,14 +27,14 @@ const SLIDERS = [
   { key: 'error', name: 'Clock error', unit: '%', min: 0, max: 30, step: 5 },
 ] as const;
 
-const longest = $derived(longestLease(config));
-/** Fewer ticks find the same, and sooner. */
-const found = $derived(untilStale(leaseOf(config, 2)));
+const maxSafeLease = $derived(getMaxSafeLease(config));
+/** Two ticks per timeout give the same result faster. */
+const staleRead = $derived(findStaleRead(toLeaseConfig(config, 2)));
 const round = (seconds: number) => Math.round(seconds * 10) / 10;
 
 async function set(change: Partial<ReadConfig>) {
-  await play?.open(withCustomConfig(scenario, { ...config, ...change }));
-  play?.playToEnd('end');
+  await controller?.open(withCustomConfig(scenario, { ...config, ...change }));
+  controller?.playToEnd('end');
 }
 </script>
 
@@ -33,17 +42,17 @@ async function set(change: Partial<ReadConfig>) {
   {#each SLIDERS as { key, name, unit, ...range } (key)}
     <label>
       <span>{name} <b>{config[key]}&nbsp;{unit}</b></span>
-      <input type="range" {...range} value={config[key]} disabled={!play} oninput={(event) => set({ [key]: Number(event.currentTarget.value) })} />
+      <input type="range" {...range} value={config[key]} disabled={!controller} oninput={(event) => set({ [key]: Number(event.currentTarget.value) })} />
     </label>
   {/each}
 </div>
 <p class="formula">
-  lease ≤ timeout · (1 − e) / (1 + e) = {config.timeout} · {(100 - config.error) / 100} / {(100 + config.error) / 100} = <b>{round(longest)} s</b>
+  lease ≤ timeout · (1 − e) / (1 + e) = {config.timeout} · {(100 - config.error) / 100} / {(100 + config.error) / 100} = <b>{round(maxSafeLease)} s</b>
 </p>
 <p>
-  {#if found}
-    <b class="bad">Not safe.</b> Of all the ways this can go, the shortest to an old value takes {round(secondsOf(config, TICKS))} seconds and {found.moves} moves. It is the same with LeaseGuard, where the log is the lease.
-    {#if longest >= 1 && play}<button type="button" onclick={() => set({ lease: Math.floor(longest) })}>Make the lease {Math.floor(longest)} s</button>{/if}
+  {#if staleRead}
+    <b class="bad">Not safe.</b> Of all the ways this can go, the shortest to an old value takes {round(ticksToSeconds(config, TICKS_PER_TIMEOUT))} seconds and {staleRead.moves} moves. It is the same with LeaseGuard, where the log is the lease.
+    {#if maxSafeLease >= 1 && controller}<button type="button" onclick={() => set({ lease: Math.floor(maxSafeLease) })}>Make the lease {Math.floor(maxSafeLease)} s</button>{/if}
   {:else}
     <b class="good">Safe.</b> Every way this can go has been tried, and nobody reads an old value. With LeaseGuard a new leader need not wait at all; only what it writes does.
   {/if}

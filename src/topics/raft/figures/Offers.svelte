@@ -1,37 +1,37 @@
 <script lang="ts">
 import type { StageController } from '../../../player/stage.ts';
 import { boardEngine } from '../board-engine.ts';
-import { serverName } from '../engine/names.ts';
+import { formatServer } from '../engine/format.ts';
 import type { RaftState } from '../engine/types.ts';
 import type { Offer } from '../offers.ts';
 
-/** What can happen to each machine, beside it; on a phone below it. */
+/** Action buttons beside each machine; on a phone, below it. */
 interface Props {
   state: RaftState;
-  play: StageController | undefined;
-  /** By machine. */
+  controller: StageController | undefined;
+  /** Offers by server. */
   offers: readonly (readonly Offer[])[];
 }
-const { state: now, play, offers }: Props = $props();
+const { state: now, controller, offers }: Props = $props();
 </script>
 
 <div class="offers">
   {#each offers as own, server (server)}
-    <div class="own" role="group" style:--server={server} aria-label={serverName(server)}>
-      {#each own as { words, action, free } (words)}
+    <div class="own" role="group" style:--server={server} aria-label={formatServer(server)}>
+      {#each own as { label, action, isLegal } (label)}
         <button
           type="button"
-          class:free
+          class:free={isLegal}
           class:member={action.type === 'change-members'}
-          data-shared-id="offer {server} {words}"
+          data-shared-id="offer {server} {label}"
           data-motion-phase="2"
-          data-name="{serverName(server)}-{words.replaceAll(' ', '-')}"
+          data-name="{formatServer(server)}-{label.replaceAll(' ', '-')}"
           aria-label={boardEngine.describe(now, action)}
-          onclick={() => play?.act(action)}
+          onclick={() => controller?.act(action)}
         >
           <span class="face">
-            <span class="whole">{words}</span>
-            {#if action.type === 'change-members'}<span class="sign">{words.startsWith('drop') ? '−' : '+'}{words.at(-1)}</span>{/if}
+            <span class="whole">{label}</span>
+            {#if action.type === 'change-members'}<span class="sign">{label.startsWith('drop') ? '−' : '+'}{label.at(-1)}</span>{/if}
           </span>
         </button>
       {/each}
@@ -82,7 +82,7 @@ const { state: now, play, offers }: Props = $props();
   .sign {
     display: none;
   }
-  /* Below the machines. What a finger can hit has no gaps, and two fit side by side. */
+  /* Buttons below the machines, two per row, with no gaps between touch targets. */
   @container (max-width: 879px) {
     .offers {
       display: grid;

@@ -9,45 +9,48 @@ import Value from '../../../drawing/Value.svelte';
 import { interpolate } from '../../../player/interpolation.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { rivalMayCommit } from '../engine/lease/engine.ts';
-import { type ReadAction, secondsOf } from '../engine/lease/read.ts';
+import { type ReadAction, ticksToSeconds } from '../engine/lease/read.ts';
 import LameDuckPanel from './LameDuckPanel.svelte';
 import LeasePanel from './LeasePanel.svelte';
 import {
   type Bar,
-  guardedBars,
-  heartbeats,
-  leaseBar,
-  pace,
+  createLeaseBar,
+  createLeaseGuardBars,
+  createRivalBars,
+  findStaleInterval,
+  getAxisSeconds,
+  getClockPeriod,
+  listHeartbeatTimes,
   type ReadFrame,
-  rivalBars,
-  roomFor,
-  staleStretch,
 } from './reads-view.ts';
 
-/** Two that lead, and the clock of each, on one axis of time. */
+/** Timeline of the old and the new leader, each with its own clock. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const past = $derived((frames as readonly ReadFrame[]).slice(0, frame.index + 1));
 const now = $derived(past.at(-1)!.state);
 const { config, lease, answer } = $derived(now);
-const stale = $derived(staleStretch(past));
-/** In a game the reader does everything, and LeaseGuard gives way to the moves. */
+const stale = $derived(findStaleInterval(past));
+/** Whether this is a challenge, in which action buttons replace the LeaseGuard lane. */
 const isGame = $derived(!scenario.opening);
-/** Whoever plays may wait for as long as they like. */
-const last = $derived(isGame ? Math.max(leaseBar(now).to, secondsOf(config, lease.now)) : 0);
-const room = $derived(Math.max(roomFor(config), 1.2 * last));
-/** A’s disk is full, and nobody has to read at all. */
-const isLame = $derived(config.sends !== undefined);
+/** Latest second to display in a challenge, where waiting is unbounded. */
+const last = $derived(
+  isGame ? Math.max(createLeaseBar(now).to, ticksToSeconds(config, lease.now)) : 0,
+);
+const axisSeconds = $derived(Math.max(getAxisSeconds(config), 1.2 * last));
+/** Whether this is the lame-duck scenario: A’s disk is full, and no read is needed. */
+const isLameDuck = $derived(config.sends !== undefined);
 const exited = $derived(config.sends === 'nothing');
-const beats = $derived(heartbeats(past));
-const clock = interpolate(() => secondsOf(config, lease.now));
+const beats = $derived(listHeartbeatTimes(past));
+const clock = interpolate(() => ticksToSeconds(config, lease.now));
 
-/** CSS pixels down; across, shares of the time that there is room for. */
-const BAR = 30;
+/** Vertical sizes are CSS pixels; horizontal ones are shares of the time axis. */
+const BAR_HEIGHT = 30;
 const LANES = { a: 46, b: 128, guard: 210 } as const;
 const END = 256;
-const at = $derived(createXScale(0, room));
+const xScale = $derived(createXScale(0, axisSeconds));
 /** The seconds that a clock shows, which runs slow or fast. */
-const clockOf = (who: 'A' | 'others') => createXScale(0, room / pace(config, who));
+const createClockScale = (owner: 'A' | 'others') =>
+  createXScale(0, axisSeconds / getClockPeriod(config, owner));
 
 const MOVES: readonly ReadAction[] = [
   { type: 'tick' },
@@ -65,54 +68,54 @@ const MOVES: readonly ReadAction[] = [
 
 {#snippet head(name: string, y: number, isLeader: boolean, isSilent = false)}
   <g class="who">
-    <g transform="translate(0 {y + BAR / 2})"><Machine width={42} isHeadOnly {isLeader} {isSilent} gaze={[0.9, 0]} /></g>
-    <text class="strong" x="32" y={y + BAR / 2 + 6}>{name}</text>
+    <g transform="translate(0 {y + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly {isLeader} {isSilent} gaze={[0.9, 0]} /></g>
+    <text class="strong" x="32" y={y + BAR_HEIGHT / 2 + 6}>{name}</text>
   </g>
 {/snippet}
 
 {#snippet bars(list: readonly Bar[], y: number)}
-  {#each list as { name, tone, from, to, text, more } (name)}
-    <Block {name} {tone} x={at(from)} width={at(to - from)} {y} height={BAR} />
-    <svg x={at(from)} {y} overflow="visible"><text class="in {tone}" data-shared-id="{name} text" x="9" y="21">{text}<tspan class="more">{more}</tspan></text></svg>
+  {#each list as { name, tone, from, to, text, suffix } (name)}
+    <Block {name} {tone} x={xScale(from)} width={xScale(to - from)} {y} height={BAR_HEIGHT} />
+    <svg x={xScale(from)} {y} overflow="visible"><text class="in {tone}" data-shared-id="{name} text" x="9" y="21">{text}<tspan class="more">{suffix}</tspan></text></svg>
   {/each}
 {/snippet}
 
 <Stage label={scenario.engine.caption(now, frame.events)} height={isGame ? 292 : END + 14} hasLaneNames overlay={controller && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
   {#snippet picture()}
     {@render head('A', LANES.a, answer !== 'asks' && !exited, exited)}
-    {#if isLame}<g class="who"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}
+    {#if isLameDuck}<g class="who"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}
     {@render head('B', LANES.b, lease.rival === 'leads')}
-    {#if !exited}{@render bars([leaseBar(now)], LANES.a)}{/if}
+    {#if !exited}{@render bars([createLeaseBar(now)], LANES.a)}{/if}
     {#if stale}
-      <rect class="stale" data-shared-id="stale" data-motion-phase="2" x={at(stale.from)} width={at(stale.to - stale.from)} y={LANES.a} height={BAR} />
+      <rect class="stale" data-shared-id="stale" data-motion-phase="2" x={xScale(stale.from)} width={xScale(stale.to - stale.from)} y={LANES.a} height={BAR_HEIGHT} />
     {/if}
     {#each beats as beat, i (beat)}
       {@const began = beats[i - 1] ?? 0}
-      <rect class="cut" data-shared-id="wait until {beat}" x={at(began)} width={at(beat - began)} y={LANES.b} height={BAR} rx="2" />
-      <svg x={at(beat)} y={LANES.a + BAR + 5} overflow="visible"><path class="beat" data-shared-id="heartbeat {beat}" d="M0 0V40M-6 32L0 41L6 32" /></svg>
+      <rect class="cut" data-shared-id="wait until {beat}" x={xScale(began)} width={xScale(beat - began)} y={LANES.b} height={BAR_HEIGHT} rx="2" />
+      <svg x={xScale(beat)} y={LANES.a + BAR_HEIGHT + 5} overflow="visible"><path class="beat" data-shared-id="heartbeat {beat}" d="M0 0V40M-6 32L0 41L6 32" /></svg>
     {/each}
-    {#if beats.length > 0}<svg x={at(beats.at(-1)!)} overflow="visible"><text class="small wide" data-shared-id="heartbeat text" x="10" y="104">heartbeat</text></svg>{/if}
-    {@render bars(rivalBars(past, room), LANES.b)}
+    {#if beats.length > 0}<svg x={xScale(beats.at(-1)!)} overflow="visible"><text class="small wide" data-shared-id="heartbeat text" x="10" y="104">heartbeat</text></svg>{/if}
+    {@render bars(createRivalBars(past, axisSeconds), LANES.b)}
     {#if !isGame}
       <g class="detail">
-        <text class="label name" x="-12" y={LANES.guard + 13} text-anchor="end">{isLame ? 'with' : 'B, with'}</text>
+        <text class="label name" x="-12" y={LANES.guard + 13} text-anchor="end">{isLameDuck ? 'with' : 'B, with'}</text>
         <text class="label name" x="-12" y={LANES.guard + 30} text-anchor="end">LeaseGuard</text>
-        {@render bars(guardedBars(config, room), LANES.guard)}
+        {@render bars(createLeaseGuardBars(config, axisSeconds), LANES.guard)}
       </g>
     {/if}
-    {#if !isLame}
+    {#if !isLameDuck}
       {#each [LANES.a, LANES.b] as y, i (y)}
         {@const isNew = i === 1 && rivalMayCommit(lease)}
-        <SharedElement name="held by {'AB'[i]}" x="100%" y={y + BAR / 2} isDelayed={isNew}><g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g></SharedElement>
+        <SharedElement name="held by {'AB'[i]}" x="100%" y={y + BAR_HEIGHT / 2} isDelayed={isNew}><g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g></SharedElement>
       {/each}
       <text class="small" x="100%" dx="-20" y="36" text-anchor="middle">x</text>
     {/if}
-    <line class="now" x1={at(clock())} x2={at(clock())} y1="20" y2={isGame ? LANES.b + BAR + 4 : END} />
-    <svg x={at(clock())} overflow="visible"><text class="small" y="13" text-anchor="middle">now</text></svg>
-    {#if !isLame}<Axis scale={clockOf('A')} y={LANES.a + BAR + 4} />{/if}
-    <Axis scale={clockOf('others')} y={LANES.b + BAR + 4} />
+    <line class="now" x1={xScale(clock())} x2={xScale(clock())} y1="20" y2={isGame ? LANES.b + BAR_HEIGHT + 4 : END} />
+    <svg x={xScale(clock())} overflow="visible"><text class="small" y="13" text-anchor="middle">now</text></svg>
+    {#if !isLameDuck}<Axis scale={createClockScale('A')} y={LANES.a + BAR_HEIGHT + 4} />{/if}
+    <Axis scale={createClockScale('others')} y={LANES.b + BAR_HEIGHT + 4} />
     {#if answer}
-      <SharedElement name="answer" from="held by A" x={at(secondsOf(config, lease.now))} y={LANES.a + BAR / 2}>
+      <SharedElement name="answer" from="held by A" x={xScale(ticksToSeconds(config, lease.now))} y={LANES.a + BAR_HEIGHT / 2}>
         <g transform="translate(20 0)">
           {#if answer === 'asks'}<text class="asks" y="6">asks first</text>
           {:else}<Value colour="blue" size={28} />{/if}
@@ -124,7 +127,7 @@ const MOVES: readonly ReadAction[] = [
 </Stage>
 
 {#snippet numbers()}
-  {#if isLame}<LameDuckPanel {config} {scenario} play={controller} />{:else}<LeasePanel {config} {scenario} play={controller} />{/if}
+  {#if isLameDuck}<LameDuckPanel {config} {scenario} {controller} />{:else}<LeasePanel {config} {scenario} {controller} />{/if}
 {/snippet}
 
 {#snippet moves()}

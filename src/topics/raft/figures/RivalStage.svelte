@@ -1,24 +1,25 @@
 <script lang="ts">
 import type { StageProps } from '../../../player/stage.ts';
 import type { RaftState } from '../engine/types.ts';
-import { offersIn } from '../offers.ts';
-import { isKept, LEADER, type RivalState, rivalEngine } from '../rival-engine.ts';
+import { listOffers } from '../offers.ts';
+import { isSafelyCommitted, LEADER, type RivalState, rivalEngine } from '../rival-engine.ts';
 import BoardStage from './BoardStage.svelte';
 
-/** The board, for somebody who plays A: what A may do, and nothing while E moves. */
+/** Board of the rival challenge: buttons for A’s legal actions, and none during E’s turn. */
 const props: StageProps = $props();
 
-function offered(state: RaftState) {
-  const mine = (state as RivalState).turn === LEADER && !isKept(state);
-  return offersIn(state).map((own) =>
+function getOffers(state: RaftState) {
+  const isPlayerTurn = (state as RivalState).turn === LEADER && !isSafelyCommitted(state);
+  return listOffers(state).map((own) =>
     own.filter(
-      ({ action }) => mine && rivalEngine.refusalReason(state as RivalState, action) === null,
+      ({ action }) =>
+        isPlayerTurn && rivalEngine.refusalReason(state as RivalState, action) === null,
     ),
   );
 }
 </script>
 
-<div style:--rows="2"><BoardStage {...props} {offered} /></div>
+<div style:--rows="2"><BoardStage {...props} {getOffers} /></div>
 
 <style>
   div {

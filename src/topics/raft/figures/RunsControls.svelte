@@ -3,48 +3,48 @@ import { formatInteger } from '../../../lab/format.ts';
 import { Cancelled, runInSlices } from '../../../lab/slices.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { FigureControlsProps } from '../../../player/stage.ts';
-import { ownRun } from '../run-scenarios.ts';
+import { createLocalScenario } from '../run-scenarios.ts';
 
 /** Opens what etcd’s Raft has recorded, from a file on the reader’s machine. */
 const { open }: FigureControlsProps = $props();
 
-interface Opened {
+interface OpenedRun {
   readonly name: string;
   readonly compared: number;
-  readonly parted: number | null;
+  readonly mismatchLine: number | null;
 }
-let opened = $state.raw<Opened | null>(null);
+let opened = $state.raw<OpenedRun | null>(null);
 let over = $state(false);
 /** Work that is over sooner shows no progress. */
-const PATIENCE_MS = 500;
-let isLate = $state(false);
-let waiting: ReturnType<typeof setTimeout> | undefined;
+const PROGRESS_DELAY_MS = 500;
+let showsProgress = $state(false);
+let progressTimer: ReturnType<typeof setTimeout> | undefined;
 const job = new Job<number>();
 
 function read(file: File | undefined) {
   over = false;
   if (!file) return;
-  clearTimeout(waiting);
-  isLate = false;
-  waiting = setTimeout(() => (isLate = true), PATIENCE_MS);
+  clearTimeout(progressTimer);
+  showsProgress = false;
+  progressTimer = setTimeout(() => (showsProgress = true), PROGRESS_DELAY_MS);
   job.start(
     async (_, report, signal) => {
-      const [{ assertLength, recordedRun }, { stepped }] = await Promise.all([
+      const [{ assertLength, replayRecording }, { toRecordedRun }] = await Promise.all([
         import('../recorded-run.ts'),
-        import('../engine/etcd/stepping.ts'),
+        import('../engine/etcd/recording-engine.ts'),
       ]);
       assertLength(file.size);
       const bytes = new Uint8Array(await file.arrayBuffer());
-      const run = await runInSlices(recordedRun(bytes), {
+      const run = await runInSlices(replayRecording(bytes), {
         onProgress: report,
         isCancelled: () => signal.aborted,
       });
-      return stepped(file.name, run);
+      return toRecordedRun(file.name, run);
     },
     (run) => {
-      const [parting] = run.partings;
-      opened = { name: run.name, compared: run.compared, parted: parting?.line ?? null };
-      open(ownRun(run), [], parting ? run.moments.length - 1 : 0);
+      const [mismatch] = run.mismatches;
+      opened = { name: run.name, compared: run.compared, mismatchLine: mismatch?.line ?? null };
+      open(createLocalScenario(run), [], mismatch ? run.steps.length - 1 : 0);
     },
   );
 }
@@ -57,8 +57,8 @@ function onpick(event: Event & { currentTarget: HTMLInputElement }) {
 const failure = $derived.by(() => {
   const { error } = job;
   if (!error || error instanceof Cancelled || job.busy) return null;
-  const isForeign = error.name === 'NoScript';
-  return `${error.message}${isForeign ? ' Is it a script of etcd’s “testdata”, or an ndjson trace?' : ''}`;
+  const isInvalidFormat = error.name === 'InvalidRecording';
+  return `${error.message}${isInvalidFormat ? ' Is it a script of etcd’s “testdata”, or an ndjson trace?' : ''}`;
 });
 </script>
 
@@ -82,12 +82,12 @@ const failure = $derived.by(() => {
       <input type="file" onchange={onpick} class="visually-hidden" />
       Open a recorded run…
     </label>
-    {#if job.busy && isLate}
+    {#if job.busy && showsProgress}
       <span role="status">Comparing… {formatInteger(job.progress ?? 0)} steps so far</span>
       <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
     {:else if opened}
       <span role="status">
-        {opened.name}: {opened.parted === null ? `all ${formatInteger(opened.compared)} steps go the same way here.` : `it goes another way at line ${opened.parted}.`}
+        {opened.name}: {opened.mismatchLine === null ? `all ${formatInteger(opened.compared)} steps go the same way here.` : `it goes another way at line ${opened.mismatchLine}.`}
       </span>
     {:else}
       <span class="hint">or drop it here: a script of etcd’s <code>testdata</code>, or an ndjson trace of real servers. It stays on your machine.</span>

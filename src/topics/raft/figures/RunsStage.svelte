@@ -4,31 +4,31 @@ import Packet from '../../../drawing/Packet.svelte';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
-import { momentOf, type SteppedState } from '../engine/etcd/stepping.ts';
+import { formatMessage } from '../engine/etcd/format.ts';
+import { getCurrentStep, type RecordingState } from '../engine/etcd/recording-engine.ts';
 import type { Message } from '../engine/etcd/types.ts';
-import { messageLines } from '../engine/etcd/words.ts';
-import { firstShown, orderOf, rowsOf, widthOf } from './runs-view.ts';
+import { countColumns, createRows, getFirstVisibleIndex, getRowOrder } from './runs-view.ts';
 
-/** Logs that lie on their side, one below the other, and the message that one of them has just taken. */
+/** One row per log, with the message just delivered. */
 const { frame, scenario }: StageProps = $props();
-const now = $derived(frame.state as SteppedState);
+const now = $derived(frame.state as RecordingState);
 const { run } = $derived(now);
-const moment = $derived(momentOf(now));
-const order = $derived(orderOf(run));
-const width = $derived(widthOf(run));
-const first = $derived(firstShown(moment, width));
-const rows = $derived(rowsOf(moment, order, width));
+const runStep = $derived(getCurrentStep(now));
+const order = $derived(getRowOrder(run));
+const width = $derived(countColumns(run));
+const first = $derived(getFirstVisibleIndex(runStep, width));
+const rows = $derived(createRows(runStep, order, width));
 
-/** CSS pixels down; across, shares of the room for the logs. */
+/** Vertical sizes are CSS pixels; horizontal ones are shares of the log area. */
 const TOP = 24;
 const pitch = $derived(Math.min(42, Math.floor(312 / order.length)));
 const size = $derived(Math.round(pitch * 0.6));
 const cell = $derived(pitch - 12);
-const across = (place: number) => `${Math.round((1e4 * (place - first)) / width) / 100}%`;
+const getX = (index: number) => `${Math.round((1e4 * (index - first)) / width) / 100}%`;
 const middle = (id: number) => TOP + (order.indexOf(id) + 0.5) * pitch;
-/** As its scripts print it, and no longer than two lines. */
-const inEtcdsWords = (taken: Message) => {
-  const text = messageLines(taken)
+/** Formats a message as etcd’s scripts do, truncated to two lines. */
+const formatShortMessage = (message: Message) => {
+  const text = formatMessage(message)
     .map((line) => line.trim())
     .join(' ');
   return text.length > 150 ? `${text.slice(0, 149)}…` : text;
@@ -39,23 +39,23 @@ const TONES = ['calm', 'green', 'blue', 'red'];
 <Stage label={scenario.engine.caption(now, frame.events)} height={TOP + order.length * pitch + 4} hasLaneNames>
   {#snippet picture()}
     {#each { length: width }, i (i)}
-      <svg x={across(first + i + 0.5)} overflow="visible"><text class="small" y="14" text-anchor="middle">{first + i}</text></svg>
+      <svg x={getX(first + i + 0.5)} overflow="visible"><text class="small" y="14" text-anchor="middle">{first + i}</text></svg>
     {/each}
-    {#each rows as { id, hat, look } (id)}
+    {#each rows as { id, isLeader, gaze } (id)}
       <g class="who">
-        <g data-shared-id="head {id}" transform="translate(0 {middle(id) + 4})"><Machine width={size} isHeadOnly isLeader={hat} gaze={[0.6, look]} /></g>
+        <g data-shared-id="head {id}" transform="translate(0 {middle(id) + 4})"><Machine width={size} isHeadOnly {isLeader} gaze={[0.6, gaze]} /></g>
         <text class="label name" x={size / 2 + 4} y={middle(id) + 8}>S{id}</text>
       </g>
     {/each}
-    {#each rows as { id, cells, last } (id)}
+    {#each rows as { id, cells, lastIndex } (id)}
       {#if cells.length === 0}
-        <svg x="0" y={middle(id)} overflow="visible"><text class="small" x="4" y="5">{last > 0 ? `its log ends at ${last}` : 'its log is empty'}</text></svg>
+        <svg x="0" y={middle(id)} overflow="visible"><text class="small" x="4" y="5">{lastIndex > 0 ? `its log ends at ${lastIndex}` : 'its log is empty'}</text></svg>
       {/if}
-      {#each cells as { name, from, place, term, saved, compared } (name)}
-        <svg x={across(place)} y={middle(id) - cell / 2} width="{100 / width}%" height={cell} overflow="visible">
-          <g class="entry {TONES[term % 4]} {compared}" data-shared-id={name} data-from={from}>
-            {#if saved}<rect class="side" x="1.5" y="3" width="92%" height="100%" rx="3" />{/if}
-            <rect class="top" class:open={!saved} x="1.5" width="92%" height="100%" rx="3" />
+      {#each cells as { name, from, index, term, isCommitted, comparison } (name)}
+        <svg x={getX(index)} y={middle(id) - cell / 2} width="{100 / width}%" height={cell} overflow="visible">
+          <g class="entry {TONES[term % 4]} {comparison}" data-shared-id={name} data-from={from}>
+            {#if isCommitted}<rect class="side" x="1.5" y="3" width="92%" height="100%" rx="3" />{/if}
+            <rect class="top" class:open={!isCommitted} x="1.5" width="92%" height="100%" rx="3" />
             <text x="48%" y={cell / 2 + 5} text-anchor="middle">{term}</text>
           </g>
         </svg>
@@ -63,7 +63,7 @@ const TONES = ['calm', 'green', 'blue', 'red'];
     {/each}
     {#each rows as { id, packet } (id)}
       {#if packet}
-        <SharedElement name="message {now.at}" from="head {packet.from}" x={0} y={middle(id)}>
+        <SharedElement name="message {now.stepIndex}" from="head {packet.from}" x={0} y={middle(id)}>
           <g class="packet"><Packet text={packet.text} width={44} height={24} state={packet.refused ? 'lost' : 'moving'} /></g>
         </SharedElement>
       {/if}
@@ -71,8 +71,8 @@ const TONES = ['calm', 'green', 'blue', 'red'];
   {/snippet}
   {#snippet panel()}
     <p class="line">
-      {#if moment.taken}<code>{inEtcdsWords(moment.taken)}</code>{:else}<span>Nothing was sent.</span>{/if}
-      {#if moment.line > 0}<span>line {moment.line} of {run.name}</span>{/if}
+      {#if runStep.received}<code>{formatShortMessage(runStep.received)}</code>{:else}<span>Nothing was sent.</span>{/if}
+      {#if runStep.line > 0}<span>line {runStep.line} of {run.name}</span>{/if}
     </p>
     <p>The number in an entry is the term in which it was written. Thick ones are known to be committed by the machine that holds them.</p>
   {/snippet}

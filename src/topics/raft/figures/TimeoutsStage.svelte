@@ -6,24 +6,27 @@ import Stage from '../../../drawing/Stage.svelte';
 import { createXScale } from '../../../drawing/scale.ts';
 import { interpolate } from '../../../player/interpolation.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { inTime, outageOf } from '../engine/tuning/advice.ts';
-import { PHASES, type Phase, type TuningState, timeOf } from '../engine/tuning/engine.ts';
+import { estimateOutage, formatDuration } from '../engine/tuning/advice.ts';
+import { getElapsedMs, PHASES, type Phase, type TuningState } from '../engine/tuning/engine.ts';
 import TuningPanel from './TuningPanel.svelte';
 
-/** What happens when a leader dies, on one axis of time that begins when it was last heard. */
+/** Timeline of a leader failover; time 0 is the last heartbeat. */
 const { frame, scenario, controller }: StageProps = $props();
 const now = $derived(frame.state as TuningState);
 const { tuning } = $derived(now);
-const outage = $derived(outageOf(tuning));
-const [earliest, latest] = $derived(outage.stands);
+const outage = $derived(estimateOutage(tuning));
+const [earliest, latest] = $derived(outage.timeoutRange);
 const elected = $derived(earliest + outage.election + outage.firstCommit);
-/** After any patience there is, with room for words on what comes then. */
+/** End of the axis: past the longest timeout, with room for the last label. */
 const end = $derived(2 * elected);
-const clock = interpolate(() => timeOf(now));
+const clock = interpolate(() => getElapsedMs(now));
 const isPast = (phase: Phase) => PHASES.indexOf(now.phase) >= PHASES.indexOf(phase);
 
-/** CSS pixels down; across, shares of the time. Some of it lies before A falls silent. */
-const BAR = 34;
+/**
+ * Vertical sizes are CSS pixels; horizontal ones are shares of the axis, which starts before A
+ * fails.
+ */
+const BAR_HEIGHT = 34;
 const LANES = { a: 46, b: 132 } as const;
 const before = $derived(0.16 * end);
 const at = $derived(createXScale(-before, end));
@@ -34,39 +37,39 @@ const beats = $derived(
   ),
 );
 const share = (time: number) => time / (end + before);
-/** Not so near to zero, or to each other, that their texts would touch on a phone. */
+/** Axis ticks, without those whose labels would overlap on a phone. */
 const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || share(time) > 0.2));
 </script>
 
 <Stage label={scenario.engine.caption(now, frame.events)} height={218} hasLaneNames>
   {#snippet picture()}
     <g class="who">
-      <g transform="translate(0 {LANES.a + BAR / 2})"><Machine width={42} isHeadOnly isLeader={!isPast('leads')} isSilent={isPast('silent')} gaze={[0.9, 0]} /></g>
-      <text class="strong" x="32" y={LANES.a + BAR / 2 + 6}>A</text>
-      <g transform="translate(0 {LANES.b + BAR / 2})"><Machine width={42} isHeadOnly isLeader={isPast('leads')} gaze={[0.9, 0]} /></g>
-      <text class="strong" x="32" y={LANES.b + BAR / 2 + 6}>B</text>
+      <g transform="translate(0 {LANES.a + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly isLeader={!isPast('leads')} isSilent={isPast('silent')} gaze={[0.9, 0]} /></g>
+      <text class="strong" x="32" y={LANES.a + BAR_HEIGHT / 2 + 6}>A</text>
+      <g transform="translate(0 {LANES.b + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly isLeader={isPast('leads')} gaze={[0.9, 0]} /></g>
+      <text class="strong" x="32" y={LANES.b + BAR_HEIGHT / 2 + 6}>B</text>
     </g>
     {#each beats as beat (beat)}
-      <svg x={at(beat)} y={LANES.a} overflow="visible"><rect class="beat" x="-2" height={BAR} rx="2" style:--pitch="{100 * share(tuning.heartbeat)}%" /></svg>
+      <svg x={at(beat)} y={LANES.a} overflow="visible"><rect class="beat" x="-2" height={BAR_HEIGHT} rx="2" style:--pitch="{100 * share(tuning.heartbeat)}%" /></svg>
     {/each}
-    <svg x={at(0)} y={LANES.a} overflow="visible"><text class="said" data-shared-id="said" data-motion-phase="2" x="12" y="22">{isPast('silent') ? 'silent' : `heard every ${inTime(tuning.heartbeat)}`}</text></svg>
+    <svg x={at(0)} y={LANES.a} overflow="visible"><text class="said" data-shared-id="said" data-motion-phase="2" x="12" y="22">{isPast('silent') ? 'silent' : `heard every ${formatDuration(tuning.heartbeat)}`}</text></svg>
     {#if isPast('silent')}
-      <Block name="wait" tone="calm" x={at(0)} width={at(earliest - before)} y={LANES.b} height={BAR} />
+      <Block name="wait" tone="calm" x={at(0)} width={at(earliest - before)} y={LANES.b} height={BAR_HEIGHT} />
       {#if share(earliest) > 0.25}<svg x={at(0)} y={LANES.b} overflow="visible"><text class="in" data-shared-id="wait text" x="10" y="23">B waits</text></svg>{/if}
     {/if}
     {#if isPast('leads')}
-      <Block name="election" tone="active" x={at(earliest)} width={at(elected - earliest - before)} y={LANES.b} height={BAR} />
+      <Block name="election" tone="active" x={at(earliest)} width={at(elected - earliest - before)} y={LANES.b} height={BAR_HEIGHT} />
     {/if}
     {#if isPast('writes')}
-      <Block name="writes" tone="fresh" x={at(elected)} width={at(end - elected - before)} y={LANES.b} height={BAR} />
+      <Block name="writes" tone="fresh" x={at(elected)} width={at(end - elected - before)} y={LANES.b} height={BAR_HEIGHT} />
       <svg x={at(elected)} y={LANES.b} overflow="visible"><text class="in writes" data-shared-id="writes text" x="12" y="23">writes<tspan class="more">{' go on'}</tspan></text></svg>
     {/if}
-    <Axis scale={at} y={LANES.b + BAR + 6} {ticks} format={(time) => `${inTime(time)}${time === latest ? ' at most' : ''}`} />
-    <line class="now" x1={at(clock())} x2={at(clock())} y1="22" y2={LANES.b + BAR + 4} />
+    <Axis scale={at} y={LANES.b + BAR_HEIGHT + 6} {ticks} format={(time) => `${formatDuration(time)}${time === latest ? ' at most' : ''}`} />
+    <line class="now" x1={at(clock())} x2={at(clock())} y1="22" y2={LANES.b + BAR_HEIGHT + 4} />
     <svg x={at(clock())} overflow="visible"><text class="small" y="15" text-anchor="middle">now</text></svg>
   {/snippet}
   {#snippet panel()}
-    <TuningPanel {tuning} {scenario} play={controller} />
+    <TuningPanel {tuning} {scenario} {controller} />
   {/snippet}
 </Stage>
 

@@ -1,68 +1,68 @@
 <script lang="ts">
 import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
 import type { StageController } from '../../../player/stage.ts';
-import { adviceFor, remedyFor, type Tuning } from '../engine/tuning/advice.ts';
+import { listAdvice, suggestTuning, type Tuning } from '../engine/tuning/advice.ts';
 
-/** Five questions about a cluster, and what to change. */
+/** Inputs for five timing values, with advice. */
 interface Props {
   tuning: Tuning;
   scenario: AnyScenario;
-  play: StageController | undefined;
+  controller: StageController | undefined;
 }
-const { tuning, scenario, play }: Props = $props();
+const { tuning, scenario, controller }: Props = $props();
 
-const QUESTIONS = [
+const FIELDS = [
   {
     key: 'fsync',
-    asks: 'fsync, p99',
+    label: 'fsync, p99',
     unit: 'ms',
     max: 10_000,
     title: 'etcd_disk_wal_fsync_duration_seconds',
   },
   {
     key: 'roundTrip',
-    asks: 'Round trip',
+    label: 'Round trip',
     unit: 'ms',
     max: 2_000,
     title: 'ping between the two that are furthest apart',
   },
-  { key: 'heartbeat', asks: 'Heartbeat', unit: 'ms', max: 10_000, title: '--heartbeat-interval' },
-  { key: 'timeout', asks: 'Timeout', unit: 'ms', max: 100_000, title: '--election-timeout' },
+  { key: 'heartbeat', label: 'Heartbeat', unit: 'ms', max: 10_000, title: '--heartbeat-interval' },
+  { key: 'timeout', label: 'Timeout', unit: 'ms', max: 100_000, title: '--election-timeout' },
   {
     key: 'clockError',
-    asks: 'Clock error',
+    label: 'Clock error',
     unit: '%',
     max: 40,
     title: 'by how much two clocks may run apart',
   },
 ] as const;
 
-const advice = $derived(adviceFor(tuning));
-const remedy = $derived(remedyFor(tuning));
+const advice = $derived(listAdvice(tuning));
+const remedy = $derived(suggestTuning(tuning));
 
 async function set(next: Tuning) {
-  await play?.open(withCustomConfig(scenario, next));
-  play?.playToEnd('end');
+  await controller?.open(withCustomConfig(scenario, next));
+  controller?.playToEnd('end');
 }
 
-function answer(key: keyof Tuning, input: HTMLInputElement) {
-  // Else the browser says what would be right.
+function updateField(key: keyof Tuning, input: HTMLInputElement) {
+  // `reportValidity` displays the allowed range on invalid input.
   if (input.value !== '' && input.reportValidity()) set({ ...tuning, [key]: input.valueAsNumber });
 }
 </script>
 
 <div class="questions">
-  {#each QUESTIONS as { key, asks, unit, max, title } (key)}
+  {#each FIELDS as { key, label, unit, max, title } (key)}
     <label {title}>
-      {asks}
-      <span><input type="number" min={key === 'heartbeat' || key === 'timeout' ? 1 : 0} {max} step="any" value={tuning[key]} disabled={!play} oninput={(event) => answer(key, event.currentTarget)} /> {unit}</span>
+      {label}
+      <span><input type="number" min={key === 'heartbeat' || key === 'timeout' ? 1 : 0} {max} step="any" value={tuning[key]} disabled={!controller} oninput={(event) => updateField(key, event.currentTarget)} /> {unit}</span>
     </label>
   {/each}
 </div>
 <ul>
-  {#each advice as { id, tone, says } (id)}<li class={tone}>{says}</li>{/each}
+  {#each advice as { id, tone, message } (id)}<li class={tone}>{message}</li>{/each}
 </ul>
-{#if remedy && play}
+{#if remedy && controller}
   <p>
     <button type="button" onclick={() => set(remedy)}>Try --heartbeat-interval={remedy.heartbeat} --election-timeout={remedy.timeout}</button>
     The same on all members.

@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { wandererScenarios } from '../wanderer-scenarios.ts';
-import WandererStage from './WandererStage.svelte';
+import { disruptiveServerScenarios } from '../disruptive-server-scenarios.ts';
+import DisruptiveServerStage from './DisruptiveServerStage.svelte';
 
 export default {
   title: 'The wanderer',
   panelHeight: 80,
-  stage: WandererStage,
-  scenarios: wandererScenarios,
+  stage: DisruptiveServerStage,
+  scenarios: disruptiveServerScenarios,
 } satisfies FigureSpec;

@@ -1,29 +1,28 @@
-import type { Glance } from '../engine/etcd/glance.ts';
-import type { Moment } from '../engine/etcd/moments.ts';
-import { leaderOf, type SteppedRun } from '../engine/etcd/stepping.ts';
+import type { NodeSummary } from '../engine/etcd/node-summary.ts';
+import { findLeader, type RecordedRun } from '../engine/etcd/recording-engine.ts';
+import type { RunStep } from '../engine/etcd/run-steps.ts';
 import type { Message } from '../engine/etcd/types.ts';
 
-/** An entry, by its place in the log from 1 on. */
+/** One log entry in a row; `index` counts from 1. */
 export interface CellView {
   readonly name: string;
-  /** What it is a copy of, where it has just been taken. */
+  /** `name` (shared-element ID) of the sender’s entry, if this one was just received. */
   readonly from: string | undefined;
-  readonly place: number;
+  readonly index: number;
   readonly term: number;
-  readonly saved: boolean;
-  /** The message is about what stands before or at this one: it fits, or it does not. */
-  readonly compared: 'fits' | 'differs' | null;
+  readonly isCommitted: boolean;
+  /** Result of the current message’s log check at this entry; `null` if it is not checked. */
+  readonly comparison: 'fits' | 'differs' | null;
 }
 
 export interface RowView {
   readonly id: number;
-  readonly hat: boolean;
-  /** Up or down, towards whom it hears or is heard by. */
-  readonly look: number;
+  readonly isLeader: boolean;
+  /** Vertical gaze towards the message’s other end: -1, 0 or 1. */
+  readonly gaze: number;
   readonly cells: readonly CellView[];
-  /** Where its log ends. */
-  readonly last: number;
-  /** What it has just taken. */
+  readonly lastIndex: number;
+  /** Message just received. */
   readonly packet: {
     readonly from: number;
     readonly text: string;
@@ -31,43 +30,44 @@ export interface RowView {
   } | null;
 }
 
-/** Places that there is room for. */
-const MOST = 14;
-/** A long log moves on by so many, so that it stands still in between. */
-const SHIFT = 7;
+const MAX_COLUMNS = 14;
+/** Columns by which a long log scrolls at once, so that it stays still in between. */
+const SCROLL_COLUMNS = 7;
 
-const lastOf = ({ base, terms }: Glance) => base.index + terms.length;
-/** Before the first entry that anybody keeps, and at the last. */
-const endsOf = ({ nodes }: Moment) => ({
+const getLastIndex = ({ base, terms }: NodeSummary) => base.index + terms.length;
+/** Returns the lowest compacted index and the highest last index of all nodes. */
+const getIndexRange = ({ nodes }: RunStep) => ({
   before: Math.min(...nodes.map(({ base }) => base.index)),
-  last: Math.max(...nodes.map(lastOf)),
+  last: Math.max(...nodes.map(getLastIndex)),
 });
 
-/** Who leads at the end stands on top, from the beginning on. */
-export function orderOf({ moments }: SteppedRun): readonly number[] {
-  const last = moments.at(-1)!;
-  const top = leaderOf(last);
+/** Returns node IDs from top to bottom, with the final leader first. */
+export function getRowOrder({ steps }: RecordedRun): readonly number[] {
+  const last = steps.at(-1)!;
+  const top = findLeader(last);
   return last.nodes
     .map(({ id }) => id)
     .sort((a, b) => Number(b === top) - Number(a === top) || a - b);
 }
 
-/** How many places are shown, which is the same for all moments of a run. */
-export const widthOf = ({ moments }: SteppedRun): number =>
+/** Returns the number of log indexes shown, which is constant for a run. */
+export const countColumns = ({ steps }: RecordedRun): number =>
   Math.min(
-    MOST,
-    moments.reduce((most, moment) => {
-      const { before, last } = endsOf(moment);
+    MAX_COLUMNS,
+    steps.reduce((most, runStep) => {
+      const { before, last } = getIndexRange(runStep);
       return Math.max(most, last - before);
     }, 6),
   );
 
-export function firstShown(moment: Moment, width: number): number {
-  const { before, last } = endsOf(moment);
-  return before + Math.max(0, Math.ceil((last - before - width) / SHIFT)) * SHIFT + 1;
+export function getFirstVisibleIndex(runStep: RunStep, width: number): number {
+  const { before, last } = getIndexRange(runStep);
+  return (
+    before + Math.max(0, Math.ceil((last - before - width) / SCROLL_COLUMNS)) * SCROLL_COLUMNS + 1
+  );
 }
 
-const WORDS: Partial<Record<Message['type'], string>> = {
+const MESSAGE_TAGS: Partial<Record<Message['type'], string>> = {
   MsgVote: 'vote',
   MsgPreVote: 'pre',
   MsgHeartbeat: 'beat',
@@ -76,56 +76,61 @@ const WORDS: Partial<Record<Message['type'], string>> = {
   MsgTimeoutNow: 'go',
 };
 
-/** Four letters at most, for a tag. */
-export function tagOf({ type, reject, entries }: Message): string {
+/** Returns a packet label of at most four characters. */
+export function getMessageTag({ type, reject, entries }: Message): string {
   if (type === 'MsgApp' || type === 'MsgProp') return `+${entries.length}`;
-  return WORDS[type] ?? (reject ? 'no' : 'yes');
+  return MESSAGE_TAGS[type] ?? (reject ? 'no' : 'yes');
 }
 
-/** The place in a server’s log that a message is compared with. */
-function comparedAt(taken: Message, node: Glance): number | null {
-  if (node.id !== taken.to && node.id !== taken.from) return null;
-  if (taken.type === 'MsgApp') return taken.index;
-  return taken.type === 'MsgVote' || taken.type === 'MsgPreVote' ? lastOf(node) : null;
+/** Returns the index in a node’s log that a message is checked against. */
+function comparedAt(received: Message, node: NodeSummary): number | null {
+  if (node.id !== received.to && node.id !== received.from) return null;
+  if (received.type === 'MsgApp') return received.index;
+  return received.type === 'MsgVote' || received.type === 'MsgPreVote' ? getLastIndex(node) : null;
 }
 
-export function rowsOf(
-  moment: Moment,
+export function createRows(
+  runStep: RunStep,
   order: readonly number[],
   width: number,
 ): readonly RowView[] {
-  const { nodes, taken, refused } = moment;
-  const first = firstShown(moment, width);
-  const leader = leaderOf(moment);
+  const { nodes, received, isRejected } = runStep;
+  const first = getFirstVisibleIndex(runStep, width);
+  const leader = findLeader(runStep);
   const towards = (id: number, other: number) =>
     Math.sign(order.indexOf(other) - order.indexOf(id));
   return order.flatMap((id) => {
     const node = nodes.find((one) => one.id === id);
     if (!node) return [];
-    const hears = taken?.to === id;
-    const compared = taken ? comparedAt(taken, node) : null;
+    const isReceiver = received?.to === id;
+    const compared = received ? comparedAt(received, node) : null;
     const cells = node.terms.flatMap((term, i) => {
-      const place = node.base.index + i + 1;
-      if (place < first) return [];
+      const index = node.base.index + i + 1;
+      if (index < first) return [];
       return {
-        name: `entry ${id} ${place} ${term}`,
-        from: hears && taken.type === 'MsgApp' ? `entry ${taken.from} ${place} ${term}` : undefined,
-        ...{ place, term, saved: place <= node.commit },
-        compared: place === compared ? (refused ? 'differs' : 'fits') : null,
+        name: `entry ${id} ${index} ${term}`,
+        from:
+          isReceiver && received.type === 'MsgApp'
+            ? `entry ${received.from} ${index} ${term}`
+            : undefined,
+        ...{ index, term, isCommitted: index <= node.commit },
+        comparison: index === compared ? (isRejected ? 'differs' : 'fits') : null,
       } as const;
     });
-    const look = !taken
+    const gaze = !received
       ? 0
-      : hears
-        ? towards(id, taken.from)
-        : taken.from === id
-          ? towards(id, taken.to)
+      : isReceiver
+        ? towards(id, received.from)
+        : received.from === id
+          ? towards(id, received.to)
           : 0;
-    const packet = hears ? { from: taken.from, text: tagOf(taken), refused } : null;
+    const packet = isReceiver
+      ? { from: received.from, text: getMessageTag(received), refused: isRejected }
+      : null;
     return {
-      ...{ id, look, cells, packet },
-      hat: id === leader,
-      last: lastOf(node),
+      ...{ id, gaze, cells, packet },
+      isLeader: id === leader,
+      lastIndex: getLastIndex(node),
     };
   });
 }

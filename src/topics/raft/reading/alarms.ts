@@ -1,8 +1,8 @@
 import { formatList } from '../../../lab/format.ts';
 import type { Member } from '../engine/status/members.ts';
-import { type Evidence, linesOf } from './evidence.ts';
-import type { Part } from './part.ts';
-import { REFUSALS } from './refusals.ts';
+import { CLIENT_ERRORS } from './client-errors.ts';
+import { type Evidence, listFactLines } from './evidence.ts';
+import type { Report } from './report.ts';
 
 interface Alarm {
   /** The member’s ID in hexadecimal. */
@@ -11,7 +11,7 @@ interface Alarm {
 }
 
 /** Alarms that etcdctl alarm list has printed; alarm disarm prints those that it ended. */
-export function listedAlarms({ facts }: Evidence): readonly Alarm[] {
+export function getActiveAlarms({ facts }: Evidence): readonly Alarm[] {
   const alarms: Alarm[] = [];
   let isDisarmed = false;
   for (const fact of facts) {
@@ -26,7 +26,7 @@ export function listedAlarms({ facts }: Evidence): readonly Alarm[] {
 
 /** Adds the listed alarms to the statuses, which do not name them in every version. */
 export function withAlarms(members: readonly Member[], evidence: Evidence): readonly Member[] {
-  const alarms = listedAlarms(evidence)
+  const alarms = getActiveAlarms(evidence)
     .map(({ id, alarm }) => `memberID:${BigInt(`0x${id}`)} alarm:${alarm}`)
     .filter((text) => !members.some(({ errors }) => errors.includes(text)));
   const at = members.findIndex(({ answered }) => answered);
@@ -35,17 +35,17 @@ export function withAlarms(members: readonly Member[], evidence: Evidence): read
   return members.with(at, { ...members[at]!, errors });
 }
 
-/** What etcdctl alarm list tells where no status is beside it. */
-export function alarmParts(evidence: Evidence): readonly Part[] {
-  const alarms = listedAlarms(evidence);
-  return (['NOSPACE', 'CORRUPT'] as const).flatMap((kind): readonly Part[] => {
+/** Reports on `etcdctl alarm list` output, for texts without a status. */
+export function reportAlarms(evidence: Evidence): readonly Report[] {
+  const alarms = getActiveAlarms(evidence);
+  return (['NOSPACE', 'CORRUPT'] as const).flatMap((kind): readonly Report[] => {
     const ids = alarms.filter(({ alarm }) => alarm === kind).map(({ id }) => id);
     if (ids.length === 0) return [];
-    const refusal = REFUSALS.find(
+    const clientError = CLIENT_ERRORS.find(
       ({ id }) => id === (kind === 'NOSPACE' ? 'no-space' : 'corrupt'),
     )!;
     const of = `${ids.length === 1 ? 'member' : 'members'} ${formatList(ids)}`;
-    const says =
+    const message =
       kind === 'NOSPACE'
         ? `The database of ${of} has reached its quota, so the whole cluster refuses every put; reads and deletions work.`
         : `The copy of ${of} is reported to differ from the rest, so the whole cluster refuses every write.`;
@@ -53,8 +53,14 @@ export function alarmParts(evidence: Evidence): readonly Part[] {
       {
         findings: [
           {
-            ...{ id: refusal.id, tone: 'bad', verdict: refusal.verdict, says, help: refusal.help },
-            lines: linesOf(evidence, 'alarm', ({ alarm }) => alarm === kind),
+            ...{
+              id: clientError.id,
+              tone: 'bad',
+              verdict: clientError.verdict,
+              message,
+              help: clientError.help,
+            },
+            lines: listFactLines(evidence, 'alarm', ({ alarm }) => alarm === kind),
           },
         ],
         facts: { alarm: kind },

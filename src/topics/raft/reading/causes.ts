@@ -1,14 +1,14 @@
 import type { Finding } from '../engine/status/finding.ts';
 import type { ClusterConfig, Member } from '../engine/status/members.ts';
-import { isSame } from './assemble.ts';
-import { type Evidence, type LocatedFact, linesOf } from './evidence.ts';
+import { isSameMember } from './assemble.ts';
+import { type Evidence, type LocatedFact, listFactLines } from './evidence.ts';
 
 /** Findings on a cluster's size or on what was not asked, which are no fault of any line. */
 const UNLOCATED = new Set(['leader', 'leader-not-seen', 'one', 'even', 'spare']);
 
-/** Whether a line is the last word on a member: its status, the failure to get one, or its listing. */
+/** Whether a fact describes a member: its status, the failure to get one, or its listing. */
 function isAbout(fact: LocatedFact, member: Member): boolean {
-  if (fact.kind === 'status') return member.answered && isSame(member, fact.member);
+  if (fact.kind === 'status') return member.answered && isSameMember(member, fact.member);
   if (fact.kind === 'silent') return !member.answered && fact.endpoint === member.endpoint;
   if (!member.unstarted) return false;
   if (fact.kind === 'listed') return fact.member.id === member.id;
@@ -18,16 +18,20 @@ function isAbout(fact: LocatedFact, member: Member): boolean {
     : fact.kind === 'initial-name' && member.id === '';
 }
 
-/** Lines of a status that hold the fault of a finding. */
-export function causeLines(
-  { id, tone, about }: Finding,
+/** Returns the numbers of the input lines that cause a finding. */
+export function findCauseLines(
+  { id, tone, memberIndexes }: Finding,
   { members }: ClusterConfig,
   evidence: Evidence,
 ): readonly number[] {
   if (tone === 'good' || UNLOCATED.has(id)) return [];
   const absent = members.filter(({ answered }) => !answered);
   const some =
-    id !== 'no-leader' ? about.map((at) => members[at]!) : absent.length > 0 ? absent : members;
+    id !== 'no-leader'
+      ? memberIndexes.map((at) => members[at]!)
+      : absent.length > 0
+        ? absent
+        : members;
   const lines = some.flatMap((member) => {
     const at = evidence.facts.findLastIndex((fact) => isAbout(fact, member));
     if (at < 0) return [];
@@ -39,5 +43,5 @@ export function causeLines(
       ({ line }) => line,
     );
   });
-  return lines.length > 0 ? lines : linesOf(evidence, 'alarm');
+  return lines.length > 0 ? lines : listFactLines(evidence, 'alarm');
 }

@@ -1,30 +1,36 @@
-import { usualQuotaOf } from '../engine/status/capacity.ts';
+import { findUsualQuota } from '../engine/status/capacity.ts';
 import type { Finding } from '../engine/status/finding.ts';
-import { clusterIdsOf, isOneCluster, leadersIn, startedAlone } from '../engine/status/finding.ts';
-import { oddLeader } from '../engine/status/leadership.ts';
 import {
-  alarmsOf,
+  areStandalone,
+  isOneCluster,
+  listClusterIds,
+  listLeaders,
+} from '../engine/status/finding.ts';
+import { findOutlierLeader } from '../engine/status/leadership.ts';
+import {
   type ClusterConfig,
+  formatSize,
+  getShortNames,
   type Member,
-  namesOf,
+  parseAlarms,
   reportsAlarms,
-  sizeWords,
 } from '../engine/status/members.ts';
-import { gapOf } from '../engine/status/progress.ts';
-import { countVoters, isSound } from '../engine/status/quorum.ts';
+import { getReplicationLag } from '../engine/status/progress.ts';
+import { countVoters, isHealthy } from '../engine/status/quorum.ts';
 import type { Evidence } from './evidence.ts';
-import { oneOrList } from './part.ts';
+import { oneOrList } from './report.ts';
 
 type Facts = Record<string, unknown>;
 
-function leaderFacts(members: readonly Member[], isCut: boolean): Facts {
-  const leaders = leadersIn(members);
+function leaderFacts(members: readonly Member[], isTruncated: boolean): Facts {
+  const leaders = listLeaders(members);
   const [first] = leaders;
   const answered = members.filter((member) => member.answered);
-  const ids = clusterIdsOf(members);
+  const ids = listClusterIds(members);
   const groups = ids.map((id) => members.filter(({ clusterId }) => clusterId === id));
   const smallest = groups.sort((a, b) => a.length - b.length)[0];
-  const odd = ids.length > 1 ? smallest![0] : leaders.length > 1 ? oddLeader(members) : null;
+  const odd =
+    ids.length > 1 ? smallest![0] : leaders.length > 1 ? findOutlierLeader(members) : null;
   const terms = leaders.map(({ term }) => term);
   const term = first?.term ?? answered[0]?.term ?? null;
   return {
@@ -34,11 +40,11 @@ function leaderFacts(members: readonly Member[], isCut: boolean): Facts {
         ? { leader: first?.endpoint ?? null }
         : {}),
     ...(new Set(terms).size > 1 ? { terms: members.flatMap((m) => (m.leads ? m.term : [])) } : {}),
-    term: term ?? (isCut ? 'cut off' : null),
+    term: term ?? (isTruncated ? 'cut off' : null),
     ...(ids.length === 1 ? { clusterId: ids[0] } : {}),
     ...(ids.length > 1 ? { clusterIds: ids.length } : {}),
     ...(odd ? { odd: odd.endpoint } : {}),
-    ...(startedAlone(members) ? { clusters: members.length, ids: 1 } : {}),
+    ...(areStandalone(members) ? { clusters: members.length, ids: 1 } : {}),
     index: first?.index ?? null,
   };
 }
@@ -46,7 +52,7 @@ function leaderFacts(members: readonly Member[], isCut: boolean): Facts {
 function voterFacts(config: ClusterConfig, members: readonly Member[]): Facts {
   if (!isOneCluster(members)) return {};
   const count = countVoters(members);
-  const silent = count.silent.map(({ endpoint }) => endpoint);
+  const silent = count.unreachable.map(({ endpoint }) => endpoint);
   const unstarted = members.filter((member) => member.unstarted);
   const learners = members.filter(({ learner }) => learner);
   return {
@@ -62,33 +68,33 @@ function voterFacts(config: ClusterConfig, members: readonly Member[]): Facts {
           learnerId: oneOrList(learners.map(({ id }) => id)),
         }
       : {}),
-    ...(leadersIn(members).length === 1 &&
-    isSound(members) &&
-    leadersIn(members)[0]!.term !== null &&
+    ...(listLeaders(members).length === 1 &&
+    isHealthy(members) &&
+    listLeaders(members)[0]!.term !== null &&
     (config.listed || members.length > 1)
-      ? { majority: count.needed, mayFail: Math.max(0, count.spare) }
+      ? { majority: count.quorumSize, mayFail: Math.max(0, count.faultTolerance) }
       : {}),
   };
 }
 
 function sizeFacts(members: readonly Member[]): Facts {
   const known = members.filter(({ dbSize }) => dbSize);
-  const [leader] = leadersIn(known);
+  const [leader] = listLeaders(known);
   const shown = leader ?? known[0];
   if (!shown) return {};
-  const sizes = known.map(({ dbSize }) => sizeWords(dbSize!));
-  const usual = usualQuotaOf(Math.max(...known.map(({ dbSize }) => dbSize!)));
+  const sizes = known.map(({ dbSize }) => formatSize(dbSize!));
+  const usual = findUsualQuota(Math.max(...known.map(({ dbSize }) => dbSize!)));
   return {
-    dbSize: sizeWords(shown.dbSize!),
+    dbSize: formatSize(shown.dbSize!),
     ...(new Set(sizes).size > 1 ? { dbSizes: sizes } : {}),
-    ...(shown.dbSizeInUse ? { inUse: sizeWords(shown.dbSizeInUse) } : {}),
-    ...(shown.dbSizeQuota ? { quota: sizeWords(shown.dbSizeQuota) } : {}),
-    ...(usual && !shown.dbSizeQuota ? { usualQuota: sizeWords(usual) } : {}),
+    ...(shown.dbSizeInUse ? { inUse: formatSize(shown.dbSizeInUse) } : {}),
+    ...(shown.dbSizeQuota ? { quota: formatSize(shown.dbSizeQuota) } : {}),
+    ...(usual && !shown.dbSizeQuota ? { usualQuota: formatSize(usual) } : {}),
   };
 }
 
 function alarmFacts(members: readonly Member[], findings: readonly Finding[]): Facts {
-  const alarms = members.flatMap(({ errors }) => alarmsOf(errors));
+  const alarms = members.flatMap(({ errors }) => parseAlarms(errors));
   const [first] = alarms;
   if (!first) {
     const isKnown =
@@ -98,7 +104,9 @@ function alarmFacts(members: readonly Member[], findings: readonly Finding[]): F
   }
   const ids = new Set(alarms.map(({ id }) => id));
   const of = members.filter(({ id }) => ids.has(id)).map(({ endpoint }) => endpoint);
-  const isFreed = findings.some(({ id, says }) => id === 'no-space' && /still stands/.test(says));
+  const isFreed = findings.some(
+    ({ id, message }) => id === 'no-space' && /still stands/.test(message),
+  );
   return {
     alarm: first.alarm,
     ...(of.length > 0 ? { alarmMember: oneOrList(of) } : {}),
@@ -109,20 +117,20 @@ function alarmFacts(members: readonly Member[], findings: readonly Finding[]): F
   };
 }
 
-/** What was read off the statuses of a cluster’s members, by name. */
-export function clusterFacts(
+/** Returns the answer’s machine-readable `facts` for the members’ statuses. */
+export function collectClusterFacts(
   config: ClusterConfig,
   findings: readonly Finding[],
-  { tables, isCut }: Evidence,
+  { tables, isTruncated }: Evidence,
 ): Facts {
-  const names = namesOf(config.members);
+  const names = getShortNames(config.members);
   const members = config.members.map((member, i) => ({ ...member, endpoint: names[i]! }));
   const answered = members.filter((member) => member.answered);
   const versions = [...new Set(answered.map(({ version }) => version).filter(Boolean))].sort();
-  const behind = members.filter((member) => gapOf(member, members) > 0);
+  const behind = members.filter((member) => getReplicationLag(member, members) > 0);
   return {
     answered: answered.length,
-    ...leaderFacts(members, isCut),
+    ...leaderFacts(members, isTruncated),
     ...voterFacts(config, members),
     ...sizeFacts(members),
     ...alarmFacts(members, findings),
@@ -132,7 +140,7 @@ export function clusterFacts(
     ...(behind.length > 0
       ? {
           behind: oneOrList(behind.map(({ endpoint }) => endpoint)),
-          gap: Math.max(...behind.map((member) => gapOf(member, members))),
+          gap: Math.max(...behind.map((member) => getReplicationLag(member, members))),
         }
       : {}),
   };

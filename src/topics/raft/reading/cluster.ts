@@ -1,21 +1,22 @@
 import { formatList } from '../../../lab/format.ts';
-import { isOneCluster, leadersIn, startedAlone } from '../engine/status/finding.ts';
-import { findingsIn } from '../engine/status/findings.ts';
-import { type Member, namesOf, reportsAlarms } from '../engine/status/members.ts';
-import { gapOf } from '../engine/status/progress.ts';
-import { type AssembledCluster, listedMembers } from './assemble.ts';
-import { causeLines } from './causes.ts';
-import { clusterFacts } from './cluster-facts.ts';
-import { type Evidence, factsOf, linesOf } from './evidence.ts';
-import type { Part } from './part.ts';
-import { REFUSALS } from './refusals.ts';
+import { areStandalone, isOneCluster, listLeaders } from '../engine/status/finding.ts';
+import { diagnoseCluster } from '../engine/status/findings.ts';
+import { getShortNames, type Member, reportsAlarms } from '../engine/status/members.ts';
+import { getReplicationLag } from '../engine/status/progress.ts';
+import { type AssembledCluster, getListedMembers } from './assemble.ts';
+import { findCauseLines } from './causes.ts';
+import { CLIENT_ERRORS } from './client-errors.ts';
+import { collectClusterFacts } from './cluster-facts.ts';
+import { type Evidence, filterFacts, listFactLines } from './evidence.ts';
+import type { Report } from './report.ts';
 
-const minorOf = ({ version }: Member) => Number(/^3\.(\d+)/.exec(version)?.[1] ?? Number.NaN);
+const getMinorVersion = ({ version }: Member) =>
+  Number(/^3\.(\d+)/.exec(version)?.[1] ?? Number.NaN);
 
-/** How to ask for the member list: from 3.5 on the usual way needs a leader. */
-export function memberListCommand(members: readonly Member[]): string {
-  if (leadersIn(members).length > 0) return 'etcdctl member list -w table';
-  const minors = members.map(minorOf).filter((minor) => !Number.isNaN(minor));
+/** Returns advice on getting the member list; from etcd 3.5 on the plain command needs a leader. */
+export function suggestMemberListCommand(members: readonly Member[]): string {
+  if (listLeaders(members).length > 0) return 'etcdctl member list -w table';
+  const minors = members.map(getMinorVersion).filter((minor) => !Number.isNaN(minor));
   const [least, most] = [Math.min(...minors), Math.max(...minors)];
   if (minors.length > 0 && most < 5)
     return 'etcdctl member list, which answers without a leader in this version';
@@ -25,20 +26,23 @@ export function memberListCommand(members: readonly Member[]): string {
   return 'the address /members at a member’s peer port, such as curl https://…:2380/members with the peers’ certificates, since etcdctl member list needs a leader from 3.5 on (3.6 has --consistency=s for it)';
 }
 
-const endpointsOf = (members: readonly Member[]) =>
+const joinEndpoints = (members: readonly Member[]) =>
   [...new Set(members.filter(({ unstarted }) => !unstarted).map(({ endpoint }) => endpoint))].join(
     ',',
   );
 
-function missingOf({ config, notAsked }: AssembledCluster, evidence: Evidence): readonly string[] {
+function listMissingInfo(
+  { config, unqueried }: AssembledCluster,
+  evidence: Evidence,
+): readonly string[] {
   const { members } = config;
   const answered = members.filter((member) => member.answered);
-  const status = `etcdctl --endpoints=${endpointsOf(members)} endpoint status`;
+  const status = `etcdctl --endpoints=${joinEndpoints(members)} endpoint status`;
   const missing: string[] = [];
-  const isCut =
-    evidence.isCut ||
+  const isTruncated =
+    evidence.isTruncated ||
     answered.some(({ leads, term, index }) => leads === null || term === null || index === null);
-  if (isCut) {
+  if (isTruncated) {
     const what = answered.some(({ leads }) => leads === null)
       ? 'Who leads, the term, the index and alarms'
       : answered.some(({ term }) => term === null)
@@ -48,32 +52,32 @@ function missingOf({ config, notAsked }: AssembledCluster, evidence: Evidence): 
       `${what}, which this text does not tell, as where a table has lost its right edge or its head: ${status} -w json.`,
     );
   }
-  if (startedAlone(members))
+  if (areStandalone(members))
     missing.push(
       'Which of them holds the data that is wanted: etcdctl get --prefix --keys-only at each.',
     );
-  else if (leadersIn(members).length > 1 && !members.every(({ clusterId }) => clusterId)) {
+  else if (listLeaders(members).length > 1 && !members.every(({ clusterId }) => clusterId)) {
     missing.push(`Whether these are two clusters: compare cluster_id in ${status} -w json.`);
   } else if (!isOneCluster(members)) missing.push('Which of them the clients wrote to.');
-  if (notAsked.length > 0) {
-    const names = formatList(notAsked.map(({ name, id }) => name || id));
-    const addresses = notAsked.flatMap(({ clients }) => clients).join(',');
+  if (unqueried.length > 0) {
+    const names = formatList(unqueried.map(({ name, id }) => name || id));
+    const addresses = unqueried.flatMap(({ clients }) => clients).join(',');
     missing.push(
-      `Whether ${names} ${notAsked.length === 1 ? 'runs' : 'run'}: etcdctl --endpoints=${addresses} endpoint status.`,
+      `Whether ${names} ${unqueried.length === 1 ? 'runs' : 'run'}: etcdctl --endpoints=${addresses} endpoint status.`,
     );
   }
-  if (!config.listed && notAsked.length === 0 && isOneCluster(members)) {
+  if (!config.listed && unqueried.length === 0 && isOneCluster(members)) {
     missing.push(
-      `How many voters there are: one that was added and never started is in no status, and counts for the majority. Look at ${memberListCommand(members)}.`,
+      `How many voters there are: one that was added and never started is in no status, and counts for the majority. Look at ${suggestMemberListCommand(members)}.`,
     );
   }
-  if (members.some((member) => gapOf(member, members) > 0)) {
+  if (members.some((member) => getReplicationLag(member, members) > 0)) {
     missing.push(`Whether the gap grows or shrinks: a second ${status}.`);
   }
   // Without a leader etcdctl alarm list gets no answer.
   if (
-    !isCut &&
-    leadersIn(members).length > 0 &&
+    !isTruncated &&
+    listLeaders(members).length > 0 &&
     answered.some((member) => !reportsAlarms(member))
   ) {
     missing.push('Alarms, which this version does not show in a status: etcdctl alarm list.');
@@ -81,12 +85,12 @@ function missingOf({ config, notAsked }: AssembledCluster, evidence: Evidence): 
   return missing;
 }
 
-/** Endpoints that were asked, none of which answered: that says nothing of the cluster. */
-function nobodyAnswered(evidence: Evidence): Part {
-  const endpoints = [...new Set(factsOf(evidence, 'silent').map(({ endpoint }) => endpoint))];
-  const refusals = factsOf(evidence, 'refusal');
-  const known = refusals.find(({ id }) => id !== 'timeout');
-  const refusal = REFUSALS.find(({ id }) => id === known?.id);
+/** Reports that no endpoint answered, which allows no conclusion about the cluster. */
+function reportAllUnreachable(evidence: Evidence): Report {
+  const endpoints = [...new Set(filterFacts(evidence, 'silent').map(({ endpoint }) => endpoint))];
+  const clientErrors = filterFacts(evidence, 'refusal');
+  const known = clientErrors.find(({ id }) => id !== 'timeout');
+  const clientError = CLIENT_ERRORS.find(({ id }) => id === known?.id);
   const isLocal = endpoints.every((endpoint) => /127\.0\.0\.1|localhost/.test(endpoint));
   const help = isLocal
     ? 'Look whether etcd runs here, and at which address it listens (--listen-client-urls). If that is https, etcdctl wants it in --endpoints, with --cacert, --cert and --key.'
@@ -94,13 +98,13 @@ function nobodyAnswered(evidence: Evidence): Part {
   return {
     findings: [
       {
-        ...{ id: refusal?.id ?? 'nobody-answered', tone: 'bad' },
-        verdict: refusal?.verdict ?? 'No member was reached.',
-        lines: known ? [known.line] : linesOf(evidence, 'silent'),
-        says:
-          refusal?.says ??
+        ...{ id: clientError?.id ?? 'nobody-answered', tone: 'bad' },
+        verdict: clientError?.verdict ?? 'No member was reached.',
+        lines: known ? [known.line] : listFactLines(evidence, 'silent'),
+        message:
+          clientError?.message ??
           `No answer came from ${formatList(endpoints)}. That may be the address, the certificates or etcd itself, and says nothing yet of the cluster.`,
-        help: refusal?.help ?? help,
+        help: clientError?.help ?? help,
       },
     ],
     facts: {
@@ -114,25 +118,25 @@ function nobodyAnswered(evidence: Evidence): Part {
   };
 }
 
-/** What the statuses of members tell. */
-export function clusterPart(assembled: AssembledCluster, evidence: Evidence): Part {
+/** Reports on `etcdctl endpoint status` output. */
+export function reportCluster(assembled: AssembledCluster, evidence: Evidence): Report {
   const { config } = assembled;
-  if (!config.members.some((member) => member.answered)) return nobodyAnswered(evidence);
-  const findings = findingsIn(config);
+  if (!config.members.some((member) => member.answered)) return reportAllUnreachable(evidence);
+  const findings = diagnoseCluster(config);
   return {
     findings: findings.map((finding) => ({
       ...finding,
-      lines: causeLines(finding, config, evidence),
+      lines: findCauseLines(finding, config, evidence),
     })),
-    facts: clusterFacts(config, findings, evidence),
-    missing: missingOf(assembled, evidence),
+    facts: collectClusterFacts(config, findings, evidence),
+    missing: listMissingInfo(assembled, evidence),
   };
 }
 
-/** What the member list tells where no status is beside it. */
-export function listPart(evidence: Evidence): Part {
-  const members = listedMembers(evidence);
-  const names = namesOf(
+/** Reports on `etcdctl member list` output, for texts without a status. */
+export function reportMemberList(evidence: Evidence): Report {
+  const members = getListedMembers(evidence);
+  const names = getShortNames(
     members.map(({ peers, clients, id }) => ({ endpoint: clients[0] ?? peers[0] ?? id })),
   );
   const voters = members.filter(({ learner }) => !learner);
@@ -151,8 +155,8 @@ export function listPart(evidence: Evidence): Part {
         ...{ id: 'member-list', tone: unstarted.length > 0 ? 'watch' : 'good' },
         verdict:
           unstarted.length > 0 ? 'An added member never ran.' : 'Nothing is wrong in this list.',
-        lines: linesOf(evidence, 'listed', ({ member }) => !member.started),
-        says: `${voters.length} ${voters.length === 1 ? 'voter is' : 'voters are'} in the member list${never}.${leads}`,
+        lines: listFactLines(evidence, 'listed', ({ member }) => !member.started),
+        message: `${voters.length} ${voters.length === 1 ? 'voter is' : 'voters are'} in the member list${never}.${leads}`,
         help:
           unstarted.length > 0
             ? `Start etcd at ${formatList(unstarted)} with the settings that etcdctl member add printed, before anything else is changed in the membership.`

@@ -1,6 +1,11 @@
 import { formatInteger } from '../../../lab/format.ts';
-import { LONGEST_TEXT, type Member, silentMember, sizeWords } from '../engine/status/members.ts';
-import { type Fact, idle, type ParsedLine } from './evidence.ts';
+import {
+  createUnreachableMember,
+  formatSize,
+  MAX_TEXT_LENGTH,
+  type Member,
+} from '../engine/status/members.ts';
+import { createIdleLine, type Fact, type ParsedLine } from './evidence.ts';
 
 /*
  * Rows of etcdctl’s tables and of its default form, which has the same columns between commas
@@ -20,13 +25,13 @@ type Cells = { readonly [Column in (typeof COLUMNS)[number]]?: string | undefine
 const ADDRESS = /^(?:(?:https?|unixs?):\/\/\S+|[\w.-]+:\d{2,5}|\[[\da-f:.%\w]+\]:\d{2,5})$/i;
 const ID = /^[\da-f]{6,16}$/i;
 const SIZE = /^([\d.]+) ?([kMGTP]?)(i?)B$/i;
-const WHOLE = /^\d{1,15}$/;
+const INTEGER = /^\d{1,15}$/;
 const STATUS_HEAD = ['ENDPOINT', 'ISLEADER', 'RAFTTERM', 'RAFTINDEX', 'DBSIZE'];
 
 export const isAddress = (text: string): boolean => ADDRESS.test(text);
 
 /** Splits a row of a table, or of values between commas, semicolons or tabs. */
-export function cellsOf(text: string): readonly string[] {
+export function splitCells(text: string): readonly string[] {
   const isTable = /[|│┃]/.test(text);
   const row = isTable
     ? text
@@ -59,42 +64,41 @@ export function cellsOf(text: string): readonly string[] {
 export const isCutOff = (text: string): boolean => /^\s*[|│┃].*[^|│┃\s]\s*$/.test(text);
 
 /** Bytes of a size as etcdctl prints it. */
-export function bytesOf(text: string): number | undefined {
+export function parseSize(text: string): number | undefined {
   const [, value, unit = '', binary] = SIZE.exec(text) ?? [];
   if (!value || Number.isNaN(Number(value))) return undefined;
   const power = ['', 'K', 'M', 'G', 'T', 'P'].indexOf(unit.toUpperCase());
   return Math.round(Number(value) * (binary ? 1024 : 1000) ** power);
 }
 
-/** The columns that a line names; `null` where it is no head. */
-export function headOf(text: string): readonly string[] | null {
+/** Returns the column names of a header line; `null` for any other line. */
+export function parseHeader(text: string): readonly string[] | null {
   if (!/endpoint|status|leader|term/i.test(text)) return null;
-  const columns = cellsOf(text).map((cell) => cell.toUpperCase().replaceAll(/[\s_]/g, ''));
+  const columns = splitCells(text).map((cell) => cell.toUpperCase().replaceAll(/[\s_]/g, ''));
   const known = columns.filter((column) => (COLUMNS as readonly string[]).includes(column));
   return known.length >= 2 && known.length >= columns.length - 1 ? columns : null;
 }
 
-export const isStatusHead = (head: readonly string[]): boolean =>
+export const isStatusHeader = (head: readonly string[]): boolean =>
   head.filter((column) => STATUS_HEAD.includes(column)).length >= 2;
 
-const FORMS: readonly (readonly [letter: string, form: RegExp])[] = [
+const FORMS: readonly (readonly [letter: string, pattern: RegExp])[] = [
   ['v', /^\d+\.\d+\.\d+/],
   ['s', SIZE],
   ['b', /^(?:true|false)$/],
-  ['n', WHOLE],
+  ['n', INTEGER],
 ];
 /** Forms of the columns after address and ID, in the order of all versions of etcdctl. */
 const USUAL_ORDER = /^v+s+b{1,2}n{2,3}$/;
 
-/**
- * Names the cells of a status whose columns somebody has put into another order. What two columns
- * can mean stays open.
- */
+/** Assigns the cells of a status with reordered columns. Ambiguous columns stay unassigned. */
 function inferReordered(cells: readonly string[]): Cells {
   const endpoint = cells.find(isAddress);
-  const id = cells.find((cell) => /^[\da-f]{12,16}$/i.test(cell) && !WHOLE.test(cell));
+  const id = cells.find((cell) => /^[\da-f]{12,16}$/i.test(cell) && !INTEGER.test(cell));
   const rest = cells.filter((cell) => cell !== endpoint && cell !== id);
-  const forms = rest.map((cell) => FORMS.find(([, form]) => form.test(cell))?.[0] ?? '').join('');
+  const forms = rest
+    .map((cell) => FORMS.find(([, pattern]) => pattern.test(cell))?.[0] ?? '')
+    .join('');
   if (!endpoint || !id || !/s/.test(forms) || !/b/.test(forms)) return {};
   if (USUAL_ORDER.test(forms)) return inferStatus([endpoint, id, ...rest]);
   const roles = rest.filter((cell) => /^(?:true|false)$/.test(cell));
@@ -110,12 +114,12 @@ function inferStatus(cells: readonly string[]): Cells {
   if (!isAddress(endpoint ?? '')) return inferReordered(cells);
   // A column may have been left out or lost.
   const rest = ID.test(id ?? '') ? others : cells.slice(1);
-  const numbers = rest.filter((cell) => WHOLE.test(cell));
-  const firstNumber = rest.findIndex((cell) => WHOLE.test(cell));
+  const numbers = rest.filter((cell) => INTEGER.test(cell));
+  const firstNumber = rest.findIndex((cell) => INTEGER.test(cell));
   const before = firstNumber < 0 ? rest : rest.slice(0, firstNumber);
   const [dbSize, inUse, quota] = before.filter((cell) => SIZE.test(cell));
   const [leads, learner] = before.filter((cell) => /^(?:true|false)$/.test(cell));
-  const last = rest.findLastIndex((cell) => WHOLE.test(cell));
+  const last = rest.findLastIndex((cell) => INTEGER.test(cell));
   const errors =
     last < 0 ? [] : rest.slice(last + 1).filter((cell) => /[a-z]{3}.*[ :]/i.test(cell));
   return {
@@ -126,30 +130,30 @@ function inferStatus(cells: readonly string[]): Cells {
   };
 }
 
-const wholeOf = (cell: string | undefined): number | null =>
-  cell && WHOLE.test(cell) ? Number(cell) : null;
+const parseInteger = (cell: string | undefined): number | null =>
+  cell && INTEGER.test(cell) ? Number(cell) : null;
 
-const booleanOf = (cell: string | undefined): boolean | null =>
+const parseBoolean = (cell: string | undefined): boolean | null =>
   /^(?:true|false)$/i.test(cell ?? '') ? cell!.toLowerCase() === 'true' : null;
 
-function statusFrom(cells: Cells): Fact {
-  const index = wholeOf(cells.RAFTINDEX);
-  const applied = wholeOf(cells.RAFTAPPLIEDINDEX);
+function parseStatusCells(cells: Cells): Fact {
+  const index = parseInteger(cells.RAFTINDEX);
+  const applied = parseInteger(cells.RAFTAPPLIEDINDEX);
   const [dbSize, dbSizeInUse, dbSizeQuota] = [cells.DBSIZE, cells.INUSE, cells.QUOTA].map((size) =>
-    bytesOf(size ?? ''),
+    parseSize(size ?? ''),
   );
   const member: Member = {
-    ...silentMember(cells.ENDPOINT!),
+    ...createUnreachableMember(cells.ENDPOINT!),
     ...{
       id: ID.test(cells.ID ?? '') ? cells.ID!.toLowerCase() : '',
       version: cells.VERSION ?? '',
       answered: true,
     },
-    ...{ leads: booleanOf(cells.ISLEADER), learner: booleanOf(cells.ISLEARNER) ?? false },
-    ...{ term: wholeOf(cells.RAFTTERM), index },
+    ...{ leads: parseBoolean(cells.ISLEADER), learner: parseBoolean(cells.ISLEARNER) ?? false },
+    ...{ term: parseInteger(cells.RAFTTERM), index },
     // Servers before 3.4 do not report it, and a later etcdctl prints 0 for them.
     applied: applied === 0 && index !== 0 ? null : applied,
-    errors: (cells.ERRORS ?? '').slice(0, LONGEST_TEXT),
+    errors: (cells.ERRORS ?? '').slice(0, MAX_TEXT_LENGTH),
     ...(dbSize === undefined ? {} : { dbSize }),
     ...(dbSizeInUse === undefined ? {} : { dbSizeInUse }),
     ...(dbSizeQuota ? { dbSizeQuota } : {}),
@@ -158,19 +162,19 @@ function statusFrom(cells: Cells): Fact {
   return { kind: 'status', member, isWhole };
 }
 
-function statusWords({ member }: Extract<Fact, { kind: 'status' }>): string {
+function describeStatus({ member }: Extract<Fact, { kind: 'status' }>): string {
   const { endpoint, leads, term, learner, index, dbSize, errors } = member;
   const role = leads ? 'leads' : learner ? 'is a learner' : leads === null ? 'answered' : 'follows';
   return [
     `${endpoint} ${role}`,
     ...(term === null ? [] : [`term ${term}`]),
     ...(index === null ? [] : [`entry ${formatInteger(index)}`]),
-    ...(dbSize === undefined ? [] : [sizeWords(dbSize)]),
+    ...(dbSize === undefined ? [] : [formatSize(dbSize)]),
     ...(errors === '' ? [] : [`reports “${errors}”`]),
   ].join(', ');
 }
 
-function listedFrom(cells: readonly string[]): ParsedLine {
+function parseMemberCells(cells: readonly string[]): ParsedLine {
   const [id, status, name = ''] = cells;
   const urls = cells.slice(3).flatMap((cell) => cell.split(','));
   const addresses = urls.filter((url) => isAddress(url.trim())).map((url) => url.trim());
@@ -186,27 +190,30 @@ function listedFrom(cells: readonly string[]): ParsedLine {
   };
   const role = member.learner ? ', a learner,' : '';
   return {
-    means: `member ${name || (peers[0] ?? id)}${role} ${started ? 'has started once' : 'never started'}`,
+    meaning: `member ${name || (peers[0] ?? id)}${role} ${started ? 'has started once' : 'never started'}`,
     facts: [{ kind: 'listed', member }],
   };
 }
 
-function healthFrom(cells: Cells): ParsedLine {
+function parseHealthCells(cells: Cells): ParsedLine {
   const healthy = cells.HEALTH!.toLowerCase() === 'true';
   const check = { endpoint: cells.ENDPOINT!, healthy, error: cells.ERROR ?? '' };
   return {
-    means: `${check.endpoint} ${healthy ? 'is healthy' : 'is called unhealthy'}`,
+    meaning: `${check.endpoint} ${healthy ? 'is healthy' : 'is called unhealthy'}`,
     facts: [{ kind: 'health', check }],
   };
 }
 
-/** A row below the head of its table, or by itself. */
-export function rowOf(text: string, head: readonly string[] | null): ParsedLine | null {
-  const cells = cellsOf(text);
+/**
+ * Parses a status, member or health row, by the column names in `head` if given; `null` if it is
+ * none.
+ */
+export function parseRow(text: string, head: readonly string[] | null): ParsedLine | null {
+  const cells = splitCells(text);
   const [first = '', second = '', third = ''] = cells;
   if (cells.length < 2) return null;
-  if (ID.test(first) && /^(?:un)?started$/i.test(second)) return listedFrom(cells);
-  if (cells.every((cell) => cell === '')) return idle('an empty row');
+  if (ID.test(first) && /^(?:un)?started$/i.test(second)) return parseMemberCells(cells);
+  if (cells.every((cell) => cell === '')) return createIdleLine('an empty row');
   const errors = cells.filter((cell) => cell !== '');
   if (
     first === '' &&
@@ -215,7 +222,7 @@ export function rowOf(text: string, head: readonly string[] | null): ParsedLine 
     /memberID|alarm|\w{3}/.test(errors[0]!)
   ) {
     return {
-      means: `the error above goes on: ${errors[0]}`,
+      meaning: `the error above goes on: ${errors[0]}`,
       facts: [{ kind: 'errors', text: errors[0]! }],
     };
   }
@@ -225,14 +232,14 @@ export function rowOf(text: string, head: readonly string[] | null): ParsedLine 
     : inferStatus(cells);
   if (!isAddress(named.ENDPOINT ?? '')) return null;
   if (/^(?:true|false)$/i.test(second) && (!columns || named.HEALTH !== undefined)) {
-    return healthFrom({ ENDPOINT: first, HEALTH: second, ERROR: cells.slice(3).join(', ') });
+    return parseHealthCells({ ENDPOINT: first, HEALTH: second, ERROR: cells.slice(3).join(', ') });
   }
   if (/^\d+$/.test(second) && cells.length <= 3 && !/^\d+\./.test(third)) {
-    return idle(`a hash of the data of ${first}`);
+    return createIdleLine(`a hash of the data of ${first}`);
   }
-  const isKnown = ID.test(named.ID ?? '') || (columns !== null && isStatusHead(columns));
+  const isKnown = ID.test(named.ID ?? '') || (columns !== null && isStatusHeader(columns));
   // Without an ID the other values have to be those of a status.
   if (!isKnown && !(named.DBSIZE && named.ISLEADER && named.RAFTTERM)) return null;
-  const fact = statusFrom(named) as Extract<Fact, { kind: 'status' }>;
-  return { means: statusWords(fact), facts: [fact] };
+  const fact = parseStatusCells(named) as Extract<Fact, { kind: 'status' }>;
+  return { meaning: describeStatus(fact), facts: [fact] };
 }

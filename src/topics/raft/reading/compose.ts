@@ -1,13 +1,13 @@
 import type { Answer } from '../../../reading/reading.ts';
 import type { Evidence } from './evidence.ts';
-import type { Part } from './part.ts';
+import type { Report } from './report.ts';
 
-type Findings = Part['findings'];
+type Findings = Report['findings'];
 
-const WEIGHT = { bad: 0, watch: 1, good: 2 } as const;
+const TONE_WEIGHTS = { bad: 0, watch: 1, good: 2 } as const;
 
 /** Findings and facts that depend on how many members there are. */
-const COUNTED = new Set([
+const COUNT_FINDING_IDS = new Set([
   ...[
     'silent',
     'unstarted',
@@ -20,45 +20,46 @@ const COUNTED = new Set([
   ],
   ...['member-list', 'health'],
 ]);
-const COUNTS = new Set(['mayFail', 'majority', 'voters', 'answered', 'healthy']);
+const COUNT_FACT_KEYS = new Set(['mayFail', 'majority', 'voters', 'answered', 'healthy']);
 
-/** Findings that still hold when some lines are not understood: none that calls things well. */
+/** Drops positive and count-based findings that unparsed lines could invalidate. */
 const certainFindings = (findings: Findings, { rows, serious }: Evidence['unknown']): Findings =>
   rows.length + serious.length === 0
     ? findings
-    : findings.filter(({ id, tone }) => tone !== 'good' && !(rows.length > 0 && COUNTED.has(id)));
+    : findings.filter(
+        ({ id, tone }) => tone !== 'good' && !(rows.length > 0 && COUNT_FINDING_IDS.has(id)),
+      );
 
-/** What to ask for where nothing is known. */
-const ASK =
+/** Request for more input, used if nothing was recognised. */
+const STATUS_REQUEST =
   'What the members report: etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of all of them. It needs no leader.';
-/** Lines that are named at most. */
-const MOST_NAMED = 3;
+const MAX_QUOTED_LINES = 3;
 
-/** The answer that all parts of a text make together, the worst finding first. */
+/** Merges reports into one answer, most severe finding first. `causes` are line numbers. */
 export function composeAnswer(
-  parts: readonly Part[],
+  reports: readonly Report[],
   unknown: Evidence['unknown'],
 ): Omit<Answer, 'lines' | 'visualization'> & { readonly causes: readonly number[] } {
   const findings = certainFindings(
-    parts.flatMap((part) => part.findings),
+    reports.flatMap((report) => report.findings),
     unknown,
-  ).toSorted((a, b) => WEIGHT[a.tone] - WEIGHT[b.tone]);
-  const all: Answer['facts'] = Object.assign({}, ...parts.toReversed().map(({ facts }) => facts));
+  ).toSorted((a, b) => TONE_WEIGHTS[a.tone] - TONE_WEIGHTS[b.tone]);
+  const all: Answer['facts'] = Object.assign({}, ...reports.toReversed().map(({ facts }) => facts));
   const facts =
     unknown.rows.length === 0
       ? all
-      : Object.fromEntries(Object.entries(all).filter(([name]) => !COUNTS.has(name)));
+      : Object.fromEntries(Object.entries(all).filter(([name]) => !COUNT_FACT_KEYS.has(name)));
   const lines = [...unknown.rows, ...unknown.serious];
   const missing = [
-    ...lines.slice(0, MOST_NAMED),
-    ...(lines.length > MOST_NAMED
-      ? [`${lines.length - MOST_NAMED} more lines that were not understood.`]
+    ...lines.slice(0, MAX_QUOTED_LINES),
+    ...(lines.length > MAX_QUOTED_LINES
+      ? [`${lines.length - MAX_QUOTED_LINES} more lines that were not understood.`]
       : []),
-    ...parts.flatMap((part) => part.missing),
+    ...reports.flatMap((report) => report.missing),
   ];
   const [first] = findings;
   if (!first) {
-    const asked = missing.length > 0 ? missing : [ASK];
+    const asked = missing.length > 0 ? missing : [STATUS_REQUEST];
     return { summary: null, advice: [], facts, missing: asked, causes: [] };
   }
   const main = findings.filter(
@@ -71,10 +72,10 @@ export function composeAnswer(
   const reserve = first.tone === 'good' ? main.find(({ id }) => id === 'spare') : undefined;
   return {
     verdict: (reserve ?? first).verdict,
-    summary: main.map(({ says }) => says).join(' '),
+    summary: main.map(({ message }) => message).join(' '),
     advice: [
       ...(first.tone === 'good' || first.help === '' ? [] : [first.help]),
-      ...others.map(({ says, help }) => `${says} ${help}`.trim()),
+      ...others.map(({ message, help }) => `${message} ${help}`.trim()),
     ],
     facts,
     missing: [...new Set(missing)],

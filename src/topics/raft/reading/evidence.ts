@@ -2,15 +2,16 @@ import type { Member } from '../engine/status/members.ts';
 
 /** A row of etcdctl member list. */
 export interface ListedMember {
-  /** In hexadecimal; empty where it is not known. */
+  /** Member ID in hexadecimal; empty if unknown. */
   readonly id: string;
   readonly name: string;
-  /** A member that has never run has no name and no client address yet. */
+  /** Whether the member has ever run; until then it has no name and no client address. */
   readonly started: boolean;
+  /** Peer URLs; `clients` holds the client URLs. */
   readonly peers: readonly string[];
   readonly clients: readonly string[];
   readonly learner: boolean;
-  /** Only version 2 of etcdctl says who leads. */
+  /** Whether the member is leader; `null` except in output of etcdctl version 2. */
   readonly leads: boolean | null;
 }
 
@@ -35,19 +36,23 @@ export interface LogEvent {
   readonly values: Readonly<Record<string, string>>;
 }
 
-/** Events of one kind. A log can have very many, so that only what matters of them is kept. */
+/** Bounded aggregate of all log events of one kind. */
 export interface EventSummary {
   count: number;
   last: LogEvent['values'];
   lastLine: number;
-  /** Line of the one that lasted longest; of the first where they have no duration. */
+  /** Line of the longest event, or of the first if events have no duration. */
   worstLine: number;
   /** The longest duration of each name. */
   readonly longest: Record<string, string>;
-  /** Different values of each name, the first ones. */
+  /** First distinct values of each field. */
   readonly values: Record<string, Set<string>>;
 }
 
+/**
+ * Datum parsed from the input. `silent` is an unreachable endpoint, `refusal` a client error,
+ * `errors` the rest of a wrapped ERRORS cell.
+ */
 export type Fact =
   | { readonly kind: 'status'; readonly member: Member; readonly isWhole: boolean }
   | { readonly kind: 'errors'; readonly text: string }
@@ -68,40 +73,41 @@ export type Fact =
 /** A fact, and the line that it stands in. */
 export type LocatedFact = Fact & { readonly line: number };
 
-/** What one line was taken for, and the facts that came of it. */
+/** Interpretation of one line for the reader, and its facts. */
 export interface ParsedLine {
-  readonly means: string;
-  /** None where the line is known and without meaning here. */
+  readonly meaning: string;
+  /** Facts; empty if the line is recognised but irrelevant. */
   readonly facts: readonly Fact[];
 }
 
-export const idle = (means: string): ParsedLine => ({ means, facts: [] });
+/** Creates a recognised line without facts. */
+export const createIdleLine = (meaning: string): ParsedLine => ({ meaning, facts: [] });
 
 /** All facts of a text, in their order. */
 export interface Evidence {
   readonly facts: readonly LocatedFact[];
-  /** What a server’s log reports, by kind. */
+  /** Server log events by kind. */
   readonly events: ReadonlyMap<string, EventSummary>;
   /** Lines that are not understood and could change the answer: members, and serious errors. */
   readonly unknown: { readonly rows: readonly string[]; readonly serious: readonly string[] };
-  /** Tables of etcdctl endpoint status. */
+  /** Number of `etcdctl endpoint status` tables. */
   readonly tables: number;
   /** Whether the right part of a table was cut off. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
-export const factsOf = <Kind extends Fact['kind']>(
+export const filterFacts = <Kind extends Fact['kind']>(
   { facts }: Evidence,
   kind: Kind,
 ): readonly Extract<LocatedFact, { kind: Kind }>[] =>
   facts.filter((fact): fact is Extract<LocatedFact, { kind: Kind }> => fact.kind === kind);
 
-/** Lines of the facts of one kind that fit. */
-export const linesOf = <Kind extends Fact['kind']>(
+/** Returns the line numbers of the matching facts of one kind. */
+export const listFactLines = <Kind extends Fact['kind']>(
   evidence: Evidence,
   kind: Kind,
-  fits: (fact: Extract<LocatedFact, { kind: Kind }>) => boolean = () => true,
+  predicate: (fact: Extract<LocatedFact, { kind: Kind }>) => boolean = () => true,
 ): readonly number[] =>
-  factsOf(evidence, kind)
-    .filter(fits)
+  filterFacts(evidence, kind)
+    .filter(predicate)
     .map(({ line }) => line);

@@ -1,9 +1,9 @@
-import { type Evidence, factsOf } from './evidence.ts';
-import type { Part } from './part.ts';
+import { type Evidence, filterFacts } from './evidence.ts';
+import type { Report } from './report.ts';
 
-/** Raft clusters of other systems are named, and not judged as etcd. */
-export function foreignPart(evidence: Evidence): Part {
-  const peers = factsOf(evidence, 'foreign').map(({ peer }) => peer);
+/** Reports voters and leader of a Raft system other than etcd, without a diagnosis. */
+export function reportForeignCluster(evidence: Evidence): Report {
+  const peers = filterFacts(evidence, 'foreign').map(({ peer }) => peer);
   const { system } = peers[0]!;
   const voters = peers.filter(({ voter }) => voter).length;
   const leader = peers.find(({ leads }) => leads)?.name ?? null;
@@ -11,7 +11,7 @@ export function foreignPart(evidence: Evidence): Part {
     findings: [
       {
         ...{ id: 'foreign', tone: 'good', verdict: 'Only etcd is judged here.' },
-        says: `That is ${system}, not etcd: ${voters} ${voters === 1 ? 'voter' : 'voters'}${leader ? `, and ${leader} leads` : ', and none of them leads'}.`,
+        message: `That is ${system}, not etcd: ${voters} ${voters === 1 ? 'voter' : 'voters'}${leader ? `, and ${leader} leads` : ', and none of them leads'}.`,
         help: '',
       },
     ],

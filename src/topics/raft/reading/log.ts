@@ -1,4 +1,10 @@
-import { type EventSummary, type Fact, idle, type LogEvent, type ParsedLine } from './evidence.ts';
+import {
+  createIdleLine,
+  type EventSummary,
+  type Fact,
+  type LogEvent,
+  type ParsedLine,
+} from './evidence.ts';
 
 /*
  * Lines of an etcd server’s log. Up to 3.4 they are text by default, “… W | etcdserver: message”; since
@@ -9,11 +15,11 @@ import { type EventSummary, type Fact, idle, type LogEvent, type ParsedLine } fr
 type Values = Readonly<Record<string, string>>;
 type Rule = readonly [
   kind: string,
-  /** In the message; its named groups are values. */
+  /** Pattern for the log message; its named groups become values. */
   message: RegExp,
   /** Values that zap’s fields hold, by the name of the field. */
   fields: Values,
-  means: (values: Values) => string,
+  meaning: (values: Values) => string,
 ];
 
 const DISK = 'took';
@@ -116,28 +122,28 @@ const RULES: readonly Rule[] = [
 ];
 
 const ZAP = /"(level|msg|[\w-]+)":(?:"((?:[^"\\]|\\.)*)"|([\d.]+|true|false))/g;
-/** Longer lines are read as far as this. */
-const LONGEST_LINE = 10_000;
+/** Characters of a line that are parsed. */
+const MAX_LINE_LENGTH = 10_000;
 
 /** The fields of zap’s JSON, also of a line that was cut off. */
-export function zapFields(text: string): Values | null {
+export function parseZapFields(text: string): Values | null {
   const at = text.indexOf('{"level":');
   if (at < 0) return null;
   const fields: Record<string, string> = {};
-  for (const [, key, string, other] of text.slice(at, at + LONGEST_LINE).matchAll(ZAP)) {
+  for (const [, key, string, other] of text.slice(at, at + MAX_LINE_LENGTH).matchAll(ZAP)) {
     fields[key!] ??= string === undefined ? other! : string.replaceAll(/\\(.)/g, '$1');
   }
   return fields;
 }
 
-/** Text of a server before zap: a level between a time and the package that speaks. */
+/** Log format before zap: a level between the time and the package name. */
 const PLAIN = /\b([DINWECF]) \| ([\w/.-]+): (.*)$/;
 const JOURNAL = /\betcd(?:\[\d+\]|-\S+)?: (.*)$/;
 const SERIOUS = /^(?:error|fatal|panic|dpanic|E|C|F)$/;
 
-function eventOf(message: string, fields: Values): { fact: Fact; means: string } | null {
-  for (const [kind, form, names, means] of RULES) {
-    const match = form.exec(message);
+function matchEvent(message: string, fields: Values): { fact: Fact; meaning: string } | null {
+  for (const [kind, pattern, names, meaning] of RULES) {
+    const match = pattern.exec(message);
     if (!match) continue;
     const named = Object.entries(names).map(([name, field]) => [name, fields[field]] as const);
     const values = Object.fromEntries(
@@ -146,7 +152,7 @@ function eventOf(message: string, fields: Values): { fact: Fact; means: string }
         ...named.filter(([name]) => !match.groups?.[name]),
       ].filter((entry): entry is [string, string] => entry[1] !== undefined),
     );
-    return { fact: { kind: 'event', event: { kind, values } }, means: means(values) };
+    return { fact: { kind: 'event', event: { kind, values } }, meaning: meaning(values) };
   }
   return null;
 }
@@ -155,22 +161,25 @@ function eventOf(message: string, fields: Values): { fact: Fact; means: string }
 export const isLogLine = (text: string): boolean =>
   /\{"level":|\b[DINWECF] \| [\w/.-]+: |\betcd\[\d+\]: /.test(text.slice(0, 500));
 
-/** A line of a server’s log; `null` where it is none, or a serious one that is not known. */
-export function logLineOf(text: string): ParsedLine | 'unknown' | null {
-  const fields = zapFields(text);
-  const [, plainLevel, , plain] = PLAIN.exec(text.slice(0, LONGEST_LINE)) ?? [];
-  const journal = plain ?? JOURNAL.exec(text.slice(0, LONGEST_LINE))?.[1];
+/**
+ * Parses a server log line. Returns `unknown` for an unrecognised serious one, and `null` for other
+ * text.
+ */
+export function parseLogLine(text: string): ParsedLine | 'unknown' | null {
+  const fields = parseZapFields(text);
+  const [, plainLevel, , plain] = PLAIN.exec(text.slice(0, MAX_LINE_LENGTH)) ?? [];
+  const journal = plain ?? JOURNAL.exec(text.slice(0, MAX_LINE_LENGTH))?.[1];
   const message = fields ? (fields.msg ?? '') : journal;
   if (message === undefined) return null;
-  const event = eventOf(message, fields ?? {}) ?? eventOf(fields?.error ?? '', fields ?? {});
-  if (event) return { means: event.means, facts: [event.fact] };
+  const event = matchEvent(message, fields ?? {}) ?? matchEvent(fields?.error ?? '', fields ?? {});
+  if (event) return { meaning: event.meaning, facts: [event.fact] };
   return SERIOUS.test(fields?.level ?? plainLevel ?? '')
     ? 'unknown'
-    : idle('a notice of the server');
+    : createIdleLine('a notice of the server');
 }
 
-/** Different values of one name that are kept. */
-const MOST_VALUES = 20;
+/** Distinct values kept per field. */
+const MAX_DISTINCT_VALUES = 20;
 
 /** Adds an event to those of its kind. */
 export function addEvent(
@@ -193,16 +202,16 @@ export function addEvent(
   for (const [name, value] of Object.entries(values)) {
     const known = summary.values[name] ?? new Set();
     summary.values[name] = known;
-    if (known.size < MOST_VALUES) known.add(value);
+    if (known.size < MAX_DISTINCT_VALUES) known.add(value);
     const longest = summary.longest[name];
-    if (longest && millisecondsOf(value) <= millisecondsOf(longest)) continue;
+    if (longest && parseDurationMs(value) <= parseDurationMs(longest)) continue;
     summary.longest[name] = value;
     if (longest) summary.worstLine = line;
   }
 }
 
 /** Milliseconds of a duration as Go prints it: 1m12.447s, 341.2ms. */
-export function millisecondsOf(duration: string): number {
+export function parseDurationMs(duration: string): number {
   const units: Readonly<Record<string, number>> = {
     ...{ h: 3_600_000, m: 60_000, s: 1_000, ms: 1, µs: 1e-3, us: 1e-3, ns: 1e-6 },
   };

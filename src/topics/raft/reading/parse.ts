@@ -1,57 +1,60 @@
 import type { SlicedTask } from '../../../lab/slices.ts';
 import { annotateOtherLine, type LineAnnotation } from '../../../reading/reading.ts';
 import type { CleanText, Line } from '../../../reading/text.ts';
-import { cellsOf, headOf, isCutOff, isStatusHead, rowOf } from './columns.ts';
+import { parseClientError } from './client-errors.ts';
+import { isCutOff, isStatusHeader, parseHeader, parseRow, splitCells } from './columns.ts';
 import {
+  createIdleLine,
   type EventSummary,
   type Evidence,
   type Fact,
-  idle,
   type LocatedFact,
   type ParsedLine,
 } from './evidence.ts';
-import { addEvent, isLogLine, logLineOf } from './log.ts';
-import { phraseOf } from './phrases.ts';
-import { fieldOf, isOwnField, readJson, recordOf } from './records.ts';
-import { refusalOf } from './refusals.ts';
+import { addEvent, isLogLine, parseLogLine } from './log.ts';
+import { parsePhrase } from './phrases.ts';
+import { isEtcdField, parseField, parseRecord, readJson } from './records.ts';
 
 const BAR = /[|│┃]/;
 const BORDER = /^[\s+|│┃─━┌┬┐├┼┤└┴┘╞═╪╡:-]{4,}$/;
-/** What people write above each of several answers. */
+/** Hand-written heading above one of several pasted outputs. */
 const HEADING = /^(?:[=#*-]+ ?\S.{0,80}? ?[=#*-]+|[\w.-]+:?)$/;
 const COMMAND =
   /^(?:.{0,80}?[$#%❯] ?)?(?:sudo |ETCDCTL_API=\d )*(?:kubectl|etcdctl|docker|crictl)\b.*/;
 const JSON_START = /^\s*(?:[[{]\s*$|\[\s*\{|\{\s*"(?!level))/;
 /** Longer lines are no rows of a table. */
-const LONGEST_ROW = 5_000;
+const MAX_ROW_LENGTH = 5_000;
 
-/** A line by itself, without the table or the object that it may belong to. */
-export function lineOf(text: string): ParsedLine | 'unknown' | null {
-  if (isLogLine(text)) return refusalOf(text, true) ?? logLineOf(text);
-  if (BORDER.test(text)) return idle('a border');
-  if (HEADING.test(text)) return idle('a heading');
+/** Parses a line without the context of its table or object. */
+export function parseLine(text: string): ParsedLine | 'unknown' | null {
+  if (isLogLine(text)) return parseClientError(text, true) ?? parseLogLine(text);
+  if (BORDER.test(text)) return createIdleLine('a border');
+  if (HEADING.test(text)) return createIdleLine('a heading');
   if (COMMAND.test(text)) {
-    return { means: 'a command', facts: [{ kind: 'command', text }] };
+    return { meaning: 'a command', facts: [{ kind: 'command', text }] };
   }
-  const isShort = text.length < LONGEST_ROW;
+  const isShort = text.length < MAX_ROW_LENGTH;
   return (
-    phraseOf(text) ?? refusalOf(text) ?? (isShort ? rowOf(text, null) : null) ?? logLineOf(text)
+    parsePhrase(text) ??
+    parseClientError(text) ??
+    (isShort ? parseRow(text, null) : null) ??
+    parseLogLine(text)
   );
 }
 
 /** The time that docker and kubectl put in front of a line when they are asked to. */
-const STAMP = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) /;
+const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-]\d\d:\d\d) /;
 
-/** A line without such a time, and without doubled blanks, which mean nothing in any of these texts. */
-const plainLine = ({ number, text }: Line): Line => ({
+/** Strips the timestamp and repeated spaces, which no supported format depends on. */
+const normalizeLine = ({ number, text }: Line): Line => ({
   number,
-  text: text.replace(STAMP, '').replaceAll(/ {2,}/g, ' '),
+  text: text.replace(TIMESTAMP, '').replaceAll(/ {2,}/g, ' '),
 });
 
-function* plainLines(lines: readonly Line[]): SlicedTask<number, readonly Line[]> {
+function* normalizeLines(lines: readonly Line[]): SlicedTask<number, readonly Line[]> {
   const plain: Line[] = [];
   for (const line of lines) {
-    plain.push(plainLine(line));
+    plain.push(normalizeLine(line));
     if (plain.length % 1_000 === 0) yield 0;
   }
   return plain;
@@ -59,21 +62,21 @@ function* plainLines(lines: readonly Line[]): SlicedTask<number, readonly Line[]
 
 /** Whether a line is one of etcd’s or of another Raft server’s, by itself. */
 export function isRaftLine(line: Line): boolean {
-  const { text } = plainLine(line);
-  if (headOf(text.slice(0, LONGEST_ROW))) return true;
-  const field = fieldOf(text.slice(0, LONGEST_ROW));
-  if (field) return isOwnField(field.key);
+  const { text } = normalizeLine(line);
+  if (parseHeader(text.slice(0, MAX_ROW_LENGTH))) return true;
+  const field = parseField(text.slice(0, MAX_ROW_LENGTH));
+  if (field) return isEtcdField(field.key);
   if (JSON_START.test(text))
     return /"(?:raft_term|raftTerm|peerURLs|memberID|member_id)"/.test(text);
-  const parsed = lineOf(text);
+  const parsed = parseLine(text);
   if (parsed === null || parsed === 'unknown' || COMMAND.test(text)) return false;
-  // Other programs cannot reach their servers either.
+  // Connection errors come from any program, so a client error must mention etcd.
   return parsed.facts.some(
     ({ kind }) => kind !== 'refusal' || /etcd|:23(?:79|80)\b|mvcc/.test(text),
   );
 }
 
-/** The state of a reading that goes from line to line. */
+/** Stateful line parser. `rows` and `serious` collect notes on unparsed member rows and errors. */
 class Parser {
   readonly facts: LocatedFact[] = [];
   readonly events = new Map<string, EventSummary>();
@@ -81,7 +84,7 @@ class Parser {
   readonly serious: string[] = [];
   readonly lines: LineAnnotation[] = [];
   tables = 0;
-  isCut = false;
+  isTruncated = false;
   /** Columns of the table that is being read. */
   #head: readonly string[] | null = null;
   /** The last row, which the next line may go on. */
@@ -96,12 +99,12 @@ class Parser {
       else this.facts.push({ ...fact, line });
     }
     const status = parsed.facts.length > 0 ? 'read' : 'idle';
-    this.lines.push({ line, status, meaning: parsed.means });
+    this.lines.push({ line, status, meaning: parsed.meaning });
   }
 
   /** Ends the object whose fields stand on lines of their own. */
   endFields(): void {
-    const record = recordOf(this.#fields, false);
+    const record = parseRecord(this.#fields, false);
     if (record)
       this.facts.push(...record.facts.map((fact) => ({ ...fact, line: this.#fieldsLine })));
     this.#fields = {};
@@ -109,7 +112,7 @@ class Parser {
 
   /** A field on a line of its own. A field that comes again begins the next object. */
   field(line: number, text: string): boolean {
-    const field = fieldOf(text);
+    const field = parseField(text);
     if (!field) return false;
     const { key, value } = field;
     if (key !== 'raftterm' && this.#fields[key] !== undefined) this.endFields();
@@ -120,13 +123,13 @@ class Parser {
   }
 
   head(line: number, text: string): boolean {
-    const head = headOf(text);
+    const head = parseHeader(text);
     if (!head) return false;
     this.#head = head;
     this.#row = { line, text, facts: this.facts.length };
-    if (isStatusHead(head)) {
+    if (isStatusHeader(head)) {
       this.tables += 1;
-      this.isCut ||= isCutOff(text);
+      this.isTruncated ||= isCutOff(text);
     }
     this.lines.push({ line, status: 'idle', meaning: 'the head of a table' });
     return true;
@@ -135,14 +138,15 @@ class Parser {
   /** Joins a line to the row above where a terminal or a chat broke it in two. */
   continuation(line: number, text: string): boolean {
     const row = this.#row;
-    if (!row || !isBroken(row.text, text, this.#head) || lineOf(text) !== null) return false;
+    if (!row || !isContinuation(row.text, text, this.#head) || parseLine(text) !== null)
+      return false;
     const joined = row.text + text;
-    const head = headOf(joined);
-    const parsed = head ? idle('') : rowOf(joined, this.#head);
+    const head = parseHeader(joined);
+    const parsed = head ? createIdleLine('') : parseRow(joined, this.#head);
     if (!parsed) return false;
     if (head) {
       this.#head = head;
-      this.isCut = isCutOff(joined);
+      this.isTruncated = isCutOff(joined);
     }
     this.facts.splice(row.facts);
     this.facts.push(...parsed.facts.map((fact) => ({ ...fact, line: row.line })));
@@ -152,7 +156,7 @@ class Parser {
   }
 
   row(line: number, text: string): boolean {
-    const parsed = rowOf(text, this.#head);
+    const parsed = parseRow(text, this.#head);
     if (!parsed) return false;
     const isRow = parsed.facts.some(({ kind }) => kind !== 'errors');
     if (isRow) this.#row = { line, text, facts: this.facts.length };
@@ -165,12 +169,12 @@ class Parser {
       this.endFields();
       return;
     }
-    const isRow = text.length < LONGEST_ROW && !isLogLine(text);
+    const isRow = text.length < MAX_ROW_LENGTH && !isLogLine(text);
     if (isRow && !BORDER.test(text)) {
       if (this.continuation(number, text) || this.head(number, text)) return;
       if (this.row(number, text) || this.field(number, text)) return;
     }
-    const parsed = lineOf(text);
+    const parsed = parseLine(text);
     if (!BORDER.test(text)) this.#row = null;
     if (parsed && parsed !== 'unknown') this.add(number, parsed);
     else {
@@ -194,46 +198,45 @@ const ROW =
 const PORT = /:\d{4,5}\b/;
 const FAILURE =
   /\b(?:fail\w*|refused|timed? ?out|deadline|unreachable|unavailable|down|no (?:answer|response))\b/i;
-/** Whether an unknown line may tell of a member, or of one that did not answer. */
+/** Whether an unparsed line may describe a member, reachable or not. */
 const isAboutMember = (text: string): boolean =>
   ROW.test(text) || (PORT.test(text) && FAILURE.test(text));
 /** An unknown line that may be a serious error. */
 const SERIOUS = /^\s*(?:Error|panic|fatal)\b|"level":"(?:error|fatal|panic)"/;
 
-/** Whether a line goes on the row of a table above it, or a row between commas. */
-function isBroken(row: string, next: string, head: readonly string[] | null): boolean {
+/** Whether `next` continues a wrapped table row or comma-separated row. */
+function isContinuation(row: string, next: string, head: readonly string[] | null): boolean {
   if (!BAR.test(row)) {
     return !/[:/=]/.test(next) && /^\s*[\w.%]*[\w.% ]*(?:,|$)/.test(next) && isShortRow(row);
   }
-  if (!BAR.test(next) || rowOf(next, null)) return false;
+  if (!BAR.test(next) || parseRow(next, null)) return false;
   if (!/^\s*[|│┃]/.test(next)) return true;
-  const count = cellsOf(row).length + cellsOf(next).length;
-  return head !== null && headOf(row) === null && count <= head.length;
+  const count = splitCells(row).length + splitCells(next).length;
+  return head !== null && parseHeader(row) === null && count <= head.length;
 }
 
 /** A status between commas that ends before its last number. */
 function isShortRow(row: string): boolean {
-  const [fact] = rowOf(row, null)?.facts ?? [];
+  const [fact] = parseRow(row, null)?.facts ?? [];
   if (fact?.kind !== 'status') return false;
   const isOld = /^[12]\.|^3\.[0-3]\./.test(fact.member.version);
   return !fact.isWhole || (!isOld && fact.member.applied === null);
 }
 
-/** Lines at most into which one line of a log is broken. */
-const MOST_BREAKS = 40;
+const MAX_CONTINUATION_LINES = 40;
 
 /** The lines that a terminal or a chat has broken off a line of zap’s JSON. */
-function brokenLogLines(lines: readonly Line[], at: number): readonly Line[] {
+function findLogContinuations(lines: readonly Line[], at: number): readonly Line[] {
   const { text } = lines[at]!;
   if (!text.includes('{"level":') || text.endsWith('}')) return [];
-  const next = lines.slice(at + 1, at + 1 + MOST_BREAKS);
+  const next = lines.slice(at + 1, at + 1 + MAX_CONTINUATION_LINES);
   const end = next.findIndex((line) => line.text.endsWith('}'));
   const other = next.findIndex((line) => line.text === '' || isLogLine(line.text));
   return end < 0 || (other >= 0 && other <= end) ? [] : next.slice(0, end + 1);
 }
 
 /** The line of a JSON text that names the member of a fact; the first where none does. */
-function lineNaming(fact: Fact, lines: readonly Line[]): number {
+function findMemberLine(fact: Fact, lines: readonly Line[]): number {
   const name =
     fact.kind === 'status'
       ? fact.member.endpoint
@@ -245,14 +248,13 @@ function lineNaming(fact: Fact, lines: readonly Line[]): number {
   return (lines.find(({ text }) => name && text.includes(name)) ?? lines[0]!).number;
 }
 
-/** Lines of one JSON text at most. */
-const MOST_JSON_LINES = 20_000;
+const MAX_JSON_LINES = 20_000;
 
-/** How many lines a JSON text has, from the first on: to where its brackets are closed. */
-function* jsonLines(lines: readonly Line[], from: number): SlicedTask<number, number> {
+/** Counts the lines of a JSON text, from `from` until its brackets close. */
+function* countJsonLines(lines: readonly Line[], from: number): SlicedTask<number, number> {
   let depth = 0;
   let isString = false;
-  for (let at = from; at < Math.min(lines.length, from + MOST_JSON_LINES); at++) {
+  for (let at = from; at < Math.min(lines.length, from + MAX_JSON_LINES); at++) {
     const { text } = lines[at]!;
     if (at > from && /^\s*(?:\{"level"|[|+│┌]|\S*[$#] )/.test(text)) return at - from;
     for (let i = 0; i < text.length; i++) {
@@ -266,22 +268,22 @@ function* jsonLines(lines: readonly Line[], from: number): SlicedTask<number, nu
     if (depth <= 0) return at - from + 1;
     if (at % 200 === 199) yield at / lines.length;
   }
-  return Math.min(lines.length - from, MOST_JSON_LINES);
+  return Math.min(lines.length - from, MAX_JSON_LINES);
 }
 
 /** Reads all lines of a text. Reports the share that is done. */
-export function* parsing(
+export function* parseText(
   text: CleanText,
 ): SlicedTask<number, { readonly evidence: Evidence; readonly lines: readonly LineAnnotation[] }> {
   const parser = new Parser();
-  const lines = yield* plainLines(text.lines);
+  const lines = yield* normalizeLines(text.lines);
   /** Lines before this one were tried as JSON. */
   let tried = 0;
   for (let at = 0; at < lines.length; at++) {
     const { number, text } = lines[at]!;
     if (at % 50 === 49) yield at / lines.length;
     if (at >= tried && JSON_START.test(text)) {
-      const count = yield* jsonLines(lines, at);
+      const count = yield* countJsonLines(lines, at);
       tried = at + count;
       const some = lines.slice(at, at + count);
       const json = readJson(some.map((line) => line.text).join(''));
@@ -294,8 +296,10 @@ export function* parsing(
         continue;
       }
       if (json) {
-        parser.facts.push(...json.facts.map((fact) => ({ ...fact, line: lineNaming(fact, some) })));
-        if (json.isCut) {
+        parser.facts.push(
+          ...json.facts.map((fact) => ({ ...fact, line: findMemberLine(fact, some) })),
+        );
+        if (json.isTruncated) {
           const last = some.at(-1)!.number;
           parser.rows.push(
             `Line ${last}: the JSON ends there or is damaged, so members may be missing.`,
@@ -308,7 +312,7 @@ export function* parsing(
         continue;
       }
     }
-    const broken = brokenLogLines(lines, at);
+    const broken = findLogContinuations(lines, at);
     parser.line({ number, text: broken.reduce((sum, line) => sum + line.text, text) });
     for (const line of broken) {
       parser.lines.push({ line: line.number, status: 'idle', meaning: 'the line above goes on' });
@@ -316,9 +320,9 @@ export function* parsing(
     at += broken.length;
   }
   parser.endFields();
-  const { facts, events, rows, serious, tables, isCut } = parser;
+  const { facts, events, rows, serious, tables, isTruncated } = parser;
   return {
-    evidence: { facts, events, unknown: { rows, serious }, tables, isCut },
+    evidence: { facts, events, unknown: { rows, serious }, tables, isTruncated },
     lines: parser.lines,
   };
 }

@@ -1,19 +1,19 @@
 import { isAddress } from './columns.ts';
-import { type Fact, idle, type ParsedLine } from './evidence.ts';
+import { createIdleLine, type Fact, type ParsedLine } from './evidence.ts';
 
 /* Sentences of etcdctl, and of other systems’ tools, each of which stands on one line. */
 
-type Phrase = readonly [form: RegExp, parse: (...groups: readonly string[]) => ParsedLine];
+type Phrase = readonly [pattern: RegExp, parse: (...groups: readonly string[]) => ParsedLine];
 
-const one = (means: string, fact: Fact): ParsedLine => ({ means, facts: [fact] });
+const createFactLine = (meaning: string, fact: Fact): ParsedLine => ({ meaning, facts: [fact] });
 
 const health = (endpoint: string, healthy: boolean, error = ''): ParsedLine =>
-  one(`${endpoint} is called ${healthy ? 'healthy' : 'unhealthy'}`, {
+  createFactLine(`${endpoint} is called ${healthy ? 'healthy' : 'unhealthy'}`, {
     kind: 'health',
     check: { endpoint, healthy, error },
   });
 
-function listedByVersion2(id: string, unstarted: string, fields: string): ParsedLine {
+function parseV2Member(id: string, unstarted: string, fields: string): ParsedLine {
   const value = (name: string) => new RegExp(`\\b${name}=(\\S*)`).exec(fields)?.[1] ?? '';
   const urls = (name: string) => value(name).split(',').filter(isAddress);
   const leads = value('isLeader');
@@ -22,12 +22,12 @@ function listedByVersion2(id: string, unstarted: string, fields: string): Parsed
     ...{ peers: urls('peerURLs'), clients: urls('clientURLs') },
     leads: leads === '' ? null : leads === 'true',
   };
-  return one(`member ${member.name || id}`, { kind: 'listed', member });
+  return createFactLine(`member ${member.name || id}`, { kind: 'listed', member });
 }
 
 function initialCluster(text: string): ParsedLine {
   const peers = text.split(',').map((part) => part.split('='));
-  return one('the voters and learners that the new member is told of', {
+  return createFactLine('the voters and learners that the new member is told of', {
     kind: 'initial-cluster',
     peers: Object.fromEntries(peers.map(([name, ...url]) => [name!, url.join('=')])),
   });
@@ -35,14 +35,14 @@ function initialCluster(text: string): ParsedLine {
 
 const peer = (system: string, name: string, state: string, voter: boolean): ParsedLine => {
   const leads = /leader/i.test(state);
-  return one(`${name}, a server of ${system}, ${leads ? 'leads' : 'follows'}`, {
+  return createFactLine(`${name}, a server of ${system}, ${leads ? 'leads' : 'follows'}`, {
     kind: 'foreign',
     peer: { system, name, leads, voter },
   });
 };
 
-/** Consul, Nomad and Vault print the same table; their usual ports tell them apart. */
-const hashicorp = (address: string) =>
+/** Consul, Nomad and Vault print the same table, and differ in their default ports. */
+const guessHashicorpProduct = (address: string) =>
   ({ 8300: 'Consul', 4647: 'Nomad', 8201: 'Vault' })[address.split(':').at(-1) ?? ''] ??
   'Consul, Nomad or Vault';
 
@@ -50,7 +50,7 @@ const PHRASES: readonly Phrase[] = [
   [
     /Failed to get the status of endpoint (\S+)(?: \((.*)\))?/,
     (endpoint = '', reason = '') =>
-      one(`${endpoint} did not answer`, { kind: 'silent', endpoint, reason }),
+      createFactLine(`${endpoint} did not answer`, { kind: 'silent', endpoint, reason }),
   ],
   [/^(\S+) is healthy: successfully committed proposal/, (endpoint = '') => health(endpoint, true)],
   [
@@ -67,55 +67,61 @@ const PHRASES: readonly Phrase[] = [
   ],
   [
     /^([\da-f]{6,16})(\[unstarted\])?: ((?:name|peerURLs)=.*)/,
-    (id = '', unstarted = '', fields = '') => listedByVersion2(id, unstarted, fields),
+    (id = '', unstarted = '', fields = '') => parseV2Member(id, unstarted, fields),
   ],
-  [/^cluster is (?:healthy|unhealthy|degraded|unavailable)/, () => idle('etcdctl’s summary')],
+  [
+    /^cluster is (?:healthy|unhealthy|degraded|unavailable)/,
+    () => createIdleLine('etcdctl’s summary'),
+  ],
   [
     /^memberID:(\d{1,20}) alarm:(\w+)/,
     (id = '0', alarm = '') =>
-      one(`the alarm ${alarm}`, { kind: 'alarm', id: BigInt(id).toString(16), alarm }),
+      createFactLine(`the alarm ${alarm}`, { kind: 'alarm', id: BigInt(id).toString(16), alarm }),
   ],
   [
     /^Member +([\da-f]+) added to cluster/,
-    (id = '') => one('a member was added', { kind: 'added', id }),
+    (id = '') => createFactLine('a member was added', { kind: 'added', id }),
   ],
   [/^ETCD_INITIAL_CLUSTER="?([^"]*)"?/, (text = '') => initialCluster(text)],
   [
     /^ETCD_NAME="?([^"]*)"?/,
-    (name = '') => one(`the new member’s name, ${name}`, { kind: 'initial-name', name }),
+    (name = '') => createFactLine(`the new member’s name, ${name}`, { kind: 'initial-name', name }),
   ],
-  [/^ETCD_INITIAL_\w+=/, () => idle('a setting for the new member')],
+  [/^ETCD_INITIAL_\w+=/, () => createIdleLine('a setting for the new member')],
   [
     /^Finished defragmenting etcd/,
-    () => one('a database was defragmented', { kind: 'defragmented' }),
+    () => createFactLine('a database was defragmented', { kind: 'defragmented' }),
   ],
-  [/^compacted revision \d+/, () => idle('the history was compacted')],
+  [/^compacted revision \d+/, () => createIdleLine('the history was compacted')],
   [
     /^(\S+)\s+[\da-f-]{36}\s+(\S+:\d+)\s+(leader|follower|candidate)\s+(true|false)/i,
     (name = '', address = '', state = '', voter = '') =>
-      peer(hashicorp(address), name, state, voter === 'true'),
+      peer(guessHashicorpProduct(address), name, state, voter === 'true'),
   ],
   [
     /^(\S+)\s+(\S+:\d+)\s+(leader|follower|candidate)\s+(true|false)\s*$/i,
     (name = '', address = '', state = '', voter = '') =>
-      peer(hashicorp(address), name, state, voter === 'true'),
+      peer(guessHashicorpProduct(address), name, state, voter === 'true'),
   ],
-  [/^Node\s+(?:ID\s+)?Address\s+State\s+Voter/i, () => idle('the head of a table of Raft peers')],
+  [
+    /^Node\s+(?:ID\s+)?Address\s+State\s+Voter/i,
+    () => createIdleLine('the head of a table of Raft peers'),
+  ],
   [
     /([\w-]+@[\w.-]+)\s*[│|\t]\s*(leader|follower|candidate|recovering|noproc|nodedown)\b/,
     (name = '', state = '') => peer('RabbitMQ', name, state, true),
   ],
-  [/^Status of quorum queue |Node Name.*Raft State/, () => idle('RabbitMQ’s heading')],
+  [/^Status of quorum queue |Node Name.*Raft State/, () => createIdleLine('RabbitMQ’s heading')],
 ];
 
-/** Sentences are shorter; a list of addresses can be long. */
-const LONGEST_PHRASE = 2_000;
+/** Characters of a line that are parsed; address lists can be long. */
+const MAX_PHRASE_LENGTH = 2_000;
 
-/** A sentence of a known tool. */
-export function phraseOf(text: string): ParsedLine | null {
-  const start = text.slice(0, LONGEST_PHRASE).trimStart();
-  for (const [form, parse] of PHRASES) {
-    const match = form.exec(start);
+/** Parses a one-line message of a known tool; `null` if none matches. */
+export function parsePhrase(text: string): ParsedLine | null {
+  const start = text.slice(0, MAX_PHRASE_LENGTH).trimStart();
+  for (const [pattern, parse] of PHRASES) {
+    const match = pattern.exec(start);
     if (match) return parse(...match.slice(1).map((group) => group ?? ''));
   }
   return null;

@@ -1,9 +1,9 @@
-import { LONGEST_TEXT, silentMember } from '../engine/status/members.ts';
+import { createUnreachableMember, MAX_TEXT_LENGTH } from '../engine/status/members.ts';
 import type { Fact, ParsedLine } from './evidence.ts';
 
 /*
- * What etcdctl prints with -w json and -w fields, and the lists of members that a server’s /members
- * gives out. Both name the same fields, apart from capitals and underscores.
+ * Parsers for etcdctl’s -w json and -w fields output and for a server’s /members list. All use the
+ * same field names, apart from case and underscores.
  */
 
 /** One object, with the names of its fields in lower case, without underscores. */
@@ -12,21 +12,21 @@ export type Fields = Readonly<Record<string, unknown>>;
 /** Marks numbers of 64 bits, which JavaScript would round. */
 const DECIMAL = '#';
 
-const normalised = (key: string) => key.toLowerCase().replaceAll(/[\s_-]/g, '');
+const normalizeKey = (key: string) => key.toLowerCase().replaceAll(/[\s_-]/g, '');
 
 /** The fields of a value and of the objects in it, the outer ones first. */
-function flattened(value: object): Fields {
+function flattenFields(value: object): Fields {
   const fields: Record<string, unknown> = {};
   for (const [key, inner] of Object.entries(value)) {
     if (inner !== null && typeof inner === 'object' && !Array.isArray(inner)) {
-      for (const [name, each] of Object.entries(flattened(inner))) fields[name] ??= each;
-    } else fields[normalised(key)] = inner;
+      for (const [name, each] of Object.entries(flattenFields(inner))) fields[name] ??= each;
+    } else fields[normalizeKey(key)] = inner;
   }
   return fields;
 }
 
 /** An ID in hexadecimal, from a number, a marked number or what --hex prints. */
-function idOf(value: unknown): string {
+function toHexId(value: unknown): string {
   if (typeof value === 'number') return BigInt(value).toString(16);
   if (typeof value !== 'string') return '';
   if (value.startsWith(DECIMAL)) return BigInt(value.slice(1)).toString(16);
@@ -35,63 +35,63 @@ function idOf(value: unknown): string {
   return /^[\da-f]{1,16}$/i.test(value) ? value.toLowerCase() : '';
 }
 
-const numberOf = (value: unknown): number | null => {
+const toInteger = (value: unknown): number | null => {
   const number = Number(typeof value === 'string' ? value.replace(DECIMAL, '') : value);
   return value === undefined || value === null || value === '' || !Number.isSafeInteger(number)
     ? null
     : number;
 };
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+const toText = (value: unknown): string => (typeof value === 'string' ? value : '');
 
-const listOf = (value: unknown): readonly string[] =>
+const toList = (value: unknown): readonly string[] =>
   Array.isArray(value) ? value.map(String) : value ? [String(value)] : [];
 
-function statusOf(fields: Fields, isComplete: boolean): Fact {
-  const id = idOf(fields.memberid);
-  const leader = fields.leader === undefined ? null : idOf(fields.leader);
-  const term = numberOf(fields.raftterm);
-  const index = numberOf(fields.raftindex);
-  const applied = numberOf(fields.raftappliedindex);
+function toStatusFact(fields: Fields, isComplete: boolean): Fact {
+  const id = toHexId(fields.memberid);
+  const leader = fields.leader === undefined ? null : toHexId(fields.leader);
+  const term = toInteger(fields.raftterm);
+  const index = toInteger(fields.raftindex);
+  const applied = toInteger(fields.raftappliedindex);
   const clusterId = fields.clusterid;
   const sizes = {
-    dbSize: numberOf(fields.dbsize) ?? undefined,
-    dbSizeInUse: numberOf(fields.dbsizeinuse) ?? undefined,
-    dbSizeQuota: numberOf(fields.dbsizequota) || undefined,
+    dbSize: toInteger(fields.dbsize) ?? undefined,
+    dbSizeInUse: toInteger(fields.dbsizeinuse) ?? undefined,
+    dbSizeQuota: toInteger(fields.dbsizequota) || undefined,
   };
   const known = Object.fromEntries(Object.entries(sizes).filter(([, size]) => size !== undefined));
-  const errors = listOf(fields.errors).join(', ').trim();
-  // Where nobody leads JSON leaves the field out.
+  const errors = toList(fields.errors).join(', ').trim();
+  // JSON omits the field if there is no leader.
   const isLeaderless = leader === '0' || (leader === null && isComplete);
   const leads = isLeaderless ? false : leader && id ? leader === id : null;
   return {
     kind: 'status',
     isWhole: term !== null && index !== null && leads !== null,
     member: {
-      ...silentMember(textOf(fields.endpoint)),
-      ...{ id, version: textOf(fields.version), answered: true, leads, term, index },
+      ...createUnreachableMember(toText(fields.endpoint)),
+      ...{ id, version: toText(fields.version), answered: true, leads, term, index },
       ...{ learner: fields.islearner === true || fields.islearner === 'true' },
       applied: applied === 0 && index !== 0 ? null : applied,
-      errors: (errors || (isLeaderless ? 'etcdserver: no leader' : '')).slice(0, LONGEST_TEXT),
-      ...(clusterId === undefined ? {} : { clusterId: decimalOf(clusterId) }),
+      errors: (errors || (isLeaderless ? 'etcdserver: no leader' : '')).slice(0, MAX_TEXT_LENGTH),
+      ...(clusterId === undefined ? {} : { clusterId: toDecimalId(clusterId) }),
       ...known,
     },
   };
 }
 
 /** A cluster’s ID in decimal, as JSON and fields print it. */
-const decimalOf = (value: unknown): string =>
+const toDecimalId = (value: unknown): string =>
   typeof value === 'string' && !/^#|^\d{17,20}$/.test(value)
     ? BigInt(`0x${value}`).toString()
     : String(value).replace(DECIMAL, '');
 
-function listedOf(fields: Fields): Fact {
-  const name = textOf(fields.name);
+function toMemberFact(fields: Fields): Fact {
+  const name = toText(fields.name);
   const [peers, clients] = (['peerurl', 'clienturl'] as const).map((key) =>
-    listOf(fields[`${key}s`] ?? fields[key]),
+    toList(fields[`${key}s`] ?? fields[key]),
   );
   const member = {
-    ...{ id: idOf(fields.id), name, started: name !== '' },
+    ...{ id: toHexId(fields.id), name, started: name !== '' },
     ...{ peers: peers!, clients: clients!, leads: null },
     learner: fields.islearner === true || fields.islearner === 'true',
   };
@@ -100,55 +100,55 @@ function listedOf(fields: Fields): Fact {
 
 const ALARMS = ['NONE', 'NOSPACE', 'CORRUPT'];
 
-function alarmOf(fields: Fields): Fact {
+function toAlarmFact(fields: Fields): Fact {
   const alarm = fields.alarm ?? fields.alarmtype;
-  const name = typeof alarm === 'number' ? ALARMS[alarm] : textOf(alarm);
-  return { kind: 'alarm', id: idOf(fields.memberid), alarm: name ?? '' };
+  const name = typeof alarm === 'number' ? ALARMS[alarm] : toText(alarm);
+  return { kind: 'alarm', id: toHexId(fields.memberid), alarm: name ?? '' };
 }
 
 /**
- * What an object with these fields is, in words, and the fact that it tells. In a complete one
- * absent fields have their zero value; an excerpt may lack any.
+ * Parses an object as a status, health check, member or alarm. If `isComplete`, absent fields have
+ * their zero value; an excerpt may lack any.
  */
-export function recordOf(fields: Fields, isComplete: boolean): ParsedLine | null {
-  const endpoint = textOf(fields.endpoint);
+export function parseRecord(fields: Fields, isComplete: boolean): ParsedLine | null {
+  const endpoint = toText(fields.endpoint);
   if (fields.raftindex !== undefined) {
     return {
-      means: `the status of ${endpoint || 'a member'}`,
-      facts: [statusOf(fields, isComplete)],
+      meaning: `the status of ${endpoint || 'a member'}`,
+      facts: [toStatusFact(fields, isComplete)],
     };
   }
   if (fields.health !== undefined) {
     const healthy = String(fields.health) === 'true';
-    const error = textOf(fields.error ?? fields.reason);
+    const error = toText(fields.error ?? fields.reason);
     const check = { endpoint: endpoint || 'The member that was asked', healthy, error };
-    return { means: `the health of ${check.endpoint}`, facts: [{ kind: 'health', check }] };
+    return { meaning: `the health of ${check.endpoint}`, facts: [{ kind: 'health', check }] };
   }
   if (fields.peerurls !== undefined || fields.peerurl !== undefined) {
     return {
-      means: `member ${textOf(fields.name) || 'without a name'}`,
-      facts: [listedOf(fields)],
+      meaning: `member ${toText(fields.name) || 'without a name'}`,
+      facts: [toMemberFact(fields)],
     };
   }
   if (fields.alarm !== undefined || fields.alarmtype !== undefined) {
-    return { means: 'an alarm', facts: [alarmOf(fields)] };
+    return { meaning: 'an alarm', facts: [toAlarmFact(fields)] };
   }
-  if (fields.hash !== undefined) return { means: 'a hash of the data', facts: [] };
+  if (fields.hash !== undefined) return { meaning: 'a hash of the data', facts: [] };
   return null;
 }
 
 /** All objects in a JSON value that are known: statuses, members, alarms. */
-function recordsIn(value: unknown): readonly ParsedLine[] {
-  if (Array.isArray(value)) return value.flatMap(recordsIn);
+function findRecords(value: unknown): readonly ParsedLine[] {
+  if (Array.isArray(value)) return value.flatMap(findRecords);
   if (value === null || typeof value !== 'object') return [];
   const lists = Object.entries(value).filter(([key]) => /^(?:members|alarms)$/i.test(key));
-  if (lists.length > 0) return lists.flatMap(([, list]) => recordsIn(list));
-  const record = recordOf(flattened(value), true);
+  if (lists.length > 0) return lists.flatMap(([, list]) => findRecords(list));
+  const record = parseRecord(flattenFields(value), true);
   return record ? [record] : [];
 }
 
-/** A status of nine members has some 4,000 letters. */
-const LONGEST_JSON = 200_000;
+/** Limit in characters; a status of nine members has about 4,000. */
+const MAX_JSON_LENGTH = 200_000;
 const ETCD_FIELD = /"(?:raft_?term|raft_?index|member_?id|cluster_?id|peer_?urls?|health)"/i;
 
 /**
@@ -157,24 +157,24 @@ const ETCD_FIELD = /"(?:raft_?term|raft_?index|member_?id|cluster_?id|peer_?urls
  */
 export function readJson(
   text: string,
-): { readonly facts: readonly Fact[]; readonly isCut: boolean } | 'foreign' | null {
-  if (text.length > LONGEST_JSON || !ETCD_FIELD.test(text)) return 'foreign';
+): { readonly facts: readonly Fact[]; readonly isTruncated: boolean } | 'foreign' | null {
+  if (text.length > MAX_JSON_LENGTH || !ETCD_FIELD.test(text)) return 'foreign';
   const marked = text
     .replaceAll(/([:[,]\s*)(\d{16,20})(?=\s*[,}\]])/g, `$1"${DECIMAL}$2"`)
     .replaceAll(/,(?=\s*[\]}])/g, '');
   const read = (json: string): readonly Fact[] => {
     try {
-      return recordsIn(JSON.parse(json)).flatMap(({ facts }) => facts);
+      return findRecords(JSON.parse(json)).flatMap(({ facts }) => facts);
     } catch {
       return [];
     }
   };
   const whole = read(marked);
-  if (whole.length > 0) return { facts: whole, isCut: false };
+  if (whole.length > 0) return { facts: whole, isTruncated: false };
   const ends = [marked.lastIndexOf('}}'), marked.lastIndexOf('}},')].filter((end) => end > 0);
   const parts = ends.map((end) => read(`${marked.slice(marked.indexOf('['), end + 2)}]`));
   const part = parts.find((facts) => facts.length > 0);
-  return part ? { facts: part, isCut: true } : null;
+  return part ? { facts: part, isTruncated: true } : null;
 }
 
 const FIELD = /^\s*"(\w+)"\s*:\s*(.*?),?\s*$/;
@@ -195,13 +195,14 @@ const FIELDS = new Set([
   ...['health', 'took', 'error', 'members', 'alarms', 'hash', 'hashrevision', 'compactrevision'],
 ]);
 /** Fields that only etcd prints. */
-const OWN = /^(?:clusterid|memberid|raft\w+|dbsize\w*|peerurls?|clienturls?|islearner|alarmtype)$/;
+const ETCD_ONLY_FIELD =
+  /^(?:clusterid|memberid|raft\w+|dbsize\w*|peerurls?|clienturls?|islearner|alarmtype)$/;
 
 /** A field on a line of its own, as -w fields prints it, or JSON that was laid out. */
-export function fieldOf(text: string): { readonly key: string; readonly value: unknown } | null {
+export function parseField(text: string): { readonly key: string; readonly value: unknown } | null {
   const [, name, raw] = FIELD.exec(text) ?? [];
-  if (!name || raw === undefined || !FIELDS.has(normalised(name))) return null;
-  const key = normalised(name);
+  if (!name || raw === undefined || !FIELDS.has(normalizeKey(name))) return null;
+  const key = normalizeKey(name);
   if (/^\d{16,20}$/.test(raw)) return { key, value: `${DECIMAL}${raw}` };
   if (/^\[.*\]$/.test(raw)) return { key, value: raw.slice(1, -1).trim() || [] };
   try {
@@ -211,4 +212,4 @@ export function fieldOf(text: string): { readonly key: string; readonly value: u
   }
 }
 
-export const isOwnField = (key: string): boolean => OWN.test(key);
+export const isEtcdField = (key: string): boolean => ETCD_ONLY_FIELD.test(key);

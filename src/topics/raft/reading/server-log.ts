@@ -1,26 +1,26 @@
 import { formatList } from '../../../lab/format.ts';
 import type { EventSummary, Evidence } from './evidence.ts';
-import { millisecondsOf } from './log.ts';
-import { oneOrList, type Part } from './part.ts';
+import { parseDurationMs } from './log.ts';
+import { oneOrList, type Report } from './report.ts';
 
-type Events = (kind: string) => EventSummary | undefined;
-/** What some kinds of events tell together; `null` where there are none. */
-type Judgement = (events: Events) => Part | null;
+type EventLookup = (kind: string) => EventSummary | undefined;
+/** Diagnoses related kinds of log event; `null` if none occurred. */
+type LogCheck = (events: EventLookup) => Report | null;
 
 /** etcd’s default election timeout. */
 const TIMEOUT_MS = 1_000;
 
 /** The worst line of each kind of event. */
-const linesOfEvents = (events: Events, ...kinds: readonly string[]): readonly number[] =>
+const linesOfEvents = (events: EventLookup, ...kinds: readonly string[]): readonly number[] =>
   kinds.flatMap((kind) => events(kind)?.worstLine ?? []);
 
-const secondsOf = (duration: string) => {
-  const seconds = millisecondsOf(duration) / 1_000;
+const formatSeconds = (duration: string) => {
+  const seconds = parseDurationMs(duration) / 1_000;
   return `${Number(seconds.toPrecision(2))} s`;
 };
 
 /** Different values of some names, those of the first name first. */
-const valuesOf = (summary: EventSummary, ...names: readonly string[]): readonly string[] => [
+const listValues = (summary: EventSummary, ...names: readonly string[]): readonly string[] => [
   ...new Set(names.flatMap((name) => [...(summary.values[name] ?? [])])),
 ];
 
@@ -29,26 +29,26 @@ const DISK_HELP =
 const DISK_MISSING =
   'The election timeout, and how often this happens: --election-timeout, and the metric etcd_disk_wal_fsync_duration_seconds.';
 
-const disk: Judgement = (events) => {
+const checkDisk: LogCheck = (events) => {
   const fsync = events('slow-fsync')?.longest.took;
   const heartbeats = events('late-heartbeat');
   const late = heartbeats?.longest.late;
   const request = events('slow-request')?.longest.took;
   if (!fsync && !heartbeats && !request) return null;
-  const isLong = late !== undefined && millisecondsOf(late) >= TIMEOUT_MS;
+  const isLong = late !== undefined && parseDurationMs(late) >= TIMEOUT_MS;
   const election = isLong
     ? 'with the usual timeout of 1 s the others then elect a new leader for nothing'
     : 'with the usual timeout of 1 s that alone starts no election, but it is the warning before one';
-  const says = fsync
-    ? `The disk took ${secondsOf(fsync)} for one fsync${late ? `, so the leader’s heartbeats came ${secondsOf(late)} late: ${election}` : ', and etcd wants 10 ms for most of them'}.`
+  const message = fsync
+    ? `The disk took ${formatSeconds(fsync)} for one fsync${late ? `, so the leader’s heartbeats came ${formatSeconds(late)} late: ${election}` : ', and etcd wants 10 ms for most of them'}.`
     : heartbeats
-      ? `The leader sent heartbeats ${late ? `up to ${secondsOf(late)} ` : ''}late, most often because its disk is slow: ${election}.`
-      : `Requests took up to ${secondsOf(request!)}. A slow disk does that, or requests that read or write very much at once.`;
+      ? `The leader sent heartbeats ${late ? `up to ${formatSeconds(late)} ` : ''}late, most often because its disk is slow: ${election}.`
+      : `Requests took up to ${formatSeconds(request!)}. A slow disk does that, or requests that read or write very much at once.`;
   const heartbeat = heartbeats?.longest.interval;
   return {
     findings: [
       {
-        ...{ id: 'slow-disk', tone: isLong || fsync ? 'bad' : 'watch', says, help: DISK_HELP },
+        ...{ id: 'slow-disk', tone: isLong || fsync ? 'bad' : 'watch', message, help: DISK_HELP },
         verdict: fsync
           ? 'The disk is too slow.'
           : heartbeats
@@ -66,17 +66,17 @@ const disk: Judgement = (events) => {
   };
 };
 
-const mismatch: Judgement = (events) => {
-  const found = events('cluster-mismatch');
-  if (!found) return null;
-  const remote = valuesOf(found, 'peer');
-  const ids = valuesOf(found, 'local', 'own', 'remote', 'other');
+const checkClusterIds: LogCheck = (events) => {
+  const summary = events('cluster-mismatch');
+  if (!summary) return null;
+  const remote = listValues(summary, 'peer');
+  const ids = listValues(summary, 'local', 'own', 'remote', 'other');
   return {
     findings: [
       {
         ...{ id: 'two-clusters', tone: 'bad', verdict: 'Two clusters are mixed up.' },
         lines: linesOfEvents(events, 'cluster-mismatch'),
-        says: `${remote.length > 0 ? `Another node (${formatList(remote)})` : 'Another node'} talks to this one as to a member, but the two belong to different clusters, as after a restore, or when one node was started alone.`,
+        message: `${remote.length > 0 ? `Another node (${formatList(remote)})` : 'Another node'} talks to this one as to a member, but the two belong to different clusters, as after a restore, or when one node was started alone.`,
         help: 'They never join by themselves. Find out first which cluster holds the data that you need, and save a copy of the other’s; only then can the node of that other one come back with an empty data directory.',
       },
     ],
@@ -87,24 +87,24 @@ const mismatch: Judgement = (events) => {
   };
 };
 
-const peers: Judgement = (events) => {
-  const found = events('unreachable');
-  if (!found) return null;
-  const names = valuesOf(found, 'peer', 'name');
-  const refused = valuesOf(found, 'error').flatMap(
+const checkPeers: LogCheck = (events) => {
+  const summary = events('unreachable');
+  if (!summary) return null;
+  const names = listValues(summary, 'peer', 'name');
+  const refused = listValues(summary, 'error').flatMap(
     (error) => /dial tcp (\S+): .*connection refused/.exec(error)?.[1] ?? [],
   );
-  const who = names.length > 0 ? formatList(names) : 'A peer';
+  const subject = names.length > 0 ? formatList(names) : 'A peer';
   const [is, there] = names.length > 1 ? ['are', 'at those'] : ['is', 'there'];
   return {
     findings: [
       {
         ...{ id: 'unreachable', tone: 'bad', verdict: 'Another member is out of reach.' },
         lines: linesOfEvents(events, 'unreachable'),
-        says:
+        message:
           refused.length > 0
-            ? `${who} ${names.length > 1 ? 'refuse' : 'refuses'} connections at ${formatList(refused)}: etcd does not run ${there}, or listens elsewhere.`
-            : `${who} ${is} not reached from this member.`,
+            ? `${subject} ${names.length > 1 ? 'refuse' : 'refuses'} connections at ${formatList(refused)}: etcd does not run ${there}, or listens elsewhere.`
+            : `${subject} ${is} not reached from this member.`,
         help: 'Look whether etcd runs there and what its log says, and whether the peer port is open in both directions.',
       },
     ],
@@ -115,17 +115,17 @@ const peers: Judgement = (events) => {
   };
 };
 
-const clocks: Judgement = (events) => {
-  const found = events('clock');
-  if (!found) return null;
-  const difference = found.longest.difference;
-  const names = formatList(valuesOf(found, 'peer'));
+const checkClocks: LogCheck = (events) => {
+  const summary = events('clock');
+  if (!summary) return null;
+  const difference = summary.longest.difference;
+  const names = formatList(listValues(summary, 'peer'));
   return {
     findings: [
       {
         ...{ id: 'clock', tone: 'watch', verdict: 'A clock is wrong.' },
         lines: linesOfEvents(events, 'clock'),
-        says: `The clock of ${names} is ${difference ? secondsOf(difference) : 'more than a second'} off. Raft bears that, but leases and certificates may not.`,
+        message: `The clock of ${names} is ${difference ? formatSeconds(difference) : 'more than a second'} off. Raft bears that, but leases and certificates may not.`,
         help: 'Set up time synchronisation on all machines, with chrony or NTP.',
       },
     ],
@@ -134,7 +134,7 @@ const clocks: Judgement = (events) => {
   };
 };
 
-const elections: Judgement = (events) => {
+const checkElections: LogCheck = (events) => {
   const count = (events('leader-lost')?.count ?? 0) + (events('election')?.count ?? 0);
   const last = events('elected')?.last;
   if (count === 0 && !last) return null;
@@ -152,7 +152,7 @@ const elections: Judgement = (events) => {
             ? 'The leader has changed.'
             : 'A leader was elected.',
         lines: lost ? [lost.lastLine] : [],
-        says: isOpen
+        message: isOpen
           ? 'This member lost its leader, and no new one is elected in these lines.'
           : `${count > 0 ? 'The leader was lost, and a new one elected: ' : ''}${leader} leads since term ${term}.`,
         help: 'Look for the cause in the lines before it: a slow disk, a peer that is not reached, or a leader that was stopped.',
@@ -168,8 +168,8 @@ const elections: Judgement = (events) => {
 };
 
 /** Kinds of events that each mean one thing. */
-const SINGLE: Readonly<
-  Record<string, readonly [verdict: string, says: string, help: string, missing: string]>
+const SIMPLE_EVENT_TEXTS: Readonly<
+  Record<string, readonly [verdict: string, message: string, help: string, missing: string]>
 > = {
   'log-lost': [
     'This member cannot start.',
@@ -197,15 +197,15 @@ const SINGLE: Readonly<
   ],
 };
 
-const single = (events: Events): readonly Part[] =>
-  Object.entries(SINGLE).flatMap(([id, [verdict, says, help, missing]]) => {
+const checkSimpleEvents = (events: EventLookup): readonly Report[] =>
+  Object.entries(SIMPLE_EVENT_TEXTS).flatMap(([id, [verdict, message, help, missing]]) => {
     if (!events(id)) return [];
     const lines = linesOfEvents(events, id);
-    const finding = { ...{ id, verdict, says, help, lines }, tone: 'bad' as const };
+    const finding = { ...{ id, verdict, message, help, lines }, tone: 'bad' as const };
     return [{ findings: [finding], facts: { cause: id }, missing: [missing] }];
   });
 
-const alarm: Judgement = (events) => {
+const checkAlarms: LogCheck = (events) => {
   const raised = events('alarm');
   if (!raised) return null;
   const isCorrupt = raised.values.alarm?.has('CORRUPT') ?? false;
@@ -215,7 +215,7 @@ const alarm: Judgement = (events) => {
         ...{ id: isCorrupt ? 'corrupt' : 'no-space', tone: 'bad' },
         verdict: isCorrupt ? 'A member may hold wrong data.' : 'Nothing new can be written.',
         lines: linesOfEvents(events, 'alarm'),
-        says: isCorrupt
+        message: isCorrupt
           ? 'One member is reported to hold other data than the rest, so the cluster refuses every write.'
           : 'Some member’s database has reached its quota, so the cluster refuses every put; reads and deletions work.',
         help: isCorrupt
@@ -228,11 +228,12 @@ const alarm: Judgement = (events) => {
   };
 };
 
-/** What a server’s log tells. */
-export function logParts(evidence: Evidence): readonly Part[] {
-  const events: Events = (kind) => evidence.events.get(kind);
+export function reportServerLog(evidence: Evidence): readonly Report[] {
+  const events: EventLookup = (kind) => evidence.events.get(kind);
   return [
-    ...single(events),
-    ...[mismatch, alarm, disk, peers, elections, clocks].flatMap((judge) => judge(events) ?? []),
+    ...checkSimpleEvents(events),
+    ...[checkClusterIds, checkAlarms, checkDisk, checkPeers, checkElections, checkClocks].flatMap(
+      (judge) => judge(events) ?? [],
+    ),
   ];
 }

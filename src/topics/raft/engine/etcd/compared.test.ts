@@ -2,23 +2,23 @@ import { gunzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { runToEnd } from '../../../../lab/slices.ts';
 import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { recordedRun } from '../../recorded-run.ts';
-import type { Moment } from './moments.ts';
+import { replayRecording } from '../../recorded-run.ts';
+import { formatMessage } from './format.ts';
 import { replay } from './replay.ts';
-import { sharedScripts, sharedTrace, WITHOUT_SCRIPTS } from './testing/scripts.ts';
+import type { RunStep } from './run-steps.ts';
+import { MISSING_DATA_WARNING, readSharedScripts, readSharedTrace } from './testing/scripts.ts';
 import { readTrace, type TraceEvent } from './trace.ts';
-import { messageLines } from './words.ts';
 
-/** What the page of the proof shows. */
-const SHOWN = 40;
-const fileOf = (name: string) => `../../compared/${name}.json`;
-const bytes = sharedTrace();
-const scripts = sharedScripts();
-if (!bytes) console.warn(WITHOUT_SCRIPTS);
+/** Number of comparisons on the proof page. */
+const MAX_ANSWERS = 40;
+const getSnapshotPath = (name: string) => `../../compared/${name}.json`;
+const bytes = readSharedTrace();
+const scripts = readSharedScripts();
+if (!bytes) console.warn(MISSING_DATA_WARNING);
 
-/** A server after a message, as its next event has it, and as it is here. */
-function answerTo({ line, taken, nodes }: Moment, events: readonly TraceEvent[]) {
-  const { to } = taken!;
+/** Returns a message, and its receiver’s state afterwards in the trace and in this engine. */
+function compareReceiver({ line, received, nodes }: RunStep, events: readonly TraceEvent[]) {
+  const { to } = received!;
   const own = nodes.find(({ id }) => id === to)!;
   const next = events.find(
     (event) => event.line > line && event.nid === String(to) && /^(Ready|Receive)/.test(event.name),
@@ -26,21 +26,21 @@ function answerTo({ line, taken, nodes }: Moment, events: readonly TraceEvent[])
   const text = (role: string, term: number, commit: number, last: number) =>
     `${role} Term:${term} Commit:${commit} Log:${last}`;
   return [
-    `line ${line}: ${messageLines(taken!)[0]!.replace(/ Entries:.*/, '')}`,
+    `line ${line}: ${formatMessage(received!)[0]!.replace(/ Entries:.*/, '')}`,
     text(next.role, next.state.term, next.state.commit, next.log),
     text(own.role, own.term, own.commit, own.base.index + own.terms.length),
   ] as const;
 }
 
-test.skipIf(!bytes)('ten real servers, event by event', async () => {
-  const { moments, compared, partings } = runToEnd(recordedRun(bytes!));
+test.skipIf(!bytes)('matches the trace of ten etcd servers at every event', async () => {
+  const { steps, compared, mismatches } = runToEnd(replayRecording(bytes!));
   const events = [...readTrace(new TextDecoder().decode(gunzipSync(bytes!)))];
-  const answers = moments
-    .filter(({ taken }) => taken)
-    .slice(0, SHOWN)
-    .map((moment) => answerTo(moment, events));
+  const answers = steps
+    .filter(({ received }) => received)
+    .slice(0, MAX_ANSWERS)
+    .map((runStep) => compareReceiver(runStep, events));
   for (const [, theirs, ours] of answers) expect(ours).toBe(theirs);
-  const agreed = compared - partings.length;
+  const agreed = compared - mismatches.length;
   await expect(
     serializeComparison({
       referenceSystem: 'etcd’s Raft, ten servers',
@@ -49,33 +49,33 @@ test.skipIf(!bytes)('ten real servers, event by event', async () => {
       total: compared,
       answers,
     }),
-  ).toMatchFileSnapshot(fileOf('trace'));
+  ).toMatchFileSnapshot(getSnapshotPath('trace'));
 });
 
-test.skipIf(scripts.length === 0)('its scripts, command by command', async () => {
-  const played = scripts.flatMap(([name, text]) =>
+test.skipIf(scripts.length === 0)('matches etcd’s scripts at every command', async () => {
+  const results = scripts.flatMap(([name, text]) =>
     [...replay(text)].map((each) => ({ ...each, name })),
   );
-  const answers = played
+  const answers = results
     .filter(
       ({ name, found }) => name.startsWith('testdata') && found.length > 1 && found.length < 9,
     )
-    .slice(0, SHOWN)
-    .map(({ name, line, command, words, expected, found }) => {
-      const said = expected.filter((text) => !/^\s*(DEBUG|INFO|WARN|ERROR) /.test(text));
+    .slice(0, MAX_ANSWERS)
+    .map(({ name, line, command, args, expected, found }) => {
+      const expectedOutput = expected.filter((text) => !/^\s*(DEBUG|INFO|WARN|ERROR) /.test(text));
       return [
-        `${name}, line ${line}: ${[command, ...words].join(' ')}`,
-        said.join('\n'),
+        `${name}, line ${line}: ${[command, ...args].join(' ')}`,
+        expectedOutput.join('\n'),
         found.join('\n'),
       ] as const;
     });
-  const agreed = played.filter((each) => each.same).length;
+  const agreed = results.filter((each) => each.isMatch).length;
   await expect(
     serializeComparison({
       referenceSystem: 'etcd’s Raft at cdfbeed, its scripts',
       agreed,
-      total: played.length,
+      total: results.length,
       answers,
     }),
-  ).toMatchFileSnapshot(fileOf('scripts'));
+  ).toMatchFileSnapshot(getSnapshotPath('scripts'));
 });

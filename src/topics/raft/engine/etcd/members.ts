@@ -1,6 +1,6 @@
-import type { Change, MemberChange, Members, Progress } from './types.ts';
+import type { ConfChange, ConfChangeSingle, ConfState, Progress } from './types.ts';
 
-export const NOBODY: Members = {
+export const NO_MEMBERS: ConfState = {
   voters: [],
   outgoing: [],
   learners: [],
@@ -8,28 +8,28 @@ export const NOBODY: Members = {
   autoLeave: false,
 };
 
-/** Members, and what a leader knows of each. */
-export interface Configuration {
-  readonly members: Members;
+/** Membership, and replication progress by member ID. */
+export interface ProgressTracker {
+  readonly members: ConfState;
   readonly progress: Readonly<Record<number, Progress>>;
 }
 
-/** A change that may not be made; the message is etcd's. */
-export class RefusedChange extends Error {
-  override readonly name = 'RefusedChange';
+/** Error for an invalid configuration change; the message is etcd’s. */
+export class RefusedConfChange extends Error {
+  override readonly name = 'RefusedConfChange';
 }
 
-export const isJoint = ({ outgoing }: Members): boolean => outgoing.length > 0;
+export const isJoint = ({ outgoing }: ConfState): boolean => outgoing.length > 0;
 
 const sorted = (ids: readonly number[]) => ids.toSorted((a, b) => a - b);
 const withId = (ids: readonly number[], id: number) => sorted([...new Set([...ids, id])]);
 const without = (ids: readonly number[], id: number) => ids.filter((other) => other !== id);
 
-export const allVoters = ({ voters, outgoing }: Members): readonly number[] =>
+export const listVoters = ({ voters, outgoing }: ConfState): readonly number[] =>
   sorted([...new Set([...voters, ...outgoing])]);
 
-/** Somebody of whom the leader knows nothing yet. */
-export function newcomer(lastIndex: number, learner: boolean): Progress {
+/** Creates the progress of a member that has not been probed yet. */
+export function newProgress(lastIndex: number, learner: boolean): Progress {
   return {
     state: 'StateProbe',
     match: 0,
@@ -43,83 +43,87 @@ export function newcomer(lastIndex: number, learner: boolean): Progress {
   };
 }
 
-/** What a change that is applied makes of a configuration. */
-export function changed(
-  configuration: Configuration,
-  { changes, transition }: MemberChange,
+/** Applies a change as a simple one, or by entering or leaving a joint configuration. */
+export function applyConfChange(
+  tracker: ProgressTracker,
+  { changes, transition }: ConfChange,
   lastIndex: number,
-): Configuration {
-  if (transition === 'auto' && changes.length === 0) return leaveJoint(configuration);
+): ProgressTracker {
+  if (transition === 'auto' && changes.length === 0) return leaveJoint(tracker);
   return transition !== 'auto' || changes.length > 1
-    ? enterJoint(configuration, changes, transition !== 'explicit', lastIndex)
-    : simple(configuration, changes, lastIndex);
+    ? enterJoint(tracker, changes, transition !== 'explicit', lastIndex)
+    : applySimpleChange(tracker, changes, lastIndex);
 }
 
-/** One voter more or less at most: then any majority of the old meets any of the new. */
-export function simple(
-  before: Configuration,
-  changes: readonly Change[],
+/** Changes at most one voter, so that any old majority overlaps any new one. */
+export function applySimpleChange(
+  before: ProgressTracker,
+  changes: readonly ConfChangeSingle[],
   lastIndex: number,
-): Configuration {
+): ProgressTracker {
   if (isJoint(before.members)) {
-    throw new RefusedChange("can't apply simple config change in joint config");
+    throw new RefusedConfChange("can't apply simple config change in joint config");
   }
-  const after = applied(before, changes, lastIndex);
+  const after = applyChanges(before, changes, lastIndex);
   const [old, now] = [before.members.voters, after.members.voters];
   const differ = [
     ...old.filter((id) => !now.includes(id)),
     ...now.filter((id) => !old.includes(id)),
   ];
   if (differ.length > 1) {
-    throw new RefusedChange('more than one voter changed without entering joint config');
+    throw new RefusedConfChange('more than one voter changed without entering joint config');
   }
   return after;
 }
 
 export function enterJoint(
-  { members, progress }: Configuration,
-  changes: readonly Change[],
+  { members, progress }: ProgressTracker,
+  changes: readonly ConfChangeSingle[],
   autoLeave: boolean,
   lastIndex: number,
-): Configuration {
-  if (isJoint(members)) throw new RefusedChange('config is already joint');
+): ProgressTracker {
+  if (isJoint(members)) throw new RefusedConfChange('config is already joint');
   if (members.voters.length === 0) {
-    throw new RefusedChange("can't make a zero-voter config joint");
+    throw new RefusedConfChange("can't make a zero-voter config joint");
   }
   const joint = { members: { ...members, outgoing: members.voters }, progress };
-  const after = applied(joint, changes, lastIndex);
+  const after = applyChanges(joint, changes, lastIndex);
   return { ...after, members: { ...after.members, autoLeave } };
 }
 
-export function leaveJoint({ members, progress }: Configuration): Configuration {
-  if (!isJoint(members)) throw new RefusedChange("can't leave a non-joint config");
+export function leaveJoint({ members, progress }: ProgressTracker): ProgressTracker {
+  if (!isJoint(members)) throw new RefusedConfChange("can't leave a non-joint config");
   const { voters, outgoing, learnersNext } = members;
   const learners = sorted([...members.learners, ...learnersNext]);
   const left: Record<number, Progress> = {};
-  for (const [key, known] of Object.entries(progress)) {
+  for (const [key, peer] of Object.entries(progress)) {
     const id = Number(key);
     if (outgoing.includes(id) && !voters.includes(id) && !learners.includes(id)) continue;
-    left[id] = learnersNext.includes(id) ? { ...known, learner: true } : known;
+    left[id] = learnersNext.includes(id) ? { ...peer, learner: true } : peer;
   }
-  return { members: { ...NOBODY, voters, learners }, progress: left };
+  return { members: { ...NO_MEMBERS, voters, learners }, progress: left };
 }
 
-function applied(
-  configuration: Configuration,
-  changes: readonly Change[],
+function applyChanges(
+  tracker: ProgressTracker,
+  changes: readonly ConfChangeSingle[],
   lastIndex: number,
-): Configuration {
+): ProgressTracker {
   const after = changes
     .filter(({ id }) => id !== 0)
-    .reduce((before, change) => afterOne(before, change, lastIndex), configuration);
-  if (after.members.voters.length === 0) throw new RefusedChange('removed all voters');
+    .reduce((before, change) => applySingleChange(before, change, lastIndex), tracker);
+  if (after.members.voters.length === 0) throw new RefusedConfChange('removed all voters');
   return after;
 }
 
-function afterOne(before: Configuration, { kind, id }: Change, lastIndex: number): Configuration {
-  const known = before.progress[id];
-  if (kind === 'u' || (kind === 'r' && !known) || (kind === 'l' && known?.learner)) return before;
-  const { members, progress } = removed(before, id);
+function applySingleChange(
+  before: ProgressTracker,
+  { kind, id }: ConfChangeSingle,
+  lastIndex: number,
+): ProgressTracker {
+  const peer = before.progress[id];
+  if (kind === 'u' || (kind === 'r' && !peer) || (kind === 'l' && peer?.learner)) return before;
+  const { members, progress } = removeMember(before, id);
   if (kind === 'r') return { members, progress };
   // An outgoing voter goes on voting, and is a learner afterwards.
   const later = kind === 'l' && members.outgoing.includes(id);
@@ -129,14 +133,14 @@ function afterOne(before: Configuration, { kind, id }: Change, lastIndex: number
     members: { ...members, [list]: withId(members[list], id) },
     progress: {
       ...progress,
-      [id]: known ? { ...known, learner } : newcomer(lastIndex, learner),
+      [id]: peer ? { ...peer, learner } : newProgress(lastIndex, learner),
     },
   };
 }
 
-function removed({ members, progress }: Configuration, id: number): Configuration {
-  const { [id]: known, ...others } = progress;
-  const stays = known !== undefined && members.outgoing.includes(id);
+function removeMember({ members, progress }: ProgressTracker, id: number): ProgressTracker {
+  const { [id]: peer, ...others } = progress;
+  const stays = peer !== undefined && members.outgoing.includes(id);
   return {
     members: {
       ...members,

@@ -1,13 +1,16 @@
-/** What a vote has come to. An empty set of voters agrees with whatever the other set says. */
+/**
+ * Result of a vote in one voter set. An empty set counts as won, so outside a joint configuration
+ * the other set decides alone.
+ */
 export type VoteResult = 'VotePending' | 'VoteLost' | 'VoteWon';
 
-/** The last index that a majority has confirmed; infinite where there is nobody to ask. */
+/** Returns the highest index that a majority has acknowledged; infinite without voters. */
 export function committedIndex(
   voters: readonly number[],
-  confirmed: (id: number) => number | undefined,
+  getMatchIndex: (id: number) => number | undefined,
 ): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY;
-  const sorted = voters.map((id) => confirmed(id) ?? 0).sort((a, b) => a - b);
+  const sorted = voters.map((id) => getMatchIndex(id) ?? 0).sort((a, b) => a - b);
   return sorted[Math.ceil(voters.length / 2) - 1]!;
 }
 
@@ -22,7 +25,7 @@ export function voteResult(
   return granted + missing >= majority ? 'VotePending' : 'VoteLost';
 }
 
-/** Both sets of a joint configuration have to agree. */
+/** Combines the results of both voter sets of a joint configuration; both must be won. */
 export function jointResult(one: VoteResult, other: VoteResult): VoteResult {
   if (one === other) return one;
   return one === 'VoteLost' || other === 'VoteLost' ? 'VoteLost' : 'VotePending';

@@ -1,21 +1,21 @@
-import { between, lastOf } from './log.ts';
-import { applyChange, ELECTION_TICKS, message } from './node.ts';
+import { formatEntry, formatMessage, formatSnapshot } from './format.ts';
+import { getLastEntryId, sliceEntries } from './log.ts';
+import { applyChange, createMessage, ELECTION_TICKS } from './node.ts';
 import { step } from './steps.ts';
-import type { Entry, Message, Node, Told } from './types.ts';
-import { entryLine, messageLines, snapshotText } from './words.ts';
+import type { Entry, Message, Node, SoftHardState } from './types.ts';
 
-/** What a node wants done: written first, then sent and applied. */
+/** Pending work of a node: state to persist first, then messages to send and entries to apply. */
 interface Ready {
-  readonly soft: boolean;
-  readonly hard: boolean;
+  readonly softStateChanged: boolean;
+  readonly hardStateChanged: boolean;
   readonly entries: readonly Entry[];
-  readonly committed: readonly Entry[];
+  readonly committedEntries: readonly Entry[];
   readonly messages: readonly Message[];
-  /** It has to be on the disk before anything is sent. */
+  /** Whether the state must be synced to disk before any message is sent. */
   readonly mustSync: boolean;
 }
 
-const toldOf = ({ lead, role, term, vote, commit }: Node): Told => ({
+const getSoftHardState = ({ lead, role, term, vote, commit }: Node): SoftHardState => ({
   lead,
   role,
   term,
@@ -23,84 +23,97 @@ const toldOf = ({ lead, role, term, vote, commit }: Node): Told => ({
   commit,
 });
 
-function readyOf(node: Node): Ready {
-  const { told, log, stable, applied, commit, options, outbox, afterWrite } = node;
-  const committed = node.snapshot ? [] : between(log, applied + 1, commit);
-  const entries = between(log, stable + 1, lastOf(log).index);
-  const voted = node.term !== told.term || node.vote !== told.vote;
+function createReady(node: Node): Ready {
+  const { previousState, log, stableIndex, applied, commit, options, msgs, msgsAfterAppend } = node;
+  const committed = node.snapshot ? [] : sliceEntries(log, applied + 1, commit);
+  const entries = sliceEntries(log, stableIndex + 1, getLastEntryId(log).index);
+  const voted = node.term !== previousState.term || node.vote !== previousState.vote;
   return {
-    soft: node.lead !== told.lead || node.role !== told.role,
-    hard: voted || commit !== told.commit,
+    softStateChanged: node.lead !== previousState.lead || node.role !== previousState.role,
+    hardStateChanged: voted || commit !== previousState.commit,
     entries,
-    committed: options.oneByOne ? committed.slice(0, 1) : committed,
-    messages: [...outbox, ...afterWrite.filter(({ to }) => to !== node.id)],
+    committedEntries: options.oneEntryPerReady ? committed.slice(0, 1) : committed,
+    messages: [...msgs, ...msgsAfterAppend.filter(({ to }) => to !== node.id)],
     mustSync: entries.length > 0 || voted,
   };
 }
 
-export function hasWork(node: Node): boolean {
-  const { soft, hard, entries, committed } = readyOf(node);
-  const sends = node.outbox.length > 0 || node.afterWrite.length > 0;
-  return soft || hard || sends || entries.length > 0 || committed.length > 0 || !!node.snapshot;
+export function hasReady(node: Node): boolean {
+  const { softStateChanged, hardStateChanged, entries, committedEntries } = createReady(node);
+  const sends = node.msgs.length > 0 || node.msgsAfterAppend.length > 0;
+  return (
+    softStateChanged ||
+    hardStateChanged ||
+    sends ||
+    entries.length > 0 ||
+    committedEntries.length > 0 ||
+    !!node.snapshot
+  );
 }
 
-function linesOf(node: Node, ready: Ready): readonly string[] {
+function formatReady(node: Node, ready: Ready): readonly string[] {
   const { lead, role, term, vote, commit, snapshot } = node;
   const titled = (title: string, lines: readonly string[]) =>
     lines.length > 0 ? [title, ...lines] : [];
   const lines = [
-    ...(ready.soft ? [`Lead:${lead} State:${role}`] : []),
-    ...(ready.hard
+    ...(ready.softStateChanged ? [`Lead:${lead} State:${role}`] : []),
+    ...(ready.hardStateChanged
       ? [`HardState Term:${term}${vote ? ` Vote:${vote}` : ''} Commit:${commit}`]
       : []),
-    ...titled('Entries:', ready.entries.map(entryLine)),
-    ...(snapshot ? [`Snapshot ${snapshotText(snapshot)}`] : []),
-    ...titled('CommittedEntries:', ready.committed.map(entryLine)),
-    ...titled('Messages:', ready.messages.flatMap(messageLines)),
+    ...titled('Entries:', ready.entries.map(formatEntry)),
+    ...(snapshot ? [`Snapshot ${formatSnapshot(snapshot)}`] : []),
+    ...titled('CommittedEntries:', ready.committedEntries.map(formatEntry)),
+    ...titled('Messages:', ready.messages.flatMap(formatMessage)),
   ];
   return lines.length > 0 ? [`Ready MustSync=${ready.mustSync}:`, ...lines] : ['<empty Ready>'];
 }
 
-/** Writes, hands over the messages, applies, and only then tells the node that it is done. */
+/**
+ * Processes a Ready: persists, applies, then advances the node. Returns the printed lines and
+ * outgoing messages.
+ */
 export function handleReady(node: Node): {
   readonly lines: readonly string[];
   readonly messages: readonly Message[];
 } {
-  const ready = readyOf(node);
-  const lines = linesOf(node, ready);
+  const ready = createReady(node);
+  const lines = formatReady(node, ready);
   const { snapshot } = node;
-  const own = node.afterWrite.filter(({ to }) => to === node.id);
-  Object.assign(node, { told: toldOf(node), outbox: [], afterWrite: [] });
-  node.disk = { ...node.log };
-  node.stable = lastOf(node.log).index;
-  for (const entry of ready.committed) apply(node, entry);
-  for (const told of own) step(node, told);
+  const own = node.msgsAfterAppend.filter(({ to }) => to === node.id);
+  Object.assign(node, { previousState: getSoftHardState(node), msgs: [], msgsAfterAppend: [] });
+  node.storage = { ...node.log };
+  node.stableIndex = getLastEntryId(node.log).index;
+  for (const entry of ready.committedEntries) apply(node, entry);
+  for (const selfMessage of own) step(node, selfMessage);
   if (snapshot) {
     node.snapshot = null;
     finishApplying(node, snapshot.index);
   }
-  const last = ready.committed.at(-1);
+  const last = ready.committedEntries.at(-1);
   if (last) finishApplying(node, last.index);
   return { lines, messages: ready.messages };
 }
 
 function apply(node: Node, { term, index, change }: Entry): void {
   if (change) applyChange(node, change);
-  const members = change ? node.members : node.applicable.members;
-  node.applicable = { term, index, members };
+  const members = change ? node.members : node.appliedSnapshot.members;
+  node.appliedSnapshot = { term, index, members };
 }
 
-/** A leader leaves a joint configuration by itself once that is applied, if it is to. */
+/**
+ * Advances the applied index. With `autoLeave`, a leader then proposes to leave the joint
+ * configuration.
+ */
 function finishApplying(node: Node, index: number): void {
   node.applied = Math.max(node.applied, index);
-  const { members, applied, pendingChange, role } = node;
-  if (!members.autoLeave || applied < pendingChange || role !== 'StateLeader') return;
+  const { members, applied, pendingConfIndex, role } = node;
+  if (!members.autoLeave || applied < pendingConfIndex || role !== 'StateLeader') return;
   const change = { changes: [], transition: 'auto' } as const;
   const entry = { type: 'EntryConfChangeV2', data: '', change, term: 0, index: 0 } as const;
-  step(node, message('MsgProp', { entries: [entry] }));
+  step(node, createMessage('MsgProp', { entries: [entry] }));
 }
 
-/** The clock goes on by one. */
+/** Advances the node’s logical clock by one tick. */
 export function tick(node: Node): void {
   node.electionElapsed += 1;
   if (node.role !== 'StateLeader') {
@@ -108,13 +121,13 @@ export function tick(node: Node): void {
     const promotable = own && !own.learner && !node.snapshot;
     if (!promotable || node.electionElapsed < node.electionTimeout) return;
     node.electionElapsed = 0;
-    step(node, message('MsgHup'));
+    step(node, createMessage('MsgHup'));
     return;
   }
   if (node.electionElapsed >= ELECTION_TICKS) {
     node.electionElapsed = 0;
-    if (node.options.checkQuorum) step(node, message('MsgCheckQuorum', { from: node.id }));
-    node.transferee = 0;
+    if (node.options.checkQuorum) step(node, createMessage('MsgCheckQuorum', { from: node.id }));
+    node.leadTransferee = 0;
   }
-  if (node.role === 'StateLeader') step(node, message('MsgBeat'));
+  if (node.role === 'StateLeader') step(node, createMessage('MsgBeat'));
 }

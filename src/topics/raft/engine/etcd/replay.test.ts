@@ -2,31 +2,34 @@ import { describe, expect, test } from 'vitest';
 import type { BrokenRule } from '../types.ts';
 import { replay } from './replay.ts';
 import { readScript } from './script.ts';
-import { keptScript, sharedScripts, WITHOUT_SCRIPTS } from './testing/scripts.ts';
+import { MISSING_DATA_WARNING, readBundledScript, readSharedScripts } from './testing/scripts.ts';
 
-/** Where a script and the run part, with both sides; empty if they never do. */
-const partings = (text: string, broken: BrokenRule | null = null) =>
+/** Lists the commands whose output differs from the script. */
+const listMismatches = (text: string, broken: BrokenRule | null = null) =>
   [...replay(text, broken)]
-    .filter(({ same }) => !same)
+    .filter(({ isMatch }) => !isMatch)
     .map(({ line, expected, found }) => ({ line, expected, found }));
 
-const shared = sharedScripts();
-if (shared.length === 0) console.warn(WITHOUT_SCRIPTS);
+const shared = readSharedScripts();
+if (shared.length === 0) console.warn(MISSING_DATA_WARNING);
 
 test.each(['campaign', 'probe_and_replicate', 'majority_vote', 'joint_safety'])(
   'etcd prints the same: %s',
-  (name) => expect(partings(keptScript(name))).toEqual([]),
+  (name) => expect(listMismatches(readBundledScript(name))).toEqual([]),
 );
 
 test.skipIf(shared.length === 0)(
   'etcd prints the same in all scripts beside the repository',
   () => {
-    for (const [name, text] of shared) expect([name, partings(text)]).toEqual([name, []]);
+    for (const [name, text] of shared) expect([name, listMismatches(text)]).toEqual([name, []]);
     expect(shared.length).toBeGreaterThan(15);
   },
 );
 
-/** A script shows that we speak etcd's Raft, and hardly that it is safe: the search shows that. */
+/**
+ * Scripts test conformance with etcd but miss several disabled rules; the exhaustive search tests
+ * safety.
+ */
 test.each<[BrokenRule, number | null]>([
   ['commit-by-counting', null],
   ['cut-every-time', null],
@@ -34,8 +37,10 @@ test.each<[BrokenRule, number | null]>([
   ['vote-for-any-log', 384],
   ['longest-log-wins', 243],
   ['skip-previous-entry', 611],
-])('with %s, figure 7 is noticed to differ first at line %s', (broken, line) => {
-  expect(partings(keptScript('probe_and_replicate'), broken)[0]?.line ?? null).toBe(line);
+])('with %s, the figure 7 script first mismatches at line %s', (broken, line) => {
+  expect(listMismatches(readBundledScript('probe_and_replicate'), broken)[0]?.line ?? null).toBe(
+    line,
+  );
 });
 
 describe('a script', () => {
@@ -55,7 +60,7 @@ describe('a script', () => {
       {
         line: 2,
         command: 'add-nodes',
-        words: ['3'],
+        args: ['3'],
         options: { voters: ['1', '2'], prevote: ['true'] },
         input: [],
         expected: ['ok'],
@@ -63,7 +68,7 @@ describe('a script', () => {
       {
         line: 6,
         command: 'propose-conf-change',
-        words: ['1'],
+        args: ['1'],
         options: { v1: ['true'] },
         input: ['r1'],
         expected: ['ok'],
@@ -71,9 +76,12 @@ describe('a script', () => {
     ]);
   });
 
-  test('that says something else is found out', () => {
-    const text = keptScript('campaign').replace('3->1 MsgAppResp Term:1 Log:0/3', '3->1 nothing');
-    expect(partings(text)).toHaveLength(1);
+  test('with altered expected output gives a mismatch', () => {
+    const text = readBundledScript('campaign').replace(
+      '3->1 MsgAppResp Term:1 Log:0/3',
+      '3->1 nothing',
+    );
+    expect(listMismatches(text)).toHaveLength(1);
   });
 
   test.each([
@@ -82,7 +90,7 @@ describe('a script', () => {
     ['campaign 4\n----\nok', 'There is no node 4; there are 0.'],
     ['simple\nx1\n----\nok', '“x1” is no change of members.'],
     ['add-nodes 1 async-storage-writes=true\n----\nok', 'Nodes that write while they go on'],
-  ])('%j is refused in words', (text, words) => {
-    expect(() => partings(text)).toThrow(words);
+  ])('%j is rejected with a message', (text, message) => {
+    expect(() => listMismatches(text)).toThrow(message);
   });
 });

@@ -1,31 +1,37 @@
 import type { BrokenRule } from '../types.ts';
-import { emptyWorld, play, type World } from './play.ts';
+import { createEnv, type InteractionEnv, runDirective } from './interaction-env.ts';
 import { type Directive, readScript } from './script.ts';
 
-/** A command that was played, with what it printed here. */
-export interface Replayed extends Directive {
+/** An executed command, with this engine’s output in `found`. */
+export interface DirectiveResult extends Directive {
   readonly found: readonly string[];
-  /** Whether that is what the script says, the logger's lines aside. */
-  readonly same: boolean;
-  readonly world: World;
+  /** Whether `found` equals `expected`, ignoring logger lines. */
+  readonly isMatch: boolean;
+  readonly env: InteractionEnv;
 }
 
-/** What its own logger says is of no account: it tells what the code is doing. */
-const LOGGED = /^\s*(DEBUG|INFO|WARN|ERROR) /;
+/** Lines of etcd’s logger. These describe its implementation and are not compared. */
+const LOGGER_LINE = /^\s*(DEBUG|INFO|WARN|ERROR) /;
 
-function isSame(expected: readonly string[], found: readonly string[]): boolean {
-  const kept = expected.filter((line) => !LOGGED.test(line)).join('\n');
+function matchesOutput(expected: readonly string[], found: readonly string[]): boolean {
+  const kept = expected.filter((line) => !LOGGER_LINE.test(line)).join('\n');
   const own = found.join('\n');
   return kept === own || (own === 'ok' && kept === '');
 }
 
-/** Plays a script command by command; with a rule off, to see whether the script notices. */
-export function* replay(text: string, broken: BrokenRule | null = null): Generator<Replayed> {
-  let world: World = emptyWorld(broken);
+/**
+ * Runs a script command by command. `broken` disables a rule, to test whether the script detects
+ * that.
+ */
+export function* replay(
+  text: string,
+  broken: BrokenRule | null = null,
+): Generator<DirectiveResult> {
+  let env: InteractionEnv = createEnv(broken);
   for (const directive of readScript(text)) {
-    const played = play(world, directive);
-    world = played.world;
-    const { lines: found } = played;
-    yield { ...directive, found, same: isSame(directive.expected, found), world };
+    const result = runDirective(env, directive);
+    env = result.env;
+    const { lines: found } = result;
+    yield { ...directive, found, isMatch: matchesOutput(directive.expected, found), env };
   }
 }

@@ -1,37 +1,40 @@
-import type { Change } from './types.ts';
+import type { ConfChangeSingle } from './types.ts';
 
-/** One command of a scripted run, and what it is to print. */
+/** One command of a script, with its expected output. */
 export interface Directive {
-  /** Where it stands in the file, from 1 on. */
+  /** Line in the file, from 1. */
   readonly line: number;
   readonly command: string;
-  /** What stands alone, in order. */
-  readonly words: readonly string[];
-  /** What is given as `key=value` or `key=(one,two)`. */
+  /** Positional arguments. */
+  readonly args: readonly string[];
+  /** Arguments of the form `key=value` or `key=(one,two)`. */
   readonly options: Readonly<Record<string, readonly string[]>>;
   /** The lines between the command and the dashes. */
   readonly input: readonly string[];
   readonly expected: readonly string[];
 }
 
-/** Throws where a command has no dashes after it. */
-export class NoScript extends Error {
-  override readonly name = 'NoScript';
+/** Error for a malformed or unsupported script, trace or gzip file. */
+export class InvalidRecording extends Error {
+  override readonly name = 'InvalidRecording';
 }
 
-/** Reads the form that cockroachdb/datadriven gives to tests. */
+/**
+ * Parses the test format of cockroachdb/datadriven. Throws `InvalidRecording` if a command lacks
+ * its `----`.
+ */
 export function readScript(text: string): readonly Directive[] {
   const lines = text.split(/\r?\n/);
-  const found: Directive[] = [];
+  const directives: Directive[] = [];
   for (let at = 0; at < lines.length; at += 1) {
     const head = lines[at]!.trim();
     if (head === '' || head.startsWith('#')) continue;
     const dashes = lines.indexOf('----', at);
     if (dashes < 0)
-      throw new NoScript(`Line ${at + 1} has no ---- after it: “${head.slice(0, 80)}”.`);
+      throw new InvalidRecording(`Line ${at + 1} has no ---- after it: “${head.slice(0, 80)}”.`);
     const blank = lines.indexOf('', dashes);
     const end = blank < 0 ? lines.length : blank;
-    found.push({
+    directives.push({
       line: at + 1,
       ...readCommand(head),
       input: lines.slice(at + 1, dashes),
@@ -39,11 +42,11 @@ export function readScript(text: string): readonly Directive[] {
     });
     at = end;
   }
-  return found;
+  return directives;
 }
 
-function readCommand(head: string): Pick<Directive, 'command' | 'words' | 'options'> {
-  const [command = '', ...words] = head
+function readCommand(head: string): Pick<Directive, 'command' | 'args' | 'options'> {
+  const [command = '', ...args] = head
     .replaceAll(/[\w-]+=(\([^)]*\)|\S*)/g, '')
     .trim()
     .split(/\s+/);
@@ -52,17 +55,17 @@ function readCommand(head: string): Pick<Directive, 'command' | 'words' | 'optio
     const list = value!.replaceAll(/^\(|\)$/g, '').trim();
     options[key!] = list === '' ? [] : list.split(/[\s,]+/);
   }
-  return { command, words, options };
+  return { command, args, options };
 }
 
 /** Reads `v1 l2 r3`. */
-export function readChanges(text: string): readonly Change[] {
+export function readChanges(text: string): readonly ConfChangeSingle[] {
   return text
     .split(/\s+/)
     .filter(Boolean)
     .map((word) => {
       const [, kind, id] = /^([vlru])(\d+)$/.exec(word) ?? [];
-      if (!kind) throw new NoScript(`“${word}” is no change of members.`);
-      return { kind: kind as Change['kind'], id: Number(id) };
+      if (!kind) throw new InvalidRecording(`“${word}” is no change of members.`);
+      return { kind: kind as ConfChangeSingle['kind'], id: Number(id) };
     });
 }

@@ -1,94 +1,105 @@
+import { formatConfState, formatProgress } from './format.ts';
 import {
-  type Configuration,
+  applySimpleChange,
   enterJoint,
   leaveJoint,
-  NOBODY,
-  RefusedChange,
-  simple,
+  NO_MEMBERS,
+  type ProgressTracker,
+  RefusedConfChange,
 } from './members.ts';
 import { committedIndex, jointResult, voteResult } from './quorum.ts';
 import { type Directive, readChanges } from './script.ts';
-import { membersLine, progressLines } from './words.ts';
 
-/** A configuration that changes without any servers, as etcd's tables of changes have it. */
-export interface Trial {
-  configuration: Configuration;
+/** State of a `confchange/testdata` test: a configuration without nodes. */
+export interface ConfChangeTest {
+  tracker: ProgressTracker;
   /** The last index of a log that grows by one with each command. */
   lastIndex: number;
 }
 
-export const newTrial = (): Trial => ({
-  configuration: { members: NOBODY, progress: {} },
+export const newConfChangeTest = (): ConfChangeTest => ({
+  tracker: { members: NO_MEMBERS, progress: {} },
   lastIndex: 0,
 });
 
-function change(trial: Trial, make: (before: Configuration) => Configuration): readonly string[] {
+function runChange(
+  confChangeTest: ConfChangeTest,
+  make: (before: ProgressTracker) => ProgressTracker,
+): readonly string[] {
   try {
-    trial.configuration = make(trial.configuration);
-    const { members, progress } = trial.configuration;
-    return [membersLine(members), ...progressLines(progress, { maxInflight: 10 })];
+    confChangeTest.tracker = make(confChangeTest.tracker);
+    const { members, progress } = confChangeTest.tracker;
+    return [formatConfState(members), ...formatProgress(progress, { maxInflight: 10 })];
   } catch (error) {
-    if (error instanceof RefusedChange) return [error.message];
+    if (error instanceof RefusedConfChange) return [error.message];
     throw error;
   } finally {
-    trial.lastIndex += 1;
+    confChangeTest.lastIndex += 1;
   }
 }
 
-/** The voters of both sets, and what each of them has said; an underscore is nothing. */
-function said({ options }: Directive, key: string) {
+/** Parses both voter sets and each voter’s value of the option `key`; `_` means no value. */
+function parseVoterInputs({ options }: Directive, key: string) {
   const [voters, outgoing] = ['cfg', 'cfgj'].map((set) =>
     (options[set] ?? []).filter((id) => id !== 'zero').map(Number),
   ) as [number[], number[]];
   const ids = [...new Set([...voters, ...outgoing])];
-  const words = new Map(ids.map((id, i) => [id, options[key]?.[i] ?? '_']));
-  return { voters, outgoing, ids, of: (id: number) => words.get(id)! };
+  const inputs = new Map(ids.map((id, i) => [id, options[key]?.[i] ?? '_']));
+  return { voters, outgoing, ids, getInput: (id: number) => inputs.get(id)! };
 }
 
-function committed(directive: Directive): readonly string[] {
-  const { voters, outgoing, ids, of } = said(directive, 'idx');
-  const confirmed = (id: number) => (of(id) === '_' ? undefined : Number(of(id)));
-  const index = Math.min(committedIndex(voters, confirmed), committedIndex(outgoing, confirmed));
+function runCommitted(directive: Directive): readonly string[] {
+  const { voters, outgoing, ids, getInput } = parseVoterInputs(directive, 'idx');
+  const getMatchIndex = (id: number) => (getInput(id) === '_' ? undefined : Number(getInput(id)));
+  const index = Math.min(
+    committedIndex(voters, getMatchIndex),
+    committedIndex(outgoing, getMatchIndex),
+  );
   if (ids.length === 0) return ['<empty majority quorum>∞'];
-  return [...barsOf(ids, confirmed), String(index)];
+  return [...formatBars(ids, getMatchIndex), String(index)];
 }
 
-/** Each voter with a bar as long as there are others behind it. */
-function barsOf(
+/** Formats one bar per voter, whose length is the number of voters with a lower index. */
+function formatBars(
   ids: readonly number[],
-  confirmed: (id: number) => number | undefined,
+  getMatchIndex: (id: number) => number | undefined,
 ): readonly string[] {
   const sorted = ids.toSorted((a, b) => a - b);
   const rows = sorted.map((id) => {
-    const own = confirmed(id);
-    const behind = sorted.filter((other) => (confirmed(other) ?? 0) < (own ?? 0)).length;
+    const own = getMatchIndex(id);
+    const behind = sorted.filter((other) => (getMatchIndex(other) ?? 0) < (own ?? 0)).length;
     const bar = own === undefined ? '?' : `${'x'.repeat(behind)}>`;
     return `${bar.padEnd(ids.length + 1)} ${String(own ?? 0).padStart(5)}    (id=${id.toString(16)})`;
   });
   return [`${' '.repeat(ids.length)}    idx`, ...rows];
 }
 
-function vote(directive: Directive): readonly string[] {
-  const { voters, outgoing, of } = said(directive, 'votes');
-  const votes = (id: number) => (of(id) === '_' ? undefined : of(id) === 'y');
+function runVote(directive: Directive): readonly string[] {
+  const { voters, outgoing, getInput } = parseVoterInputs(directive, 'votes');
+  const votes = (id: number) => (getInput(id) === '_' ? undefined : getInput(id) === 'y');
   return [jointResult(voteResult(voters, votes), voteResult(outgoing, votes))];
 }
 
-const changesOf = ({ input }: Directive) => readChanges(input.join(' '));
+const parseInputChanges = ({ input }: Directive) => readChanges(input.join(' '));
 
 /** The commands of `quorum/testdata` and `confchange/testdata`. */
-export const TABLES: Readonly<
-  Record<string, (world: { readonly trial: Trial }, directive: Directive) => readonly string[]>
+export const TABLE_HANDLERS: Readonly<
+  Record<
+    string,
+    (env: { readonly confChangeTest: ConfChangeTest }, directive: Directive) => readonly string[]
+  >
 > = {
-  committed: (_, directive) => committed(directive),
-  vote: (_, directive) => vote(directive),
-  simple: ({ trial }, directive) =>
-    change(trial, (before) => simple(before, changesOf(directive), trial.lastIndex)),
-  'enter-joint': ({ trial }, directive) => {
+  committed: (_, directive) => runCommitted(directive),
+  vote: (_, directive) => runVote(directive),
+  simple: ({ confChangeTest }, directive) =>
+    runChange(confChangeTest, (before) =>
+      applySimpleChange(before, parseInputChanges(directive), confChangeTest.lastIndex),
+    ),
+  'enter-joint': ({ confChangeTest }, directive) => {
     const autoLeave = directive.options.autoleave?.[0] === 'true';
-    return change(trial, (before) =>
-      enterJoint(before, changesOf(directive), autoLeave, trial.lastIndex),
+    return runChange(confChangeTest, (before) =>
+      enterJoint(before, parseInputChanges(directive), autoLeave, confChangeTest.lastIndex),
     );
   },
-  'leave-joint': ({ trial }) => change(trial, leaveJoint),
+  'leave-joint': ({ confChangeTest }) => runChange(confChangeTest, leaveJoint),
 };

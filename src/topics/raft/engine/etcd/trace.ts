@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { NoScript } from './script.ts';
+import { InvalidRecording } from './script.ts';
 
 const text = v.string();
 const number = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const shape = v.object({
+const lineSchema = v.object({
   event: v.object({
     name: text,
     nid: text,
@@ -38,12 +38,19 @@ const shape = v.object({
   }),
 });
 
-export interface TraceEvent extends Readonly<v.InferOutput<typeof shape>['event']> {
-  /** Where it stands in the file, from 1 on. */
+/**
+ * Event of etcd’s state trace. `nid` is the node ID, `log` its last index, `prop.cc` a
+ * configuration change.
+ */
+export interface TraceEvent extends Readonly<v.InferOutput<typeof lineSchema>['event']> {
+  /** Line in the file, from 1. */
   readonly line: number;
 }
 
-/** Reads what etcd’s servers write down of themselves, an event a line. Throws `NoScript`, which names the line. */
+/**
+ * Parses etcd’s ndjson state trace, one event per line. Throws `InvalidRecording` with the line
+ * number.
+ */
 export function* readTrace(source: string): Generator<TraceEvent> {
   for (let from = 0, line = 1; from < source.length; line += 1) {
     const end = source.indexOf('\n', from);
@@ -58,11 +65,11 @@ function readEvent(row: string, line: number) {
   try {
     value = JSON.parse(row);
   } catch {
-    throw new NoScript(`Line ${line} is no JSON: “${row.slice(0, 60)}”.`);
+    throw new InvalidRecording(`Line ${line} is no JSON: “${row.slice(0, 60)}”.`);
   }
-  const read = v.safeParse(shape, value);
+  const read = v.safeParse(lineSchema, value);
   if (read.success) return read.output.event;
-  const [{ message: wrong, path }] = read.issues;
+  const [{ message: issue, path }] = read.issues;
   const where = path?.map(({ key }) => String(key)).join('.') ?? 'event';
-  throw new NoScript(`Line ${line} is no event of a trace: at ${where}, ${wrong}.`);
+  throw new InvalidRecording(`Line ${line} is no event of a trace: at ${where}, ${issue}.`);
 }

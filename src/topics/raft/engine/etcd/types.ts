@@ -1,35 +1,40 @@
 import type { BrokenRule } from '../types.ts';
 
 /**
- * Servers as etcd-io/raft runs them (Apache License 2.0), as far as its scripted runs show them:
- * PreVote, CheckQuorum, probing with hints, learners, joint configurations, snapshots. Numbers and
- * names are that library's. Nodes are plain data, and `play` changes a copy.
+ * Term and index of a log entry. The types in this file follow etcd-io/raft (Apache License 2.0) as
+ * far as its scripts exercise it: PreVote, CheckQuorum, probing with hints, learners, joint
+ * configurations, snapshots. Nodes are plain data, and `runDirective` mutates a copy.
  */
-export interface LogEnd {
+export interface EntryId {
   readonly term: number;
   readonly index: number;
 }
 
-/** Adds a voter or a learner, removes a member, or updates it, which changes nothing here. */
-export interface Change {
+/**
+ * Adds a voter (`v`) or learner (`l`), removes a member (`r`), or updates one (`u`, a no-op here).
+ */
+export interface ConfChangeSingle {
   readonly kind: 'v' | 'l' | 'r' | 'u';
   readonly id: number;
 }
 
-export interface MemberChange {
-  readonly changes: readonly Change[];
-  /** Whether to go through a joint configuration, and who ends it. */
+export interface ConfChange {
+  readonly changes: readonly ConfChangeSingle[];
+  /**
+   * Use of a joint configuration: `auto` only if needed; `implicit` always, left automatically;
+   * `explicit` always, left on request.
+   */
   readonly transition: 'auto' | 'implicit' | 'explicit';
 }
 
-export interface Entry extends LogEnd {
+export interface Entry extends EntryId {
   readonly type: 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
   readonly data: string;
-  readonly change: MemberChange | null;
+  readonly change: ConfChange | null;
 }
 
-/** Who votes, and who only copies. In a joint configuration there are outgoing voters too. */
-export interface Members {
+/** Member IDs by role. `outgoing` holds the old voters of a joint configuration. */
+export interface ConfState {
   readonly voters: readonly number[];
   readonly outgoing: readonly number[];
   readonly learners: readonly number[];
@@ -38,8 +43,8 @@ export interface Members {
   readonly autoLeave: boolean;
 }
 
-export interface Snapshot extends LogEnd {
-  readonly members: Members;
+export interface Snapshot extends EntryId {
+  readonly members: ConfState;
 }
 
 export type MessageType =
@@ -65,20 +70,31 @@ export interface Message {
   readonly type: MessageType;
   readonly from: number;
   readonly to: number;
-  /** Zero in what a node tells itself. */
+  /**
+   * Term of the sender. 0 in local messages such as MsgHup and in proposals, which skip the term
+   * check.
+   */
   readonly term: number;
+  /** Term of the entry at `index`; in a rejection, at `rejectHint`. */
   readonly logTerm: number;
+  /**
+   * Previous index in MsgApp, last index in vote requests, acknowledged or rejected index in
+   * MsgAppResp.
+   */
   readonly index: number;
   readonly commit: number;
   readonly entries: readonly Entry[];
   readonly reject: boolean;
-  readonly hint: number;
+  readonly rejectHint: number;
   readonly snapshot: Snapshot | null;
-  /** It asks for votes because the leader hands over. */
+  /** Whether a vote request is part of a leadership transfer. */
   readonly transfer: boolean;
 }
 
-/** What a leader knows of a member. */
+/**
+ * A leader’s replication state for one member. `match` and `next` are `matchIndex` and `nextIndex`
+ * of the paper.
+ */
 export interface Progress {
   state: 'StateProbe' | 'StateReplicate' | 'StateSnapshot';
   match: number;
@@ -87,7 +103,7 @@ export interface Progress {
   learner: boolean;
   paused: boolean;
   pendingSnapshot: number;
-  /** It has been heard of since the last check. */
+  /** Whether the member has responded since the last quorum check. */
   active: boolean;
   /** The last index of each message that is not answered yet. */
   inflight: number[];
@@ -98,24 +114,27 @@ export interface Options {
   readonly checkQuorum: boolean;
   readonly leaseReads: boolean;
   readonly stepDownOnRemoval: boolean;
-  readonly anyMemberChange: boolean;
-  /** Apply committed entries one at a time. */
-  readonly oneByOne: boolean;
+  readonly disableConfChangeValidation: boolean;
+  /** Whether committed entries are applied one at a time. */
+  readonly oneEntryPerReady: boolean;
   readonly maxInflight: number;
-  /** A rule that is switched off, to see whether a script notices. */
+  /** Disabled rule, to test whether a script detects it. */
   readonly broken: BrokenRule | null;
 }
 
 export type Role = 'StateFollower' | 'StatePreCandidate' | 'StateCandidate' | 'StateLeader';
 
-/** Entries after a place before which nothing is kept. */
+/** Log entries after `base`, the last compacted entry. */
 export interface Log {
-  base: LogEnd;
+  base: EntryId;
   entries: Entry[];
 }
 
-/** What was last handed to the application, to tell what has changed since. */
-export interface Told {
+/**
+ * Soft and hard state as of the last Ready. The next Ready reports a state only if it differs from
+ * this.
+ */
+export interface SoftHardState {
   readonly lead: number;
   readonly role: Role;
   readonly term: number;
@@ -123,6 +142,7 @@ export interface Told {
   readonly commit: number;
 }
 
+/** Mutable state of one server. `vote`, `lead` and `leadTransferee` are node IDs, 0 for none. */
 export interface Node {
   readonly id: number;
   readonly options: Options;
@@ -133,26 +153,26 @@ export interface Node {
   log: Log;
   commit: number;
   applied: number;
-  /** Entries up to here have been handed over to be written. */
-  stable: number;
-  /** What is written. */
-  disk: Log;
-  members: Members;
+  /** Last index handed to storage. */
+  stableIndex: number;
+  /** Persisted log. */
+  storage: Log;
+  members: ConfState;
   progress: Record<number, Progress>;
   votes: Record<number, boolean>;
-  /** Ticks since it heard of a leader, and since the last heartbeat. */
+  /** Ticks since the last contact with a leader, and since the last heartbeat. */
   electionElapsed: number;
   heartbeatElapsed: number;
   electionTimeout: number;
-  transferee: number;
+  leadTransferee: number;
   /** No member change may be proposed before this index is applied. */
-  pendingChange: number;
-  /** A snapshot that has come, and is not written yet. */
+  pendingConfIndex: number;
+  /** Received snapshot that is not persisted yet. */
   snapshot: Snapshot | null;
-  /** The state of the application, for whoever needs a snapshot. */
-  applicable: Snapshot;
-  outbox: Message[];
-  /** To be sent, or told to itself, when all is written. */
-  afterWrite: Message[];
-  told: Told;
+  /** State of the application, sent to followers that need a snapshot. */
+  appliedSnapshot: Snapshot;
+  msgs: Message[];
+  /** Responses, also to the node itself, that wait until the state is persisted. */
+  msgsAfterAppend: Message[];
+  previousState: SoftHardState;
 }

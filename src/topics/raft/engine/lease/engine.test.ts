@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { exploreAll } from '../../../../lab/explore.ts';
-import { type LeaseConfig, type LeaseState, leaseEngine, mayAnswer } from './engine.ts';
-import { identifyLease, untilStale } from './search.ts';
+import { hasLease, type LeaseConfig, type LeaseState, leaseEngine } from './engine.ts';
+import { findStaleRead, getLeaseStateKey } from './search.ts';
 
-const TRUE_CLOCKS = { leaderClock: 100, otherClocks: 100 };
+const EXACT_CLOCKS = { leaderClock: 100, otherClocks: 100 };
 const TEN_PERCENT = { leaderClock: 90, otherClocks: 110 };
 
-const configOf = (change: Partial<LeaseConfig>): LeaseConfig => ({
+const createConfig = (change: Partial<LeaseConfig>): LeaseConfig => ({
   guard: 'voters',
   lease: 11,
   timeout: 11,
-  ...TRUE_CLOCKS,
+  ...EXACT_CLOCKS,
   from: 'sent',
-  waits: true,
-  limit: Number.POSITIVE_INFINITY,
+  othersWait: true,
+  maxTicks: Number.POSITIVE_INFINITY,
   ...change,
 });
 
-const stale = (change: Partial<LeaseConfig>) => untilStale(configOf(change));
+const searchWith = (change: Partial<LeaseConfig>) => findStaleRead(createConfig(change));
 
 describe.each(['voters', 'log'] as const)('a lease that the %s guard', (guard) => {
   test.each<[string, Partial<LeaseConfig>, { ticks: number; moves: number }]>([
@@ -25,65 +25,71 @@ describe.each(['voters', 'log'] as const)('a lease that the %s guard', (guard) =
     ['clocks ten percent wrong', TEN_PERCENT, { ticks: 10, moves: 3 }],
     ['one tick above the bound for them', { ...TEN_PERCENT, lease: 10 }, { ticks: 10, moves: 3 }],
     ['counted from the answer', { from: 'answered' }, { ticks: 12, moves: 6 }],
-    ['nobody waits', { waits: false }, { ticks: 0, moves: 3 }],
-  ])('%s: a read is stale', (_, change, found) => {
-    expect(stale({ guard, ...change })).toEqual(found);
+    ['timeout ignored', { othersWait: false }, { ticks: 0, moves: 3 }],
+  ])('%s: a read is stale', (_, change, path) => {
+    expect(searchWith({ guard, ...change })).toEqual(path);
   });
 
   /** The bound is timeout · (1 − e) / (1 + e). */
   test.each<[string, Partial<LeaseConfig>]>([
-    ['true clocks', { lease: 11 }],
+    ['exact clocks', { lease: 11 }],
     ['clocks ten percent wrong', { ...TEN_PERCENT, lease: 9 }],
   ])('%s: never, within the bound', (_, change) => {
-    expect(stale({ guard, ...change })).toBeNull();
-    expect(stale({ guard, ...change, lease: change.lease! + 1 })).not.toBeNull();
+    expect(searchWith({ guard, ...change })).toBeNull();
+    expect(searchWith({ guard, ...change, lease: change.lease! + 1 })).not.toBeNull();
   });
 
-  test('a new leader stands after as long as the others wait, or with the log at once', () => {
+  test('a new leader is elected after the timeout, or at once with LeaseGuard', () => {
     const engine = {
       ...leaseEngine,
       invariants: { none: ({ rival }: LeaseState) => (rival === 'leads' ? 'B leads' : null) },
     };
-    const { violation } = exploreAll(engine, configOf({ guard }), 1, { stateKey: identifyLease });
+    const { violation } = exploreAll(engine, createConfig({ guard }), 1, {
+      stateKey: getLeaseStateKey,
+    });
     const waited = violation!.actions.filter(({ type }) => type === 'tick').length;
     expect(waited).toBe(guard === 'voters' ? 11 : 0);
   });
 });
 
-/** Its disk is full, say. The authors of LeaseGuard call it a lame duck. */
+/** A leader with a full disk, for example. The authors of LeaseGuard call it a lame duck. */
 describe('a leader that can send heartbeats and cannot write', () => {
-  const lame = (guard: LeaseConfig['guard']) => configOf({ guard, sends: 'heartbeats' });
+  const createLameDuckConfig = (guard: LeaseConfig['guard']) =>
+    createConfig({ guard, sends: 'heartbeats' });
 
-  /** The shortest course to a state, of all those on which A answers alone throughout. */
-  function answeringUntil(guard: LeaseConfig['guard'], isReached: (state: LeaseState) => boolean) {
+  /** Returns the shortest path to a state along which A holds its lease throughout. */
+  function findPathUnderLease(
+    guard: LeaseConfig['guard'],
+    isReached: (state: LeaseState) => boolean,
+  ) {
     const engine = {
       ...leaseEngine,
-      enabled: (state: LeaseState) => (mayAnswer(state) ? leaseEngine.enabled(state) : []),
+      enabled: (state: LeaseState) => (hasLease(state) ? leaseEngine.enabled(state) : []),
       invariants: {
-        reached: (state: LeaseState) => (mayAnswer(state) && isReached(state) ? 'reached' : null),
+        reached: (state: LeaseState) => (hasLease(state) && isReached(state) ? 'reached' : null),
       },
     };
-    const stateKey = (state: LeaseState) => `${Math.min(state.now, 11)} ${identifyLease(state)}`;
-    return exploreAll(engine, lame(guard), 1, { stateKey }).violation?.actions;
+    const stateKey = (state: LeaseState) => `${Math.min(state.now, 11)} ${getLeaseStateKey(state)}`;
+    return exploreAll(engine, createLameDuckConfig(guard), 1, { stateKey }).violation?.actions;
   }
 
-  test('keeps a lease that the voters guard for ever: it can get back to where it began', () => {
-    const began = identifyLease(leaseEngine.init(lame('voters'), 1));
-    const found = answeringUntil(
+  test('keeps a voter-guarded lease indefinitely: the initial state recurs', () => {
+    const initialKey = getLeaseStateKey(leaseEngine.init(createLameDuckConfig('voters'), 1));
+    const path = findPathUnderLease(
       'voters',
-      (state) => state.now >= 11 && identifyLease(state) === began,
+      (state) => state.now >= 11 && getLeaseStateKey(state) === initialKey,
     );
-    expect(found).toContainEqual({ type: 'send' });
+    expect(path).toContainEqual({ type: 'send' });
   });
 
   test('loses a lease that the log guards, whatever happens', () => {
-    expect(answeringUntil('log', ({ now }) => now >= 10)).toBeDefined();
-    expect(answeringUntil('log', ({ now }) => now >= 11)).toBeUndefined();
+    expect(findPathUnderLease('log', ({ now }) => now >= 10)).toBeDefined();
+    expect(findPathUnderLease('log', ({ now }) => now >= 11)).toBeUndefined();
   });
 
-  test('is replaced by voters when it exits, and answers nobody', () => {
-    let state = leaseEngine.init(configOf({ sends: 'nothing' }), 1);
-    expect(mayAnswer(state)).toBe(false);
+  test('serves no reads after it exits, and is replaced', () => {
+    let state = leaseEngine.init(createConfig({ sends: 'nothing' }), 1);
+    expect(hasLease(state)).toBe(false);
     expect(leaseEngine.refusalReason(state, { type: 'send' })).toContain('exited');
     for (const _ of Array(11)) state = leaseEngine.step(state, { type: 'tick' }).state;
     for (const type of ['stand', 'vote', 'lead'] as const)

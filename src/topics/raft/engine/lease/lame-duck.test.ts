@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { lameDuckCourse, lameDuckEngine } from './lame-duck.ts';
-import { type ReadConfig, type ReadState, secondsOf } from './read.ts';
+import { type ReadConfig, type ReadState, ticksToSeconds } from './read.ts';
 
-function lastOf(sends: ReadConfig['sends']): ReadState {
+function getFinalState(sends: ReadConfig['sends']): ReadState {
   const config = {
     guard: 'voters',
     lease: 10,
@@ -17,14 +17,14 @@ function lastOf(sends: ReadConfig['sends']): ReadState {
   return state;
 }
 
-test('nobody replaces a leader with a full disk while its heartbeats arrive', () => {
-  const { config, lease } = lastOf('heartbeats');
-  expect(secondsOf(config, lease.now)).toBe(20);
+test('a leader with a full disk is not replaced while its heartbeats arrive', () => {
+  const { config, lease } = getFinalState('heartbeats');
+  expect(ticksToSeconds(config, lease.now)).toBe(20);
   expect(lease.rival).toBe('none');
 });
 
-test('a leader that exits is replaced as soon as the others have waited', () => {
-  const { config, lease } = lastOf('nothing');
-  expect(secondsOf(config, lease.now)).toBe(10);
+test('a leader that exits is replaced after one election timeout', () => {
+  const { config, lease } = getFinalState('nothing');
+  expect(ticksToSeconds(config, lease.now)).toBe(10);
   expect(lease.rival).toBe('leads');
 });

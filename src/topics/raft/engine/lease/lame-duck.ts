@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import {
-  inSeconds,
+  formatSeconds,
+  getNextRivalAction,
   type ReadAction,
   type ReadEvent,
   type ReadState,
   readEngine,
-  secondsOf,
-  soonest,
-  TICKS,
+  TICKS_PER_TIMEOUT,
+  ticksToSeconds,
 } from './read.ts';
 
-/** What A does when its disk is full is for a reader to choose, and nothing else. */
-export const lameDuckShape = v.strictObject({
+/** Configuration of a leader with a full disk. Only `sends`, its behaviour, is variable. */
+export const lameDuckSchema = v.strictObject({
   guard: v.literal('voters'),
   lease: v.literal(10),
   timeout: v.literal(10),
@@ -20,7 +20,7 @@ export const lameDuckShape = v.strictObject({
   sends: v.picklist(['heartbeats', 'nothing']),
 });
 
-/** In this order it reaches everybody, and A hears of it. */
+/** One heartbeat round: send, delivery to B and C, acknowledgement. */
 const HEARTBEAT: readonly ReadAction[] = [
   { type: 'send' },
   { type: 'take', server: 1 },
@@ -29,28 +29,28 @@ const HEARTBEAT: readonly ReadAction[] = [
 ];
 
 /**
- * A sends a heartbeat whenever the others have waited half their time, for as long as they would
- * have waited twice. If it sends none, B leads in the end.
+ * Returns the next scripted action: a heartbeat every half timeout, for two timeouts. Without
+ * heartbeats B is elected.
  */
 export function lameDuckCourse(state: ReadState): ReadAction | null {
-  const { now, sent, rival } = state.lease;
-  const isDue = now - sent >= TICKS / 2;
+  const { now, lastSentAt, rival } = state.lease;
+  const isDue = now - lastSentAt >= TICKS_PER_TIMEOUT / 2;
   const next = HEARTBEAT.find(
     (action) =>
       (action.type !== 'send' || isDue) && readEngine.refusalReason(state, action) === null,
   );
   if (next) return next;
-  return now < 2 * TICKS && rival !== 'leads' ? soonest(state.lease) : null;
+  return now < 2 * TICKS_PER_TIMEOUT && rival !== 'leads' ? getNextRivalAction(state.lease) : null;
 }
 
-/** Whether A’s lease would end just now if it hung on what is in its log. */
-export const isLogOld = ({ config, lease }: ReadState): boolean =>
-  secondsOf(config, lease.now) === config.lease;
+/** Whether a log-based lease (LeaseGuard) would expire at this tick. */
+export const isLogLeaseExpiring = ({ config, lease }: ReadState): boolean =>
+  ticksToSeconds(config, lease.now) === config.lease;
 
 function caption(state: ReadState, events: readonly ReadEvent[]): string {
   const { config, lease } = state;
-  const passed = inSeconds(secondsOf(config, lease.now));
-  const waited = inSeconds(secondsOf(config, lease.now - lease.held[0].taken));
+  const passed = formatSeconds(ticksToSeconds(config, lease.now));
+  const waited = formatSeconds(ticksToSeconds(config, lease.now - lease.receipts[0].receivedAt));
   const exited = config.sends === 'nothing';
   switch (events[0]?.type) {
     case undefined:
@@ -58,11 +58,11 @@ function caption(state: ReadState, events: readonly ReadEvent[]): string {
         ? 'A’s disk is full, so A has exited. No more heartbeats come.'
         : 'A leads, and its disk is full. It can send heartbeats, and it can write nothing.';
     case 'tick':
-      if (!exited && isLogOld(state))
+      if (!exited && isLogLeaseExpiring(state))
         return `${passed} have passed. With LeaseGuard A’s lease is over, since nothing new has got into its log.`;
       return `B has heard nothing of A for ${waited}. After ${config.timeout} it would want to lead.`;
     case 'hear':
-      return lease.now < 2 * TICKS
+      return lease.now < 2 * TICKS_PER_TIMEOUT
         ? 'A’s heartbeat arrives. That renews A’s lease, and B begins to wait anew.'
         : `For ${passed} nothing could be written and nobody else was elected, and so it goes on until somebody stops A.`;
     case 'lead':
@@ -72,7 +72,10 @@ function caption(state: ReadState, events: readonly ReadEvent[]): string {
   }
 }
 
-/** Two that lead for whoever watches: a heartbeat is one step, and so is the time between two. */
+/**
+ * `readEngine` with full-disk captions. A heartbeat round is one step, and so is the time between
+ * two.
+ */
 export const lameDuckEngine: typeof readEngine = {
   ...readEngine,
   caption,

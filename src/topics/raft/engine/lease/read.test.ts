@@ -1,35 +1,46 @@
 import { expect, test } from 'vitest';
-import { leaseOf, longestLease, type ReadConfig, whenReplaced } from './read.ts';
-import { untilStale } from './search.ts';
+import { getMaxSafeLease, getTakeoverTimes, type ReadConfig, toLeaseConfig } from './read.ts';
+import { findStaleRead } from './search.ts';
 
-const SET: ReadConfig = { guard: 'voters', lease: 11, timeout: 11, error: 10, from: 'sent' };
+const BASE_CONFIG: ReadConfig = {
+  guard: 'voters',
+  lease: 11,
+  timeout: 11,
+  error: 10,
+  from: 'sent',
+};
 
-/** Ongaro's dissertation says the bound in words, in section 6.4.1; the search knows nothing of it. */
+/** The bound is from section 6.4.1 of Ongaro’s dissertation; the search does not use it. */
 test.each(['voters', 'log'] as const)(
   'search and formula agree at each clock error and lease: a lease that the %s guard',
   (guard) => {
-    const parted: ReadConfig[] = [];
+    const mismatches: ReadConfig[] = [];
     let safe = 0;
     for (const timeout of [7, 11]) {
       for (let error = 0; error <= 30; error += 5) {
         for (let lease = 1; lease <= 12; lease += 1) {
-          const config = { ...SET, guard, timeout, error, lease };
-          const isSafe = untilStale(leaseOf(config, 2)) === null;
+          const config = { ...BASE_CONFIG, guard, timeout, error, lease };
+          const isSafe = findStaleRead(toLeaseConfig(config, 2)) === null;
           if (isSafe) safe += 1;
-          if (isSafe !== lease <= longestLease(config)) parted.push(config);
+          if (isSafe !== lease <= getMaxSafeLease(config)) mismatches.push(config);
         }
       }
     }
-    expect(parted).toEqual([]);
+    expect(mismatches).toEqual([]);
     expect(safe).toBeGreaterThan(50);
   },
 );
 
-test('one guard has the voters wait, the other the new leader', () => {
-  expect(whenReplaced(SET)).toEqual({ leads: 4, commits: 4 });
-  expect(whenReplaced({ ...SET, guard: 'log' })).toEqual({ leads: 0, commits: 4 });
+test('the voter guard delays the election, the log guard only the first commit', () => {
+  expect(getTakeoverTimes(BASE_CONFIG)).toEqual({ electedAt: 4, commitsAt: 4 });
+  expect(getTakeoverTimes({ ...BASE_CONFIG, guard: 'log' })).toEqual({
+    electedAt: 0,
+    commitsAt: 4,
+  });
 });
 
 test('a lease that is counted from the answer is never safe', () => {
-  expect(untilStale(leaseOf({ ...SET, error: 0, from: 'answered' }))).toMatchObject({ moves: 6 });
+  expect(
+    findStaleRead(toLeaseConfig({ ...BASE_CONFIG, error: 0, from: 'answered' })),
+  ).toMatchObject({ moves: 6 });
 });

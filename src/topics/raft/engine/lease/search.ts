@@ -1,42 +1,46 @@
 import { exploreAll } from '../../../../lab/explore.ts';
 import { type LeaseConfig, type LeaseState, leaseEngine } from './engine.ts';
 
-/** Only how long ago things were matters, and of those that nobody counts any more only the order. */
-export function identifyLease({
+/**
+ * Returns the key by which the search recognises equal states. Times are ages in ticks, capped at
+ * the longest wait; messages that no timer depends on keep only their order.
+ */
+export function getLeaseStateKey({
   config,
   now,
-  leasedFrom,
-  sent,
-  answered,
-  held,
+  leaseStart,
+  lastSentAt,
+  ackedSentAt,
+  receipts,
   rival,
 }: LeaseState): string {
   const longest = Math.ceil((Math.max(config.lease, config.timeout) * 100) / config.leaderClock);
   const ago = (time: number) => Math.min(now - time, longest);
-  const [b, c] = held;
+  const [b, c] = receipts;
   const order = [
-    b.sent < sent,
-    c.sent < sent,
-    b.sent > answered,
-    c.sent > answered,
-    b.sent < c.sent,
+    b.sentAt < lastSentAt,
+    c.sentAt < lastSentAt,
+    b.sentAt > ackedSentAt,
+    c.sentAt > ackedSentAt,
+    b.sentAt < c.sentAt,
   ];
   const byVoters = config.guard === 'voters';
   const each = [b, c].map((one) => [
-    byVoters && one.sent <= answered ? null : ago(one.sent),
-    byVoters ? ago(one.taken) : null,
+    byVoters && one.sentAt <= ackedSentAt ? null : ago(one.sentAt),
+    byVoters ? ago(one.receivedAt) : null,
   ]);
-  return JSON.stringify([ago(leasedFrom), ago(sent), order, each, rival]);
+  return JSON.stringify([ago(leaseStart), ago(lastSentAt), order, each, rival]);
 }
 
-export interface Stale {
+/** Length of a path to a stale read: ticks, and other actions. */
+export interface StaleReadPath {
   readonly ticks: number;
   readonly moves: number;
 }
 
-/** The fewest ticks and moves until a read may be stale; `null` if none ever is. All courses are tried. */
-export function untilStale(config: LeaseConfig): Stale | null {
-  const { violation, stopped } = exploreAll(leaseEngine, config, 1, { stateKey: identifyLease });
+/** Searches exhaustively for the shortest path to a stale read; `null` if there is none. */
+export function findStaleRead(config: LeaseConfig): StaleReadPath | null {
+  const { violation, stopped } = exploreAll(leaseEngine, config, 1, { stateKey: getLeaseStateKey });
   if (stopped) throw new RangeError(stopped);
   if (!violation) return null;
   const ticks = violation.actions.filter(({ type }) => type === 'tick').length;

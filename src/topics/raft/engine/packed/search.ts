@@ -6,31 +6,31 @@ import {
 } from '../../../../lab/packed/breadth-first.ts';
 import { type BitLayout, createLayout, pack, unpack } from '../../../../lab/packed/layout.ts';
 import type { SlicedTask } from '../../../../lab/slices.ts';
+import { isStaleMessage } from '../candidate-actions.ts';
 import { raftEngine } from '../engine.ts';
 import { INVARIANT_IDS, INVARIANTS, type InvariantId } from '../invariants.ts';
-import { isLate } from '../menu.ts';
 import type { RaftAction, RaftConfig, RaftState } from '../types.ts';
-import { BROKEN } from './breach.ts';
-import { Fields } from './fields.ts';
-import { type Heard, Moves } from './moves.ts';
-import { canonicaliser } from './symmetry.ts';
-import { tidier } from './tidy.ts';
+import { StateCodec } from './codec.ts';
+import { VIOLATES } from './invariants.ts';
+import { createPruner } from './prune.ts';
+import { type DeliveryOptions, SuccessorGenerator } from './successors.ts';
+import { createCanonicaliser } from './symmetry.ts';
 
-export interface CheckOptions extends SearchLimits, Heard {
-  /** Count states that differ in names of servers alone as one. */
+export interface CheckOptions extends SearchLimits, DeliveryOptions {
+  /** Whether states that differ only by a permutation of servers count as one. */
   readonly symmetry?: boolean;
-  /** Throw away messages that nobody will ever take. */
-  readonly tidy?: boolean;
-  /** What to look for; all that there is unless told. */
+  /** Whether messages that can no longer have an effect are discarded. */
+  readonly pruneMessages?: boolean;
+  /** Invariants to check. Default: all. */
   readonly invariants?: readonly InvariantId[];
-  /** The state to begin at, where that is not the first one. */
+  /** Start state. Default: the initial state. */
   readonly from?: RaftState;
 }
 
 /**
- * Breadth-first search over every state of a board. The first violation found is a shortest one,
- * and it is replayed on the plain engine, which has to agree, move by move. Throws a `RangeError`
- * where the board's states cannot be packed.
+ * Breadth-first search over every state of a model. The first violation found is a shortest one,
+ * and is replayed on the plain engine, which must agree at each step. Throws a `RangeError` if the
+ * states cannot be packed.
  */
 export function* packedSearch(
   config: RaftConfig,
@@ -39,26 +39,28 @@ export function* packedSearch(
   if (config.members && config.broken === 'stamp-anew') {
     throw new RangeError('Where members change, no term is put on an entry anew.');
   }
-  const fields = new Fields(config);
-  const layout = createLayout(fields.widths);
+  const codec = new StateCodec(config);
+  const layout = createLayout(codec.widths);
   if (layout === null) throw new RangeError('The logs of such a board are too long to be packed.');
-  const expander = new Expander(fields, layout, options);
+  const expander = new Expander(codec, layout, options);
   const start = options.from ?? raftEngine.init(config, 0);
   const first = new Int32Array(layout.wordCount);
   expander.write(start, first);
   const search = new BreadthFirstSearch(layout.wordCount, first, options);
   yield* search.run((states) => expander.expand(states));
   const enabled = (state: RaftState) =>
-    raftEngine.enabled(state).filter((action) => options.late !== false || !isLate(state, action));
+    raftEngine
+      .enabled(state)
+      .filter((action) => options.staleMessages !== false || !isStaleMessage(state, action));
   const plain = { ...raftEngine, enabled };
-  const way = search.tracePath(plain, start, (state, key) => expander.write(state, key));
+  const path = search.tracePath(plain, start, (state, key) => expander.write(state, key));
   return {
     ...search.result(),
-    violation: way && { ...breachOf(way.state, options), actions: way.actions },
+    violation: path && { ...getViolation(path.state, options), actions: path.actions },
   };
 }
 
-function breachOf(state: RaftState, { invariants = INVARIANT_IDS }: CheckOptions) {
+function getViolation(state: RaftState, { invariants = INVARIANT_IDS }: CheckOptions) {
   for (const invariant of invariants) {
     const message = INVARIANTS[invariant](state);
     if (message !== null) return { invariant, message };
@@ -67,49 +69,49 @@ function breachOf(state: RaftState, { invariants = INVARIANT_IDS }: CheckOptions
 }
 
 class Expander {
-  readonly #fields: Fields;
+  readonly #codec: StateCodec;
   readonly #layout: BitLayout;
-  readonly #tidy: ((state: Int32Array) => void) | null;
+  readonly #prune: ((state: Int32Array) => void) | null;
   readonly #canonicalise: ((state: Int32Array) => void) | null;
   readonly #invariants: readonly InvariantId[];
-  readonly #moves: Moves;
-  readonly #now: Int32Array;
+  readonly #moves: SuccessorGenerator;
+  readonly #current: Int32Array;
   readonly #key: Int32Array;
   #states!: BreadthFirstSearch;
 
-  constructor(fields: Fields, layout: BitLayout, options: CheckOptions) {
-    this.#fields = fields;
+  constructor(codec: StateCodec, layout: BitLayout, options: CheckOptions) {
+    this.#codec = codec;
     this.#layout = layout;
-    this.#tidy = options.tidy ? tidier(fields, options.late) : null;
-    this.#canonicalise = options.symmetry ? canonicaliser(fields) : null;
+    this.#prune = options.pruneMessages ? createPruner(codec, options.staleMessages) : null;
+    this.#canonicalise = options.symmetry ? createCanonicaliser(codec) : null;
     this.#invariants = options.invariants ?? INVARIANT_IDS;
-    this.#moves = new Moves(fields, (next) => this.#visit(next), options);
-    this.#now = new Int32Array(fields.count);
+    this.#moves = new SuccessorGenerator(codec, (next) => this.#visit(next), options);
+    this.#current = new Int32Array(codec.count);
     this.#key = new Int32Array(layout.wordCount);
   }
 
   expand(states: BreadthFirstSearch): void {
     this.#states = states;
     states.readCurrent(this.#key);
-    unpack(this.#layout, this.#key, 0, this.#now);
-    this.#moves.expand(this.#now);
+    unpack(this.#layout, this.#key, 0, this.#current);
+    this.#moves.expand(this.#current);
   }
 
   #visit(next: Int32Array): void {
-    this.#tidy?.(next);
-    // What changes nothing is no move.
-    if (isSame(next, this.#now)) return;
+    this.#prune?.(next);
+    // Self-loops are not counted.
+    if (isSame(next, this.#current)) return;
     this.#canonicalise?.(next);
     pack(this.#layout, next, this.#key);
     if (!this.#states.addSuccessor(this.#key, 1)) return;
-    if (this.#invariants.some((id) => BROKEN[id](this.#fields, next))) this.#states.markFound();
+    if (this.#invariants.some((id) => VIOLATES[id](this.#codec, next))) this.#states.markFound();
   }
 
-  /** A state of the plain engine, packed. */
+  /** Packs a state of the plain engine into `key`. */
   write(state: RaftState, key: Int32Array): void {
-    const next = new Int32Array(this.#fields.count);
-    this.#fields.encode(state, next);
-    this.#tidy?.(next);
+    const next = new Int32Array(this.#codec.count);
+    this.#codec.encode(state, next);
+    this.#prune?.(next);
     this.#canonicalise?.(next);
     pack(this.#layout, next, key);
   }

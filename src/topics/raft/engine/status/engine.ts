@@ -2,23 +2,23 @@ import * as v from 'valibot';
 import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
 import { defineEngine } from '../../../../lab/engine.ts';
 import type { Finding } from './finding.ts';
-import { findingsIn } from './findings.ts';
+import { diagnoseCluster } from './findings.ts';
 import type { ClusterConfig, Member } from './members.ts';
 
-/** A cluster, and how many of the things that it shows have been said. */
+/** A diagnosed etcd cluster, and the number of its findings shown so far. */
 export interface ClusterState {
   readonly members: readonly Member[];
   readonly findings: readonly Finding[];
-  readonly said: number;
+  readonly shownCount: number;
 }
 
 const actions = v.variant('type', [actionSchema('next')]);
 type ClusterAction = ActionOf<typeof actions>;
 
-export const findingOf = ({ findings, said }: ClusterState): Finding | null =>
-  findings[said - 1] ?? null;
+export const getCurrentFinding = ({ findings, shownCount }: ClusterState): Finding | null =>
+  findings[shownCount - 1] ?? null;
 
-/** Says one thing after the other, the worst first. */
+/** Linear engine that shows one finding per step, most severe first. */
 export const clusterEngine = defineEngine<
   ClusterConfig,
   ClusterState,
@@ -26,19 +26,19 @@ export const clusterEngine = defineEngine<
   { readonly kind: Finding['tone'] }
 >({
   actions,
-  init: (config) => ({ members: config.members, findings: findingsIn(config), said: 0 }),
-  enabled: ({ findings, said }) => (said < findings.length ? [{ type: 'next' }] : []),
-  refusalReason: ({ findings, said }) =>
-    said < findings.length ? null : 'That is all that it says.',
+  init: (config) => ({ members: config.members, findings: diagnoseCluster(config), shownCount: 0 }),
+  enabled: ({ findings, shownCount }) => (shownCount < findings.length ? [{ type: 'next' }] : []),
+  refusalReason: ({ findings, shownCount }) =>
+    shownCount < findings.length ? null : 'That is all that it says.',
   step(state) {
-    const next = { ...state, said: state.said + 1 };
-    return { state: next, events: [{ kind: findingOf(next)!.tone }] };
+    const next = { ...state, shownCount: state.shownCount + 1 };
+    return { state: next, events: [{ kind: getCurrentFinding(next)!.tone }] };
   },
   caption: (state) => {
     const { members } = state;
     const answered = members.filter((member) => member.answered).length;
     return (
-      findingOf(state)?.says ??
+      getCurrentFinding(state)?.message ??
       `${members.length} ${members.length === 1 ? 'member was' : 'members were'} asked, and ${answered === members.length ? 'all' : answered} answered.`
     );
   },

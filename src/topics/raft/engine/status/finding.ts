@@ -1,21 +1,21 @@
 import { formatList } from '../../../../lab/format.ts';
 import { DEFAULT_ID, type Member } from './members.ts';
 
-/** One thing that a status tells, and what to do about it. */
+/** One diagnosis of a cluster’s status, with advice. */
 export interface Finding {
   readonly id: string;
   readonly tone: 'good' | 'watch' | 'bad';
-  /** In at most seven words, for a heading. */
+  /** Heading of at most seven words. */
   readonly verdict: string;
-  /** What is so, by the members’ own addresses. */
-  readonly says: string;
-  /** Why, and what people do. */
+  /** Observation, naming members by address. */
+  readonly message: string;
+  /** Cause and remedy. */
   readonly help: string;
-  /** Places in the list of members. */
-  readonly about: readonly number[];
+  /** Indexes of the affected members in the cluster’s `members`. */
+  readonly memberIndexes: readonly number[];
 }
 
-/** A cluster whose members’ endpoints are as short as it takes to tell them apart. */
+/** A cluster whose endpoints are shortened to unique display names. */
 export interface NamedCluster {
   readonly members: readonly Member[];
   /** Whether the member list is known, so that no voter is missing. */
@@ -25,24 +25,26 @@ export interface NamedCluster {
 
 export type Check = (cluster: NamedCluster) => readonly Finding[];
 
-export const names = (members: readonly Member[]): string =>
+export const formatEndpoints = (members: readonly Member[]): string =>
   formatList(members.map(({ endpoint }) => endpoint));
 
-export const aboutOf = (cluster: NamedCluster, some: readonly Member[]): readonly number[] =>
-  some.map((member) => cluster.members.indexOf(member));
+export const getMemberIndexes = (
+  cluster: NamedCluster,
+  affected: readonly Member[],
+): readonly number[] => affected.map((member) => cluster.members.indexOf(member));
 
-/** Those that say that they lead, the latest term first. */
-export const leadersIn = (members: readonly Member[]): readonly Member[] =>
+/** Lists the members that report being leader, highest term first. */
+export const listLeaders = (members: readonly Member[]): readonly Member[] =>
   members.filter(({ leads }) => leads).sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
 
-export const clusterIdsOf = (members: readonly Member[]): readonly string[] => [
+export const listClusterIds = (members: readonly Member[]): readonly string[] => [
   ...new Set(members.flatMap(({ clusterId }) => clusterId ?? [])),
 ];
 
-/** Members that each started alone, with default settings. */
-export const startedAlone = (members: readonly Member[]): boolean =>
+/** Whether each member was started as its own cluster, with default settings. */
+export const areStandalone = (members: readonly Member[]): boolean =>
   members.length > 1 && members.every(({ id, leads }) => id === DEFAULT_ID && leads !== false);
 
 /** Whether the members can be counted as those of one cluster. */
 export const isOneCluster = (members: readonly Member[]): boolean =>
-  clusterIdsOf(members).length < 2 && leadersIn(members).length < 2 && !startedAlone(members);
+  listClusterIds(members).length < 2 && listLeaders(members).length < 2 && !areStandalone(members);

@@ -1,22 +1,34 @@
-import { alarms, sizes } from './capacity.ts';
+import { checkAlarms, checkSizes } from './capacity.ts';
 import type { Check, Finding } from './finding.ts';
-import { leadership } from './leadership.ts';
-import { type ClusterConfig, namesOf } from './members.ts';
-import { logs, terms } from './progress.ts';
-import { errors, learners, quorum, versions } from './quorum.ts';
+import { checkLeadership } from './leadership.ts';
+import { type ClusterConfig, getShortNames } from './members.ts';
+import { checkLag, checkTerms } from './progress.ts';
+import { checkErrors, checkLearners, checkQuorum, checkVersions } from './quorum.ts';
 
 const CHECKS: readonly Check[] = [
-  ...[leadership, terms, alarms, sizes, quorum, errors, logs, learners, versions],
+  ...[
+    checkLeadership,
+    checkTerms,
+    checkAlarms,
+    checkSizes,
+    checkQuorum,
+    checkErrors,
+    checkLag,
+    checkLearners,
+    checkVersions,
+  ],
 ];
-const WEIGHT = { bad: 0, watch: 1, good: 2 } as const;
+const TONE_WEIGHTS = { bad: 0, watch: 1, good: 2 } as const;
 
-/** What a colleague would say to a status, the worst first. */
-export function findingsIn(config: ClusterConfig): readonly Finding[] {
-  const short = namesOf(config.members);
+/** Runs all checks and returns their findings, most severe first. */
+export function diagnoseCluster(config: ClusterConfig): readonly Finding[] {
+  const short = getShortNames(config.members);
   const cluster = {
     members: config.members.map((member, i) => ({ ...member, endpoint: short[i]! })),
     listed: config.listed ?? false,
     defragmented: config.defragmented ?? false,
   };
-  return CHECKS.flatMap((check) => check(cluster)).sort((a, b) => WEIGHT[a.tone] - WEIGHT[b.tone]);
+  return CHECKS.flatMap((check) => check(cluster)).sort(
+    (a, b) => TONE_WEIGHTS[a.tone] - TONE_WEIGHTS[b.tone],
+  );
 }

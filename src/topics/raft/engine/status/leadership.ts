@@ -1,35 +1,35 @@
 import { formatList } from '../../../../lab/format.ts';
 import {
-  aboutOf,
+  areStandalone,
   type Check,
-  clusterIdsOf,
   type Finding,
-  leadersIn,
+  formatEndpoints,
+  getMemberIndexes,
+  listClusterIds,
+  listLeaders,
   type NamedCluster,
-  names,
-  startedAlone,
 } from './finding.ts';
 import type { Member } from './members.ts';
 
-const all = (members: readonly unknown[]) => (members.length === 2 ? 'both' : 'all');
+const bothOrAll = (members: readonly unknown[]) => (members.length === 2 ? 'both' : 'all');
 
-const REJOIN = (some: string) =>
-  `They never join by themselves, and each can take writes. Find out which one holds what you need; then keep clients from writing to ${some}, save a copy of its data, and only after that let it join the other cluster anew, with an empty data directory.`;
+const adviseRejoin = (affected: string) =>
+  `They never join by themselves, and each can take writes. Find out which one holds what you need; then keep clients from writing to ${affected}, save a copy of its data, and only after that let it join the other cluster anew, with an empty data directory.`;
 
 /** Members with more than one cluster ID, or that each started alone. */
-function separateClusters(cluster: NamedCluster): readonly Finding[] {
+function checkSeparateClusters(cluster: NamedCluster): readonly Finding[] {
   const { members } = cluster;
-  if (startedAlone(members)) {
+  if (areStandalone(members)) {
     return [
       {
-        ...{ id: 'two-clusters', tone: 'bad', about: aboutOf(cluster, members) },
+        ...{ id: 'two-clusters', tone: 'bad', memberIndexes: getMemberIndexes(cluster, members) },
         verdict: 'They do not form one cluster.',
-        says: `These are ${members.length} clusters of one member each, if they run on different machines: every one leads itself, with a term and a log of its own.`,
+        message: `These are ${members.length} clusters of one member each, if they run on different machines: every one leads itself, with a term and a log of its own.`,
         help: 'Their ID is the one that every etcd gets when it starts alone with default settings, so they were started without --initial-cluster. They never join by themselves. Find out which one holds the data that you need and save a copy of it, before the others are started anew as its members.',
       },
     ];
   }
-  const groups = clusterIdsOf(members)
+  const groups = listClusterIds(members)
     .map((id) => members.filter(({ clusterId }) => clusterId === id))
     .sort((a, b) => b.length - a.length);
   const [first, second] = groups;
@@ -37,61 +37,64 @@ function separateClusters(cluster: NamedCluster): readonly Finding[] {
   const others = groups.slice(1).flat();
   const apart =
     first.length > second.length
-      ? `${names(others)} ${others.length === 1 ? 'has another cluster_id' : 'have other cluster_ids'} than ${names(first)}`
-      : `${formatList(groups.map(names))} differ in their cluster_id`;
-  const some = first.length > second.length ? names(others) : 'the other one';
+      ? `${formatEndpoints(others)} ${others.length === 1 ? 'has another cluster_id' : 'have other cluster_ids'} than ${formatEndpoints(first)}`
+      : `${formatList(groups.map(formatEndpoints))} differ in their cluster_id`;
+  const affected = first.length > second.length ? formatEndpoints(others) : 'the other one';
   return [
     {
-      ...{ id: 'two-clusters', tone: 'bad', about: aboutOf(cluster, others) },
+      ...{ id: 'two-clusters', tone: 'bad', memberIndexes: getMemberIndexes(cluster, others) },
       verdict: 'They do not form one cluster.',
-      says: `These are ${groups.length === 2 ? 'two' : groups.length} clusters: ${apart}.`,
-      help: REJOIN(some),
+      message: `These are ${groups.length === 2 ? 'two' : groups.length} clusters: ${apart}.`,
+      help: adviseRejoin(affected),
     },
   ];
 }
 
-/** The leader of one term whose log is unlike those of the followers. */
-export function oddLeader(members: readonly Member[]): Member | null {
+/**
+ * Returns the leader whose index is further from the followers’ than another leader’s; `null` if
+ * there is none.
+ */
+export function findOutlierLeader(members: readonly Member[]): Member | null {
   const followers = members.filter(({ leads, index }) => !leads && index !== null);
   if (followers.length === 0) return null;
   const distance = ({ index }: Member) =>
     Math.min(...followers.map((follower) => Math.abs(follower.index! - (index ?? 0))));
-  const [near, far] = [...leadersIn(members)].sort((a, b) => distance(a) - distance(b));
+  const [near, far] = [...listLeaders(members)].sort((a, b) => distance(a) - distance(b));
   return far && distance(far) > distance(near!) ? far : null;
 }
 
-function sameTerm(cluster: NamedCluster, leaders: readonly Member[]): Finding {
+function reportSameTermLeaders(cluster: NamedCluster, leaders: readonly Member[]): Finding {
   const { members } = cluster;
-  const odd = oddLeader(members);
+  const odd = findOutlierLeader(members);
   const own = odd
     ? `: ${odd.endpoint} is a cluster of its own, whose log ends at ${odd.index}, far from the others’`
     : '';
   return {
-    ...{ id: 'two-clusters', tone: 'bad', about: aboutOf(cluster, leaders) },
+    ...{ id: 'two-clusters', tone: 'bad', memberIndexes: getMemberIndexes(cluster, leaders) },
     verdict: 'They do not form one cluster.',
-    says: `${names(leaders)} ${all(leaders)} say that they lead term ${leaders[0]!.term}, which one cluster never has${own}.`,
-    help: `Compare cluster_id in what -w json prints. ${REJOIN(odd?.endpoint ?? 'the other one')}`,
+    message: `${formatEndpoints(leaders)} ${bothOrAll(leaders)} say that they lead term ${leaders[0]!.term}, which one cluster never has${own}.`,
+    help: `Compare cluster_id in what -w json prints. ${adviseRejoin(odd?.endpoint ?? 'the other one')}`,
   };
 }
 
 /** Leaders in different terms: one was replaced, or they belong to different clusters. */
-function differentTerms(
+function reportDifferentTermLeaders(
   cluster: NamedCluster,
   first: Member,
   old: readonly Member[],
 ): readonly Finding[] {
   const { members } = cluster;
   const leaders = [first, ...old];
-  const about = aboutOf(cluster, old);
-  const isOne = clusterIdsOf(members).length === 1 && members.every((member) => member.clusterId);
+  const memberIndexes = getMemberIndexes(cluster, old);
+  const isOne = listClusterIds(members).length === 1 && members.every((member) => member.clusterId);
   if (isOne) {
     const [was, has] = old.length === 1 ? ['was', 'has'] : ['were', 'have'];
     return [
       {
-        ...{ id: 'replaced', tone: 'bad', about },
+        ...{ id: 'replaced', tone: 'bad', memberIndexes },
         verdict: 'An old leader is still there.',
-        says: `${names(leaders)} ${all(leaders)} say that they lead. ${first.endpoint} does, in term ${first.term}; ${names(old)} ${was} replaced, and ${has} not heard of it.`,
-        help: `A leader that was replaced can save nothing, since no majority answers it. But whoever reads there with --consistency=s is told old values. Look at the network between ${names(old)} and the others: a replaced leader steps down by itself as soon as one of them gets through.`,
+        message: `${formatEndpoints(leaders)} ${bothOrAll(leaders)} say that they lead. ${first.endpoint} does, in term ${first.term}; ${formatEndpoints(old)} ${was} replaced, and ${has} not heard of it.`,
+        help: `A leader that was replaced can save nothing, since no majority answers it. But whoever reads there with --consistency=s is told old values. Look at the network between ${formatEndpoints(old)} and the others: a replaced leader steps down by itself as soon as one of them gets through.`,
       },
     ];
   }
@@ -103,62 +106,62 @@ function differentTerms(
   );
   return [
     {
-      ...{ id: 'replaced', tone: 'bad', about },
+      ...{ id: 'replaced', tone: 'bad', memberIndexes },
       verdict: 'More than one claims to lead.',
-      says: `${names(leaders)} ${all(leaders)} say that they lead${terms}: either ${names(old)} ${old.length === 1 ? 'is' : 'are'} cut off from the rest, or these are two clusters${follows ? ', which is likelier after a restore' : ''}.`,
-      help: `cluster_id in what -w json prints decides. If it is the same for all, look at the network between ${names(old)} and the others, and the older leader steps down when they get through to each other. If it differs, they never join and each can take writes: then keep clients from writing to one of them, and save its data before anything else.`,
+      message: `${formatEndpoints(leaders)} ${bothOrAll(leaders)} say that they lead${terms}: either ${formatEndpoints(old)} ${old.length === 1 ? 'is' : 'are'} cut off from the rest, or these are two clusters${follows ? ', which is likelier after a restore' : ''}.`,
+      help: `cluster_id in what -w json prints decides. If it is the same for all, look at the network between ${formatEndpoints(old)} and the others, and the older leader steps down when they get through to each other. If it differs, they never join and each can take writes: then keep clients from writing to one of them, and save its data before anything else.`,
     },
   ];
 }
 
-function noLeader({ members }: NamedCluster): readonly Finding[] {
+function reportNoLeader({ members }: NamedCluster): readonly Finding[] {
   const answered = members.filter((member) => member.answered);
   if (answered.length === 0 || answered.some(({ leads }) => leads !== false)) return [];
   const isSure = answered.some(({ errors }) => /no leader/.test(errors));
   const voters = members.filter(({ learner }) => !learner);
   const up = voters.filter((member) => member.answered).length;
   const isMajority = up > voters.length / 2;
-  const silent = members.filter((member) => !member.answered && !member.unstarted);
+  const unreachable = members.filter((member) => !member.answered && !member.unstarted);
   const first =
-    silent.length > 0
-      ? `Bring ${names(silent)} back first`
+    unreachable.length > 0
+      ? `Bring ${formatEndpoints(unreachable)} back first`
       : 'See whether these members reach each other at their peer ports, 2380 as a rule';
   const help = `${first}. Until somebody leads, leave the membership and every data directory as they are: what only these members hold could be lost. Meanwhile only reads with --consistency=s are answered, and they may be old.`;
   if (isSure) {
-    const why = isMajority
+    const reason = isMajority
       ? `, although ${up} of ${voters.length} voters answer: so there are more voters than these, such as one that never started, or they do not reach each other`
       : `: only ${up} of ${voters.length} voters answer, and that is no majority`;
     return [
       {
-        ...{ id: 'no-leader', tone: 'bad', about: [] },
+        ...{ id: 'no-leader', tone: 'bad', memberIndexes: [] },
         verdict: 'These members have no leader.',
-        says: `Nobody leads, and nothing can be written${why}.`,
+        message: `Nobody leads, and nothing can be written${reason}.`,
         help,
       },
     ];
   }
   return [
     {
-      ...{ id: 'leader-not-seen', tone: 'watch', about: [] },
+      ...{ id: 'leader-not-seen', tone: 'watch', memberIndexes: [] },
       verdict: 'Who leads is not known yet.',
-      says: `${answered.length === 1 ? `${answered[0]!.endpoint} does not lead` : `None of these ${answered.length} leads`}: the leader is another member that was not asked or did not answer, or there is none.`,
+      message: `${answered.length === 1 ? `${answered[0]!.endpoint} does not lead` : `None of these ${answered.length} leads`}: the leader is another member that was not asked or did not answer, or there is none.`,
       help: 'Ask all members: name each of them in --endpoints.',
     },
   ];
 }
 
-export const leadership: Check = (cluster) => {
-  const separate = separateClusters(cluster);
+export const checkLeadership: Check = (cluster) => {
+  const separate = checkSeparateClusters(cluster);
   if (separate.length > 0) return separate;
-  const leaders = leadersIn(cluster.members);
+  const leaders = listLeaders(cluster.members);
   const [first, ...others] = leaders;
-  if (!first) return noLeader(cluster);
+  if (!first) return reportNoLeader(cluster);
   if (others.length === 0) {
     return [
       {
-        ...{ id: 'leader', tone: 'good', about: aboutOf(cluster, [first]) },
+        ...{ id: 'leader', tone: 'good', memberIndexes: getMemberIndexes(cluster, [first]) },
         verdict: 'The cluster has a leader.',
-        says:
+        message:
           first.term === null
             ? `${first.endpoint} leads.`
             : `${first.endpoint} leads, in term ${first.term}.`,
@@ -167,5 +170,7 @@ export const leadership: Check = (cluster) => {
     ];
   }
   const old = others.filter(({ term }) => term === null || term !== first.term);
-  return old.length === 0 ? [sameTerm(cluster, leaders)] : differentTerms(cluster, first, old);
+  return old.length === 0
+    ? [reportSameTermLeaders(cluster, leaders)]
+    : reportDifferentTermLeaders(cluster, first, old);
 };

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { adviceFor, outageOf, remedyFor, type Tuning } from './advice.ts';
+import { estimateOutage, listAdvice, suggestTuning, type Tuning } from './advice.ts';
 
 /** etcd’s defaults, on a local network. */
 const DEFAULTS: Tuning = { fsync: 2, roundTrip: 1, heartbeat: 100, timeout: 1000, clockError: 0 };
-const ids = (change: Partial<Tuning>) => adviceFor({ ...DEFAULTS, ...change }).map(({ id }) => id);
+const ids = (change: Partial<Tuning>) => listAdvice({ ...DEFAULTS, ...change }).map(({ id }) => id);
 
-/** Each bound is etcd’s own: the first two are what `etcd` itself says when it refuses to start. */
+/** All bounds are etcd’s; it refuses to start if one of the first two is violated. */
 test.each<[Partial<Tuning>, string]>([
   [{ heartbeat: 300 }, 'five-heartbeats'],
   [{ timeout: 60_000 }, 'too-long'],
@@ -20,28 +20,28 @@ test.each<[Partial<Tuning>, string]>([
 
 test('the defaults are fine on a local network', () => {
   expect(ids({})).toEqual(['fine', 'lease']);
-  expect(remedyFor(DEFAULTS)).toBeNull();
+  expect(suggestTuning(DEFAULTS)).toBeNull();
 });
 
-test('a timeout that somebody has made longer for a slow disk is left alone', () => {
-  expect(remedyFor({ ...DEFAULTS, fsync: 1500, timeout: 3000 })).toBeNull();
+test('a timeout raised for a slow disk gets no suggestion', () => {
+  expect(suggestTuning({ ...DEFAULTS, fsync: 1500, timeout: 3000 })).toBeNull();
 });
 
-test('what is advised has nothing against it, whatever the network is like', () => {
+test('the suggested settings cause no warning at any round-trip time', () => {
   const roundTrip = fc.integer({ min: 0, max: 2000 });
   fc.assert(
     fc.property(roundTrip, fc.integer({ min: 1, max: 10_000 }), (trip, heartbeat) => {
       const tuning = { ...DEFAULTS, roundTrip: trip, heartbeat };
-      const found = adviceFor(remedyFor(tuning) ?? tuning);
-      expect(found.map(({ id }) => id)).toEqual(['fine', 'lease']);
+      const advice = listAdvice(suggestTuning(tuning) ?? tuning);
+      expect(advice.map(({ id }) => id)).toEqual(['fine', 'lease']);
     }),
     { seed: 7 },
   );
 });
 
-test('votes and entries are on the disk before anybody hears of them', () => {
-  expect(outageOf({ ...DEFAULTS, fsync: 5, roundTrip: 20 })).toEqual({
-    stands: [1000, 2000],
+test('the outage includes the fsync of votes and entries', () => {
+  expect(estimateOutage({ ...DEFAULTS, fsync: 5, roundTrip: 20 })).toEqual({
+    timeoutRange: [1000, 2000],
     election: 30,
     firstCommit: 25,
   });

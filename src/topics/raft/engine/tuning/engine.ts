@@ -1,6 +1,7 @@
 import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { inTime, outageOf, type Tuning } from './advice.ts';
+import { estimateOutage, formatDuration, type Tuning } from './advice.ts';
 
+/** Failover phases: healthy, A has failed, B campaigns, B is elected, writes resume. */
 export const PHASES = ['well', 'silent', 'stands', 'leads', 'writes'] as const;
 export type Phase = (typeof PHASES)[number];
 
@@ -9,10 +10,10 @@ export interface TuningState {
   readonly phase: Phase;
 }
 
-/** Milliseconds since A was last heard of, if B has the shortest patience that there is. */
-export function timeOf({ tuning, phase }: TuningState): number {
-  const { stands, election, firstCommit } = outageOf(tuning);
-  const [earliest] = stands;
+/** Returns the time since A’s last heartbeat, assuming that B draws the shortest timeout. */
+export function getElapsedMs({ tuning, phase }: TuningState): number {
+  const { timeoutRange, election, firstCommit } = estimateOutage(tuning);
+  const [earliest] = timeoutRange;
   return {
     well: 0,
     silent: 0,
@@ -25,25 +26,25 @@ export function timeOf({ tuning, phase }: TuningState): number {
 const nextPhase = (phase: Phase) => PHASES[PHASES.indexOf(phase) + 1];
 
 function caption({ tuning, phase }: TuningState): string {
-  const { stands, election, firstCommit } = outageOf(tuning);
-  const [earliest, latest] = stands;
+  const { timeoutRange, election, firstCommit } = estimateOutage(tuning);
+  const [earliest, latest] = timeoutRange;
   switch (phase) {
     case 'well':
-      return `A leads, and says so every ${inTime(tuning.heartbeat)}.`;
+      return `A leads, and says so every ${formatDuration(tuning.heartbeat)}.`;
     case 'silent':
       return 'A falls silent. Nobody can tell yet whether it is dead, or only late.';
     case 'stands':
-      return `B has heard nothing for ${inTime(earliest)}, and wants to lead. Each waits for a time of its own, ${inTime(latest)} at most, so that they seldom stand together.`;
+      return `B has heard nothing for ${formatDuration(earliest)}, and wants to lead. Each waits for a time of its own, ${formatDuration(latest)} at most, so that they seldom stand together.`;
     case 'leads':
-      return `C has written down its vote, and B leads after ${inTime(election)} more.`;
+      return `C has written down its vote, and B leads after ${formatDuration(election)} more.`;
     case 'writes':
-      return `B has committed an entry of its own, and writes go on. They stood still for ${inTime(earliest + election + firstCommit)} to ${inTime(latest + election + firstCommit)}.`;
+      return `B has committed an entry of its own, and writes go on. They stood still for ${formatDuration(earliest + election + firstCommit)} to ${formatDuration(latest + election + firstCommit)}.`;
   }
 }
 
 const { engine } = createEngineTables<Tuning, TuningState, { readonly kind: Phase }>();
 
-/** What happens when a leader dies, and how long it takes. */
+/** Linear engine that steps through the phases of a leader failover. */
 export const tuningEngine = engine({
   init: (tuning) => ({ tuning, phase: 'well' }),
   actions: {

@@ -1,0 +1,29 @@
+import { countServers, type VoterConfig } from './derived.ts';
+import type { Entry, LastEntry } from './types.ts';
+
+/** A, B, C and so on. */
+export const formatServer = (server: number): string => String.fromCharCode(65 + server);
+
+/** “A”, “A and B”, “A, B and C”. */
+export const joinNames = (names: readonly string[]): string =>
+  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+
+export const formatServers = (servers: readonly number[]): string =>
+  joinNames(servers.map(formatServer)) || 'nobody';
+
+/** “place 2”, “places 1 to 3”. */
+export const formatIndexRange = (first: number, last: number): string =>
+  first === last ? `place ${last}` : `places ${first} to ${last}`;
+
+export const describeEntry = ({ term, writer }: Entry): string =>
+  `the entry that ${formatServer(writer)} wrote in term ${term}`;
+
+/** Formats how many voters are in a bit set: “2 of 3”. */
+export function formatTally(set: number, { voters, outgoing }: VoterConfig): string {
+  const of = (all: number) => `${countServers(set & all)} of ${countServers(all)}`;
+  return outgoing > 0 ? `${of(voters)} new and ${of(outgoing)} old members` : of(voters);
+}
+
+/** Returns “is empty” or “ends at place 2 with an entry of term 1”. */
+export const describeLogEnd = ({ term, index }: LastEntry): string =>
+  index === 0 ? 'is empty' : `ends at place ${index} with an entry of term ${term}`;

@@ -1,0 +1,125 @@
+<script lang="ts">
+import Machine from '../../../drawing/Machine.svelte';
+import Packet from '../../../drawing/Packet.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
+import Stage from '../../../drawing/Stage.svelte';
+import { withCustomConfig } from '../../../lab/engine.ts';
+import type { StageProps } from '../../../player/stage.ts';
+import { type DisruptiveServerState, isLeader } from '../engine/etcd/disruptive-server.ts';
+import { getMessageTag } from './runs-view.ts';
+
+/**
+ * Three machines on one wire. Pressing a cable toggles it; pressing a machine fires its election
+ * timer.
+ */
+const { frame, scenario, controller }: StageProps = $props();
+const now = $derived(frame.state as DisruptiveServerState);
+const { config, nodes, disconnected, lastDelivery } = $derived(now);
+
+/** Sizes and vertical positions in CSS pixels. */
+const MACHINE = { width: 100, middle: 132 } as const;
+const BOTTOM = 230;
+const WIRE_Y = 276;
+const getX = (id: number) => `${Math.round((1e4 * (id - 0.5)) / 3) / 100}%`;
+/** Server at which the last message is drawn: its receiver, or its sender if it was dropped. */
+const packetServer = $derived(
+  lastDelivery && (lastDelivery.lost ? lastDelivery.message.from : lastDelivery.message.to),
+);
+const getGaze = (id: number): [number, number] => {
+  const other =
+    lastDelivery &&
+    (lastDelivery.message.to === id ? lastDelivery.message.from : lastDelivery.message.to);
+  return [other ? Math.sign(other - id) : 0, 0];
+};
+
+async function setPreVote(preVote: boolean) {
+  await controller?.open(withCustomConfig(scenario, { preVote }));
+  controller?.playToEnd('through');
+}
+</script>
+
+<Stage label={scenario.engine.caption(now, frame.events)} height={300} overlay={controller && presses}>
+  {#snippet picture()}
+    <line class="cable" x1={getX(1)} x2={getX(3)} y1={WIRE_Y} y2={WIRE_Y} />
+    {#each nodes as node (node.id)}
+      {@const isOut = disconnected.includes(node.id)}
+      <svg x={getX(node.id)} overflow="visible">
+        <line class="cable" y1={BOTTOM} y2={isOut ? BOTTOM + 10 : WIRE_Y} />
+        {#if isOut}<path class="plug" d="M-9 {BOTTOM + 10}h18v9h-18zM-5 {BOTTOM + 19}v6M5 {BOTTOM + 19}v6" />{/if}
+        <g data-shared-id="machine {node.id}" transform="translate(0 {MACHINE.middle})">
+          <g class="size">
+            <Machine width={MACHINE.width} isLeader={isLeader(node)} gaze={getGaze(node.id)}>
+              <text class="term" y="-10" text-anchor="middle">term</text>
+              <text class="number" y="24" text-anchor="middle">{node.term}</text>
+            </Machine>
+          </g>
+        </g>
+        <text class="strong" x={MACHINE.width / 2 + 8} y="60">S{node.id}</text>
+      </svg>
+    {/each}
+    {#if lastDelivery && packetServer}
+      <SharedElement name="message {frame.index}" from="machine {lastDelivery.message.from}" x={getX(packetServer)} y={WIRE_Y - 4} horizontalFirst>
+        <Packet text={getMessageTag(lastDelivery.message)} width={56} height={30} direction={lastDelivery.message.to > lastDelivery.message.from ? 'right' : 'left'} state={lastDelivery.lost ? 'lost' : 'moving'} />
+      </SharedElement>
+    {/if}
+  {/snippet}
+  {#snippet panel()}
+    {#if controller}
+      <div class="ways" role="group" aria-label="Before an election">
+        <button type="button" aria-pressed={!config.preVote} onclick={() => setPreVote(false)}>Stand at once</button>
+        <button type="button" aria-pressed={config.preVote} onclick={() => setPreVote(true)}>Ask first (PreVote)</button>
+      </div>
+    {/if}
+    <p>Press a cable to pull it or to plug it in, and a machine to let its timer run out.</p>
+  {/snippet}
+</Stage>
+
+{#snippet presses()}
+  <div>
+    {#each nodes as { id } (id)}
+      {#each [{ type: 'timeout', server: id, top: 40, height: 188 }, { type: 'cable', server: id, top: 230, height: 64 }] as { top, height, ...move } (move.type)}
+        <button type="button" data-name="{move.type}-{id}" aria-label={scenario.engine.describe(now, move)} style="left: calc({getX(id)} - 50px); top: {top}px; width: 100px; height: {height}px" onclick={() => controller?.act(move)}></button>
+      {/each}
+    {/each}
+  </div>
+{/snippet}
+
+<style>
+  .cable {
+    stroke: var(--edge);
+    stroke-width: 2.5;
+  }
+  .plug {
+    fill: var(--danger);
+    stroke: var(--danger);
+    stroke-width: 2.5;
+  }
+  .term {
+    font-size: 15px;
+  }
+  .number {
+    font-size: 30px;
+    font-weight: 750;
+  }
+  .ways {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    margin-bottom: 8px;
+  }
+  [aria-pressed='true'] {
+    border-color: var(--accent);
+    box-shadow: inset 0 0 0 1px var(--accent);
+  }
+  @container (max-width: 559px) {
+    .strong {
+      translate: -104px 188px;
+    }
+  }
+  @container (max-width: 339px) {
+    .size {
+      scale: 0.84;
+      transform-origin: 0 98px;
+    }
+  }
+</style>

@@ -1,0 +1,70 @@
+<script lang="ts">
+import type { StageController } from '../../../player/stage.ts';
+import { cutScenarios, type Question, voteScenarios } from '../question-scenarios.ts';
+
+/** Multiple-choice question below the board. Each answer plays its own scenario from this frame. */
+interface Props {
+  question: Question;
+  controller: StageController;
+  /** Frame at which the question appears. */
+  frameIndex: number;
+}
+const { question, controller, frameIndex }: Props = $props();
+
+async function answer(id: string) {
+  await controller.open(
+    [...voteScenarios, ...cutScenarios].find((each) => each.id === id)!,
+    [],
+    frameIndex,
+  );
+  controller.playToEnd('through');
+}
+</script>
+
+<div class="asked">
+  <strong>{question.text}</strong>
+  {#each question.answers as { buttonLabel, scenario } (scenario)}
+    <button type="button" data-name="answer-{scenario}" onclick={() => answer(scenario)}>{buttonLabel}</button>
+  {/each}
+</div>
+
+<style>
+  .asked {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px 14px;
+    align-items: center;
+    min-height: 42px;
+    font-size: 18px;
+  }
+  button {
+    min-height: 40px;
+    padding: 0 14px;
+    border: 1.5px solid var(--edge);
+    border-radius: 6px;
+    background: var(--card);
+    color: var(--ink);
+    box-shadow: 0 3px 0 var(--edge);
+    font: 650 16px/1.2 var(--sans);
+    cursor: pointer;
+  }
+  button:hover {
+    border-color: var(--accent);
+  }
+  @container (max-width: 559px) {
+    .asked {
+      min-height: 74px;
+      gap: 4px 8px;
+      font-size: 16px;
+    }
+    strong {
+      flex-basis: 100%;
+    }
+    button {
+      flex: 1;
+      min-height: 44px;
+      padding: 0 6px;
+      font-size: 14px;
+    }
+  }
+</style>

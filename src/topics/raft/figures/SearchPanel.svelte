@@ -1,0 +1,58 @@
+<script lang="ts">
+import { onMount, untrack } from 'svelte';
+import { withCustomConfig } from '../../../lab/engine.ts';
+import type { TimedCheck, TimedProgress } from '../../../lab/search-service.ts';
+import { connectWorker } from '../../../lab/worker-service.ts';
+import { Job } from '../../../player/job.svelte.ts';
+import SearchControls from '../../../player/SearchControls.svelte';
+import type { StageController } from '../../../player/stage.ts';
+import { threeMachines } from '../board-scenarios.ts';
+import type { CheckService } from '../check-service.ts';
+import {
+  createSearchConfig,
+  DISABLED_RULE_LABELS,
+  type DisabledRule,
+  formatVerdict,
+} from '../search-config.ts';
+
+/** Searches every position of three machines, and opens the shortest loss that it finds. */
+interface Props {
+  /** The rule that is off to begin with. */
+  initialRule: DisabledRule | null;
+  open: StageController['open'];
+}
+const { initialRule, open }: Props = $props();
+let rule = $state<DisabledRule | 'none'>(untrack(() => initialRule ?? 'none'));
+let result = $state.raw<TimedCheck | null>(null);
+let verdict = $state<string | null>(null);
+const job = new Job<TimedProgress, CheckService>(() =>
+  connectWorker<CheckService>(
+    () => new Worker(new URL('../check.worker.ts', import.meta.url), { type: 'module' }),
+    async () => new (await import('../check-service.ts')).CheckService(),
+  ),
+);
+
+function check() {
+  const config = createSearchConfig(rule === 'none' ? null : rule);
+  result = null;
+  verdict = null;
+  job.start(
+    (service, report) => service.check(config, report),
+    (found) => {
+      result = found;
+      verdict = formatVerdict(found);
+      const run = found.violation?.actions.map((action, at) => ({ at, action }));
+      if (run) open(withCustomConfig(threeMachines, config), run);
+    },
+  );
+}
+// The component mounts on a button press, so the search starts at once.
+onMount(check);
+</script>
+
+<SearchControls {job} {result} {verdict} onsearch={check}>
+  <label class="rule">Three machines, four terms, two writes <select bind:value={rule} disabled={job.busy}>
+    <option value="none">All rules are kept</option>
+    {#each Object.entries(DISABLED_RULE_LABELS) as [id, title] (id)}<option value={id}>{title}</option>{/each}
+  </select></label>
+</SearchControls>

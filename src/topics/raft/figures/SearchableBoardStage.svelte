@@ -1,0 +1,26 @@
+<script lang="ts">
+import type { StageProps } from '../../../player/stage.ts';
+import { boardScenarios } from '../board-scenarios.ts';
+import { getDisabledRule } from '../search-config.ts';
+import BoardStage from './BoardStage.svelte';
+
+/** The board, with an exhaustive search that is loaded on demand. */
+const props: StageProps = $props();
+let isSearchOpen = $state(false);
+/** Whether the search is offered; challenges have none. */
+const canSearch = $derived(
+  props.controller && boardScenarios.some(({ id }) => id === props.scenario.id),
+);
+</script>
+
+<BoardStage {...props}>
+  {#snippet panelExtra()}
+    {#if canSearch && isSearchOpen}
+      {#await import('./SearchPanel.svelte') then { default: SearchPanel }}
+        <SearchPanel initialRule={getDisabledRule(props.scenario.config)} open={props.controller!.open} />
+      {/await}
+    {:else if canSearch}
+      <button type="button" onclick={() => (isSearchOpen = true)}>Check every position</button>
+    {/if}
+  {/snippet}
+</BoardStage>

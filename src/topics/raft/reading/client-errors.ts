@@ -1,0 +1,159 @@
+import type { ParsedLine } from './evidence.ts';
+
+/** Known error of etcdctl or another client, with heading (`verdict`), explanation and remedy. */
+export interface ClientError {
+  readonly id: string;
+  readonly pattern: RegExp;
+  readonly verdict: string;
+  readonly message: string;
+  readonly help: string;
+  /** Information needed for a fuller diagnosis. */
+  readonly missing: string;
+}
+
+const STATUS =
+  'etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of all members';
+const FREE_SPACE_HELP =
+  'Compact the history with etcdctl compact, up to a revision before which nobody reads any more, then run etcdctl defrag on one member after the other, and only then etcdctl alarm disarm.';
+
+/** Known errors; the first match wins. */
+export const CLIENT_ERRORS: readonly ClientError[] = [
+  {
+    id: 'no-space',
+    pattern: /database space exceeded/,
+    verdict: 'Nothing new can be written.',
+    message:
+      'A put was refused because some member’s database has reached its quota; that is no full disk. Reads and deletions work.',
+    help: FREE_SPACE_HELP,
+    missing: `Which member’s database it is, and how large: etcdctl alarm list, and ${STATUS}.`,
+  },
+  {
+    id: 'corrupt',
+    pattern: /etcdserver: corrupt cluster/,
+    verdict: 'A member may hold wrong data.',
+    message:
+      'A write was refused because one member is reported to hold other data than the rest. Plain reads are still answered, and may be wrong there.',
+    help: 'Find out whose copy differs before anything is replaced: etcdctl --endpoints=A,B,C endpoint hashkv.',
+    missing: 'Which member it is: etcdctl alarm list.',
+  },
+  {
+    id: 'member-list-failed',
+    pattern: /failed to fetch endpoints from etcd cluster member list/,
+    verdict: 'No member was asked yet.',
+    message:
+      'etcdctl could not fetch the member list. Since etcd 3.5 --cluster needs a leader for that, so it fails in just the outage that it is asked about; or the endpoint that was asked cannot be reached.',
+    help: 'Name the members yourself, and each answers for itself without a leader: etcdctl --endpoints=A,B,C endpoint status -w table.',
+    missing:
+      'Everything about the members: the same command without --cluster, with all their addresses in --endpoints.',
+  },
+  {
+    id: 'user',
+    pattern: /user name is empty/,
+    verdict: 'The command needs a user.',
+    message:
+      'Authentication is on, and the command gave no user. That says nothing about the cluster’s health.',
+    help: 'Repeat the command with --user.',
+    missing: 'The health itself, until it is asked for with --user.',
+  },
+  {
+    id: 'permission',
+    pattern: /permission denied|invalid auth token|authentication failed, invalid user/,
+    verdict: 'Another user has to ask.',
+    message: 'etcd answered, and refused this user. That says nothing about the cluster’s health.',
+    help: 'Repeat the command with the --user that may do it.',
+    missing: `The health itself: ${STATUS}, with --user.`,
+  },
+  {
+    id: 'not-started',
+    pattern:
+      /re-configuration failed due to not enough started members|etcdserver: unhealthy cluster/,
+    verdict: 'The membership stays as it is.',
+    message:
+      'etcd refused to change the membership, since the cluster might lose its majority by it.',
+    help: 'Bring the members back that do not run, or start those that were added, before you try again.',
+    missing: `Which members are missing: etcdctl member list -w table, and ${STATUS}.`,
+  },
+  {
+    id: 'not-in-sync',
+    pattern: /can only promote a learner member which is in sync with leader/,
+    verdict: 'The learner gets no vote yet.',
+    message: 'The learner has not caught up yet, so etcd does not give it a vote.',
+    help: 'Wait until its RAFT INDEX is near the leader’s, and promote it then.',
+    missing: `How far it is: ${STATUS}.`,
+  },
+  {
+    id: 'too-many',
+    pattern: /etcdserver: too many requests/,
+    verdict: 'The cluster cannot keep up.',
+    message: 'etcd refused a request because more than 5,000 committed entries wait to be applied.',
+    help: 'Look at the disk of the member that was asked, and at what sends so many or such large requests.',
+    missing: `How many entries wait: RAFT INDEX less RAFT APPLIED INDEX in ${STATUS}.`,
+  },
+  {
+    id: 'no-leader',
+    pattern: /etcdserver: no leader/,
+    verdict: 'This member has no leader.',
+    message: 'The member that was asked knows no leader, so nothing can be written through it.',
+    help: 'Find out which members answer before anything is changed.',
+    missing: `Who answers and who leads: ${STATUS}.`,
+  },
+  {
+    id: 'certificate',
+    pattern:
+      /x509: [^"\\]*|first record does not look like a TLS handshake|tls: [^"\\]*|certificate required/,
+    verdict: 'The cluster itself was not asked.',
+    message:
+      'The question did not get through, because the certificates do not fit. That says nothing about the cluster.',
+    help: 'Give etcdctl the files with --cacert, --cert and --key, and https in --endpoints; then ask again.',
+    missing: `Everything about the cluster: ${STATUS}.`,
+  },
+  {
+    id: 'refused-connection',
+    pattern: /connection refused/,
+    verdict: 'etcd does not answer there.',
+    message:
+      'Nothing listens at the address that was asked: etcd does not run there, or listens elsewhere.',
+    help: 'Look whether etcd runs there and what its log says, and compare --endpoints with its --listen-client-urls.',
+    missing: `Everything about the other members: ${STATUS}.`,
+  },
+  {
+    id: 'leader-changed',
+    pattern: /etcdserver: leader changed/,
+    verdict: 'The request may have failed.',
+    message:
+      'The leader changed while the request was on its way, so it is not known whether it was carried out.',
+    help: 'Read the value before you repeat a write. If this comes again and again, the elections have a cause, most often a slow disk.',
+    missing: 'Why the leader changed: the log of the etcd servers from that time.',
+  },
+  {
+    id: 'timeout',
+    pattern: /request timed out|context deadline exceeded|DeadlineExceeded/,
+    verdict: 'The request timed out.',
+    message: 'No answer came in time: the member cannot be reached, or no majority answers it.',
+    help: 'Ask each member for itself, which works without a leader as well.',
+    missing: `Which of the two it is: ${STATUS}.`,
+  },
+];
+
+/** Lines of a log that a client of etcd has written, rather than a server. */
+const CLIENT = /retry(?:ing of unary invoker|_interceptor)|etcd-client/;
+/** Errors of etcdctl, and those of etcd wherever another program repeats them. */
+const ERROR = /^\s*Error:|\betcdserver: /;
+
+/** A client’s error; `null` where it is none that is known. */
+export function parseClientError(text: string, isLog = false): ParsedLine | null {
+  const start = text.slice(0, 10_000);
+  if (!(isLog ? CLIENT : ERROR).test(start)) return null;
+  if (/^Error:\s+unhealthy cluster$/.test(start)) {
+    return { meaning: 'etcdctl’s last word when any member fails', facts: [] };
+  }
+  for (const { id, pattern, message } of CLIENT_ERRORS) {
+    const [found] = pattern.exec(start) ?? [];
+    if (!found) continue;
+    return {
+      meaning: message.split(/[.:,]/)[0]!,
+      facts: [{ kind: 'refusal', id, text: found.replaceAll(/\\"/g, '"').trim() }],
+    };
+  }
+  return null;
+}
