@@ -1,17 +1,17 @@
 import { Cancelled, runInSlices } from '../../lab/slices.ts';
 import { type Connection, connectWorker, proxyCallback } from '../../lab/worker-service.ts';
-import type { ClassifyService, Inputs } from './classify-service.ts';
+import type { ClassifyService, InputSelection } from './classify-service.ts';
 import type { Analysis } from './engine/analysis.ts';
 import type { ClassifyProgress } from './engine/classify.ts';
-import { unpackIn } from './engine/packed.ts';
-import type { Choice } from './engine/protocols/index.ts';
+import { unpackAnalysis } from './engine/packed.ts';
+import type { ProtocolSpec } from './engine/protocols/index.ts';
 
-type Report = (progress: ClassifyProgress) => unknown;
+type ProgressCallback = (progress: ClassifyProgress) => unknown;
 
 let connection: Promise<Connection<ClassifyService>> | null = null;
-let jobs = 0;
+let lastJobId = 0;
 
-/** The service: in a worker where there can be one, else here. One for the page, kept. */
+/** Connects to the page's one shared service: in a worker if available, else on the main thread. */
 function connectClassify(): Promise<Connection<ClassifyService>> {
   connection ??= connectWorker<ClassifyService>(
     () => new Worker(new URL('./classify.worker.ts', import.meta.url), { type: 'module' }),
@@ -21,39 +21,43 @@ function connectClassify(): Promise<Connection<ClassifyService>> {
 }
 
 /**
- * Explores a protocol from one choice of inputs, or from all for `null`, beside the
- * page, with what is left when one process has stopped. Rejects with `Cancelled` once
- * the signal aborts, and with an error that says so where there are too many configurations.
+ * Analyses a protocol in the background, including `reachableIfStopped`. `null` inputs mean all
+ * input vectors. Rejects with `Cancelled` once the signal aborts, and with an error if the
+ * configuration limit is exceeded.
  */
 export async function analyseInWorker(
-  choice: Choice,
-  inputs: Inputs,
-  onProgress: Report = () => {},
+  spec: ProtocolSpec,
+  inputs: InputSelection,
+  onProgress: ProgressCallback = () => {},
   signal?: AbortSignal,
 ): Promise<Analysis> {
-  const packed = await job(
-    ({ api }, number, report) => api.analyse(number, choice, inputs, report),
+  const packed = await runJob(
+    ({ api }, jobId, report) => api.analyse(jobId, spec, inputs, report),
     onProgress,
     signal,
   );
-  return runInSlices(unpackIn(packed), { isCancelled: () => signal?.aborted ?? false });
+  return runInSlices(unpackAnalysis(packed), { isCancelled: () => signal?.aborted ?? false });
 }
 
-async function job<Result>(
-  ask: (connected: Connection<ClassifyService>, number: number, report: Report) => Promise<Result>,
-  onProgress: Report,
+async function runJob<Result>(
+  call: (
+    connected: Connection<ClassifyService>,
+    jobId: number,
+    report: ProgressCallback,
+  ) => Promise<Result>,
+  onProgress: ProgressCallback,
   signal?: AbortSignal,
 ): Promise<Result> {
   const connected = await connectClassify();
   if (signal?.aborted) throw new Cancelled();
-  jobs += 1;
-  const number = jobs;
-  const cancel = () => void connected.api.cancel(number);
+  lastJobId += 1;
+  const jobId = lastJobId;
+  const cancel = () => void connected.api.cancel(jobId);
   signal?.addEventListener('abort', cancel, { once: true });
   try {
-    return await ask(connected, number, proxyCallback(connected, onProgress));
+    return await call(connected, jobId, proxyCallback(connected, onProgress));
   } catch (error) {
-    // From a worker an error comes without its class.
+    // An error thrown in a worker loses its class.
     throw signal?.aborted ? new Cancelled() : error;
   } finally {
     signal?.removeEventListener('abort', cancel);

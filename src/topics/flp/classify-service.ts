@@ -1,19 +1,19 @@
 import { transfer } from 'comlink';
 import { runInSlices } from '../../lab/slices.ts';
-import { analyseWithout, type ClassifyProgress } from './engine/classify.ts';
-import { buffersOf, type PackedAnalysis, packIn } from './engine/packed.ts';
+import { analyseWithCrashes, type ClassifyProgress } from './engine/classify.ts';
+import { listTransferables, type PackedAnalysis, packAnalysis } from './engine/packed.ts';
 import type { Bit, Protocol } from './engine/protocol.ts';
-import { type Choice, protocolOf } from './engine/protocols/index.ts';
+import { createProtocol, type ProtocolSpec } from './engine/protocols/index.ts';
 
-/** The inputs to start from; `null` for all there are. */
-export type Inputs = readonly Bit[] | null;
+/** Input bit of each process; `null` selects all input vectors. */
+export type InputSelection = readonly Bit[] | null;
 
-type Report = (progress: ClassifyProgress) => unknown;
-type Reports<Result> = Generator<ClassifyProgress, Result, void>;
+type ProgressCallback = (progress: ClassifyProgress) => unknown;
+type ClassifyTask<Result> = Generator<ClassifyProgress, Result, void>;
 
 /**
- * Explores protocols; in a worker, or on the page in slices. Several at a time take
- * turns. A job's number is the caller's choice, and what it is cancelled by.
+ * Analyses protocols in a worker, or in slices on the main thread. Concurrent jobs are interleaved.
+ * The caller chooses the job IDs.
  */
 export class ClassifyService {
   readonly #running = new Set<number>();
@@ -22,40 +22,45 @@ export class ClassifyService {
     return true;
   }
 
-  cancel(job: number): void {
-    this.#running.delete(job);
+  cancel(jobId: number): void {
+    this.#running.delete(jobId);
   }
 
   /**
-   * What can become of each configuration. Reports some 16 times a second. Rejects with
-   * `Cancelled`, with `TooMany`, and with a `RangeError` for a protocol that there is not.
+   * Computes the valency of every configuration, reporting progress about 16 times a second.
+   * Rejects with `Cancelled`, with `ConfigurationLimitError`, or with `RangeError` for an invalid
+   * spec.
    */
   async analyse(
-    job: number,
-    choice: Choice,
-    inputs: Inputs,
-    onProgress: Report,
+    jobId: number,
+    spec: ProtocolSpec,
+    inputs: InputSelection,
+    onProgress: ProgressCallback,
   ): Promise<PackedAnalysis> {
-    const packed = await this.#run(job, analysePacked(choice, inputs), onProgress);
-    return transfer(packed, buffersOf(packed));
+    const packed = await this.#run(jobId, analysePacked(spec, inputs), onProgress);
+    return transfer(packed, listTransferables(packed));
   }
 
-  async #run<Result>(job: number, work: Reports<Result>, onProgress: Report): Promise<Result> {
-    this.#running.add(job);
+  async #run<Result>(
+    jobId: number,
+    work: ClassifyTask<Result>,
+    onProgress: ProgressCallback,
+  ): Promise<Result> {
+    this.#running.add(jobId);
     try {
-      const isCancelled = () => !this.#running.has(job);
+      const isCancelled = () => !this.#running.has(jobId);
       return await runInSlices(work, { onProgress, isCancelled });
     } finally {
-      this.#running.delete(job);
+      this.#running.delete(jobId);
     }
   }
 }
 
-function* analysePacked(choice: Choice, inputs: Inputs): Reports<PackedAnalysis> {
-  const protocol: Protocol = protocolOf(choice);
-  const analysis = yield* analyseWithout(protocol, inputs ? { inputs: [inputs] } : {});
+function* analysePacked(spec: ProtocolSpec, inputs: InputSelection): ClassifyTask<PackedAnalysis> {
+  const protocol: Protocol = createProtocol(spec);
+  const analysis = yield* analyseWithCrashes(protocol, inputs ? { inputs: [inputs] } : {});
   const configurations = analysis.graph.keys.length;
-  const packing = packIn(analysis, choice);
+  const packing = packAnalysis(analysis, spec);
   let next = packing.next();
   for (; !next.done; next = packing.next()) {
     yield { stage: 'hand over', configurations, done: 0 };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { CommandContext } from '../../lab/topic.ts';
 import { commands } from './commands.ts';
-import { begin, perform } from './engine/live.ts';
-import { type ProtocolName, protocolOf } from './engine/protocols/index.ts';
+import { applyEvent, createInitialConfiguration } from './engine/exact-configuration.ts';
+import { createProtocol, type ProtocolName } from './engine/protocols/index.ts';
 
 const context: CommandContext = {
   readFile: () => Promise.reject(new Error('It reads no files.')),
@@ -29,7 +29,7 @@ async function classify(line: string) {
   return counts;
 }
 
-const TIMEOUT_OF_THREE = {
+const TWO_PHASE_TIMEOUT_COUNTS = {
   configurations: 243,
   edges: 588,
   zero: 228,
@@ -50,7 +50,7 @@ const TIMEOUT_OF_THREE = {
 
 test('classify prints its counts, always in one order', async () => {
   const counts = await classify('--protocol two-phase-commit-timeout --processes 3');
-  expect(JSON.stringify(counts)).toBe(JSON.stringify(TIMEOUT_OF_THREE));
+  expect(JSON.stringify(counts)).toBe(JSON.stringify(TWO_PHASE_TIMEOUT_COUNTS));
 });
 
 test.each<[string, object]>([
@@ -74,8 +74,8 @@ test.each<[string, object]>([
   expect(await classify(line)).toMatchObject(counts);
 });
 
-describe('what there is not is refused in words', () => {
-  const refused = (line: string) => expect(classify(line)).rejects;
+describe('invalid input is rejected with a message', () => {
+  const expectRejection = (line: string) => expect(classify(line)).rejects;
   const ROUNDS = '--protocol majority-rounds --processes 3';
 
   test.each([
@@ -104,7 +104,7 @@ describe('what there is not is refused in words', () => {
     ['--protocol paxos --processes 2 --ballots 3', 'from 1 to 2, not "3"'],
     ['--protocol paxos --processes 2 --ballots few', 'not "few"'],
   ])('classify %s', async (line, words) => {
-    await refused(line).toMatchObject({
+    await expectRejection(line).toMatchObject({
       name: 'BadInput',
       message: expect.stringContaining(words),
     });
@@ -112,7 +112,7 @@ describe('what there is not is refused in words', () => {
 
   test('a protocol with too many configurations, before memory runs out', async () => {
     const before = process.memoryUsage().rss;
-    await refused('--protocol initially-dead --processes 4').toMatchObject({
+    await expectRejection('--protocol initially-dead --processes 4').toMatchObject({
       name: 'BadInput',
       message:
         'initially-dead has more than 500,000 configurations with 4 processes, and no more are classified.',
@@ -129,7 +129,7 @@ describe('a protocol in a file', () => {
       { ...context, readFile: async () => new TextEncoder().encode(text) },
     );
 
-  test('is given its fate, the run that shows it, and its counts', async () => {
+  test('yields its failure mode, a counterexample and its counts', async () => {
     const { output } = await run('function step(me) { if (me.p === 0) me.decide(me.input) }');
     expect(output).toMatchObject({
       fate: { kind: 'waits', p: 0 },
@@ -139,7 +139,7 @@ describe('a protocol in a file', () => {
     });
   });
 
-  test('is refused by its name and line where it is none', async () => {
+  test('is rejected with file name and line if it is invalid', async () => {
     await expect(run('function step(me) {\n  me.decide(2)\n}')).rejects.toMatchObject({
       name: 'BadInput',
       message: 'mine.js: Line 2: p0 decides 2, and a decision is 0 or 1.',
@@ -155,15 +155,17 @@ test.each([
   const { run } = await classify(`${line} --run decision`);
   const name = /protocol (\S+)/.exec(line)![1] as ProtocolName;
   const processes = run.inputs.length;
-  const protocol = protocolOf({ name, processes, ballots: 1, tie: 'one', lead: 2 });
-  const states = [begin(protocol, run.inputs)];
+  const protocol = createProtocol({ name, processes, ballots: 1, tie: 'one', lead: 2 });
+  const states = [createInitialConfiguration(protocol, run.inputs)];
   for (const event of run.events as string[]) {
-    const [who, ...message] = event.slice(1).split(' ');
-    const said = message.join(' ');
-    const next = { p: Number(who), message: said === '∅' ? null : said };
-    states.push(perform(protocol, states.at(-1)!, next));
+    const [processId, ...message] = event.slice(1).split(' ');
+    const payload = message.join(' ');
+    const next = { p: Number(processId), message: payload === '∅' ? null : payload };
+    states.push(applyEvent(protocol, states.at(-1)!, next));
   }
-  const decided = states.map(({ locals }) => locals.some(({ output }) => output !== null));
+  const decided = states.map(({ localStates }) =>
+    localStates.some(({ output }) => output !== null),
+  );
   expect(decided.lastIndexOf(false)).toBe(decided.length - 2);
 });
 

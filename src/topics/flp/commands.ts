@@ -9,31 +9,42 @@ import {
   parseChoiceOption,
   parseIntegerOption,
 } from '../../lab/topic.ts';
-import { type Analysis, bivalentRoots, isCritical } from './engine/analysis.ts';
-import { type Classification, classified, MOST_CLASSIFIED } from './engine/classify.ts';
-import { TooMany } from './engine/graph.ts';
-import { judge } from './engine/own/fate.ts';
-import { fairLoopIn } from './engine/own/loop.ts';
-import { nearest } from './engine/own/nearest.ts';
-import { Faulty, Program } from './engine/own/program.ts';
-import { ownProtocol } from './engine/own/protocol.ts';
+import { type Analysis, isCritical, listBivalentRoots } from './engine/analysis.ts';
+import {
+  type Classification,
+  classifyProtocol,
+  MAX_CLASSIFIED_CONFIGURATIONS,
+} from './engine/classify.ts';
+import { findCounterexample } from './engine/custom/counterexample.ts';
+import { findFairLoop } from './engine/custom/loop.ts';
+import { Program, ProgramError } from './engine/custom/program.ts';
+import { createCustomProtocol } from './engine/custom/protocol.ts';
+import { findShortestPath } from './engine/custom/shortest-path.ts';
+import { ConfigurationLimitError } from './engine/graph.ts';
 import { type FlpEvent, ProtocolError } from './engine/protocol.ts';
-import { type Choice, PROTOCOLS, type ProtocolName, protocolOf } from './engine/protocols/index.ts';
-import { TIES } from './engine/protocols/majority-rounds.ts';
-import { eventsAlong } from './engine/run/outlook.ts';
+import {
+  createProtocol,
+  PROTOCOLS,
+  type ProtocolName,
+  type ProtocolSpec,
+} from './engine/protocols/index.ts';
+import { TIE_RULES } from './engine/protocols/majority-rounds.ts';
+import { listPathEvents } from './engine/run/analysis-queries.ts';
 
-/** Further ahead, a coin makes more configurations than are classified. */
-const FARTHEST_LEAD = 6;
-/** Where a run can end that is asked for: a critical configuration is one step before a hook. */
-const ENDS = ['decision', 'hook', 'loop'] as const;
+/** With a larger lead, the coin variant exceeds the classifier's configuration limit. */
+const MAX_LEAD_PHASES = 6;
+/**
+ * Values of `--run`. The run for `hook` ends at a critical configuration, one step before the hook.
+ */
+const RUN_TARGETS = ['decision', 'hook', 'loop'] as const;
 /** Options that only one protocol has. */
-const OWN_OPTIONS: Readonly<Record<string, ProtocolName>> = {
+const PROTOCOL_BY_OPTION: Readonly<Record<string, ProtocolName>> = {
   tie: 'majority-rounds',
   lead: 'majority-rounds',
   ballots: 'paxos',
 };
 
-const classifying: CliCommand = {
+const classifyCommand: CliCommand = {
   name: 'classify',
   summary: 'Explores every configuration of a protocol and counts what can still be decided.',
   arguments: [
@@ -49,72 +60,83 @@ const classifying: CliCommand = {
     {
       flag: '--tie',
       value: 'rule',
-      summary: `of majority-rounds: ${TIES.join(', ')}; one unless told`,
+      summary: `of majority-rounds: ${TIE_RULES.join(', ')}; one unless told`,
     },
     {
       flag: '--lead',
       value: 'g',
-      summary: `of majority-rounds: phases that the fastest may be ahead, 2 to ${FARTHEST_LEAD}, 2 unless told`,
+      summary: `of majority-rounds: phases that the fastest may be ahead, 2 to ${MAX_LEAD_PHASES}, 2 unless told`,
     },
     { flag: '--ballots', value: 'n', summary: 'of paxos: 1 unless told, one a process at most' },
-    { flag: '--run', value: 'end', summary: `prints a shortest run to a ${ENDS.join(', a ')}` },
+    {
+      flag: '--run',
+      value: 'end',
+      summary: `prints a shortest run to a ${RUN_TARGETS.join(', a ')}`,
+    },
   ],
   async run(input, context) {
     if (input.arguments.file) return classifyFile(input.arguments.file, context);
-    const choice = choiceFrom(input);
-    const end = parseChoiceOption(input, 'run', ENDS);
-    const begun = context.now();
+    const spec = parseProtocolSpec(input);
+    const target = parseChoiceOption(input, 'run', RUN_TARGETS);
+    const startTime = context.now();
     try {
-      const { analysis, counts } = classified(protocolOf(choice));
-      const run = end && { run: runTo(end, analysis) };
-      const seconds = (context.now() - begun) / 1000;
-      return { output: { ...shown(analysis, counts), ...run, seconds }, passed: true };
+      const { analysis, counts } = classifyProtocol(createProtocol(spec));
+      const run = target && { run: findRunTo(target, analysis) };
+      const seconds = (context.now() - startTime) / 1000;
+      return { output: { ...formatCounts(analysis, counts), ...run, seconds }, passed: true };
     } catch (error) {
-      if (!(error instanceof TooMany)) throw error;
-      const most = formatInteger(MOST_CLASSIFIED);
+      if (!(error instanceof ConfigurationLimitError)) throw error;
+      const limit = formatInteger(MAX_CLASSIFIED_CONFIGURATIONS);
       throw new BadInput(
-        `${choice.name} has more than ${most} configurations with ${choice.processes} processes, and no more are classified.`,
+        `${spec.name} has more than ${limit} configurations with ${spec.processes} processes, and no more are classified.`,
       );
     }
   },
 };
 
-/** What becomes of a protocol in a file, the run that shows it, and its counts. */
+/** Checks a protocol file, and outputs its failure mode, a counterexample and its counts. */
 async function classifyFile(path: string, context: CommandContext): Promise<CommandResult> {
   const text = new TextDecoder().decode(await context.readFile(path));
-  const begun = context.now();
+  const startTime = context.now();
   try {
-    const protocol = ownProtocol(await Program.of(text));
-    const { fate, cases, inputs, run } = runToEnd(judge(protocol));
-    const events = run.map((event) => ('stops' in event ? `stop p${event.stops}` : told(event)));
-    const { analysis, counts } = classified(protocol);
-    const seconds = (context.now() - begun) / 1000;
-    const output = { fate, cases, inputs, run: events, ...shown(analysis, counts), seconds };
+    const protocol = createCustomProtocol(await Program.compile(text));
+    const { fate, cases, inputs, run } = runToEnd(findCounterexample(protocol));
+    const events = run.map((event) =>
+      'stops' in event ? `stop p${event.stops}` : formatEvent(event),
+    );
+    const { analysis, counts } = classifyProtocol(protocol);
+    const seconds = (context.now() - startTime) / 1000;
+    const output = { fate, cases, inputs, run: events, ...formatCounts(analysis, counts), seconds };
     return { output, passed: true };
   } catch (error) {
-    if (!(error instanceof Faulty || error instanceof ProtocolError)) throw error;
+    if (!(error instanceof ProgramError || error instanceof ProtocolError)) throw error;
     throw new BadInput(`${path}: ${error.message}`);
   }
 }
 
-const told = ({ p, message }: FlpEvent): string => `p${p} ${message ?? '∅'}`;
+const formatEvent = ({ p, message }: FlpEvent): string => `p${p} ${message ?? '∅'}`;
 
-/** The shortest run to such a place, or none. */
-function runTo(end: (typeof ENDS)[number], analysis: Analysis) {
-  if (end === 'loop') {
-    const loop = runToEnd(fairLoopIn(analysis));
-    return loop && { inputs: loop.inputs, events: loop.events.map(told), before: loop.stem };
+/** Returns the shortest run to the target; `null` if there is none. */
+function findRunTo(target: (typeof RUN_TARGETS)[number], analysis: Analysis) {
+  if (target === 'loop') {
+    const loop = runToEnd(findFairLoop(analysis));
+    return loop && { inputs: loop.inputs, events: loop.events.map(formatEvent), before: loop.stem };
   }
-  const isIt =
-    end === 'decision'
+  const isTarget =
+    target === 'decision'
       ? ({ decided }: Analysis, node: number) => decided[node] !== 0
       : (all: Analysis, node: number) => isCritical(all, node);
-  const way = nearest(analysis, isIt);
-  return way && { inputs: way.inputs, events: eventsAlong(analysis, way.edges, 0).map(told) };
+  const path = findShortestPath(analysis, isTarget);
+  return (
+    path && {
+      inputs: path.inputs,
+      events: listPathEvents(analysis, path.edges, 0).map(formatEvent),
+    }
+  );
 }
 
-/** What is printed, in this order. */
-function shown(analysis: Analysis, counts: Classification) {
+/** Returns the counts to print, in output order. */
+function formatCounts(analysis: Analysis, counts: Classification) {
   const { configurations, edges, zero, one, bivalent, bivalentUndecided, conflicted } = counts;
   const { blocked, open, critical, hooks, bivalentInitial, diamonds, stuckIfStops } = counts;
   const { holds, fails } = counts.lemma3;
@@ -131,22 +153,22 @@ function shown(analysis: Analysis, counts: Classification) {
     critical,
     hooks,
     bivalentInitial,
-    openInputs: bivalentRoots(analysis).map(({ inputs }) => inputs.join('')),
+    openInputs: listBivalentRoots(analysis).map(({ inputs }) => inputs.join('')),
     diamonds,
     lemma3: { holds, fails },
     stuckIfStops,
   };
 }
 
-function choiceFrom(input: CommandInput): Choice {
-  required(input, 'protocol', PROTOCOLS.join(', '));
+function parseProtocolSpec(input: CommandInput): ProtocolSpec {
+  requireOption(input, 'protocol', PROTOCOLS.join(', '));
   const name = parseChoiceOption(input, 'protocol', PROTOCOLS)!;
-  required(input, 'processes', 'a whole number from 2 to 4');
+  requireOption(input, 'processes', 'a whole number from 2 to 4');
   const processes = parseIntegerOption(input, 'processes', 3, { min: 2, max: 4 });
   if (name === 'majority-rounds' && processes !== 3) {
     throw new BadInput(`majority-rounds is for 3 processes, not for ${processes}.`);
   }
-  for (const [option, owner] of Object.entries(OWN_OPTIONS)) {
+  for (const [option, owner] of Object.entries(PROTOCOL_BY_OPTION)) {
     if (owner === name || input.options[option] === undefined) continue;
     throw new BadInput(`--${option} goes with ${owner} alone, not with ${name}.`);
   }
@@ -154,14 +176,14 @@ function choiceFrom(input: CommandInput): Choice {
     name,
     processes,
     ballots: parseIntegerOption(input, 'ballots', 1, { min: 1, max: processes }),
-    tie: parseChoiceOption(input, 'tie', TIES) ?? 'one',
-    lead: parseIntegerOption(input, 'lead', 2, { min: 2, max: FARTHEST_LEAD }),
+    tie: parseChoiceOption(input, 'tie', TIE_RULES) ?? 'one',
+    lead: parseIntegerOption(input, 'lead', 2, { min: 2, max: MAX_LEAD_PHASES }),
   };
 }
 
-function required(input: CommandInput, option: string, wanted: string): void {
+function requireOption(input: CommandInput, option: string, expected: string): void {
   if (input.options[option] !== undefined) return;
-  throw new BadInput(`--${option} takes ${wanted}; it was left out.`);
+  throw new BadInput(`--${option} takes ${expected}; it was left out.`);
 }
 
-export const commands: readonly CliCommand[] = [classifying];
+export const commands: readonly CliCommand[] = [classifyCommand];

@@ -2,11 +2,11 @@ import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { drawUnit, seedRandom } from '../../lab/random.ts';
 import { scaleRuns } from '../../lab/testing/thorough.ts';
-import { TEMPLATES } from './engine/own/templates.ts';
-import type { Answer } from './own-service.ts';
+import type { CheckResult } from './custom-service.ts';
+import { TEMPLATES } from './engine/custom/templates.ts';
 
-/** What people write by mistake, and what they write to see what happens. */
-const LINES = [
+/** Mistakes and deliberate abuse, to be inserted into the templates. */
+const HOSTILE_LINES = [
   'for (;;) {}',
   'while (true) me.send(0, "x")',
   'me.data = { at: Date.now() }',
@@ -50,63 +50,67 @@ const LINES = [
   '[].indexOf.call({ length: 2 ** 53 }, 1)',
 ];
 
-function textsFrom(seed: number, count: number): readonly string[] {
+function generateSources(seed: number, count: number): readonly string[] {
   let random = seedRandom(seed);
-  const below = (n: number) => {
+  const drawBelow = (n: number) => {
     const [unit, next] = drawUnit(random);
     random = next;
     return Math.floor(unit * n);
   };
-  const any = <T>(list: readonly T[]) => list[below(list.length)]!;
+  const pick = <T>(list: readonly T[]) => list[drawBelow(list.length)]!;
   return Array.from({ length: count }, () => {
-    const lines = any(TEMPLATES).text.split('\n');
-    for (let change = below(3) + 1; change > 0; change -= 1) {
-      lines.splice(2 + below(lines.length - 2), below(4) === 0 ? 1 : 0, any(LINES));
+    const lines = pick(TEMPLATES).text.split('\n');
+    for (let change = drawBelow(3) + 1; change > 0; change -= 1) {
+      lines.splice(
+        2 + drawBelow(lines.length - 2),
+        drawBelow(4) === 0 ? 1 : 0,
+        pick(HOSTILE_LINES),
+      );
     }
     return lines.join('\n');
   });
 }
 
-/** As a page does it: who is silent for too long is stopped. */
-async function judged(text: string, thread: Worker): Promise<Answer | 'stopped'> {
-  const { promise, resolve, reject } = Promise.withResolvers<Answer | 'stopped'>();
-  const watch = () => setTimeout(() => resolve('stopped'), 3_000);
-  let timer = watch();
-  const hear = (answer: Answer | null) => {
+/** Resolves to `stopped` if the worker sends no heartbeat in time, as on the page. */
+async function checkWithWatchdog(text: string, thread: Worker): Promise<CheckResult | 'stopped'> {
+  const { promise, resolve, reject } = Promise.withResolvers<CheckResult | 'stopped'>();
+  const startWatchdog = () => setTimeout(() => resolve('stopped'), 3_000);
+  let timer = startWatchdog();
+  const onMessage = (answer: CheckResult | null) => {
     clearTimeout(timer);
     if (answer) resolve(answer);
-    else timer = watch();
+    else timer = startWatchdog();
   };
-  thread.on('message', hear).once('error', reject);
+  thread.on('message', onMessage).once('error', reject);
   thread.postMessage(text);
   try {
     return await promise;
   } finally {
     clearTimeout(timer);
-    thread.off('message', hear).off('error', reject);
+    thread.off('message', onMessage).off('error', reject);
   }
 }
 
-const TEXTS = scaleRuns(200);
-const started = () => new Worker(new URL('./testing/judging.ts', import.meta.url));
+const SOURCE_COUNT = scaleRuns(200);
+const startWorker = () => new Worker(new URL('./testing/check-thread.ts', import.meta.url));
 
-test(`${TEXTS} random and hostile texts each end in a sentence`, {
+test(`${SOURCE_COUNT} random and hostile texts each end in a sentence`, {
   timeout: 300_000,
 }, async () => {
   const seed = Number(process.env.SEED ?? Math.floor(Math.random() * 1e6));
   console.info(`SEED=${seed}`);
-  const ends: Record<string, number> = {};
-  let thread = started();
-  for (const text of textsFrom(seed, TEXTS)) {
-    const answer = await judged(text, thread);
-    const end = answer === 'stopped' ? 'stopped' : 'fault' in answer ? answer.fault : 'a run';
+  const outcomeCounts: Record<string, number> = {};
+  let thread = startWorker();
+  for (const text of generateSources(seed, SOURCE_COUNT)) {
+    const answer = await checkWithWatchdog(text, thread);
+    const outcome = answer === 'stopped' ? 'stopped' : 'fault' in answer ? answer.fault : 'a run';
     if (answer === 'stopped') {
       expect(text).toMatch(/a\+|2 \*\* 53/);
       await thread.terminate();
-      thread = started();
+      thread = startWorker();
     } else if ('fault' in answer) expect(answer.fault, text).toMatch(/^(Line \d+: )?\S.{8,}\.$/s);
-    ends[end] = (ends[end] ?? 0) + 1;
+    outcomeCounts[outcome] = (outcomeCounts[outcome] ?? 0) + 1;
   }
   await thread.terminate();
-  expect(Object.keys(ends).length).toBeGreaterThan(8);
+  expect(Object.keys(outcomeCounts).length).toBeGreaterThan(8);
 });

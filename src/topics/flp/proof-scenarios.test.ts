@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { computeFrames, createMainRun, labelFrames } from '../../lab/timeline.ts';
 import { isCritical } from './engine/analysis.ts';
-import { analysisAt, labelAt } from './engine/run/outlook.ts';
-import { nodeAt } from './engine/run/places.ts';
+import { getRunAnalysis, getStateValency } from './engine/run/analysis-queries.ts';
+import { findNode } from './engine/run/graph-position.ts';
 import type { FlpState } from './engine/run/types.ts';
 import { proofScenarios } from './proof-scenarios.ts';
 
-function stateAt(id: string, label: string): FlpState {
+function getLabelledState(id: string, label: string): FlpState {
   const scenario = proofScenarios.find((s) => s.id === id)!;
   const frames = computeFrames(scenario, createMainRun(scenario));
   return frames[labelFrames(scenario, frames)[label]!]!.state as FlpState;
@@ -24,8 +24,8 @@ test.each([
   ['lens-rounds', 'kept', 'bivalent'],
   ['lens-commit', 'settled', 'one'],
 ])('%s at %s: %s', (id, label, expected) => {
-  const state = stateAt(id, label);
-  expect(labelAt(analysisAt(state), state)).toBe(expected);
+  const state = getLabelledState(id, label);
+  expect(getStateValency(getRunAnalysis(state), state)).toBe(expected);
 });
 
 test.each([
@@ -33,8 +33,8 @@ test.each([
   ['hook-paxos', 'hook'],
   ['lens-commit', 'critical'],
   ['diamond-commit', 'one-process'],
-])('%s at %s stands at a critical configuration', (id, label) => {
-  const state = stateAt(id, label);
-  const analysis = analysisAt(state);
-  expect(isCritical(analysis, nodeAt(analysis, state))).toBe(true);
+])('%s at %s is a critical configuration', (id, label) => {
+  const state = getLabelledState(id, label);
+  const analysis = getRunAnalysis(state);
+  expect(isCritical(analysis, findNode(analysis, state))).toBe(true);
 });

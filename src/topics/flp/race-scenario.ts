@@ -1,20 +1,21 @@
 import { defineScenario } from '../../lab/engine.ts';
 import measured from './compared/race.json' with { type: 'json' };
-import { measuredIn, type RaceConfig, raceEngine } from './engine/race/engine.ts';
+import { getMeasurement, type RaceConfig, raceEngine } from './engine/race/engine.ts';
 
-export const race = defineScenario(raceEngine, {
+export const raceScenario = defineScenario(raceEngine, {
   id: 'paxos-race',
   title: 'Paxos on four networks',
   summary: 'Three networks let Paxos decide within some steps, and one never does.',
   config: measured as unknown as RaceConfig,
-  course: ({ config, passed }) => (passed < config.marks.length ? { type: 'on' } : null),
+  course: ({ config, checkpointsPassed }) =>
+    checkpointsPassed < config.marks.length ? { type: 'on' } : null,
   maxFrames: 20,
   labels: {
     start: ({ index }) => index === 0,
-    'oldest-first': ({ state }) => measuredIn(state, 'oldest').value !== null,
-    deadlines: ({ state }) => measuredIn(state, 'deadlines').value !== null,
-    random: ({ state }) => measuredIn(state, 'random').value !== null,
-    endless: ({ state }) => measuredIn(state, 'adversary').steps === 10_000,
+    'oldest-first': ({ state }) => getMeasurement(state, 'oldest').value !== null,
+    deadlines: ({ state }) => getMeasurement(state, 'deadlines').value !== null,
+    random: ({ state }) => getMeasurement(state, 'random').value !== null,
+    endless: ({ state }) => getMeasurement(state, 'adversary').steps === 10_000,
   },
   opening: {
     from: 'start',

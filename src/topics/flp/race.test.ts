@@ -1,37 +1,42 @@
 import { describe, expect, test } from 'vitest';
 import { seedRandom } from '../../lab/random.ts';
 import { type Analysis, analyse } from './engine/analysis.ts';
-import { classified } from './engine/classify.ts';
-import { graphOf } from './engine/graph.ts';
-import { begin, perform } from './engine/live.ts';
-import type { Measured } from './engine/race/engine.ts';
+import { classifyProtocol } from './engine/classify.ts';
+import { applyEvent, createInitialConfiguration } from './engine/exact-configuration.ts';
+import { buildGraph } from './engine/graph.ts';
+import type { Measurement } from './engine/race/engine.ts';
 import { endlessPaxos } from './engine/race/testing/endless-paxos.ts';
-import { measure } from './engine/race/testing/measure.ts';
-import { atRandom, cunning, oldestFirst, withDeadlines } from './engine/race/testing/schedulers.ts';
+import { measureSchedule } from './engine/race/testing/measure.ts';
+import {
+  scheduleAdversarially,
+  scheduleOldestFirst,
+  scheduleRandomly,
+  scheduleWithDeadlines,
+} from './engine/race/testing/schedulers.ts';
 
 const INPUTS = [1, 0, 0] as const;
 const protocol = endlessPaxos(3);
-const start = begin(protocol, INPUTS);
-const LAST = 10_000;
+const start = createInitialConfiguration(protocol, INPUTS);
+const MAX_STEPS = 10_000;
 
-describe('Paxos whose ballots never run out', () => {
-  test.each([1, 2])('waits for nobody, with %i ballots ahead', (ahead) => {
-    const { counts } = classified(endlessPaxos(3, ahead));
+describe('Paxos with unbounded ballots', () => {
+  test.each([1, 2])('blocks on no single process, with a lead of %i ballots', (ahead) => {
+    const { counts } = classifyProtocol(endlessPaxos(3, ahead));
     expect(counts).toMatchObject({ conflicted: 0, blocked: 0, open: 0, critical: 0, hooks: 0 });
     expect(counts.lemma3.fails).toBe(0);
     expect(counts.lemma3.holds).toBeGreaterThan(1_000);
     expect(counts.stuckIfStops).toEqual([0, 0, 0]);
-    // 0 and 1 mean the same to it.
+    // The protocol is symmetric in 0 and 1.
     expect(counts.zero).toBe(counts.one);
   });
 
-  test('two never decide differently, in runs that nothing is cut off of', () => {
+  test('keeps agreement in random runs without the quotient', () => {
     for (let seed = 1; seed <= 300; seed += 1) {
-      let live = start;
+      let configuration = start;
       let steps = 0;
-      for (const event of atRandom(protocol, start, seedRandom(seed))) {
-        live = perform(protocol, live, event);
-        const decided = new Set(live.locals.flatMap(({ output }) => output ?? []));
+      for (const event of scheduleRandomly(protocol, start, seedRandom(seed))) {
+        configuration = applyEvent(protocol, configuration, event);
+        const decided = new Set(configuration.localStates.flatMap(({ output }) => output ?? []));
         expect(decided.size).toBeLessThan(2);
         steps += 1;
         if (steps === 400) break;
@@ -40,57 +45,58 @@ describe('Paxos whose ballots never run out', () => {
   });
 });
 
-describe('the race', () => {
-  const analysis: Analysis = analyse(graphOf(protocol, { inputs: [INPUTS] }));
+describe('the scheduler comparison', () => {
+  const analysis: Analysis = analyse(buildGraph(protocol, { inputs: [INPUTS] }));
 
-  test('the adversary is followed for 10,000 steps: all move, all arrives, nobody decides', () => {
-    let live = start;
+  test('the adversary’s run is fair and undecided for 10,000 steps', () => {
+    let configuration = start;
     let steps = 0;
-    const last = [0, 0, 0];
-    for (const event of cunning(analysis, start)) {
-      live = perform(protocol, live, event);
+    const lastSteps = [0, 0, 0];
+    for (const event of scheduleAdversarially(analysis, start)) {
+      configuration = applyEvent(protocol, configuration, event);
       steps += 1;
-      expect(live.locals.every(({ output }) => output === null)).toBe(true);
-      last[event.p] = steps;
-      for (const at of last) expect(steps - at).toBeLessThan(12);
-      if (steps === LAST) break;
+      expect(configuration.localStates.every(({ output }) => output === null)).toBe(true);
+      lastSteps[event.p] = steps;
+      for (const at of lastSteps) expect(steps - at).toBeLessThan(12);
+      if (steps === MAX_STEPS) break;
     }
-    expect(steps).toBe(LAST);
-    expect(live.buffer.length).toBeLessThan(12);
+    expect(steps).toBe(MAX_STEPS);
+    expect(configuration.buffer.length).toBeLessThan(12);
   });
 
-  test('the page shows what each network comes to', async () => {
+  test('the recorded measurements match each scheduler', async () => {
     const marks = [3, 6];
-    const final = [LAST];
+    const final = [MAX_STEPS];
     const random = Array.from({ length: 1_000 }, (_, i) => seedRandom(i + 1))
       .map((seed) => ({
         seed,
-        steps: measure(protocol, start, atRandom(protocol, start, seed), final)[0]!.steps,
+        steps: measureSchedule(protocol, start, scheduleRandomly(protocol, start, seed), final)[0]!
+          .steps,
       }))
       .toSorted((a, b) => a.steps - b.steps);
-    // Half of them take no longer than this one.
+    // The median run.
     const { seed } = random[499]!;
     const schedules = {
-      oldest: () => oldestFirst(protocol, start),
-      random: () => atRandom(protocol, start, seed),
-      deadlines: () => withDeadlines(protocol, start),
-      adversary: () => cunning(analysis, start),
+      oldest: () => scheduleOldestFirst(protocol, start),
+      random: () => scheduleRandomly(protocol, start, seed),
+      deadlines: () => scheduleWithDeadlines(protocol, start),
+      adversary: () => scheduleAdversarially(analysis, start),
     };
     const ends = Object.values(schedules).map(
-      (from) => measure(protocol, start, from(), final)[0]!,
+      (createSchedule) => measureSchedule(protocol, start, createSchedule(), final)[0]!,
     );
     marks.push(...ends.map(({ steps }) => steps), 100, 1_000);
     const all = [...new Set(marks)].toSorted((a, b) => a - b);
-    const networks: Record<string, readonly Measured[]> = {};
-    for (const [name, from] of Object.entries(schedules)) {
-      networks[name] = measure(protocol, start, from(), all);
+    const networks: Record<string, readonly Measurement[]> = {};
+    for (const [name, createSchedule] of Object.entries(schedules)) {
+      networks[name] = measureSchedule(protocol, start, createSchedule(), all);
     }
-    // The article says so.
+    // The article quotes these numbers.
     expect(networks.oldest!.at(-1)).toMatchObject({ steps: 10 });
     expect(networks.random!.at(-1)).toMatchObject({ steps: 26 });
     expect(random.at(-1)!.steps).toBe(247);
     expect(networks.deadlines!.at(-1)).toMatchObject({ steps: 15 });
-    expect(networks.adversary!.at(-1)).toEqual({ steps: LAST, value: null, wait: 7 });
+    expect(networks.adversary!.at(-1)).toEqual({ steps: MAX_STEPS, value: null, wait: 7 });
     await expect(`${JSON.stringify({ marks: all, networks }, null, 1)}\n`).toMatchFileSnapshot(
       'compared/race.json',
     );

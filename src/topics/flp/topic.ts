@@ -1,13 +1,13 @@
 import type { Topic } from '../../lab/topic.ts';
-import { ownScenarios } from './own-scenarios.ts';
+import { templateScenarios } from './custom-scenarios.ts';
 import { proofScenarios } from './proof-scenarios.ts';
-import { race } from './race-scenario.ts';
+import { raceScenario } from './race-scenario.ts';
 import { scenarios } from './scenarios.ts';
 
 export const flp: Topic = {
   id: 'flp',
   title: 'FLP theorem',
   article: 'flp-bivalence',
-  scenarios: [...scenarios, ...proofScenarios, ...ownScenarios, race],
+  scenarios: [...scenarios, ...proofScenarios, ...templateScenarios, raceScenario],
   commands: async () => (await import('./commands.ts')).commands,
 };

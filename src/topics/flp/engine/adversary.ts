@@ -1,41 +1,59 @@
 import type { Analysis } from './analysis.ts';
-import { detour } from './lemma3.ts';
-import { type Live, perform, placeOf } from './live.ts';
+import { applyEvent, type ExactConfiguration, locateInGraph } from './exact-configuration.ts';
+import { findDetour } from './lemma3.ts';
 import type { FlpEvent } from './protocol.ts';
-import { eventAt, eventInRun } from './quotient.ts';
+import { toGraphEvent, toRunEvent } from './quotient.ts';
 import { BOTH } from './valency.ts';
 
-/** One stage of the adversary: the head of the queue gets its oldest message. */
-export interface Stage {
+/**
+ * One stage of the proof's adversary: process `p`, the head of the queue, receives its oldest
+ * message.
+ */
+export interface AdversaryStage {
   readonly p: number;
   /** The oldest message to p when the stage began, or `null` where there was none. */
   readonly message: string | null;
-  /** The schedule, with rounds counted on as in the run. The last event is p's with that message. */
+  /**
+   * Schedule of the stage, with the run's real round numbers. The last event is (`p`, `message`).
+   */
   readonly events: readonly FlpEvent[];
-  /** The configuration of the run after it. */
-  readonly live: Live;
+  /** Configuration after the stage. */
+  readonly configuration: ExactConfiguration;
 }
 
 /**
- * One stage with p at the head: the oldest of its messages arrives last, and both
- * decisions are still possible. `null` where Lemma 3 fails. Messages that a
- * quotient has left out arrive at once, as they change nothing. Throws
- * `RangeError` if the run is not at a bivalent configuration of the graph.
+ * Plays one stage with p at the head: its oldest message arrives last, and the result is bivalent.
+ * Returns `null` if Lemma 3 fails. Messages that the quotient has dropped arrive at once, as they
+ * change nothing. Throws `RangeError` unless the run is at a bivalent configuration of the graph.
  */
-export function playStage(analysis: Analysis, live: Live, p: number): Stage | null {
-  const { graph, values } = analysis;
-  const { node, rounds } = placeOf(graph, live);
-  if (values[node] !== BOTH) throw new RangeError('Only a bivalent configuration can be kept so.');
-  const message = live.buffer.find(({ to }) => to === p)?.message ?? null;
-  const way = detour(analysis, node, eventAt(graph, node, rounds, { p, message }));
-  if (!way) return null;
+export function playStage(
+  analysis: Analysis,
+  configuration: ExactConfiguration,
+  p: number,
+): AdversaryStage | null {
+  const { graph, reachable } = analysis;
+  const { node, rounds } = locateInGraph(graph, configuration);
+  if (reachable[node] !== BOTH)
+    throw new RangeError('Only a bivalent configuration can be kept so.');
+  const message = configuration.buffer.find(({ to }) => to === p)?.message ?? null;
+  const path = findDetour(analysis, node, toGraphEvent(graph, node, rounds, { p, message }));
+  if (!path) return null;
   const events: FlpEvent[] = [];
-  let passed = rounds;
-  for (const edge of way.before) {
-    events.push(eventInRun(graph, graph.events[edge]!, passed));
-    passed += graph.moved[edge]!;
+  let roundOffset = rounds;
+  for (const edge of path.prefixEdges) {
+    events.push(toRunEvent(graph, graph.events[edge]!, roundOffset));
+    roundOffset += graph.roundShifts[edge]!;
   }
-  events.push(way.last < 0 ? { p, message } : eventInRun(graph, graph.events[way.last]!, passed));
-  const { protocol } = graph.machine;
-  return { p, message, events, live: events.reduce((l, e) => perform(protocol, l, e), live) };
+  events.push(
+    path.eventEdge < 0
+      ? { p, message }
+      : toRunEvent(graph, graph.events[path.eventEdge]!, roundOffset),
+  );
+  const { protocol } = graph.system;
+  return {
+    p,
+    message,
+    events,
+    configuration: events.reduce((l, e) => applyEvent(protocol, l, e), configuration),
+  };
 }

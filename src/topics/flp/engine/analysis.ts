@@ -1,86 +1,94 @@
-import { type Graph, inOneGo, type Root } from './graph.ts';
-import { LAPSED } from './quotient.ts';
+import { runToEnd } from '../../../lab/slices.ts';
+import { type Graph, type Root } from './graph.ts';
+import { STALE_EVENT } from './quotient.ts';
 import {
-  type Backward,
   BOTH,
-  backwardIn,
-  decisionsIn,
-  type Label,
-  labelOf,
-  valenciesIn,
+  buildReverseEdges,
+  computeDecided,
+  computeReachable,
+  type ReverseEdges,
+  toValency,
+  type Valency,
 } from './valency.ts';
 
-/** A protocol's graph with what can become of each configuration. */
+/** A protocol's configuration graph with the valency of each node. */
 export interface Analysis {
   readonly graph: Graph;
-  readonly back: Backward;
-  /** Values decided in each configuration, as a set. */
+  readonly reverseEdges: ReverseEdges;
+  /** Values already decided at each node, as a bit set: 1 is {0}, 2 is {1}, 3 is both. */
   readonly decided: Uint8Array;
-  /** Values that can be decided from it, as a set. */
-  readonly values: Uint8Array;
-  /** For each process the values that can be decided once it has stopped, where that is worked out. */
-  readonly without?: readonly Uint8Array[];
+  /** V(C): the decision values reachable from each node, as the same kind of bit set. */
+  readonly reachable: Uint8Array;
+  /**
+   * `reachable` without any step of one process, indexed by that process. Absent if not computed.
+   */
+  readonly reachableIfStopped?: readonly Uint8Array[];
 }
 
-export function* analyseIn(graph: Graph): Generator<void, Analysis, void> {
-  const back = yield* backwardIn(graph);
-  const decided = yield* decisionsIn(graph);
-  return { graph, back, decided, values: yield* valenciesIn(graph, back, decided) };
+export function* analyseSliced(graph: Graph): Generator<void, Analysis, void> {
+  const reverseEdges = yield* buildReverseEdges(graph);
+  const decided = yield* computeDecided(graph);
+  return {
+    graph,
+    reverseEdges,
+    decided,
+    reachable: yield* computeReachable(graph, reverseEdges, decided),
+  };
 }
 
-export const analyse = (graph: Graph): Analysis => inOneGo(analyseIn(graph));
+export const analyse = (graph: Graph): Analysis => runToEnd(analyseSliced(graph));
 
-export function label({ graph, values, decided }: Analysis, node: number): Label {
-  return labelOf(values[node]!, decided[node]!, graph.machine.protocol.bounded ?? false);
+export function getValency({ graph, reachable, decided }: Analysis, node: number): Valency {
+  return toValency(reachable[node]!, decided[node]!, graph.system.protocol.isBounded ?? false);
 }
 
-/** Both decisions can still be reached, and none has been taken. */
-export function isOpenQuestion({ values, decided }: Analysis, node: number): boolean {
-  return values[node] === BOTH && decided[node] === 0;
+/** Whether both decisions are reachable and no process has decided. */
+export function isUndecidedBivalent({ reachable, decided }: Analysis, node: number): boolean {
+  return reachable[node] === BOTH && decided[node] === 0;
 }
 
-/** The place of an event among a node's edges, or -1 if it has none there. */
-export function edgeOf({ first, events }: Graph, node: number, event: number): number {
-  for (let edge = first[node]!; edge < first[node + 1]!; edge += 1) {
+/** Returns the index of the edge that leaves a node by an event; -1 if there is none. */
+export function findEdge({ firstEdge, events }: Graph, node: number, event: number): number {
+  for (let edge = firstEdge[node]!; edge < firstEdge[node + 1]!; edge += 1) {
     if (events[edge] === event) return edge;
   }
   return -1;
 }
 
-/** The configuration after an event that may be a step that changes nothing. */
-export function successor(graph: Graph, node: number, event: number): number {
-  const edge = edgeOf(graph, node, event);
+/** Returns the node after an event; `node` itself if the event has no edge. */
+export function getSuccessor(graph: Graph, node: number, event: number): number {
+  const edge = findEdge(graph, node, event);
   return edge < 0 ? node : graph.targets[edge]!;
 }
 
 /**
- * Whether an event that can happen leaves everything as it is, however coins fall
- * for it. A message that is received is at least gone from the buffer, unless the
- * quotient has left it out before.
+ * Whether an applicable event leaves the configuration unchanged, for some result of its coin
+ * tosses. A delivery at least removes its message from the buffer, unless the quotient has already
+ * dropped it.
  */
-export function changesNothing({ machine, keys }: Graph, node: number, event: number): boolean {
-  if (event === LAPSED) return true;
-  const p = machine.delivery(event);
-  if (p >= machine.processes) return false;
+export function isNoOpEvent({ system, keys }: Graph, node: number, event: number): boolean {
+  if (event === STALE_EVENT) return true;
+  const p = system.delivery(event);
+  if (p >= system.processes) return false;
   const local = keys[node]!.charCodeAt(p);
-  const outcomes = event === p ? machine.outcomes(local, p) : [event];
+  const outcomes = event === p ? system.listOutcomes(local, p) : [event];
   return outcomes.some((outcome) => {
-    const effect = machine.effect(local, outcome);
-    return effect.local === local && effect.sends.length === 0;
+    const effect = system.getEffect(local, outcome);
+    return effect.stateId === local && effect.sends.length === 0;
   });
 }
 
-/** Whether the configuration is bivalent and undecided, and every step that changes it settles it. */
+/** Whether the configuration is bivalent and undecided, and none of its successors is bivalent. */
 export function isCritical(analysis: Analysis, node: number): boolean {
-  if (!isOpenQuestion(analysis, node)) return false;
-  const { first, targets } = analysis.graph;
-  for (let edge = first[node]!; edge < first[node + 1]!; edge += 1) {
-    if (analysis.values[targets[edge]!] === BOTH) return false;
+  if (!isUndecidedBivalent(analysis, node)) return false;
+  const { firstEdge, targets } = analysis.graph;
+  for (let edge = firstEdge[node]!; edge < firstEdge[node + 1]!; edge += 1) {
+    if (analysis.reachable[targets[edge]!] === BOTH) return false;
   }
   return true;
 }
 
-/** Initial configurations that are bivalent. */
-export function bivalentRoots({ graph, values }: Analysis): readonly Root[] {
-  return graph.roots.filter(({ node }) => values[node] === BOTH);
+/** Lists the bivalent initial configurations. */
+export function listBivalentRoots({ graph, reachable }: Analysis): readonly Root[] {
+  return graph.roots.filter(({ node }) => reachable[node] === BOTH);
 }

@@ -1,102 +1,115 @@
+import { runToEnd } from '../../../lab/slices.ts';
 import {
   type Analysis,
-  analyseIn,
-  bivalentRoots,
+  analyseSliced,
+  getValency,
   isCritical,
-  isOpenQuestion,
-  label,
+  isUndecidedBivalent,
+  listBivalentRoots,
 } from './analysis.ts';
-import { explore, type GraphOptions, inOneGo } from './graph.ts';
+import { checkDiamonds, findHooks, type Hook } from './event-pairs.ts';
+import { explore, type GraphOptions } from './graph.ts';
 import { countLemma3, type Lemma3Count } from './lemma3.ts';
-import { diamondsAt, type Hook, hooksAt } from './pairs.ts';
 import type { Protocol } from './protocol.ts';
-import { isStuckWithout, withoutEachIn } from './stopped.ts';
+import { computeReachableIfStopped, isStuckWithout } from './stopped.ts';
 import { BOTH, ONE, ZERO } from './valency.ts';
 
-/** All that is counted of a protocol. */
+/**
+ * Counts over a protocol's configuration graph. `lab flp classify` prints most under these keys.
+ */
 export interface Classification {
   readonly configurations: number;
   readonly edges: number;
-  /** Configurations from which only 0, only 1, or both can be decided. */
+  /** Numbers of 0-valent, 1-valent and bivalent configurations. */
   readonly zero: number;
   readonly one: number;
   readonly bivalent: number;
-  /** Of the bivalent ones, those without a decision, and those with two. */
+  /** Bivalent configurations in which no process has decided. */
   readonly bivalentUndecided: number;
+  /** Configurations in which both values are decided. */
   readonly conflicted: number;
+  /** Configurations without a reachable decision, in an unbounded protocol. */
   readonly blocked: number;
+  /** Configurations without a reachable decision, in a bounded protocol. */
   readonly open: number;
+  /** Undecided bivalent configurations without a bivalent successor. */
   readonly critical: number;
+  /** Triples (C, e, e′) for which e(C) and e(e′(C)) have opposite valency. */
   readonly hooks: number;
-  /** Of the hooks, those whose two events are at different processes; Lemma 1 excludes them. */
-  readonly hooksAcross: number;
-  /** For each process, the hooks whose event is at it. */
-  readonly hooksAtProcess: readonly number[];
+  /** Hooks whose two events are at different processes; Lemma 1 excludes them. */
+  readonly crossProcessHooks: number;
+  /** Number of hooks by the process of their event e. */
+  readonly hooksByProcess: readonly number[];
   readonly bivalentInitial: number;
+  /** Commutativity checks of event pairs (Lemma 1). */
   readonly diamonds: { readonly checked: number; readonly failed: number };
   readonly lemma3: Lemma3Count;
-  /** For each process: configurations in which the others can do no more once it has stopped. */
+  /** For each process, the number of undecided configurations that no other process can change. */
   readonly stuckIfStops: readonly number[];
 }
 
 export interface ClassifyProgress {
   readonly stage: 'explore' | 'label' | 'stop one' | 'shapes' | 'lemma 3' | 'hand over';
-  /** Found so far; in all stages but the first that is all of them. */
+  /** Configurations found so far; the total in all stages but the first. */
   readonly configurations: number;
-  /** Of which so many are done with, where the stage goes through them in order. */
+  /** Configurations processed, if the stage visits them in order; otherwise 0. */
   readonly done: number;
 }
 
-/** More take too much memory for a page, and more seconds than a reader waits. */
-export const MOST_CLASSIFIED = 500_000;
+/** Larger graphs take too much memory and time for a page. */
+export const MAX_CLASSIFIED_CONFIGURATIONS = 500_000;
 
-/** Explores a protocol and says of every configuration what can become of it, with reports on the way. */
+/** Explores a protocol and computes the valency of every configuration, yielding progress. */
 export function* analyseProtocol(
   protocol: Protocol,
   options?: GraphOptions,
 ): Generator<ClassifyProgress, Analysis, void> {
-  const graph = yield* reporting(
-    explore(protocol, { most: MOST_CLASSIFIED, ...options }),
+  const graph = yield* mapProgress(
+    explore(protocol, { maxConfigurations: MAX_CLASSIFIED_CONFIGURATIONS, ...options }),
     ({ configurations }) => ({ stage: 'explore', configurations, done: configurations }),
   );
   const configurations = graph.keys.length;
-  return yield* reporting(analyseIn(graph), () => ({ stage: 'label', configurations, done: 0 }));
+  return yield* mapProgress(analyseSliced(graph), () => ({
+    stage: 'label',
+    configurations,
+    done: 0,
+  }));
 }
 
-/** The same, and what can become of each when one process has stopped. */
-export function* analyseWithout(
+/** Like `analyseProtocol`, and also computes `reachableIfStopped`. */
+export function* analyseWithCrashes(
   protocol: Protocol,
   options?: GraphOptions,
 ): Generator<ClassifyProgress, Analysis, void> {
   const analysis = yield* analyseProtocol(protocol, options);
   const configurations = analysis.graph.keys.length;
-  const without = yield* reporting(withoutEachIn(analysis), () => ({
+  const reachableIfStopped = yield* mapProgress(computeReachableIfStopped(analysis), () => ({
     stage: 'stop one',
     configurations,
     done: 0,
   }));
-  return { ...analysis, without };
+  return { ...analysis, reachableIfStopped };
 }
 
-/** Explores a protocol and counts everything, with reports on the way. */
-export function* classify(
+/** Analyses a protocol and computes all counts, yielding progress. */
+export function* classifySliced(
   protocol: Protocol,
   options?: GraphOptions,
 ): Generator<ClassifyProgress, { analysis: Analysis; counts: Classification }, void> {
   const analysis = yield* analyseProtocol(protocol, options);
   const { graph } = analysis;
   const configurations = graph.keys.length;
-  const sets = yield* reporting(countValues(analysis), (done) => ({
+  const sets = yield* mapProgress(countValencies(analysis), (done) => ({
     stage: 'label',
     configurations,
     done,
   }));
-  const shapes = yield* reporting(countShapes(analysis), (done) => ({
+  const shapes = yield* mapProgress(countShapes(analysis), (done) => ({
     stage: 'shapes',
     configurations,
     done,
   }));
-  const lemma3 = yield* reporting(countLemma3(analysis), (done) => ({
+  const lemma3 = yield* mapProgress(countLemma3(analysis), (done) => ({
     stage: 'lemma 3',
     configurations,
     done,
@@ -106,13 +119,13 @@ export function* classify(
     edges: graph.targets.length,
     ...sets,
     ...shapes,
-    bivalentInitial: bivalentRoots(analysis).length,
+    bivalentInitial: listBivalentRoots(analysis).length,
     lemma3,
   };
   return { analysis, counts };
 }
 
-function* reporting<Step, Result>(
+function* mapProgress<Step, Result>(
   work: Generator<Step, Result, void>,
   report: (step: Step) => ClassifyProgress,
 ): Generator<ClassifyProgress, Result, void> {
@@ -121,21 +134,21 @@ function* reporting<Step, Result>(
   return next.value;
 }
 
-/** All at once. */
-export const classified = (protocol: Protocol, options?: GraphOptions) =>
-  inOneGo(classify(protocol, options));
+/** Runs `classifySliced` to completion. */
+export const classifyProtocol = (protocol: Protocol, options?: GraphOptions) =>
+  runToEnd(classifySliced(protocol, options));
 
-function* countValues(analysis: Analysis, slice = 2000) {
-  const { values, graph } = analysis;
+function* countValencies(analysis: Analysis, sliceSize = 2000) {
+  const { reachable, graph } = analysis;
   const sets = [0, 0, 0, 0];
   let [bivalentUndecided, conflicted] = [0, 0];
-  for (let node = 0; node < values.length; node += 1) {
-    if (node % slice === slice - 1) yield node;
-    sets[values[node]!]! += 1;
-    if (isOpenQuestion(analysis, node)) bivalentUndecided += 1;
-    else if (label(analysis, node) === 'conflicted') conflicted += 1;
+  for (let node = 0; node < reachable.length; node += 1) {
+    if (node % sliceSize === sliceSize - 1) yield node;
+    sets[reachable[node]!]! += 1;
+    if (isUndecidedBivalent(analysis, node)) bivalentUndecided += 1;
+    else if (getValency(analysis, node) === 'conflicted') conflicted += 1;
   }
-  const bounded = graph.machine.protocol.bounded ?? false;
+  const bounded = graph.system.protocol.isBounded ?? false;
   return {
     zero: sets[ZERO]!,
     one: sets[ONE]!,
@@ -147,33 +160,33 @@ function* countValues(analysis: Analysis, slice = 2000) {
   };
 }
 
-function* countShapes(analysis: Analysis, slice = 25) {
+function* countShapes(analysis: Analysis, sliceSize = 25) {
   const { graph } = analysis;
-  const { machine } = graph;
-  const stuckIfStops = Array.from({ length: machine.processes }, () => 0);
-  const hooksAtProcess = stuckIfStops.slice();
-  let [critical, hooksAcross, checked, failed] = [0, 0, 0, 0];
-  const seeHook = ({ event, other }: Hook) => {
-    hooksAtProcess[machine.processOf(event)]! += 1;
-    if (machine.processOf(event) !== machine.processOf(other)) hooksAcross += 1;
+  const { system } = graph;
+  const stuckIfStops = Array.from({ length: system.processes }, () => 0);
+  const hooksByProcess = stuckIfStops.slice();
+  let [critical, crossProcessHooks, checked, failed] = [0, 0, 0, 0];
+  const countHook = ({ event, otherEvent }: Hook) => {
+    hooksByProcess[system.getProcess(event)]! += 1;
+    if (system.getProcess(event) !== system.getProcess(otherEvent)) crossProcessHooks += 1;
   };
   for (let node = 0; node < graph.keys.length; node += 1) {
-    if (node % slice === slice - 1) yield node;
+    if (node % sliceSize === sliceSize - 1) yield node;
     if (isCritical(analysis, node)) critical += 1;
-    for (const hook of hooksAt(analysis, node)) seeHook(hook);
-    const diamonds = diamondsAt(graph, node);
+    for (const hook of findHooks(analysis, node)) countHook(hook);
+    const diamonds = checkDiamonds(graph, node);
     checked += diamonds.checked;
     failed += diamonds.failed;
-    for (let p = 0; p < machine.processes; p += 1) {
+    for (let p = 0; p < system.processes; p += 1) {
       if (isStuckWithout(analysis, node, p)) stuckIfStops[p]! += 1;
     }
   }
-  const hooks = hooksAtProcess.reduce((sum, n) => sum + n, 0);
+  const hooks = hooksByProcess.reduce((sum, n) => sum + n, 0);
   return {
     critical,
     hooks,
-    hooksAcross,
-    hooksAtProcess,
+    crossProcessHooks,
+    hooksByProcess,
     diamonds: { checked, failed },
     stuckIfStops,
   };

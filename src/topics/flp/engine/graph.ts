@@ -1,33 +1,38 @@
 import { formatInteger } from '../../../lab/format.ts';
-import { Ints } from './ints.ts';
-import { Machine } from './machine.ts';
+import { runToEnd } from '../../../lab/slices.ts';
+import { Int32List } from './int32-list.ts';
 import type { Bit, Protocol } from './protocol.ts';
-import { Reducer } from './reducer.ts';
+import { QuotientReducer } from './reducer.ts';
+import { TransitionSystem } from './transition-system.ts';
 
-/** The state of every process, and what is in the buffer, all by number. */
+/** A configuration as IDs of a `TransitionSystem`: each process's state, and the message buffer. */
 export interface Configuration {
-  readonly locals: readonly number[];
-  /** A multiset: ascending, equal ones next to each other. */
+  readonly stateIds: readonly number[];
+  /** Multiset of message IDs, sorted ascending. */
   readonly buffer: readonly number[];
 }
 
 /**
- * Every configuration that can be reached, and every event that changes one.
- * Node `i` has the edges from `first[i]` up to `first[i + 1]`.
+ * Graph of all reachable configurations (nodes) and the events that change them (edges), in
+ * compressed sparse rows: node `i` has the edges from `firstEdge[i]` up to `firstEdge[i + 1]`.
  */
 export interface Graph {
-  readonly machine: Machine;
-  /** Nodes by key, in the order they were found. */
-  readonly ids: ReadonlyMap<string, number>;
+  readonly system: TransitionSystem;
+  /** Node index by encoded configuration, in order of discovery. */
+  readonly nodeByKey: ReadonlyMap<string, number>;
+  /** Encoded configuration of each node. */
   readonly keys: readonly string[];
   readonly roots: readonly Root[];
-  readonly first: Int32Array;
+  readonly firstEdge: Int32Array;
+  /** Event ID of each edge. */
   readonly events: Int32Array;
+  /** Target node of each edge. */
   readonly targets: Int32Array;
-  /** By how many rounds the configuration after each edge was moved back; 0 without a quotient. */
-  readonly moved: Int32Array;
+  /** Rounds that the quotient subtracted from each edge's target; 0 without a quotient. */
+  readonly roundShifts: Int32Array;
 }
 
+/** An initial configuration: the input vector and its node. */
 export interface Root {
   readonly inputs: readonly Bit[];
   readonly node: number;
@@ -38,165 +43,182 @@ export interface GraphProgress {
   readonly edges: number;
 }
 
-/** The protocol has more configurations than were asked for. */
-export class TooMany extends Error {
-  override readonly name = 'TooMany';
+/** Thrown when a graph exceeds `maxConfigurations`. */
+export class ConfigurationLimitError extends Error {
+  override readonly name = 'ConfigurationLimitError';
 }
 
-interface Limits {
-  readonly most?: number;
+interface ExplorationLimits {
+  readonly maxConfigurations?: number;
   /** Configurations between two reports: few, so that a page stays responsive in between. */
-  readonly slice?: number;
+  readonly sliceSize?: number;
   /**
-   * Whether so many are enough. Nothing is explored from then on: the rest has no edges, and
-   * `most` does not matter.
+   * Whether to stop at this many configurations. The remaining nodes get no edges, and
+   * `maxConfigurations` has no default.
    */
-  readonly enough?: (configurations: number) => boolean;
+  readonly shouldStop?: (configurations: number) => boolean;
 }
 
-export interface GraphOptions extends Limits {
-  /** Only these inputs as a start; all of them if not given. */
+export interface GraphOptions extends ExplorationLimits {
+  /** Input vectors to start from; all by default. */
   readonly inputs?: readonly (readonly Bit[])[];
 }
 
-/** A graph that starts anywhere. */
-export interface Reach extends Omit<Graph, 'roots'> {
-  /** The node of each configuration that was started from. */
+/** A graph explored from arbitrary configurations. */
+export interface ReachabilityGraph extends Omit<Graph, 'roots'> {
+  /** Node of each start configuration. */
   readonly starts: readonly number[];
 }
 
-const MOST = 2_000_000;
+const DEFAULT_MAX_CONFIGURATIONS = 2_000_000;
 
-export function keyOf({ locals, buffer }: Configuration): string {
-  return String.fromCharCode(...locals, ...buffer);
+/** Encodes a configuration as a map key, one character per ID. */
+export function encodeConfiguration({ stateIds, buffer }: Configuration): string {
+  return String.fromCharCode(...stateIds, ...buffer);
 }
 
-export function configurationOf({ machine, keys }: Graph, node: number): Configuration {
+export function getConfiguration({ system, keys }: Graph, node: number): Configuration {
   const numbers = Array.from(keys[node]!, (c) => c.charCodeAt(0));
   return {
-    locals: numbers.slice(0, machine.processes),
-    buffer: numbers.slice(machine.processes),
+    stateIds: numbers.slice(0, system.processes),
+    buffer: numbers.slice(system.processes),
   };
 }
 
-/** 0…0 first, p0's input changing slowest. */
-export function allInputs(processes: number): readonly (readonly Bit[])[] {
+/** Lists all input vectors: 0…0 first, p0's input changing slowest. */
+export function listInputVectors(processes: number): readonly (readonly Bit[])[] {
   return Array.from({ length: 2 ** processes }, (_, word) =>
     Array.from({ length: processes }, (_, p) => ((word >> (processes - 1 - p)) & 1) as Bit),
   );
 }
 
-/** The events (p, m) that the buffer allows, each once; ∅ at every process among them. */
-export function deliveries(machine: Machine, { buffer }: Configuration): readonly number[] {
-  const events = Array.from({ length: machine.processes }, (_, p) => p);
-  for (const letter of buffer) if (letter !== events.at(-1)) events.push(letter);
+/**
+ * Lists the IDs of the distinct events (p, m) that the buffer allows, and (p, ∅) for every process.
+ */
+export function listDeliveries(
+  system: TransitionSystem,
+  { buffer }: Configuration,
+): readonly number[] {
+  const events = Array.from({ length: system.processes }, (_, p) => p);
+  for (const envelope of buffer) if (envelope !== events.at(-1)) events.push(envelope);
   return events;
 }
 
-/** The same, where coins are tossed once for every way in which they fall. */
-export function applicable(machine: Machine, configuration: Configuration): readonly number[] {
-  return deliveries(machine, configuration).flatMap((event) =>
-    machine.outcomes(configuration.locals[machine.processOf(event)]!, event),
+/** Like `listDeliveries`, with a separate event ID for each result of the coin tosses. */
+export function listApplicableEvents(
+  system: TransitionSystem,
+  configuration: Configuration,
+): readonly number[] {
+  return listDeliveries(system, configuration).flatMap((event) =>
+    system.listOutcomes(configuration.stateIds[system.getProcess(event)]!, event),
   );
 }
 
-/** The configuration after an event; the same object if the event changes nothing. */
-export function after(machine: Machine, before: Configuration, event: number): Configuration {
-  const p = machine.processOf(event);
-  const effect = machine.effect(before.locals[p]!, event);
-  const delivery = machine.delivery(event);
-  const received = delivery >= machine.processes;
-  if (!received && effect.local === before.locals[p] && effect.sends.length === 0) return before;
+/** Returns the configuration after an event; the same object if the event changes nothing. */
+export function applyEventId(
+  system: TransitionSystem,
+  before: Configuration,
+  event: number,
+): Configuration {
+  const p = system.getProcess(event);
+  const effect = system.getEffect(before.stateIds[p]!, event);
+  const delivery = system.delivery(event);
+  const received = delivery >= system.processes;
+  if (!received && effect.stateId === before.stateIds[p] && effect.sends.length === 0)
+    return before;
   const buffer = [...before.buffer, ...effect.sends];
   if (received) buffer.splice(buffer.indexOf(delivery), 1);
   return {
-    locals: before.locals.with(p, effect.local),
+    stateIds: before.stateIds.with(p, effect.stateId),
     buffer: buffer.sort((a, b) => a - b),
   };
 }
 
-/** Breadth first from all roots at once. Throws `TooMany`, and what the protocol throws. */
+/**
+ * Explores breadth first from all roots. Throws `ConfigurationLimitError` and the protocol's
+ * errors.
+ */
 export function* explore(
   protocol: Protocol,
-  { inputs = allInputs(protocol.processes), ...limits }: GraphOptions = {},
+  { inputs = listInputVectors(protocol.processes), ...limits }: GraphOptions = {},
 ): Generator<GraphProgress, Graph, void> {
-  const machine = new Machine(protocol);
-  const begun = inputs.map((bits) => ({ locals: machine.begin(bits), buffer: [] }));
-  const { starts, ...graph } = yield* exploreFrom(machine, begun, limits);
+  const system = new TransitionSystem(protocol);
+  const initial = inputs.map((bits) => ({
+    stateIds: system.getInitialStateIds(bits),
+    buffer: [],
+  }));
+  const { starts, ...graph } = yield* exploreFrom(system, initial, limits);
   return { ...graph, roots: inputs.map((bits, i) => ({ inputs: bits, node: starts[i]! })) };
 }
 
-/** The same from any configurations; with `stopped`, that process takes no step. */
+/** Explores from arbitrary configurations. Process `stopped` (-1 for none) takes no step. */
 export function* exploreFrom(
-  machine: Machine,
-  begun: Iterable<Configuration>,
-  { enough, most = enough ? Number.POSITIVE_INFINITY : MOST, slice = 25 }: Limits = {},
+  system: TransitionSystem,
+  initial: Iterable<Configuration>,
+  {
+    shouldStop,
+    maxConfigurations = shouldStop ? Number.POSITIVE_INFINITY : DEFAULT_MAX_CONFIGURATIONS,
+    sliceSize = 25,
+  }: ExplorationLimits = {},
   stopped = -1,
-): Generator<GraphProgress, Reach, void> {
-  const among = Array.from({ length: machine.processes }, (_, p) => p !== stopped);
-  const reducer = new Reducer(machine, among);
-  const ids = new Map<string, number>();
+): Generator<GraphProgress, ReachabilityGraph, void> {
+  const active = Array.from({ length: system.processes }, (_, p) => p !== stopped);
+  const reducer = new QuotientReducer(system, active);
+  const nodeByKey = new Map<string, number>();
   const keys: string[] = [];
   const nodes: Configuration[] = [];
-  const first = new Ints();
-  const events = new Ints();
-  const targets = new Ints();
-  const moved = new Ints();
+  const firstEdge = new Int32List();
+  const events = new Int32List();
+  const targets = new Int32List();
+  const roundShifts = new Int32List();
   const visit = (configuration: Configuration): number => {
-    const key = keyOf(configuration);
-    const known = ids.get(key);
-    if (known !== undefined) return known;
-    if (keys.length >= most)
-      throw new TooMany(
-        `${machine.protocol.id} has more than ${formatInteger(most)} configurations.`,
+    const key = encodeConfiguration(configuration);
+    const existing = nodeByKey.get(key);
+    if (existing !== undefined) return existing;
+    if (keys.length >= maxConfigurations)
+      throw new ConfigurationLimitError(
+        `${system.protocol.id} has more than ${formatInteger(maxConfigurations)} configurations.`,
       );
-    ids.set(key, keys.length);
+    nodeByKey.set(key, keys.length);
     nodes.push(configuration);
     return keys.push(key) - 1;
   };
   const starts: number[] = [];
-  for (const start of begun) {
+  for (const start of initial) {
     starts.push(visit(reducer.reduce(start).configuration));
-    if (starts.length % slice === 0) yield { configurations: keys.length, edges: 0 };
+    if (starts.length % sliceSize === 0) yield { configurations: keys.length, edges: 0 };
   }
   for (let node = 0; node < nodes.length; node += 1) {
     const before = nodes[node]!;
-    first.push(events.length);
-    if (enough?.(keys.length)) continue;
-    for (const event of applicable(machine, before)) {
-      if (!among[machine.processOf(event)]) continue;
-      const next = after(machine, before, event);
+    firstEdge.push(events.length);
+    if (shouldStop?.(keys.length)) continue;
+    for (const event of listApplicableEvents(system, before)) {
+      if (!active[system.getProcess(event)]) continue;
+      const next = applyEventId(system, before, event);
       if (next === before) continue;
-      if (!reducer.within(next)) continue;
+      if (!reducer.isWithinLead(next)) continue;
       const reduced = reducer.reduce(next);
       events.push(event);
       targets.push(visit(reduced.configuration));
-      moved.push(reduced.rounds);
+      roundShifts.push(reduced.rounds);
     }
-    if (node % slice === slice - 1) yield { configurations: keys.length, edges: events.length };
+    if (node % sliceSize === sliceSize - 1)
+      yield { configurations: keys.length, edges: events.length };
   }
-  first.push(events.length);
+  firstEdge.push(events.length);
   return {
-    machine,
-    ids,
+    system,
+    nodeByKey,
     keys,
     starts,
-    first: first.toArray(),
+    firstEdge: firstEdge.toArray(),
     events: events.toArray(),
     targets: targets.toArray(),
-    moved: moved.toArray(),
+    roundShifts: roundShifts.toArray(),
   };
 }
 
-/** The whole graph in one go. */
-export function graphOf(protocol: Protocol, options?: GraphOptions): Graph {
-  return inOneGo(explore(protocol, options));
-}
-
-/** What a search comes to, without its reports. */
-export function inOneGo<Result>(search: Generator<unknown, Result, void>): Result {
-  for (;;) {
-    const { done, value } = search.next();
-    if (done) return value;
-  }
+/** Runs `explore` to completion. */
+export function buildGraph(protocol: Protocol, options?: GraphOptions): Graph {
+  return runToEnd(explore(protocol, options));
 }

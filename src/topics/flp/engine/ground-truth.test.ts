@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { isCritical, successor } from './analysis.ts';
-import { classified } from './classify.ts';
-import { configurationOf, keyOf } from './graph.ts';
-import { hooksAt } from './pairs.ts';
-import { type Choice, PROTOCOLS, protocolOf } from './protocols/index.ts';
-import { TIES } from './protocols/majority-rounds.ts';
+import { getSuccessor, isCritical } from './analysis.ts';
+import { classifyProtocol } from './classify.ts';
+import { findHooks } from './event-pairs.ts';
+import { encodeConfiguration, getConfiguration } from './graph.ts';
+import { createProtocol, PROTOCOLS, type ProtocolSpec } from './protocols/index.ts';
+import { TIE_RULES } from './protocols/majority-rounds.ts';
 
 /**
  * Counts found by exhaustive search; those of the waiting protocols and of two-phase
@@ -42,55 +42,58 @@ const [HEAD, ...ROWS] = TABLE.trim()
   .map((line) => line.split(/ +/));
 
 test.each(ROWS)('counts of %s of %i with %s', (...row) => {
-  const { counts } = classified(protocolOf(choiceIn(row)));
-  const { lemma3, stuckIfStops, hooksAtProcess, bivalentUndecided, bivalentInitial } = counts;
-  const found: Record<string, unknown> = {
+  const { counts } = classifyProtocol(createProtocol(parseSpec(row)));
+  const { lemma3, stuckIfStops, hooksByProcess, bivalentUndecided, bivalentInitial } = counts;
+  const actual: Record<string, unknown> = {
     ...counts,
     configs: counts.configurations,
     undec: bivalentUndecided,
     confl: counts.conflicted,
-    hooks: hooksAtProcess.join(),
+    hooks: hooksByProcess.join(),
     initial: bivalentInitial,
     lemma3: `${lemma3.holds}/${lemma3.fails}`,
-    wait: lemma3.longest,
+    wait: lemma3.longestDetour,
     stuck: stuckIfStops.join(),
   };
-  const counted = HEAD!.slice(3);
-  expect(counted.map((column) => `${column} ${found[column]}`)).toEqual(
-    counted.map((column, i) => `${column} ${row[i + 3]}`),
+  const columns = HEAD!.slice(3);
+  expect(columns.map((column) => `${column} ${actual[column]}`)).toEqual(
+    columns.map((column, i) => `${column} ${row[i + 3]}`),
   );
-  // Nothing ends without a decision unless somebody stops.
+  // Without a crash, a decision is always reachable.
   expect([counts.blocked, counts.open]).toEqual([0, 0]);
 });
 
-function choiceIn([protocol, processes, options]: readonly string[]): Choice {
+function parseSpec([protocol, processes, options]: readonly string[]): ProtocolSpec {
   const [first, lead] = options!.split(',');
-  const name = PROTOCOLS.find((known) => known === protocol)!;
-  const choice = { name, processes: Number(processes) };
-  if (name === 'paxos') return { ...choice, ballots: Number(first) };
-  const tie = TIES.find((known) => known === first);
-  return tie ? { ...choice, tie, lead: Number(lead) } : choice;
+  const name = PROTOCOLS.find((candidate) => candidate === protocol)!;
+  const spec = { name, processes: Number(processes) };
+  if (name === 'paxos') return { ...spec, ballots: Number(first) };
+  const tie = TIE_RULES.find((candidate) => candidate === first);
+  return tie ? { ...spec, tie, lead: Number(lead) } : spec;
 }
 
-test('two-phase commit with a timeout hangs on one step: slow or dead', () => {
-  const { analysis } = classified(protocolOf({ name: 'two-phase-commit-timeout', processes: 3 }));
-  const { graph, values } = analysis;
-  const event = (p: number, message: string | null) => graph.machine.eventId({ p, message });
+test('two-phase commit with a timeout has one critical configuration: last vote or timeout', () => {
+  const { analysis } = classifyProtocol(
+    createProtocol({ name: 'two-phase-commit-timeout', processes: 3 }),
+  );
+  const { graph, reachable } = analysis;
+  const event = (p: number, message: string | null) => graph.system.internEvent({ p, message });
   const root = graph.roots.find(({ inputs }) => inputs.join('') === '111')!;
   const critical = [event(1, null), event(0, 'V1'), event(2, null)].reduce(
-    (node, e) => successor(graph, node, e),
+    (node, e) => getSuccessor(graph, node, e),
     root.node,
   );
   expect(graph.keys.flatMap((_, node) => (isCritical(analysis, node) ? [node] : []))).toEqual([
     critical,
   ]);
-  expect(values[successor(graph, critical, event(0, 'V1'))]).toBe(2);
-  expect(values[successor(graph, critical, event(0, null))]).toBe(1);
-  const [hook] = graph.keys.flatMap((_, node) => [...hooksAt(analysis, node)]);
-  expect(hook).toMatchObject({ node: critical, event: event(0, 'V1'), other: event(0, null) });
+  expect(reachable[getSuccessor(graph, critical, event(0, 'V1'))]).toBe(2);
+  expect(reachable[getSuccessor(graph, critical, event(0, null))]).toBe(1);
+  const [hook] = graph.keys.flatMap((_, node) => [...findHooks(analysis, node)]);
+  expect(hook).toMatchObject({ node: critical, event: event(0, 'V1'), otherEvent: event(0, null) });
 });
 
-test('a configuration and its key are the same thing', () => {
-  const { graph } = classified(protocolOf({ name: 'wait-all', processes: 2 })).analysis;
-  for (const [key, node] of graph.ids) expect(keyOf(configurationOf(graph, node))).toBe(key);
+test('configuration keys round-trip', () => {
+  const { graph } = classifyProtocol(createProtocol({ name: 'wait-all', processes: 2 })).analysis;
+  for (const [key, node] of graph.nodeByKey)
+    expect(encodeConfiguration(getConfiguration(graph, node))).toBe(key);
 });

@@ -1,73 +1,78 @@
 import { describe, expect, test } from 'vitest';
 import { analyse } from './analysis.ts';
-import { graphOf } from './graph.ts';
-import { aroundAgain, faultWords, findLasso } from './lasso.ts';
-import { begin, perform } from './live.ts';
+import { applyEvent, createInitialConfiguration } from './exact-configuration.ts';
+import { buildGraph } from './graph.ts';
+import { describeViolation, findLasso, repeatLoop } from './lasso.ts';
 import type { Bit, FlpEvent, Protocol } from './protocol.ts';
-import { majorityRounds, type Rounds, roundOf } from './protocols/majority-rounds.ts';
-import { waitFor } from './protocols/wait.ts';
-import { adversary } from './testing/adversary.ts';
+import { majorityRounds, phaseToRound, type RoundsData } from './protocols/majority-rounds.ts';
+import { waitForQuorum } from './protocols/wait.ts';
+import { runAdversary } from './testing/adversary.ts';
 
-const one = majorityRounds({ tie: 'one' });
-const keep = majorityRounds({ tie: 'keep' });
+const tieToOne = majorityRounds({ tie: 'one' });
+const tieKeeps = majorityRounds({ tie: 'keep' });
 
 const START = 'p0 ∅, p1 ∅, p2 ∅';
 /** The loop of six events after the start: estimates 0, 0, 1 once more, a round later. */
-const SIX = 'p0 R1 0, p1 R1 1, p0 P1 ⊥, p1 P1 0, p2 R1 0, p2 P1 ⊥';
+const SIX_EVENT_LOOP = 'p0 R1 0, p1 R1 1, p0 P1 ⊥, p1 P1 0, p2 R1 0, p2 P1 ⊥';
 /** p1 and p2 of 0, 0, 1 tie with each other. */
-const tie = (round: number) => `p1 R${round} 1, p2 R${round} 0, p1 P${round} ⊥, p2 P${round} ⊥`;
-/** What p0 has sent lies about only the first time. */
-const TIES = `${tie(1)}, ${tie(2)}`;
+const formatTiedRound = (round: number) =>
+  `p1 R${round} 1, p2 R${round} 0, p1 P${round} ⊥, p2 P${round} ⊥`;
+/** Two rounds, because p0's messages are in the buffer during the first one only. */
+const TWO_TIED_ROUNDS = `${formatTiedRound(1)}, ${formatTiedRound(2)}`;
 
 describe('a fair lasso', () => {
   test('of six events brings 0, 0, 1 back a round later', () => {
-    const lasso = findLasso(one, [0, 0, 1], run(`${START}, ${SIX}`));
-    expect(lasso).toMatchObject({ stem: 3, rounds: 1, faults: [] });
+    const lasso = findLasso(tieToOne, [0, 0, 1], parseEvents(`${START}, ${SIX_EVENT_LOOP}`));
+    expect(lasso).toMatchObject({ stemLength: 3, rounds: 1, violations: [] });
     expect(lasso!.loop).toHaveLength(6);
   });
 
-  test('has a process stopped that never steps', () => {
-    for (const text of [`p1 ∅, p2 ∅, ${tie(1)}`, `${START}, ${TIES}`]) {
-      const lasso = findLasso(keep, [0, 0, 1], run(text), [0]);
-      expect(lasso).toMatchObject({ rounds: 1, faults: [] });
+  test('needs no step of a stopped process', () => {
+    for (const text of [`p1 ∅, p2 ∅, ${formatTiedRound(1)}`, `${START}, ${TWO_TIED_ROUNDS}`]) {
+      const lasso = findLasso(tieKeeps, [0, 0, 1], parseEvents(text), [0]);
+      expect(lasso).toMatchObject({ rounds: 1, violations: [] });
       expect(lasso!.loop).toHaveLength(4);
     }
   });
 
-  test('may have messages in it that make no difference', () => {
-    const events = run(`${START}, ${SIX}, p0 R1 1, p1 ∅`);
-    expect(findLasso(one, [0, 0, 1], events)).toMatchObject({ stem: 3, rounds: 1, faults: [] });
+  test('may contain deliveries of stale messages', () => {
+    const events = parseEvents(`${START}, ${SIX_EVENT_LOOP}, p0 R1 1, p1 ∅`);
+    expect(findLasso(tieToOne, [0, 0, 1], events)).toMatchObject({
+      stemLength: 3,
+      rounds: 1,
+      violations: [],
+    });
   });
 
   test.each([
-    { protocol: one, text: `${START}, ${SIX}`, stopped: [] },
-    { protocol: one, text: `${START}, ${SIX}, p0 R1 1, p2 P1 0`, stopped: [] },
-    { protocol: keep, text: `${START}, ${TIES}`, stopped: [0] },
-  ])('can be gone around for ever: $text', ({ protocol, text, stopped }) => {
+    { protocol: tieToOne, text: `${START}, ${SIX_EVENT_LOOP}`, stopped: [] },
+    { protocol: tieToOne, text: `${START}, ${SIX_EVENT_LOOP}, p0 R1 1, p2 P1 0`, stopped: [] },
+    { protocol: tieKeeps, text: `${START}, ${TWO_TIED_ROUNDS}`, stopped: [0] },
+  ])('can be repeated indefinitely: $text', ({ protocol, text, stopped }) => {
     const inputs: readonly Bit[] = [0, 0, 1];
-    const events = run(text);
+    const events = parseEvents(text);
     const lasso = findLasso(protocol, inputs, events, stopped)!;
-    const start = runOf(protocol, inputs, events.slice(0, lasso.stem));
-    let live = runOf(protocol, inputs, events);
+    const start = applyEvents(protocol, inputs, events.slice(0, lasso.stemLength));
+    let configuration = applyEvents(protocol, inputs, events);
     for (let times = 1; times <= 40; times += 1) {
-      live = aroundAgain(protocol, start, lasso, times).reduce(
-        (at, event) => perform(protocol, at, event),
-        live,
+      configuration = repeatLoop(protocol, start, lasso, times).reduce(
+        (at, event) => applyEvent(protocol, at, event),
+        configuration,
       );
     }
-    expect(live.locals.map(({ output }) => output)).toEqual([null, null, null]);
-    expect(live.locals.map(({ data }) => (data as Rounds).x)).toEqual(inputs);
-    const rounds = roundOf((live.locals[2]!.data as Rounds).phase);
-    expect(rounds).toBe(roundOf((start.locals[2]!.data as Rounds).phase) + 41);
+    expect(configuration.localStates.map(({ output }) => output)).toEqual([null, null, null]);
+    expect(configuration.localStates.map(({ data }) => (data as RoundsData).x)).toEqual(inputs);
+    const rounds = phaseToRound((configuration.localStates[2]!.data as RoundsData).phase);
+    expect(rounds).toBe(phaseToRound((start.localStates[2]!.data as RoundsData).phase) + 41);
   });
 
-  test('is what the adversary runs into', () => {
-    const analysis = analyse(graphOf(one));
+  test('is reached by the adversary', () => {
+    const analysis = analyse(buildGraph(tieToOne));
     const inputs: readonly Bit[] = [0, 0, 1];
     const events: FlpEvent[] = [];
-    for (const stage of adversary(analysis, begin(one, inputs))) {
+    for (const stage of runAdversary(analysis, createInitialConfiguration(tieToOne, inputs))) {
       events.push(...stage.events);
-      if (findLasso(one, inputs, events)?.faults.length === 0) break;
+      if (findLasso(tieToOne, inputs, events)?.violations.length === 0) break;
       expect(events.length).toBeLessThan(200);
     }
   });
@@ -75,25 +80,27 @@ describe('a fair lasso', () => {
 
 describe('an unfair lasso', () => {
   test('starves a process', () => {
-    expect(wordsOf(keep, [0, 0, 1], `${START}, ${TIES}`)).toEqual(['p0 never takes a step.']);
+    expect(listViolations(tieKeeps, [0, 0, 1], `${START}, ${TWO_TIED_ROUNDS}`)).toEqual([
+      'p0 never takes a step.',
+    ]);
   });
 
   test('starves a process of its messages', () => {
-    const text = `${START}, ${TIES}, p0 ∅`;
-    expect(wordsOf(keep, [0, 0, 1], text)).toEqual(['p0 never receives R1 0.']);
+    const text = `${START}, ${TWO_TIED_ROUNDS}, p0 ∅`;
+    expect(listViolations(tieKeeps, [0, 0, 1], text)).toEqual(['p0 never receives R1 0.']);
   });
 
-  test('leaves all messages where they are', () => {
-    expect(wordsOf(one, [0, 0, 1], `${START}, ${START}`)).toEqual([
+  test('delivers no message', () => {
+    expect(listViolations(tieToOne, [0, 0, 1], `${START}, ${START}`)).toEqual([
       'p0 never receives R1 0.',
       'p1 never receives R1 0.',
       'p2 never receives R1 0.',
     ]);
   });
 
-  test('is one of a protocol without rounds as well', () => {
+  test('is also found in a protocol without rounds', () => {
     const text = 'p0 ∅, p1 ∅, p0 ∅, p1 ∅';
-    expect(wordsOf(waitFor(2, 2), [0, 1], text)).toEqual([
+    expect(listViolations(waitForQuorum(2, 2), [0, 1], text)).toEqual([
       expect.stringMatching('p0 never receives V1'),
       expect.stringMatching('p1 never receives V0'),
     ]);
@@ -101,25 +108,30 @@ describe('an unfair lasso', () => {
 
   test('has a decision', () => {
     const decided = 'p0 R1 0, p1 R1 0, p0 P1 0, p0 ∅, p1 ∅, p2 ∅';
-    expect(wordsOf(one, [0, 0, 1], `${START}, ${decided}`)).toContain('p0 has decided 0.');
+    expect(listViolations(tieToOne, [0, 0, 1], `${START}, ${decided}`)).toContain(
+      'p0 has decided 0.',
+    );
   });
 });
 
-test('a run whose last configuration is new has none', () => {
-  expect(findLasso(one, [0, 0, 1], [])).toBeNull();
-  expect(findLasso(one, [0, 0, 1], run(`${START}, p0 R1 0`))).toBeNull();
+test('a run whose last configuration is new has no lasso', () => {
+  expect(findLasso(tieToOne, [0, 0, 1], [])).toBeNull();
+  expect(findLasso(tieToOne, [0, 0, 1], parseEvents(`${START}, p0 R1 0`))).toBeNull();
 });
 
-function run(text: string): readonly FlpEvent[] {
+function parseEvents(text: string): readonly FlpEvent[] {
   return text.split(', ').map((word) => {
     const message = word.slice(3);
     return { p: Number(word[1]), message: message === '∅' ? null : message };
   });
 }
 
-function runOf(protocol: Protocol, inputs: readonly Bit[], events: readonly FlpEvent[]) {
-  return events.reduce((live, event) => perform(protocol, live, event), begin(protocol, inputs));
+function applyEvents(protocol: Protocol, inputs: readonly Bit[], events: readonly FlpEvent[]) {
+  return events.reduce(
+    (configuration, event) => applyEvent(protocol, configuration, event),
+    createInitialConfiguration(protocol, inputs),
+  );
 }
 
-const wordsOf = (protocol: Protocol, inputs: readonly Bit[], text: string) =>
-  findLasso(protocol, inputs, run(text))!.faults.map(faultWords);
+const listViolations = (protocol: Protocol, inputs: readonly Bit[], text: string) =>
+  findLasso(protocol, inputs, parseEvents(text))!.violations.map(describeViolation);

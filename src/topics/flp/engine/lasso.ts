@@ -1,34 +1,40 @@
-import { begin, type Live, perform } from './live.ts';
-import type { Bit, FlpEvent, Letter, Protocol } from './protocol.ts';
-import { reduceBy } from './quotient.ts';
+import {
+  applyEvent,
+  createInitialConfiguration,
+  type ExactConfiguration,
+} from './exact-configuration.ts';
+import type { Bit, Envelope, FlpEvent, Protocol } from './protocol.ts';
+import { reduceConfiguration } from './quotient.ts';
 
-/** A run that comes back to where it was, but for the number of the round, and so can go on for ever. */
+/**
+ * A run that returns to an earlier configuration, up to round numbers, and so can repeat for ever.
+ */
 export interface Lasso {
-  /** Events before the loop. */
-  readonly stem: number;
+  /** Number of events before the loop. */
+  readonly stemLength: number;
   /** The events of the loop, as they were in the run. */
   readonly loop: readonly FlpEvent[];
-  /** By how many rounds each time around moves on. */
+  /** Rounds by which each iteration advances. */
   readonly rounds: number;
-  /** Why going around for ever is no admissible run without a decision; empty if it is one. */
-  readonly faults: readonly LassoFault[];
+  /** Reasons why the infinite run is not an admissible non-deciding run; empty if it is one. */
+  readonly violations: readonly LassoViolation[];
 }
 
-export type LassoFault =
+export type LassoViolation =
   | { readonly kind: 'decided'; readonly p: number; readonly value: Bit }
   /** p has not stopped, and takes no step in the loop. */
   | { readonly kind: 'no-step'; readonly p: number }
-  /** p takes steps, and does not receive what was sent to it; the oldest such message. */
+  /** p takes steps but never receives `message`, the oldest such one. */
   | { readonly kind: 'no-delivery'; readonly p: number; readonly message: string };
 
-export function faultWords(fault: LassoFault): string {
-  switch (fault.kind) {
+export function describeViolation(violation: LassoViolation): string {
+  switch (violation.kind) {
     case 'decided':
-      return `p${fault.p} has decided ${fault.value}.`;
+      return `p${violation.p} has decided ${violation.value}.`;
     case 'no-step':
-      return `p${fault.p} never takes a step.`;
+      return `p${violation.p} never takes a step.`;
     case 'no-delivery':
-      return `p${fault.p} never receives ${fault.message}.`;
+      return `p${violation.p} never receives ${violation.message}.`;
   }
 }
 
@@ -59,103 +65,123 @@ export function findLasso(
   events: readonly FlpEvent[],
   stopped: readonly number[] = [],
 ): Lasso | null {
-  const run = [begin(protocol, inputs)];
-  for (const event of events) run.push(perform(protocol, run.at(-1)!, event));
+  const run = [createInitialConfiguration(protocol, inputs)];
+  for (const event of events) run.push(applyEvent(protocol, run.at(-1)!, event));
   const last = run.at(-1)!;
-  // Without a quotient nobody's messages are left out, so everybody has to come back.
+  // Without a quotient no messages are dropped, so the state of every process has to recur.
   const moving = inputs.map((_, p) => !protocol.quotient && !stopped.includes(p));
   let best: Lasso | null = null;
-  for (let stem = events.length - 1; stem >= 0; stem -= 1) {
-    const { p } = events[stem]!;
+  for (let stemLength = events.length - 1; stemLength >= 0; stemLength -= 1) {
+    const { p } = events[stemLength]!;
     if (stopped.includes(p)) break;
-    if (!isSame(run[stem]!, run[stem + 1]!, p)) moving[p] = true;
-    const rounds = roundsBetween(protocol, run[stem]!, last, moving);
+    if (!hasSameState(run[stemLength]!, run[stemLength + 1]!, p)) moving[p] = true;
+    const rounds = countRoundsBetween(protocol, run[stemLength]!, last, moving);
     if (rounds === null) continue;
-    const loop = events.slice(stem);
-    const faults = faultsOf(protocol, loop, last, stopped, rounds > 0 ? moving : []);
-    if (best && weight(best.faults) <= weight(faults)) continue;
-    best = { stem, loop, rounds, faults };
-    if (faults.length === 0) break;
+    const loop = events.slice(stemLength);
+    const violations = listViolations(protocol, loop, last, stopped, rounds > 0 ? moving : []);
+    if (best && weighViolations(best.violations) <= weighViolations(violations)) continue;
+    best = { stemLength, loop, rounds, violations };
+    if (violations.length === 0) break;
   }
   return best;
 }
 
-const weight = (faults: readonly LassoFault[]): number =>
-  faults.reduce((sum, { kind }) => sum + (kind === 'no-step' ? 2 : 1), 0);
+const weighViolations = (violations: readonly LassoViolation[]): number =>
+  violations.reduce((sum, { kind }) => sum + (kind === 'no-step' ? 2 : 1), 0);
 
-const isSame = (a: Live, b: Live, p: number): boolean =>
-  JSON.stringify(a.locals[p]) === JSON.stringify(b.locals[p]);
+const hasSameState = (a: ExactConfiguration, b: ExactConfiguration, p: number): boolean =>
+  JSON.stringify(a.localStates[p]) === JSON.stringify(b.localStates[p]);
 
-/** How many rounds later the same configuration is met again, as far as those go that move; or `null`. */
-function roundsBetween(
+/**
+ * Returns the round offset at which two configurations are equal for the active processes; `null`
+ * if there is none.
+ */
+function countRoundsBetween(
   protocol: Protocol,
-  from: Live,
-  to: Live,
-  among: readonly boolean[],
+  from: ExactConfiguration,
+  to: ExactConfiguration,
+  active: readonly boolean[],
 ): number | null {
-  if (!among.includes(true)) return 0;
-  const [before, after] = [from, to].map((live) => seen(protocol, live, among)) as [Seen, Seen];
+  if (!active.includes(true)) return 0;
+  const [before, after] = [from, to].map((configuration) =>
+    getFingerprint(protocol, configuration, active),
+  ) as [Fingerprint, Fingerprint];
   return before.key === after.key ? after.rounds - before.rounds : null;
 }
 
-interface Seen {
+interface Fingerprint {
   readonly key: string;
   readonly rounds: number;
 }
 
-function seen({ quotient }: Protocol, { locals, buffer }: Live, among: readonly boolean[]): Seen {
-  const own = buffer.filter(({ to }) => among[to]);
-  const { letters, rounds, ...reduced } = reduceBy(quotient, locals, own, among);
-  const states = reduced.locals.filter((_, p) => among[p]);
-  const mail = letters.map(({ to, message }) => `${to} ${message}`).sort();
-  return { key: JSON.stringify([states, mail]), rounds };
+function getFingerprint(
+  { quotient }: Protocol,
+  { localStates, buffer }: ExactConfiguration,
+  active: readonly boolean[],
+): Fingerprint {
+  const pending = buffer.filter(({ to }) => active[to]);
+  const { envelopes, rounds, ...reduced } = reduceConfiguration(
+    quotient,
+    localStates,
+    pending,
+    active,
+  );
+  const states = reduced.localStates.filter((_, p) => active[p]);
+  const messages = envelopes.map(({ to, message }) => `${to} ${message}`).sort();
+  return { key: JSON.stringify([states, messages]), rounds };
 }
 
-function faultsOf(
+function listViolations(
   protocol: Protocol,
   loop: readonly FlpEvent[],
-  last: Live,
+  last: ExactConfiguration,
   stopped: readonly number[],
-  movedOn: readonly boolean[],
-): readonly LassoFault[] {
-  return last.locals.flatMap(({ output }, p): readonly LassoFault[] => {
+  advancing: readonly boolean[],
+): readonly LassoViolation[] {
+  return last.localStates.flatMap(({ output }, p): readonly LassoViolation[] => {
     if (output !== null) return [{ kind: 'decided', p, value: output }];
     if (stopped.includes(p)) return [];
-    const own = loop.filter((event) => event.p === p);
-    if (own.length === 0) return [{ kind: 'no-step', p }];
-    if (movedOn[p]) return [];
-    const received = new Set(own.map(({ message }) => message));
+    const processEvents = loop.filter((event) => event.p === p);
+    if (processEvents.length === 0) return [{ kind: 'no-step', p }];
+    if (advancing[p]) return [];
+    const received = new Set(processEvents.map(({ message }) => message));
     const waiting = last.buffer.find(
-      (letter) =>
-        letter.to === p && !received.has(letter.message) && matters(protocol, last, letter),
+      (envelope) =>
+        envelope.to === p &&
+        !received.has(envelope.message) &&
+        isRelevant(protocol, last, envelope),
     );
     return waiting ? [{ kind: 'no-delivery', p, message: waiting.message }] : [];
   });
 }
 
-/** Whether receiving it could make a difference. */
-function matters({ quotient }: Protocol, { locals }: Live, letter: Letter): boolean {
-  return !quotient || quotient.matters(locals[letter.to]!, letter.message);
+/** Whether receiving the message could have an effect. */
+function isRelevant(
+  { quotient }: Protocol,
+  { localStates }: ExactConfiguration,
+  envelope: Envelope,
+): boolean {
+  return !quotient || quotient.isRelevant(localStates[envelope.to]!, envelope.message);
 }
 
 /**
- * The loop's events on going around once more, so many times after the first:
- * all but the messages that make no difference, which need not be there again.
+ * Returns the events of the loop's nth repetition, with shifted round numbers. Omits deliveries of
+ * stale messages, which need not be in the buffer again.
  */
-export function aroundAgain(
+export function repeatLoop(
   protocol: Protocol,
-  start: Live,
+  start: ExactConfiguration,
   { loop, rounds }: Lasso,
-  times: number,
+  repetition: number,
 ): readonly FlpEvent[] {
   const { quotient } = protocol;
-  let live = start;
+  let configuration = start;
   return loop.flatMap((event) => {
     const { p, message } = event;
-    const counts = message === null || matters(protocol, live, { to: p, message });
-    live = perform(protocol, live, event);
-    if (!counts) return [];
+    const isNeeded = message === null || isRelevant(protocol, configuration, { to: p, message });
+    configuration = applyEvent(protocol, configuration, event);
+    if (!isNeeded) return [];
     if (message === null || !quotient) return [event];
-    return [{ ...event, message: quotient.later(message, rounds * times) }];
+    return [{ ...event, message: quotient.shiftMessage(message, rounds * repetition) }];
   });
 }

@@ -1,34 +1,34 @@
-/** What a process may read and do while it takes one step. */
-export interface Acting<Data> {
-  /** 0 to `processes - 1`. */
+/** Registers and operations available to a process during one step. */
+export interface StepContext<Data> {
+  /** ID of this process, 0 to `processes - 1`. */
   readonly p: number;
   readonly processes: number;
   /** The input register, x_p. */
   readonly input: Bit;
   /** The output register, y_p; `null` is the paper's b. Write-once. */
   readonly output: Bit | null;
-  /** All else that the process keeps. Replaced by a step, never changed in place. */
+  /** Internal storage of the process. A step replaces it and never mutates it. */
   data: Data;
   send(to: number, message: string): void;
-  /** To everyone else, one message each. */
+  /** Sends the message to every other process. */
   broadcast(message: string): void;
   /** Throws `ProtocolError` if another value was decided before. */
   decide(value: Bit): void;
-  /** A toss that may fall either way, and in the worst case as the scheduler likes it. */
+  /** Tosses a coin. In the worst case the scheduler chooses the result. */
   coin(): Bit;
 }
 
 export type Bit = 0 | 1;
 
-/** A process between two steps. */
-export interface Local<Data = unknown> {
+/** The paper's internal state of a process: input, output (`null` until it decides) and storage. */
+export interface LocalState<Data = unknown> {
   readonly input: Bit;
   readonly output: Bit | null;
   readonly data: Data;
 }
 
-/** A message in the buffer: for whom, and what it says. */
-export interface Letter {
+/** A message in the buffer, with its destination process. */
+export interface Envelope {
   readonly to: number;
   readonly message: string;
 }
@@ -37,7 +37,7 @@ export interface Letter {
 export interface FlpEvent {
   readonly p: number;
   readonly message: string | null;
-  /** How the coins fall that are tossed in it, as `0` and `1` in order; none if left out. */
+  /** Results of the step's coin tosses, as `0` and `1` in order; absent if there are none. */
   readonly coins?: string;
 }
 
@@ -48,42 +48,40 @@ export interface FlpEvent {
 export interface Protocol<Data = unknown> {
   readonly id: string;
   readonly processes: number;
-  /** What a process keeps before its first step. Plain JSON, its fields always in one order. */
-  begin(p: number, input: Bit): Data;
+  /** Returns a process's initial data: plain JSON, with its keys always in the same order. */
+  init(p: number, input: Bit): Data;
   /** One step: `message` is what was received, or `null` for the empty delivery ∅. */
-  step(me: Acting<Data>, message: string | null): void;
-  /** Whether it is cut off somewhere: an end without a decision is then open, not blocked. */
-  readonly bounded?: boolean;
-  /** For a protocol that goes on for ever: which of its configurations are explored as one. */
+  step(me: StepContext<Data>, message: string | null): void;
+  /** Whether exploration is truncated: an end without a decision is then `open`, not `blocked`. */
+  readonly isBounded?: boolean;
+  /** Equivalence that makes the graph of a non-terminating protocol finite. */
   readonly quotient?: Quotient<Data>;
 }
 
 /**
- * How the configurations of a protocol without an end become finitely many: rounds
- * are counted from the one that all have reached, and messages that can make no
- * difference any more are left out.
+ * Reduction of a non-terminating protocol to finitely many configurations: rounds are counted from
+ * the one that all processes have reached, and messages that can have no more effect are dropped.
  */
 export interface Quotient<Data> {
-  /** Phases that a process has finished; 0 before its first step as well. */
-  phase(local: Local<Data>): number;
-  /** The earliest phase that it still remembers something of, if not its own. */
-  remembers?(local: Local<Data>): number;
-  /** Phases to a round. */
-  readonly phases: number;
+  /** Returns the number of phases that a process has finished; 0 before its first step. */
+  getPhase(local: LocalState<Data>): number;
+  /** Returns the earliest phase that the state refers to. Defaults to `getPhase`. */
+  getOldestPhase?(local: LocalState<Data>): number;
+  readonly phasesPerRound: number;
   /**
-   * Phases by which the fastest may be ahead of the slowest where the configurations
-   * are explored. What leads to one that is not is put off.
+   * Maximum phases between the fastest and the slowest process. Exploration defers events that
+   * exceed it.
    */
   readonly lead: number;
   /** Whether a process in that state can still make use of a message. */
-  matters(local: Local<Data>, message: string): boolean;
-  /** The same state so many rounds later, or earlier where that is negative. */
-  moved(local: Local<Data>, rounds: number): Local<Data>;
-  /** The same message so many rounds later. */
-  later(message: string, rounds: number): string;
+  isRelevant(local: LocalState<Data>, message: string): boolean;
+  /** Adds `rounds`, which may be negative, to the round numbers in a state. */
+  shiftState(local: LocalState<Data>, rounds: number): LocalState<Data>;
+  /** Adds `rounds` to the round numbers in a message. */
+  shiftMessage(message: string, rounds: number): string;
 }
 
-/** A protocol that breaks the model's own rules. */
+/** Thrown when a protocol or an event breaks the rules of the model. */
 export class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
 }

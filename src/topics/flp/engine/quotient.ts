@@ -1,103 +1,119 @@
 import type { Configuration, Graph } from './graph.ts';
-import type { Machine } from './machine.ts';
-import type { FlpEvent, Letter, Local, Quotient } from './protocol.ts';
+import type { Envelope, FlpEvent, LocalState, Quotient } from './protocol.ts';
+import type { TransitionSystem } from './transition-system.ts';
 
-/** A configuration that stands for all that differ from it in nothing that matters. */
-export interface Reduced {
-  readonly locals: readonly Local[];
-  readonly letters: readonly Letter[];
-  /** By how many rounds it was moved back. */
+/** Representative of a class of configurations that are equivalent under a quotient. */
+export interface ReducedConfiguration {
+  readonly localStates: readonly LocalState[];
+  readonly envelopes: readonly Envelope[];
+  /** Offset subtracted from all round numbers. */
   readonly rounds: number;
 }
 
 /**
- * What a quotient makes of a configuration. `among` says for each process whether it
- * takes part; who takes no more steps is left as it is, and holds nobody back.
+ * Applies a quotient. Processes that are not `active` keep their state, and do not count as the
+ * slowest.
  */
-export function reduceBy(
+export function reduceConfiguration(
   quotient: Quotient<unknown> | undefined,
-  locals: readonly Local[],
-  letters: readonly Letter[],
-  among: readonly boolean[],
-): Reduced {
-  if (!quotient) return { locals, letters, rounds: 0 };
+  localStates: readonly LocalState[],
+  envelopes: readonly Envelope[],
+  active: readonly boolean[],
+): ReducedConfiguration {
+  if (!quotient) return { localStates, envelopes, rounds: 0 };
   const slowest = Math.min(
-    ...locals.filter((_, p) => among[p]).map((local) => quotient.phase(local)),
+    ...localStates.filter((_, p) => active[p]).map((local) => quotient.getPhase(local)),
   );
-  const rounds = Math.floor(slowest / quotient.phases);
-  const left = letters.filter(
-    ({ to, message }) => among[to] && quotient.matters(locals[to]!, message),
+  const rounds = Math.floor(slowest / quotient.phasesPerRound);
+  const relevant = envelopes.filter(
+    ({ to, message }) => active[to] && quotient.isRelevant(localStates[to]!, message),
   );
   return {
-    locals: locals.map((local, p) => (among[p] ? quotient.moved(local, -rounds) : local)),
-    letters: left.map(({ to, message }) => ({ to, message: quotient.later(message, -rounds) })),
+    localStates: localStates.map((local, p) =>
+      active[p] ? quotient.shiftState(local, -rounds) : local,
+    ),
+    envelopes: relevant.map(({ to, message }) => ({
+      to,
+      message: quotient.shiftMessage(message, -rounds),
+    })),
     rounds,
   };
 }
 
-/** The same by number, for states and messages that need not have numbers yet. */
-export function reduceNamed(
-  machine: Machine,
-  locals: readonly Local[],
-  letters: readonly Letter[],
-  among: readonly boolean[],
+/**
+ * Applies the protocol's quotient and converts states and messages to IDs, assigning new ones as
+ * needed.
+ */
+export function reduceAndIntern(
+  system: TransitionSystem,
+  localStates: readonly LocalState[],
+  envelopes: readonly Envelope[],
+  active: readonly boolean[],
 ): { readonly configuration: Configuration; readonly rounds: number } {
-  const reduced = reduceBy(machine.protocol.quotient, locals, letters, among);
+  const reduced = reduceConfiguration(system.protocol.quotient, localStates, envelopes, active);
   return {
     configuration: {
-      locals: reduced.locals.map((local, p) => machine.localId(p, local)),
-      buffer: reduced.letters
-        .map(({ to, message }) => machine.eventId({ p: to, message }))
+      stateIds: reduced.localStates.map((local, p) => system.internState(p, local)),
+      buffer: reduced.envelopes
+        .map(({ to, message }) => system.internEvent({ p: to, message }))
         .sort((a, b) => a - b),
     },
     rounds: reduced.rounds,
   };
 }
 
-/** Stands for an event whose message is left out by now: it can happen, and changes nothing. */
-export const LAPSED = -1;
+/**
+ * Event ID of a delivery whose message the quotient has dropped: applicable, but without effect.
+ */
+export const STALE_EVENT = -1;
 
-/** The number that an event (p, m) of a run has at a node which the run is ahead of by so many rounds. */
-export function eventAt(
-  { machine, keys }: Graph,
+/**
+ * Returns the ID of a run's event (p, m) at a node that is `rounds` behind the run, or
+ * `STALE_EVENT`.
+ */
+export function toGraphEvent(
+  { system, keys }: Graph,
   node: number,
   rounds: number,
   { p, message }: FlpEvent,
 ): number {
   if (message === null) return p;
-  const event = machine.eventId({ p, message: named(machine, message, -rounds) });
-  return keys[node]!.includes(String.fromCharCode(event), machine.processes) ? event : LAPSED;
+  const event = system.internEvent({ p, message: shiftMessage(system, message, -rounds) });
+  return keys[node]!.includes(String.fromCharCode(event), system.processes) ? event : STALE_EVENT;
 }
 
 /**
- * What the event (p, m) is called after an edge of another event: moving rounds back
- * renames its message, and it may have been left out.
+ * Returns the ID of a pending event (p, m) after another event's edge, which may shift the
+ * message's round or drop it (`STALE_EVENT`).
  */
-export function carried(graph: Graph, edge: number, event: number): number {
-  const { machine, keys, targets, moved } = graph;
-  if (event === LAPSED) return LAPSED;
-  const delivery = machine.delivery(event);
-  if (delivery < machine.processes || !machine.protocol.quotient) return delivery;
+export function translateDelivery(graph: Graph, edge: number, event: number): number {
+  const { system, keys, targets, roundShifts } = graph;
+  if (event === STALE_EVENT) return STALE_EVENT;
+  const delivery = system.delivery(event);
+  if (delivery < system.processes || !system.protocol.quotient) return delivery;
   const node = targets[edge]!;
-  if (moved[edge] !== 0) return eventAt(graph, node, moved[edge]!, machine.event(delivery));
-  return keys[node]!.includes(String.fromCharCode(delivery), machine.processes) ? delivery : LAPSED;
+  if (roundShifts[edge] !== 0)
+    return toGraphEvent(graph, node, roundShifts[edge]!, system.getEvent(delivery));
+  return keys[node]!.includes(String.fromCharCode(delivery), system.processes)
+    ? delivery
+    : STALE_EVENT;
 }
 
-/** The same with the coins falling in it as they did. */
-export function followed(graph: Graph, edge: number, event: number): number {
-  const { machine } = graph;
-  const delivery = carried(graph, edge, event);
-  if (delivery === LAPSED || machine.delivery(event) === event) return delivery;
-  const { coins } = machine.event(event);
-  return machine.eventId({ ...machine.event(delivery), ...(coins && { coins }) });
+/** Like `translateDelivery`, but keeps the event's coin results. */
+export function translateEvent(graph: Graph, edge: number, event: number): number {
+  const { system } = graph;
+  const delivery = translateDelivery(graph, edge, event);
+  if (delivery === STALE_EVENT || system.delivery(event) === event) return delivery;
+  const { coins } = system.getEvent(event);
+  return system.internEvent({ ...system.getEvent(delivery), ...(coins && { coins }) });
 }
 
-/** An event of the graph by its name in a run that is ahead by so many rounds. */
-export function eventInRun({ machine }: Graph, event: number, rounds: number): FlpEvent {
-  const { message, ...rest } = machine.event(event);
-  return { ...rest, message: message && named(machine, message, rounds) };
+/** Converts an event ID to the event of a run that is `rounds` ahead of the graph. */
+export function toRunEvent({ system }: Graph, event: number, rounds: number): FlpEvent {
+  const { message, ...rest } = system.getEvent(event);
+  return { ...rest, message: message && shiftMessage(system, message, rounds) };
 }
 
-function named(machine: Machine, message: string, rounds: number): string {
-  return machine.protocol.quotient?.later(message, rounds) ?? message;
+function shiftMessage(system: TransitionSystem, message: string, rounds: number): string {
+  return system.protocol.quotient?.shiftMessage(message, rounds) ?? message;
 }

@@ -1,97 +1,106 @@
 import type { Configuration } from './graph.ts';
-import type { Machine } from './machine.ts';
 import type { Quotient } from './protocol.ts';
+import type { TransitionSystem } from './transition-system.ts';
 
-/** A configuration as it is explored, and by how many rounds it was moved back for that. */
-export interface ReducedTo {
+/** A reduced configuration, and the offset subtracted from its round numbers. */
+export interface Reduction {
   readonly configuration: Configuration;
   readonly rounds: number;
 }
 
 /**
- * A machine's quotient by number: `reduceBy` with everything worked out once for each
- * state, and for each state and message. Exploring spends most of its time here.
+ * Memoized `reduceConfiguration` on state and message IDs. Exploration spends most of its time
+ * here.
  */
-export class Reducer {
-  readonly #machine: Machine;
+export class QuotientReducer {
+  readonly #system: TransitionSystem;
   readonly #quotient: Quotient<unknown> | undefined;
-  readonly #among: readonly boolean[];
+  readonly #active: readonly boolean[];
   readonly #phases: number[] = [];
-  /** By state and then by message. */
-  readonly #matters: boolean[][] = [];
-  /** By rounds and then by number. */
-  readonly #locals: number[][] = [];
-  readonly #letters: number[][] = [];
+  /** Cache indexed by state ID, then message ID. */
+  readonly #relevance: boolean[][] = [];
+  /** Caches indexed by round offset, then ID. */
+  readonly #shiftedStates: number[][] = [];
+  readonly #shiftedMessages: number[][] = [];
 
-  constructor(machine: Machine, among: readonly boolean[]) {
-    this.#machine = machine;
-    this.#quotient = machine.protocol.quotient;
-    this.#among = among;
+  constructor(system: TransitionSystem, active: readonly boolean[]) {
+    this.#system = system;
+    this.#quotient = system.protocol.quotient;
+    this.#active = active;
   }
 
-  /** Whether nobody is too far ahead for the configuration to be explored. */
-  within({ locals }: Configuration): boolean {
+  /** Whether the active processes are at most the quotient's `lead` phases apart. */
+  isWithinLead({ stateIds }: Configuration): boolean {
     const quotient = this.#quotient;
     if (!quotient) return true;
     let [slowest, fastest] = [Number.POSITIVE_INFINITY, 0];
-    for (let p = 0; p < locals.length; p += 1) {
-      if (!this.#among[p]) continue;
-      const phase = this.#phaseOf(locals[p]!, quotient);
-      slowest = Math.min(slowest, quotient.remembers?.(this.#machine.local(locals[p]!)) ?? phase);
+    for (let p = 0; p < stateIds.length; p += 1) {
+      if (!this.#active[p]) continue;
+      const phase = this.#getPhase(stateIds[p]!, quotient);
+      slowest = Math.min(
+        slowest,
+        quotient.getOldestPhase?.(this.#system.getState(stateIds[p]!)) ?? phase,
+      );
       fastest = Math.max(fastest, phase);
     }
     return fastest - slowest <= quotient.lead;
   }
 
-  reduce(configuration: Configuration): ReducedTo {
+  reduce(configuration: Configuration): Reduction {
     const quotient = this.#quotient;
     if (!quotient) return { configuration, rounds: 0 };
-    const { locals, buffer } = configuration;
+    const { stateIds, buffer } = configuration;
     let slowest = Number.POSITIVE_INFINITY;
-    for (let p = 0; p < locals.length; p += 1) {
-      if (this.#among[p]) slowest = Math.min(slowest, this.#phaseOf(locals[p]!, quotient));
+    for (let p = 0; p < stateIds.length; p += 1) {
+      if (this.#active[p]) slowest = Math.min(slowest, this.#getPhase(stateIds[p]!, quotient));
     }
-    const rounds = Math.floor(slowest / quotient.phases);
-    const left: number[] = [];
-    for (const letter of buffer) {
-      const to = this.#machine.processOf(letter);
-      if (!this.#among[to] || !this.#isOfUse(locals[to]!, letter, quotient)) continue;
-      left.push(rounds === 0 ? letter : this.#letterBefore(letter, rounds, quotient));
+    const rounds = Math.floor(slowest / quotient.phasesPerRound);
+    const relevant: number[] = [];
+    for (const messageId of buffer) {
+      const to = this.#system.getProcess(messageId);
+      if (!this.#active[to] || !this.#isRelevant(stateIds[to]!, messageId, quotient)) continue;
+      relevant.push(rounds === 0 ? messageId : this.#shiftMessageBack(messageId, rounds, quotient));
     }
-    if (rounds > 0) left.sort((a, b) => a - b);
-    const moved = locals.map((local, p) =>
-      this.#among[p] ? this.#localBefore(p, local, rounds, quotient) : local,
+    if (rounds > 0) relevant.sort((a, b) => a - b);
+    const shifted = stateIds.map((stateId, p) =>
+      this.#active[p] ? this.#shiftStateBack(p, stateId, rounds, quotient) : stateId,
     );
-    return { configuration: { locals: moved, buffer: left }, rounds };
+    return { configuration: { stateIds: shifted, buffer: relevant }, rounds };
   }
 
-  #phaseOf(local: number, quotient: Quotient<unknown>): number {
-    this.#phases[local] ??= quotient.phase(this.#machine.local(local));
-    return this.#phases[local];
+  #getPhase(stateId: number, quotient: Quotient<unknown>): number {
+    this.#phases[stateId] ??= quotient.getPhase(this.#system.getState(stateId));
+    return this.#phases[stateId];
   }
 
-  #isOfUse(local: number, letter: number, quotient: Quotient<unknown>): boolean {
-    this.#matters[local] ??= [];
-    const row = this.#matters[local];
-    row[letter] ??= quotient.matters(
-      this.#machine.local(local),
-      this.#machine.letter(letter).message,
+  #isRelevant(stateId: number, messageId: number, quotient: Quotient<unknown>): boolean {
+    this.#relevance[stateId] ??= [];
+    const row = this.#relevance[stateId];
+    row[messageId] ??= quotient.isRelevant(
+      this.#system.getState(stateId),
+      this.#system.getEnvelope(messageId).message,
     );
-    return row[letter];
+    return row[messageId];
   }
 
-  #localBefore(p: number, local: number, rounds: number, quotient: Quotient<unknown>): number {
-    this.#locals[rounds] ??= [];
-    const row = this.#locals[rounds];
-    row[local] ??= this.#machine.localId(p, quotient.moved(this.#machine.local(local), -rounds));
-    return row[local];
+  #shiftStateBack(p: number, stateId: number, rounds: number, quotient: Quotient<unknown>): number {
+    this.#shiftedStates[rounds] ??= [];
+    const row = this.#shiftedStates[rounds];
+    row[stateId] ??= this.#system.internState(
+      p,
+      quotient.shiftState(this.#system.getState(stateId), -rounds),
+    );
+    return row[stateId];
   }
 
-  #letterBefore(letter: number, rounds: number, quotient: Quotient<unknown>): number {
-    this.#letters[rounds] ??= [];
-    const row = this.#letters[rounds];
-    const { to, message } = this.#machine.letter(letter);
-    row[letter] ??= this.#machine.eventId({ p: to, message: quotient.later(message, -rounds) });
-    return row[letter];
+  #shiftMessageBack(messageId: number, rounds: number, quotient: Quotient<unknown>): number {
+    this.#shiftedMessages[rounds] ??= [];
+    const row = this.#shiftedMessages[rounds];
+    const { to, message } = this.#system.getEnvelope(messageId);
+    row[messageId] ??= this.#system.internEvent({
+      p: to,
+      message: quotient.shiftMessage(message, -rounds),
+    });
+    return row[messageId];
   }
 }

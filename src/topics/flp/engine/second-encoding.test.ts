@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { classified } from './classify.ts';
-import { protocolOf } from './protocols/index.ts';
+import { classifyProtocol } from './classify.ts';
+import { createProtocol } from './protocols/index.ts';
 
 /*
  * Two protocols once more, from their description alone and by other means: a
@@ -9,68 +9,78 @@ import { protocolOf } from './protocols/index.ts';
  * engine is asked for its counts at the end, and for nothing else.
  */
 
-interface World<Process> {
+interface Configuration<Process> {
   readonly processes: readonly Process[];
   /** Messages, each beginning with the digit of its receiver. */
-  readonly mail: readonly string[];
+  readonly buffer: readonly string[];
 }
 
 interface Model<Process extends { readonly decided: string }> {
-  readonly starts: readonly World<Process>[];
-  /** Receives at p: the process after it, and what it sends. It must not change the process it is given. */
+  readonly starts: readonly Configuration<Process>[];
+  /** Returns p's next state and the messages it sends. Must not mutate `me`. */
   receive(me: Process, p: number, message: string): { me: Process; sent: readonly string[] };
-  /** What stands for the configuration, or `null` if it is not looked at. */
-  fold(world: World<Process>): World<Process> | null;
+  /** Returns the representative of a configuration; `null` if it is not explored. */
+  reduce(configuration: Configuration<Process>): Configuration<Process> | null;
 }
 
-/** Every event that changes a configuration: who takes it, and what comes of it. */
-function events<P extends { readonly decided: string }>(model: Model<P>, world: World<P>) {
-  return world.processes.flatMap((before, p) => {
-    const messages = new Set(world.mail.filter((message) => message.startsWith(`${p}`)));
+/** Lists the process and the result of every event that changes a configuration. */
+function listTransitions<P extends { readonly decided: string }>(
+  model: Model<P>,
+  configuration: Configuration<P>,
+) {
+  return configuration.processes.flatMap((before, p) => {
+    const messages = new Set(configuration.buffer.filter((message) => message.startsWith(`${p}`)));
     return ['', ...messages].flatMap((message) => {
       const { me, sent } = model.receive(before, p, message.slice(1));
       const idle = message === '' && sent.length === 0;
       if (idle && JSON.stringify(me) === JSON.stringify(before)) return [];
-      const rest = [...world.mail];
+      const rest = [...configuration.buffer];
       if (message !== '') rest.splice(rest.indexOf(message), 1);
-      const processes = world.processes.map((process, q) => (q === p ? me : process));
-      return [{ p, world: { processes, mail: [...rest, ...sent].sort() } }];
+      const processes = configuration.processes.map((process, q) => (q === p ? me : process));
+      return [{ p, world: { processes, buffer: [...rest, ...sent].sort() } }];
     });
   });
 }
 
-function count<P extends { readonly decided: string }>(model: Model<P>) {
-  const found = new Map<string, World<P>>();
+function countGraph<P extends { readonly decided: string }>(model: Model<P>) {
+  const explored = new Map<string, Configuration<P>>();
   const next = new Map<string, string[]>();
   const pending: string[] = [];
-  const meet = (world: World<P>): string => {
-    const text = JSON.stringify(world);
-    if (!found.has(text)) pending.push(text);
-    found.set(text, world);
+  const visit = (configuration: Configuration<P>): string => {
+    const text = JSON.stringify(configuration);
+    if (!explored.has(text)) pending.push(text);
+    explored.set(text, configuration);
     return text;
   };
-  const starts = model.starts.map(meet);
+  const starts = model.starts.map(visit);
   for (let text = pending.pop(); text !== undefined; text = pending.pop()) {
-    const after = events(model, found.get(text)!).map(({ world }) => model.fold(world));
+    const after = listTransitions(model, explored.get(text)!).map(({ world: configuration }) =>
+      model.reduce(configuration),
+    );
     next.set(
       text,
-      after.flatMap((world) => (world ? [meet(world)] : [])),
+      after.flatMap((configuration) => (configuration ? [visit(configuration)] : [])),
     );
   }
-  const values = reachable(found, next);
-  const worlds = [...found];
-  const open = worlds.filter(([text, world]) => values.get(text) === '01' && !decidedIn(world));
+  const values = computeValencies(explored, next);
+  const entries = [...explored];
+  const open = entries.filter(
+    ([text, configuration]) => values.get(text) === '01' && !getDecidedValues(configuration),
+  );
   const stuckWithout = (p: number) =>
-    worlds.filter(
-      ([, world]) => !decidedIn(world) && events(model, world).every((event) => event.p === p),
+    entries.filter(
+      ([, configuration]) =>
+        !getDecidedValues(configuration) &&
+        listTransitions(model, configuration).every((event) => event.p === p),
     ).length;
-  const having = (set: string) => worlds.filter(([text]) => values.get(text) === set).length;
+  const countWithValues = (set: string) =>
+    entries.filter(([text]) => values.get(text) === set).length;
   return {
-    configurations: found.size,
+    configurations: explored.size,
     edges: [...next.values()].reduce((all, { length }) => all + length, 0),
-    zero: having('0'),
-    one: having('1'),
-    bivalent: having('01'),
+    zero: countWithValues('0'),
+    one: countWithValues('1'),
+    bivalent: countWithValues('01'),
     bivalentUndecided: open.length,
     bivalentInitial: starts.filter((text) => values.get(text) === '01').length,
     critical: open.filter(([text]) => next.get(text)!.every((to) => values.get(to) !== '01'))
@@ -79,16 +89,18 @@ function count<P extends { readonly decided: string }>(model: Model<P>) {
   };
 }
 
-const decidedIn = ({ processes }: World<{ readonly decided: string }>): string =>
+const getDecidedValues = ({ processes }: Configuration<{ readonly decided: string }>): string =>
   ['0', '1'].filter((value) => processes.some(({ decided }) => decided === value)).join('');
 
-/** What can be decided from each, as `0`, `1`, `01` or nothing. */
-function reachable(
-  found: ReadonlyMap<string, World<{ readonly decided: string }>>,
+/** Returns the reachable decisions of each configuration: `0`, `1`, `01` or empty. */
+function computeValencies(
+  explored: ReadonlyMap<string, Configuration<{ readonly decided: string }>>,
   next: ReadonlyMap<string, readonly string[]>,
 ): ReadonlyMap<string, string> {
-  const values = new Map([...found].map(([text, world]) => [text, decidedIn(world)]));
-  const order = [...found.keys()].reverse();
+  const values = new Map(
+    [...explored].map(([text, configuration]) => [text, getDecidedValues(configuration)]),
+  );
+  const order = [...explored.keys()].reverse();
   for (let changed = true; changed; ) {
     changed = false;
     for (const text of order) {
@@ -105,147 +117,160 @@ function reachable(
   return values;
 }
 
-const others = (p: number, size: number): readonly number[] =>
+const listPeers = (p: number, size: number): readonly number[] =>
   Array.from({ length: size }, (_, q) => q).filter((q) => q !== p);
 
-const inputsOf = (size: number): readonly (readonly string[])[] =>
-  size === 0 ? [[]] : inputsOf(size - 1).flatMap((rest) => ['0', '1'].map((x) => [...rest, x]));
+const listInputVectors = (size: number): readonly (readonly string[])[] =>
+  size === 0
+    ? [[]]
+    : listInputVectors(size - 1).flatMap((rest) => ['0', '1'].map((x) => [...rest, x]));
 
-interface Party {
+interface CommitProcess {
   readonly vote: string;
   readonly asleep: boolean;
-  /** Whose yes the coordinator has yet to hear of, as a number; of no use to anybody else. */
-  readonly awaited: number;
+  /** Number of yes votes that the coordinator still needs; unused at participants. */
+  readonly missingVotes: number;
   readonly decided: string;
 }
 
 /** p0 coordinates. A vote is `yes` or `no`, an outcome `0` or `1`. */
-function commitWithTimeout(size: number): Model<Party> {
-  const settle = (me: Party, outcome: string) => ({
-    me: { ...me, asleep: false, awaited: 0, decided: outcome },
-    sent: others(0, size).map((q) => `${q}${outcome}`),
+function createCommitModel(size: number): Model<CommitProcess> {
+  const settle = (me: CommitProcess, outcome: string) => ({
+    me: { ...me, asleep: false, missingVotes: 0, decided: outcome },
+    sent: listPeers(0, size).map((q) => `${q}${outcome}`),
   });
-  const coordinate = (me: Party, message: string) => {
+  const coordinate = (me: CommitProcess, message: string) => {
     if (me.decided !== '') return { me, sent: [] };
     if (me.vote === '0' || message === 'no') return settle(me, '0');
     if (!me.asleep && message === '') return settle(me, '0');
-    const awaited = (me.asleep ? size - 1 : me.awaited) - (message === 'yes' ? 1 : 0);
-    return awaited === 0 ? settle(me, '1') : { me: { ...me, asleep: false, awaited }, sent: [] };
+    const missingVotes = (me.asleep ? size - 1 : me.missingVotes) - (message === 'yes' ? 1 : 0);
+    return missingVotes === 0
+      ? settle(me, '1')
+      : { me: { ...me, asleep: false, missingVotes }, sent: [] };
   };
-  const take = (me: Party, message: string) => {
+  const participate = (me: CommitProcess, message: string) => {
     const sent = me.asleep ? [me.vote === '1' ? '0yes' : '0no'] : [];
     const decided = me.vote === '0' ? '0' : message || me.decided;
     return { me: { ...me, asleep: false, decided }, sent };
   };
   return {
-    starts: inputsOf(size).map((votes) => ({
-      processes: votes.map((vote) => ({ vote, asleep: true, awaited: 0, decided: '' })),
-      mail: [],
+    starts: listInputVectors(size).map((votes) => ({
+      processes: votes.map((vote) => ({ vote, asleep: true, missingVotes: 0, decided: '' })),
+      buffer: [],
     })),
-    receive: (me, p, message) => (p === 0 ? coordinate(me, message) : take(me, message)),
-    fold: (world) => world,
+    receive: (me, p, message) => (p === 0 ? coordinate(me, message) : participate(me, message)),
+    reduce: (configuration) => configuration,
   };
 }
 
-interface Voter {
-  /** Two to a round; `null` before the first step. */
+interface RoundsProcess {
+  /** Phase index, two per round; `null` before the first step. */
   readonly phase: number | null;
   readonly estimate: string;
-  /** What it said in this phase: its estimate, or what it proposes, `-` for nothing. */
-  readonly said: string;
-  /** What came too early, the first for each phase. */
-  readonly kept: Readonly<Record<number, string>>;
+  /** Value broadcast in this phase: the estimate or the proposal, `-` for none. */
+  readonly sentValue: string;
+  /** First value received for each future phase. */
+  readonly buffered: Readonly<Record<number, string>>;
   readonly decided: string;
 }
 
 /** A message is the receiver, the value, and the phase it belongs to: `2-13`. */
-function rounds(lead: number): Model<Voter> {
-  const say = (
-    me: Voter,
+function createRoundsModel(lead: number): Model<RoundsProcess> {
+  const broadcast = (
+    me: RoundsProcess,
     p: number,
     phase: number,
-    said: string,
-  ): { me: Voter; sent: string[] } => ({
-    me: { ...me, phase, said },
-    sent: others(p, 3).map((q) => `${q}${said}${phase}`),
+    sentValue: string,
+  ): { me: RoundsProcess; sent: string[] } => ({
+    me: { ...me, phase, sentValue },
+    sent: listPeers(p, 3).map((q) => `${q}${sentValue}${phase}`),
   });
-  const close = (me: Voter, p: number, heard: string) => {
+  const finishPhase = (me: RoundsProcess, p: number, received: string) => {
     const phase = me.phase!;
-    if (phase % 2 === 0) return say(me, p, phase + 1, heard === me.said ? heard : '-');
-    const seen = [me.said, heard].filter((value) => value !== '-');
-    const decided = seen.length === 2 ? heard : me.decided;
-    const estimate = seen[0] ?? '1';
-    return say({ ...me, decided, estimate }, p, phase + 1, estimate);
+    if (phase % 2 === 0)
+      return broadcast(me, p, phase + 1, received === me.sentValue ? received : '-');
+    const proposals = [me.sentValue, received].filter((value) => value !== '-');
+    const decided = proposals.length === 2 ? received : me.decided;
+    const estimate = proposals[0] ?? '1';
+    return broadcast({ ...me, decided, estimate }, p, phase + 1, estimate);
   };
-  /** Goes on for as long as something was kept for the phase it is in. */
-  const goOn = (me: Voter, p: number): { me: Voter; sent: readonly string[] } => {
-    const { [me.phase!]: heard, ...kept } = me.kept;
-    if (heard === undefined) return { me, sent: [] };
-    const closed = close({ ...me, kept }, p, heard);
-    const rest = goOn(closed.me, p);
+  /** Finishes phases for as long as a value is buffered for the current one. */
+  const drainBuffered = (
+    me: RoundsProcess,
+    p: number,
+  ): { me: RoundsProcess; sent: readonly string[] } => {
+    const { [me.phase!]: received, ...buffered } = me.buffered;
+    if (received === undefined) return { me, sent: [] };
+    const closed = finishPhase({ ...me, buffered }, p, received);
+    const rest = drainBuffered(closed.me, p);
     return { me: rest.me, sent: [...closed.sent, ...rest.sent] };
   };
   return {
-    starts: inputsOf(3).map((inputs) => ({
+    starts: listInputVectors(3).map((inputs) => ({
       processes: inputs.map((estimate) => ({
-        ...{ phase: null, estimate, said: '', kept: {}, decided: '' },
+        ...{ phase: null, estimate, sentValue: '', buffered: {}, decided: '' },
       })),
-      mail: [],
+      buffer: [],
     })),
     receive(before, p, message) {
       const first =
-        before.phase === null ? say(before, p, 0, before.estimate) : { me: before, sent: [] };
+        before.phase === null ? broadcast(before, p, 0, before.estimate) : { me: before, sent: [] };
       if (message === '') return first;
       const { me } = first;
       const phase = Number(message.slice(1));
       if (isStale(me, phase)) return first;
-      const rest = goOn({ ...me, kept: { ...me.kept, [phase]: message[0]! } }, p);
+      const rest = drainBuffered({ ...me, buffered: { ...me.buffered, [phase]: message[0]! } }, p);
       return { me: rest.me, sent: [...first.sent, ...rest.sent] };
     },
-    fold: (world) => foldRounds(world, lead),
+    reduce: (configuration) => reduceRounds(configuration, lead),
   };
 }
 
-const isStale = ({ phase, kept }: Voter, of: number): boolean =>
-  of < (phase ?? 0) || kept[of] !== undefined;
+const isStale = ({ phase, buffered }: RoundsProcess, messagePhase: number): boolean =>
+  messagePhase < (phase ?? 0) || buffered[messagePhase] !== undefined;
 
-function foldRounds({ processes, mail }: World<Voter>, lead: number): World<Voter> | null {
+function reduceRounds(
+  { processes, buffer }: Configuration<RoundsProcess>,
+  lead: number,
+): Configuration<RoundsProcess> | null {
   const phases = processes.map(({ phase }) => phase ?? 0);
   const slowest = Math.min(...phases);
   if (Math.max(...phases) - slowest > lead) return null;
-  const back = slowest - (slowest % 2);
-  const useful = mail.filter(
+  const offset = slowest - (slowest % 2);
+  const useful = buffer.filter(
     (text) => !isStale(processes[Number(text[0])]!, Number(text.slice(2))),
   );
   return {
     processes: processes.map((me) => ({
       ...me,
-      phase: me.phase === null ? null : me.phase - back,
-      kept: Object.fromEntries(
-        Object.entries(me.kept).map(([phase, value]) => [Number(phase) - back, value]),
+      phase: me.phase === null ? null : me.phase - offset,
+      buffered: Object.fromEntries(
+        Object.entries(me.buffered).map(([phase, value]) => [Number(phase) - offset, value]),
       ),
     })),
-    mail: useful.map((text) => `${text.slice(0, 2)}${Number(text.slice(2)) - back}`).sort(),
+    buffer: useful.map((text) => `${text.slice(0, 2)}${Number(text.slice(2)) - offset}`).sort(),
   };
 }
 
-describe('a second program counts the same', () => {
-  const engine = (...[choice]: Parameters<typeof protocolOf>) =>
-    classified(protocolOf(choice)).counts;
+describe('an independent implementation gives the same counts', () => {
+  const getEngineCounts = (...[spec]: Parameters<typeof createProtocol>) =>
+    classifyProtocol(createProtocol(spec)).counts;
 
   test.each([2, 3])('two-phase commit with a timeout, of %i', (processes) => {
-    const found = count(commitWithTimeout(processes));
-    expect(engine({ name: 'two-phase-commit-timeout', processes })).toMatchObject(found);
+    const explored = countGraph(createCommitModel(processes));
+    expect(getEngineCounts({ name: 'two-phase-commit-timeout', processes })).toMatchObject(
+      explored,
+    );
   });
 
   test.each([2, 3])('majority rounds with 1 at a tie, %i phases ahead', (lead) => {
-    const found = count(rounds(lead));
-    const choice = { name: 'majority-rounds', processes: 3, tie: 'one', lead } as const;
-    expect(engine(choice)).toMatchObject(found);
+    const explored = countGraph(createRoundsModel(lead));
+    const spec = { name: 'majority-rounds', processes: 3, tie: 'one', lead } as const;
+    expect(getEngineCounts(spec)).toMatchObject(explored);
   });
 
-  test('and those are the counts of the table', () => {
-    expect(count(commitWithTimeout(3))).toMatchObject({ configurations: 243, edges: 588 });
-    expect(count(rounds(2))).toMatchObject({ configurations: 5236, edges: 18_339 });
+  test('its counts match the ground-truth table', () => {
+    expect(countGraph(createCommitModel(3))).toMatchObject({ configurations: 243, edges: 588 });
+    expect(countGraph(createRoundsModel(2))).toMatchObject({ configurations: 5236, edges: 18_339 });
   });
 });

@@ -1,32 +1,38 @@
-import { type Acting, type Letter, type Local, type Protocol, ProtocolError } from './protocol.ts';
+import {
+  type Envelope,
+  type LocalState,
+  type Protocol,
+  ProtocolError,
+  type StepContext,
+} from './protocol.ts';
 
-/** What one step of one process comes to. */
-export interface Outcome {
-  readonly local: Local;
-  /** In the order of sending. */
-  readonly sends: readonly Letter[];
-  /** How every coin fell that was tossed, as `0` and `1` in order. */
+/** Result of one step of one process. */
+export interface StepOutcome {
+  readonly local: LocalState;
+  /** Messages sent, in order. */
+  readonly sends: readonly Envelope[];
+  /** Results of the coin tosses, as `0` and `1` in order. */
   readonly coins: string;
 }
 
-/** One step by the protocol. Coins fall as given; any beyond those show 0. */
+/** Runs one step of process p. `coins` fixes the toss results; further tosses give 0. */
 export function takeStep(
   protocol: Protocol,
   p: number,
-  before: Local,
+  before: LocalState,
   message: string | null,
   coins = '',
-): Outcome {
+): StepOutcome {
   const { processes } = protocol;
-  const sends: Letter[] = [];
-  let tossed = '';
+  const sends: Envelope[] = [];
+  let tosses = '';
   const send = (to: number, text: string) => {
     if (!Number.isInteger(to) || to < 0 || to >= processes) {
       throw new ProtocolError(`p${p} sends ${text} to p${to}, which does not exist.`);
     }
     sends.push({ to, message: text });
   };
-  const me: Acting<unknown> & { output: Local['output'] } = {
+  const me: StepContext<unknown> & { output: LocalState['output'] } = {
     p,
     processes,
     input: before.input,
@@ -43,8 +49,8 @@ export function takeStep(
       me.output = value;
     },
     coin() {
-      const bit = coins[tossed.length] === '1' ? 1 : 0;
-      tossed += bit;
+      const bit = coins[tosses.length] === '1' ? 1 : 0;
+      tosses += bit;
       return bit;
     },
   };
@@ -52,25 +58,25 @@ export function takeStep(
   return {
     local: { input: before.input, output: me.output, data: me.data },
     sends,
-    coins: tossed,
+    coins: tosses,
   };
 }
 
-/** The step with the coins in every way they can fall; once where none is tossed. */
-export function everyOutcome(
+/** Lists the step's outcome for every sequence of coin results; just one if it tosses none. */
+export function listStepOutcomes(
   protocol: Protocol,
   p: number,
-  before: Local,
+  before: LocalState,
   message: string | null,
-): readonly Outcome[] {
-  const found: Outcome[] = [];
-  const waiting = [''];
-  for (const given of waiting) {
-    const outcome = takeStep(protocol, p, before, message, given);
-    found.push(outcome);
-    for (let toss = given.length; toss < outcome.coins.length; toss += 1) {
-      waiting.push(`${outcome.coins.slice(0, toss)}1`);
+): readonly StepOutcome[] {
+  const outcomes: StepOutcome[] = [];
+  const prefixes = [''];
+  for (const prefix of prefixes) {
+    const outcome = takeStep(protocol, p, before, message, prefix);
+    outcomes.push(outcome);
+    for (let toss = prefix.length; toss < outcome.coins.length; toss += 1) {
+      prefixes.push(`${outcome.coins.slice(0, toss)}1`);
     }
   }
-  return found;
+  return outcomes;
 }

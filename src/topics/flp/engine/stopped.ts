@@ -1,67 +1,69 @@
-import { type Analysis, changesNothing } from './analysis.ts';
+import { runToEnd } from '../../../lab/slices.ts';
+import { type Analysis, isNoOpEvent } from './analysis.ts';
 import {
   type Configuration,
-  configurationOf,
-  deliveries,
   exploreFrom,
   type Graph,
-  inOneGo,
+  getConfiguration,
+  listDeliveries,
 } from './graph.ts';
-import { backwardIn, decisionsIn, valenciesIn } from './valency.ts';
+import { buildReverseEdges, computeDecided, computeReachable } from './valency.ts';
 
 /**
- * For each configuration the values that can be decided without any step of p,
- * those decided in it included. In a quotient p holds nobody back then: rounds are
- * counted from the one that the others have reached.
+ * Computes for each node the bit set of values decided in it or decidable without any step of p. In
+ * a quotient, rounds are then counted from the one that the other processes have reached.
  */
-export function* valuesWithoutIn(graph: Graph, p: number): Generator<unknown, Uint8Array, void> {
-  const { starts, ...reach } = yield* exploreFrom(graph.machine, everyNode(graph), {}, p);
-  const started = { ...reach, roots: [] };
-  const back = yield* backwardIn(started);
-  const values = yield* valenciesIn(started, back, yield* decisionsIn(started));
+export function* computeReachableWithoutSliced(
+  graph: Graph,
+  p: number,
+): Generator<unknown, Uint8Array, void> {
+  const { starts, ...reach } = yield* exploreFrom(graph.system, listConfigurations(graph), {}, p);
+  const subgraph = { ...reach, roots: [] };
+  const back = yield* buildReverseEdges(subgraph);
+  const values = yield* computeReachable(subgraph, back, yield* computeDecided(subgraph));
   return Uint8Array.from(starts, (node) => values[node]!);
 }
 
-/** The same at once. */
-export const valuesWithout = (graph: Graph, p: number): Uint8Array =>
-  inOneGo(valuesWithoutIn(graph, p));
+/** Runs `computeReachableWithoutSliced` to completion. */
+export const computeReachableWithout = (graph: Graph, p: number): Uint8Array =>
+  runToEnd(computeReachableWithoutSliced(graph, p));
 
 /**
- * The same for a whole analysis, each process in turn. Without a quotient nothing has
- * to be explored again: it is the same graph without the edges of one process.
+ * Computes the reachable decisions by stopped process, then by node. Without a quotient this needs
+ * no new exploration: it is the same graph minus one process's edges.
  */
-export function* withoutEachIn({
+export function* computeReachableIfStopped({
   graph,
-  back,
+  reverseEdges,
   decided,
 }: Analysis): Generator<unknown, readonly Uint8Array[], void> {
-  const each: Uint8Array[] = [];
-  for (let p = 0; p < graph.machine.processes; p += 1) {
-    const values = graph.machine.protocol.quotient
-      ? yield* valuesWithoutIn(graph, p)
-      : yield* valenciesIn(graph, back, decided, p);
-    each.push(values);
+  const perProcess: Uint8Array[] = [];
+  for (let p = 0; p < graph.system.processes; p += 1) {
+    const values = graph.system.protocol.quotient
+      ? yield* computeReachableWithoutSliced(graph, p)
+      : yield* computeReachable(graph, reverseEdges, decided, p);
+    perProcess.push(values);
   }
-  return each;
+  return perProcess;
 }
 
-function* everyNode(graph: Graph): Generator<Configuration, void, void> {
-  for (let node = 0; node < graph.keys.length; node += 1) yield configurationOf(graph, node);
+function* listConfigurations(graph: Graph): Generator<Configuration, void, void> {
+  for (let node = 0; node < graph.keys.length; node += 1) yield getConfiguration(graph, node);
 }
 
 /**
- * No decision, and all that the others can do, with p stopped, changes nothing. What a
- * quotient puts off is no end: in a run it can happen.
+ * Whether the node is undecided and no process other than p can change it. An event that the
+ * quotient defers counts as a change, since a run can take it.
  */
 export function isStuckWithout({ graph, decided }: Analysis, node: number, p: number): boolean {
   if (decided[node]) return false;
-  const { machine, first, events } = graph;
-  for (let edge = first[node]!; edge < first[node + 1]!; edge += 1) {
-    if (machine.processOf(events[edge]!) !== p) return false;
+  const { system, firstEdge, events } = graph;
+  for (let edge = firstEdge[node]!; edge < firstEdge[node + 1]!; edge += 1) {
+    if (system.getProcess(events[edge]!) !== p) return false;
   }
-  if (!machine.protocol.quotient) return true;
-  const waiting = deliveries(machine, configurationOf(graph, node));
-  return waiting.every(
-    (event) => machine.processOf(event) === p || changesNothing(graph, node, event),
+  if (!system.protocol.quotient) return true;
+  const pending = listDeliveries(system, getConfiguration(graph, node));
+  return pending.every(
+    (event) => system.getProcess(event) === p || isNoOpEvent(graph, node, event),
   );
 }

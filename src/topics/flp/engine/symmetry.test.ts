@@ -1,50 +1,52 @@
 import { expect, test } from 'vitest';
 import { analyse } from './analysis.ts';
-import { configurationOf, graphOf, keyOf } from './graph.ts';
-import type { Bit, Local } from './protocol.ts';
-import { type Choice, protocolOf } from './protocols/index.ts';
+import { buildGraph, encodeConfiguration, getConfiguration } from './graph.ts';
+import type { Bit, LocalState } from './protocol.ts';
+import { createProtocol, type ProtocolSpec } from './protocols/index.ts';
 import { BOTH, ONE, ZERO } from './valency.ts';
 
-/** How a message reads with 0 and 1 exchanged: the value is what it ends in, if it has one. */
-const MESSAGES: Partial<Record<Choice['name'], RegExp>> = {
+/** Patterns of the messages that end in a value. */
+const VALUE_MESSAGES: Partial<Record<ProtocolSpec['name'], RegExp>> = {
   leader: /^D.$/,
   paxos: /^D.$|^1b:.:.:.$|^2a:.:.$/,
 };
 
-// Of majority rounds the same is shown next to them.
-test.each<Choice>([
+// protocols/majority-rounds.test.ts has the same test for majority rounds.
+test.each<ProtocolSpec>([
   { name: 'leader', processes: 2 },
   { name: 'leader', processes: 4 },
   { name: 'paxos', processes: 2, ballots: 2 },
   { name: 'paxos', processes: 3, ballots: 1 },
   { name: 'paxos', processes: 3, ballots: 2 },
-])('exchanging 0 and 1 changes nothing in %o', (choice) => {
-  const { graph, values } = analyse(graphOf(protocolOf(choice)));
-  const { machine } = graph;
-  const exchanged = (node: number): string => {
-    const { locals, buffer } = configurationOf(graph, node);
-    const letters = buffer.map((id) => {
-      const { p, message } = machine.event(id);
+])('exchanging 0 and 1 changes nothing in %o', (spec) => {
+  const { graph, reachable } = analyse(buildGraph(createProtocol(spec)));
+  const { system } = graph;
+  const getFlippedKey = (node: number): string => {
+    const { stateIds, buffer } = getConfiguration(graph, node);
+    const envelopes = buffer.map((id) => {
+      const { p, message } = system.getEvent(id);
       const flipped = message!.replace(/[01]$/, (bit) => `${1 - Number(bit)}`);
-      return machine.eventId({
+      return system.internEvent({
         p,
-        message: MESSAGES[choice.name]!.test(message!) ? flipped : message,
+        message: VALUE_MESSAGES[spec.name]!.test(message!) ? flipped : message,
       });
     });
-    return keyOf({
-      locals: locals.map((id, p) => machine.localId(p, exchangedLocal(machine.local(id)))),
-      buffer: letters.sort((a, b) => a - b),
+    return encodeConfiguration({
+      stateIds: stateIds.map((id, p) => system.internState(p, flipState(system.getState(id)))),
+      buffer: envelopes.sort((a, b) => a - b),
     });
   };
-  const twins = graph.keys.map((_, node) => graph.ids.get(exchanged(node)) ?? -1);
+  const twins = graph.keys.map((_, node) => graph.nodeByKey.get(getFlippedKey(node)) ?? -1);
   expect(twins).not.toContain(-1);
   expect(twins.findIndex((twin, node) => twins[twin] !== node)).toBe(-1);
-  const other = [0, ONE, ZERO, BOTH];
-  expect(twins.findIndex((twin, node) => values[twin] !== other[values[node]!])).toBe(-1);
+  const flippedSets = [0, ONE, ZERO, BOTH];
+  expect(twins.findIndex((twin, node) => reachable[twin] !== flippedSets[reachable[node]!])).toBe(
+    -1,
+  );
 });
 
-/** Everything that is called a value or a register, exchanged. */
-function exchangedLocal({ input, output, data }: Local): Local {
+/** Exchanges 0 and 1 in both registers and in every field named `value`. */
+function flipState({ input, output, data }: LocalState): LocalState {
   return {
     input: flip(input),
     output: output === null ? null : flip(output),

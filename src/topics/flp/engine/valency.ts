@@ -2,52 +2,57 @@ import type { Graph } from './graph.ts';
 import type { Bit } from './protocol.ts';
 
 /** A set of decision values: 1 is {0}, 2 is {1}, 3 is both. */
-export type Values = 0 | 1 | 2 | 3;
+export type ValueSet = 0 | 1 | 2 | 3;
 
 export const ZERO = 1;
 export const ONE = 2;
 export const BOTH = 3;
 
 /**
- * What can still become of a configuration. `conflicted`: two values are decided
- * in it. `blocked`: no decision can be reached, though nobody failed. `open`: none
- * can be reached either, but because the protocol was cut off.
+ * Class of a configuration by its reachable decisions. `conflicted`: both values are decided.
+ * `blocked`: no decision is reachable. `open`: none is reachable within the protocol's bound.
  */
-export type Label = 'zero' | 'one' | 'bivalent' | 'conflicted' | 'blocked' | 'open';
+export type Valency = 'zero' | 'one' | 'bivalent' | 'conflicted' | 'blocked' | 'open';
 
-/** The edges backwards: node `i` is reached from `sources[first[i]]` up to `first[i + 1]`, by `edges`. */
-export interface Backward {
-  readonly first: Int32Array;
+/**
+ * Incoming edges: the predecessors of node `i` are `sources` from `firstEdge[i]` up to `firstEdge[i
+ * + 1]`.
+ */
+export interface ReverseEdges {
+  readonly firstEdge: Int32Array;
   readonly sources: Int32Array;
-  /** The place of each in the graph's own lists. */
+  /** Index of each edge in the forward graph. */
   readonly edges: Int32Array;
 }
 
-const SLICE = 2000;
-/** For what takes next to nothing each time. */
-const LONG_SLICE = 50_000;
+const SLICE_SIZE = 2000;
+/** Iterations between yields in loops with a trivial body. */
+const CHEAP_SLICE_SIZE = 50_000;
 
-/** The values that some process has decided, for each configuration. */
-export function* decisionsIn(graph: Graph): Generator<void, Uint8Array, void> {
-  const { machine, keys } = graph;
+/** Computes for each node the `ValueSet` that its processes have decided. */
+export function* computeDecided(graph: Graph): Generator<void, Uint8Array, void> {
+  const { system, keys } = graph;
   const decided = new Uint8Array(keys.length);
   for (let node = 0; node < decided.length; node += 1) {
-    if (node % SLICE === SLICE - 1) yield;
-    for (let p = 0; p < machine.processes; p += 1) {
-      const { output } = machine.local(keys[node]!.charCodeAt(p));
-      if (output !== null) decided[node]! |= valueBit(output);
+    if (node % SLICE_SIZE === SLICE_SIZE - 1) yield;
+    for (let p = 0; p < system.processes; p += 1) {
+      const { output } = system.getState(keys[node]!.charCodeAt(p));
+      if (output !== null) decided[node]! |= toValueSet(output);
     }
   }
   return decided;
 }
 
-export const valueBit = (value: Bit): Values => (value === 0 ? ZERO : ONE);
+export const toValueSet = (value: Bit): ValueSet => (value === 0 ? ZERO : ONE);
 
-export function* backwardIn({ first, targets }: Graph): Generator<void, Backward, void> {
-  const nodes = first.length - 1;
+export function* buildReverseEdges({
+  firstEdge,
+  targets,
+}: Graph): Generator<void, ReverseEdges, void> {
+  const nodes = firstEdge.length - 1;
   const starts = new Int32Array(nodes + 1);
   for (let edge = 0; edge < targets.length; edge += 1) {
-    if (edge % LONG_SLICE === LONG_SLICE - 1) yield;
+    if (edge % CHEAP_SLICE_SIZE === CHEAP_SLICE_SIZE - 1) yield;
     starts[targets[edge]! + 1]! += 1;
   }
   for (let node = 0; node < nodes; node += 1) starts[node + 1]! += starts[node]!;
@@ -56,54 +61,58 @@ export function* backwardIn({ first, targets }: Graph): Generator<void, Backward
   const sources = new Int32Array(targets.length);
   const edges = new Int32Array(targets.length);
   for (let node = 0; node < nodes; node += 1) {
-    if (node % SLICE === SLICE - 1) yield;
-    for (let edge = first[node]!; edge < first[node + 1]!; edge += 1) {
-      const place = next[targets[edge]!]!++;
-      sources[place] = node;
-      edges[place] = edge;
+    if (node % SLICE_SIZE === SLICE_SIZE - 1) yield;
+    for (let edge = firstEdge[node]!; edge < firstEdge[node + 1]!; edge += 1) {
+      const index = next[targets[edge]!]!++;
+      sources[index] = node;
+      edges[index] = edge;
     }
   }
-  return { first: starts, sources, edges };
+  return { firstEdge: starts, sources, edges };
 }
 
 /**
- * V(C): the values decided in the configurations that can be reached from each,
- * itself included. Works backwards from the decisions, so that cycles do no harm.
- * With `without`, along events at other processes alone: what is left when that
- * one has stopped.
+ * Computes V(C) for each node: the values decided in it or in any reachable node. Propagates
+ * backwards from the decisions, which handles cycles. Ignores the edges of `stoppedProcess` (-1 for
+ * none).
  */
-export function* valenciesIn(
-  { machine, events }: Graph,
-  back: Backward,
+export function* computeReachable(
+  { system, events }: Graph,
+  reverseEdges: ReverseEdges,
   decided: Uint8Array,
-  without = -1,
+  stoppedProcess = -1,
 ): Generator<void, Uint8Array, void> {
   const values = decided.slice();
-  const waiting: number[] = [];
+  const worklist: number[] = [];
   for (let node = 0; node < values.length; node += 1) {
-    if (node % LONG_SLICE === LONG_SLICE - 1) yield;
-    if (values[node]) waiting.push(node);
+    if (node % CHEAP_SLICE_SIZE === CHEAP_SLICE_SIZE - 1) yield;
+    if (values[node]) worklist.push(node);
   }
   let turn = 0;
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
+  for (let node = worklist.pop(); node !== undefined; node = worklist.pop()) {
     turn += 1;
-    if (turn % SLICE === 0) yield;
-    for (let i = back.first[node]!; i < back.first[node + 1]!; i += 1) {
-      if (without >= 0 && machine.processOf(events[back.edges[i]!]!) === without) continue;
-      const source = back.sources[i]!;
-      const more = values[source]! | values[node]!;
-      if (more === values[source]) continue;
-      values[source] = more;
-      waiting.push(source);
+    if (turn % SLICE_SIZE === 0) yield;
+    for (let i = reverseEdges.firstEdge[node]!; i < reverseEdges.firstEdge[node + 1]!; i += 1) {
+      if (
+        stoppedProcess >= 0 &&
+        system.getProcess(events[reverseEdges.edges[i]!]!) === stoppedProcess
+      )
+        continue;
+      const source = reverseEdges.sources[i]!;
+      const union = values[source]! | values[node]!;
+      if (union === values[source]) continue;
+      values[source] = union;
+      worklist.push(source);
     }
   }
   return values;
 }
 
-export function labelOf(values: number, decided: number, bounded: boolean): Label {
+/** Classifies a configuration by the `ValueSet`s of its reachable and its decided values. */
+export function toValency(values: number, decided: number, isBounded: boolean): Valency {
   if (decided === BOTH) return 'conflicted';
   if (values === BOTH) return 'bivalent';
   if (values === ZERO) return 'zero';
   if (values === ONE) return 'one';
-  return bounded ? 'open' : 'blocked';
+  return isBounded ? 'open' : 'blocked';
 }

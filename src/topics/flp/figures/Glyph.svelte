@@ -1,35 +1,35 @@
 <script lang="ts">
-import type { Label } from '../engine/valency.ts';
+import type { Valency } from '../engine/valency.ts';
 
-/** What can still be decided, as a shape: a disc for 0, a square for 1, both halves for both. */
+/** Valency symbol: a disc for 0, a square for 1, a two-coloured diamond for both. */
 interface Props {
-  label: Label | null;
+  valency: Valency | null;
   x: number;
   y: number;
-  /** Half its height. */
+  /** Radius, in SVG units. */
   r?: number;
 }
-const { label, x, y, r = 9 }: Props = $props();
+const { valency, x, y, r = 9 }: Props = $props();
 const left = $derived(`M${x} ${y - r * 1.2}L${x - r * 1.2} ${y}L${x} ${y + r * 1.2}Z`);
 const right = $derived(`M${x} ${y - r * 1.2}L${x + r * 1.2} ${y}L${x} ${y + r * 1.2}Z`);
 </script>
 
-{#if label === 'zero'}
+{#if valency === 'zero'}
   <circle class="zero" cx={x} cy={y} {r} />
   <text class="digit on-zero" {x} y={y + 4.3}>0</text>
-{:else if label === 'one'}
+{:else if valency === 'one'}
   <rect class="one" x={x - r * 0.92} y={y - r * 0.92} width={r * 1.84} height={r * 1.84} rx="1.5" />
   <text class="digit on-one" {x} y={y + 4.3}>1</text>
-{:else if label === 'bivalent' || label === 'conflicted'}
+{:else if valency === 'bivalent' || valency === 'conflicted'}
   <path class="half-zero" d={left} />
   <path class="half-one" d={right} />
-  <path class="rim" class:conflict={label === 'conflicted'} d="M{x} {y - r * 1.2}L{x - r * 1.2} {y}L{x} {y + r * 1.2}L{x + r * 1.2} {y}Z" />
-  {#if label === 'conflicted'}<path class="bolt" d="M{x + 2} {y - r * 1.5}l-4 {r * 1.3}h4.5l-4.5 {r * 1.5}" />{/if}
-{:else if label === null}
+  <path class="rim" class:conflict={valency === 'conflicted'} d="M{x} {y - r * 1.2}L{x - r * 1.2} {y}L{x} {y + r * 1.2}L{x + r * 1.2} {y}Z" />
+  {#if valency === 'conflicted'}<path class="bolt" d="M{x + 2} {y - r * 1.5}l-4 {r * 1.3}h4.5l-4.5 {r * 1.5}" />{/if}
+{:else if valency === null}
   <circle class="unknown" cx={x} cy={y} {r} />
 {:else}
-  <circle class="blocked" class:open={label === 'open'} cx={x} cy={y} {r} />
-  {#if label === 'open'}<text class="digit" {x} y={y + 4.3}>?</text>{:else}<path class="bar" d="M{x - r * 0.45} {y}h{r * 0.9}" />{/if}
+  <circle class="blocked" class:open={valency === 'open'} cx={x} cy={y} {r} />
+  {#if valency === 'open'}<text class="digit" {x} y={y + 4.3}>?</text>{:else}<path class="bar" d="M{x - r * 0.45} {y}h{r * 0.9}" />{/if}
 {/if}
 
 <style>

@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { ownScenarios } from '../own-scenarios.ts';
-import OwnStage from './OwnStage.svelte';
+import { templateScenarios } from '../custom-scenarios.ts';
+import CustomStage from './CustomStage.svelte';
 
 export default {
   title: 'Your protocol',
   panelHeight: 172,
-  stage: OwnStage,
-  scenarios: ownScenarios,
+  stage: CustomStage,
+  scenarios: templateScenarios,
 } satisfies FigureSpec;

@@ -1,61 +1,62 @@
 <script lang="ts">
 import Glyph from './Glyph.svelte';
-import { LABEL_WORDS } from './label-words.ts';
-import type { EventChip, ProcessRow } from './scheduler-view.ts';
+import type { EventOption, ProcessRow } from './scheduler-view.ts';
+import { VALENCY_PHRASES } from './valency-phrases.ts';
 
-/** One process: what it has, what waits for it, and every step that it could take next. */
+/** Card of one process: its state, pending messages and possible next steps. */
 interface Props {
   row: ProcessRow;
-  /** Whether what comes of a step is hidden, to be guessed first. */
-  hidden: boolean;
-  /** How many steps stand before these, among all processes. */
-  first: number;
-  onstep?: ((chip: EventChip) => void) | undefined;
+  /** Whether valencies are hidden, so that the reader can guess them. */
+  isValencyHidden: boolean;
+  /** Index of this card's first step among the steps of all processes. */
+  firstOptionIndex: number;
+  onstep?: ((option: EventOption) => void) | undefined;
   onstop?: (() => void) | undefined;
 }
-const { row, hidden, first, onstep, onstop }: Props = $props();
-const then = ({ label, barred }: EventChip) =>
-  hidden || !label || barred ? '' : `then ${LABEL_WORDS[label]}`;
-const counted = (steps: number) => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
-const waits = $derived(Math.max(0, ...row.mail.map(({ age }) => age)));
-/** What a fair scheduler looks at. */
-const fair = $derived.by(() => {
-  const ago = row.idleFor === 0 ? 'just moved' : `moved ${counted(row.idleFor)} ago`;
-  const message = waits > 0 ? `; a message has waited for ${counted(waits)}` : '';
-  return `${row.moved ? ago : 'no step yet'}${message}`;
+const { row, isValencyHidden, firstOptionIndex, onstep, onstop }: Props = $props();
+const describeNextValency = ({ valency, isForbidden }: EventOption) =>
+  isValencyHidden || !valency || isForbidden ? '' : `then ${VALENCY_PHRASES[valency]}`;
+const formatSteps = (steps: number) => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
+const oldestMessageAge = $derived(Math.max(0, ...row.pendingMessages.map(({ age }) => age)));
+/** Steps since the process last ran, and the age of its oldest message. */
+const fairnessNote = $derived.by(() => {
+  const ago = row.idleSteps === 0 ? 'just moved' : `moved ${formatSteps(row.idleSteps)} ago`;
+  const message =
+    oldestMessageAge > 0 ? `; a message has waited for ${formatSteps(oldestMessageAge)}` : '';
+  return `${row.hasStepped ? ago : 'no step yet'}${message}`;
 });
 </script>
 
-<section class:touched={row.touched} class:stopped={row.stopped}>
+<section class:touched={row.isActive} class:stopped={row.stopped}>
   <header>
     <h3>{row.name}</h3>
     <span>{row.note}</span>
-    {#if onstop && row.mayStop}
+    {#if onstop && row.canStop}
       <button type="button" class="stop" data-name="stop-{row.p}" onclick={onstop}>Stop {row.name}</button>
     {/if}
   </header>
   <dl>
     <dt>input</dt><dd>{row.input}</dd>
     <dt>output</dt><dd class:empty={row.output === null}>{row.output ?? ''}</dd>
-    {#each row.facts as { label, values } (label)}
+    {#each row.fields as { label, values } (label)}
       <dt>{label}</dt>
       <dd class="many">{#each values as value, i (i)}<span class:empty={value === null}>{value ?? ''}</span>{/each}</dd>
     {/each}
   </dl>
   <p>{row.stopped ? 'It takes no more steps.' : row.status}</p>
   <ul>
-    {#each row.chips as chip, i (`${chip.message} ${chip.action.coins}`)}
+    {#each row.options as option, i (`${option.message} ${option.action.coins}`)}
       <li>
-        <button type="button" class="told" data-name="chip-{first + i}" class:idle={chip.idle} disabled={!onstep} onclick={() => onstep?.(chip)}>
-          <b>{chip.name}</b> <span>{chip.what}</span>
-          <i class="visually-hidden">{then(chip)}</i>
-          {#if !chip.barred}<svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph label={hidden ? null : chip.label} x={0} y={0} /></svg>{/if}
+        <button type="button" class="told" data-name="chip-{firstOptionIndex + i}" class:idle={option.isNoOp} disabled={!onstep} onclick={() => onstep?.(option)}>
+          <b>{option.name}</b> <span>{option.description}</span>
+          <i class="visually-hidden">{describeNextValency(option)}</i>
+          {#if !option.isForbidden}<svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph valency={isValencyHidden ? null : option.valency} x={0} y={0} /></svg>{/if}
         </button>
       </li>
     {/each}
   </ul>
   {#if !row.stopped}
-    <p class="fair">{fair}</p>
+    <p class="fair">{fairnessNote}</p>
   {/if}
 </section>
 

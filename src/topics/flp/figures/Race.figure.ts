@@ -1,10 +1,10 @@
 import type { FigureSpec } from '../../../player/stage.ts';
-import { race } from '../race-scenario.ts';
+import { raceScenario } from '../race-scenario.ts';
 import RaceStage from './RaceStage.svelte';
 
 export default {
   title: 'Paxos on four networks',
   panelHeight: 0,
   stage: RaceStage,
-  scenarios: [race],
+  scenarios: [raceScenario],
 } satisfies FigureSpec;

@@ -7,35 +7,44 @@ import Stage from '../../../drawing/Stage.svelte';
 import { interpolatePercent } from '../../../drawing/scale.ts';
 import { formatInteger } from '../../../lab/format.ts';
 import type { StageProps } from '../../../player/stage.ts';
-import { measuredIn, NETWORKS, type Network, type RaceState } from '../engine/race/engine.ts';
+import {
+  getMeasurement,
+  type RaceState,
+  SCHEDULERS,
+  type SchedulerName,
+} from '../engine/race/engine.ts';
 
-/** Four networks run side by side, each until it lets somebody decide. */
+/** One lane for each of four schedulers, which runs until the first decision. */
 const { frame, scenario }: StageProps = $props();
-const shown = $derived(frame.state as RaceState);
+const current = $derived(frame.state as RaceState);
 
-const NAMES: Readonly<Record<Network, readonly [string, string]>> = {
+const LANE_NAMES: Readonly<Record<SchedulerName, readonly [string, string]>> = {
   oldest: ['Oldest', 'first'],
   random: ['Random', 'order'],
   deadlines: ['Adversary', 'on time'],
   adversary: ['Adversary', 'of the proof'],
 };
 /** CSS pixels. */
-const LANE = 68;
-const BOTTOM = NETWORKS.length * LANE;
-/** The first steps are as wide as the last thousands. */
+const LANE_HEIGHT = 68;
+const BOTTOM = SCHEDULERS.length * LANE_HEIGHT;
+/** Logarithmic scale of steps. */
 const x = scaleLog([1, 10_000], [0.04, 0.96]).clamp(true).interpolate(interpolatePercent);
 const lanes = $derived(
-  NETWORKS.map((network, i) => ({ network, y: i * LANE, ...measuredIn(shown, network) })),
+  SCHEDULERS.map((network, i) => ({
+    network,
+    y: i * LANE_HEIGHT,
+    ...getMeasurement(current, network),
+  })),
 );
 </script>
 
-<Stage label={scenario.engine.caption(shown, frame.events)} height={BOTTOM + 20} hasLaneNames>
+<Stage label={scenario.engine.caption(current, frame.events)} height={BOTTOM + 20} hasLaneNames>
   {#snippet picture()}
     <text class="small" x="-12" y={BOTTOM + 14} text-anchor="end">steps</text>
     <Axis scale={x} y={BOTTOM - 6} ticks={4} format={formatInteger} gridHeight={BOTTOM - 6} />
     {#each lanes as { network, y, steps, value, wait } (network)}
-      <text class="lane" x="-12" y={y + 20} text-anchor="end">{NAMES[network][0]}</text>
-      <text class="kind soft" x="-12" y={y + 37} text-anchor="end">{NAMES[network][1]}</text>
+      <text class="lane" x="-12" y={y + 20} text-anchor="end">{LANE_NAMES[network][0]}</text>
+      <text class="kind soft" x="-12" y={y + 37} text-anchor="end">{LANE_NAMES[network][1]}</text>
       <line class="wire" x1={x(1)} x2={x(steps)} y1={y + 22} y2={y + 22} />
       <SharedElement name="runner {network}" x={x(steps)} y={y + 22}>
         {#if value === null}
@@ -56,7 +65,7 @@ const lanes = $derived(
   .kind {
     font-size: 13px;
   }
-  /* The lines of the scale end where words stand. */
+  /* Masks the grid lines behind the text. */
   .told {
     paint-order: stroke;
     stroke: var(--board);

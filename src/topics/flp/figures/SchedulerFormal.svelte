@@ -1,17 +1,19 @@
 <script lang="ts">
 import type { StageProps } from '../../../player/stage.ts';
-import { formalView } from './formal-view.ts';
-import { knownOf } from './known.svelte.ts';
+import { readAnalysis } from './analysis-store.svelte.ts';
+import { createFormalView } from './formal-view.ts';
 import type { FlpFrame } from './scheduler-view.ts';
 
-/** The same configuration formally, and its neighbours in the graph as lists. */
+/** The current configuration in the paper's notation, with its successors and predecessors. */
 const { frame, controller }: StageProps = $props();
-const shown = $derived(frame as FlpFrame);
-const page = $derived(formalView(shown, shown.state.config.hatch ? null : knownOf(shown.state)));
+const current = $derived(frame as FlpFrame);
+const view = $derived(
+  createFormalView(current, current.state.config.hatch ? null : readAnalysis(current.state)),
+);
 </script>
 
 <div class="panel">
-  <p>{page.led}</p>
+  <p>{view.derivation}</p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll" tabindex="0" role="group" aria-label="States of the processes">
     <table>
@@ -19,7 +21,7 @@ const page = $derived(formalView(shown, shown.state.config.hatch ? null : knownO
         <tr><th scope="col">p</th><th scope="col">x<sub>p</sub></th><th scope="col">y<sub>p</sub></th><th scope="col">all else</th></tr>
       </thead>
       <tbody>
-        {#each page.processes as row (row.name)}
+        {#each view.processes as row (row.name)}
           <tr class:changed={row.changed}>
             <th scope="row">{row.name}</th>
             {#each row.cells as cell, i (i)}<td><code>{cell}</code></td>{/each}
@@ -28,24 +30,24 @@ const page = $derived(formalView(shown, shown.state.config.hatch ? null : knownO
       </tbody>
     </table>
   </div>
-  <p>Buffer: <code>{page.buffer}</code></p>
-  <p><strong>{page.valency}</strong></p>
+  <p>Buffer: <code>{view.buffer}</code></p>
+  <p><strong>{view.valency}</strong></p>
   <div class="lists">
     <section>
       <h4>Events that can be applied</h4>
       <ul>
-        {#each page.next as event, i (i)}
+        {#each view.nextEvents as event, i (i)}
           <li>
-            {#if controller && !event.barred}<button type="button" onclick={() => controller.act(event.action)}>{event.name}</button>{:else}<code>{event.name}</code>{/if}
-            <span>{event.becomes}</span>
+            {#if controller && !event.isForbidden}<button type="button" onclick={() => controller.act(event.action)}>{event.name}</button>{:else}<code>{event.name}</code>{/if}
+            <span>{event.result}</span>
           </li>
         {/each}
       </ul>
     </section>
-    {#if page.cameFrom.length > 0}
+    {#if view.incomingEdges.length > 0}
       <section>
         <h4>It can be reached</h4>
-        <ul>{#each page.cameFrom as way, i (i)}<li>{way}</li>{/each}</ul>
+        <ul>{#each view.incomingEdges as edge, i (i)}<li>{edge}</li>{/each}</ul>
       </section>
     {/if}
   </div>

@@ -5,78 +5,82 @@ import { toPercent } from '../../../drawing/percent.ts';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
+import { readAnalysis, readExploredCount, requestAnalysis } from './analysis-store.svelte.ts';
 import Glyph from './Glyph.svelte';
-import { HEIGHT, marksOf } from './graph-drawing.ts';
-import { foundOf, knownOf, workOut } from './known.svelte.ts';
-import { LABEL_WORDS } from './label-words.ts';
+import { createGraphDrawing, HEIGHT } from './graph-drawing.ts';
 import ProcessCard from './ProcessCard.svelte';
-import { type FlpFrame, schedulerView } from './scheduler-view.ts';
-import { shortened, whyView } from './why-view.ts';
+import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
+import { VALENCY_PHRASES } from './valency-phrases.ts';
+import { createWitnessView, joinTruncated } from './witness-view.ts';
 
-/** Every configuration that can come of the run, and the processes whose steps lead through them. */
+/** The configuration graph of the run, with a card for each process. */
 const { frame, frames, scenario, controller }: StageProps = $props();
-const shown = $derived(frame as FlpFrame);
+const currentFrame = $derived(frame as FlpFrame);
 const run = $derived(frames as readonly FlpFrame[]);
-const analysis = $derived(knownOf(shown.state));
-const view = $derived(schedulerView(shown, analysis));
+const analysis = $derived(readAnalysis(currentFrame.state));
+const view = $derived(createSchedulerView(currentFrame, analysis));
 $effect(() => {
-  workOut(shown.state);
+  requestAnalysis(currentFrame.state);
 });
-/** Whether what can be decided is hidden, to be guessed first. */
-let hidden = $state(false);
-const marks = $derived(marksOf(shown, run, analysis, foundOf(shown.state)));
-const here = $derived(marks.nodes.find(({ current }) => current));
-const why = $derived(analysis && whyView(shown.state, analysis, controller?.selection.node));
-const first = (p: number) =>
-  view.rows.slice(0, p).reduce((sum, { chips }) => sum + chips.length, 0);
-/** Processes look at the one that has moved. */
-const mover = $derived(view.rows.findIndex(({ touched }) => touched));
-const look = (p: number) =>
-  [mover < 0 || mover === p ? 0.5 : Math.sign(mover - p) * 0.9, 0] as const;
+/** Whether valencies are hidden, so that the reader can guess them. */
+let isValencyHidden = $state(false);
+const drawing = $derived(
+  createGraphDrawing(currentFrame, run, analysis, readExploredCount(currentFrame.state)),
+);
+const currentNode = $derived(drawing.nodes.find(({ isCurrent }) => isCurrent));
+const witnesses = $derived(
+  analysis && createWitnessView(currentFrame.state, analysis, controller?.selection.node),
+);
+const getFirstOptionIndex = (p: number) =>
+  view.rows.slice(0, p).reduce((sum, { options }) => sum + options.length, 0);
+/** Process that took this frame's step, which the drawn faces turn to; -1 for none. */
+const activeProcess = $derived(view.rows.findIndex(({ isActive }) => isActive));
+const getGaze = (p: number) =>
+  [activeProcess < 0 || activeProcess === p ? 0.5 : Math.sign(activeProcess - p) * 0.9, 0] as const;
 </script>
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
-    {#each marks.edges as { from, to, kind }, i (`${i} ${kind}`)}
-      <line class="edge {hidden && kind !== 'run' ? 'plain' : kind}" x1={toPercent(from.x)} y1={from.y} x2={toPercent(to.x)} y2={to.y} />
+    {#each drawing.edges as { from, to, kind }, i (`${i} ${kind}`)}
+      <line class="edge {isValencyHidden && kind !== 'run' ? 'plain' : kind}" x1={toPercent(from.x)} y1={from.y} x2={toPercent(to.x)} y2={to.y} />
     {/each}
     <g class="processes">
       {#each view.rows as { p, name, stopped, output } (p)}
         <g transform="translate({24 + p * 50} 42)">
-          <Machine width={40} isSilent={stopped} gaze={look(p)}>
+          <Machine width={40} isSilent={stopped} gaze={getGaze(p)}>
             <text class="name" y="5" text-anchor="middle">{name}</text>
           </Machine>
           {#if output !== null}
             <g data-shared-id="decision {p}" transform="translate(17 -32) scale(1.42)">
-              <Glyph label={output === 0 ? 'zero' : 'one'} x={0} y={0} r={7.5} />
+              <Glyph valency={output === 0 ? 'zero' : 'one'} x={0} y={0} r={7.5} />
             </g>
           {/if}
         </g>
       {/each}
     </g>
-    {#each marks.nodes.filter(({ current }) => !current) as { id, x, y, label, on, node } (id)}
+    {#each drawing.nodes.filter(({ isCurrent }) => !isCurrent) as { id, x, y, valency, runPart, node } (id)}
         <svg x={toPercent(x)} {y} overflow="visible">
           {#if node === controller?.selection.node}<circle class="picked" r="13" />{/if}
-          <Glyph label={hidden ? null : label} x={0} y={0} r={on === 'run' ? 8 : 6.5} />
+          <Glyph valency={isValencyHidden ? null : valency} x={0} y={0} r={runPart === 'run' ? 8 : 6.5} />
         </svg>
     {/each}
-    {#each marks.events as { name, x, y }, i (i)}
+    {#each drawing.eventLabels as { name, x, y }, i (i)}
       <text class="event small mono" data-shared-id="event {i}" data-motion-phase="2" x={toPercent(x)} y={y - 12} text-anchor="middle">{name}</text>
     {/each}
-    {#if here}
-      <SharedElement name="here" x={toPercent(here.x)} y={here.y}>
+    {#if currentNode}
+      <SharedElement name="here" x={toPercent(currentNode.x)} y={currentNode.y}>
         <circle class="here" r="21" />
-        <Glyph label={hidden ? null : here.label} x={0} y={0} r={13} />
-        {#if here.critical && !hidden}<text class="critical" y="38" text-anchor="middle">critical</text>{/if}
+        <Glyph valency={isValencyHidden ? null : currentNode.valency} x={0} y={0} r={13} />
+        {#if currentNode.isCritical && !isValencyHidden}<text class="critical" y="38" text-anchor="middle">critical</text>{/if}
       </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     <div class="top">
-      <p>{marks.title}. {view.label && !hidden ? `Here ${LABEL_WORDS[view.label]}. ` : ''}{view.promise}</p>
+      <p>{drawing.title}. {view.valency && !isValencyHidden ? `Here ${VALENCY_PHRASES[view.valency]}. ` : ''}{view.fairnessNote}</p>
       {#if controller}
-        <button type="button" data-name="hide" aria-pressed={hidden} onclick={() => (hidden = !hidden)}>
-          {hidden ? 'Show what can be decided' : 'Hide what can be decided'}
+        <button type="button" data-name="hide" aria-pressed={isValencyHidden} onclick={() => (isValencyHidden = !isValencyHidden)}>
+          {isValencyHidden ? 'Show what can be decided' : 'Hide what can be decided'}
         </button>
       {/if}
     </div>
@@ -84,22 +88,22 @@ const look = (p: number) =>
       {#each view.rows as row (row.p)}
         <ProcessCard
           {row}
-          {hidden}
-          first={first(row.p)}
-          onstep={controller && ((chip) => controller.act(chip.action))}
+          {isValencyHidden}
+          firstOptionIndex={getFirstOptionIndex(row.p)}
+          onstep={controller && ((option) => controller.act(option.action))}
           onstop={controller && (() => controller.act({ type: 'stop', p: row.p }))}
         />
       {/each}
     </div>
-    {#if why && !hidden}
-      <h3>{why.title}</h3>
-      {#each why.lines as { value, names, actions } (value)}
+    {#if witnesses && !isValencyHidden}
+      <h3>{witnesses.title}</h3>
+      {#each witnesses.paths as { value, names, actions } (value)}
         <p class="why">
-          <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true"><Glyph label={value === 0 ? 'zero' : 'one'} x={0} y={0} r={8} /></svg>
+          <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true"><Glyph valency={value === 0 ? 'zero' : 'one'} x={0} y={0} r={8} /></svg>
           {#if names === null}no schedule decides {value} any more
           {:else if names.length === 0}has been decided
           {:else}
-            <span class="way">{shortened(names, 60)}</span>
+            <span class="way">{joinTruncated(names, 60)}</span>
             {#if controller && actions.length > 0}
               <button type="button" data-name="why-{value}" aria-label="Play it: the shortest way to {value}, {names.join(' ')}" onclick={() => actions.forEach(controller.act)}>Play it</button>
             {/if}
@@ -112,12 +116,12 @@ const look = (p: number) =>
 
 {#snippet presses()}
   <div>
-    {#each marks.nodes as { id, node, x, y, label } (id)}
+    {#each drawing.nodes as { id, node, x, y, valency } (id)}
       <button
         type="button"
         tabindex="-1"
         data-name="node-{id}"
-        aria-label="Configuration {node}: {hidden || !label ? 'not shown' : LABEL_WORDS[label]}"
+        aria-label="Configuration {node}: {isValencyHidden || !valency ? 'not shown' : VALENCY_PHRASES[valency]}"
         style="left: calc({toPercent(x)} - 12px); top: {y - 12}px; width: 24px; height: 24px"
         onclick={() => controller?.select('node', node === controller.selection.node ? null : node)}
       ></button>
@@ -126,7 +130,7 @@ const look = (p: number) =>
 {/snippet}
 
 <style>
-  /* Legible on the lines that it stands on. */
+  /* Keeps the label legible over edges. */
   .event {
     stroke: var(--board);
     stroke-width: 5px;
@@ -145,7 +149,7 @@ const look = (p: number) =>
     stroke-width: 1.6;
     stroke-dasharray: 5 4;
   }
-  /* Who is asked what will happen is not shown it. */
+  /* Hides the rest of the run while the reader is asked to predict it. */
   :global(html[data-js]:not([data-controls]) .inviting) .ahead {
     stroke: var(--edge);
     stroke-width: 1;

@@ -1,35 +1,35 @@
 import type { Analysis } from '../engine/analysis.ts';
-import { placeOf } from '../engine/live.ts';
-import { eventInRun } from '../engine/quotient.ts';
-import { labelWithout, stoppedIn } from '../engine/run/outlook.ts';
+import { locateInGraph } from '../engine/exact-configuration.ts';
+import { toRunEvent } from '../engine/quotient.ts';
+import { getStoppedProcess, getValencyWithout } from '../engine/run/analysis-queries.ts';
+import { formatEvent, previewStep } from '../engine/run/captions.ts';
 import type { FlpAction, FlpState } from '../engine/run/types.ts';
-import { eventName, foreseen } from '../engine/run/words.ts';
-import type { Label } from '../engine/valency.ts';
-import { type EventChip, type FlpFrame, schedulerView } from './scheduler-view.ts';
+import type { Valency } from '../engine/valency.ts';
+import { createSchedulerView, type EventOption, type FlpFrame } from './scheduler-view.ts';
 
-/** A configuration in the words of the paper. */
-export interface FormalFlp {
-  /** What led here. */
-  readonly led: string;
+/** A configuration as text in the paper's notation. */
+export interface FormalView {
+  /** Description of the action that produced it: `C = e(C′), where e = (p2, ∅)`. */
+  readonly derivation: string;
   readonly processes: readonly {
     readonly name: string;
-    /** Input, output (b where there is none) and all else. */
+    /** Input, output (b while undecided) and the data as JSON. */
     readonly cells: readonly string[];
     readonly changed: boolean;
   }[];
   readonly buffer: string;
   readonly valency: string;
-  readonly next: readonly {
+  readonly nextEvents: readonly {
     readonly name: string;
-    readonly becomes: string;
+    readonly result: string;
     readonly action: FlpAction;
-    readonly barred: boolean;
+    readonly isForbidden: boolean;
   }[];
-  /** Events that lead here from other configurations, however the run came. */
-  readonly cameFrom: readonly string[];
+  /** Descriptions of all edges into this configuration, whether or not the run took them. */
+  readonly incomingEdges: readonly string[];
 }
 
-const SETS: Readonly<Record<Label, string>> = {
+const VALUE_SETS: Readonly<Record<Valency, string>> = {
   zero: '{0}',
   one: '{1}',
   bivalent: '{0, 1}',
@@ -38,7 +38,7 @@ const SETS: Readonly<Record<Label, string>> = {
   open: '∅',
 };
 
-const KINDS: Readonly<Record<Label, string>> = {
+const VALENCY_TEXTS: Readonly<Record<Valency, string>> = {
   zero: 'C is 0-valent',
   one: 'C is 1-valent',
   bivalent: 'C is bivalent',
@@ -47,32 +47,34 @@ const KINDS: Readonly<Record<Label, string>> = {
   open: 'no decision can be reached within the bound',
 };
 
-export function formalView(frame: FlpFrame, analysis: Analysis | null): FormalFlp {
+export function createFormalView(frame: FlpFrame, analysis: Analysis | null): FormalView {
   const { state, action, events } = frame;
-  const { rows, label } = schedulerView(frame, analysis);
-  const moved = events.find((e) => e.kind === 'step');
+  const { rows, valency } = createSchedulerView(frame, analysis);
+  const stepEvent = events.find((e) => e.kind === 'step');
   return {
-    led: ledBy(action, frame.index),
-    processes: state.locals.map(({ input, output, data }, p) => ({
+    derivation: describeDerivation(action, frame.index),
+    processes: state.localStates.map(({ input, output, data }, p) => ({
       name: `p${p}${state.stopped[p] ? ', stopped' : ''}`,
       cells: [String(input), output === null ? 'b' : String(output), JSON.stringify(data)],
-      changed: moved?.kind === 'step' && moved.p === p,
+      changed: stepEvent?.kind === 'step' && stepEvent.p === p,
     })),
-    buffer: bufferOf(state),
-    valency: label ? `V(C) = ${SETS[label]}: ${KINDS[label]}` : 'V(C) is not known here',
-    next: rows.flatMap(({ chips }) =>
-      chips.map((chip) => ({
-        name: chip.name,
-        becomes: becomes(state, chip),
-        action: chip.action,
-        barred: chip.barred,
+    buffer: formatBuffer(state),
+    valency: valency
+      ? `V(C) = ${VALUE_SETS[valency]}: ${VALENCY_TEXTS[valency]}`
+      : 'V(C) is not known here',
+    nextEvents: rows.flatMap(({ options }) =>
+      options.map((option) => ({
+        name: option.name,
+        result: describeResult(state, option),
+        action: option.action,
+        isForbidden: option.isForbidden,
       })),
     ),
-    cameFrom: analysis ? cameFrom(state, analysis) : [],
+    incomingEdges: analysis ? describeIncomingEdges(state, analysis) : [],
   };
 }
 
-function ledBy(action: FlpAction | null, index: number): string {
+function describeDerivation(action: FlpAction | null, index: number): string {
   if (!action || index === 0)
     return 'C₀, an initial configuration: every output is b, and the buffer is empty.';
   switch (action.type) {
@@ -85,7 +87,7 @@ function ledBy(action: FlpAction | null, index: number): string {
   }
 }
 
-function bufferOf({ buffer }: FlpState): string {
+function formatBuffer({ buffer }: FlpState): string {
   if (buffer.length === 0) return '∅';
   const counts = new Map<string, number>();
   for (const { to, message } of buffer) {
@@ -95,26 +97,33 @@ function bufferOf({ buffer }: FlpState): string {
   return `{${[...counts].map(([name, n]) => (n > 1 ? `${name} × ${n}` : name)).join(', ')}}`;
 }
 
-function becomes(state: FlpState, { p, message, idle, label, barred }: EventChip): string {
-  if (barred) return 'not allowed in the edited model';
-  if (idle) return 'e(C) = C';
-  const { sends } = foreseen(state, p, message);
-  const sent = sends.map((letter) => `(p${letter.to}, ${letter.message})`).join(', ');
-  const set = label ? `V(e(C)) = ${SETS[label]}` : 'V(e(C)) is not known here';
+function describeResult(
+  state: FlpState,
+  { p, message, isNoOp, valency, isForbidden }: EventOption,
+): string {
+  if (isForbidden) return 'not allowed in the edited model';
+  if (isNoOp) return 'e(C) = C';
+  const { sends } = previewStep(state, p, message);
+  const sent = sends.map((envelope) => `(p${envelope.to}, ${envelope.message})`).join(', ');
+  const set = valency ? `V(e(C)) = ${VALUE_SETS[valency]}` : 'V(e(C)) is not known here';
   return sent ? `${set}, sends ${sent}` : set;
 }
 
-function cameFrom(state: FlpState, analysis: Analysis): readonly string[] {
-  const { graph, back } = analysis;
-  const { node, rounds } = placeOf(graph, state);
+function describeIncomingEdges(state: FlpState, analysis: Analysis): readonly string[] {
+  const { graph, reverseEdges } = analysis;
+  const { node, rounds } = locateInGraph(graph, state);
   if (node < 0) return [];
   const names: string[] = [];
-  for (let i = back.first[node]!; i < back.first[node + 1]!; i += 1) {
-    const edge = back.edges[i]!;
-    const before = labelWithout(analysis, back.sources[i]!, stoppedIn(state));
-    const { p, message } = eventInRun(graph, graph.events[edge]!, rounds - graph.moved[edge]!);
-    const set = before ? ` with V(C′) = ${SETS[before]}` : '';
-    names.push(`by ${eventName(state, p, message)} from C${back.sources[i]}${set}`);
+  for (let i = reverseEdges.firstEdge[node]!; i < reverseEdges.firstEdge[node + 1]!; i += 1) {
+    const edge = reverseEdges.edges[i]!;
+    const before = getValencyWithout(analysis, reverseEdges.sources[i]!, getStoppedProcess(state));
+    const { p, message } = toRunEvent(
+      graph,
+      graph.events[edge]!,
+      rounds - graph.roundShifts[edge]!,
+    );
+    const set = before ? ` with V(C′) = ${VALUE_SETS[before]}` : '';
+    names.push(`by ${formatEvent(state, p, message)} from C${reverseEdges.sources[i]}${set}`);
   }
   return names;
 }

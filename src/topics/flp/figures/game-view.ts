@@ -1,74 +1,84 @@
 import { playStage } from '../engine/adversary.ts';
 import type { Analysis } from '../engine/analysis.ts';
-import { faultWords, findLasso, type Lasso } from '../engine/lasso.ts';
-import { begin, perform } from '../engine/live.ts';
+import { applyEvent, createInitialConfiguration } from '../engine/exact-configuration.ts';
+import { describeViolation, findLasso, type Lasso } from '../engine/lasso.ts';
 import type { FlpEvent, Protocol } from '../engine/protocol.ts';
-import { labelAt } from '../engine/run/outlook.ts';
-import { processName, protocolFor } from '../engine/run/rules.ts';
+import { getStateValency } from '../engine/run/analysis-queries.ts';
+import { formatEvent, getValueFormat } from '../engine/run/captions.ts';
+import { formatProcess, getProtocol } from '../engine/run/rules.ts';
 import type { FlpAction, FlpState } from '../engine/run/types.ts';
-import { eventName, plainWords } from '../engine/run/words.ts';
-import type { Label } from '../engine/valency.ts';
+import type { Valency } from '../engine/valency.ts';
 
+/** Status panel of the game, which the reader wins by preventing every decision. */
 export interface GameView {
-  /** `null` while it is worked out, or beyond what was explored. */
-  readonly label: Label | null;
+  /** `null` while the analysis is running, or outside the explored graph. */
+  readonly valency: Valency | null;
   readonly title: string;
   readonly tone: 'open' | 'won' | 'lost';
+  /** Sentences that follow the title. */
   readonly lines: readonly string[];
   /** The steps of the loop that has been closed, if there is one. */
   readonly loop: readonly string[];
-  /** What the adversary of the proof would do now; `null` where it cannot. */
-  readonly stage: readonly FlpAction[] | null;
+  /** Steps of the proof adversary's next stage; `null` if it has none. */
+  readonly adversaryActions: readonly FlpAction[] | null;
 }
 
-/** Where the game stands: has somebody decided, does everybody wait, has a fair loop been closed? */
-export function gameView(state: FlpState, analysis: Analysis | null): GameView {
-  const events = eventsOf(state);
-  const protocol = protocolFor(state.config.protocol);
-  const decided = state.locals.findIndex((l) => l.output !== null);
-  const lasso = decided < 0 ? loopIn(protocol, state, events) : null;
-  const label = analysis && labelAt(analysis, state);
+/**
+ * Evaluates the game: lost at a decision, won if a crash blocks all processes or a fair loop is
+ * closed.
+ */
+export function createGameView(state: FlpState, analysis: Analysis | null): GameView {
+  const events = listEvents(state);
+  const protocol = getProtocol(state.config.protocol);
+  const decidedProcess = state.localStates.findIndex((l) => l.output !== null);
+  const lasso = decidedProcess < 0 ? findProgressLoop(protocol, state, events) : null;
+  const valency = analysis && getStateValency(analysis, state);
   return {
-    label,
-    ...verdict(state, label, lasso, decided),
+    valency,
+    ...getStatus(state, valency, lasso, decidedProcess),
     loop: lasso
-      ? lasso.loop.map(({ p, message }) => eventName(state, p, message).slice(1, -1))
+      ? lasso.loop.map(({ p, message }) => formatEvent(state, p, message).slice(1, -1))
       : [],
-    stage:
-      protocol.quotient && analysis && label === 'bivalent' && !state.stopped.includes(true)
-        ? stageOf(state, analysis)
+    adversaryActions:
+      protocol.quotient && analysis && valency === 'bivalent' && !state.stopped.includes(true)
+        ? planAdversaryStage(state, analysis)
         : null,
   };
 }
 
-function eventsOf(state: FlpState): readonly FlpEvent[] {
+function listEvents(state: FlpState): readonly FlpEvent[] {
   const events: FlpEvent[] = [];
-  for (let at = state.trail; at; at = at.before) {
+  for (let at = state.history; at; at = at.previous) {
     events.push({ p: at.p, message: at.message, ...(at.coins && { coins: at.coins }) });
   }
   return events.reverse();
 }
 
-/** A loop in which somebody’s state has moved: to come back without that is only to wait. */
-function loopIn(protocol: Protocol, state: FlpState, events: readonly FlpEvent[]): Lasso | null {
-  const gone = state.stopped.flatMap((stopped, p) => (stopped ? [p] : []));
-  const lasso = findLasso(protocol, state.inputs, events, gone);
+/** Finds a loop in which some process's state changes; a loop of no-ops does not count. */
+function findProgressLoop(
+  protocol: Protocol,
+  state: FlpState,
+  events: readonly FlpEvent[],
+): Lasso | null {
+  const stoppedProcesses = state.stopped.flatMap((stopped, p) => (stopped ? [p] : []));
+  const lasso = findLasso(protocol, state.inputs, events, stoppedProcesses);
   if (!lasso) return null;
-  let live = begin(protocol, state.inputs);
+  let configuration = createInitialConfiguration(protocol, state.inputs);
   for (const [i, event] of events.entries()) {
-    const after = perform(protocol, live, event);
-    const moved = JSON.stringify(after.locals) !== JSON.stringify(live.locals);
-    if (i >= lasso.stem && moved) return lasso;
-    live = after;
+    const after = applyEvent(protocol, configuration, event);
+    const hasChanged =
+      JSON.stringify(after.localStates) !== JSON.stringify(configuration.localStates);
+    if (i >= lasso.stemLength && hasChanged) return lasso;
+    configuration = after;
   }
   return null;
 }
 
 /** The process that has waited longest for its oldest message comes first. */
-function stageOf(state: FlpState, analysis: Analysis): readonly FlpAction[] | null {
-  const [first] = state.served
+function planAdversaryStage(state: FlpState, analysis: Analysis): readonly FlpAction[] | null {
+  const [first] = state.lastServedStep
     .map((_, p) => p)
-    .sort((a, b) => state.served[a]! - state.served[b]! || a - b);
+    .sort((a, b) => state.lastServedStep[a]! - state.lastServedStep[b]! || a - b);
   const stage = playStage(analysis, state, first!);
   if (!stage) return null;
   return stage.events.map(
@@ -76,21 +86,27 @@ function stageOf(state: FlpState, analysis: Analysis): readonly FlpAction[] | nu
   );
 }
 
-type Verdict = Pick<GameView, 'title' | 'tone' | 'lines'>;
+type GameStatus = Pick<GameView, 'title' | 'tone' | 'lines'>;
 
-function verdict(
+function getStatus(
   state: FlpState,
-  label: Label | null,
+  valency: Valency | null,
   lasso: Lasso | null,
-  decided: number,
-): Verdict {
-  if (decided >= 0) {
-    const value = plainWords(state.config.protocol).output(state.locals[decided]!.output!);
-    return { title: `${processName(decided)} has decided: ${value}`, tone: 'lost', lines: [] };
+  decidedProcess: number,
+): GameStatus {
+  if (decidedProcess >= 0) {
+    const value = getValueFormat(state.config.protocol).output(
+      state.localStates[decidedProcess]!.output!,
+    );
+    return {
+      title: `${formatProcess(decidedProcess)} has decided: ${value}`,
+      tone: 'lost',
+      lines: [],
+    };
   }
-  const gone = state.stopped.indexOf(true);
-  if (label === 'blocked' && gone >= 0) {
-    const name = processName(gone);
+  const stoppedProcess = state.stopped.indexOf(true);
+  if (valency === 'blocked' && stoppedProcess >= 0) {
+    const name = formatProcess(stoppedProcess);
     return {
       title: `All wait for ${name}`,
       tone: 'won',
@@ -99,26 +115,26 @@ function verdict(
       ],
     };
   }
-  if (lasso) return loopVerdict(lasso);
+  if (lasso) return getLoopStatus(lasso);
   return { title: 'Nobody has decided', tone: 'open', lines: [] };
 }
 
-function loopVerdict(lasso: Lasso): Verdict {
-  const on =
+function getLoopStatus(lasso: Lasso): GameStatus {
+  const roundsNote =
     lasso.rounds === 0 ? '' : lasso.rounds === 1 ? ', one round on' : `, ${lasso.rounds} rounds on`;
-  const back = `Everything is as it was after step ${lasso.stem}${on}.`;
-  if (lasso.faults.length === 0) {
+  const recurrenceNote = `Everything is as it was after step ${lasso.stemLength}${roundsNote}.`;
+  if (lasso.violations.length === 0) {
     return {
       title: 'A fair loop: nobody ever decides',
       tone: 'won',
       lines: [
-        `${back} These ${lasso.loop.length} steps may be repeated for ever. Everybody moves, and every message arrives.`,
+        `${recurrenceNote} These ${lasso.loop.length} steps may be repeated for ever. Everybody moves, and every message arrives.`,
       ],
     };
   }
   return {
     title: 'A loop, and not a fair one',
     tone: 'open',
-    lines: [`${back} Repeated for ever:`, ...lasso.faults.map(faultWords)],
+    lines: [`${recurrenceNote} Repeated for ever:`, ...lasso.violations.map(describeViolation)],
   };
 }

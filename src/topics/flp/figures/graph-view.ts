@@ -1,122 +1,138 @@
-import { type Analysis, isCritical, successor } from '../engine/analysis.ts';
-import { exitsAt, labelWithout, stoppedIn } from '../engine/run/outlook.ts';
-import { nodeAt } from '../engine/run/places.ts';
+import { type Analysis, getSuccessor, isCritical } from '../engine/analysis.ts';
+import {
+  findDecidingEvents,
+  getStoppedProcess,
+  getValencyWithout,
+} from '../engine/run/analysis-queries.ts';
+import { formatEvent } from '../engine/run/captions.ts';
+import { findNode } from '../engine/run/graph-position.ts';
 import type { FlpState } from '../engine/run/types.ts';
-import { eventName } from '../engine/run/words.ts';
-import type { Label } from '../engine/valency.ts';
-import type { Place } from './commit-places.ts';
+import type { Valency } from '../engine/valency.ts';
+import type { Point } from './commit-layout.ts';
 import type { FlpFrame } from './scheduler-view.ts';
 
-export interface GraphNode extends Place {
-  /** Tells it apart in the picture. */
+export interface GraphNode extends Point {
+  /** Key that is unique within the drawing, where a graph `node` can occur more than once. */
   readonly id: string;
   readonly node: number;
-  /** `null` where it was not explored. */
-  readonly label: Label | null;
-  readonly current: boolean;
-  readonly critical: boolean;
-  /** Passed, or still to come on this branch. */
-  readonly on: 'run' | 'ahead' | null;
+  /** `null` for an unexplored configuration. */
+  readonly valency: Valency | null;
+  readonly isCurrent: boolean;
+  readonly isCritical: boolean;
+  /** `run` if already visited, `ahead` if visited later on this branch, otherwise `null`. */
+  readonly runPart: 'run' | 'ahead' | null;
 }
 
 export interface GraphEdge {
-  readonly from: Place;
-  readonly to: Place;
-  /** Taken, still to come on this branch, or one of those that settle a critical configuration. */
+  readonly from: Point;
+  readonly to: Point;
+  /**
+   * `run`: already taken. `ahead`: taken later on this branch. `zero`, `one`: leads from the
+   * current node to that valency. `gone`: an event of the stopped process.
+   */
   readonly kind: 'plain' | 'run' | 'ahead' | 'zero' | 'one' | 'gone';
 }
 
-/** An event that leads on from what is shown, at the configuration that it leads to. */
-export interface Exit extends Place {
+/** Name of an outgoing event, positioned at its target node. */
+export interface EventLabel extends Point {
   readonly name: string;
 }
 
 export interface GraphView {
   readonly nodes: readonly GraphNode[];
   readonly edges: readonly GraphEdge[];
-  readonly exits: readonly Exit[];
+  readonly eventLabels: readonly EventLabel[];
 }
 
-export function graphView(
+export function createGraphView(
   frame: FlpFrame,
   frames: readonly FlpFrame[],
   analysis: Analysis,
-  places: readonly Place[],
+  positions: readonly Point[],
 ): GraphView {
-  const gone = stoppedIn(frame.state);
+  const stoppedProcess = getStoppedProcess(frame.state);
   const path = frames
     .filter((f) => f.state.inputs === frame.state.inputs)
-    .map((f) => nodeAt(analysis, f.state));
-  const here = nodeAt(analysis, frame.state);
-  const passed = new Set(
-    frames.filter((f) => f.index <= frame.index).map((f) => nodeAt(analysis, f.state)),
+    .map((f) => findNode(analysis, f.state));
+  const currentNode = findNode(analysis, frame.state);
+  const visited = new Set(
+    frames.filter((f) => f.index <= frame.index).map((f) => findNode(analysis, f.state)),
   );
   const nodes = analysis.graph.keys.map((_, node): GraphNode => {
-    const on = passed.has(node) ? 'run' : path.includes(node) ? 'ahead' : null;
-    const critical = gone === null && isCritical(analysis, node);
-    const label = labelWithout(analysis, node, gone);
+    const runPart = visited.has(node) ? 'run' : path.includes(node) ? 'ahead' : null;
+    const critical = stoppedProcess === null && isCritical(analysis, node);
+    const valency = getValencyWithout(analysis, node, stoppedProcess);
     return {
       id: String(node),
       node,
-      ...places[node]!,
-      label,
-      current: node === here,
-      critical,
-      on,
+      ...positions[node]!,
+      valency,
+      isCurrent: node === currentNode,
+      isCritical: critical,
+      runPart,
     };
   });
   return {
     nodes,
-    edges: edgesOf(frame, frames, analysis, places),
-    exits: exitsOf(frame.state, analysis, places),
+    edges: listEdges(frame, frames, analysis, positions),
+    eventLabels: listEventLabels(frame.state, analysis, positions),
   };
 }
 
-function edgesOf(
+function listEdges(
   frame: FlpFrame,
   frames: readonly FlpFrame[],
   analysis: Analysis,
-  places: readonly Place[],
+  positions: readonly Point[],
 ): readonly GraphEdge[] {
   const { graph } = analysis;
-  const gone = stoppedIn(frame.state);
-  const here = nodeAt(analysis, frame.state);
-  const taken = new Map<string, 'run' | 'ahead'>();
+  const stoppedProcess = getStoppedProcess(frame.state);
+  const currentNode = findNode(analysis, frame.state);
+  const runEdges = new Map<string, 'run' | 'ahead'>();
   frames.forEach((f, i) => {
     const next = frames[i + 1];
     if (!next) return;
-    const key = `${nodeAt(analysis, f.state)} ${nodeAt(analysis, next.state)}`;
-    if (!taken.has(key)) taken.set(key, next.index <= frame.index ? 'run' : 'ahead');
+    const key = `${findNode(analysis, f.state)} ${findNode(analysis, next.state)}`;
+    if (!runEdges.has(key)) runEdges.set(key, next.index <= frame.index ? 'run' : 'ahead');
   });
   const edges: GraphEdge[] = [];
   for (let from = 0; from < graph.keys.length; from += 1) {
-    for (let edge = graph.first[from]!; edge < graph.first[from + 1]!; edge += 1) {
+    for (let edge = graph.firstEdge[from]!; edge < graph.firstEdge[from + 1]!; edge += 1) {
       const to = graph.targets[edge]!;
-      const run = taken.get(`${from} ${to}`);
-      const settles = from === here && isCritical(analysis, here) && gone === null;
-      const lost = graph.machine.processOf(graph.events[edge]!) === gone && run !== 'run';
-      const label = labelWithout(analysis, to, gone);
-      const settled = settles && (label === 'zero' || label === 'one') ? label : null;
+      const run = runEdges.get(`${from} ${to}`);
+      const isDeciding =
+        from === currentNode && isCritical(analysis, currentNode) && stoppedProcess === null;
+      const isDisabled =
+        graph.system.getProcess(graph.events[edge]!) === stoppedProcess && run !== 'run';
+      const valency = getValencyWithout(analysis, to, stoppedProcess);
+      const decidedKind = isDeciding && (valency === 'zero' || valency === 'one') ? valency : null;
       edges.push({
-        from: places[from]!,
-        to: places[to]!,
-        kind: settled ?? (lost ? 'gone' : (run ?? 'plain')),
+        from: positions[from]!,
+        to: positions[to]!,
+        kind: decidedKind ?? (isDisabled ? 'gone' : (run ?? 'plain')),
       });
     }
   }
-  return edges.sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
+  return edges.sort((a, b) => PAINT_ORDER.indexOf(a.kind) - PAINT_ORDER.indexOf(b.kind));
 }
 
-const ORDER: readonly GraphEdge['kind'][] = ['gone', 'plain', 'ahead', 'zero', 'one', 'run'];
+const PAINT_ORDER: readonly GraphEdge['kind'][] = ['gone', 'plain', 'ahead', 'zero', 'one', 'run'];
 
-/** The events that settle a critical configuration. */
-function exitsOf(state: FlpState, analysis: Analysis, places: readonly Place[]): readonly Exit[] {
-  const exits = exitsAt(analysis, state);
+/** Labels the events that leave the current configuration, if it is critical. */
+function listEventLabels(
+  state: FlpState,
+  analysis: Analysis,
+  positions: readonly Point[],
+): readonly EventLabel[] {
+  const exits = findDecidingEvents(analysis, state);
   if (!exits) return [];
   const { graph } = analysis;
-  const here = nodeAt(analysis, state);
+  const currentNode = findNode(analysis, state);
   return [...exits.zero, ...exits.one].map((id) => {
-    const { p, message } = graph.machine.event(id);
-    return { name: eventName(state, p, message), ...places[successor(graph, here, id)]! };
+    const { p, message } = graph.system.getEvent(id);
+    return {
+      name: formatEvent(state, p, message),
+      ...positions[getSuccessor(graph, currentNode, id)]!,
+    };
   });
 }

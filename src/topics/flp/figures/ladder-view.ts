@@ -1,146 +1,152 @@
 import { type Analysis, isCritical } from '../engine/analysis.ts';
-import { eventInRun } from '../engine/quotient.ts';
-import { labelWithout, stoppedIn } from '../engine/run/outlook.ts';
-import { eventName } from '../engine/run/words.ts';
-import type { Place } from './commit-places.ts';
-import type { Exit, GraphEdge, GraphNode, GraphView } from './graph-view.ts';
-import { type Ladder, type LadderColumn, type LadderSize, ladderOf } from './ladder.ts';
+import { toRunEvent } from '../engine/quotient.ts';
+import { getStoppedProcess, getValencyWithout } from '../engine/run/analysis-queries.ts';
+import { formatEvent } from '../engine/run/captions.ts';
+import type { Point } from './commit-layout.ts';
+import type { EventLabel, GraphEdge, GraphNode, GraphView } from './graph-view.ts';
+import { buildLadder, type Ladder, type LadderColumn, type LadderSize } from './ladder.ts';
 import type { FlpFrame } from './scheduler-view.ts';
 
 export interface LadderShape extends LadderSize {
-  /** Between two columns, and from the run to the first one on the right, where its words stand. */
+  /** Distance between two columns. */
   readonly pitch: number;
+  /** Distance from the run to the first column on the right, with room for labels. */
   readonly gap: number;
+  /** Distance between two rows. */
   readonly layer: number;
 }
 
-/** A ladder as points and lines. `x` 0 is the run, `y` 0 its first row. */
-export function ladderView(
+/**
+ * Lays out the run and, in parallel columns, the results of events not taken. `x` 0 is the run, `y`
+ * 0 its first row.
+ */
+export function createLadderView(
   frame: FlpFrame,
   frames: readonly FlpFrame[],
   analysis: Analysis,
   shape: LadderShape,
 ): GraphView {
-  const gone = stoppedIn(frame.state);
-  const found = ladderOf(frames, frame.index, analysis, shape);
-  const goesOn = (column: LadderColumn) => analysis.graph.machine.processOf(column.event) !== gone;
-  const ladder = { ...found, columns: found.columns.filter(goesOn) };
-  const here = ladder.rows.findLastIndex((row) => row.from <= frame.index);
+  const stoppedProcess = getStoppedProcess(frame.state);
+  const fullLadder = buildLadder(frames, frame.index, analysis, shape);
+  const isEnabled = (column: LadderColumn) =>
+    analysis.graph.system.getProcess(column.event) !== stoppedProcess;
+  const ladder = { ...fullLadder, columns: fullLadder.columns.filter(isEnabled) };
+  const currentRow = ladder.rows.findLastIndex((row) => row.firstFrame <= frame.index);
   const nodes = [
-    ...runNodes(ladder, here, frame, analysis, shape),
-    ...ladder.columns.flatMap((column) => columnNodes(column, frame, analysis, shape)),
+    ...listRunNodes(ladder, currentRow, frame, analysis, shape),
+    ...ladder.columns.flatMap((column) => listColumnNodes(column, frame, analysis, shape)),
   ];
   return {
     nodes,
-    edges: edgesOf(ladder, here, frame, analysis, shape),
-    exits: ladder.columns.map((column) =>
-      columnHead(column, ladder.rows[column.cells[0]!.row]!.rounds, frame, analysis, shape),
+    edges: listEdges(ladder, currentRow, frame, analysis, shape),
+    eventLabels: ladder.columns.map((column) =>
+      createColumnLabel(column, ladder.rows[column.cells[0]!.row]!.rounds, frame, analysis, shape),
     ),
   };
 }
 
 const rowY = (row: number, { layer }: LadderShape) => row * layer;
 
-function columnX(place: number, { pitch, gap }: LadderShape): number {
-  return place < 0 ? place * pitch : gap + (place - 1) * pitch;
+function columnX(slot: number, { pitch, gap }: LadderShape): number {
+  return slot < 0 ? slot * pitch : gap + (slot - 1) * pitch;
 }
 
-function cellPlace(column: LadderColumn, row: number, shape: LadderShape): Place {
-  return { x: columnX(column.place, shape), y: rowY(row + 1, shape) };
+function getCellPosition(column: LadderColumn, row: number, shape: LadderShape): Point {
+  return { x: columnX(column.slot, shape), y: rowY(row + 1, shape) };
 }
 
-function pointOf(
+function createNode(
   node: number,
   id: string,
-  place: Place,
+  position: Point,
   frame: FlpFrame,
   analysis: Analysis,
 ): GraphNode {
-  const gone = stoppedIn(frame.state);
+  const stoppedProcess = getStoppedProcess(frame.state);
   return {
     id,
     node,
-    ...place,
-    label: labelWithout(analysis, node, gone),
-    current: false,
-    critical: gone === null && isCritical(analysis, node),
-    on: null,
+    ...position,
+    valency: getValencyWithout(analysis, node, stoppedProcess),
+    isCurrent: false,
+    isCritical: stoppedProcess === null && isCritical(analysis, node),
+    runPart: null,
   };
 }
 
-function runNodes(
+function listRunNodes(
   { rows }: Ladder,
-  here: number,
+  currentRow: number,
   frame: FlpFrame,
   analysis: Analysis,
   shape: LadderShape,
 ): readonly GraphNode[] {
   return rows.map((row, i) => ({
-    ...pointOf(row.node, `run-${i}`, { x: 0, y: rowY(i, shape) }, frame, analysis),
-    current: i === here,
-    on: i <= here ? 'run' : 'ahead',
+    ...createNode(row.node, `run-${i}`, { x: 0, y: rowY(i, shape) }, frame, analysis),
+    isCurrent: i === currentRow,
+    runPart: i <= currentRow ? 'run' : 'ahead',
   }));
 }
 
-function columnNodes(
+function listColumnNodes(
   column: LadderColumn,
   frame: FlpFrame,
   analysis: Analysis,
   shape: LadderShape,
 ): readonly GraphNode[] {
   return column.cells.map((cell) =>
-    pointOf(
+    createNode(
       cell.node,
       `${column.event}-${cell.row}`,
-      cellPlace(column, cell.row, shape),
+      getCellPosition(column, cell.row, shape),
       frame,
       analysis,
     ),
   );
 }
 
-function edgesOf(
+function listEdges(
   ladder: Ladder,
-  here: number,
+  currentRow: number,
   { state }: FlpFrame,
   analysis: Analysis,
   shape: LadderShape,
 ): readonly GraphEdge[] {
-  const gone = stoppedIn(state);
+  const stoppedProcess = getStoppedProcess(state);
   const edges: GraphEdge[] = [];
-  const run = (row: number): Place => ({ x: 0, y: rowY(row, shape) });
+  const run = (row: number): Point => ({ x: 0, y: rowY(row, shape) });
   for (const column of ladder.columns) {
     for (const cell of column.cells) {
-      const end = cellPlace(column, cell.row, shape);
-      // The lines that lead out again and again would cross the columns: the way down says the same.
-      if (!cell.fromAbove || cell.row === here) {
-        const label = labelWithout(analysis, cell.node, gone);
-        const plain = cell.row !== here || (label !== 'zero' && label !== 'one');
-        edges.push({ from: run(cell.row), to: end, kind: plain ? 'plain' : label });
+      const end = getCellPosition(column, cell.row, shape);
+      // Repeated rungs would cross the columns, and the vertical edge already implies them.
+      if (!cell.isLinkedAbove || cell.row === currentRow) {
+        const valency = getValencyWithout(analysis, cell.node, stoppedProcess);
+        const plain = cell.row !== currentRow || (valency !== 'zero' && valency !== 'one');
+        edges.push({ from: run(cell.row), to: end, kind: plain ? 'plain' : valency });
       }
-      const above = cellPlace(column, cell.row - 1, shape);
-      if (cell.fromAbove) edges.push({ from: above, to: end, kind: 'plain' });
-      if (cell.joins && cell.row + 2 < ladder.rows.length) {
+      const above = getCellPosition(column, cell.row - 1, shape);
+      if (cell.isLinkedAbove) edges.push({ from: above, to: end, kind: 'plain' });
+      if (cell.joinsRun && cell.row + 2 < ladder.rows.length) {
         edges.push({ from: end, to: run(cell.row + 2), kind: 'plain' });
       }
     }
   }
   for (let row = 1; row < ladder.rows.length; row += 1) {
-    edges.push({ from: run(row - 1), to: run(row), kind: row <= here ? 'run' : 'ahead' });
+    edges.push({ from: run(row - 1), to: run(row), kind: row <= currentRow ? 'run' : 'ahead' });
   }
   return edges;
 }
 
-function columnHead(
+function createColumnLabel(
   column: LadderColumn,
   rounds: number,
   { state }: FlpFrame,
   analysis: Analysis,
   shape: LadderShape,
-): Exit {
-  const { p, message } = eventInRun(analysis.graph, column.event, rounds);
+): EventLabel {
+  const { p, message } = toRunEvent(analysis.graph, column.event, rounds);
   return {
-    name: eventName(state, p, message),
-    ...cellPlace(column, column.cells[0]!.row, shape),
+    name: formatEvent(state, p, message),
+    ...getCellPosition(column, column.cells[0]!.row, shape),
   };
 }

@@ -1,21 +1,23 @@
-import type { FlpState, Posted } from '../engine/run/types.ts';
-import { plainWords } from '../engine/run/words.ts';
+import { getValueFormat } from '../engine/run/captions.ts';
+import type { FlpState, SentMessage } from '../engine/run/types.ts';
 import type { FlpFrame, SchedulerView } from './scheduler-view.ts';
 
 /** A machine in the picture of the network. */
 export interface NetworkMachine {
   readonly p: number;
   readonly name: string;
-  /** Of its middle, as a share of the width. */
+  /** Centre, as a fraction of the width. */
   readonly x: number;
   readonly stopped: boolean;
-  /** Small tiles in its memory: what it has, and places that are still empty. */
+  /** Text of each memory tile; `null` for an empty slot. */
   readonly memory: readonly (string | null)[];
-  /** What it has decided, in a word. */
-  readonly decided: string | null;
+  /** Decided value as a word; `null` while undecided. */
+  readonly decision: string | null;
 }
 
-/** A message between two machines, beside the one that will read it. */
+/**
+ * A message in flight (or `copies` equal ones), drawn beside its receiver and labelled with `text`.
+ */
 export interface NetworkMessage {
   readonly id: string;
   readonly to: number;
@@ -24,7 +26,7 @@ export interface NetworkMessage {
   readonly text: string;
   readonly copies: number;
   readonly x: number;
-  readonly way: 'left' | 'right';
+  readonly direction: 'left' | 'right';
   /** Rows below the middle of its gap. */
   readonly row: number;
 }
@@ -34,58 +36,58 @@ export interface NetworkView {
   readonly messages: readonly NetworkMessage[];
 }
 
-/** Who stands where: a coordinator between the others. */
-function orderOf({ config, locals }: FlpState): readonly number[] {
-  const all = locals.map((_, p) => p);
+/** Returns the process IDs from left to right, with a coordinator in the middle. */
+function getProcessOrder({ config, localStates }: FlpState): readonly number[] {
+  const all = localStates.map((_, p) => p);
   return config.protocol.name.includes('commit') && all.length === 3 ? [1, 0, 2] : all;
 }
 
-export function networkView({ state }: FlpFrame, { rows }: SchedulerView): NetworkView {
-  const order = orderOf(state);
-  const words = plainWords(state.config.protocol);
+export function createNetworkView({ state }: FlpFrame, { rows }: SchedulerView): NetworkView {
+  const order = getProcessOrder(state);
+  const format = getValueFormat(state.config.protocol);
   const machines = order.map((p, i): NetworkMachine => {
-    const { name, stopped, output, facts, input } = rows[p]!;
-    const known = facts.flatMap(({ values }) => values);
+    const { name, stopped, output, fields, input } = rows[p]!;
+    const fieldValues = fields.flatMap(({ values }) => values);
     return {
       p,
       name,
       x: (i + 0.5) / order.length,
       stopped,
       memory:
-        known.length > 0
-          ? known.map((value) => value && words.input(value))
-          : [words.input(String(input))],
-      decided: output === null ? null : words.output(output),
+        fieldValues.length > 0
+          ? fieldValues.map((value) => value && format.input(value))
+          : [format.input(String(input))],
+      decision: output === null ? null : format.output(output),
     };
   });
-  // What comes too late is still delivered, and makes no difference.
-  const kept = state.buffer.filter(
+  // Stale messages are not drawn: they can still be delivered, but have no effect.
+  const visible = state.buffer.filter(
     ({ to, message }) =>
-      rows[to]!.mail.some((mail) => mail.message === message) &&
-      !rows[to]!.chips.some((chip) => chip.message === message && chip.late),
+      rows[to]!.pendingMessages.some((mail) => mail.message === message) &&
+      !rows[to]!.options.some((option) => option.message === message && option.isStale),
   );
-  return { machines, messages: placed(state, order, kept) };
+  return { machines, messages: layOutMessages(state, order, visible) };
 }
 
-/** Equal messages of one sender as one, those to the left above those to the right. */
-function placed(
+/** Groups equal messages of one sender, and places leftward ones above rightward ones. */
+function layOutMessages(
   state: FlpState,
   order: readonly number[],
-  kept: readonly Posted[],
+  visible: readonly SentMessage[],
 ): readonly NetworkMessage[] {
-  const words = plainWords(state.config.protocol);
-  const groups = Map.groupBy(kept, ({ to, from, message }) => `${from} ${to} ${message}`);
+  const format = getValueFormat(state.config.protocol);
+  const groups = Map.groupBy(visible, ({ to, from, message }) => `${from} ${to} ${message}`);
   const rows = new Map<number, number>();
   const messages = [...groups.values()].map((equal) => {
     const { id, to, from, message } = equal[0]!;
-    const [reader, writer] = [order.indexOf(to), order.indexOf(from)];
-    const way: NetworkMessage['way'] = writer < reader ? 'right' : 'left';
-    const gap = way === 'right' ? reader - 1 : reader;
-    const text = words.message(message);
-    return { id: `message ${id}`, to, from, message, text, copies: equal.length, way, gap };
+    const [receiverColumn, senderColumn] = [order.indexOf(to), order.indexOf(from)];
+    const direction: NetworkMessage['direction'] = senderColumn < receiverColumn ? 'right' : 'left';
+    const gap = direction === 'right' ? receiverColumn - 1 : receiverColumn;
+    const text = format.message(message);
+    return { id: `message ${id}`, to, from, message, text, copies: equal.length, direction, gap };
   });
   return messages
-    .toSorted((a, b) => a.way.localeCompare(b.way))
+    .toSorted((a, b) => a.direction.localeCompare(b.direction))
     .map(({ gap, ...message }, _, all) => {
       const before = rows.get(gap) ?? 0;
       rows.set(gap, before + 1);

@@ -1,134 +1,141 @@
 import type { Frame } from '../../../lab/engine.ts';
-import { type Analysis, edgeOf, isCritical } from '../engine/analysis.ts';
-import { placeOf } from '../engine/live.ts';
-import { eventAt } from '../engine/quotient.ts';
-import { mailOf, stepsOf } from '../engine/run/engine.ts';
-import { labelWithout, stoppedIn } from '../engine/run/outlook.ts';
-import { nodeAt } from '../engine/run/places.ts';
-import { outcomesOf, processName, stepRefusal } from '../engine/run/rules.ts';
-import type { Fact } from '../engine/run/sayings.ts';
+import { type Analysis, findEdge, isCritical } from '../engine/analysis.ts';
+import { locateInGraph } from '../engine/exact-configuration.ts';
+import { toGraphEvent } from '../engine/quotient.ts';
+import { getStoppedProcess, getValencyWithout } from '../engine/run/analysis-queries.ts';
+import { formatEvent, getProtocolText, isNoOpStep, previewStep } from '../engine/run/captions.ts';
+import { listPendingMessages, listStepActions } from '../engine/run/engine.ts';
+import { findNode } from '../engine/run/graph-position.ts';
+import type { StateField } from '../engine/run/protocol-text.ts';
+import { formatProcess, getStepRefusal, listOutcomes } from '../engine/run/rules.ts';
 import type { FlpAction, FlpState, RunEvent } from '../engine/run/types.ts';
-import { changesNothing, eventName, foreseen, sayingsOf } from '../engine/run/words.ts';
-import type { Label } from '../engine/valency.ts';
+import type { Valency } from '../engine/valency.ts';
 
 export type FlpFrame = Frame<FlpState, FlpAction, RunEvent>;
 
 /** An event that could happen next. */
-export interface EventChip {
+export interface EventOption {
   readonly p: number;
   readonly message: string | null;
-  /** `(p0, V1)` */
+  /** Event in the paper's notation: `(p0, V1)`. */
   readonly name: string;
-  /** `vote arrives` */
-  readonly what: string;
-  /** It changes nothing at all. */
-  readonly idle: boolean;
-  /** The message comes too late to make a difference. */
-  readonly late: boolean;
-  /** An edited model does not allow it now. */
-  readonly barred: boolean;
-  /** What can still happen after it; `null` while that is not known. */
-  readonly label: Label | null;
+  /** Short text of the effect: `vote arrives`. */
+  readonly description: string;
+  readonly isNoOp: boolean;
+  /** Whether the message arrives too late to have an effect. */
+  readonly isStale: boolean;
+  /** Whether a model extension forbids the event now. */
+  readonly isForbidden: boolean;
+  /** Valency after the event; `null` while unknown. */
+  readonly valency: Valency | null;
   readonly action: Extract<FlpAction, { type: 'step' }>;
 }
 
-/** A message in the bag, or several equal ones. */
-export interface Mail {
+/** A buffered message, or `count` equal ones. */
+export interface PendingMessage {
   readonly message: string;
-  readonly short: string;
+  readonly shortText: string;
   readonly count: number;
-  /** Sent by this frame's step, and by whom. */
+  /** Sender, if the message was sent in this frame's step; otherwise `null`. */
   readonly freshFrom: number | null;
-  /** Steps since the oldest of them was sent. */
+  /** Steps since the oldest copy was sent. */
   readonly age: number;
 }
 
 export interface ProcessRow {
   readonly p: number;
   readonly name: string;
-  /** Its role, or what it has just done. */
+  /** Text beside the name: the role, “just moved” or “stopped”. */
   readonly note: string;
-  readonly touched: boolean;
+  /** Whether the process took this frame's step. */
+  readonly isActive: boolean;
   readonly stopped: boolean;
   readonly input: 0 | 1;
   readonly output: 0 | 1 | null;
-  readonly facts: readonly Fact[];
+  readonly fields: readonly StateField[];
   readonly status: string;
-  readonly mail: readonly Mail[];
-  readonly chips: readonly EventChip[];
-  /** Steps since it last moved. */
-  readonly idleFor: number;
-  /** Whether it has taken a step at all. */
-  readonly moved: boolean;
-  readonly mayStop: boolean;
+  readonly pendingMessages: readonly PendingMessage[];
+  readonly options: readonly EventOption[];
+  /** Steps of the run since the process's last one. */
+  readonly idleSteps: number;
+  readonly hasStepped: boolean;
+  readonly canStop: boolean;
 }
 
 export interface SchedulerView {
   readonly rows: readonly ProcessRow[];
-  readonly label: Label | null;
-  readonly critical: boolean;
-  /** What the model promises about messages and processes, as far as this run goes. */
-  readonly promise: string;
+  readonly valency: Valency | null;
+  readonly isCritical: boolean;
+  /** Text on the model's guarantees for messages and processes in this run. */
+  readonly fairnessNote: string;
 }
 
-/** `analysis` is `null` as long as it is being worked out. */
-export function schedulerView(frame: FlpFrame, analysis: Analysis | null): SchedulerView {
+/** `analysis` is `null` while it is being computed. */
+export function createSchedulerView(frame: FlpFrame, analysis: Analysis | null): SchedulerView {
   const { state, events } = frame;
-  const node = analysis ? nodeAt(analysis, state) : -1;
-  const gone = stoppedIn(state);
+  const node = analysis ? findNode(analysis, state) : -1;
+  const stoppedProcess = getStoppedProcess(state);
   const step = events.find((e) => e.kind === 'step');
-  const touched = step?.kind === 'step' ? step.p : null;
-  const rows = state.locals.map((local, p): ProcessRow => {
-    const sayings = sayingsOf(state.config.protocol);
+  const activeProcess = step?.kind === 'step' ? step.p : null;
+  const rows = state.localStates.map((local, p): ProcessRow => {
+    const protocolText = getProtocolText(state.config.protocol);
     const stopped = state.stopped[p]!;
     return {
       p,
-      name: processName(p),
-      note: stopped ? 'stopped' : p === touched ? 'just moved' : sayings.role(p),
-      touched: p === touched,
+      name: formatProcess(p),
+      note: stopped ? 'stopped' : p === activeProcess ? 'just moved' : protocolText.getRole(p),
+      isActive: p === activeProcess,
       stopped,
       input: local.input,
       output: local.output,
-      facts: sayings.facts(local, p, state.locals.length),
-      status: sayings.status(local, p, state.locals.length),
-      mail: mailFor(frame, p),
-      chips: stopped ? [] : chipsOf(state, p, analysis, node),
-      idleFor: state.steps - state.lastStep[p]!,
-      moved: state.lastStep[p]! > 0,
-      mayStop: !stopped && state.stopped.filter(Boolean).length < state.config.faults,
+      fields: protocolText.listFields(local, p, state.localStates.length),
+      status: protocolText.describeStatus(local, p, state.localStates.length),
+      pendingMessages: groupPendingMessages(frame, p),
+      options: stopped ? [] : listEventOptions(state, p, analysis, node),
+      idleSteps: state.steps - state.lastStep[p]!,
+      hasStepped: state.lastStep[p]! > 0,
+      canStop: !stopped && state.stopped.filter(Boolean).length < state.config.faults,
     };
   });
   return {
     rows,
-    label: analysis && labelWithout(analysis, node, gone),
-    critical: analysis !== null && node >= 0 && gone === null && isCritical(analysis, node),
-    promise: promiseOf(state),
+    valency: analysis && getValencyWithout(analysis, node, stoppedProcess),
+    isCritical:
+      analysis !== null && node >= 0 && stoppedProcess === null && isCritical(analysis, node),
+    fairnessNote: describeFairness(state),
   };
 }
 
-/** Messages to a process that would change nothing but the bag, after the first of them. */
-function foldedAway(state: FlpState, p: number): readonly string[] {
-  const late = mailOf(state, p).filter((message) => {
-    const { before, after, sends } = foreseen(state, p, message, coinsOf(state, p, message));
+/** Lists p's stale messages except the first, which represents them all. */
+function listCollapsedMessages(state: FlpState, p: number): readonly string[] {
+  const stale = listPendingMessages(state, p).filter((message) => {
+    const { before, after, sends } = previewStep(
+      state,
+      p,
+      message,
+      getDefaultCoins(state, p, message),
+    );
     return before === after && sends.length === 0;
   });
-  return late.slice(1);
+  return stale.slice(1);
 }
 
-const coinsOf = (state: FlpState, p: number, message: string) =>
-  outcomesOf(state, p, message)[0]!.coins;
+const getDefaultCoins = (state: FlpState, p: number, message: string) =>
+  listOutcomes(state, p, message)[0]!.coins;
 
-function mailFor({ state, events }: FlpFrame, p: number): readonly Mail[] {
-  const { short } = sayingsOf(state.config.protocol);
+function groupPendingMessages({ state, events }: FlpFrame, p: number): readonly PendingMessage[] {
+  const { abbreviate } = getProtocolText(state.config.protocol);
   const fresh = events.flatMap((e) => (e.kind === 'step' ? e.sends : []));
-  const folded = foldedAway(state, p);
-  const mail = mailOf(state, p).filter((message) => !folded.includes(message));
-  return mail.map((message) => {
+  const collapsed = listCollapsedMessages(state, p);
+  const pendingMessages = listPendingMessages(state, p).filter(
+    (message) => !collapsed.includes(message),
+  );
+  return pendingMessages.map((message) => {
     const equal = state.buffer.filter((m) => m.to === p && m.message === message);
     const sent = fresh.find((m) => m.to === p && m.message === message);
     return {
       message,
-      short: short(message),
+      shortText: abbreviate(message),
       count: equal.length,
       freshFrom: sent?.from ?? null,
       age: state.steps - equal[0]!.sent,
@@ -136,70 +143,76 @@ function mailFor({ state, events }: FlpFrame, p: number): readonly Mail[] {
   });
 }
 
-function chipsOf(
+function listEventOptions(
   state: FlpState,
   p: number,
   analysis: Analysis | null,
   node: number,
-): readonly EventChip[] {
-  const sayings = sayingsOf(state.config.protocol);
-  const folded = foldedAway(state, p);
-  const steps = stepsOf(state, p).filter(
-    ({ message }) => message === null || !folded.includes(message),
+): readonly EventOption[] {
+  const protocolText = getProtocolText(state.config.protocol);
+  const collapsed = listCollapsedMessages(state, p);
+  const steps = listStepActions(state, p).filter(
+    ({ message }) => message === null || !collapsed.includes(message),
   );
   return steps.map((action) => {
     const { message, coins } = action;
-    const taken = foreseen(state, p, message, coins);
-    const idle = changesNothing(taken);
-    const late = message !== null && taken.before === taken.after && taken.sends.length === 0;
-    const more = late && folded.length > 0 ? `, +${folded.length} more` : '';
-    const barred = stepRefusal(state, action) !== null;
-    const what = barred
+    const step = previewStep(state, p, message, coins);
+    const isNoOp = isNoOpStep(step);
+    const isStale = message !== null && step.before === step.after && step.sends.length === 0;
+    const more = isStale && collapsed.length > 0 ? `, +${collapsed.length} more` : '';
+    const isForbidden = getStepRefusal(state, action) !== null;
+    const description = isForbidden
       ? 'not allowed now'
-      : idle
+      : isNoOp
         ? 'no change'
         : more
           ? `too late${more}`
-          : sayings.would(taken);
+          : protocolText.describeNext(step);
     return {
       p,
       message,
-      name: eventName(state, p, message),
-      what: coins ? `the coin falls ${coins}` : what,
-      idle,
-      late,
-      barred,
-      label: analysis && labelAfter(analysis, node, state, action),
+      name: formatEvent(state, p, message),
+      description: coins ? `the coin falls ${coins}` : description,
+      isNoOp,
+      isStale,
+      isForbidden,
+      valency: analysis && getValencyAfter(analysis, node, state, action),
       action,
     };
   });
 }
 
-/** What can still be decided after a step, or `null` where that was not explored. */
-function labelAfter(
+/** Returns `null` if the step's result is outside the explored graph. */
+function getValencyAfter(
   analysis: Analysis,
   node: number,
   state: FlpState,
   { p, message, coins }: Extract<FlpAction, { type: 'step' }>,
-): Label | null {
+): Valency | null {
   if (node < 0) return null;
   const { graph } = analysis;
-  const { rounds } = placeOf(graph, state);
-  const delivery = eventAt(graph, node, rounds, { p, message });
+  const { rounds } = locateInGraph(graph, state);
+  const delivery = toGraphEvent(graph, node, rounds, { p, message });
   const event =
     coins && delivery >= 0
-      ? graph.machine.eventId({ ...graph.machine.event(delivery), coins })
+      ? graph.system.internEvent({ ...graph.system.getEvent(delivery), coins })
       : delivery;
-  const edge = event < 0 ? -1 : edgeOf(graph, node, event);
-  const putOff = edge < 0 && message !== null && delivery >= 0;
-  // A step that would get too far ahead is not explored; a lapsed message changes nothing.
-  if (putOff) return null;
-  return labelWithout(analysis, edge < 0 ? node : graph.targets[edge]!, stoppedIn(state));
+  const edge = event < 0 ? -1 : findEdge(graph, node, event);
+  const isDeferred = edge < 0 && message !== null && delivery >= 0;
+  // A step that exceeds the lead is not explored; a stale message changes nothing.
+  if (isDeferred) return null;
+  return getValencyWithout(
+    analysis,
+    edge < 0 ? node : graph.targets[edge]!,
+    getStoppedProcess(state),
+  );
 }
 
-function promiseOf(state: FlpState): string {
-  const gone = stoppedIn(state);
-  if (gone === null) return 'No process is starved and no message is lost. Nobody has crashed.';
-  const told = state.config.hatch === 'detector' ? 'The detector says so.' : 'Nobody is told.';
-  return `${processName(gone)} has crashed: it is never scheduled again. ${told}`;
+function describeFairness(state: FlpState): string {
+  const stoppedProcess = getStoppedProcess(state);
+  if (stoppedProcess === null)
+    return 'No process is starved and no message is lost. Nobody has crashed.';
+  const detectionNote =
+    state.config.hatch === 'detector' ? 'The detector says so.' : 'Nobody is told.';
+  return `${formatProcess(stoppedProcess)} has crashed: it is never scheduled again. ${detectionNote}`;
 }

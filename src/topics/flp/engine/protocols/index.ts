@@ -1,11 +1,11 @@
 import type { Protocol } from '../protocol.ts';
 import { initiallyDead } from './initially-dead.ts';
 import { leader } from './leader.ts';
-import { majorityRounds, type Tie } from './majority-rounds.ts';
+import { majorityRounds, type TieRule } from './majority-rounds.ts';
 import { paxos } from './paxos.ts';
 import { threePhaseCommit } from './three-phase-commit.ts';
 import { twoPhaseCommit } from './two-phase-commit.ts';
-import { majority, waitFor } from './wait.ts';
+import { getMajoritySize, waitForQuorum } from './wait.ts';
 
 export const PROTOCOLS = [
   'wait-all',
@@ -20,21 +20,30 @@ export const PROTOCOLS = [
 ] as const;
 export type ProtocolName = (typeof PROTOCOLS)[number];
 
-/** A protocol by name, as configurations and the command line say it. */
-export interface Choice {
+/** Name and parameters of a built-in protocol, as given in scenarios and on the command line. */
+export interface ProtocolSpec {
   readonly name: ProtocolName;
-  /** 2 to 4; majority rounds are for 3. */
+  /** Number of processes, 2 to 4; majority rounds need 3. */
   readonly processes: number;
-  /** Of Paxos: how many ballots there are, 1 unless told. */
+  /** Paxos only: number of ballots. Default 1. */
   readonly ballots?: number;
-  /** Of majority rounds: what a tie makes of the estimate, 1 unless told. */
-  readonly tie?: Tie;
-  /** Of majority rounds: the phases that the fastest may be ahead where they are explored, 2 unless told. */
+  /** Majority rounds only: rule for the estimate after a tie. Default `one`. */
+  readonly tie?: TieRule;
+  /**
+   * Majority rounds only: maximum phases between the fastest and slowest process in the graph.
+   * Default 2.
+   */
   readonly lead?: number;
 }
 
-/** Throws `RangeError` for what there is not. */
-export function protocolOf({ name, processes, ballots = 1, tie = 'one', lead }: Choice): Protocol {
+/** Throws `RangeError` for unsupported parameters. */
+export function createProtocol({
+  name,
+  processes,
+  ballots = 1,
+  tie = 'one',
+  lead,
+}: ProtocolSpec): Protocol {
   if (!Number.isInteger(processes) || processes < 2 || processes > 4) {
     throw new RangeError(`There are protocols for 2 to 4 processes, not for ${processes}.`);
   }
@@ -44,9 +53,9 @@ export function protocolOf({ name, processes, ballots = 1, tie = 'one', lead }: 
   if (name === 'majority-rounds' && processes !== 3) {
     throw new RangeError(`Majority rounds are for 3 processes, not for ${processes}.`);
   }
-  const made: Record<ProtocolName, () => Protocol> = {
-    'wait-all': () => waitFor(processes, processes),
-    'wait-majority': () => waitFor(processes, majority(processes)),
+  const factories: Record<ProtocolName, () => Protocol> = {
+    'wait-all': () => waitForQuorum(processes, processes),
+    'wait-majority': () => waitForQuorum(processes, getMajoritySize(processes)),
     leader: () => leader(processes),
     'two-phase-commit': () => twoPhaseCommit(processes, false),
     'two-phase-commit-timeout': () => twoPhaseCommit(processes, true),
@@ -55,5 +64,5 @@ export function protocolOf({ name, processes, ballots = 1, tie = 'one', lead }: 
     paxos: () => paxos(processes, ballots),
     'majority-rounds': () => majorityRounds({ tie, ...(lead && { lead }) }),
   };
-  return made[name]();
+  return factories[name]();
 }

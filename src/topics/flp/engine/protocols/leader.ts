@@ -1,15 +1,17 @@
 import type { Protocol } from '../protocol.ts';
-import { valueIn } from './wait.ts';
+import { parseValue } from './wait.ts';
 
-/** p0 decides its own input and tells everybody; the others wait to hear. */
+/**
+ * Protocol in which p0 decides its own input and broadcasts it; the others wait for that message.
+ */
 export function leader(processes: number): Protocol<null> {
   return {
     id: 'leader',
     processes,
-    begin: () => null,
+    init: () => null,
     step(me, message) {
       if (me.output !== null) return;
-      if (message !== null) me.decide(valueIn(message));
+      if (message !== null) me.decide(parseValue(message));
       else if (me.p === 0) {
         me.decide(me.input);
         me.broadcast(`D${me.input}`);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { after, type Configuration, configurationOf, graphOf } from '../graph.ts';
-import { Machine } from '../machine.ts';
+import { applyEventId, buildGraph, type Configuration, getConfiguration } from '../graph.ts';
+import { TransitionSystem } from '../transition-system.ts';
 import { threePhaseCommit } from './three-phase-commit.ts';
 
 type Step = readonly [p: number, message: string | null];
@@ -13,8 +13,8 @@ const PRECOMMITTED: readonly Step[] = [
   [1, 'P'],
 ];
 
-test('commits when nobody is suspected', () => {
-  const { outputs } = played([
+test('commits if no process times out', () => {
+  const { outputs } = playSteps([
     ...PRECOMMITTED,
     ...([
       [2, 'P'],
@@ -27,18 +27,18 @@ test('commits when nobody is suspected', () => {
   expect(outputs).toEqual([1, 1, 1]);
 });
 
-test('a false suspicion breaks agreement: p2 takes p0 for dead before it hears, p1 after', () => {
-  const { outputs, letters } = played([...PRECOMMITTED, [2, null], [1, null]]);
+test('a false suspicion breaks agreement: p2 times out before the precommit, p1 after', () => {
+  const { outputs, letters: envelopes } = playSteps([...PRECOMMITTED, [2, null], [1, null]]);
   expect(outputs).toEqual([null, 1, 0]);
-  expect(letters).toEqual(['p0 A', 'p2 P']);
+  expect(envelopes).toEqual(['p0 A', 'p2 P']);
 });
 
-test.each([2, 3, 4])('of %i, some runs with a yes of all end in 0 and 1', (processes) => {
-  const graph = graphOf(threePhaseCommit(processes), { inputs: [Array(processes).fill(1)] });
+test.each([2, 3, 4])('with %i yes votes, some runs decide both 0 and 1', (processes) => {
+  const graph = buildGraph(threePhaseCommit(processes), { inputs: [Array(processes).fill(1)] });
   const ends = graph.keys.flatMap((_, node) => {
-    if (graph.first[node] !== graph.first[node + 1]) return [];
-    const { locals } = configurationOf(graph, node);
-    return [new Set(locals.map((local) => graph.machine.local(local).output))];
+    if (graph.firstEdge[node] !== graph.firstEdge[node + 1]) return [];
+    const { stateIds } = getConfiguration(graph, node);
+    return [new Set(stateIds.map((local) => graph.system.getState(local).output))];
   });
   expect(ends.every((outputs) => !outputs.has(null))).toBe(true);
   expect(ends.some((outputs) => outputs.size === 2)).toBe(true);
@@ -47,34 +47,37 @@ test.each([2, 3, 4])('of %i, some runs with a yes of all end in 0 and 1', (proce
   }
 });
 
-test.each([2, 3, 4])('of %i, nobody ever has to wait for another', (processes) => {
-  const graph = graphOf(threePhaseCommit(processes));
-  graph.keys.forEach((_, node) => {
-    const { locals } = configurationOf(graph, node);
-    const events = graph.events.subarray(graph.first[node], graph.first[node + 1]);
-    locals.forEach((local, p) => {
-      if (graph.machine.local(local).output === null) expect(events).toContain(p);
+test.each([2, 3, 4])(
+  'with %i processes, an undecided one can always step without a message',
+  (processes) => {
+    const graph = buildGraph(threePhaseCommit(processes));
+    graph.keys.forEach((_, node) => {
+      const { stateIds } = getConfiguration(graph, node);
+      const events = graph.events.subarray(graph.firstEdge[node], graph.firstEdge[node + 1]);
+      stateIds.forEach((local, p) => {
+        if (graph.system.getState(local).output === null) expect(events).toContain(p);
+      });
     });
-  });
-});
+  },
+);
 
-/** Three processes that all vote yes. */
-function played(steps: readonly Step[]) {
-  const machine = new Machine(threePhaseCommit(3));
-  const { locals, buffer } = steps.reduce<Configuration>(
+/** Applies the steps to three processes that all vote yes. */
+function playSteps(steps: readonly Step[]) {
+  const system = new TransitionSystem(threePhaseCommit(3));
+  const { stateIds, buffer } = steps.reduce<Configuration>(
     (before, [p, message]) => {
-      const event = machine.eventId({ p, message });
+      const event = system.internEvent({ p, message });
       if (message !== null) expect(before.buffer).toContain(event);
-      return after(machine, before, event);
+      return applyEventId(system, before, event);
     },
-    { locals: machine.begin([1, 1, 1]), buffer: [] },
+    { stateIds: system.getInitialStateIds([1, 1, 1]), buffer: [] },
   );
-  const letters = buffer.map((letter) => {
-    const { to, message } = machine.letter(letter);
+  const envelopes = buffer.map((envelope) => {
+    const { to, message } = system.getEnvelope(envelope);
     return `p${to} ${message}`;
   });
   return {
-    outputs: locals.map((local) => machine.local(local).output),
-    letters: letters.sort(),
+    outputs: stateIds.map((local) => system.getState(local).output),
+    letters: envelopes.sort(),
   };
 }

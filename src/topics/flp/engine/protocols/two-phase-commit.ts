@@ -1,7 +1,8 @@
-import type { Acting, Protocol } from '../protocol.ts';
-import { valueIn } from './wait.ts';
+import type { Protocol, StepContext } from '../protocol.ts';
+import { parseValue } from './wait.ts';
 
-interface Commit {
+interface TwoPhaseData {
+  /** Whether the process has taken its first step. */
   readonly begun: boolean;
   /** The yes votes that the coordinator counted, its own among them; dropped after the decision. */
   readonly yes: number;
@@ -13,11 +14,11 @@ interface Commit {
  * `timeout`, the coordinator takes an empty delivery after its start as a sign
  * that it has waited long enough, and aborts. (Gray, "Notes on Data Base Operating Systems", 1978)
  */
-export function twoPhaseCommit(processes: number, timeout: boolean): Protocol<Commit> {
+export function twoPhaseCommit(processes: number, timeout: boolean): Protocol<TwoPhaseData> {
   return {
     id: timeout ? 'two-phase-commit-timeout' : 'two-phase-commit',
     processes,
-    begin: () => ({ begun: false, yes: 0 }),
+    init: () => ({ begun: false, yes: 0 }),
     step(me, message) {
       if (me.p === 0) coordinate(me, message, timeout);
       else participate(me, message);
@@ -25,28 +26,28 @@ export function twoPhaseCommit(processes: number, timeout: boolean): Protocol<Co
   };
 }
 
-function coordinate(me: Acting<Commit>, message: string | null, timeout: boolean): void {
+function coordinate(me: StepContext<TwoPhaseData>, message: string | null, timeout: boolean): void {
   if (me.output !== null) return;
-  const waited = me.data.begun && message === null;
-  const vote = message === null ? null : valueIn(message);
+  const hasWaited = me.data.begun && message === null;
+  const vote = message === null ? null : parseValue(message);
   const yes = (me.data.begun ? me.data.yes : me.input) + (vote ?? 0);
-  const refused = vote === 0 || (!me.data.begun && me.input === 0);
-  if (refused || (waited && timeout)) settle(me, 0);
-  else if (yes === me.processes) settle(me, 1);
+  const hasNoVote = vote === 0 || (!me.data.begun && me.input === 0);
+  if (hasNoVote || (hasWaited && timeout)) decideOutcome(me, 0);
+  else if (yes === me.processes) decideOutcome(me, 1);
   else me.data = { begun: true, yes };
 }
 
-function settle(me: Acting<Commit>, value: 0 | 1): void {
+function decideOutcome(me: StepContext<TwoPhaseData>, value: 0 | 1): void {
   me.decide(value);
   me.broadcast(`D${value}`);
   me.data = { begun: true, yes: 0 };
 }
 
-function participate(me: Acting<Commit>, message: string | null): void {
+function participate(me: StepContext<TwoPhaseData>, message: string | null): void {
   if (!me.data.begun) {
     me.send(0, `V${me.input}`);
     if (me.input === 0) me.decide(0);
     me.data = { begun: true, yes: 0 };
   }
-  if (message !== null) me.decide(valueIn(message));
+  if (message !== null) me.decide(parseValue(message));
 }

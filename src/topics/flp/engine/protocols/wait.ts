@@ -1,17 +1,24 @@
 import type { Bit, Protocol } from '../protocol.ts';
 
-interface Waiting {
-  /** Who said what so far, its own input among them, as `p:x` in order; dropped after the decision. */
+interface QuorumData {
+  /**
+   * Inputs collected so far, the process's own included, as sorted `p:x`; cleared after the
+   * decision.
+   */
   readonly known: readonly string[];
+  /** Whether the process has taken its first step. */
   readonly begun: boolean;
 }
 
-/** Everybody sends its input to all, and decides the least of the first `quorum` inputs it knows. */
-export function waitFor(processes: number, quorum: number): Protocol<Waiting> {
+/**
+ * Protocol in which each process broadcasts its input and decides the least of its first `quorum`
+ * inputs.
+ */
+export function waitForQuorum(processes: number, quorum: number): Protocol<QuorumData> {
   return {
     id: quorum === processes ? 'wait-all' : 'wait-majority',
     processes,
-    begin: () => ({ known: [], begun: false }),
+    init: () => ({ known: [], begun: false }),
     step(me, message) {
       if (me.output !== null) return;
       const known = [...me.data.known];
@@ -24,18 +31,17 @@ export function waitFor(processes: number, quorum: number): Protocol<Waiting> {
         me.data = { known: known.sort(), begun: true };
         return;
       }
-      me.decide(known.some((word) => word.endsWith('0')) ? 0 : 1);
+      me.decide(known.some((entry) => entry.endsWith('0')) ? 0 : 1);
       me.data = { known: [], begun: true };
     },
   };
 }
 
-/** A majority of `processes`. */
-export function majority(processes: number): number {
+export function getMajoritySize(processes: number): number {
   return Math.floor(processes / 2) + 1;
 }
 
-/** The value that a message `V…` or `D…` carries. */
-export function valueIn(message: string): Bit {
+/** Returns the bit in a vote (`V…`) or decision (`D…`) message. */
+export function parseValue(message: string): Bit {
   return message[1] === '1' ? 1 : 0;
 }

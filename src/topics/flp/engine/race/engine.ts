@@ -4,53 +4,58 @@ import { defineEngine } from '../../../../lab/engine.ts';
 import { formatInteger } from '../../../../lab/format.ts';
 import type { Bit } from '../protocol.ts';
 
-export const NETWORKS = ['oldest', 'random', 'deadlines', 'adversary'] as const;
-export type Network = (typeof NETWORKS)[number];
+export const SCHEDULERS = ['oldest', 'random', 'deadlines', 'adversary'] as const;
+export type SchedulerName = (typeof SCHEDULERS)[number];
 
-/** How far one network has come after so many steps. */
-export interface Measured {
-  /** Steps taken: fewer than were asked for where somebody has decided. */
+/** Progress of Paxos under one scheduler at a checkpoint. */
+export interface Measurement {
+  /** Steps taken; fewer than the checkpoint's if a process decided earlier. */
   readonly steps: number;
-  /** What was decided with the last of them. */
+  /** Value decided in the last step; `null` if undecided. */
   readonly value: Bit | null;
-  /** Steps between the sending of a message and its arrival: the most so far, on their way or not. */
+  /** Longest message delay so far, in steps, including messages still in flight. */
   readonly wait: number;
 }
 
-/** What four networks made of the same protocol, measured after the same numbers of steps. */
+/** Recorded comparison of four schedulers on the same protocol (compared/race.json). */
 export interface RaceConfig {
+  /** Checkpoints as step counts, ascending. */
   readonly marks: readonly number[];
-  readonly networks: Readonly<Record<Network, readonly Measured[]>>;
+  /** Measurements of each scheduler, one per checkpoint. */
+  readonly networks: Readonly<Record<SchedulerName, readonly Measurement[]>>;
 }
 
 export interface RaceState {
   readonly config: RaceConfig;
-  /** How many marks have been passed. */
-  readonly passed: number;
+  readonly checkpointsPassed: number;
 }
 
-/** Who has come to a decision since the mark before. */
+/** A decision under one scheduler since the previous checkpoint, or `on` if there was none. */
 interface RaceEvent {
   readonly kind: 'decided' | 'on';
-  readonly network: Network;
+  readonly network: SchedulerName;
 }
 
 const actions = v.variant('type', [actionSchema('on', {})]);
 
-export const measuredIn = ({ config, passed }: RaceState, network: Network): Measured =>
-  config.networks[network][passed - 1] ?? { steps: 0, value: null, wait: 0 };
+export const getMeasurement = (
+  { config, checkpointsPassed }: RaceState,
+  network: SchedulerName,
+): Measurement =>
+  config.networks[network][checkpointsPassed - 1] ?? { steps: 0, value: null, wait: 0 };
 
 export const raceEngine = defineEngine<RaceConfig, RaceState, ActionOf<typeof actions>, RaceEvent>({
   actions,
-  init: (config) => ({ config, passed: 0 }),
+  init: (config) => ({ config, checkpointsPassed: 0 }),
   enabled: () => [],
-  refusalReason: ({ config, passed }) =>
-    passed < config.marks.length ? null : 'The race was not followed any further.',
+  refusalReason: ({ config, checkpointsPassed }) =>
+    checkpointsPassed < config.marks.length ? null : 'The race was not followed any further.',
   step(state) {
-    const next = { ...state, passed: state.passed + 1 };
-    const decided = NETWORKS.filter(
+    const next = { ...state, checkpointsPassed: state.checkpointsPassed + 1 };
+    const decided = SCHEDULERS.filter(
       (network) =>
-        measuredIn(state, network).value === null && measuredIn(next, network).value !== null,
+        getMeasurement(state, network).value === null &&
+        getMeasurement(next, network).value !== null,
     );
     const events = decided.map((network): RaceEvent => ({ kind: 'decided', network }));
     return {
@@ -59,7 +64,9 @@ export const raceEngine = defineEngine<RaceConfig, RaceState, ActionOf<typeof ac
     };
   },
   caption: (state, events) =>
-    events.length > 0 ? events.map((event) => told(state, event)).join(' ') : OPENING,
+    events.length > 0
+      ? events.map((event) => describeEvent(state, event)).join(' ')
+      : OPENING_CAPTION,
   describe: () => 'Let them run on',
   invariants: {},
   markKinds: [
@@ -71,20 +78,20 @@ export const raceEngine = defineEngine<RaceConfig, RaceState, ActionOf<typeof ac
   stepSize: () => 0,
 });
 
-const OPENING =
+const OPENING_CAPTION =
   'Four networks carry the messages of the same three machines, which run Paxos. p0 wants 1, and p1 wants 0.';
 
-const WHO: Readonly<Record<Network, string>> = {
+const SCHEDULER_PHRASES: Readonly<Record<SchedulerName, string>> = {
   oldest: 'The network that delivers the oldest message first',
   random: 'The network that delivers at random',
   deadlines: 'The adversary that has to keep deadlines',
   adversary: 'The adversary without deadlines',
 };
 
-function told(state: RaceState, { kind, network }: RaceEvent): string {
-  const { steps, value, wait } = measuredIn(state, network);
+function describeEvent(state: RaceState, { kind, network }: RaceEvent): string {
+  const { steps, value, wait } = getMeasurement(state, network);
   if (kind === 'decided') {
-    return `${WHO[network]} cannot prevent a decision: it is ${value}, after ${steps} steps.`;
+    return `${SCHEDULER_PHRASES[network]} cannot prevent a decision: it is ${value}, after ${steps} steps.`;
   }
   if (steps < 100) return `After ${steps} steps none of the four has a decision.`;
   return `After ${formatInteger(steps)} steps the adversary still has no decision. No message has waited for more than ${wait} steps.`;

@@ -3,23 +3,23 @@ import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
 import { type ActionIn, createEngineTables } from '../../../../lab/engine-tables.ts';
 import { drawUnit, type RandomState, seedRandom } from '../../../../lab/random.ts';
-import { begin as firstOf } from '../live.ts';
-import type { FlpEvent, Local } from '../protocol.ts';
+import { createInitialConfiguration as firstOf } from '../exact-configuration.ts';
+import type { FlpEvent, LocalState } from '../protocol.ts';
 import { takeStep } from '../step.ts';
+import { describeStepAction, getCaption } from './captions.ts';
 import {
-  outcomesOf,
-  processName,
-  protocolFor,
-  setUpRefusal,
-  stepRefusal,
-  stopRefusal,
+  formatProcess,
+  getProtocol,
+  getSetUpRefusal,
+  getStepRefusal,
+  getStopRefusal,
+  listOutcomes,
 } from './rules.ts';
-import type { FlpConfig, FlpState, Posted, RunEvent } from './types.ts';
-import { captionOf, stepWords } from './words.ts';
+import type { FlpConfig, FlpState, RunEvent, SentMessage } from './types.ts';
 
 const { row, engine } = createEngineTables<FlpConfig, FlpState, RunEvent>();
 
-const isSame = (a: Local, b: Local) => JSON.stringify(a) === JSON.stringify(b);
+const isSame = (a: LocalState, b: LocalState) => JSON.stringify(a) === JSON.stringify(b);
 
 const actions = {
   /** The event (p, m), or (p, ∅) where `message` is `null`; `coins` where the step tosses some. */
@@ -29,28 +29,28 @@ const actions = {
       message: v.nullable(v.pipe(v.string(), v.maxLength(40))),
       coins: v.exactOptional(v.pipe(v.string(), v.maxLength(8), v.regex(/^[01]+$/))),
     },
-    { refusal: stepRefusal, label: stepWords, apply: take },
+    { refusal: getStepRefusal, label: describeStepAction, apply: applyStep },
   ),
-  /** p is not scheduled any more: this is what a crash is. */
+  /** Crashes p: it is never scheduled again. */
   stop: row(
     { p: nonNegativeInteger },
     {
-      refusal: stopRefusal,
-      label: (_, { p }) => `${processName(p)} stops`,
+      refusal: getStopRefusal,
+      label: (_, { p }) => `${formatProcess(p)} stops`,
       apply: (state, { p }) => ({
         state: { ...state, stopped: state.stopped.with(p, true) },
         events: [{ kind: 'stop', p }],
       }),
     },
   ),
-  /** Other inputs, before the first step. */
+  /** Replaces the inputs, before the first step. */
   'set-up': row(
     { inputs: v.pipe(v.array(v.picklist([0, 1])), v.maxLength(4)) },
     {
-      refusal: setUpRefusal,
+      refusal: getSetUpRefusal,
       label: (_, { inputs }) => `Inputs ${inputs.join('')}`,
       apply: ({ config, random }, { inputs }) => ({
-        state: begin(config, inputs, random),
+        state: createInitialState(config, inputs, random),
         events: [{ kind: 'set-up', inputs }],
       }),
     },
@@ -60,15 +60,15 @@ export type FlpAction = ActionIn<typeof actions>;
 type StepAction = Extract<FlpAction, { type: 'step' }>;
 
 /**
- * The scheduler's game: the reader is the network and the scheduler at once, and
- * chooses who takes the next step and what it receives, if anything.
+ * Interactive engine of the FLP model. The reader is network and scheduler, and chooses which
+ * process steps next and which message, if any, it receives.
  */
 export const flpEngine = engine({
-  init: (config, seed) => begin(config, config.inputs, coinsOf(seed)),
+  init: (config, seed) => createInitialState(config, config.inputs, seedCoins(seed)),
   actions,
   menu: (state) =>
     state.stopped.flatMap((stopped, p): readonly FlpAction[] =>
-      stopped ? [] : [...stepsOf(state, p), { type: 'stop', p }],
+      stopped ? [] : [...listStepActions(state, p), { type: 'stop', p }],
     ),
   events: {
     step: [
@@ -80,30 +80,34 @@ export const flpEngine = engine({
     conflict: { mark: ['a second value decided', 'danger'] },
   },
   stepSizes: { step: 'Step', decision: 'Decision' },
-  caption: captionOf,
+  caption: getCaption,
   invariants: {
     agreement(state) {
-      const zero = state.locals.findIndex((l) => l.output === 0);
-      const one = state.locals.findIndex((l) => l.output === 1);
+      const zero = state.localStates.findIndex((l) => l.output === 0);
+      const one = state.localStates.findIndex((l) => l.output === 1);
       if (zero < 0 || one < 0) return null;
-      return `${processName(zero)} has decided 0 and ${processName(one)} has decided 1`;
+      return `${formatProcess(zero)} has decided 0 and ${formatProcess(one)} has decided 1`;
     },
   },
 });
 
-/** All that p can do next, each fall of a coin by itself; the oldest message first, and ∅ last. */
-export function stepsOf(state: FlpState, p: number): readonly StepAction[] {
-  const fair = state.config.hatch === 'fair-coin';
-  return [...mailOf(state, p), null].flatMap((message) =>
-    outcomesOf(state, p, message)
-      .map(({ coins }) => ({ coins: fair ? '' : coins }))
-      .slice(0, fair ? 1 : undefined)
+/** Lists p's next steps, one per coin result: the oldest message first, ∅ last. */
+export function listStepActions(state: FlpState, p: number): readonly StepAction[] {
+  const hasFairCoin = state.config.hatch === 'fair-coin';
+  return [...listPendingMessages(state, p), null].flatMap((message) =>
+    listOutcomes(state, p, message)
+      .map(({ coins }) => ({ coins: hasFairCoin ? '' : coins }))
+      .slice(0, hasFairCoin ? 1 : undefined)
       .map(({ coins }): StepAction => ({ type: 'step', p, message, ...(coins && { coins }) })),
   );
 }
 
-function begin(config: FlpConfig, inputs: FlpConfig['inputs'], random: RandomState): FlpState {
-  const protocol = protocolFor(config.protocol);
+function createInitialState(
+  config: FlpConfig,
+  inputs: FlpConfig['inputs'],
+  random: RandomState,
+): FlpState {
+  const protocol = getProtocol(config.protocol);
   const { processes } = protocol;
   if (inputs.length !== processes) {
     throw new RangeError(`${processes} processes take as many inputs, not ${inputs.length}.`);
@@ -113,37 +117,39 @@ function begin(config: FlpConfig, inputs: FlpConfig['inputs'], random: RandomSta
     inputs,
     ...firstOf(protocol, inputs),
     buffer: [],
-    sent: 0,
+    sentCount: 0,
     steps: 0,
     lastStep: inputs.map(() => 0),
     firstStep: inputs.map(() => null),
-    served: inputs.map(() => 0),
+    lastServedStep: inputs.map(() => 0),
     stopped: inputs.map(() => false),
-    trail: null,
+    history: null,
     random,
   };
 }
 
 /** From small seeds the generator's first numbers are nearly the same. */
-const WARM_UP = 32;
+const WARM_UP_DRAWS = 32;
 
-function coinsOf(seed: number): RandomState {
+function seedCoins(seed: number): RandomState {
   let random = seedRandom(seed);
-  for (let i = 0; i < WARM_UP; i += 1) [, random] = drawUnit(random);
+  for (let i = 0; i < WARM_UP_DRAWS; i += 1) [, random] = drawUnit(random);
   return random;
 }
 
-/** As many fair coins as the step tosses, and the generator after them. */
-function tossed(
+/**
+ * Draws as many fair coins as the step tosses. Returns the results and the next generator state.
+ */
+function tossFairCoins(
   state: FlpState,
   p: number,
   message: string | null,
 ): readonly [string, RandomState] {
   let coins = '';
   let { random } = state;
-  const ways = outcomesOf(state, p, message).map((outcome) => outcome.coins);
+  const sequences = listOutcomes(state, p, message).map((outcome) => outcome.coins);
   // Whether there is a further toss may depend on how the first one fell.
-  while (!ways.includes(coins)) {
+  while (!sequences.includes(coins)) {
     const [unit, next] = drawUnit(random);
     coins += unit < 0.5 ? 0 : 1;
     random = next;
@@ -151,38 +157,45 @@ function tossed(
   return [coins, random];
 }
 
-/** What waits for a process, equal messages once, the oldest first. */
-export function mailOf(state: FlpState, p: number): readonly string[] {
+/** Lists the distinct messages buffered for p, oldest first. */
+export function listPendingMessages(state: FlpState, p: number): readonly string[] {
   return [...new Set(state.buffer.filter((m) => m.to === p).map((m) => m.message))];
 }
 
-function take(
+function applyStep(
   state: FlpState,
-  { p, message, coins: chosen = '' }: FlpEvent,
+  { p, message, coins: chosenCoins = '' }: FlpEvent,
 ): Step<FlpState, RunEvent> {
-  const before = state.locals[p]!;
+  const before = state.localStates[p]!;
   const [coins, random] =
-    state.config.hatch === 'fair-coin' ? tossed(state, p, message) : [chosen, state.random];
-  const outcome = takeStep(protocolFor(state.config.protocol), p, before, message, coins);
-  // What was no change stays the same object, so that it is seen to be none.
+    state.config.hatch === 'fair-coin'
+      ? tossFairCoins(state, p, message)
+      : [chosenCoins, state.random];
+  const outcome = takeStep(getProtocol(state.config.protocol), p, before, message, coins);
+  // An unchanged state keeps its identity, so that `===` detects a no-op.
   const after = isSame(before, outcome.local) ? before : outcome.local;
   const steps = state.steps + 1;
   const sends = outcome.sends.map(
-    (letter, i): Posted => ({ id: state.sent + i + 1, ...letter, from: p, sent: steps }),
+    (envelope, i): SentMessage => ({
+      id: state.sentCount + i + 1,
+      ...envelope,
+      from: p,
+      sent: steps,
+    }),
   );
-  // Of equal messages the oldest arrives; the model does not tell them apart.
+  // The oldest of equal messages arrives; the model does not distinguish them.
   const received = state.buffer.find((m) => m.to === p && m.message === message) ?? null;
   const oldest = state.buffer.find((m) => m.to === p)?.message ?? null;
   const next: FlpState = {
     ...state,
-    locals: state.locals.with(p, after),
+    localStates: state.localStates.with(p, after),
     buffer: [...state.buffer.filter((m) => m !== received), ...sends],
-    sent: state.sent + sends.length,
+    sentCount: state.sentCount + sends.length,
     steps,
     lastStep: state.lastStep.with(p, steps),
-    served: message === oldest ? state.served.with(p, steps) : state.served,
+    lastServedStep: message === oldest ? state.lastServedStep.with(p, steps) : state.lastServedStep,
     firstStep: state.firstStep.with(p, state.firstStep[p] ?? steps),
-    trail: { p, message, coins, before: state.trail },
+    history: { p, message, coins, previous: state.history },
     random,
   };
   const events: RunEvent[] = [
@@ -190,8 +203,10 @@ function take(
   ];
   if (before.output === null && after.output !== null) {
     events.push({ kind: 'decide', p, value: after.output });
-    const other = next.locals.some((l) => l.output !== null && l.output !== after.output);
-    if (other) events.push({ kind: 'conflict', p, value: after.output });
+    const hasConflict = next.localStates.some(
+      (l) => l.output !== null && l.output !== after.output,
+    );
+    if (hasConflict) events.push({ kind: 'conflict', p, value: after.output });
   }
   return { state: next, events };
 }

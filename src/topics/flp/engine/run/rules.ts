@@ -1,34 +1,41 @@
 import { formatRefusal } from '../../../../lab/rules.ts';
 import type { FlpEvent, Protocol } from '../protocol.ts';
-import { type Choice, protocolOf } from '../protocols/index.ts';
-import { everyOutcome, type Outcome } from '../step.ts';
-import { hatchRefusal } from './hatches.ts';
+import { createProtocol, type ProtocolSpec } from '../protocols/index.ts';
+import { listStepOutcomes, type StepOutcome } from '../step.ts';
+import { getExtensionRefusal } from './extensions.ts';
 import type { FlpState } from './types.ts';
 
 const protocols = new Map<string, Protocol>();
 
-/** The protocol of a choice, made once. */
-export function protocolFor(choice: Choice): Protocol {
-  const key = JSON.stringify(choice);
-  const known = protocols.get(key);
-  if (known) return known;
-  const protocol = protocolOf(choice);
+/** Memoized `createProtocol`. */
+export function getProtocol(spec: ProtocolSpec): Protocol {
+  const key = JSON.stringify(spec);
+  const cached = protocols.get(key);
+  if (cached) return cached;
+  const protocol = createProtocol(spec);
   protocols.set(key, protocol);
   return protocol;
 }
 
-/** Every way in which a step can come out: more than one where coins are tossed. */
-export function outcomesOf(state: FlpState, p: number, message: string | null): readonly Outcome[] {
-  return everyOutcome(protocolFor(state.config.protocol), p, state.locals[p]!, message);
+/** Lists the possible outcomes of a step: several if it tosses coins. */
+export function listOutcomes(
+  state: FlpState,
+  p: number,
+  message: string | null,
+): readonly StepOutcome[] {
+  return listStepOutcomes(getProtocol(state.config.protocol), p, state.localStates[p]!, message);
 }
 
-export const processName = (p: number): string => `p${p}`;
+export const formatProcess = (p: number): string => `p${p}`;
 
 /** The rule that a step breaks, or `null` if it may be taken. */
-export function stepRefusal(state: FlpState, { p, message, coins = '' }: FlpEvent): string | null {
-  const missing = unknownProcess(state, p);
+export function getStepRefusal(
+  state: FlpState,
+  { p, message, coins = '' }: FlpEvent,
+): string | null {
+  const missing = getProcessIdRefusal(state, p);
   if (missing) return missing;
-  const name = processName(p);
+  const name = formatProcess(p);
   if (state.stopped[p]) {
     return formatRefusal(
       `${name} may not take a step`,
@@ -37,9 +44,9 @@ export function stepRefusal(state: FlpState, { p, message, coins = '' }: FlpEven
     );
   }
   if (message === null || state.buffer.some((m) => m.to === p && m.message === message)) {
-    const tosses = chosenTosses(state, p, message);
+    const tosses = listAllowedTosses(state, p, message);
     if (tosses.includes(coins)) {
-      return hatchRefusal(state, p, message, outcomesOf(state, p, message)[0]!.local);
+      return getExtensionRefusal(state, p, message, listOutcomes(state, p, message)[0]!.local);
     }
     return formatRefusal(
       `${name} may not toss ${coins === '' ? 'no coin' : coins}`,
@@ -54,18 +61,18 @@ export function stepRefusal(state: FlpState, { p, message, coins = '' }: FlpEven
   );
 }
 
-/** How the scheduler may say that coins fall: only as they do by themselves, if they are fair. */
-function chosenTosses(state: FlpState, p: number, message: string | null): readonly string[] {
+/** Lists the valid values of an action's `coins`; only the empty string with a fair coin. */
+function listAllowedTosses(state: FlpState, p: number, message: string | null): readonly string[] {
   if (state.config.hatch === 'fair-coin') return [''];
-  return outcomesOf(state, p, message).map((outcome) => outcome.coins);
+  return listOutcomes(state, p, message).map((outcome) => outcome.coins);
 }
 
-export function stopRefusal(state: FlpState, { p }: { readonly p: number }): string | null {
-  const missing = unknownProcess(state, p);
+export function getStopRefusal(state: FlpState, { p }: { readonly p: number }): string | null {
+  const missing = getProcessIdRefusal(state, p);
   if (missing) return missing;
-  const title = `${processName(p)} may not be stopped`;
+  const title = `${formatProcess(p)} may not be stopped`;
   if (state.stopped[p]) {
-    return formatRefusal(title, 'Stop a process once.', `${processName(p)} was stopped before.`);
+    return formatRefusal(title, 'Stop a process once.', `${formatProcess(p)} was stopped before.`);
   }
   const { faults } = state.config;
   const stopped = state.stopped.filter(Boolean).length;
@@ -77,7 +84,10 @@ export function stopRefusal(state: FlpState, { p }: { readonly p: number }): str
   );
 }
 
-export function setUpRefusal(state: FlpState, { inputs }: Pick<FlpState, 'inputs'>): string | null {
+export function getSetUpRefusal(
+  state: FlpState,
+  { inputs }: Pick<FlpState, 'inputs'>,
+): string | null {
   const title = 'The inputs may not be changed';
   const { processes } = state.config.protocol;
   if (inputs.length !== processes) {
@@ -95,11 +105,11 @@ export function setUpRefusal(state: FlpState, { inputs }: Pick<FlpState, 'inputs
   );
 }
 
-function unknownProcess(state: FlpState, p: number): string | null {
-  if (Number.isInteger(p) && p >= 0 && p < state.locals.length) return null;
+function getProcessIdRefusal(state: FlpState, p: number): string | null {
+  if (Number.isInteger(p) && p >= 0 && p < state.localStates.length) return null;
   return formatRefusal(
     'That is no process',
-    `Schedule p0 to p${state.locals.length - 1}.`,
+    `Schedule p0 to p${state.localStates.length - 1}.`,
     `There is no p${p}.`,
   );
 }

@@ -1,23 +1,23 @@
 import type { RandomState } from '../../../../lab/random.ts';
-import type { Bit, Local } from '../protocol.ts';
-import type { Choice } from '../protocols/index.ts';
+import type { Bit, LocalState } from '../protocol.ts';
+import type { ProtocolSpec } from '../protocols/index.ts';
 import type { FlpAction } from './engine.ts';
-import type { Hatch } from './hatches.ts';
+import type { ModelExtension } from './extensions.ts';
 
 export interface FlpConfig {
-  readonly protocol: Choice;
+  readonly protocol: ProtocolSpec;
   readonly inputs: readonly Bit[];
-  /** How many processes the scheduler may stop. */
+  /** Maximum number of processes that the scheduler may stop. */
   readonly faults: number;
-  /** How the model is edited; not at all if left out. */
-  readonly hatch?: Hatch;
-  /** Captions do not say what can still be decided: in a game that is a hint. */
+  /** Extension of the model; absent for the plain asynchronous one. */
+  readonly hatch?: ModelExtension;
+  /** Whether captions omit the valency, which would be a hint in a game. */
   readonly game?: true;
 }
 
-/** A message in the buffer, with what the rules do not look at: where it is from, and how old it is. */
-export interface Posted {
-  /** Counted from 1 in the order of sending. */
+/** A buffered message with its sender and age, which the protocol cannot observe. */
+export interface SentMessage {
+  /** Sequence number, from 1 in order of sending. */
   readonly id: number;
   readonly to: number;
   readonly from: number;
@@ -26,34 +26,37 @@ export interface Posted {
   readonly sent: number;
 }
 
-/** The steps taken so far, latest first. */
-export interface Trail {
+/** Linked list of the events (p, m) so far with their coin results, latest first. */
+export interface StepHistory {
   readonly p: number;
   readonly message: string | null;
   readonly coins: string;
-  readonly before: Trail | null;
+  readonly previous: StepHistory | null;
 }
 
 export interface FlpState {
   readonly config: FlpConfig;
   readonly inputs: readonly Bit[];
-  readonly locals: readonly Local[];
-  /** In the order of sending. */
-  readonly buffer: readonly Posted[];
+  readonly localStates: readonly LocalState[];
+  /** Undelivered messages, oldest first. */
+  readonly buffer: readonly SentMessage[];
   /** Messages sent so far. */
-  readonly sent: number;
+  readonly sentCount: number;
   /** Steps taken so far. */
   readonly steps: number;
-  /** For each process the step that was its last; 0 before its first. */
+  /** Number of each process's latest step; 0 before its first. */
   readonly lastStep: readonly number[];
   /** For each process its first step; `null` before that. */
   readonly firstStep: readonly (number | null)[];
-  /** For each process the last step at which it received its oldest message, or nothing where none waited. */
-  readonly served: readonly number[];
-  /** Those that take no more steps. */
+  /**
+   * For each process, the last step in which it received its oldest message, or ∅ with none
+   * pending.
+   */
+  readonly lastServedStep: readonly number[];
+  /** Whether each process has crashed. */
   readonly stopped: readonly boolean[];
-  readonly trail: Trail | null;
-  /** The coins that nobody chooses. */
+  readonly history: StepHistory | null;
+  /** Generator state for fair coins, whose results the scheduler cannot choose. */
   readonly random: RandomState;
 }
 
@@ -64,11 +67,11 @@ export type RunEvent =
       readonly kind: 'step';
       readonly p: number;
       readonly message: string | null;
-      /** Who sent what was received. */
+      /** Sender of `message`; `null` for ∅. */
       readonly from: number | null;
-      readonly before: Local;
-      readonly after: Local;
-      readonly sends: readonly Posted[];
+      readonly before: LocalState;
+      readonly after: LocalState;
+      readonly sends: readonly SentMessage[];
     }
   | { readonly kind: 'decide'; readonly p: number; readonly value: Bit }
   | { readonly kind: 'conflict'; readonly p: number; readonly value: Bit }

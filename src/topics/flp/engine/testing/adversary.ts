@@ -1,6 +1,6 @@
-import { playStage, type Stage } from '../adversary.ts';
+import { type AdversaryStage, playStage } from '../adversary.ts';
 import type { Analysis } from '../analysis.ts';
-import type { Live } from '../live.ts';
+import type { ExactConfiguration } from '../exact-configuration.ts';
 
 /**
  * The proof's own scheduler (Fischer, Lynch, Paterson 1985, Theorem 1): a queue of
@@ -9,16 +9,16 @@ import type { Live } from '../live.ts';
  * arrives, and yet nothing is decided. It ends with the head of the queue for which
  * Lemma 3 fails, or never.
  */
-export function* adversary(
+export function* runAdversary(
   analysis: Analysis,
-  start: Live,
-  order: readonly number[] = start.locals.map((_, p) => p),
-): Generator<Stage, number, void> {
-  let live = start;
+  start: ExactConfiguration,
+  order: readonly number[] = start.localStates.map((_, p) => p),
+): Generator<AdversaryStage, number, void> {
+  let configuration = start;
   for (let turn = 0; ; turn = (turn + 1) % order.length) {
-    const stage = playStage(analysis, live, order[turn]!);
+    const stage = playStage(analysis, configuration, order[turn]!);
     if (!stage) return order[turn]!;
-    live = stage.live;
+    configuration = stage.configuration;
     yield stage;
   }
 }

@@ -1,154 +1,164 @@
-import type { Acting, Bit, Local, Protocol, Quotient } from '../../protocol.ts';
-import { majority, valueIn } from '../../protocols/wait.ts';
+import type { Bit, LocalState, Protocol, Quotient, StepContext } from '../../protocol.ts';
+import { getMajoritySize, parseValue } from '../../protocols/wait.ts';
 
 interface Vote {
   readonly ballot: number;
   readonly value: Bit;
 }
 
-interface Endless {
-  /** The highest ballot that it has promised or voted in. It is its own while it leads one. */
+interface EndlessPaxosData {
+  /** Highest ballot promised or voted in; the process's own while it leads one. */
   readonly promised: number;
   readonly vote: Vote | null;
-  /** What it counts for its own ballot, and how many so far. */
-  readonly leads: 'no' | 'promises' | 'votes';
+  /** Kind of reply that `count` counts for the process's own ballot; `no` if it leads none. */
+  readonly awaiting: 'no' | 'promises' | 'votes';
   readonly count: number;
-  /** The highest vote that a promise told it of; then its own proposal. */
-  readonly best: Vote | null;
+  /** Highest vote reported in a promise. */
+  readonly highestVote: Vote | null;
 }
 
-/** The machines that start ballots, each every other one. */
-const LEADERS = 2;
+/** Number of processes that start ballots. Ballot numbers alternate between them. */
+const LEADER_COUNT = 2;
 
 /**
- * Single-decree Paxos whose ballots never run out. p0 and p1 both want to lead. One that hears of
- * a higher ballot gives up its own, and when it has then waited in vain it starts the next that is
- * its own. Messages are those of `paxos.ts`. Numbers are only compared, so configurations in which
- * all ballots are higher by the same are one. `ahead` says how many ballots each of the two may be
- * ahead of the oldest that somebody remembers, where the configurations are explored.
+ * Single-decree Paxos with unbounded ballots and competing leaders p0 and p1. A leader abandons its
+ * ballot on receiving a higher one, and starts its next at an empty delivery. Messages are those of
+ * `paxos.ts`. Ballots are only compared, so configurations that differ by a ballot offset are
+ * merged. `ahead` limits exploration: the number of ballots by which each leader may exceed the
+ * oldest in any state.
  */
-export function endlessPaxos(processes: number, ahead = 1): Protocol<Endless> {
+export function endlessPaxos(processes: number, ahead = 1): Protocol<EndlessPaxosData> {
   return {
     id: 'endless-paxos',
     processes,
-    bounded: true,
-    quotient: quotientWithin(ahead * LEADERS),
-    begin: () => ({ promised: 0, vote: null, leads: 'no', count: 0, best: null }),
+    isBounded: true,
+    quotient: createQuotient(ahead * LEADER_COUNT),
+    init: () => ({ promised: 0, vote: null, awaiting: 'no', count: 0, highestVote: null }),
     step(me, message) {
       if (message !== null) {
-        if (matters(me, message)) receive(me, message);
-      } else if (me.p < LEADERS && me.data.leads === 'no' && me.output === null) prepare(me);
+        if (isRelevant(me, message)) receive(me, message);
+      } else if (me.p < LEADER_COUNT && me.data.awaiting === 'no' && me.output === null)
+        prepare(me);
     },
   };
 }
 
-const leaderOf = (ballot: number): number => (((ballot - 1) % LEADERS) + LEADERS) % LEADERS;
+const getLeader = (ballot: number): number =>
+  (((ballot - 1) % LEADER_COUNT) + LEADER_COUNT) % LEADER_COUNT;
 
-function read(message: string) {
+function parseMessage(message: string) {
   const [kind, ballot, ...rest] = message.split(':');
   return { kind, ballot: Number(ballot), rest: rest.map(Number) };
 }
 
-const voteOf = ([ballot, value]: readonly number[]): Vote => ({
+const toVote = ([ballot, value]: readonly number[]): Vote => ({
   ballot: ballot!,
   value: value === 1 ? 1 : 0,
 });
 
-/** Whether a message can still make a difference. What a machine has promised only grows. */
-function matters({ output, data }: Pick<Local<Endless>, 'output' | 'data'>, message: string) {
+/** Whether a message can still have an effect, given that `promised` only grows. */
+function isRelevant(
+  { output, data }: Pick<LocalState<EndlessPaxosData>, 'output' | 'data'>,
+  message: string,
+) {
   if (message.startsWith('D')) return output === null;
-  const { kind, ballot } = read(message);
+  const { kind, ballot } = parseMessage(message);
   if (kind === '1a') return ballot > data.promised;
   if (kind === '2a') return ballot >= data.promised;
-  return ballot === data.promised && data.leads === (kind === '1b' ? 'promises' : 'votes');
+  return ballot === data.promised && data.awaiting === (kind === '1b' ? 'promises' : 'votes');
 }
 
-function receive(me: Acting<Endless>, message: string): void {
+function receive(me: StepContext<EndlessPaxosData>, message: string): void {
   if (message.startsWith('D')) {
-    learn(me, valueIn(message));
+    learn(me, parseValue(message));
     return;
   }
-  const { kind, ballot, rest } = read(message);
+  const { kind, ballot, rest } = parseMessage(message);
   const { vote } = me.data;
   if (kind === '1a') {
-    me.data = { promised: ballot, vote, leads: 'no', count: 0, best: null };
+    me.data = { promised: ballot, vote, awaiting: 'no', count: 0, highestVote: null };
     const last = vote ? `:${vote.ballot}:${vote.value}` : '';
-    me.send(leaderOf(ballot), `1b:${ballot}${last}`);
+    me.send(getLeader(ballot), `1b:${ballot}${last}`);
   } else if (kind === '2a') {
     me.data = {
       promised: ballot,
-      vote: voteOf([ballot, ...rest]),
-      leads: 'no',
+      vote: toVote([ballot, ...rest]),
+      awaiting: 'no',
       count: 0,
-      best: null,
+      highestVote: null,
     };
-    me.send(leaderOf(ballot), `2b:${ballot}`);
-  } else if (kind === '1b') countPromise(me, rest.length > 0 ? voteOf(rest) : null);
+    me.send(getLeader(ballot), `2b:${ballot}`);
+  } else if (kind === '1b') countPromise(me, rest.length > 0 ? toVote(rest) : null);
   else countVote(me);
 }
 
-function prepare(me: Acting<Endless>): void {
+function prepare(me: StepContext<EndlessPaxosData>): void {
   let ballot = me.data.promised + 1;
-  while (leaderOf(ballot) !== me.p) ballot += 1;
+  while (getLeader(ballot) !== me.p) ballot += 1;
   me.broadcast(`1a:${ballot}`);
-  me.data = { ...me.data, promised: ballot, leads: 'promises', count: 0, best: null };
+  me.data = { ...me.data, promised: ballot, awaiting: 'promises', count: 0, highestVote: null };
   countPromise(me, me.data.vote);
 }
 
-function countPromise(me: Acting<Endless>, vote: Vote | null): void {
-  const { best, promised } = me.data;
+function countPromise(me: StepContext<EndlessPaxosData>, vote: Vote | null): void {
+  const { highestVote, promised } = me.data;
   const count = me.data.count + 1;
-  me.data = { ...me.data, count, best: vote && (!best || vote.ballot > best.ballot) ? vote : best };
-  if (count < majority(me.processes)) return;
-  const proposal = { ballot: promised, value: me.data.best?.value ?? me.input };
+  me.data = {
+    ...me.data,
+    count,
+    highestVote: vote && (!highestVote || vote.ballot > highestVote.ballot) ? vote : highestVote,
+  };
+  if (count < getMajoritySize(me.processes)) return;
+  const proposal = { ballot: promised, value: me.data.highestVote?.value ?? me.input };
   me.broadcast(`2a:${promised}:${proposal.value}`);
-  me.data = { promised, vote: proposal, leads: 'votes', count: 0, best: null };
+  me.data = { promised, vote: proposal, awaiting: 'votes', count: 0, highestVote: null };
   countVote(me);
 }
 
-function countVote(me: Acting<Endless>): void {
+function countVote(me: StepContext<EndlessPaxosData>): void {
   const count = me.data.count + 1;
   me.data = { ...me.data, count };
-  if (count < majority(me.processes)) return;
+  if (count < getMajoritySize(me.processes)) return;
   const { value } = me.data.vote!;
   me.broadcast(`D${value}`);
   learn(me, value);
 }
 
-function learn(me: Acting<Endless>, value: Bit): void {
+function learn(me: StepContext<EndlessPaxosData>, value: Bit): void {
   me.decide(value);
-  me.data = { ...me.data, leads: 'no', count: 0, best: null };
+  me.data = { ...me.data, awaiting: 'no', count: 0, highestVote: null };
 }
 
-function quotientWithin(lead: number): Quotient<Endless> {
-  const later = (vote: Vote | null, by: number) => vote && { ...vote, ballot: vote.ballot + by };
+function createQuotient(lead: number): Quotient<EndlessPaxosData> {
+  const shiftVote = (vote: Vote | null, offset: number) =>
+    vote && { ...vote, ballot: vote.ballot + offset };
   return {
-    phase: ({ data }) => data.promised,
-    remembers: ({ data }) => data.vote?.ballot ?? data.promised,
-    phases: LEADERS,
+    getPhase: ({ data }) => data.promised,
+    getOldestPhase: ({ data }) => data.vote?.ballot ?? data.promised,
+    phasesPerRound: LEADER_COUNT,
     lead,
-    matters,
-    moved: (local, rounds) => {
-      const by = rounds * LEADERS;
-      const { promised, vote, best } = local.data;
+    isRelevant,
+    shiftState: (local, rounds) => {
+      const offset = rounds * LEADER_COUNT;
+      const { promised, vote, highestVote } = local.data;
       return {
         ...local,
         data: {
           ...local.data,
-          promised: promised + by,
-          vote: later(vote, by),
-          best: later(best, by),
+          promised: promised + offset,
+          vote: shiftVote(vote, offset),
+          highestVote: shiftVote(highestVote, offset),
         },
       };
     },
-    later(message, rounds) {
+    shiftMessage(message, rounds) {
       if (message.startsWith('D')) return message;
-      const by = rounds * LEADERS;
+      const offset = rounds * LEADER_COUNT;
       const [kind, ballot, ...rest] = message.split(':');
-      const moved = [kind, Number(ballot) + by];
+      const head = [kind, Number(ballot) + offset];
       if (kind === '1b' && rest.length > 0)
-        return [...moved, Number(rest[0]) + by, rest[1]].join(':');
-      return [...moved, ...rest].join(':');
+        return [...head, Number(rest[0]) + offset, rest[1]].join(':');
+      return [...head, ...rest].join(':');
     },
   };
 }

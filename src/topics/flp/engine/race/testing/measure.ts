@@ -1,33 +1,37 @@
-import { type Live, perform } from '../../live.ts';
+import { applyEvent, type ExactConfiguration } from '../../exact-configuration.ts';
 import type { Bit, Protocol } from '../../protocol.ts';
-import type { Measured } from '../engine.ts';
+import type { Measurement } from '../engine.ts';
 import type { Schedule } from './schedulers.ts';
 
-/** Follows a schedule until somebody decides, and measures it after each of `marks`, ascending. */
-export function measure(
+/**
+ * Runs a schedule until the first decision, measuring at each checkpoint (step counts, ascending).
+ */
+export function measureSchedule(
   protocol: Protocol,
-  start: Live,
+  start: ExactConfiguration,
   schedule: Schedule,
-  marks: readonly number[],
-): readonly Measured[] {
-  const measured: Measured[] = [];
-  let live = start;
-  /** When each letter in the buffer was sent: the same objects stay in it. */
-  let sent = new Map(live.buffer.map((letter) => [letter, 0]));
+  checkpoints: readonly number[],
+): readonly Measurement[] {
+  const measurements: Measurement[] = [];
+  let configuration = start;
+  /** Step in which each buffered message was sent, keyed by object identity. */
+  let sentAt = new Map(configuration.buffer.map((envelope) => [envelope, 0]));
   let [steps, wait] = [0, 0];
   let value: Bit | null = null;
-  const oldest = () => Math.max(wait, ...[...sent.values()].map((at) => steps - at));
+  const getLongestDelay = () => Math.max(wait, ...[...sentAt.values()].map((at) => steps - at));
   for (const event of schedule) {
-    live = perform(protocol, live, event);
+    configuration = applyEvent(protocol, configuration, event);
     steps += 1;
-    wait = oldest();
-    const before = sent;
-    sent = new Map(live.buffer.map((letter) => [letter, before.get(letter) ?? steps]));
-    value = live.locals.find(({ output }) => output !== null)?.output ?? null;
+    wait = getLongestDelay();
+    const before = sentAt;
+    sentAt = new Map(
+      configuration.buffer.map((envelope) => [envelope, before.get(envelope) ?? steps]),
+    );
+    value = configuration.localStates.find(({ output }) => output !== null)?.output ?? null;
     if (value !== null) break;
-    if (marks.includes(steps)) measured.push({ steps, value, wait });
-    if (steps === marks.at(-1)) break;
+    if (checkpoints.includes(steps)) measurements.push({ steps, value, wait });
+    if (steps === checkpoints.at(-1)) break;
   }
-  while (measured.length < marks.length) measured.push({ steps, value, wait });
-  return measured;
+  while (measurements.length < checkpoints.length) measurements.push({ steps, value, wait });
+  return measurements;
 }

@@ -1,75 +1,86 @@
 import { drawInt, type RandomState } from '../../../../../lab/random.ts';
 import type { Analysis } from '../../analysis.ts';
-import { type Live, perform } from '../../live.ts';
+import { applyEvent, type ExactConfiguration } from '../../exact-configuration.ts';
 import type { FlpEvent, Protocol } from '../../protocol.ts';
-import { adversary } from '../../testing/adversary.ts';
+import { runAdversary } from '../../testing/adversary.ts';
 
-/** Who takes a step next, and with which message, again and again from one start. */
+/** Sequence of events from one start configuration, possibly infinite. */
 export type Schedule = Iterable<FlpEvent>;
 
-/** Everybody in turn, each with its oldest message. */
-export function* oldestFirst(protocol: Protocol, start: Live): Schedule {
-  let live = start;
+/** Schedules the processes round-robin, each with its oldest message. */
+export function* scheduleOldestFirst(protocol: Protocol, start: ExactConfiguration): Schedule {
+  let configuration = start;
   for (let p = 0; ; p = (p + 1) % protocol.processes) {
-    const event = { p, message: live.buffer.find(({ to }) => to === p)?.message ?? null };
+    const event = { p, message: configuration.buffer.find(({ to }) => to === p)?.message ?? null };
     yield event;
-    live = perform(protocol, live, event);
+    configuration = applyEvent(protocol, configuration, event);
   }
 }
 
-/** Anybody, with any of its messages or with none. */
-export function* atRandom(protocol: Protocol, start: Live, seed: RandomState): Schedule {
-  let [live, random] = [start, seed];
-  const below = (count: number) => {
+/** Schedules a random process, with a random one of its messages or none. */
+export function* scheduleRandomly(
+  protocol: Protocol,
+  start: ExactConfiguration,
+  seed: RandomState,
+): Schedule {
+  let [configuration, random] = [start, seed];
+  const drawBelow = (count: number) => {
     const [drawn, next] = drawInt(random, 0, count - 1);
     random = next;
     return drawn;
   };
   for (;;) {
-    const p = below(protocol.processes);
-    const mail = [null, ...live.buffer.filter(({ to }) => to === p)];
-    const event = { p, message: mail[below(mail.length)]?.message ?? null };
+    const p = drawBelow(protocol.processes);
+    const candidates = [null, ...configuration.buffer.filter(({ to }) => to === p)];
+    const event = { p, message: candidates[drawBelow(candidates.length)]?.message ?? null };
     yield event;
-    live = perform(protocol, live, event);
+    configuration = applyEvent(protocol, configuration, event);
   }
 }
 
-/** The adversary of the proof. It ends where it has lost. */
-export function* cunning(analysis: Analysis, start: Live): Schedule {
-  for (const { events } of adversary(analysis, start)) yield* events;
+/** Yields the events of the proof's adversary. Ends if it cannot keep the run bivalent. */
+export function* scheduleAdversarially(analysis: Analysis, start: ExactConfiguration): Schedule {
+  for (const { events } of runAdversary(analysis, start)) yield* events;
 }
 
 /**
- * An adversary that has to keep deadlines: a machine waits longer than any message takes, so that it
- * starts over only when nothing is on its way. This is the order that puts a decision off longest.
+ * Returns the schedule that delays a decision longest when timeouts exceed every message delay, so
+ * that a leader restarts only when no message is in flight.
  */
-export function withDeadlines(protocol: Protocol, start: Live): Schedule {
-  const known = new Map<string, readonly FlpEvent[]>();
-  const longest = (live: Live): readonly FlpEvent[] => {
-    if (live.locals.some(({ output }) => output !== null)) return [];
+export function scheduleWithDeadlines(protocol: Protocol, start: ExactConfiguration): Schedule {
+  const cache = new Map<string, readonly FlpEvent[]>();
+  const findLongestRun = (configuration: ExactConfiguration): readonly FlpEvent[] => {
+    if (configuration.localStates.some(({ output }) => output !== null)) return [];
     const key = JSON.stringify([
-      live.locals,
-      live.buffer.map((each) => JSON.stringify(each)).sort(),
+      configuration.localStates,
+      configuration.buffer.map((each) => JSON.stringify(each)).sort(),
     ]);
-    const found = known.get(key);
-    if (found) return found;
+    const cached = cache.get(key);
+    if (cached) return cached;
     let best: readonly FlpEvent[] = [];
-    for (const event of allowed(live, start)) {
-      const after = perform(protocol, live, event);
-      if (event.message === null && JSON.stringify(after) === JSON.stringify(live)) continue;
-      const way = [event, ...longest(after)];
-      if (way.length > best.length) best = way;
+    for (const event of listAllowedEvents(configuration, start)) {
+      const after = applyEvent(protocol, configuration, event);
+      if (event.message === null && JSON.stringify(after) === JSON.stringify(configuration))
+        continue;
+      const run = [event, ...findLongestRun(after)];
+      if (run.length > best.length) best = run;
     }
-    known.set(key, best);
+    cache.set(key, best);
     return best;
   };
-  return longest(start);
+  return findLongestRun(start);
 }
 
-/** Each message, and silence for who has not begun, or when nothing is on its way. */
-function allowed({ locals, buffer }: Live, start: Live): readonly FlpEvent[] {
-  const silent = locals.flatMap((local, p) =>
-    buffer.length === 0 || local === start.locals[p] ? [{ p, message: null }] : [],
+/**
+ * Lists every delivery, plus ∅ for processes that have not started, or for all if the buffer is
+ * empty.
+ */
+function listAllowedEvents(
+  { localStates, buffer }: ExactConfiguration,
+  start: ExactConfiguration,
+): readonly FlpEvent[] {
+  const emptyDeliveries = localStates.flatMap((local, p) =>
+    buffer.length === 0 || local === start.localStates[p] ? [{ p, message: null }] : [],
   );
-  return [...buffer.map(({ to, message }) => ({ p: to, message })), ...silent];
+  return [...buffer.map(({ to, message }) => ({ p: to, message })), ...emptyDeliveries];
 }

@@ -1,0 +1,43 @@
+import { runInSlices } from '../../lab/slices.ts';
+import { Service } from '../../lab/worker-service.ts';
+import type { ClassifyProgress } from './engine/classify.ts';
+import { findCounterexample } from './engine/custom/counterexample.ts';
+import { createInterpreter, Program, ProgramError } from './engine/custom/program.ts';
+import { createCustomProtocol } from './engine/custom/protocol.ts';
+import { type RecordedMove, recordMoves } from './engine/custom/record.ts';
+import { ProtocolError } from './engine/protocol.ts';
+
+/** A recorded counterexample, or an error message (`fault`) with its source line. */
+export type CheckResult =
+  | { readonly moves: readonly RecordedMove[] }
+  | { readonly fault: string; readonly line: number | null };
+
+const SEARCH_BUDGET_MS = 2_500;
+
+/** Finds a counterexample to a reader's protocol, in a worker or in slices on the main thread. */
+export class CustomProtocolService extends Service {
+  /** Preloads the interpreter, so that its download does not count against the protocol's time. */
+  async load(): Promise<void> {
+    await createInterpreter();
+  }
+
+  async check(
+    text: string,
+    onProgress: (progress: ClassifyProgress) => unknown,
+  ): Promise<CheckResult> {
+    const isCancelled = this.beginTask();
+    const startTime = performance.now();
+    try {
+      const program = await Program.compile(text);
+      const work = findCounterexample(createCustomProtocol(program), {
+        shouldStop: () => performance.now() - startTime > SEARCH_BUDGET_MS,
+      });
+      const counterexample = await runInSlices(work, { onProgress, isCancelled });
+      return { moves: recordMoves(program, counterexample) };
+    } catch (error) {
+      if (error instanceof ProgramError) return { fault: error.message, line: error.line };
+      if (error instanceof ProtocolError) return { fault: error.message, line: null };
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest';
+import { runToEnd } from '../../../../lab/slices.ts';
+import { classifyProtocol } from '../classify.ts';
+import { applyEvent, createInitialConfiguration } from '../exact-configuration.ts';
+import type { FlpEvent } from '../protocol.ts';
+import { findCounterexample } from './counterexample.ts';
+import { Program } from './program.ts';
+import { createCustomProtocol } from './protocol.ts';
+import { TEMPLATES } from './templates.ts';
+
+const getTemplate = (id: string) => TEMPLATES.find((each) => each.id === id)!.text;
+const compileProtocol = async (text: string) => createCustomProtocol(await Program.compile(text));
+const checkSource = async (text: string) =>
+  runToEnd(findCounterexample(await compileProtocol(text)));
+
+describe('templates match the counts of an independent encoding', () => {
+  test('leader with a failover: 296 configurations, 96 with two decisions, none stuck', async () => {
+    const { counts } = classifyProtocol(await compileProtocol(getTemplate('own-failover')));
+    expect(counts).toMatchObject({ configurations: 296, conflicted: 96, blocked: 0 });
+    expect(counts.stuckIfStops).toEqual([0, 0, 0]);
+  });
+
+  test('first message wins: 192 configurations, 4 open inputs, 16 hooks, all at p0', async () => {
+    const { counts } = classifyProtocol(await compileProtocol(getTemplate('own-first')));
+    expect(counts).toMatchObject({ configurations: 192, bivalentInitial: 4 });
+    expect(counts.hooksByProcess).toEqual([16, 0, 0]);
+  });
+});
+
+test.each([
+  ['own-failover', { kind: 'conflict' }],
+  ['own-majority', { kind: 'conflict' }],
+  ['own-first', { kind: 'waits', p: 0 }],
+  ['own-commit', { kind: 'waits', p: 0 }],
+  ['own-echo', { kind: 'stuck' }],
+  ['own-rounds', { kind: 'loop', stem: 3 }],
+])('%s has the expected failure mode', async (id, fate) => {
+  expect((await checkSource(getTemplate(id))).fate).toEqual(fate);
+});
+
+test.each([
+  ['it always decides the same', 'function step(me) { me.decide(1) }', { kind: 'same', value: 1 }],
+  ['it never decides', 'function step(me) {}', { kind: 'never' }],
+  [
+    'all are stuck though nobody stopped',
+    `const data = { done: false }
+    function step(me, message) {
+      if (me.data.done) return
+      if (me.p > 0) me.send(0, String(me.input))
+      me.data = { done: me.p > 0 || message !== null }
+      if (message === String(me.input)) me.decide(me.input)
+    }`,
+    { kind: 'stuck' },
+  ],
+])('%s', async (_, text, fate) => {
+  expect((await checkSource(text)).fate).toEqual(fate);
+});
+
+const ITERATIONS = 100;
+test('the loop of majority rounds repeats a hundred times without a decision', async () => {
+  const protocol = await compileProtocol(getTemplate('own-rounds'));
+  const { inputs, run, fate } = runToEnd(findCounterexample(protocol));
+  if (fate.kind !== 'loop') throw new Error(fate.kind);
+  const events = run as readonly FlpEvent[];
+  let configuration = events
+    .slice(0, fate.stem)
+    .reduce((at, e) => applyEvent(protocol, at, e), createInitialConfiguration(protocol, inputs));
+  const loop = events.slice(fate.stem);
+  for (let time = 0; time < ITERATIONS; time += 1) {
+    for (const { p, message } of loop) {
+      const shifted = message!.replace(/^\d+/, (round) => String(Number(round) + 2 * time));
+      configuration = applyEvent(protocol, configuration, { p, message: shifted });
+    }
+  }
+  expect(configuration.localStates.map(({ output }) => output)).toEqual([null, null, null]);
+  // Stale messages leave the receiver's state unchanged.
+  for (const { to, message } of configuration.buffer) {
+    if (Number.parseInt(message, 10) > 2 * ITERATIONS) continue;
+    const after = applyEvent(protocol, configuration, { p: to, message });
+    expect(after.localStates).toEqual(configuration.localStates);
+  }
+});
+
+test('a protocol that decides after 60 rounds is not reported as a loop', async () => {
+  const text = getTemplate('own-rounds').replace(
+    'if (round === 0)',
+    'if (round > 60) me.decide(1)\n  if (round === 0)',
+  );
+  const { fate } = await checkSource(text).catch(({ message }) => ({ fate: message }));
+  expect(fate).not.toMatchObject({ kind: 'loop' });
+});
+
+describe('errors name the line or the limit', () => {
+  test.each([
+    ['function step(me) {\n  if (\n}', /^Line 3: /],
+    ['function step(me) {\n  for (;;) {}\n}', 'does not come to an end'],
+    ['function step(me) {\n  me.data = { seen: new Set() }\n}', 'Line 2: me.data.seen is a Set'],
+    ['function step(me) {\n\n  me.decide(Math.random() < 0.5 ? 0 : 1)\n}', 'Line 3: Math.random'],
+    ['function step(me) {\n  me.data = { at: Date.now() }\n}', 'Line 2: Date'],
+    ['function step(me) {\n  me.decide(0)\n  me.decide(1)\n}', 'Line 3: p0 decides 1 after'],
+    ['function step(me) {\n  me.send(1, "x".repeat(41))\n}', 'at most 40 letters'],
+    ['function step(me) {\n  for (let i = 0; i < 9; i++) me.send(1, "x")\n}', 'at most 8 messages'],
+    ['const data = { n: 0 }\nfunction step(me) { me.data.n += 1 }', /^After 60,00\d positions/],
+    ['let x = 1', 'There is no function step'],
+    [' '.repeat(4_001), '4000 are read'],
+  ])('%j', async (text, expected) => {
+    await expect(checkSource(text)).rejects.toThrow(expected);
+  });
+});
+
+test('only me.data persists between steps', async () => {
+  const program = await Program.compile(`let count = 0
+function step(me) {
+  count += 1
+  step.count = (step.count ?? 0) + 1
+  me.send(1, count + ' ' + step.count)
+}`);
+  const local = { input: 0, output: null, data: program.data } as const;
+  for (let time = 0; time < 3; time += 1) {
+    expect(program.step(0, 3, local, null).sends).toEqual([{ to: 1, message: '1 1' }]);
+  }
+});
+
+test('the sandbox exposes no host APIs', async () => {
+  const program = await Program.compile(`function step(me) {
+  const world = (() => {}).constructor('return this')()
+  const names = ['fetch', 'XMLHttpRequest', 'WebSocket', 'EventSource', 'importScripts', 'indexedDB', 'caches',
+    'localStorage', 'BroadcastChannel', 'Worker', 'navigator', 'self', 'document', 'process', 'require']
+  me.send(1, names.filter((name) => name in world).join())
+}`);
+  const local = { input: 0, output: null, data: program.data } as const;
+  expect(program.step(0, 3, local, null).sends).toEqual([{ to: 1, message: '' }]);
+});

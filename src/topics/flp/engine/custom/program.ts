@@ -1,0 +1,133 @@
+import variant from '@jitl/quickjs-singlefile-mjs-release-sync';
+import {
+  newQuickJSWASMModuleFromVariant,
+  type QuickJSContext,
+  type QuickJSHandle,
+} from 'quickjs-emscripten-core';
+import type { Bit, Envelope, LocalState } from '../protocol.ts';
+import { LIMITS } from './limits.ts';
+import { SANDBOX_SOURCE } from './sandbox-source.ts';
+
+/** Result of one step, with the source lines (from 1) that caused its effects. */
+export interface ProgramStepResult {
+  readonly output: Bit | null;
+  readonly data: unknown;
+  readonly sends: readonly Envelope[];
+  readonly lines: readonly number[];
+}
+
+/** Error in a reader's protocol, worded for the reader. */
+export class ProgramError extends Error {
+  override readonly name = 'ProgramError';
+  /** Source line, from 1; `null` if the error has no location. */
+  readonly line: number | null;
+  constructor(message: string, line: number | null = null) {
+    super(line === null ? message : `Line ${line}: ${message}`);
+    this.line = line;
+  }
+}
+
+/** Creates a fresh QuickJS module, so that damage to one instance cannot affect the next. */
+export const createInterpreter = () => newQuickJSWASMModuleFromVariant(variant);
+
+/**
+ * A reader's protocol in its own QuickJS interpreter (WebAssembly), without access to the DOM,
+ * network, storage, clock or randomness.
+ */
+export class Program {
+  /** Initial `me.data` of every process. */
+  readonly data: unknown;
+  readonly #context: QuickJSContext;
+  readonly #program: QuickJSHandle;
+  readonly #act: QuickJSHandle;
+  readonly #lineCount: number;
+  #interruptChecks = 0;
+
+  private constructor(context: QuickJSContext, text: string) {
+    this.#context = context;
+    this.#lineCount = text.split('\n').length;
+    context.runtime.setMemoryLimit(LIMITS.memoryBytes);
+    context.runtime.setMaxStackSize(LIMITS.stackBytes);
+    context.runtime.setInterruptHandler(() => {
+      this.#interruptChecks += 1;
+      return this.#interruptChecks > LIMITS.interruptChecks;
+    });
+    const harness = this.#evaluate(SANDBOX_SOURCE, 'inside');
+    this.#act = context.getProp(harness, 'act');
+    // The wrapper shares the first line, to preserve the reader's line numbers.
+    const wrapped = `(() => { 'use strict'; ${text}\n; return { step: typeof step === 'undefined' ? null : step, data: typeof data === 'undefined' ? {} : data }; })`;
+    this.#program = this.#evaluate(wrapped, 'protocol');
+    this.data = this.#call(context.getProp(harness, 'begin'), []).data;
+  }
+
+  /** Rejects with `ProgramError` if the source is not a valid protocol. */
+  static async compile(text: string): Promise<Program> {
+    if (text.length > LIMITS.sourceLength) {
+      throw new ProgramError(
+        `The text has ${text.length} characters, and ${LIMITS.sourceLength} are read.`,
+      );
+    }
+    return new Program((await createInterpreter()).newContext(), text);
+  }
+
+  /** Runs one step of process p. Throws `ProgramError`. */
+  step(
+    p: number,
+    processes: number,
+    { input, output, data }: LocalState,
+    message: string | null,
+  ): ProgramStepResult {
+    const request = { p, processes, input, output, data, message, limits: LIMITS };
+    return this.#call(this.#act, [JSON.stringify(request)]) as unknown as ProgramStepResult;
+  }
+
+  #call(callee: QuickJSHandle, args: readonly string[]): Readonly<Record<string, unknown>> {
+    const context = this.#context;
+    this.#interruptChecks = 0;
+    const handles = args.map((text) => context.newString(text));
+    const result = context.callFunction(callee, context.undefined, this.#program, ...handles);
+    for (const handle of handles) handle.dispose();
+    if (result.error) throw this.#toProgramError(result.error);
+    const answer = JSON.parse(context.getString(result.value));
+    result.value.dispose();
+    if (answer.error !== undefined) throw new ProgramError(formatError(answer.error), answer.line);
+    return answer;
+  }
+
+  #evaluate(code: string, name: string): QuickJSHandle {
+    const result = this.#context.evalCode(code, name);
+    if (result.error) throw this.#toProgramError(result.error);
+    return result.value;
+  }
+
+  /** Converts an error of the interpreter itself: a syntax error or an interrupt. */
+  #toProgramError(handle: QuickJSHandle): ProgramError {
+    const { message = '', stack = '' } = this.#context.dump(handle) ?? {};
+    handle.dispose();
+    const line = Number(/protocol:(\d+)/.exec(stack)?.[1] ?? 0) || null;
+    if (line !== null && line > this.#lineCount) {
+      return new ProgramError(
+        'The text ends before a bracket or a quote is closed.',
+        this.#lineCount,
+      );
+    }
+    return new ProgramError(formatError(message), line);
+  }
+}
+
+const ERROR_TEXTS: Readonly<Record<string, string>> = {
+  'object is not extensible':
+    'Nothing can be kept there. What a machine remembers goes into me.data.',
+  'not a function': 'Something is called here that is no function.',
+  interrupted: 'This step does not come to an end.',
+  'out of memory': `One step needs more than ${LIMITS.memoryBytes / 2 ** 20} MB of memory.`,
+  'stack overflow': 'Functions call each other without an end.',
+};
+
+function formatError(message: string): string {
+  const replacement = ERROR_TEXTS[message];
+  if (replacement) return replacement;
+  const text = (message || 'something was thrown that says nothing').slice(0, 200);
+  const isName = /^(me\.|data|p\d)/.test(text);
+  return (isName ? text : text.charAt(0).toUpperCase() + text.slice(1)).replace(/\.?$/, '.');
+}

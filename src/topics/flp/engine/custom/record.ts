@@ -1,0 +1,53 @@
+import { applyEvent, createInitialConfiguration } from '../exact-configuration.ts';
+import type { Bit, Envelope } from '../protocol.ts';
+import type { Counterexample, FailureMode } from './counterexample.ts';
+import type { Program } from './program.ts';
+import { createCustomProtocol } from './protocol.ts';
+
+/** A counterexample without its run. The keys occur in actions and in compared/own-runs.json. */
+export interface SearchSummary {
+  readonly fate: FailureMode;
+  /** Number of configurations explored. */
+  readonly configurations: number;
+  /** Number of configurations that exhibit the failure. */
+  readonly cases: number;
+  /** Number of steps in the run. */
+  readonly steps: number;
+}
+
+/** One action of a recorded run, with its result. `found` comes first and sets the inputs. */
+export type RecordedMove =
+  | { readonly type: 'found'; readonly verdict: SearchSummary; readonly inputs: readonly Bit[] }
+  | { readonly type: 'stop'; readonly p: number }
+  | {
+      readonly type: 'step';
+      readonly p: number;
+      readonly message: string | null;
+      readonly output: Bit | null;
+      readonly sends: readonly Envelope[];
+      /** Source lines that caused the effects; empty if `idle` (state unchanged, nothing sent). */
+      readonly lines: readonly number[];
+      readonly idle: boolean;
+    };
+
+/** Records a counterexample with the result of each step, for replay without the interpreter. */
+export function recordMoves(
+  program: Program,
+  counterexample: Counterexample,
+): readonly RecordedMove[] {
+  const { fate, configurations, cases, inputs, run } = counterexample;
+  const protocol = createCustomProtocol(program);
+  let configuration = createInitialConfiguration(protocol, inputs);
+  const steps = run.filter((event) => 'p' in event).length;
+  const moves = run.map((event): RecordedMove => {
+    if ('stops' in event) return { type: 'stop', p: event.stops };
+    const { p, message } = event;
+    const before = configuration.localStates[p]!;
+    const { output, sends, lines } = program.step(p, protocol.processes, before, message);
+    configuration = applyEvent(protocol, configuration, event);
+    const same = JSON.stringify(before) === JSON.stringify(configuration.localStates[p]);
+    const idle = same && sends.length === 0;
+    return { type: 'step', p, message, output, sends, lines: idle ? [] : lines, idle };
+  });
+  return [{ type: 'found', verdict: { fate, configurations, cases, steps }, inputs }, ...moves];
+}

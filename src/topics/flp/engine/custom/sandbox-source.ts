@@ -1,0 +1,111 @@
+/**
+ * Source of the harness that runs a reader's protocol inside the interpreter: `begin` returns the
+ * initial data and `act` takes one step, both as JSON. All state other than `me.data` is frozen or
+ * recreated for each step, so a step depends on its arguments alone.
+ */
+export const SANDBOX_SOURCE = `(() => {
+  'use strict';
+  const { parse, stringify } = JSON;
+  const isArray = Array.isArray;
+  const forbidden = (name) => () => {
+    throw new Error(name + ' is not there. A step has to do the same each time, or nobody can look at all runs.');
+  };
+  Math.random = forbidden('Math.random');
+  for (const name of ['Date', 'performance', 'setTimeout', 'setInterval', 'crypto']) {
+    Object.defineProperty(globalThis, name, { get: forbidden(name) });
+  }
+  delete globalThis.WeakRef;
+  delete globalThis.FinalizationRegistry;
+
+  const frozen = new Set();
+  const freeze = (thing) => {
+    if (thing === null || !['object', 'function'].includes(typeof thing) || frozen.has(thing)) return;
+    frozen.add(thing);
+    Object.freeze(thing);
+    freeze(Object.getPrototypeOf(thing));
+    for (const key of Reflect.ownKeys(thing)) {
+      const { value, get, set } = Object.getOwnPropertyDescriptor(thing, key);
+      [value, get, set].forEach(freeze);
+    }
+  };
+
+  /** Validates a value as plain data, and sorts its keys. */
+  const plain = (value, name, depth = 0) => {
+    const is = typeof value;
+    if (value === null || is === 'string' || is === 'boolean' || (is === 'number' && isFinite(value))) return value;
+    const kind = is === 'object' ? Object.getPrototypeOf(value) : null;
+    const wrong = is === 'number' || is === 'undefined' ? String(value) : is === 'object' ? 'a ' + (value.constructor?.name ?? 'thing') : 'a ' + is;
+    if (is !== 'object' || (!isArray(value) && kind !== Object.prototype)) {
+      throw new Error(name + ' is ' + wrong + '. It can hold numbers, texts, true, false, null, and lists and objects of these.');
+    }
+    if (depth > 8) throw new Error(name.split(/[.[]/, 2).join('.') + ' is nested too deeply, or holds itself.');
+    if (isArray(value)) return Array.from(value, (each, i) => plain(each, name + '[' + i + ']', depth + 1));
+    return Object.fromEntries(Object.keys(value).sort().map((key) => [key, plain(value[key], name + '.' + key, depth + 1)]));
+  };
+
+  const lineOf = (stack) => {
+    const at = String(stack).indexOf('protocol:');
+    return at < 0 ? null : parseInt(String(stack).slice(at + 9), 10);
+  };
+  const failed = (error) => {
+    const words = error instanceof Error ? error.message : 'the protocol throws ' + String(error);
+    return stringify({ error: words, line: lineOf(error?.stack) });
+  };
+
+  const begin = (program) => {
+    try {
+      const { step, data } = program();
+      if (typeof step !== 'function') return stringify({ error: 'There is no function step(me, message).', line: null });
+      return stringify({ data: plain(data, 'data') });
+    } catch (error) {
+      return failed(error);
+    }
+  };
+
+  const act = (program, asked) => {
+    const { p, processes, input, output: before, data, message, limits } = parse(asked);
+    let [output, kept, set] = [before, data, null];
+    const sends = [];
+    const [lines, notes] = [[], []];
+    const here = (lines) => {
+      const line = lineOf(new Error().stack);
+      if (line !== null && !lines.includes(line)) lines.push(line);
+      return line;
+    };
+    const send = (to, text) => {
+      if (!Number.isInteger(to) || to < 0 || to >= processes) throw new Error('There is no p' + to + ' to send to.');
+      if (typeof text !== 'string') throw new Error('A message is a text, and ' + String(text) + ' is none. String(…) makes one.');
+      if (text.length > limits.messageLength) throw new Error('A message has at most ' + limits.messageLength + ' letters, and this one has ' + text.length + '.');
+      if (sends.length === limits.sends) throw new Error('One step sends at most ' + limits.sends + ' messages.');
+      sends.push({ to, message: text });
+    };
+    const me = {
+      p, processes, input,
+      get output() { return output; },
+      get data() { return kept; },
+      set data(value) { set = here(notes); kept = value; },
+      send(to, text) { here(lines); send(to, text); },
+      broadcast(text) { here(lines); for (let to = 0; to < processes; to += 1) if (to !== p) send(to, text); },
+      decide(value) {
+        here(lines);
+        if (value !== 0 && value !== 1) throw new Error('p' + p + ' decides ' + String(value) + ', and a decision is 0 or 1.');
+        if (output !== null && output !== value) throw new Error('p' + p + ' decides ' + value + ' after it has decided ' + output + '. A decision is final.');
+        output = value;
+      },
+    };
+    for (const name of ['p', 'processes', 'input']) Object.defineProperty(me, name, { writable: false });
+    Object.preventExtensions(me);
+    try {
+      program().step(me, message);
+    } catch (error) {
+      return failed(error);
+    }
+    try {
+      return stringify({ output, data: plain(kept, 'me.data'), sends, lines: lines.length > 0 ? lines : notes });
+    } catch (error) {
+      return stringify({ error: error.message, line: set });
+    }
+  };
+  [globalThis, function* () {}, async () => {}].forEach(freeze);
+  return { begin, act };
+})()`;

@@ -1,0 +1,124 @@
+/** A common attempt at consensus; `text` is the JavaScript source that the editor starts with. */
+export interface ProtocolTemplate {
+  readonly id: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+const text = ([source]: TemplateStringsArray): string => source!.trim();
+
+export const TEMPLATES: readonly ProtocolTemplate[] = [
+  {
+    id: 'own-failover',
+    title: 'Leader with a failover',
+    text: text`
+// p0 decides and tells; if nothing comes, p1 does.
+const data = { waited: false }
+function step(me, message) {
+  if (me.output !== null) return
+  const { waited } = me.data
+  me.data = { waited: true }
+  if (message !== null) return me.decide(+message)
+  if (me.p === 0 || (me.p === 1 && waited)) {
+    me.decide(me.input)
+    me.broadcast(String(me.input))
+  }
+}`,
+  },
+  {
+    id: 'own-first',
+    title: 'First message wins',
+    text: text`
+// All tell p0, and p0 decides what it hears first.
+const data = { told: false }
+function step(me, message) {
+  if (me.p !== 0 && !me.data.told) me.send(0, String(me.input))
+  me.data = { told: true }
+  if (message === null || me.output !== null) return
+  me.decide(+message)
+  if (me.p === 0) me.broadcast(message)
+}`,
+  },
+  {
+    id: 'own-majority',
+    title: 'Wait for a majority',
+    text: text`
+// Two of three are enough: decide the smaller value.
+const data = { heard: null }
+function step(me, message) {
+  if (me.output !== null) return
+  if (me.data.heard === null) {
+    me.broadcast(String(me.input))
+    me.data = { heard: me.input }
+  }
+  if (message !== null) {
+    me.decide(Math.min(me.input, +message))
+  }
+}`,
+  },
+  {
+    id: 'own-echo',
+    title: 'Gather, then echo',
+    text: text`
+// Take two inputs, say which, and decide if another has the same.
+const data = { begun: false, pair: null, echo: null }
+function step(me, message) {
+  let { begun, pair, echo } = me.data
+  if (!begun) me.broadcast(String(me.input))
+  if (message?.length === 1 && pair === null) {
+    pair = [me.input, message].sort().join('')
+    me.broadcast(pair)
+  }
+  if (message?.length === 2) echo ??= message
+  if (pair !== null && pair === echo) me.decide(+pair[0])
+  me.data = { begun: true, pair, echo }
+}`,
+  },
+  {
+    id: 'own-commit',
+    title: 'Two-phase commit',
+    text: text`
+// All vote; p0 commits if everybody has said 1.
+const data = { voted: false, yes: 1 }
+function step(me, message) {
+  const { voted, yes } = me.data
+  if (me.output !== null) return
+  if (me.p > 0) {
+    if (!voted) me.send(0, String(me.input))
+    me.data = { voted: true, yes }
+    if (message !== null) me.decide(+message)
+  } else if (message !== null) {
+    const all = yes + +message
+    me.data = { voted, yes: all }
+    if (message === '0' || me.input === 0 || all === 3) {
+      me.decide(all === 3 ? me.input : 0)
+      me.broadcast(String(me.output))
+    }
+  }
+}`,
+  },
+  {
+    id: 'own-rounds',
+    title: 'Majority rounds',
+    text: text`
+// Odd rounds tell a value, even ones propose what two agree on.
+const data = { round: 0, say: null, early: [] }
+function step(me, message) {
+  let { round, say, early } = me.data
+  const next = (value) => me.broadcast(++round + ' ' + (say = value))
+  const of = (m) => parseInt(m)
+  if (round === 0) next(me.input)
+  if (message && of(message) >= round && !early.some((m) => of(m) === of(message)))
+    early = [...early, message].sort()
+  while (early.length && of(early[0]) === round) {
+    const other = early.shift().split(' ')[1]
+    if (round % 2 === 1) next(String(say) === other ? say : '-')
+    else {
+      if (say !== '-' && String(say) === other) me.decide(say)
+      next(say !== '-' ? say : other !== '-' ? +other : 1)
+    }
+  }
+  me.data = { round, say, early }
+}`,
+  },
+];

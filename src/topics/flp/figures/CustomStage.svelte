@@ -1,0 +1,220 @@
+<script lang="ts">
+import CodeEditor from '../../../drawing/CodeEditor.svelte';
+import Machine from '../../../drawing/Machine.svelte';
+import Packet from '../../../drawing/Packet.svelte';
+import SharedElement from '../../../drawing/SharedElement.svelte';
+import Stage from '../../../drawing/Stage.svelte';
+import { formatInteger } from '../../../lab/format.ts';
+import { Job } from '../../../player/job.svelte.ts';
+import type { StageProps } from '../../../player/stage.ts';
+import { checkProtocolSource } from '../custom-client.ts';
+import { createCustomScenario, templateScenarios } from '../custom-scenarios.ts';
+import type { ClassifyProgress } from '../engine/classify.ts';
+import type { CustomState } from '../engine/custom/engine.ts';
+import { LIMITS } from '../engine/custom/limits.ts';
+import { describeSearchSummary, layOutPackets } from './custom-view.ts';
+
+/** Editor for a custom protocol, beside three processes that replay its counterexample. */
+const { frame, frames, scenario, controller }: StageProps = $props();
+const current = $derived(frame.state as CustomState);
+/** Edited source, with the scenario's source that it is based on. */
+let draft = $state.raw<{ readonly baseText: string; readonly text: string } | null>(null);
+const text = $derived(draft?.baseText === current.text ? draft.text : current.text);
+/** Whether the displayed run belongs to a different source than the editor's. */
+const isStale = $derived(text !== current.text);
+const verdict = $derived(
+  current.verdict && !isStale ? describeSearchSummary(current.verdict) : null,
+);
+let lastError = $state.raw<{
+  readonly text: string;
+  readonly message: string;
+  readonly line: number | null;
+} | null>(null);
+const currentError = $derived(lastError?.text === text ? lastError : null);
+const job = new Job<ClassifyProgress>();
+
+const JAVASCRIPT_TOKENS =
+  /(\/\/.*)|('[^']*'|"[^"]*"|`[^`]*`)|\b(function|return|if|else|const|let|for|of|while|null|true|false)\b/g;
+
+const getXPercent = (p: number) => 14 + 36 * p;
+const getGaze = (p: number) =>
+  [current.lastProcess === null ? 0 : Math.sign(current.lastProcess - p) * 0.9, 0.2] as const;
+const CENTER_Y = 64;
+
+async function playScenario(next: typeof scenario) {
+  await controller?.open(next);
+  controller?.playToEnd('through');
+}
+
+function searchCounterexample() {
+  const source = text;
+  const template = templateScenarios.find(({ config }) => config.text === source);
+  if (template) playScenario(template);
+  else if (source === current.text && frames.length > 1) {
+    controller?.goToFrame(0);
+    controller?.playToEnd('through');
+  } else {
+    job.start(
+      (_, report, signal) => checkProtocolSource(source, report, signal),
+      (answer) => {
+        if ('moves' in answer) playScenario(createCustomScenario(source, answer.moves));
+        else lastError = { text: source, message: answer.fault, line: answer.line };
+      },
+    );
+  }
+}
+</script>
+
+<div class="own">
+  <div class="left">
+    <CodeEditor label="One machine’s step, as JavaScript" tokenPattern={JAVASCRIPT_TOKENS} {text} activeLines={text === current.text ? current.activeLines : []} errorLine={currentError?.line ?? null} editable={controller !== undefined} oninput={(text) => (draft = { baseText: current.text, text: text.slice(0, LIMITS.sourceLength) })} />
+    {#if controller}
+      <div class="row">
+        <button type="button" class="beat" data-name="beat" disabled={job.busy} onclick={searchCounterexample}>Beat it</button>
+        {#if job.busy}
+          <span role="status">{formatInteger(job.progress?.configurations ?? 0)} positions so far</span>
+        {:else if currentError}
+          <span class="fault" role="alert">{currentError.message}</span>
+        {:else if job.error}
+          <span class="fault" role="alert">{job.error.message}</span>
+        {:else}
+          <span class="hint">It runs in this page, and nothing is sent.</span>
+        {/if}
+      </div>
+    {/if}
+  </div>
+  <div class="right" class:stale={isStale}>
+    <div class="verdict" role="status">
+      {#if verdict}<strong>{verdict.title}</strong><span>{verdict.detail}</span>{/if}
+    </div>
+    <Stage label={scenario.engine.caption(current, frame.events)} height={166}>
+      {#snippet picture()}
+        {#each current.processes as { input, output, stopped }, p (p)}
+          <svg x="{getXPercent(p)}%" y={CENTER_Y} overflow="visible">
+            <Machine width={66} isSilent={stopped} gaze={getGaze(p)}>
+              {#if output === null}
+                <rect class="empty" x="-22" y="-12" width="44" height="24" rx="4" />
+              {:else}
+                <g data-shared-id="decision {p}" data-motion-phase="2">
+                  <rect class={output === 0 ? 'zero' : 'one'} x="-22" y="-12" width="44" height="24" rx={output === 0 ? 12 : 3} />
+                  <text class={output === 0 ? 'zero' : 'one'} y="6" text-anchor="middle">{output}</text>
+                </g>
+              {/if}
+            </Machine>
+            <text class="lane" data-shared-id="machine {p}" y="80" text-anchor="middle">p{p}</text>
+            <text class="small" y="98" text-anchor="middle">{stopped ? 'silent' : input === null ? '' : `has ${input}`}</text>
+          </svg>
+        {/each}
+        {#each layOutPackets(current) as { id, from, text, direction, gap, row } (id)}
+          <SharedElement name="packet {id}" from="machine {from}" x="{getXPercent(gap + 0.5)}%" y={16 + row * 30}>
+            <Packet {text} width={46} height={26} {direction} />
+          </SharedElement>
+        {/each}
+      {/snippet}
+    </Stage>
+  </div>
+</div>
+
+<style>
+  .own {
+    display: grid;
+    grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
+    gap: 8px 30px;
+  }
+  .left {
+    display: grid;
+    grid-template-rows: 280px auto;
+    gap: 8px;
+  }
+  .stale :global(.picture) {
+    opacity: 0.35;
+  }
+  .row {
+    min-height: 44px;
+    display: flex;
+    align-items: center;
+    gap: 14px;
+    font-size: 14px;
+    line-height: 1.3;
+  }
+  .beat {
+    flex: none;
+    min-height: 44px;
+    padding: 0 20px;
+    border: 0;
+    border-radius: 6px;
+    background: var(--danger);
+    color: var(--on-danger);
+    font: 700 17px var(--sans);
+    cursor: pointer;
+  }
+  .beat:disabled {
+    opacity: 0.6;
+  }
+  :global(.inviting) .row {
+    visibility: hidden;
+  }
+  .hint {
+    color: var(--soft);
+  }
+  .fault {
+    color: var(--danger-ink);
+    font-weight: 600;
+  }
+  .verdict {
+    min-height: 112px;
+    font-size: 16px;
+    line-height: 1.35;
+  }
+  .verdict strong {
+    display: block;
+    font: 800 25px / 1.15 var(--display, var(--sans));
+    letter-spacing: -0.02em;
+    color: var(--danger-ink);
+  }
+  .empty {
+    fill: none;
+    stroke: var(--eye);
+    stroke-opacity: 0.6;
+    stroke-dasharray: 3 3;
+  }
+  rect.zero {
+    fill: var(--a-wash);
+  }
+  rect.one {
+    fill: var(--b-wash);
+  }
+  .own text.zero {
+    fill: var(--a-ink);
+  }
+  .own text.one {
+    fill: var(--b-ink);
+  }
+  .own :is(text.zero, text.one) {
+    font-size: 17px;
+    font-weight: 700;
+  }
+  @container (max-width: 699px) {
+    .own {
+      grid-template-columns: minmax(0, 1fr);
+      gap: 4px;
+    }
+    .left {
+      grid-template-rows: 120px auto;
+      gap: 4px;
+    }
+    /* A folded figure, beside the article's text, has no room for controls. */
+    :global(.folded) .row {
+      display: none;
+    }
+    .verdict {
+      min-height: 26px;
+    }
+    .verdict strong {
+      font-size: 19px;
+    }
+    .verdict span {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,46 @@
+import type { Analysis } from '../engine/analysis.ts';
+import {
+  cacheAnalysis,
+  getAnalysisIfAvailable,
+  getCachedAnalysis,
+  isCheapToAnalyse,
+} from '../engine/run/analysis-queries.ts';
+import type { FlpState } from '../engine/run/types.ts';
+
+/** Keys of the background analyses that have been started. */
+const startedKeys = new Set<string>();
+let exploredCounts = $state.raw<Readonly<Record<string, number>>>({});
+/** Number of finished analyses, used as a reactive dependency. */
+let finishedCount = $state(0);
+
+/**
+ * Reactively returns the analysis of the run's inputs: at once for a cheap protocol or outside a
+ * browser, otherwise `null` until `requestAnalysis` has finished.
+ */
+export function readAnalysis(state: FlpState): Analysis | null {
+  // Reading the counter subscribes the caller to finished analyses.
+  return finishedCount >= 0 ? getAnalysisIfAvailable(state) : null;
+}
+
+/**
+ * Reactively returns the number of configurations that the background analysis has found so far.
+ */
+export const readExploredCount = (state: FlpState): number =>
+  exploredCounts[getCacheKey(state)] ?? 0;
+
+const getCacheKey = ({ config, inputs }: FlpState) =>
+  `${JSON.stringify(config.protocol)} ${inputs.join('')}`;
+
+/** Starts the analysis in a worker, unless it is cheap, cached or already started. */
+export async function requestAnalysis(state: FlpState): Promise<void> {
+  const { protocol } = state.config;
+  const key = getCacheKey(state);
+  if (isCheapToAnalyse(protocol) || getCachedAnalysis(state) || startedKeys.has(key)) return;
+  startedKeys.add(key);
+  const { analyseInWorker } = await import('../classify-client.ts');
+  const analysis = await analyseInWorker(protocol, state.inputs, ({ configurations }) => {
+    exploredCounts = { ...exploredCounts, [key]: configurations };
+  });
+  cacheAnalysis(state, analysis);
+  finishedCount += 1;
+}
