@@ -63,7 +63,7 @@ function* analysePacked(spec: ProtocolSpec, inputs: InputSelection): ClassifyTas
   const packing = packAnalysis(analysis, spec);
   let next = packing.next();
   for (; !next.done; next = packing.next()) {
-    yield { stage: 'hand over', configurations, done: 0 };
+    yield { stage: 'pack', configurations, done: 0 };
   }
   return next.value;
 }

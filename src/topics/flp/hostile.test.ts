@@ -94,7 +94,7 @@ async function checkWithWatchdog(text: string, thread: Worker): Promise<CheckRes
 const SOURCE_COUNT = scaleRuns(200);
 const startWorker = () => new Worker(new URL('./testing/check-thread.ts', import.meta.url));
 
-test(`${SOURCE_COUNT} random and hostile texts each end in a sentence`, {
+test(`${SOURCE_COUNT} random and hostile sources each yield a run, an error message or a timeout`, {
   timeout: 300_000,
 }, async () => {
   const seed = Number(process.env.SEED ?? Math.floor(Math.random() * 1e6));

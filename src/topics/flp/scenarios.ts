@@ -202,7 +202,7 @@ const initiallyDead = defineScenario(flpEngine, {
 });
 
 /** ⑦ The same protocol, when one dies half-way. */
-const diesHalfWay = defineScenario(flpEngine, {
+const crashBetweenStages = defineScenario(flpEngine, {
   ...createScriptedRun({
     protocol: { name: 'initially-dead', processes: 3 },
     inputs: '011',
@@ -396,7 +396,7 @@ export const scenarios: readonly AnyScenario[] = [
   leaderStopsBeforeStep,
   falseSuspicion,
   initiallyDead,
-  diesHalfWay,
+  crashBetweenStages,
   duel,
   lasso,
   autopilot,

@@ -1,5 +1,5 @@
 import { runToEnd } from '../../../lab/slices.ts';
-import { type Graph, type Root } from './graph.ts';
+import type { Graph, Root } from './graph.ts';
 import { STALE_EVENT } from './quotient.ts';
 import {
   BOTH,
@@ -25,6 +25,7 @@ export interface Analysis {
   readonly reachableIfStopped?: readonly Uint8Array[];
 }
 
+/** Computes the valency of every node, yielding between slices of work. */
 export function* analyseSliced(graph: Graph): Generator<void, Analysis, void> {
   const reverseEdges = yield* buildReverseEdges(graph);
   const decided = yield* computeDecided(graph);
@@ -68,13 +69,13 @@ export function getSuccessor(graph: Graph, node: number, event: number): number 
  */
 export function isNoOpEvent({ system, keys }: Graph, node: number, event: number): boolean {
   if (event === STALE_EVENT) return true;
-  const p = system.delivery(event);
+  const p = system.getDelivery(event);
   if (p >= system.processes) return false;
-  const local = keys[node]!.charCodeAt(p);
-  const outcomes = event === p ? system.listOutcomes(local, p) : [event];
+  const stateId = keys[node]!.charCodeAt(p);
+  const outcomes = event === p ? system.listOutcomes(stateId, p) : [event];
   return outcomes.some((outcome) => {
-    const effect = system.getEffect(local, outcome);
-    return effect.stateId === local && effect.sends.length === 0;
+    const effect = system.getEffect(stateId, outcome);
+    return effect.stateId === stateId && effect.sends.length === 0;
   });
 }
 

@@ -49,7 +49,7 @@ export interface Classification {
 }
 
 export interface ClassifyProgress {
-  readonly stage: 'explore' | 'label' | 'stop one' | 'shapes' | 'lemma 3' | 'hand over';
+  readonly stage: 'explore' | 'valency' | 'crashes' | 'structures' | 'lemma 3' | 'pack';
   /** Configurations found so far; the total in all stages but the first. */
   readonly configurations: number;
   /** Configurations processed, if the stage visits them in order; otherwise 0. */
@@ -70,7 +70,7 @@ export function* analyseProtocol(
   );
   const configurations = graph.keys.length;
   return yield* mapProgress(analyseSliced(graph), () => ({
-    stage: 'label',
+    stage: 'valency',
     configurations,
     done: 0,
   }));
@@ -84,7 +84,7 @@ export function* analyseWithCrashes(
   const analysis = yield* analyseProtocol(protocol, options);
   const configurations = analysis.graph.keys.length;
   const reachableIfStopped = yield* mapProgress(computeReachableIfStopped(analysis), () => ({
-    stage: 'stop one',
+    stage: 'crashes',
     configurations,
     done: 0,
   }));
@@ -100,12 +100,12 @@ export function* classifySliced(
   const { graph } = analysis;
   const configurations = graph.keys.length;
   const sets = yield* mapProgress(countValencies(analysis), (done) => ({
-    stage: 'label',
+    stage: 'valency',
     configurations,
     done,
   }));
-  const shapes = yield* mapProgress(countShapes(analysis), (done) => ({
-    stage: 'shapes',
+  const structures = yield* mapProgress(countStructures(analysis), (done) => ({
+    stage: 'structures',
     configurations,
     done,
   }));
@@ -118,7 +118,7 @@ export function* classifySliced(
     configurations,
     edges: graph.targets.length,
     ...sets,
-    ...shapes,
+    ...structures,
     bivalentInitial: listBivalentRoots(analysis).length,
     lemma3,
   };
@@ -148,19 +148,19 @@ function* countValencies(analysis: Analysis, sliceSize = 2000) {
     if (isUndecidedBivalent(analysis, node)) bivalentUndecided += 1;
     else if (getValency(analysis, node) === 'conflicted') conflicted += 1;
   }
-  const bounded = graph.system.protocol.isBounded ?? false;
+  const isBounded = graph.system.protocol.isBounded ?? false;
   return {
     zero: sets[ZERO]!,
     one: sets[ONE]!,
     bivalent: sets[BOTH]!,
     bivalentUndecided,
     conflicted,
-    blocked: bounded ? 0 : sets[0]!,
-    open: bounded ? sets[0]! : 0,
+    blocked: isBounded ? 0 : sets[0]!,
+    open: isBounded ? sets[0]! : 0,
   };
 }
 
-function* countShapes(analysis: Analysis, sliceSize = 25) {
+function* countStructures(analysis: Analysis, sliceSize = 25) {
   const { graph } = analysis;
   const { system } = graph;
   const stuckIfStops = Array.from({ length: system.processes }, () => 0);

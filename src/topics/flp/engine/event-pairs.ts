@@ -27,7 +27,7 @@ export function* findHooks({ graph, reachable }: Analysis, node: number): Genera
     if (reachable[directTarget] !== ZERO && reachable[directTarget] !== ONE) continue;
     for (let j = firstEdge[node]!; j < firstEdge[node + 1]!; j += 1) {
       const otherEvent = events[j]!;
-      if (system.delivery(event) === system.delivery(otherEvent)) continue;
+      if (system.getDelivery(event) === system.getDelivery(otherEvent)) continue;
       const translated = translateEvent(graph, j, event);
       // A message that the quotient has dropped can still be received.
       const edge = translated === STALE_EVENT ? j : findEdge(graph, targets[j]!, translated);

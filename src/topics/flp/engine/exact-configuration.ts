@@ -48,7 +48,7 @@ export function applyEvent(
     throw new ProtocolError(`p${p} tosses ${outcome.coins.length} coins, not ${coins.length}.`);
   }
   return {
-    localStates: configuration.localStates.with(p, outcome.local),
+    localStates: configuration.localStates.with(p, outcome.nextState),
     buffer: [...configuration.buffer.filter((_, i) => i !== index), ...outcome.sends],
   };
 }

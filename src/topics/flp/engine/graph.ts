@@ -100,7 +100,7 @@ export function listDeliveries(
   { buffer }: Configuration,
 ): readonly number[] {
   const events = Array.from({ length: system.processes }, (_, p) => p);
-  for (const envelope of buffer) if (envelope !== events.at(-1)) events.push(envelope);
+  for (const messageId of buffer) if (messageId !== events.at(-1)) events.push(messageId);
   return events;
 }
 
@@ -122,7 +122,7 @@ export function applyEventId(
 ): Configuration {
   const p = system.getProcess(event);
   const effect = system.getEffect(before.stateIds[p]!, event);
-  const delivery = system.delivery(event);
+  const delivery = system.getDelivery(event);
   const received = delivery >= system.processes;
   if (!received && effect.stateId === before.stateIds[p] && effect.sends.length === 0)
     return before;

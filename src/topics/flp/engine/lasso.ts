@@ -39,25 +39,18 @@ export function describeViolation(violation: LassoViolation): string {
 }
 
 /**
- * The loop at the end of a run: the shortest that is fair, or else the shortest of
- * those with the least faults, a process without steps counting twice; `null` if
- * its last configuration is new. `stopped`
- * are the processes that take no more steps. Throws `ProtocolError` for a run that
- * cannot be.
+ * Finds the loop at the end of a run: the shortest fair one, or else the shortest with the fewest
+ * violations, where `no-step` counts twice. Returns `null` if the last configuration is new.
+ * `stopped` lists the crashed processes. Throws `ProtocolError` for an impossible run.
  *
- * A loop is fair if everybody else steps in it and receives each message sooner or
- * later. To see the second, it is enough to look at what is in the buffer at the
- * end of it, since whatever else there was has been received on the way:
+ * A loop is fair if every live process steps in it and eventually receives each message. Only the
+ * final buffer needs checking, since all other messages have been received:
  *
- * - A message that can make no difference (the quotient leaves it out) can be
- *   received at any time, without any effect on the loop.
- * - One that is received in the loop is received each time around, the oldest of
- *   equal ones first.
- * - If each time around moves the receiver on by some rounds, then the message is
- *   one for an earlier round each time, as seen from there. Only finitely many are
- *   in the buffer of the repeated configuration, so it is received or makes no
- *   difference before long.
- * - Any other stays where it is for ever.
+ * - A stale message (dropped by the quotient) can be received at any time without effect.
+ * - A message received in the loop is received in every iteration, oldest copy first.
+ * - If each iteration advances the receiver's round, the message falls further behind each time.
+ *   The repeated configuration has a finite buffer, so it is eventually received or stale.
+ * - Any other message is never received.
  */
 export function findLasso(
   protocol: Protocol,

@@ -44,7 +44,7 @@ export function* searchWithoutEvent(
     yield parent;
     for (let edge = firstEdge[parent.node]!; edge < firstEdge[parent.node + 1]!; edge += 1) {
       const target = targets[edge]!;
-      if (system.delivery(events[edge]!) === parent.event || !canEnter(target)) continue;
+      if (system.getDelivery(events[edge]!) === parent.event || !canEnter(target)) continue;
       const next = translateDelivery(graph, edge, parent.event);
       const key = target * EVENT_ID_RANGE + next;
       if (seen.has(key)) continue;
@@ -93,7 +93,7 @@ function listEventEdges(
 ): readonly number[] {
   const edges: number[] = [];
   for (let edge = firstEdge[node]!; edge < firstEdge[node + 1]!; edge += 1) {
-    if (system.delivery(events[edge]!) === event) edges.push(edge);
+    if (system.getDelivery(events[edge]!) === event) edges.push(edge);
   }
   return edges;
 }

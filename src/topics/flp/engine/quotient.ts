@@ -89,7 +89,7 @@ export function toGraphEvent(
 export function translateDelivery(graph: Graph, edge: number, event: number): number {
   const { system, keys, targets, roundShifts } = graph;
   if (event === STALE_EVENT) return STALE_EVENT;
-  const delivery = system.delivery(event);
+  const delivery = system.getDelivery(event);
   if (delivery < system.processes || !system.protocol.quotient) return delivery;
   const node = targets[edge]!;
   if (roundShifts[edge] !== 0)
@@ -103,7 +103,7 @@ export function translateDelivery(graph: Graph, edge: number, event: number): nu
 export function translateEvent(graph: Graph, edge: number, event: number): number {
   const { system } = graph;
   const delivery = translateDelivery(graph, edge, event);
-  if (delivery === STALE_EVENT || system.delivery(event) === event) return delivery;
+  if (delivery === STALE_EVENT || system.getDelivery(event) === event) return delivery;
   const { coins } = system.getEvent(event);
   return system.internEvent({ ...system.getEvent(delivery), ...(coins && { coins }) });
 }

@@ -8,7 +8,7 @@ import {
 
 /** Result of one step of one process. */
 export interface StepOutcome {
-  readonly local: LocalState;
+  readonly nextState: LocalState;
   /** Messages sent, in order. */
   readonly sends: readonly Envelope[];
   /** Results of the coin tosses, as `0` and `1` in order. */
@@ -56,7 +56,7 @@ export function takeStep(
   };
   protocol.step(me, message);
   return {
-    local: { input: before.input, output: me.output, data: me.data },
+    nextState: { input: before.input, output: me.output, data: me.data },
     sends,
     coins: tosses,
   };

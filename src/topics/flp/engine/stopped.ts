@@ -19,8 +19,8 @@ export function* computeReachableWithoutSliced(
 ): Generator<unknown, Uint8Array, void> {
   const { starts, ...reach } = yield* exploreFrom(graph.system, listConfigurations(graph), {}, p);
   const subgraph = { ...reach, roots: [] };
-  const back = yield* buildReverseEdges(subgraph);
-  const values = yield* computeReachable(subgraph, back, yield* computeDecided(subgraph));
+  const reverseEdges = yield* buildReverseEdges(subgraph);
+  const values = yield* computeReachable(subgraph, reverseEdges, yield* computeDecided(subgraph));
   return Uint8Array.from(starts, (node) => values[node]!);
 }
 

@@ -108,13 +108,13 @@ export class TransitionSystem {
   }
 
   /** Returns the ID of the underlying event (p, m), without coin results. */
-  delivery(id: number): number {
+  getDelivery(id: number): number {
     return id >= FIRST_COIN_EVENT_ID ? this.#coinEvents[id - FIRST_COIN_EVENT_ID]!.delivery : id;
   }
 
   /** Returns the process at which an event takes place. */
   getProcess(id: number): number {
-    const delivery = this.delivery(id);
+    const delivery = this.getDelivery(id);
     return delivery < this.processes ? delivery : this.getEnvelope(delivery).to;
   }
 
@@ -125,15 +125,15 @@ export class TransitionSystem {
   }
 
   /** Lists the event IDs of (p, m) in a state: one per coin result, or just one without coins. */
-  listOutcomes(local: number, delivery: number): readonly number[] {
-    const cached = this.#outcomes[local]!.get(delivery);
+  listOutcomes(stateId: number, delivery: number): readonly number[] {
+    const cached = this.#outcomes[stateId]!.get(delivery);
     if (cached) return cached;
     const { p, message } = this.getEvent(delivery);
-    const events = listStepOutcomes(this.#protocol, p, this.#localStates[local]!, message).map(
+    const events = listStepOutcomes(this.#protocol, p, this.#localStates[stateId]!, message).map(
       (outcome) => {
         const event = this.internEvent({ p, message, coins: outcome.coins });
-        this.#effects[local]!.set(event, {
-          stateId: this.internState(p, outcome.local),
+        this.#effects[stateId]!.set(event, {
+          stateId: this.internState(p, outcome.nextState),
           sends: outcome.sends
             .map((envelope) => this.#internEnvelope(envelope))
             .sort((a, b) => a - b),
@@ -141,16 +141,16 @@ export class TransitionSystem {
         return event;
       },
     );
-    this.#outcomes[local]!.set(delivery, events);
+    this.#outcomes[stateId]!.set(delivery, events);
     return events;
   }
 
   /** Returns the effect of an event on its process, given the ID of that process's state. */
-  getEffect(local: number, event: number): StepEffect {
-    const cached = this.#effects[local]!.get(event);
+  getEffect(stateId: number, event: number): StepEffect {
+    const cached = this.#effects[stateId]!.get(event);
     if (cached) return cached;
-    this.listOutcomes(local, this.delivery(event));
-    const effect = this.#effects[local]!.get(event);
+    this.listOutcomes(stateId, this.getDelivery(event));
+    const effect = this.#effects[stateId]!.get(event);
     if (effect) return effect;
     throw new ProtocolError(
       `p${this.getProcess(event)} does not toss as many coins as were given.`,

@@ -53,8 +53,8 @@ function listCountRows(
   before: OutcomeCounts | null,
   after: OutcomeCounts | null,
 ): ExtensionView['rows'] {
-  const formatCount = (tally: OutcomeCounts | null, select: (t: OutcomeCounts) => number) =>
-    tally ? formatInteger(select(tally)) : '…';
+  const formatCount = (counts: OutcomeCounts | null, select: (t: OutcomeCounts) => number) =>
+    counts ? formatInteger(select(counts)) : '…';
   const row = (label: string, select: (t: OutcomeCounts) => number) => ({
     label,
     before: formatCount(before, select),

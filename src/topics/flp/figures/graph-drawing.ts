@@ -85,7 +85,7 @@ function transpose(
     nodes: nodes.map((node) => ({ ...node, ...project(node) })),
     edges: edges.map((edge) => ({ ...edge, from: project(edge.from), to: project(edge.to) })),
     eventLabels: currentNode
-      ? eventLabels.map((exit) => ({ name: exit.name, ...project(exit) }))
+      ? eventLabels.map((label) => ({ name: label.name, ...project(label) }))
       : [],
   };
 }

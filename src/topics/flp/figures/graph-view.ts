@@ -124,11 +124,11 @@ function listEventLabels(
   analysis: Analysis,
   positions: readonly Point[],
 ): readonly EventLabel[] {
-  const exits = findDecidingEvents(analysis, state);
-  if (!exits) return [];
+  const decidingEvents = findDecidingEvents(analysis, state);
+  if (!decidingEvents) return [];
   const { graph } = analysis;
   const currentNode = findNode(analysis, state);
-  return [...exits.zero, ...exits.one].map((id) => {
+  return [...decidingEvents.zero, ...decidingEvents.one].map((id) => {
     const { p, message } = graph.system.getEvent(id);
     return {
       name: formatEvent(state, p, message),

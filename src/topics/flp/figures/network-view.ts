@@ -63,7 +63,7 @@ export function createNetworkView({ state }: FlpFrame, { rows }: SchedulerView):
   // Stale messages are not drawn: they can still be delivered, but have no effect.
   const visible = state.buffer.filter(
     ({ to, message }) =>
-      rows[to]!.pendingMessages.some((mail) => mail.message === message) &&
+      rows[to]!.pendingMessages.some((pending) => pending.message === message) &&
       !rows[to]!.options.some((option) => option.message === message && option.isStale),
   );
   return { machines, messages: layOutMessages(state, order, visible) };

@@ -42,6 +42,7 @@ export interface PendingMessage {
   readonly age: number;
 }
 
+/** Display data of one process: registers, state, pending messages and possible steps. */
 export interface ProcessRow {
   readonly p: number;
   readonly name: string;

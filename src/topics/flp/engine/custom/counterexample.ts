@@ -78,7 +78,7 @@ function* searchLoop(analysis: Analysis): Search {
   const configurations = analysis.graph.keys.length;
   const loops = findFairLoop(analysis);
   let next = loops.next();
-  for (; !next.done; next = loops.next()) yield { stage: 'shapes', configurations, done: 0 };
+  for (; !next.done; next = loops.next()) yield { stage: 'structures', configurations, done: 0 };
   if (!next.value) return null;
   const { inputs, events: run, stem } = next.value;
   const bivalentCount = analysis.reachable.filter((values) => values === BOTH).length;
@@ -89,7 +89,7 @@ function* searchBlockingCrash(analysis: Analysis): Search {
   const configurations = analysis.graph.keys.length;
   const task = computeReachableIfStopped(analysis);
   let next = task.next();
-  for (; !next.done; next = task.next()) yield { stage: 'stop one', configurations, done: 0 };
+  for (; !next.done; next = task.next()) yield { stage: 'crashes', configurations, done: 0 };
   return findBlockingCrash(analysis, next.value);
 }
 
@@ -127,13 +127,13 @@ function findBlockingCrash(
     const found = reachableIfStopped
       .map((values, p) => ({
         p,
-        way: findShortestPath(analysis, (_, node) => values[node] === 0 && isCandidate(node)),
+        path: findShortestPath(analysis, (_, node) => values[node] === 0 && isCandidate(node)),
       }))
-      .filter(({ way: path }) => path !== null)
-      .toSorted((a, b) => a.way!.edges.length - b.way!.edges.length)[0];
+      .filter(({ path }) => path !== null)
+      .toSorted((a, b) => a.path!.edges.length - b.path!.edges.length)[0];
     if (!found) continue;
     const cases = reachableIfStopped[found.p]!.filter((values) => values === 0).length;
-    return createCounterexample(analysis, { kind: 'waits', p: found.p }, { ...found.way!, cases });
+    return createCounterexample(analysis, { kind: 'waits', p: found.p }, { ...found.path!, cases });
   }
   return null;
 }
@@ -179,9 +179,9 @@ function listTrailingSteps(
     if (p === stoppedProcess) continue;
     const message = configuration.buffer.find(({ to }) => to === p)?.message ?? null;
     const next = applyEvent(protocol, configuration, { p, message });
-    const same = JSON.stringify(next) === JSON.stringify(configuration);
+    const isUnchanged = JSON.stringify(next) === JSON.stringify(configuration);
     configuration = next;
-    if (same) continue;
+    if (isUnchanged) continue;
     events.push({ p, message });
     idle = 0;
   }

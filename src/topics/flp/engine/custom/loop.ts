@@ -34,7 +34,7 @@ export function* findFairLoop(analysis: Analysis): Generator<void, FairLoop | nu
   let totalVisits = 0;
   for (const [node] of parents) {
     yield;
-    const { around: cycle, seen: visits } = findCycle(analysis, node, allProcessesMask);
+    const { cycle, visits } = findCycle(analysis, node, allProcessesMask);
     totalVisits += visits;
     if (totalVisits > MAX_VISITS) return null;
     if (cycle) {
@@ -74,7 +74,7 @@ function findCycle({ graph, decided }: Analysis, start: number, allProcessesMask
       at % (allProcessesMask + 1),
     ];
     if (node === start && steppedMask === allProcessesMask) {
-      return { around: tracePath(parents, at), seen: parents.size };
+      return { cycle: tracePath(parents, at), visits: parents.size };
     }
     if (depth.get(at)! === MAX_LOOP_EVENTS) break;
     for (let edge = graph.firstEdge[node]!; edge < graph.firstEdge[node + 1]!; edge += 1) {
@@ -85,7 +85,7 @@ function findCycle({ graph, decided }: Analysis, start: number, allProcessesMask
       depth.set(next, depth.get(at)! + 1);
     }
   }
-  return { around: null, seen: parents.size };
+  return { cycle: null, visits: parents.size };
 }
 
 /** Returns the loop as a run if it is fair and stays undecided when replayed; otherwise `null`. */

@@ -45,8 +45,8 @@ export function recordMoves(
     const before = configuration.localStates[p]!;
     const { output, sends, lines } = program.step(p, protocol.processes, before, message);
     configuration = applyEvent(protocol, configuration, event);
-    const same = JSON.stringify(before) === JSON.stringify(configuration.localStates[p]);
-    const idle = same && sends.length === 0;
+    const isUnchanged = JSON.stringify(before) === JSON.stringify(configuration.localStates[p]);
+    const idle = isUnchanged && sends.length === 0;
     return { type: 'step', p, message, output, sends, lines: idle ? [] : lines, idle };
   });
   return [{ type: 'found', verdict: { fate, configurations, cases, steps }, inputs }, ...moves];

@@ -30,45 +30,45 @@ export const SANDBOX_SOURCE = `(() => {
   };
 
   /** Validates a value as plain data, and sorts its keys. */
-  const plain = (value, name, depth = 0) => {
-    const is = typeof value;
-    if (value === null || is === 'string' || is === 'boolean' || (is === 'number' && isFinite(value))) return value;
-    const kind = is === 'object' ? Object.getPrototypeOf(value) : null;
-    const wrong = is === 'number' || is === 'undefined' ? String(value) : is === 'object' ? 'a ' + (value.constructor?.name ?? 'thing') : 'a ' + is;
-    if (is !== 'object' || (!isArray(value) && kind !== Object.prototype)) {
-      throw new Error(name + ' is ' + wrong + '. It can hold numbers, texts, true, false, null, and lists and objects of these.');
+  const toPlainData = (value, name, depth = 0) => {
+    const type = typeof value;
+    if (value === null || type === 'string' || type === 'boolean' || (type === 'number' && isFinite(value))) return value;
+    const kind = type === 'object' ? Object.getPrototypeOf(value) : null;
+    const description = type === 'number' || type === 'undefined' ? String(value) : type === 'object' ? 'a ' + (value.constructor?.name ?? 'thing') : 'a ' + type;
+    if (type !== 'object' || (!isArray(value) && kind !== Object.prototype)) {
+      throw new Error(name + ' is ' + description + '. It can hold numbers, texts, true, false, null, and lists and objects of these.');
     }
     if (depth > 8) throw new Error(name.split(/[.[]/, 2).join('.') + ' is nested too deeply, or holds itself.');
-    if (isArray(value)) return Array.from(value, (each, i) => plain(each, name + '[' + i + ']', depth + 1));
-    return Object.fromEntries(Object.keys(value).sort().map((key) => [key, plain(value[key], name + '.' + key, depth + 1)]));
+    if (isArray(value)) return Array.from(value, (each, i) => toPlainData(each, name + '[' + i + ']', depth + 1));
+    return Object.fromEntries(Object.keys(value).sort().map((key) => [key, toPlainData(value[key], name + '.' + key, depth + 1)]));
   };
 
-  const lineOf = (stack) => {
+  const parseLine = (stack) => {
     const at = String(stack).indexOf('protocol:');
     return at < 0 ? null : parseInt(String(stack).slice(at + 9), 10);
   };
-  const failed = (error) => {
-    const words = error instanceof Error ? error.message : 'the protocol throws ' + String(error);
-    return stringify({ error: words, line: lineOf(error?.stack) });
+  const serializeError = (error) => {
+    const message = error instanceof Error ? error.message : 'the protocol throws ' + String(error);
+    return stringify({ error: message, line: parseLine(error?.stack) });
   };
 
   const begin = (program) => {
     try {
       const { step, data } = program();
       if (typeof step !== 'function') return stringify({ error: 'There is no function step(me, message).', line: null });
-      return stringify({ data: plain(data, 'data') });
+      return stringify({ data: toPlainData(data, 'data') });
     } catch (error) {
-      return failed(error);
+      return serializeError(error);
     }
   };
 
-  const act = (program, asked) => {
-    const { p, processes, input, output: before, data, message, limits } = parse(asked);
-    let [output, kept, set] = [before, data, null];
+  const act = (program, request) => {
+    const { p, processes, input, output: before, data, message, limits } = parse(request);
+    let [output, nextData, lastDataLine] = [before, data, null];
     const sends = [];
-    const [lines, notes] = [[], []];
-    const here = (lines) => {
-      const line = lineOf(new Error().stack);
+    const [lines, dataLines] = [[], []];
+    const recordLine = (lines) => {
+      const line = parseLine(new Error().stack);
       if (line !== null && !lines.includes(line)) lines.push(line);
       return line;
     };
@@ -82,12 +82,12 @@ export const SANDBOX_SOURCE = `(() => {
     const me = {
       p, processes, input,
       get output() { return output; },
-      get data() { return kept; },
-      set data(value) { set = here(notes); kept = value; },
-      send(to, text) { here(lines); send(to, text); },
-      broadcast(text) { here(lines); for (let to = 0; to < processes; to += 1) if (to !== p) send(to, text); },
+      get data() { return nextData; },
+      set data(value) { lastDataLine = recordLine(dataLines); nextData = value; },
+      send(to, text) { recordLine(lines); send(to, text); },
+      broadcast(text) { recordLine(lines); for (let to = 0; to < processes; to += 1) if (to !== p) send(to, text); },
       decide(value) {
-        here(lines);
+        recordLine(lines);
         if (value !== 0 && value !== 1) throw new Error('p' + p + ' decides ' + String(value) + ', and a decision is 0 or 1.');
         if (output !== null && output !== value) throw new Error('p' + p + ' decides ' + value + ' after it has decided ' + output + '. A decision is final.');
         output = value;
@@ -98,12 +98,12 @@ export const SANDBOX_SOURCE = `(() => {
     try {
       program().step(me, message);
     } catch (error) {
-      return failed(error);
+      return serializeError(error);
     }
     try {
-      return stringify({ output, data: plain(kept, 'me.data'), sends, lines: lines.length > 0 ? lines : notes });
+      return stringify({ output, data: toPlainData(nextData, 'me.data'), sends, lines: lines.length > 0 ? lines : dataLines });
     } catch (error) {
-      return stringify({ error: error.message, line: set });
+      return stringify({ error: error.message, line: lastDataLine });
     }
   };
   [globalThis, function* () {}, async () => {}].forEach(freeze);

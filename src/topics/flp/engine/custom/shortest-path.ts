@@ -3,6 +3,7 @@ import type { Bit } from '../protocol.ts';
 
 /** A path of graph edges from the initial configuration with these inputs. */
 export interface RootPath {
+  /** Input bit of each process. */
   readonly inputs: readonly Bit[];
   readonly edges: readonly number[];
   /** Number of target configurations in the whole graph. */

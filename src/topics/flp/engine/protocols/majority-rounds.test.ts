@@ -59,7 +59,7 @@ test.each(['coin', 'keep'] as const)('exchanging 0 and 1 changes nothing with %s
   const { graph, reachable } = analyseRounds(tie, 2);
   const allActive = [true, true, true];
   for (const [key, node] of graph.nodeByKey) {
-    const { locals: localStates, letters: envelopes } = decodeKey(graph, key);
+    const { localStates, envelopes } = decodeKey(graph, key);
     const { configuration } = reduceAndIntern(
       graph.system,
       localStates.map(flipState),
@@ -84,16 +84,16 @@ describe('with one process stopped', () => {
       const values = computeReachableWithout(graph, p);
       return undecided.filter((node) => values[node] === 0).length;
     });
-    return { total: 3 * undecided.length, lost: blocked.reduce((sum, n) => sum + n, 0) };
+    return { total: 3 * undecided.length, blocked: blocked.reduce((sum, n) => sum + n, 0) };
   };
 
   test('the others can always decide if a tie gives 1, or a coin', () => {
-    expect(countBlocked('one')).toEqual({ total: 9828, lost: 0 });
-    expect(countBlocked('coin')).toEqual({ total: 15_282, lost: 0 });
+    expect(countBlocked('one')).toEqual({ total: 9828, blocked: 0 });
+    expect(countBlocked('coin')).toEqual({ total: 15_282, blocked: 0 });
   });
 
   test('the others can tie for ever if a tie keeps the estimate', () => {
-    expect(countBlocked('keep')).toEqual({ total: 11_646, lost: 2856 });
+    expect(countBlocked('keep')).toEqual({ total: 11_646, blocked: 2856 });
   });
 });
 
@@ -159,7 +159,7 @@ function checkDiamonds(graph: Graph) {
   const { firstEdge, events, targets, system } = graph;
   const applyPair = (edge: number, other: number): number | undefined => {
     const { coins } = system.getEvent(events[other]!);
-    const delivery = translateDelivery(graph, edge, system.delivery(events[other]!));
+    const delivery = translateDelivery(graph, edge, system.getDelivery(events[other]!));
     if (delivery === STALE_EVENT) return targets[edge];
     const event = system.internEvent({ ...system.getEvent(delivery), ...(coins && { coins }) });
     const node = targets[edge]!;
@@ -184,8 +184,8 @@ function checkDiamonds(graph: Graph) {
 function decodeKey({ system }: Graph, key: string) {
   const numbers = Array.from(key, (c) => c.charCodeAt(0));
   return {
-    locals: numbers.slice(0, 3).map((id) => system.getState(id) as LocalState<RoundsData>),
-    letters: numbers.slice(3).map((id) => system.getEnvelope(id)),
+    localStates: numbers.slice(0, 3).map((id) => system.getState(id) as LocalState<RoundsData>),
+    envelopes: numbers.slice(3).map((id) => system.getEnvelope(id)),
   };
 }
 
@@ -213,7 +213,7 @@ function listStaleMessages(
   node: number,
   rounds: number,
 ): readonly Envelope[] {
-  const nodeMessages = decodeKey(graph, graph.keys[node]!).letters.map(({ to, message }) => {
+  const nodeMessages = decodeKey(graph, graph.keys[node]!).envelopes.map(({ to, message }) => {
     const { phase, value } = parseMessage(message);
     return `${to} ${formatMessage({ phase: phase + 2 * rounds, value })}`;
   });

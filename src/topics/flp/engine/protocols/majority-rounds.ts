@@ -6,13 +6,15 @@ export type TieRule = (typeof TIE_RULES)[number];
 
 export interface RoundsData {
   /**
-   * Phases over so far, two to a round: in an even one the process waits for
-   * another's report, in an odd one for another's proposal. -1 before the first step.
+   * Number of finished phases, two per round; -1 before the first step. The process waits for a
+   * report in an even phase, and for a proposal in an odd one.
    */
   readonly phase: number;
   /** Current estimate of the decision value. */
   readonly x: Bit;
-  /** In an odd phase its own proposal, `null` being ⊥; in an even one always `null`. */
+  /**
+   * The process's own proposal in an odd phase, where `null` is ⊥; always `null` in an even one.
+   */
   readonly proposal: Bit | null;
   /** First message received for each future phase, sorted by phase. */
   readonly early: readonly RoundMessage[];

@@ -15,7 +15,7 @@ const DUEL: readonly Step[] = [
 
 test('the decision depends on which of two messages p0 receives first', () => {
   const duel = playSteps([1, 0], DUEL);
-  expect(duel.letters).toEqual(['p0 1a:2', 'p0 1b:1']);
+  expect(duel.envelopes).toEqual(['p0 1a:2', 'p0 1b:1']);
   expect(listReachableDecisions([1, 0], DUEL)).toEqual([0, 1]);
   expect(listReachableDecisions([1, 0], [...DUEL, [0, '1b:1']])).toEqual([1]);
   expect(listReachableDecisions([1, 0], [...DUEL, [0, '1a:2']])).toEqual([0]);
@@ -30,7 +30,7 @@ test('a proposer adopts the value of the vote reported in a promise', () => {
 });
 
 test('a preempted proposer still proposes, and gets no votes', () => {
-  const { outputs, letters: envelopes } = playSteps(
+  const { outputs, envelopes } = playSteps(
     [1, 0],
     [...DUEL, [0, '1a:2'], [0, '1b:1'], [1, '2a:1:1'], [1, '1b:2'], [0, '2a:2:0'], [1, '2b:2']],
   );
@@ -43,7 +43,7 @@ function playSteps(inputs: readonly Bit[], steps: readonly Step[]) {
   const { stateIds, buffer } = run(system, inputs, steps);
   return {
     outputs: stateIds.map((local) => system.getState(local).output),
-    letters: buffer
+    envelopes: buffer
       .map((envelope) => {
         const { to, message } = system.getEnvelope(envelope);
         return `p${to} ${message}`;

@@ -22,9 +22,9 @@ interface PaxosData {
  * up to `ballots`, which is at most `processes`. An empty delivery starts a ballot,
  * unless its owner has decided by then. The owner is an acceptor like the others,
  * bound by its own promise, and answers itself without a message. When it has a
- * majority of votes it decides, and tells everybody. Who has decided goes on as an
- * acceptor. Once all ballots are used up nobody tries again; Paxos without a bound
- * would take the next number.
+ * majority of votes it decides, and broadcasts the decision. A decided process remains
+ * an acceptor. There are no retries after the last ballot; unbounded Paxos would take
+ * the next number.
  *
  * Messages: `1a:ballot`, `1b:ballot` or `1b:ballot:voted in:value`,
  * `2a:ballot:value`, `2b:ballot`, and the decision `D0` or `D1`.

@@ -28,7 +28,7 @@ test('commits if no process times out', () => {
 });
 
 test('a false suspicion breaks agreement: p2 times out before the precommit, p1 after', () => {
-  const { outputs, letters: envelopes } = playSteps([...PRECOMMITTED, [2, null], [1, null]]);
+  const { outputs, envelopes } = playSteps([...PRECOMMITTED, [2, null], [1, null]]);
   expect(outputs).toEqual([null, 1, 0]);
   expect(envelopes).toEqual(['p0 A', 'p2 P']);
 });
@@ -78,6 +78,6 @@ function playSteps(steps: readonly Step[]) {
   });
   return {
     outputs: stateIds.map((local) => system.getState(local).output),
-    letters: envelopes.sort(),
+    envelopes: envelopes.sort(),
   };
 }

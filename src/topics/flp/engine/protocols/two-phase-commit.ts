@@ -31,8 +31,8 @@ function coordinate(me: StepContext<TwoPhaseData>, message: string | null, timeo
   const hasWaited = me.data.begun && message === null;
   const vote = message === null ? null : parseValue(message);
   const yes = (me.data.begun ? me.data.yes : me.input) + (vote ?? 0);
-  const hasNoVote = vote === 0 || (!me.data.begun && me.input === 0);
-  if (hasNoVote || (hasWaited && timeout)) decideOutcome(me, 0);
+  const isVetoed = vote === 0 || (!me.data.begun && me.input === 0);
+  if (isVetoed || (hasWaited && timeout)) decideOutcome(me, 0);
   else if (yes === me.processes) decideOutcome(me, 1);
   else me.data = { begun: true, yes };
 }

@@ -44,6 +44,7 @@ export const getMeasurement = (
 ): Measurement =>
   config.networks[network][checkpointsPassed - 1] ?? { steps: 0, value: null, wait: 0 };
 
+/** Replays the recorded measurements, one checkpoint per frame. */
 export const raceEngine = defineEngine<RaceConfig, RaceState, ActionOf<typeof actions>, RaceEvent>({
   actions,
   init: (config) => ({ config, checkpointsPassed: 0 }),

@@ -83,8 +83,8 @@ export function getValencyWithout(
 ): Valency | null {
   if (node < 0) return null;
   const values = getReachableWithout(analysis, p)[node]!;
-  const bounded = p === null && (analysis.graph.system.protocol.isBounded ?? false);
-  return toValency(values, analysis.decided[node]!, bounded);
+  const isBounded = p === null && (analysis.graph.system.protocol.isBounded ?? false);
+  return toValency(values, analysis.decided[node]!, isBounded);
 }
 
 /** Returns the valency of a run's state; `null` if it is outside the graph. */
@@ -146,9 +146,11 @@ export function findDecidingEvents(analysis: Analysis, state: FlpState): Decidin
   const node = findNode(analysis, state);
   if (node < 0 || getStoppedProcess(state) !== null || !isCritical(analysis, node)) return null;
   const { graph, reachable } = analysis;
-  const exits = { zero: [] as number[], one: [] as number[] };
+  const decidingEvents = { zero: [] as number[], one: [] as number[] };
   for (let edge = graph.firstEdge[node]!; edge < graph.firstEdge[node + 1]!; edge += 1) {
-    (reachable[graph.targets[edge]!] === 1 ? exits.zero : exits.one).push(graph.events[edge]!);
+    (reachable[graph.targets[edge]!] === 1 ? decidingEvents.zero : decidingEvents.one).push(
+      graph.events[edge]!,
+    );
   }
-  return exits;
+  return decidingEvents;
 }

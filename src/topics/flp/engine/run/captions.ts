@@ -62,14 +62,14 @@ export function previewStep(
   const before = state.localStates[p]!;
   const outcome = takeStep(getProtocol(state.config.protocol), p, before, message, coins);
   const from = state.buffer.find((m) => m.to === p && m.message === message)?.from ?? null;
-  const same = JSON.stringify(before) === JSON.stringify(outcome.local);
+  const isUnchanged = JSON.stringify(before) === JSON.stringify(outcome.nextState);
   return {
     p,
     processes: state.localStates.length,
     message,
     from,
     before,
-    after: same ? before : outcome.local,
+    after: isUnchanged ? before : outcome.nextState,
     sends: outcome.sends,
   };
 }
@@ -134,14 +134,14 @@ function describeValency(state: FlpState): string {
   const { hatch: extension, game } = state.config;
   const analysis = extension || game ? null : getAnalysisIfAvailable(state);
   if (!analysis) return '';
-  const exits = findDecidingEvents(analysis, state);
-  if (exits) {
+  const decidingEvents = findDecidingEvents(analysis, state);
+  if (decidingEvents) {
     const formatEvents = (events: readonly number[]) =>
       events
         .map((id) => analysis.graph.system.getEvent(id))
         .map(({ p, message }) => formatEvent(state, p, message))
         .join(' or ');
-    return ` Now ${formatEvents(exits.one)} settles it for 1, and ${formatEvents(exits.zero)} for 0.`;
+    return ` Now ${formatEvents(decidingEvents.one)} settles it for 1, and ${formatEvents(decidingEvents.zero)} for 0.`;
   }
   const valency = getStateValency(analysis, state);
   return valency ? ` ${VALENCY_SENTENCES[valency]}` : '';

@@ -3,7 +3,7 @@ import { nonNegativeInteger } from '../../../../lab/action.ts';
 import type { Step } from '../../../../lab/engine.ts';
 import { type ActionIn, createEngineTables } from '../../../../lab/engine-tables.ts';
 import { drawUnit, type RandomState, seedRandom } from '../../../../lab/random.ts';
-import { createInitialConfiguration as firstOf } from '../exact-configuration.ts';
+import { createInitialConfiguration } from '../exact-configuration.ts';
 import type { FlpEvent, LocalState } from '../protocol.ts';
 import { takeStep } from '../step.ts';
 import { describeStepAction, getCaption } from './captions.ts';
@@ -115,7 +115,7 @@ function createInitialState(
   return {
     config,
     inputs,
-    ...firstOf(protocol, inputs),
+    ...createInitialConfiguration(protocol, inputs),
     buffer: [],
     sentCount: 0,
     steps: 0,
@@ -173,7 +173,7 @@ function applyStep(
       : [chosenCoins, state.random];
   const outcome = takeStep(getProtocol(state.config.protocol), p, before, message, coins);
   // An unchanged state keeps its identity, so that `===` detects a no-op.
-  const after = isSame(before, outcome.local) ? before : outcome.local;
+  const after = isSame(before, outcome.nextState) ? before : outcome.nextState;
   const steps = state.steps + 1;
   const sends = outcome.sends.map(
     (envelope, i): SentMessage => ({

@@ -70,10 +70,10 @@ export const paxosText: ProtocolText = {
   },
   listFields(local) {
     const { promised, vote } = asData(local.data);
-    const facts = [{ label: 'promised', values: [promised === 0 ? null : String(promised)] }];
+    const fields = [{ label: 'promised', values: [promised === 0 ? null : String(promised)] }];
     return vote
-      ? [...facts, { label: `vote in ${vote.ballot}`, values: [String(vote.value)] }]
-      : facts;
+      ? [...fields, { label: `vote in ${vote.ballot}`, values: [String(vote.value)] }]
+      : fields;
   },
   describeStatus(local, _, processes) {
     if (local.output !== null) return 'has decided';

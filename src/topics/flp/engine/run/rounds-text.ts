@@ -66,10 +66,10 @@ export function createRoundsText(title: string): ProtocolText {
     listFields(local) {
       const { phase, x, proposal } = asData(local.data);
       if (phase < 0) return [];
-      const facts = [{ label: `round ${phaseToRound(phase)}, x`, values: [String(x)] }];
+      const fields = [{ label: `round ${phaseToRound(phase)}, x`, values: [String(x)] }];
       return phase % 2 === 1
-        ? [...facts, { label: 'proposes', values: [formatValue(proposal)] }]
-        : facts;
+        ? [...fields, { label: 'proposes', values: [formatValue(proposal)] }]
+        : fields;
     },
     describeStatus(local) {
       const { phase } = asData(local.data);

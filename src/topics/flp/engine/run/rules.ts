@@ -46,7 +46,7 @@ export function getStepRefusal(
   if (message === null || state.buffer.some((m) => m.to === p && m.message === message)) {
     const tosses = listAllowedTosses(state, p, message);
     if (tosses.includes(coins)) {
-      return getExtensionRefusal(state, p, message, listOutcomes(state, p, message)[0]!.local);
+      return getExtensionRefusal(state, p, message, listOutcomes(state, p, message)[0]!.nextState);
     }
     return formatRefusal(
       `${name} may not toss ${coins === '' ? 'no coin' : coins}`,

@@ -3,11 +3,9 @@ import type { Analysis } from '../analysis.ts';
 import type { ExactConfiguration } from '../exact-configuration.ts';
 
 /**
- * The proof's own scheduler (Fischer, Lynch, Paterson 1985, Theorem 1): a queue of
- * processes, of which the head takes a step with its oldest message in each stage
- * and then goes to the tail. Every process steps for ever and every message
- * arrives, and yet nothing is decided. It ends with the head of the queue for which
- * Lemma 3 fails, or never.
+ * Yields the stages of the proof's scheduler (Fischer, Lynch, Paterson 1985, Theorem 1): the head
+ * of a process queue receives its oldest message, then moves to the tail. The run is fair and never
+ * decides. Returns only if Lemma 3 fails, with the process at the head.
  */
 export function* runAdversary(
   analysis: Analysis,
