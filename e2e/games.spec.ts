@@ -132,6 +132,9 @@ test.describe('on a phone', () => {
       await expect(page.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
       for (let moves = 1; moves <= par; moves++) {
         await press(page, 'Hint');
+        await expect(page.locator('.game-caption')).toHaveText(/^Hint: \w/);
+        await expect(page.getByText(new RegExp(`^${moves - 1} moves?, par`))).toBeVisible();
+        await press(page, 'Do it');
         await expect(page.getByText(new RegExp(`^${moves} moves?, par`))).toBeVisible();
         const cut = await page
           .locator('.moves li')

@@ -180,6 +180,18 @@ export class FigureView {
       await expect(mount).not.toHaveClass(/folded/, { timeout: 200 });
     }).toPass({ timeout: 10_000 });
   }
+  /** Presses “Go on” until the story has reached its key frame. */
+  async skipStory(): Promise<void> {
+    await this.root.evaluate(async (figure) => {
+      while (figure.matches('.mid-story')) {
+        figure.querySelector<HTMLElement>('footer .main')!.click();
+        await new Promise(requestAnimationFrame);
+      }
+    });
+  }
+  get mainButton(): Locator {
+    return this.root.locator('footer .buttons .main');
+  }
   get caption(): Locator {
     return this.root.locator('.caption .words');
   }

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { sampleCases } from '../src/lab/testing/thorough.ts';
+import { installReadingProbe } from './reading-probe.ts';
 import { articles } from './runs.ts';
 import { expect, sharedPageTest } from './site.ts';
 
@@ -8,104 +8,6 @@ const VIEWPORTS = [
   { width: 1280, height: 720 },
   { width: 390, height: 700 },
 ];
-
-/** Checks that run in the page, since a round trip takes several animation frames. */
-interface ReadingProbe {
-  frames(count: number): Promise<void>;
-  /** Polls a condition at each animation frame, for five seconds at most. */
-  until(holds: () => boolean): Promise<boolean>;
-  /** Scrolls until a sentence begins at a share of the window's height. */
-  scrollTo(sentence: HTMLElement, share: number): Promise<void>;
-  /** Scrolls until a sentence is the last one that has passed the line at which it is read. */
-  read(sentence: HTMLElement): Promise<void>;
-  isCurrent(sentence: HTMLElement): boolean;
-  /** Lists which of sentence, picture and caption are not fully visible. */
-  listHiddenParts(sentence: HTMLElement): readonly string[];
-}
-declare global {
-  interface Window {
-    reading: ReadingProbe;
-  }
-}
-
-function installReadingProbe(): void {
-  const frames = async (count: number) => {
-    for (let i = 0; i < count; i++) await new Promise((done) => requestAnimationFrame(done));
-  };
-  const isWithin = (inner: DOMRect, top: number, bottom: number) =>
-    inner.top >= top - 1 && inner.bottom <= bottom + 1;
-  const scrollTo = (sentence: HTMLElement, share: number) => {
-    const { top } = sentence.getClientRects()[0]!;
-    window.scrollBy({ top: top - share * window.innerHeight, behavior: 'instant' });
-    return frames(2);
-  };
-  window.reading = {
-    frames,
-    scrollTo,
-    async until(holds) {
-      const end = performance.now() + 5000;
-      while (!holds() && performance.now() < end) await frames(1);
-      return holds();
-    },
-    async read(sentence) {
-      const own = document.getElementById(sentence.dataset.points!)!;
-      for (let tries = 0; tries < 12; tries++) {
-        const figure = document.querySelector('.folded > .figure') ?? own;
-        const end = figure.getBoundingClientRect().bottom;
-        const free = Math.min(Math.max(0, end), window.innerHeight);
-        const line = free + 0.4 * (window.innerHeight - free);
-        const first = sentence.getClientRects()[0]!;
-        const { left, width } = sentence.closest('.article > *')!.getBoundingClientRect();
-        const past = first.top + (first.height * (first.left - left)) / width - line;
-        if (past <= 0 && past > -3) return;
-        window.scrollBy({ top: past + 1, behavior: 'instant' });
-        await frames(2);
-      }
-    },
-    isCurrent: (sentence) => sentence.getAttribute('aria-current') === 'true',
-    listHiddenParts(sentence) {
-      const figure = document.getElementById(sentence.dataset.points!)!;
-      const stage = figure.querySelector('.stage')!.getBoundingClientRect();
-      const shown = (selector: string) =>
-        [...figure.querySelectorAll(selector)].filter((one) => one.checkVisibility());
-      const [picture] = shown('.stage .picture');
-      const pictures = [picture!, ...shown('.stage [data-kept]')];
-      const caption = figure.querySelector('.caption .words')!.getBoundingClientRect();
-      const isSeen = (rect: DOMRect) =>
-        sentence.contains(document.elementFromPoint(rect.left + 4, rect.top + rect.height / 2));
-      const checks = {
-        picture: pictures.every((one) =>
-          isWithin(one.getBoundingClientRect(), Math.max(0, stage.top), stage.bottom),
-        ),
-        caption: isWithin(caption, stage.bottom, window.innerHeight),
-        sentence: [...sentence.getClientRects()].every(isSeen),
-      };
-      return Object.entries(checks).flatMap(([part, whole]) => (whole ? [] : [part]));
-    },
-  };
-}
-
-/** Scrolls to a sentence of each figure as a reader does, and lists those without their picture. */
-function readEach(page: Page): Promise<string[]> {
-  return page.evaluate(async () => {
-    const { read, until, isCurrent, scrollTo, listHiddenParts } = window.reading;
-    const faults: string[] = [];
-    const seen = new Set<string | undefined>();
-    for (const sentence of document.querySelectorAll<HTMLElement>('.article a[data-points]')) {
-      if (!sentence.checkVisibility() || seen.has(sentence.dataset.points)) continue;
-      seen.add(sentence.dataset.points);
-      await read(sentence);
-      const isShown = await until(() => isCurrent(sentence));
-      await scrollTo(sentence, 0.7);
-      const isWhole = await until(() => listHiddenParts(sentence).length === 0);
-      if (!isShown || !isWhole)
-        faults.push(
-          `${sentence.textContent}: shown ${isShown}, hidden ${listHiddenParts(sentence)}`,
-        );
-    }
-    return faults;
-  });
-}
 
 /**
  * Presses each sentence in a window that is free of figures, now high up, now low down, and lists
@@ -149,25 +51,15 @@ function pressEach(page: Page): Promise<string[]> {
   });
 }
 
-for (const viewport of VIEWPORTS) {
-  // The narrower window has less room for both figure and sentence.
-  const isNarrow = viewport.width < 600;
-  for (const path of isNarrow ? articles : sampleCases(articles)) {
-    sharedPageTest.describe(`${path} at ${viewport.width} × ${viewport.height}`, () => {
-      sharedPageTest.use({ viewport });
-
-      sharedPageTest(
-        'a sentence has its picture beside it, when read and when pressed',
-        async ({ page }) => {
-          sharedPageTest.setTimeout(90_000);
-          await page.goto(path);
-          await page.evaluate(installReadingProbe);
-          expect(await readEach(page)).toEqual([]);
-          if (isNarrow) expect(await pressEach(page)).toEqual([]);
-        },
-      );
-    });
-  }
+// The phone has less room than the laptop for both figure and sentence.
+for (const path of articles) {
+  sharedPageTest(`a pressed sentence of ${path} has its picture beside it`, async ({ page }) => {
+    sharedPageTest.setTimeout(90_000);
+    await page.setViewportSize(VIEWPORTS[1]!);
+    await page.goto(path);
+    await page.evaluate(installReadingProbe);
+    expect(await pressEach(page)).toEqual([]);
+  });
 }
 
 /** Describes the focused element if another covers it; else `null`. */
@@ -190,6 +82,7 @@ for (const path of articles.slice(0, 2)) {
     const sentence = page.locator('.article a[data-points]').filter({ visible: true }).nth(5);
     await page.evaluate(installReadingProbe);
     await sentence.evaluate(async (element) => {
+      await window.reading.activate(document.getElementById(element.dataset.points!)!);
       await window.reading.read(element as HTMLElement);
       await window.reading.scrollTo(element as HTMLElement, 0.2);
     });

@@ -1,4 +1,17 @@
 import { onFrameChange, requestFrame } from '../player/figure-events.ts';
+import {
+  fitPinnedFigure,
+  getBox,
+  getParagraph,
+  getTextBottom,
+  isHeaderScrolledOut,
+  isInViewport,
+  isVisibleInSlot,
+  mayStayPinned,
+  measure,
+  needsPinning,
+  type Slot,
+} from './figure-slot.ts';
 import { readerPresent } from './reader-presence.ts';
 import type { MountData } from './start-figure.ts';
 
@@ -8,28 +21,14 @@ import type { MountData } from './start-figure.ts';
  * only the figure's position and height are set here.
  */
 
-/** Place of a figure in the article, with the pointing sentences up to the next figure. */
-interface Slot {
-  readonly element: HTMLElement;
-  readonly figure: HTMLElement;
-  readonly sentences: HTMLElement[];
-  /** Distance from the slot's top to the picture's top, less `TOP_PADDING_PX`. */
-  headerHeight: number;
-  /** Bottom margin of the figure, in CSS pixels. */
-  margin: number;
-}
-
 /** Viewports that are too short for both figure and text. Nothing is pinned there. */
 const SHORT_VIEWPORT = matchMedia('(max-height: 559px)');
 /** Fraction of the viewport's height that is below any pinned figure. */
 const UNCOVERED_FRACTION = 0.75;
-const TOP_PADDING_PX = 10;
 /** Clearance between a pinned figure and content that must stay visible. */
 const GAP_PX = 8;
 /** Position of the reading line, as a fraction of the uncovered height. */
 const READING_LINE = 0.4;
-/** A figure taller than the viewport is pinned once its end is above this fraction of it. */
-const TALL_FIGURE_THRESHOLD = 0.92;
 /** Time a sentence has to stay at the reading line before its figure follows. */
 const DWELL_MS = 90;
 /** Time after a focus change within which scrolling, pinning and hydration settle. */
@@ -72,7 +71,6 @@ const staleSlots = new Set<Slot>();
 /** ID of the current scenario, by figure ID. */
 const scenarioIds = new Map<string, string>();
 
-const getBox = (element: Element) => element.getBoundingClientRect();
 const findSlot = (id: string | undefined) => slots.find(({ figure }) => figure.id === id);
 /** Finds the last slot before a sentence. */
 const findPrecedingSlot = (sentence: HTMLElement | undefined) =>
@@ -80,49 +78,6 @@ const findPrecedingSlot = (sentence: HTMLElement | undefined) =>
   slots.findLast(
     ({ element }) => element.compareDocumentPosition(sentence) & Node.DOCUMENT_POSITION_FOLLOWING,
   );
-/** Returns the child of the article that contains a sentence. */
-const getParagraph = (sentence: Element) => sentence.closest('.article > *')!;
-
-function isInViewport(element: Element): boolean {
-  const { top, bottom } = getBox(element);
-  return bottom > 0 && top < window.innerHeight;
-}
-const isHeaderScrolledOut = ({ element, headerHeight }: Slot) =>
-  getBox(element).top + headerHeight <= 0;
-const isVisibleInSlot = (slot: Slot) => !isHeaderScrolledOut(slot) && isInViewport(slot.element);
-
-function findPicture({ figure }: Slot): Element | undefined {
-  const pictures = figure.querySelector('.stage')!.getElementsByClassName('picture');
-  return [...pictures].find((picture) => picture.checkVisibility());
-}
-
-/** Returns the bottom edge of the picture, including elements marked `data-kept`. */
-function getPictureBottom(slot: Slot, stage: Element): number {
-  const kept = [...stage.querySelectorAll('[data-kept]')].filter((one) => one.checkVisibility());
-  return Math.max(...[findPicture(slot), ...kept].map((one) => (one ? getBox(one).bottom : 0)));
-}
-
-function measure(slot: Slot): void {
-  const picture = findPicture(slot);
-  if (slot === pinned || !picture) return;
-  slot.headerHeight = getBox(picture).top - getBox(slot.element).top - TOP_PADDING_PX;
-  slot.margin = Number.parseFloat(getComputedStyle(slot.figure).marginBottom);
-}
-
-/** Returns the bottom edge of the slot's last paragraph with a pointing sentence; 0 if none. */
-function getTextBottom({ sentences }: Slot): number {
-  const last = sentences.findLast((sentence) => sentence.checkVisibility());
-  return last ? getBox(getParagraph(last)).bottom : 0;
-}
-
-/** Tests whether the text after a slot has scrolled far enough to need a pinned figure. */
-function needsPinning(slot: Slot): boolean {
-  const { height, bottom } = getBox(slot.element);
-  const end = bottom - slot.margin;
-  const tall = height - slot.headerHeight > window.innerHeight;
-  return getTextBottom(slot) > 0 && end <= window.innerHeight * (tall ? TALL_FIGURE_THRESHOLD : 1);
-}
-
 /** Gives a slot the height that its figure has when it is not pinned. */
 function reserveHeight(slot: Slot): void {
   const { classList, style } = slot.element;
@@ -171,9 +126,6 @@ function setPinned(slot: Slot | undefined): void {
 /** Sizes and positions the pinned figure, which scrolls out with the last paragraph about it. */
 function layOutPinned({ element, figure }: Slot, activeSlot: Slot | undefined): void {
   const set = (name: string, px: number) => element.style.setProperty(name, `${px}px`);
-  const stage = figure.querySelector('.stage')!;
-  const end = getPictureBottom(pinned!, stage);
-  if (end) set('--picture', Math.ceil(end - getBox(stage).top + stage.scrollTop));
   if (manualPin)
     manualPin.maxHeight = Math.max(
       manualPin.maxHeight,
@@ -185,9 +137,8 @@ function layOutPinned({ element, figure }: Slot, activeSlot: Slot | undefined): 
   set('--room', remainingHeight);
   set('--most', manualPin?.maxHeight ?? window.innerHeight);
   element.classList.toggle('low', manualPin?.isAtBottom ?? false);
+  fitPinnedFigure(pinned!, remainingHeight);
   const { height } = getBox(figure);
-  // All controls stay visible while the slot is tall enough for them.
-  element.classList.toggle('tight', height > remainingHeight);
   const exitOffset =
     activeSlot && (!manualPin || findPrecedingSlot(manualPin.trigger) === activeSlot)
       ? getTextBottom(activeSlot) - height
@@ -224,6 +175,17 @@ function trackReadingLine(): void {
   timer = setTimeout(followSentence, DWELL_MS);
 }
 
+/** Tests whether following a sentence would answer an open question, or interrupt a story. */
+function isAwaitingReader({ figure }: Slot, sentence: Element): boolean {
+  if (figure.matches('.inviting, .mid-story')) return true;
+  const predictions = document.querySelectorAll(
+    `[data-predict][data-figure="${figure.id}"]:not(:has([open]))`,
+  );
+  return [...predictions].some(
+    (box) => isInViewport(box) && getBox(box).bottom <= getBox(sentence).top,
+  );
+}
+
 /** Moves a figure to the frame of the sentence at the reading line. */
 function followSentence(): void {
   timer = undefined;
@@ -233,10 +195,18 @@ function followSentence(): void {
   if (pressed && getBox(pressed).bottom > uncovered.top && getBox(pressed).top < uncovered.bottom)
     return;
   const { points, frame, scenario } = currentSentence.dataset;
+  const isInSlot = isVisibleInSlot(slot) && slot.figure.id === points;
   const isActive = slot === findActiveSlot();
-  // Another scenario may change the height of an unpinned figure, which would move the text.
-  const keepsHeight = scenarioIds.get(points!) === scenario || slot.figure.matches('.untouched');
-  if (!isActive && !(isVisibleInSlot(slot) && slot.figure.id === points && keepsHeight)) return;
+  const target = findSlot(points);
+  if (!target || isAwaitingReader(target, currentSentence)) {
+    followedSentence = currentSentence;
+    return;
+  }
+  // Another scenario may change the height of an open panel, which would move the text.
+  const keepsHeight =
+    scenarioIds.get(points!) === scenario ||
+    !slot.figure.querySelector('.panel')?.checkVisibility();
+  if (!isActive && !(isInSlot && keepsHeight)) return;
   followedSentence = currentSentence;
   activeSentence = currentSentence;
   manualPin = undefined;
@@ -271,7 +241,9 @@ function update(): void {
     findPrecedingSlot(activeSentence) === activeSlot
       ? findSlot(activeSentence?.dataset.points)
       : activeSlot;
-  setPinned(manualPin?.slot ?? (dismissed ? undefined : target));
+  setPinned(
+    manualPin?.slot ?? (!dismissed && target && mayStayPinned(target) ? target : undefined),
+  );
   if (pinned) layOutPinned(pinned, activeSlot);
   else uncovered = { top: getTextTop(), bottom: window.innerHeight };
   for (const slot of slots) if (slot !== pinned) slot.element.classList.remove('held');
@@ -361,12 +333,12 @@ function initialize(article: Element): void {
     if (!slot) return;
     staleSlots.add(slot);
     // Another scenario's picture may be higher.
-    if (slot === pinned)
-      requestAnimationFrame(() => pinned && layOutPinned(pinned, findActiveSlot()));
+    if (slot === pinned) requestAnimationFrame(update);
   });
   const touch = ({ target }: Event) => {
     const slot = findSlot((target as Element).closest('section.figure')?.id);
-    if (slot) operated = { slot, wasVisible: false };
+    const isStoryButton = (target as Element).closest(':is(.inviting, .mid-story) > footer .main');
+    if (slot && !isStoryButton) operated = { slot, wasVisible: false };
   };
   document.addEventListener('pointerdown', touch);
   // Figures stop the propagation of their keys, so this listens in the capture phase.

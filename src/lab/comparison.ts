@@ -27,9 +27,7 @@ export interface Proof {
   readonly scenarios?: readonly string[];
   /** Replacement for the default count, such as “80 of 80”. */
   readonly countText?: string;
-  /** Text after the count on the badge: “as LevelDB 1.20 chose”. */
-  readonly badgeText: string;
-  /** Text after the count where no figure is near: “compactions as LevelDB 1.20 chose them”. */
+  /** Text after the count: “compactions as LevelDB 1.20 chose them”. */
   readonly summary: string;
   readonly title: string;
   /** Description of how the comparison is made, in a few sentences. */

@@ -15,16 +15,17 @@ const SCRUB_DEBOUNCE_MS = 600;
 const STEP_DEBOUNCE_MS = 80;
 let announcement = $state('');
 let isFirstRun = true;
+const text = $derived(player.story?.heldCaption ?? player.caption);
 
 $effect(() => {
-  const { mode, index, last, caption, violation, isUnannounced } = player;
-  if (mode === 'playing') return;
+  const { mode, index, last, caption, violation, isUnannounced, story } = player;
+  const isTooFast = mode === 'playing' && story?.heldCaption !== null;
   if (isFirstRun) {
     isFirstRun = false;
     return;
   }
   // Clearing the live region lets the same text be announced again later.
-  if (isUnannounced) {
+  if (isUnannounced || isTooFast) {
     announcement = '';
     return;
   }
@@ -41,7 +42,7 @@ $effect(() => {
 <div class="caption">
   <span class="count">{`${player.index} of ${player.last}`}</span>
   <!-- The visible caption changes after the motion; the live region below does not wait for it. -->
-  {#key player.caption}<p data-shared-id="words" class="words">{player.caption}</p>{/key}
+  {#key text}<p data-shared-id="words" class="words">{text}</p>{/key}
   {#if prompt}<p class="prompt">{prompt}</p>{/if}
   {#if player.violation}
     <p class="notice"><strong>Broken:</strong> {player.violation}</p>

@@ -12,6 +12,7 @@ import { announceFrame, onFigureRequest } from './figure-events.ts';
 import type { Invitation } from './invitation.ts';
 import { handleKey } from './keys.ts';
 import { Navigation } from './navigation.ts';
+import PanelToggle from './PanelToggle.svelte';
 import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
 import type { FigureSpec } from './stage.ts';
@@ -47,6 +48,7 @@ let panel = $state<HeaderPanel>(null);
 const initialPosition = untrack(() => [player.scenario, player.branchId, player.index] as const);
 const outlet = setPanelOutlet(new PanelOutlet());
 let comparedId = $state<number | null>(null);
+let isPanelOpen = $state(false);
 let expanded = $state(false);
 let hydrated = $state(false);
 /** Whether the reader has interacted with the figure, or a link has selected a frame. */
@@ -105,7 +107,7 @@ function compareNext() {
 
 /** Opens the link and connects the host, then replays early input, which the link would undo. */
 async function initialize() {
-  if (props.link) touched = true;
+  if (props.link) revealControls();
   try {
     if (props.link)
       await navigation.followLink(props.linkedScenario ?? player.scenario, props.link);
@@ -117,7 +119,6 @@ async function initialize() {
     replayEarlyInput(root);
   }
 }
-const blockEarlyClick = (event: Event) => !hydrated && event.stopPropagation();
 
 onMount(() => {
   initialize();
@@ -149,6 +150,17 @@ $effect(() => {
   });
 });
 
+function revealControls() {
+  touched = true;
+  isPanelOpen = true;
+}
+
+/** Opens the panel at the use of a control of the stage, whose feedback appears there. */
+function onStageInput({ target }: Event) {
+  const control = (target as Element).closest('button, input, select, textarea, [tabindex]');
+  if (control?.closest('.stage, .figure-controls')) isPanelOpen = true;
+}
+
 /** Dismisses the invitation at any click except on its button. */
 function onclick({ target }: Event) {
   if (!invitation || !(target as Element).closest('.main')) touched = true;
@@ -156,9 +168,11 @@ function onclick({ target }: Event) {
 
 function onMainButton() {
   if (invitation) {
-    player.send({ type: 'PLAY_TO', frame: invitation.to });
+    player.playStory(invitation.to, invitation.prompt);
     touched = true;
-  } else if (player.index < player.last) player.send({ type: 'STEP' });
+  } else if (player.story?.heldCaption) player.goto(player.story.to);
+  else if (player.story) player.playStory(player.story.to, player.caption);
+  else if (player.index < player.last) player.send({ type: 'STEP' });
   else restart();
 }
 
@@ -166,8 +180,7 @@ function onMainButton() {
 async function openNextScenario() {
   const { scenario: id, from } = player.scenario.next!;
   await openScenario(props.scenarios.find((s) => s.id === id)!, [], from);
-  if (player.index < player.last)
-    player.send({ type: 'PLAY_TO', frame: player.last, delayFirstStep: true });
+  if (player.index < player.last) player.playStory(player.last);
 }
 
 /** Returns to the invitation's frame if there was one; else to the start of the clip or branch. */
@@ -211,7 +224,7 @@ function onkeydown(event: KeyboardEvent) {
   class:expanded
   class:bare={controls !== 'full'}
   class:inviting={invitation}
-  class:untouched={!touched}
+  class:mid-story={player.story}
   role="group"
   tabindex="0"
   aria-label={number ? `Figure ${number}: ${spec.title}` : spec.title}
@@ -223,11 +236,13 @@ function onkeydown(event: KeyboardEvent) {
   ondragover={forwardDrop}
   ondragleave={forwardDrop}
   ondropcapture={(event) => {
-    touched = true;
+    revealControls();
     interceptRunFile(event, openFile);
   }}
   ondrop={forwardDrop}
-  onclickcapture={blockEarlyClick}
+  onclickcapture={(event) => (hydrated ? onStageInput(event) : event.stopPropagation())}
+  oninput={onStageInput}
+  onkeydowncapture={(event) => event.key !== 'Tab' && onStageInput(event)}
 >
   {#if controls === 'full'}
     <Head
@@ -313,7 +328,10 @@ function onkeydown(event: KeyboardEvent) {
     {@const Controls = spec.controls}
     <Controls open={openScenario} frame={player.frame} {controller} />
   {/if}
-  {#if outlet.panel}<Panel>{@render outlet.panel()}</Panel>{/if}
+  {#if outlet.panel}
+    <PanelToggle bind:isOpen={isPanelOpen} />
+    <Panel>{@render outlet.panel()}</Panel>
+  {/if}
 </section>
 
 <style>
@@ -357,10 +375,6 @@ function onkeydown(event: KeyboardEvent) {
       footer {
         background: none;
       }
-    }
-    /* Frames set by scrolling must not move the text below. */
-    :global(html[data-js] .article) .untouched > :global(.panel) {
-      display: none;
     }
   }
   .formal {

@@ -1,8 +1,9 @@
 import { assign, createMachine } from 'xstate';
+import type { Passage } from './story.ts';
 
 /** Playback rate at speed 1. */
 const FRAMES_PER_SECOND = 1.25;
-/** Longest duration of `PLAY_TO`; longer stretches play faster. */
+/** Longest duration of `PLAY_TO` without `durationsMs`; longer stretches play faster. */
 const MAX_PLAY_SECONDS = 6;
 export const SPEEDS = [0.5, 1, 2, 4, 8] as const;
 
@@ -17,13 +18,13 @@ export interface PlayerContext {
   readonly stops: readonly number[];
   readonly speed: number;
   /** Frame at which `PLAY_TO` pauses, with the minimum speed to reach it in time; else `null`. */
-  readonly playTarget: { readonly frame: number; readonly speed: number } | null;
+  readonly playTarget: (Passage & { readonly speed: number }) | null;
 }
 
 export type PlayerEvent =
   | { readonly type: 'STEP' | 'BACK' | 'FIRST' | 'LAST' | 'PLAY' | 'PAUSE' | 'TOGGLE' }
   /** Plays up to a later frame. The first step is immediate unless `delayFirstStep` is set. */
-  | { readonly type: 'PLAY_TO'; readonly frame: number; readonly delayFirstStep?: true }
+  | (Passage & { readonly type: 'PLAY_TO'; readonly delayFirstStep?: boolean })
   | { readonly type: 'GOTO'; readonly frame: number }
   | { readonly type: 'SCRUB'; readonly frame: number }
   | { readonly type: 'SCRUB_END' }
@@ -130,7 +131,9 @@ export const playerMachine = createMachine(
   },
   {
     delays: {
-      beat: ({ context }) => 1000 / (FRAMES_PER_SECOND * getPlaybackRate(context)),
+      beat: ({ context }) =>
+        (context.playTarget?.durationsMs?.[context.frame] ?? 1000 / FRAMES_PER_SECOND) /
+        getPlaybackRate(context),
     },
     guards: {
       delaysFirstStep: ({ event }) => event.type === 'PLAY_TO' && event.delayFirstStep === true,
@@ -142,7 +145,8 @@ export const playerMachine = createMachine(
       setPlayTarget: assign({
         playTarget: ({ context, event }) => {
           if (event.type !== 'PLAY_TO') return null;
-          const { frame } = event;
+          const { frame, durationsMs } = event;
+          if (durationsMs) return { frame, durationsMs, speed: 0 };
           const ahead = context.stops.filter((stop) => stop > context.frame && stop <= frame);
           return { frame, speed: ahead.length / (FRAMES_PER_SECOND * MAX_PLAY_SECONDS) };
         },

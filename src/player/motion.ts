@@ -10,6 +10,7 @@ import {
   measureSharedElements,
   type Shift,
 } from './shared-elements.ts';
+import { STEP_MS } from './story.ts';
 
 /**
  * Animation between two frames (FLIP). The DOM holds the new frame from the start, and Web
@@ -26,8 +27,6 @@ import {
  * in the DOM and be hidden by their class.
  */
 
-/** Duration of a step. All animations have it, so that they can be paused at the same time. */
-const STEP_MS = 600;
 /** Fractions of a step at which elements start and stop moving. */
 const TRAVEL_START = 0.12;
 const TRAVEL_END = 0.65;

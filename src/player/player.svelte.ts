@@ -20,6 +20,7 @@ import {
 } from '../lab/timeline.ts';
 import { getPlaybackRate, type PlayerEvent, type PlayerMode, playerMachine } from './machine.ts';
 import type { RefusedAction } from './stage.ts';
+import { planPassage, type Story } from './story.ts';
 
 export interface PlayerOptions {
   readonly scenario: AnyScenario;
@@ -52,6 +53,7 @@ export class Player {
   /** Illegal action that the reader tried at this frame, until the next step; else `null`. */
   refusedAction = $state.raw<RefusedAction | null>(null);
   #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
+  #story = $state.raw<Story | null>(null);
 
   constructor(start: PlayerOptions) {
     const opened = Player.#open(start);
@@ -169,7 +171,27 @@ export class Player {
     return [...actions, ...others];
   }
 
+  /** Story whose key frame is still ahead; `null` after any other command. */
+  get story(): Story | null {
+    return this.#story && this.index < this.#story.to ? this.#story : null;
+  }
+
+  /**
+   * Plays towards a key frame at reading pace. `prompt` is the text that the reader has just read;
+   * without it the current caption gets its reading time first.
+   */
+  playStory(to: number, prompt?: string): void {
+    const delayFirstStep = prompt === undefined;
+    const between = this.#snapshot.context.stops.filter((stop) => stop > this.index && stop < to);
+    const stops = [...(delayFirstStep ? [this.index] : []), ...between, to];
+    const passage = planPassage(stops, (index) => this.getCaption(this.frames[index]!));
+    const heldCaption = passage.durationsMs ? null : (prompt ?? this.caption);
+    this.send({ type: 'PLAY_TO', ...passage, delayFirstStep });
+    this.#story = { to, heldCaption };
+  }
+
   send(event: PlayerEvent): void {
+    if (event.type !== 'SPEED') this.#story = null;
     this.isUntouched = false;
     this.notice = null;
     this.refusedAction = null;
@@ -272,6 +294,7 @@ export class Player {
   }
 
   #load(branch: number, frame: number): void {
+    this.#story = null;
     this.isUntouched = false;
     this.branchId = branch;
     const bounds = this.#bounds;

@@ -246,7 +246,6 @@ export const twoPhaseCommit = definePiece({
   },
   proof: {
     countText: '288 states',
-    badgeText: 'as TLC counts them',
     summary: 'of two-phase commit, as the model checker TLC counts them',
     method:
       'The specification TwoPhase.tla and our engine were searched for every state, with two to five participants, without a failure. The number of states and the longest of the shortest ways to one have to be the same.',

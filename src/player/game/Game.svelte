@@ -94,14 +94,16 @@ $effect(() => {
     storeResult(`${topic}/${challenge.id}`, { moves, helped: untrack(() => player.usedHint) });
 });
 
-/** Plays a hint. A move of the player during the search cancels it. */
-async function playHint() {
+/** Awaits the search for a hint. A move of the player cancels it. */
+async function awaitSearch(search: Promise<void>) {
   isSearching = true;
-  await player.playHint().catch((error) => {
+  await search.catch((error) => {
     if (!(error instanceof Cancelled)) player.notice = `The engine cannot look: ${error.message}`;
   });
   isSearching = false;
 }
+const showHint = () => awaitSearch(player.showHint());
+const playHint = () => awaitSearch(player.playHint());
 
 function toggleDemonstration() {
   isDemonstrating = !isDemonstrating;
@@ -157,7 +159,7 @@ onMount(async () => {
 </script>
 
 <!-- Clicks are deferred until the link is opened, which would undo them. -->
-<div class="game" class:of-the-day={challenge.findDailyPositions} data-running={isHydrated || undefined} bind:this={root} onclickcapture={(event) => !isHydrated && event.stopPropagation()}>
+<div class="game" class:over class:of-the-day={challenge.findDailyPositions} data-running={isHydrated || undefined} bind:this={root} onclickcapture={(event) => !isHydrated && event.stopPropagation()}>
   <p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>
 
   <section class="board" tabindex="-1" aria-label="The board" bind:this={board}>
@@ -175,6 +177,8 @@ onMount(async () => {
         <p><strong>You have lost.</strong> {player.caption}</p>
       {:else if player.isLost}
         <p><strong>Nobody can do it from here.</strong> The engine has looked at every way on. {challenge.answersAreFinal ? 'Try again.' : 'Undo a move or two, or try again.'}</p>
+      {:else if player.hint}
+        <p><strong>Hint:</strong> {player.hint}</p>
       {:else if player.index <= player.startIndex}
         <p>{#if date}<strong>{date}.</strong>{/if} {challenge.initialCaption ?? 'Begin anywhere, or let the engine show you a game.'}</p>
       {:else}
@@ -191,13 +195,13 @@ onMount(async () => {
             {player.mode === 'playing' ? 'Pause' : won ? 'Watch it again' : 'Watch it'}
           </button>
         {:else if challenge.answersAreFinal && !over}
-          <button type="button" class="button main" onclick={() => (player.isEnginesTurn ? player.reply() : playHint())}>{player.isEnginesTurn ? 'Go on' : 'Show me'}</button>
+          <button type="button" class="button {player.isEnginesTurn ? 'main' : 'as-text'}" onclick={() => (player.isEnginesTurn ? player.reply() : playHint())}>{player.isEnginesTurn ? 'Go on' : 'Show me'}</button>
         {:else}
           {#if !challenge.answersAreFinal}<button type="button" class="button" disabled={player.index === 0} onclick={undo}>Undo</button>{/if}
           {#if !over}
             <button type="button" class="button" disabled={player.index === 0} onclick={restart}>Try again</button>
-            <button type="button" class="button" disabled={isDemonstrating || isSearching} onclick={playHint}>Hint</button>
-            <button type="button" class="button main" onclick={toggleDemonstration}>{isDemonstrating ? 'Pause' : 'Show me'}</button>
+            <button type="button" class="button" disabled={isDemonstrating || isSearching} onclick={player.hint ? playHint : showHint}>{player.hint ? 'Do it' : 'Hint'}</button>
+            <button type="button" class="button as-text" onclick={toggleDemonstration}>{isDemonstrating ? 'Pause' : 'Show me'}</button>
           {:else}
             <button type="button" class="button main" onclick={restart}>{won && player.usedHint ? 'Now you try' : 'Try again'}</button>
           {/if}

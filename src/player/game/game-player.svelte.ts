@@ -18,6 +18,7 @@ export class GamePlayer extends Player {
   isReplay = $state(false);
   /** Latest frame from which the solver found no solution. */
   #unwinnableFrame = $state.raw<AnyFrame | null>(null);
+  #hint = $state.raw<{ readonly at: AnyFrame; readonly text: string } | null>(null);
   /** Set-up action of a daily position; `null` if there is none. */
   #setupAction: unknown = null;
   #search: {
@@ -122,6 +123,21 @@ export class GamePlayer extends Player {
       ({ action }, i) => JSON.stringify(action) === JSON.stringify(solution[i]),
     );
     return start === from && isSame ? solution.slice(playedFrames.length) : null;
+  }
+
+  /** Description of the suggested move; `null` if none was requested at this frame. */
+  get hint(): string | null {
+    return this.#hint?.at === this.frame ? this.#hint.text : null;
+  }
+
+  /** Sets `hint` to the next move of a shortest solution, unless the player has moved meanwhile. */
+  async showHint(): Promise<void> {
+    const { frame } = this;
+    const solution = await this.findSolution();
+    if (!solution || this.frame !== frame) return;
+    this.notice = null;
+    this.#hint = { at: frame, text: this.scenario.engine.describe(frame.state, solution[0]) };
+    this.usedHint = true;
   }
 
   /** Plays the next move of a shortest solution, unless the player has moved meanwhile. */

@@ -5,7 +5,6 @@ export const proofs: readonly Proof[] = [
     id: 'libraries',
     comparisonFiles: ['automerge', 'loro', 'diamond-types', 'yjs', 'yjs-lists'],
     figures: ['Trees', 'Order', 'Complaint'],
-    badgeText: 'as four CRDT libraries have them',
     summary: 'merged texts, letter for letter as in four CRDT libraries',
     title: 'Who types where: four CRDT libraries and our engine',
     method:
@@ -24,7 +23,6 @@ export const proofs: readonly Proof[] = [
       'writing-yjs-lists',
     ],
     figures: ['Editors', 'Lists'],
-    badgeText: 'as four CRDT libraries have them',
     summary: 'runs of two people at their keyboards, text for text as in four CRDT libraries',
     title: 'Two people at their keyboards: four CRDT libraries and our editors',
     method:
@@ -37,7 +35,6 @@ export const proofs: readonly Proof[] = [
     id: 'eg-walker',
     comparisonFiles: ['eg-walker'],
     figures: ['TimeMachine'],
-    badgeText: 'histories, as eg-walker’s authors have them',
     summary: 'forked histories, merged to the texts that eg-walker’s authors have',
     title: 'Forked histories: eg-walker’s own tests and our engine',
     method:

@@ -5,7 +5,6 @@ export const proofs: readonly Proof[] = [
     id: 'databases',
     comparisonFiles: ['postgresql', 'mariadb', 'mysql', 'sqlite', 'duckdb'],
     figures: ['Orders', 'Consoles', 'Break', 'Yours'],
-    badgeText: 'orders as five databases ran them',
     summary:
       'orders of two transactions, as PostgreSQL, MariaDB, MySQL, SQLite and DuckDB ran them',
     title: 'Who sees what: five databases and our engine',

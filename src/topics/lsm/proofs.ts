@@ -5,7 +5,6 @@ export const proofs: readonly Proof[] = [
     id: 'leveldb',
     comparisonFiles: ['leveldb'],
     figures: ['KeyMap', 'Bill', 'Decision', 'Replay'],
-    badgeText: 'as LevelDB 1.20 chose',
     summary: 'compactions as LevelDB 1.20 chose them',
     title: 'Which files are merged: LevelDB and our engine',
     method:
@@ -22,7 +21,6 @@ export const proofs: readonly Proof[] = [
     id: 'growth',
     comparisonFiles: ['growth'],
     figures: ['Growth'],
-    badgeText: 'files as in LevelDB 1.20',
     summary: 'files as LevelDB 1.20 leaves them',
     title: 'A log that is cut back: LevelDB and our engine',
     method:
@@ -39,7 +37,6 @@ export const proofs: readonly Proof[] = [
     id: 'rocksdb',
     comparisonFiles: ['universal'],
     figures: ['Race'],
-    badgeText: 'merges as RocksDB chose them',
     summary: 'merges as RocksDB 7.8 chose them',
     title: 'Universal compaction: RocksDB and our engine',
     method:
@@ -53,7 +50,6 @@ export const proofs: readonly Proof[] = [
     comparisonFiles: ['pages'],
     figures: ['Race'],
     scenarios: ['race-small', 'race-large'],
-    badgeText: 'pages as in LMDB',
     summary: 'B-trees with the pages of LMDB’s',
     title: 'Pages of a B-tree: LMDB and our engine',
     method:
@@ -66,7 +62,6 @@ export const proofs: readonly Proof[] = [
     id: 'bloom',
     comparisonFiles: ['filters'],
     figures: ['Filter'],
-    badgeText: 'filters as in LevelDB 1.20',
     summary: 'Bloom filters with the bits of LevelDB’s',
     title: 'Bloom filters: LevelDB and our engine',
     method:

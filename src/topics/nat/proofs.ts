@@ -5,7 +5,6 @@ export const proofs: readonly Proof[] = [
     id: 'linux',
     comparisonFiles: ['linux'],
     figures: ['Network', 'Matrix', 'Path'],
-    badgeText: 'as the Linux kernel did',
     summary: 'attempts through two NATs that ended as in the Linux kernel',
     title: 'Who gets through: the Linux kernel and our engine',
     method:

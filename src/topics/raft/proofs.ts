@@ -6,8 +6,7 @@ export const proofs: readonly Proof[] = [
     comparisonFiles: ['tlc'],
     figures: ['Board', 'Vote', 'Cut', 'Members', 'Rival', 'Both'],
     countText: '30,471',
-    badgeText: 'positions, as TLC counts',
-    summary: 'positions of Raft, as TLC counts them',
+    summary: 'positions of Raft, as many as the model checker TLC finds',
     title: 'How many positions Raft has: TLC and our engine',
     method:
       'We wrote the rules of Raft down a second time, in TLA+, for three machines with room for one or two entries. TLC, the model checker of TLA+, visits every state that they allow. A search of our own visits every position of the board on this site. One move too many or too few anywhere, and the numbers part. In the last line, messages that nobody can read any more are thrown away.',
@@ -19,7 +18,6 @@ export const proofs: readonly Proof[] = [
     id: 'etcd',
     comparisonFiles: ['trace', 'scripts'],
     figures: ['Runs', 'Wanderer'],
-    badgeText: 'steps as etcd took them',
     summary: 'steps of Raft servers, as etcd’s library took them',
     title: 'Who answers what: etcd’s servers and ours',
     method:

@@ -59,7 +59,7 @@ const health = $derived(contents && describeHealth(forecast, contents));
               <td>{when}: {what}{#if name}, <code>{name}</code>{/if}</td>
               <td>{#if size}<strong>{size}</strong>{/if}{size && later ? ', ' : ''}{later}</td>
               <td>{cost}</td>
-              <td>{#if shown}<button type="button" class="button main" onclick={onplay}>Show me</button>{/if}</td>
+              <td>{#if shown}<button type="button" class="button as-text" onclick={onplay}>Show me</button>{/if}</td>
             </tr>
           {/each}
         </tbody>

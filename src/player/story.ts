@@ -1,0 +1,40 @@
+/** Pacing of a story: the frames that one press plays, up to a key frame. */
+
+/** Duration of a step's motion. All animations have it, so that they can be paused together. */
+export const STEP_MS = 600;
+/** Reading time of a caption after the motion. Subtitles run at 160 to 180 words a minute. */
+const BASE_READING_MS = 500;
+const READING_MS_PER_WORD = 330;
+/** Number of captions after which a story waits for a press. */
+const MAX_CAPTIONS = 5;
+/** Longer stories are a time-lapse under one caption. */
+const MAX_NARRATED_STEPS = 10;
+
+export interface Story {
+  /** Index of the key frame. */
+  readonly to: number;
+  /** Text that replaces the captions during a time-lapse; `null` if each caption is shown. */
+  readonly heldCaption: string | null;
+}
+
+/** Part of a story up to its next pause. */
+export interface Passage {
+  /** Index of the frame at which playback pauses. */
+  readonly frame: number;
+  /** Display time at speed 1, by frame index; absent for a time-lapse. */
+  readonly durationsMs?: Readonly<Record<number, number>>;
+}
+
+const getDisplayMs = (caption: string): number =>
+  STEP_MS + BASE_READING_MS + READING_MS_PER_WORD * caption.split(/\s+/).length;
+
+/** Plans the next passage. `stops`: indices of the frames left to show, ending at the key frame. */
+export function planPassage(
+  stops: readonly number[],
+  getCaption: (index: number) => string,
+): Passage {
+  if (stops.length > MAX_NARRATED_STEPS) return { frame: stops.at(-1)! };
+  const passage = stops.slice(0, MAX_CAPTIONS);
+  const durations = passage.map((index) => [index, getDisplayMs(getCaption(index))]);
+  return { frame: passage.at(-1)!, durationsMs: Object.fromEntries(durations) };
+}
