@@ -10,7 +10,7 @@ interface Props {
   width?: number;
   height?: number;
   direction?: 'left' | 'right';
-  state?: 'moving' | 'trail' | 'lost';
+  state?: 'moving' | 'trail' | 'late' | 'lost';
 }
 const {
   text,
@@ -57,6 +57,13 @@ const depth = $derived(Math.max(2, height * 0.12));
     fill: none;
     stroke: var(--edge);
     stroke-dasharray: 3 4;
+  }
+  .late .top {
+    fill: var(--well);
+    stroke: var(--edge);
+  }
+  .late text {
+    fill: var(--soft);
   }
   .lost .top {
     fill: var(--board);

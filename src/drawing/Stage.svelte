@@ -16,7 +16,7 @@ interface Props {
   picture: Snippet;
   /** HTML buttons over the picture, positioned by the same percentages. */
   overlay?: Snippet | undefined;
-  panel?: Snippet;
+  panel?: Snippet | undefined;
   /** Whether a margin left of the picture is reserved for lane names. */
   hasLaneNames?: boolean;
   /** Fraction of the width that is kept free right of the picture; ignored on phones. */

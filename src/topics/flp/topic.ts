@@ -1,4 +1,5 @@
 import type { Topic } from '../../lab/topic.ts';
+import { challenges } from './challenges.ts';
 import { templateScenarios } from './custom-scenarios.ts';
 import { proofScenarios } from './proof-scenarios.ts';
 import { raceScenario } from './race-scenario.ts';
@@ -9,5 +10,6 @@ export const flp: Topic = {
   title: 'FLP theorem',
   article: 'flp-bivalence',
   scenarios: [...scenarios, ...proofScenarios, ...templateScenarios, raceScenario],
+  challenges,
   commands: async () => (await import('./commands.ts')).commands,
 };

@@ -1,23 +1,15 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
 import type { StageProps } from '../../../player/stage.ts';
 import { readAnalysis, requestAnalysis } from './analysis-store.svelte.ts';
 import { findDecidingStep } from './deciding-step.ts';
 import ExtensionTable from './ExtensionTable.svelte';
 import Glyph from './Glyph.svelte';
 import { createGameView } from './game-view.ts';
-import { createNetworkView } from './network-view.ts';
+import NetworkStage from './NetworkStage.svelte';
 import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
 import { VALENCY_PHRASES } from './valency-phrases.ts';
 
-/**
- * Game stage: processes and messages in flight. The reader plays the network and may delay
- * messages.
- */
+/** Network with a panel of the game's status, hints and next events. */
 const { frame, frames, scenario, controller }: StageProps = $props();
 const current = $derived(frame as FlpFrame);
 const run = $derived(frames as readonly FlpFrame[]);
@@ -27,7 +19,6 @@ $effect(() => {
   if (!current.state.config.hatch) requestAnalysis(current.state);
 });
 const view = $derived(createSchedulerView(current, analysis));
-const network = $derived(createNetworkView(current, view));
 const game = $derived(createGameView(current.state, analysis));
 const decidingStep = $derived(
   analysis && game.tone === 'lost' ? findDecidingStep(run, frame.index, analysis) : null,
@@ -36,21 +27,6 @@ const decidingStep = $derived(
 let hintFrames = $state<readonly number[]>([]);
 const isHintVisible = $derived(hintFrames.includes(frame.index));
 const hasRounds = $derived(current.state.config.protocol.name === 'majority-rounds');
-const activeProcess = $derived(view.rows.findIndex(({ isActive }) => isActive));
-const getColumn = (p: number) => network.machines.findIndex((machine) => machine.p === p);
-const getGaze = (p: number) =>
-  [activeProcess < 0 ? 0 : Math.sign(getColumn(activeProcess) - getColumn(p)) * 0.9, 0.2] as const;
-
-/** CSS pixels. */
-const CENTER_Y = 92;
-const ROW_HEIGHT = 31;
-/** Rows of messages above and below the middle. */
-const MAX_ROW_OFFSET = 3;
-const getPacketWidth = (text: string) => (text.length < 3 ? 38 : text.length < 4 ? 46 : 56);
-const visible = $derived(network.messages.filter(({ row }) => Math.abs(row) <= MAX_ROW_OFFSET));
-const tileWidth = $derived(
-  Math.min(25, 74 / Math.max(...network.machines.map((m) => m.memory.length))),
-);
 
 /** Rewinds to before the deciding step and stops the process that took it. */
 function stopBefore() {
@@ -61,38 +37,7 @@ function stopBefore() {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={236} overlay={controller && presses}>
-  {#snippet picture()}
-    {#each network.machines as { p, name, x, stopped, memory, decision } (p)}
-      <svg x={toPercent(x)} y={CENTER_Y} overflow="visible">
-        <g class="machine">
-          <Machine width={88} isSilent={stopped} gaze={getGaze(p)}>
-            {#if decision}
-              <g data-shared-id="decision {p}" data-motion-phase="2">
-                <rect class="decided" x="-36" y="-14" width="72" height="28" rx="14" />
-                <text class="word" y="5.500" text-anchor="middle">{decision}</text>
-              </g>
-            {:else}
-              {#each memory as value, i (i)}
-                <g transform="translate({(i - (memory.length - 1) / 2) * (tileWidth + 1)} 0)">
-                  <rect class="tile" class:empty={value === null} x={-tileWidth / 2} y="-12" width={tileWidth} height="24" rx="3" />
-                  {#if value !== null}<text class="kept" y="4.500" text-anchor="middle">{value}</text>{/if}
-                </g>
-              {/each}
-            {/if}
-          </Machine>
-        </g>
-        <text class="lane" data-shared-id="machine {p}" y="106" text-anchor="middle">{name}</text>
-        <text class="small" y="124" text-anchor="middle">{view.rows[p]!.status}</text>
-      </svg>
-    {/each}
-    {#each visible as { id, x, row, text, direction, copies, from } (id)}
-      <SharedElement name={id} from="machine {from}" x={toPercent(x)} y={CENTER_Y + row * ROW_HEIGHT}>
-        <Packet {text} width={getPacketWidth(text)} height={26} {direction} />
-        {#if copies > 1}<text class="small" x="30" y="4">×{copies}</text>{/if}
-      </SharedElement>
-    {/each}
-  {/snippet}
+<NetworkStage {frame} {frames} {scenario} {controller}>
   {#snippet panel()}
     <div class="top">
       <p class={game.tone} role="status"><strong>{game.title}.</strong> {game.lines.join(' ')}</p>
@@ -149,45 +94,9 @@ function stopBefore() {
     {/if}
     {#if current.state.config.hatch}<ExtensionTable state={current.state} />{/if}
   {/snippet}
-</Stage>
-
-{#snippet presses()}
-  <div>
-    {#each visible as { id, x, row, text, to, from, message } (id)}
-      <button
-        type="button"
-        data-name={id.replace(' ', '-')}
-        aria-label="{text}, from p{from} to p{to}. Let it through."
-        style="left: calc({toPercent(x)} - 31px); top: {CENTER_Y + row * ROW_HEIGHT - 15}px; width: 62px; height: 30px"
-        onclick={() => controller?.act({ type: 'step', p: to, message })}
-      ></button>
-    {/each}
-  </div>
-{/snippet}
+</NetworkStage>
 
 <style>
-  .tile {
-    fill: var(--paper);
-  }
-  .tile.empty {
-    fill: none;
-    stroke: var(--eye);
-    stroke-opacity: 0.6;
-    stroke-dasharray: 3 3;
-  }
-  .machine .kept {
-    font-size: 13px;
-    font-weight: 700;
-    fill: var(--ink);
-  }
-  .decided {
-    fill: var(--active);
-  }
-  .machine .word {
-    font-size: 16px;
-    font-weight: 700;
-    fill: var(--on-active);
-  }
   .top,
   .hint,
   .settled li,
@@ -242,14 +151,5 @@ function stopBefore() {
   }
   .loop {
     font-family: var(--mono);
-  }
-  @container (max-width: 559px) {
-    .machine {
-      transform: scale(0.78);
-    }
-    .machine .kept {
-      font-size: 15.5px;
-      letter-spacing: -0.05em;
-    }
   }
 </style>

@@ -25,6 +25,8 @@ export interface NetworkMessage {
   readonly message: string;
   readonly text: string;
   readonly copies: number;
+  /** Whether its delivery would have no effect. */
+  readonly isStale: boolean;
   readonly x: number;
   readonly direction: 'left' | 'right';
   /** Rows below the middle of its gap. */
@@ -60,23 +62,23 @@ export function createNetworkView({ state }: FlpFrame, { rows }: SchedulerView):
       decision: output === null ? null : format.output(output),
     };
   });
-  // Stale messages are not drawn: they can still be delivered, but have no effect.
-  const visible = state.buffer.filter(
-    ({ to, message }) =>
-      rows[to]!.pendingMessages.some((pending) => pending.message === message) &&
-      !rows[to]!.options.some((option) => option.message === message && option.isStale),
-  );
-  return { machines, messages: layOutMessages(state, order, visible) };
+  const isStale = ({ to, message }: SentMessage) =>
+    !rows[to]!.pendingMessages.some((pending) => pending.message === message) ||
+    rows[to]!.options.some((option) => option.message === message && option.isStale);
+  return { machines, messages: layOutMessages(state, order, isStale) };
 }
+
+/** Rows of a gap beyond which its oldest stale messages are not drawn. */
+const MAX_ROWS_WITH_STALE = 5;
 
 /** Groups equal messages of one sender, and places leftward ones above rightward ones. */
 function layOutMessages(
   state: FlpState,
   order: readonly number[],
-  visible: readonly SentMessage[],
+  isStale: (message: SentMessage) => boolean,
 ): readonly NetworkMessage[] {
   const format = getValueFormat(state.config.protocol);
-  const groups = Map.groupBy(visible, ({ to, from, message }) => `${from} ${to} ${message}`);
+  const groups = Map.groupBy(state.buffer, ({ to, from, message }) => `${from} ${to} ${message}`);
   const rows = new Map<number, number>();
   const messages = [...groups.values()].map((equal) => {
     const { id, to, from, message } = equal[0]!;
@@ -84,9 +86,23 @@ function layOutMessages(
     const direction: NetworkMessage['direction'] = senderColumn < receiverColumn ? 'right' : 'left';
     const gap = direction === 'right' ? receiverColumn - 1 : receiverColumn;
     const text = format.message(message);
-    return { id: `message ${id}`, to, from, message, text, copies: equal.length, direction, gap };
+    return {
+      id: `message ${id}`,
+      to,
+      from,
+      message,
+      text,
+      copies: equal.length,
+      direction,
+      gap,
+      isStale: isStale(equal[0]!),
+    };
   });
+  const hasRoom = ({ gap }: { gap: number }, index: number) =>
+    messages.filter((other, i) => other.gap === gap && (!other.isStale || i > index)).length <
+    MAX_ROWS_WITH_STALE;
   return messages
+    .filter((message, index) => !message.isStale || hasRoom(message, index))
     .toSorted((a, b) => a.direction.localeCompare(b.direction))
     .map(({ gap, ...message }, _, all) => {
       const before = rows.get(gap) ?? 0;

@@ -1,0 +1,113 @@
+<script lang="ts">
+import type { Snippet } from 'svelte';
+import Machine from '../../../drawing/Machine.svelte';
+import Packet from '../../../drawing/Packet.svelte';
+import { toPercent } from '../../../drawing/percent.ts';
+import SharedElement from '../../../drawing/SharedElement.svelte';
+import Stage from '../../../drawing/Stage.svelte';
+import type { StageProps } from '../../../player/stage.ts';
+import { createNetworkView } from './network-view.ts';
+import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
+
+/** Processes and messages in flight. A press on a message delivers it. */
+const { frame, scenario, controller, panel }: StageProps & { panel?: Snippet } = $props();
+const view = $derived(createSchedulerView(frame as FlpFrame, null));
+const network = $derived(createNetworkView(frame as FlpFrame, view));
+const activeProcess = $derived(view.rows.findIndex(({ isActive }) => isActive));
+const getColumn = (p: number) => network.machines.findIndex((machine) => machine.p === p);
+const getGaze = (p: number) =>
+  [activeProcess < 0 ? 0 : Math.sign(getColumn(activeProcess) - getColumn(p)) * 0.9, 0.2] as const;
+
+/** CSS pixels. */
+const CENTER_Y = 92;
+const ROW_HEIGHT = 31;
+/** Rows of messages above and below the middle. */
+const MAX_ROW_OFFSET = 3;
+const getPacketWidth = (text: string) => (text.length < 3 ? 38 : text.length < 4 ? 46 : 56);
+const visible = $derived(network.messages.filter(({ row }) => Math.abs(row) <= MAX_ROW_OFFSET));
+const tileWidth = $derived(
+  Math.min(25, 74 / Math.max(...network.machines.map((m) => m.memory.length))),
+);
+</script>
+
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={236} overlay={controller && presses} {panel}>
+  {#snippet picture()}
+    {#each network.machines as { p, name, x, stopped, memory, decision } (p)}
+      <svg x={toPercent(x)} y={CENTER_Y} overflow="visible">
+        <g class="machine">
+          <Machine width={88} isSilent={stopped} gaze={getGaze(p)}>
+            {#if decision}
+              <g data-shared-id="decision {p}" data-motion-phase="2">
+                <rect class="decided" x="-36" y="-14" width="72" height="28" rx="14" />
+                <text class="word" y="5.500" text-anchor="middle">{decision}</text>
+              </g>
+            {:else}
+              {#each memory as value, i (i)}
+                <g transform="translate({(i - (memory.length - 1) / 2) * (tileWidth + 1)} 0)">
+                  <rect class="tile" class:empty={value === null} x={-tileWidth / 2} y="-12" width={tileWidth} height="24" rx="3" />
+                  {#if value !== null}<text class="kept" y="4.500" text-anchor="middle">{value}</text>{/if}
+                </g>
+              {/each}
+            {/if}
+          </Machine>
+        </g>
+        <text class="lane" data-shared-id="machine {p}" y="106" text-anchor="middle">{name}</text>
+        <text class="small" y="124" text-anchor="middle">{view.rows[p]!.status}</text>
+      </svg>
+    {/each}
+    {#each visible as { id, x, row, text, direction, copies, from, isStale } (id)}
+      <SharedElement name={id} from="machine {from}" x={toPercent(x)} y={CENTER_Y + row * ROW_HEIGHT}>
+        <Packet {text} width={getPacketWidth(text)} height={26} {direction} state={isStale ? 'late' : 'moving'} />
+        {#if copies > 1}<text class="small" x="30" y="4">×{copies}</text>{/if}
+      </SharedElement>
+    {/each}
+  {/snippet}
+</Stage>
+
+{#snippet presses()}
+  <div>
+    {#each visible as { id, x, row, text, to, from, message } (id)}
+      <button
+        type="button"
+        data-name={id.replace(' ', '-')}
+        aria-label="{text}, from p{from} to p{to}. Let it through."
+        style="left: calc({toPercent(x)} - 31px); top: {CENTER_Y + row * ROW_HEIGHT - 15}px; width: 62px; height: 30px"
+        onclick={() => controller?.act({ type: 'step', p: to, message })}
+      ></button>
+    {/each}
+  </div>
+{/snippet}
+
+<style>
+  .tile {
+    fill: var(--paper);
+  }
+  .tile.empty {
+    fill: none;
+    stroke: var(--eye);
+    stroke-opacity: 0.6;
+    stroke-dasharray: 3 3;
+  }
+  .machine .kept {
+    font-size: 13px;
+    font-weight: 700;
+    fill: var(--ink);
+  }
+  .decided {
+    fill: var(--active);
+  }
+  .machine .word {
+    font-size: 16px;
+    font-weight: 700;
+    fill: var(--on-active);
+  }
+  @container (max-width: 559px) {
+    .machine {
+      transform: scale(0.78);
+    }
+    .machine .kept {
+      font-size: 15.5px;
+      letter-spacing: -0.05em;
+    }
+  }
+</style>
