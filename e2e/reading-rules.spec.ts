@@ -117,6 +117,8 @@ const readSentences = (page: Page) =>
   page.evaluate(async () => {
     const { read, until, isCurrent, scrollTo, listHiddenParts } = window.reading;
     const results = [];
+    for (const answer of document.querySelectorAll('[data-predict] details'))
+      answer.setAttribute('open', '');
     for (const figure of document.querySelectorAll<HTMLElement>('section.figure')) {
       const sentence = document.querySelector<HTMLElement>(`a.points[data-points="${figure.id}"]`);
       if (!sentence?.checkVisibility()) continue;

@@ -55,7 +55,7 @@ function getPictureHeight(slot: Slot): number {
 
 export function measure(slot: Slot): void {
   const picture = findPicture(slot);
-  if (slot === pinned || !picture) return;
+  if (slot.element.matches('.folded') || !picture) return;
   slot.headerHeight = getBox(picture).top - getBox(slot.element).top - TOP_PADDING_PX;
   slot.margin = Number.parseFloat(getComputedStyle(slot.figure).marginBottom);
 }

@@ -63,8 +63,11 @@ $effect(() => {
     gap: 2px 18px;
     padding: 8px 30px 16px;
     /* Room for two lines, so that stepping does not move what is below. */
-    min-height: 84px;
+    min-height: calc(84px + var(--extra-lines, 0) * 28px);
     align-content: start;
+  }
+  :global(.long-captions) .caption {
+    --extra-lines: 1;
   }
   .count {
     font-family: var(--mono);
@@ -114,7 +117,7 @@ $effect(() => {
     .caption {
       display: block;
       padding: 6px 18px 10px;
-      min-height: 132px;
+      min-height: calc(132px + var(--extra-lines, 0) * 24px);
     }
     .count {
       display: block;

@@ -9,7 +9,7 @@ import pars from './pars.json' with { type: 'json' };
 const ID = 'never-let-it-decide';
 const TITLE = 'Never let it decide';
 const RULES =
-  'Press a letter to deliver it. A machine whose first report (0? or 1?) matches its own value proposes that value. A value proposed twice is decided; proposed once, it is taken along; else it goes on with 1.';
+  'Press a letter to deliver it. If the first report (0?) that a machine gets matches its own value, it proposes that (0!), and else nothing (⊥!). Then it compares its proposal with the first that it gets: two values are a decision, one value is taken along, and none makes 1.';
 /** First phase of the second round. */
 const FINAL_PHASE = 2;
 
