@@ -150,7 +150,8 @@ test('captions are spoken once per stop: silent while playing, and only where a 
   await figure.press('Play');
   await page.waitForTimeout(1_200);
   expect(await figure.getFrame()).toBeGreaterThan(3);
-  expect(await announcements()).toEqual([]);
+  // The previous announcement is cleared, since it is stale.
+  expect(await announcements()).toEqual(['']);
   await figure.press('Pause');
   const paused = await figure.getFrame();
   await expect(figure.liveRegion).toHaveText(

@@ -25,7 +25,7 @@ function pressEach(page: Page): Promise<string[]> {
         if (key) document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
         await frames(2);
       }
-      const before = window.scrollY;
+      const before = { scrollY: window.scrollY, top: sentence.getClientRects()[0]!.top };
       sentence.click();
       const isShown = await until(() => isCurrent(sentence));
       await frames(2);
@@ -41,7 +41,8 @@ function pressEach(page: Page): Promise<string[]> {
       const notices = [...figure.querySelectorAll('.notice')]
         .map((notice) => notice.textContent!)
         .filter((notice) => !notice.startsWith('Broken:'));
-      const scrolled = window.scrollY - before;
+      // Scrolling that compensates for a slot's new height leaves the sentence in place.
+      const scrolled = Math.abs(at.top - before.top) > 1 ? window.scrollY - before.scrollY : 0;
       if (scrolled || !isShown || covered.length > 0 || notices.length > 0) {
         const found = { scrolled, isShown, covered, notices };
         faults.push(`${sentence.textContent}: ${JSON.stringify(found)}`);
