@@ -3,10 +3,12 @@ import { answerInSlices, cleanInSlices, type TextAnalysis } from './reading/read
 import { assertSize, type Grammar } from './reading/reading.ts';
 import { recogniseKind } from './reading/recognise.ts';
 
-/** Lazy loaders of the grammars for readers' texts, by topic ID. */
+/** Lazy loaders of the grammars for readers' texts, by kind. */
 export const grammarLoaders: Readonly<Record<string, () => Promise<Grammar>>> = {
   lsm: async () => (await import('./topics/lsm/reading.ts')).reading,
   raft: async () => (await import('./topics/raft/reading.ts')).reading,
+  'raft-game': async () => (await import('./topics/raft/text-game.ts')).reading,
+  paxos: async () => (await import('./topics/paxos/text-game.ts')).reading,
   isolation: async () => (await import('./topics/isolation/reading.ts')).reading,
   nat: async () => (await import('./topics/nat/reading.ts')).reading,
 };

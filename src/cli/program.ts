@@ -33,6 +33,7 @@ interface Invocation extends CliEnvironment {
 
 function addCommand(parent: Program, command: CliCommand, invocation: Invocation): void {
   const program = parent.command(command.name).description(command.summary);
+  if (command.helpFooter) program.addHelpText('after', command.helpFooter);
   for (const { name, optional, summary } of command.arguments) {
     program.argument(optional ? `[${name}]` : `<${name}>`, summary);
   }

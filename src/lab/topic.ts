@@ -44,6 +44,8 @@ export interface CommandResult {
 export interface CliCommand {
   readonly name: string;
   readonly summary: string;
+  /** Preformatted text at the end of the command's help. */
+  readonly helpFooter?: string;
   readonly arguments: readonly CommandArgument[];
   readonly options: readonly CommandOption[];
   /** Throws `BadInput` where an argument or a file is wrong. */

@@ -1,4 +1,5 @@
 import type { SlicedTask } from '../lab/slices.ts';
+import type { Deviation } from '../lab/timeline.ts';
 import type { CleanText, Line } from './text.ts';
 
 /** Interpretation of one line of a reader's text. */
@@ -17,6 +18,8 @@ export interface LineAnnotation {
 export interface Visualization {
   readonly scenario: string;
   readonly config: unknown;
+  /** Actions that replace the scenario's course. */
+  readonly deviations?: readonly Deviation[];
   /** Index or label of the frame to open. */
   readonly frame: number | string;
 }

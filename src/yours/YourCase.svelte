@@ -120,7 +120,7 @@ onMount(async () => {
     <div data-shown={kind.id}><AnswerView {text} {answer} /></div>
     {#if figure}
       {#key figure}
-        <Figure spec={figure.spec} player={figure.player} scenarios={figure.spec.scenarios} topic={kind.id} id="your-case" />
+        <Figure spec={figure.spec} player={figure.player} scenarios={figure.spec.scenarios} topic={kind.topic ?? kind.id} id="your-case" />
       {/key}
     {/if}
   {:else if result && result.kinds.length > 0}

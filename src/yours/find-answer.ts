@@ -1,10 +1,11 @@
 import { findSpec } from '../components/figure-registry.ts';
-import { withCustomConfig } from '../lab/engine.ts';
+import { type AnyScenario, withCustomConfig } from '../lab/engine.ts';
 import type { TaskOptions } from '../lab/slices.ts';
+import { createMainRun, openRun, openTimeline, resolveFrame } from '../lab/timeline.ts';
 import { Player } from '../player/player.svelte.ts';
 import type { FigureSpec } from '../player/stage.ts';
 import type { TextAnalysis } from '../reading/read-text.ts';
-import type { Answer } from '../reading/reading.ts';
+import type { Answer, Visualization } from '../reading/reading.ts';
 import { readAnyText } from '../readings.ts';
 import { TEXT_KINDS, type TextKind } from './kinds.ts';
 
@@ -29,16 +30,32 @@ export interface CaseResult {
 
 const getKind = (kindId: string): TextKind => TEXT_KINDS.find(({ id }) => id === kindId)!;
 
+function createPlayer(base: AnyScenario, { config, frame, deviations }: Visualization): Player {
+  const scenario = config === base.config ? base : withCustomConfig(base, config);
+  if (!deviations) return new Player({ scenario, frame });
+  const timeline = openRun(openTimeline(scenario), { ...createMainRun(scenario), deviations });
+  const branch = timeline.nextId - 1;
+  return new Player({
+    scenario,
+    opened: {
+      timeline,
+      branch,
+      frame: resolveFrame(timeline, branch, String(frame)),
+      notice: null,
+    },
+  });
+}
+
 async function createFigure(kind: TextKind, { visualization }: Answer): Promise<CaseFigure | null> {
   if (!visualization) return null;
-  const { controls: _, ...spec } = await findSpec(kind.id, kind.figure);
+  const {
+    controls: _,
+    loadMoreControls: __,
+    ...spec
+  } = await findSpec(kind.topic ?? kind.id, kind.figure);
   const scenario = spec.scenarios.find(({ id }) => id === visualization.scenario);
   if (!scenario) return null;
-  const player = new Player({
-    scenario: withCustomConfig(scenario, visualization.config),
-    frame: visualization.frame,
-  });
-  return { name: kind.figure, spec, player };
+  return { name: kind.figure, spec, player: createPlayer(scenario, visualization) };
 }
 
 export async function findAnswer(

@@ -1,7 +1,9 @@
 /** Kind of text that the page `/yours/` analyses. */
 export interface TextKind {
-  /** The topic's id. */
+  /** Key in `grammarLoaders`. */
   readonly id: string;
+  /** ID of the topic, if it differs from `id`. */
+  readonly topic?: string;
   /** Name of the figure that shows the case. */
   readonly figure: string;
   /** Anchor of the explaining section in the topic's article. */
@@ -69,5 +71,39 @@ SELECT stock FROM items WHERE id = 7;
 -- if stock > 0:
 UPDATE items SET stock = stock - 1 WHERE id = 7;
 COMMIT;`,
+  },
+  {
+    id: 'paxos',
+    figure: 'Board',
+    section: 'it-happened',
+    title: 'Moves of Paxos',
+    question: 'Which move breaks a rule?',
+    highlight: 'prepare(1)',
+    sample: `members: A, B, C
+A: prepare(1)
+A, B: promise(1)
+A: accept(1, x)
+A, B: accepted(1, x)
+C: prepare(2)
+B, C: promise(2)
+C: accept(2, y)
+B, C: accepted(2, y)`,
+  },
+  {
+    id: 'raft-game',
+    topic: 'raft',
+    figure: 'Board',
+    section: 'when-is-an-entry-committed',
+    title: 'Moves of Raft',
+    question: 'Can this really happen?',
+    highlight: 'times out',
+    sample: `members: A, B, C
+A times out
+B votes for A
+A leads
+B restarts
+C times out
+B votes for C
+C leads`,
   },
 ];

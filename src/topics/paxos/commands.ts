@@ -15,8 +15,8 @@ import {
   parseChoiceOption,
   parseIntegerOption,
 } from '../../lab/topic.ts';
+import { createPlayCommand } from '../../reading/games/command.ts';
 import { checkModel, TooLarge } from './engine/packed/check.ts';
-import { listChosen } from './engine/spec/chosen.ts';
 import { getInvariants } from './engine/spec/invariants.ts';
 import { createModelConfig, getMajoritySize, listMembers } from './engine/spec/model-config.ts';
 import { memberName, valueName } from './engine/spec/names.ts';
@@ -24,7 +24,8 @@ import { BROKEN_RULES, type ModelConfig, NONE, type SpecAction } from './engine/
 import { ballotVoteEngine } from './engine/voting-specs/ballot-vote.ts';
 import { getVotesKey, type VotesAction, type VotesEngine } from './engine/voting-specs/votes.ts';
 import { votingEngine } from './engine/voting-specs/voting.ts';
-import { createGameLink, playText, type TextGame } from './text-game.ts';
+import { reportMoves } from './notation/report.ts';
+import { notation } from './text-game.ts';
 
 const VOTING_ENGINES: Readonly<Record<string, VotesEngine>> = {
   voting: votingEngine,
@@ -126,41 +127,6 @@ function formatAction(action: SpecAction | VotesAction) {
   };
 }
 
-/** Input limit: far above any real game, and small enough to read at once. */
-const MAX_SCRIPT_BYTES = 100_000;
-
-const playCommand: CliCommand = {
-  name: 'play',
-  summary: 'Plays a game that is written down, and says what each move made possible or lost.',
-  arguments: [
-    { name: 'game', summary: 'a text file with a move a line, or - for what is typed in' },
-  ],
-  options: [
-    {
-      flag: '--site',
-      value: 'address',
-      summary: 'where the link is to lead; http://localhost:4321 unless told',
-    },
-  ],
-  async run(input, context) {
-    const bytes = await context.readFile(input.arguments.game!);
-    if (bytes.length > MAX_SCRIPT_BYTES) throw new BadInput('That is too long for a game.');
-    const game = playScript(new TextDecoder().decode(bytes));
-    const { moves, refused, state } = game;
-    const site = input.options.site ?? 'http://localhost:4321';
-    const link = createGameLink(game);
-    const won = [...new Set(listChosen(state.spec).map(({ value }) => valueName(value)))];
-    const output = { moves, refused, won, link: link && `${site}${link}` };
-    return { output, passed: refused === null && won.length < 2 };
-  },
-};
-
-function playScript(text: string): TextGame {
-  try {
-    return playText(text);
-  } catch (error) {
-    throw new BadInput((error as Error).message);
-  }
-}
+const playCommand = createPlayCommand(notation, reportMoves);
 
 export const commands: readonly CliCommand[] = [exploreCommand, playCommand];

@@ -1,216 +1,277 @@
-import { createLinkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
+import type { Step } from '../../lab/engine.ts';
+import { createGameGrammar } from '../../reading/games/answer.ts';
 import {
-  createMainRun,
-  type Deviation,
-  getBranch,
-  openRun,
-  openTimeline,
-} from '../../lab/timeline.ts';
-import { listProposableValues } from './engine/game/captions.ts';
+  type Game,
+  type Notation,
+  parseMoves,
+  type RefusedMove,
+} from '../../reading/games/game.ts';
+import { indexOfName, resolveNames } from '../../reading/games/members.ts';
+import { isSetupLine, parseSetup, type Setup } from '../../reading/games/setup.ts';
+import { NotationError, parseStatement, stripDecoration } from '../../reading/games/statements.ts';
+import type { Grammar } from '../../reading/reading.ts';
+import type { Line } from '../../reading/text.ts';
 import { gameEngine } from './engine/game/engine.ts';
 import { MAX_MODEL_SIZE } from './engine/game/fields.ts';
-import { getLeader } from './engine/game/messages.ts';
+import { isBallotStarted, isCrashed, listProposedValues } from './engine/game/messages.ts';
 import { rules } from './engine/game/rules.ts';
-import { parseScriptLines, type ScriptLine } from './engine/game/script.ts';
-import type { GameAction, GameState } from './engine/game/types.ts';
-import {
-  createModelConfig,
-  getMajoritySize,
-  type ModelOptions,
-} from './engine/spec/model-config.ts';
+import type { GameAction, GameEvent, GameState } from './engine/game/types.ts';
+import { listChosen } from './engine/spec/chosen.ts';
+import { createModelConfig } from './engine/spec/model-config.ts';
 import { capitalize, memberName, valueName } from './engine/spec/names.ts';
-import { findChoosingQuorums } from './engine/spec/safety.ts';
-import { BROKEN_RULES } from './engine/spec/types.ts';
+import { BROKEN_RULES, type BrokenRule, type ModelConfig, NONE } from './engine/spec/types.ts';
+import { type Binding, bindNames } from './notation/binding.ts';
+import { COLOURS, type Move, parseMove, resolveAccepts, VERBS } from './notation/moves.ts';
 import { checkerScenario } from './small-scenarios.ts';
 
-/** Executed move and its effects, as the `play` command prints it. */
-interface MoveReport {
+interface PlayedMove extends Step<GameState, GameEvent> {
   readonly line: number;
   readonly move: string;
-  /** Caption of the move. */
-  readonly says: string;
-  /** Sentences on the proposals that the move enabled. */
-  readonly possible: readonly string[];
-  /** Sentences on the values that can no longer be chosen. */
-  readonly lost: readonly string[];
+  readonly action: GameAction;
+  readonly before: GameState;
 }
 
-/** Result of playing a script. */
-export interface TextGame {
-  readonly moves: readonly MoveReport[];
-  /** The first move that may not be made: the game ends before it. */
-  readonly refused: {
-    readonly line: number;
-    readonly move: string;
-    readonly title: string;
-    readonly rule: string;
-    readonly reasons: readonly string[];
-  } | null;
+export interface PaxosGame extends Game {
+  readonly moves: readonly PlayedMove[];
   readonly state: GameState;
-  /** The game as a branch of `checkerScenario`. */
-  readonly deviations: readonly Deviation[];
 }
 
-/**
- * Plays a script in the format of `parseScript`. An optional first line configures the model:
- * `board 5 members, 2 colours, 4 ballots, 3 promises, 3 votes, without late-promises`, each part
- * optional. Throws an `Error` that names the line that cannot be parsed.
- */
-export function playText(text: string): TextGame {
-  const { size, script } = parseGame(text);
-  const setUp: GameAction = { type: 'set-up', board: createModelConfig(size) };
-  const applied: GameAction[] = [setUp];
-  const moves: MoveReport[] = [];
-  let state = gameEngine.step(gameEngine.init(checkerScenario.config, 0), setUp).state;
-  let refused: TextGame['refused'] = null;
-  for (const { line, action } of script.flatMap(({ actions, ...at }) =>
-    actions.map((one) => ({ ...at, action: one })),
-  )) {
-    const move = gameEngine.describe(state, action);
-    const refusal = rules.getRefusal(state, action);
-    if (refusal) {
-      const reasons = refusal.reasons.map((reason) => capitalize(reason.text));
-      refused = { line, move, title: refusal.title, rule: refusal.rule, reasons };
-      break;
-    }
-    const after = gameEngine.step(state, action);
-    const caption = gameEngine.caption(after.state, after.events);
-    moves.push({ line, move, says: caption, ...describeChanges(state, after.state) });
-    applied.push(action);
-    state = after.state;
-  }
-  return { moves, refused, state, deviations: applied.map((action, at) => ({ at, action })) };
-}
+const SETUP_LIMITS = {
+  colour: COLOURS.length,
+  ballot: MAX_MODEL_SIZE.ballots,
+  promise: MAX_MODEL_SIZE.acceptors,
+  vote: MAX_MODEL_SIZE.acceptors,
+};
 
-/**
- * Creates a site-relative link to the last legal move; `null` if the run is too long for a link.
- */
-export function createGameLink({ deviations }: TextGame): string | null {
-  const timeline = openRun(openTimeline(checkerScenario), {
-    ...createMainRun(checkerScenario),
-    deviations,
+function createBoard(
+  moves: readonly Move[],
+  { counts, broken }: Setup<BrokenRule>,
+  binding: Binding,
+): ModelConfig {
+  const ballots = Math.max(1, ...binding.ballots.values()) + 1;
+  const isRenumbered = [...binding.ballots].some(([own, number]) => Number(own) !== number);
+  return createModelConfig({
+    acceptors: binding.members.length,
+    values:
+      counts.colour ??
+      Math.max(1, ...moves.map(({ value = '' }) => indexOfName(binding.values, value))) + 1,
+    ballots: isRenumbered ? ballots : (counts.ballot ?? ballots),
+    ...(counts.promise && { quorum1: counts.promise }),
+    ...(counts.vote && { quorum2: counts.vote }),
+    broken,
   });
-  const branch = getBranch(timeline, timeline.nextId - 1);
-  const parameters = createLinkParameters(branch, deviations.length, checkerScenario.seed);
-  if (parameters.get('a')!.length > MAX_RUN_TEXT) return null;
-  return `/embed/paxos/${checkerScenario.id}/?${parameters}`;
 }
 
-interface ParsedGame {
-  readonly size: ModelOptions;
-  readonly script: readonly ScriptLine[];
-}
-
-function parseGame(text: string): ParsedGame {
-  const lines = text.split('\n');
-  const first = lines.findIndex((line) => line.trim() !== '');
-  const misplacedHeader = lines.findIndex((line, i) => i > first && /^\s*board\b/.test(line));
-  if (misplacedHeader >= 0)
-    throw new Error(`Line ${misplacedHeader + 1} sets up the board, which has to come first.`);
-  const hasHeader = first >= 0 && /^\s*board\b/.test(lines[first]!);
-  const script = parseScriptLines(
-    hasHeader ? lines.slice(first + 1) : lines,
-    hasHeader ? first + 2 : 1,
+function toActions(
+  move: Move,
+  binding: Binding,
+  state: GameState,
+  history: readonly PlayedMove[],
+): readonly GameAction[] {
+  const { verb: type, kind = '1a' } = move;
+  const ballot = binding.ballots.get(move.ballot ?? '') ?? NONE;
+  const proposals = history.flatMap(({ action }) =>
+    action.type === 'propose' && action.ballot === ballot ? [action.value] : [],
   );
-  const inferred = inferModelSize(script.flatMap(({ actions }) => actions));
-  const size = hasHeader ? parseHeader(lines[first]!, first + 1, inferred) : inferred;
-  if (script.length === 0) throw new Error('There is no move in it.');
-  return { script, size };
+  const value = move.value ? indexOfName(binding.values, move.value) : proposals.at(-1);
+  const members = resolveNames(binding.members, move.actors).filter((member) => member >= 0);
+  // The board broadcasts a request, so its copy to a further recipient is no action.
+  const isAddressed = move.recipients.length > 0;
+  switch (type) {
+    case 'ask':
+      return isAddressed &&
+        isBallotStarted(state, ballot) &&
+        !rules.isLegal(state, { type, ballot })
+        ? []
+        : [{ type, ballot }];
+    case 'propose':
+      return isAddressed && proposals.includes(value!) ? [] : [{ type, ballot, value: value! }];
+    case 'promise':
+      return members.map((member) => ({ type, ballot, member }));
+    case 'accept':
+    case 'vote':
+      return members.map((member) => ({ type: 'vote', ballot, member, value: value ?? 0 }));
+    case 'reject':
+      return [];
+    case 'crash':
+    case 'prune':
+      return members.map((member) => ({ type, member }));
+    case 'restart':
+      return members.flatMap((member): GameAction[] => [
+        ...(isCrashed(state, member) ? [] : [{ type: 'crash', member } as const]),
+        { type, member, memory: move.losesMemory ? 'lost' : 'kept' },
+      ]);
+    default:
+      return members.map((member) => ({
+        type,
+        kind,
+        ballot,
+        member,
+        value: kind.startsWith('2') ? (value ?? NONE) : NONE,
+      }));
+  }
 }
 
-/** Returns the smallest model with an odd number of members that covers all the actions. */
-function inferModelSize(actions: readonly GameAction[]): ModelOptions {
-  const max = (name: 'member' | 'value' | 'ballot') =>
-    Math.max(
-      -1,
-      ...actions.map((action) => (name in action ? Number(Reflect.get(action, name)) : -1)),
-    );
-  const members = Math.max(3, max('member') + 1);
+/** Checks an action against the rules, and a promise against the vote that the text lets it report. */
+function findRefusal(
+  state: GameState,
+  action: GameAction,
+  { report }: Move,
+  binding: Binding,
+): Omit<RefusedMove, 'line' | 'move'> | null {
+  const refusal = rules.getRefusal(state, action);
+  if (refusal) {
+    const { title, rule, reasons } = refusal;
+    return { title, rule, reasons: reasons.map(({ text }) => capitalize(text)) };
+  }
+  if (!report || action.type !== 'promise') return null;
+  const promises = gameEngine
+    .step(state, action)
+    .state.spec.messages.filter((message) => message.type === '1b')
+    .filter(({ ballot, acceptor }) => ballot === action.ballot && acceptor === action.member);
+  const { votedBallot, votedValue } =
+    promises.find((message) => !state.spec.messages.includes(message)) ?? promises[0]!;
+  const isAccurate =
+    report.length === 0
+      ? votedValue === NONE
+      : binding.values[votedValue]?.toLowerCase() === report.at(-1)!.toLowerCase() &&
+        (report.length === 1 || binding.ballots.get(report[0]!) === votedBallot);
+  if (isAccurate) return null;
+  const vote =
+    votedValue === NONE ? 'no vote' : `${valueName(votedValue)} in ballot ${votedBallot}`;
   return {
-    acceptors: Math.min(MAX_MODEL_SIZE.acceptors, members + 1 - (members % 2)),
-    values: Math.max(2, max('value') + 1),
-    ballots: Math.max(2, max('ballot') + 1),
+    title: `${memberName(action.member)} may not report that`,
+    rule: 'Report your latest vote with a promise.',
+    reasons: [`It has ${vote} to report.`],
   };
 }
 
-const HEADER_FIELDS = {
-  member: ['acceptors', MAX_MODEL_SIZE.acceptors],
-  colour: ['values', 3],
-  ballot: ['ballots', MAX_MODEL_SIZE.ballots],
-  promise: ['quorum1', MAX_MODEL_SIZE.acceptors],
-  vote: ['quorum2', MAX_MODEL_SIZE.acceptors],
-} as const;
+/** Lists replacements for a refused move: its missing prerequisites, another value, a new ballot. */
+function listRepairs(
+  move: Move,
+  { members, values, ballots }: Binding,
+  state: GameState,
+): readonly string[] {
+  const { verb, ballot = '', actors } = move;
+  const text = stripDecoration(move.line.text);
+  const number = ballots.get(ballot) ?? NONE;
+  const restarts = members.flatMap((name, i) =>
+    isCrashed(state, i) ? [`restart ${name}\n${text}`] : [],
+  );
+  const pending = members.filter((_, i) => !isCrashed(state, i) && state.spec.maxBal[i]! < number);
+  const ask = isBallotStarted(state, number) ? '' : `ask ${ballot}\n`;
+  const phase1 = [
+    ask,
+    ...pending.map((_, i) => `${ask}promise ${ballot}: ${pending.slice(0, i + 1).join(', ')}\n`),
+  ];
+  const proposals = phase1.flatMap((prefix) =>
+    [...new Set([move.value ?? values[0], ...values])].map(
+      (value) => `${prefix}propose ${ballot} ${value}`,
+    ),
+  );
+  const replies = [actors.join(', '), ...members].map((names) => `${verb} ${ballot}: ${names}`);
+  const byVerb: Partial<Record<Move['verb'], readonly string[]>> = {
+    propose: proposals,
+    promise: replies.map((reply) => ask + reply),
+    vote:
+      listProposedValues(state, number).length > 0
+        ? replies
+        : proposals.map((lines) => `${lines}\n${text}`),
+    restart: [`restart ${actors.join(', ')}`],
+  };
+  const nextBallot = Number.parseInt([...ballots.keys()].at(-1) ?? '-1', 10) + 1;
+  return [...restarts, ...(byVerb[verb] ?? []), `ask ${nextBallot}`];
+}
 
-function parseHeader(text: string, line: number, inferred: ModelOptions): ModelOptions {
-  let size: ModelOptions = inferred;
-  for (const part of text.trim().slice('board'.length).split(',')) {
-    const clause = part.trim();
-    if (clause === '') continue;
-    const [, rule] = /^without (.+)$/.exec(clause) ?? [];
-    if (rule) {
-      const broken = BROKEN_RULES.find((candidate) => candidate === rule);
-      if (!broken) {
-        throw new Error(
-          `Line ${line} switches off “${rule}”, which is none of ${BROKEN_RULES.join(', ')}.`,
-        );
-      }
-      size = { ...size, broken };
-      continue;
-    }
-    const [, count, name] = /^(\d+) (member|colour|ballot|promise|vote)s?$/.exec(clause) ?? [];
-    if (!count) {
-      throw new Error(
-        `Line ${line} says “${clause}”, and a board has members, colours, ballots, promises and votes.`,
-      );
-    }
-    const [key, max] = HEADER_FIELDS[name as keyof typeof HEADER_FIELDS];
-    const number = Number(count);
-    if (number < 1 || number > max) {
-      throw new Error(`Line ${line} asks for ${clause}, and 1 to ${max} are possible.`);
-    }
-    size = { ...size, [key]: number };
+function judge(moves: readonly PlayedMove[], state: GameState): Game['outcome'] {
+  const checkAgreement = gameEngine.invariants.agreement!;
+  const conflict = checkAgreement(state);
+  if (conflict) {
+    const { line } = moves.find((move) => checkAgreement(move.state))!;
+    return { verdict: 'Two values are chosen.', summary: `${conflict}.`, violationLine: line };
   }
-  const needed = Math.max(size.quorum1 ?? 1, size.quorum2 ?? getMajoritySize(size.acceptors));
-  if (needed <= size.acceptors) return size;
-  throw new Error(`Line ${line} needs ${needed} of ${size.acceptors} members.`);
+  const [chosen] = listChosen(state.spec);
+  return {
+    verdict: chosen ? 'One value is chosen.' : 'Nothing is chosen yet.',
+    summary: chosen
+      ? `Every move is allowed, and ${valueName(chosen.value)} is chosen in ballot ${chosen.ballot}.`
+      : 'Every move is allowed, and no value has enough votes in one ballot. A leader’s own vote needs a line too.',
+    violationLine: null,
+  };
 }
 
-/** Describes the newly allowed proposals and the values that can no longer be chosen. */
-function describeChanges(
-  before: GameState,
-  after: GameState,
-): Pick<MoveReport, 'possible' | 'lost'> {
-  const possible: string[] = [];
-  const lost: string[] = [];
-  for (let ballot = 0; ballot < after.config.board.ballots; ballot += 1) {
-    const leader = memberName(getLeader(after, ballot));
-    const allowedBefore = listProposableValues(before, ballot);
-    const newlyAllowed = listProposableValues(after, ballot).filter(
-      (value) => !allowedBefore.includes(value),
-    );
-    if (newlyAllowed.length > 0) {
-      possible.push(
-        `${leader} may propose ${formatValues(newlyAllowed, 'or')} in ballot ${ballot}.`,
-      );
+function playMoves(
+  script: readonly Move[],
+  binding: Binding,
+  initial: GameState,
+): Pick<PaxosGame, 'moves' | 'state' | 'refused' | 'repairs'> {
+  const moves: PlayedMove[] = [];
+  let state = initial;
+  for (const move of script) {
+    for (const action of toActions(move, binding, state, moves)) {
+      const label = { line: move.line.number, move: gameEngine.describe(state, action) };
+      const refusal = findRefusal(state, action, move, binding);
+      if (refusal)
+        return {
+          moves,
+          state,
+          refused: { ...label, ...refusal },
+          repairs: listRepairs(move, binding, state),
+        };
+      const step = gameEngine.step(state, action);
+      moves.push({ ...label, ...step, action, before: state });
+      state = step.state;
     }
-    const listChoosable = ({ spec }: GameState) =>
-      findChoosingQuorums(spec, ballot).flatMap((quorum, value) =>
-        quorum === null ? [] : [value],
-      );
-    const now = listChoosable(after);
-    const ruledOut = listChoosable(before).filter((value) => !now.includes(value));
-    if (ruledOut.length === 0) continue;
-    lost.push(
-      now.length === 0 && ruledOut.length > 1
-        ? `No colour can win in ballot ${ballot} any more.`
-        : `${capitalize(formatValues(ruledOut, 'and'))} can no longer win in ballot ${ballot}.`,
+  }
+  return { moves, state, refused: null, repairs: [] };
+}
+
+function play(lines: readonly Line[]): PaxosGame {
+  const setup = parseSetup(lines, BROKEN_RULES, SETUP_LIMITS);
+  const script = resolveAccepts(parseMoves(lines, VERBS, parseMove));
+  const binding = bindNames(script, setup);
+  const { members, aliases, translate } = binding;
+  const quorum = Math.max(setup.counts.promise ?? 1, setup.counts.vote ?? 1);
+  if (quorum > members.length) {
+    const { number } = lines.find(isSetupLine)!;
+    throw new NotationError(
+      number,
+      `needs ${quorum} of ${members.length} members.`,
+      'board 4 members, 3 promises, 2 votes',
     );
   }
-  return { possible, lost };
+  const setUp: GameAction = { type: 'set-up', board: createBoard(script, setup, binding) };
+  const run = playMoves(
+    script,
+    binding,
+    gameEngine.step(gameEngine.init(checkerScenario.config, 0), setUp).state,
+  );
+  const actions = [setUp, ...run.moves.map(({ action }) => action)];
+  return {
+    ...run,
+    setup,
+    members,
+    aliases,
+    translate,
+    outcome: judge(run.moves, run.state),
+    facts: { won: [...new Set(listChosen(run.state.spec).map(({ value }) => valueName(value)))] },
+    scenario: actions.length < checkerScenario.maxFrames ? checkerScenario : null,
+    deviations: actions.map((action, at) => ({ at, action })),
+  };
 }
 
-function formatValues(values: readonly number[], conjunction: 'and' | 'or'): string {
-  const names = values.map(valueName);
-  if (names.length < 2) return names.join('');
-  return `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`;
-}
+/** Games of single-decree Paxos as text; docs/games-as-text.md has the format. */
+export const notation: Notation<PaxosGame> = {
+  topic: 'paxos',
+  sample: { name: 'moves of Paxos', text: 'A: prepare(1)\nA, B: promise(1)\nA: accept(1, x)' },
+  verbs: VERBS,
+  rules: BROKEN_RULES,
+  recognises(line) {
+    const statement =
+      /ask|prepare|promise|propose|accept/i.test(line.text) && parseStatement(line, VERBS);
+    return Boolean(statement && parseMove(statement)?.ballot);
+  },
+  play,
+};
+
+export const reading: Grammar = createGameGrammar(notation);

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { type AnyScenario, createScriptedCourse, defineScenario } from '../../lab/engine.ts';
 import { boardEngine } from './board-engine.ts';
 import {
@@ -9,6 +10,7 @@ import {
   vote,
   write,
 } from './engine/builders.ts';
+import { BROKEN_RULES } from './engine/types.ts';
 import { createSearchConfig, searchConfigSchema } from './search-config.ts';
 
 /**
@@ -112,6 +114,41 @@ export const threeMachines = defineScenario(boardEngine, {
   },
   figures: ['Board'],
   poster: 'gone',
+});
+
+const integerIn = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+
+/** Base of games from text. The schema admits what the figure can draw; the course is legal in all of it. */
+export const anyGame = defineScenario(boardEngine, {
+  id: 'any-game',
+  title: 'A game of your own',
+  summary:
+    'An election and a write on an empty board. Play on, or paste your own moves under More.',
+  config: createRaftConfig([4, 2, 4], { restarts: true }),
+  configSchema: v.strictObject({
+    servers: integerIn(3, 5),
+    terms: integerIn(1, 200),
+    places: integerIn(1, 3),
+    requests: integerIn(1, 200),
+    restarts: v.boolean(),
+    members: v.nullable(v.picklist(['single', 'joint'])),
+    broken: v.nullable(v.picklist(BROKEN_RULES)),
+  }),
+  course: createScriptedCourse(
+    [
+      campaign('A'),
+      vote(1, 'A', 'B', 'C'),
+      becomeLeader('A'),
+      write('A'),
+      replicate(1, 'A', 1, 'B', 'C'),
+      commit('A', 1),
+    ].flat(),
+  ),
+  maxFrames: 200,
+  labels: { saved: ({ events }) => events[0]?.kind === 'commit' },
+  figures: ['Board'],
+  poster: 'saved',
 });
 
 export const boardScenarios: readonly AnyScenario[] = [
@@ -245,4 +282,5 @@ export const boardScenarios: readonly AnyScenario[] = [
     figures: ['Board'],
     poster: 'kept',
   }),
+  anyGame,
 ];

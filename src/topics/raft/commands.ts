@@ -12,6 +12,7 @@ import {
   parseChoiceOption,
   parseIntegerOption,
 } from '../../lab/topic.ts';
+import { createPlayCommand } from '../../reading/games/command.ts';
 import { Unreadable } from '../../reading/reading.ts';
 import type { ReplayResult } from './engine/etcd/run-steps.ts';
 import { InvalidRecording } from './engine/etcd/script.ts';
@@ -20,6 +21,7 @@ import { INVARIANT_IDS } from './engine/invariants.ts';
 import { type CheckOptions, packedSearch } from './engine/packed/search.ts';
 import { BROKEN_RULES, type BrokenRule, type RaftAction, type RaftConfig } from './engine/types.ts';
 import { replayRecording } from './recorded-run.ts';
+import { notation } from './text-game.ts';
 
 const exploreCommand: CliCommand = {
   name: 'explore',
@@ -134,4 +136,8 @@ function runReplay(bytes: Uint8Array, broken: BrokenRule | null): ReplayResult {
   }
 }
 
-export const commands: readonly CliCommand[] = [exploreCommand, replayCommand];
+const playCommand = createPlayCommand(notation, ({ moves }) =>
+  moves.map(({ line, move, caption }) => ({ line, move, says: caption })),
+);
+
+export const commands: readonly CliCommand[] = [exploreCommand, replayCommand, playCommand];

@@ -7,4 +7,5 @@ export default {
   stage: SearchableBoardStage,
   panelHeight: 120,
   scenarios: boardScenarios,
+  loadMoreControls: () => import('./PastedGame.svelte'),
 } satisfies FigureSpec;

@@ -5,14 +5,6 @@ import type { GameAction, MessageKind } from './types.ts';
 
 const VALUE_NAMES = ['green', 'blue', 'red'];
 
-/** A line of a game, and the moves that it stands for. */
-export interface ScriptLine {
-  /** Line number, from 1. */
-  readonly line: number;
-  readonly text: string;
-  readonly actions: readonly GameAction[];
-}
-
 /**
  * Parses a script with one action type per line, possibly for several members:
  *
@@ -25,25 +17,17 @@ export interface ScriptLine {
  *
  * Throws an `Error` that names the line. Legality is left to the engine.
  */
-export function parseScript(text: string): readonly GameAction[] {
-  return parseScriptLines(text.split('\n')).flatMap(({ actions }) => actions);
-}
-
-/** Parses a script line by line, skipping empty lines. Throws like `parseScript`. */
-export function parseScriptLines(
-  lines: readonly string[],
-  firstLineNumber = 1,
-): readonly ScriptLine[] {
+export function parseScript(script: string): readonly GameAction[] {
   const proposed = new Map<number, number>();
-  return lines.flatMap((raw, index) => {
+  return script.split('\n').flatMap((raw, index) => {
     const text = raw.trim();
     if (text === '') return [];
-    const line = firstLineNumber + index;
+    const line = index + 1;
     const actions = parseActions(text.replace(':', '').split(/\s+/), proposed);
     if (!actions?.length || !actions.every((action) => v.is(gameEngine.actions, action))) {
       throw new Error(`Line ${line} is no move: “${text}”.`);
     }
-    return [{ line, text, actions }];
+    return actions;
   });
 }
 

@@ -1,0 +1,75 @@
+import { NotationError } from './statements.ts';
+
+/** Occurrence of a member's name. */
+export interface Mention {
+  readonly name: string;
+  readonly line: number;
+}
+
+export const MAX_MEMBERS = 9;
+/** Words of prose that would change a move's meaning if they were taken for names. */
+const RESERVED_WORD =
+  /^(?:not?|never|cannot|can|does|did|but|except|or|only|then|again|also|twice|late|lost|fails?|failed|receives?|gets?|ignores?|nobody|none|others|majority|quorum|itself|it|the|to|from|by|for|with|without|if)$/i;
+
+export const isName = (word: string): boolean =>
+  /^[\p{L}\d][\p{L}\p{M}\d_-]{0,23}$/u.test(word) && !RESERVED_WORD.test(word);
+export const isWildcard = (word: string): boolean => /^(?:all|every(?:one|body))$/i.test(word);
+export const indexOfName = (names: readonly string[], name: string): number =>
+  names.findIndex((other) => other.toLowerCase() === name.toLowerCase());
+export const listDistinctNames = (names: readonly string[]): readonly string[] =>
+  names.filter((name, i) => indexOfName(names, name) === i);
+
+/** Returns a key that is equal for names of one series: A to I, S1 and S2, or Ada and Ben. */
+export function getSeries(name: string): string {
+  if (/^[a-i]$/i.test(name)) return 'letter';
+  if (/\d$/.test(name)) return name.toLowerCase().replace(/\d+$/, '#');
+  return name.length === 1 ? 'other letter' : 'word';
+}
+
+/** Lists the series that `names` belong to, from its start: C implies A and B. */
+function completeSeries(names: readonly string[], count: number | undefined): readonly string[] {
+  const [first = 'R0'] = names;
+  const series = getSeries(first);
+  const generate = (getName: (i: number) => string) =>
+    Array.from({ length: MAX_MEMBERS }, (_, i) => getName(i));
+  const prefix = series === 'r#' ? 'R' : first.replace(/\d+$/, '');
+  const starts = series === 'r#' ? [0, 1] : series.endsWith('#') ? [1, 0] : [];
+  const candidates =
+    series === 'letter' ? [[...'ABCDEFGHI']] : starts.map((n) => generate((i) => prefix + (i + n)));
+  return (
+    candidates.find((all) => names.every((name) => indexOfName(all.slice(0, count), name) >= 0)) ??
+    generate((i) => names[i] ?? `Member${i + 1}`)
+  );
+}
+
+/**
+ * Lists the members' names by index. Without `declared` names or a `count`, the size is the
+ * smallest odd one from 3 that covers the mentions. Throws `NotationError` for a stray name.
+ */
+export function listMemberNames(
+  allMentions: readonly Mention[],
+  declared: readonly string[] | null,
+  count: number | undefined,
+): readonly string[] {
+  const mentions = allMentions.filter(({ name }) => !isWildcard(name));
+  const names = listDistinctNames(mentions.map(({ name }) => name));
+  const example = `members: ${listDistinctNames([...(declared ?? []), ...names])
+    .slice(0, MAX_MEMBERS)
+    .join(', ')}`;
+  const outlier = mentions.find(({ name }) => getSeries(name) !== getSeries(names[0]!));
+  if (outlier && !declared) {
+    const predicate = `has “${outlier.name}”, which is not named like ${names[0]}. If it is a member, list them all.`;
+    throw new NotationError(outlier.line, predicate, example);
+  }
+  const series = completeSeries(names, count);
+  const needed = Math.max(3, ...names.map((name) => indexOfName(series, name) + 1));
+  const members = declared ?? series.slice(0, count ?? needed + 1 - (needed % 2));
+  const stray = mentions.find(({ name }) => indexOfName(members, name) < 0);
+  if (!stray) return members;
+  const predicate = `has “${stray.name}”, and the members are ${members.join(', ')}.`;
+  throw new NotationError(stray.line, predicate, example);
+}
+
+/** Converts a list of names to indices, expanding “all”. */
+export const resolveNames = (members: readonly string[], names: readonly string[]): number[] =>
+  names.flatMap((name) => (isWildcard(name) ? [...members.keys()] : [indexOfName(members, name)]));

@@ -1,0 +1,85 @@
+import type { Line } from '../text.ts';
+import { isName, listDistinctNames, MAX_MEMBERS } from './members.ts';
+import { NotationError, splitWords, stripDecoration } from './statements.ts';
+
+/** Content of the lines `board 5 members, without RULE` and `members: Ada, Ben, Cy`. */
+export interface Setup<Rule extends string> {
+  /** Numbers by singular noun, such as `member`. */
+  readonly counts: Readonly<Record<string, number>>;
+  readonly names: readonly string[] | null;
+  readonly broken: Rule | null;
+}
+
+const MEMBER_NOUN = /^(?:member|acceptor|server|node|machine|replica)s?\b/i;
+const EXAMPLE = 'board 5 members';
+
+export function isSetupLine(line: Line): boolean {
+  const text = stripDecoration(line.text);
+  return /^(?:board|without|(?:\d+ )?(?:member|acceptor|server|node|machine|replica)s)\b/i.test(
+    text,
+  );
+}
+
+function withCount<Rule extends string>(
+  setup: Setup<Rule>,
+  clause: string,
+  line: number,
+  limits: Readonly<Record<string, number>>,
+): Setup<Rule> {
+  const [, digits, word = ''] = /^(\d+) ([a-z]+?)s?$/.exec(clause) ?? [];
+  const noun = word.replace(MEMBER_NOUN, 'member').replace(/^(?:color|value)$/, 'colour');
+  const fail = (predicate: string) => new NotationError(line, predicate, EXAMPLE);
+  if (!Object.hasOwn(limits, noun)) {
+    const nouns = new Intl.ListFormat('en-GB').format(Object.keys(limits).map((key) => `${key}s`));
+    throw fail(`says “${clause}”, and a board has ${nouns}.`);
+  }
+  const count = Number(digits);
+  if (count < 1 || count > limits[noun]!)
+    throw fail(`asks for ${clause}, and 1 to ${limits[noun]} are possible.`);
+  const previous = setup.counts[noun] ?? count;
+  if (previous !== count) throw fail(`asks for ${clause}, and there are ${previous} already.`);
+  return { ...setup, counts: { ...setup.counts, [noun]: count } };
+}
+
+/** Parses the setup lines of a game. `otherLimits` has the maximum of each count but `member`. */
+export function parseSetup<Rule extends string>(
+  lines: readonly Line[],
+  rules: readonly Rule[],
+  otherLimits: Readonly<Record<string, number>> = {},
+): Setup<Rule> {
+  const limits = { member: MAX_MEMBERS, ...otherLimits };
+  let setup: Setup<Rule> = { counts: {}, names: null, broken: null };
+  for (const { number, text: raw } of lines.filter(isSetupLine)) {
+    const text = stripDecoration(raw).replace(/^board:? ?/i, '');
+    if (MEMBER_NOUN.test(text)) {
+      const names = splitWords(text).slice(1);
+      const isCount = names.length === 1 && /^\d+$/.test(names[0]!);
+      setup = withCount(setup, `${isCount ? names[0] : names.length} members`, number, limits);
+      if (listDistinctNames(names.filter(isName)).length < names.length)
+        throw new NotationError(number, 'is no list of different names.', 'members: Ada, Ben, Cy');
+      if (!isCount) setup = { ...setup, names };
+      continue;
+    }
+    const clauses = text.toLowerCase().split(/[,;]| and | (?=without )/);
+    for (const clause of clauses.map((part) => part.trim()).filter(Boolean)) {
+      const [, name] = /^without (.+)$/.exec(clause) ?? [];
+      if (!name) {
+        setup = withCount(setup, clause, number, limits);
+        continue;
+      }
+      const broken = rules.find((rule) => rule === name.replaceAll(/[ _]/g, '-'));
+      if (!broken || (setup.broken ?? broken) !== broken) {
+        const cause = broken
+          ? 'and only one rule can be off'
+          : `which is none of ${rules.join(', ')}`;
+        throw new NotationError(
+          number,
+          `switches off “${name}”, ${cause}.`,
+          `board without ${broken ?? rules[0]}`,
+        );
+      }
+      setup = { ...setup, broken };
+    }
+  }
+  return setup;
+}
