@@ -38,6 +38,8 @@ function completeSeries(names: readonly string[], count: number | undefined): re
     series === 'letter' ? [[...'ABCDEFGHI']] : starts.map((n) => generate((i) => prefix + (i + n)));
   return (
     candidates.find((all) => names.every((name) => indexOfName(all.slice(0, count), name) >= 0)) ??
+    // A name of the board's own series beyond `count` is reported, not renumbered.
+    (series === 'r#' ? candidates[0] : undefined) ??
     generate((i) => names[i] ?? `Member${i + 1}`)
   );
 }

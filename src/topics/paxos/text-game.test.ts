@@ -102,6 +102,7 @@ test.each([
   ['members: Ada, Ben, Cy\nask 0\npromise 0: Bne', 'Line 3 has “Bne”'],
   ['A: prepare(1)\nB: prepare(1)', 'Line 2 lets B lead ballot 1'],
   ['A: prepare(1)\nB: promise(1, ok)', 'Line 2 reports “ok”'],
+  ['board 3 members\nask 0\npromise 0: R0 R3', 'Line 3 has “R3”'],
   ['jump', 'Line 1 is no move: “jump”.'],
   ['board 5 members\nboard 3 members', 'Line 2 asks for 3 members, and there are 5 already.'],
   [
@@ -184,6 +185,10 @@ describe('a report in its own notation', () => {
     expect([summary, visualization]).toEqual([null, null]);
     expect(advice[0]).toMatch(/^Line 7 .*\npromise 1: A, B$/);
   });
+});
+
+test('a JavaScript declaration is no move', () => {
+  expect(reading.recognises({ number: 1, text: 'let state = { promises: 0 }' })).toBe(false);
 });
 
 test('every rule of the engine and every sample line is accepted', () => {

@@ -265,10 +265,12 @@ export const notation: Notation<PaxosGame> = {
   topic: 'paxos',
   sample: { name: 'moves of Paxos', text: 'A: prepare(1)\nA, B: promise(1)\nA: accept(1, x)' },
   verbs: VERBS,
-  rules: BROKEN_RULES,
+  // `skip-phase-1` allows every proposal, so narrower rules are suggested first.
+  rules: [...BROKEN_RULES.filter((rule) => rule !== 'skip-phase-1'), 'skip-phase-1'],
   recognises(line) {
     const statement =
-      /ask|prepare|promise|propose|accept/i.test(line.text) && parseStatement(line, VERBS);
+      /^[^=]*(?:ask|prepare|promise|propose|accept)/i.test(line.text) &&
+      parseStatement(line, VERBS);
     return Boolean(statement && parseMove(statement)?.ballot);
   },
   play,
