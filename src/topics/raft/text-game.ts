@@ -69,6 +69,14 @@ function listRepairs(
   ];
 }
 
+function describeAction(state: RaftState, action: RaftAction, { verb }: Move): string {
+  const name = formatServer(action.server);
+  if (verb === 'crash') return `${name} crashes`;
+  if (action.type !== 'request-vote' || verb === 'request')
+    return boardEngine.describe(state, action);
+  return `${name} ${verb === 'vote' ? 'votes for' : 'refuses'} ${formatServer(action.from)} in term ${action.term}`;
+}
+
 function playMoves(
   script: readonly Move[],
   members: readonly string[],
@@ -83,11 +91,7 @@ function playMoves(
       if (move.verb === 'restart' && crashed.delete(actor)) continue;
       for (const action of toActions(state, move, actor, resolveNames(members, move.peers))) {
         if (isNoOp(state, action, move)) continue;
-        const description =
-          move.verb === 'crash'
-            ? `${formatServer(actor)} crashes`
-            : boardEngine.describe(state, action);
-        const label = { line: move.line.number, move: description };
+        const label = { line: move.line.number, move: describeAction(state, action, move) };
         const refusal = findRefusal(state, action, move, crashed.has(action.server));
         if (refusal) {
           const running = members.filter((_, i) => !crashed.has(i));
