@@ -28,6 +28,7 @@ const CASES: readonly (readonly [string, ModelOptions, number])[] = [
   ['one number for promise and vote', { ...small, ballots: 3, broken: 'one-number' }, 18],
   ['late promises counted', { ...small, ballots: 3, broken: 'late-promises' }, 9],
   ['votes deleted after the win', { ...small, broken: 'prune' }, 13],
+  ['a promise counted twice', { ...small, broken: 'count-twice' }, 10],
 ];
 
 function findCounterexample(size: ModelOptions) {

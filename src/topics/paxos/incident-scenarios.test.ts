@@ -16,6 +16,8 @@ const MIN_MOVES: Readonly<Record<string, number>> = {
   'member-replaced': 12,
   'vote-passed-over': 12,
   'ballot-reused': 9,
+  // Not from TLC: two ballots of six moves, with one promise replaced by a copy and its delivery.
+  'counted-twice': 12 - 1 + 2,
   'vote-overwritten': 17,
 };
 

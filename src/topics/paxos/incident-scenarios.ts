@@ -113,6 +113,26 @@ export const incidentScenarios: readonly AnyScenario[] = [
     faultyBallot: 0,
   }),
   defineIncident({
+    id: 'counted-twice',
+    title: 'It happened: an answer is counted twice',
+    summary:
+      'As reported of xraft, issue 27: one member’s answer arrives twice, and passes for a majority.',
+    board: { broken: 'count-twice' },
+    moves: `
+      ask 0
+      promise 0: R0 R1
+      propose 0 green
+      vote 0: R0 R1
+      ask 1
+      promise 1: R2
+      duplicate 1b 1: R2
+      deliver 1b 1: R2
+      propose 1 blue
+      vote 1: R1 R2
+    `,
+    faultyBallot: 1,
+  }),
+  defineIncident({
     id: 'vote-overwritten',
     title: 'A late vote hides a newer one',
     summary: 'R2 votes late in an old ballot, and forgets that it has voted in a newer one.',

@@ -14,4 +14,5 @@ export const BROKEN_RULE_LABELS: Readonly<Record<BrokenRule, string>> = {
   'one-number': 'One number for promise and vote',
   'late-promises': 'Late promises count for a new ballot',
   prune: 'Votes are deleted after the win',
+  'count-twice': 'One answer is counted twice',
 };

@@ -5,6 +5,7 @@ import {
   getPromiseSenders,
   isBallotStarted,
   isCrashed,
+  listCountedQuorums,
   listProposedValues,
   listReceivedPromises,
   listVotedValues,
@@ -146,7 +147,7 @@ export function createBoardView(frame: GameFrame, selected: number | undefined):
     createRow(state, events, member, focusedBallot, hint?.moves[0]),
   );
   const promiseSenders = focusedBallot === null ? 0 : getPromiseSenders(state, focusedBallot);
-  const hasQuorum = board.quorums1.some((q) => (q & promiseSenders) === q);
+  const hasQuorum = focusedBallot !== null && listCountedQuorums(state, focusedBallot).length > 0;
   const count = listMembers(promiseSenders).length;
   const isJustComplete =
     hasQuorum &&

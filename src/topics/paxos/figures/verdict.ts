@@ -11,7 +11,8 @@ export function describeCheckResult(result: CheckResult<SpecAction>, board: Mode
     const moves = result.violation.actions.filter((a) => a.type !== 'crash').length;
     const crashes = result.violation.actions.length - moves;
     const length = crashes > 0 ? `${moves} moves and a crash` : `${moves} moves`;
-    return `Two colours win after ${length}, the fewest there can be. It is loaded below, found among ${countText}.${describeDisjointQuorums(board)}`;
+    const copies = board.broken === 'count-twice' ? ' (copies of answers aside)' : '';
+    return `Two colours win after ${length}${copies}, the fewest there can be. It is loaded below, found among ${countText}.${describeDisjointQuorums(board)}`;
   }
   if (!result.complete)
     return `${result.stopped} Until then: ${countText}, and two colours win in none.`;

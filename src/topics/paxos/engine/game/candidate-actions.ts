@@ -1,4 +1,5 @@
-import { isCrashed, listProposedValues } from './messages.ts';
+import { countMissingPromises } from '../spec/model-config.ts';
+import { countDuplicatePromises, isCrashed, listProposedValues } from './messages.ts';
 import { getRequestedAction, protocolRules } from './protocol.ts';
 import type { GameAction } from './rules.ts';
 import type { GameState } from './types.ts';
@@ -17,6 +18,7 @@ export function* listCandidateActions(state: GameState): Generator<GameAction> {
     if (listProposedValues(state, ballot).length > 0 && board.broken !== 'equivocate') continue;
     for (let value = 0; value < board.values; value += 1) yield { type: 'propose', ballot, value };
   }
+  if (board.broken === 'count-twice') yield* listPromiseDuplications(state);
   for (let ballot = 0; ballot < board.ballots; ballot += 1) yield { type: 'ask', ballot };
   for (let member = 0; member < board.acceptors; member += 1) {
     if (board.broken === 'prune') yield { type: 'prune', member };
@@ -29,5 +31,15 @@ export function* listCandidateActions(state: GameState): Generator<GameAction> {
   if (replies !== 'posted') return;
   for (const { kind, ballot, member, value } of pending) {
     yield { type: 'drop', kind, ballot, member, value };
+  }
+}
+
+/** Yields a duplication of each delivered promise whose further copies can affect a proposal. */
+function* listPromiseDuplications(state: GameState): Generator<GameAction> {
+  for (const { kind, ballot, member, value, inFlight } of state.network) {
+    if (kind !== '1b' || inFlight > 0 || listProposedValues(state, ballot).length > 0) continue;
+    const missing = countMissingPromises(state.config.board, 1 << member);
+    if (Number.isFinite(missing) && countDuplicatePromises(state, ballot, 1 << member) < missing)
+      yield { type: 'duplicate', kind, ballot, member, value };
   }
 }

@@ -3,10 +3,12 @@ import { isSound, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { NONE } from '../spec/types.ts';
 import {
+  countDuplicatePromises,
   getLeader,
   getPromiseSenders,
   hasQuorumWithoutVotes,
   isCrashed,
+  listCountedQuorums,
   listReceivedPromises,
   listVotedValues,
   type Promise1b,
@@ -134,8 +136,9 @@ function describeQuorumProgress(state: GameState, ballot: number): string {
   const { board } = state.config;
   const promiseSenders = getPromiseSenders(state, ballot);
   const leader = memberName(getLeader(state, ballot));
-  const count = listMembers(promiseSenders).length;
-  const hasQuorum = board.quorums1.some((q) => (q & promiseSenders) === q);
+  const count =
+    listMembers(promiseSenders).length + countDuplicatePromises(state, ballot, promiseSenders);
+  const hasQuorum = listCountedQuorums(state, ballot).length > 0;
   if (!hasQuorum) return `${leader} has ${spellNumber(count)} so far, no quorum yet.`;
   const allowed = listProposableValues(state, ballot);
   const votes = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
@@ -224,6 +227,9 @@ function describeDecision(state: GameState, { ballot, value }: GameEvent): strin
 function describeIgnoredMessage(state: GameState, { ballot, member, message }: GameEvent): string {
   const name = memberName(member);
   const leader = memberName(getLeader(state, ballot));
+  if (message === '1b' && state.config.board.broken === 'count-twice') {
+    return `${leader} gets ${name}’s answer again, and counts it again. ${describeQuorumProgress(state, ballot)}`;
+  }
   if (message === '1b' || message === '2b') {
     return `${leader} gets ${name}’s answer again, and learns nothing new.`;
   }

@@ -75,7 +75,13 @@ function tracePath(last: SearchNode): readonly GameAction[] {
 }
 
 function getSearchKey({ spec, network, crashed }: GameState): string {
-  return `${getStateKey(spec)} ${crashed} ${network.map((message) => Math.min(message.deliveries, 1)).join('')}`;
+  const countsCopies = spec.board.broken === 'count-twice';
+  const statuses = network.map(({ kind, ballot, member, deliveries, inFlight }) =>
+    countsCopies && kind === '1b'
+      ? `(${[ballot, member, deliveries, inFlight]})`
+      : Math.min(deliveries, 1),
+  );
+  return `${getStateKey(spec)} ${crashed} ${statuses.join('')}`;
 }
 
 /** Returns, by bit set of members, the number of members that it lacks to contain a quorum. */
@@ -93,8 +99,10 @@ function createHeuristic({ acceptors, values, ballots, quorums1, quorums2, broke
   const promises = createShortfallTable(acceptors, quorums1);
   const votes = createShortfallTable(acceptors, quorums2);
   const everyBallot = Array.from({ length: ballots }, (_, ballot) => ballot);
-  // With one of these rules disabled, a proposal may need no promises of its own.
-  const needsPhase1 = !['skip-phase-1', 'late-promises', 'equivocate'].includes(broken ?? '');
+  // With one of these rules disabled, a proposal may need no quorum of its own.
+  const needsPhase1 = !['skip-phase-1', 'late-promises', 'equivocate', 'count-twice'].includes(
+    broken ?? '',
+  );
   return ({ spec }: GameState): number => {
     const prepareCost = everyBallot.map(() => 1);
     const promised = everyBallot.map(() => 0);

@@ -1,6 +1,11 @@
 import { listUsablePromises } from '../spec/messages.ts';
-import { countLeaders } from '../spec/model-config.ts';
-import { type Message, NONE } from '../spec/types.ts';
+import {
+  countLeaders,
+  countMissingPromises,
+  listMembers,
+  listPromiseQuorums,
+} from '../spec/model-config.ts';
+import { type Message, NONE, type Quorum } from '../spec/types.ts';
 import type { GameState, MessageKey, MessageKind, SentMessage } from './types.ts';
 
 /** Returns the leader of a ballot, assigned round-robin. */
@@ -47,6 +52,26 @@ export function getPromiseSenders(state: GameState, ballot: number): number {
   return listReceivedPromises(state, ballot).reduce(
     (set, { acceptor }) => set | (1 << acceptor),
     0,
+  );
+}
+
+/** Counts the repeated deliveries of these members' promises; 0 unless `count-twice` is set. */
+export function countDuplicatePromises(state: GameState, ballot: number, members: Quorum): number {
+  if (state.config.board.broken !== 'count-twice') return 0;
+  return listMembers(members).reduce((sum, member) => {
+    const promise = findMessage(state, { kind: '1b', ballot, member, value: NONE });
+    return sum + Math.max(0, (promise?.deliveries ?? 0) - 1);
+  }, 0);
+}
+
+/** Lists the sets of members whose received promises the ballot's leader counts as a quorum. */
+export function listCountedQuorums(state: GameState, ballot: number): readonly Quorum[] {
+  const { board } = state.config;
+  const senders = getPromiseSenders(state, ballot);
+  const received = listPromiseQuorums(board).filter((set) => (set & ~senders) === 0);
+  if (board.broken !== 'count-twice') return received;
+  return received.filter(
+    (set) => countDuplicatePromises(state, ballot, set) >= countMissingPromises(board, set),
   );
 }
 

@@ -13,7 +13,7 @@ import { ballot, member, value } from './fields.ts';
 import {
   createBroadcast,
   getLeader,
-  getPromiseSenders,
+  listCountedQuorums,
   listProposedValues,
   listReceivedPromises,
   listVotedValues,
@@ -52,15 +52,16 @@ export const propose = row(
           `${memberName(leader)} has proposed ${proposed.map(valueName).join(' and ')} in ballot ${ballot}.`,
         places: [{ member: leader, ballot }],
       };
-      const promiseSenders = getPromiseSenders(state, ballot);
-      const hasQuorum = board.quorums1.some((q) => (q & promiseSenders) === q);
+      const quorums = listCountedQuorums(state, ballot);
+      const hasQuorum = quorums.length > 0;
       const hasLatePromise = listReceivedPromises(state, ballot).some(
         (promise) => promise.ballot !== ballot,
       );
+      const isMiscounted = hasLatePromise || !quorums.some((set) => board.quorums1.includes(set));
       const skipsPhase1 = board.broken === 'skip-phase-1';
       yield {
-        holds: hasQuorum && !hasLatePromise,
-        isDisabled: skipsPhase1 || (hasQuorum && hasLatePromise),
+        holds: hasQuorum && !isMiscounted,
+        isDisabled: skipsPhase1 || (hasQuorum && isMiscounted),
         formula: () => `∃ Q ∈ Quorum1 : ∀ a ∈ Q : a has sent "1b" in ${ballot}`,
         rule: 'Propose only when a quorum has promised.',
         explainFailure: () => explainMissingQuorum(state, ballot),
@@ -113,7 +114,7 @@ function findSpecProposal(
   value: number,
   ignoresProposals = false,
 ): Extract<SpecAction, { type: '2a' }> | null {
-  const promiseSenders = getPromiseSenders(state, ballot);
+  const quorums = listCountedQuorums(state, ballot);
   const promises = listReceivedPromises(state, ballot);
   const messages = ignoresProposals
     ? state.spec.messages.filter((m) => !(m.type === '2a' && m.ballot === ballot))
@@ -123,7 +124,7 @@ function findSpecProposal(
   for (const action of listAllowedProposals({ ...state.spec, messages: visibleMessages }, ballot)) {
     if (action.value !== value) continue;
     if (state.config.board.broken === 'skip-phase-1') return action;
-    if ((action.quorum & promiseSenders) === action.quorum) return action;
+    if (quorums.includes(action.quorum)) return action;
   }
   return null;
 }

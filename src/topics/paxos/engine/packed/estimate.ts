@@ -1,4 +1,5 @@
 import { drawUnit, type RandomState, seedRandom } from '../../../../lab/random.ts';
+import { listPromiseQuorums } from '../spec/model-config.ts';
 import type { ModelConfig, Quorum } from '../spec/types.ts';
 import { createQuorumTable, STORED_KERNEL_RULES } from './kernel.ts';
 import { createPackedEncoding, searchPacked } from './search.ts';
@@ -30,7 +31,7 @@ const MAX_ONE_BALLOT_STATES = 100_000;
 export function estimateSize(board: ModelConfig, { symmetry = false } = {}): SizeEstimate {
   const unreduced = STORED_KERNEL_RULES.includes(board.broken)
     ? extrapolateOneBallot(board)
-    : estimateBySampling(board);
+    : estimateBySampling({ ...board, quorums1: listPromiseQuorums(board) });
   const states = Math.max(1, Math.round(symmetry ? unreduced / countSymmetries(board) : unreduced));
   const words = createPackedEncoding(board)?.layout.wordCount ?? 8;
   return { states, bytes: states * (4 * words + OVERHEAD_BYTES) };

@@ -1,3 +1,4 @@
+import { listPromiseQuorums } from '../spec/model-config.ts';
 import type { BrokenRule, ModelConfig, Quorum, SpecState } from '../spec/types.ts';
 
 /**
@@ -57,15 +58,13 @@ export function createQuorumTable(acceptors: number, quorums: readonly Quorum[])
 }
 
 /** Creates a memoized lookup of the phase 1 quorums within a bit set of acceptors. */
-export function createQuorumLookup({
-  acceptors,
-  quorums1,
-}: ModelConfig): (set: number) => readonly Quorum[] {
-  const cache: (readonly Quorum[] | undefined)[] = Array.from({ length: 2 ** acceptors });
+export function createQuorumLookup(board: ModelConfig): (set: number) => readonly Quorum[] {
+  const quorums = listPromiseQuorums(board);
+  const cache: (readonly Quorum[] | undefined)[] = Array.from({ length: 2 ** board.acceptors });
   return (set) => {
     const cached = cache[set];
     if (cached) return cached;
-    const within = quorums1.filter((quorum) => (quorum & ~set) === 0);
+    const within = quorums.filter((quorum) => (quorum & ~set) === 0);
     cache[set] = within;
     return within;
   };

@@ -34,6 +34,26 @@ export function countLeaders({
   return broken === 'late-promises' ? Math.min(2, acceptors) : acceptors;
 }
 
+/**
+ * Lists the sets of acceptors whose promises can allow a proposal. With `count-twice` that is every
+ * non-empty subset of a quorum, since a sent message may be received any number of times.
+ */
+export function listPromiseQuorums({ quorums1, broken }: ModelConfig): readonly Quorum[] {
+  if (broken !== 'count-twice') return quorums1;
+  const subsets = new Set(quorums1);
+  for (const set of subsets) {
+    for (const member of listMembers(set)) subsets.add(set & ~(1 << member));
+  }
+  subsets.delete(0);
+  return [...subsets];
+}
+
+/** Counts the members that a set lacks to be a phase 1 quorum; infinite if it is part of none. */
+export function countMissingPromises({ quorums1 }: ModelConfig, set: Quorum): number {
+  const supersets = quorums1.filter((quorum) => (set & ~quorum) === 0);
+  return Math.min(...supersets.map((quorum) => listMembers(quorum & ~set).length));
+}
+
 /** Short form of a `ModelConfig`, with quorums given by size. */
 export interface ModelOptions {
   readonly acceptors: number;

@@ -38,6 +38,7 @@ export function getStateKey({ board, maxBal, maxVBal, maxVal, messages }: SpecSt
  * - `lower-overwrites`: likewise, but the most recent vote is stored, even if it is lower.
  * - `one-number`: a promise overwrites `maxVBal`.
  * - `late-promises`: promises for the same leader's earlier ballots count.
+ * - `count-twice`: each copy of a promise counts towards the quorum.
  */
 export const specEngine: Engine<ModelConfig, SpecState, SpecAction, SpecEvent> = {
   init: createInitialState,

@@ -1,6 +1,6 @@
 import { listChosen } from './chosen.ts';
 import { listProposals, listUsablePromises } from './messages.ts';
-import { listMembers } from './model-config.ts';
+import { listMembers, listPromiseQuorums } from './model-config.ts';
 import { capitalize, formatQuorum, memberName, valueName } from './names.ts';
 import { getQuorumPromises, listForcingPromises, mayVote } from './rules.ts';
 import { NONE, type SpecAction, type SpecState } from './types.ts';
@@ -107,7 +107,7 @@ function checkProposal(
       ? null
       : 'With phase 1 skipped there is no quorum to name.';
   }
-  if (!board.quorums1.includes(quorum))
+  if (!listPromiseQuorums(board).includes(quorum))
     return `${capitalize(formatQuorum(quorum))} cannot stand for everyone: that is no quorum.`;
   const promises = listUsablePromises(board, messages, ballot);
   const reports = getQuorumPromises(promises, quorum);

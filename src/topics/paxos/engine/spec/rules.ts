@@ -1,6 +1,6 @@
 import { listChosen } from './chosen.ts';
 import { addMessage, listProposals, listUsablePromises, type Promise1b } from './messages.ts';
-import { listMembers } from './model-config.ts';
+import { listMembers, listPromiseQuorums } from './model-config.ts';
 import { type ModelConfig, NONE, type Quorum, type SpecAction, type SpecState } from './types.ts';
 
 type ProposeAction = Extract<SpecAction, { type: '2a' }>;
@@ -70,7 +70,7 @@ export function listAllowedProposals(state: SpecState, ballot: number): ProposeA
     return proposals;
   }
   const promises = listUsablePromises(board, messages, ballot);
-  for (const quorum of board.quorums1) {
+  for (const quorum of listPromiseQuorums(board)) {
     const reports = getQuorumPromises(promises, quorum);
     if (reports === null) continue;
     const forcing = listForcingPromises(board, reports);

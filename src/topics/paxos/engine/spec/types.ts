@@ -8,7 +8,7 @@ export const NONE = -1;
 export type Quorum = number;
 
 /**
- * Rules that can be disabled; `specEngine` describes each. The last five are bugs found in real
+ * Rules that can be disabled; `specEngine` describes each. The last six are bugs found in real
  * systems. Disjoint quorums are configured through `quorums1` and `quorums2` instead.
  */
 export const BROKEN_RULES = [
@@ -24,6 +24,7 @@ export const BROKEN_RULES = [
   'one-number',
   'late-promises',
   'prune',
+  'count-twice',
 ] as const;
 export type BrokenRule = (typeof BROKEN_RULES)[number];
 
