@@ -154,7 +154,7 @@ describe(`on random boards (fast-check seed ${SEED})`, () => {
           outcomes.safe += 1;
         }
       }),
-      { seed: SEED, numRuns: scaleRuns(250) },
+      { seed: SEED, numRuns: scaleRuns(500) },
     );
     expect(outcomes.violated).toBeGreaterThan(scaleRuns(30));
     expect(outcomes.safe).toBeGreaterThan(scaleRuns(50));

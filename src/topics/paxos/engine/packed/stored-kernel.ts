@@ -145,7 +145,7 @@ function createWitnessCounter(
       const voted = Math.floor(highest / valueCount);
       for (let valueIndex = 0; valueIndex < valueCount && highest >= 0; valueIndex += 1) {
         const proposed = (parts[PROPOSALS_PART]! >>> (voted * values)) & ((1 << values) - 1);
-        const value = valueCount > 1 ? valueIndex : 31 - Math.clz32(proposed);
+        const value = valueCount === values ? valueIndex : 31 - Math.clz32(proposed);
         for (let a = 0; a < acceptors; a += 1) {
           const bit = 1 + voted * valueCount + valueIndex;
           if ((quorum >>> a) & 1) counts[value]! += (reports[a]! >>> bit) & 1;
