@@ -204,6 +204,46 @@ test.describe('in the article', () => {
     return figure;
   }
 
+  test('the opening has no move markers, and stops at the reason for the proposal', async ({
+    page,
+  }) => {
+    await page.goto(ARTICLE);
+    const opening = await running(page, 'opening');
+    await expect(opening.picture.locator('.focus, .shut, .legal, .useful, .fresh')).toHaveCount(0);
+    await opening.press('Let it choose');
+    await expect(opening.caption).toContainText('Blue: the later vote.');
+    await opening.expectMode('paused');
+    await opening.expectFrame(AT_QUORUM + 1);
+  });
+
+  for (const width of [1280, 390]) {
+    apart(
+      `an unsafe proposal is played to a disagreement at constant height, ${width} px wide`,
+      async ({ page }) => {
+        await page.setViewportSize({ width, height: 844 });
+        await page.clock.install();
+        await page.goto(ARTICLE);
+        const figure = await running(page, 'lead');
+        const measureHeight = async () => (await figure.root.boundingBox())!.height;
+        const height = await measureHeight();
+        await expect(figure.root.getByRole('button')).toHaveText([/green/, /blue/, /red/]);
+        await expect(figure.caption).not.toContainText(/\bred\b/i);
+        for (const [value, ending] of [
+          [0, 'red and green have both won'],
+          [1, 'red and blue have both won'],
+          [2, 'Red: the latest vote'],
+        ] as const) {
+          await pressControl(figure, `choose-${value}`);
+          await expect(async () => {
+            await page.clock.fastForward(15_000);
+            expect(await figure.caption.textContent()).toContain(ending);
+          }).toPass({ intervals: [50] });
+          expect(Math.abs((await measureHeight()) - height)).toBeLessThanOrEqual(8);
+        }
+      },
+    );
+  }
+
   test('a ballot picked out in one figure ends with its next move, and no other figure knows of it', async ({
     page,
   }) => {

@@ -21,7 +21,7 @@ export interface MountData {
   readonly id: string;
   /** Number of the figure in its article; absent if it has none. */
   readonly number?: number;
-  readonly controls: 'full' | 'min' | 'none';
+  readonly controls: 'full' | 'min' | 'stage' | 'none';
   readonly invitation?: Invitation;
 }
 

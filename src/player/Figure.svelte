@@ -28,7 +28,7 @@ interface Props {
   /** Element ID, to which sentences and links point. */
   id: string;
   number?: number;
-  controls?: 'full' | 'min' | 'none';
+  controls?: 'full' | 'min' | 'stage' | 'none';
   /** Invitation shown until the first interaction; if absent, all controls show at once. */
   invitation?: Invitation | undefined;
   /** URL parameters of a link to open after hydration. */
@@ -293,7 +293,7 @@ function onkeydown(event: KeyboardEvent) {
     {/await}
   {/if}
 
-  {#if controls !== 'none'}
+  {#if controls === 'full' || controls === 'min'}
     <footer>
       <Transport {player} {controls} {hydrated} buttonLabel={invitation?.buttonLabel} onstep={onMainButton} onnext={openNextScenario} />
       <!-- Tabs come below the buttons, so that these do not move. -->

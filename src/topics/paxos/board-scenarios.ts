@@ -1,7 +1,5 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { gameEngine } from './engine/game/engine.ts';
-import { valueName } from './engine/game/names.ts';
-import type { GameEvent } from './engine/game/types.ts';
 import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
 const FIVE_ACCEPTORS = { acceptors: 5, values: 3, ballots: 6 } as const;
@@ -37,21 +35,7 @@ const threeRivals = defineScenario(gameEngine, {
     proposed: matchEvent('propose', { ballot: 3 }),
     decided: matchEvent('decide'),
   },
-  questions: {
-    choice: {
-      text: 'R3 has heard R0, R2 and itself. Which colour may it propose?',
-      at: 'quorum',
-      reveal: 'proposed',
-      choices: () => ['Green, its own last vote', 'Blue', 'Any: nothing is decided yet'],
-      answer: ({ events }) =>
-        (events as readonly GameEvent[]).some(
-          (e) => e.kind === 'propose' && valueName(e.value) === 'blue',
-        )
-          ? 'Blue'
-          : 'Green, its own last vote',
-    },
-  },
-  figures: ['Board', 'Fog'],
+  figures: ['Board', 'Fog', 'PlainBoard'],
   poster: 'quorum',
 });
 
@@ -80,6 +64,24 @@ const clean = defineScenario(gameEngine, {
   poster: 'decided',
 });
 
+const singleBallot = defineScenario(gameEngine, {
+  ...createScriptedGame({
+    board: { acceptors: 5, values: 3, ballots: 1, broken: 'skip-phase-1' },
+    moves: `
+      propose 0 red
+      vote 0: R0 R1 R3
+    `,
+  }),
+  id: 'one-leader',
+  title: 'One ballot, one leader',
+  summary: 'The leader picks a colour and the others follow, so the vote cannot split.',
+  labels: { picked: matchEvent('vote', { member: 0 }), decided: matchEvent('decide') },
+  next: { buttonLabel: 'Silence the leader', scenario: 'leader-dead', from: 0 },
+  figures: ['Board', 'PlainBoard'],
+  isVariant: true,
+  poster: 'decided',
+});
+
 const oneLeader = defineScenario(gameEngine, {
   ...createScriptedGame({
     board: { acceptors: 5, values: 3, ballots: 1, broken: 'skip-phase-1' },
@@ -91,7 +93,7 @@ const oneLeader = defineScenario(gameEngine, {
   title: 'One ballot, and its leader is gone',
   summary: 'A single leader cannot split the vote, but nobody can vote without it.',
   labels: { gone: matchEvent('crash') },
-  figures: ['Board'],
+  figures: ['Board', 'PlainBoard'],
   isVariant: true,
   poster: 'gone',
 });
@@ -118,7 +120,7 @@ const uncoordinatedBallots = defineScenario(gameEngine, {
     'red-wins': matchEvent('decide', { value: 2 }),
     'two-winners': isSecondValueChosen,
   },
-  figures: ['Board'],
+  figures: ['Board', 'PlainBoard'],
   poster: 'two-winners',
 });
 
@@ -145,7 +147,7 @@ const closedBallot = defineScenario(gameEngine, {
     'red-dead': matchEvent('promise', { ballot: 1, member: 4 }),
     decided: matchEvent('decide'),
   },
-  figures: ['Board'],
+  figures: ['Board', 'PlainBoard'],
   poster: 'red-dead',
 });
 
@@ -341,6 +343,7 @@ const byMessage = defineScenario(gameEngine, {
 export const boardScenarios: readonly AnyScenario[] = [
   threeRivals,
   clean,
+  singleBallot,
   oneLeader,
   uncoordinatedBallots,
   closedBallot,

@@ -4,7 +4,6 @@ import {
   defineScenario,
   type Frame,
   type LabelPredicate,
-  type Question,
 } from '../../lab/engine.ts';
 import { listChoosingBallots, planSlots } from './engine/log/derived.ts';
 import { logEngine } from './engine/log/engine.ts';
@@ -124,26 +123,6 @@ const completesQuorum =
 const isFullyLearned: Label = ({ state }: LogFrame) =>
   state.members.every((m) => m.isUp && m.learned.every((value) => value !== null));
 
-const GAP_ANSWERS = {
-  lost: 'z=3, which R0 had proposed there',
-  noOp: 'A no-op',
-  fresh: 'The next command that a client sends',
-  nothing: 'Nothing: R1 begins behind the last vote',
-} as const;
-
-const gapQuestion: Question<LogState, LogAction, LogEvent> = {
-  text: 'R1 has its quorum, and nobody in it has a vote in slot 3. What does R1 put there, so that the log can go on at once?',
-  at: 'gap',
-  reveal: 'no-op',
-  choices: () => Object.values(GAP_ANSWERS),
-  answer: ({ events }) => {
-    const proposal = events.find((e) => e.kind === 'propose' && e.slot === 2);
-    if (proposal?.kind !== 'propose') return GAP_ANSWERS.nothing;
-    if (proposal.value === NO_OP) return GAP_ANSWERS.noOp;
-    return proposal.value === 'z=3' ? GAP_ANSWERS.lost : GAP_ANSWERS.fresh;
-  },
-};
-
 const multiPaxos = defineScenario(logEngine, {
   ...SCENARIO_DEFAULTS,
   course: createScriptedCourse([...BALLOT_0_ACTIONS, ...BALLOT_1_ACTIONS]),
@@ -159,7 +138,6 @@ const multiPaxos = defineScenario(logEngine, {
     crashes: 4,
     broken: null,
   },
-  questions: { 'fill-the-gap': gapQuestion },
   labels: {
     'phase-1-once': completesQuorum(0),
     'committed-first': chooses(1, true),

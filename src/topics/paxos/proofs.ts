@@ -4,7 +4,7 @@ export const proofs: readonly Proof[] = [
   {
     id: 'tlc',
     comparisonFiles: ['tlc'],
-    figures: ['Board', 'Checker', 'Fog', 'OneRuleOff', 'Saboteur', 'Leader'],
+    figures: ['Board', 'PlainBoard', 'Checker', 'Fog', 'OneRuleOff', 'Saboteur', 'Leader'],
     countText: '185,369',
     badgeText: 'positions, as TLC counts',
     summary: 'positions of Paxos, as TLC counts them',

@@ -18,7 +18,7 @@ describe.each(scenarios.map((s) => [s.id, s] as const))('%s', (_, scenario) => {
   test('has a caption of one to four sentences for each frame', () => {
     for (const frame of frames) {
       const caption: string = scenario.engine.caption(frame.state, frame.events);
-      expect(caption).toMatch(/^[A-Z].*\.$/);
+      expect(caption).toMatch(/^[A-Z].*[.?]$/);
       expect(caption).not.toMatch(/undefined|NaN|null|-1/);
     }
   });

@@ -1,8 +1,6 @@
 import { type AnyScenario, defineScenario } from '../../lab/engine.ts';
 import { DUELS } from './duels.ts';
 import { gameEngine } from './engine/game/engine.ts';
-import { valueName } from './engine/game/names.ts';
-import type { GameEvent } from './engine/game/types.ts';
 import { createScriptedGame, isSecondValueChosen, matchEvent } from './scripted-game.ts';
 
 const THREE_ACCEPTORS = { acceptors: 3, values: 2, ballots: 2 } as const;
@@ -91,20 +89,6 @@ const threeBallots = defineScenario(gameEngine, {
     'two-reports': matchEvent('promise', { ballot: 2, member: 1 }),
     copied: matchEvent('propose', { ballot: 2 }),
     end: matchEvent('decide', { ballot: 2 }),
-  },
-  questions: {
-    copy: {
-      text: 'R0 reports green from ballot 0, R1 reports blue from ballot 1. What may R2 propose?',
-      at: 'two-reports',
-      reveal: 'copied',
-      choices: () => ['Green: it was voted for first', 'Blue', 'Either: one vote each'],
-      answer: ({ events }) =>
-        (events as readonly GameEvent[]).some(
-          (e) => e.kind === 'propose' && valueName(e.value) === 'blue',
-        )
-          ? 'Blue'
-          : 'Green: it was voted for first',
-    },
   },
   figures: ['Checker', 'Board'],
   poster: 'two-reports',

@@ -108,7 +108,7 @@ const CHIP_STYLES = { dead: 'trail', open: 'open', live: 'held', locked: 'held' 
     {#if staleTotal > 0}<p class="soft">{staleTotal} more will come too late.</p>{/if}
   </section>
   <section>
-    <h3>What can still win</h3>
+    <h3>{state.crashed === 0 ? 'What can still win' : 'What can win if all come back'}</h3>
     <table>
       <thead><tr>{#each view.columns as { ballot } (ballot)}<th scope="col" class:focused={ballot === view.focusedBallot}>{ballot}</th>{/each}</tr></thead>
       <tbody>

@@ -19,18 +19,21 @@ import {
   type FeedbackView,
   SEARCHING_VIEW,
 } from './feedback-view.ts';
+import { toPlainView } from './plain-view.ts';
 import ReasonMark from './ReasonMark.svelte';
 
+interface Props extends StageProps {
+  /** Content below the panel. */
+  more?: Snippet;
+  /** Whether the picture is reduced by `toPlainView`. */
+  isPlain?: boolean;
+}
+
 /** A row for each acceptor, a column for each ballot, and what each has voted. */
-const {
-  frame,
-  frames,
-  scenario,
-  controller,
-  more,
-}: StageProps & { /** Below the panel. */ more?: Snippet } = $props();
+const { frame, frames, scenario, controller, more, isPlain = false }: Props = $props();
 const gameState = $derived((frame as GameFrame).state);
 const view = $derived(createBoardView(frame as GameFrame, controller?.selection.ballot));
+const pictureView = $derived(isPlain ? toPlainView(view) : view);
 const refusedAction = $derived((controller?.refusedAction?.action ?? null) as GameAction | null);
 /** Search status after a forced action, and the frame of that action. */
 let outcome = $state.raw<{ readonly at: AnyFrame; readonly feedback: FeedbackView } | null>(null);
@@ -60,9 +63,11 @@ const rowHeight = $derived(Math.min(56, Math.floor(298 / view.rows.length)));
 const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
 const middle = (member: number) => y(member) + rowHeight / 2 - 2;
 const columns = $derived(view.columns.length);
-const left = (ballot: number) => `${(100 * ballot) / columns}%`;
-const centre = (ballot: number) => `${(100 * (ballot + 0.49)) / columns}%`;
-const width = $derived(`${98 / columns}%`);
+/** Number of column widths in the picture. A single column at full width would look like rows. */
+const slots = $derived(columns === 1 ? 4 : columns);
+const left = (ballot: number) => `${(100 * ballot) / slots}%`;
+const centre = (ballot: number) => `${(100 * (ballot + 0.49)) / slots}%`;
+const width = $derived(`${98 / slots}%`);
 const pieceSize = $derived(rowHeight * 0.58);
 
 /** Lists a cell's votes, or else its pending vote, or else the leader's proposal. */
@@ -103,15 +108,15 @@ function pressCell(cell: CellView) {
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + rowHeight * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
-    {#if view.focusedBallot !== null}
-      <rect class="focus" data-shared-id="focus" x={left(view.focusedBallot)} {width} y="1" height={HEADER_HEIGHT + rowHeight * view.rows.length - 2} rx="5" />
+    {#if pictureView.focusedBallot !== null}
+      <rect class="focus" data-shared-id="focus" x={left(pictureView.focusedBallot)} {width} y="1" height={HEADER_HEIGHT + rowHeight * view.rows.length - 2} rx="5" />
     {/if}
     {#each view.columns as { ballot, leader } (ballot)}
       <text class="strong mono" x={centre(ballot)} y="17" text-anchor="middle">{ballot}</text>
       <text class="small" x={centre(ballot)} y="33" text-anchor="middle">{leader}</text>
     {/each}
-    {#each view.rows as { member, name, note, isCrashed, cells } (member)}
-      <text class="name" class:picked={controller?.selection.member === member} x="-54" y={middle(member) + (isCrashed ? 5 : -1)} text-anchor="end">{name}</text>
+    {#each pictureView.rows as { member, name, note, isCrashed, cells } (member)}
+      <text class="name" class:picked={controller?.selection.member === member} x="-54" y={middle(member) + (note ? -1 : 5)} text-anchor="end">{name}</text>
       <text class="small note" data-shared-id="note {member}" data-motion-phase="2" x="-54" y={middle(member) + 15} text-anchor="end">{note}</text>
       <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={Math.min(38, rowHeight - 12)} isSilent={isCrashed} gaze={[0.8, 0]} /></svg>
       {#each cells as cell (cell.ballot)}
@@ -132,19 +137,19 @@ function pressCell(cell: CellView) {
         />
       {/each}
     {/each}
-    {#each view.rows as { member, promisedBallot } (member)}
+    {#each pictureView.rows as { member, promisedBallot } (member)}
       {#if promisedBallot !== null}
         <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={left(promisedBallot)} width="7" y={y(member) - 2} height={rowHeight} transform="translate(-6)" />
       {/if}
     {/each}
-    {#each view.rows as { member, cells } (member)}
+    {#each pictureView.rows as { member, cells } (member)}
       {#each cells as cell (cell.ballot)}
         {#each listPieces(cell) as { value, state }, i (value)}
           <SharedElement name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0) - i * 9} isDelayed={state === 'open'}>
-            <Value colour={getValueColour(value)} size={cell.hat ? pieceSize * 0.86 : pieceSize} {state} />
+            <g class:tinted={isPlain}><Value colour={getValueColour(value)} size={cell.hat ? pieceSize * 0.86 : pieceSize} {state} /></g>
           </SharedElement>
         {/each}
-        {#if cell.hat && cell.hat.state !== 'idle'}
+        {#if cell.hat && (cell.hat.state !== 'idle' || !view.hasPhase1)}
           <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (listPieces(cell).length > 0 ? 5 - pieceSize * 0.36 : 6)} isDelayed>
             <Hat width={pieceSize * 0.92} />
           </SharedElement>
@@ -206,6 +211,11 @@ function pressCell(cell: CellView) {
     fill: var(--active-wash);
     stroke: var(--active-line);
     stroke-width: 1.5;
+  }
+  /* The plain picture's only open piece is a proposal, whose colour has to be visible. */
+  .tinted :global(.value.open .top) {
+    fill: var(--face);
+    fill-opacity: 0.6;
   }
   .name {
     font-size: 16px;

@@ -12,8 +12,18 @@ import { valueName } from '../engine/spec/names.ts';
 import { getValueColour } from './colours.ts';
 import { createLeaderRows } from './leader-view.ts';
 
+interface Props extends StageProps {
+  /** Handler of the value buttons. Default: the action `choose`. */
+  onchoose?: (value: number) => void;
+}
+
 /** R3's partial view of the board and a button per value. A proposal reveals the hidden votes. */
-const { frame, scenario, controller }: StageProps = $props();
+const {
+  frame,
+  scenario,
+  controller,
+  onchoose = (value) => controller?.act({ type: 'choose', value }),
+}: Props = $props();
 const leaderState = $derived(frame.state as LeaderState);
 const rows = $derived(createLeaderRows(leaderState));
 const hasDisagreement = $derived(
@@ -70,7 +80,7 @@ const width = `${98 / MODEL.ballots}%`;
 <div class="choices" role="group" aria-label="The colour that you propose">
   {#each { length: MODEL.values }, value}
     {@const wasTried = leaderState.triedValues.includes(value)}
-    <button type="button" data-name="choose-{value}" aria-disabled={!controller || wasTried} class:tried={wasTried} onclick={() => controller?.act({ type: 'choose', value })}>
+    <button type="button" data-name="choose-{value}" aria-disabled={!controller || wasTried} class:tried={wasTried} onclick={() => onchoose(value)}>
       <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={getValueColour(value)} size={30} state={wasTried && value !== proposed ? 'trail' : 'held'} /></svg>
       {valueName(value)}
     </button>

@@ -29,10 +29,12 @@ const PIECE_SIZE = 30;
 const middle = (member: number) => member * ROW_HEIGHT + ROW_HEIGHT / 2 - 2;
 const tallyY = $derived(pollState.members * ROW_HEIGHT + 10);
 /** Width of the vote cell; the buttons for the values follow it. */
-const CELL_WIDTH_PERCENT = 26;
-const choiceX = (value: number) => 34 + value * 20;
-const tallyX = (value: number, i: number) =>
-  `${(100 / pollState.values) * (value + 0.2 + 0.26 * i)}%`;
+const CELL_WIDTH_PERCENT = 16;
+const choiceWidth = $derived((100 - CELL_WIDTH_PERCENT) / pollState.values);
+const choiceX = (value: number, share = 0.5) =>
+  `${CELL_WIDTH_PERCENT + (value + share) * choiceWidth}%`;
+/** Offset of a tally's piece from the centre of its value's column. */
+const tallyShift = (i: number) => `translate(${18 * (i - (majority - 1) / 2)})`;
 </script>
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={tallyY + 58} hasLaneNames overlay={controller && presses}>
@@ -44,7 +46,7 @@ const tallyX = (value: number, i: number) =>
       <rect class="cell" width="{CELL_WIDTH_PERCENT}%" y={member * ROW_HEIGHT} height={ROW_HEIGHT - 4} rx="3" />
       {#each range(pollState.values) as value (value)}
         {#if vote !== value}
-          <svg class:gone={vote !== NONE} x="{choiceX(value) + 8}%" y={middle(member)} overflow="visible"><Value colour={getValueColour(value)} size={PIECE_SIZE * 0.8} state="open" /></svg>
+          <svg class:gone={vote !== NONE} x={choiceX(value)} y={middle(member)} overflow="visible"><Value colour={getValueColour(value)} size={PIECE_SIZE * 0.8} state="open" /></svg>
         {/if}
       {/each}
       {#if vote !== NONE}
@@ -57,12 +59,12 @@ const tallyX = (value: number, i: number) =>
       {@const votes = Math.min(majority, countVotes(pollState, value))}
       {#each range(majority) as i (i)}
         {#if i < votes}
-          <SharedElement name="count {value} {i}" x={tallyX(value, i)} y={tallyY + 18} isDelayed><Value colour={getValueColour(value)} size={22} /></SharedElement>
+          <SharedElement name="count {value} {i}" x={choiceX(value)} y={tallyY + 18} isDelayed><g transform={tallyShift(i)}><Value colour={getValueColour(value)} size={16} /></g></SharedElement>
         {:else}
-          <circle class="spot" cx={tallyX(value, i)} cy={tallyY + 18} r="5" />
+          <circle class="spot" cx={choiceX(value)} transform={tallyShift(i)} cy={tallyY + 18} r="5" />
         {/if}
       {/each}
-      <text class="small" class:won={winner === value} x={tallyX(value, (majority - 1) / 2)} y={tallyY + 48} text-anchor="middle">{winner === value ? 'has won' : viableValues.includes(value) ? 'can win' : 'cannot win'}</text>
+      <text class="small" class:won={winner === value} x={choiceX(value)} y={tallyY + 48} text-anchor="middle">{winner === value ? 'has won' : viableValues.includes(value) ? 'can win' : 'is out'}</text>
     {/each}
   {/snippet}
 </Stage>
@@ -71,7 +73,7 @@ const tallyX = (value: number, i: number) =>
   <div>
     {#each range(pollState.members) as member (member)}
       {#each range(pollState.values) as value (value)}
-        <button type="button" data-shared-id="choice {member} {value}" data-name="cast-{member}-{value}" aria-label="{memberName(member)} votes {valueName(value)}{pollState.votes[member] === NONE ? '' : ', which is refused'}" style="left: {choiceX(value)}%; width: 16%; top: {member * ROW_HEIGHT}px; height: {ROW_HEIGHT - 4}px" onclick={() => controller?.act({ type: 'cast', member, value })}></button>
+        <button type="button" data-shared-id="choice {member} {value}" data-name="cast-{member}-{value}" aria-label="{memberName(member)} votes {valueName(value)}{pollState.votes[member] === NONE ? '' : ', which is refused'}" style="left: {choiceX(value, 0)}; width: {choiceWidth}%; top: {member * ROW_HEIGHT}px; height: {ROW_HEIGHT - 4}px" onclick={() => controller?.act({ type: 'cast', member, value })}></button>
       {/each}
     {/each}
   </div>

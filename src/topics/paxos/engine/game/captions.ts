@@ -63,7 +63,7 @@ function describeEvent(state: GameState, event: GameEvent): string {
     case 'promise':
       return describePromise(state, event);
     case 'propose':
-      return describeProposal(state, event);
+      return describeOverruledLeader(state, event) ?? describeProposal(state, event);
     case 'vote':
       return describeVote(state, event);
     case 'decide':
@@ -158,6 +158,18 @@ function describeQuorumProgress(state: GameState, ballot: number): string {
   return allowed.length === 1 && board.broken === null
     ? `${leader} has its quorum. ${several ? 'The highest ballot rules' : `The vote reported is from ballot ${highest}`}, so ${colours} is the one colour it may propose.`
     : `${leader} has its quorum, and may propose ${colours}.`;
+}
+
+/** Describes a legal proposal that copies a later vote than the leader's own; otherwise `null`. */
+function describeOverruledLeader(state: GameState, event: GameEvent): string | null {
+  const { ballot, member, value, against } = event;
+  if (against || state.config.board.broken !== null) return null;
+  const reports = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
+  const own = reports.find(({ acceptor }) => acceptor === member);
+  if (!own || own.votedValue === value) return null;
+  const later = reports.find((r) => r.votedValue === value && r.votedBallot > own.votedBallot);
+  if (!later) return null;
+  return `${capitalize(valueName(value))}: the later vote. ${memberName(member)} proposes it, even though it had voted ${valueName(own.votedValue)} itself.`;
 }
 
 function describeProposal(state: GameState, { ballot, value }: GameEvent): string {

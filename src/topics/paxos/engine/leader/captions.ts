@@ -22,7 +22,9 @@ export function createCaption(state: LeaderState, [event]: readonly LeaderEvent[
       : votes;
   }
   if (winners.some(({ ballot }) => ballot === BALLOT)) {
-    return `The engine has tried all ${formatInteger(state.historyCount)} boards that fit: nobody can break it.`;
+    const isReported = state.position.some(([, , voted]) => voted === value);
+    const reason = isReported ? 'the latest vote you know of' : 'your free choice';
+    return `${capitalize(valueName(value))}: ${reason}. On all ${formatInteger(state.historyCount)} boards that fit, nobody can break it.`;
   }
   const [{ ballot, value: chosenValue, quorum }] = winners as [(typeof winners)[0]];
   const responders = state.position.map(([member]) => member);

@@ -1,0 +1,11 @@
+import type { FigureSpec } from '../../../player/stage.ts';
+import { boardScenarios } from '../board-scenarios.ts';
+import PlainBoardStage from './PlainBoardStage.svelte';
+
+export default {
+  title: 'The Paxos board',
+  panelHeight: 340,
+  stage: PlainBoardStage,
+  scenarios: boardScenarios,
+  loadFormalView: () => import('./FormalPanel.svelte'),
+} satisfies FigureSpec;

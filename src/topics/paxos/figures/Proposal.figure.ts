@@ -1,0 +1,9 @@
+import type { FigureSpec } from '../../../player/stage.ts';
+import { proposalScenarios } from '../proposal-scenarios.ts';
+import ProposalStage from './ProposalStage.svelte';
+
+export default {
+  title: 'Leader in the fog',
+  stage: ProposalStage,
+  scenarios: proposalScenarios,
+} satisfies FigureSpec;

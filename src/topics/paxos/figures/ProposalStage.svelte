@@ -1,0 +1,25 @@
+<script lang="ts">
+import type { StageProps } from '../../../player/stage.ts';
+import LeaderStage from './LeaderStage.svelte';
+
+/** The leader's board outside a challenge: each value is played from the first frame to its end. */
+const props: StageProps = $props();
+
+function playProposal(value: number): void {
+  const { controller } = props;
+  controller?.goToFrame(0);
+  controller?.act({ type: 'choose', value });
+  // Playback steps at once, and would otherwise skip the proposal's caption.
+  controller?.goToFrame(0);
+  controller?.playToEnd('play');
+}
+</script>
+
+<LeaderStage {...props} onchoose={playProposal} />
+
+<style>
+  /* The caption states the violation itself; a second notice would change the figure's height. */
+  :global(.figure.bare:has([data-name='choose-0']) .caption .notice:not([role='alert'])) {
+    display: none;
+  }
+</style>
