@@ -59,7 +59,7 @@ const tallyShift = (i: number) => `translate(${18 * (i - (majority - 1) / 2)})`;
       {@const votes = Math.min(majority, countVotes(pollState, value))}
       {#each range(majority) as i (i)}
         {#if i < votes}
-          <SharedElement name="count {value} {i}" x={choiceX(value)} y={tallyY + 18} isDelayed><g transform={tallyShift(i)}><Value colour={getValueColour(value)} size={16} /></g></SharedElement>
+          <SharedElement name="count {value} {i}" x={choiceX(value)} y={tallyY + 18} isDelayed><g transform={tallyShift(i)}><Value colour={getValueColour(value)} size={15} text="" /></g></SharedElement>
         {:else}
           <circle class="spot" cx={choiceX(value)} transform={tallyShift(i)} cy={tallyY + 18} r="5" />
         {/if}

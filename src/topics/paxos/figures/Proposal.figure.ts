@@ -4,6 +4,8 @@ import ProposalStage from './ProposalStage.svelte';
 
 export default {
   title: 'Leader in the fog',
+  // The value buttons take the place of a panel.
+  panelHeight: 60,
   stage: ProposalStage,
   scenarios: proposalScenarios,
 } satisfies FigureSpec;
