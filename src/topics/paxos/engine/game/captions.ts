@@ -3,10 +3,12 @@ import { isSound, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { NONE } from '../spec/types.ts';
 import {
+  countDuplicatePromises,
   getLeader,
   getPromiseSenders,
   hasQuorumWithoutVotes,
   isCrashed,
+  listCountedQuorums,
   listReceivedPromises,
   listVotedValues,
   type Promise1b,
@@ -61,7 +63,7 @@ function describeEvent(state: GameState, event: GameEvent): string {
     case 'promise':
       return describePromise(state, event);
     case 'propose':
-      return describeProposal(state, event);
+      return describeOverruledLeader(state, event) ?? describeProposal(state, event);
     case 'vote':
       return describeVote(state, event);
     case 'decide':
@@ -134,8 +136,9 @@ function describeQuorumProgress(state: GameState, ballot: number): string {
   const { board } = state.config;
   const promiseSenders = getPromiseSenders(state, ballot);
   const leader = memberName(getLeader(state, ballot));
-  const count = listMembers(promiseSenders).length;
-  const hasQuorum = board.quorums1.some((q) => (q & promiseSenders) === q);
+  const count =
+    listMembers(promiseSenders).length + countDuplicatePromises(state, ballot, promiseSenders);
+  const hasQuorum = listCountedQuorums(state, ballot).length > 0;
   if (!hasQuorum) return `${leader} has ${spellNumber(count)} so far, no quorum yet.`;
   const allowed = listProposableValues(state, ballot);
   const votes = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
@@ -155,6 +158,18 @@ function describeQuorumProgress(state: GameState, ballot: number): string {
   return allowed.length === 1 && board.broken === null
     ? `${leader} has its quorum. ${several ? 'The highest ballot rules' : `The vote reported is from ballot ${highest}`}, so ${colours} is the one colour it may propose.`
     : `${leader} has its quorum, and may propose ${colours}.`;
+}
+
+/** Describes a legal proposal that copies a later vote than the leader's own; otherwise `null`. */
+function describeOverruledLeader(state: GameState, event: GameEvent): string | null {
+  const { ballot, member, value, against } = event;
+  if (against || state.config.board.broken !== null) return null;
+  const reports = listReceivedPromises(state, ballot).filter((r) => r.votedBallot !== NONE);
+  const own = reports.find(({ acceptor }) => acceptor === member);
+  if (!own || own.votedValue === value) return null;
+  const later = reports.find((r) => r.votedValue === value && r.votedBallot > own.votedBallot);
+  if (!later) return null;
+  return `${capitalize(valueName(value))}: the later vote. ${memberName(member)} proposes it, even though it had voted ${valueName(own.votedValue)} itself.`;
 }
 
 function describeProposal(state: GameState, { ballot, value }: GameEvent): string {
@@ -224,6 +239,9 @@ function describeDecision(state: GameState, { ballot, value }: GameEvent): strin
 function describeIgnoredMessage(state: GameState, { ballot, member, message }: GameEvent): string {
   const name = memberName(member);
   const leader = memberName(getLeader(state, ballot));
+  if (message === '1b' && state.config.board.broken === 'count-twice') {
+    return `${leader} gets ${name}’s answer again, and counts it again. ${describeQuorumProgress(state, ballot)}`;
+  }
   if (message === '1b' || message === '2b') {
     return `${leader} gets ${name}’s answer again, and learns nothing new.`;
   }

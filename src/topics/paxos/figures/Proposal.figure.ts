@@ -1,0 +1,11 @@
+import type { FigureSpec } from '../../../player/stage.ts';
+import { proposalScenarios } from '../proposal-scenarios.ts';
+import ProposalStage from './ProposalStage.svelte';
+
+export default {
+  title: 'Leader in the fog',
+  // The value buttons take the place of a panel.
+  panelHeight: 60,
+  stage: ProposalStage,
+  scenarios: proposalScenarios,
+} satisfies FigureSpec;
