@@ -22,6 +22,9 @@ const CORRECTED = [
   },
 ];
 
+/** Command lines that were rejected for lack of an option which now has a default. */
+const NOW_ACCEPTED = ['flp classify --protocol leader'];
+
 /** In d334b5a `start` served the built site, which `preview` does in both releases. */
 const START = { start: 'serves the site live' };
 
@@ -56,7 +59,7 @@ describe.each(['d334b5a', 'c00b88f'])('what worked with %s', (commit) => {
     const excepted = corrected.flatMap(({ fields }) => fields);
     const results = Object.entries(before.results ?? {}).filter(([f]) => !excepted.includes(f));
     const now = await invokeOnce(line);
-    expect(now.status).toBe(before.status);
+    expect(now.status).toBe(NOW_ACCEPTED.includes(line) ? 0 : before.status);
     expect(now.fields).toMatchObject(before.fields ?? {});
     expect(now.results).toMatchObject(Object.fromEntries(results));
   });

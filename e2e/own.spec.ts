@@ -35,6 +35,27 @@ test('an error is shown under the text, and its line is marked', async ({ page }
   await expect(figure.root.locator('li.wrong')).toHaveText('  me.decide(7)');
 });
 
+test('a changed text has no verdict, caption or message of the previous one', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/flp/own-failover/?f=beaten');
+  await expect(figure.caption).toBeVisible();
+  await editor(figure).fill('function step(me, message) { while (true) {} }');
+  await pressControl(figure, 'beat');
+  await expect(figure.root.getByRole('alert')).toContainText('does not come to an end');
+  await expect(figure.root.locator('.verdict')).toHaveText('');
+  await expect(figure.caption).toBeHidden();
+  await expect(figure.root.locator('[data-shared-id^="packet"]')).toHaveCount(0);
+});
+
+test('a partial answer offers a longer search, which an edit cancels', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/flp/own-paxos/?f=beaten');
+  await expect(figure.root.locator('.verdict')).toContainText(/500 laps.*in the first/);
+  await pressControl(figure, 'look-further');
+  await expect(figure.root.getByText(/,\d+ positions so far/)).toBeVisible();
+  await editor(figure).fill('function step() {}');
+  await expect(locateControl(figure, 'beat')).toBeEnabled();
+  await expect(figure.root.getByRole('alert')).toHaveCount(0);
+});
+
 test('a protocol reaches neither network nor storage nor page', async ({ page }) => {
   const figure = await FigureView.open(page, PAGE);
   const asked: string[] = [];
@@ -42,7 +63,7 @@ test('a protocol reaches neither network nor storage nor page', async ({ page })
   for (const attempt of [
     "fetch('/stolen')",
     "new XMLHttpRequest().open('GET', '/stolen')",
-    "new WebSocket('wss://elsewhere.example/stolen')",
+    "new WebSocket('/stolen')",
     "importScripts('/stolen')",
     "indexedDB.open('stolen')",
     "caches.open('stolen')",
@@ -75,6 +96,6 @@ test('a step that nothing inside can stop is stopped from outside', async ({ pag
   );
   await pressControl(figure, 'beat');
   const alert = figure.root.getByRole('alert');
-  await expect(alert).toContainText('does not come to an end', { timeout: 6_000 });
+  await expect(alert).toContainText('does not come to an end', { timeout: 15_000 });
   await expect(locateControl(figure, 'beat')).toBeEnabled();
 });

@@ -8,6 +8,7 @@ export const grammarLoaders: Readonly<Record<string, () => Promise<Grammar>>> = 
   lsm: async () => (await import('./topics/lsm/reading.ts')).reading,
   raft: async () => (await import('./topics/raft/reading.ts')).reading,
   isolation: async () => (await import('./topics/isolation/reading.ts')).reading,
+  flp: async () => (await import('./topics/flp/reading.ts')).reading,
   nat: async () => (await import('./topics/nat/reading.ts')).reading,
 };
 

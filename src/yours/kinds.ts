@@ -70,4 +70,17 @@ SELECT stock FROM items WHERE id = 7;
 UPDATE items SET stock = stock - 1 WHERE id = 7;
 COMMIT;`,
   },
+  {
+    id: 'flp',
+    figure: 'Own',
+    section: 'bring-your-protocol-and-we-will-beat-it',
+    title: 'A protocol',
+    question: 'Which run breaks it?',
+    highlight: 'function step',
+    sample: `function step(me, message) {
+  if (me.output !== null) return
+  me.decide(+(message ?? me.input))
+  me.broadcast(String(me.output))
+}`,
+  },
 ];

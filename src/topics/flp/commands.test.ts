@@ -55,6 +55,7 @@ test('classify prints its counts, always in one order', async () => {
 
 test.each<[string, object]>([
   ['--protocol leader --processes 4', { configurations: 144, edges: 208 }],
+  ['--protocol two-phase-commit-timeout', { configurations: 243 }],
   ['--protocol paxos --processes 2', { configurations: 28, hooks: 0 }],
   ['--protocol paxos --processes 2 --ballots 2', { configurations: 308, hooks: 4 }],
   ['--protocol majority-rounds --processes 3', { configurations: 5236, bivalent: 1212 }],
@@ -83,7 +84,7 @@ describe('invalid input is rejected with a message', () => {
     ['--processes 3', 'majority-rounds; it was left out'],
     ['--protocol raft --processes 3', 'not "raft"'],
     ['--protocol --processes 3', '--protocol takes wait-all'],
-    ['--protocol leader', '--processes takes a whole number from 2 to 4; it was left out'],
+    ['--protocol leader --positions 5000', '--positions goes with a file alone'],
     ['--protocol leader --processes', '--processes takes a whole number from 2 to 4, not true'],
     ['--protocol leader --processes 1', 'from 2 to 4, not "1"'],
     ['--protocol leader --processes 5', 'from 2 to 4, not "5"'],
@@ -125,7 +126,7 @@ describe('a protocol in a file', () => {
   const file = commands.find(({ name }) => name === 'classify')!;
   const run = (text: string) =>
     file.run(
-      { arguments: { file: 'mine.js' }, options: {} },
+      { arguments: { file: 'mine.js' }, options: { positions: '1000' } },
       { ...context, readFile: async () => new TextEncoder().encode(text) },
     );
 
@@ -136,6 +137,15 @@ describe('a protocol in a file', () => {
       run: ['stop p0'],
       configurations: 16,
       hooks: 0,
+    });
+  });
+
+  test('keeps its conflict if the graph has no end', async () => {
+    const { output } = await run('function step(me) { me.decide(me.input); me.broadcast("x") }');
+    expect(output).toMatchObject({
+      verdict: expect.stringMatching(/of the first 1,00\d positions/),
+      fate: { kind: 'conflict' },
+      complete: false,
     });
   });
 

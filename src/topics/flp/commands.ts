@@ -16,10 +16,12 @@ import {
   MAX_CLASSIFIED_CONFIGURATIONS,
 } from './engine/classify.ts';
 import { findCounterexample } from './engine/custom/counterexample.ts';
+import { SEARCH_LIMITS } from './engine/custom/limits.ts';
 import { findFairLoop } from './engine/custom/loop.ts';
 import { Program, ProgramError } from './engine/custom/program.ts';
 import { createCustomProtocol } from './engine/custom/protocol.ts';
 import { findShortestPath } from './engine/custom/shortest-path.ts';
+import { describeSearchSummary } from './engine/custom/verdict-text.ts';
 import { ConfigurationLimitError } from './engine/graph.ts';
 import { type FlpEvent, ProtocolError } from './engine/protocol.ts';
 import {
@@ -56,7 +58,7 @@ const classifyCommand: CliCommand = {
   ],
   options: [
     { flag: '--protocol', value: 'name', summary: PROTOCOLS.join(', ') },
-    { flag: '--processes', value: 'n', summary: '2 to 4; majority-rounds is for 3' },
+    { flag: '--processes', value: 'n', summary: '2 to 4, 3 unless told; majority-rounds is for 3' },
     {
       flag: '--tie',
       value: 'rule',
@@ -73,9 +75,20 @@ const classifyCommand: CliCommand = {
       value: 'end',
       summary: `prints a shortest run to a ${RUN_TARGETS.join(', a ')}`,
     },
+    {
+      flag: '--positions',
+      value: 'n',
+      summary: `of a file: how many to explore, ${formatInteger(SEARCH_LIMITS[0])} unless told`,
+    },
   ],
   async run(input, context) {
-    if (input.arguments.file) return classifyFile(input.arguments.file, context);
+    if (input.arguments.file) {
+      const range = { min: 1_000, max: Math.max(...SEARCH_LIMITS) };
+      const limit = parseIntegerOption(input, 'positions', SEARCH_LIMITS[0], range);
+      return classifyFile(input.arguments.file, limit, context);
+    }
+    if (input.options.positions !== undefined)
+      throw new BadInput('--positions goes with a file alone.');
     const spec = parseProtocolSpec(input);
     const target = parseChoiceOption(input, 'run', RUN_TARGETS);
     const startTime = context.now();
@@ -94,19 +107,37 @@ const classifyCommand: CliCommand = {
   },
 };
 
-/** Checks a protocol file, and outputs its failure mode, a counterexample and its counts. */
-async function classifyFile(path: string, context: CommandContext): Promise<CommandResult> {
+/** Checks a protocol file, and outputs its failure mode, a run and, if its graph is complete, counts. */
+async function classifyFile(
+  path: string,
+  limit: number,
+  context: CommandContext,
+): Promise<CommandResult> {
   const text = new TextDecoder().decode(await context.readFile(path));
   const startTime = context.now();
   try {
     const protocol = createCustomProtocol(await Program.compile(text));
-    const { fate, cases, inputs, run } = runToEnd(findCounterexample(protocol));
+    const result = runToEnd(findCounterexample(protocol, limit));
+    const { fate, cases, inputs, run, configurations } = result;
     const events = run.map((event) =>
       'stops' in event ? `stop p${event.stops}` : formatEvent(event),
     );
-    const { analysis, counts } = classifyProtocol(protocol);
+    const steps = run.filter((event) => 'p' in event).length;
+    const { title, detail } = describeSearchSummary({ ...result, steps });
+    const complete = result.limit === undefined;
+    const graph = complete ? classifyProtocol(protocol) : null;
+    const counts = graph ? formatCounts(graph.analysis, graph.counts) : { configurations };
     const seconds = (context.now() - startTime) / 1000;
-    const output = { fate, cases, inputs, run: events, ...formatCounts(analysis, counts), seconds };
+    const output = {
+      fate,
+      cases,
+      inputs,
+      run: events,
+      ...counts,
+      complete,
+      verdict: `${title}. ${detail}`,
+      seconds,
+    };
     return { output, passed: true };
   } catch (error) {
     if (!(error instanceof ProgramError || error instanceof ProtocolError)) throw error;
@@ -163,7 +194,6 @@ function formatCounts(analysis: Analysis, counts: Classification) {
 function parseProtocolSpec(input: CommandInput): ProtocolSpec {
   requireOption(input, 'protocol', PROTOCOLS.join(', '));
   const name = parseChoiceOption(input, 'protocol', PROTOCOLS)!;
-  requireOption(input, 'processes', 'a whole number from 2 to 4');
   const processes = parseIntegerOption(input, 'processes', 3, { min: 2, max: 4 });
   if (name === 'majority-rounds' && processes !== 3) {
     throw new BadInput(`majority-rounds is for 3 processes, not for ${processes}.`);

@@ -6,7 +6,7 @@ import type { ClassifyProgress } from './engine/classify.ts';
  * Maximum time without progress. The interpreter cannot be interrupted within one long string
  * search.
  */
-const WATCHDOG_MS = 2_500;
+const WATCHDOG_MS = 8_000;
 
 /**
  * Searches for a counterexample in a disposable worker, or on the main thread if workers are
@@ -14,6 +14,7 @@ const WATCHDOG_MS = 2_500;
  */
 export async function checkProtocolSource(
   text: string,
+  limit: number,
   onProgress: (progress: ClassifyProgress) => void,
   signal: AbortSignal,
 ): Promise<CheckResult> {
@@ -25,10 +26,14 @@ export async function checkProtocolSource(
   let lastHeartbeat = performance.now();
   let watchdog: ReturnType<typeof setInterval> | undefined;
   const interruption = new Promise<CheckResult>((resolve, reject) => {
+    signal.throwIfAborted();
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
     watchdog = setInterval(() => {
       if (performance.now() - lastHeartbeat < WATCHDOG_MS) return;
-      resolve({ fault: 'This step does not come to an end.', line: null });
+      resolve({
+        fault: `This step does not come to an end within ${WATCHDOG_MS / 1000} seconds.`,
+        line: null,
+      });
     }, 100);
   });
   const report = (progress: ClassifyProgress) => {
@@ -37,7 +42,7 @@ export async function checkProtocolSource(
   };
   try {
     return await Promise.race([
-      connection.api.check(text, proxyCallback(connection, report)),
+      connection.api.check(text, proxyCallback(connection, report), limit),
       interruption,
     ]);
   } finally {

@@ -23,8 +23,7 @@ export const templateScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, ti
   defineScenario(customEngine, {
     id,
     title,
-    summary:
-      'A protocol for three machines, as a few lines of text, and the shortest run that beats it.',
+    summary: 'A protocol for three machines, as a few lines of text, and a run that beats it.',
     config: { text },
     configSchema: customConfigSchema,
     describeConfig: (config) =>
@@ -32,7 +31,7 @@ export const templateScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, ti
         ? null
         : {
             title: 'A protocol for three machines',
-            summary: 'What it does when messages are late, and the shortest run that beats it.',
+            summary: 'What it does when messages are late, and a run that beats it.',
           },
     course: createCourse(text, RECORDED_RUNS[id] ?? []),
     maxFrames: 60,
@@ -61,6 +60,7 @@ export function createCustomScenario(
   return {
     ...withCustomConfig(templateScenarios[0]!, { text }),
     course: createCourse(text, moves),
+    maxFrames: moves.length + 2,
     isSearchResult: true,
   };
 }

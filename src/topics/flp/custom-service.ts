@@ -12,8 +12,6 @@ export type CheckResult =
   | { readonly moves: readonly RecordedMove[] }
   | { readonly fault: string; readonly line: number | null };
 
-const SEARCH_BUDGET_MS = 2_500;
-
 /** Finds a counterexample to a reader's protocol, in a worker or in slices on the main thread. */
 export class CustomProtocolService extends Service {
   /** Preloads the interpreter, so that its download does not count against the protocol's time. */
@@ -24,14 +22,12 @@ export class CustomProtocolService extends Service {
   async check(
     text: string,
     onProgress: (progress: ClassifyProgress) => unknown,
+    limit?: number,
   ): Promise<CheckResult> {
     const isCancelled = this.beginTask();
-    const startTime = performance.now();
     try {
       const program = await Program.compile(text);
-      const work = findCounterexample(createCustomProtocol(program), {
-        shouldStop: () => performance.now() - startTime > SEARCH_BUDGET_MS,
-      });
+      const work = findCounterexample(createCustomProtocol(program), limit);
       const counterexample = await runInSlices(work, { onProgress, isCancelled });
       return { moves: recordMoves(program, counterexample) };
     } catch (error) {

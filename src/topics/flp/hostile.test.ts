@@ -23,7 +23,7 @@ const HOSTILE_LINES = [
   'let s = "x"; for (;;) s += s',
   'const a = []; for (;;) a.push([a.length])',
   'step(me, message)',
-  'fetch("https://example.com/" + me.input)',
+  'fetch("data:," + me.input)',
   'postMessage("hello")',
   'importScripts("/a.js")',
   'globalThis.count = 1',

@@ -1,18 +1,21 @@
 <script lang="ts">
+import { untrack } from 'svelte';
 import CodeEditor from '../../../drawing/CodeEditor.svelte';
 import Machine from '../../../drawing/Machine.svelte';
 import Packet from '../../../drawing/Packet.svelte';
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Stage from '../../../drawing/Stage.svelte';
 import { formatInteger } from '../../../lab/format.ts';
+import { Cancelled } from '../../../lab/slices.ts';
 import { Job } from '../../../player/job.svelte.ts';
 import type { StageProps } from '../../../player/stage.ts';
 import { checkProtocolSource } from '../custom-client.ts';
 import { createCustomScenario, templateScenarios } from '../custom-scenarios.ts';
 import type { ClassifyProgress } from '../engine/classify.ts';
 import type { CustomState } from '../engine/custom/engine.ts';
-import { LIMITS } from '../engine/custom/limits.ts';
-import { describeSearchSummary, layOutPackets } from './custom-view.ts';
+import { SEARCH_LIMITS } from '../engine/custom/limits.ts';
+import { describeSearchSummary } from '../engine/custom/verdict-text.ts';
+import { layOutPackets } from './custom-view.ts';
 
 /** Editor for a custom protocol, beside three processes that replay its counterexample. */
 const { frame, frames, scenario, controller }: StageProps = $props();
@@ -32,6 +35,18 @@ let lastError = $state.raw<{
 } | null>(null);
 const currentError = $derived(lastError?.text === text ? lastError : null);
 const job = new Job<ClassifyProgress>();
+/** Limit for “Look further”; undefined if the search was complete or found a conflict. */
+const nextLimit = $derived.by(() => {
+  const { limit, fate } = current.verdict ?? {};
+  if (isStale || !limit || fate?.kind === 'conflict') return undefined;
+  return SEARCH_LIMITS.find((each) => each > limit);
+});
+
+/** Cancels a search when its source leaves the editor. */
+$effect(() => {
+  void text;
+  untrack(() => job.busy && job.cancel());
+});
 
 const JAVASCRIPT_TOKENS =
   /(\/\/.*)|('[^']*'|"[^"]*"|`[^`]*`)|\b(function|return|if|else|const|let|for|of|while|null|true|false)\b/g;
@@ -43,6 +58,7 @@ const CENTER_Y = 64;
 
 async function playScenario(next: typeof scenario) {
   await controller?.open(next);
+  if (draft?.text === next.config.text) draft = null;
   controller?.playToEnd('through');
 }
 
@@ -53,46 +69,54 @@ function searchCounterexample() {
   else if (source === current.text && frames.length > 1) {
     controller?.goToFrame(0);
     controller?.playToEnd('through');
-  } else {
-    job.start(
-      (_, report, signal) => checkProtocolSource(source, report, signal),
-      (answer) => {
-        if ('moves' in answer) playScenario(createCustomScenario(source, answer.moves));
-        else lastError = { text: source, message: answer.fault, line: answer.line };
-      },
-    );
-  }
+  } else startSearch(SEARCH_LIMITS[0]);
+}
+
+function startSearch(limit: number) {
+  const source = text;
+  lastError = null;
+  job.start(
+    (_, report, signal) => checkProtocolSource(source, limit, report, signal),
+    (answer) => {
+      if ('moves' in answer) playScenario(createCustomScenario(source, answer.moves));
+      else lastError = { text: source, message: answer.fault, line: answer.line };
+    },
+  );
 }
 </script>
 
 <div class="own">
   <div class="left">
-    <CodeEditor label="One machine’s step, as JavaScript" tokenPattern={JAVASCRIPT_TOKENS} {text} activeLines={text === current.text ? current.activeLines : []} errorLine={currentError?.line ?? null} editable={controller !== undefined} oninput={(text) => (draft = { baseText: current.text, text: text.slice(0, LIMITS.sourceLength) })} />
+    <CodeEditor label="One machine’s step, as JavaScript" tokenPattern={JAVASCRIPT_TOKENS} {text} activeLines={text === current.text ? current.activeLines : []} errorLine={currentError?.line ?? null} editable={controller !== undefined} oninput={(text) => (draft = { baseText: current.text, text })} />
     {#if controller}
       <div class="row">
         <button type="button" class="beat" data-name="beat" disabled={job.busy} onclick={searchCounterexample}>Beat it</button>
         {#if job.busy}
-          <span role="status">{formatInteger(job.progress?.configurations ?? 0)} positions so far</span>
+          <span role="status">{formatInteger(job.progress?.configurations ?? 0)} positions{job.progress?.stage === 'structures' ? '; trying longer runs' : ' so far'}</span>
+          <button type="button" class="more" data-name="stop-search" onclick={() => job.cancel()}>Stop</button>
         {:else if currentError}
           <span class="fault" role="alert">{currentError.message}</span>
-        {:else if job.error}
+        {:else if job.error && !(job.error instanceof Cancelled)}
           <span class="fault" role="alert">{job.error.message}</span>
+        {:else if nextLimit}
+          <button type="button" class="more" data-name="look-further" onclick={() => startSearch(nextLimit)}>Look further</button>
+          <span class="hint">up to {formatInteger(nextLimit)} positions</span>
         {:else}
           <span class="hint">It runs in this page, and nothing is sent.</span>
         {/if}
       </div>
     {/if}
   </div>
-  <div class="right" class:stale={isStale}>
-    <div class="verdict" role="status">
+  <div class="right" class:stale-run={isStale}>
+    <div class="verdict" class:partial={current.verdict?.limit} role="status">
       {#if verdict}<strong>{verdict.title}</strong><span>{verdict.detail}</span>{/if}
     </div>
-    <Stage label={scenario.engine.caption(current, frame.events)} height={166}>
+    <Stage label={isStale ? 'This text has not been run.' : scenario.engine.caption(current, frame.events)} height={166}>
       {#snippet picture()}
         {#each current.processes as { input, output, stopped }, p (p)}
           <svg x="{getXPercent(p)}%" y={CENTER_Y} overflow="visible">
-            <Machine width={66} isSilent={stopped} gaze={getGaze(p)}>
-              {#if output === null}
+            <Machine width={66} isSilent={stopped && !isStale} gaze={getGaze(p)}>
+              {#if output === null || isStale}
                 <rect class="empty" x="-22" y="-12" width="44" height="24" rx="4" />
               {:else}
                 <g data-shared-id="decision {p}" data-motion-phase="2">
@@ -102,10 +126,10 @@ function searchCounterexample() {
               {/if}
             </Machine>
             <text class="lane" data-shared-id="machine {p}" y="80" text-anchor="middle">p{p}</text>
-            <text class="small" y="98" text-anchor="middle">{stopped ? 'silent' : input === null ? '' : `has ${input}`}</text>
+            <text class="small" y="98" text-anchor="middle">{isStale ? '' : stopped ? 'silent' : input === null ? '' : `has ${input}`}</text>
           </svg>
         {/each}
-        {#each layOutPackets(current) as { id, from, text, direction, gap, row } (id)}
+        {#each isStale ? [] : layOutPackets(current) as { id, from, text, direction, gap, row } (id)}
           <SharedElement name="packet {id}" from="machine {from}" x="{getXPercent(gap + 0.5)}%" y={16 + row * 30}>
             <Packet {text} width={46} height={26} {direction} />
           </SharedElement>
@@ -126,7 +150,23 @@ function searchCounterexample() {
     grid-template-rows: 280px auto;
     gap: 8px;
   }
-  .stale :global(.picture) {
+  /* The player's caption describes the run of the previous source. */
+  :global(.figure:has(.stale-run) .caption :is(.words, [aria-live])) {
+    visibility: hidden;
+  }
+  .more {
+    flex: none;
+    min-height: 44px;
+    min-width: 44px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: inherit;
+    font: 600 15px var(--sans);
+    text-decoration: underline;
+    cursor: pointer;
+  }
+  .stale-run :global(.picture) {
     opacity: 0.35;
   }
   .row {
@@ -214,6 +254,10 @@ function searchCounterexample() {
       font-size: 19px;
     }
     .verdict span {
+      font-size: 14px;
+    }
+    .verdict:not(.partial) span,
+    :global(.folded) .verdict span {
       display: none;
     }
   }

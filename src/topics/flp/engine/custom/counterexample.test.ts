@@ -1,8 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '../../../../lab/slices.ts';
 import { classifyProtocol } from '../classify.ts';
-import { applyEvent, createInitialConfiguration } from '../exact-configuration.ts';
-import type { FlpEvent } from '../protocol.ts';
 import { findCounterexample } from './counterexample.ts';
 import { Program } from './program.ts';
 import { createCustomProtocol } from './protocol.ts';
@@ -10,8 +8,8 @@ import { TEMPLATES } from './templates.ts';
 
 const getTemplate = (id: string) => TEMPLATES.find((each) => each.id === id)!.text;
 const compileProtocol = async (text: string) => createCustomProtocol(await Program.compile(text));
-const checkSource = async (text: string) =>
-  runToEnd(findCounterexample(await compileProtocol(text)));
+const checkSource = async (text: string, limit?: number) =>
+  runToEnd(findCounterexample(await compileProtocol(text), limit));
 
 describe('templates match the counts of an independent encoding', () => {
   test('leader with a failover: 296 configurations, 96 with two decisions, none stuck', async () => {
@@ -33,7 +31,7 @@ test.each([
   ['own-first', { kind: 'waits', p: 0 }],
   ['own-commit', { kind: 'waits', p: 0 }],
   ['own-echo', { kind: 'stuck' }],
-  ['own-rounds', { kind: 'loop', stem: 3 }],
+  ['own-rotating', { kind: 'conflict' }],
 ])('%s has the expected failure mode', async (id, fate) => {
   expect((await checkSource(getTemplate(id))).fate).toEqual(fate);
 });
@@ -56,38 +54,36 @@ test.each([
   expect((await checkSource(text)).fate).toEqual(fate);
 });
 
-const ITERATIONS = 100;
-test('the loop of majority rounds repeats a hundred times without a decision', async () => {
-  const protocol = await compileProtocol(getTemplate('own-rounds'));
-  const { inputs, run, fate } = runToEnd(findCounterexample(protocol));
-  if (fate.kind !== 'loop') throw new Error(fate.kind);
-  const events = run as readonly FlpEvent[];
-  let configuration = events
-    .slice(0, fate.stem)
-    .reduce((at, e) => applyEvent(protocol, at, e), createInitialConfiguration(protocol, inputs));
-  const loop = events.slice(fate.stem);
-  for (let time = 0; time < ITERATIONS; time += 1) {
-    for (const { p, message } of loop) {
-      const shifted = message!.replace(/^\d+/, (round) => String(Number(round) + 2 * time));
-      configuration = applyEvent(protocol, configuration, { p, message: shifted });
-    }
-  }
-  expect(configuration.localStates.map(({ output }) => output)).toEqual([null, null, null]);
-  // Stale messages leave the receiver's state unchanged.
-  for (const { to, message } of configuration.buffer) {
-    if (Number.parseInt(message, 10) > 2 * ITERATIONS) continue;
-    const after = applyEvent(protocol, configuration, { p: to, message });
-    expect(after.localStates).toEqual(configuration.localStates);
-  }
+const createWaiting = (onSilence: string): string => `const data = { round: 0 }
+function step(me, message) {
+  if (me.output !== null) return
+  if (message !== null) return me.decide(+message)
+  if (me.p > 0) { ${onSilence}; return }
+  me.broadcast(String(me.input))
+  me.decide(me.input)
+}`;
+
+test.each([
+  ['if (++me.data.round > 8) me.decide(0)', { kind: 'conflict' }],
+  ['me.data.round += 1', { kind: 'waits', p: 0, laps: 50 }],
+])('followers that run %j on silence', async (line, fate) => {
+  expect((await checkSource(createWaiting(line), 6_000)).fate).toEqual(fate);
 });
 
-test('a protocol that decides after 60 rounds is not reported as a loop', async () => {
-  const text = getTemplate('own-rounds').replace(
-    'if (round === 0)',
-    'if (round > 60) me.decide(1)\n  if (round === 0)',
-  );
-  const { fate } = await checkSource(text).catch(({ message }) => ({ fate: message }));
-  expect(fate).not.toMatchObject({ kind: 'loop' });
+test('Paxos stays undecided for a stated number of laps', async () => {
+  const result = await checkSource(getTemplate('own-paxos'), 6_000);
+  expect(result).toMatchObject({ fate: { kind: 'loop', laps: 50 }, limit: 6_000 });
+});
+
+test('Paxos that ignores earlier votes has a conflict beyond the explored graph', async () => {
+  const text = getTemplate('own-paxos').replace('if (voted > d.voted) d.value = value', '');
+  expect(await checkSource(text, 10_000)).toMatchObject({ fate: { kind: 'conflict' }, cases: 0 });
+});
+
+test('a protocol that decides after 40 rounds is not reported as a loop', async () => {
+  const text =
+    'const data = { round: 0 }\nfunction step(me) { if (++me.data.round > 40) me.decide(1) }';
+  expect((await checkSource(text, 3_000)).fate).toEqual({ kind: 'unknown' });
 });
 
 describe('errors name the line or the limit', () => {
@@ -99,8 +95,10 @@ describe('errors name the line or the limit', () => {
     ['function step(me) {\n  me.data = { at: Date.now() }\n}', 'Line 2: Date'],
     ['function step(me) {\n  me.decide(0)\n  me.decide(1)\n}', 'Line 3: p0 decides 1 after'],
     ['function step(me) {\n  me.send(1, "x".repeat(41))\n}', 'at most 40 letters'],
-    ['function step(me) {\n  for (let i = 0; i < 9; i++) me.send(1, "x")\n}', 'at most 8 messages'],
-    ['const data = { n: 0 }\nfunction step(me) { me.data.n += 1 }', /^After 60,00\d positions/],
+    [
+      'function step(me) {\n  for (let i = 0; i < 65; i++) me.send(1, "x")\n}',
+      'at most 64 messages',
+    ],
     ['let x = 1', 'There is no function step'],
     [' '.repeat(4_001), '4000 are read'],
   ])('%j', async (text, expected) => {

@@ -9,94 +9,117 @@ import type { Bit, FlpEvent, Protocol } from '../protocol.ts';
 import { listPathEvents } from '../run/analysis-queries.ts';
 import { computeReachableIfStopped } from '../stopped.ts';
 import { BOTH } from '../valency.ts';
+import { meterProtocol } from './budget.ts';
+import { findDeepConflict } from './deep-conflict.ts';
+import { countPasses, findUndecidedRun, staysUndecidedWithout } from './fair-schedule.ts';
+import { SEARCH_LIMITS } from './limits.ts';
 import { findFairLoop } from './loop.ts';
-import { ProgramError } from './program.ts';
+import { listCrashCandidates } from './partial-crash.ts';
 import { findShortestPath, type RootPath } from './shortest-path.ts';
 
 /**
  * A protocol's failure to solve consensus. By the theorem, one that can decide both values has a
  * `conflict` (disagreement), `waits` for a crashed `p`, or has a fair `loop` after `stem` events.
  * Weaker protocols always decide the `same` value, `never` decide, or get `stuck` without a crash.
+ * With `laps`, the run was played that often without a decision, and nothing is proved beyond.
+ * `unknown`: no failure was found within the limit.
  */
 export type FailureMode =
   | { readonly kind: 'conflict' }
-  | { readonly kind: 'waits'; readonly p: number }
-  | { readonly kind: 'loop'; readonly stem: number }
+  | { readonly kind: 'waits'; readonly p: number; readonly laps?: number }
+  | { readonly kind: 'loop'; readonly stem: number; readonly laps?: number }
   | { readonly kind: 'same'; readonly value: Bit }
   | { readonly kind: 'never' }
-  | { readonly kind: 'stuck' };
+  | { readonly kind: 'stuck' }
+  | { readonly kind: 'unknown' };
 
-/** A failure mode (`fate`) and the shortest run that exhibits it. */
+/** A failure mode (`fate`) and a run that exhibits it. */
 export interface Counterexample {
   readonly fate: FailureMode;
   /** Number of configurations explored. */
   readonly configurations: number;
-  /** Number of configurations that exhibit the failure; for a loop, the bivalent ones. */
+  /** Limit of a search that ended with configurations unexplored; otherwise absent. */
+  readonly limit?: number;
+  /** Explored configurations that exhibit the failure (a loop: the bivalent ones); 0 if uncounted. */
   readonly cases: number;
   readonly inputs: readonly Bit[];
   /** Events in order; `stops` is the crash of that process. */
   readonly run: readonly (FlpEvent | { readonly stops: number })[];
 }
 
-export interface SearchOptions {
-  /** Whether to stop exploring at this many configurations, because time or memory runs out. */
-  readonly shouldStop?: (configurations: number) => boolean;
-}
-
-/** Larger graphs take too long on a phone. */
-const MAX_CONFIGURATIONS = 60_000;
-
-/** Explores a protocol and finds how it fails. Throws `ProgramError` if its graph is too large. */
+/** Explores about `limit` configurations of a protocol, and finds how it fails. */
 export function* findCounterexample(
   protocol: Protocol,
-  { shouldStop = () => false }: SearchOptions = {},
+  limit: number = SEARCH_LIMITS[0],
 ): Generator<ClassifyProgress, Counterexample, void> {
+  const metered = meterProtocol(protocol, limit / 2);
   let isTruncated = false;
-  const hasReachedLimit = (n: number) => {
-    isTruncated ||= n > MAX_CONFIGURATIONS || shouldStop(n);
+  const shouldStop = (n: number): boolean => {
+    isTruncated ||= n >= limit || metered.isExhausted();
     return isTruncated;
   };
-  const analysis = yield* analyseProtocol(protocol, { shouldStop: hasReachedLimit });
+  const analysis = yield* analyseProtocol(metered, { shouldStop, sliceSize: 4 });
+  const configurations = analysis.graph.keys.length;
+  const truncation = isTruncated ? { limit } : {};
   const conflict = findShortestPath(analysis, ({ decided }, node) => decided[node] === BOTH);
-  if (conflict) return createCounterexample(analysis, { kind: 'conflict' }, conflict);
-  if (isTruncated) throw createTooLargeError(analysis.graph.keys.length);
-  const trivial = findTrivialFailure(analysis);
-  if (trivial) return trivial;
-  // With rounds, the loop search is fast and the crash analysis slow.
-  const searches = [searchBlockingCrash, searchLoop];
-  if (protocol.quotient) searches.reverse();
-  for (const search of searches) {
-    const found = yield* search(analysis);
-    if (found) return found;
+  if (conflict) {
+    return { ...createCounterexample(analysis, { kind: 'conflict' }, conflict), ...truncation };
   }
-  throw new ProgramError('No run was found that beats it, though there has to be one.');
-}
-
-type Search = Generator<ClassifyProgress, Counterexample | null, void>;
-
-function* searchLoop(analysis: Analysis): Search {
-  const configurations = analysis.graph.keys.length;
-  const loops = findFairLoop(analysis);
-  let next = loops.next();
-  for (; !next.done; next = loops.next()) yield { stage: 'structures', configurations, done: 0 };
-  if (!next.value) return null;
-  const { inputs, events: run, stem } = next.value;
-  const bivalentCount = analysis.reachable.filter((values) => values === BOTH).length;
-  return { fate: { kind: 'loop', stem }, configurations, cases: bivalentCount, inputs, run };
-}
-
-function* searchBlockingCrash(analysis: Analysis): Search {
-  const configurations = analysis.graph.keys.length;
-  const task = computeReachableIfStopped(analysis);
+  const task = (isTruncated ? searchTruncated : searchComplete)(protocol, analysis, limit);
   let next = task.next();
-  for (; !next.done; next = task.next()) yield { stage: 'crashes', configurations, done: 0 };
-  return findBlockingCrash(analysis, next.value);
+  for (; !next.done; next = task.next()) yield { stage: 'structures', configurations, done: 0 };
+  const result = next.value ?? createUncounted(analysis, { kind: 'unknown' }, 0);
+  return { ...result, ...truncation };
 }
 
-const createTooLargeError = (n: number) =>
-  new ProgramError(
-    `After ${n.toLocaleString('en')} positions no two machines had decided differently, and there are more. Let it remember less, or keep the number of its round in me.data.round and at the start of each message.`,
-  );
+type Search = Generator<unknown, Counterexample | null, void>;
+
+function* searchComplete(protocol: Protocol, analysis: Analysis, limit: number): Search {
+  const failure =
+    findTrivialFailure(analysis) ??
+    findBlockingCrash(analysis, yield* computeReachableIfStopped(analysis));
+  if (failure) return failure;
+  const loop = yield* findFairLoop(analysis);
+  if (!loop) return yield* searchSchedules(protocol, analysis, limit);
+  const { inputs, events: run, stem } = loop;
+  const configurations = analysis.graph.keys.length;
+  const cases = analysis.reachable.filter((values) => values === BOTH).length;
+  return { fate: { kind: 'loop', stem }, configurations, cases, inputs, run };
+}
+
+/** Searches beyond a truncated graph: for proved failures first, then for long undecided runs. */
+function* searchTruncated(protocol: Protocol, analysis: Analysis, limit: number): Search {
+  const { keys, roots } = analysis.graph;
+  const conflict = yield* findDeepConflict(protocol, limit);
+  if (conflict) {
+    return { fate: { kind: 'conflict' }, configurations: keys.length, cases: 0, ...conflict };
+  }
+  const crashes = yield* listCrashCandidates(protocol, analysis, limit);
+  const proved = crashes.find(({ isProved }) => isProved);
+  if (proved) return createUncounted(analysis, { kind: 'waits', p: proved.p }, proved.node);
+  const loop = yield* searchSchedules(protocol, analysis, limit);
+  if (loop) return loop;
+  for (const { node, p } of crashes) {
+    const root = roots.find((each) => each.node === node);
+    if (root && (yield* staysUndecidedWithout(protocol, root.inputs, p, limit))) {
+      return createUncounted(analysis, { kind: 'waits', p, laps: countPasses(limit) }, node);
+    }
+  }
+  return null;
+}
+
+function* searchSchedules(protocol: Protocol, { graph }: Analysis, limit: number): Search {
+  const undecided = yield* findUndecidedRun(protocol, limit);
+  if (!undecided) return null;
+  const { inputs, run, stem, laps } = undecided;
+  const configurations = graph.keys.length;
+  return { fate: { kind: 'loop', stem, laps }, configurations, cases: 0, inputs, run };
+}
+
+function createUncounted(analysis: Analysis, fate: FailureMode, target: number): Counterexample {
+  const path = findShortestPath(analysis, (_, node) => node === target)!;
+  return createCounterexample(analysis, fate, { ...path, cases: 0 });
+}
 
 /** Finds a `never`, `stuck` or `same` failure, none of which needs the theorem. */
 function findTrivialFailure(analysis: Analysis): Counterexample | null {
@@ -150,11 +173,11 @@ function createCounterexample(
     (configuration, e) => applyEvent(protocol, configuration, e),
     createInitialConfiguration(protocol, inputs),
   );
-  const endsInDecision = fate.kind === 'conflict' || fate.kind === 'same';
+  const hasTrailingSteps = ['waits', 'never', 'stuck'].includes(fate.kind);
   const run = [
     ...events,
     ...(stoppedProcess < 0 ? [] : [{ stops: stoppedProcess }]),
-    ...(endsInDecision ? [] : listTrailingSteps(protocol, end, stoppedProcess)),
+    ...(hasTrailingSteps ? listTrailingSteps(protocol, end, stoppedProcess) : []),
   ];
   return { fate, configurations: analysis.graph.keys.length, cases, inputs, run };
 }

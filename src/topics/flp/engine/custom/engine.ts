@@ -135,6 +135,7 @@ const OPENING_CAPTION =
 
 function describeEvent(state: CustomState, { move, from, decides }: MoveEvent): string {
   if (move.type === 'found') {
+    if (move.verdict.fate.kind === 'unknown') return 'No run to play was found so far.';
     const inputPhrases = move.inputs.map((input, p) => `p${p} has ${input}`);
     return `The network chooses who has what: ${formatList(inputPhrases)}. Nobody has taken a step.`;
   }
@@ -168,8 +169,11 @@ function describeFailure({ verdict, steps, processes, lastProcess }: CustomState
       return ` But p${other} has decided ${processes[other]!.output}.`;
     }
     case 'loop':
+      if (verdict.fate.laps)
+        return ' That was one lap. The next has the same steps, with its own numbers.';
       return ` Everybody is where they were after step ${verdict.fate.stem}, and the same steps can follow again.`;
     case 'waits':
+      if (verdict.fate.laps) return ` So it goes on, as far as it was played.`;
       return ` Whatever the others do now, they cannot decide without p${verdict.fate.p}.`;
     case 'stuck':
       return ' Nobody has stopped, and nobody can decide any more.';

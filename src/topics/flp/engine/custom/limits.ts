@@ -4,10 +4,13 @@ export const LIMITS = {
   sourceLength: 4_000,
   /** Characters per message. */
   messageLength: 40,
-  /** Messages sent per step. */
-  sends: 8,
+  /** Messages sent per step. A process that catches up on many rounds sends for each. */
+  sends: 64,
   memoryBytes: 8 * 2 ** 20,
   stackBytes: 256 * 2 ** 10,
   /** Calls of the interrupt handler per step, about 10,000 operations apart. */
   interruptChecks: 40,
 } as const;
+
+/** Configurations that a search explores: by default, and after each “Look further”. */
+export const SEARCH_LIMITS = [60_000, 240_000, 480_000] as const;

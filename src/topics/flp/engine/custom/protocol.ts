@@ -1,19 +1,17 @@
-import type { LocalState, Protocol, Quotient } from '../protocol.ts';
+import type { Protocol } from '../protocol.ts';
 import type { Program } from './program.ts';
 
 /** With three processes, one may stop and the other two are a majority. */
 export const PROCESS_COUNT = 3;
 
 /**
- * Adapts a reader's program to `Protocol`. If it keeps its round number (from 1) in `me.data.round`
- * and starts its messages with it, configurations that differ only by that number are merged.
+ * Adapts a reader's program to `Protocol`. It has no quotient: the source may compare a round with
+ * a constant, so configurations that differ by round number need not behave alike.
  */
 export function createCustomProtocol(program: Program): Protocol {
-  const usesRounds = hasRounds(program.data);
   return {
     id: 'This protocol',
     processes: PROCESS_COUNT,
-    ...(usesRounds && { quotient: createRoundQuotient(program) }),
     init: () => program.data,
     step(me, message) {
       const result = program.step(me.p, me.processes, me, message);
@@ -22,57 +20,4 @@ export function createCustomProtocol(program: Program): Protocol {
       me.data = result.data;
     },
   };
-}
-
-const hasRounds = (data: unknown): data is { readonly round: number } =>
-  typeof data === 'object' && data !== null && 'round' in data && typeof data.round === 'number';
-
-const getRound = ({ data }: LocalState): number => (hasRounds(data) ? data.round : 0);
-/** A round may have two phases, each with its own value of `me.data.round`. */
-const PHASES_PER_ROUND = 2;
-
-function createRoundQuotient(program: Program): Quotient<unknown> {
-  const noOpCache = new Map<string, boolean>();
-  /** Whether a late message has no effect on any process in this state. */
-  const isNoOp = (local: LocalState, message: string) => {
-    const key = JSON.stringify([local, message]);
-    const cached = noOpCache.get(key);
-    if (cached !== undefined) return cached;
-    const before = JSON.stringify([local.output, local.data]);
-    const isUnchanged = Array.from({ length: PROCESS_COUNT }, (_, p) => p).every((p) => {
-      const { output, data, sends } = program.step(p, PROCESS_COUNT, local, message);
-      return sends.length === 0 && JSON.stringify([output, data]) === before;
-    });
-    noOpCache.set(key, isUnchanged);
-    return isUnchanged;
-  };
-  return {
-    getPhase: (local) => Math.max(0, getRound(local) - 1),
-    phasesPerRound: PHASES_PER_ROUND,
-    lead: 2,
-    isRelevant: (local, message) =>
-      Number.parseInt(message, 10) >= getRound(local) || !isNoOp(local, message),
-    shiftState: (local, rounds) => ({
-      ...local,
-      data: shiftData(local.data, rounds * PHASES_PER_ROUND),
-    }),
-    shiftMessage: (message, rounds) => shiftRoundPrefix(message, rounds * PHASES_PER_ROUND),
-  };
-}
-
-/** Adds an offset to a leading round number that is followed by a space. */
-const shiftRoundPrefix = (text: string, offset: number): string =>
-  text.replace(/^\d+(?= )/, (round) => String(Number(round) + offset));
-
-function shiftData(data: unknown, offset: number): unknown {
-  if (typeof data === 'string') return shiftRoundPrefix(data, offset);
-  if (Array.isArray(data)) return data.map((each) => shiftData(each, offset));
-  if (typeof data !== 'object' || data === null) return data;
-  const entries = Object.entries(data).map(([name, value]) => [
-    name,
-    name === 'round' && typeof value === 'number' && value > 0
-      ? value + offset
-      : shiftData(value, offset),
-  ]);
-  return Object.fromEntries(entries);
 }

@@ -1,16 +1,11 @@
 import { applyEvent, createInitialConfiguration } from '../exact-configuration.ts';
 import type { Bit, Envelope } from '../protocol.ts';
-import type { Counterexample, FailureMode } from './counterexample.ts';
+import type { Counterexample } from './counterexample.ts';
 import type { Program } from './program.ts';
 import { createCustomProtocol } from './protocol.ts';
 
 /** A counterexample without its run. The keys occur in actions and in compared/own-runs.json. */
-export interface SearchSummary {
-  readonly fate: FailureMode;
-  /** Number of configurations explored. */
-  readonly configurations: number;
-  /** Number of configurations that exhibit the failure. */
-  readonly cases: number;
+export interface SearchSummary extends Omit<Counterexample, 'inputs' | 'run'> {
   /** Number of steps in the run. */
   readonly steps: number;
 }
@@ -35,7 +30,7 @@ export function recordMoves(
   program: Program,
   counterexample: Counterexample,
 ): readonly RecordedMove[] {
-  const { fate, configurations, cases, inputs, run } = counterexample;
+  const { inputs, run, ...summary } = counterexample;
   const protocol = createCustomProtocol(program);
   let configuration = createInitialConfiguration(protocol, inputs);
   const steps = run.filter((event) => 'p' in event).length;
@@ -49,5 +44,5 @@ export function recordMoves(
     const idle = isUnchanged && sends.length === 0;
     return { type: 'step', p, message, output, sends, lines: idle ? [] : lines, idle };
   });
-  return [{ type: 'found', verdict: { fate, configurations, cases, steps }, inputs }, ...moves];
+  return [{ type: 'found', verdict: { ...summary, steps }, inputs }, ...moves];
 }

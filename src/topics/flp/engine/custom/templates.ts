@@ -121,4 +121,58 @@ function step(me, message) {
   me.data = { round, say, early }
 }`,
   },
+  {
+    id: 'own-rotating',
+    title: 'Leaders take turns',
+    text: text`
+// Each machine leads once. Take its value, or give up on it.
+const data = { turn: 0, value: null }
+function step(me, message) {
+  const d = me.data
+  if (me.output !== null) return
+  d.value ??= me.input
+  if (d.turn === me.p) me.broadcast(d.turn + ' ' + d.value)
+  else if (message !== null) {
+    const [turn, value] = message.split(' ').map(Number)
+    if (turn !== d.turn) return
+    d.value = value
+  }
+  d.turn += 1
+  if (d.turn === 3) me.decide(d.value)
+}`,
+  },
+  {
+    id: 'own-paxos',
+    title: 'Paxos',
+    text: text`
+// p0 and p1 open a higher ballot whenever nothing comes.
+const data = { ballot: 0, voted: 0, value: null }
+function step(me, message) {
+  const d = me.data
+  if (me.output !== null) return
+  d.value ??= me.input
+  if (message === null) {
+    if (me.p === 2) return
+    d.ballot += d.ballot % 2 === me.p ? 2 : 1
+    return me.broadcast(d.ballot + ' prepare')
+  }
+  const kind = message.split(' ')[1]
+  const [ballot, , value, voted] = message.split(' ').map(Number)
+  if (kind === 'chosen') return me.decide(value)
+  if (ballot < d.ballot) return
+  d.ballot = ballot
+  if (kind === 'prepare') {
+    me.send(ballot % 2, [ballot, 'promise', d.value, d.voted].join(' '))
+  } else if (kind === 'promise' && d.voted < ballot) {
+    // Two promises, with my own. The later vote counts.
+    if (voted > d.voted) d.value = value
+    d.voted = ballot
+    me.broadcast(ballot + ' accept ' + d.value)
+  } else if (kind === 'accept') {
+    // Two votes, with the leader's.
+    me.decide(value)
+    me.broadcast(ballot + ' chosen ' + value)
+  }
+}`,
+  },
 ];
