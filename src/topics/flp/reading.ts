@@ -33,7 +33,7 @@ function createAnswer({ lines }: CleanText): Answer {
     ...(!obstacle && { verdict: 'A protocol, ready to be beaten.' }),
     summary: obstacle
       ? null
-      : 'It has not been run yet. Press “Beat it” in the figure, or run “lockstep flp classify FILE”.',
+      : 'It runs only when you ask. Press “Beat it” in the figure, or run “lockstep flp classify FILE”.',
     advice: [],
     facts: {},
     lines: lines.filter((line) => line.text.trim() !== '').map(annotateLine),

@@ -154,16 +154,16 @@ function step(me, message) {
   if (message === null) {
     if (me.p === 2) return
     d.ballot += d.ballot % 2 === me.p ? 2 : 1
-    return me.broadcast(d.ballot + ' prepare')
+    return me.broadcast(d.ballot + ' ask')
   }
   const kind = message.split(' ')[1]
   const [ballot, , value, voted] = message.split(' ').map(Number)
   if (kind === 'chosen') return me.decide(value)
   if (ballot < d.ballot) return
   d.ballot = ballot
-  if (kind === 'prepare') {
-    me.send(ballot % 2, [ballot, 'promise', d.value, d.voted].join(' '))
-  } else if (kind === 'promise' && d.voted < ballot) {
+  if (kind === 'ask') {
+    me.send(ballot % 2, [ballot, 'yes', d.value, d.voted].join(' '))
+  } else if (kind === 'yes' && d.voted < ballot) {
     // Two promises, with my own. The later vote counts.
     if (voted > d.voted) d.value = value
     d.voted = ballot
