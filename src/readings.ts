@@ -10,6 +10,7 @@ export const grammarLoaders: Readonly<Record<string, () => Promise<Grammar>>> = 
   'raft-game': async () => (await import('./topics/raft/text-game.ts')).reading,
   paxos: async () => (await import('./topics/paxos/text-game.ts')).reading,
   isolation: async () => (await import('./topics/isolation/reading.ts')).reading,
+  flp: async () => (await import('./topics/flp/reading.ts')).reading,
   nat: async () => (await import('./topics/nat/reading.ts')).reading,
 };
 

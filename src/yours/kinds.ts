@@ -106,4 +106,17 @@ C times out
 B votes for C
 C leads`,
   },
+  {
+    id: 'flp',
+    figure: 'Own',
+    section: 'bring-your-protocol-and-we-will-beat-it',
+    title: 'A protocol',
+    question: 'Which run breaks it?',
+    highlight: 'function step',
+    sample: `function step(me, message) {
+  if (me.output !== null) return
+  me.decide(+(message ?? me.input))
+  me.broadcast(String(me.output))
+}`,
+  },
 ];
