@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { CommandContext } from '../../lab/topic.ts';
 import { commands } from './commands.ts';
+import { TEMPLATES } from './engine/custom/templates.ts';
 import { applyEvent, createInitialConfiguration } from './engine/exact-configuration.ts';
 import { createProtocol, type ProtocolName } from './engine/protocols/index.ts';
 
@@ -124,9 +125,9 @@ describe('invalid input is rejected with a message', () => {
 
 describe('a protocol in a file', () => {
   const file = commands.find(({ name }) => name === 'classify')!;
-  const run = (text: string) =>
+  const run = (text: string, positions = '1000') =>
     file.run(
-      { arguments: { file: 'mine.js' }, options: { positions: '1000' } },
+      { arguments: { file: 'mine.js' }, options: { positions } },
       { ...context, readFile: async () => new TextEncoder().encode(text) },
     );
 
@@ -137,6 +138,18 @@ describe('a protocol in a file', () => {
       run: ['stop p0'],
       configurations: 16,
       hooks: 0,
+    });
+  });
+
+  test('keeps the released counts of a protocol with endless rounds', async () => {
+    const { output } = await run(TEMPLATES.find(({ id }) => id === 'own-rounds')!.text, '30000');
+    expect(output).toMatchObject({
+      fate: { kind: 'loop' },
+      relativeRounds: true,
+      cases: 3795,
+      configurations: 26_191,
+      edges: 90_105,
+      stuckIfStops: [0, 0, 0],
     });
   });
 

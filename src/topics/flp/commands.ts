@@ -20,6 +20,7 @@ import { SEARCH_LIMITS } from './engine/custom/limits.ts';
 import { findFairLoop } from './engine/custom/loop.ts';
 import { Program, ProgramError } from './engine/custom/program.ts';
 import { createCustomProtocol } from './engine/custom/protocol.ts';
+import { withRelativeRounds } from './engine/custom/relative-rounds.ts';
 import { findShortestPath } from './engine/custom/shortest-path.ts';
 import { describeSearchSummary } from './engine/custom/verdict-text.ts';
 import { ConfigurationLimitError } from './engine/graph.ts';
@@ -107,7 +108,32 @@ const classifyCommand: CliCommand = {
   },
 };
 
-/** Checks a protocol file, and outputs its failure mode, a run and, if its graph is complete, counts. */
+/**
+ * Counts a graph that the search did not finish. Returns `null` if it is too large even with
+ * relative rounds, or if it contradicts the search about a conflict.
+ */
+function classifyTruncated(
+  program: Program,
+  hasConflict: boolean,
+  limit: number,
+): ReturnType<typeof classifyProtocol> | null {
+  const protocol = withRelativeRounds(program);
+  // Released behaviour: by default a protocol with a conflict is counted up to the general limit.
+  const countsFurther = hasConflict && limit === SEARCH_LIMITS[0];
+  if (!protocol.quotient && !countsFurther) return null;
+  try {
+    const graph = classifyProtocol(protocol, countsFurther ? {} : { maxConfigurations: limit });
+    return graph.counts.conflicted > 0 === hasConflict ? graph : null;
+  } catch (error) {
+    if (
+      [ConfigurationLimitError, ProgramError, ProtocolError].some((kind) => error instanceof kind)
+    )
+      return null;
+    throw error;
+  }
+}
+
+/** Checks a protocol file, and outputs its failure mode, a run and, where possible, counts. */
 async function classifyFile(
   path: string,
   limit: number,
@@ -116,7 +142,8 @@ async function classifyFile(
   const text = new TextDecoder().decode(await context.readFile(path));
   const startTime = context.now();
   try {
-    const protocol = createCustomProtocol(await Program.compile(text));
+    const program = await Program.compile(text);
+    const protocol = createCustomProtocol(program);
     const result = runToEnd(findCounterexample(protocol, limit));
     const { fate, cases, inputs, run, configurations } = result;
     const events = run.map((event) =>
@@ -125,16 +152,19 @@ async function classifyFile(
     const steps = run.filter((event) => 'p' in event).length;
     const { title, detail } = describeSearchSummary({ ...result, steps });
     const complete = result.limit === undefined;
-    const graph = complete ? classifyProtocol(protocol) : null;
+    const graph = complete
+      ? classifyProtocol(protocol)
+      : classifyTruncated(program, fate.kind === 'conflict', limit);
     const counts = graph ? formatCounts(graph.analysis, graph.counts) : { configurations };
     const seconds = (context.now() - startTime) / 1000;
     const output = {
       fate,
-      cases,
+      cases: !complete && graph && fate.kind === 'loop' ? graph.counts.bivalentUndecided : cases,
       inputs,
       run: events,
       ...counts,
       complete,
+      ...(graph?.analysis.graph.system.protocol.quotient && { relativeRounds: true }),
       verdict: `${title}. ${detail}`,
       seconds,
     };
