@@ -25,7 +25,8 @@ export function createStageController(
     playToEnd: (mode) => {
       // Playing would clear the reason of a refusal, and restart a branch that is at its end.
       if (player.refusedAction !== null || player.index === player.last) return;
-      if (mode === 'through') player.send({ type: 'PLAY_TO', frame: player.last });
+      if (mode === 'story') player.playStory(player.last);
+      else if (mode === 'through') player.send({ type: 'PLAY_TO', frame: player.last });
       else player.send({ type: mode === 'play' ? 'PLAY' : 'LAST' });
     },
     goToFrame: (frame) => player.send({ type: 'GOTO', frame }),

@@ -38,8 +38,8 @@ export interface StageController {
   readonly open: FigureControlsProps['open'];
   /** Starts a branch at this frame that other tabs or devices edit as well. */
   readonly createSharedBranch?: () => Promise<SharedBranch>;
-  /** Advances to the end of the branch: at normal speed, within a few seconds, or at once. */
-  readonly playToEnd: (mode: 'play' | 'through' | 'end') => void;
+  /** Advances to the branch's end: at reading pace, at normal speed, in a few seconds, or at once. */
+  readonly playToEnd: (mode: 'story' | 'play' | 'through' | 'end') => void;
   /** Goes to a frame index of the current branch. */
   readonly goToFrame: (frame: number) => void;
 }

@@ -9,9 +9,7 @@ function playProposal(value: number): void {
   const { controller } = props;
   controller?.goToFrame(0);
   controller?.act({ type: 'choose', value });
-  // Playback steps at once, and would otherwise skip the proposal's caption.
-  controller?.goToFrame(0);
-  controller?.playToEnd('play');
+  controller?.playToEnd('story');
 }
 </script>
 
