@@ -14,11 +14,12 @@ const RELEASED_KEYS = {
   'src/cli/read.ts': ['says'],
   'src/pieces/fast-paxos/': ['heard'],
   'src/pieces/two-phase-commit/': ['hear'],
+  'src/reading/games/command.ts': ['says'],
   'src/topics/crdt/': ['nobody', 'said', 'spoken'],
   'src/topics/flp/': ['heard', 'told'],
   'src/topics/nat/': ['anybody', 'says', 'told', 'way'],
   'src/topics/paxos/': ['hear', 'heard', 'says', 'unheard'],
-  'src/topics/raft/': ['doomed', 'hear'],
+  'src/topics/raft/': ['doomed', 'hear', 'says'],
 };
 
 const isNarrativeName = (name: string) =>
@@ -31,7 +32,7 @@ function isNarrativeComment(comment: string) {
 
 /** Returns a module's text, or the scripts and front matter of a component. */
 function extractScript(path: string, text: string) {
-  if (!/\.(svelte|astro|css)$/.test(path)) return text;
+  if (!/\.(svelte|astro|css|mdx)(\.tpl)?$/.test(path)) return text;
   const blocks = text.matchAll(/<script[^>]*>(.*?)<\/script>|^---(.*?)\n---/gs);
   return [...blocks].map((block) => block[1] ?? block[2]).join(';\n');
 }
@@ -75,7 +76,7 @@ describe('the register of the code', () => {
   });
 
   it('is technical in every source file', () => {
-    const paths = globSync('{src,scripts,e2e,compat}/**/*.{ts,mjs,svelte,astro,css}');
+    const paths = globSync('{src,scripts,e2e,compat}/**/*.{ts,mjs,svelte,astro,css,tpl}');
     expect(paths).toContain('src/lab/engine.ts');
     const violations = paths.flatMap((path) =>
       findViolations(path, readFileSync(path, 'utf8')).map((text) => `${path}: ${text}`),

@@ -9,7 +9,7 @@ interface Config {
 export interface State extends Config {
   /** The machine that holds the token. */
   readonly holder: number;
-  /** How often each machine has written. */
+  /** Number of writes of each machine. */
   readonly writes: readonly number[];
 }
 type Event = { readonly kind: 'passed' | 'wrote' };

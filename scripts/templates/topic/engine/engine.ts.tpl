@@ -14,9 +14,9 @@ export interface BufferState {
   readonly config: BufferConfig;
   /** Items that wait, the oldest first. */
   readonly waiting: readonly number[];
-  /** How many items have been put so far. */
+  /** Number of items put so far. */
   readonly put: number;
-  /** How many items have been taken so far. */
+  /** Number of items taken so far. */
   readonly taken: number;
   readonly random: RandomState;
 }
@@ -103,7 +103,7 @@ export type BufferAction = ActionOf<typeof engine.actions>;
 /** The probability of a put where both a put and a take are legal. */
 const PUT_CHANCE = 0.6;
 
-/** What happens next when nobody interferes; `null` once every item has been taken. */
+/** Next action of the default run; `null` once every item has been taken. */
 export function course(state: BufferState): BufferAction | null {
   const legal = engine.enabled(state);
   if (legal.length < 2) return legal[0] ?? null;

@@ -21,6 +21,7 @@ export const applyLatestFix = ({ exploration, triedFixIds }: FixState): Explorat
   listFixOptions(exploration).find(({ id }) => id === triedFixIds.at(-1))?.exploration ??
   exploration;
 
+/** Whether the latest fix tried has the best score. */
 export const hasBestFix = ({ exploration, triedFixIds }: FixState): boolean =>
   listBestFixIds(exploration).includes(triedFixIds.at(-1) ?? '');
 

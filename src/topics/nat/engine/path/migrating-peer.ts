@@ -42,6 +42,7 @@ export interface MigratingPeerState {
   readonly lastReceivedAt: number;
   readonly sentCount: number;
   readonly receivedMessages: readonly ReceivedMessage[];
+  /** Latest transaction ID, shared by the probes of one round. */
   readonly transaction: number;
 }
 

@@ -28,7 +28,7 @@ export interface Witness {
   readonly quorum: Quorum;
   /**
    * Ballot with a vote for the value, after which no quorum member voted below the new vote's
-   * ballot; `NONE` if none voted below it at all.
+   * ballot; `NONE` if none voted below it at all. In Ballot.tla it need not be an earlier ballot.
    */
   readonly settled: number;
   /** Quorum member that voted for the value in `settled`; `NONE` if `settled` is. */

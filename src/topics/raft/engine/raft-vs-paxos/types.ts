@@ -7,7 +7,7 @@ export interface RaftVsPaxosConfig {
   readonly servers: number;
   /** Terms of Raft, and as many ballots of Paxos: term 1 is ballot 0 of the specification. */
   readonly terms: number;
-  /** Whether a leader of Raft begins with an entry of its own term, as it has to. */
+  /** Whether every new Raft leader appends a client entry; otherwise only one with an empty log. */
   readonly ownEntry: boolean;
 }
 
