@@ -21,6 +21,7 @@ const FULL_BAR_PX = { narrow: 150, wide: 132 };
 const COMPACT_BAR_PX = { narrow: 88, wide: 64 };
 /** Smallest zoom of a pinned picture, at which labels of 13 px keep 11 px. */
 const MIN_ZOOM = 0.84;
+const MIN_PRESSED_ZOOM = 0.7;
 const NARROW_VIEWPORT = matchMedia('(max-width: 799px)');
 
 export const getBox = (element: Element) => element.getBoundingClientRect();
@@ -87,13 +88,20 @@ function getFittingZoom(slot: Slot): number {
 export const mayStayPinned = (slot: Slot): boolean =>
   !slot.figure.matches('.inviting') && getFittingZoom(slot) >= MIN_ZOOM;
 
-/** Sets the zoom and least height of a pinned figure. `slotHeight`: the visible part of its slot. */
-export function fitPinnedFigure(slot: Slot, slotHeight: number): void {
+/**
+ * Sets the zoom and least height of a pinned figure. `slotHeight`: the visible part of its slot.
+ * `maxHeight`: the room beside a pressed sentence, where a smaller picture is better than a cut one.
+ */
+export function fitPinnedFigure(slot: Slot, slotHeight: number, maxHeight: number): void {
   const { classList, style } = slot.element;
   const layout = getLayout();
   const pictureHeight = getPictureHeight(slot);
   const isTight = slotHeight < pictureHeight + FULL_BAR_PX[layout];
-  const zoom = isTight ? Math.min(1, Math.max(MIN_ZOOM, getFittingZoom(slot))) : 1;
+  const uncutZoom = Math.max(
+    MIN_PRESSED_ZOOM,
+    (maxHeight - COMPACT_BAR_PX[layout]) / pictureHeight,
+  );
+  const zoom = isTight ? Math.min(1, uncutZoom, Math.max(MIN_ZOOM, getFittingZoom(slot))) : 1;
   classList.toggle('tight', isTight);
   style.setProperty('--picture-zoom', String(zoom));
   style.setProperty('--bar', `${COMPACT_BAR_PX[layout]}px`);

@@ -135,9 +135,10 @@ function layOutPinned({ element, figure }: Slot, activeSlot: Slot | undefined): 
     ? Math.max(0, getBox(activeSlot.element).bottom - activeSlot.margin)
     : 0;
   set('--room', remainingHeight);
-  set('--most', manualPin?.maxHeight ?? window.innerHeight);
+  const maxHeight = manualPin?.maxHeight ?? window.innerHeight;
+  set('--most', maxHeight);
   element.classList.toggle('low', manualPin?.isAtBottom ?? false);
-  fitPinnedFigure(pinned!, remainingHeight);
+  fitPinnedFigure(pinned!, remainingHeight, maxHeight);
   const { height } = getBox(figure);
   const exitOffset =
     activeSlot && (!manualPin || findPrecedingSlot(manualPin.trigger) === activeSlot)

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { getMoveRefusal } from '../../lab/challenge.ts';
+import { getGameStatus, getMoveRefusal } from '../../lab/challenge.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { challenges } from './challenges.ts';
 import type { RoundsData } from './engine/protocols/majority-rounds.ts';
 import { getRunAnalysis, getStateValency } from './engine/run/analysis-queries.ts';
@@ -30,4 +31,18 @@ test('a finished round is won exactly if its configuration is bivalent', () => {
     }
   }
   expect([...outcomes].sort()).toEqual(['bivalent true', 'one false', 'zero false']);
+});
+
+test('a decision loses the game at once', () => {
+  const deliveries = [
+    [0, 'R1 0'],
+    [1, 'R1 0'],
+    [0, 'P1 0'],
+  ];
+  const deviations = deliveries.map(([p, message], at) => ({
+    at,
+    action: { type: 'step', p, message },
+  }));
+  const frames = computeFrames(game.scenario, { ...createMainRun(game.scenario), deviations });
+  expect(getGameStatus(game, frames)).toEqual({ moves: 3, outcome: 'lost' });
 });

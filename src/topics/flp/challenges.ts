@@ -9,7 +9,7 @@ import pars from './pars.json' with { type: 'json' };
 const ID = 'never-let-it-decide';
 const TITLE = 'Never let it decide';
 const RULES =
-  'Press a letter to deliver it. If the first report (0?) that a machine gets matches its own value, it proposes that (0!), and else nothing (⊥!). Then it compares its proposal with the first that it gets: two values are a decision, one value is taken along, and none makes 1.';
+  'Press a letter to deliver it. If the first report (0?) that a machine gets matches its own value, it proposes that (0!), and else nothing (⊥!). Then it compares its proposal with the first that it gets: if both name a value, it decides. If one does, it goes on with that value, and else with 1.';
 /** First phase of the second round. */
 const FINAL_PHASE = 2;
 
@@ -43,7 +43,9 @@ function isWon(state: FlpState): boolean {
   );
 }
 
-function getRefusal(_: FlpState, action: FlpAction): string | null {
+function getRefusal({ localStates }: FlpState, action: FlpAction): string | null {
+  if (localStates.some(({ output }) => output !== null))
+    return 'A machine has decided: this game is lost.';
   if (action.type !== 'step' || action.message === null)
     return 'In this game you only deliver letters.';
   return parseMessage(action.message).phase < FINAL_PHASE

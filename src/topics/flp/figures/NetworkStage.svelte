@@ -52,7 +52,7 @@ const tileWidth = $derived(
           </Machine>
         </g>
         <text class="lane" data-shared-id="machine {p}" y="106" text-anchor="middle">{name}</text>
-        <text class="small" y="124" text-anchor="middle">{view.rows[p]!.status}</text>
+        <text class="small status" y="124" text-anchor="middle">{view.rows[p]!.status}</text>
       </svg>
     {/each}
     {#each visible as { id, x, row, text, direction, copies, from, isStale } (id)}
@@ -102,6 +102,9 @@ const tileWidth = $derived(
     fill: var(--on-active);
   }
   @container (max-width: 559px) {
+    svg text.small.status {
+      letter-spacing: -0.04em;
+    }
     .machine {
       transform: scale(0.78);
     }
