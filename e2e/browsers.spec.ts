@@ -28,7 +28,7 @@ async function stepAll(steps: number): Promise<StepResult[]> {
   };
   dispatchEvent(new Event('pointermove'));
   const results: StepResult[] = [];
-  for (const mount of document.querySelectorAll<HTMLElement>('[data-mount]')) {
+  for (const mount of document.querySelectorAll<HTMLElement>('[data-mount]:has(.transport)')) {
     mount.scrollIntoView({ behavior: 'instant' });
     const figure = mount.querySelector<HTMLElement>('section.figure')!;
     // A figure that was operated no longer follows the text.

@@ -9,6 +9,11 @@ const picture = (page: Page) => homeGame(page).locator('svg.picture');
 const button = (page: Page, name: string) =>
   homeGame(page).getByRole('button', { name, exact: true });
 const press = (page: Page, name: string) => button(page, name).click();
+/** Waits for lazily loaded scripts, whose timers would otherwise start after the clock has run. */
+async function openWithClock(page: Page): Promise<void> {
+  await page.clock.install();
+  await page.goto('/', { waitUntil: 'networkidle' });
+}
 const expectPhase = (page: Page, phase: string, frame: number) =>
   expect(homeGame(page).and(page.locator(`[data-phase="${phase}"]`))).toHaveAttribute(
     'data-frame',
@@ -71,8 +76,7 @@ test('machines move by themselves within 10 seconds, and only where they are see
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 500 });
-  await page.clock.install();
-  await page.goto('/');
+  await openWithClock(page);
   expect(await countIdleAnimations(page, 10)).toBeGreaterThan(0);
   await page.locator('.site-foot').scrollIntoViewIfNeeded();
   await page.clock.runFor(1000);
@@ -82,8 +86,7 @@ test('machines move by themselves within 10 seconds, and only where they are see
 test('one button loses the data in 12 seconds, puts the rule back, and cannot lose it again', async ({
   page,
 }) => {
-  await page.clock.install();
-  await page.goto('/');
+  await openWithClock(page);
   await expectPhase(page, 'quiet', 11);
   await press(page, LOSE);
   await page.clock.runFor(12_000);
@@ -124,8 +127,7 @@ test('the game is played with the keyboard alone, and respects reduced motion', 
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.clock.install();
-  await page.goto('/');
+  await openWithClock(page);
   expect(await countIdleAnimations(page, 30)).toBe(0);
   const main = homeGame(page).getByRole('button').first();
   await main.focus();

@@ -42,6 +42,8 @@ sharedPageTest(
     const figure = new FigureView(page);
     await figure.waitUntilReady();
     await figure.button('Let A and C ask for votes').press('Enter');
+    await figure.expectMode('playing');
+    await figure.skipStory();
     await figure.expectFrame(18);
   },
 );
@@ -106,7 +108,9 @@ test.describe('on a phone', () => {
 sharedPageTest('who puts the rule back by keyboard goes on by keyboard', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
   await figure.button('Put the rule back').press('Enter');
-  await expect(figure.button('Try to lose it')).toBeVisible({ timeout: 20_000 });
+  await figure.expectMode('playing');
+  await figure.skipStory();
+  await expect(figure.button('Try to lose it')).toBeVisible();
   await page.keyboard.press('Home');
   await figure.expectFrame(0);
 });

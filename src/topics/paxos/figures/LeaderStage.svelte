@@ -162,4 +162,12 @@ const width = `${98 / MODEL.ballots}%`;
       font-size: 15px;
     }
   }
+  :global(html:not([data-js])) button {
+    visibility: hidden;
+  }
+  @media print {
+    button {
+      display: none;
+    }
+  }
 </style>
