@@ -11,12 +11,12 @@ import { dirname, join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
 import sirv from 'sirv';
 import { BROWSER_ARGS, findBrowser } from '../../scripts/browser.mjs';
-import { snippetsFor } from '../../src/player/embed/snippets.ts';
+import { createSnippets } from '../../src/player/embed/snippets.ts';
 
 const SITE = process.env.SITE ?? 'http://localhost:4321';
 const OUT = join(import.meta.dirname, '.cache');
 const { height } = await (await fetch(`${SITE}/oembed/nat/two-cones.json`)).json();
-const snippets = snippetsFor({
+const snippets = createSnippets({
   origin: SITE,
   topic: 'nat',
   scenario: 'two-cones',
