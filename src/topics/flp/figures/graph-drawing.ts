@@ -26,7 +26,7 @@ const PADDING_Y = 16;
 /** Spacing before transposition: offsets are scaled to the height, and layers run to the right. */
 const COMMIT_SPACING: LayoutSpacing = { unit: 11, layer: 1, abortOffset: -176, commitOffset: 44 };
 /** `top` leaves room for the processes above the ladder. */
-const LADDER = { top: 122, pitch: 38, gap: 50, layer: 1, left: 2, right: 3, before: 4, after: 3 };
+const LADDER = { top: 114, pitch: 38, gap: 50, layer: 1, left: 2, right: 3, before: 4, after: 3 };
 
 /** Lays out the whole graph of a small two-phase commit, otherwise the neighbourhood of the run. */
 export function createGraphDrawing(
