@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { thoroughOnly } from '../src/lab/testing/thorough.ts';
-import { kinds, loadRun } from './runs.ts';
+import { THOROUGH, thoroughOnly } from '../src/lab/testing/thorough.ts';
+import { kinds, loadRun, scenarioPages } from './runs.ts';
 import { expect, FigureView, sharedPageTest } from './site.ts';
 import {
   captureBackground,
@@ -43,13 +43,19 @@ async function resize(page: Page, size: Size): Promise<void> {
   await expectFitted(page);
 }
 
-async function openSlide(page: Page, path: string, frame: number | string): Promise<FigureView> {
+async function openSlide(
+  page: Page,
+  path: string,
+  frame: number | string,
+  query = '',
+): Promise<FigureView> {
   await page.setViewportSize(FULL_SLIDE);
-  await page.goto(`${path}?view=slide&steps=1&f=${frame}`);
+  await page.goto(`${path}?view=slide&steps=1&f=${frame}${query}`);
   const figure = new FigureView(page);
   await page.waitForFunction(() => {
     const isScaled = document.querySelector<HTMLElement>('.figure')!.style.scale !== '';
-    return isScaled && document.fonts.status === 'loaded';
+    const isBusy = document.querySelector('.figure [aria-busy]') !== null;
+    return isScaled && !isBusy && document.fonts.status === 'loaded';
   });
   await expectFitted(page);
   return figure;
@@ -76,7 +82,25 @@ async function expectPainted(page: Page, isFull: boolean): Promise<void> {
   }
 }
 
-for (const { topic, scenario, path } of kinds) {
+/** Scenarios with much more or much less to draw than the first of their kind. */
+const EXTREMES = new Set([
+  'crdt/forced-tear',
+  'crdt/merge-yata',
+  'crdt/shortest-drop-children',
+  'flp/own-paxos',
+  'isolation/dirty-read',
+  'lsm/tombstones',
+  'lsm/ycsb-e',
+  'nat/and-back',
+  'nat/ice-lost-nomination',
+  'paxos/ballot-reused',
+]);
+const measuredPages = scenarioPages.filter(
+  (each) =>
+    THOROUGH || kinds.includes(each) || EXTREMES.has(`${each.topic.id}/${each.scenario.id}`),
+);
+
+for (const { topic, scenario, path } of measuredPages) {
   sharedPageTest(`${topic.id}/${scenario.id} is legible on a slide`, async ({ page }) => {
     const frames = [...thoroughOnly('0', 'last'), scenario.poster];
     for (const frame of frames) {
@@ -95,6 +119,24 @@ for (const { topic, scenario, path } of kinds) {
     expectWhole(await listWords(page));
   });
 }
+
+for (const { topic, scenario, path } of scenarioPages) {
+  if (!scenario.questions || !(THOROUGH || scenario.id === 'long-fork')) continue;
+  sharedPageTest(`the questions of ${topic.id}/${scenario.id} are legible`, async ({ page }) => {
+    for (const { at } of Object.values(scenario.questions!)) {
+      await openSlide(page, path, at, '&ask=1');
+      const words = await listWords(page);
+      expect(getTexts(words.filter(({ size }) => size < MIN_TEXT_PT))).toEqual([]);
+      expectWhole(words);
+    }
+  });
+}
+
+sharedPageTest('a long program shows its active line', async ({ page }) => {
+  const figure = await openSlide(page, '/embed/flp/own-paxos/', 'beaten');
+  await expect(figure.root.locator('.editor li').first()).not.toBeInViewport();
+  await expect(figure.root.locator('.editor .acting').first()).toBeInViewport({ ratio: 0.99 });
+});
 
 sharedPageTest('steps keep the scale and the minimum font size', async ({ page }) => {
   // The run has text that is scaled down, and ends with a notice.

@@ -53,6 +53,16 @@ test('every code carries the picture and the caption of the chosen frame', async
     expect(await identifyFrame(page, code, [18, UNLABELLED, 26])).toBe(UNLABELLED);
 });
 
+test('a still waits for a picture that is computed in the background', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/flp/cube-rounds/?f=open&share=1');
+  const still = decodePicture(await readEmbedCode(figure, 'marp'));
+  // The region is right of the processes and above the notice that stands in for the graph.
+  const graph = await sharp(still)
+    .extract({ left: 400, top: 20, width: 900, height: 250 })
+    .toBuffer();
+  expect((await sharp(graph).stats()).channels[0]!.stdev).toBeGreaterThan(5);
+});
+
 /** Largest share of a thumbnail's pixels that may differ, as by line numbers or smoothing. */
 const MAX_DIFFERENT_SHARE = 0.03;
 

@@ -70,20 +70,24 @@ const lineDiffs = $derived.by(() => {
   });
 });
 let box = $state<HTMLElement>();
+/** Size of the box. A change of it, as by a slide's layout, moves lines out of view. */
+let boxSize = $state.raw<DOMRectReadOnly>();
 $effect(() => {
+  void boxSize;
   const [line] = errorLine === null ? activeLines : [errorLine];
   const element = line === undefined ? null : box?.querySelectorAll('li')[line - 1];
   if (!box || !(element instanceof HTMLElement)) return;
   const { offsetTop: top, offsetHeight: height } = element;
   if (top < box.scrollTop || top + height > box.scrollTop + box.clientHeight) {
-    box.scrollTop = top - box.clientHeight / 2;
+    const lineHeight = Number.parseFloat(getComputedStyle(element).lineHeight);
+    box.scrollTop = top - lineHeight * Math.floor(box.clientHeight / 2 / lineHeight);
   }
 });
 </script>
 
 {#snippet highlightedLine(line: string)}{#each tokenize(line) as { text, kind }, i (i)}<span class={kind}>{text}</span>{/each}{/snippet}
 
-<div class="editor" class:wrapping={wrapsLines} bind:this={box}>
+<div class="editor" class:wrapping={wrapsLines} bind:this={box} bind:contentRect={boxSize}>
   <div class="sheet">
     <ol aria-hidden={editable}>
       {#each lineDiffs as [start, inserted, end], i (i)}

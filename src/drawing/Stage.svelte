@@ -13,6 +13,8 @@ interface Props {
   label: string;
   /** Height of the picture, in CSS pixels. */
   height: number;
+  /** Height that this run draws on. A slide under 760 px is cut to it, and if it is low, enlarged. */
+  slideHeight?: number;
   picture: Snippet;
   /** HTML buttons over the picture, positioned by the same percentages. */
   overlay?: Snippet | undefined;
@@ -25,6 +27,7 @@ interface Props {
 const {
   label,
   height,
+  slideHeight,
   picture,
   overlay,
   panel,
@@ -32,12 +35,15 @@ const {
   rightMargin = 0,
 }: Props = $props();
 
+/** Height up to which a cut picture needs a narrower layout to fill a slide. */
+const MAX_LOW_HEIGHT_PX = 220;
+
 const outlet = hasPanelOutlet() ? getPanelOutlet() : null;
 const initialPanel = untrack(() => panel);
 if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
 </script>
 
-<div class="sheet" class:names={hasLaneNames} style:height="{height}px" style:--aside={rightMargin}>
+<div class="sheet" class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX} class:names={hasLaneNames} style:height="{height}px" style:--slide-height="{slideHeight ?? height}px" style:--aside={rightMargin}>
   <svg class="picture" role="img" aria-label={label}>{@render picture()}</svg>
   {@render overlay?.()}
 </div>
@@ -105,6 +111,14 @@ if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
   }
   .sheet {
     position: relative;
+  }
+  @container (max-width: 759px) {
+    :global([data-min-font]) .sheet {
+      height: var(--slide-height) !important;
+    }
+  }
+  :global(.figure):has(.low) {
+    --min-slide-width: 480px;
   }
   /* Lane names overflow to the left. */
   .sheet > .picture {

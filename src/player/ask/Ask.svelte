@@ -185,8 +185,15 @@ $effect(() => {
     padding: 2px 16px 4px;
     font-size: 16px;
     line-height: 1.25;
+    &:not([hidden]) {
+      display: flex;
+      flex-wrap: wrap;
+      align-items: center;
+      gap: 0.3em 1em;
+    }
     p {
-      margin-bottom: 0.3em;
+      flex: 1 1 55%;
+      margin: 0;
     }
     .button {
       min-height: 30px;

@@ -31,6 +31,18 @@ export interface Still {
   readonly color: string;
 }
 
+/** Longest wait for a stage that computes its picture in the background. */
+const MAX_BUSY_MS = 60_000;
+
+/** Waits until a stage is laid out and has no element with `aria-busy`. Throws after `MAX_BUSY_MS`. */
+async function waitForPicture(root: Element): Promise<void> {
+  const deadline = performance.now() + MAX_BUSY_MS;
+  do {
+    if (performance.now() > deadline) throw new Error('Its picture takes too long to work out.');
+    await waitForLayout();
+  } while (root.querySelector('[aria-busy="true"]'));
+}
+
 /** Renders a frame off screen, so that the figure itself does not move. */
 export async function renderStill(
   player: Player,
@@ -44,7 +56,7 @@ export async function renderStill(
   document.body.append(target);
   const component = mount(StillFrame, { target, props: { player, stage, index, caption } });
   try {
-    await waitForLayout();
+    await waitForPicture(target);
     const root = target.firstElementChild as HTMLElement;
     if (layout === 'slide') applyMinFont(root.querySelector('.stage')!, MIN_SLIDE_FONT_PX);
     const { x, y, width, height } = measureExport(root);

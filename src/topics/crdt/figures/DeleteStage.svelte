@@ -23,12 +23,14 @@ const HEADER_HEIGHT = 24;
 const TREE_HEIGHT = 190;
 const maxRows = $derived(
   Math.max(
-    5,
+    1,
     ...run.flatMap((of) =>
       createDeleteView(of).replicas.map(({ tree }) => layOutRows(tree).rows.length),
     ),
   ),
 );
+const rowHeight = $derived(fitRowHeight(TREE_HEIGHT, maxRows));
+const treeBottom = $derived(HEADER_HEIGHT + rowHeight * (maxRows + 1));
 const trees = $derived(
   view.replicas.map(({ tree }, copy) => ({
     copy,
@@ -37,7 +39,7 @@ const trees = $derived(
     layout: {
       left: (copy * 100) / view.replicas.length,
       top: HEADER_HEIGHT,
-      rowHeight: fitRowHeight(TREE_HEIGHT, maxRows),
+      rowHeight,
     },
   })),
 );
@@ -53,14 +55,14 @@ const pick = (copy: number, key: string) =>
   (picked = picked?.copy === copy && picked.key === key ? null : { copy, key });
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 52} overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 52} slideHeight={treeBottom + 52} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { copy, tree, layout, rule } (copy)}
       {@const { name } = view.replicas[copy]!.author}
       <text class="lane" x="{layout.left}%" y="15">{name}’s copy</text>
       <Branches name={copy} {tree} {layout} />
       {@const lostValues = listLost(copy).map(({ value }) => value)}
-      <text class="small" class:lost={lostValues.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
+      <text class="small" class:lost={lostValues.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={treeBottom + 14}>
         {#each lostValues.length > 0 ? [`lost: ${lostValues.join(' ')}`] : rule as line, i (i)}<tspan x="{layout.left}%" dy={i === 0 ? 0 : 16}>{line}</tspan>{/each}
       </text>
     {/each}

@@ -13,11 +13,12 @@ const { controller } = $derived(props);
 const run = $derived(props.frames as readonly SessionFrame[]);
 const session = $derived(run[props.frame.index]!.state);
 const algorithms = $derived(session.networks.map(({ algorithm }) => algorithm));
+const height = $derived(getHeight(algorithms.length));
 const orders = $derived(listOrderRows(session));
 const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={getHeight(algorithms.length)} hasLaneNames>
+<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} {height} slideHeight={height} hasLaneNames>
   {#snippet picture()}
     <TextLines {run} index={props.frame.index} />
   {/snippet}

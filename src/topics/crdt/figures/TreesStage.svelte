@@ -34,20 +34,18 @@ const TREE_HEIGHT = 264;
 /** The most rows that any frame has, so that stepping moves only what moved. */
 const maxRows = $derived(
   Math.max(
-    6,
+    4,
     ...run.flatMap(({ state }) =>
       sides.map((algorithm) => layOutRows(createPanelView(state, algorithm, null)).rows.length),
     ),
   ),
 );
+const rowHeight = $derived(fitRowHeight(TREE_HEIGHT, maxRows));
+const treeBottom = $derived(HEADER_HEIGHT + rowHeight * (maxRows + 1));
 const trees = $derived(
   sides.map((algorithm, side) => {
     const view = createPanelView(current, algorithm, null);
-    const layout = {
-      left: side * 52,
-      top: HEADER_HEIGHT,
-      rowHeight: fitRowHeight(TREE_HEIGHT, maxRows),
-    };
+    const layout = { left: side * 52, top: HEADER_HEIGHT, rowHeight };
     return { algorithm, view, tree: layOutRows(view), layout };
   }),
 );
@@ -55,14 +53,14 @@ const trees = $derived(
 const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(current) : []);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 18} overlay={controller && presses}>
+<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 18} slideHeight={treeBottom + 18} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, layout } (algorithm)}
       <text class="title" x="{layout.left}%" y="16">{view.captions.title}</text>
       <text class="small description" x="{layout.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
       <Branches name={algorithm} {tree} {layout} />
       {#if view.interleaving}
-        <text class="label" x="{layout.left}%" y={HEADER_HEIGHT + TREE_HEIGHT + 14}>
+        <text class="label" x="{layout.left}%" y={treeBottom + 14}>
           <tspan class="count">{view.interleaving.switches}</tspan> {view.interleaving.switches === 1 ? 'change' : 'changes'} of author
         </text>
       {/if}

@@ -300,7 +300,10 @@ function startSearch(limit: number) {
       display: none;
     }
   }
-  /* A slide cannot scroll: lines wrap, and the editor is as high as its text. */
+  :global(.figure):has(.own) {
+    --min-slide-width: 700px;
+  }
+  /* On a slide lines wrap, and a long program is cut to the part around its active line. */
   @container (min-width: 700px) {
     :global([data-min-font]) .own {
       --code: 14px / 17px;
@@ -312,6 +315,14 @@ function startSearch(limit: number) {
     }
     :global([data-min-font]) .left {
       display: block;
+    }
+    :global([data-min-font]) .left :global(.editor) {
+      box-sizing: content-box;
+      max-height: calc(20 * 17px);
+      overflow: hidden auto;
+    }
+    :global([data-min-font]) .left :global(.editor ol) {
+      padding: 0;
     }
     :global([data-min-font]) .left :global(.editor .sheet) {
       width: auto;

@@ -41,6 +41,7 @@ const getGaze = (p: number) =>
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
+    {#if !analysis}<text class="label soft" aria-busy="true" x="50%" y={HEIGHT / 2} text-anchor="middle">Working out all that can happen …</text>{/if}
     {#each drawing.edges as { from, to, kind }, i (`${i} ${kind}`)}
       <line class="edge {isValencyHidden && kind !== 'run' ? 'plain' : kind}" x1={toPercent(from.x)} y1={from.y} x2={toPercent(to.x)} y2={to.y} />
     {/each}

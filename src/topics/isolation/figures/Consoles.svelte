@@ -2,7 +2,14 @@
 import SharedElement from '../../../drawing/SharedElement.svelte';
 import Console from './Console.svelte';
 import type { ConsolesView } from './consoles-view.ts';
-import { getMarkerPath, type Layout, layOutConsoles, ROW_METRICS } from './layout.ts';
+import {
+  getMarkerPath,
+  type Layout,
+  layOutConsoles,
+  layOutVersions,
+  NARROW_ARROWS,
+  ROW_METRICS,
+} from './layout.ts';
 
 /** Diagram of the consoles, the row versions, and which version is visible to each transaction. */
 interface Props {
@@ -35,25 +42,12 @@ function truncateValue(value: string, writerLabel: string): string {
     : value;
 }
 
-/** Y coordinate of each version by ID: under its row's name, newest on top. */
-const versions = $derived.by(() => {
-  const tops = new Map<number, number>();
-  let y = wide ? top : Math.max(...boxes.map((box) => box.y + box.height)) + 6;
-  for (const row of view.rows) {
-    y += sizes.titleHeight;
-    for (const { id } of row.versions) {
-      tops.set(id, y);
-      y += sizes.versionHeight + 4;
-    }
-    y += 6;
-  }
-  return tops;
-});
+const versions = $derived(layOutVersions(view, boxes, layout));
 /** Y coordinate of the first rw-conflict arrow. */
 const arrowsTop = $derived(
   wide
     ? top + height - 30 * view.rwConflicts.length
-    : Math.max(...versions.values()) + sizes.versionHeight + 15,
+    : Math.max(...versions.values()) + sizes.versionHeight + NARROW_ARROWS.gap,
 );
 /** Returns the y of the newest version of the row that the transaction waits for, if any. */
 const getBlockingVersionY = (txn: number) =>
@@ -127,7 +121,7 @@ const links = $derived([
 {/each}
 {#each view.rwConflicts as { reader, writer, caption, isChained }, i (`${reader} ${writer}`)}
   {@const right = reader % 2 === 0}
-  <SharedElement name="{layout} arrow {reader} {writer}" x={wide ? '26%' : '2%'} y={arrowsTop + i * (wide ? 30 : 19)} from="{layout} console {reader}">
+  <SharedElement name="{layout} arrow {reader} {writer}" x={wide ? '26%' : '2%'} y={arrowsTop + i * (wide ? 30 : NARROW_ARROWS.pitch)} from="{layout} console {reader}">
     <svg width={wide ? '48%' : '96%'} overflow="visible" class="arrow" class:row={isChained}>
       <line x1="0%" x2="100%" />
       <svg x={right ? '100%' : '0%'} overflow="visible"><path class="head" d={right ? 'M0 0l-12 -7v14z' : 'M0 0l12 -7v14z'} /></svg>

@@ -7,7 +7,7 @@ import type { IsolationEvent, State } from '../engine/state.ts';
 import Consoles from './Consoles.svelte';
 import { createConsolesView } from './consoles-view.ts';
 import Layouts from './Layouts.svelte';
-import { layOutConsoles } from './layout.ts';
+import { layOutConsoles, measureNarrowLayout } from './layout.ts';
 import SendButtons from './SendButtons.svelte';
 
 /** Stage for one interleaving of two or more transactions. */
@@ -17,10 +17,11 @@ interface Props extends StageProps {
 }
 const { frame, frames, scenario, controller, inGame = false }: Props = $props();
 const state = $derived(frame.state as State);
-const events = $derived(
-  frames.slice(0, frame.index + 1).map((each) => each.events as readonly IsolationEvent[]),
+const events = $derived(frames.map((each) => each.events as readonly IsolationEvent[]));
+const views = $derived(
+  frames.map((each, i) => createConsolesView(each.state as State, events.slice(0, i + 1))),
 );
-const view = $derived(createConsolesView(state, events));
+const view = $derived(views[frame.index]!);
 const lineCounts = $derived(state.lines.map(({ length }) => length));
 /**
  * Stage height in CSS pixels. The narrow layout needs two rows of two versions below the consoles,
@@ -31,6 +32,7 @@ const height = $derived(
     ? 160 + Math.max(...layOutConsoles(lineCounts, 'narrow', 0, 0).map((box) => box.y + box.height))
     : 322,
 );
+const slideHeight = $derived(Math.min(height, Math.max(...views.map(measureNarrowLayout))));
 const sendLabels = $derived(
   state.txns.map((_, txn) =>
     scenario.engine.refusalReason(state, { txn }) ? null : scenario.engine.describe(state, { txn }),
@@ -38,7 +40,7 @@ const sendLabels = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} {height} overlay={controller && buttons} panel={inGame ? undefined : tools}>
+<Stage label={scenario.engine.caption(state, frame.events)} {height} {slideHeight} overlay={controller && buttons} panel={inGame ? undefined : tools}>
   {#snippet picture()}
     <Layouts>{#snippet children(layout)}<Consoles {view} {layout} {height} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
   {/snippet}

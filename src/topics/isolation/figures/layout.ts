@@ -1,3 +1,5 @@
+import type { ConsolesView } from './consoles-view.ts';
+
 /** Geometry of a console: `x` and `width` in percent of the stage, the rest in CSS pixels. */
 export interface ConsoleBox {
   readonly x: number;
@@ -62,6 +64,42 @@ export const ROW_METRICS = {
   wide: { x: 34, width: 32, titleHeight: 18, versionHeight: 34 },
   narrow: { x: 12, width: 76, titleHeight: 16, versionHeight: 23 },
 };
+
+/** Distance of the first rw-conflict arrow from the last version, and of arrows from each other. */
+export const NARROW_ARROWS = { gap: 15, pitch: 19 };
+
+/** Returns the y of each version by ID: below its row's name, newest on top. */
+export function layOutVersions(
+  { rows }: ConsolesView,
+  boxes: readonly ConsoleBox[],
+  layout: Layout,
+): ReadonlyMap<number, number> {
+  const { titleHeight, versionHeight } = ROW_METRICS[layout];
+  const tops = new Map<number, number>();
+  let y = layout === 'wide' ? boxes[0]!.y : Math.max(...boxes.map((box) => box.y + box.height)) + 6;
+  for (const row of rows) {
+    y += titleHeight;
+    for (const { id } of row.versions) {
+      tops.set(id, y);
+      y += versionHeight + 4;
+    }
+    y += 6;
+  }
+  return tops;
+}
+
+/** Returns the height that a view takes in the narrow layout, in CSS pixels. */
+export function measureNarrowLayout(view: ConsolesView): number {
+  const boxes = layOutConsoles(
+    view.consoles.map(({ lines }) => lines.length),
+    'narrow',
+    0,
+    0,
+  );
+  const lastVersion = Math.max(boxes[0]!.height, ...layOutVersions(view, boxes, 'narrow').values());
+  const { gap, pitch } = NARROW_ARROWS;
+  return lastVersion + ROW_METRICS.narrow.versionHeight + gap + pitch * view.rwConflicts.length;
+}
 
 /**
  * Returns the SVG path of a transaction's marker, centred on the origin: circle, square, triangle

@@ -38,6 +38,10 @@ const getFileWidth = ({ from, to }: MapFile) =>
 const middle = ({ y, height }: Lane) => y + height / 2;
 /** Fraction of the key space that a file needs to show its number. */
 const MIN_LABELLED_WIDTH = 0.09;
+/** Position of a read's marker: at its key, or at the start of a file that a scan reaches later. */
+const getProbeX = ({ from }: MapFile) => (from > view.key!.at ? from + 0.02 : view.key!.at);
+const isNumberCovered = (file: MapFile) =>
+  Boolean(file.probe) && getProbeX(file) - file.from < MIN_LABELLED_WIDTH;
 </script>
 
 {#snippet name(text: string, note: string, { y }: Lane)}
@@ -58,13 +62,13 @@ const MIN_LABELLED_WIDTH = 0.09;
 {/snippet}
 
 {#snippet drawLabels(file: MapFile, at: Lane)}
-  {#if at.height >= 11 && file.to - file.from > MIN_LABELLED_WIDTH}
+  {#if at.height >= 11 && file.to - file.from > MIN_LABELLED_WIDTH && !isNumberCovered(file)}
     <text class="number detail {file.tone}" data-shared-id="number-{file.number}" x={toPercent(file.from)} dx="5" y={middle(at) + 4}>
       {#if file.tone === 'fresh'}<tspan class="new">{'new '}</tspan>{/if}#{file.number}
     </text>
   {/if}
   {#if file.probe}
-    <SharedElement name="visit-{file.number}" x={toPercent(view.key!.at)} y={middle(at)} isDelayed>
+    <SharedElement name="visit-{file.number}" x={toPercent(getProbeX(file))} y={middle(at)} isDelayed>
       <circle class="visit" class:found={file.probe.isHit} r="8" />
       <text class="order" class:found={file.probe.isHit} y="4.500" text-anchor="middle">{file.probe.order}</text>
     </SharedElement>

@@ -22,7 +22,7 @@ const MIN_SLOTS = 14;
 const MAX_LABELLED_SLOTS = 34;
 /** Digits that fit side by side in a row of a slide; more are condensed. */
 const MAX_DIGITS_PER_ROW = 60;
-const step = $derived(Math.min(42, Math.floor(280 / (view?.rows.length ?? 1))));
+const step = $derived(Math.min(64, Math.floor(280 / (view?.rows.length ?? 1))));
 const unit = $derived(1 / Math.max(MIN_SLOTS, view?.slots ?? 1));
 const columns = $derived(new Map(view?.columns.map((column) => [column.key, column])));
 const at = (key: number, place = 0) => unit * ((columns.get(key)?.firstSlot ?? 0) + place);

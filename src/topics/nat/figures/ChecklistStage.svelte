@@ -22,7 +22,7 @@ const config = $derived(currentFrame.state.config);
 /** CSS pixels down, the same for every run, or the text below would jump; across, shares of the width. */
 const TOP = 28;
 const LIST_HEIGHT = 230;
-const ROW_HEIGHT = $derived(Math.min(36, Math.floor(LIST_HEIGHT / maxRows)));
+const ROW_HEIGHT = $derived(Math.min(48, Math.floor(LIST_HEIGHT / maxRows)));
 const SHORT_STATE_LABELS = {
   Frozen: 'frozen',
   Waiting: 'waits',
@@ -39,7 +39,7 @@ function restartWith(config: IcePairConfig) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + LIST_HEIGHT + 4} overlay={controller && presses}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + LIST_HEIGHT + 4} slideHeight={TOP + maxRows * ROW_HEIGHT + 4} overlay={controller && presses}>
   {#snippet picture()}
     {#each lists as { side, role, rows, emptyText }, i (side)}
       <text class="strong" x={toPercent(left(i))} y="17">{side.toUpperCase()}</text>
@@ -165,8 +165,8 @@ function restartWith(config: IcePairConfig) {
       display: inline;
     }
   }
-  /* A slide is laid out wide enough for the ports, which distinguish pairs of the same kind. */
-  :global(.figure):has(.what) {
+  /* A long list's slide is laid out wide enough for the ports, which distinguish pairs of the same kind. */
+  :global(.figure:not(:has(.low))):has(.what) {
     --min-slide-width: 760px;
   }
   @container (min-width: 720px) {

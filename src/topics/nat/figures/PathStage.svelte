@@ -101,7 +101,7 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
   }
   .out {
     font-size: 13px;
-    fill: var(--danger-ink);
+    font-weight: 700;
   }
   .now {
     stroke: var(--accent);

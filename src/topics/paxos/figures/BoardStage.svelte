@@ -144,13 +144,14 @@ function pressCell(cell: CellView) {
     {/each}
     {#each pictureView.rows as { member, cells } (member)}
       {#each cells as cell (cell.ballot)}
-        {#each listPieces(cell) as { value, state }, i (value)}
-          <SharedElement name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0) - i * 9} isDelayed={state === 'open'}>
-            <g class:tinted={isPlain}><Value colour={getValueColour(value)} size={cell.hat ? pieceSize * 0.86 : pieceSize} {state} /></g>
+        {@const pieces = listPieces(cell)}
+        {#each pieces as { value, state }, i (value)}
+          <SharedElement name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0)} isDelayed={state === 'open'}>
+            <g class:tinted={isPlain} transform="translate({(i - (pieces.length - 1) / 2) * pieceSize * 0.8})"><Value colour={getValueColour(value)} size={cell.hat ? pieceSize * 0.86 : pieceSize} {state} /></g>
           </SharedElement>
         {/each}
         {#if cell.hat && (cell.hat.state !== 'idle' || !view.hasPhase1)}
-          <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (listPieces(cell).length > 0 ? 5 - pieceSize * 0.36 : 6)} isDelayed>
+          <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (pieces.length > 0 ? 5 - pieceSize * 0.36 : 6)} isDelayed>
             <Hat width={pieceSize * 0.92} />
           </SharedElement>
         {/if}
