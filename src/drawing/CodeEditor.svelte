@@ -72,13 +72,16 @@ const lineDiffs = $derived.by(() => {
 let box = $state<HTMLElement>();
 /** Size of the box. A change of it, as by a slide's layout, moves lines out of view. */
 let boxSize = $state.raw<DOMRectReadOnly>();
+let previousSize: DOMRectReadOnly | undefined;
 $effect(() => {
-  void boxSize;
+  const isResized = boxSize !== previousSize;
+  previousSize = boxSize;
   const [line] = errorLine === null ? activeLines : [errorLine];
   const element = line === undefined ? null : box?.querySelectorAll('li')[line - 1];
   if (!box || !(element instanceof HTMLElement)) return;
   const { offsetTop: top, offsetHeight: height } = element;
-  if (top < box.scrollTop || top + height > box.scrollTop + box.clientHeight) {
+  const isOutOfView = top < box.scrollTop || top + height > box.scrollTop + box.clientHeight;
+  if (isOutOfView || (isResized && box.scrollTop > 0)) {
     const lineHeight = Number.parseFloat(getComputedStyle(element).lineHeight);
     box.scrollTop = top - lineHeight * Math.floor(box.clientHeight / 2 / lineHeight);
   }

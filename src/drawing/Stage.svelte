@@ -43,7 +43,7 @@ const initialPanel = untrack(() => panel);
 if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
 </script>
 
-<div class="sheet" class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX} class:names={hasLaneNames} style:height="{height}px" style:--slide-height="{slideHeight ?? height}px" style:--aside={rightMargin}>
+<div class="sheet" class:cut={slideHeight !== undefined} class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX} class:names={hasLaneNames} style:height="{height}px" style:--slide-height={slideHeight && `${slideHeight}px`} style:--aside={rightMargin}>
   <svg class="picture" role="img" aria-label={label}>{@render picture()}</svg>
   {@render overlay?.()}
 </div>
@@ -113,7 +113,7 @@ if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
     position: relative;
   }
   @container (max-width: 759px) {
-    :global([data-min-font]) .sheet {
+    :global([data-min-font]) .cut {
       height: var(--slide-height) !important;
     }
   }

@@ -193,6 +193,7 @@ $effect(() => {
     }
     p {
       flex: 1 1 55%;
+      max-width: max-content;
       margin: 0;
     }
     .button {
