@@ -35,7 +35,7 @@ const actions = [
 ];
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={204}>
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={226}>
   {#snippet picture()}
     <marker id="clock-arrow" viewBox="0 -4 8 8" refX="18" markerWidth="12" markerHeight="12" markerUnits="userSpaceOnUse" orient="auto"><path d="M0-4L8 0 0 4z" /></marker>
     {#each NAMES as name, machine (name)}
@@ -55,6 +55,7 @@ const actions = [
         <text class="small vector" y="32">{vector.join(' ')}</text>
       </SharedElement>
     {/each}
+    <text class="small" y="220">Small: events of Ann, Ben and Cleo heard of so far</text>
   {/snippet}
   {#snippet overlay()}
     <div>
@@ -97,5 +98,10 @@ const actions = [
   .number,
   .vector {
     text-anchor: middle;
+  }
+  @container (width < 560px) {
+    .vector {
+      word-spacing: -0.2em;
+    }
   }
 </style>

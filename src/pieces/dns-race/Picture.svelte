@@ -27,7 +27,7 @@ const actions = $derived([
       <svg x={toPercent((worker + 0.5) / workers.length)} y="42" overflow="visible">
         <Machine width={44} gaze={[0, 1]}><text class="strong" y="6">{held?.plan ?? ''}</text></Machine>
         <text class="strong" x="-36" y="-22">{getName(worker)}</text>
-        <text class="label soft" y="62">{held ? (held.hasApplied ? 'will clean up' : 'will apply') : 'idle'}</text>
+        <text class="label soft" y="62">{held ? (held.hasApplied ? 'will clean up' : '“newer?” yes') : 'idle'}</text>
       </svg>
     {/each}
     <text class="mono host" class:down={isDown(race)} x="50%" y="134">dynamodb.us-east-1{isDown(race) ? ': nothing' : ''}</text>

@@ -167,7 +167,7 @@ export const dnsRace = definePiece({
       opening: {
         from: 'newest',
         prompt:
-          'Plans are lists of addresses. B has applied plan 3. Slow A checked plan 1 long ago, and still holds it.',
+          'A checked that its plan 1 is newer than what is in DNS. Then it stalled, and B applied plan 3.',
         buttonLabel: 'Let A go on',
       },
       expectedViolations: ['active-plan-exists'],

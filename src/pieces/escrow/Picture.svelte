@@ -93,4 +93,8 @@ const actions = $derived.by(() => {
   .mark {
     fill: var(--on-fresh);
   }
+  /* The opening asks what this label answers. */
+  :global(.inviting) .allowance.none {
+    visibility: hidden;
+  }
 </style>

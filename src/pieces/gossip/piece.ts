@@ -75,16 +75,33 @@ const countPushers = ({ config, redundantPushes }: GossipState): number =>
   redundantPushes.filter((each) => isPushing(config, each)).length;
 const hasPushers = (state: GossipState): boolean => countPushers(state) > 0;
 
+/** Number of runs of each mode whose mean the picture shows. */
+export const SAMPLE_SIZE = 400;
+
+/** Returns the mean number of informed machines after each of the first rounds, without stopping. */
+export function averageRounds(config: GossipConfig, mode: Mode, rounds: number): readonly number[] {
+  const means: number[] = Array(rounds).fill(0);
+  for (let seed = 1; seed <= SAMPLE_SIZE; seed++) {
+    let state = gossipEngine.init({ ...config, stopAfter: null }, seed);
+    for (const round of means.keys()) {
+      state = playRound(state, mode);
+      means[round]! += state.history.at(-1)! / SAMPLE_SIZE;
+    }
+  }
+  return means;
+}
+
 function describeRound(state: GossipState, mode: Mode): string {
-  const { config, calls, history, residue } = state;
+  const { config, calls, history } = state;
   const [informed, left] = [history.at(-1)!, countUninformed(state)];
-  if (left === 0)
-    return residue.length > 0 && mode === 'pull'
-      ? 'Now all know. Telling is slow at the end, and asking at the start: so tell first, then ask.'
-      : `All ${config.machines} know, after ${history.length - 1} rounds.`;
+  if (left === 0) {
+    const remark = { push: ' Telling is slow at the end.', pull: ' Asking ends fast.', both: '' };
+    return `All ${config.machines} know, after ${history.length - 1} rounds.${remark[mode]}`;
+  }
   if (mode === 'push' && !hasPushers(state))
     return `Now all who know are silent. ${left} of ${config.machines} heard nothing, and will never be told.`;
-  const news = `${informed - history.at(-2)!} of ${calls.length} calls bring news, so ${informed} know.`;
+  const news = `${informed - history.at(-2)!} of ${calls.length} calls bring news, so ${informed} know${informed === 1 ? 's' : ''}.`;
+  if (mode === 'pull' && informed <= 2) return `${news} Asking is slow at the start.`;
   const silent = informed - countPushers(state);
   return silent > 0 ? `${news} ${silent} of them have stopped telling.` : news;
 }
@@ -124,6 +141,13 @@ export const gossipEngine = engine({
         : `The other ${countUninformed(state)} ask`,
     ),
     both: createRoundRow('both', () => 'A round of telling and asking'),
+    average: {
+      candidates: () => [],
+      label: () => `The average of ${SAMPLE_SIZE} runs each`,
+      changes: () => ({}),
+      consequence: () =>
+        'Telling ends slowly and asking starts slowly, yet after every round they have reached equally many.',
+    },
   },
   events: {
     'died-out': { mark: ['all are silent', 'danger'] },
@@ -135,7 +159,7 @@ export const CONFIG: GossipConfig = { machines: 40, lossPercent: 0, stopAfter: n
 export const LOSS_PERCENTS = [0, 30, 50];
 const STOPS = [1, 2, 3, null];
 
-/** Parts of a scenario that repeats one mode, and pulls once the rumour has died out. */
+/** Parts of a scenario that repeats one mode until all machines are informed, or all are silent. */
 const createRun = (mode: Mode) => ({
   config: CONFIG,
   configSchema: v.strictObject({
@@ -153,13 +177,11 @@ const createRun = (mode: Mode) => ({
       stopAfter,
     })),
   course: (state: GossipState) =>
-    countUninformed(state) === 0
-      ? null
-      : { type: state.residue.length === 0 ? mode : ('pull' as const) },
+    countUninformed(state) === 0 || state.residue.length > 0 ? null : { type: mode },
   labels: { all: ({ state }: { state: GossipState }) => countUninformed(state) === 0 },
   poster: 'all',
 });
-const PUSH = createRun('push');
+const [PUSH, PULL] = [createRun('push'), createRun('pull')];
 
 export const gossip = definePiece({
   id: 'gossip',
@@ -184,7 +206,6 @@ export const gossip = definePiece({
       config: { ...CONFIG, stopAfter: 1 },
       seed: 569,
       labels: {
-        ...PUSH.labels,
         spreading: ({ state }) => state.history.at(-1)! >= CONFIG.machines / 4,
         silent: ({ state }) => !hasPushers(state),
       },
@@ -194,6 +215,8 @@ export const gossip = definePiece({
           'Each machine passes the news on until it hears “I know”. How many of the 40 are never told?',
         buttonLabel: 'Spread it',
       },
+      next: { buttonLabel: 'Never stop telling', scenario: 'gossip-tell', from: 5 },
+      poster: 'silent',
     },
     'gossip-tell': {
       ...PUSH,
@@ -201,13 +224,20 @@ export const gossip = definePiece({
       summary: 'Everybody who knows goes on telling until all know.',
       seed: 10,
       labels: { ...PUSH.labels, 'last-one': ({ state }) => countUninformed(state) === 1 },
+      next: { buttonLabel: 'Ask instead', scenario: 'gossip-ask', from: 0 },
     },
     'gossip-ask': {
-      ...createRun('pull'),
+      ...PULL,
       title: 'Only ask',
       summary: 'Nobody tells. Whoever has no news asks somebody.',
       seed: 113,
-      labels: { ...PUSH.labels, stalled: ({ index }) => index === 2 },
+      course: (state, { actionCount }) =>
+        PULL.course(state) ?? (actionCount < state.history.length ? { type: 'average' } : null),
+      labels: {
+        ...PUSH.labels,
+        stalled: ({ index }) => index === 2,
+        average: ({ action }) => action?.type === 'average',
+      },
     },
     'gossip-both': {
       ...createRun('both'),

@@ -107,8 +107,8 @@ export const herdEngine = engine({
         const lock = state.locks.find(({ notified }) => notified.length > 0);
         if (!lock) return 'Nobody was watching it, so nobody wakes.';
         return lock.holders.length > 1
-          ? `The one behind it wakes, and believes it is next. Now ${lock.holders.length} hold the lock.`
-          : 'The one behind it wakes, but the lock is still held. Being woken is not being next.';
+          ? 'The one behind it wakes, and takes the lock, which was never free.'
+          : 'The one behind it wakes, looks, and goes back to sleep. Being woken is not being next.';
       },
       kind: (state) => (hasTwoHolders(state) ? 'two-holders' : null),
     }),
@@ -130,6 +130,7 @@ export const herdEngine = engine({
 });
 
 const RELEASE = { type: 'release' } as const;
+const LEAVE = { type: 'leave', client: 3 } as const;
 export const NO_RECHECK: HerdConfig = { clients: 6, recipes: ['queue'], rechecks: false };
 
 export const herd = definePiece({
@@ -155,7 +156,6 @@ export const herd = definePiece({
         herd: [RELEASE],
         again: [RELEASE],
         thousand: [{ type: 'project' }],
-        gap: [{ type: 'leave', client: 12 }],
       },
       opening: {
         from: 0,
@@ -163,16 +163,25 @@ export const herd = definePiece({
           'In the herd, all watch the lock. In the queue, each watches the one before. Who wakes when it is free?',
         buttonLabel: 'Release it',
       },
-      nextPage: { buttonLabel: 'Break the queue', path: '/play/pieces/two-holders/' },
-      poster: 'gap',
+      next: { buttonLabel: 'Break the queue', scenario: 'herd-no-recheck', from: 0 },
+      poster: 'thousand',
     },
     'herd-no-recheck': {
       title: 'Without a second look',
       summary: 'A client that wakes takes the lock for its own. What could go wrong?',
       config: NO_RECHECK,
-      script: { one: [RELEASE], two: [{ type: 'leave', client: 3 }] },
+      script: { one: [RELEASE], two: [LEAVE] },
       expectedViolations: ['one-holder'],
+      next: { buttonLabel: 'Let it look first', scenario: 'herd-recheck', from: 1 },
       poster: 'two',
+    },
+    'herd-recheck': {
+      title: 'With a second look',
+      summary: 'A client that wakes asks who is first in line. Let any of them die.',
+      config: { ...NO_RECHECK, rechecks: true },
+      script: { one: [RELEASE], gap: [LEAVE] },
+      nextPage: { buttonLabel: 'Break it yourself', path: '/play/pieces/two-holders/' },
+      poster: 'gap',
     },
   },
   games: [

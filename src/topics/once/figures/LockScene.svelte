@@ -45,7 +45,7 @@ const note = $derived.by(() => {
 {#each lock.workers as { token, copy }, worker (worker)}
   {@const name = WORKER_NAMES[worker]}
   {@const isActing = event?.worker === worker}
-  {@const isAsleep = event !== undefined && !isActing && (token !== null || copy !== null)}
+  {@const isAsleep = event !== undefined && !isActing && lock.holder !== worker && (token !== null || copy !== null)}
   {@const isRefused = isActing && event?.kind === 'refused'}
   <SharedElement name="worker {name}" x={getX(worker, WORKER_X)} y={86}>
     <Machine width={52} isSilent={isAsleep} gaze={[worker ? -1 : 1, 0]}>
