@@ -266,6 +266,37 @@ test('the speaker view shows the frame on the screen and the one that comes next
   await expectPosition(page, 2, 19);
 });
 
+// The audience's deck follows each step of the speaker's preview, including one backwards.
+test('a figure that becomes ready does not take the speaker’s preview back', async ({ page }) => {
+  await open(page, 2, 1, '?receiver');
+  const counts = await page.evaluate(async () => {
+    const [current, unloaded] = document.querySelectorAll('iframe');
+    const receive = ({ contentWindow: source }: HTMLIFrameElement, data: object) =>
+      dispatchEvent(new MessageEvent('message', { source, data: { lockstep: 1, ...data } }));
+    const postState = (indexf: number) =>
+      postMessage(JSON.stringify({ method: 'setState', args: [{ indexh: 1, indexv: 0, indexf }] }));
+    const countVisible = () => document.querySelectorAll('section.present .visible').length;
+    const drainMessages = () =>
+      new Promise<void>((resolve) => {
+        addEventListener('message', ({ data }) => data === 'last' && resolve());
+        postMessage('last');
+      });
+    postState(0);
+    await drainMessages();
+    // Another figure is ready while the speaker's next step is already queued.
+    postState(1);
+    receive(unloaded!, { type: 'ready', f: 44, last: 125 });
+    await drainMessages();
+    const afterReplay = countVisible();
+    // A busy page handles the figure's first report later than the timeout of its `goto`.
+    receive(current!, { type: 'ready', f: 1, last: 45 });
+    for (const end = Date.now() + 1100; Date.now() < end; );
+    receive(current!, { type: 'frame', f: 1, label: 'first-logged' });
+    return [afterReplay, countVisible()];
+  });
+  expect(counts).toEqual([2, 2]);
+});
+
 test('the speaker view has frames too that reveal.js loads late', async ({ page }) => {
   await open(page, 3, 44);
   const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);

@@ -65,15 +65,17 @@ function connectDeck(deck: Deck): void {
   let calls: string[] = [];
   const onMessage = ({ source, data }: MessageEvent) => {
     // Calls from the speaker window to its preview are replayed once the fragments exist.
-    if (deck.isSpeakerNotes() && /setState|"next"/.test(data)) {
-      calls = /setState/.test(data) ? [data] : [...calls, data];
+    if (deck.isSpeakerNotes()) {
+      if (/setState|triggerKey/.test(data)) calls = [];
+      if (/setState|"next"/.test(data)) calls = [...calls, data];
     }
     if (data?.lockstep !== 1) return;
     forEachIframe((frame) => {
       if (frame.contentWindow !== source) return;
       if (data.type === 'ready' && !frame.lockstep) {
         frame.lockstep = createHandler(deck, frame, data);
-        for (const call of calls) postMessage(call);
+        // A posted call could follow a newer one, and take the audience's deck back with it.
+        for (const call of calls) dispatchEvent(new MessageEvent('message', { data: call }));
       }
       frame.lockstep?.(data);
     });
@@ -170,10 +172,12 @@ function createHandler(
 
   /** Moves the deck to the fragment that matches the figure's frame. */
   const onFrameChange = ({ f, label, atEnd }: FigureMessage) => {
+    // The report that follows `ready` predates any `goto`, however late it is handled.
+    const isPending = position[0] ? Date.now() < deadline : deadline;
     position = [`${f}`, label];
     // Only the latest pending `goto` counts, unless the figure has reached its end.
     const hasArrived = position.includes(getTarget()) || (atEnd && +getTarget() > f);
-    if (!hasArrived && Date.now() < deadline) return;
+    if (!hasArrived && isPending) return;
     deadline = 0;
     const step = stops
       ? stops.findIndex((stop) => position.includes(stop)) + 1
