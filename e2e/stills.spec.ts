@@ -109,6 +109,9 @@ test('an element shows its still until the figure runs, and keeps it without the
   release();
   await expect(iframe).toBeVisible();
   await expect(still).toBeHidden();
+  // React hydrates an element only if its children are those of the code.
+  const listChildren = ({ children }: Element) => Array.from(children, (child) => child.localName);
+  expect(await page.locator('lockstep-figure').evaluate(listChildren)).toEqual(['a', 'br', 'span']);
 
   pageErrors.allow(/ERR_FAILED/);
   await page.route(`${baseURL}/**`, (route) => route.abort());

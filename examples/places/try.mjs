@@ -61,6 +61,7 @@ const PLACES = {
     },
     build: (folder) => run(folder, 'docusaurus', 'build'),
     page: 'build/',
+    usesReact: true,
   },
   next: {
     files: {
@@ -70,6 +71,7 @@ const PLACES = {
     },
     build: (folder) => run(folder, 'next', 'build', '--webpack'),
     page: 'out/',
+    usesReact: true,
   },
   hugo: {
     files: {
@@ -160,11 +162,29 @@ async function checkFigures(name, url, isDeck) {
   await page.close();
 }
 
+/** Delays the page's own scripts until the element has its iframe, and expects no error of React. */
+async function checkHydration(name, url) {
+  const page = await browser.newPage({ viewport });
+  const errors = [];
+  page.on('pageerror', ({ message }) => errors.push(message));
+  page.on('console', (message) => /React/.test(message.text()) && errors.push(message.text()));
+  await page.route(`**/${name}/**/*.js`, async (route) => {
+    await page.locator('lockstep-figure iframe').waitFor({ state: 'attached' });
+    await route.continue();
+  });
+  await page.goto(url, { waitUntil: 'networkidle' });
+  const isHydrated = (element) => Object.keys(element).some((key) => key.startsWith('__react'));
+  await expect.poll(() => page.locator('lockstep-figure').evaluate(isHydrated)).toBe(true);
+  expect(errors).toEqual([]);
+  await page.close();
+  console.log(`${name}: hydrates around a running element`);
+}
+
 const server = createServer(sirv(OUT, { dev: true }));
 await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
 const asked = process.argv.slice(2);
 for (const name of asked.length > 0 ? asked : Object.keys(PLACES)) {
-  const { files, build, page, isDeck, pdf } = PLACES[name];
+  const { files, build, page, isDeck, usesReact, pdf } = PLACES[name];
   const folder = join(OUT, name);
   rmSync(folder, { recursive: true, force: true });
   // Each tool gets the stock configuration of a project instead of inheriting this folder's.
@@ -176,6 +196,7 @@ for (const name of asked.length > 0 ? asked : Object.keys(PLACES)) {
   build(folder);
   const url = `http://127.0.0.1:${server.address().port}/${name}/${page}`;
   await checkFigures(name, url, isDeck);
+  if (usesReact) await checkHydration(name, url);
   await checkPrint(name, url);
   if (!pdf) continue;
   await expectCaptions(readFileSync(join(folder, pdf)));

@@ -30,6 +30,9 @@ const PARAMETERS = {
 /** Attributes that may stand without a value. */
 const FLAGS = ['steps', 'autoplay', 'ask'];
 
+/** Selects the iframe below `scope`, in the shadow tree or among the element's children. */
+const selectIframe = (scope: string): string => `${scope} iframe, ${scope} ::slotted(iframe)`;
+
 /**
  * The default slot is the fallback: the element's own children, shown until the figure runs. A
  * slide's stills also replace it in print. The `i` mirrors the page's colours, and its transition
@@ -39,14 +42,14 @@ const STYLE = `
   :host { display: block }
   :host([hidden]), :not(.waiting) > .fallback { display: none }
   div { display: contents }
-  ::slotted(iframe) { display: block }
-  :host([view=slide]) ::slotted(iframe) { height: 100% }
-  .waiting ::slotted(iframe) { visibility: hidden }
-  :host(:not([view=slide])) .waiting ::slotted(iframe) { height: 1px !important }
+  ${selectIframe('')} { display: block }
+  ${selectIframe(':host([view=slide])')} { height: 100% }
+  ${selectIframe('.waiting')} { visibility: hidden }
+  ${selectIframe(':host(:not([view=slide])) .waiting')} { height: 1px !important }
   i { position: absolute; color: color-mix(in oklab, currentColor, currentColor); background: Canvas; transition: 1ms }
   @media print {
     :host([view=slide]) .stills > .fallback { display: contents }
-    :host([view=slide]) .stills ::slotted(iframe) { visibility: hidden }
+    ${selectIframe(':host([view=slide]) .stills')} { visibility: hidden }
   }`;
 
 /** Text that is lighter than this, in Oklab, belongs to a dark page. */
@@ -101,6 +104,7 @@ export class LockstepFigure extends HTMLElement {
     addEventListener('message', this.#onMessage);
     this.#queue = [];
     if (this.#iframe) {
+      this.#placeIframe(this.#iframe);
       // A frame that is moved in its document loads again, from the address it first had.
       this.#theme = '';
       for (const name of ['frame', 'theme', 'motion']) {
@@ -111,7 +115,7 @@ export class LockstepFigure extends HTMLElement {
     // A copy of an element brings its frame along.
     this.#iframe = this.querySelector('iframe') ?? this.#createIframe();
     this.#iframe.slot = 'figure';
-    if (!this.contains(this.#iframe)) this.prepend(this.#iframe);
+    this.#placeIframe(this.#iframe);
     this.#syncFallback();
     // During parsing the element is connected before its children exist.
     new MutationObserver(this.#syncFallback).observe(this, { childList: true, subtree: true });
@@ -153,6 +157,16 @@ export class LockstepFigure extends HTMLElement {
     frame.style.cssText = 'width:100%;max-width:none;max-height:none;aspect-ratio:16/9;border:0';
     this.#load(frame);
     return frame;
+  }
+
+  /**
+   * Puts the iframe into the shadow tree, since React fails to hydrate an element with an extra
+   * child. In reveal.js it is a child, since the deck and the plugin query the document for it.
+   */
+  #placeIframe(frame: HTMLIFrameElement): void {
+    if (this.contains(frame)) return;
+    if (this.closest('.reveal')) this.prepend(frame);
+    else if (!frame.parentNode) this.#slots.append(frame);
   }
 
   #load(frame: HTMLIFrameElement): void {
