@@ -144,6 +144,28 @@ for (const frame of ['dies', UNLABELLED]) {
   });
 }
 
+test('without scripts an iframe gives way to its still, or says why it is empty', async ({
+  page,
+  browser,
+}) => {
+  const code = await readEmbedCode(await openShare(page, UNLABELLED), 'iframe');
+  const plain = await browser.newPage({ javaScriptEnabled: false });
+  await plain.goto(await serveHostPage(createBlogPage(code)));
+  await expect(plain.locator('img')).toBeVisible();
+  await expect(plain.locator('iframe')).toBeHidden();
+
+  // A host may keep nothing but the iframe.
+  await plain.goto(await serveHostPage(createBlogPage(code.split('\n')[0]!)));
+  const frame = plain.frameLocator('iframe');
+  await expect(frame.locator('noscript span').first()).toBeVisible();
+  await expect(frame.locator('noscript span').last()).toBeHidden();
+  // Articles refuse to be framed.
+  const popup = plain.waitForEvent('popup');
+  await frame.getByRole('link', { name: 'The article explains it.' }).click();
+  await expect((await popup).getByRole('heading', { level: 1 })).toBeVisible();
+  await plain.close();
+});
+
 test('a page does not show its prerendered frame in the place of another', async ({ page }) => {
   const release = await holdScripts(page);
   await page.goto(`${PATH}?f=dies`, { waitUntil: 'commit' });

@@ -103,15 +103,19 @@ function formatSlideStills(
 export const formatElement = (figure: ElementState, script = formatHostScript(figure)): string =>
   `${script}\n<lockstep-figure${formatAttributes(getElementAttributes(figure))}>${formatPageStill(figure)}</lockstep-figure>`;
 
+/** Hides the iframes that have no picture without scripts. The braces of a `style` are not JSX. */
+const HIDE_EMPTY_IFRAMES = `<link rel="stylesheet" media="(scripting: none)" href="data:text/css,${encodeURIComponent('iframe[src$="#chosen"]{display:none!important}')}" />`;
+
 /**
  * Formats a plain iframe. It is not lazy, since Firefox prints a lazy one blank. A label's page is
- * a still by itself; any other state needs scripts, so its still follows the iframe.
+ * a still by itself; any other state needs scripts, so its still replaces the iframe without them.
  */
 function formatIframe(figure: FigureState): string {
   const { label, title, height } = figure;
   const src = `${getEmbedUrl(figure)}&view=fit${label ? '' : '#chosen'}`;
   const iframe = `<iframe${formatAttributes({ src, title })} width="100%" height="${height}" frameborder="0" data-external="1" allow="fullscreen; clipboard-write" sandbox="allow-scripts allow-popups allow-downloads"></iframe>`;
-  return label ? iframe : `${iframe}\n<noscript>${formatPageStill(figure)}</noscript>`;
+  if (label) return iframe;
+  return `${iframe}\n<noscript>${HIDE_EMPTY_IFRAMES}${formatPageStill(figure)}</noscript>`;
 }
 
 /** Formats the element for Quarto's HTML, and the stills for its other formats. */
