@@ -5,7 +5,8 @@ import { sampleCases, THOROUGH } from '../src/lab/testing/thorough.ts';
 import { topics } from '../src/topics.ts';
 import { type BrowserDriver, browserLaunchers } from './browsers.ts';
 import { focusArticles } from './focus.ts';
-import { kinds, loadRun } from './runs.ts';
+import { extractPageTexts } from './pdf-text.ts';
+import { kinds, loadRun, loadRunAt } from './runs.ts';
 
 /** Scenario, frame indices and caption of a figure after it was stepped. */
 interface StepResult {
@@ -111,6 +112,22 @@ async function measureZoomedFigure(): Promise<number> {
   return figure.parentElement!.getBoundingClientRect().height / innerHeight;
 }
 
+/** Lists the font sizes in a slide's picture after a change of it. */
+async function listFontSizes(): Promise<readonly string[]> {
+  const figure = document.querySelector<HTMLElement>('section.figure')!;
+  const waitFor = async (isDone: () => boolean) => {
+    while (!isDone()) await new Promise(requestAnimationFrame);
+    for (let i = 0; i < 5; i++) await new Promise(requestAnimationFrame);
+  };
+  await waitFor(() => figure.style.scale !== '' && document.fonts.status === 'loaded');
+  // Any change of the stage makes it apply its minimum font size again, now under the scale.
+  figure.querySelector('.picture')!.classList.add('changed');
+  await waitFor(() => true);
+  return [...figure.querySelectorAll('.picture text')].map(
+    (text) => getComputedStyle(text).fontSize,
+  );
+}
+
 /** Creates a foreign host page with a figure, which records its key presses and messages. */
 const createHostPage = (
   figure: string,
@@ -189,6 +206,25 @@ for (const [name, start] of Object.entries(browserLaunchers)) {
       await browser.open(`${baseURL}/embed/nat/home-and-phone/?f=3&view=fit`);
       expect(await browser.evaluate(measureZoomedFigure, null)).toBeCloseTo(1, 1);
     });
+
+    test('the scale of a slide does not enlarge its text a second time', async ({ baseURL }) => {
+      await browser.open(`${baseURL}/embed/nat/two-cones/?f=dies&view=slide`);
+      const sizes = await browser.evaluate(listFontSizes, null);
+      // The smallest text is 18 pt of a slide, in a layout less than 800 px wide.
+      expect(Math.min(...sizes.map(Number.parseFloat))).toBeLessThan(15);
+    });
+
+    if (name !== 'WebKit') {
+      test('a running slide is printed whole', async ({ baseURL }) => {
+        const path = '/embed/nat/two-cones/';
+        await browser.open(`${baseURL}${path}?f=dies&view=slide`);
+        await browser.evaluate(listFontSizes, null);
+        const { labels, captionAt } = await loadRunAt(path);
+        // Text outside the page is not extracted.
+        const [text] = await extractPageTexts(await browser.print!());
+        expect(text).toContain(captionAt(labels.dies!));
+      });
+    }
 
     // The video test of files.spec.ts covers Chromium.
     if (name !== 'Chromium') {

@@ -16,6 +16,8 @@ export interface BrowserDriver {
   click(x: number, y: number): Promise<void>;
   /** Presses a key, named as in `KeyboardEvent.key`. */
   press(key: string): Promise<void>;
+  /** Prints the page as a PDF. Absent for WebKit, whose driver cannot print. */
+  print?(): Promise<Uint8Array>;
   /** Console errors, warnings and uncaught exceptions. Always empty for WebKit. */
   readonly errors: readonly string[];
   close(): Promise<void>;
@@ -38,6 +40,7 @@ async function launch(options: LaunchOptions): Promise<BrowserDriver> {
     evaluate: (task, argument) => page.evaluate(task as never, argument) as never,
     click: (x, y) => page.mouse.click(x, y),
     press: (key) => page.keyboard.press(key as KeyInput),
+    print: () => page.pdf(),
     close: () => browser.close(),
   };
 }

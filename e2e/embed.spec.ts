@@ -62,7 +62,7 @@ test('an element shows the site that it names, and not the one its script is fro
       for (const [name, value] of Object.entries({ site, topic: 'nat', scenario: 'two-cones' }))
         figure.setAttribute(name, value);
       document.body.append(figure);
-      return figure.shadowRoot!.querySelector('iframe')!.src;
+      return figure.querySelector('iframe')!.src;
     },
     [other, '/embed/host.js'] as const,
   );

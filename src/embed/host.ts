@@ -160,12 +160,12 @@ export class LockstepFigure extends HTMLElement {
   }
 
   /**
-   * Puts the iframe into the shadow tree, since React fails to hydrate an element with an extra
-   * child. In reveal.js it is a child, since the deck and the plugin query the document for it.
+   * Makes the iframe a child, which pages and reveal.js can select. With `isolated` it is in the
+   * shadow tree instead, since React fails to hydrate an element with an extra child.
    */
   #placeIframe(frame: HTMLIFrameElement): void {
     if (this.contains(frame)) return;
-    if (this.closest('.reveal')) this.prepend(frame);
+    if (!this.hasAttribute('isolated') || this.closest('.reveal')) this.prepend(frame);
     else if (!frame.parentNode) this.#slots.append(frame);
   }
 

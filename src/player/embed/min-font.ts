@@ -29,10 +29,18 @@ function restoreSize(element: TextElement): void {
   element.style.setProperty('font-size', original);
 }
 
-/** Returns the factor by which SVG transforms inside the stage scale an element. */
-function getTransformScale(element: TextElement, stageScale: number): number {
-  const matrix = element.closest('text')?.getScreenCTM();
-  return (matrix && Math.hypot(matrix.c, matrix.d) / stageScale) || 1;
+function getScreenScale(element: SVGGraphicsElement | null): number {
+  const matrix = element?.getScreenCTM();
+  return matrix ? Math.hypot(matrix.c, matrix.d) : 0;
+}
+
+/**
+ * Returns the factor by which SVG transforms inside its picture scale an element. Both scales come
+ * from `getScreenCTM`, since only some browsers include the figure's CSS `scale` in it.
+ */
+function getTransformScale(element: TextElement): number {
+  const pictureScale = getScreenScale(element.closest<SVGSVGElement>('svg.picture'));
+  return (pictureScale && getScreenScale(element.closest('text')) / pictureScale) || 1;
 }
 
 /**
@@ -44,12 +52,11 @@ export function applyMinFont(stage: HTMLElement, minPx: number): void {
   stage.style.setProperty('--min-font', `${minPx}px`);
   const elements = listTextElements(stage);
   for (const element of elements) restoreSize(element);
-  const stageScale = stage.getBoundingClientRect().width / stage.offsetWidth;
   // All reads precede all writes, so that layout is computed once.
   const sizes = elements.map((element) => ({
     element,
     size: Number.parseFloat(getComputedStyle(element).fontSize),
-    minSize: minPx / getTransformScale(element, stageScale),
+    minSize: minPx / getTransformScale(element),
   }));
   for (const { element, size, minSize } of sizes) {
     if (size > minSize - 0.01) continue;

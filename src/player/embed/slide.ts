@@ -81,6 +81,8 @@ export function fillFrame({ root, player }: EmbedContext): void {
     const width = findWidth(layOut, getMinWidth(root, aspect), aspect);
     enlargeCaption(layOut, width, width / aspect);
     fittedHeight = root.offsetHeight;
+    root.style.setProperty('--layout-width', `${width}px`);
+    root.style.setProperty('--layout-height', `${fittedHeight}px`);
     root.style.scale = String(Math.min(clientWidth / width, clientHeight / fittedHeight));
   };
   refit();

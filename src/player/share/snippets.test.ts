@@ -36,6 +36,7 @@ test('an iframe has the state in its address, which is a label’s page if there
 test('an element has the state in its attributes, and its script beside it', () => {
   expect(format('element')).toContain('src="https://lockstep.example/embed/host.js"');
   expect(findElement('element').attributes).toEqual({
+    isolated: '',
     topic: 'nat',
     scenario: 'two-cones',
     frame: '7',

@@ -101,7 +101,7 @@ function formatSlideStills(
 }
 
 export const formatElement = (figure: ElementState, script = formatHostScript(figure)): string =>
-  `${script}\n<lockstep-figure${formatAttributes(getElementAttributes(figure))}>${formatPageStill(figure)}</lockstep-figure>`;
+  `${script}\n<lockstep-figure${formatAttributes(getElementAttributes(figure))} isolated>${formatPageStill(figure)}</lockstep-figure>`;
 
 /** Hides the iframes that have no picture without scripts. The braces of a `style` are not JSX. */
 const HIDE_EMPTY_IFRAMES = `<link rel="stylesheet" media="(scripting: none)" href="data:text/css,${encodeURIComponent('iframe[src$="#chosen"]{display:none!important}')}" />`;
