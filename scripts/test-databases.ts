@@ -6,20 +6,25 @@ import {
 } from '../src/topics/isolation/engine/scheduler.ts';
 import { findSystem } from '../src/topics/isolation/engine/systems/levels.ts';
 import { compareFencing } from './databases/fencing.ts';
+import { compareHerd } from './databases/herd.ts';
 import { mariadb, mysql } from './databases/innodb.ts';
 import { comparePastedSql } from './databases/pasted.ts';
 import { postgresql } from './databases/postgresql.ts';
 import { drawTestCase } from './databases/random.ts';
+import { findRedisVersion } from './databases/redis.ts';
+import { checkReplicaReads } from './databases/replica.ts';
 import type { Database } from './databases/servers.ts';
 import { runOnDatabase } from './databases/small.ts';
 import { sqlite } from './databases/sqlite.ts';
+import { isZooKeeperInstalled } from './databases/zookeeper.ts';
 
 /**
  * Starts PostgreSQL, MariaDB and MySQL, plays random small transactions on each, and on SQLite, at
  * every level, and names what the engine would have had otherwise: `npm run test:databases`, as root
  * on Debian. With a seed it begins there, and with a number after it, it plays so many: `-- 17 1`. The
  * name of a server leaves out the others: `-- 17 1 mysql`. Redis plays every run of the piece on
- * fencing tokens; `-- redis --record` rewrites its `compared.json`.
+ * fencing tokens, and its replica is checked for stale reads. ZooKeeper plays the runs of the piece on
+ * the herd. `-- redis --record` and `-- zookeeper --record` rewrite the recordings of these two pieces.
  */
 const RUNS = 100;
 
@@ -70,10 +75,13 @@ async function main(): Promise<number> {
   const serverNames = args
     .filter((word) => !Number(word) && word !== '--record')
     .map((word) => word.toLowerCase());
+  const isSelected = (name: string): boolean =>
+    serverNames.length === 0 || serverNames.includes(name.toLowerCase());
+  const shouldRecord = args.includes('--record');
   console.log(`From seed ${seed}:`);
   let differences = 0;
   for (const server of [sqlite, postgresql, mariadb, mysql]) {
-    if (serverNames.length > 0 && !serverNames.includes(server.title.toLowerCase())) continue;
+    if (!isSelected(server.title)) continue;
     const skipReason = server.getSkipReason();
     if (skipReason) {
       console.log(`${server.title} is skipped: ${skipReason}.`);
@@ -88,8 +96,15 @@ async function main(): Promise<number> {
       await database.stop();
     }
   }
-  if (serverNames.length === 0 || serverNames.includes('redis')) {
-    differences += await compareFencing(args.includes('--record'));
+  if (isSelected('Redis')) {
+    if (findRedisVersion()) {
+      differences += await compareFencing(shouldRecord);
+      differences += await checkReplicaReads();
+    } else console.log('Redis is skipped: redis-server is not installed.');
+  }
+  if (isSelected('ZooKeeper')) {
+    if (isZooKeeperInstalled()) differences += await compareHerd(shouldRecord);
+    else console.log('ZooKeeper is skipped: the Debian package zookeeper is not installed.');
   }
   return differences === 0 ? 0 : 1;
 }

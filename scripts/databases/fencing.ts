@@ -9,7 +9,7 @@ import {
   listRuns,
 } from '../../src/pieces/fencing-tokens/testing/runs.ts';
 import { WORKER_NAMES } from '../../src/topics/once/engine/lock.ts';
-import { findRedisVersion, type Redis, startRedis } from './redis.ts';
+import { type Redis, startRedis } from './redis.ts';
 
 /** Store as a Lua script. Arguments: operation, fence, token, copy, name. Nil is a refusal. */
 const STORE = `
@@ -69,10 +69,6 @@ async function runOnRedis({ call }: Redis, { fence, actions }: CompleteRun): Pro
 
 /** Plays every run of the piece on fencing tokens on Redis, and returns the number of differences. */
 export async function compareFencing(shouldRecord: boolean): Promise<number> {
-  if (!findRedisVersion()) {
-    console.log('Redis is skipped: redis-server is not installed.');
-    return 0;
-  }
   const redis = await startRedis();
   const answers: [string, string, string][] = [];
   try {

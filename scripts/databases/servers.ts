@@ -1,5 +1,7 @@
 import { type ChildProcess, execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { chownSync, mkdtempSync, rmSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -72,6 +74,16 @@ export interface ServerHome {
   readonly gid: number;
 }
 
+export const LOOPBACK = '127.0.0.1';
+
+export async function findFreePort(): Promise<number> {
+  const listener = createServer().listen(0, LOOPBACK);
+  await once(listener, 'listening');
+  const { port } = listener.address() as AddressInfo;
+  await once(listener.close(), 'close');
+  return port;
+}
+
 export const isRoot = (): boolean => process.getuid?.() === 0;
 
 /** An empty folder that belongs to the server's own user. */
@@ -103,9 +115,12 @@ export function superviseServer(
   };
 }
 
-/** Retries a request for ten seconds, until the server responds. */
-export async function retryUntilReady<Result>(query: () => Promise<Result>): Promise<Result> {
-  for (let left = 100; ; left--) {
+/** Retries a request until the server responds, for at most `seconds`. */
+export async function retryUntilReady<Result>(
+  query: () => Promise<Result>,
+  seconds = 10,
+): Promise<Result> {
+  for (let left = 10 * seconds; ; left--) {
     try {
       return await query();
     } catch (error) {

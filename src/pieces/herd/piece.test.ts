@@ -15,6 +15,8 @@ import {
   NO_RECHECK,
   type Recipe,
 } from './piece.ts';
+import { formatRun, listRuns, runOnEngine } from './testing/runs.ts';
+import zookeeper from './testing/zookeeper.json' with { type: 'json' };
 
 const RECIPES = ['all', 'queue'] as const;
 
@@ -23,6 +25,18 @@ function playReleases(recipe: Recipe, clients: number, releases = clients): Lock
   for (let i = 0; i < releases; i++) state = herdEngine.step(state, { type: 'release' }).state;
   return state.locks[0]!;
 }
+
+/** Reduces formatted observations to the final totals and the largest number of holders. */
+function summarizeRun(observations: readonly string[]): string {
+  const totals = observations.at(-1)!.split(', woken')[0];
+  const holders = observations.map((each) => each.split('holders')[1]!.match(/\d+/g)?.length ?? 0);
+  return `${totals}, holders at once ${Math.max(...holders)}`;
+}
+
+test('releases and departures have the effects recorded on ZooKeeper, after every action', () => {
+  const ours = listRuns().map((run) => [formatRun(run), runOnEngine(run)]);
+  expect(Object.fromEntries(ours)).toEqual(zookeeper.runs);
+});
 
 const recorded = loadRecorded<
   Record<Recipe, { n: number; notices: number; requests: number }[]> & {
@@ -47,10 +61,34 @@ test.skipIf(!recorded)('watch events and requests are as counted on ZooKeeper', 
     ] as const;
     return [...totals, first];
   });
+  const observations: Record<string, readonly string[]> = zookeeper.runs;
+  const withDepartures = listRuns()
+    .filter(({ actions }) => actions.some(({ type }) => type === 'leave'))
+    .map((run) => {
+      const name = formatRun(run);
+      return [name, summarizeRun(observations[name]!), summarizeRun(runOnEngine(run))] as const;
+    });
   await expectAgreement(
-    { referenceSystem: 'ZooKeeper 3.8.0', date: null, answers },
+    { referenceSystem: 'ZooKeeper 3.8.0', date: null, answers: [...answers, ...withDepartures] },
     join(import.meta.dirname, 'compared.json'),
   );
+});
+
+test.each([
+  [10, 45, 110, 9, 48],
+  [300, 44_850, 90_300, 299, 1498],
+])('%i clients cause n(n−1)/2 and n² + n, or n−1 and 5n−2', (clients, ...expected) => {
+  const locks = RECIPES.map((recipe) => playReleases(recipe, clients));
+  expect(locks.flatMap(({ notices, requests }) => [notices, requests])).toEqual(expected);
+});
+
+test.each([
+  [25, 24],
+  [CROWD, 999],
+])('the first release among %i wakes %i in the herd and one in the queue', (clients, woken) => {
+  const locks = RECIPES.map((recipe) => playReleases(recipe, clients, 1));
+  expect(locks.map(({ notified }) => notified.length)).toEqual([woken, 1]);
+  expect(locks.map(({ holders }) => holders.length)).toEqual([1, 1]);
 });
 
 test('the projection for a thousand clients equals a run of all releases', () => {
