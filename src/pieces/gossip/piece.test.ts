@@ -15,6 +15,8 @@ import {
   type Mode,
   playRound,
 } from './piece.ts';
+import memberlist from './testing/memberlist.json' with { type: 'json' };
+import { getTransmitLimit, simulateIncompleteShare } from './testing/memberlist.ts';
 
 const SEEDS = scaleRuns(20_000);
 const SLOW = { timeout: 900_000 };
@@ -69,9 +71,49 @@ test.skipIf(!exact)('the mean number of rounds is that of the Markov chain', SLO
   ).toMatchFileSnapshot(join(import.meta.dirname, 'compared.json'));
 });
 
-test.each([1, 2, 3])('the residue for k = %i solves s = exp(-(k+1)(1-s))', SLOW, (stopAfter) => {
+test.skipIf(!exact).each([
+  [40, 0, [9.93, 8.05, 5.39]],
+  [40, 30, [13.48, 11.73, 7.26]],
+  [1000, 0, [18.04, 13.77, 9.15]],
+  [1000, 30, [24.49, 20.83, 12.83]],
+])('%i machines at %i percent loss need %j rounds', (machines, loss, rounded) => {
+  for (const [index, name] of Object.values(MODE_NAMES).entries()) {
+    const rounds = exact!.rounds[`${name} loss ${loss / 100}`]![machines]!;
+    // Half a unit of the second decimal, and of the third, to which the file is rounded.
+    expect(Math.abs(rounds - rounded[index]!), name).toBeLessThan(0.0055);
+  }
+});
+
+const SIZES = [10, 20, 40, 100, 400, 1000];
+const MAX_EXCESS = 1.2;
+/** Rounds of push beyond log₂n + ln n. */
+const getExcess = (machines: number, rounds: number): number =>
+  rounds - Math.log2(machines) - Math.log(machines);
+
+test.skipIf(!exact).each(SIZES)('exact push to %i takes log₂n + ln n + at most 1.2', (machines) => {
+  const excess = getExcess(machines, exact!.rounds['tell loss 0']![machines]!);
+  expect(excess).toBeGreaterThan(0);
+  expect(excess).toBeLessThan(MAX_EXCESS);
+});
+
+test.each(SIZES)('the engine’s push to %i takes log₂n + ln n + at most 1.2', SLOW, (machines) => {
+  const seeds = (THOROUGH ? 2_000_000 : 20_000) / machines;
+  const config = { ...CONFIG, machines };
+  const mean = average(seeds, (seed) => playToEnd(config, 'push', seed).history.length - 1);
+  // The standard deviation of the rounds is below 1.5; this is three standard errors.
+  const tolerance = 4.5 / Math.sqrt(seeds);
+  expect(getExcess(machines, mean)).toBeGreaterThan(-tolerance);
+  expect(getExcess(machines, mean)).toBeLessThan(MAX_EXCESS + tolerance);
+});
+
+test.each([
+  [1, '20.3'],
+  [2, '5.95'],
+  [3, '1.98'],
+])('the residue for k = %i is %s percent: s = exp(-(k+1)(1-s))', SLOW, (stopAfter, percent) => {
   let expected = 0;
   for (let i = 0; i < 100; i++) expected = Math.exp(-(stopAfter + 1) * (1 - expected));
+  expect((100 * expected).toPrecision(3)).toBe(percent);
   const measure = (machines: number, seeds: number) =>
     average(
       seeds,
@@ -100,3 +142,31 @@ test('the scenarios show the mean outcomes, rounded', () => {
   expect(first!.residue).toHaveLength(CONFIG.machines / 5);
   expect(others.map(({ history }) => history.length - 1)).toEqual([10, 8, 5]);
 });
+
+test('each member of memberlist sent each broadcast that it received eight times', () => {
+  const { members, broadcasts, results } = memberlist;
+  expect(getTransmitLimit(members)).toBe(8);
+  for (const { messages, missedMembers } of results)
+    expect(messages).toBe(getTransmitLimit(members) * (members * broadcasts - missedMembers));
+});
+
+test.each([
+  { loss: 0, percent: 1, rounding: 0.05 },
+  { loss: 30, percent: 12, rounding: 0.5 },
+])(
+  'at $loss percent loss, $percent percent of broadcasts miss a member, as in memberlist',
+  SLOW,
+  ({ loss, percent, rounding }) => {
+    const { members, broadcasts, results } = memberlist;
+    const runs = scaleRuns(200_000);
+    const share = simulateIncompleteShare(members, loss, runs);
+    const getStandardError = (count: number): number => Math.sqrt((share * (1 - share)) / count);
+    expect(Math.abs(share - percent / 100)).toBeLessThan(
+      rounding / 100 + 3 * getStandardError(runs),
+    );
+    const { incomplete } = results.find(({ lossPercent }) => lossPercent === loss)!;
+    expect(Math.abs(incomplete / broadcasts - share)).toBeLessThan(
+      3 * Math.hypot(getStandardError(runs), getStandardError(broadcasts)),
+    );
+  },
+);
