@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { expectAgreement } from '../../lab/testing/comparison.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
 import { collectStates } from '../../lab/testing/states.ts';
-import { CONFIG, dnsRace, isDown, type RaceConfig, raceEngine } from './piece.ts';
+import { computeFrames, createMainRun } from '../../lab/timeline.ts';
+import { CONFIG, dnsRace, isDown, type RaceConfig, type RaceState, raceEngine } from './piece.ts';
 
 const search = (change: Partial<RaceConfig>) => collectStates(raceEngine, { ...CONFIG, ...change });
 
@@ -47,6 +48,15 @@ test('with the rollback rule no action restores the addresses', () => {
 
 test.each([1, 2, 3, 4])('deleting from %i plans older on takes 4k + 3 moves', (minAge) => {
   expect(search({ minAge }).violation?.actions).toHaveLength(4 * minAge + 3);
+});
+
+test('the first scenario deletes plan 1 with its eleventh move, after plan 3 was applied', () => {
+  const scenario = dnsRace.scenarios[0]!;
+  const states = computeFrames(scenario, createMainRun(scenario)).map(
+    ({ state }) => state as RaceState,
+  );
+  expect(states.findIndex(isDown)).toBe(11);
+  expect(states[11]).toMatchObject({ active: 1, highest: 3, deleted: [1] });
 });
 
 test('the games have par 11 and 9', async () => {

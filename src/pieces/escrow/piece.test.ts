@@ -75,6 +75,18 @@ test('no state with rights is oversold', () => {
   expect(states.filter(isAllInTransit)).toHaveLength(49);
 });
 
+test('a letter with the total never sells the last ticket twice', () => {
+  const { violation, states } = collectStates(escrowEngine, { ...CONFIG, stock: [1, 0] });
+  expect(violation).toBeNull();
+  expect(states.some(({ sold }) => sold[1] === 1)).toBe(true);
+});
+
+test('B has nothing left after one sale, while A has two and three seats are free', () => {
+  const state = tryAll(escrowEngine.init(CONFIG, 1), [{ type: 'sell', shop: 1 }])!;
+  expect(SHOPS.map((shop) => getAllowance(state, shop))).toEqual([2, 0, 1]);
+  expect(countFreeSeats(state)).toBe(3);
+});
+
 test('on trust three shops sell three tickets up to nine times', { timeout: 60_000 }, () => {
   const { states } = collectStates(escrowEngine, { stock: [3, 0, 0], maxGifts: 0, rule: 'trust' });
   expect(Math.max(...states.map(({ sold }) => sum(sold)))).toBe(9);

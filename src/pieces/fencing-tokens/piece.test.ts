@@ -25,6 +25,12 @@ test.each([
   expect(violation?.actions.length).toBe(shortestLoss);
 });
 
+test('with tokens on writes, A’s line is lost in seven moves if A writes before B', () => {
+  const run = listRuns(['write']).find((each) => formatRun(each) === 'write: At x Ar Bt Br Aw Bw')!;
+  expect(formatResult(run.state, run.refusals)).toBe('page B, token 2, refused none');
+  expect(listLostWrites(run.state)).toHaveLength(1);
+});
+
 test('the game has par 7', async () => {
   expect([fencingTokens.games[0]!.par, await searchPar(fencingTokens.games[0]!)]).toEqual([7, 7]);
 });
