@@ -5,6 +5,7 @@ import { loadRecorded } from '../../lab/testing/recorded.ts';
 import { scaleRuns, THOROUGH, thoroughOnly } from '../../lab/testing/thorough.ts';
 import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import {
+  averageRounds,
   CONFIG,
   countUninformed,
   type GossipConfig,
@@ -51,7 +52,7 @@ function expectMeanRounds(machines: number, lossPercent: number, seeds: number) 
 }
 
 test.skipIf(!exact).each([0, 30])('a thousand machines at %i percent loss', SLOW, (loss) => {
-  expectMeanRounds(1000, loss, THOROUGH ? 2000 : 20);
+  expectMeanRounds(1000, loss, THOROUGH ? SEEDS : 20);
 });
 
 test.skipIf(!exact)('the mean number of rounds is that of the Markov chain', SLOW, async () => {
@@ -170,3 +171,10 @@ test.each([
     );
   },
 );
+
+test('the means that the picture shows for push and pull differ by less than one machine', () => {
+  const [push, pull] = (['push', 'pull'] as const).map((mode) => averageRounds(CONFIG, mode, 10));
+  // The first push always informs one further machine.
+  expect(push![0]).toBeCloseTo(2);
+  expect(push!.filter((mean, round) => Math.abs(mean - pull![round]!) >= 1)).toEqual([]);
+});

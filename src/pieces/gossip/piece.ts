@@ -249,7 +249,7 @@ export const gossip = definePiece({
   proof: {
     summary: 'averages within 0.05 rounds of the exact calculation',
     method:
-      'The number of machines that know is a Markov chain, so the expected number of rounds until all know can be calculated exactly. Our engine plays each case with 20,000 seeds, and its average has to come within 0.05 rounds. This is a comparison with mathematics: no other program’s gossip was run for it.',
+      'The number of machines that know is a Markov chain, so the expected number of rounds until all know can be calculated exactly. Our engine plays each case with 20,000 seeds, and its average has to come within 0.05 rounds. This is a comparison with mathematics. memberlist has other rules, and forty real members were compared with a separate simulation of those.',
     inputHeading: 'Case',
     referenceHeading: 'Exact',
     engineHeading: 'Our average',

@@ -204,9 +204,9 @@ export const herd = definePiece({
   proof: {
     summary: 'counts of wake-ups and requests as on ZooKeeper 3.8',
     method:
-      'Up to a thousand clients asked ZooKeeper for one lock, and each gave it back once. In the herd all watched the lock’s node; in the queue each watched the node before its own. Counted were the watch events that the server sent, and the clients’ requests. Our engine plays the same releases one by one. No client died in these runs.',
+      'Up to a thousand clients asked ZooKeeper for one lock, and each gave it back once. In the herd all watched the lock’s node; in the queue each watched the node before its own. Counted were the watch events that the server sent, and the clients’ requests. Our engine plays the same releases one by one. In 21 further runs of ten clients, waiting clients’ sessions were closed too: “r” is a release, and “x6” the end of client 6. There wake-ups, requests and holders were compared after every move.',
     referenceHeading: 'ZooKeeper',
     engineHeading: 'Our engine',
-    command: 'npx vitest run src/pieces/herd',
+    command: 'npm run test:databases -- zookeeper',
   },
 });
