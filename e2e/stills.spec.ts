@@ -56,9 +56,9 @@ test('every code carries the picture and the caption of the chosen frame', async
 test('a still waits for a picture that is computed in the background', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/flp/cube-rounds/?f=open&share=1');
   const still = decodePicture(await readEmbedCode(figure, 'marp'));
-  // The region is right of the processes and above the notice that stands in for the graph.
+  // The region holds the graph's first nodes, and neither the processes nor the notice.
   const graph = await sharp(still)
-    .extract({ left: 400, top: 20, width: 900, height: 250 })
+    .extract({ left: 40, top: 230, width: 360, height: 300 })
     .toBuffer();
   expect((await sharp(graph).stats()).channels[0]!.stdev).toBeGreaterThan(5);
 });

@@ -58,7 +58,11 @@ export async function renderStill(
   try {
     await waitForPicture(target);
     const root = target.firstElementChild as HTMLElement;
-    if (layout === 'slide') applyMinFont(root.querySelector('.stage')!, MIN_SLIDE_FONT_PX);
+    if (layout === 'slide') {
+      applyMinFont(root.querySelector('.stage')!, MIN_SLIDE_FONT_PX);
+      // An editor scrolls to its active line after a change of its size.
+      await waitForLayout();
+    }
     const { x, y, width, height } = measureExport(root);
     const crop = layout === 'slide' ? SLIDE_CROP_PX : 0;
     const bounds = new DOMRect(x, y + crop, width, height - 2 * crop);
