@@ -52,10 +52,10 @@ const actions = [
         {#if inTransit.includes(i)}<path class="wire" d="M0 0L24 {Math.sign(to - machine) * 34}" />{/if}
         <circle class:marked={pressed === null ? compared?.includes(i) : pressed === i} r="15" />
         <text class="strong number" y="6">{lamport}</text>
-        <text class="small vector" y="32">{vector.join(' ')}</text>
+        <text class="small vector" y="32">{vector.join('·')}</text>
       </SharedElement>
     {/each}
-    <text class="small" y="220">Small: events of Ann, Ben and Cleo heard of so far</text>
+    <text class="small" y="220">Below each: events of Ann · Ben · Cleo heard of</text>
   {/snippet}
   {#snippet overlay()}
     <div>
@@ -98,10 +98,5 @@ const actions = [
   .number,
   .vector {
     text-anchor: middle;
-  }
-  @container (width < 560px) {
-    .vector {
-      word-spacing: -0.2em;
-    }
   }
 </style>

@@ -171,6 +171,7 @@ export const clocks = definePiece({
           'Each event has a number. An arrow is a message, or the next step. Could Cleo’s 2 have caused Ben’s 4?',
         buttonLabel: 'Follow the arrows',
       },
+      nextPage: { buttonLabel: 'Make them lie', path: '/play/pieces/numbers-that-lie/' },
       poster: 'apart',
     },
   },
