@@ -13,11 +13,11 @@ import { findConflict, parseHistory } from './history.ts';
 import { linearizable, QUIZ } from './piece.ts';
 import { isSubtle } from './puzzles.ts';
 import { isLinearizable } from './search.ts';
-import { listHistories } from './testing/histories.ts';
+import { BATCH_COUNT, digestVerdicts, listBatch, listHistories } from './testing/histories.ts';
 import porcupine from './testing/porcupine.json' with { type: 'json' };
 
 const histories = listHistories();
-const { verdicts, ...recording } = porcupine;
+const { verdicts, batches, ...recording } = porcupine;
 const toLetter = (fits: unknown) => (fits ? 'y' : 'n');
 const bySearch = (text: string) => toLetter(isLinearizable(parseHistory(text)));
 const byZones = (text: string) => toLetter(!findConflict(parseHistory(text)));
@@ -47,6 +47,17 @@ describe('verdicts', () => {
     expect(new Set(histories.small).size).toBe(7280);
     expect(verdicts.small.replaceAll('n', '')).toHaveLength(2232);
   });
+
+  test.each(Array.from({ length: scaleRuns(BATCH_COUNT) }, (_, batch) => batch))(
+    'of search, zones and Porcupine agree in batch %i of the 80,000 random histories',
+    (batch) => {
+      const texts = listBatch(batch);
+      const ours = texts.map(bySearch);
+      expect(texts.filter((text, i) => byZones(text) !== ours[i])).toEqual([]);
+      expect(digestVerdicts(ours.join(''))).toBe(batches[batch]);
+      expect(texts.length * batches.length).toBe(80_000);
+    },
+  );
 
   test('follow from the rules of a point alone', () => {
     const texts = histories.daily!.slice(0, scaleRuns(371));

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { QUIZ } from '../piece.ts';
 import { createDraw, createPuzzles } from '../puzzles.ts';
 
@@ -50,3 +51,26 @@ export const listHistories = (): Readonly<Record<string, readonly string[]>> => 
   daily: createPuzzles(),
   random: listRandomHistories(),
 });
+
+/** Number of batches of `listBatch`, which have 80,000 histories in all. */
+export const BATCH_COUNT = 10;
+
+/** Draws 8,000 runs of a correct register with distinct writes, in which some reads are altered. */
+export function listBatch(batch: number): readonly string[] {
+  const draw = createDraw(100 + batch);
+  return Array.from({ length: 8000 }, () => {
+    let held = 0;
+    const calls = Array.from({ length: 5 + draw(8) }, (_, point) => {
+      const readValue = draw(3) === 0 ? Math.max(0, held + 1 - draw(4)) : held;
+      const effect = draw(5) < 2 ? `w${++held}` : `r${readValue}`;
+      return `${2 * point + 5 - draw(6)}-${2 * point + 5 + draw(6)}:${effect}`;
+    });
+    return calls.join(' ');
+  });
+}
+
+/** Condenses verdicts, one `y` or `n` each, to the number of `y` and a digest of all. */
+export function digestVerdicts(letters: string): string {
+  const digest = createHash('sha256').update(letters).digest('hex').slice(0, 16);
+  return `${letters.replaceAll('n', '').length} of ${letters.length} fit, ${digest}`;
+}
