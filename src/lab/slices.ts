@@ -9,16 +9,22 @@ export function runToEnd<Result>(task: SlicedTask<unknown, Result>): Result {
   }
 }
 
-/** Returns the task without its progress values, as `Engine.initSliced` needs it. */
-export function* withoutProgress<Result>(
-  task: SlicedTask<unknown, Result>,
-): SlicedTask<void, Result> {
+/** Returns the task with each progress value replaced. */
+export function* mapProgress<Step, Progress, Result>(
+  task: SlicedTask<Step, Result>,
+  report: (step: Step) => Progress,
+): SlicedTask<Progress, Result> {
   for (;;) {
     const { done, value } = task.next();
     if (done) return value;
-    yield;
+    yield report(value);
   }
 }
+
+/** Returns the task without its progress values, as `Engine.initSliced` needs it. */
+export const withoutProgress = <Result>(
+  task: SlicedTask<unknown, Result>,
+): SlicedTask<void, Result> => mapProgress(task, () => {});
 
 /** Rejection of a task that was cancelled. */
 export class Cancelled extends Error {

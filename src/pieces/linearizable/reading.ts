@@ -1,5 +1,5 @@
 import { group } from 'd3-array';
-import type { SlicedTask } from '../../lab/slices.ts';
+import { mapProgress, type SlicedTask } from '../../lab/slices.ts';
 import { type Answer, type Grammar, markCauses, Unreadable } from '../../reading/reading.ts';
 import type { CleanText } from '../../reading/text.ts';
 import { FIGURE_LIMITS, fitsFigure, nameCall } from './engine.ts';
@@ -163,26 +163,15 @@ function* judge(parsed: ParsedText, budget: Budget): SlicedTask<void, Finding> {
   return question ?? describeSuccess(registers, result!);
 }
 
-/** Yields a progress value at each pause of a task. */
-function* withProgress<Result>(
-  task: SlicedTask<void, Result>,
-  getProgress: () => number,
-): SlicedTask<number, Result> {
-  for (let step = task.next(); ; step = task.next()) {
-    if (step.done) return step.value;
-    yield getProgress();
-  }
-}
-
 function* read(text: CleanText): SlicedTask<number, Answer> {
-  const parsed = yield* withProgress(parseText(text.lines), () => 0);
+  const parsed = yield* mapProgress(parseText(text.lines), () => 0);
   const calls = parsed.shortCalls.length + parsed.jepsenCalls.length;
   if (calls > MAX_CALLS)
     throw new Unreadable(
       `The history has ${calls.toLocaleString('en')} calls, and ${MAX_CALLS.toLocaleString('en')} are checked at most. The calls on one key are enough.`,
     );
   const budget = { remaining: MAX_WORK };
-  const { causes = [], ...finding } = yield* withProgress(
+  const { causes = [], ...finding } = yield* mapProgress(
     judge(parsed, budget),
     () => 1 - budget.remaining / MAX_WORK,
   );

@@ -1,4 +1,4 @@
-import { runToEnd } from '../../../lab/slices.ts';
+import { mapProgress, runToEnd } from '../../../lab/slices.ts';
 import {
   type Analysis,
   analyseSliced,
@@ -123,15 +123,6 @@ export function* classifySliced(
     lemma3,
   };
   return { analysis, counts };
-}
-
-function* mapProgress<Step, Result>(
-  work: Generator<Step, Result, void>,
-  report: (step: Step) => ClassifyProgress,
-): Generator<ClassifyProgress, Result, void> {
-  let next = work.next();
-  for (; !next.done; next = work.next()) yield report(next.value);
-  return next.value;
 }
 
 /** Runs `classifySliced` to completion. */
