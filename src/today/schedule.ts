@@ -21,7 +21,7 @@ export const KINDS: Readonly<Record<KindId, Kind>> = {
     title: 'Could it be?',
     task: 'Three clients share one value. Could their calls have happened one after another?',
     rules:
-      'Each call takes effect at one point inside its bar. If you say yes, show in which order.',
+      'Each call takes effect at one point inside its bar. Show the order, or two calls that clash.',
     topic: 'pieces',
     challenge: 'could-it-be',
   },

@@ -5,12 +5,13 @@ import SharedElement from '../../drawing/SharedElement.svelte';
 import Stage from '../../drawing/Stage.svelte';
 import type { StageProps } from '../../player/stage.ts';
 import Moves from '../Moves.svelte';
-import { getValue, type HistoryState, nameCall } from './engine.ts';
-import { findConflict, formatCall } from './history.ts';
+import { getPickedZone } from './clash.ts';
+import { getConflict, getPicked, getValue, type HistoryState } from './engine.ts';
+import { describeCall, formatCall, type Zone } from './history.ts';
 
 /** One lane of calls for each client. Below them the value, or the stretches that conflict. */
 const { frame, scenario, controller }: StageProps = $props();
-const { history, pins, isRefuted, game } = $derived(frame.state as HistoryState);
+const { history, pins, picks, claim, isRefuted, game } = $derived(frame.state as HistoryState);
 const { names } = $derived(history);
 
 /** Time by which a bar extends beyond each end, so that a short call has room for its label. */
@@ -43,25 +44,39 @@ const pinTimes = $derived.by(() => {
   return starts.map((start, i) => start - MARGIN + step * (1 + i - starts.indexOf(start)));
 });
 
+const toStretch = ({ value, first: { to }, last: { from, client } }: Zone) => ({
+  from: Math.min(to + MARGIN, from - MARGIN),
+  to: Math.max(to + MARGIN, from - MARGIN),
+  text: to < from ? `${value} must stay till ${names[client]} asks` : `${value} is in here`,
+});
 const stretches = $derived.by(() => {
+  const [picked] = getPicked(frame.state);
+  if (picked && !isRefuted) return [toStretch(getPickedZone(history, picked))];
   if (!isRefuted) {
     const from = pinTimes[pins.findLastIndex((pin) => calls[pin]!.written !== null)];
     return from === undefined
       ? [{ from: -MARGIN, to: pinTimes.at(-1) ?? 0, text: `it starts as ${history.initial}` }]
       : [{ from, to: end + MARGIN, text: `the value is ${getValue(frame.state)}` }];
   }
-  const conflict = findConflict(history);
+  const conflict = getConflict(frame.state);
   if (!conflict) return [];
   if ('read' in conflict) {
     const { from, to, expected } = conflict.read;
     return [{ from: from - MARGIN, to: to + MARGIN, text: `${expected} is not written yet` }];
   }
-  return conflict.zones.map(({ value, first: { to }, last: { from, client } }) => ({
-    from: Math.min(to + MARGIN, from - MARGIN),
-    to: Math.max(to + MARGIN, from - MARGIN),
-    text: to < from ? `${value} must stay till ${names[client]} asks` : `${value} is in here`,
-  }));
+  return conflict.zones.map(toStretch);
 });
+
+let overlayElement = $state<HTMLElement>();
+// A move can disable the button that made it. The keyboard then continues at the calls.
+$effect(() => {
+  if (frame && game === 'daily' && document.activeElement?.matches('.moves :disabled'))
+    overlayElement?.querySelector('button')?.focus({ preventScroll: true });
+});
+function pressCall(call: number) {
+  if (picks.includes(call)) controller?.act({ type: 'unpin' });
+  else controller?.act({ type: claim === false ? 'pick' : 'pin', call });
+}
 
 const actions = $derived([
   [{ type: 'answer', isYes: true }, 'Yes'],
@@ -75,7 +90,7 @@ const actions = $derived([
 
 {#snippet answers()}<Moves {frame} {scenario} {controller} {actions} />{/snippet}
 
-<Stage label="{calls.map((call) => `${nameCall(history, call)} from ${call.from} to ${call.to}`).join(', ')}. {scenario.engine.caption(frame.state, frame.events)}" height={getY(names.length) + 52} panel={game && answers}>
+<Stage label="{calls.map((call) => describeCall(history, call)).join('; ')}. {scenario.engine.caption(frame.state, frame.events)}" height={getY(names.length) + 52} panel={game && answers}>
   {#snippet picture()}
     {#each names as name, client (client)}
       {@const y = getY(client) + LANE.height / 2}
@@ -84,7 +99,7 @@ const actions = $derived([
     {/each}
     {#each calls as call, i (i)}
       {@const colour = COLOURS[call.client]}
-      <rect class="call" data-shared-id="call {i}" {...getSpan(call.from - MARGIN, call.to + MARGIN)} y={getY(call.client)} height={LANE.height} rx={call.written === null ? 3 : 14} fill="var(--{colour}-wash)" stroke="var(--{colour})" />
+      <rect class="call" class:picked={picks.includes(i)} data-shared-id="call {i}" {...getSpan(call.from - MARGIN, call.to + MARGIN)} y={getY(call.client)} height={LANE.height} rx={call.written === null ? 3 : 14} fill="var(--{colour}-wash)" stroke="var(--{colour})" />
     {/each}
     {#each pins as pin, i (pin)}
       <SharedElement name="point {pin}" x={toPercent(getX(pinTimes[i]!))} y={getY(calls[pin]!.client)}>
@@ -109,10 +124,10 @@ const actions = $derived([
     {/each}
   {/snippet}
   {#snippet overlay()}
-    <div>
+    <div bind:this={overlayElement}>
       {#each controller && game !== 'quiz' ? calls : [] as call, i (i)}
         {@const { x, width } = getSpan(call.from - MARGIN, call.to + MARGIN)}
-        <button type="button" aria-label="Next point: {nameCall(history, call)}, from {call.from} to {call.to}" style="left:{x};width:{width};top:{getY(call.client) - 8}px;height:44px" onclick={() => controller?.act({ type: 'pin', call: i })}></button>
+        <button type="button" aria-label="{claim === false ? 'Clash' : 'Next point'}: {describeCall(history, call)}" aria-pressed={claim === false ? picks.includes(i) : undefined} style="left:{x};width:{width};top:{getY(call.client) - 8}px;height:44px" onclick={() => pressCall(i)}></button>
       {/each}
       {#if isDraggable}
         {@const { to, client } = calls[DRAGGED]!}
@@ -127,8 +142,12 @@ const actions = $derived([
   .needle {
     stroke-width: 2;
   }
-  .needle {
+  .needle,
+  .picked {
     stroke: var(--ink);
+  }
+  .picked {
+    stroke-width: 5;
   }
   circle {
     fill: var(--active);

@@ -1,11 +1,13 @@
 import * as v from 'valibot';
 import { createPieceTables, indexFields } from '../tables.ts';
+import { findClash, getPickedZone, refusePair } from './clash.ts';
 import {
   type Call,
+  type Conflict,
   describeConflict,
   findConflict,
-  formatCall,
   type History,
+  nameCall,
   parseCall,
   parseHistory,
 } from './history.ts';
@@ -15,7 +17,7 @@ export const FIGURE_LIMITS = { calls: 8, clients: 5 };
 
 export interface HistoryConfig {
   readonly history: History;
-  /** `quiz`: an answer reveals the solution. `daily`: after a yes the player places the points. */
+  /** `quiz`: an answer reveals the solution. `daily`: the player has to show it. */
   readonly game?: 'quiz' | 'daily';
   /** Histories that follow in a quiz, in the short form. */
   readonly upcoming?: readonly string[];
@@ -24,6 +26,8 @@ export interface HistoryConfig {
 export interface HistoryState extends HistoryConfig {
   /** Indices of the calls that have a linearization point, in the order of the points. */
   readonly pins: readonly number[];
+  /** Indices of the calls, two at most, with which the player shows a conflict after a no. */
+  readonly picks: readonly number[];
   /** Whether it has been shown that no order exists. */
   readonly isRefuted: boolean;
   /** Latest answer on this history; `null` before the first. */
@@ -70,8 +74,11 @@ const listUnpinned = ({ history, pins }: HistoryState): readonly Call[] =>
   history.calls.filter((_, index) => !pins.includes(index));
 export const isSettled = (state: HistoryState): boolean =>
   state.isRefuted || listUnpinned(state).length === 0;
-export const nameCall = ({ names }: History, call: Call): string =>
-  `${names[call.client]}’s ${formatCall(call).replace(' ', ' of ')}`;
+export const getPicked = ({ history, picks }: HistoryState): readonly Call[] =>
+  picks.map((pick) => history.calls[pick]!);
+/** Returns the conflict that the player has picked, or without picks the first one. */
+export const getConflict = (state: HistoryState): Conflict | null =>
+  state.picks.length > 0 ? findClash(state.history, getPicked(state)) : findConflict(state.history);
 
 /** Returns the reason why a call cannot have the next point; `null` if it can. */
 function refusePin(state: HistoryState, call: Call): string | null {
@@ -97,36 +104,63 @@ function describePin(state: HistoryState): string {
   const unpinned = listUnpinned(state);
   if (unpinned.every((call) => refusePin(state, call))) {
     const next = unpinned.reduce((a, b) => (b.to < a.to ? b : a));
-    return `Now no further point fits. ${refusePin(state, next)}`;
+    const advice = state.game ? ' Take one back, or say no.' : '';
+    return `Now no further point fits. ${refusePin(state, next)}${advice}`;
   }
   return written === null
     ? `The value is ${getValue(state)}, just as ${history.names[client]} was told.`
     : `A call takes effect at one point inside its bar. From here on the value is ${written}.`;
 }
 
-function describeRefutation({ history }: HistoryState): string {
-  const conflict = findConflict(history);
+function describeRefutation(state: HistoryState): string {
+  const [{ history }, conflict] = [state, getConflict(state)];
   if (conflict) return describeConflict(history, conflict);
   return `No order of the calls gets past ${nameCall(history, findOrder(history).blocked!)}.`;
 }
 
-function describeAnswer(state: HistoryState): string {
-  const isRight = state.marks.at(-1);
+function describeProof(state: HistoryState): string {
   // The end of a game shows the lesson, which the refutation's second sentence would repeat.
   const sentences = state.upcoming?.length ? 2 : 1;
-  if (state.isRefuted) {
-    const reason = describeRefutation(state).split(/(?<=\.) /, sentences);
-    return `${isRight ? 'Right' : 'Wrong'}. ${reason.join(' ')}`;
-  }
-  if (state.game === 'quiz')
-    return `${isRight ? 'Right' : 'Wrong'}. At these points every read finds what it was told.`;
-  return state.claim
-    ? 'Then show it: press the calls in the order in which they took effect.'
-    : 'But there is an order that fits. Say yes, and find it.';
+  return describeRefutation(state)
+    .split(/(?<=\.) /, sentences)
+    .join(' ');
 }
 
-const begin = (history: History) => ({ history, pins: [], isRefuted: false, claim: null });
-const { row, engine } = createPieceTables<HistoryConfig, HistoryState, 'fits'>();
+function describeAnswer(state: HistoryState): string {
+  if (state.game === 'daily')
+    return state.claim
+      ? 'Then show it: press the calls in the order in which they took effect.'
+      : 'Then show it: press two calls that clash, such as a write and a read that missed it.';
+  const proof = state.isRefuted
+    ? describeProof(state)
+    : 'At these points every read finds what it was told.';
+  return `${state.marks.at(-1) ? 'Right' : 'Wrong'}. ${proof}`;
+}
+
+function describePick(state: HistoryState): string {
+  if (state.isRefuted) return describeProof(state);
+  const { value, first, last } = getPickedZone(state.history, getPicked(state)[0]!);
+  const duration =
+    first.to < last.from
+      ? `has to stay until ${state.history.names[last.client]} asks`
+      : 'has to be there for a moment';
+  return `The ${value} ${duration}. Which call clashes with that?`;
+}
+
+function refusePick(state: HistoryState, call: Call): string | null {
+  const pair = [...getPicked(state), call];
+  const reason = pair.length === 2 && refusePair(state.history, pair);
+  return reason ? `No clash: ${reason}. Try another call, take one back, or say yes.` : null;
+}
+
+const begin = (history: History) => ({
+  history,
+  pins: [],
+  picks: [],
+  isRefuted: false,
+  claim: null,
+});
+const { row, engine } = createPieceTables<HistoryConfig, HistoryState, 'fits' | 'refute'>();
 
 export const historyEngine = engine({
   init: (config) => ({ ...config, ...begin(config.history), marks: [] }),
@@ -137,7 +171,7 @@ export const historyEngine = engine({
     pin: row(indexFields('call'), {
       refusals: (state, { call }) => [
         isSettled(state) && 'This history is settled.',
-        state.game && !state.claim && 'The points come after a yes.',
+        state.game && !state.claim && 'First say yes or no. The points come after a yes.',
         state.pins.includes(call) && 'That call has its point.',
         refusePin(state, state.history.calls[call]!),
       ],
@@ -146,6 +180,22 @@ export const historyEngine = engine({
       changes: ({ pins }, { call }) => ({ pins: [...pins, call] }),
       consequence: describePin,
       kind: (state) => (isSettled(state) ? 'fits' : null),
+    }),
+    pick: row(indexFields('call'), {
+      refusals: (state, { call }) => [
+        isSettled(state) && 'This history is settled.',
+        state.claim !== false && 'The clash comes after a no.',
+        state.picks.includes(call) && 'That call is picked already.',
+        refusePick(state, state.history.calls[call]!),
+      ],
+      label: ({ history, picks }, { call }) =>
+        picks.length > 0 ? 'That shows it' : nameCall(history, history.calls[call]!),
+      changes: (state, { call }) => ({
+        picks: [...state.picks, call],
+        isRefuted: getConflict({ ...state, picks: [...state.picks, call] }) !== null,
+      }),
+      consequence: describePick,
+      kind: ({ isRefuted }) => (isRefuted ? 'refute' : null),
     }),
     refute: {
       refusals: (state: HistoryState) => [
@@ -169,7 +219,8 @@ export const historyEngine = engine({
           return {
             claim: isYes,
             marks: [...state.marks, isYes === fits],
-            isRefuted: !fits && (isQuiz || !isYes),
+            isRefuted: !fits && isQuiz,
+            picks: [],
             pins: fits && isQuiz ? planPins(state) : [],
           };
         },
@@ -178,12 +229,17 @@ export const historyEngine = engine({
     ),
     unpin: {
       refusals: (state: HistoryState) => [
-        (state.game !== 'daily' || state.pins.length === 0 || isSettled(state)) &&
-          'There is no point to take back.',
+        (state.game !== 'daily' ||
+          isSettled(state) ||
+          state.pins.length + state.picks.length === 0) &&
+          'There is nothing to take back.',
       ],
       label: () => 'Take one back',
-      changes: ({ pins }: HistoryState) => ({ pins: pins.slice(0, -1) }),
-      consequence: (state: HistoryState) => `The value is ${getValue(state)}.`,
+      changes: ({ pins }: HistoryState) => ({ pins: pins.slice(0, -1), picks: [] }),
+      consequence: (state: HistoryState) =>
+        state.claim
+          ? `The value is ${getValue(state)}.`
+          : 'Press two calls that clash, or say yes.',
     },
     next: {
       refusals: (state: HistoryState) => [
@@ -218,14 +274,4 @@ export function chooseAction(state: HistoryState): HistoryAction | null {
   const [call] = planPins(state);
   if (call !== undefined) return { type: 'pin', call };
   return isLinearizable(state.history) ? null : { type: 'refute' };
-}
-
-/** Next action of a perfect player; `null` once the game is won. */
-export function chooseMove(state: HistoryState): HistoryAction | null {
-  if (isSettled(state)) return state.upcoming?.length ? { type: 'next' } : null;
-  const isYes = isLinearizable(state.history);
-  if (state.claim !== isYes) return { type: 'answer', isYes };
-  const pins = planPins(state);
-  const isDeadEnd = pins.length < listUnpinned(state).length;
-  return isDeadEnd ? { type: 'unpin' } : { type: 'pin', call: pins[0]! };
 }

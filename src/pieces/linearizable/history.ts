@@ -62,14 +62,39 @@ export function formatCall({ expected, written }: Pick<Call, 'expected' | 'writt
   return written === null ? `read ${expected}` : `swap ${expected}→${written}`;
 }
 
+export const nameCall = ({ names }: History, call: Call): string =>
+  `${names[call.client]}’s ${formatCall(call).replace(' ', ' of ')}`;
+export const describeCall = (history: History, call: Call): string =>
+  `${nameCall(history, call)}, from ${call.from} to ${call.to}`;
+export const getCallValue = ({ expected, written }: Call): string => written ?? expected!;
+
 /** Extent of the calls that write or read one value: a zone of Gibbons and Korach. */
-interface Zone {
+export interface Zone {
   readonly value: string;
   /** First call to end. For the initial value, a write before all calls. */
   readonly first: Call;
   /** Last call to begin. */
   readonly last: Call;
 }
+
+/** Creates the write of the initial value, which precedes all calls. */
+const createOrigin = (written: string): Call => ({
+  client: 0,
+  from: -2,
+  to: -2,
+  expected: null,
+  written,
+});
+
+/** Lists the zones of all values, by the end of their first call. */
+export const listZones = ({ initial, calls }: History): readonly Zone[] =>
+  [...group([createOrigin(initial), ...calls], getCallValue)]
+    .map(([value, members]) => ({
+      value,
+      first: members.reduce((a, b) => (b.to < a.to ? b : a)),
+      last: members.reduce((a, b) => (b.from > a.from ? b : a)),
+    }))
+    .sort((a, b) => a.first.to - b.first.to);
 
 /** Reason why no order exists: a read of a value that is not yet written, or two zones. */
 export type Conflict = { readonly read: Call } | { readonly zones: readonly [Zone, Zone] };
@@ -79,24 +104,17 @@ export type Conflict = { readonly read: Call } | { readonly zones: readonly [Zon
  * value, and nothing is swapped, there is one exactly if the history is not linearizable. For
  * other histories the result is `null`.
  */
-export function findConflict({ initial, calls }: History): Conflict | null {
-  const origin: Call = { client: 0, from: -2, to: -2, expected: null, written: initial };
-  const writes = [origin, ...calls.filter(({ written }) => written !== null)];
+export function findConflict(history: History): Conflict | null {
+  const { initial, calls } = history;
+  const writes = [createOrigin(initial), ...calls.filter(({ written }) => written !== null)];
   const writeOf = new Map(writes.map((write) => [write.written, write]));
   if (writeOf.size < writes.length || writes.some(({ expected }) => expected !== null)) return null;
   const read = calls.find(
     ({ expected, to }) => expected !== null && to < (writeOf.get(expected)?.from ?? Infinity),
   );
   if (read) return { read };
-  const zones = [...group([origin, ...calls], (call) => call.written ?? call.expected!)]
-    .map(([value, members]) => ({
-      value,
-      first: members.reduce((a, b) => (b.to < a.to ? b : a)),
-      last: members.reduce((a, b) => (b.from > a.from ? b : a)),
-    }))
-    .sort((a, b) => a.first.to - b.first.to);
   let lasting: readonly Zone[] = [];
-  for (const later of zones) {
+  for (const later of listZones(history)) {
     lasting = lasting.filter(({ last }) => later.first.to < last.from);
     const earlier = lasting.find(({ first }) => first.to < later.last.from);
     if (earlier) return { zones: [earlier, later] };

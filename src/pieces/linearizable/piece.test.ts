@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { type AnyChallenge, getGameStatus } from '../../lab/challenge.ts';
+import { runToEnd } from '../../lab/slices.ts';
 import { expectAgreement } from '../../lab/testing/comparison.ts';
 import { readRecorded } from '../../lab/testing/recorded.ts';
 import { searchPar } from '../../lab/testing/search-par.ts';
@@ -8,7 +9,7 @@ import { collectStates } from '../../lab/testing/states.ts';
 import { scaleRuns } from '../../lab/testing/thorough.ts';
 import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import { DAY_MS, pickInRotation } from '../../player/game/day.ts';
-import { chooseMove, type HistoryAction, historyEngine } from './engine.ts';
+import { getConflict, type HistoryAction, type HistoryState, historyEngine } from './engine.ts';
 import { findConflict, parseHistory } from './history.ts';
 import { linearizable, QUIZ } from './piece.ts';
 import { isSubtle } from './puzzles.ts';
@@ -18,6 +19,9 @@ import porcupine from './testing/porcupine.json' with { type: 'json' };
 
 const histories = listHistories();
 const { verdicts, batches, ...recording } = porcupine;
+const [quiz, daily] = linearizable.games as [AnyChallenge, AnyChallenge];
+const solver = await daily.loadSolver();
+const recorded = readRecorded('pieces/linearizable.txt');
 const toLetter = (fits: unknown) => (fits ? 'y' : 'n');
 const bySearch = (text: string) => toLetter(isLinearizable(parseHistory(text)));
 const byZones = (text: string) => toLetter(!findConflict(parseHistory(text)));
@@ -69,7 +73,6 @@ describe('verdicts', () => {
     expect(ours.join('')).toBe(verdicts.daily.slice(0, texts.length));
   });
 
-  const recorded = readRecorded('pieces/linearizable.txt');
   test.skipIf(!recorded)('agree with an independent recording of 366 histories', () => {
     const lines = recorded!.trim().split('\n');
     for (const judge of [bySearch, byZones])
@@ -83,8 +86,18 @@ test('Cleo may read 0 exactly if she begins before Ben has ended', () => {
   expect(ours.join('')).toBe('yyyynn');
 });
 
+// The issues give an order of calls, not times. Of etcd's 20418 the values stand for revisions.
+test.each([
+  ['etcd-io/etcd#741', '0-1:wfoo 2-3:wbar 4-5:rfoo', 'n', 'linearizable-etcd'],
+  ['canonical/dqlite#258', '0-3:r0 1-2:w3', 'y', 'linearizable-dqlite'],
+  ['etcd-io/etcd#20418', '0-1:w1 2-3:r1 4-5:w2 6-7:w3 8-9:r1', 'n', null],
+])('the history of %s, %s, has the verdict %s', (_, text, verdict, id) => {
+  expect([bySearch(text), byZones(text)]).toEqual([verdict, verdict]);
+  const scenario = linearizable.scenarios.find((each) => each.id === id);
+  if (id) expect(scenario!.config).toEqual({ history: parseHistory(text) });
+});
+
 describe('games', () => {
-  const [quiz, daily] = linearizable.games as [AnyChallenge, AnyChallenge];
   function play(game: AnyChallenge, actions: readonly HistoryAction[]) {
     const deviations = actions.map((action, at) => ({ at, action }));
     const frames = computeFrames(game.scenario, { ...createMainRun(game.scenario), deviations });
@@ -92,6 +105,19 @@ describe('games', () => {
     return { ...getGameStatus(game, frames), text: game.shareText(state), state };
   }
   const answer = (isYes: boolean) => ({ type: 'answer', isYes }) as const;
+  const pick = (call: number) => ({ type: 'pick', call }) as const;
+  const sayNo = (calls: string) => [{ type: 'set-up', calls } as const, answer(false)];
+  const solve = (state: HistoryState): readonly HistoryAction[] => runToEnd(solver(state))!;
+
+  /** Lists the states after all sequences of picks that the engine accepts and that win. */
+  const listWins = (state: HistoryState): readonly HistoryState[] =>
+    daily.isWon(state)
+      ? [state]
+      : historyEngine
+          .enabled(state)
+          .filter(({ type }) => type === 'pick')
+          .flatMap((action) => listWins(historyEngine.step(state, action).state));
+  const byPicks = (text: string) => toLetter(listWins(play(daily, sayNo(text)).state).length === 0);
 
   test('have one move for each history as par', async () => {
     expect([quiz.par, await searchPar(quiz)]).toEqual([10, 10]);
@@ -111,20 +137,85 @@ describe('games', () => {
       { type: 'pin', call: 0 },
     ] as const;
     expect(play(daily, start).outcome).toBe('open');
-    expect(play(daily, [...start, answer(false)])).toMatchObject({
+    expect(play(daily, [...start, answer(false)]).outcome).toBe('open');
+    expect(play(daily, [...start, answer(false), pick(1), pick(2)])).toMatchObject({
       outcome: 'won',
       moves: 2,
       text: 'Second try □■',
     });
   });
 
+  test('let a wrong no pick calls until the player says yes', () => {
+    const start = [...sayNo('0-9:w1 2-3:r0'), pick(0)];
+    const { outcome, state } = play(daily, start);
+    expect([outcome, solve(state)[0]]).toEqual(['open', answer(true)]);
+    expect(play(daily, [...start, ...solve(state)]).text).toBe('Second try □■');
+  });
+
+  test('have a winning pick exactly in the puzzles that Porcupine rejects', () => {
+    expect(histories.daily!.map(byPicks).join('')).toBe(verdicts.daily);
+  });
+
+  test.skipIf(!recorded)('have a winning pick exactly in the rejected 183 of the 366', () => {
+    const lines = recorded!.trim().split('\n');
+    expect(lines.map((line) => `${byPicks(line.slice(2))}${line.slice(1)}`)).toEqual(lines);
+  });
+
+  test('accept exactly those two values whose calls alone fit no order', () => {
+    const faults = histories.daily!.filter((text) => {
+      const { state } = play(daily, sayNo(text));
+      const { calls } = (state as HistoryState).history;
+      if ('read' in (findConflict(state.history) ?? {})) return false;
+      const values = calls.map(({ expected, written }) => written ?? expected);
+      const clashes = values.flatMap((a, i) =>
+        values.flatMap((b, k) => {
+          const own = calls.filter((_, index) => [a, b].includes(values[index]!));
+          return isLinearizable({ ...state.history, calls: own }) ? [] : [[i, k]];
+        }),
+      );
+      return (
+        clashes.join(' ') !==
+        listWins(state)
+          .map(({ picks }) => picks)
+          .join(' ')
+      );
+    });
+    expect(faults).toEqual([]);
+  });
+
+  test('show the clash that was picked, of several', () => {
+    const start = sayNo('0-1:w1 2-3:r0 4-5:w2 6-7:r1');
+    expect(getConflict(play(daily, [...start, pick(3), pick(2)]).state)).toMatchObject({
+      zones: [{ value: '1' }, { value: '2' }],
+    });
+  });
+
+  test('take a read that is too early with its write, or alone if it has none', () => {
+    const listPicks = (text: string) =>
+      listWins(play(daily, sayNo(text)).state).map(({ picks }) => picks.join(''));
+    expect(listPicks('0-1:r0 2-3:r1 4-6:w1 5-7:r1')).toEqual(['12', '21']);
+    expect(listPicks('0-1:r7')).toEqual(['0']);
+  });
+
+  test.each([
+    [0, 3, 'the 1 can come first, and the 2 after it'],
+    [3, 1, 'the 1 can come first, and the 2 after it'],
+    [0, 1, 'the write of 1 began in time for that read'],
+    [1, 2, 'both were told 1'],
+  ])('refuse calls %i and %i, since %s', (first, second, reason) => {
+    const { state } = play(daily, [...sayNo('0-1:w1 2-3:r1 4-5:r1 6-7:w2 8-9:r0'), pick(first)]);
+    expect(historyEngine.refusalReason(state, pick(second))).toContain(reason);
+  });
+
   test('hint at backing out of a dead end', () => {
-    const { state } = play(daily, [
+    const pinned = [
       { type: 'set-up', calls: '0-9:w1 2-3:r0' },
       answer(true),
       { type: 'pin', call: 0 },
-    ]);
-    expect(chooseMove(state)).toEqual({ type: 'unpin' });
+    ] as const;
+    const picked = [...sayNo('0-1:w1 2-3:r0 4-5:w2'), pick(2)];
+    for (const actions of [pinned, picked])
+      expect(solve(play(daily, actions).state)[0]).toEqual({ type: 'unpin' });
   });
 
   test('have 371 different puzzles, each won in one move', () => {
@@ -132,9 +223,8 @@ describe('games', () => {
     for (const calls of histories.daily!) {
       const setUp = { type: 'set-up', calls } as const;
       expect(historyEngine.actions['~standard'].validate(setUp)).not.toHaveProperty('issues');
-      let { state } = play(daily, [setUp]);
-      for (let move = chooseMove(state); move; move = chooseMove(state))
-        state = historyEngine.step(state, move).state;
+      const { state, outcome, moves } = play(daily, [setUp, ...solve(play(daily, [setUp]).state)]);
+      expect([outcome, moves]).toEqual(['won', 1]);
       expect([state.marks, state.history.names.length]).toEqual([[true], 3]);
     }
   });

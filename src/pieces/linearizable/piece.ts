@@ -2,16 +2,15 @@ import type { Frame, LabEvent } from '../../lab/engine.ts';
 import { definePiece } from '../piece.ts';
 import {
   chooseAction,
-  chooseMove,
   configSchema,
   type HistoryAction,
   type HistoryConfig,
   type HistoryState,
   historyEngine,
   isSettled,
-  nameCall,
 } from './engine.ts';
-import { parseHistory } from './history.ts';
+import { describeCall, parseHistory } from './history.ts';
+import { isLinearizable } from './search.ts';
 
 type HistoryFrame = Frame<HistoryState, HistoryAction, LabEvent>;
 
@@ -35,22 +34,24 @@ const RUN = {
   poster: 'end',
   configSchema,
   describeSettings: ({ history }: HistoryConfig) =>
-    history.calls.map((call) => `${nameCall(history, call)} from ${call.from} to ${call.to}`),
+    history.calls.map((call) => describeCall(history, call)),
 };
+
+const isWon = (state: HistoryState): boolean => isSettled(state) && !state.upcoming?.length;
+const isWrongAnswer = ({ history }: HistoryState, action: HistoryAction): boolean =>
+  action.type === 'answer' && action.isYes !== isLinearizable(history);
 
 const GAME = {
   answersAreFinal: true,
-  isWon: (state: HistoryState) => chooseMove(state) === null,
+  isWon,
+  // Only wrong answers count as a cost, so the solution is the shortest one without any.
   loadSolver: async () =>
-    function* (start: HistoryState) {
-      const actions: HistoryAction[] = [];
-      for (let state = start, move = chooseMove(state); move; move = chooseMove(state)) {
-        actions.push(move);
-        state = historyEngine.step(state, move).state;
-        yield;
-      }
-      return actions;
-    },
+    (await import('../../lab/solver.ts')).createCheapestSolver(
+      historyEngine,
+      isWon,
+      (state, action) => !isWrongAnswer(state, action),
+      JSON.stringify,
+    ),
   shareText: ({ marks }: HistoryState) => marks.map((isRight) => (isRight ? '■' : '□')).join(''),
 } as const;
 
@@ -94,6 +95,18 @@ export const linearizable = definePiece({
       config: { history: parseHistory('0-9:w1 2-3:r1 2-6:r0') },
       nextPage: { buttonLabel: 'Judge ten yourself', path: '/play/pieces/ten-histories/' },
     },
+    'linearizable-etcd': {
+      ...RUN,
+      title: 'Write foo, write bar, read foo',
+      summary: 'Both writes are over before Cleo asks, as in etcd’s issue 741.',
+      config: { history: parseHistory('0-1:wfoo 2-3:wbar 4-5:rfoo') },
+    },
+    'linearizable-dqlite': {
+      ...RUN,
+      title: 'It only looks stale',
+      summary: 'A whole write happens while Ann waits for her answer, as in dqlite’s issue 258.',
+      config: { history: parseHistory('0-3:r0 1-2:w3') },
+    },
     'linearizable-two-writes': {
       ...RUN,
       title: 'Which write is the latest?',
@@ -121,9 +134,9 @@ export const linearizable = definePiece({
       ...GAME,
       id: 'could-it-be',
       title: 'Could it be?',
-      goal: 'Yes or no? If yes, show in which order.',
+      goal: 'Yes or no? Then show the order, or two calls that clash.',
       rules:
-        'Each call on a register takes effect at one point inside its bar. Every answer is a move, and points are free.',
+        'Each call on a register takes effect at one point inside its bar. Every answer is a move, and showing it is free.',
       initialCaption: 'The value starts as 0. Could every read have been told what it shows?',
       config: { history: parseHistory(QUIZ[8]!), game: 'daily' },
       moveCost: ({ action }) => Number(action?.type === 'answer'),

@@ -2,13 +2,14 @@ import { group } from 'd3-array';
 import { mapProgress, type SlicedTask } from '../../lab/slices.ts';
 import { type Answer, type Grammar, markCauses, Unreadable } from '../../reading/reading.ts';
 import type { CleanText } from '../../reading/text.ts';
-import { FIGURE_LIMITS, fitsFigure, nameCall } from './engine.ts';
+import { FIGURE_LIMITS, fitsFigure } from './engine.ts';
 import {
   assignClients,
   type Call,
   describeConflict,
   findConflict,
   type History,
+  nameCall,
   parseCall,
 } from './history.ts';
 import {
