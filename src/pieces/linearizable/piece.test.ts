@@ -86,7 +86,8 @@ test('Cleo may read 0 exactly if she begins before Ben has ended', () => {
   expect(ours.join('')).toBe('yyyynn');
 });
 
-// The issues give an order of calls, not times. Of etcd's 20418 the values stand for revisions.
+// The times only keep the order of the calls. The last history is a model of its issue's symptom:
+// a member that keeps returning a revision after later writes have ended.
 test.each([
   ['etcd-io/etcd#741', '0-1:wfoo 2-3:wbar 4-5:rfoo', 'n', 'linearizable-etcd'],
   ['canonical/dqlite#258', '0-3:r0 1-2:w3', 'y', 'linearizable-dqlite'],
@@ -106,7 +107,7 @@ describe('games', () => {
   }
   const answer = (isYes: boolean) => ({ type: 'answer', isYes }) as const;
   const pick = (call: number) => ({ type: 'pick', call }) as const;
-  const sayNo = (calls: string) => [{ type: 'set-up', calls } as const, answer(false)];
+  const startWithNo = (calls: string) => [{ type: 'set-up', calls } as const, answer(false)];
   const solve = (state: HistoryState): readonly HistoryAction[] => runToEnd(solver(state))!;
 
   /** Lists the states after all sequences of picks that the engine accepts and that win. */
@@ -117,7 +118,8 @@ describe('games', () => {
           .enabled(state)
           .filter(({ type }) => type === 'pick')
           .flatMap((action) => listWins(historyEngine.step(state, action).state));
-  const byPicks = (text: string) => toLetter(listWins(play(daily, sayNo(text)).state).length === 0);
+  const byPicks = (text: string) =>
+    toLetter(listWins(play(daily, startWithNo(text)).state).length === 0);
 
   test('have one move for each history as par', async () => {
     expect([quiz.par, await searchPar(quiz)]).toEqual([10, 10]);
@@ -146,7 +148,7 @@ describe('games', () => {
   });
 
   test('let a wrong no pick calls until the player says yes', () => {
-    const start = [...sayNo('0-9:w1 2-3:r0'), pick(0)];
+    const start = [...startWithNo('0-9:w1 2-3:r0'), pick(0)];
     const { outcome, state } = play(daily, start);
     expect([outcome, solve(state)[0]]).toEqual(['open', answer(true)]);
     expect(play(daily, [...start, ...solve(state)]).text).toBe('Second try □■');
@@ -163,7 +165,7 @@ describe('games', () => {
 
   test('accept exactly those two values whose calls alone fit no order', () => {
     const faults = histories.daily!.filter((text) => {
-      const { state } = play(daily, sayNo(text));
+      const { state } = play(daily, startWithNo(text));
       const { calls } = (state as HistoryState).history;
       if ('read' in (findConflict(state.history) ?? {})) return false;
       const values = calls.map(({ expected, written }) => written ?? expected);
@@ -184,7 +186,7 @@ describe('games', () => {
   });
 
   test('show the clash that was picked, of several', () => {
-    const start = sayNo('0-1:w1 2-3:r0 4-5:w2 6-7:r1');
+    const start = startWithNo('0-1:w1 2-3:r0 4-5:w2 6-7:r1');
     expect(getConflict(play(daily, [...start, pick(3), pick(2)]).state)).toMatchObject({
       zones: [{ value: '1' }, { value: '2' }],
     });
@@ -192,7 +194,7 @@ describe('games', () => {
 
   test('take a read that is too early with its write, or alone if it has none', () => {
     const listPicks = (text: string) =>
-      listWins(play(daily, sayNo(text)).state).map(({ picks }) => picks.join(''));
+      listWins(play(daily, startWithNo(text)).state).map(({ picks }) => picks.join(''));
     expect(listPicks('0-1:r0 2-3:r1 4-6:w1 5-7:r1')).toEqual(['12', '21']);
     expect(listPicks('0-1:r7')).toEqual(['0']);
   });
@@ -203,7 +205,10 @@ describe('games', () => {
     [0, 1, 'the write of 1 began in time for that read'],
     [1, 2, 'both were told 1'],
   ])('refuse calls %i and %i, since %s', (first, second, reason) => {
-    const { state } = play(daily, [...sayNo('0-1:w1 2-3:r1 4-5:r1 6-7:w2 8-9:r0'), pick(first)]);
+    const { state } = play(daily, [
+      ...startWithNo('0-1:w1 2-3:r1 4-5:r1 6-7:w2 8-9:r0'),
+      pick(first),
+    ]);
     expect(historyEngine.refusalReason(state, pick(second))).toContain(reason);
   });
 
@@ -213,7 +218,7 @@ describe('games', () => {
       answer(true),
       { type: 'pin', call: 0 },
     ] as const;
-    const picked = [...sayNo('0-1:w1 2-3:r0 4-5:w2'), pick(2)];
+    const picked = [...startWithNo('0-1:w1 2-3:r0 4-5:w2'), pick(2)];
     for (const actions of [pinned, picked])
       expect(solve(play(daily, actions).state)[0]).toEqual({ type: 'unpin' });
   });
