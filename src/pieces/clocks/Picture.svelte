@@ -55,7 +55,7 @@ const actions = [
         <text class="small vector" y="32">{vector.join('·')}</text>
       </SharedElement>
     {/each}
-    <text class="small" y="220">Below each: events of Ann · Ben · Cleo heard of</text>
+    <text class="small" y="220">Vector: events heard of, at Ann · Ben · Cleo</text>
   {/snippet}
   {#snippet overlay()}
     <div>
@@ -91,6 +91,7 @@ const actions = [
     fill: var(--on-active);
   }
   .vector {
+    letter-spacing: 0.07em;
     paint-order: stroke;
     stroke: var(--board);
     stroke-width: 5;

@@ -118,7 +118,7 @@ export const clockEngine = engine({
           return 'Arrows lead from one to the other. A cause always has the smaller number.';
         return events[first]!.lamport === events[second]!.lamport
           ? 'No arrows connect them: neither knew of the other.'
-          : 'No arrows connect them: the smaller number is no cause. The small digits, vector clocks, show it too.';
+          : 'No arrows connect them: the smaller number is no cause. Each has heard of events that the other has not.';
       },
     }),
   },
@@ -171,7 +171,7 @@ export const clocks = definePiece({
           'Each event has a number. An arrow is a message, or the next step. Could Cleo’s 2 have caused Ben’s 4?',
         buttonLabel: 'Follow the arrows',
       },
-      nextPage: { buttonLabel: 'Make them lie', path: '/play/pieces/numbers-that-lie/' },
+      nextPage: { buttonLabel: 'Try it yourself', path: '/play/pieces/numbers-that-lie/' },
       poster: 'apart',
     },
   },

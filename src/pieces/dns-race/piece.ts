@@ -167,11 +167,11 @@ export const dnsRace = definePiece({
       opening: {
         from: 'newest',
         prompt:
-          'A checked that its plan 1 is newer than what is in DNS. Then it stalled, and B applied plan 3.',
+          'Worker A checked that plan 1, a list of addresses, is newer than the one in use. It stalled, and B applied plan 3.',
         buttonLabel: 'Let A go on',
       },
       expectedViolations: ['active-plan-exists'],
-      nextPage: { buttonLabel: 'Do it yourself', path: '/play/pieces/take-it-down/' },
+      next: { buttonLabel: 'Check as you write', scenario: 'dns-race-recheck', from: 9 },
       poster: 'gone',
     },
     'dns-race-rollback': {
@@ -187,6 +187,7 @@ export const dnsRace = definePiece({
       summary: 'The same moves, but a worker compares again at the moment it applies.',
       config: { ...CONFIG, rule: 'recheck' },
       script: { ...RACE, safe: CLEAN },
+      nextPage: { buttonLabel: 'Break it yourself', path: '/play/pieces/take-it-down/' },
       poster: 'old',
     },
   },

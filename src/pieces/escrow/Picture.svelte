@@ -45,7 +45,7 @@ const actions = $derived.by(() => {
   {#snippet picture()}
     {#each shops.slice(1) as shop (shop)}
       <line class="wire" x1={getX(shop - 1)} x2={getX(shop)} y1="28" y2="28" />
-      <text class="strong none" x={getX(shop - 0.5)} y="34">✕</text>
+      {#if frame.action?.type !== 'letter'}<text class="strong none" x={getX(shop - 0.5)} y="34">✕</text>{/if}
     {/each}
     {#each shops as shop (shop)}
       {@const allowance = getAllowance(escrow, shop)}

@@ -165,7 +165,7 @@ export const escrow = definePiece({
           'B has sold its own ticket, and three seats are free. Another customer comes to B. Is there a sale?',
         buttonLabel: 'Ask for a ticket',
       },
-      nextPage: { buttonLabel: 'Sell a seat twice', path: '/play/pieces/sell-it-twice/' },
+      nextPage: { buttonLabel: 'Break it yourself', path: '/play/pieces/sell-it-twice/' },
       poster: 'empty',
     },
     'escrow-trust': {

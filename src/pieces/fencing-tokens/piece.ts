@@ -61,7 +61,7 @@ export const fencingTokens = definePiece({
       config: createConfig('write'),
       script: { ...OVERLAP, admitted: write(A), lost: write(B) },
       expectedViolations: ['no-lost-write'],
-      nextPage: { buttonLabel: 'Lose one yourself', path: '/play/pieces/lose-a-line/' },
+      next: { buttonLabel: 'Check reads too', scenario: 'fencing-tokens-on-reads', from: 5 },
       poster: 'lost',
     },
     'fencing-tokens-on-reads': {
@@ -74,6 +74,7 @@ export const fencingTokens = definePiece({
         saved: write(B),
         again: [...takeAndRead(A), ...write(A)],
       },
+      nextPage: { buttonLabel: 'Lose one yourself', path: '/play/pieces/lose-a-line/' },
       poster: 'refused',
     },
   },

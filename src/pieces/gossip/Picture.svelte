@@ -33,14 +33,15 @@ const actions = [
   {#snippet picture()}
     {#if frame.action?.type === 'average'}
       {#each MEANS as { mode, name }, i (mode)}
-        <text class="strong {mode}" y={20 + 26 * i}>■ {name}</text>
+        <text class="strong {mode}" y={44 + 24 * i}>■ {name}</text>
         {#each averageRounds(config, mode, COLUMNS) as informed, round (round)}
           {@const height = (200 * informed) / config.machines}
           <rect class={mode} x={toPercent((round + 0.1 + 0.4 * i) / COLUMNS)} y={210 - height} width={toPercent(0.38 / COLUMNS)} {height} />
         {/each}
       {/each}
       {#each { length: COLUMNS }, round (round)}<text class="label" x={getX(round)} y="228" text-anchor="middle">{round + 1}</text>{/each}
-      <text class="label soft" x="50%" y="248" text-anchor="middle">machines that know, after each round</text>
+      <text class="label soft" x="50%" y="248" text-anchor="middle">round</text>
+      <text class="label soft" y="18">How many of {config.machines} know</text>
     {:else}
       {#each calls as { from, to, outcome } (from)}
         <line class={outcome} x1={getX(from)} y1={getY(from)} x2={getX(to)} y2={getY(to)} />

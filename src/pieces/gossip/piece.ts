@@ -95,7 +95,11 @@ function describeRound(state: GossipState, mode: Mode): string {
   const { config, calls, history } = state;
   const [informed, left] = [history.at(-1)!, countUninformed(state)];
   if (left === 0) {
-    const remark = { push: ' Telling is slow at the end.', pull: ' Asking ends fast.', both: '' };
+    const remark = {
+      push: ' Telling is slow at the end.',
+      pull: ' Asking ends fast.',
+      both: ' Telling starts well, and asking ends well.',
+    };
     return `All ${config.machines} know, after ${history.length - 1} rounds.${remark[mode]}`;
   }
   if (mode === 'push' && !hasPushers(state))
@@ -146,7 +150,7 @@ export const gossipEngine = engine({
       label: () => `The average of ${SAMPLE_SIZE} runs each`,
       changes: () => ({}),
       consequence: () =>
-        'Telling ends slowly and asking starts slowly, yet after every round they have reached equally many.',
+        'After every round both have reached equally many. They differ in the last machine, which telling is slow to find.',
     },
   },
   events: {
@@ -238,6 +242,7 @@ export const gossip = definePiece({
         stalled: ({ index }) => index === 2,
         average: ({ action }) => action?.type === 'average',
       },
+      next: { buttonLabel: 'Do both', scenario: 'gossip-both', from: 0 },
     },
     'gossip-both': {
       ...createRun('both'),

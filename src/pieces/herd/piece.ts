@@ -108,7 +108,7 @@ export const herdEngine = engine({
         if (!lock) return 'Nobody was watching it, so nobody wakes.';
         return lock.holders.length > 1
           ? 'The one behind it wakes, and takes the lock, which was never free.'
-          : 'The one behind it wakes, looks, and goes back to sleep. Being woken is not being next.';
+          : 'The one behind it wakes, looks, and finds the lock still held. Being woken is not being next.';
       },
       kind: (state) => (hasTwoHolders(state) ? 'two-holders' : null),
     }),
