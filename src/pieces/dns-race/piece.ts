@@ -83,7 +83,7 @@ export const raceEngine = engine({
         };
       },
       consequence({ workers, active, highest }, { worker }) {
-        if (!workers[worker]) return 'That plan is out of date, so it is dropped instead.';
+        if (!workers[worker]) return 'But it is out of date by now, and does not get in.';
         return active < highest
           ? 'Its check said “newer”, and was right. But that was long ago, too early to be of use.'
           : '';
@@ -106,7 +106,7 @@ export const raceEngine = engine({
       consequence: (state) =>
         isDown(state)
           ? `It deletes plan ${state.active} because it is old. It is also the one in use.`
-          : 'It deletes whatever is two plans older than its own.',
+          : 'It deletes whatever is two plans older than its own. The plan in use stays.',
       kind: (state) => (isDown(state) ? 'gone' : null),
     }),
   },

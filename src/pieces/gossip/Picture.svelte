@@ -6,7 +6,7 @@ import Stage from '../../drawing/Stage.svelte';
 import Switch from '../../drawing/Switch.svelte';
 import type { StageProps } from '../../player/stage.ts';
 import Moves from '../Moves.svelte';
-import { averageRounds, type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
+import { averageRuns, type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
 
 /** The machines with the calls of the last round, above a bar of informed machines for each round. */
 const { frame, scenario, controller }: StageProps = $props();
@@ -33,8 +33,9 @@ const actions = [
   {#snippet picture()}
     {#if frame.action?.type === 'average'}
       {#each MEANS as { mode, name }, i (mode)}
-        <text class="strong {mode}" y={44 + 24 * i}>■ {name}</text>
-        {#each averageRounds(config, mode, COLUMNS) as informed, round (round)}
+        {@const means = averageRuns(config, mode, COLUMNS)}
+        <text class="label {mode}" y={42 + 22 * i}>■ {name}: all after {means.duration.toFixed(1)}</text>
+        {#each means.informed as informed, round (round)}
           {@const height = (200 * informed) / config.machines}
           <rect class={mode} x={toPercent((round + 0.1 + 0.4 * i) / COLUMNS)} y={210 - height} width={toPercent(0.38 / COLUMNS)} {height} />
         {/each}

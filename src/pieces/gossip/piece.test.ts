@@ -5,7 +5,7 @@ import { loadRecorded } from '../../lab/testing/recorded.ts';
 import { scaleRuns, THOROUGH, thoroughOnly } from '../../lab/testing/thorough.ts';
 import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import {
-  averageRounds,
+  averageRuns,
   CONFIG,
   countUninformed,
   type GossipConfig,
@@ -173,8 +173,12 @@ test.each([
 );
 
 test('the means that the picture shows for push and pull differ by less than one machine', () => {
-  const [push, pull] = (['push', 'pull'] as const).map((mode) => averageRounds(CONFIG, mode, 10));
+  const [push, pull] = (['push', 'pull'] as const).map((mode) => averageRuns(CONFIG, mode, 10));
   // The first push always informs one further machine.
-  expect(push![0]).toBeCloseTo(2);
-  expect(push!.filter((mean, round) => Math.abs(mean - pull![round]!) >= 1)).toEqual([]);
+  expect(push!.informed[0]).toBeCloseTo(2);
+  const gaps = push!.informed.map((mean, round) => Math.abs(mean - pull!.informed[round]!));
+  expect(Math.max(...gaps)).toBeLessThan(1);
+  // The exact values are 9.926 and 8.055 rounds, and three standard errors are about 0.25.
+  expect(Math.abs(push!.duration - 9.926)).toBeLessThan(0.25);
+  expect(Math.abs(pull!.duration - 8.055)).toBeLessThan(0.25);
 });

@@ -1,3 +1,4 @@
+import { mean, range } from 'd3-array';
 import * as v from 'valibot';
 import { drawInts, type RandomState, seedRandom } from '../../lab/random.ts';
 import { definePiece } from '../piece.ts';
@@ -78,17 +79,18 @@ const hasPushers = (state: GossipState): boolean => countPushers(state) > 0;
 /** Number of runs of each mode whose mean the picture shows. */
 export const SAMPLE_SIZE = 400;
 
-/** Returns the mean number of informed machines after each of the first rounds, without stopping. */
-export function averageRounds(config: GossipConfig, mode: Mode, rounds: number): readonly number[] {
-  const means: number[] = Array(rounds).fill(0);
-  for (let seed = 1; seed <= SAMPLE_SIZE; seed++) {
+/** Returns the means of informed machines after each of the first rounds, and of a run's rounds. */
+export function averageRuns(config: GossipConfig, mode: Mode, rounds: number) {
+  const histories = range(1, SAMPLE_SIZE + 1).map((seed) => {
     let state = gossipEngine.init({ ...config, stopAfter: null }, seed);
-    for (const round of means.keys()) {
-      state = playRound(state, mode);
-      means[round]! += state.history.at(-1)! / SAMPLE_SIZE;
-    }
-  }
-  return means;
+    while (countUninformed(state) > 0) state = playRound(state, mode);
+    return state.history;
+  });
+  const getInformed = (round: number) => mean(histories, (each) => each[round] ?? config.machines)!;
+  return {
+    informed: range(1, rounds + 1).map(getInformed),
+    duration: mean(histories, ({ length }) => length - 1)!,
+  };
 }
 
 function describeRound(state: GossipState, mode: Mode): string {
@@ -150,7 +152,7 @@ export const gossipEngine = engine({
       label: () => `The average of ${SAMPLE_SIZE} runs each`,
       changes: () => ({}),
       consequence: () =>
-        'After every round both have reached equally many. They differ in the last machine, which telling is slow to find.',
+        'Oddly, both reach equally many in every round. Only the very last machine hears sooner if it asks.',
     },
   },
   events: {
