@@ -94,6 +94,7 @@ const EXTREMES = new Set([
   'nat/and-back',
   'nat/ice-lost-nomination',
   'paxos/ballot-reused',
+  'paxos/by-letter',
 ]);
 const measuredPages = scenarioPages.filter(
   (each) =>

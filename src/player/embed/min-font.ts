@@ -35,12 +35,11 @@ function getScreenScale(element: SVGGraphicsElement | null): number {
 }
 
 /**
- * Returns the factor by which SVG transforms inside its picture scale an element. Both scales come
- * from `getScreenCTM`, since only some browsers include the figure's CSS `scale` in it.
+ * Returns the factor by which SVG transforms scale an element. `stageScale` has to come from
+ * `getScreenCTM` too, since only some browsers include the figure's CSS `scale` in it.
  */
-function getTransformScale(element: TextElement): number {
-  const pictureScale = getScreenScale(element.closest<SVGSVGElement>('svg.picture'));
-  return (pictureScale && getScreenScale(element.closest('text')) / pictureScale) || 1;
+function getTransformScale(element: TextElement, stageScale: number): number {
+  return (stageScale && getScreenScale(element.closest('text')) / stageScale) || 1;
 }
 
 /**
@@ -52,11 +51,12 @@ export function applyMinFont(stage: HTMLElement, minPx: number): void {
   stage.style.setProperty('--min-font', `${minPx}px`);
   const elements = listTextElements(stage);
   for (const element of elements) restoreSize(element);
+  const stageScale = getScreenScale(stage.querySelector<SVGSVGElement>('svg.picture'));
   // All reads precede all writes, so that layout is computed once.
   const sizes = elements.map((element) => ({
     element,
     size: Number.parseFloat(getComputedStyle(element).fontSize),
-    minSize: minPx / getTransformScale(element),
+    minSize: minPx / getTransformScale(element, stageScale),
   }));
   for (const { element, size, minSize } of sizes) {
     if (size > minSize - 0.01) continue;

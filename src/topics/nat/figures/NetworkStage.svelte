@@ -149,7 +149,7 @@ function restartWith(config: TraversalConfig) {
         {#each doors as { id: door, y, open, port, note } (door)}
           <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} {opensTo} height={44} /></g>
           {@const end = opensTo === 'right'}
-          <g class="detail" class:open class:chosen={id === selectedDevice} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
+          <g class="detail" class:lower={y > WIRE_Y} class:open class:chosen={id === selectedDevice} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
             <text x={end ? -12 : 12} y={y - 23}>
               {#if scene.walls.length < 3}<tspan class="annotation">{note}</tspan>{/if}
               <tspan class="port" class:many={scene.walls.length > 2}>{port}</tspan>
@@ -290,6 +290,10 @@ function restartWith(config: TraversalConfig) {
   @container (560px <= width < 800px) {
     :global([data-min-font]) .stacked {
       display: inline;
+    }
+    /* A packet on the wire would cover the note of the door below it. */
+    :global([data-min-font]) .lower text {
+      translate: 0 12px;
     }
   }
   .open .annotation {
