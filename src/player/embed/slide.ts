@@ -62,6 +62,7 @@ function enlargeCaption(layOut: LayOut, width: number, maxHeight: number): void 
 export function fillFrame({ root, player }: EmbedContext): void {
   const stage = root.querySelector<HTMLElement>('.stage')!;
   const caption = root.querySelector<HTMLElement>('.caption')!;
+  root.toggleAttribute('data-top-level', window === window.top);
   const setMinFont = observeMinFont(stage);
   const captions = listLongestCaptions(player);
   const layOut: LayOut = (width, captionSize) => {
