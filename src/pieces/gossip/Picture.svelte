@@ -34,7 +34,7 @@ const actions = [
     {#if frame.action?.type === 'average'}
       {#each MEANS as { mode, name }, i (mode)}
         {@const means = averageRuns(config, mode, COLUMNS)}
-        <text class="label {mode}" y={42 + 22 * i}>■ {name}: all after {means.duration.toFixed(1)}</text>
+        <text class="label {mode}" y={42 + 22 * i}>■ {name}: {means.duration.toFixed(1)} rounds</text>
         {#each means.informed as informed, round (round)}
           {@const height = (200 * informed) / config.machines}
           <rect class={mode} x={toPercent((round + 0.1 + 0.4 * i) / COLUMNS)} y={210 - height} width={toPercent(0.38 / COLUMNS)} {height} />

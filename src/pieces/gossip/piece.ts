@@ -107,7 +107,7 @@ function describeRound(state: GossipState, mode: Mode): string {
   if (mode === 'push' && !hasPushers(state))
     return `Now all who know are silent. ${left} of ${config.machines} heard nothing, and will never be told.`;
   const news = `${informed - history.at(-2)!} of ${calls.length} calls bring news, so ${informed} know${informed === 1 ? 's' : ''}.`;
-  if (mode === 'pull' && informed <= 2) return `${news} Asking is slow at the start.`;
+  if (mode === 'pull' && informed <= 2) return `${news} Asking is often slow at the start.`;
   const silent = informed - countPushers(state);
   return silent > 0 ? `${news} ${silent} of them have stopped telling.` : news;
 }
@@ -149,10 +149,10 @@ export const gossipEngine = engine({
     both: createRoundRow('both', () => 'A round of telling and asking'),
     average: {
       candidates: () => [],
-      label: () => `The average of ${SAMPLE_SIZE} runs each`,
+      label: () => `The average of ${SAMPLE_SIZE} runs`,
       changes: () => ({}),
       consequence: () =>
-        'Oddly, both reach equally many in every round. Only the very last machine hears sooner if it asks.',
+        'Asking stalls in some and races in others, which evens out exactly. Only the last machine hears sooner.',
     },
   },
   events: {
