@@ -118,7 +118,7 @@ export const clockEngine = engine({
           return 'Arrows lead from one to the other. A cause always has the smaller number.';
         return events[first]!.lamport === events[second]!.lamport
           ? 'No arrows connect them: neither knew of the other.'
-          : 'No arrows connect them: the smaller number is no cause. Each has heard of events that the other has not.';
+          : 'No arrows connect them: the smaller number is no cause. Their vectors show it too.';
       },
     }),
   },

@@ -152,7 +152,7 @@ export const gossipEngine = engine({
       label: () => `The average of ${SAMPLE_SIZE} runs`,
       changes: () => ({}),
       consequence: () =>
-        'Asking stalls in some and races in others, which evens out exactly. Only the last machine hears sooner.',
+        'Asking stalls in some and races in others, which evens out. Only the last machine hears sooner.',
     },
   },
   events: {

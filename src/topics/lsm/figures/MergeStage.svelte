@@ -22,7 +22,15 @@ const MIN_SLOTS = 14;
 const MAX_LABELLED_SLOTS = 34;
 /** Digits that fit side by side in a row of a slide; more are condensed. */
 const MAX_DIGITS_PER_ROW = 60;
-const step = $derived(Math.min(64, Math.floor(280 / (view?.rows.length ?? 1))));
+/** Height of all but the distances between rows: top, gap before the output, last row and axis. */
+const FIXED_HEIGHT_PX = TOP + 8 + CELL_HEIGHT_PX + 50;
+const mapHeight = $derived(layOutLanes(getSimExtent(run)).height);
+/** Distance between rows. A few rows spread over the key map's height. */
+const step = $derived.by(() => {
+  const rows = view?.rows.length ?? 1;
+  const spread = Math.min(64, (mapHeight - FIXED_HEIGHT_PX) / (rows - 1));
+  return Math.floor(Math.max(spread, Math.min(42, 280 / rows)));
+});
 const unit = $derived(1 / Math.max(MIN_SLOTS, view?.slots ?? 1));
 const columns = $derived(new Map(view?.columns.map((column) => [column.key, column])));
 const at = (key: number, place = 0) => unit * ((columns.get(key)?.firstSlot ?? 0) + place);
@@ -32,7 +40,7 @@ const bottom = $derived(view ? rowY(view.rows.length - 1) + CELL_HEIGHT_PX : 0);
 /** Every nth key is labelled, so that labels do not overlap. */
 const labelInterval = $derived([1, 2, 5, 10, 20, 50].find((n) => n * unit >= 0.045) ?? 100);
 /** As high as the key map that it takes turns with, so that nothing below it moves. */
-const height = $derived(Math.max(bottom + 50, layOutLanes(getSimExtent(run)).height));
+const height = $derived(Math.max(bottom + 50, mapHeight));
 const hasSnapshot = $derived(view?.rows.some((row) => row.cells.some((cell) => cell.isInSnapshot)));
 const id = $props.id();
 </script>
