@@ -40,3 +40,13 @@ export function drawUnit(state: RandomState): readonly [number, RandomState] {
   const value = uniformFloat64(generator);
   return [value, generator.getState()];
 }
+
+/** Returns a seeded function that draws an integer from 0 up to, not including, its argument. */
+export function createDraw(seed: number): (bound: number) => number {
+  let random = seedRandom(seed);
+  return (bound) => {
+    const [value, next] = drawInt(random, 0, bound - 1);
+    random = next;
+    return value;
+  };
+}

@@ -13,6 +13,8 @@ import {
   getAllowance,
   sum,
 } from './piece.ts';
+import antidote from './testing/antidote.json' with { type: 'json' };
+import { listRows, OPERATION_COUNT } from './testing/rows.ts';
 
 type Action = Parameters<typeof escrowEngine.step>[1];
 const SHOPS = [0, 1, 2];
@@ -50,21 +52,31 @@ function playRow(row: string): string {
   return `${answers.join('')} ${SHOPS.map((shop) => getAllowance(state, shop))}`;
 }
 
-const recorded = readRecorded('pieces/escrow.txt');
-
-test.skipIf(!recorded)('every operation is allowed or refused as by AntidoteDB', async () => {
-  const answers = recorded!
-    .trim()
-    .split('\n')
-    .map((line) => {
-      const [row, theirs] = line.split(' = ') as [string, string];
-      return [row, theirs, playRow(row)] as const;
-    });
-  const total = sum(answers.map(([row]) => row.split(' ').length));
+test('every operation is allowed or refused as by AntidoteDB', async () => {
+  const { referenceSystem, date } = antidote;
+  const answers = listRows().map((row, i) => [row, antidote.answers[i]!, playRow(row)] as const);
+  const letters = antidote.answers.join('');
+  const [allowed, refused] = [/y/g, /n/g].map((letter) => letters.match(letter)!.length);
+  expect(allowed! + refused!).toBe(OPERATION_COUNT);
   await expectAgreement(
-    { referenceSystem: 'AntidoteDB@ed9cfbc', date: null, total, answers },
+    {
+      referenceSystem,
+      date,
+      description: `The same answer to all ${OPERATION_COUNT.toLocaleString('en')} operations, of which ${refused!.toLocaleString('en')} were refused. Each line is a new counter.`,
+      total: OPERATION_COUNT,
+      answers,
+    },
     join(import.meta.dirname, 'compared.json'),
   );
+});
+
+const recorded = readRecorded('pieces/escrow.txt');
+
+test.skipIf(!recorded)('an independent recording of AntidoteDB has the same answers', () => {
+  for (const line of recorded!.trim().split('\n')) {
+    const [row, theirs] = line.split(' = ') as [string, string];
+    expect(playRow(row), row).toBe(theirs);
+  }
 });
 
 test('no state with rights is oversold', () => {

@@ -205,5 +205,15 @@ export const escrow = definePiece({
     referenceHeading: 'AntidoteDB',
     engineHeading: 'Our engine',
     command: 'npx vitest run src/pieces/escrow',
+    recording: {
+      origin: 'The rows are random. The counter ran by itself, without the database around it.',
+      steps: [
+        {
+          title: 'Ask AntidoteDB again.',
+          text: 'This needs Erlang and a clone of AntidoteDB/antidote.',
+          command: 'node scripts/record-antidote.ts ../antidote',
+        },
+      ],
+    },
   },
 });

@@ -1,4 +1,4 @@
-import { drawInt, seedRandom } from '../../lab/random.ts';
+import { createDraw } from '../../lab/random.ts';
 import { findConflict, type History, parseHistory } from './history.ts';
 
 /** Whole weeks, so that a puzzle keeps its weekday in the rotation. */
@@ -8,16 +8,6 @@ const CALL_COUNTS = [6, 6, 7, 7, 4, 5, 5];
 /** Indices of Monday and Tuesday in `CALL_COUNTS`. */
 const EASY_DAYS = [4, 5];
 const CLIENT_COUNT = 3;
-
-/** Returns a seeded function that draws an integer from 0 up to, not including, its argument. */
-export function createDraw(seed: number): (bound: number) => number {
-  let random = seedRandom(seed);
-  return (bound) => {
-    const [value, next] = drawInt(random, 0, bound - 1);
-    random = next;
-    return value;
-  };
-}
 
 /** Draws a history in the short form, with distinct times, distinct writes and two reads or more. */
 function drawHistory(draw: (bound: number) => number, count: number): string {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
+import { createDraw } from '../../../lab/random.ts';
 import { QUIZ } from '../piece.ts';
-import { createDraw, createPuzzles } from '../puzzles.ts';
+import { createPuzzles } from '../puzzles.ts';
 
 /** Lists all histories of two clients with two calls each. Writes are 1, 2, … in order. */
 export function listSmallHistories(): readonly string[] {
