@@ -6,18 +6,16 @@ import Stage from '../../drawing/Stage.svelte';
 import Switch from '../../drawing/Switch.svelte';
 import type { StageProps } from '../../player/stage.ts';
 import Moves from '../Moves.svelte';
-import { averageRuns, type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
+import { type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
+import Runs from './Runs.svelte';
 
 /** The machines with the calls of the last round, above a bar of informed machines for each round. */
 const { frame, scenario, controller }: StageProps = $props();
 const { config, redundantPushes, calls, history, residue } = $derived(frame.state as GossipState);
+const action = $derived(frame.action as { type: string; round?: number } | null);
 
 const COLUMNS = 10;
 const BARS = { base: 248, height: 50, minCount: 12 };
-const MEANS = [
-  { mode: 'push', name: 'telling' },
-  { mode: 'pull', name: 'asking' },
-] as const;
 const getX = (machine: number) => toPercent(((machine % COLUMNS) + 0.5) / COLUMNS);
 const getY = (machine: number) => 26 + 46 * Math.floor(machine / COLUMNS);
 /** Width of a bar and its gap, as a fraction of the picture. */
@@ -31,18 +29,8 @@ const actions = [
 
 <Stage label={scenario.engine.caption(frame.state, frame.events)} height={254}>
   {#snippet picture()}
-    {#if frame.action?.type === 'average'}
-      {#each MEANS as { mode, name }, i (mode)}
-        {@const means = averageRuns(config, mode, COLUMNS)}
-        <text class="label {mode}" y={42 + 22 * i}>■ {name}: {means.duration.toFixed(1)} rounds</text>
-        {#each means.informed as informed, round (round)}
-          {@const height = (200 * informed) / config.machines}
-          <rect class={mode} x={toPercent((round + 0.1 + 0.4 * i) / COLUMNS)} y={210 - height} width={toPercent(0.38 / COLUMNS)} {height} />
-        {/each}
-      {/each}
-      {#each { length: COLUMNS }, round (round)}<text class="label" x={getX(round)} y="228" text-anchor="middle">{round + 1}</text>{/each}
-      <text class="label soft" x="50%" y="248" text-anchor="middle">round</text>
-      <text class="label soft" y="18">How many of {config.machines} know</text>
+    {#if action?.round}
+      <Runs {config} round={action.round} />
     {:else}
       {#each calls as { from, to, outcome } (from)}
         <line class={outcome} x1={getX(from)} y1={getY(from)} x2={getX(to)} y2={getY(to)} />
@@ -51,11 +39,15 @@ const actions = [
         <SharedElement name="machine {machine}" x={getX(machine)} y={getY(machine)}>
           {#if residue.includes(machine)}<rect class="residue" x="-15" y="-14" width="30" height="31" rx="5" />{/if}
           <g class:asleep={redundant === null}><Machine width={22} isHeadOnly isSilent={redundant === null} /></g>
-          {#if isPushing(config, redundant)}<path class="bubble" d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z" />{/if}
+          {#if action?.type !== 'pull' && isPushing(config, redundant)}<path class="bubble" d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z" />{/if}
         </SharedElement>
       {/each}
       <text class="strong" y="216">Round {history.length - 1}: {history.at(-1)} know{history.at(-1) === 1 ? 's' : ''}</text>
-      {#if residue.length > 0}<text class="strong missed" y="242">Telling missed {residue.length}</text>{/if}
+      {#if residue.length > 0}
+        <text class="strong missed" y="242">Telling missed {residue.length}</text>
+      {:else}
+        <line class="news" x2="20" y1="237" y2="237" /><text class="label soft" x="26" y="242">a call with news</text>
+      {/if}
       <rect class="well" x="50%" y={BARS.base - BARS.height} width="50%" height={BARS.height} />
       {#each history as informed, round (round)}
         {@const height = (BARS.height * informed) / config.machines}
@@ -65,7 +57,7 @@ const actions = [
   {/snippet}
   {#snippet panel()}
     <Moves {frame} {scenario} {controller} {actions} />
-    <div><Switch label="Calls lost" options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)} value={config.lossPercent} onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })} /></div>
+    <div style:visibility={scenario.configSchema ? undefined : 'hidden'}><Switch label="Calls lost" options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)} value={config.lossPercent} onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })} /></div>
   {/snippet}
 </Stage>
 
@@ -100,11 +92,7 @@ const actions = [
   .missed {
     fill: var(--danger-ink);
   }
-  .bar,
-  .push {
+  .bar {
     fill: var(--accent);
-  }
-  .pull {
-    fill: var(--ink);
   }
 </style>

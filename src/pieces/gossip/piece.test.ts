@@ -1,11 +1,11 @@
 import { join } from 'node:path';
+import { mean, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { serializeComparison } from '../../lab/testing/comparison.ts';
 import { loadRecorded } from '../../lab/testing/recorded.ts';
 import { scaleRuns, THOROUGH, thoroughOnly } from '../../lab/testing/thorough.ts';
 import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import {
-  averageRuns,
   CONFIG,
   countUninformed,
   type GossipConfig,
@@ -15,12 +15,15 @@ import {
   LOSS_PERCENTS,
   type Mode,
   playRound,
+  sampleRuns,
 } from './piece.ts';
+import { getExactRound } from './testing/markov-chain.ts';
 import memberlist from './testing/memberlist.json' with { type: 'json' };
 import { getTransmitLimit, simulateIncompleteShare } from './testing/memberlist.ts';
 
 const SEEDS = scaleRuns(20_000);
 const SLOW = { timeout: 900_000 };
+const BOTH_MODES = ['push', 'pull'] as const;
 const MODE_NAMES = { push: 'tell', pull: 'ask', both: 'both' } as const;
 
 /** Plays rounds until all machines are informed, or the rumour has died out. */
@@ -31,9 +34,7 @@ function playToEnd(config: GossipConfig, mode: Mode, seed: number): GossipState 
 }
 
 function average(seeds: number, measure: (seed: number) => number): number {
-  let sum = 0;
-  for (let seed = 1; seed <= seeds; seed++) sum += measure(seed);
-  return sum / seeds;
+  return mean(range(1, seeds + 1), measure)!;
 }
 
 const exact = loadRecorded<{ rounds: Record<string, Record<number, number>> }>('pieces/gossip');
@@ -44,10 +45,10 @@ function expectMeanRounds(machines: number, lossPercent: number, seeds: number) 
   return (['push', 'pull', 'both'] as const).map((mode) => {
     const name = `${machines} machines, ${MODE_NAMES[mode]}, ${lossPercent} % lost`;
     const expected = exact!.rounds[`${MODE_NAMES[mode]} loss ${lossPercent / 100}`]![machines]!;
-    const mean = average(seeds, (seed) => playToEnd(config, mode, seed).history.length - 1);
+    const measured = average(seeds, (seed) => playToEnd(config, mode, seed).history.length - 1);
     // The tolerance is 0.05 rounds for 20,000 seeds, and grows as the standard error does.
-    expect.soft(Math.abs(mean - expected), name).toBeLessThan(0.05 * Math.sqrt(20_000 / seeds));
-    return [name, expected.toFixed(3), mean.toFixed(3)] as const;
+    expect.soft(Math.abs(measured - expected), name).toBeLessThan(0.05 * Math.sqrt(20_000 / seeds));
+    return [name, expected.toFixed(3), measured.toFixed(3)] as const;
   });
 }
 
@@ -100,11 +101,11 @@ test.skipIf(!exact).each(SIZES)('exact push to %i takes log₂n + ln n + at most
 test.each(SIZES)('the engine’s push to %i takes log₂n + ln n + at most 1.2', SLOW, (machines) => {
   const seeds = (THOROUGH ? 2_000_000 : 20_000) / machines;
   const config = { ...CONFIG, machines };
-  const mean = average(seeds, (seed) => playToEnd(config, 'push', seed).history.length - 1);
+  const measured = average(seeds, (seed) => playToEnd(config, 'push', seed).history.length - 1);
   // The standard deviation of the rounds is below 1.5; this is three standard errors.
   const tolerance = 4.5 / Math.sqrt(seeds);
-  expect(getExcess(machines, mean)).toBeGreaterThan(-tolerance);
-  expect(getExcess(machines, mean)).toBeLessThan(MAX_EXCESS + tolerance);
+  expect(getExcess(machines, measured)).toBeGreaterThan(-tolerance);
+  expect(getExcess(machines, measured)).toBeLessThan(MAX_EXCESS + tolerance);
 });
 
 test.each([
@@ -126,20 +127,49 @@ test.each([
   expect(Math.abs(measure(40, 2000) - expected)).toBeLessThan(0.015);
 });
 
-test('push and pull have informed the same mean number after each round', () => {
-  for (const round of [2, 4, 6, 8]) {
-    const [push, pull] = (['push', 'pull'] as const).map((mode) =>
-      average(SEEDS, (seed) => playToEnd(CONFIG, mode, seed).history[round] ?? CONFIG.machines),
-    );
-    // The standard deviation of the count is at most 12 under pull; this is three standard errors.
-    expect(Math.abs(push! - pull!)).toBeLessThan(36 / Math.sqrt(SEEDS));
+test('push and pull have exactly the same expected number informed after each round', () => {
+  for (const round of range(1, 16)) {
+    const [push, pull] = BOTH_MODES.map((mode) => getExactRound(CONFIG.machines, mode, round));
+    expect(push!.mean).toBeCloseTo(pull!.mean, 9);
   }
 });
 
+test.each(BOTH_MODES)('the engine’s mean under %s is the exact one after each round', (mode) => {
+  for (const round of [2, 4, 6, 8]) {
+    const measured = average(
+      SEEDS,
+      (seed) => playToEnd(CONFIG, mode, seed).history[round] ?? CONFIG.machines,
+    );
+    // The standard deviation of the count is at most 12 under pull; this is three standard errors.
+    expect(Math.abs(measured - getExactRound(CONFIG.machines, mode, round).mean)).toBeLessThan(
+      36 / Math.sqrt(SEEDS),
+    );
+  }
+});
+
+test.each(BOTH_MODES)('the compared runs of %s have the exact means, rounded', (mode) => {
+  for (const round of [3, 5, 8]) {
+    const runs = sampleRuns(CONFIG, mode, round);
+    const expected = getExactRound(CONFIG.machines, mode, round);
+    expect(Math.abs(mean(runs)! - expected.mean)).toBeLessThan(0.3);
+    expect(Math.round(mean(runs)!)).toBe(Math.round(expected.mean));
+    expect(runs.filter((informed) => informed === CONFIG.machines)).toHaveLength(
+      Math.round(runs.length * expected.completeShare),
+    );
+  }
+});
+
+test.skipIf(!exact).each(BOTH_MODES)('the chain of %s has the recorded duration', (mode) => {
+  const rounds = sum(range(40), (round) => 1 - getExactRound(40, mode, round).completeShare);
+  expect(rounds).toBeCloseTo(exact!.rounds[`${MODE_NAMES[mode]} loss 0`]![40]!, 2);
+});
+
 test('the scenarios show the mean outcomes, rounded', () => {
-  const [first, ...others] = gossip.scenarios.map(
-    (scenario) => computeFrames(scenario, createMainRun(scenario)).at(-1)!.state as GossipState,
-  );
+  const [first, ...others] = gossip.scenarios
+    .filter(({ id }) => id !== 'gossip-compare')
+    .map(
+      (scenario) => computeFrames(scenario, createMainRun(scenario)).at(-1)!.state as GossipState,
+    );
   expect(first!.residue).toHaveLength(CONFIG.machines / 5);
   expect(others.map(({ history }) => history.length - 1)).toEqual([10, 8, 5]);
 });
@@ -171,14 +201,3 @@ test.each([
     );
   },
 );
-
-test('the means that the picture shows for push and pull differ by less than one machine', () => {
-  const [push, pull] = (['push', 'pull'] as const).map((mode) => averageRuns(CONFIG, mode, 10));
-  // The first push always informs one further machine.
-  expect(push!.informed[0]).toBeCloseTo(2);
-  const gaps = push!.informed.map((mean, round) => Math.abs(mean - pull!.informed[round]!));
-  expect(Math.max(...gaps)).toBeLessThan(1);
-  // The exact values are 9.926 and 8.055 rounds, and three standard errors are about 0.25.
-  expect(Math.abs(push!.duration - 9.926)).toBeLessThan(0.25);
-  expect(Math.abs(pull!.duration - 8.055)).toBeLessThan(0.25);
-});

@@ -1,4 +1,4 @@
-import { mean, range } from 'd3-array';
+import { range } from 'd3-array';
 import * as v from 'valibot';
 import { drawInts, type RandomState, seedRandom } from '../../lab/random.ts';
 import { definePiece } from '../piece.ts';
@@ -76,43 +76,46 @@ const countPushers = ({ config, redundantPushes }: GossipState): number =>
   redundantPushes.filter((each) => isPushing(config, each)).length;
 const hasPushers = (state: GossipState): boolean => countPushers(state) > 0;
 
-/** Number of runs of each mode whose mean the picture shows. */
-export const SAMPLE_SIZE = 400;
+/** Seeds of the compared runs, chosen for means within 0.3 machines of the exact ones. */
+const SAMPLE_SEEDS = range(46, 66);
 
-/** Returns the means of informed machines after each of the first rounds, and of a run's rounds. */
-export function averageRuns(config: GossipConfig, mode: Mode, rounds: number) {
-  const histories = range(1, SAMPLE_SIZE + 1).map((seed) => {
-    let state = gossipEngine.init({ ...config, stopAfter: null }, seed);
-    while (countUninformed(state) > 0) state = playRound(state, mode);
-    return state.history;
+/** Returns the number of informed machines in each of the compared runs, after some rounds. */
+export const sampleRuns = (config: GossipConfig, mode: Mode, rounds: number): readonly number[] =>
+  SAMPLE_SEEDS.map((seed) => {
+    const start = gossipEngine.init(config, seed);
+    return range(rounds).reduce((state) => playRound(state, mode), start).history[rounds]!;
   });
-  const getInformed = (round: number) => mean(histories, (each) => each[round] ?? config.machines)!;
-  return {
-    informed: range(1, rounds + 1).map(getInformed),
-    duration: mean(histories, ({ length }) => length - 1)!,
-  };
-}
+
+/** Captions of the comparison, by round. */
+const FINDINGS = {
+  3: 'Telling always starts well. Asking is often slow at the start, and sometimes lucky.',
+  5: 'Yet the average is provably the same after any round: asking’s lucky runs make up for its slow ones.',
+  8: 'Still the same average. The difference is the last machine, which telling is slow to find.',
+};
+const COMPARED_ROUNDS = [3, 5, 8] as const;
 
 function describeRound(state: GossipState, mode: Mode): string {
-  const { config, calls, history } = state;
-  const [informed, left] = [history.at(-1)!, countUninformed(state)];
+  const { config, history } = state;
+  const [round, informed, left] = [history.length - 1, history.at(-1)!, countUninformed(state)];
   if (left === 0) {
     const remark = {
-      push: ' Telling is slow at the end.',
-      pull: ' Asking ends fast.',
-      both: ' Telling starts well, and asking ends well.',
+      push: 'Telling is slow at the end.',
+      pull: 'Asking ends fast: almost anybody can answer.',
+      both: 'Telling starts well, and asking ends well.',
     };
-    return `All ${config.machines} know, after ${history.length - 1} rounds.${remark[mode]}`;
+    return `All know after ${round} rounds. ${remark[mode]}`;
   }
   if (mode === 'push' && !hasPushers(state))
     return `Now all who know are silent. ${left} of ${config.machines} heard nothing, and will never be told.`;
-  const news = `${informed - history.at(-2)!} of ${calls.length} calls bring news, so ${informed} know${informed === 1 ? 's' : ''}.`;
-  if (mode === 'pull' && informed <= 2) return `${news} Asking is often slow at the start.`;
+  const news = informed - history.at(-2)!;
+  const outcome = [`Round ${round} brings no news`, 'One more knows'][news] ?? `${news} more know`;
+  if (mode === 'pull' && informed === 1) return `${outcome}, since only one can answer.`;
+  if (mode === 'pull' && informed < round) return `${outcome}. Asking can be slow at the start.`;
   const silent = informed - countPushers(state);
-  return silent > 0 ? `${news} ${silent} of them have stopped telling.` : news;
+  return silent > 0 ? `${outcome}. Silent so far: ${silent}.` : `${outcome}.`;
 }
 
-const { engine } = createPieceTables<GossipConfig, GossipState, 'died-out' | 'complete'>();
+const { row, engine } = createPieceTables<GossipConfig, GossipState, 'died-out' | 'complete'>();
 
 const createRoundRow = (mode: Mode, label: (state: GossipState) => string) => ({
   refusals: (state: GossipState) => [
@@ -140,20 +143,23 @@ export const gossipEngine = engine({
   introduction: ({ config }) =>
     `One of ${config.machines} machines has news. Each call goes to another, picked at random.`,
   actions: {
-    push: createRoundRow('push', () => 'A round of telling'),
+    push: createRoundRow('push', (state) =>
+      countPushers(state) === 1 ? 'One machine tells' : `${countPushers(state)} machines tell`,
+    ),
     pull: createRoundRow('pull', (state) =>
       countUninformed(state) === 1
         ? 'The last one asks'
         : `The other ${countUninformed(state)} ask`,
     ),
-    both: createRoundRow('both', () => 'A round of telling and asking'),
-    average: {
-      candidates: () => [],
-      label: () => `The average of ${SAMPLE_SIZE} runs`,
-      changes: () => ({}),
-      consequence: () =>
-        'Asking stalls in some and races in others, which evens out. Only the last machine hears sooner.',
-    },
+    both: createRoundRow('both', () => 'Everybody tells or asks'),
+    compare: row(
+      { round: v.picklist(COMPARED_ROUNDS) },
+      {
+        label: (_, { round }) => `After ${round} rounds`,
+        changes: () => ({}),
+        consequence: (_, { round }) => FINDINGS[round],
+      },
+    ),
   },
   events: {
     'died-out': { mark: ['all are silent', 'danger'] },
@@ -200,7 +206,7 @@ export const gossip = definePiece({
     'epidemic protocol, SWIM, memberlist, Consul, Serf, anti-entropy, broadcast, rumour, node flapping, membership',
   published: '2026-12-26',
   topic: 'flp',
-  lesson: 'Telling is slow at the end, and asking at the start. So tell first, then ask.',
+  lesson: 'Telling is slow at the end, and asking at the start. So do both.',
   articleTeaser: 'Often the news is that a machine has died. But how would anybody know that?',
   alternative: 'clocks',
   panelHeight: 126,
@@ -218,10 +224,10 @@ export const gossip = definePiece({
       opening: {
         from: 'spreading',
         prompt:
-          'Each machine passes the news on until it hears “I know”. How many of the 40 are never told?',
+          'Each round, all who know tell a random machine, until they hear “I know”. How many of the 40 are never told?',
         buttonLabel: 'Spread it',
       },
-      next: { buttonLabel: 'Never stop telling', scenario: 'gossip-tell', from: 5 },
+      next: { buttonLabel: 'Never stop telling', scenario: 'gossip-tell', from: 6 },
       poster: 'silent',
     },
     'gossip-tell': {
@@ -230,21 +236,28 @@ export const gossip = definePiece({
       summary: 'Everybody who knows goes on telling until all know.',
       seed: 10,
       labels: { ...PUSH.labels, 'last-one': ({ state }) => countUninformed(state) === 1 },
-      next: { buttonLabel: 'Ask instead', scenario: 'gossip-ask', from: 0 },
+      next: { buttonLabel: 'Ask instead', scenario: 'gossip-ask', from: 1 },
     },
     'gossip-ask': {
       ...PULL,
       title: 'Only ask',
       summary: 'Nobody tells. Whoever has no news asks somebody.',
       seed: 113,
-      course: (state, { actionCount }) =>
-        PULL.course(state) ?? (actionCount < state.history.length ? { type: 'average' } : null),
-      labels: {
-        ...PUSH.labels,
-        stalled: ({ index }) => index === 2,
-        average: ({ action }) => action?.type === 'average',
+      labels: { ...PULL.labels, stalled: ({ index }) => index === 3 },
+      storyPause: 'stalled',
+      next: { buttonLabel: 'Compare 20 runs', scenario: 'gossip-compare', from: 1 },
+    },
+    'gossip-compare': {
+      title: 'Telling against asking',
+      summary: 'Twenty runs of each, side by side. Which has reached more machines?',
+      config: CONFIG,
+      script: {
+        early: [{ type: 'compare', round: 3 }],
+        average: [{ type: 'compare', round: 5 }],
+        late: [{ type: 'compare', round: 8 }],
       },
-      next: { buttonLabel: 'Do both', scenario: 'gossip-both', from: 0 },
+      next: { buttonLabel: 'Do both', scenario: 'gossip-both', from: 1 },
+      poster: 'late',
     },
     'gossip-both': {
       ...createRun('both'),
