@@ -83,6 +83,13 @@ const { next, nextPage } = $derived<Partial<AnyScenario>>(
     margin-left: auto;
     white-space: nowrap;
   }
+  /* The onward button is the only filled one. */
+  .leading .buttons .button.main {
+    --face: var(--card);
+    --on-face: var(--ink);
+    border-color: var(--edge);
+    box-shadow: none;
+  }
   .scrub {
     flex: 1;
     min-width: 0;
