@@ -224,7 +224,7 @@ export const gossip = definePiece({
       opening: {
         from: 'spreading',
         prompt:
-          'Each round, all who know tell a random machine, until they hear “I know”. How many of the 40 are never told?',
+          'Each round, all who know tell a random machine, until they hear “I\u00a0know”. How many of the 40 are never told?',
         buttonLabel: 'Spread it',
       },
       next: { buttonLabel: 'Never stop telling', scenario: 'gossip-tell', from: 6 },
