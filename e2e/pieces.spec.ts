@@ -140,6 +140,7 @@ test('one filled button leads through the runs of gossip', async ({ page }) => {
       await expect(figure.picture).toContainText(
         /Telling\s*38 know.* 2 of 20 .*Asking\s*38 know.* 14 of 20 /s,
       );
+      await expect(figure.button('Ask')).toBeDisabled();
     }
     await figure.press(name);
   }

@@ -9,10 +9,12 @@ import Moves from '../Moves.svelte';
 import { type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
 import Runs from './Runs.svelte';
 
-/** The machines with the calls of the last round, above a bar of informed machines for each round. */
+/** The machines with the last round's calls above a bar for each round, or the compared runs. */
 const { frame, scenario, controller }: StageProps = $props();
 const { config, redundantPushes, calls, history, residue } = $derived(frame.state as GossipState);
 const action = $derived(frame.action as { type: string; round?: number } | null);
+/** The comparison of runs has neither settings nor moves. */
+const isSingleRun = $derived(scenario.configSchema !== undefined);
 
 const COLUMNS = 10;
 const BARS = { base: 248, height: 50, minCount: 12 };
@@ -56,8 +58,8 @@ const actions = [
     {/if}
   {/snippet}
   {#snippet panel()}
-    <Moves {frame} {scenario} {controller} {actions} />
-    <div style:visibility={scenario.configSchema ? undefined : 'hidden'}><Switch label="Calls lost" options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)} value={config.lossPercent} onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })} /></div>
+    <Moves {frame} {scenario} controller={isSingleRun ? controller : undefined} {actions} />
+    <div style:visibility={isSingleRun ? undefined : 'hidden'}><Switch label="Calls lost" options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)} value={config.lossPercent} onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })} /></div>
   {/snippet}
 </Stage>
 

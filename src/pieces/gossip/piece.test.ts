@@ -6,6 +6,7 @@ import { loadRecorded } from '../../lab/testing/recorded.ts';
 import { scaleRuns, THOROUGH, thoroughOnly } from '../../lab/testing/thorough.ts';
 import { computeFrames, createMainRun } from '../../lab/timeline.ts';
 import {
+  COMPARED_ROUNDS,
   CONFIG,
   countUninformed,
   type GossipConfig,
@@ -148,7 +149,7 @@ test.each(BOTH_MODES)('the engine’s mean under %s is the exact one after each 
 });
 
 test.each(BOTH_MODES)('the compared runs of %s have the exact means, rounded', (mode) => {
-  for (const round of [3, 5, 8]) {
+  for (const round of COMPARED_ROUNDS) {
     const runs = sampleRuns(CONFIG, mode, round);
     const expected = getExactRound(CONFIG.machines, mode, round);
     expect(Math.abs(mean(runs)! - expected.mean)).toBeLessThan(0.3);

@@ -92,7 +92,7 @@ const FINDINGS = {
   5: 'Yet the average is provably the same after any round: asking’s lucky runs make up for its slow ones.',
   8: 'Still the same average. The difference is the last machine, which telling is slow to find.',
 };
-const COMPARED_ROUNDS = [3, 5, 8] as const;
+export const COMPARED_ROUNDS = [3, 5, 8] as const;
 
 function describeRound(state: GossipState, mode: Mode): string {
   const { config, history } = state;
