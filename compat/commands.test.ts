@@ -1,12 +1,13 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import manifest from '../package.json' with { type: 'json' };
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
 import { topics } from '../src/topics.ts';
 import { collectFieldTypes, collectResults } from './document.ts';
+import { parseSignature } from './help.ts';
 import { splitArguments } from './invocations.ts';
 import { describeScripts } from './npm-scripts.ts';
 import type { RecordedCommands, RecordedInvocation } from './recorders/commands.ts';
+import { RECORDED_RELEASES, readRecord } from './releases.ts';
 
 /** Results of d334b5a that a later release has corrected, and why. */
 const CORRECTED = [
@@ -45,14 +46,17 @@ function invokeOnce(line: string): Promise<RecordedInvocation> {
 /** Lists the flags that a command accepts today, legacy ones included. */
 async function listFlags(command: string): Promise<readonly (string | undefined)[]> {
   const [id, name] = command.split(' ');
+  if (name === undefined) {
+    const { stdout } = await runCaptured([command, '--help']);
+    return parseSignature(command, stdout)?.match(/--[\w-]+/g) ?? [];
+  }
   const commands = await topics.find((topic) => topic.id === id)?.commands?.();
   const options = commands?.find((each) => each.name === name)?.options ?? [];
   return options.flatMap(({ flag, legacyFlag }) => [flag, legacyFlag]);
 }
 
-describe.each(['d334b5a', 'c00b88f'])('what worked with %s', (commit) => {
-  const path = new URL(`${commit}/commands.json`, import.meta.url);
-  const recorded: RecordedCommands = JSON.parse(readFileSync(path, 'utf8'));
+describe.each(RECORDED_RELEASES)('what worked with %s', (commit) => {
+  const recorded = readRecord<RecordedCommands>(commit, 'commands');
 
   test.each(Object.entries(recorded.runs))('lab %s', async (line, before) => {
     const corrected = CORRECTED.filter(({ lines }) => commit === 'd334b5a' && lines.test(line));

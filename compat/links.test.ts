@@ -1,37 +1,36 @@
-import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, describe, expect, test } from 'vitest';
 import { assertWon, getGameStatus } from '../src/lab/challenge.ts';
-import { loadConfig, RELEASES, type Release } from '../src/lab/engine.ts';
+import { type AnyScenario, loadConfig } from '../src/lab/engine.ts';
 import { openLink } from '../src/lab/link.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
 import { type AnyFrame, getBranch, openTimeline, type Timeline } from '../src/lab/timeline.ts';
 import { topics } from '../src/topics.ts';
 import { CHANGED_LINKS } from './changes.ts';
-import { FACTS } from './facts/index.ts';
-import type { RecordedGame } from './recorders/games.ts';
-import type { RecordedLink } from './recorders/links.ts';
+import { projectState } from './facts/index.ts';
+import type { RecordedGames } from './recorders/games.ts';
+import type { RecordedLink, RecordedLinks } from './recorders/links.ts';
+import {
+  listReleasesFrom,
+  RECORDED_RELEASES,
+  type RecordedRelease,
+  readRecord,
+} from './releases.ts';
 
 type Scenario = readonly [key: string, links: readonly RecordedLink[]];
 
-const readRecord = <Value>(
-  commit: Release,
-  part: string,
-): Readonly<Record<string, readonly Value[]>> =>
-  JSON.parse(readFileSync(new URL(`./${commit}/${part}.json`, import.meta.url), 'utf8'));
-
 /** Counts the links of a scenario that are known to differ. */
-const countChangedLinks = (commit: Release, key: string): number =>
+const countChangedLinks = (commit: RecordedRelease, key: string): number =>
   commit === 'd334b5a' ? CHANGED_LINKS.reduce((sum, { links }) => sum + (links[key] ?? 0), 0) : 0;
 
 const getActionType = (action: { readonly type?: string } | null) =>
   action && (action.type ?? 'press');
 
 /** Projects a frame into the format of the record. */
-const projectFrame = (topic: string, { action, state }: AnyFrame) =>
-  JSON.parse(
-    JSON.stringify({ action: getActionType(action), facts: FACTS[topic]!(state as never) }),
-  );
+const projectFrame = (topic: string, scenario: AnyScenario, { action, state }: AnyFrame) => ({
+  action: getActionType(action),
+  facts: projectState(topic, scenario, state),
+});
 
 /**
  * Samples each scenario's first and last plain link, and one link of each combination of deviations
@@ -54,9 +53,11 @@ function sampleLinks(scenarios: readonly Scenario[]): readonly Scenario[] {
 /** Main lines by scenario key, shared by all releases. */
 const mainLines = new Map<string, Timeline>();
 afterAll(() => mainLines.clear());
+/** Links that have opened to their recorded facts, which a later release need not repeat. */
+const matched = new Set<string>();
 
-describe.each(RELEASES)('links of %s', (commit) => {
-  const byScenario = sampleLinks(Object.entries(readRecord<RecordedLink>(commit, 'links')));
+describe.each(RECORDED_RELEASES)('links of %s', (commit) => {
+  const byScenario = sampleLinks(Object.entries(readRecord<RecordedLinks>(commit, 'links')));
   test.each(byScenario)('%s', async (key, links) => {
     const [topic, id] = key.split('/');
     const definition = topics.find((t) => t.id === topic)!.scenarios.find((s) => s.id === id);
@@ -71,14 +72,19 @@ describe.each(RELEASES)('links of %s', (commit) => {
     ]);
     const mismatches: unknown[] = [];
     for (const { link, action, shows, ends } of links) {
+      const identity = JSON.stringify([key, link, action, shows, ends]);
+      if (matched.has(identity)) continue;
       const opened = await openLink(scenario, new URLSearchParams(link), { base });
       const { frames } = getBranch(opened.timeline, opened.branch);
       const actual = [
-        projectFrame(topic!, frames[opened.frame]!),
-        ends && projectFrame(topic!, frames.at(-1)!).facts,
+        projectFrame(topic!, scenario, frames[opened.frame]!),
+        ends && projectFrame(topic!, scenario, frames.at(-1)!).facts,
       ];
       const expected = [{ action: initialActions.has(action) ? null : action, facts: shows }, ends];
-      if (opened.notice === null && isDeepStrictEqual(actual, expected)) continue;
+      if (opened.notice === null && isDeepStrictEqual(actual, expected)) {
+        matched.add(identity);
+        continue;
+      }
       mismatches.push([
         link,
         opened.notice,
@@ -94,11 +100,19 @@ describe.each(RELEASES)('links of %s', (commit) => {
   });
 });
 
-const games = Object.entries(readRecord<RecordedGame>('c00b88f', 'games'));
-test.each(games)('a result of %s is replayed', async (key, results) => {
+/** Results by game. A result that several releases share is replayed once. */
+const games = new Map<string, Map<string, number>>();
+for (const commit of listReleasesFrom('c00b88f')) {
+  for (const [key, results] of Object.entries(readRecord<RecordedGames>(commit, 'games'))) {
+    const added = results.map(({ link, moves }) => [link, moves] as const);
+    games.set(key, new Map([...(games.get(key) ?? []), ...added]));
+  }
+}
+
+test.each([...games])('a result of %s is replayed', async (key, results) => {
   const [topic, id] = key.split('/');
   const challenge = topics.find((t) => t.id === topic)!.challenges!.find((c) => c.id === id)!;
-  for (const { link, moves } of results) {
+  for (const [link, moves] of results) {
     const { timeline, branch, notice } = await openLink(
       challenge.scenario,
       new URLSearchParams(link),

@@ -1,4 +1,4 @@
-/** Purpose of each program that ends an npm script. */
+/** Purpose of each program that ends an npm script. Records hold the purpose, so a program may move. */
 const PURPOSES: Readonly<Record<string, string>> = {
   'astro dev': 'serves the site live',
   'node scripts/serve.ts': 'serves the built site',
@@ -7,6 +7,20 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'node scripts/test.ts': 'checks everything',
   'biome check --write .': 'formats',
   'node src/cli.ts': 'runs engines',
+  'node scripts/prepare.mjs': 'prepares the package',
+  'node scripts/pack-site.ts': 'packs the built site',
+  'node scripts/lighthouse.ts': 'measures pages with Lighthouse',
+  'node --expose-gc scripts/bench.ts': 'runs the benchmarks',
+  'node scripts/pars.ts': 'computes the pars of games',
+  'node compat/record.ts': 'records a release',
+  'node scripts/record-plug.ts': 'records power cuts on ext4 and XFS',
+  'node scripts/new-piece.ts': 'creates a piece',
+  'node scripts/new-topic.ts': 'creates a topic',
+  'THOROUGH=1 vitest run': 'runs the unit tests without sampling',
+  'node scripts/test-kernel.ts': 'compares NAT with the Linux kernel',
+  'node scripts/test-databases.ts': 'compares isolation with real databases',
+  'node scripts/check-nginx.ts': 'checks the configuration for nginx',
+  'node scripts/talk-pictures.ts': 'draws the pictures of the talk',
 };
 
 /** The last program of a script, through the scripts that it runs in turn. */

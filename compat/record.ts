@@ -22,7 +22,17 @@ interface Recorder {
   record(checkout: string): Promise<unknown>;
 }
 
-const PARTS = ['links', 'games', 'saved-runs', 'addresses', 'commands'];
+const PARTS = [
+  'links',
+  'games',
+  'saved-runs',
+  'addresses',
+  'commands',
+  'days',
+  'storage',
+  'cases',
+  'exports',
+];
 const here = fileURLToPath(new URL('.', import.meta.url));
 
 function cloneCommit(commit: string): string {

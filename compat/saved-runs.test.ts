@@ -1,7 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
+import { openRunFile, parseRunFile } from '../src/lab/run-file.ts';
+import { getBranch } from '../src/lab/timeline.ts';
+import { getScenario } from '../src/lab/topic.ts';
+import { topics } from '../src/topics.ts';
+import { projectState } from './facts/index.ts';
 import type { SavedRun } from './recorders/saved-runs.ts';
+import { RECORDED_RELEASES, type RecordedRelease, readRecord } from './releases.ts';
 
 /** Runs `lab open` on a file with this content. */
 async function open(content: string) {
@@ -21,8 +26,16 @@ const updateWording = (caption: string): string =>
       'The merge is done: it has rewritten 1 file of level 1 and 1 of level 2 as 0 new files, and dropped 3 of 3 entries.',
     );
 
-const readSavedRuns = (commit: string): readonly SavedRun[] =>
-  JSON.parse(readFileSync(new URL(`${commit}/saved-runs.json`, import.meta.url), 'utf8'));
+const readSavedRuns = (commit: RecordedRelease): readonly SavedRun[] =>
+  readRecord(commit, 'saved-runs');
+
+/** Projects the frame at which a file opens. */
+async function projectFile(topicId: string, content: string): Promise<unknown> {
+  const file = parseRunFile(content);
+  const scenario = getScenario(topics.find(({ id }) => id === topicId)!, file.scenario);
+  const { timeline, branch, frame } = await openRunFile(scenario, file);
+  return projectState(topicId, scenario, getBranch(timeline, branch).frames[frame]!.state);
+}
 
 /**
  * Frames of a run before a reader last changed its configuration. The run begins with that today,
@@ -33,17 +46,18 @@ const FRAME_OFFSETS: Readonly<Record<string, number>> = {
   'c00b88f hard-and-hard': 104,
 };
 
-describe.each(['d334b5a', 'c00b88f'])('runs that %s has saved', (commit) => {
-  test.each(readSavedRuns(commit))('$file.scenario', async ({ file, caption, end }) => {
+describe.each(RECORDED_RELEASES)('runs that %s has saved', (commit) => {
+  test.each(readSavedRuns(commit))('$file.scenario', async ({ file, caption, shows, end }) => {
     const { status, document } = await open(JSON.stringify(file));
     const offset = FRAME_OFFSETS[`${commit} ${file.scenario}`] ?? 0;
     expect(status).toBe(0);
     expect(document).toMatchObject({
       scenario: file.scenario,
       frame: (file.frame as number) - offset,
-      caption: updateWording(caption),
+      ...(caption && { caption: updateWording(caption) }),
       end: end - offset,
     });
+    if (shows) expect(await projectFile(document.topic, JSON.stringify(file))).toEqual(shows);
     // Some are too long for a link.
     expect(document.address === null).toBe((file.text as string).length > 1500);
   });

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { type GroupedAddresses, listAddresses } from '../compat/addresses.ts';
 import { parseRedirects, resolveRedirect } from '../scripts/redirects-file.ts';
 import { THOROUGH } from '../src/lab/testing/thorough.ts';
-import { getScenario } from '../src/lab/topic.ts';
+import { getScenario, type Topic } from '../src/lab/topic.ts';
+import { pieces } from '../src/pieces/pieces.ts';
 import { topics } from '../src/topics.ts';
 import { getBuiltFile } from './built-site.ts';
 import { loadRun } from './runs.ts';
@@ -47,7 +48,7 @@ function findFault(address: string): string | null {
   return shown === `${own}/${id}` ? null : `shows ${own}/${id}`;
 }
 
-/** Each pair of a figure and a scenario that a release's links could open in an article. */
+/** Each pair of a figure and a scenario that a release's links could open on a page. */
 const listPairs = ({ runs }: AddressRecord) =>
   Object.entries(runs).flatMap(([page, figures]) =>
     Object.entries(figures).flatMap(([ids, scenarios]) =>
@@ -58,7 +59,14 @@ const listPairs = ({ runs }: AddressRecord) =>
   );
 /** An article, and then perhaps another page, on a busy machine. */
 const NAVIGATION_TIMEOUT = { timeout: 20_000 };
-const getTopic = (page: string) => topics.find(({ article }) => page === `/articles/${article}/`)!;
+
+/** Returns the topic that lists the scenarios of an article's or a piece's page. */
+function getTopic(page: string): Topic {
+  const piece = pieces.find(({ id }) => page === `/pieces/${id}/`);
+  return topics.find(
+    ({ id, article }) => id === piece?.listedIn || page === `/articles/${article}/`,
+  )!;
+}
 
 for (const { commit, recorded } of releases) {
   test(`every address of ${commit} is answered with what it stood for`, () => {
@@ -79,7 +87,7 @@ for (const { commit, recorded } of releases) {
     expect(gone).toEqual([]);
   });
 
-  test(`every run that a link of ${commit} could open in an article has a page`, () => {
+  test(`every run that a link of ${commit} could open has a page`, () => {
     const gone = listPairs(recorded).filter(
       ({ page, scenario }) => !existsSync(getBuiltFile(`/embed/${getTopic(page).id}/${scenario}/`)),
     );

@@ -1,11 +1,16 @@
 import type { FastState } from '../../src/pieces/fast-paxos/piece.ts';
 import type { GameState } from '../../src/topics/paxos/engine/game/types.ts';
+import type { LeaderState } from '../../src/topics/paxos/engine/leader/types.ts';
 import type { LogState } from '../../src/topics/paxos/engine/log/types.ts';
 import type { PollState } from '../../src/topics/paxos/engine/majority-vote/poll.ts';
 
-type State = GameState | PollState | LogState | FastState;
+type State = GameState | PollState | LogState | FastState | LeaderState;
 
 export function paxosFacts(state: State): unknown {
+  if ('triedValues' in state) {
+    const { position, spec, triedValues } = state;
+    return { position, votes: spec.maxVal, ballots: spec.maxVBal, tried: triedValues };
+  }
   if ('spec' in state) {
     const { spec, network, crashed } = state;
     return {

@@ -1,8 +1,9 @@
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Topic } from '../../src/lab/topic.ts';
 import { collectFieldTypes, collectResults } from '../document.ts';
+import { parseSignature, TOP_LEVEL_COMMANDS } from '../help.ts';
 import { INVOCATIONS, splitArguments } from '../invocations.ts';
 import { describeScripts } from '../npm-scripts.ts';
 
@@ -33,28 +34,40 @@ async function listCommands(checkout: string): Promise<Readonly<Record<string, s
       signatures[`${id} ${name}`] = [...words, ...flags].join(' ');
     }
   }
+  for (const name of TOP_LEVEL_COMMANDS) {
+    const signature = parseSignature(name, runLab(checkout, `${name} --help`).stdout);
+    if (signature !== null) signatures[name] = signature;
+  }
   return signatures;
 }
 
+const runLab = (checkout: string, line: string): SpawnSyncReturns<string> =>
+  spawnSync(join(checkout, 'node_modules/.bin/node'), ['src/cli.ts', ...splitArguments(line)], {
+    cwd: checkout,
+    encoding: 'utf8',
+    maxBuffer: 1e9,
+  });
+
+/** Fields of prose beside those that `collectResults` omits. Only their types are recorded. */
+const PROSE_FIELDS =
+  /(^|\.)(advice|captions?|harm|missing|refused\.(move|rule|reasons)|stopped|verdict)(\.length)?$/;
+
 function invoke(checkout: string, line: string): RecordedInvocation {
-  const { status, stdout } = spawnSync(
-    join(checkout, 'node_modules/.bin/node'),
-    ['src/cli.ts', ...splitArguments(line)],
-    { cwd: checkout, encoding: 'utf8', maxBuffer: 1e9 },
-  );
+  const { status, stdout } = runLab(checkout, line);
   if (!/^[[{]/.test(stdout)) return { status: status! };
   const document = JSON.parse(stdout);
+  const results = Object.entries(collectResults(document));
   return {
     status: status!,
     fields: collectFieldTypes(document),
-    results: collectResults(document),
+    results: Object.fromEntries(results.filter(([path]) => !PROSE_FIELDS.test(path))),
   };
 }
 
 /** Whether a release has the command of a line, its flags and its arguments. */
 function supportsLine(commands: Readonly<Record<string, string>>, line: string): boolean {
   const [topic, name, ...words] = line.split(' ');
-  const command = commands[`${topic} ${name}`];
+  const command = commands[topic!] ?? commands[`${topic} ${name}`];
   if (command === undefined) {
     // Bad input to any release that has the topic.
     const topics = Object.keys(commands).map((each) => each.split(' ')[0]);

@@ -19,15 +19,15 @@ export type RecordedGames = Readonly<Record<string, readonly RecordedGame[]>>;
 const DAYS = 3;
 
 export async function record(checkout: string): Promise<RecordedGames> {
-  const load = (path: string) => import(join(checkout, 'src', path));
-  const { topics }: { topics: readonly Topic[] } = await load('topics.ts');
+  const load = (path: string) => import(join(checkout, path));
+  const { topics }: { topics: readonly Topic[] } = await load('src/topics.ts');
   const games: Record<string, readonly RecordedGame[]> = {};
   if (topics.every(({ challenges = [] }) => challenges.length === 0)) return games;
   const code: ReleaseModules = {
-    challenge: await load('lab/challenge.ts'),
-    link: await load('lab/link.ts'),
-    slices: await load('lab/slices.ts'),
-    timeline: await load('lab/timeline.ts'),
+    challenge: await load('src/lab/challenge.ts'),
+    link: await load('src/lab/link.ts'),
+    slices: await load('src/lab/slices.ts'),
+    timeline: await load('src/lab/timeline.ts'),
   };
   for (const { id, challenges = [] } of topics) {
     for (const challenge of challenges) {

@@ -4,7 +4,7 @@ import type * as Engine from '../../src/lab/engine.ts';
 import type * as Link from '../../src/lab/link.ts';
 import type * as Timelines from '../../src/lab/timeline.ts';
 import type { Topic } from '../../src/lab/topic.ts';
-import { FACTS } from '../facts/index.ts';
+import { projectState } from '../facts/index.ts';
 import { collectValues, createDraw, type Draw, sampleValue } from './sample.ts';
 import { listStageActions } from './stage-actions.ts';
 
@@ -51,12 +51,12 @@ const getActionType = (action: unknown): string =>
   (action as { readonly type?: string } | null)?.type ?? (action ? 'press' : 'none');
 
 export async function record(checkout: string): Promise<string> {
-  const load = (path: string) => import(join(checkout, 'src', path));
-  const { topics }: { topics: readonly Topic[] } = await load('topics.ts');
+  const load = (path: string) => import(join(checkout, path));
+  const { topics }: { topics: readonly Topic[] } = await load('src/topics.ts');
   const code: ReleaseModules = {
-    engine: await load('lab/engine.ts'),
-    link: await load('lab/link.ts'),
-    timeline: await load('lab/timeline.ts'),
+    engine: await load('src/lab/engine.ts'),
+    link: await load('src/lab/link.ts'),
+    timeline: await load('src/lab/timeline.ts'),
   };
   const here = process.cwd();
   // A scenario may read a file of the site by a relative path.
@@ -92,7 +92,7 @@ async function recordScenario(
   const draw = createDraw(1 + links.length + last);
   const branches = [
     ...(await sampleWhatIfs(code, topic, scenario, main, draw)),
-    ...sampleCustomConfigs(code, scenario, siblings),
+    ...(await sampleCustomConfigs(code, scenario, siblings)),
   ];
   for (const [i, branch] of branches.entries()) {
     const at = branch.run.deviations.at(-1)?.at ?? branch.frames.length - 2;
@@ -111,7 +111,7 @@ function recordLink(
   branch: Timelines.Branch,
   index: number,
 ): RecordedLink {
-  const facts = FACTS[topic]! as (state: unknown) => unknown;
+  const facts = (state: unknown) => projectState(topic, scenario, state);
   const frame = branch.frames[index]!;
   const end = branch.frames.at(-1)!;
   return {
@@ -169,19 +169,28 @@ async function loadActionSchema(scenario: Engine.AnyScenario): Promise<v.Generic
   return (await loaded.actionSchema?.()) ?? scenario.engine.actions;
 }
 
-/** Runs with configurations that a reader can make: those of the engine's other scenarios. */
-function sampleCustomConfigs(
-  { engine, timeline }: ReleaseModules,
+/**
+ * Runs with configurations that a reader can make: those of the engine's other scenarios. Each is
+ * opened from its link, so that the record holds what the link shows.
+ */
+async function sampleCustomConfigs(
+  { engine, link, timeline }: ReleaseModules,
   scenario: Engine.AnyScenario,
   siblings: readonly Engine.AnyScenario[],
-): readonly Timelines.Branch[] {
+): Promise<readonly Timelines.Branch[]> {
   const schema = scenario.configSchema;
   if (!schema) return [];
-  return siblings
-    .filter((other) => other.engine === scenario.engine && !other.load)
-    .filter(({ config }) => v.safeParse(schema, config).success)
-    .slice(0, 3)
-    .map(
-      ({ config }) => timeline.openTimeline(engine.withCustomConfig(scenario, config)).branches[0]!,
+  const open = async ({ config }: Engine.AnyScenario): Promise<Timelines.Branch> => {
+    const custom = timeline.openTimeline(engine.withCustomConfig(scenario, config)).branches[0]!;
+    const opened = await link.openLink(
+      scenario,
+      link.createLinkParameters(custom, 0, scenario.seed),
     );
+    if (opened.notice) throw new Error(opened.notice);
+    return timeline.getBranch(opened.timeline, opened.branch);
+  };
+  const others = siblings
+    .filter((other) => other.engine === scenario.engine && !other.load)
+    .filter(({ config }) => v.safeParse(schema, config).success);
+  return Promise.all(others.slice(0, 3).map(open));
 }

@@ -1,12 +1,15 @@
 import { join } from 'node:path';
 import type { AnyScenario } from '../../src/lab/engine.ts';
 import type { Player } from '../../src/player/player.svelte.ts';
+import { projectState } from '../facts/index.ts';
 
 /** A file that “Export run as JSON” saves in a release, and what the release shows of it. */
 export interface SavedRun {
   /** The file, without its lists of all actions and frames, which its text stands for. */
   readonly file: Readonly<Record<string, unknown>>;
-  readonly caption: string;
+  /** Facts of the file's frame. Records up to c00b88f have its caption instead. */
+  readonly shows?: unknown;
+  readonly caption?: string;
   /** Number of the last frame. */
   readonly end: number;
 }
@@ -24,6 +27,22 @@ const RUNS = [
   ['nat', 'upgrade', 400],
   ['isolation', 'doctors', 6],
   ['raft', 'wanderer', 6],
+  ['overload', 'two-stops', 3],
+  ['overload', 'cures', 2],
+  ['plug', 'pull-the-plug', 3],
+  ['plug', 'second-fsync', 4],
+  ['once', 'every-cut', 4],
+  ['once', 'holder-sleeps', 3],
+  ['paxos', 'fast-collision', 4],
+  ['pieces', 'two-phase-commit', 3],
+  ['pieces', 'load-test', 3],
+  ['pieces', 'dns-race', 3],
+  ['pieces', 'fencing-tokens', 3],
+  ['pieces', 'clocks', 3],
+  ['pieces', 'escrow', 3],
+  ['pieces', 'linearizable', 3],
+  ['pieces', 'herd', 3],
+  ['pieces', 'gossip', 3],
 ] as const;
 
 /** The modules of a release that take actions and save a run. */
@@ -44,7 +63,7 @@ async function loadModules(checkout: string) {
 
 export async function record(checkout: string): Promise<readonly SavedRun[]> {
   const { topics, openTimeline, takeAction, getBranch, exportRun } = await loadModules(checkout);
-  const save = async (scenario: AnyScenario, actions: number): Promise<SavedRun> => {
+  const save = async (topic: string, scenario: AnyScenario, actions: number): Promise<SavedRun> => {
     let [timeline, id] = [openTimeline(scenario), 0];
     let index = Math.floor(getBranch(timeline, id).frames.length / 2);
     for (let taken = 0; taken < actions; taken++) {
@@ -60,12 +79,13 @@ export async function record(checkout: string): Promise<readonly SavedRun[]> {
     // All that the release reads of a player.
     const player = { branch, scenario, index, getCaption } as Player;
     const { frames, run: _, ...file } = JSON.parse(await exportRun(player).text());
-    return { file, caption: frames[index].caption, end: frames.length - 1 };
+    const shows = projectState(topic, scenario, branch.frames[index]!.state);
+    return { file, shows, end: frames.length - 1 };
   };
   const saved: SavedRun[] = [];
   for (const [topic, id, actions] of RUNS) {
     const scenario = topics.find((t) => t.id === topic)?.scenarios.find((s) => s.id === id);
-    if (scenario) saved.push(await save(scenario, actions));
+    if (scenario) saved.push(await save(topic, scenario, actions));
   }
   return saved;
 }

@@ -6,7 +6,7 @@ import type { GameState } from '../../src/topics/paxos/engine/game/types.ts';
 export function listStageActions(topic: string, state: object): readonly unknown[] {
   if (topic === 'nat' && 'lastDrop' in state) return listExpiries(state as TraversalState);
   if (topic === 'crdt' && 'networks' in state) return listDeletions(state as SessionState);
-  if (topic === 'paxos' && 'spec' in state) {
+  if (topic === 'paxos' && 'network' in state) {
     const { board } = (state as GameState).config;
     return [{ type: 'set-up', board: { ...board, broken: 'skip-phase-1' } }];
   }

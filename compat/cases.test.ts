@@ -1,0 +1,21 @@
+import { describe, expect, test } from 'vitest';
+import { restoreText } from '../src/reading/text-storage.ts';
+import { readAnyText } from '../src/readings.ts';
+import { takeHandover } from '../src/yours/handover.ts';
+import { parseTextLink } from '../src/yours/text-link.ts';
+import { runInBrowser } from './browser.ts';
+import { FIELD_NAME, type RecordedCase } from './recorders/cases.ts';
+import { listReleasesFrom, readRecord } from './releases.ts';
+
+describe.each(listReleasesFrom('6948fc4d'))('cases on /yours/ of %s', (commit) => {
+  const cases = readRecord<Record<string, RecordedCase>>(commit, 'cases');
+
+  test.each(Object.entries(cases))('%s', async (_, { text, as, kind, browser }) => {
+    const linked = runInBrowser(browser, parseTextLink).result!;
+    expect(linked).toEqual({ text, as });
+    expect(runInBrowser(browser, takeHandover).result).toBe(text);
+    expect(runInBrowser(browser, () => restoreText(FIELD_NAME)).result).toBe(text);
+    const { analysis } = await readAnyText(linked.text, linked.as);
+    expect(analysis?.kind ?? null).toBe(kind);
+  });
+});

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { pickInRotation } from '../src/player/game/day.ts';
+import { listWeekdayPositions } from '../src/today/positions.ts';
+import { getWeekday, getWeekdayIndex, parseIsoDay } from '../src/today/schedule.ts';
+import type { RecordedDay } from './recorders/days.ts';
+import { listReleasesFrom, readRecord } from './releases.ts';
+
+const positions = await listWeekdayPositions();
+
+/** Selects the puzzle of a date as `src/today/start-today.ts` does in the page. */
+function getPuzzle(date: string): RecordedDay {
+  const day = parseIsoDay(date)!;
+  const { id, topic, challenge } = getWeekday(day).kind;
+  const setup = pickInRotation(positions[getWeekdayIndex(day)]!, Math.floor(day / 7));
+  return [id, `${topic}/${challenge}`, setup];
+}
+
+test.each(listReleasesFrom('6948fc4d'))('each day has the puzzle that %s gave it', (commit) => {
+  const recorded = readRecord<Record<string, RecordedDay>>(commit, 'days');
+  const puzzles = Object.keys(recorded).map((date) => [date, getPuzzle(date)]);
+  expect(Object.fromEntries(puzzles)).toEqual(recorded);
+});

@@ -1,0 +1,46 @@
+import type { CuresState } from '../../src/topics/overload/cure-scenarios.ts';
+import type { FanOutState } from '../../src/topics/overload/engine/fan-out.ts';
+import type { FleetState } from '../../src/topics/overload/engine/fleet.ts';
+import type { LanesState } from '../../src/topics/overload/engine/lanes.ts';
+import type { LoadState } from '../../src/topics/overload/engine/load-steps.ts';
+import type { Trace } from '../../src/topics/overload/engine/trace.ts';
+import type { MapState } from '../../src/topics/overload/map-scenarios.ts';
+
+type State = LanesState | MapState | LoadState | CuresState | FanOutState | FleetState;
+
+/** Rounds to three decimals, so that the order of a floating-point sum changes nothing. */
+const round = (value: number): number => Math.round(value * 1000) / 1000;
+
+/** Numbers of attempts that were sent, and that were answered, up to a time. */
+const countAttempts = ({ attempts }: Trace, now: number) => ({
+  sent: attempts.filter(({ sentAt }) => sentAt <= now).length,
+  answered: attempts.filter(({ isResponded, leftAt }) => isResponded && leftAt! <= now).length,
+});
+
+export function overloadFacts(state: State): unknown {
+  if ('traces' in state) {
+    const { now, levers, traces } = state;
+    const lanes = traces.map((trace) => countAttempts(trace, now));
+    return { milliseconds: round(now), levers, lanes };
+  }
+  if ('points' in state) {
+    return { points: state.points.map(({ load, share }) => [round(load), round(share)]) };
+  }
+  if ('rows' in state) {
+    return { cures: state.rows.map(({ cure, total }) => [cure, total.answered, total.arrived]) };
+  }
+  if ('pageTimes' in state) {
+    const { config, returnedCount, pageCount, now } = state;
+    return {
+      calls: config.calls,
+      returned: returnedCount,
+      pages: pageCount,
+      milliseconds: round(now),
+    };
+  }
+  if ('samples' in state) {
+    const { time, unhedged, hedged, queuedCount } = state.samples[state.position]!;
+    return { milliseconds: time, p99: [unhedged.p99, hedged.p99].map(round), queued: queuedCount };
+  }
+  return { view: state.view };
+}

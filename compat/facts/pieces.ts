@@ -1,0 +1,61 @@
+import type { ClockState } from '../../src/pieces/clocks/piece.ts';
+import type { RaceState } from '../../src/pieces/dns-race/piece.ts';
+import type { EscrowState } from '../../src/pieces/escrow/piece.ts';
+import type { GossipState } from '../../src/pieces/gossip/piece.ts';
+import type { HerdState } from '../../src/pieces/herd/piece.ts';
+import type { HistoryState } from '../../src/pieces/linearizable/engine.ts';
+import type { LoadTestState } from '../../src/pieces/load-test/piece.ts';
+import type { CommitState } from '../../src/pieces/two-phase-commit/piece.ts';
+import { lockFacts } from './once.ts';
+
+/** Projections of the released pieces, by ID. Fast Paxos is listed under `paxos`. */
+export const PIECE_FACTS: Readonly<Record<string, (state: never) => unknown>> = {
+  clocks: ({ events, inTransit, compared }: ClockState) => ({
+    events: events.map(({ machine, lamport, vector }) => `${machine}: ${lamport} (${vector})`),
+    inTransit,
+    compared,
+  }),
+  'dns-race': ({ latest, active, deleted, workers }: RaceState) => ({
+    latest,
+    active,
+    deleted,
+    workers: workers.map((worker) => worker && [worker.plan, worker.hasApplied]),
+  }),
+  escrow: ({ sold, given, received }: EscrowState) => ({ sold, given, received }),
+  'fencing-tokens': lockFacts,
+  gossip: ({ history, calls, residue }: GossipState) => ({
+    informed: history,
+    calls: calls.length,
+    residue,
+  }),
+  herd: ({ line, locks }: HerdState) => ({
+    waiting: line.length,
+    locks: locks.map(({ recipe, holders, notices, requests }) => ({
+      recipe,
+      holders,
+      notices,
+      requests,
+    })),
+  }),
+  linearizable: ({ history, pins, picks, isRefuted, claim }: HistoryState) => ({
+    calls: history.calls.map(
+      ({ client, from, to, expected, written }) => `${client} ${from}-${to} ${expected} ${written}`,
+    ),
+    pins,
+    picks,
+    refuted: isRefuted,
+    claim,
+  }),
+  'load-test': ({ stopMs, phase, callers, tool }: LoadTestState) => ({
+    stopMs,
+    phase,
+    p99: [callers.p99, tool.p99],
+    slow: [callers.slowCount, tool.slowCount],
+  }),
+  'two-phase-commit': ({ participants, arrived, decision, isSilent }: CommitState) => ({
+    participants,
+    arrived,
+    decision,
+    silent: isSilent,
+  }),
+};

@@ -1,0 +1,24 @@
+import type { AnyScenario } from '../src/lab/engine.ts';
+import type * as Timelines from '../src/lab/timeline.ts';
+import type { Player } from '../src/player/player.svelte.ts';
+
+/** Creates the part of a player that questions read, on a main line. A whole one needs Svelte. */
+export function createQuestionPlayer(
+  { openTimeline, labelFrames }: Pick<typeof Timelines, 'openTimeline' | 'labelFrames'>,
+  scenario: AnyScenario,
+): Player {
+  const timeline = openTimeline(scenario);
+  const branch = timeline.branches[0]!;
+  const { frames } = branch;
+  const player: Partial<Player> = {
+    scenario,
+    timeline,
+    branch,
+    branchId: branch.id,
+    frames,
+    labels: labelFrames(scenario, frames),
+    last: frames.length - 1,
+    getFrameName: String,
+  };
+  return player as Player;
+}

@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+import { type BrowserState, runInBrowser } from '../browser.ts';
+import { formatJsonLines } from './json-lines.ts';
+
+/** A text on `/yours/`, in each form that a release kept it in. */
+export interface RecordedCase {
+  readonly text: string;
+  /** Kind that the reader chose; `null` if it was recognised. */
+  readonly as: string | null;
+  /** Kind that the release read the text as. */
+  readonly kind: string | null;
+  /** The case's link, the text from the home page, and the text of the field. */
+  readonly browser: BrowserState;
+}
+
+/** Name under which `/yours/` stores the text of its field. */
+export const FIELD_NAME = 'your case';
+
+async function loadModules(checkout: string) {
+  const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
+  return {
+    ...(await load<typeof import('../../src/readings.ts')>('src/readings.ts')),
+    ...(await load<typeof import('../../src/yours/kinds.ts')>('src/yours/kinds.ts')),
+    ...(await load<typeof import('../../src/yours/text-link.ts')>('src/yours/text-link.ts')),
+    ...(await load<typeof import('../../src/yours/handover.ts')>('src/yours/handover.ts')),
+    ...(await load<typeof import('../../src/reading/text-storage.ts')>(
+      'src/reading/text-storage.ts',
+    )),
+  };
+}
+
+/** Records the sample of each kind, and a short text with each kind as the reader's choice. */
+export async function record(checkout: string): Promise<string> {
+  const code = await loadModules(checkout);
+  const inputs = code.TEXT_KINDS.flatMap(({ id, sample }) => [
+    { name: id, text: sample, as: null },
+    { name: `as ${id}`, text: ' Zoë & “a+b” #1 🙂\r\n\tend\n', as: id },
+  ]);
+  const cases: Record<string, RecordedCase> = {};
+  for (const { name, text, as } of inputs) {
+    const { result: link, browser } = runInBrowser({ address: '/yours/' }, () => {
+      code.storeHandover(text);
+      code.storeText(FIELD_NAME, text);
+      return code.createTextLink({ text, as });
+    });
+    const address = `${link.pathname}${link.hash}`;
+    const linked = runInBrowser({ address }, code.parseTextLink).result!;
+    const { analysis } = await code.readAnyText(linked.text, linked.as);
+    cases[name] = { ...linked, kind: analysis?.kind ?? null, browser: { ...browser, address } };
+  }
+  return formatJsonLines(cases);
+}

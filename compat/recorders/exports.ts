@@ -1,0 +1,61 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import ts from 'typescript';
+
+/** Public surface of the npm package. */
+export interface RecordedExports {
+  /** The fields `bin` and `exports` of `package.json`. */
+  readonly manifest: { readonly bin: unknown; readonly exports: unknown };
+  /** Kind of each export (`function`, `class`, `value` or `type`), by entry point and name. */
+  readonly entries: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
+
+/** Source of each entry point of `package.json` that is a module. */
+const ENTRY_SOURCES: Readonly<Record<string, string>> = {
+  '.': 'src/package/index.ts',
+  './element': 'src/package/element.ts',
+  './reveal': 'src/package/reveal.ts',
+};
+
+const OPTIONS: ts.CompilerOptions = {
+  module: ts.ModuleKind.NodeNext,
+  allowImportingTsExtensions: true,
+  noLib: true,
+  types: [],
+};
+
+/** Creates a program of the entry points and what they re-export. Imports would take seconds. */
+function createProgram(paths: readonly string[]): ts.Program {
+  const host = ts.createCompilerHost(OPTIONS);
+  host.resolveModuleNameLiterals = (literals, file) =>
+    literals.map(({ text, parent }) =>
+      paths.includes(file) || ts.isExportDeclaration(parent)
+        ? ts.resolveModuleName(text, file, OPTIONS, host)
+        : { resolvedModule: undefined },
+    );
+  return ts.createProgram(paths, OPTIONS, host);
+}
+
+function getKind(checker: ts.TypeChecker, exported: ts.Symbol): string {
+  const isAlias = exported.flags & ts.SymbolFlags.Alias;
+  const symbol = isAlias ? checker.getAliasedSymbol(exported) : exported;
+  if (!symbol.declarations) return 'unresolved';
+  const isTypeOnly = exported.declarations?.some(ts.isTypeOnlyImportOrExportDeclaration);
+  if (isTypeOnly || !(symbol.flags & ts.SymbolFlags.Value)) return 'type';
+  if (symbol.flags & ts.SymbolFlags.Class) return 'class';
+  return checker.getTypeOfSymbol(symbol).getCallSignatures().length > 0 ? 'function' : 'value';
+}
+
+export async function record(checkout: string): Promise<RecordedExports> {
+  const { bin, exports } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+  const program = createProgram(Object.values(ENTRY_SOURCES).map((path) => join(checkout, path)));
+  const checker = program.getTypeChecker();
+  const entries = Object.entries(ENTRY_SOURCES).map(([entry, path]) => {
+    const module = checker.getSymbolAtLocation(program.getSourceFile(join(checkout, path))!)!;
+    const kinds = checker
+      .getExportsOfModule(module)
+      .map((symbol) => [symbol.name, getKind(checker, symbol)]);
+    return [entry, Object.fromEntries(kinds)];
+  });
+  return { manifest: { bin, exports }, entries: Object.fromEntries(entries) };
+}

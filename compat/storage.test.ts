@@ -1,0 +1,60 @@
+import { describe, expect, test } from 'vitest';
+import { labelFrames, openTimeline } from '../src/lab/timeline.ts';
+import { isOnTour, isRead, loadProgress, parseProgress } from '../src/navigation/progress.ts';
+import { pageTable } from '../src/navigation/testing/load-pages.ts';
+import { loadBestResults } from '../src/player/game/best.ts';
+import { loadQuestions } from '../src/player/share/saved-questions.ts';
+import { loadRecord } from '../src/today/records.ts';
+import { formatResult, isFinal } from '../src/today/result.ts';
+import { parseIsoDay } from '../src/today/schedule.ts';
+import { topics } from '../src/topics.ts';
+import { runInBrowser } from './browser.ts';
+import { createQuestionPlayer } from './question-player.ts';
+import type { RecordedStorage } from './recorders/storage.ts';
+import { listReleasesFrom, readRecord } from './releases.ts';
+
+describe.each(listReleasesFrom('6948fc4d'))('what %s has stored in a browser', (commit) => {
+  const { games, days, progress, questions } = readRecord<RecordedStorage>(commit, 'storage');
+
+  test('best results load, and each belongs to a game', () => {
+    const keys = topics.flatMap(({ id, challenges = [] }) =>
+      challenges.map((challenge) => `${id}/${challenge.id}`),
+    );
+    expect(runInBrowser(games.browser, loadBestResults).result).toEqual(games.value);
+    expect(keys).toEqual(expect.arrayContaining(Object.keys(games.value)));
+  });
+
+  test.each(days)('the result of $date', ({ date, kind, par, browser, value, ...expected }) => {
+    const record = runInBrowser(browser, () => loadRecord(parseIsoDay(date)!)).result;
+    expect(record).toEqual(value);
+    expect({
+      isFinal: isFinal(kind, record, par),
+      squares: formatResult(kind, record, par)?.replace(/[^■□]/g, '') ?? null,
+    }).toEqual(expected);
+  });
+
+  test('reading progress loads in its order, from storage and from its link', () => {
+    const stored = runInBrowser(progress.browser, loadProgress).result;
+    const linked = parseProgress(progress.browser.address!.split('#')[1]!);
+    expect(Object.entries(stored)).toEqual(Object.entries(progress.value));
+    expect(Object.entries(linked)).toEqual(Object.entries(progress.value));
+    expect(runInBrowser(progress.browser, isOnTour).result).toBe(true);
+  });
+
+  test('reading progress names pages, and marks the same ones as read', () => {
+    const stored = runInBrowser(progress.browser, loadProgress).result;
+    for (const [page, ids] of Object.entries(progress.value)) {
+      expect(pageTable.has(page), page).toBe(true);
+      expect(isRead(stored, page), page).toBe(ids.includes('end'));
+    }
+  });
+
+  test('a speaker’s questions load', () => {
+    const { key, browser, value } = questions;
+    const scenario = topics
+      .flatMap(({ scenarios }) => scenarios)
+      .find(({ id }) => id === key.split(' ')[0])!;
+    const player = createQuestionPlayer({ openTimeline, labelFrames }, scenario);
+    expect(runInBrowser(browser, () => loadQuestions(key, player)).result).toEqual(value);
+  });
+});
