@@ -1,6 +1,6 @@
 /** Import rules between the layers of ARCHITECTURE.md. */
 const ENGINE = '^src/topics/[^/]+/engine/';
-const TESTS = '\\.test\\.ts$|/testing/';
+const TESTS = '\\.(test|spec)\\.ts$|/testing/';
 
 module.exports = {
   forbidden: [
@@ -21,12 +21,12 @@ module.exports = {
       to: { path: TESTS },
     },
     {
-      name: 'lab-knows-no-one',
+      name: 'core-knows-no-one',
       comment: 'The stepping core knows no topic, no figure, no page and no browser.',
       severity: 'error',
-      from: { path: '^src/lab/', pathNot: TESTS },
+      from: { path: '^src/core/', pathNot: TESTS },
       to: {
-        path: '^src/(?!lab/)|(^|/)node_modules/(svelte|astro|d3|xstate)|^(node:)?(fs|path|os)',
+        path: '^src/(?!core/)|(^|/)node_modules/(svelte|astro|d3|xstate)|^(node:)?(fs|path|os)',
       },
     },
     {
@@ -35,19 +35,19 @@ module.exports = {
       severity: 'error',
       from: { path: ENGINE, pathNot: TESTS },
       to: {
-        path: '^src/(?!lab/|topics/[^/]+/engine/)|(^|/)node_modules/(svelte|astro|d3(?!-array)|xstate|comlink)|\\.svelte$',
+        path: '^src/(?!core/|topics/[^/]+/engine/)|(^|/)node_modules/(svelte|astro|d3(?!-array)|xstate|comlink)|\\.svelte$',
       },
     },
     {
       name: 'engines-need-no-node',
       severity: 'error',
-      from: { path: `${ENGINE}|^src/lab/|^src/player/`, pathNot: TESTS },
+      from: { path: `${ENGINE}|^src/core/|^src/player/`, pathNot: TESTS },
       to: { dependencyTypes: ['core'] },
     },
     {
       name: 'topics-stay-apart',
       comment:
-        'What two topics share moves down into lab or player. Only the figure that plays one run under Raft and under Paxos needs two engines.',
+        'What two topics share moves down into core or player. Only the figure that plays one run under Raft and under Paxos needs two engines.',
       severity: 'error',
       from: { path: '^src/topics/([^/]+)/', pathNot: '^src/topics/raft/engine/raft-vs-paxos/' },
       to: { path: '^src/topics/([^/]+)/', pathNot: '^src/topics/$1/' },
@@ -56,14 +56,17 @@ module.exports = {
       name: 'headless-topic',
       comment: 'The descriptor, its scenarios and its commands run in Node without a browser.',
       severity: 'error',
-      from: { path: '^src/topics/[^/]+/[^/]+\\.ts$', pathNot: TESTS },
-      to: { path: '/figures/|\\.svelte$|^src/(player|embed|components|layouts|pages)/' },
+      from: {
+        path: '^src/topics/[^/]+/([^/]+\\.ts$|(scenarios|games|cli|paste|workers|compared)/)',
+        pathNot: TESTS,
+      },
+      to: { path: '/figures/|\\.svelte$|^src/(player|embed|site|pages)/' },
     },
     {
       name: 'player-knows-no-topic',
       severity: 'error',
       from: { path: '^src/player/' },
-      to: { path: '^src/(topics|topics\\.ts|components|layouts|pages|embed)' },
+      to: { path: '^src/(topics|catalog|site|pages|embed)' },
     },
     {
       name: 'd3-is-mathematics',

@@ -12,17 +12,18 @@ import { searchIndex } from './scripts/search-index.ts';
  */
 const getTopicChunk = (id) => {
   // An opening figure that stands by itself needs none of what the others share.
-  if (/\/lsm\/(engine\/space-growth|space-growth-scenarios)/.test(id)) return 'growth';
+  if (/\/lsm\/(engine\/space-growth|scenarios\/space-growth)/.test(id)) return 'growth';
   // The SQL parser is fetched only when there is SQL to read.
-  if (/\/isolation\/sql\/(?!format|parameters|set-level|fixes)/.test(id)) return 'sql';
+  if (/\/isolation\/paste\/sql\/(?!format|parameters|set-level|fixes)/.test(id)) return 'sql';
   // Only the figure for a reader's own calls needs these.
-  if (/\/plug\/(reading|known-programs|yours-scenarios|engine\/(remedies|yours))/.test(id))
-    return null;
+  if (/\/plug\/(paste|scenarios\/yours|engine\/(remedies|yours))/.test(id)) return null;
   // The lock is shared with a piece, and is not needed for the opening figure of its article.
   if (/\/once\/(\w+\/)?([lL]ock|OrderStrip|fence)/.test(id)) return null;
   // The second half of the overload article is not needed for its opening figure.
   if (
-    /\/overload\/(tail-scenarios|engine\/(fan-out|fleet|latency)|figures\/PictureSettings)/.test(id)
+    /\/overload\/(scenarios\/tail|engine\/(fan-out|fleet|latency)|figures\/PictureSettings)/.test(
+      id,
+    )
   )
     return null;
   // Nor are the outbox and the offset needed for the opening figure of their article.
@@ -33,16 +34,16 @@ const groups = [
   // Pages need these before any figure, and none of the others.
   {
     name: 'page',
-    test: /preload-helper|figure-registry|components\/reader-presence|player\/(figure-events|early-input|page-url|game\/best)/,
+    test: /preload-helper|catalog\/figures|article\/reader-presence|player\/(figure-events|early-input|page-url|game\/best)/,
     priority: 3,
   },
   { name: 'libraries', test: /\/node_modules\//, minShareCount: 10, priority: 2 },
   // Three topics need it; left to itself, one of them would have to bring the others.
-  { name: 'rules', test: /\/src\/lab\/rules/, priority: 2 },
+  { name: 'rules', test: /\/src\/core\/rules/, priority: 2 },
   // QR codes, rooms and exports are loaded on demand; searches and axes are used by few figures.
   {
     name: 'figures',
-    test: /\/src\/(drawing|lab|player)\/(?!Axis|QrCode|room|scale|export|html-layer|embed\/|share\/|ask\/|Still|event-queue|game\/|packed|[Ss]earch)/,
+    test: /\/src\/(drawing|core|player)\/(?!Axis|QrCode|room|scale|embed\/|share\/(?!fonts)|ask\/|Still|event-queue|game\/|search\/(?!explore|solver)|Search)/,
     minShareCount: 2,
     priority: 1,
   },

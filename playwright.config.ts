@@ -1,14 +1,14 @@
 import { defineConfig, devices } from '@playwright/test';
-import { isInFocus } from './e2e/focus.ts';
+import { topics } from '#catalog/topics.ts';
+import { isInFocus } from './e2e/support/focus.ts';
 import { BROWSER_ARGS, findBrowser } from './scripts/browser.mjs';
 import { getSpecPattern } from './scripts/topic-focus.ts';
-import { topics } from './src/topics.ts';
 
 const port = Number(process.env.E2E_PORT ?? 4399);
 const executablePath = findBrowser()?.path;
 
 export default defineConfig({
-  testDir: 'e2e',
+  testMatch: [`${import.meta.dirname}/{e2e,src/pieces}/**/*.spec.ts`],
   testIgnore: topics.filter((topic) => !isInFocus(topic)).map(({ id }) => getSpecPattern(id)),
   outputDir: '.cache/browser-tests',
   fullyParallel: true,

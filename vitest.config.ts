@@ -3,13 +3,13 @@ import { defineConfig } from 'vitest/config';
 
 /** Tests that need Vite, since they render Svelte components or use its imports. */
 const VITE_TESTS = [
-  'src/components/**/*.test.ts',
+  'src/catalog/figures.test.ts',
   'src/drawing/**/*.test.ts',
   'src/embed/**/*.test.ts',
   'src/player/player.test.ts',
-  'src/questions.test.ts',
+  'src/catalog/questions.test.ts',
   'src/topics/crdt/engine/session/{author-log,writing}.test.ts',
-  'src/topics/nat/scenarios.test.ts',
+  'src/topics/nat/scenarios/index.test.ts',
 ];
 
 const shared = {

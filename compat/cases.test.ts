@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { restoreText } from '../src/reading/text-storage.ts';
-import { readAnyText } from '../src/readings.ts';
-import { takeHandover } from '../src/yours/handover.ts';
-import { parseTextLink } from '../src/yours/text-link.ts';
+import { readAnyText } from '#catalog/grammars.ts';
+import { restoreText } from '#paste/text-storage.ts';
+import { takeHandover } from '#site/yours/handover.ts';
+import { parseTextLink } from '#site/yours/text-link.ts';
 import { runInBrowser } from './browser.ts';
 import { FIELD_NAME, type RecordedCase } from './recorders/cases.ts';
 import { listReleasesFrom, readRecord } from './releases.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { topics } from '#catalog/topics.ts';
 import manifest from '../package.json' with { type: 'json' };
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
-import { topics } from '../src/topics.ts';
 import { collectFieldTypes, collectResults } from './document.ts';
 import { parseSignature } from './help.ts';
 import { splitArguments } from './invocations.ts';

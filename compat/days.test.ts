@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { pickInRotation } from '../src/player/game/day.ts';
-import { listWeekdayPositions } from '../src/today/positions.ts';
-import { getWeekday, getWeekdayIndex, parseIsoDay } from '../src/today/schedule.ts';
+import { pickInRotation } from '#player/game/day.ts';
+import { listWeekdayPositions } from '#site/today/positions.ts';
+import { getWeekday, getWeekdayIndex, parseIsoDay } from '#site/today/schedule.ts';
 import type { RecordedDay } from './recorders/days.ts';
 import { listReleasesFrom, readRecord } from './releases.ts';
 
 const positions = await listWeekdayPositions();
 
-/** Selects the puzzle of a date as `src/today/start-today.ts` does in the page. */
+/** Selects the puzzle of a date as `src/site/today/start-today.ts` does in the page. */
 function getPuzzle(date: string): RecordedDay {
   const day = parseIsoDay(date)!;
   const { id, topic, challenge } = getWeekday(day).kind;

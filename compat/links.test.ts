@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, describe, expect, test } from 'vitest';
-import { assertWon, getGameStatus } from '../src/lab/challenge.ts';
-import { type AnyScenario, loadConfig } from '../src/lab/engine.ts';
-import { openLink } from '../src/lab/link.ts';
-import { THOROUGH } from '../src/lab/testing/thorough.ts';
-import { type AnyFrame, getBranch, openTimeline, type Timeline } from '../src/lab/timeline.ts';
-import { topics } from '../src/topics.ts';
+import { topics } from '#catalog/topics.ts';
+import { assertWon, getGameStatus } from '#core/challenge.ts';
+import { type AnyScenario, loadConfig } from '#core/engine.ts';
+import { openLink } from '#core/link.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
+import { type AnyFrame, getBranch, openTimeline, type Timeline } from '#core/timeline.ts';
 import { CHANGED_LINKS } from './changes.ts';
 import { projectState } from './facts/index.ts';
 import type { RecordedGames } from './recorders/games.ts';

@@ -1,6 +1,6 @@
-import type { AnyScenario } from '../src/lab/engine.ts';
-import type * as Timelines from '../src/lab/timeline.ts';
-import type { Player } from '../src/player/player.svelte.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import type * as Timelines from '#core/timeline.ts';
+import type { Player } from '#player/player.svelte.ts';
 
 /** Creates the part of a player that questions read, on a main line. A whole one needs Svelte. */
 export function createQuestionPlayer(

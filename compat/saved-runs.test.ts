@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { topics } from '#catalog/topics.ts';
+import { openRunFile, parseRunFile } from '#core/run-file.ts';
+import { getBranch } from '#core/timeline.ts';
+import { getScenario } from '#core/topic.ts';
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
-import { openRunFile, parseRunFile } from '../src/lab/run-file.ts';
-import { getBranch } from '../src/lab/timeline.ts';
-import { getScenario } from '../src/lab/topic.ts';
-import { topics } from '../src/topics.ts';
 import { projectState } from './facts/index.ts';
 import type { SavedRun } from './recorders/saved-runs.ts';
 import { RECORDED_RELEASES, type RecordedRelease, readRecord } from './releases.ts';

@@ -1,8 +1,8 @@
 import type { AddressInfo } from 'node:net';
 import { chromium, type Page } from '@playwright/test';
-import { topics } from '../src/topics.ts';
+import { topics } from '#catalog/topics.ts';
+import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.mjs';
-import { serveBuilt } from './static-server.ts';
 
 const STEPS = 100;
 

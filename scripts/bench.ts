@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
-import { runToEnd } from '../src/lab/slices.ts';
-import { replayTrace } from '../src/topics/crdt/engine/replay/replay.ts';
-import { createSampleTrace } from '../src/topics/crdt/engine/replay/sample.ts';
-import { compileTrace } from '../src/topics/crdt/engine/replay/trace.ts';
-import { UNIFORM_LOAD } from '../src/topics/lsm/engine/fast/loads.ts';
-import { runFast } from '../src/topics/lsm/engine/fast/run.ts';
-import { simCourse } from '../src/topics/lsm/engine/sim/course.ts';
-import { simEngine } from '../src/topics/lsm/engine/sim/engine.ts';
-import { checkModel } from '../src/topics/paxos/engine/packed/check.ts';
-import { createModelConfig } from '../src/topics/paxos/engine/spec/model-config.ts';
+import { runToEnd } from '#core/slices.ts';
+import { replayTrace } from '#topics/crdt/engine/replay/replay.ts';
+import { createSampleTrace } from '#topics/crdt/engine/replay/sample.ts';
+import { compileTrace } from '#topics/crdt/engine/replay/trace.ts';
+import { UNIFORM_LOAD } from '#topics/lsm/engine/fast/loads.ts';
+import { runFast } from '#topics/lsm/engine/fast/run.ts';
+import { simCourse } from '#topics/lsm/engine/sim/course.ts';
+import { simEngine } from '#topics/lsm/engine/sim/engine.ts';
+import { checkModel } from '#topics/paxos/engine/packed/check.ts';
+import { createModelConfig } from '#topics/paxos/engine/spec/model-config.ts';
 import { measureStepTimes } from './bench-steps.ts';
 
 /** One piece of work, done by an optimised engine and by the plain one that it has to agree with. */

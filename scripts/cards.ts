@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { formatMoves } from '../src/lab/challenge.ts';
-import { pieces } from '../src/pieces/pieces.ts';
-import { topics } from '../src/topics.ts';
+import { pieces } from '#catalog/pieces.ts';
+import { topics } from '#catalog/topics.ts';
+import { formatMoves } from '#core/challenge.ts';
 import { DIST, writeScreenshots } from './screenshots.ts';
 
 /**

@@ -10,9 +10,9 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { parseHeaders, resolveHeaders } from './headers-file.ts';
+import { parseHeaders, resolveHeaders } from '../src/cli/server/headers-file.ts';
+import { parseRedirects } from '../src/cli/server/redirects-file.ts';
 import { nginxHeaders, nginxRedirects } from './nginx-headers.ts';
-import { parseRedirects } from './redirects-file.ts';
 
 const DIST = resolve('dist');
 const rules = parseHeaders(readFileSync(join(DIST, '_headers'), 'utf8'));

@@ -12,9 +12,9 @@ const COMMENT = /(?<=^|[\s{(])\/\*[\s*].*?\*\/|<!--.*?-->|(?<=^|\s)\/\/ [^\n]*(\
 const RELEASED_KEYS = {
   'compat/facts/': ['underWay'],
   'src/cli/read.ts': ['says'],
-  'src/pieces/fast-paxos/': ['heard'],
-  'src/pieces/two-phase-commit/': ['hear'],
-  'src/reading/games/command.ts': ['says'],
+  'src/pieces/consensus/fast-paxos/': ['heard'],
+  'src/pieces/transactions/two-phase-commit/': ['hear'],
+  'src/paste/games/command.ts': ['says'],
   'src/topics/crdt/': ['nobody', 'said', 'spoken'],
   'src/topics/flp/': ['heard', 'told'],
   'src/topics/nat/': ['anybody', 'says', 'told', 'way'],
@@ -84,7 +84,7 @@ describe('the register of the code', () => {
 
   it('is technical in every source file', () => {
     const paths = globSync('{src,scripts,e2e,compat}/**/*.{ts,mjs,svelte,astro,css,tpl}');
-    expect(paths).toContain('src/lab/engine.ts');
+    expect(paths).toContain('src/core/engine.ts');
     const violations = paths.flatMap((path) =>
       findViolations(path, readFileSync(path, 'utf8')).map((text) => `${path}: ${text}`),
     );

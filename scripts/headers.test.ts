@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { parseHeaders, resolveHeaders } from '../src/cli/server/headers-file.ts';
 import { hashInlineScripts, listPagePatterns, renderHeaders } from './headers.ts';
-import { parseHeaders, resolveHeaders } from './headers-file.ts';
 
 const POLICY = 'content-security-policy';
 const template = readFileSync('public/_headers', 'utf8');

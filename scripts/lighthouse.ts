@@ -1,10 +1,10 @@
 import type { AddressInfo } from 'node:net';
 import { launch } from 'chrome-launcher';
 import lighthouse from 'lighthouse';
-import { getTopicPath } from '../src/lab/topic.ts';
-import { topics } from '../src/topics.ts';
+import { topics } from '#catalog/topics.ts';
+import { getTopicPath } from '#core/topic.ts';
+import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, findBrowser } from './browser.mjs';
-import { serveBuilt } from './static-server.ts';
 
 /**
  * Lighthouse, as a phone on a slow network, on the home page, `/yours/`, a piece, each article and

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { compile } from 'svelte/compiler';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findViolation } from '../src/lab/engine.ts';
-import { computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
-import type { Piece } from '../src/pieces/piece.ts';
+import { findViolation } from '#core/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
+import type { Piece } from '#pieces/kit/piece.ts';
 import { newPiece } from './new-piece.ts';
 import { InvalidRequest } from './scaffold.ts';
 
@@ -18,18 +18,17 @@ beforeAll(() => {
   mkdirSync(join(project, '.cache'), { recursive: true });
   root = mkdtempSync(join(project, '.cache', 'new-piece-'));
   mkdirSync(join(root, 'src'));
-  for (const folder of ['lab', 'drawing', 'player', 'topics']) {
-    symlinkSync(join(project, 'src', folder), join(root, 'src', folder));
-  }
+  cpSync(join(project, 'src/catalog/pieces.ts'), join(root, 'src/catalog/pieces.ts'));
   cpSync(join(project, 'src', 'pieces'), join(root, 'src', 'pieces'), { recursive: true });
   newPiece(root, 'token-ring', TITLE);
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-const read = (...path: string[]) => readFileSync(join(root, 'src', 'pieces', ...path), 'utf8');
+const read = (...path: string[]) =>
+  readFileSync(join(root, 'src', 'pieces', 'consensus', ...path), 'utf8');
 
 test('it is listed, and runs to its end with every label', async () => {
-  const { pieces } = await import(/* @vite-ignore */ join(root, 'src', 'pieces', 'pieces.ts'));
+  const { pieces } = await import(/* @vite-ignore */ join(root, 'src', 'catalog', 'pieces.ts'));
   const piece = (pieces as readonly Piece[]).at(-1)!;
   expect([piece.id, piece.title]).toEqual(['token-ring', TITLE]);
   const [scenario] = piece.scenarios;
@@ -43,7 +42,7 @@ test('its picture compiles without a warning, and its files are formatted', () =
   const { warnings } = compile(read('token-ring', filename), { generate: 'server', filename });
   expect(warnings.map(({ message }) => message)).toEqual([]);
   const biome = join(project, 'node_modules', '.bin', 'biome');
-  const folder = join(root, 'src', 'pieces', 'token-ring');
+  const folder = join(root, 'src', 'pieces', 'consensus', 'token-ring');
   const { status, stdout, stderr } = spawnSync(
     biome,
     ['ci', '--colors=off', `--config-path=${project}`, folder],
@@ -53,5 +52,5 @@ test('its picture compiles without a warning, and its files are formatted', () =
 });
 
 test('an ID that is taken is refused', () => {
-  expect(() => newPiece(root, 'two-phase-commit')).toThrow(InvalidRequest);
+  expect(() => newPiece(root, 'gossip')).toThrow(InvalidRequest);
 });

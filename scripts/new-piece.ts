@@ -19,16 +19,21 @@ import {
   writeAll,
 } from './scaffold.ts';
 
-const REGISTRY = join('src', 'pieces', 'pieces.ts');
+const REGISTRY = join('src', 'catalog', 'pieces.ts');
 const LIST = /^(export const pieces: readonly Piece\[\] = \[)([^\]]*)\];$/m;
 
 /** Creates the piece under `root`. Throws `InvalidRequest` before writing anything. */
 export function newPiece(root: string, id: string, title: string = toTitle(id)): ScaffoldResult {
-  const folder = join('src', 'pieces', id);
+  const folder = join('src', 'pieces', 'consensus', id);
   checkId(root, 'piece', id, [folder]);
   checkTitle(title);
   const source = readFileSync(join(root, REGISTRY), 'utf8');
-  const registered = addRegistryEntry(source, LIST, toCamelCase(id), `./${id}/piece.ts`);
+  const registered = addRegistryEntry(
+    source,
+    LIST,
+    toCamelCase(id),
+    `../pieces/consensus/${id}/piece.ts`,
+  );
   const files = renderTemplate('piece', folder, {
     id,
     name: toCamelCase(id),

@@ -1,20 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { compile } from 'svelte/compiler';
 import ts from 'typescript';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findViolation } from '../src/lab/engine.ts';
-import { computeFrames, createMainRun, labelFrames } from '../src/lab/timeline.ts';
-import type { Topic } from '../src/lab/topic.ts';
+import { findViolation } from '#core/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
+import type { Topic } from '#core/topic.ts';
 import { newTopic } from './new-topic.ts';
 import { InvalidRequest } from './scaffold.ts';
 
@@ -28,8 +20,7 @@ function smallCheckout(): string {
   const folder = mkdtempSync(join(cache, 'new-topic-'));
   mkdirSync(join(folder, 'src', 'topics', 'lsm'), { recursive: true });
   mkdirSync(join(folder, 'content'));
-  symlinkSync(join(project, 'src', 'lab'), join(folder, 'src', 'lab'));
-  cpSync(join(project, 'src', 'topics.ts'), join(folder, 'src', 'topics.ts'));
+  cpSync(join(project, 'src/catalog/topics.ts'), join(folder, 'src/catalog/topics.ts'));
   cpSync(
     join(project, 'content', 'lsm-compaction.mdx'),
     join(folder, 'content', 'lsm-compaction.mdx'),
@@ -60,8 +51,8 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 describe('a new topic', () => {
   test('is registered beside those there were', () => {
-    const registry = read('src/topics.ts');
-    expect(registry).toContain("import { raftLogTopic } from './topics/raft-log/topic.ts';");
+    const registry = read('src/catalog/topics.ts');
+    expect(registry).toContain("import { raftLogTopic } from '#topics/raft-log/topic.ts';");
     expect(registry).toMatch(/= \[lsm\b[^\]]*\braftLogTopic\];/);
   });
 
@@ -91,7 +82,7 @@ describe('a new topic', () => {
     const manifest = readFileSync(join(project, 'package.json'), 'utf8');
     const { dependencies, devDependencies } = JSON.parse(manifest);
     const imported = Object.values(snapshot(join(root, 'src', 'topics', 'raft-log')))
-      .flatMap((text) => [...text.matchAll(/from '([^.'][^']*)'/g)])
+      .flatMap((text) => [...text.matchAll(/from '([^.#'][^']*)'/g)])
       .map((found) => found[1]);
     expect(imported).toContain('vitest');
     expect(Object.keys({ ...dependencies, ...devDependencies })).toEqual(

@@ -20,7 +20,7 @@ import {
   writeAll,
 } from './scaffold.ts';
 
-const REGISTRY = join('src', 'topics.ts');
+const REGISTRY = join('src', 'catalog', 'topics.ts');
 const LIST = /^(export const topics: readonly Topic\[\] = \[)([^\]]*)\];$/m;
 
 /** One more than the highest `order` among the articles. */
@@ -39,7 +39,7 @@ export function newTopic(root: string, id: string, title: string = toTitle(id)):
   checkTitle(title);
   const name = `${toCamelCase(id)}Topic`;
   const source = readFileSync(join(root, REGISTRY), 'utf8');
-  const registered = addRegistryEntry(source, LIST, name, `./topics/${id}/topic.ts`);
+  const registered = addRegistryEntry(source, LIST, name, `#topics/${id}/topic.ts`);
   const values = {
     id,
     name: toCamelCase(id),

@@ -7,8 +7,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type HeaderRule, parseHeaders, resolveHeaders } from './headers-file.ts';
-import { parseRedirects, type RedirectRule, toPattern } from './redirects-file.ts';
+import { type HeaderRule, parseHeaders, resolveHeaders } from '../src/cli/server/headers-file.ts';
+import { parseRedirects, type RedirectRule, toPattern } from '../src/cli/server/redirects-file.ts';
 
 /** nginx asks for the path of the file that it serves, so a folder's first page is at its end. */
 function toRegex({ pattern }: HeaderRule): string {

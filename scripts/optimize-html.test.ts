@@ -7,7 +7,7 @@ const chunk = (fileName: string, module: string | null, ...imports: string[]): C
   imports,
 });
 const chunks = [
-  chunk('start.js', 'components/start-figure.ts', 'shared.js'),
+  chunk('start.js', 'site/article/start-figure.ts', 'shared.js'),
   chunk('shared.js', null),
   chunk('map.js', 'topics/lsm/figures/KeyMap.figure.ts', 'engine.js', 'shared.js'),
   chunk('engine.js', null, 'shared.js'),

@@ -51,11 +51,11 @@ export function addPrefetchLinks(html: string, chunks: readonly Chunk[]): string
   const [mountTag, mount] = FIRST_FIGURE.exec(html) ?? [];
   if (!mountTag) return html;
   const { topic, figure } = JSON.parse(mount!.replaceAll(/&(quot|#34);/g, '"'));
-  const picture = `/src/pieces/${figure}/Picture.svelte`;
+  const picture = `/${figure}/Picture.svelte`;
   const figureModules = chunks.some(({ facadeModuleId }) => facadeModuleId?.endsWith(picture))
-    ? [picture, '/src/pieces/pieces.ts']
+    ? [picture, '/src/catalog/pieces.ts']
     : [`/src/topics/${topic}/figures/${figure}.figure.ts`];
-  const files = listChunkFiles(chunks, ['/src/components/start-figure.ts', ...figureModules]);
+  const files = listChunkFiles(chunks, ['/src/site/article/start-figure.ts', ...figureModules]);
   const links = files.map((file) => `<link rel="prefetch" href="/${file}">`).join('');
   return html.replace(mountTag, () => `<template id="later">${links}</template>${mountTag}`);
 }

@@ -13,7 +13,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { ImportType, init, parse } from 'es-module-lexer';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { THOROUGH } from '../src/lab/testing/thorough.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 
 /** A project elsewhere, in which the package is unpacked as npm does it. */
 let project = '';

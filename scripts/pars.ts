@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { searchPar } from '../src/lab/testing/search-par.ts';
-import { topics } from '../src/topics.ts';
+import { topics } from '#catalog/topics.ts';
+import { searchPar } from '#core/testing/search-par.ts';
 
 /**
  * Works out the fewest moves of every challenge, and writes them into each topic's `pars.json`: of
@@ -15,7 +15,7 @@ for (const { id, challenges = [] } of topics) {
     pars[challenge.id] = await searchPar(challenge);
     console.log(`${id}/${challenge.id}: ${pars[challenge.id]}`);
   }
-  const folder = id === 'pieces' ? id : `topics/${id}`;
+  const folder = id === 'pieces' ? 'pieces/kit' : `topics/${id}/games`;
   const file = join(import.meta.dirname, `../src/${folder}/pars.json`);
   writeFileSync(file, `${JSON.stringify(pars, null, 2)}\n`);
 }

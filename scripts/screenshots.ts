@@ -3,8 +3,8 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { type BrowserContextOptions, chromium, type Page } from '@playwright/test';
+import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, ensureBrowsers } from './browser.mjs';
-import { serveBuilt } from './static-server.ts';
 
 export const DIST = join(import.meta.dirname, '..', 'dist');
 const CACHE = join(import.meta.dirname, '..', '.cache', 'cards');

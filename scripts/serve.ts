@@ -1,4 +1,4 @@
-import { serveBuilt } from './static-server.ts';
+import { serveBuilt } from '../src/cli/server/static-server.ts';
 
 /** Serves dist/ on a port: `node scripts/serve.ts [port]`. */
 const port = Number(process.argv[2] ?? 4321);

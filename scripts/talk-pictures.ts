@@ -10,8 +10,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import sharp from 'sharp';
+import { serveBuilt } from '../src/cli/server/static-server.ts';
 import { BROWSER_ARGS, ensureBrowsers } from './browser.mjs';
-import { serveBuilt } from './static-server.ts';
 
 const ROOT = join(import.meta.dirname, '..');
 const TALK = join(ROOT, 'examples', 'slides', 'reveal');

@@ -1,22 +1,22 @@
+import { compareFencing } from '#pieces/consensus/fencing-tokens/testing/record/redis-lock.ts';
+import { compareHerd } from '#pieces/consensus/herd/testing/record/compare.ts';
+import { checkReplicaReads } from '#pieces/replication/linearizable/testing/record/replica.ts';
 import {
   type Config,
   createInitialState,
   formatFinalRows,
   runInterleaving,
-} from '../src/topics/isolation/engine/scheduler.ts';
-import { findSystem } from '../src/topics/isolation/engine/systems/levels.ts';
-import { compareFencing } from './databases/fencing.ts';
-import { compareHerd } from './databases/herd.ts';
-import { mariadb, mysql } from './databases/innodb.ts';
-import { comparePastedSql } from './databases/pasted.ts';
-import { postgresql } from './databases/postgresql.ts';
-import { drawTestCase } from './databases/random.ts';
-import { findRedisVersion } from './databases/redis.ts';
-import { checkReplicaReads } from './databases/replica.ts';
-import type { Database } from './databases/servers.ts';
-import { runOnDatabase } from './databases/small.ts';
-import { sqlite } from './databases/sqlite.ts';
-import { isZooKeeperInstalled } from './databases/zookeeper.ts';
+} from '#topics/isolation/engine/scheduler.ts';
+import { findSystem } from '#topics/isolation/engine/systems/levels.ts';
+import { mariadb, mysql } from '#topics/isolation/testing/record/innodb.ts';
+import { comparePastedSql } from '#topics/isolation/testing/record/pasted.ts';
+import { postgresql } from '#topics/isolation/testing/record/postgresql.ts';
+import { drawTestCase } from '#topics/isolation/testing/record/random.ts';
+import { runOnDatabase } from '#topics/isolation/testing/record/small.ts';
+import { sqlite } from '#topics/isolation/testing/record/sqlite.ts';
+import { findRedisVersion } from './servers/redis.ts';
+import type { Database } from './servers/servers.ts';
+import { isZooKeeperInstalled } from './servers/zookeeper.ts';
 
 /**
  * Starts PostgreSQL, MariaDB and MySQL, plays random small transactions on each, and on SQLite, at

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { THOROUGH } from '../src/lab/testing/thorough.ts';
-import { topics } from '../src/topics.ts';
+import { topics } from '#catalog/topics.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 import {
   formatSlowestFiles,
   readPlaywrightReport,

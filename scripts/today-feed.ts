@@ -1,4 +1,4 @@
-import { renderFeed } from '../src/today/feed.ts';
+import { renderFeed } from '#site/today/feed.ts';
 
 /** Prints `/today.xml` as of now, for a daily job that renews the file without a build. */
 const [site = ''] = process.argv.slice(2);

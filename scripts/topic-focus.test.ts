@@ -10,9 +10,9 @@ test('the three most recently changed topics are in focus, by source, article or
     ['src/topics/f/engine.ts', 'src/player/Figure.svelte'],
     ['content/about-b.mdx'],
     ['src/topics/f/topic.ts'],
-    ['e2e/dev.spec.ts'],
-    ['e2e/e-paste.spec.ts'],
-    ['e2e/a.spec.ts'],
+    ['e2e/site/dev.spec.ts'],
+    ['e2e/topics/e/paste.spec.ts'],
+    ['e2e/topics/a/figures.spec.ts'],
     ['src/topics/c/topic.ts'],
   ];
   expect(resolveRecent(...changes)).toEqual(['f', 'b', 'e']);
@@ -34,6 +34,11 @@ test('topics can be named, and an unknown one is refused', () => {
 });
 
 test('a browser test belongs to the topic that its name starts with', () => {
-  const files = ['nat', 'nat-ask-browser', 'native', 'share'].map((f) => `/x/e2e/${f}.spec.ts`);
+  const files = [
+    'topics/nat/figures',
+    'topics/nat/ask-browser',
+    'topics/native/figures',
+    'player/share',
+  ].map((f) => `/x/e2e/${f}.spec.ts`);
   expect(files.filter((file) => getSpecPattern('nat').test(file))).toEqual(files.slice(0, 2));
 });

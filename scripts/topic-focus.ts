@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import type { Topic } from '../src/lab/topic.ts';
+import type { Topic } from '#core/topic.ts';
 
 /** Selection of the topics that get every browser test (decision 22). */
 
@@ -9,9 +9,8 @@ type TopicFiles = Pick<Topic, 'id' | 'article'>;
 const FOCUS_SIZE = 3;
 const MAX_COMMITS = 1000;
 
-/** Pattern of a topic's own browser tests: `e2e/nat.spec.ts`, `e2e/nat-ask-browser.spec.ts`. */
-export const getSpecPattern = (id: string): RegExp =>
-  new RegExp(`(^|/)e2e/${id}(-[\\w-]+)?\\.spec\\.ts$`);
+/** Pattern of a topic's own browser tests. */
+export const getSpecPattern = (id: string): RegExp => new RegExp(`(^|/)e2e/topics/${id}/`);
 
 const belongsToTopic = (path: string, { id, article }: TopicFiles): boolean =>
   path.startsWith(`src/topics/${id}/`) ||

@@ -1,9 +1,9 @@
-import type { Doc } from '../../src/topics/crdt/engine/algorithm.ts';
-import type { ComplaintState } from '../../src/topics/crdt/engine/complaints/types.ts';
-import type { DeletingState } from '../../src/topics/crdt/engine/deleting/types.ts';
-import type { MergingState } from '../../src/topics/crdt/engine/history/types.ts';
-import type { SessionState } from '../../src/topics/crdt/engine/session/types.ts';
-import type { TraceState } from '../../src/topics/crdt/engine/trace/engine.ts';
+import type { Doc } from '#topics/crdt/engine/algorithm.ts';
+import type { ComplaintState } from '#topics/crdt/engine/complaints/types.ts';
+import type { DeletingState } from '#topics/crdt/engine/deleting/types.ts';
+import type { MergingState } from '#topics/crdt/engine/history/types.ts';
+import type { SessionState } from '#topics/crdt/engine/session/types.ts';
+import type { TraceState } from '#topics/crdt/engine/trace/engine.ts';
 
 type State = SessionState | DeletingState | ComplaintState | MergingState | TraceState;
 

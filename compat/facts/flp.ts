@@ -1,6 +1,6 @@
-import type { CustomState } from '../../src/topics/flp/engine/custom/engine.ts';
-import type { RaceState } from '../../src/topics/flp/engine/race/engine.ts';
-import type { FlpState } from '../../src/topics/flp/engine/run/types.ts';
+import type { CustomState } from '#topics/flp/engine/custom/engine.ts';
+import type { RaceState } from '#topics/flp/engine/race/engine.ts';
+import type { FlpState } from '#topics/flp/engine/run/types.ts';
 
 /** Inputs, decisions, stopped processes and messages in the buffer. */
 export function flpFacts(state: FlpState | CustomState | RaceState): unknown {

@@ -1,4 +1,4 @@
-import type { AnyScenario } from '../../src/lab/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import { crdtFacts } from './crdt.ts';
 import { flpFacts } from './flp.ts';
 import { isolationFacts } from './isolation.ts';

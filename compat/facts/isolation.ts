@@ -1,6 +1,6 @@
-import type { ExplorationState } from '../../src/topics/isolation/engine/exploration/engine.ts';
-import type { ModelsState } from '../../src/topics/isolation/engine/models/engine.ts';
-import type { State as ConsolesState } from '../../src/topics/isolation/engine/state.ts';
+import type { ExplorationState } from '#topics/isolation/engine/exploration/engine.ts';
+import type { ModelsState } from '#topics/isolation/engine/models/engine.ts';
+import type { State as ConsolesState } from '#topics/isolation/engine/state.ts';
 
 /** The newest committed value of each row, and the status of each transaction. */
 const worldFacts = ({ rows, txns, sendOrder }: ConsolesState) => ({

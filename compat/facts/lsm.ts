@@ -1,10 +1,10 @@
-import type { FilterState } from '../../src/topics/lsm/engine/filter/engine.ts';
-import type { RaceState } from '../../src/topics/lsm/engine/race/engine.ts';
-import type { ReplayState } from '../../src/topics/lsm/engine/real/replay.ts';
-import type { SimState } from '../../src/topics/lsm/engine/sim/types.ts';
-import type { SpaceGrowthState } from '../../src/topics/lsm/engine/space-growth/engine.ts';
-import type { StallState } from '../../src/topics/lsm/engine/stalls/engine.ts';
-import type { WriteCostState } from '../../src/topics/lsm/engine/write-costs/engine.ts';
+import type { FilterState } from '#topics/lsm/engine/filter/engine.ts';
+import type { RaceState } from '#topics/lsm/engine/race/engine.ts';
+import type { ReplayState } from '#topics/lsm/engine/real/replay.ts';
+import type { SimState } from '#topics/lsm/engine/sim/types.ts';
+import type { SpaceGrowthState } from '#topics/lsm/engine/space-growth/engine.ts';
+import type { StallState } from '#topics/lsm/engine/stalls/engine.ts';
+import type { WriteCostState } from '#topics/lsm/engine/write-costs/engine.ts';
 
 type State =
   | SimState

@@ -1,8 +1,8 @@
-import type { BirthdayState } from '../../src/topics/nat/engine/birthday/types.ts';
-import type { InspectorState } from '../../src/topics/nat/engine/inspector/types.ts';
-import type { MatrixState } from '../../src/topics/nat/engine/matrix/types.ts';
-import type { NetState } from '../../src/topics/nat/engine/net/types.ts';
-import type { TraversalState } from '../../src/topics/nat/engine/traversal/types.ts';
+import type { BirthdayState } from '#topics/nat/engine/birthday/types.ts';
+import type { InspectorState } from '#topics/nat/engine/inspector/types.ts';
+import type { MatrixState } from '#topics/nat/engine/matrix/types.ts';
+import type { NetState } from '#topics/nat/engine/net/types.ts';
+import type { TraversalState } from '#topics/nat/engine/traversal/types.ts';
 
 type State = Pick<TraversalState, 'net'> | BirthdayState | InspectorState | MatrixState;
 

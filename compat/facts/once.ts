@@ -1,9 +1,9 @@
-import type { BoardState } from '../../src/topics/once/engine/board-state.ts';
-import type { LateCommitState } from '../../src/topics/once/engine/delivery/late-commit.ts';
-import type { OffsetState } from '../../src/topics/once/engine/delivery/offset.ts';
-import type { HandlerState } from '../../src/topics/once/engine/handler.ts';
-import type { LockState } from '../../src/topics/once/engine/lock.ts';
-import type { LockBoardState } from '../../src/topics/once/engine/lock-board.ts';
+import type { BoardState } from '#topics/once/engine/board-state.ts';
+import type { LateCommitState } from '#topics/once/engine/delivery/late-commit.ts';
+import type { OffsetState } from '#topics/once/engine/delivery/offset.ts';
+import type { HandlerState } from '#topics/once/engine/handler.ts';
+import type { LockState } from '#topics/once/engine/lock.ts';
+import type { LockBoardState } from '#topics/once/engine/lock-board.ts';
 
 type State = BoardState | LateCommitState | OffsetState | LockBoardState;
 

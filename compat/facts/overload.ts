@@ -1,10 +1,10 @@
-import type { CuresState } from '../../src/topics/overload/cure-scenarios.ts';
-import type { FanOutState } from '../../src/topics/overload/engine/fan-out.ts';
-import type { FleetState } from '../../src/topics/overload/engine/fleet.ts';
-import type { LanesState } from '../../src/topics/overload/engine/lanes.ts';
-import type { LoadState } from '../../src/topics/overload/engine/load-steps.ts';
-import type { Trace } from '../../src/topics/overload/engine/trace.ts';
-import type { MapState } from '../../src/topics/overload/map-scenarios.ts';
+import type { FanOutState } from '#topics/overload/engine/fan-out.ts';
+import type { FleetState } from '#topics/overload/engine/fleet.ts';
+import type { LanesState } from '#topics/overload/engine/lanes.ts';
+import type { LoadState } from '#topics/overload/engine/load-steps.ts';
+import type { Trace } from '#topics/overload/engine/trace.ts';
+import type { CuresState } from '#topics/overload/scenarios/cure.ts';
+import type { MapState } from '#topics/overload/scenarios/map.ts';
 
 type State = LanesState | MapState | LoadState | CuresState | FanOutState | FleetState;
 

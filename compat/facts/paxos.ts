@@ -1,8 +1,8 @@
-import type { FastState } from '../../src/pieces/fast-paxos/piece.ts';
-import type { GameState } from '../../src/topics/paxos/engine/game/types.ts';
-import type { LeaderState } from '../../src/topics/paxos/engine/leader/types.ts';
-import type { LogState } from '../../src/topics/paxos/engine/log/types.ts';
-import type { PollState } from '../../src/topics/paxos/engine/majority-vote/poll.ts';
+import type { FastState } from '#pieces/consensus/fast-paxos/piece.ts';
+import type { GameState } from '#topics/paxos/engine/game/types.ts';
+import type { LeaderState } from '#topics/paxos/engine/leader/types.ts';
+import type { LogState } from '#topics/paxos/engine/log/types.ts';
+import type { PollState } from '#topics/paxos/engine/majority-vote/poll.ts';
 
 type State = GameState | PollState | LogState | FastState | LeaderState;
 

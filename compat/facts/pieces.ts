@@ -1,11 +1,11 @@
-import type { ClockState } from '../../src/pieces/clocks/piece.ts';
-import type { RaceState } from '../../src/pieces/dns-race/piece.ts';
-import type { EscrowState } from '../../src/pieces/escrow/piece.ts';
-import type { GossipState } from '../../src/pieces/gossip/piece.ts';
-import type { HerdState } from '../../src/pieces/herd/piece.ts';
-import type { HistoryState } from '../../src/pieces/linearizable/engine.ts';
-import type { LoadTestState } from '../../src/pieces/load-test/piece.ts';
-import type { CommitState } from '../../src/pieces/two-phase-commit/piece.ts';
+import type { RaceState } from '#pieces/concurrency/dns-race/piece.ts';
+import type { GossipState } from '#pieces/consensus/gossip/piece.ts';
+import type { HerdState } from '#pieces/consensus/herd/piece.ts';
+import type { LoadTestState } from '#pieces/load/load-test/piece.ts';
+import type { ClockState } from '#pieces/replication/clocks/piece.ts';
+import type { HistoryState } from '#pieces/replication/linearizable/engine.ts';
+import type { EscrowState } from '#pieces/sync/escrow/piece.ts';
+import type { CommitState } from '#pieces/transactions/two-phase-commit/piece.ts';
 import { lockFacts } from './once.ts';
 
 /** Projections of the released pieces, by ID. Fast Paxos is listed under `paxos`. */

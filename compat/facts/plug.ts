@@ -1,8 +1,8 @@
-import type { BankState } from '../../src/topics/plug/engine/bank.ts';
-import type { CacheState } from '../../src/topics/plug/engine/failed-fsync.ts';
-import { getDisk, type SaveState } from '../../src/topics/plug/engine/save-state.ts';
-import type { TornPageState } from '../../src/topics/plug/engine/torn-page.ts';
-import type { YoursState } from '../../src/topics/plug/engine/yours.ts';
+import type { BankState } from '#topics/plug/engine/bank.ts';
+import type { CacheState } from '#topics/plug/engine/failed-fsync.ts';
+import { getDisk, type SaveState } from '#topics/plug/engine/save-state.ts';
+import type { TornPageState } from '#topics/plug/engine/torn-page.ts';
+import type { YoursState } from '#topics/plug/engine/yours.ts';
 
 /** A number is the step of the figure on checkpoints. */
 type State = SaveState | BankState | TornPageState | CacheState | YoursState | number;

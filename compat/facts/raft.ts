@@ -1,10 +1,10 @@
-import type { DisruptiveServerState } from '../../src/topics/raft/engine/etcd/disruptive-server.ts';
-import type { RecordingState } from '../../src/topics/raft/engine/etcd/recording-engine.ts';
-import type { ReadState } from '../../src/topics/raft/engine/lease/read.ts';
-import type { RaftVsPaxosState } from '../../src/topics/raft/engine/raft-vs-paxos/types.ts';
-import type { ClusterState } from '../../src/topics/raft/engine/status/engine.ts';
-import type { TuningState } from '../../src/topics/raft/engine/tuning/engine.ts';
-import type { RaftState } from '../../src/topics/raft/engine/types.ts';
+import type { DisruptiveServerState } from '#topics/raft/engine/etcd/disruptive-server.ts';
+import type { RecordingState } from '#topics/raft/engine/etcd/recording-engine.ts';
+import type { ReadState } from '#topics/raft/engine/lease/read.ts';
+import type { RaftVsPaxosState } from '#topics/raft/engine/raft-vs-paxos/types.ts';
+import type { ClusterState } from '#topics/raft/engine/status/engine.ts';
+import type { TuningState } from '#topics/raft/engine/tuning/engine.ts';
+import type { RaftState } from '#topics/raft/engine/types.ts';
 
 type State =
   | RaftState

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Topic } from '../../src/lab/topic.ts';
+import type { Topic } from '#core/topic.ts';
 import { groupAddresses } from '../addresses.ts';
 
 /** The parts of a figure's `data-mount` that both releases have. */
@@ -61,7 +61,7 @@ export async function record(checkout: string): Promise<unknown> {
     .map((entry) => join(entry.parentPath, entry.name).slice(root.length))
     .filter((path) => !INTERNAL.test(path));
   const { topics }: { topics: readonly Topic[] } = await import(
-    pathToFileURL(join(checkout, 'src/topics.ts')).href
+    pathToFileURL(join(checkout, 'src/catalog/topics.ts')).href
   );
   const addresses = new Set(files.map((path) => path.replace(/\/index\.html$/, '/')));
   const hashes: Record<string, string> = {};

@@ -19,13 +19,11 @@ export const FIELD_NAME = 'your case';
 async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
   return {
-    ...(await load<typeof import('../../src/readings.ts')>('src/readings.ts')),
-    ...(await load<typeof import('../../src/yours/kinds.ts')>('src/yours/kinds.ts')),
-    ...(await load<typeof import('../../src/yours/text-link.ts')>('src/yours/text-link.ts')),
-    ...(await load<typeof import('../../src/yours/handover.ts')>('src/yours/handover.ts')),
-    ...(await load<typeof import('../../src/reading/text-storage.ts')>(
-      'src/reading/text-storage.ts',
-    )),
+    ...(await load<typeof import('#catalog/grammars.ts')>('src/catalog/grammars.ts')),
+    ...(await load<typeof import('#site/yours/kinds.ts')>('src/site/yours/kinds.ts')),
+    ...(await load<typeof import('#site/yours/text-link.ts')>('src/site/yours/text-link.ts')),
+    ...(await load<typeof import('#site/yours/handover.ts')>('src/site/yours/handover.ts')),
+    ...(await load<typeof import('#paste/text-storage.ts')>('src/paste/text-storage.ts')),
   };
 }
 

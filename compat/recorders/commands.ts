@@ -1,7 +1,7 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Topic } from '../../src/lab/topic.ts';
+import type { Topic } from '#core/topic.ts';
 import { collectFieldTypes, collectResults } from '../document.ts';
 import { parseSignature, TOP_LEVEL_COMMANDS } from '../help.ts';
 import { INVOCATIONS, splitArguments } from '../invocations.ts';
@@ -23,7 +23,9 @@ export interface RecordedInvocation {
 }
 
 async function listCommands(checkout: string): Promise<Readonly<Record<string, string>>> {
-  const { topics }: { topics: readonly Topic[] } = await import(join(checkout, 'src/topics.ts'));
+  const { topics }: { topics: readonly Topic[] } = await import(
+    join(checkout, 'src/catalog/topics.ts')
+  );
   const signatures: Record<string, string> = {};
   for (const { id, commands } of topics) {
     for (const { name, arguments: positionals, options } of (await commands?.()) ?? []) {

@@ -10,12 +10,14 @@ const LAST_DATE = '2026-12-31';
 
 export async function record(checkout: string): Promise<string> {
   const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
-  const { formatIsoDay, getWeekday, getWeekdayIndex, parseIsoDay } =
-    await load<typeof import('../../src/today/schedule.ts')>('src/today/schedule.ts');
-  const { listWeekdayPositions } =
-    await load<typeof import('../../src/today/positions.ts')>('src/today/positions.ts');
+  const { formatIsoDay, getWeekday, getWeekdayIndex, parseIsoDay } = await load<
+    typeof import('#site/today/schedule.ts')
+  >('src/site/today/schedule.ts');
+  const { listWeekdayPositions } = await load<typeof import('#site/today/positions.ts')>(
+    'src/site/today/positions.ts',
+  );
   const { pickInRotation } =
-    await load<typeof import('../../src/player/game/day.ts')>('src/player/game/day.ts');
+    await load<typeof import('#player/game/day.ts')>('src/player/game/day.ts');
   const positions = await listWeekdayPositions();
   const days: Record<string, RecordedDay> = {};
   for (let day = parseIsoDay(FIRST_DATE)!; day <= parseIsoDay(LAST_DATE)!; day++) {

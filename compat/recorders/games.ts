@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import type * as Challenges from '../../src/lab/challenge.ts';
-import type * as Link from '../../src/lab/link.ts';
-import type * as Slices from '../../src/lab/slices.ts';
-import type * as Timelines from '../../src/lab/timeline.ts';
-import type { Topic } from '../../src/lab/topic.ts';
+import type * as Challenges from '#core/challenge.ts';
+import type * as Link from '#core/link.ts';
+import type * as Slices from '#core/slices.ts';
+import type * as Timelines from '#core/timeline.ts';
+import type { Topic } from '#core/topic.ts';
 
 /** Shared result of a won game: its link, and its number of moves. */
 export interface RecordedGame {
@@ -20,14 +20,14 @@ const DAYS = 3;
 
 export async function record(checkout: string): Promise<RecordedGames> {
   const load = (path: string) => import(join(checkout, path));
-  const { topics }: { topics: readonly Topic[] } = await load('src/topics.ts');
+  const { topics }: { topics: readonly Topic[] } = await load('src/catalog/topics.ts');
   const games: Record<string, readonly RecordedGame[]> = {};
   if (topics.every(({ challenges = [] }) => challenges.length === 0)) return games;
   const code: ReleaseModules = {
-    challenge: await load('src/lab/challenge.ts'),
-    link: await load('src/lab/link.ts'),
-    slices: await load('src/lab/slices.ts'),
-    timeline: await load('src/lab/timeline.ts'),
+    challenge: await load('src/core/challenge.ts'),
+    link: await load('src/core/link.ts'),
+    slices: await load('src/core/slices.ts'),
+    timeline: await load('src/core/timeline.ts'),
   };
   for (const { id, challenges = [] } of topics) {
     for (const challenge of challenges) {

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type * as Engine from '../../src/lab/engine.ts';
-import type * as Link from '../../src/lab/link.ts';
-import type * as Timelines from '../../src/lab/timeline.ts';
-import type { Topic } from '../../src/lab/topic.ts';
+import type * as Engine from '#core/engine.ts';
+import type * as Link from '#core/link.ts';
+import type * as Timelines from '#core/timeline.ts';
+import type { Topic } from '#core/topic.ts';
 import { projectState } from '../facts/index.ts';
 import { collectValues, createDraw, type Draw, sampleValue } from './sample.ts';
 import { listStageActions } from './stage-actions.ts';
@@ -52,11 +52,11 @@ const getActionType = (action: unknown): string =>
 
 export async function record(checkout: string): Promise<string> {
   const load = (path: string) => import(join(checkout, path));
-  const { topics }: { topics: readonly Topic[] } = await load('src/topics.ts');
+  const { topics }: { topics: readonly Topic[] } = await load('src/catalog/topics.ts');
   const code: ReleaseModules = {
-    engine: await load('src/lab/engine.ts'),
-    link: await load('src/lab/link.ts'),
-    timeline: await load('src/lab/timeline.ts'),
+    engine: await load('src/core/engine.ts'),
+    link: await load('src/core/link.ts'),
+    timeline: await load('src/core/timeline.ts'),
   };
   const here = process.cwd();
   // A scenario may read a file of the site by a relative path.

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { AnyScenario } from '../../src/lab/engine.ts';
-import type { Player } from '../../src/player/player.svelte.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import type { Player } from '#player/player.svelte.ts';
 import { projectState } from '../facts/index.ts';
 
 /** A file that “Export run as JSON” saves in a release, and what the release shows of it. */
@@ -55,9 +55,9 @@ async function loadModules(checkout: string) {
   });
   const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
   return {
-    ...(await load<typeof import('../../src/topics.ts')>('src/topics.ts')),
-    ...(await load<typeof import('../../src/lab/timeline.ts')>('src/lab/timeline.ts')),
-    ...(await load<typeof import('../../src/player/export.ts')>('src/player/export.ts')),
+    ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
+    ...(await load<typeof import('#core/timeline.ts')>('src/core/timeline.ts')),
+    ...(await load<typeof import('#player/share/export.ts')>('src/player/share/export.ts')),
   };
 }
 

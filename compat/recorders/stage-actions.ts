@@ -1,6 +1,6 @@
-import type { SessionState } from '../../src/topics/crdt/engine/session/types.ts';
-import type { TraversalState } from '../../src/topics/nat/engine/traversal/types.ts';
-import type { GameState } from '../../src/topics/paxos/engine/game/types.ts';
+import type { SessionState } from '#topics/crdt/engine/session/types.ts';
+import type { TraversalState } from '#topics/nat/engine/traversal/types.ts';
+import type { GameState } from '#topics/paxos/engine/game/types.ts';
 
 /** Actions that readers take in a picture, and that the what-if menu of the engine leaves out. */
 export function listStageActions(topic: string, state: object): readonly unknown[] {

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import type { Progress } from '../../src/navigation/progress.ts';
-import type { PosedQuestion } from '../../src/player/ask/question.ts';
-import type { Result } from '../../src/player/game/best.ts';
-import type { DayRecord } from '../../src/today/records.ts';
-import type { KindId } from '../../src/today/schedule.ts';
+import type { PosedQuestion } from '#player/ask/question.ts';
+import type { Result } from '#player/game/best.ts';
+import type { Progress } from '#site/navigation/progress.ts';
+import type { DayRecord } from '#site/today/records.ts';
+import type { KindId } from '#site/today/schedule.ts';
 import { type BrowserState, runInBrowser } from '../browser.ts';
 import { createQuestionPlayer } from '../question-player.ts';
 import { formatJsonLines } from './json-lines.ts';
@@ -36,24 +36,22 @@ type ReleaseModules = Awaited<ReturnType<typeof loadModules>>;
 async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
   return {
-    ...(await load<typeof import('../../src/topics.ts')>('src/topics.ts')),
-    ...(await load<typeof import('../../src/lab/timeline.ts')>('src/lab/timeline.ts')),
-    ...(await load<typeof import('../../src/lab/link.ts')>('src/lab/link.ts')),
-    ...(await load<typeof import('../../src/player/game/best.ts')>('src/player/game/best.ts')),
-    ...(await load<typeof import('../../src/today/records.ts')>('src/today/records.ts')),
-    ...(await load<typeof import('../../src/today/result.ts')>('src/today/result.ts')),
-    ...(await load<typeof import('../../src/today/schedule.ts')>('src/today/schedule.ts')),
-    ...(await load<typeof import('../../src/today/positions.ts')>('src/today/positions.ts')),
-    ...(await load<typeof import('../../src/navigation/progress.ts')>(
-      'src/navigation/progress.ts',
+    ...(await load<typeof import('#catalog/topics.ts')>('src/catalog/topics.ts')),
+    ...(await load<typeof import('#core/timeline.ts')>('src/core/timeline.ts')),
+    ...(await load<typeof import('#core/link.ts')>('src/core/link.ts')),
+    ...(await load<typeof import('#player/game/best.ts')>('src/player/game/best.ts')),
+    ...(await load<typeof import('#site/today/records.ts')>('src/site/today/records.ts')),
+    ...(await load<typeof import('#site/today/result.ts')>('src/site/today/result.ts')),
+    ...(await load<typeof import('#site/today/schedule.ts')>('src/site/today/schedule.ts')),
+    ...(await load<typeof import('#site/today/positions.ts')>('src/site/today/positions.ts')),
+    ...(await load<typeof import('#site/navigation/progress.ts')>(
+      'src/site/navigation/progress.ts',
     )),
-    ...(await load<typeof import('../../src/navigation/testing/load-pages.ts')>(
-      'src/navigation/testing/load-pages.ts',
+    ...(await load<typeof import('#site/navigation/testing/load-pages.ts')>(
+      'src/site/navigation/testing/load-pages.ts',
     )),
-    ...(await load<typeof import('../../src/player/ask/question.ts')>(
-      'src/player/ask/question.ts',
-    )),
-    ...(await load<typeof import('../../src/player/share/saved-questions.ts')>(
+    ...(await load<typeof import('#player/ask/question.ts')>('src/player/ask/question.ts')),
+    ...(await load<typeof import('#player/share/saved-questions.ts')>(
       'src/player/share/saved-questions.ts',
     )),
   };

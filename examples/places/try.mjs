@@ -10,7 +10,7 @@ import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
 import sirv from 'sirv';
-import { extractPageTexts } from '../../e2e/pdf-text.ts';
+import { extractPageTexts } from '../../e2e/support/pdf-text.ts';
 import { BROWSER_ARGS, findBrowser } from '../../scripts/browser.mjs';
 
 const SITE = process.env.SITE ?? 'http://localhost:4321';

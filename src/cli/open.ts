@@ -1,7 +1,7 @@
-import { createLinkParameters, MAX_RUN_TEXT } from '../lab/link.ts';
-import { describeMissingScenario, openRunFile, parseRunFile } from '../lab/run-file.ts';
-import { getBranch } from '../lab/timeline.ts';
-import { BadInput, type CliCommand } from '../lab/topic.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { describeMissingScenario, openRunFile, parseRunFile } from '#core/run-file.ts';
+import { getBranch } from '#core/timeline.ts';
+import { BadInput, type CliCommand } from '#core/topic.ts';
 import { findScenario } from './scenarios.ts';
 
 async function replayRunFile(text: string, site: string) {

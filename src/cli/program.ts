@@ -1,7 +1,7 @@
 import { Option, Command as Program } from 'commander';
+import { topics } from '#catalog/topics.ts';
+import { BadInput, type CliCommand, type CommandContext, type Topic } from '#core/topic.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { BadInput, type CliCommand, type CommandContext, type Topic } from '../lab/topic.ts';
-import { topics } from '../topics.ts';
 import { nodeContext } from './context.ts';
 import { formatExamples } from './help.ts';
 import { openCommand } from './open.ts';

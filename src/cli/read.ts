@@ -1,7 +1,12 @@
-import { BadInput, type CliCommand, parseChoiceOption } from '../lab/topic.ts';
-import { type LineAnnotation, Unreadable } from '../reading/reading.ts';
-import { decodeText } from '../reading/text.ts';
-import { grammarLoaders, loadGrammars, type RecognisedText, readAnyText } from '../readings.ts';
+import {
+  grammarLoaders,
+  loadGrammars,
+  type RecognisedText,
+  readAnyText,
+} from '#catalog/grammars.ts';
+import { BadInput, type CliCommand, parseChoiceOption } from '#core/topic.ts';
+import { type LineAnnotation, Unreadable } from '#paste/reading.ts';
+import { decodeText } from '#paste/text.ts';
 
 async function describeSamples(): Promise<readonly string[]> {
   return Object.values(await loadGrammars()).flatMap((grammar) =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SHORTEST_COUNTEREXAMPLES } from '../topics/crdt/delete-scenarios.ts';
+import { SHORTEST_COUNTEREXAMPLES } from '#topics/crdt/scenarios/delete.ts';
 import { runCaptured } from './testing/run-captured.ts';
 
 async function lab(...args: string[]) {

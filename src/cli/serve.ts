@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Command as Program } from 'commander';
-import { BadInput } from '../lab/topic.ts';
+import { BadInput } from '#core/topic.ts';
 import { describeSystemError } from './context.ts';
 
 const DEFAULT_PORT = 4321;
@@ -40,7 +40,7 @@ export function addServe(program: Program, out: (text: string) => void): void {
       if (!Number.isInteger(port) || port < 0 || port > 65_535) {
         throw new BadInput(`--port takes a whole number up to 65535, not ${options.port}.`);
       }
-      const { serveBuilt } = await import('../../scripts/static-server.ts');
+      const { serveBuilt } = await import('./server/static-server.ts');
       const server = serveBuilt(resolveSiteFolder(folderArgument)).listen(port);
       try {
         await once(server, 'listening');

@@ -1,4 +1,6 @@
 /** `lockstep`: the topics with their scenarios and engines, and the functions that compute runs. */
+
+export { topics } from '#catalog/topics.ts';
 export {
   type AnyScenario,
   type CourseContext,
@@ -12,9 +14,9 @@ export {
   type PlayableEngine,
   type Scenario,
   type Step,
-} from '../lab/engine.ts';
-export { createLinkParameters, encodeRun, type OpenedLink, openLink } from '../lab/link.ts';
-export { openRunFile, parseRunFile, type RunFile } from '../lab/run-file.ts';
+} from '#core/engine.ts';
+export { createLinkParameters, encodeRun, type OpenedLink, openLink } from '#core/link.ts';
+export { openRunFile, parseRunFile, type RunFile } from '#core/run-file.ts';
 export {
   type AnyFrame,
   type Branch,
@@ -31,12 +33,11 @@ export {
   resolveFrame,
   type Timeline,
   takeAction,
-} from '../lab/timeline.ts';
+} from '#core/timeline.ts';
 export type {
   CliCommand,
   CommandContext,
   CommandInput,
   CommandResult,
   Topic,
-} from '../lab/topic.ts';
-export { topics } from '../topics.ts';
+} from '#core/topic.ts';

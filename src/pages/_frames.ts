@@ -1,7 +1,7 @@
-import { loadMainTimeline } from '../components/main-timeline.ts';
-import type { AnyScenario } from '../lab/engine.ts';
-import { labelFrames } from '../lab/timeline.ts';
-import { topics } from '../topics.ts';
+import { topics } from '#catalog/topics.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { labelFrames } from '#core/timeline.ts';
+import { loadMainTimeline } from '#site/article/main-timeline.ts';
 
 async function listLabels(definition: AnyScenario): Promise<readonly string[]> {
   // The development server lists all paths before it renders one, and again after each edit.

@@ -1,6 +1,6 @@
 import rss from '@astrojs/rss';
 import type { APIContext } from 'astro';
-import { getListings } from '../search/listings.ts';
+import { getListings } from '#site/search/listings.ts';
 
 export async function GET({ site }: APIContext) {
   const listings = await getListings();

@@ -1,7 +1,7 @@
 import { getCollection } from 'astro:content';
-import { buildGlossary } from '../components/glossary.ts';
-import type { Catalog } from '../search/catalog.ts';
-import { getListings } from '../search/listings.ts';
+import { buildGlossary } from '#site/article/glossary.ts';
+import type { Catalog } from '#site/search/catalog.ts';
+import { getListings } from '#site/search/listings.ts';
 
 export async function GET(): Promise<Response> {
   const glossary = buildGlossary(await getCollection('articles'));

@@ -1,5 +1,5 @@
 import type { APIContext } from 'astro';
-import { renderFeed } from '../today/feed.ts';
+import { renderFeed } from '#site/today/feed.ts';
 
 export const GET = async ({ site }: APIContext): Promise<Response> =>
   new Response(await renderFeed(site!, new Date()), {

@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Component } from 'svelte';
-import { PanelOutlet, setPanelOutlet } from '../drawing/panel-outlet.svelte.ts';
-import type { Branch } from '../lab/timeline.ts';
+import type { Branch } from '#core/timeline.ts';
+import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
 import type { StageProps } from './stage.ts';

@@ -1,8 +1,8 @@
 <script lang="ts">
 import { onMount, tick, untrack } from 'svelte';
-import Panel from '../drawing/Panel.svelte';
-import { PanelOutlet, setPanelOutlet } from '../drawing/panel-outlet.svelte.ts';
-import type { AnyScenario } from '../lab/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import Panel from '#drawing/Panel.svelte';
+import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import Caption from './Caption.svelte';
 import { getComparableBranches } from './comparable-branches.ts';
 import { forwardDrop, interceptRunFile } from './drop.ts';

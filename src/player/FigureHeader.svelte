@@ -4,7 +4,7 @@ export type HeaderPanel = 'share' | 'more' | 'list' | 'keys' | 'formal' | null;
 </script>
 
 <script lang="ts">
-import type { AnyScenario } from '../lab/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import Icon from './Icon.svelte';
 import type { Player } from './player.svelte.ts';
 import ScenarioMenu from './ScenarioMenu.svelte';

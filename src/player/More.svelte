@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { AnyScenario } from '../lab/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import PlaybackControls from './PlaybackControls.svelte';
 import type { Player } from './player.svelte.ts';
 import ScenarioMenu from './ScenarioMenu.svelte';
@@ -39,7 +39,7 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
   const name = `${p.id}-${p.player.scenario.id}-${p.player.index}.${kind}`;
   try {
     // Loaded when asked for: few readers export.
-    const { exportSvg, exportPng, exportRun, downloadFile } = await import('./export.ts');
+    const { exportSvg, exportPng, exportRun, downloadFile } = await import('./share/export.ts');
     if (kind === 'json') downloadFile(name, exportRun(p.player));
     else {
       const svg = await exportSvg(p.root, p.player.caption);

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { onMount } from 'svelte';
-import type { AnyScenario } from '../lab/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import type { Player } from './player.svelte.ts';
 
 interface Props {

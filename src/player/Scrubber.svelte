@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { MarkKind } from '../lab/engine.ts';
+import type { MarkKind } from '#core/engine.ts';
 import type { Player } from './player.svelte.ts';
 
 const { player, hydrated }: { player: Player; hydrated: boolean } = $props();

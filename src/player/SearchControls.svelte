@@ -1,6 +1,6 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import type { TimedCheck, TimedProgress } from '../lab/search-service.ts';
+import type { TimedCheck, TimedProgress } from '#core/search/search-service.ts';
 import SearchMeter from './SearchMeter.svelte';
 
 /** Controls of an exhaustive search: start, progress and verdict. */

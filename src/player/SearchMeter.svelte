@@ -1,6 +1,6 @@
 <script lang="ts">
-import { formatInteger } from '../lab/format.ts';
-import type { TimedCheck, TimedProgress } from '../lab/search-service.ts';
+import { formatInteger } from '#core/format.ts';
+import type { TimedCheck, TimedProgress } from '#core/search/search-service.ts';
 
 /** Chart of a search: states over time while it runs, then states by depth. */
 interface Props {

@@ -1,9 +1,9 @@
 <script lang="ts">
 import { type Component, onMount, untrack } from 'svelte';
-import type { AnyScenario } from '../lab/engine.ts';
-import { type AnyFrame, continuesGroup } from '../lab/timeline.ts';
-import { provideInterpolation } from './interpolation.svelte.ts';
-import { Motion } from './motion.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { type AnyFrame, continuesGroup } from '#core/timeline.ts';
+import { provideInterpolation } from './motion/interpolation.svelte.ts';
+import { Motion } from './motion/motion.ts';
 import type { StageController, StageProps } from './stage.ts';
 
 interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { AnyScenario } from '../lab/engine.ts';
+import type { AnyScenario } from '#core/engine.ts';
 import Icon from './Icon.svelte';
 import PlaybackControls from './PlaybackControls.svelte';
 import { getPageUrl } from './page-url.ts';

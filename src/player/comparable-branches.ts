@@ -1,5 +1,5 @@
-import type { AnyScenario } from '../lab/engine.ts';
-import { type Branch, openTimeline, type Timeline } from '../lab/timeline.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { type Branch, openTimeline, type Timeline } from '#core/timeline.ts';
 
 /** ID for the run of another scenario. A timeline's own branches are numbered from 0. */
 const FOREIGN_BRANCH_ID = -1;

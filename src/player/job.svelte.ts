@@ -1,6 +1,6 @@
 import { onDestroy } from 'svelte';
 import { type Actor, createActor } from 'xstate';
-import type { Connection } from '../lab/worker-service.ts';
+import type { Connection } from '#core/worker-service.ts';
 import { type Cancellable, jobMachine, type Task } from './job.ts';
 
 /** Connection for tasks that run on the page and observe their abort signal themselves. */

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { createActor, waitFor } from 'xstate';
-import { Cancelled } from '../lab/slices.ts';
+import { Cancelled } from '#core/slices.ts';
 import { jobMachine, type Task } from './job.ts';
 
 function startJob(connect?: () => Promise<never>) {

@@ -1,6 +1,6 @@
 import { assign, fromPromise, setup } from 'xstate';
-import { Cancelled } from '../lab/slices.ts';
-import { type Connection, proxyCallback } from '../lab/worker-service.ts';
+import { Cancelled } from '#core/slices.ts';
+import { type Connection, proxyCallback } from '#core/worker-service.ts';
 import { toReadableError } from './load-failure.ts';
 
 /** Service whose running task can be cancelled. */

@@ -1,11 +1,11 @@
-import { type AnyScenario, loadConfig } from '../lab/engine.ts';
-import { runInSlices } from '../lab/slices.ts';
+import { type AnyScenario, loadConfig } from '#core/engine.ts';
+import { runInSlices } from '#core/slices.ts';
 import {
   createMainRun,
   type Deviation,
   openRunSliced,
   openTimelineSliced,
-} from '../lab/timeline.ts';
+} from '#core/timeline.ts';
 import type { FrameRequest } from './figure-events.ts';
 import { isOfflinePage } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
@@ -67,7 +67,7 @@ export class Navigation {
     const { player } = this.#options;
     const base = scenario === player.scenario ? player.timeline : undefined;
     // Fetched only where there is a link to follow.
-    const { FILE_LIMITS, LINK_LIMITS, openLink } = await import('../lab/link.ts');
+    const { FILE_LIMITS, LINK_LIMITS, openLink } = await import('#core/link.ts');
     const limits = isOfflinePage() ? FILE_LIMITS : LINK_LIMITS;
     player.open({ scenario, opened: await openLink(scenario, link, { limits, base }) });
   }

@@ -1,8 +1,8 @@
 import { type Actor, createActor } from 'xstate';
-import { getBranchConfig, selectConfig } from '../lab/configure.ts';
-import type { AnyScenario } from '../lab/engine.ts';
-import { findViolation, IllegalAction } from '../lab/engine.ts';
-import type { OpenedLink } from '../lab/link.ts';
+import { getBranchConfig, selectConfig } from '#core/configure.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { findViolation, IllegalAction } from '#core/engine.ts';
+import type { OpenedLink } from '#core/link.ts';
 import {
   type AnyFrame,
   type Branch,
@@ -17,7 +17,7 @@ import {
   resolveFrame,
   type Timeline,
   takeAction,
-} from '../lab/timeline.ts';
+} from '#core/timeline.ts';
 import { getPlaybackRate, type PlayerEvent, type PlayerMode, playerMachine } from './machine.ts';
 import type { RefusedAction } from './stage.ts';
 import { MAX_NARRATED_STEPS, planPassage, type Story, TIME_LAPSE_CAPTION } from './story.ts';

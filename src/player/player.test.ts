@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { type JugEvent, jugsScenario as scenario } from '../lab/testing/jugs.ts';
+import { type JugEvent, jugsScenario as scenario } from '#core/testing/jugs.ts';
 import { Player } from './player.svelte.ts';
 import { SharedBranch } from './shared-branch.ts';
 import { createStageController } from './stage-controller.ts';

@@ -1,12 +1,12 @@
-import type { AnyScenario } from '../lab/engine.ts';
-import type { OpenedLink } from '../lab/link.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import type { OpenedLink } from '#core/link.ts';
 import {
   assertRunFileSize,
   describeMissingScenario,
   hasRunFileHeader,
   openRunFile,
   parseRunFile,
-} from '../lab/run-file.ts';
+} from '#core/run-file.ts';
 import { getPageUrl } from './page-url.ts';
 import type { Player } from './player.svelte.ts';
 

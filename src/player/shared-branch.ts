@@ -4,7 +4,7 @@ import {
   type Branch,
   type Deviation,
   replaceDeviations,
-} from '../lab/timeline.ts';
+} from '#core/timeline.ts';
 import type { Player } from './player.svelte.ts';
 
 /**

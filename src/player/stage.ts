@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
-import type { AnyScenario } from '../lab/engine.ts';
-import type { AnyFrame, Deviation } from '../lab/timeline.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import type { AnyFrame, Deviation } from '#core/timeline.ts';
 import type { SharedBranch } from './shared-branch.ts';
 
 /** Props of a stage, the component that draws one frame. A stage keeps no history. */

@@ -1,10 +1,10 @@
 <script lang="ts">
-import Machine from '../../drawing/Machine.svelte';
-import Packet from '../../drawing/Packet.svelte';
-import SharedElement from '../../drawing/SharedElement.svelte';
-import Stage from '../../drawing/Stage.svelte';
-import type { StageProps } from '../../player/stage.ts';
-import Choices from '../Choices.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import Choices from '../../kit/Choices.svelte';
 import type { State } from './piece.ts';
 
 const { frame, scenario, controller }: StageProps = $props();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exploreAll } from '../../lab/explore.ts';
+import { exploreAll } from '#core/search/explore.ts';
 import { ringEngine } from './piece.ts';
 
 test('two machines that write twice at most reach 18 states', () => {

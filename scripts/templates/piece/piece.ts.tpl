@@ -1,5 +1,5 @@
-import { definePiece } from '../piece.ts';
-import { createPieceTables } from '../tables.ts';
+import { definePiece } from '../../kit/piece.ts';
+import { createPieceTables } from '../../kit/tables.ts';
 
 /** A token that travels round a ring of machines: the example to replace by your own. */
 interface Config {

@@ -1,5 +1,5 @@
-import type { Topic } from '../../lab/topic.ts';
-import { scenarios } from './scenarios.ts';
+import type { Topic } from '#core/topic.ts';
+import { scenarios } from './scenarios/index.ts';
 
 export const __name__Topic: Topic = {
   id: '__id__',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { GetStaticPaths } from 'astro';
-import { pieces } from '../../pieces/pieces.ts';
-import { topics } from '../../topics.ts';
+import { pieces } from '#catalog/pieces.ts';
+import { topics } from '#catalog/topics.ts';
 
 /**
  * The home page's card in the place of each article's, piece's, scenario's and game's, so that every picture

@@ -1,4 +1,4 @@
-import { topics } from '../../topics.ts';
+import { topics } from '#catalog/topics.ts';
 
 /** The topic of each scenario by its id, for a figure that is given a run of another one. */
 export const GET = (): Response =>

@@ -1,8 +1,8 @@
 import { render } from 'svelte/server';
-import { findFigure } from '../../components/figure-registry.ts';
-import { loadMainTimeline } from '../../components/main-timeline.ts';
-import { clampWordPressHeight } from '../../player/embed/wordpress.ts';
-import type { StageController } from '../../player/stage.ts';
+import { findFigure } from '#catalog/figures.ts';
+import { clampWordPressHeight } from '#player/embed/wordpress.ts';
+import type { StageController } from '#player/stage.ts';
+import { loadMainTimeline } from '#site/article/main-timeline.ts';
 
 /**
  * Response of type `rich` (https://oembed.com, §2.3.4). As a static file it ignores `maxwidth`; its

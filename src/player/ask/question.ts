@@ -1,4 +1,4 @@
-import { resolveFrame } from '../../lab/timeline.ts';
+import { resolveFrame } from '#core/timeline.ts';
 import { getLeadIn } from '../invitation.ts';
 import type { Player } from '../player.svelte.ts';
 

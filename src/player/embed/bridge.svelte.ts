@@ -1,5 +1,5 @@
 import { mount, tick } from 'svelte';
-import { resolveFrame } from '../../lab/timeline.ts';
+import { resolveFrame } from '#core/timeline.ts';
 import type { Player } from '../player.svelte.ts';
 import { bindKeys, resolveStops, setStops } from './clicker.ts';
 import { type EmbedContext, isFramed, postToHost } from './context.ts';

@@ -1,4 +1,4 @@
-import { findViolation } from '../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import type { Player } from '../player.svelte.ts';
 
 /** Texts of one frame's caption. */

@@ -1,4 +1,4 @@
-import { resolveFrame } from '../../lab/timeline.ts';
+import { resolveFrame } from '#core/timeline.ts';
 import { handlesKeyItself } from '../keys.ts';
 import { type EmbedContext, isFramed, postToHost } from './context.ts';
 

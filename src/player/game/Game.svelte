@@ -1,8 +1,8 @@
 <script lang="ts">
 import { onMount, type Snippet, tick, untrack } from 'svelte';
-import { assertWon, formatMoves, getGameStatus } from '../../lab/challenge.ts';
-import { Cancelled } from '../../lab/slices.ts';
-import { getBranch } from '../../lab/timeline.ts';
+import { assertWon, formatMoves, getGameStatus } from '#core/challenge.ts';
+import { Cancelled } from '#core/slices.ts';
+import { getBranch } from '#core/timeline.ts';
 import { replayEarlyInput } from '../early-input.ts';
 import StageFrame from '../StageFrame.svelte';
 import type { FigureSpec, StageController } from '../stage.ts';
@@ -142,7 +142,7 @@ async function restart() {
 
 /** Opens the shared game of a link. An invalid one only sets a notice. */
 async function openSharedGame(searchParams: URLSearchParams) {
-  const { openLink } = await import('../../lab/link.ts');
+  const { openLink } = await import('#core/link.ts');
   const opened = await openLink(challenge.scenario, searchParams);
   try {
     if (opened.notice) throw new Error(opened.notice);

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { formatMoves, getDebriefPath } from '../../lab/challenge.ts';
-import { createLinkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
+import { formatMoves, getDebriefPath } from '#core/challenge.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
 
 interface Props {
@@ -60,7 +60,7 @@ async function copy() {
 async function savePicture() {
   try {
     const [{ downloadFile }, { renderResultPicture }] = await Promise.all([
-      import('../export.ts'),
+      import('../share/export.ts'),
       import('./result-picture.ts'),
     ]);
     const headline = [goalPhrase.past, `in ${formatMoves(moves)}`];

@@ -1,12 +1,7 @@
-import {
-  type AnyChallenge,
-  getGameStatus,
-  getMoveRefusal,
-  isReplying,
-} from '../../lab/challenge.ts';
-import type { OpenedLink } from '../../lab/link.ts';
-import { runInSlices } from '../../lab/slices.ts';
-import { type AnyFrame, getBranch } from '../../lab/timeline.ts';
+import { type AnyChallenge, getGameStatus, getMoveRefusal, isReplying } from '#core/challenge.ts';
+import type { OpenedLink } from '#core/link.ts';
+import { runInSlices } from '#core/slices.ts';
+import { type AnyFrame, getBranch } from '#core/timeline.ts';
 import { Player } from '../player.svelte.ts';
 
 /** Player for a challenge: counts moves, plays the engine's replies, and finds hints. */

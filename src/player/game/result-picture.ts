@@ -1,4 +1,4 @@
-import { exportSvg } from '../export.ts';
+import { exportSvg } from '../share/export.ts';
 
 interface ResultText {
   readonly headline: readonly string[];

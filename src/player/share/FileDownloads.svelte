@@ -62,7 +62,7 @@ async function download(extension: string, make: () => Promise<Blob>) {
   const name = `${player.scenario.id}.${extension}`;
   onstatus(`Making ${name} …`);
   try {
-    const { downloadFile } = await import('../export.ts');
+    const { downloadFile } = await import('./export.ts');
     downloadFile(name, await make());
     onstatus(`${name} goes to your downloads.`);
   } catch (error) {

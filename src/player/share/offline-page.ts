@@ -1,5 +1,5 @@
 import { init, parse } from 'es-module-lexer';
-import { inlineFonts } from '../fonts.ts';
+import { inlineFonts } from './fonts.ts';
 
 /**
  * Packs a figure's page into one HTML file that runs offline. Scripts become data URLs in an import

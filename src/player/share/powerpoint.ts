@@ -1,6 +1,6 @@
 import PptxGenJS from 'pptxgenjs';
-import { exportPng } from '../export.ts';
-import { readAsDataUrl } from '../fonts.ts';
+import { exportPng } from './export.ts';
+import { readAsDataUrl } from './fonts.ts';
 import { correctPackage } from './powerpoint-package.ts';
 import type { RenderedSlide } from './slide-rendering.ts';
 import { wrapText } from './wrap-text.ts';

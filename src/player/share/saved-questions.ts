@@ -1,4 +1,4 @@
-import { resolveFrame } from '../../lab/timeline.ts';
+import { resolveFrame } from '#core/timeline.ts';
 import { type PosedQuestion, parseQuestion } from '../ask/question.ts';
 import type { Player } from '../player.svelte.ts';
 

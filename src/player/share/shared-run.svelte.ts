@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
-import { createLinkParameters, MAX_RUN_TEXT } from '../../lab/link.ts';
-import type { Branch } from '../../lab/timeline.ts';
+import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import type { Branch } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
 import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';

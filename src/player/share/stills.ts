@@ -1,10 +1,10 @@
 import { type Component, mount, unmount } from 'svelte';
 import { applyMinFont } from '../embed/min-font.ts';
-import { exportSvg, measureExport, rasterize } from '../export.ts';
-import { readAsDataUrl } from '../fonts.ts';
 import type { Player } from '../player.svelte.ts';
 import StillFrame from '../Still.svelte';
 import type { StageProps } from '../stage.ts';
+import { exportSvg, measureExport, rasterize } from './export.ts';
+import { readAsDataUrl } from './fonts.ts';
 import { waitForLayout } from './slide-rendering.ts';
 
 /** Use of a still. A slide's is narrower, so that its words come out larger. */

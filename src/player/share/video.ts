@@ -1,7 +1,7 @@
 import { tick } from 'svelte';
-import { decodeSvg, exportSvg, measureExport } from '../export.ts';
 import type { Player } from '../player.svelte.ts';
 import { ENCODERS } from './encoders.ts';
+import { decodeSvg, exportSvg, measureExport } from './export.ts';
 import { waitForLayout, withSlideLayout } from './slide-rendering.ts';
 import { wrapText } from './wrap-text.ts';
 

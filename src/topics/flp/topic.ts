@@ -1,9 +1,9 @@
-import type { Topic } from '../../lab/topic.ts';
-import { challenges } from './challenges.ts';
-import { templateScenarios } from './custom-scenarios.ts';
-import { proofScenarios } from './proof-scenarios.ts';
-import { raceScenario } from './race-scenario.ts';
-import { scenarios } from './scenarios.ts';
+import type { Topic } from '#core/topic.ts';
+import { challenges } from './games/challenges.ts';
+import { templateScenarios } from './scenarios/custom.ts';
+import { scenarios } from './scenarios/index.ts';
+import { proofScenarios } from './scenarios/proof.ts';
+import { raceScenario } from './scenarios/race.ts';
 
 export const flp: Topic = {
   id: 'flp',
@@ -11,5 +11,5 @@ export const flp: Topic = {
   article: 'flp-bivalence',
   scenarios: [...scenarios, ...proofScenarios, ...templateScenarios, raceScenario],
   challenges,
-  commands: async () => (await import('./commands.ts')).commands,
+  commands: async () => (await import('./cli/commands.ts')).commands,
 };

@@ -1,4 +1,4 @@
-import type { Proof } from '../../lab/comparison.ts';
+import type { Proof } from '#core/comparison.ts';
 
 export const proofs: readonly Proof[] = [
   {

@@ -1,6 +1,6 @@
-import type { Proof } from '../../lab/comparison.ts';
-import { deliveryProofs } from './delivery-proofs.ts';
-import { lockProof } from './lock-proof.ts';
+import type { Proof } from '#core/comparison.ts';
+import { deliveryProofs } from './compared/delivery-proofs.ts';
+import { lockProof } from './compared/lock-proof.ts';
 
 export const proofs: readonly Proof[] = [
   {

@@ -1,4 +1,4 @@
-import type { Proof } from '../../lab/comparison.ts';
+import type { Proof } from '#core/comparison.ts';
 
 const command = 'npx vitest run src/topics/overload/engine/compared.test.ts';
 

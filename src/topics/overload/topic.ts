@@ -1,6 +1,6 @@
-import type { Topic } from '../../lab/topic.ts';
-import { challenges } from './challenges.ts';
-import { scenarios } from './scenarios.ts';
+import type { Topic } from '#core/topic.ts';
+import { challenges } from './games/challenges.ts';
+import { scenarios } from './scenarios/index.ts';
 
 export const overload: Topic = {
   id: 'overload',
@@ -8,5 +8,5 @@ export const overload: Topic = {
   article: 'overload-retry-storms',
   scenarios,
   challenges,
-  commands: async () => (await import('./commands.ts')).commands,
+  commands: async () => (await import('./cli/commands.ts')).commands,
 };

@@ -1,5 +1,5 @@
-import type { Proof } from '../../lab/comparison.ts';
-import { databaseProofs } from './database-proofs.ts';
+import type { Proof } from '#core/comparison.ts';
+import { databaseProofs } from './compared/database-proofs.ts';
 import {
   FIRST_RECORDING,
   GIT,
@@ -7,7 +7,7 @@ import {
   SECOND_RECORDING,
   SLOW_DISK,
   SQLITE,
-} from './linux-recording.ts';
+} from './compared/linux-recording.ts';
 
 const LINUX: Omit<Proof, 'id' | 'comparisonFiles' | 'figures' | 'summary' | 'title'> = {
   method:

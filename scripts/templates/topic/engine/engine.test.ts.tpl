@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation, IllegalAction } from '../../../lab/engine.ts';
-import { exploreAll } from '../../../lab/explore.ts';
-import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
-import { scenarios } from '../scenarios.ts';
+import { findViolation, IllegalAction } from '#core/engine.ts';
+import { exploreAll } from '#core/search/explore.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { scenarios } from '../scenarios/index.ts';
 import { type BufferState, engine } from './engine.ts';
 
 /** The random generator decides what comes next, not what can. */

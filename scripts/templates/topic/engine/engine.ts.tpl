@@ -1,6 +1,6 @@
-import type { ActionOf } from '../../../lab/action.ts';
-import { createEngineTables } from '../../../lab/engine-tables.ts';
-import { drawUnit, type RandomState, seedRandom } from '../../../lab/random.ts';
+import type { ActionOf } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { drawUnit, type RandomState, seedRandom } from '#core/random.ts';
 
 /** A bounded buffer between a producer and a consumer: the example to replace by your own. */
 export interface BufferConfig {

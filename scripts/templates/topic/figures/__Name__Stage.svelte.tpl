@@ -1,10 +1,10 @@
 <script lang="ts">
-import Block from '../../../drawing/Block.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Sparkline from '../../../drawing/Sparkline.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { Frame } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import type { Frame } from '#core/engine.ts';
+import Block from '#drawing/Block.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Sparkline from '#drawing/Sparkline.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import type { BufferAction, BufferEvent, BufferState } from '../engine/engine.ts';
 
 type BufferFrame = Frame<BufferState, BufferAction, BufferEvent>;

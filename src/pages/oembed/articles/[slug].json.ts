@@ -1,7 +1,7 @@
 import { getCollection } from 'astro:content';
 import type { APIContext, InferGetStaticPropsType } from 'astro';
-import { getScenario } from '../../../lab/topic.ts';
-import { topics } from '../../../topics.ts';
+import { topics } from '#catalog/topics.ts';
+import { getScenario } from '#core/topic.ts';
 import { createOEmbed } from '../_oembed.ts';
 
 export async function getStaticPaths() {

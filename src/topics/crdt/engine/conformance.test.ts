@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Comparison } from '#core/comparison.ts';
+import { expectRecorded } from '#core/testing/comparison.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import packageJson from '../../../../package.json' with { type: 'json' };
-import type { Comparison } from '../../../lab/comparison.ts';
-import { expectRecorded } from '../../../lab/testing/comparison.ts';
-import { scaleRuns } from '../../../lab/testing/thorough.ts';
 import type { Algorithm } from './algorithm.ts';
 import { causalTree, fugue, fugueMax, rga, yata, yataList } from './plain/index.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type ExploreResult, exploreAll } from '../../../lab/explore.ts';
-import { thoroughOnly } from '../../../lab/testing/thorough.ts';
+import { type ExploreResult, exploreAll } from '#core/search/explore.ts';
+import { thoroughOnly } from '#core/testing/thorough.ts';
 import { type Algorithm, toKey } from './algorithm.ts';
 import { ALGORITHMS, causalTree, fugue, fugueMax, rga, yata } from './plain/index.ts';
 import {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { complaintScenarios } from '../complaint-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { complaintScenarios } from '../scenarios/complaint.ts';
 import ComplaintControls from './ComplaintControls.svelte';
 import ComplaintStage from './ComplaintStage.svelte';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import { complaintScenarios, customComplaint } from '../complaint-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 import { CARDS } from '../engine/complaints/cards.ts';
 import type { DiffGranularity } from '../engine/complaints/edits.ts';
 import type { ComplaintState } from '../engine/complaints/types.ts';
+import { complaintScenarios, customComplaint } from '../scenarios/complaint.ts';
 
 /** Buttons for the next complaint and for a custom case. */
 const { frame, open, controller }: FigureControlsProps = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { toSingleLine } from '../engine/complaints/captions.ts';
 import { findCard } from '../engine/complaints/cards.ts';
 import type { ComplaintState } from '../engine/complaints/types.ts';

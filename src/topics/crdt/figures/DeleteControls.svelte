@@ -1,10 +1,9 @@
 <script lang="ts">
-import type { ExploreProgress } from '../../../lab/explore.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { runInSlices } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import { createCounterexampleScenario, type DeletingFrame } from '../delete-scenarios.ts';
+import { formatInteger } from '#core/format.ts';
+import type { ExploreProgress } from '#core/search/explore.ts';
+import { runInSlices } from '#core/slices.ts';
+import { Job } from '#player/job.svelte.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 import { RULE_NAMES } from '../engine/deleting/captions.ts';
 import {
   createSearchConfig,
@@ -13,6 +12,7 @@ import {
   searchDeletes,
 } from '../engine/deleting/search.ts';
 import type { DeleteRule } from '../engine/deleting/types.ts';
+import { createCounterexampleScenario, type DeletingFrame } from '../scenarios/delete.ts';
 import { type SearchSummary, summarizeSearch } from './search-summary.ts';
 
 /** Searches every small history by the rule in the picture for the shortest that fails. */

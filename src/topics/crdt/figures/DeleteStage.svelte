@@ -1,7 +1,7 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
-import type { DeletingFrame } from '../delete-scenarios.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import type { DeletingFrame } from '../scenarios/delete.ts';
 import { createDeleteView, listEditOptions } from './delete-view.ts';
 import Branches from './tree/Branches.svelte';
 import Leaves from './tree/Leaves.svelte';

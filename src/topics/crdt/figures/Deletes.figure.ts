@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { deleteScenarios } from '../delete-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { deleteScenarios } from '../scenarios/delete.ts';
 import DeleteControls from './DeleteControls.svelte';
 import DeleteStage from './DeleteStage.svelte';
 

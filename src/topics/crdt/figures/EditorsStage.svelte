@@ -1,7 +1,7 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
-import type { SessionFrame } from '../scripted-session.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import EditorPair from './writing/EditorPair.svelte';
 import Invite from './writing/Invite.svelte';
 import ListCard from './writing/ListCard.svelte';

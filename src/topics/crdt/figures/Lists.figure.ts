@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { writingScenarios } from '../writing-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { writingScenarios } from '../scenarios/writing.ts';
 import ListsStage from './ListsStage.svelte';
 
 export default {

@@ -1,10 +1,10 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { isFullySynced } from '../engine/session/captions.ts';
-import type { SessionFrame } from '../scripted-session.ts';
+import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import ListCard, { getHeight } from './writing/ListCard.svelte';
 import { type Line, listLines } from './writing/lines.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import type { StageController } from '../../../player/stage.ts';
+import type { StageController } from '#player/stage.ts';
 import { getDocument, getSnapshot, type TraceState } from '../engine/trace/engine.ts';
 import { diffLongText, toCodeUnitOffset } from './long-typing.ts';
 

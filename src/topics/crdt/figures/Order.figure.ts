@@ -1,7 +1,7 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { sessionScenarios } from '../session-scenarios.ts';
-import { tieScenarios } from '../tie-scenarios.ts';
-import { writingScenarios } from '../writing-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { sessionScenarios } from '../scenarios/session.ts';
+import { tieScenarios } from '../scenarios/tie.ts';
+import { writingScenarios } from '../scenarios/writing.ts';
 import OrderStage from './OrderStage.svelte';
 
 export default {

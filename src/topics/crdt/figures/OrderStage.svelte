@@ -1,7 +1,7 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
-import type { SessionFrame } from '../scripted-session.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import { listOrderRows } from './strips-view.ts';
 import TextLines, { getHeight } from './TextLines.svelte';
 

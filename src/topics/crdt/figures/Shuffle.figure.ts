@@ -1,4 +1,4 @@
-import type { FigureSpec } from '../../../player/stage.ts';
+import type { FigureSpec } from '#player/stage.ts';
 import ShuffleStage from './ShuffleStage.svelte';
 
 /** Board of the games in `challenges.ts`, which bring their own scenarios. */

@@ -1,9 +1,9 @@
 <script lang="ts">
-import Letter from '../../../drawing/Letter.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Letter from '#drawing/Letter.svelte';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { AUTHORS, type ShuffleState, shuffleEngine } from '../engine/shuffle/engine.ts';
 import { isTyped } from '../engine/shuffle/typing.ts';
 import { listMerges, listOfflineTrees } from './shuffle-view.ts';

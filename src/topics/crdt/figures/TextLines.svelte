@@ -9,9 +9,9 @@ export const getHeight = (texts: number): number => y(texts - 1) + 26;
 </script>
 
 <script lang="ts">
-import Letter from '../../../drawing/Letter.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import type { SessionFrame } from '../scripted-session.ts';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import { layOutRuns, createStripView, describeTears } from './strips-view.ts';
 
 /**

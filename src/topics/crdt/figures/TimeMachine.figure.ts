@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { historyScenarios } from '../history-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { historyScenarios } from '../scenarios/history.ts';
 import TimeMachineStage from './TimeMachineStage.svelte';
 
 export default {

@@ -1,9 +1,9 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import type { MergingConfig } from '../engine/history/types.ts';
-import type { MergingFrame } from '../history-scenarios.ts';
+import type { MergingFrame } from '../scenarios/history.ts';
 import CustomEditsForm from './history/CustomEditsForm.svelte';
 import EditGraph from './history/EditGraph.svelte';
 import Letters, { getHeight, getLetterX } from './history/Letters.svelte';

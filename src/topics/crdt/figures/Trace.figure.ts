@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { formerTrace, sampleTrace } from '../trace-scenario.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { formerTrace, sampleTrace } from '../scenarios/trace.ts';
 import TraceControls from './TraceControls.svelte';
 import TraceStage from './TraceStage.svelte';
 

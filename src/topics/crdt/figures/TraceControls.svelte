@@ -1,13 +1,13 @@
 <script lang="ts">
-import type { AnyScenario } from '../../../lab/engine.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { Cancelled } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
+import { Cancelled } from '#core/slices.ts';
+import { Job } from '#player/job.svelte.ts';
 import type { ReplayProgress } from '../engine/replay/replay.ts';
-import { connectReplay } from '../engine/replay/replay-client.ts';
-import type { ReplayService, TimedRecording } from '../engine/replay/replay-service.ts';
 import type { Recording } from '../engine/trace/record.ts';
-import { createRecordingScenario } from '../trace-scenario.ts';
+import { createRecordingScenario } from '../scenarios/trace.ts';
+import { connectReplay } from '../workers/replay-client.ts';
+import type { ReplayService, TimedRecording } from '../workers/replay-service.ts';
 
 const { open }: { open: (scenario: AnyScenario) => void } = $props();
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-import Facts from '../../../drawing/Facts.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import Facts from '#drawing/Facts.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { getDocument, getSnapshot, type TraceState } from '../engine/trace/engine.ts';
 import LongText from './LongText.svelte';
 import { createCurve, getMetadataBytesPerCharacter } from './trace-view.ts';

@@ -1,7 +1,7 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { mergeScenarios } from '../merge-scenarios.ts';
-import { sessionScenarios } from '../session-scenarios.ts';
-import { writingScenarios } from '../writing-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { mergeScenarios } from '../scenarios/merge.ts';
+import { sessionScenarios } from '../scenarios/session.ts';
+import { writingScenarios } from '../scenarios/writing.ts';
 import TreesStage from './TreesStage.svelte';
 
 export default {

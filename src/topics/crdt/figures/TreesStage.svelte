@@ -1,9 +1,9 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { getText } from '../engine/algorithm.ts';
 import { getReplica } from '../engine/session/references.ts';
-import type { SessionFrame } from '../scripted-session.ts';
+import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import { listStepLines } from './merge-view.ts';
 import Branches from './tree/Branches.svelte';
 import Leaves from './tree/Leaves.svelte';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
-import { type DeletingFrame, deleteScenarios } from '../delete-scenarios.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
 import { createSearchConfig, searchDeletes } from '../engine/deleting/search.ts';
+import { type DeletingFrame, deleteScenarios } from '../scenarios/delete.ts';
 import { createDeleteView, listEditOptions } from './delete-view.ts';
 import { summarizeSearch } from './search-summary.ts';
 

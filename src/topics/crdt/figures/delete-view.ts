@@ -1,5 +1,4 @@
-import { formatList } from '../../../lab/format.ts';
-import type { DeletingFrame } from '../delete-scenarios.ts';
+import { formatList } from '#core/format.ts';
 import {
   type Doc,
   getText,
@@ -25,6 +24,7 @@ import type {
   DeletingEvent,
   DeletingState,
 } from '../engine/deleting/types.ts';
+import type { DeletingFrame } from '../scenarios/delete.ts';
 import { type Author, createAuthor } from './tree/authors.ts';
 import { createTreeView, type Highlights, NO_HIGHLIGHTS, type TreeView } from './tree/tree-view.ts';
 

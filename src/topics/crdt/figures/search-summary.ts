@@ -1,5 +1,5 @@
-import type { ExploreResult } from '../../../lab/explore.ts';
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
+import type { ExploreResult } from '#core/search/explore.ts';
 import { type Guarantee, SEARCH_BOUNDS } from '../engine/deleting/search.ts';
 import type { DeletingAction } from '../engine/deleting/types.ts';
 import { GUARANTEE_LABELS } from './delete-view.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
-import { scenarios } from '../scenarios.ts';
-import type { SessionFrame } from '../scripted-session.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { scenarios } from '../scenarios/index.ts';
+import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import { createPanelView } from './trees-view.ts';
 
 test.each(['forward', 'backward', 'mixed', 'merge-rga', 'merge-yata', 'merge-fugue-max'])(

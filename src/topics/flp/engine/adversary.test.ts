@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { playStage } from './adversary.ts';
 import { type Analysis, analyse, listBivalentRoots } from './analysis.ts';
 import {

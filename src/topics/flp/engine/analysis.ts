@@ -1,4 +1,4 @@
-import { runToEnd } from '../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import type { Graph, Root } from './graph.ts';
 import { STALE_EVENT } from './quotient.ts';
 import {

@@ -1,4 +1,4 @@
-import { mapProgress, runToEnd } from '../../../lab/slices.ts';
+import { mapProgress, runToEnd } from '#core/slices.ts';
 import {
   type Analysis,
   analyseSliced,

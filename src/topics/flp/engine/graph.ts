@@ -1,5 +1,5 @@
-import { formatInteger } from '../../../lab/format.ts';
-import { runToEnd } from '../../../lab/slices.ts';
+import { formatInteger } from '#core/format.ts';
+import { runToEnd } from '#core/slices.ts';
 import { Int32List } from './int32-list.ts';
 import type { Bit, Protocol } from './protocol.ts';
 import { QuotientReducer } from './reducer.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { thoroughOnly } from '../../../lab/testing/thorough.ts';
+import { thoroughOnly } from '#core/testing/thorough.ts';
 import { classifyProtocol } from './classify.ts';
 import { createProtocol } from './protocols/index.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { analyse } from './analysis.ts';
 import { buildGraph } from './graph.ts';
 import { twoPhaseCommit } from './protocols/two-phase-commit.ts';

@@ -1,4 +1,4 @@
-import { runToEnd } from '../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { type Analysis, isNoOpEvent } from './analysis.ts';
 import {
   type Configuration,

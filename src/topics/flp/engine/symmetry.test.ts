@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { thoroughOnly } from '../../../lab/testing/thorough.ts';
+import { thoroughOnly } from '#core/testing/thorough.ts';
 import { analyse } from './analysis.ts';
 import { buildGraph, encodeConfiguration, getConfiguration } from './graph.ts';
 import type { Bit, LocalState } from './protocol.ts';

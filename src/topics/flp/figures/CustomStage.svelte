@@ -1,19 +1,19 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import CodeEditor from '../../../drawing/CodeEditor.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import { Cancelled } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
-import { checkProtocolSource, type SearchProgress } from '../custom-client.ts';
-import { createCustomScenario, templateScenarios } from '../custom-scenarios.ts';
+import { formatInteger } from '#core/format.ts';
+import { Cancelled } from '#core/slices.ts';
+import CodeEditor from '#drawing/CodeEditor.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { Job } from '#player/job.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { CustomState } from '../engine/custom/engine.ts';
 import { SEARCH_LIMITS } from '../engine/custom/limits.ts';
 import { describeSearchSummary } from '../engine/custom/verdict-text.ts';
+import { createCustomScenario, templateScenarios } from '../scenarios/custom.ts';
+import { checkProtocolSource, type SearchProgress } from '../workers/custom-client.ts';
 import { layOutPackets } from './custom-view.ts';
 
 /** Editor for a custom protocol, beside three processes that replay its counterexample. */

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { scenarios } from '../scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { scenarios } from '../scenarios/index.ts';
 import GameStage from './GameStage.svelte';
 
 export default {

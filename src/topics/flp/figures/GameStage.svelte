@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import { readAnalysis, requestAnalysis } from './analysis-store.svelte.ts';
 import { findDecidingStep } from './deciding-step.ts';
 import ExtensionTable from './ExtensionTable.svelte';

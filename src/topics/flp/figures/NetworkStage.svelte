@@ -1,12 +1,12 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import Hat from '../../../drawing/Hat.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Hat from '#drawing/Hat.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { createNetworkView } from './network-view.ts';
 import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
 

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { templateScenarios } from '../custom-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { templateScenarios } from '../scenarios/custom.ts';
 import CustomStage from './CustomStage.svelte';
 
 export default {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { raceScenario } from '../race-scenario.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { raceScenario } from '../scenarios/race.ts';
 import RaceStage from './RaceStage.svelte';
 
 export default {

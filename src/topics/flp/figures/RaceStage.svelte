@@ -1,12 +1,12 @@
 <script lang="ts">
 import { scaleLog } from 'd3-scale';
-import Axis from '../../../drawing/Axis.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { interpolatePercent } from '../../../drawing/scale.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import Axis from '#drawing/Axis.svelte';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { interpolatePercent } from '#drawing/scale.ts';
+import type { StageProps } from '#player/stage.ts';
 import {
   getMeasurement,
   type RaceState,

@@ -1,6 +1,6 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { proofScenarios } from '../proof-scenarios.ts';
-import { scenarios } from '../scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { scenarios } from '../scenarios/index.ts';
+import { proofScenarios } from '../scenarios/proof.ts';
 import SchedulerStage from './SchedulerStage.svelte';
 
 export default {

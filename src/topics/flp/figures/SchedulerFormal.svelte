@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import { readAnalysis } from './analysis-store.svelte.ts';
 import { createFormalView } from './formal-view.ts';
 import type { FlpFrame } from './scheduler-view.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
-import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
-import Machine from '../../../drawing/Machine.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { readAnalysis, readExploredCount, requestAnalysis } from './analysis-store.svelte.ts';
 import Glyph from './Glyph.svelte';
 import { createGraphDrawing, HEIGHT } from './graph-drawing.ts';

@@ -37,7 +37,7 @@ export async function requestAnalysis(state: FlpState): Promise<void> {
   const key = getCacheKey(state);
   if (isCheapToAnalyse(protocol) || getCachedAnalysis(state) || startedKeys.has(key)) return;
   startedKeys.add(key);
-  const { analyseInWorker } = await import('../classify-client.ts');
+  const { analyseInWorker } = await import('../workers/classify-client.ts');
   const analysis = await analyseInWorker(protocol, state.inputs, ({ configurations }) => {
     exploredCounts = { ...exploredCounts, [key]: configurations };
   });

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import type { ModelExtension } from '../engine/run/extensions.ts';
 import type { OutcomeCounts } from '../engine/run/outcome-counts.ts';
 import type { FlpState } from '../engine/run/types.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { type AnyFrame, computeFrames, createMainRun } from '../../../lab/timeline.ts';
+import { type AnyFrame, computeFrames, createMainRun } from '#core/timeline.ts';
 import { getRunAnalysis } from '../engine/run/analysis-queries.ts';
-import { scenarios } from '../scenarios.ts';
+import { scenarios } from '../scenarios/index.ts';
 import { createFormalView } from './formal-view.ts';
 import type { FlpFrame } from './scheduler-view.ts';
 

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import type { Analysis } from '../engine/analysis.ts';
 import { type LayoutSpacing, layOutCommitGraph, type Point } from './commit-layout.ts';
 import { createGraphView, type GraphEdge, type GraphNode, type GraphView } from './graph-view.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { openTimeline } from '../../../lab/timeline.ts';
+import { openTimeline } from '#core/timeline.ts';
 import { flpEngine } from '../engine/run/engine.ts';
-import { scenarios } from '../scenarios.ts';
+import { scenarios } from '../scenarios/index.ts';
 import { createNetworkView } from './network-view.ts';
 import { createSchedulerView } from './scheduler-view.ts';
 

@@ -1,5 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity';
-import { runInSlices } from '../../../lab/slices.ts';
+import { runInSlices } from '#core/slices.ts';
 import type { ModelExtension } from '../engine/run/extensions.ts';
 import {
   countOutcomes,

@@ -1,4 +1,4 @@
-import type { Frame } from '../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
 import { type Analysis, findEdge, isCritical } from '../engine/analysis.ts';
 import { locateInGraph } from '../engine/exact-configuration.ts';
 import { toGraphEvent } from '../engine/quotient.ts';

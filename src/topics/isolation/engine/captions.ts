@@ -1,4 +1,4 @@
-import { formatList } from '../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { findWording, PRONOUNS } from './exploration/wording.ts';
 import { formatCells, formatRowName } from './format-row.ts';
 import { formatFinalRows } from './scheduler.ts';

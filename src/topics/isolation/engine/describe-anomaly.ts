@@ -1,4 +1,4 @@
-import { formatList } from '../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import type { Expression } from './expressions.ts';
 import { isVersionColumn, singularize } from './format-row.ts';
 import { formatExpression, getQuery } from './format-sql.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { drawInt, seedRandom } from '../../../lab/random.ts';
+import { drawInt, seedRandom } from '#core/random.ts';
 import { CASES } from './cases.ts';
 import { isolationEngine as engine } from './engine.ts';
 import { getVisibleVersions } from './executor.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type Immutable, nonNegativeInteger } from '../../../lab/action.ts';
-import { defineEngine } from '../../../lab/engine.ts';
+import { type Immutable, nonNegativeInteger } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import {
   describeSerialMatch,
   describeStep,

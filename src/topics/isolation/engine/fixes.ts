@@ -1,4 +1,4 @@
-import { runToEnd } from '../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import type { Case } from './cases.ts';
 import { runAllInterleavings, type Tally, tallyOutcomes } from './interleavings.ts';
 import { ParseError, parseTransaction } from './language/parse.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseCondition } from '../sql/translate.ts';
+import { parseCondition } from '../paste/sql/translate.ts';
 import { formatExpression } from './format-sql.ts';
 
 // Parentheses as PostgreSQL's operator precedence requires them (manual, section 4.1.6).

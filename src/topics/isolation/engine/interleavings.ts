@@ -1,6 +1,6 @@
 import { group } from 'd3-array';
-import { formatInteger } from '../../../lab/format.ts';
-import type { SlicedTask } from '../../../lab/slices.ts';
+import { formatInteger } from '#core/format.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import {
   type Config,
   createExecution,

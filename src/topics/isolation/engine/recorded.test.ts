@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Comparison } from '../../../lab/comparison.ts';
-import { serializeComparison } from '../../../lab/testing/comparison.ts';
+import type { Comparison } from '#core/comparison.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
 import { SYSTEMS, type SystemInfo } from './systems/levels.ts';
 import {
   createCaseConfig,

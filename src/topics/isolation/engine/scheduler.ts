@@ -1,4 +1,4 @@
-import type { Step } from '../../../lab/engine.ts';
+import type { Step } from '#core/engine.ts';
 import { createInitialRows, createTransaction, sendLine } from './executor.ts';
 import { getQuery } from './format-sql.ts';
 import { lowerStatement, MINI_TABLE } from './language/lower.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { runAllInterleavings } from './interleavings.ts';
 
 test.each([6, -5])('reading 5 and then %i is a non-repeatable read', (value) => {

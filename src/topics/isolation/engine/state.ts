@@ -1,4 +1,4 @@
-import type { Immutable } from '../../../lab/action.ts';
+import type { Immutable } from '#core/action.ts';
 import type { LockMode, Statement, Table } from './statements.ts';
 import type { Cells, Value } from './values.ts';
 

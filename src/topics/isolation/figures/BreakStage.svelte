@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import ConsolesStage from './ConsolesStage.svelte';
 
 /** Stage of the games in which the player provokes an anomaly. */

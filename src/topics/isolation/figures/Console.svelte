@@ -1,6 +1,6 @@
 <script lang="ts">
-import Letter from '../../../drawing/Letter.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import type { LineView } from './consoles-view.ts';
 import { type ConsoleBox, getMarkerPath, type Layout } from './layout.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import Console from './Console.svelte';
 import type { ConsolesView } from './consoles-view.ts';
 import {

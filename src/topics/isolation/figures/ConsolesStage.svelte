@@ -1,6 +1,6 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
 import { formatLine } from '../engine/language/sql.ts';
 import type { IsolationEvent, State } from '../engine/state.ts';

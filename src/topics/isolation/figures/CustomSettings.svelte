@@ -3,8 +3,8 @@ import type { Exploration } from '../engine/exploration/engine.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
 import { formatTransaction } from '../engine/language/sql.ts';
 import { findSystem, SYSTEMS } from '../engine/systems/levels.ts';
-import { formatCompiledLine } from '../sql/format.ts';
-import { withLevel } from '../sql/set-level.ts';
+import { formatCompiledLine } from '../paste/sql/format.ts';
+import { withLevel } from '../paste/sql/set-level.ts';
 import InitialRows from './InitialRows.svelte';
 import { type CustomInput, formatInitialRows } from './parse-input.ts';
 

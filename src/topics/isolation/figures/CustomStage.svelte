@@ -1,8 +1,8 @@
 <script lang="ts">
-import CodeEditor from '../../../drawing/CodeEditor.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import CodeEditor from '#drawing/CodeEditor.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import {
   type CustomCase,
   describeTile,
@@ -12,7 +12,7 @@ import {
   getValidationError,
   toConfig,
 } from '../engine/exploration/engine.ts';
-import { formatTransactions } from '../sql/format.ts';
+import { formatTransactions } from '../paste/sql/format.ts';
 import CustomSettings from './CustomSettings.svelte';
 import FixList, { type SelectedFix } from './FixList.svelte';
 import OrdersStage from './OrdersStage.svelte';

@@ -11,11 +11,11 @@ export interface SelectedFix {
 </script>
 
 <script lang="ts">
-import { runInSlices } from '../../../lab/slices.ts';
+import { runInSlices } from '#core/slices.ts';
 import { listFixes, evaluateFix } from '../engine/fixes.ts';
 import type { Tally } from '../engine/interleavings.ts';
-import { findSqlFixes, getProgramLines } from '../sql/fixes/find-fixes.ts';
-import { createPatch } from '../sql/fixes/patch.ts';
+import { findSqlFixes, getProgramLines } from '../paste/sql/fixes/find-fixes.ts';
+import { createPatch } from '../paste/sql/fixes/patch.ts';
 
 /** List of selectable fixes, each verified on all interleavings. */
 interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
-import CodeEditor from '../../../drawing/CodeEditor.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import CodeEditor from '#drawing/CodeEditor.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { exploreAll } from '../engine/exploration/engine.ts';
 import { applyLatestFix, type FixState } from '../engine/fix-game/engine.ts';
 import { computeScore, listBestFixIds, listFixOptions } from '../engine/fix-game/options.ts';

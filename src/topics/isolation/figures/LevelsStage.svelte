@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import OrdersStage from './OrdersStage.svelte';
 
 /** `OrdersStage` with the level buttons above the picture. */

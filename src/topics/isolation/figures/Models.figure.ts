@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { sixModels } from '../models-scenario.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { sixModels } from '../scenarios/models.ts';
 import ModelsStage from './ModelsStage.svelte';
 
 export default {

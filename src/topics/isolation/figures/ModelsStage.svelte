@@ -1,7 +1,7 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger, formatList } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger, formatList } from '#core/format.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { ANOMALIES, type Anomaly } from '../engine/formal/anomalies.ts';
 import { HISTORY_COUNTS } from '../engine/formal/counts.ts';
 import { MODELS } from '../engine/formal/models.ts';

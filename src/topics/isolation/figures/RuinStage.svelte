@@ -1,6 +1,6 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import {
   describeEnd,
   describeValues,

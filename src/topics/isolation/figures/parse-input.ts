@@ -1,5 +1,5 @@
-import { runInSlices } from '../../../lab/slices.ts';
-import { toReadableError } from '../../../player/load-failure.ts';
+import { runInSlices } from '#core/slices.ts';
+import { toReadableError } from '#player/load-failure.ts';
 import {
   type CustomCase,
   type Exploration,
@@ -70,15 +70,15 @@ async function withRule(rule: string, current: Exploration): Promise<Exploration
   const { rule: _, ...own } = current.own!;
   const { rule: __, ...script } = own.script!;
   if (!rule) return { ...current, own: { ...own, script } };
-  const { parseSqlRule } = await import('../sql/rule.ts');
+  const { parseSqlRule } = await import('../paste/sql/rule.ts');
   const scriptWithRule = { ...script, rule: parseSqlRule(rule, script) };
   return { ...current, own: { ...own, rule, script: scriptWithRule } };
 }
 
 /** Imports the SQL parser on demand. */
 async function parseSql(texts: readonly string[], current: Exploration): Promise<ParsedInput> {
-  const { compileSql } = await import('../sql/compile.ts');
-  const { getEditorTexts } = await import('../sql/editor-texts.ts');
+  const { compileSql } = await import('../paste/sql/compile.ts');
+  const { getEditorTexts } = await import('../paste/sql/editor-texts.ts');
   const { config, notes } = await runInSlices(compileSql(texts, current.system, current.level));
   const { level, levels, txns, script } = config;
   const own: CustomCase = {

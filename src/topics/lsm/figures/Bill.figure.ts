@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { writeCostScenarios } from '../write-cost-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { writeCostScenarios } from '../scenarios/write-cost.ts';
 import BillStage from './BillStage.svelte';
 
 export default {

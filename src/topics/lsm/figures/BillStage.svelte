@@ -1,14 +1,14 @@
 <script lang="ts">
-import Block from '../../../drawing/Block.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import Block from '#drawing/Block.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { sum } from '../engine/sim/amplification.ts';
 import { formatCount } from '../engine/sim/phrases.ts';
 import { getCurrentStep, type WriteCostState } from '../engine/write-costs/engine.ts';
-import { deeperBillScenario } from '../write-cost-scenarios.ts';
+import { deeperBillScenario } from '../scenarios/write-cost.ts';
 import {
   BODY,
   FILES,

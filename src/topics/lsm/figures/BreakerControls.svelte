@@ -1,13 +1,13 @@
 <script lang="ts">
-import type { AnyScenario } from '../../../lab/engine.ts';
-import type { ExploreProgress, ExploreResult } from '../../../lab/explore.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import { createCounterexampleScenario } from '../counterexample-scenario.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
+import type { ExploreProgress, ExploreResult } from '#core/search/explore.ts';
+import { Job } from '#player/job.svelte.ts';
 import { type BreakableRule, RULE_EXPERIMENTS } from '../engine/sim/breakable.ts';
 import type { SimAction } from '../engine/sim/types.ts';
-import { connectSearch } from '../search-client.ts';
-import type { SearchService } from '../search-service.ts';
+import { createCounterexampleScenario } from '../scenarios/counterexample.ts';
+import { connectSearch } from '../workers/search-client.ts';
+import type { SearchService } from '../workers/search-service.ts';
 
 const { open }: { open: (scenario: AnyScenario) => void } = $props();
 

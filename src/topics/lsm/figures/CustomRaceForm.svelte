@@ -1,15 +1,15 @@
 <script lang="ts">
-import { formatInteger } from '../../../lab/format.ts';
-import type { TaskOptions } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import type { StageController } from '../../../player/stage.ts';
-import type { Answer } from '../../../reading/reading.ts';
+import { formatInteger } from '#core/format.ts';
+import type { TaskOptions } from '#core/slices.ts';
+import type { Answer } from '#paste/reading.ts';
+import { Job } from '#player/job.svelte.ts';
+import type { StageController } from '#player/stage.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import { STORE_TITLES } from '../engine/race/engine.ts';
-import type { CsvWorkload } from '../operations/csv.ts';
-import { connectRace } from '../race-client.ts';
-import { createCustomRaceScenario } from '../race-scenarios.ts';
-import type { RaceService } from '../race-service.ts';
+import type { CsvWorkload } from '../paste/operations/csv.ts';
+import { createCustomRaceScenario } from '../scenarios/race.ts';
+import { connectRace } from '../workers/race-client.ts';
+import type { RaceService } from '../workers/race-service.ts';
 import {
   createRaceSpec,
   SETTING_OPTIONS,
@@ -38,10 +38,10 @@ const parseJob = new Job<number>();
 async function parseFile(file: File, options: TaskOptions<number>): Promise<Answer> {
   // Loaded when asked for: few readers bring operations of their own.
   const [{ operationsGrammar }, { assertSize }, { readText }, { decodeText }] = await Promise.all([
-    import('../operations/reading.ts'),
-    import('../../../reading/reading.ts'),
-    import('../../../reading/read-text.ts'),
-    import('../../../reading/text.ts'),
+    import('../paste/operations/reading.ts'),
+    import('#paste/reading.ts'),
+    import('#paste/read-text.ts'),
+    import('#paste/text.ts'),
   ]);
   assertSize(file.size, operationsGrammar);
   const text = decodeText(new Uint8Array(await file.arrayBuffer()));

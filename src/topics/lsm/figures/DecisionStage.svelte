@@ -1,8 +1,8 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { buildDecisionView } from './decision-view.ts';
 import type { SimFrame } from './sim-view.ts';
 

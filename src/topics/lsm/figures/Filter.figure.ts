@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { filterScenario } from '../filter-scenario.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { filterScenario } from '../scenarios/filter.ts';
 import FilterStage from './FilterStage.svelte';
 
 export default {

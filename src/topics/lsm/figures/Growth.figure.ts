@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { spaceGrowthScenarios } from '../space-growth-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { spaceGrowthScenarios } from '../scenarios/space-growth.ts';
 import GrowthStage from './GrowthStage.svelte';
 
 export default {

@@ -1,10 +1,10 @@
 <script lang="ts">
-import Block from '../../../drawing/Block.svelte';
-import Legend from '../../../drawing/Legend.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import Block from '#drawing/Block.svelte';
+import Legend from '#drawing/Legend.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import {
   formatDecimalBytes,
   type GrowthTable,
@@ -12,7 +12,7 @@ import {
   isTombstoneOnly,
   type SpaceGrowthState,
 } from '../engine/space-growth/engine.ts';
-import { createCustomGrowthScenario } from '../space-growth-scenarios.ts';
+import { createCustomGrowthScenario } from '../scenarios/space-growth.ts';
 
 const { frame, scenario, controller }: StageProps = $props();
 const growthState = $derived(frame.state as SpaceGrowthState);

@@ -1,10 +1,10 @@
 <script lang="ts">
-import Block from '../../../drawing/Block.svelte';
-import Legend from '../../../drawing/Legend.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Sparkline from '../../../drawing/Sparkline.svelte';
-import Stage from '../../../drawing/Stage.svelte';
+import Block from '#drawing/Block.svelte';
+import Legend from '#drawing/Legend.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Sparkline from '#drawing/Sparkline.svelte';
+import Stage from '#drawing/Stage.svelte';
 import {
   type Lane,
   layOutFile,

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import KeyMap from './KeyMap.svelte';
 import { buildSimView, getSimExtent, type SimFrame } from './sim-view.ts';
 

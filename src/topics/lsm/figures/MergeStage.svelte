@@ -1,9 +1,9 @@
 <script lang="ts">
-import Facts from '../../../drawing/Facts.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Facts from '#drawing/Facts.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import KeyMap from './KeyMap.svelte';
 import { layOutLanes } from './map-view.ts';
 import { buildMergeView } from './merge-view.ts';

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { raceScenarios } from '../race-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { raceScenarios } from '../scenarios/race.ts';
 import RaceStage from './RaceStage.svelte';
 
 export default {

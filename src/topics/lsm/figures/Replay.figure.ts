@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { sampleReplayScenario } from '../replay-scenario.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { sampleReplayScenario } from '../scenarios/replay.ts';
 import ReplayControls from './ReplayControls.svelte';
 import ReplayStage from './ReplayStage.svelte';
 

@@ -1,18 +1,23 @@
 <script lang="ts">
 import { onDestroy, type Snippet } from 'svelte';
-import { getPanelOutlet } from '../../../drawing/panel-outlet.svelte.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { Cancelled } from '../../../lab/slices.ts';
-import { type Connection } from '../../../lab/worker-service.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import { Cancelled } from '#core/slices.ts';
+import { type Connection } from '#core/worker-service.ts';
+import { getPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
+import { Job } from '#player/job.svelte.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 import { parseTableNumber } from '../engine/real/table-name.ts';
 import { appendCurrentFrame, type ReplayWindow } from '../engine/real/window.ts';
 import { formatDecimalBytes } from '../engine/sizes.ts';
-import { connectReplay } from '../replay-client.ts';
-import { createWindowScenario, WINDOW_EDITS } from '../replay-scenario.ts';
-import type { ReplayProgress, ReplayService, ScanResult, StoreSummary } from '../replay-service.ts';
-import { formatHeadline } from '../store-report.ts';
+import { formatHeadline } from '../paste/store-report.ts';
+import { createWindowScenario, WINDOW_EDITS } from '../scenarios/replay.ts';
+import { connectReplay } from '../workers/replay-client.ts';
+import type {
+  ReplayProgress,
+  ReplayService,
+  ScanResult,
+  StoreSummary,
+} from '../workers/replay-service.ts';
 import StoreHistory from './StoreHistory.svelte';
 import StoreReport from './StoreReport.svelte';
 import {

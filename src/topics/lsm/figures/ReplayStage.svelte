@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import KeyMap from './KeyMap.svelte';
 import { buildReplayView, getReplayExtent, type ReplayFrame } from './replay-view.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-import { formatInteger } from '../../../lab/format.ts';
-import { WINDOW_EDITS } from '../replay-scenario.ts';
-import type { StoreSummary } from '../replay-service.ts';
-import { describeHistory } from '../store-report.ts';
+import { formatInteger } from '#core/format.ts';
+import { describeHistory } from '../paste/store-report.ts';
+import { WINDOW_EDITS } from '../scenarios/replay.ts';
+import type { StoreSummary } from '../workers/replay-service.ts';
 
 /** Summary of a store's MANIFEST, with paging through its edits. */
 interface Props {

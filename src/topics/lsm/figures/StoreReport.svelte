@@ -1,13 +1,13 @@
 <script lang="ts">
 import type { CompactionForecast } from '../engine/real/forecast.ts';
 import { formatDecimalBytes } from '../engine/sizes.ts';
-import type { ScanResult } from '../replay-service.ts';
 import {
   describeHealth,
   describeNextCompaction,
   explainSize,
   listRemedies,
-} from '../store-report.ts';
+} from '../paste/store-report.ts';
+import type { ScanResult } from '../workers/replay-service.ts';
 
 /** Report on the reader's store: the reason for its size, its next compaction, and remedies. */
 interface Props {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { SimAction, SimState } from '../engine/sim/types.ts';
 import WriteStage from './WriteStage.svelte';
 

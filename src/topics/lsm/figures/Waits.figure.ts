@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { stallScenario } from '../stall-scenario.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { stallScenario } from '../scenarios/stall.ts';
 import WaitsControls from './WaitsControls.svelte';
 import WaitsStage from './WaitsStage.svelte';
 

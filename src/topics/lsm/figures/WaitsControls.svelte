@@ -1,11 +1,11 @@
 <script lang="ts">
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { runInSlices } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import type { Answer } from '../../../reading/reading.ts';
-import { stallScenario } from '../stall-scenario.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { runInSlices } from '#core/slices.ts';
+import PasteField from '#paste/PasteField.svelte';
+import type { Answer } from '#paste/reading.ts';
+import { Job } from '#player/job.svelte.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
+import { stallScenario } from '../scenarios/stall.ts';
 
 const { open }: FigureControlsProps = $props();
 const job = new Job();
@@ -14,7 +14,7 @@ const DISK_SLOWDOWNS = [1, 4, 20, 60];
 /** Whether the picture shows the reader's own store. */
 let showsPastedLog = false;
 
-const loadGrammar = async () => (await import('../reading.ts')).reading;
+const loadGrammar = async () => (await import('../paste/grammar.ts')).reading;
 
 async function slowDown(times: number) {
   const { simulateSlowDisk } = await import('../engine/stalls/slow-disk.ts');

@@ -1,7 +1,7 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import {
   clipSpans,
   countStallsByCause,
@@ -10,7 +10,7 @@ import {
   type StallState,
 } from '../engine/stalls/engine.ts';
 import type { Span } from '../engine/stalls/timeline.ts';
-import { STALL_ADVICE } from '../reading/advice.ts';
+import { STALL_ADVICE } from '../paste/advice.ts';
 
 const { frame, scenario }: StageProps = $props();
 const state = $derived(frame.state as StallState);

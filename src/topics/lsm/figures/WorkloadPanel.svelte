@@ -1,5 +1,5 @@
 <script module lang="ts">
-import type { FigureControlsProps } from '../../../player/stage.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 
 /** Text of each figure's field at the time its panel was closed. */
 const savedTexts = new WeakMap<FigureControlsProps['open'], string>();
@@ -7,15 +7,15 @@ const savedTexts = new WeakMap<FigureControlsProps['open'], string>();
 
 <script lang="ts">
 import { onMount } from 'svelte';
-import { Cancelled } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import type { Answer } from '../../../reading/reading.ts';
-import type { CsvWorkload } from '../operations/csv.ts';
-import { connectReplay } from '../replay-client.ts';
-import type { ReplayService, WorkloadSummary } from '../replay-service.ts';
-import { describeWorkloadResult } from '../store-report.ts';
-import { createCsvScenario } from '../operations/scenario.ts';
+import { Cancelled } from '#core/slices.ts';
+import { Job } from '#player/job.svelte.ts';
+import PasteField from '#paste/PasteField.svelte';
+import type { Answer } from '#paste/reading.ts';
+import type { CsvWorkload } from '../paste/operations/csv.ts';
+import { connectReplay } from '../workers/replay-client.ts';
+import type { ReplayService, WorkloadSummary } from '../workers/replay-service.ts';
+import { describeWorkloadResult } from '../paste/store-report.ts';
+import { createCsvScenario } from '../paste/operations/scenario.ts';
 
 const { open }: Pick<FigureControlsProps, 'open'> = $props();
 
@@ -29,7 +29,7 @@ let showsProgress = $state(false);
 const job = new Job<number, ReplayService>(connectReplay);
 
 // Loaded when asked for: few readers bring operations of their own.
-const loadGrammar = async () => (await import('../operations/reading.ts')).operationsGrammar;
+const loadGrammar = async () => (await import('../paste/operations/reading.ts')).operationsGrammar;
 
 /** Shows the beginning of the operations, and runs all of them beside the figure. */
 function show(answer: Answer | null) {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { simScenarios } from '../sim-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { simScenarios } from '../scenarios/sim.ts';
 import WriteStage from './WriteStage.svelte';
 
 export default {

@@ -1,11 +1,11 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import Facts from '../../../drawing/Facts.svelte';
-import Legend from '../../../drawing/Legend.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Facts from '#drawing/Facts.svelte';
+import Legend from '#drawing/Legend.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import type { SimFrame } from './sim-view.ts';
 import { buildWriteView, type WriteCell } from './write-view.ts';
 

@@ -1,7 +1,7 @@
 import type { SimState, Table } from '../engine/sim/types.ts';
 import { type CompactionPick, computeScores } from '../engine/tree/picker.ts';
 import { getLevelBytes, maxBytesForLevel, sumFileBytes } from '../engine/tree/version.ts';
-import { formatBytes, formatFileUsage, formatUsage } from '../format.ts';
+import { formatBytes, formatFileUsage, formatUsage } from '../paste/units.ts';
 import { getCompactionJob, type SimFrame } from './sim-view.ts';
 
 /** Role of a file in a compaction pick; `seed` is the start file. Also a CSS class. */

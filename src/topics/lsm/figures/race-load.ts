@@ -1,8 +1,8 @@
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import type { RaceSpec } from '../engine/race/record.ts';
-import type { CsvWorkload } from '../operations/csv.ts';
-import { OPERATION_NAMES } from '../operations/packed.ts';
+import type { CsvWorkload } from '../paste/operations/csv.ts';
+import { OPERATION_NAMES } from '../paste/operations/packed.ts';
 
 /** Chosen so that a race takes two seconds on a desktop. */
 const OPERATION_COUNT = 200_000;

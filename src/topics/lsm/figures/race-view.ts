@@ -1,9 +1,9 @@
-import { formatList } from '../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import { type LaneFile, STORE_TITLES, type StallTotals } from '../engine/race/engine.ts';
 import type { LaneSnapshot } from '../engine/race/lane-snapshot.ts';
 import { countMaxOverlap } from '../engine/runs/unified.ts';
-import { formatNumber } from '../format.ts';
+import { formatNumber } from '../paste/units.ts';
 
 /** Slightly more than the rounding of a `LaneFile`'s range. */
 const RANGE_TOLERANCE = 0.0015;

@@ -1,11 +1,11 @@
-import type { Frame } from '../../../lab/engine.ts';
-import { formatInteger } from '../../../lab/format.ts';
+import type { Frame } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
 import type { RealFile } from '../engine/real/version-edit.ts';
 import type { ReplayWindow, WindowState } from '../engine/real/window.ts';
 import { DEFAULT_OPTIONS, type TreeOptions } from '../engine/tree/options.ts';
 import type { Version } from '../engine/tree/types.ts';
 import { maxBytesForLevel, sumFileBytes } from '../engine/tree/version.ts';
-import { formatBytes, formatFileUsage, formatRatio } from '../format.ts';
+import { formatBytes, formatFileUsage, formatRatio } from '../paste/units.ts';
 import {
   type LevelLane,
   type MapExtent,

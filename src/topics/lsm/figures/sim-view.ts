@@ -1,5 +1,5 @@
 import { ticks } from 'd3-array';
-import type { Frame } from '../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
 import {
   readAmplification,
   spaceAmplification,
@@ -15,7 +15,7 @@ import type {
   Table,
 } from '../engine/sim/types.ts';
 import { computeScores } from '../engine/tree/picker.ts';
-import { formatFileUsage, formatRatio, formatUsage } from '../format.ts';
+import { formatFileUsage, formatRatio, formatUsage } from '../paste/units.ts';
 import {
   type Gauge,
   type LevelLane,

@@ -1,6 +1,6 @@
 import { writeAmplification } from '../engine/sim/amplification.ts';
 import type { Entry, SimEvent, SimState, Table } from '../engine/sim/types.ts';
-import { formatBytes, formatRatio } from '../format.ts';
+import { formatBytes, formatRatio } from '../paste/units.ts';
 import type { SimFrame } from './sim-view.ts';
 
 /** One entry as a cell: the log in the order written, the rest in key order. */

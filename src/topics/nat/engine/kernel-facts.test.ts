@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seedRandom } from '../../../lab/random.ts';
+import { seedRandom } from '#core/random.ts';
 import { simulateConnection } from './connect.ts';
 import { type DeviceKindId, getDeviceKind } from './kinds.ts';
 import type { Endpoint } from './net/address.ts';

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { birthdayScenarios } from '../birthday-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { birthdayScenarios } from '../scenarios/birthday.ts';
 import BirthdayStage from './BirthdayStage.svelte';
 
 export default {

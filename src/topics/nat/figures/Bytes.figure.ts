@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { inspectorScenarios } from '../inspector-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { inspectorScenarios } from '../scenarios/inspector.ts';
 import BytesStage from './BytesStage.svelte';
 
 export default {

@@ -1,8 +1,8 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
-import { createPastedMessageScenario } from '../inspector-scenarios.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import { createPastedMessageScenario } from '../scenarios/inspector.ts';
 import { createBytesView, type InspectorFrame } from './bytes/view.ts';
 
 /** Hex dump of a STUN message, with the selected field's meaning and XOR mask. */

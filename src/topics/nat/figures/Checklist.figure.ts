@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { checklistScenarios } from '../checklist-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { checklistScenarios } from '../scenarios/checklist.ts';
 import ChecklistStage from './ChecklistStage.svelte';
 
 export default {

@@ -1,7 +1,7 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { checklistEngine } from '../engine/checklist/engine.ts';
 import { CONFIG_CHANGES, hasRoleConflict } from '../engine/checklist/settings.ts';
 import type { IcePairConfig } from '../engine/ice/pair.ts';

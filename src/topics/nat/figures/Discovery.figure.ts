@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { discoveryScenarios } from '../discovery-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { discoveryScenarios } from '../scenarios/discovery.ts';
 import DiscoveryStage from './DiscoveryStage.svelte';
 
 export default {

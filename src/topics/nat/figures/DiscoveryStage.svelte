@@ -1,12 +1,11 @@
 <script lang="ts">
-import Door from '../../../drawing/Door.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
-import type { DiscoveryFrame } from '../discovery-scenarios.ts';
+import Door from '#drawing/Door.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
 import { getDiscoveryClient } from '../engine/discovery/discover.ts';
 import { withKind } from '../engine/discovery/engine.ts';
@@ -14,6 +13,7 @@ import { explainWrongVerdict, formatVerdict } from '../engine/discovery/findings
 import { inferBehavior } from '../engine/discovery/tests.ts';
 import { STUN_ALTERNATE, STUN_PRIMARY } from '../engine/discovery/topology.ts';
 import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
+import type { DiscoveryFrame } from '../scenarios/discovery.ts';
 import { createPacketView, createTestRows, listExternalPorts } from './discovery-view.ts';
 
 /** NAT behavior discovery: a host, its router, two server addresses, and the table of tests. */

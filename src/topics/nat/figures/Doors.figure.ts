@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { doorScenarios } from '../door-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { doorScenarios } from '../scenarios/door.ts';
 import DoorsStage from './DoorsStage.svelte';
 
 export default {

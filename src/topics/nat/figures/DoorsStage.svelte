@@ -1,13 +1,12 @@
 <script lang="ts">
-import Door from '../../../drawing/Door.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
-import { suggestAction } from '../door-scenarios.ts';
+import Door from '#drawing/Door.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import {
   type DoorsAction,
   type DoorsState,
@@ -19,6 +18,7 @@ import {
   SIDES,
   type Side,
 } from '../engine/doors/engine.ts';
+import { suggestAction } from '../scenarios/door.ts';
 
 /** Two hosts behind firewalls, drawn as walls with doors; the reader sends the packets. */
 const { frame, scenario, controller }: StageProps = $props();

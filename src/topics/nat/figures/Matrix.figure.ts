@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { matrixScenarios } from '../matrix-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { matrixScenarios } from '../scenarios/matrix.ts';
 import MatrixStage from './MatrixStage.svelte';
 
 export default {

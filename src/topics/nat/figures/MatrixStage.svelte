@@ -1,8 +1,8 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import type { Frame } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import type { Frame } from '#core/engine.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../engine/kinds.ts';
 import { formatPath } from '../engine/matrix/captions.ts';
 import type { MatrixAction } from '../engine/matrix/engine.ts';

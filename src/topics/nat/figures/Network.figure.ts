@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { traversalScenarios } from '../traversal-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { traversalScenarios } from '../scenarios/traversal.ts';
 import NetworkStage from './NetworkStage.svelte';
 
 export default {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { pathScenarios } from '../path-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { pathScenarios } from '../scenarios/path.ts';
 import PathStage from './PathStage.svelte';
 
 export default {

@@ -1,9 +1,9 @@
 <script lang="ts">
 import { scaleLinear } from 'd3-scale';
-import Axis from '../../../drawing/Axis.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { createXScale } from '../../../drawing/scale.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import Axis from '#drawing/Axis.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
+import type { StageProps } from '#player/stage.ts';
 import { isUdpAllowed } from '../engine/path/engine.ts';
 import RouteMap from './path/RouteMap.svelte';
 import { createPathView, type PathFrame } from './path/view.ts';

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { customNetworkScenarios } from '../custom-network-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { customNetworkScenarios } from '../scenarios/custom-network.ts';
 import YoursControls from './YoursControls.svelte';
 import YoursStage from './YoursStage.svelte';
 

@@ -1,13 +1,13 @@
 <script lang="ts">
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import type { Answer } from '../../../reading/reading.ts';
-import { customNetworkScenarios } from '../custom-network-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import PasteField from '#paste/PasteField.svelte';
+import type { Answer } from '#paste/reading.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 import { copySide, withDevice } from '../engine/custom-network/device-chain.ts';
 import { findHostLocation, HOST_LOCATIONS } from '../engine/custom-network/locations.ts';
 import type { PairConfig, PeerId } from '../engine/pair.ts';
-import type { TraversalFrame } from '../peer-scenario.ts';
+import { customNetworkScenarios } from '../scenarios/custom-network.ts';
+import type { TraversalFrame } from '../scenarios/peer.ts';
 import AskBrowser from './AskBrowser.svelte';
 
 /** Controls that configure the devices from a location menu or from pasted test output. */
@@ -70,7 +70,7 @@ function onanswer(answer: Answer | null) {
   {/each}
   <PasteField
     bind:this={paste}
-    loadGrammar={async () => (await import('../reading.ts')).reading}
+    loadGrammar={async () => (await import('../paste/grammar.ts')).reading}
     label="What a test of the connection printed"
     placeholder="* MappingVariesByDestIP: true"
     hint="tailscale netcheck or status, stunclient, a browser’s candidates, a console’s NAT type."

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { tick } from 'svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import type { StageProps } from '#player/stage.ts';
 import {
   DEVICE_OPTIONS,
   type DeviceOption,
@@ -14,7 +14,7 @@ import {
 } from '../engine/custom-network/device-chain.ts';
 import { listDeviceSettings } from '../engine/custom-network/settings.ts';
 import type { PairConfig } from '../engine/pair.ts';
-import type { TraversalFrame } from '../peer-scenario.ts';
+import type { TraversalFrame } from '../scenarios/peer.ts';
 import Bench from './custom-network/Bench.svelte';
 import Settings from './custom-network/Settings.svelte';
 import Tray from './custom-network/Tray.svelte';

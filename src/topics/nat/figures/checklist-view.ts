@@ -1,4 +1,4 @@
-import type { Frame } from '../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
 import { CANDIDATE_TYPE_LABELS, PAIR_STATE_LABELS } from '../engine/checklist/captions.ts';
 import { identifyCheck, SIDES } from '../engine/checklist/derive-events.ts';
 import type { ChecklistAction } from '../engine/checklist/engine.ts';

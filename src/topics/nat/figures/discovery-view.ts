@@ -1,10 +1,10 @@
-import type { DiscoveryFrame } from '../discovery-scenarios.ts';
 import { TEST_NAMES } from '../engine/discovery/captions.ts';
 import { getDiscoveryClient } from '../engine/discovery/discover.ts';
 import { getFinding, getSkipReason } from '../engine/discovery/findings.ts';
 import { TEST_IDS, type TestId } from '../engine/discovery/tests.ts';
 import { HOME_ADDRESSES, STUN_ALTERNATE, STUN_PRIMARY } from '../engine/discovery/topology.ts';
 import type { NetEvent, Packet } from '../engine/net/types.ts';
+import type { DiscoveryFrame } from '../scenarios/discovery.ts';
 
 /** STUN request or response that the frame shows. */
 export interface PacketView {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { CourseContext } from '../../../lab/engine.ts';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import type { CourseContext } from '#core/engine.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import type { BoardConfig, BoardEvent, BoardState, Subject } from './board-state.ts';
 import { captionBoard, describeCut, FAULT_NAMES, NO_RETRY } from './captions.ts';
 import { applyTransition, type Cut, listCuts, scheduleNext, type Transition } from './cuts.ts';

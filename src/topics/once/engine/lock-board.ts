@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../lab/action.ts';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import {
   FENCES,
   type Fence,

@@ -1,4 +1,4 @@
-import type { Step } from '../../../lab/engine.ts';
+import type { Step } from '#core/engine.ts';
 import {
   type Fence,
   type LockAction,

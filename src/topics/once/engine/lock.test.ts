@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { serializeComparison } from '../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../lab/testing/recorded.ts';
-import { searchPar } from '../../../lab/testing/search-par.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
+import { searchPar } from '#core/testing/search-par.ts';
 import { fenceGames } from '../games/fence.ts';
 import { lockBoardEngine } from './lock-board.ts';
 import { countVerdict, createOrderConfig, runAllOrders, runOrder } from './lock-orders.ts';

@@ -1,5 +1,5 @@
-import { nonNegativeInteger } from '../../../lab/action.ts';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 
 /** Two workers that each read a resource and write it back, under a lock with a lease. */
 

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { isBad, isCorrectUncut, judge, listCuts, runCuts } from './cuts.ts';
 import { applyEdit, type Edit, listEdits } from './edits.ts';
 import { checksKey, LINE_KINDS, type Line, type Program } from './program.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
+import Stage from '#drawing/Stage.svelte';
 import {
   type BoardState,
   getMainEffect,

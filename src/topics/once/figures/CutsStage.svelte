@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { BoardAction } from '../engine/board.ts';
 import type { BoardState } from '../engine/board-state.ts';
 import type { Cut } from '../engine/cuts.ts';

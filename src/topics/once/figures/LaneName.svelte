@@ -1,5 +1,5 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
+import Machine from '#drawing/Machine.svelte';
 import { type Layout, splitInTwo } from './layout.ts';
 
 /** Name of a lane, to its left or above it. */

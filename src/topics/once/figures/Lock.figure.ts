@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { lockScenarios } from '../lock-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { lockScenarios } from '../scenarios/lock.ts';
 import LockStage from './LockStage.svelte';
 
 export default {

@@ -1,7 +1,7 @@
 <script lang="ts">
-import MoveButtons from '../../../drawing/MoveButtons.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { type LockEvent, WORKER_NAMES } from '../engine/lock.ts';
 import type { LockBoardState } from '../engine/lock-board.ts';
 import LockScene from './LockScene.svelte';

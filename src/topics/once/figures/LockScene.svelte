@@ -1,8 +1,8 @@
 <script lang="ts">
-import Door from '../../../drawing/Door.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import Door from '#drawing/Door.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import {
   checksTokens,
   type LockEvent,

@@ -1,10 +1,10 @@
 <script lang="ts">
-import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import Tile from '../../../drawing/Tile.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import Tile from '#drawing/Tile.svelte';
+import type { StageProps } from '#player/stage.ts';
 import type { LockEvent } from '../engine/lock.ts';
 import { type LockBoardState, spellOrder } from '../engine/lock-board.ts';
 import {

@@ -1,4 +1,4 @@
-import type { FigureSpec } from '../../../player/stage.ts';
+import type { FigureSpec } from '#player/stage.ts';
 import LoseEventStage from './delivery/LoseEventStage.svelte';
 
 export default {

@@ -1,6 +1,6 @@
 <script lang="ts">
-import MoveButtons from '../../../drawing/MoveButtons.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import type { StageProps } from '#player/stage.ts';
 import type { MendState } from '../games/mend.ts';
 import CutBoard from './CutBoard.svelte';
 import { LineEditor, listTools, type Tool } from './line-editor.svelte.ts';

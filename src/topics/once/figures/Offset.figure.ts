@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { deliveryScenarios } from '../delivery-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { deliveryScenarios } from '../scenarios/delivery.ts';
 import OffsetStage from './delivery/OffsetStage.svelte';
 
 export default {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 import { WORKER_NAMES } from '../engine/lock.ts';
 import type { LockBoardState } from '../engine/lock-board.ts';
 import { getNextLine } from '../engine/lock-orders.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import Tile from '../../../drawing/Tile.svelte';
+import Tile from '#drawing/Tile.svelte';
 import { getMainEffect, type Outcome } from '../engine/board-state.ts';
 import { EFFECT_WORDS } from '../engine/captions.ts';
 import { isBad } from '../engine/cuts.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 import type { Outcome } from '../engine/board-state.ts';
 import { getMainEffect } from '../engine/board-state.ts';
 import { isBad } from '../engine/cuts.ts';

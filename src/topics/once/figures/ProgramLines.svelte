@@ -1,5 +1,5 @@
 <script lang="ts">
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { getLabel, getMainEffect, type Subject } from '../engine/board-state.ts';
 import { getBaseLine, isIdempotent, LINE_KINDS } from '../engine/program.ts';
 import { type Layout, splitInTwo } from './layout.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { EFFECT_WORDS } from '../engine/captions.ts';
 import { countEffects, type HandlerState } from '../engine/handler.ts';
 import { getBaseLine, LINE_KINDS, listWantedEffects } from '../engine/program.ts';

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { yourHandler } from '../yours-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { yourHandler } from '../scenarios/yours.ts';
 import YoursControls from './YoursControls.svelte';
 import YoursStage from './YoursStage.svelte';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import type { Answer } from '../../../reading/reading.ts';
-import { EXAMPLES } from '../reading/examples.ts';
-import { findOverride, OVERRIDES, setOverride } from '../reading/handler-text.ts';
-import { yourHandler } from '../yours-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import PasteField from '#paste/PasteField.svelte';
+import type { Answer } from '#paste/reading.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
+import { EXAMPLES } from '../paste/examples.ts';
+import { findOverride, OVERRIDES, setOverride } from '../paste/handler-text.ts';
+import { yourHandler } from '../scenarios/yours.ts';
 
 /** Field for a handler. A meaning that is set by hand is written into its text, as a comment. */
 const { open }: FigureControlsProps = $props();
@@ -45,7 +45,7 @@ function setMeaning(line: number, name: string) {
   </div>
   <PasteField
     bind:this={paste}
-    loadGrammar={async () => (await import('../reading.ts')).reading}
+    loadGrammar={async () => (await import('../paste/grammar.ts')).reading}
     label="Your handler, as code or as steps"
     placeholder={'Paste your handler, or write its steps:\ncharge card -> save order -> return 200'}
     hint="One function, of 400 lines at most."

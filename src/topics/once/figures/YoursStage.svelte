@@ -1,7 +1,7 @@
 <script lang="ts">
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { runInSlices } from '../../../lab/slices.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { runInSlices } from '#core/slices.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { BoardAction } from '../engine/board.ts';
 import type { BoardState } from '../engine/board-state.ts';
 import { type Cut, listBadCuts } from '../engine/cuts.ts';
@@ -14,7 +14,7 @@ import {
   MAX_LINES,
   type Program,
 } from '../engine/program.ts';
-import { withRevelation, type YoursConfig } from '../yours-scenarios.ts';
+import { withRevelation, type YoursConfig } from '../scenarios/yours.ts';
 import CutBoard from './CutBoard.svelte';
 import { LineEditor, listTools } from './line-editor.svelte.ts';
 

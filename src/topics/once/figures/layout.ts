@@ -1,4 +1,4 @@
-import { toPercent } from '../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 
 /** Rectangle with horizontal values as percentages, and vertical ones in CSS pixels. */
 export interface Box {

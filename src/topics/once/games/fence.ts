@@ -1,6 +1,6 @@
-import type { Challenge } from '../../../lab/challenge.ts';
-import { defineScenario } from '../../../lab/engine.ts';
-import { createCheapestSolver } from '../../../lab/solver.ts';
+import type { Challenge } from '#core/challenge.ts';
+import { defineScenario } from '#core/engine.ts';
+import { createCheapestSolver } from '#core/search/solver.ts';
 import { type Fence, listLostWrites } from '../engine/lock.ts';
 import {
   type LockBoardAction,
@@ -8,7 +8,7 @@ import {
   lockBoardEngine,
   spellOrder,
 } from '../engine/lock-board.ts';
-import pars from '../pars.json' with { type: 'json' };
+import pars from './pars.json' with { type: 'json' };
 
 /** Games: lose a write with the fewest context switches between the two workers. */
 

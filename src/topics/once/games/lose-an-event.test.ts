@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { getMoveRefusal } from '../../../lab/challenge.ts';
-import { searchPar } from '../../../lab/testing/search-par.ts';
+import { getMoveRefusal } from '#core/challenge.ts';
+import { searchPar } from '#core/testing/search-par.ts';
 import { lateCommitEngine } from '../engine/delivery/late-commit.ts';
 import { loseAnEvent } from './lose-an-event.ts';
 

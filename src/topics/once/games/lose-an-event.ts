@@ -1,13 +1,13 @@
-import type { Challenge } from '../../../lab/challenge.ts';
-import { defineScenario } from '../../../lab/engine.ts';
-import { createSolver } from '../../../lab/solver.ts';
+import type { Challenge } from '#core/challenge.ts';
+import { defineScenario } from '#core/engine.ts';
+import { createSolver } from '#core/search/solver.ts';
 import {
   type LateCommitState,
   lateCommitEngine,
   listSkippedRows,
 } from '../engine/delivery/late-commit.ts';
 import type { ScheduleAction } from '../engine/delivery/schedule-engine.ts';
-import pars from '../pars.json' with { type: 'json' };
+import pars from './pars.json' with { type: 'json' };
 
 const id = 'lose-an-event';
 const title = 'Lose an event';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { searchPar } from '../../../lab/testing/search-par.ts';
-import { challenges } from '../challenges.ts';
+import { searchPar } from '#core/testing/search-par.ts';
+import { challenges } from './challenges.ts';
 import { type MendAction, type MendConfig, mendEngine } from './mend.ts';
 
 test.each([

@@ -1,5 +1,5 @@
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../lab/format.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
 import { listOutcomes, type Subject } from '../engine/board-state.ts';
 import { describeOutcomes } from '../engine/captions.ts';
 import { isCorrectUncut, listBadCuts } from '../engine/cuts.ts';

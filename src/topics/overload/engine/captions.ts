@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { LEVERS } from './levers.ts';
 import { countRecentAnswers, getContents } from './measure.ts';
 import type { LaneEvent, TryEvent } from './moments.ts';

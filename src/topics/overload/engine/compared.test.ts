@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import type { Comparison } from '../../../lab/comparison.ts';
-import { serializeComparison } from '../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../lab/testing/recorded.ts';
+import type { Comparison } from '#core/comparison.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import { Codel } from './codel.ts';
 import { type GivenOutcome, givenCaseSchema, runGivenCase } from './given-case.ts';
 import { recovers } from './recovery.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sampleCases, THOROUGH, thoroughOnly } from '../../../lab/testing/thorough.ts';
+import { sampleCases, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { CURES, type CureId, getCureSettings, LARGE_SERVER } from './cures.ts';
 import { countCohorts } from './measure.ts';
 import { findRecoveryTime, sumCohorts } from './outcome.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runToEnd } from '../../../lab/slices.ts';
-import { sampleCases } from '../../../lab/testing/thorough.ts';
+import { runToEnd } from '#core/slices.ts';
+import { sampleCases } from '#core/testing/thorough.ts';
 import { findEdge, playTrial } from './edge.ts';
 import { getHealingLoad, type Service } from './service.ts';
 import { simulate } from './simulation.ts';

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { recoversSliced } from './recovery.ts';
 import { isEmergency, MODEL_STOP_AT, type RemedyId, toTrial } from './remedies.ts';
 import {

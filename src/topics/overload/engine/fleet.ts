@@ -1,6 +1,6 @@
-import { createEngineTables } from '../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { runToEnd, type SlicedTask, withoutProgress } from '../../../lab/slices.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
+import { runToEnd, type SlicedTask, withoutProgress } from '#core/slices.ts';
 import {
   formatLatency,
   formatShare,

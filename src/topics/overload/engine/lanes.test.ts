@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { forkBranch, labelFrames, openTimeline } from '../../../lab/timeline.ts';
-import { stopScenarios } from '../stop-scenarios.ts';
+import { forkBranch, labelFrames, openTimeline } from '#core/timeline.ts';
+import { stopScenarios } from '../scenarios/stop.ts';
 import type { LanesState } from './lanes.ts';
 import { countRecentAnswers, getContents } from './measure.ts';
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { createEngineTables } from '../../../lab/engine-tables.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { captionMoment } from './captions.ts';
 import { LEVER_IDS, LEVERS, type LeverId } from './levers.ts';
 import { getPolicyAt } from './measure.ts';

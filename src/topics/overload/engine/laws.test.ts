@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sampleCases, THOROUGH } from '../../../lab/testing/thorough.ts';
+import { sampleCases, THOROUGH } from '#core/testing/thorough.ts';
 import { getCureSettings, LARGE_SERVER } from './cures.ts';
 import { estimateFatalStop } from './map.ts';
 import { recovers } from './recovery.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { createEngineTables } from '../../../lab/engine-tables.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { SMALL_SERVER, toRate } from './presets.ts';
 import { simulate } from './simulation.ts';
 import type { Trace } from './trace.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { THOROUGH } from '../../../lab/testing/thorough.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 import { getTileSettings, MAP_LOADS, MAP_POLICY_IDS, MAP_STOPS, type MapPolicyId } from './map.ts';
 import { countCohorts } from './measure.ts';
 import { findRecoveryTime } from './outcome.ts';

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 
 const MS_PER_UNIT: readonly (readonly [unit: RegExp, ms: number])[] = [
   [/^ns$/, 1e-6],

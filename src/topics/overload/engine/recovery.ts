@@ -1,4 +1,4 @@
-import { runToEnd, type SlicedTask } from '../../../lab/slices.ts';
+import { runToEnd, type SlicedTask } from '#core/slices.ts';
 import type { Settings } from './settings.ts';
 import { Simulation } from './simulation.ts';
 

@@ -1,4 +1,4 @@
-import type { EventQueue } from '../../../lab/event-queue.ts';
+import type { EventQueue } from '#core/event-queue.ts';
 import { Codel } from './codel.ts';
 import type { Disturbance, Policy } from './settings.ts';
 import { type Attempt, NEVER } from './trace.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { loadRecorded } from '../../../lab/testing/recorded.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import { createDraw } from './chance.ts';
 import { countCohorts, countLost, getContents } from './measure.ts';
 import { SMALL_SERVER, STOP_AT } from './presets.ts';

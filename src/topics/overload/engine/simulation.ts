@@ -1,5 +1,5 @@
-import { EventQueue } from '../../../lab/event-queue.ts';
-import { runToEnd, type SlicedTask } from '../../../lab/slices.ts';
+import { EventQueue } from '#core/event-queue.ts';
+import { runToEnd, type SlicedTask } from '#core/slices.ts';
 import { createDraw, type Draw, toExponential } from './chance.ts';
 import { CircuitBreaker, RetryBudget } from './retry-limits.ts';
 import { Server, type ServerContext } from './server.ts';

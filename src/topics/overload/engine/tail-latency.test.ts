@@ -1,6 +1,6 @@
 import { range } from 'd3-array';
 import { describe, expect, test } from 'vitest';
-import { sampleCases, THOROUGH, thoroughOnly } from '../../../lab/testing/thorough.ts';
+import { sampleCases, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { createDraw, toExponential } from './chance.ts';
 import { type FleetConfig, getCopyShare, toFleetSettings } from './fleet.ts';
 import { listLatencies, summarizeLatencies } from './latency.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { LanesState } from '../engine/lanes.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { FOLLOWED } from '../stop-scenarios.ts';
+import { FOLLOWED } from '../scenarios/stop.ts';
 import ServerLane from './ServerLane.svelte';
 
 const { frame, scenario }: StageProps = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 import type { Cohort } from '../engine/measure.ts';
 
 /** One column for each interval: the share of its callers who were answered, in their outline. */

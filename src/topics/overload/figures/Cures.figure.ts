@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { cureScenarios } from '../cure-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { cureScenarios } from '../scenarios/cure.ts';
 import CuresStage from './CuresStage.svelte';
 
 export default {

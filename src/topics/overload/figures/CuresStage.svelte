@@ -1,10 +1,10 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
-import { type CuresState, describeOutcome, MAX_ROWS, SHOWN_SECONDS } from '../cure-scenarios.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { CURE_IDS, CURE_STOP, CURES } from '../engine/cures.ts';
+import { type CuresState, describeOutcome, MAX_ROWS, SHOWN_SECONDS } from '../scenarios/cure.ts';
 import CohortColumns from './CohortColumns.svelte';
 
 const { frame, scenario, controller }: StageProps = $props();

@@ -1,15 +1,15 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import Slider from '../../../drawing/Slider.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import Slider from '#drawing/Slider.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { COPY_CAP, type FleetConfig, type FleetState, SERVER_COUNT } from '../engine/fleet.ts';
 import { formatLatency, formatShare } from '../engine/latency.ts';
-import { LOAD_RANGE } from '../tail-scenarios.ts';
+import { LOAD_RANGE } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 import TryTile from './TryTile.svelte';
 

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { loadScenarios } from '../load-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { loadScenarios } from '../scenarios/load.ts';
 import LoadStage from './LoadStage.svelte';
 
 export default {

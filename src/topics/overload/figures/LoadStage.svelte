@@ -1,9 +1,9 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Slider from '../../../drawing/Slider.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Slider from '#drawing/Slider.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { LOADS, type LoadPoint, type LoadState, STEP_MS } from '../engine/load-steps.ts';
 import { toRate } from '../engine/presets.ts';
 import ServerLane from './ServerLane.svelte';

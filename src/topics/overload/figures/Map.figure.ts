@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { mapScenarios } from '../map-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { mapScenarios } from '../scenarios/map.ts';
 import MapStage from './MapStage.svelte';
 
 export default {

@@ -1,11 +1,11 @@
 <script lang="ts">
 import { scaleLinear } from 'd3-scale';
-import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import type { StageProps } from '#player/stage.ts';
 import {
   estimateFatalStop,
   getHealingLoad,
@@ -16,7 +16,7 @@ import {
   type Tile,
 } from '../engine/map.ts';
 import { formatSeconds, SMALL_SERVER } from '../engine/presets.ts';
-import { isRecovering, MAP_VIEWS, type MapState, tileScenario } from '../map-scenarios.ts';
+import { isRecovering, MAP_VIEWS, type MapState, tileScenario } from '../scenarios/map.ts';
 
 const { frame, scenario, controller, height }: StageProps & { height: number } = $props();
 const view = $derived(MAP_VIEWS[(frame.state as MapState).view]!);

@@ -1,6 +1,6 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
-import { mapScenario } from '../map-scenarios.ts';
+import type { StageProps } from '#player/stage.ts';
+import { mapScenario } from '../scenarios/map.ts';
 import MapGrid from './MapGrid.svelte';
 import MapTile from './MapTile.svelte';
 

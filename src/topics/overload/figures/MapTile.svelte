@@ -1,12 +1,12 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import Stage from '#drawing/Stage.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { LanesState } from '../engine/lanes.ts';
 import { MAP_POLICIES, type Tile } from '../engine/map.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { MAP_VIEWS, mapScenario } from '../map-scenarios.ts';
+import { MAP_VIEWS, mapScenario } from '../scenarios/map.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 

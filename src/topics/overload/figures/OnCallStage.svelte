@@ -1,8 +1,8 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { LEVER_IDS, LEVERS, type LeverId } from '../engine/levers.ts';
 import { countCohorts } from '../engine/measure.ts';
 import {

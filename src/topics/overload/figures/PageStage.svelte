@@ -1,16 +1,16 @@
 <script lang="ts">
-import Axis from '../../../drawing/Axis.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import Slider from '../../../drawing/Slider.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { createXScale } from '../../../drawing/scale.ts';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
+import Axis from '#drawing/Axis.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import Slider from '#drawing/Slider.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { countSlowPages, type FanOutState, getMedianPage } from '../engine/fan-out.ts';
 import { formatLatency } from '../engine/latency.ts';
-import { MAX_CALLS } from '../tail-scenarios.ts';
+import { MAX_CALLS } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 
 /** The calls of one page as dots on a time axis, above the histogram of all pages. */

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { tailScenarios } from '../tail-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { tailScenarios } from '../scenarios/tail.ts';
 import RaceStage from './RaceStage.svelte';
 
 export default {

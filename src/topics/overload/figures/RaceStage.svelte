@@ -1,18 +1,18 @@
 <script lang="ts">
-import Axis from '../../../drawing/Axis.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import { createXScale } from '../../../drawing/scale.ts';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import Axis from '#drawing/Axis.svelte';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import { createXScale } from '#drawing/scale.ts';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { HEDGE_AFTER_MS } from '../engine/fleet.ts';
 import type { LanesState } from '../engine/lanes.ts';
 import { formatLatency } from '../engine/latency.ts';
 import { getContents } from '../engine/measure.ts';
-import type { RaceConfig } from '../tail-scenarios.ts';
+import type { RaceConfig } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 import TryTile from './TryTile.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import { formatInteger } from '../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { getContents, getPolicyAt } from '../engine/measure.ts';
 import type { Attempt, Trace } from '../engine/trace.ts';
 import TryTile from './TryTile.svelte';

@@ -1,4 +1,4 @@
-import type { FigureSpec } from '../../../player/stage.ts';
+import type { FigureSpec } from '#player/stage.ts';
 import ShortestStopStage from './ShortestStopStage.svelte';
 
 export default {

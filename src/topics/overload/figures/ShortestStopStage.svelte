@@ -1,11 +1,11 @@
 <script lang="ts">
-import Axis from '../../../drawing/Axis.svelte';
-import { toPercent } from '../../../drawing/percent.ts';
-import Slider from '../../../drawing/Slider.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { createXScale } from '../../../drawing/scale.ts';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import Axis from '#drawing/Axis.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import Slider from '#drawing/Slider.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
 import { LAST_MOMENT, MAX_TENTHS, MOMENTS, type StopGameState } from '../games/shortest-stop.ts';

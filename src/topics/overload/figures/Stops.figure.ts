@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { stopScenarios } from '../stop-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { stopScenarios } from '../scenarios/stop.ts';
 import StopsStage from './StopsStage.svelte';
 
 export default {

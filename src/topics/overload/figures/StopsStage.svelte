@@ -1,14 +1,14 @@
 <script lang="ts">
-import Legend from '../../../drawing/Legend.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import Legend from '#drawing/Legend.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { LanesState } from '../engine/lanes.ts';
 import { countCohorts, countRecentAnswers } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { MAX_STOP_MS, type StopsConfig, TRY_COUNTS } from '../stop-scenarios.ts';
+import { MAX_STOP_MS, type StopsConfig, TRY_COUNTS } from '../scenarios/stop.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 

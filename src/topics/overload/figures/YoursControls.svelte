@@ -1,14 +1,14 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import type { Answer } from '../../../reading/reading.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import PasteField from '#paste/PasteField.svelte';
+import type { Answer } from '#paste/reading.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 import type { LanesState } from '../engine/lanes.ts';
 import { PRODUCT_IDS, PRODUCT_NAMES, type ProductId } from '../engine/products.ts';
 import type { Service } from '../engine/service.ts';
 import type { YoursConfig } from '../engine/yours-config.ts';
-import { yoursScenarios } from '../yours-scenarios.ts';
+import { yoursScenarios } from '../scenarios/yours.ts';
 
 /** Fields for five numbers. They write lines into the paste field, whose text alone is answered. */
 const { frame, open, controller }: FigureControlsProps = $props();
@@ -46,7 +46,7 @@ const toLine = (key: string, value: unknown): string => {
 
 /** Replaces the text's numbers by those of the fields. With `all`, also the service's others. */
 async function writeNumbers(all: Partial<Service> = {}) {
-  const { removeNumbers } = await import('../reading/numbers.ts');
+  const { removeNumbers } = await import('../paste/numbers.ts');
   const given = KEYS.filter((key) => !fixed.includes(key) && typeof values[key] === 'number');
   const numbers = { ...all, ...Object.fromEntries(given.map((key) => [key, values[key]])) };
   const lines = Object.entries(numbers).map(([key, value]) => toLine(key, value));
@@ -103,7 +103,7 @@ $effect(() => {
   </div>
   <PasteField
     bind:this={paste}
-    loadGrammar={async () => (await import('../reading.ts')).reading}
+    loadGrammar={async () => (await import('../paste/grammar.ts')).reading}
     label="Your numbers, a retry policy or a load test"
     placeholder={PLACEHOLDER}
     hint="Where several layers retry, add a line such as “layers: 3”."

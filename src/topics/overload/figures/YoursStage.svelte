@@ -1,8 +1,8 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import Stage from '#drawing/Stage.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { LanesState } from '../engine/lanes.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatAmount, formatDuration } from '../engine/quantities.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../lab/slices.ts';
-import { searchPar } from '../../../lab/testing/search-par.ts';
-import { THOROUGH } from '../../../lab/testing/thorough.ts';
-import { challenges } from '../challenges.ts';
+import { runToEnd } from '#core/slices.ts';
+import { searchPar } from '#core/testing/search-par.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 import { LEVER_IDS, type LeverId } from '../engine/levers.ts';
 import { countCohorts } from '../engine/measure.ts';
+import { challenges } from './challenges.ts';
 import days from './days.json' with { type: 'json' };
 import { countLostOnCall, LOCKED_LEVERS, playPlan } from './on-call.ts';
 import { findShortestStops, stopGameEngine } from './shortest-stop.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Solver } from '../../../lab/challenge.ts';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import type { Solver } from '#core/challenge.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { LEVER_IDS, LEVERS, type LeverId } from '../engine/levers.ts';
 import { countCohorts, countRecentAnswers, getContents } from '../engine/measure.ts';
 import { SMALL_SERVER, STOP_AT } from '../engine/presets.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Solver } from '../../../lab/challenge.ts';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import type { Solver } from '#core/challenge.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { countRecentAnswers, getContents } from '../engine/measure.ts';
 import { formatSeconds, SMALL_SERVER } from '../engine/presets.ts';
 import { recovers } from '../engine/recovery.ts';

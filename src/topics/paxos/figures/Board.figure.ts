@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { gameScenarios } from '../game-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { gameScenarios } from '../scenarios/game.ts';
 import BoardStage from './BoardStage.svelte';
 
 export default {
@@ -8,6 +8,6 @@ export default {
   stage: BoardStage,
   explainsRefusals: true,
   scenarios: gameScenarios,
-  loadMoreControls: () => import('./PastedGame.svelte'),
-  loadFormalView: () => import('./FormalPanel.svelte'),
+  loadMoreControls: () => import('./board/PastedGame.svelte'),
+  loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

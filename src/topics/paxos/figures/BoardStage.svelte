@@ -1,25 +1,25 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
-import Hat from '../../../drawing/Hat.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Value from '../../../drawing/Value.svelte';
-import type { AnyFrame } from '../../../lab/timeline.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import type { AnyFrame } from '#core/timeline.ts';
+import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Hat from '#drawing/Hat.svelte';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Value from '#drawing/Value.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { getLeader } from '../engine/game/messages.ts';
 import type { GameAction } from '../engine/game/types.ts';
-import BoardPanel from './BoardPanel.svelte';
-import { type CellView, createBoardView, type GameFrame } from './board-view.ts';
-import { getValueColour } from './colours.ts';
+import BoardPanel from './board/BoardPanel.svelte';
+import { type CellView, createBoardView, type GameFrame } from './board/board-view.ts';
 import {
   createFeedbackView,
   createNoViolationView,
   type FeedbackView,
   SEARCHING_VIEW,
-} from './feedback-view.ts';
-import { toPlainView } from './plain-view.ts';
+} from './board/feedback-view.ts';
+import { toPlainView } from './board/plain-view.ts';
+import { getValueColour } from './colours.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 interface Props extends StageProps {
@@ -82,7 +82,7 @@ async function breakRule(move: GameAction) {
   controller?.act(move);
   const at = frame;
   outcome = { at, feedback: SEARCHING_VIEW };
-  const { searchDisagreement } = await import('../check-client.ts');
+  const { searchDisagreement } = await import('../workers/check-client.ts');
   const result = await searchDisagreement(at.state);
   outcome = result.moves ? null : { at, feedback: createNoViolationView(result) };
   if (!result.moves || frame !== at) return;

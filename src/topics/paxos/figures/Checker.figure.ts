@@ -1,7 +1,7 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { gameScenarios } from '../game-scenarios.ts';
-import CheckerControls from './CheckerControls.svelte';
+import type { FigureSpec } from '#player/stage.ts';
+import { gameScenarios } from '../scenarios/game.ts';
 import CheckerStage from './CheckerStage.svelte';
+import CheckerControls from './checker/CheckerControls.svelte';
 
 export default {
   title: 'Every position',
@@ -10,5 +10,5 @@ export default {
   explainsRefusals: true,
   scenarios: gameScenarios,
   controls: CheckerControls,
-  loadFormalView: () => import('./FormalPanel.svelte'),
+  loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

@@ -1,8 +1,8 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { GameState } from '../engine/game/types.ts';
 import BoardStage from './BoardStage.svelte';
-import QuorumTable from './QuorumTable.svelte';
+import QuorumTable from './checker/QuorumTable.svelte';
 
 /** The board with its quorum table. */
 const props: StageProps = $props();

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { gameScenarios } from '../game-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { gameScenarios } from '../scenarios/game.ts';
 import FogStage from './FogStage.svelte';
 
 export default {
@@ -7,5 +7,5 @@ export default {
   panelHeight: 130,
   stage: FogStage,
   scenarios: gameScenarios,
-  loadFormalView: () => import('./FormalPanel.svelte'),
+  loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

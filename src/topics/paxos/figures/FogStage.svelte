@@ -1,13 +1,13 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import { memberName } from '../engine/game/names.ts';
 import type { GameAction, MessageKey } from '../engine/game/types.ts';
-import type { GameFrame } from './board-view.ts';
-import { createLocalView, describeGlobalOutcome } from './local-view.ts';
-import MessageTable from './MessageTable.svelte';
-import { createMessageRows } from './messages-view.ts';
-import Tools from './Tools.svelte';
-import type { MessageView } from './table-view.ts';
+import type { GameFrame } from './board/board-view.ts';
+import { createLocalView, describeGlobalOutcome } from './fog/local-view.ts';
+import { createMessageRows } from './fog/messages-view.ts';
+import MessageTable from './table/MessageTable.svelte';
+import Tools from './table/Tools.svelte';
+import type { MessageView } from './table/table-view.ts';
 
 /** Figure with per-message delivery, optionally limited to one member's local view. */
 const { frame, scenario, controller }: StageProps = $props();

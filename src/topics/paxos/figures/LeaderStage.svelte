@@ -1,16 +1,16 @@
 <script lang="ts">
-import Hat from '../../../drawing/Hat.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Value from '../../../drawing/Value.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Hat from '#drawing/Hat.svelte';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Value from '#drawing/Value.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { BALLOT, LEADER, MODEL } from '../engine/leader/position.ts';
 import type { LeaderState } from '../engine/leader/types.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import { valueName } from '../engine/spec/names.ts';
 import { getValueColour } from './colours.ts';
-import { createLeaderRows } from './leader-view.ts';
+import { createLeaderRows } from './leader/leader-view.ts';
 
 interface Props extends StageProps {
   /** Handler of the value buttons. Default: the action `choose`. */

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { logScenarios } from '../log-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { logScenarios } from '../scenarios/log.ts';
 import LogStage from './LogStage.svelte';
 
 export default {
@@ -8,5 +8,5 @@ export default {
   stage: LogStage,
   explainsRefusals: true,
   scenarios: logScenarios,
-  loadFormalView: () => import('./LogFormal.svelte'),
+  loadFormalView: () => import('./formal/LogFormal.svelte'),
 } satisfies FigureSpec;

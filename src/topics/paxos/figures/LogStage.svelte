@@ -1,13 +1,13 @@
 <script lang="ts">
-import { attachArrowKeys } from '../../../drawing/arrow-keys.ts';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { RefusedAction, StageProps } from '../../../player/stage.ts';
+import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { RefusedAction, StageProps } from '#player/stage.ts';
 import { memberName, slotName } from '../engine/log/names.ts';
 import { type LogAction, rules } from '../engine/log/rules.ts';
 import { type Command, NO_OP } from '../engine/log/types.ts';
-import FeedbackPanel from './FeedbackPanel.svelte';
+import FeedbackPanel from './log/FeedbackPanel.svelte';
 import {
   createLogFeedback,
   describeIntent,
@@ -16,8 +16,8 @@ import {
   getHintTarget,
   isIntentLegal,
   type LogIntent,
-} from './log-interaction.ts';
-import { createLogView, type LogFrame } from './log-view.ts';
+} from './log/log-interaction.ts';
+import { createLogView, type LogFrame } from './log/log-view.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 /** A row for each member's copy of the log, a column for each slot. */

@@ -1,15 +1,15 @@
 <script lang="ts">
 import { tick } from 'svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Value from '../../../drawing/Value.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Value from '#drawing/Value.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { valueName } from '../engine/game/names.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import { listMembers } from '../engine/spec/model-config.ts';
-import { type CellView, createBoardView, type GameFrame } from './board-view.ts';
-import { type CellMove, listCellMoves } from './cell-moves.ts';
+import { type CellView, createBoardView, type GameFrame } from './board/board-view.ts';
+import { type CellMove, listCellMoves } from './board/cell-moves.ts';
 import { getValueColour } from './colours.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { boardScenarios } from '../board-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { boardScenarios } from '../scenarios/board.ts';
 import PlainBoardStage from './PlainBoardStage.svelte';
 
 export default {
@@ -7,5 +7,5 @@ export default {
   panelHeight: 340,
   stage: PlainBoardStage,
   scenarios: boardScenarios,
-  loadFormalView: () => import('./FormalPanel.svelte'),
+  loadFormalView: () => import('./formal/FormalPanel.svelte'),
 } satisfies FigureSpec;

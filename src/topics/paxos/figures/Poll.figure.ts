@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { pollScenarios } from '../poll-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { pollScenarios } from '../scenarios/poll.ts';
 import PollStage from './PollStage.svelte';
 
 export default {

@@ -1,10 +1,10 @@
 <script lang="ts">
 import { range } from 'd3-array';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Value from '../../../drawing/Value.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Value from '#drawing/Value.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { memberName, valueName } from '../engine/game/names.ts';
 import {
   countVotes,

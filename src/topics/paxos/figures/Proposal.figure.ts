@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { proposalScenarios } from '../proposal-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { proposalScenarios } from '../scenarios/proposal.ts';
 import ProposalStage from './ProposalStage.svelte';
 
 export default {

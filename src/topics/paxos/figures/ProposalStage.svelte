@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import LeaderStage from './LeaderStage.svelte';
 
 /** The leader's board outside a challenge: each value is played from the first frame to its end. */

@@ -1,10 +1,10 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
 import type { SaboteurEvent, SaboteurState } from '../engine/saboteur/types.ts';
-import MessageTable from './MessageTable.svelte';
-import RuleQuestion from './RuleQuestion.svelte';
-import SaboteurPanel, { type Tool } from './SaboteurPanel.svelte';
-import { createSaboteurView } from './saboteur-view.ts';
+import RuleQuestion from './saboteur/RuleQuestion.svelte';
+import SaboteurPanel, { type Tool } from './saboteur/SaboteurPanel.svelte';
+import { createSaboteurView } from './saboteur/saboteur-view.ts';
+import MessageTable from './table/MessageTable.svelte';
 
 /** Figure in which the reader delivers messages and finally guesses the disabled rule. */
 const { frame, scenario, controller }: StageProps = $props();

@@ -1,4 +1,4 @@
-import type { Colour } from '../../../drawing/colours.ts';
+import type { Colour } from '#drawing/colours.ts';
 
 const COLOURS: readonly Colour[] = ['green', 'blue', 'red'];
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { CourseContext } from '../../../lab/engine.ts';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import type { CourseContext } from '#core/engine.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { captionBank } from './bank-captions.ts';
 import { analyzeRecording, RECORDINGS, type Recording, toProgram } from './bank-disks.ts';
 import type { Call } from './calls.ts';

@@ -1,6 +1,6 @@
-import type { LabEvent } from '../../../lab/engine.ts';
-import { createEngineTables } from '../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../lab/format.ts';
+import type { LabEvent } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
 import postgres from './recordings/postgres.json' with { type: 'json' };
 
 /** Volume of the log that uniformly random updates write, by the number of checkpoints. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { serializeComparison } from '../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../lab/testing/recorded.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import type { Call, Files } from './calls.ts';
 import { listCrashStates } from './crash-states.ts';
 import { execute } from './execution.ts';

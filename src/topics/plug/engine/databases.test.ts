@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Comparison } from '../../../lab/comparison.ts';
-import { formatInteger } from '../../../lab/format.ts';
-import { serializeComparison } from '../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../lab/testing/recorded.ts';
+import type { Comparison } from '#core/comparison.ts';
+import { formatInteger } from '#core/format.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import { TOUR } from './bank.ts';
 import { captionBank, describeBankDisk } from './bank-captions.ts';
 import {

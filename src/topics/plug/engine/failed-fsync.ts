@@ -1,5 +1,5 @@
-import type { CourseContext } from '../../../lab/engine.ts';
-import { createEngineTables } from '../../../lab/engine-tables.ts';
+import type { CourseContext } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 
 /** Engine for one page in Linux's page cache, over a disk that fails one write (ext4 and XFS). */
 

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { serializeComparison } from '../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../lab/testing/recorded.ts';
-import { GIT } from '../linux-recording.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
+import { GIT } from '../compared/linux-recording.ts';
 import { FILE_SYSTEMS } from './file-systems.ts';
 import { findUnexplainedDisks, getRules, type LinuxRun } from './testing/linux.ts';
 import { compareRuns } from './testing/linux-comparison.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { formatCall } from './calls.ts';
 import { captionSave, describeOp } from './captions.ts';
 import { listExtents } from './crash-states.ts';

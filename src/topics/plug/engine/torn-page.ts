@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../lab/format.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
 import {
   ACCOUNT_COUNT,
   HALVES,

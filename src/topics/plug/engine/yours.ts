@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { callSchema, filesSchema, MAX_CALLS } from './calls.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS, type FileSystemId } from './file-systems.ts';
 import {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { bankScenarios } from '../bank-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { bankScenarios } from '../scenarios/bank.ts';
 import BankStage from './BankStage.svelte';
 
 export default {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 import type { Execution } from '../engine/execution.ts';
 
 /** Calls from left to right, in one lane for each file. A piece drops into its lane once durable. */

@@ -1,8 +1,8 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import type { StageProps } from '#player/stage.ts';
 import type { BankState } from '../engine/bank.ts';
 import { describeBankDisk } from '../engine/bank-captions.ts';
 import {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { checkpointScenarios } from '../checkpoint-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { checkpointScenarios } from '../scenarios/checkpoint.ts';
 import CheckpointsStage from './CheckpointsStage.svelte';
 
 export default {

@@ -1,9 +1,9 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import Slider from '../../../drawing/Slider.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Slider from '#drawing/Slider.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
 import SettingsBar from './SettingsBar.svelte';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Tile from '../../../drawing/Tile.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Tile from '#drawing/Tile.svelte';
 import { describeContent, type Outcome } from '../engine/verdict.ts';
 import FilePages from './FilePages.svelte';
 import { getTileBox, getTone, type TileGrid } from './tiles.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-import MoveButtons from '../../../drawing/MoveButtons.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { formatCall } from '../engine/calls.ts';
 import { CALL_IDS, CALLS } from '../engine/examples.ts';
 import { analyzeCalls, canFollow, type EditorState } from '../games/editor.ts';

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { failedFsyncScenarios } from '../failed-fsync-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { failedFsyncScenarios } from '../scenarios/failed-fsync.ts';
 import FailedFsyncStage from './FailedFsyncStage.svelte';
 
 export default {

@@ -1,7 +1,7 @@
 <script lang="ts">
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { type CacheState, isReadFromDisk } from '../engine/failed-fsync.ts';
 import Page from './Page.svelte';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
-import MoveButtons from '../../../drawing/MoveButtons.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { describeOp } from '../engine/captions.ts';
 import { saveEngine } from '../engine/save.ts';
 import { getAnalysis, getPersistence } from '../engine/save-state.ts';

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { saveScenarios } from '../save-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { saveScenarios } from '../scenarios/save.ts';
 import SaveStage from './SaveStage.svelte';
 
 export default {

@@ -1,6 +1,6 @@
 <script lang="ts">
-import { toPercent } from '../../../drawing/percent.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { getContent, type Image } from '../engine/image.ts';
 import { getAnalysis, getDisk, getVerdict, type SaveState } from '../engine/save-state.ts';
 import { isDamaged } from '../engine/verdict.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import SharedElement from '../../../drawing/SharedElement.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { ACCOUNT_COUNT, type DataPage, HALVES } from '../engine/redo.ts';
 
 /** Database page as two halves that travel separately. */

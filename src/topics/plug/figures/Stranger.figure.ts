@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { strangerScenarios } from '../save-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { strangerScenarios } from '../scenarios/save.ts';
 import SaveStage from './SaveStage.svelte';
 
 export default {

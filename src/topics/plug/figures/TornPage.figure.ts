@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { tornPageScenarios } from '../torn-page-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { tornPageScenarios } from '../scenarios/torn-page.ts';
 import TornPageStage from './TornPageStage.svelte';
 
 export default {

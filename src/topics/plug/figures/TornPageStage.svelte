@@ -1,9 +1,9 @@
 <script lang="ts">
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { HALVES, PROTECTIONS, type RedoSettings, sumAccounts } from '../engine/redo.ts';
 import {
   getServer,

@@ -1,16 +1,16 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import { type Answer, withSetting } from '../../../reading/reading.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import Switch from '#drawing/Switch.svelte';
+import PasteField from '#paste/PasteField.svelte';
+import { type Answer, withSetting } from '#paste/reading.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
 import { formatCall } from '../engine/calls.ts';
 import { CALL_IDS, CALLS } from '../engine/examples.ts';
 import type { SaveConfig } from '../engine/save-state.ts';
 import { describeFileSystem, type YoursState } from '../engine/yours.ts';
-import { KNOWN_PROGRAMS, LANGUAGES, MAX_PICKED_CALLS } from '../known-programs.ts';
-import { yourSave } from '../yours-scenarios.ts';
+import { KNOWN_PROGRAMS, LANGUAGES, MAX_PICKED_CALLS } from '../paste/known-programs.ts';
+import { yourSave } from '../scenarios/yours.ts';
 
 /** Menus for languages, programs and calls. They write lines into the paste field, whose text alone is answered. */
 const { frame, open, controller }: FigureControlsProps = $props();
@@ -73,7 +73,7 @@ $effect(() => {
   </div>
   <PasteField
     bind:this={paste}
-    loadGrammar={async () => (await import('../reading.ts')).reading}
+    loadGrammar={async () => (await import('../paste/grammar.ts')).reading}
     label="A trace of your program, or the code that saves"
     placeholder={'Or paste the line of code that saves,\nor what strace printed.'}
     hint="strace -f -y -o trace.txt PROGRAM records it."

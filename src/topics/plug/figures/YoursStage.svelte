@@ -1,7 +1,7 @@
 <script lang="ts">
-import Stage from '../../../drawing/Stage.svelte';
-import Switch from '../../../drawing/Switch.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { type Call, formatCall } from '../engine/calls.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
 import { findHarmfulCall } from '../engine/remedies.ts';

@@ -1,4 +1,4 @@
-import { toPercent } from '../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 import { isDamaged, type Verdict } from '../engine/verdict.ts';
 
 /** Grid of tiles over the whole width of a picture. */

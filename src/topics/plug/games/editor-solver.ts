@@ -1,5 +1,5 @@
-import type { Solver } from '../../../lab/challenge.ts';
-import type { SlicedTask } from '../../../lab/slices.ts';
+import type { Solver } from '#core/challenge.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { CALL_IDS, type CallId } from '../engine/examples.ts';
 import {
   analyzeCalls,

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { formatCall, NEW_CONTENT } from '../engine/calls.ts';
 import { describeDisks } from '../engine/captions.ts';
 import { CALL_IDS, CALLS, type CallId, FILE, toSave } from '../engine/examples.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { getGameStatus } from '../../../lab/challenge.ts';
-import { runToEnd } from '../../../lab/slices.ts';
-import { searchPar } from '../../../lab/testing/search-par.ts';
-import { computeFrames, createMainRun } from '../../../lab/timeline.ts';
-import { challenges } from '../challenges.ts';
+import { getGameStatus } from '#core/challenge.ts';
+import { runToEnd } from '#core/slices.ts';
+import { searchPar } from '#core/testing/search-par.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
 import { CALL_IDS, type CallId, RECIPE } from '../engine/examples.ts';
+import { challenges } from './challenges.ts';
 import { canFollow, type EditorConfig, editorEngine, survives } from './editor.ts';
 import { solveEditor } from './editor-solver.ts';
 

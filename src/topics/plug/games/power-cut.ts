@@ -1,5 +1,5 @@
 import type * as v from 'valibot';
-import { type ActionIn, createEngineTables } from '../../../lab/engine-tables.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { describeDisks, describeFinding } from '../engine/captions.ts';
 import { type SaveAction, saveEngine } from '../engine/save.ts';
 import {

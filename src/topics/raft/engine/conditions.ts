@@ -1,4 +1,4 @@
-import { type Condition, createRuleTables } from '../../../lab/rules.ts';
+import { type Condition, createRuleTables } from '#core/rules.ts';
 import { formatServer } from './format.ts';
 import type { RaftEvent, RaftState } from './types.ts';
 

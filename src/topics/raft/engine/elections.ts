@@ -1,4 +1,4 @@
-import { nonNegativeInteger } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import { row } from './conditions.ts';
 import {
   getLastEntry,

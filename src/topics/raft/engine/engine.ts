@@ -1,4 +1,4 @@
-import { createEngineTables } from '../../../lab/engine-tables.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { listCandidateActions } from './candidate-actions.ts';
 import { formatCaption } from './captions.ts';
 import { createRaftState } from './initial-state.ts';

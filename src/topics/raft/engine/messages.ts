@@ -1,4 +1,4 @@
-import { nonNegativeInteger } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import type { Conditions } from './conditions.ts';
 import { isStaleTerm } from './derived.ts';
 import { formatServer } from './format.ts';

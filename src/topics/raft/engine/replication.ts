@@ -1,4 +1,4 @@
-import { nonNegativeInteger } from '../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import { requireLeader, row } from './conditions.ts';
 import {
   getLatestConfig,

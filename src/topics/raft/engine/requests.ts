@@ -1,5 +1,5 @@
-import { nonNegativeInteger } from '../../../lab/action.ts';
-import type { Step } from '../../../lab/engine.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
 import { type Conditions, requireCapacity, requireLeader, row } from './conditions.ts';
 import { countServers, getLatestConfig, listServers } from './derived.ts';
 import { formatServer, formatServers } from './format.ts';

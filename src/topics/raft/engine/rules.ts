@@ -1,6 +1,6 @@
-import { nonNegativeInteger } from '../../../lab/action.ts';
-import type { ActionIn } from '../../../lab/engine-tables.ts';
-import type { Condition } from '../../../lab/rules.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import type { ActionIn } from '#core/engine-tables.ts';
+import type { Condition } from '#core/rules.ts';
 import { row, rulesOf } from './conditions.ts';
 import { becomeLeader, requestVote, timeout } from './elections.ts';
 import { formatServer } from './format.ts';

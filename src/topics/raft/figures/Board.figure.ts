@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { boardScenarios } from '../board-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { boardScenarios } from '../scenarios/board.ts';
 import SearchableBoardStage from './SearchableBoardStage.svelte';
 
 export default {

@@ -1,16 +1,16 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import Hat from '../../../drawing/Hat.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import { hasPanelOutlet } from '../../../drawing/panel-outlet.svelte.ts';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Hat from '#drawing/Hat.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import { hasPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import { listOffers, type Offer } from '../engine/board/offers.ts';
 import { formatServer } from '../engine/format.ts';
 import type { RaftState } from '../engine/types.ts';
-import { listOffers, type Offer } from '../offers.ts';
-import { QUESTIONS } from '../question-scenarios.ts';
+import { QUESTIONS } from '../scenarios/question.ts';
 import {
   createServerViews,
   HEIGHT,

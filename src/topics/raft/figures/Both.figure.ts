@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { raftVsPaxosScenarios } from '../raft-vs-paxos-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { raftVsPaxosScenarios } from '../scenarios/raft-vs-paxos.ts';
 import RaftVsPaxosStage from './RaftVsPaxosStage.svelte';
 
 export default {

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { clusterScenarios } from '../cluster-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { clusterScenarios } from '../scenarios/cluster.ts';
 import ClusterControls from './ClusterControls.svelte';
 import ClusterStage from './ClusterStage.svelte';
 

@@ -1,9 +1,9 @@
 <script lang="ts">
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import PasteField from '../../../reading/PasteField.svelte';
-import type { Answer } from '../../../reading/reading.ts';
-import { clusterScenarios } from '../cluster-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import PasteField from '#paste/PasteField.svelte';
+import type { Answer } from '#paste/reading.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
+import { clusterScenarios } from '../scenarios/cluster.ts';
 
 /** Paste field for the reader’s own etcd output. */
 const { open, controller }: FigureControlsProps = $props();
@@ -11,7 +11,7 @@ const [example] = clusterScenarios;
 /** Whether the figure shows the reader’s cluster. */
 let isOwn = false;
 
-const loadGrammar = async () => (await import('../reading.ts')).reading;
+const loadGrammar = async () => (await import('../paste/grammar.ts')).reading;
 
 /** Shows the case, or the example where there is none that can be shown. */
 async function show(answer: Answer | null): Promise<void> {

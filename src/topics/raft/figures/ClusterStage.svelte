@@ -1,8 +1,8 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import { formatInteger } from '#core/format.ts';
+import Machine from '#drawing/Machine.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { type ClusterState, getCurrentFinding } from '../engine/status/engine.ts';
 import { getShortNames } from '../engine/status/members.ts';
 

@@ -15,7 +15,7 @@ const OUTLINES = {
 </script>
 
 <script lang="ts">
-import type { EntryView } from '../entries.ts';
+import type { EntryView } from '../engine/board/entries.ts';
 
 /** A log entry with its label and term, centred on the origin. */
 interface Props {

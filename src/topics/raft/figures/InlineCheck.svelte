@@ -1,7 +1,7 @@
 <script lang="ts">
 import { onMount } from 'svelte';
-import { formatInteger } from '../../../lab/format.ts';
-import { createSearchConfig, formatVerdict } from '../search-config.ts';
+import { formatInteger } from '#core/format.ts';
+import { createSearchConfig, formatVerdict } from '../workers/search-config.ts';
 import { createCheckJob } from './check-job.ts';
 
 /** Progress and verdict of the search with all rules on, which starts on mount. */

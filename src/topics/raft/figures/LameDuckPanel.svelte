@@ -1,6 +1,6 @@
 <script lang="ts">
-import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
-import type { StageController } from '../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import type { StageController } from '#player/stage.ts';
 import type { ReadConfig } from '../engine/lease/read.ts';
 
 /** Selector for the behaviour of a leader with a full disk, and a note on etcd’s quota. */

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { memberScenarios } from '../member-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { memberScenarios } from '../scenarios/member.ts';
 import BoardStage from './BoardStage.svelte';
 
 export default {

@@ -1,9 +1,9 @@
 <script lang="ts">
-import type { StageController } from '../../../player/stage.ts';
-import { boardEngine } from '../board-engine.ts';
+import type { StageController } from '#player/stage.ts';
+import { boardEngine } from '../engine/board/board-engine.ts';
+import type { Offer } from '../engine/board/offers.ts';
 import { formatServer } from '../engine/format.ts';
 import type { RaftState } from '../engine/types.ts';
-import type { Offer } from '../offers.ts';
 
 /** Action buttons beside each machine; on a phone, below it. */
 interface Props {

@@ -1,7 +1,7 @@
 <script lang="ts">
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import GameField from '../../../reading/games/GameField.svelte';
-import { anyGame } from '../board-scenarios.ts';
+import GameField from '#paste/games/GameField.svelte';
+import type { FigureControlsProps } from '#player/stage.ts';
+import { anyGame } from '../scenarios/board.ts';
 
 const { open }: FigureControlsProps = $props();
 const EXAMPLE = `members: A, B, C
@@ -11,7 +11,7 @@ A leads
 A writes
 A copies to B
 A commits`;
-const loadGrammar = async () => (await import('../text-game.ts')).reading;
+const loadGrammar = async () => (await import('../games/text-game.ts')).reading;
 </script>
 
 <GameField {open} {loadGrammar} protocol="Raft" scenario={anyGame} example={EXAMPLE} />

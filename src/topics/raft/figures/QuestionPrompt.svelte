@@ -1,6 +1,6 @@
 <script lang="ts">
-import type { StageController } from '../../../player/stage.ts';
-import { cutScenarios, type Question, voteScenarios } from '../question-scenarios.ts';
+import type { StageController } from '#player/stage.ts';
+import { cutScenarios, type Question, voteScenarios } from '../scenarios/question.ts';
 
 /** Multiple-choice question below the board. Each answer plays its own scenario from this frame. */
 interface Props {

@@ -1,8 +1,8 @@
 <script lang="ts">
-import Hat from '../../../drawing/Hat.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Hat from '#drawing/Hat.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import Entry from './Entry.svelte';
 import { createSideViews, type RaftVsPaxosFrame } from './raft-vs-paxos-view.ts';
 

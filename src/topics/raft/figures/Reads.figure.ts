@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { readScenarios } from '../clock-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { readScenarios } from '../scenarios/clock.ts';
 import ReadsStage from './ReadsStage.svelte';
 
 export default {

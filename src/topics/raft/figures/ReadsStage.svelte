@@ -1,13 +1,13 @@
 <script lang="ts">
-import Axis from '../../../drawing/Axis.svelte';
-import Block from '../../../drawing/Block.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { createXScale } from '../../../drawing/scale.ts';
-import Value from '../../../drawing/Value.svelte';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import Axis from '#drawing/Axis.svelte';
+import Block from '#drawing/Block.svelte';
+import Machine from '#drawing/Machine.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
+import Value from '#drawing/Value.svelte';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { rivalMayCommit } from '../engine/lease/engine.ts';
 import { type ReadAction, ticksToSeconds } from '../engine/lease/read.ts';
 import LameDuckPanel from './LameDuckPanel.svelte';

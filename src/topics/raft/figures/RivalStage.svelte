@@ -1,8 +1,13 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
+import type { StageProps } from '#player/stage.ts';
+import { listOffers } from '../engine/board/offers.ts';
+import {
+  isSafelyCommitted,
+  LEADER,
+  type RivalState,
+  rivalEngine,
+} from '../engine/board/rival-engine.ts';
 import type { RaftState } from '../engine/types.ts';
-import { listOffers } from '../offers.ts';
-import { isSafelyCommitted, LEADER, type RivalState, rivalEngine } from '../rival-engine.ts';
 import BoardStage from './BoardStage.svelte';
 
 /** Board of the rival challenge: buttons for A’s legal actions, and none during E’s turn. */

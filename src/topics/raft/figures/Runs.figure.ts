@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { runScenarios } from '../run-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { runScenarios } from '../scenarios/run.ts';
 import RunsControls from './RunsControls.svelte';
 import RunsStage from './RunsStage.svelte';
 

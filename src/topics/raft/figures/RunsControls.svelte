@@ -1,9 +1,9 @@
 <script lang="ts">
-import { formatInteger } from '../../../lab/format.ts';
-import { Cancelled, runInSlices } from '../../../lab/slices.ts';
-import { Job } from '../../../player/job.svelte.ts';
-import type { FigureControlsProps } from '../../../player/stage.ts';
-import { createLocalScenario } from '../run-scenarios.ts';
+import { formatInteger } from '#core/format.ts';
+import { Cancelled, runInSlices } from '#core/slices.ts';
+import { Job } from '#player/job.svelte.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
+import { createLocalScenario } from '../scenarios/run.ts';
 
 /** Opens what etcd’s Raft has recorded, from a file on the reader’s machine. */
 const { open }: FigureControlsProps = $props();
@@ -30,7 +30,7 @@ function read(file: File | undefined) {
   job.start(
     async (_, report, signal) => {
       const [{ assertLength, replayRecording }, { toRecordedRun }] = await Promise.all([
-        import('../recorded-run.ts'),
+        import('../paste/recorded-run.ts'),
         import('../engine/etcd/recording-engine.ts'),
       ]);
       assertLength(file.size);

@@ -1,9 +1,9 @@
 <script lang="ts">
-import Machine from '../../../drawing/Machine.svelte';
-import Packet from '../../../drawing/Packet.svelte';
-import SharedElement from '../../../drawing/SharedElement.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../player/stage.ts';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { formatMessage } from '../engine/etcd/format.ts';
 import { getCurrentStep, type RecordingState } from '../engine/etcd/recording-engine.ts';
 import type { Message } from '../engine/etcd/types.ts';

@@ -1,16 +1,16 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
-import { withCustomConfig } from '../../../lab/engine.ts';
-import type { TimedCheck } from '../../../lab/search-service.ts';
-import SearchControls from '../../../player/SearchControls.svelte';
-import type { StageController } from '../../../player/stage.ts';
-import { threeMachines } from '../board-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import type { TimedCheck } from '#core/search/search-service.ts';
+import SearchControls from '#player/SearchControls.svelte';
+import type { StageController } from '#player/stage.ts';
+import { threeMachines } from '../scenarios/board.ts';
 import {
   createSearchConfig,
   DISABLED_RULE_LABELS,
   type DisabledRule,
   formatVerdict,
-} from '../search-config.ts';
+} from '../workers/search-config.ts';
 import { createCheckJob } from './check-job.ts';
 
 /** Searches every position of three machines, and opens the shortest loss that it finds. */

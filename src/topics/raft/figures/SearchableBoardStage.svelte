@@ -1,7 +1,7 @@
 <script lang="ts">
-import type { StageProps } from '../../../player/stage.ts';
-import { boardScenarios } from '../board-scenarios.ts';
-import { getDisabledRule } from '../search-config.ts';
+import type { StageProps } from '#player/stage.ts';
+import { boardScenarios } from '../scenarios/board.ts';
+import { getDisabledRule } from '../workers/search-config.ts';
 import BoardStage from './BoardStage.svelte';
 
 /** The board, with an exhaustive search that is loaded on demand. */

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { tuningScenarios } from '../tuning-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { tuningScenarios } from '../scenarios/tuning.ts';
 import TimeoutsStage from './TimeoutsStage.svelte';
 
 export default {

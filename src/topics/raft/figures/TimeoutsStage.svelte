@@ -1,11 +1,11 @@
 <script lang="ts">
-import Axis from '../../../drawing/Axis.svelte';
-import Block from '../../../drawing/Block.svelte';
-import Machine from '../../../drawing/Machine.svelte';
-import Stage from '../../../drawing/Stage.svelte';
-import { createXScale } from '../../../drawing/scale.ts';
-import { interpolate } from '../../../player/interpolation.svelte.ts';
-import type { StageProps } from '../../../player/stage.ts';
+import Axis from '#drawing/Axis.svelte';
+import Block from '#drawing/Block.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Stage from '#drawing/Stage.svelte';
+import { createXScale } from '#drawing/scale.ts';
+import { interpolate } from '#player/motion/interpolation.svelte.ts';
+import type { StageProps } from '#player/stage.ts';
 import { estimateOutage, formatDuration } from '../engine/tuning/advice.ts';
 import { getElapsedMs, PHASES, type Phase, type TuningState } from '../engine/tuning/engine.ts';
 import TuningPanel from './TuningPanel.svelte';

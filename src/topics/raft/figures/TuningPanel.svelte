@@ -1,6 +1,6 @@
 <script lang="ts">
-import { type AnyScenario, withCustomConfig } from '../../../lab/engine.ts';
-import type { StageController } from '../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import type { StageController } from '#player/stage.ts';
 import { listAdvice, suggestTuning, type Tuning } from '../engine/tuning/advice.ts';
 
 /** Inputs for five timing values, with advice. */

@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { voteScenarios } from '../question-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { voteScenarios } from '../scenarios/question.ts';
 import BoardStage from './BoardStage.svelte';
 
 export default {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { EntryView } from '../entries.ts';
+import type { EntryView } from '../engine/board/entries.ts';
 import type { RaftFrame } from './board-view.ts';
 import Entry, { HEIGHT, WIDTH } from './Entry.svelte';
 import { findVoteComparison } from './vote-comparison.ts';

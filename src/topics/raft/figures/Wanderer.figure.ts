@@ -1,5 +1,5 @@
-import type { FigureSpec } from '../../../player/stage.ts';
-import { disruptiveServerScenarios } from '../disruptive-server-scenarios.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import { disruptiveServerScenarios } from '../scenarios/disruptive-server.ts';
 import DisruptiveServerStage from './DisruptiveServerStage.svelte';
 
 export default {

@@ -1,8 +1,8 @@
-import type { Frame } from '../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
+import { type EntryView, getEntryView, listCommittedEntries } from '../engine/board/entries.ts';
 import { getTermRecord, listServers } from '../engine/derived.ts';
 import { formatServer } from '../engine/format.ts';
 import type { RaftAction, RaftEvent, RaftState } from '../engine/types.ts';
-import { type EntryView, getEntryView, listCommittedEntries } from '../entries.ts';
 
 export type RaftFrame = Frame<RaftState, RaftAction, RaftEvent>;
 

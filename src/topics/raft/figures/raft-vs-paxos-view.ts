@@ -1,4 +1,5 @@
-import type { Frame } from '../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
+import { type EntryView, getEntryView, listCommittedEntries } from '../engine/board/entries.ts';
 import { formatServer } from '../engine/format.ts';
 import { getValueLetter } from '../engine/raft-vs-paxos/captions.ts';
 import { listChosenVotes, listVotes, type PaxosVote } from '../engine/raft-vs-paxos/paxos-votes.ts';
@@ -7,7 +8,6 @@ import type {
   RaftVsPaxosEvent,
   RaftVsPaxosState,
 } from '../engine/raft-vs-paxos/types.ts';
-import { type EntryView, getEntryView, listCommittedEntries } from '../entries.ts';
 import { listTruncatedEntries } from './board-view.ts';
 
 export type RaftVsPaxosFrame = Frame<RaftVsPaxosState, RaftVsPaxosAction, RaftVsPaxosEvent>;

@@ -1,5 +1,5 @@
+import { type EntryView, getEntryView } from '../engine/board/entries.ts';
 import { formatServer, formatServers } from '../engine/format.ts';
-import { type EntryView, getEntryView } from '../entries.ts';
 import type { RaftFrame } from './board-view.ts';
 
 /** Last entries of voter and candidate, as compared by the up-to-date check. */

@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { COMPARED_ALGORITHMS } from './blame.ts';
 import { findCard } from './cards.ts';
 import { countMatches, isPossible, type Outcome } from './outcomes.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { splitGraphemes } from '../script.ts';
 import type { Blame } from './blame.ts';
 import { DIFF_GRANULARITIES, type DiffGranularity, diffTexts } from './edits.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { actionSchema } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
+import { actionSchema } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import type { Script } from '../script.ts';
 import { assignBlame, createConcurrentScript, mergeWithEachAlgorithm } from './blame.ts';
 import { getCaption } from './captions.ts';

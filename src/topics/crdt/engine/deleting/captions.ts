@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { getText, type Id, isSameId } from '../algorithm.ts';
 import { findMessage, getInsert, listLostElements, listUndelivered } from './replicas.ts';
 import type { DeleteRule, DeletingAction, DeletingEvent, DeletingState, Jump } from './types.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import { getText } from '../algorithm.ts';
 import { deletingEngine } from './engine.ts';
 import type { DeleteRule, DeletingAction, DeletingConfig, DeletingState } from './types.ts';

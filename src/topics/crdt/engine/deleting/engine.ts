@@ -1,4 +1,4 @@
-import { defineEngine } from '../../../../lab/engine.ts';
+import { defineEngine } from '#core/engine.ts';
 import { isSameId, listVisible, toKey } from '../algorithm.ts';
 import { createNetwork, deleteAt, deliver, insertAfter, type Network } from '../replica.ts';
 import { typeForward } from '../script.ts';

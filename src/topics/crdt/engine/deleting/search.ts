@@ -1,5 +1,5 @@
-import type { Engine } from '../../../../lab/engine.ts';
-import { type ExploreProgress, type ExploreResult, explore } from '../../../../lab/explore.ts';
+import type { Engine } from '#core/engine.ts';
+import { type ExploreProgress, type ExploreResult, explore } from '#core/search/explore.ts';
 import { toKey } from '../algorithm.ts';
 import { deletingEngine } from './engine.ts';
 import { listReplicaActions } from './legal.ts';

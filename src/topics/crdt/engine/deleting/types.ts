@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
 import type { Id } from '../algorithm.ts';
 import type { Replica } from '../replica.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import type { Algorithm, Operation } from '../algorithm.ts';
 import * as plain from '../plain/index.ts';
 import { PlainText } from '../replay/plain-text.ts';

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { getText } from '../algorithm.ts';
 import type { EditEvent } from './graph.ts';
 import { applyOperation, toOperation } from './transform.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import { SeededRandom } from '../testing/histories.ts';
 import { getCharacters, mergingEngine } from './engine.ts';
 import type { MergingAction, MergingConfig, MergingState } from './types.ts';

@@ -1,4 +1,4 @@
-import { assertLegal, defineEngine } from '../../../../lab/engine.ts';
+import { assertLegal, defineEngine } from '#core/engine.ts';
 import { getText, listVisible } from '../algorithm.ts';
 import { fugue } from '../plain/index.ts';
 import {

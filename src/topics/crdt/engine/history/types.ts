@@ -1,10 +1,5 @@
 import * as v from 'valibot';
-import {
-  type ActionOf,
-  actionSchema,
-  type Immutable,
-  nonNegativeInteger,
-} from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, type Immutable, nonNegativeInteger } from '#core/action.ts';
 import type { Network } from '../replica.ts';
 import type { EventGraph } from './graph.ts';
 import type { OtReplica, TransformStep } from './transform.ts';

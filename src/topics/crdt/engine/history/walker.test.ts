@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { fugue, fugueMax } from '../plain/index.ts';
 import { diamondEditors, loroEditors } from '../testing/editors.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import {
   createMutableReplicas,
   createPlainReplicas,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { ALGORITHM_IDS, type AlgorithmId } from './plain-text.ts';
 import { replayTrace } from './replay.ts';
 import { createReport, measureTask, type ReplayReport } from './report.ts';

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import type { Operation } from '../algorithm.ts';
 import { causalTree } from '../fast/causal-tree.ts';
 import { FastText } from '../fast/document.ts';

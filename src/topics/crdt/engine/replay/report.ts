@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import type { ReplayResult } from './replay.ts';
 
 export interface ReplayReport {

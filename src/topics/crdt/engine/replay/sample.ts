@@ -1,5 +1,5 @@
-import { drawInt, type RandomState, seedRandom } from '../../../../lab/random.ts';
-import { runToEnd, type SlicedTask } from '../../../../lab/slices.ts';
+import { drawInt, type RandomState, seedRandom } from '#core/random.ts';
+import { runToEnd, type SlicedTask } from '#core/slices.ts';
 import type { Id } from '../algorithm.ts';
 import { FastText } from '../fast/document.ts';
 import { fugue } from '../fast/fugue.ts';

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'fflate';
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { BadTrace, compileTrace, MAX_TRACE_BYTES, type Trace } from './trace.ts';
 
 /** Parses a trace's JSON file, gzipped or not. Throws `BadTrace`. */

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 /** Size limit after decompression; the largest published trace has 40 MB. */
 export const MAX_TRACE_BYTES = 2 ** 28;
 const MAX_EDITS = 2 ** 24;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createLinkParameters, openLink } from '../../../../lab/link.ts';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
-import { getBranch } from '../../../../lab/timeline.ts';
+import { createLinkParameters, openLink } from '#core/link.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
+import { getBranch } from '#core/timeline.ts';
 import { getText } from '../algorithm.ts';
 import {
   countTypedCharacters,

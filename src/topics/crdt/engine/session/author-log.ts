@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import type { EditAction } from './editing.ts';
 import { coalesceEdits } from './input.ts';
 import { getReplica, getReplicaIndex } from './references.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { type Doc, getText, type Id, listVisible } from '../algorithm.ts';
 import { measureInterleaving } from '../interleaving.ts';
 import { splitGraphemes } from '../script.ts';

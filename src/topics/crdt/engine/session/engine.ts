@@ -1,4 +1,4 @@
-import { defineEngine } from '../../../../lab/engine.ts';
+import { defineEngine } from '#core/engine.ts';
 import { type Doc, isSameId } from '../algorithm.ts';
 import { createNetwork } from '../replica.ts';
 import { describeAction, getCaption } from './captions.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import { type AuthorLog, appendEntry, entrySchema, type LogEntry } from './author-log.ts';
 import type { SessionState } from './types.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation, type Scenario } from '../../../../lab/engine.ts';
-import { computeFrames, createMainRun, type Run } from '../../../../lab/timeline.ts';
+import { findViolation, type Scenario } from '#core/engine.ts';
+import { computeFrames, createMainRun, type Run } from '#core/timeline.ts';
 import { getText, listVisible } from '../algorithm.ts';
 import type { Script } from '../script.ts';
 import { PRESETS } from '../testing/presets.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
 import type { Doc, Id, InsertStep } from '../algorithm.ts';
 import type { Network } from '../replica.ts';
 

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import * as Y from 'yjs';
+import type { Comparison } from '#core/comparison.ts';
+import { expectRecorded } from '#core/testing/comparison.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import packageJson from '../../../../../package.json' with { type: 'json' };
-import type { Comparison } from '../../../../lab/comparison.ts';
-import { expectRecorded } from '../../../../lab/testing/comparison.ts';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
 import {
   countTypedCharacters,
   type EditorDriver,

@@ -1,5 +1,5 @@
-import { nonNegativeInteger } from '../../../../lab/action.ts';
-import { type ActionIn, createEngineTables } from '../../../../lab/engine-tables.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { getText, isSameId } from '../algorithm.ts';
 import { causalTree, fugue } from '../plain/index.ts';
 import {

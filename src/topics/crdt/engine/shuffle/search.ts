@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { getText } from '../algorithm.ts';
 import { causalTree } from '../plain/index.ts';
 import type { ShuffleAction, ShuffleState } from './engine.ts';

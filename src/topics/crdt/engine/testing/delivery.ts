@@ -1,5 +1,5 @@
-import type { Engine } from '../../../../lab/engine.ts';
-import { assertLegal } from '../../../../lab/engine.ts';
+import type { Engine } from '#core/engine.ts';
+import { assertLegal } from '#core/engine.ts';
 import { type Algorithm, type Doc, toKey } from '../algorithm.ts';
 import { findBrokenPairs } from '../broken-pairs.ts';
 import {

@@ -1,4 +1,4 @@
-import { drawInt, type RandomState, seedRandom } from '../../../../lab/random.ts';
+import { drawInt, type RandomState, seedRandom } from '#core/random.ts';
 
 /** Stateful seeded generator for tests, which need no immutable frames. */
 export class SeededRandom {

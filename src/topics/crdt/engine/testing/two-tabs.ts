@@ -1,6 +1,6 @@
-import { Player } from '../../../../player/player.svelte.ts';
-import { SharedBranch } from '../../../../player/shared-branch.ts';
-import { writingScenarios } from '../../writing-scenarios.ts';
+import { Player } from '#player/player.svelte.ts';
+import { SharedBranch } from '#player/shared-branch.ts';
+import { writingScenarios } from '../../scenarios/writing.ts';
 import { getText } from '../algorithm.ts';
 import { type LogEntry, mergeLogs } from '../session/author-log.ts';
 import { createEditAction, type TextInput } from '../session/input.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
-import { formatInteger } from '../../../../lab/format.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
 import type { FastText } from '../fast/document.ts';
 import { loadText } from '../fast/save.ts';
 import type { Recording, TraceSnapshot } from './record.ts';

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import type { FastText } from '../fast/document.ts';
 import { countMetadataBytes, saveText } from '../fast/save.ts';
 import { type ReplayOptions, type ReplayProgress, replayTrace } from '../replay/replay.ts';

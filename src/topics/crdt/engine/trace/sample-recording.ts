@@ -1,4 +1,4 @@
-import { runInSlices, type SlicedTask } from '../../../../lab/slices.ts';
+import { runInSlices, type SlicedTask } from '#core/slices.ts';
 import { createSampleTraceSliced } from '../replay/sample.ts';
 import { compileTrace } from '../replay/trace.ts';
 import { type Recording, recordTrace } from './record.ts';

@@ -1,4 +1,4 @@
-import { runInSlices } from '../../../../lab/slices.ts';
+import { runInSlices } from '#core/slices.ts';
 import { compileTrace, type TraceTransaction } from '../replay/trace.ts';
 import { type Recording, recordTrace } from './record.ts';
 import session from './two-authors.json' with { type: 'json' };

@@ -1,9 +1,8 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { type AnyScenario, withCustomConfig } from '../../../../lab/engine.ts';
-import { formatInteger } from '../../../../lab/format.ts';
-import type { StageController } from '../../../../player/stage.ts';
-import { customComplaint } from '../../complaint-scenarios.ts';
+import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
+import type { StageController } from '#player/stage.ts';
 import {
   type CustomCase,
   getValidationError,
@@ -11,6 +10,7 @@ import {
   MAX_GRAPHEMES,
 } from '../../engine/complaints/custom-case.ts';
 import type { ComplaintState } from '../../engine/complaints/types.ts';
+import { customComplaint } from '../../scenarios/complaint.ts';
 
 /** Form for the texts of a custom case. */
 interface Props {

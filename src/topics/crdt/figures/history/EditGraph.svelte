@@ -1,6 +1,6 @@
 <script lang="ts">
-import Letter from '../../../../drawing/Letter.svelte';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import type { GraphView } from './merging-view.ts';
 import TextBlock from './TextBlock.svelte';
 

@@ -14,8 +14,8 @@ export const getLetterX = (letter: number, letters: number): number =>
 </script>
 
 <script lang="ts">
-import Letter from '../../../../drawing/Letter.svelte';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { type ListElement, toKey } from '../../engine/algorithm.ts';
 
 /** Elements of a CRDT, tombstones included, as tiles or as a grid of spots. */

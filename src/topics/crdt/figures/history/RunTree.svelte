@@ -1,7 +1,7 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import Letter from '../../../../drawing/Letter.svelte';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import type { TreeRun } from './runs.ts';
 
 /** Base text with the runs that are attached to it, in text order from top to bottom. */

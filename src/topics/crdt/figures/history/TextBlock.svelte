@@ -7,7 +7,7 @@ export const getLetterX = (letter: number): number => PADDING + (letter + 0.5) *
 </script>
 
 <script lang="ts">
-import Block from '../../../../drawing/Block.svelte';
+import Block from '#drawing/Block.svelte';
 
 /** Text drawn as one block, centred on the origin or starting there. */
 interface Props {

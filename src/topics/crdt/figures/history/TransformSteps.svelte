@@ -1,6 +1,6 @@
 <script lang="ts">
-import Letter from '../../../../drawing/Letter.svelte';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import type { TransformView } from './merging-view.ts';
 
 /** Index of a remote edit as OT transforms it, one row per concurrent edit. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
-import { historyScenarios, type MergingFrame } from '../../history-scenarios.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { historyScenarios, type MergingFrame } from '../../scenarios/history.ts';
 import { createMergingView } from './merging-view.ts';
 import { getPaneCaptions } from './pane-captions.ts';
 

@@ -4,7 +4,7 @@ import { LOCAL } from '../../engine/history/engine.ts';
 import type { EventGraph } from '../../engine/history/graph.ts';
 import type { MergingState } from '../../engine/history/types.ts';
 import { PLACEHOLDER_REPLICA } from '../../engine/history/walker.ts';
-import type { MergingFrame } from '../../history-scenarios.ts';
+import type { MergingFrame } from '../../scenarios/history.ts';
 import { groupIntoRuns, type TreeRun } from './runs.ts';
 
 /** An edit as a tile of the graph, or of a log. */

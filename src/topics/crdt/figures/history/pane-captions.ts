@@ -1,6 +1,6 @@
 import { toKey } from '../../engine/algorithm.ts';
 import { countTransforms, LOCAL } from '../../engine/history/engine.ts';
-import type { MergingFrame } from '../../history-scenarios.ts';
+import type { MergingFrame } from '../../scenarios/history.ts';
 
 /** Two short lines. */
 export type PaneCaption = readonly [string, string?];

@@ -1,6 +1,6 @@
 <script lang="ts">
-import Letter from '../../../../drawing/Letter.svelte';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import Letter from '#drawing/Letter.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { getNodeX, getRowY, getTileOffset, type TreeLayout } from './layout.ts';
 import type { TreeRow, TreeRows } from './rows.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { attachArrowKeys } from '../../../../drawing/arrow-keys.ts';
+import { attachArrowKeys } from '#drawing/arrow-keys.ts';
 import { getNodeX, getRowY, getTileOffset, type TreeLayout } from './layout.ts';
 import type { TreeRows } from './rows.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageController } from '../../../../player/stage.ts';
+import type { StageController } from '#player/stage.ts';
 import { getText } from '../../engine/algorithm.ts';
 import { type EditAction, planRevert } from '../../engine/session/editing.ts';
 import {

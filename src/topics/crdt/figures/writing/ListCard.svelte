@@ -7,7 +7,7 @@ export const getHeight = (lines: number): number => 12 + lines * LINE_HEIGHT;
 </script>
 
 <script lang="ts">
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import SharedElement from '#drawing/SharedElement.svelte';
 import type { Line } from './lines.ts';
 
 /**

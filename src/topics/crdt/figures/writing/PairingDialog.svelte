@@ -1,7 +1,7 @@
 <script lang="ts">
 import { onMount, untrack } from 'svelte';
-import QrCode from '../../../../player/QrCode.svelte';
-import { openRoom } from '../../../../player/room.ts';
+import QrCode from '#player/QrCode.svelte';
+import { openRoom } from '#player/room.ts';
 import { roomTransport } from './channels.ts';
 import type { Sharing } from './sharing.svelte.ts';
 import { WebRtcConnection } from './webrtc.ts';

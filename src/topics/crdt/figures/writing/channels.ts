@@ -1,4 +1,4 @@
-import { createSender } from '../../../../player/room.ts';
+import { createSender } from '#player/room.ts';
 
 /** Ordered message channel between two peers. Messages sent while it is down are lost. */
 export interface Channel {

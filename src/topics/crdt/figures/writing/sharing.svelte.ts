@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
-import type { SharedBranch } from '../../../../player/shared-branch.ts';
-import type { StageController } from '../../../../player/stage.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import type { SharedBranch } from '#player/shared-branch.ts';
+import type { StageController } from '#player/stage.ts';
 import { type LogEntry, mergeLogs } from '../../engine/session/author-log.ts';
 import { isFullySynced } from '../../engine/session/captions.ts';
 import { sessionEngine } from '../../engine/session/engine.ts';
 import { Peer } from '../../engine/session/peer.ts';
 import { type SessionState, sessionActions } from '../../engine/session/types.ts';
-import { writingScenarios } from '../../writing-scenarios.ts';
+import { writingScenarios } from '../../scenarios/writing.ts';
 import type { Channel, ChannelFactory } from './channels.ts';
 
 const payloadSchema = v.variant('type', [

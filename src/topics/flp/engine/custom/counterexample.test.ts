@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { classifyProtocol } from '../classify.ts';
 import { applyEvent, createInitialConfiguration } from '../exact-configuration.ts';
 import { findCounterexample } from './counterexample.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { defineEngine } from '../../../../lab/engine.ts';
-import { formatList } from '../../../../lab/format.ts';
+import { defineEngine } from '#core/engine.ts';
+import { formatList } from '#core/format.ts';
 import type { Bit } from '../protocol.ts';
 import { LIMITS } from './limits.ts';
 import { abbreviateMessage } from './message-text.ts';

@@ -1,4 +1,4 @@
-import { drawInt, seedRandom } from '../../../../lab/random.ts';
+import { drawInt, seedRandom } from '#core/random.ts';
 import { listInputVectors } from '../graph.ts';
 import type { Bit, Protocol } from '../protocol.ts';
 import { TransitionSystem } from '../transition-system.ts';

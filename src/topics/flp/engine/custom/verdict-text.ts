@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import type { LapEvidence } from './fair-schedule.ts';
 import type { SearchSummary } from './record.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
-import { formatInteger } from '../../../../lab/format.ts';
+import { type ActionOf, actionSchema } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
+import { formatInteger } from '#core/format.ts';
 import type { Bit } from '../protocol.ts';
 
 export const SCHEDULERS = ['oldest', 'random', 'deadlines', 'adversary'] as const;

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { type ActionIn, createEngineTables } from '../../../../lab/engine-tables.ts';
-import { drawUnit, type RandomState, seedRandom } from '../../../../lab/random.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
+import { drawUnit, type RandomState, seedRandom } from '#core/random.ts';
 import { createInitialConfiguration } from '../exact-configuration.ts';
 import type { LocalState } from '../protocol.ts';
 import { takeStep } from '../step.ts';

@@ -1,4 +1,4 @@
-import { formatRefusal } from '../../../../lab/rules.ts';
+import { formatRefusal } from '#core/rules.ts';
 import type { Envelope, LocalState } from '../protocol.ts';
 import type { ProtocolSpec } from '../protocols/index.ts';
 import type { FlpState, SentMessage } from './types.ts';

@@ -1,4 +1,4 @@
-import { runToEnd } from '../../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import {
   applyEventId,
   type Configuration,

@@ -1,4 +1,4 @@
-import { formatRefusal } from '../../../../lab/rules.ts';
+import { formatRefusal } from '#core/rules.ts';
 import type { Protocol } from '../protocol.ts';
 import { createProtocol, type ProtocolSpec } from '../protocols/index.ts';
 import { listStepOutcomes, type StepOutcome } from '../step.ts';

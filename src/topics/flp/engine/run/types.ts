@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import type { Bit, FlpEvent, LocalState } from '../protocol.ts';
 import type { ProtocolSpec } from '../protocols/index.ts';
 import type { FlpAction } from './engine.ts';

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { type ActionOf, type Immutable, nonNegativeInteger } from '../../../../lab/action.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { formatList } from '../../../../lab/format.ts';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { type ActionOf, type Immutable, nonNegativeInteger } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { formatList } from '#core/format.ts';
+import { runToEnd } from '#core/slices.ts';
 import { CASES } from '../cases.ts';
 import { describeSqlAnomaly } from '../describe-anomaly.ts';
 import { isolationEngine } from '../engine.ts';

@@ -1,5 +1,5 @@
-import type { Step } from '../../../../lab/engine.ts';
-import { formatList } from '../../../../lab/format.ts';
+import type { Step } from '#core/engine.ts';
+import { formatList } from '#core/format.ts';
 import { describeSerialMatch, describeStep, getTxnName } from '../captions.ts';
 import { isolationEngine } from '../engine.ts';
 import { createTransaction } from '../executor.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { formatCells, formatRowName } from '../format-row.ts';
 import { type Config, createInitialState, runInterleaving } from '../scheduler.ts';
 import { INITIAL_WRITER, listCommittedRows } from '../state.ts';

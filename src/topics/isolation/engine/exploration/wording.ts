@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import type { Script } from '../statements.ts';
 import type { Cells } from '../values.ts';
 import type { Exploration } from './engine.ts';

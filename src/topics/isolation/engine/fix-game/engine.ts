@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { actionSchema, type Immutable } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
+import { actionSchema, type Immutable } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import { type Exploration, exploreAll } from '../exploration/engine.ts';
 import { compareScores, computeScore, listBestFixIds, listFixOptions } from './options.ts';
 

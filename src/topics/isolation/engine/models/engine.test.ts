@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { runAllInterleavings, tallyOutcomes } from '../interleavings.ts';
 import { createCaseConfig } from '../testing/recorded.ts';
 import { findModel, listAllowedAnomalies, type ModelsState, modelsEngine } from './engine.ts';

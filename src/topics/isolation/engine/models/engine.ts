@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { actionSchema, type Immutable } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
-import { formatList } from '../../../../lab/format.ts';
+import { actionSchema, type Immutable } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
+import { formatList } from '#core/format.ts';
 import { findExecution } from '../formal/abstract-execution.ts';
 import { ANOMALIES } from '../formal/anomalies.ts';
 import { type Axiom, type ConsistencyModel, MODELS } from '../formal/models.ts';

@@ -1,5 +1,5 @@
 import { group } from 'd3-array';
-import { drawInt, seedRandom } from '../../../../lab/random.ts';
+import { drawInt, seedRandom } from '#core/random.ts';
 import type { State } from '../state.ts';
 import {
   createDatabase,

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Solver } from '../../../../lab/challenge.ts';
-import { type ActionIn, createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { Solver } from '#core/challenge.ts';
+import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { describeStep } from '../captions.ts';
 import { isolationEngine } from '../engine.ts';
 import { canSend, createInitialState, stepTransaction } from '../scheduler.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { simCourse } from '../sim/course.ts';
 import { simEngine } from '../sim/engine.ts';
 import type { SimConfig, SimEvent, SimState } from '../sim/types.ts';

@@ -3,11 +3,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:f
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { describe, expect, test } from 'vitest';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { FAST_FOLDER } from '../../../../lab/testing/fast-folder.ts';
-import { THOROUGH, thoroughOnly } from '../../../../lab/testing/thorough.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { FAST_FOLDER } from '#core/testing/fast-folder.ts';
+import { THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
+import { type NamedFile, openStore } from '../../cli/replay-command.ts';
 import { replayStates } from '../real/replay.ts';
-import { type NamedFile, openStore } from '../real/replay-command.ts';
 import { readMetadataFiles } from '../real/testing/real-store.ts';
 import type { SimConfig } from '../sim/types.ts';
 import type { Version } from '../tree/types.ts';

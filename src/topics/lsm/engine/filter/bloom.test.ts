@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
 import { inTemporaryDirectory, openStoreAt, uniform } from '../real/testing/real-store.ts';
 import { createBloomFilter, hashBytes, mayContain } from './bloom.ts';
 

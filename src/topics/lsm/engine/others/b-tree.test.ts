@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { open } from 'lmdb';
 import { expect, test } from 'vitest';
-import { drawInt, seedRandom } from '../../../../lab/random.ts';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
+import { drawInt, seedRandom } from '#core/random.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
 import { inTemporaryDirectory } from '../real/testing/real-store.ts';
 import { countDirtyPages, createBTree, PAGE_BYTES, put } from './b-tree.ts';
 

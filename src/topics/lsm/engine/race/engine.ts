@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import type { StoreName } from '../others/stores.ts';
 import { formatDecimalBytes } from '../space-growth/engine.ts';
 import { getLaneSnapshot, type LaneSnapshot } from './lane-snapshot.ts';

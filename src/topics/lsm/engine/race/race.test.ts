@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
-import { THOROUGH } from '../../../../lab/testing/thorough.ts';
+import { runToEnd } from '#core/slices.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 import { STORE_NAMES } from '../others/stores.ts';
 import type { WorkloadSpec } from '../workloads/types.ts';
 import { getLaneSnapshots, raceCourse, raceEngine } from './engine.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { loadConfig } from '../../../../lab/engine.ts';
-import { openTimeline } from '../../../../lab/timeline.ts';
-import { sampleReplayScenario } from '../../replay-scenario.ts';
+import { loadConfig } from '#core/engine.ts';
+import { openTimeline } from '#core/timeline.ts';
+import { sampleReplayScenario } from '../../scenarios/replay.ts';
 import { formatReplayCaption } from './captions.ts';
 import type { WindowState } from './window.ts';
 

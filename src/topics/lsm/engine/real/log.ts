@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 
 /**
  * Parsed line of LevelDB's info log (LOG), which is free text. Only lines about the tree are parsed

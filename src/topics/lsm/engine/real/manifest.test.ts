@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { expectEqual } from '../../../../lab/testing/expect-equal.ts';
+import { expectEqual } from '#core/testing/expect-equal.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import { decodeLatin1 } from './coding.ts';
 import { BLOCK_BYTES, readRecords } from './log-format.ts';

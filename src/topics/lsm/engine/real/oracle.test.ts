@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { type NamedFile, openStore, replayDirectory } from '../../cli/replay-command.ts';
 import type { DisabledRules, TreeOptions } from '../tree/options.ts';
 import { classifyEdit, countEdits, type EditSource, getEdit } from './edits.ts';
 import type { LogEvent } from './log.ts';
 import { type ReplayState, replayStates } from './replay.ts';
-import { type NamedFile, openStore, replayDirectory } from './replay-command.ts';
 import { parseLog } from './testing/parse.ts';
 import {
   clustered,

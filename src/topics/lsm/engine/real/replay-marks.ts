@@ -1,5 +1,5 @@
-import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
-import type { Engine, Frame } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema } from '#core/action.ts';
+import type { Engine, Frame } from '#core/engine.ts';
 import type { RecordedOutcome } from './window.ts';
 
 export const replayActions = actionSchema('apply');

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { IllegalAction } from '../../../../lab/engine.ts';
+import { IllegalAction } from '#core/engine.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import type { InternalKey } from '../tree/types.ts';
 import { formatNumberRanges } from './captions.ts';

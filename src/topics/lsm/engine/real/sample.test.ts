@@ -1,9 +1,9 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { type NamedFile, openStore, replayDirectory } from '../../cli/replay-command.ts';
 import { replayStates } from './replay.ts';
-import { type NamedFile, openStore, replayDirectory } from './replay-command.ts';
 
 const FOLDER = join(import.meta.dirname, '../../../../../public/samples/leveldb');
 

@@ -2,8 +2,8 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
 import { expect, test } from 'vitest';
+import { openStore } from '../../cli/replay-command.ts';
 import { replayStates } from './replay.ts';
-import { openStore } from './replay-command.ts';
 import { StoreScanner } from './store-scanner.ts';
 import { inTemporaryDirectory, readMetadataFiles } from './testing/real-store.ts';
 

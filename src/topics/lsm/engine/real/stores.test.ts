@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type NamedFile, replayDirectory } from './replay-command.ts';
+import { type NamedFile, replayDirectory } from '../../cli/replay-command.ts';
 
 /** Files by level, deepest empty levels left out. */
 function levelsOf(files: readonly NamedFile[]): number[] {

@@ -1,4 +1,4 @@
-import { defineEngine } from '../../../../lab/engine.ts';
+import { defineEngine } from '#core/engine.ts';
 import { DEFAULT_OPTIONS, type StoreImplementation } from '../tree/options.ts';
 import type { Version } from '../tree/types.ts';
 import { applyChanges, checkVersionOrder } from '../tree/version.ts';

@@ -1,7 +1,7 @@
 /** Our rules against RocksDB's own choices: those recorded, and new ones where it is installed. */
 import { describe, expect, test } from 'vitest';
-import type { Comparison } from '../../../../lab/comparison.ts';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
+import type { Comparison } from '#core/comparison.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
 import { pickFifo } from './fifo.ts';
 import { FIFO_FLAGS, hasDbBench, overwriteRocksDB, UNIVERSAL_FLAGS } from './testing/db-bench.ts';
 import recorded from './testing/rocksdb.json' with { type: 'json' };

@@ -1,7 +1,7 @@
 /** Exhaustive search of a tiny store, and the shortest counterexample for each disabled rule. */
 import { describe, expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
-import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
+import { exploreAll } from '#core/search/explore.ts';
+import { thoroughOnly } from '#core/testing/thorough.ts';
 import type { DisabledRules } from '../tree/options.ts';
 import { createBoundedEngine, getStateKey, type SearchBounds } from './bounded.ts';
 import { createTinyConfig } from './breakable.ts';

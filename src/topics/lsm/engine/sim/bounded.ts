@@ -1,4 +1,4 @@
-import type { Engine } from '../../../../lab/engine.ts';
+import type { Engine } from '#core/engine.ts';
 import { simEngine } from './engine.ts';
 import type {
   CompactionJob,

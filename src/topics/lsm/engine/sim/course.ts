@@ -1,4 +1,4 @@
-import type { CourseContext } from '../../../../lab/engine.ts';
+import type { CourseContext } from '#core/engine.ts';
 import { getRefusalReason } from './action-rules.ts';
 import { hasBackgroundWork, isBackgroundDue, isMergeComplete } from './background.ts';
 import { isWrite, isWriteStalled, needsRotation, peekOperation, UNTIL_FULL } from './client.ts';

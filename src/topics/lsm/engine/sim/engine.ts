@@ -1,5 +1,5 @@
-import { defineEngine, type Step } from '../../../../lab/engine.ts';
-import { runToEnd, type SlicedTask as Slices } from '../../../../lab/slices.ts';
+import { defineEngine, type Step } from '#core/engine.ts';
+import { runToEnd, type SlicedTask as Slices } from '#core/slices.ts';
 import type { CompactPointers } from '../tree/types.ts';
 import { NUM_LEVELS } from '../tree/types.ts';
 import { createEmptyVersion } from '../tree/version.ts';

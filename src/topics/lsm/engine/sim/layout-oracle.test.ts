@@ -5,7 +5,7 @@ import { ClassicLevel } from 'classic-level';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { FAST_FOLDER } from '../../../../lab/testing/fast-folder.ts';
+import { FAST_FOLDER } from '#core/testing/fast-folder.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import { completeInputs } from '../tree/picker.ts';
 import { simEngine } from './engine.ts';

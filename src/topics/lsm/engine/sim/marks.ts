@@ -1,4 +1,4 @@
-import type { MarkKind, StepSize } from '../../../../lab/engine.ts';
+import type { MarkKind, StepSize } from '#core/engine.ts';
 import type { SimEvent } from './types.ts';
 
 /** Kinds of mark under the scrubber, in ascending priority. */

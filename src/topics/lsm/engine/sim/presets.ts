@@ -1,4 +1,4 @@
-import type { CourseContext } from '../../../../lab/engine.ts';
+import type { CourseContext } from '#core/engine.ts';
 import type { TreeOptions } from '../tree/options.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import { countLoadOperations } from '../workloads/generate.ts';

@@ -1,7 +1,7 @@
 /** Property tests: the invariants hold under random actions, and fail when a rule is disabled. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import type { DisabledRules } from '../tree/options.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
 import { isBaseLevelForKey } from '../tree/placement.ts';

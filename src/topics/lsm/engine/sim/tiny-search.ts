@@ -1,4 +1,4 @@
-import { type ExploreProgress, type ExploreResult, explore } from '../../../../lab/explore.ts';
+import { type ExploreProgress, type ExploreResult, explore } from '#core/search/explore.ts';
 import type { DisabledRules } from '../tree/options.ts';
 import { createBoundedEngine, getStateKey, type SearchBounds } from './bounded.ts';
 import { createTinyConfig } from './breakable.ts';

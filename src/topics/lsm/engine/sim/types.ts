@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
-import type { LabEvent } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
+import type { LabEvent } from '#core/engine.ts';
 import type { DisabledRules, TreeOptions } from '../tree/options.ts';
 import type { CompactionPick } from '../tree/picker.ts';
 import type { CompactPointers, EntryType, FileMeta, Version } from '../tree/types.ts';

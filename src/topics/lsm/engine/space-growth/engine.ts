@@ -1,5 +1,5 @@
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../../lab/format.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
 import { formatDecimalBytes } from '../sizes.ts';
 
 export { formatDecimalBytes };

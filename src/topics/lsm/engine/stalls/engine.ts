@@ -1,5 +1,5 @@
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../../lab/format.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
 import type { CompactionSpan, Span, StallCause, StallTimeline, WriteStall } from './timeline.ts';
 
 /** State of the figure that steps through the write stalls of a LOG. */

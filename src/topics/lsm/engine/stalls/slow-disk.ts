@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { UNIFORM_LOAD } from '../fast/loads.ts';
 import { advanceFastRun, startFastRun } from '../fast/run.ts';
 import type { StallTimeline, WriteStall } from './timeline.ts';

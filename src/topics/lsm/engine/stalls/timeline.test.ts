@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
-import { cleanText } from '../../../../reading/text.ts';
-import { reading } from '../../reading.ts';
+import { runToEnd } from '#core/slices.ts';
+import { cleanText } from '#paste/text.ts';
+import { reading } from '../../paste/grammar.ts';
 import { hasDbBench, overwriteRocksDB } from '../runs/testing/db-bench.ts';
 import { countStallsByCause, stallEngine } from './engine.ts';
 import type { StallTimeline } from './timeline.ts';

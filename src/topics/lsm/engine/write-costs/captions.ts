@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { sum } from '../sim/amplification.ts';
 import { formatCount } from '../sim/phrases.ts';
 import type { TableWrite, TraceStep } from './trace.ts';

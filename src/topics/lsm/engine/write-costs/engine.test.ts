@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
-import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
-import { writeCostScenarios } from '../../write-cost-scenarios.ts';
+import { runToEnd } from '#core/slices.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { writeCostScenarios } from '../../scenarios/write-cost.ts';
 import { sum } from '../sim/amplification.ts';
 import { simCourse } from '../sim/course.ts';
 import { simEngine } from '../sim/engine.ts';

@@ -1,5 +1,5 @@
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { runToEnd, type SlicedTask } from '../../../../lab/slices.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { runToEnd, type SlicedTask } from '#core/slices.ts';
 import { UNIFORM_OVERWRITES } from '../sim/presets.ts';
 import type { SimConfig } from '../sim/types.ts';
 import { formatStepCaption } from './captions.ts';

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import type { Counters } from '../sim/types.ts';
 import type { FileMeta } from '../tree/types.ts';
 import { sumFileBytes } from '../tree/version.ts';

@@ -1,4 +1,4 @@
-import { drawInt, type RandomState } from '../../../../lab/random.ts';
+import { drawInt, type RandomState } from '#core/random.ts';
 import type { Endpoint } from '../net/address.ts';
 import type { HolePuncherState } from './hole-puncher-state.ts';
 import type { AgentReaction } from './react.ts';

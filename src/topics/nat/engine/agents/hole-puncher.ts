@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import { formatEndpoint, isSameEndpoint } from '../net/address.ts';
 import type { Packet, Payload } from '../net/types.ts';
 import { openSockets, probeRandomPort } from './birthday-probing.ts';

@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import type { Host } from '../net/types.ts';
 import { getAgentKind } from './registry.ts';
 import type { AgentEffect, AgentInput, AgentState } from './types.ts';

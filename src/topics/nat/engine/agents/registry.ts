@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import type { AgentReaction } from './react.ts';
 import type { AgentConfig, AgentInput, AgentState } from './types.ts';
 

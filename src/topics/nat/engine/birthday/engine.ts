@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
-import { formatInteger } from '../../../../lab/format.ts';
+import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
+import { formatInteger } from '#core/format.ts';
 import { computeHitProbability, PORT_COUNT } from './formula.ts';
 import { drawTrial, simulateTrials } from './trial.ts';
 import type { BirthdayConfig, BirthdayEvent, BirthdayState } from './types.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { type Frame, findViolation } from '../../../../lab/engine.ts';
-import { computeFrames, createMainRun, labelFrames } from '../../../../lab/timeline.ts';
-import { checklistScenarios } from '../../checklist-scenarios.ts';
+import { type Frame, findViolation } from '#core/engine.ts';
+import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
+import { checklistScenarios } from '../../scenarios/checklist.ts';
 import { DEFAULT_ICE_PAIR, type IcePairConfig } from '../ice/pair.ts';
 import { getIceAgents } from '../ice/run.ts';
 import { runIce } from '../ice/testing/run.ts';

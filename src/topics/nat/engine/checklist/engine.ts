@@ -1,5 +1,5 @@
-import type { ActionOf } from '../../../../lab/action.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { ActionOf } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { findPair } from '../ice/context.ts';
 import { buildIceTopology, type IcePairConfig } from '../ice/pair.ts';
 import { getIceAgents, isIceSettled } from '../ice/run.ts';

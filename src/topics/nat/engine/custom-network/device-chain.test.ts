@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { withCustomConfig } from '../../../../lab/engine.ts';
-import { encodeRun, MAX_RUN_TEXT } from '../../../../lab/link.ts';
-import { roundTripRun } from '../../../../lab/testing/round-trip.ts';
-import { createMainRun } from '../../../../lab/timeline.ts';
-import { customNetworkScenarios } from '../../custom-network-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { encodeRun, MAX_RUN_TEXT } from '#core/link.ts';
+import { roundTripRun } from '#core/testing/round-trip.ts';
+import { createMainRun } from '#core/timeline.ts';
+import { customNetworkScenarios } from '../../scenarios/custom-network.ts';
 import { simulateConnection } from '../connect.ts';
 import { buildPairTopology, type PairConfig } from '../pair.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seedRandom } from '../../../../lab/random.ts';
+import { seedRandom } from '#core/random.ts';
 import type { AgentInput } from '../agents/types.ts';
 import type { Endpoint } from '../net/address.ts';
 import {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { findViolation } from '#core/engine.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
 import { discoverBehavior, getDiscoveryClient } from './discover.ts';
 import { type DiscoveryAction, discoveryEngine } from './engine.ts';

@@ -1,5 +1,5 @@
-import type { ActionOf } from '../../../../lab/action.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { ActionOf } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import type { DeviceKindId } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { createNetState } from '../net/start.ts';

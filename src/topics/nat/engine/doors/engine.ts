@@ -1,7 +1,7 @@
 import '../agents/manual-host.ts';
 import * as v from 'valibot';
-import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import { getDeviceKind } from '../kinds.ts';
 import type { Endpoint } from '../net/address.ts';
 import { expireEntries, getNextExpiry } from '../net/expiry.ts';

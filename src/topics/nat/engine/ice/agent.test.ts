@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seedRandom } from '../../../../lab/random.ts';
+import { seedRandom } from '#core/random.ts';
 import type { Signal } from '../agents/types.ts';
 import { createNetState } from '../net/start.ts';
 import { advance } from '../net/step.ts';

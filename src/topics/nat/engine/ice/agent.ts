@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import type { AgentReaction } from '../agents/react.ts';
 import { registerAgent } from '../agents/registry.ts';
 import type { AgentEffect, AgentInput } from '../agents/types.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns, THOROUGH, thoroughOnly } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { simulateConnection } from '../connect.ts';
 import { DEVICE_KIND_IDS, type DeviceKindId } from '../kinds.ts';
 import { DEFAULT_PAIR } from '../pair.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { isSameEndpoint } from '../net/address.ts';
 import { comparePairs, formChecklist, insertPair } from './checklist.ts';
 import { computeCandidatePriority, computePairPriority } from './priority.ts';

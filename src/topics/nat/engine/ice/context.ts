@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import type { AgentEffect } from '../agents/types.ts';
 import { formatEndpoint } from '../net/address.ts';
 import type {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { getRetransmissionSchedule } from '../stun/retransmission.ts';
 import { DEFAULT_ICE_PAIR, type IcePairConfig } from './pair.ts';
 import { getIceAgents } from './run.ts';

@@ -1,4 +1,4 @@
-import { drawInt, type RandomState } from '../../../../lab/random.ts';
+import { drawInt, type RandomState } from '#core/random.ts';
 import { comparePairs, computePriorityForRole } from './checklist.ts';
 import { type AgentContext, findPair, log, setPairState, updateAgent } from './context.ts';
 import { considerNomination } from './nominate.ts';

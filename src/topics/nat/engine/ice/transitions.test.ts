@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { seedRandom } from '../../../../lab/random.ts';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { seedRandom } from '#core/random.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { stepAgent } from '../agents/react.ts';
 import type { IcePayload, Packet } from '../net/types.ts';
 import { DEFAULT_ICE_PAIR } from './pair.ts';

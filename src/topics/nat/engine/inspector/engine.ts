@@ -1,6 +1,6 @@
-import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { fromHex, toHex } from '../stun/bytes.ts';
 import { type DecodedMessage, type DecodeFailure, decode } from '../stun/decode.ts';
 import { checkFingerprint, checkIntegrity, deriveShortTermKey } from '../stun/integrity.ts';

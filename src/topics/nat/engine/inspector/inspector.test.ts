@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import { PASSWORD, REQUEST, RESPONSE_IPV4, RESPONSE_IPV6 } from '../stun/testing/vectors.ts';
 import { decodeMessage, inspectorEngine, listFields, verifyMessage } from './engine.ts';
 import type { InspectorState } from './types.ts';

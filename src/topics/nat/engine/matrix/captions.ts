@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import type { ConnectionOutcome } from '../connect.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import { simulateConnection } from '../connect.ts';
 import { DEVICE_KIND_IDS } from '../kinds.ts';
 import { getFullMatrix } from '../testing/full-matrix.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { ActionOf } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { ActionOf } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { type ConnectionOutcome, simulateConnection } from '../connect.ts';
 import { DEVICE_KIND_IDS, type DeviceKindId, formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import { caption } from './captions.ts';

@@ -1,4 +1,4 @@
-import { drawInt, type RandomState } from '../../../../lab/random.ts';
+import { drawInt, type RandomState } from '#core/random.ts';
 import { type Endpoint, formatEndpoint, isSameEndpoint } from './address.ts';
 import type { Device, NatTable, Packet } from './types.ts';
 

@@ -1,4 +1,4 @@
-import { seedRandom } from '../../../../lab/random.ts';
+import { seedRandom } from '#core/random.ts';
 import { getAgentKind } from '../agents/registry.ts';
 import { dispatchToAgent } from './step.ts';
 import type { NatTable, NetState, Topology } from './types.ts';

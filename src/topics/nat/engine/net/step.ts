@@ -1,4 +1,4 @@
-import { drawInt, drawUnit, type RandomState } from '../../../../lab/random.ts';
+import { drawInt, drawUnit, type RandomState } from '#core/random.ts';
 import { stepAgent } from '../agents/react.ts';
 import type { AgentEffect, AgentInput } from '../agents/types.ts';
 import { isSameEndpoint } from './address.ts';

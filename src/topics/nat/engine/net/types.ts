@@ -1,4 +1,4 @@
-import type { RandomState } from '../../../../lab/random.ts';
+import type { RandomState } from '#core/random.ts';
 import type { AgentConfig, AgentState, Signal } from '../agents/types.ts';
 import type { Endpoint } from './address.ts';
 

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { ActionOf } from '../../../../lab/action.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { ActionOf } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { formatDrop } from '../net/reasons.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import { getPeerStates, isFinished, pathEngine } from './engine.ts';
 import type { PathConfig, PathEvent, PathState } from './types.ts';
 

@@ -1,4 +1,4 @@
-import { runToEnd, type SlicedTask } from '../../../../lab/slices.ts';
+import { runToEnd, type SlicedTask } from '#core/slices.ts';
 import { type ConnectionOutcome, simulateConnection } from '../connect.ts';
 import type { PairConfig, PeerId } from '../pair.ts';
 import { REMEDIES, type Remedy } from './remedies.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { HOST_LOCATIONS, TYPICAL_PAIR } from '../custom-network/locations.ts';
 import type { PairConfig } from '../pair.ts';
 import { evaluateRemedies } from './evaluate.ts';

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { simulateConnection } from '../connect.ts';
 import { HOST_LOCATIONS } from '../custom-network/locations.ts';
 import type { PairConfig } from '../pair.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { concat, encodeUint, fromHex, toHex } from './bytes.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';

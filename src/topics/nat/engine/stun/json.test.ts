@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { fromHex, toHex } from './bytes.ts';
 import { type DecodedMessage, decode } from './decode.ts';
 import { encode } from './encode.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import * as stun from 'stun';
 import { expect, test } from 'vitest';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { encodeUint, readUint, toHex } from './bytes.ts';
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';

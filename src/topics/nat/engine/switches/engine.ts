@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { ActionOf } from '../../../../lab/action.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { ActionOf } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { type ConnectionOutcome, simulateConnection } from '../connect.ts';
 import type { EndpointDependence } from '../net/types.ts';
 import { getDeviceBehavior, type PairConfig, type PeerId, withBehavior } from '../pair.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { explainsFailure, getNodeName } from '../net/reasons.ts';
 import { createNatTable, createNetState } from '../net/start.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type Frame, IllegalAction, type LabEvent, type Release } from '../../../../lab/engine.ts';
+import { type Frame, IllegalAction, type LabEvent, type Release } from '#core/engine.ts';
 import { advance } from '../net/step.ts';
 import type { NetEvent, NetState } from '../net/types.ts';
 import { getPacketKey, listInFlight } from './packets.ts';

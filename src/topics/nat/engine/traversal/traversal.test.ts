@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { findViolation } from '#core/engine.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { DEVICE_KIND_IDS } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { schedule } from '../net/step.ts';

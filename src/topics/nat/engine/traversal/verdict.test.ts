@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { withCustomConfig } from '../../../../lab/engine.ts';
-import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
-import { customNetworkScenarios } from '../../custom-network-scenarios.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { customNetworkScenarios } from '../../scenarios/custom-network.ts';
 import { HOST_LOCATIONS, TYPICAL_PAIR } from '../custom-network/locations.ts';
 import type { PairConfig } from '../pair.ts';
 

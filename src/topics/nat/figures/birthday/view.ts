@@ -1,4 +1,4 @@
-import type { Frame } from '../../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
 import { type BirthdayAction, formatPercent, getHitPort } from '../../engine/birthday/engine.ts';
 import { computeHitProbability } from '../../engine/birthday/formula.ts';
 import { FIRST_PORT } from '../../engine/birthday/trial.ts';

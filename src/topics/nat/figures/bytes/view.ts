@@ -1,4 +1,4 @@
-import type { Frame } from '../../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
 import {
   decodeMessage,
   type InspectorAction,

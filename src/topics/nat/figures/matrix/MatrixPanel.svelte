@@ -1,5 +1,5 @@
 <script lang="ts">
-import type { StageController } from '../../../../player/stage.ts';
+import type { StageController } from '#player/stage.ts';
 import { type DeviceKindId, getDeviceKind } from '../../engine/kinds.ts';
 import { describeCell } from '../../engine/matrix/captions.ts';
 import {
@@ -53,7 +53,7 @@ async function guessPorts() {
 async function openPackets(cell: MatrixCell) {
   const [{ createCellRun }, { encodeRun }] = await Promise.all([
     import('./packets.ts'),
-    import('../../../../lab/link.ts'),
+    import('#core/link.ts'),
   ]);
   const run = createCellRun(variant, cell, table.seed);
   const link = run.config ? `&a=${encodeRun(run)}` : '';

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { withCustomConfig } from '../../../../lab/engine.ts';
-import { encodeRun, MAX_RUN_TEXT } from '../../../../lab/link.ts';
-import { roundTripRun } from '../../../../lab/testing/round-trip.ts';
-import { sampleCases } from '../../../../lab/testing/thorough.ts';
-import { computeFrames, type Run } from '../../../../lab/timeline.ts';
+import { withCustomConfig } from '#core/engine.ts';
+import { encodeRun, MAX_RUN_TEXT } from '#core/link.ts';
+import { roundTripRun } from '#core/testing/round-trip.ts';
+import { sampleCases } from '#core/testing/thorough.ts';
+import { computeFrames, type Run } from '#core/timeline.ts';
 import { getOutcome } from '../../engine/connect.ts';
 import { matrixEngine } from '../../engine/matrix/engine.ts';
 import { MATRIX_VARIANT_IDS } from '../../engine/matrix/variants.ts';
 import { getFullMatrix } from '../../engine/testing/full-matrix.ts';
-import type { TraversalFrame } from '../../peer-scenario.ts';
-import { scenarios } from '../../scenarios.ts';
+import { scenarios } from '../../scenarios/index.ts';
+import type { TraversalFrame } from '../../scenarios/peer.ts';
 import { createCellRun } from './packets.ts';
 
 const scenarioOf = ({ scenario }: Run) => scenarios.find(({ id }) => id === scenario)!;

@@ -1,4 +1,4 @@
-import type { Run } from '../../../../lab/timeline.ts';
+import type { Run } from '#core/timeline.ts';
 import { DEMO_SEED } from '../../engine/birthday/formula.ts';
 import { getDeviceKind } from '../../engine/kinds.ts';
 import type { MatrixCell } from '../../engine/matrix/types.ts';
@@ -8,7 +8,7 @@ import {
   type MatrixVariantId,
 } from '../../engine/matrix/variants.ts';
 import type { TraversalConfig } from '../../engine/traversal/types.ts';
-import { traversalScenarios } from '../../traversal-scenarios.ts';
+import { traversalScenarios } from '../../scenarios/traversal.ts';
 
 /** The scenario that shows packets under the same circumstances. */
 const SCENARIO_BY_VARIANT: Readonly<Record<MatrixVariantId, string>> = {

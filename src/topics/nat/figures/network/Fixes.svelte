@@ -1,6 +1,6 @@
 <script lang="ts">
-import Machine from '../../../../drawing/Machine.svelte';
-import Packet from '../../../../drawing/Packet.svelte';
+import Machine from '#drawing/Machine.svelte';
+import Packet from '#drawing/Packet.svelte';
 import type { RemedyReport, RemedyResult } from '../../engine/remedies/evaluate.ts';
 import { PRODUCT_MENUS } from '../../engine/remedies/menus.ts';
 

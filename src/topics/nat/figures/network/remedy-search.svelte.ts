@@ -1,6 +1,6 @@
-import { type AnyScenario, withCustomConfig } from '../../../../lab/engine.ts';
-import { runInSlices } from '../../../../lab/slices.ts';
-import type { StageController } from '../../../../player/stage.ts';
+import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import { runInSlices } from '#core/slices.ts';
+import type { StageController } from '#player/stage.ts';
 import type { RemedyReport, RemedyResult } from '../../engine/remedies/evaluate.ts';
 import type { TraversalConfig, TraversalState } from '../../engine/traversal/types.ts';
 

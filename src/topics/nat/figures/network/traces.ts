@@ -1,6 +1,6 @@
 import type { NetEvent, NetState, Packet } from '../../engine/net/types.ts';
 import { formatPacketName } from '../../engine/traversal/packets.ts';
-import type { TraversalFrame } from '../../peer-scenario.ts';
+import type { TraversalFrame } from '../../scenarios/peer.ts';
 import { createMiddlePosition, getLaneSide, type LanePosition, type Lanes } from './lanes.ts';
 
 /** Position of a packet at time `at`, in milliseconds. */

@@ -4,7 +4,7 @@ import { formatDropReason } from '../../engine/net/reasons.ts';
 import type { FilterRule, Mapping, NetEvent, NetState } from '../../engine/net/types.ts';
 import { RELAY, STUN } from '../../engine/pair.ts';
 import { formatPacketName } from '../../engine/traversal/packets.ts';
-import type { TraversalFrame } from '../../peer-scenario.ts';
+import type { TraversalFrame } from '../../scenarios/peer.ts';
 import { computeLanes, getLaneSide, type Lanes, type PeerId, SIDES } from './lanes.ts';
 import { buildTraces, type PacketTrace } from './traces.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 import { pairs } from 'd3-array';
-import Machine from '../../../../drawing/Machine.svelte';
-import { toPercent } from '../../../../drawing/percent.ts';
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
 import type { Route } from '../../engine/path/types.ts';
 
 /** Map of the peers, their NATs and the relays, with the route of the latest message. */

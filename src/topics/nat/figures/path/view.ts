@@ -1,5 +1,5 @@
 import { greatest } from 'd3-array';
-import type { Frame } from '../../../../lab/engine.ts';
+import type { Frame } from '#core/engine.ts';
 import type { PeerId } from '../../engine/pair.ts';
 import { getPeerStates, type PathAction } from '../../engine/path/engine.ts';
 import type { PathEvent, PathState, Route } from '../../engine/path/types.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { listInterleavings } from './interleavings.ts';
 import {
   type AckPolicy,

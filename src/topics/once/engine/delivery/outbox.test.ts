@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../../lab/testing/recorded.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import { listInterleavings } from './interleavings.ts';
 import { judgeOutbox, listSkipped, POLL, runOutbox, type Strategy } from './outbox.ts';
 

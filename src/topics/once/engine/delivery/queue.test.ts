@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { loadRecorded } from '../../../../lab/testing/recorded.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import { listQueueVerdicts, offsetEngine } from './offset.ts';
 import { runQueue, toCrashSchedule } from './queue.ts';
 

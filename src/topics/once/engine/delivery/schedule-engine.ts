@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { CourseContext } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import type { CourseContext } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 
 /**
  * Engine over a model that is a function of a mode and a schedule, a string with one character for

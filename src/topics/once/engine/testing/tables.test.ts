@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { loadRecorded } from '../../../../lab/testing/recorded.ts';
+import { loadRecorded } from '#core/testing/recorded.ts';
 import { listInterleavings } from '../delivery/interleavings.ts';
 import { FAULTS } from '../handler.ts';
 import { type IsolationLevel, METHODS, raceKeys } from './concurrent-keys.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { toPercent } from '../../../../drawing/percent.ts';
+import { toPercent } from '#drawing/percent.ts';
 
 /** Row or message, with its upper left corner at `x`, a fraction of the picture's width, and `y`. */
 interface Props {

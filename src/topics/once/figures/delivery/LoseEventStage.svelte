@@ -1,7 +1,7 @@
 <script lang="ts">
-import MoveButtons from '../../../../drawing/MoveButtons.svelte';
-import Stage from '../../../../drawing/Stage.svelte';
-import type { StageProps } from '../../../../player/stage.ts';
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { type LateCommitState, lateCommitModel } from '../../engine/delivery/late-commit.ts';
 import OutboxScene, { SCENE_HEIGHT, STEP_AREAS } from './OutboxScene.svelte';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
-import Machine from '../../../../drawing/Machine.svelte';
-import { toPercent } from '../../../../drawing/percent.ts';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
-import type { StageProps } from '../../../../player/stage.ts';
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import type { StageProps } from '#player/stage.ts';
 import {
   listQueueVerdicts,
   MOMENTS,

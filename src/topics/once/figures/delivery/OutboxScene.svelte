@@ -11,9 +11,9 @@ export const STEP_AREAS: Readonly<Record<string, Area>> = {
 </script>
 
 <script lang="ts">
-import Machine from '../../../../drawing/Machine.svelte';
-import { toPercent } from '../../../../drawing/percent.ts';
-import SharedElement from '../../../../drawing/SharedElement.svelte';
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
 import { type LateCommitState, listSkippedRows, WRITERS } from '../../engine/delivery/late-commit.ts';
 import { getHighestSent, listDiscarded, runOutbox } from '../../engine/delivery/outbox.ts';
 import EventCard from './EventCard.svelte';

@@ -5,11 +5,11 @@ export type Area = readonly [x: number, y: number, width: number, height: number
 
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import { toPercent } from '../../../../drawing/percent.ts';
-import Stage from '../../../../drawing/Stage.svelte';
-import Switch from '../../../../drawing/Switch.svelte';
-import Tile from '../../../../drawing/Tile.svelte';
-import type { StageProps } from '../../../../player/stage.ts';
+import { toPercent } from '#drawing/percent.ts';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import Tile from '#drawing/Tile.svelte';
+import type { StageProps } from '#player/stage.ts';
 import { describeSchedule, type ScheduleAction, type ScheduleConfig, type ScheduleModel, type ScheduleState } from '../../engine/delivery/schedule-engine.ts';
 
 /** A scene, a tile for each schedule below it, and a switch for the mode. */

@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { isSound, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';

@@ -1,4 +1,4 @@
-import { type Condition, createRuleTables } from '../../../../lab/rules.ts';
+import { type Condition, createRuleTables } from '#core/rules.ts';
 import { NONE } from '../spec/types.ts';
 import { isCrashed } from './messages.ts';
 import { memberName } from './names.ts';

@@ -1,4 +1,4 @@
-import type { Condition } from '../../../../lab/rules.ts';
+import type { Condition } from '#core/rules.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { NONE, type SpecState } from '../spec/types.ts';
 import { createEvent } from './checks.ts';

@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { exploreAll } from '#core/search/explore.ts';
+import { runToEnd } from '#core/slices.ts';
 import { searchPacked } from '../packed/search.ts';
 import { checkAgreement, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { createModelConfig } from '../spec/model-config.ts';

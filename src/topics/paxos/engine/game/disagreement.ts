@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { checkAgreement, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { getStateKey } from '../spec/paxos.ts';

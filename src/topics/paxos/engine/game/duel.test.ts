@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { DUELS } from '../../duels.ts';
+import { DUELS } from '../../scenarios/duels.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { gameEngine } from './engine.ts';
 import { parseScript } from './script.ts';

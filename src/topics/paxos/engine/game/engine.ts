@@ -1,4 +1,4 @@
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { listCandidateActions } from './candidate-actions.ts';
 import { createCaption } from './captions.ts';
 import { invariants } from './invariants.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import { BROKEN_RULES } from '../spec/types.ts';
 
 /** Upper limits that the action schemas enforce. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
+import { findViolation } from '#core/engine.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { createModelConfig } from '../spec/model-config.ts';
 import type { BrokenRule } from '../spec/types.ts';

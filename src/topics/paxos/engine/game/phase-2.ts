@@ -1,4 +1,4 @@
-import type { Condition } from '../../../../lab/rules.ts';
+import type { Condition } from '#core/rules.ts';
 import { applyAction, listAllowedProposals } from '../spec/rules.ts';
 import { NONE, type SpecAction } from '../spec/types.ts';
 import {

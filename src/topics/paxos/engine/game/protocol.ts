@@ -1,5 +1,5 @@
-import type { Step } from '../../../../lab/engine.ts';
-import type { ActionIn } from '../../../../lab/engine-tables.ts';
+import type { Step } from '#core/engine.ts';
+import type { ActionIn } from '#core/engine-tables.ts';
 import { rulesOf } from './checks.ts';
 import { ask, promise } from './phase-1.ts';
 import { propose, vote } from './phase-2.ts';

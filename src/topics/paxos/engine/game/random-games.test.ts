@@ -1,8 +1,8 @@
 import { range } from 'd3-array';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { findViolation, IllegalAction } from '../../../../lab/engine.ts';
-import { scaleRuns, THOROUGH } from '../../../../lab/testing/thorough.ts';
+import { findViolation, IllegalAction } from '#core/engine.ts';
+import { scaleRuns, THOROUGH } from '#core/testing/thorough.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { specEngine } from '../spec/paxos.ts';
 import type { SpecState } from '../spec/types.ts';

@@ -1,4 +1,4 @@
-import type { Reason } from '../../../../lab/rules.ts';
+import type { Reason } from '#core/rules.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { findChoosingQuorums } from '../spec/safety.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { actionSchema } from '../../../../lab/action.ts';
-import type { ActionIn } from '../../../../lab/engine-tables.ts';
+import { actionSchema } from '#core/action.ts';
+import type { ActionIn } from '#core/engine-tables.ts';
 import { createInitialState } from '../spec/rules.ts';
 import {
   createEvent,

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { capitalize, memberName, valueName } from '../spec/names.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { checkAgreement } from '../spec/invariants.ts';
 import { listProposals, listVotes } from '../spec/messages.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { explore } from '../../../../lab/explore.ts';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { explore } from '#core/search/explore.ts';
+import { runToEnd } from '#core/slices.ts';
 import { createModelConfig } from '../spec/model-config.ts';
 import { specEngine } from '../spec/paxos.ts';
 import { NONE } from '../spec/types.ts';

@@ -1,4 +1,4 @@
-import { type Condition, createRuleTables } from '../../../../lab/rules.ts';
+import { type Condition, createRuleTables } from '#core/rules.ts';
 import { getLeader } from './derived.ts';
 import { ballotName, memberName } from './names.ts';
 import type { LogEvent, LogState } from './types.ts';

@@ -1,4 +1,4 @@
-import { nonNegativeInteger } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import { applyLearn } from './changes.ts';
 import { locateMember, requireRunning, row } from './checks.ts';
 import { findCatchUpSource, findLearnSource } from './derived.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { findViolation, IllegalAction } from '../../../../lab/engine.ts';
+import { findViolation, IllegalAction } from '#core/engine.ts';
 import { getChosenCommand, getCurrentBallot, listAppliedSlots, planSlots } from './derived.ts';
 import { logEngine } from './engine.ts';
 import { suggestNextAction } from './hint.ts';

@@ -1,4 +1,4 @@
-import { nonNegativeInteger } from '../../../../lab/action.ts';
+import { nonNegativeInteger } from '#core/action.ts';
 import { applyPromise, withBallot } from './changes.ts';
 import { locateMember, requireRunning, requireStarted, row } from './checks.ts';
 import { getLeader } from './derived.ts';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Condition, Reason } from '../../../../lab/rules.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import type { Condition, Reason } from '#core/rules.ts';
 import { applyVote, withBallot } from './changes.ts';
 import { type LogLocation, locateMember, requireRunning, requireStarted, row } from './checks.ts';
 import { getLeader, getQuorumSize, isPrepared, listNonResponders, planSlots } from './derived.ts';

@@ -1,4 +1,4 @@
-import type { Condition, Reason } from '../../../../lab/rules.ts';
+import type { Condition, Reason } from '#core/rules.ts';
 import type { LogLocation } from './checks.ts';
 import {
   findHighestReportedVote,

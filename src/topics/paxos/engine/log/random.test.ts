@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
-import { scaleRuns } from '../../../../lab/testing/thorough.ts';
+import { findViolation } from '#core/engine.ts';
+import { scaleRuns } from '#core/testing/thorough.ts';
 import { logEngine } from './engine.ts';
 import { suggestNextAction } from './hint.ts';
 import type { LogConfig } from './types.ts';

@@ -1,5 +1,5 @@
-import type { ActionIn } from '../../../../lab/engine-tables.ts';
-import type { Condition } from '../../../../lab/rules.ts';
+import type { ActionIn } from '#core/engine-tables.ts';
+import type { Condition } from '#core/rules.ts';
 import { type LogLocation, row, rulesOf } from './checks.ts';
 import { crash, restart } from './crashes.ts';
 import { catchUp, learn } from './learning.ts';

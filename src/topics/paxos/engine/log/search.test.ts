@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
-import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
+import { exploreAll } from '#core/search/explore.ts';
+import { thoroughOnly } from '#core/testing/thorough.ts';
 import { logEngine } from './engine.ts';
 import type { BrokenLogRule, LogConfig, LogState } from './types.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
+import { exploreAll } from '#core/search/explore.ts';
 import { NONE } from '../spec/types.ts';
 import { getMajorityValue, listViableValues, pollEngine } from './poll.ts';
 

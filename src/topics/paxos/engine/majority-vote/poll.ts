@@ -1,7 +1,7 @@
 import { range } from 'd3-array';
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
-import { defineEngine, type LabEvent } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
+import { defineEngine, type LabEvent } from '#core/engine.ts';
 import { capitalize, formatMembers, memberName, spellNumber, valueName } from '../game/names.ts';
 import { getMajoritySize } from '../spec/model-config.ts';
 import { NONE } from '../spec/types.ts';

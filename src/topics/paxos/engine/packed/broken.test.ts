@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
+import { runToEnd } from '#core/slices.ts';
 import { createModelConfig } from '../spec/model-config.ts';
 import type { BrokenRule } from '../spec/types.ts';
 import { searchPacked } from './search.ts';

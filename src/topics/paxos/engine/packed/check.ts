@@ -1,11 +1,11 @@
-import { explore } from '../../../../lab/explore.ts';
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
+import { explore } from '#core/search/explore.ts';
 import {
   type CheckProgress,
   type CheckResult,
   DEFAULT_MAX_BYTES,
-} from '../../../../lab/packed/breadth-first.ts';
-import type { SlicedTask } from '../../../../lab/slices.ts';
+} from '#core/search/packed/breadth-first.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { getInvariants, isSound } from '../spec/invariants.ts';
 import { assertValidModel } from '../spec/model-config.ts';
 import { getStateKey, specEngine } from '../spec/paxos.ts';

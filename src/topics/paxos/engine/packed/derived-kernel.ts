@@ -1,4 +1,4 @@
-import { countBits } from '../../../../lab/packed/layout.ts';
+import { countBits } from '#core/search/packed/layout.ts';
 import type { ModelConfig, SpecState } from '../spec/types.ts';
 import {
   createQuorumLookup,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { thoroughOnly } from '../../../../lab/testing/thorough.ts';
+import { thoroughOnly } from '#core/testing/thorough.ts';
 import { createModelConfig, type ModelOptions } from '../spec/model-config.ts';
 import { estimateSize } from './estimate.ts';
 import { searchPacked } from './search.ts';

@@ -1,4 +1,4 @@
-import { drawUnit, type RandomState, seedRandom } from '../../../../lab/random.ts';
+import { drawUnit, type RandomState, seedRandom } from '#core/random.ts';
 import { listPromiseQuorums } from '../spec/model-config.ts';
 import type { ModelConfig, Quorum } from '../spec/types.ts';
 import { createQuorumTable, STORED_KERNEL_RULES } from './kernel.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type ExploreOptions, exploreAll } from '../../../../lab/explore.ts';
-import { runToEnd } from '../../../../lab/slices.ts';
-import { scaleRuns, THOROUGH, thoroughOnly } from '../../../../lab/testing/thorough.ts';
+import { type ExploreOptions, exploreAll } from '#core/search/explore.ts';
+import { runToEnd } from '#core/slices.ts';
+import { scaleRuns, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { checkAgreement } from '../spec/invariants.ts';
 import { createModelConfig, type ModelOptions } from '../spec/model-config.ts';
 import { getStateKey, specEngine } from '../spec/paxos.ts';

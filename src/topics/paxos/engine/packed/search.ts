@@ -3,9 +3,9 @@ import {
   type CheckProgress,
   type CheckResult,
   type SearchLimits,
-} from '../../../../lab/packed/breadth-first.ts';
-import { type BitLayout, createLayout, pack, unpack } from '../../../../lab/packed/layout.ts';
-import type { SlicedTask } from '../../../../lab/slices.ts';
+} from '#core/search/packed/breadth-first.ts';
+import { type BitLayout, createLayout, pack, unpack } from '#core/search/packed/layout.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { checkAgreement } from '../spec/invariants.ts';
 import { assertValidModel } from '../spec/model-config.ts';
 import { specEngine } from '../spec/paxos.ts';

@@ -1,4 +1,4 @@
-import { countBits } from '../../../../lab/packed/layout.ts';
+import { countBits } from '#core/search/packed/layout.ts';
 import { countLeaders } from '../spec/model-config.ts';
 import { type ModelConfig, NONE, type SpecState } from '../spec/types.ts';
 import {

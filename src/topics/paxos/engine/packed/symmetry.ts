@@ -1,4 +1,4 @@
-import { isLessThan, listPermutations } from '../../../../lab/packed/symmetry.ts';
+import { isLessThan, listPermutations } from '#core/search/packed/symmetry.ts';
 import { listMembers } from '../spec/model-config.ts';
 import type { ModelConfig, Quorum } from '../spec/types.ts';
 import { FIRST_ACCEPTOR_PART, type Kernel } from './kernel.ts';

@@ -1,4 +1,4 @@
-import { defineEngine } from '../../../../lab/engine.ts';
+import { defineEngine } from '#core/engine.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { checkAgreement } from '../spec/invariants.ts';
 import { memberName } from '../spec/names.ts';

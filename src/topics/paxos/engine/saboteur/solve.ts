@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { getStateKey } from '../spec/paxos.ts';
 import { NONE } from '../spec/types.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
 import type { BrokenRule, SpecState } from '../spec/types.ts';
 
 /** Rules among which the reader has to identify the disabled one. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Comparison } from '../../../../lab/comparison.ts';
-import { type ExploreResult, exploreAll } from '../../../../lab/explore.ts';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { THOROUGH } from '../../../../lab/testing/thorough.ts';
+import type { Comparison } from '#core/comparison.ts';
+import { type ExploreResult, exploreAll } from '#core/search/explore.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
 import { checkAgreement, specInvariants } from './invariants.ts';
 import { createModelConfig, type ModelOptions } from './model-config.ts';
 import { getStateKey, specEngine } from './paxos.ts';

@@ -1,4 +1,4 @@
-import { assertLegal, type Engine } from '../../../../lab/engine.ts';
+import { assertLegal, type Engine } from '#core/engine.ts';
 import { createCaption, describeAction } from './captions.ts';
 import { specInvariants } from './invariants.ts';
 import { encodeMessage } from './messages.ts';

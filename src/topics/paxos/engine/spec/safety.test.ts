@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
+import { exploreAll } from '#core/search/explore.ts';
 import { listChosen } from './chosen.ts';
 import { addMessage } from './messages.ts';
 import { createModelConfig, getMajoritySize, listQuorums } from './model-config.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
+import { exploreAll } from '#core/search/explore.ts';
 import { createModelConfig } from '../spec/model-config.ts';
 import { ballotVoteEngine } from './ballot-vote.ts';
 import { getVotesKey, type VotesAction, type VotesEngine, type VotesState } from './votes.ts';

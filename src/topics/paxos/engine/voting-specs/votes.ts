@@ -1,4 +1,4 @@
-import { assertLegal, type Engine } from '../../../../lab/engine.ts';
+import { assertLegal, type Engine } from '#core/engine.ts';
 import { listMembers } from '../spec/model-config.ts';
 import { capitalize, formatQuorum, memberName, valueName } from '../spec/names.ts';
 import { type ModelConfig, NONE, type Quorum } from '../spec/types.ts';

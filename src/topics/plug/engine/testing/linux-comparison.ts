@@ -1,4 +1,4 @@
-import type { Comparison } from '../../../../lab/comparison.ts';
+import type { Comparison } from '#core/comparison.ts';
 import { findUnexplainedDisks, getRules, type LinuxRun } from './linux.ts';
 
 const BYTE_NAMES: Readonly<Record<string, string>> = { o: 'old bytes', n: 'new bytes', 0: 'zeros' };

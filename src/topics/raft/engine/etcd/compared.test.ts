@@ -1,8 +1,8 @@
 import { gunzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { runToEnd } from '../../../../lab/slices.ts';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
-import { replayRecording } from '../../recorded-run.ts';
+import { runToEnd } from '#core/slices.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
+import { replayRecording } from '../../paste/recorded-run.ts';
 import { formatMessage } from './format.ts';
 import { replay } from './replay.ts';
 import type { RunStep } from './run-steps.ts';

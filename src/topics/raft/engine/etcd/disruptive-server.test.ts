@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { computeFrames, createMainRun } from '../../../../lab/timeline.ts';
-import { disruptiveServerScenarios } from '../../disruptive-server-scenarios.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { disruptiveServerScenarios } from '../../scenarios/disruptive-server.ts';
 import { type DisruptiveServerState, isLeader } from './disruptive-server.ts';
 
 function getStates(id: string): readonly DisruptiveServerState[] {

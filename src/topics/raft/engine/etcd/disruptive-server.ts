@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { type ActionOf, nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { type ActionOf, nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { stepAndExplain } from './explain.ts';
 import { getLastEntryId } from './log.ts';
 import { NO_MEMBERS } from './members.ts';

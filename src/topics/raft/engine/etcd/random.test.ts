@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { drawUnit, seedRandom } from '../../../../lab/random.ts';
+import { drawUnit, seedRandom } from '#core/random.ts';
 import type { BrokenRule } from '../types.ts';
 import { createEnv, type InteractionEnv, runDirective } from './interaction-env.ts';
 import { termAt } from './log.ts';

@@ -1,4 +1,4 @@
-import type { SlicedTask } from '../../../../lab/slices.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import type { BrokenRule } from '../types.ts';
 import { stepAndExplain } from './explain.ts';
 import { getLastEntryId } from './log.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { exploreAll } from '../../../../lab/explore.ts';
+import { exploreAll } from '#core/search/explore.ts';
 import { hasLease, type LeaseConfig, type LeaseState, leaseEngine } from './engine.ts';
 import { findStaleRead, getLeaseStateKey } from './search.ts';
 

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { nonNegativeInteger } from '../../../../lab/action.ts';
-import type { Step } from '../../../../lab/engine.ts';
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { nonNegativeInteger } from '#core/action.ts';
+import type { Step } from '#core/engine.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { formatServer } from '../format.ts';
 
 /**

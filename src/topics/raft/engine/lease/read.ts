@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import { formatServer } from '../format.ts';
 import {
   hasLease,

@@ -1,4 +1,4 @@
-import { exploreAll } from '../../../../lab/explore.ts';
+import { exploreAll } from '#core/search/explore.ts';
 import { type LeaseConfig, type LeaseState, leaseEngine } from './engine.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { drawUnit, seedRandom } from '../../../../lab/random.ts';
-import { runInSlices, runToEnd } from '../../../../lab/slices.ts';
+import { drawUnit, seedRandom } from '#core/random.ts';
+import { runInSlices, runToEnd } from '#core/slices.ts';
 import { createRaftConfig } from '../builders.ts';
 import { raftEngine } from '../engine.ts';
 import { INVARIANT_IDS, INVARIANTS, type InvariantId } from '../invariants.ts';

@@ -3,9 +3,9 @@ import {
   type CheckProgress,
   type CheckResult,
   type SearchLimits,
-} from '../../../../lab/packed/breadth-first.ts';
-import { type BitLayout, createLayout, pack, unpack } from '../../../../lab/packed/layout.ts';
-import type { SlicedTask } from '../../../../lab/slices.ts';
+} from '#core/search/packed/breadth-first.ts';
+import { type BitLayout, createLayout, pack, unpack } from '#core/search/packed/layout.ts';
+import type { SlicedTask } from '#core/slices.ts';
 import { isStaleMessage } from '../candidate-actions.ts';
 import { raftEngine } from '../engine.ts';
 import { INVARIANT_IDS, INVARIANTS, type InvariantId } from '../invariants.ts';

@@ -1,4 +1,4 @@
-import { isLessThan, listPermutations } from '../../../../lab/packed/symmetry.ts';
+import { isLessThan, listPermutations } from '#core/search/packed/symmetry.ts';
 import { SERVER, type StateCodec, TERM_RECORD } from './codec.ts';
 
 const { COMMIT, LOG, ROLE, TERM, VOTE } = SERVER;

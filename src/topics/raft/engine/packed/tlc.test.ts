@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Comparison } from '../../../../lab/comparison.ts';
-import { runToEnd } from '../../../../lab/slices.ts';
-import { serializeComparison } from '../../../../lab/testing/comparison.ts';
+import type { Comparison } from '#core/comparison.ts';
+import { runToEnd } from '#core/slices.ts';
+import { serializeComparison } from '#core/testing/comparison.ts';
 import { createRaftConfig } from '../builders.ts';
 import { packedSearch } from './search.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findViolation } from '../../../../lab/engine.ts';
-import { drawUnit, seedRandom } from '../../../../lab/random.ts';
-import { openTimeline } from '../../../../lab/timeline.ts';
-import { raftVsPaxosScenarios } from '../../raft-vs-paxos-scenarios.ts';
+import { findViolation } from '#core/engine.ts';
+import { drawUnit, seedRandom } from '#core/random.ts';
+import { openTimeline } from '#core/timeline.ts';
+import { raftVsPaxosScenarios } from '../../scenarios/raft-vs-paxos.ts';
 import { raftVsPaxosEngine } from './engine.ts';
 import { listChosenVotes } from './paxos-votes.ts';
 import type { RaftVsPaxosState } from './types.ts';

@@ -1,4 +1,4 @@
-import { defineEngine } from '../../../../lab/engine.ts';
+import { defineEngine } from '#core/engine.ts';
 import { checkAgreement } from '../../../paxos/engine/spec/invariants.ts';
 import { listProposals } from '../../../paxos/engine/spec/messages.ts';
 import { createModelConfig } from '../../../paxos/engine/spec/model-config.ts';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema, nonNegativeInteger } from '../../../../lab/action.ts';
+import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
 import type { SpecAction, SpecState } from '../../../paxos/engine/spec/types.ts';
 import type { RaftEvent, RaftState } from '../types.ts';
 

@@ -1,4 +1,4 @@
-import { formatInteger } from '../../../../lab/format.ts';
+import { formatInteger } from '#core/format.ts';
 import { type Check, type Finding, formatEndpoints, getMemberIndexes } from './finding.ts';
 import { formatSize, type Member, parseAlarms, reportsAlarms } from './members.ts';
 

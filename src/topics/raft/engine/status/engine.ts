@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type ActionOf, actionSchema } from '../../../../lab/action.ts';
-import { defineEngine } from '../../../../lab/engine.ts';
+import { type ActionOf, actionSchema } from '#core/action.ts';
+import { defineEngine } from '#core/engine.ts';
 import type { Finding } from './finding.ts';
 import { diagnoseCluster } from './findings.ts';
 import type { ClusterConfig, Member } from './members.ts';

@@ -1,4 +1,4 @@
-import { formatList } from '../../../../lab/format.ts';
+import { formatList } from '#core/format.ts';
 import { DEFAULT_ID, type Member } from './members.ts';
 
 /** One diagnosis of a cluster’s status, with advice. */

@@ -1,4 +1,4 @@
-import { createEngineTables } from '../../../../lab/engine-tables.ts';
+import { createEngineTables } from '#core/engine-tables.ts';
 import { estimateOutage, formatDuration, type Tuning } from './advice.ts';
 
 /** Failover phases: healthy, A has failed, B campaigns, B is elected, writes resume. */

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are JavaScript source.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { scaleRuns, THOROUGH } from '../../../../../lab/testing/thorough.ts';
+import { scaleRuns, THOROUGH } from '#core/testing/thorough.ts';
 import { Program } from '../program.ts';
 import { createCustomProtocol } from '../protocol.ts';
 import { ProofObstacle } from './linear.ts';

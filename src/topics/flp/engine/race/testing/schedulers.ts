@@ -1,4 +1,4 @@
-import { drawInt, type RandomState } from '../../../../../lab/random.ts';
+import { drawInt, type RandomState } from '#core/random.ts';
 import type { Analysis } from '../../analysis.ts';
 import { applyEvent, type ExactConfiguration } from '../../exact-configuration.ts';
 import type { FlpEvent, Protocol } from '../../protocol.ts';

@@ -1,4 +1,4 @@
-import { drawInt, type RandomState, seedRandom } from '../../../../../lab/random.ts';
+import { drawInt, type RandomState, seedRandom } from '#core/random.ts';
 import type { TreeOptions } from '../../tree/options.ts';
 import { LEVELDB_OPTIONS } from '../../tree/options.ts';
 import { pickCompaction } from '../../tree/picker.ts';

@@ -1,9 +1,9 @@
 import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ClassicLevel } from 'classic-level';
-import { drawInt, drawUnit, type RandomState, seedRandom } from '../../../../../lab/random.ts';
-import { FAST_FOLDER } from '../../../../../lab/testing/fast-folder.ts';
-import type { NamedFile } from '../replay-command.ts';
+import { drawInt, drawUnit, type RandomState, seedRandom } from '#core/random.ts';
+import { FAST_FOLDER } from '#core/testing/fast-folder.ts';
+import type { NamedFile } from '../../../cli/replay-command.ts';
 import { parseLog } from './parse.ts';
 
 /** Reproducible write workload for a real LevelDB. */

@@ -1,4 +1,4 @@
-import { assertLegal, type Engine, type LabelPredicate } from '../../../../../lab/engine.ts';
+import { assertLegal, type Engine, type LabelPredicate } from '#core/engine.ts';
 import { checkVersionOrder } from '../../tree/version.ts';
 import { formatReplayCaption } from '../captions.ts';
 import { countEdits } from '../edits.ts';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { FAST_FOLDER } from '../../../../../lab/testing/fast-folder.ts';
+import { FAST_FOLDER } from '#core/testing/fast-folder.ts';
 
 /** Whether RocksDB's own benchmark is there (Debian has it in `rocksdb-tools`). */
 export function hasDbBench(): boolean {

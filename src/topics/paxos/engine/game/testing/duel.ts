@@ -1,4 +1,4 @@
-import { drawInt, type RandomState, seedRandom } from '../../../../../lab/random.ts';
+import { drawInt, type RandomState, seedRandom } from '#core/random.ts';
 import { listChosen } from '../../spec/chosen.ts';
 import { createModelConfig } from '../../spec/model-config.ts';
 import { gameEngine } from '../engine.ts';

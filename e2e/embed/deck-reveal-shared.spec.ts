@@ -1,0 +1,150 @@
+import { existsSync, readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { readEmbedCode, serveHostPage, tickMoments } from '../support/host-page.ts';
+import { extractPageTexts } from '../support/pdf-text.ts';
+import { loadRunAt } from '../support/runs.ts';
+import { expect, FigureView, test } from '../support/site.ts';
+
+/** Share's slides in a stock deck of the real reveal.js. */
+const DIST = new URL('../../examples/slides/reveal/node_modules/reveal.js/dist/', import.meta.url);
+test.skip(
+  !existsSync(DIST),
+  'The talk’s own packages are not installed: run `npm install` in examples/slides/reveal.',
+);
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const PATH = '/embed/nat/two-cones/';
+
+async function copySlide(page: Page, frame: number | string, ...stops: string[]): Promise<string> {
+  const figure = await FigureView.open(page, `${PATH}?f=${frame}&share=1`);
+  await tickMoments(figure, ...stops);
+  return readEmbedCode(figure, 'reveal');
+}
+
+function serveDeck(slides: string): Promise<string> {
+  const read = (file: string) => readFileSync(new URL(file, DIST), 'utf8');
+  return serveHostPage(`<!doctype html><link rel="icon" href="data:,"><title>A deck</title>
+    <style>${read('reveal.css')}</style><style>${read('theme/black.css')}</style>
+    <div class="reveal"><div class="slides">${slides}<section><h1>After</h1></section></div></div>
+    <script src="data:text/javascript;base64,${Buffer.from(read('reveal.js')).toString('base64')}"></script>
+    <script>Reveal.initialize({ transition: 'none' });</script>`);
+}
+
+const locateFigure = (page: Page) =>
+  page.frameLocator('section.present iframe').locator('section.figure');
+
+async function expectFrame(page: Page, frame: number): Promise<void> {
+  await expect(page.locator('section.present iframe')).toBeVisible({ timeout: 15_000 });
+  await expect(locateFigure(page)).toHaveAttribute('data-frame', String(frame));
+}
+
+test('three pasted slides step through their frames, without a warning', async ({ page }) => {
+  const { last } = await loadRunAt(PATH);
+  const slide = await copySlide(page, last - 1);
+  await page.goto(await serveDeck(slide.repeat(3)));
+  for (const frame of [last - 1, last, last - 1, last, last - 1, last]) {
+    await expectFrame(page, frame);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(page.locator('section.present')).toHaveText('After');
+});
+
+test('after a click into the figure the stops hold, and other keys reach the deck', async ({
+  page,
+}) => {
+  const { labels } = await loadRunAt(PATH);
+  await page.goto(await serveDeck(await copySlide(page, 2, 'a-sends', 'dies', 'enters')));
+  await expectFrame(page, labels['a-sends']!);
+  await page.mouse.click(640, 300);
+  for (const [key, label] of [
+    ['PageDown', 'dies'],
+    ['ArrowRight', 'enters'],
+    ['Shift+Space', 'dies'],
+    ['PageUp', 'a-sends'],
+    ['Space', 'dies'],
+    ['n', 'enters'],
+    ['p', 'dies'],
+  ] as const) {
+    await page.keyboard.press(key);
+    await expectFrame(page, labels[label]!);
+  }
+  expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('IFRAME');
+  await page.keyboard.press('b');
+  await expect(page.locator('.reveal')).toHaveClass(/paused/);
+  await page.keyboard.press('b');
+  await expect(page.locator('.reveal')).not.toHaveClass(/paused/);
+  await page.keyboard.press('End');
+  await expect(page.locator('section.present')).toHaveText('After');
+});
+
+for (const stops of [[], ['a-sends', 'dies', 'enters']]) {
+  test(`presses count before any script of the site has loaded, with ${stops.length} moments`, async ({
+    page,
+    baseURL,
+  }) => {
+    const { labels } = await loadRunAt(PATH);
+    const deck = await serveDeck(await copySlide(page, 5, ...stops));
+    const { promise, resolve } = Promise.withResolvers<void>();
+    await page.route(`${baseURL}/**`, (route) => promise.then(() => route.continue()));
+    await page.goto(deck, { waitUntil: 'commit' });
+    await expect(page.locator('.reveal')).toHaveClass(/ready/);
+    for (let i = 0; i < 2; i++) await page.keyboard.press('PageDown');
+    resolve();
+    await expectFrame(page, stops.length > 0 ? labels.enters! : 7);
+  });
+}
+
+test('without the site the clicker steps through the stills, and no press is idle', async ({
+  page,
+  baseURL,
+  pageErrors,
+}) => {
+  const run = await loadRunAt(PATH);
+  const slides = (await copySlide(page, 2, 'dies', 'enters')) + (await copySlide(page, 5));
+  pageErrors.allow(/ERR_FAILED/);
+  await page.route(`${baseURL}/**`, (route) => route.abort());
+  await page.goto(await serveDeck(slides));
+  for (const frame of [run.labels.dies!, run.labels.enters!, 5]) {
+    const captions = page.locator('section.present figcaption').filter({ visible: true });
+    await expect(captions.last()).toHaveText(run.captionAt(frame));
+    await expect(captions.last()).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('PageDown');
+  }
+  await expect(page.locator('section.present')).toHaveText('After');
+});
+
+test('a figure that is a fragment appears first, and steps afterwards', async ({ page }) => {
+  const { labels } = await loadRunAt(PATH);
+  const slide = await copySlide(page, 2, 'dies', 'enters');
+  await page.goto(
+    await serveDeck(slide.replace('class="r-stretch"', 'class="r-stretch fragment"')),
+  );
+  await expect(locateFigure(page)).toHaveAttribute('data-ready', 'true');
+  await expect(page.locator('lockstep-figure')).toBeHidden();
+  for (const label of ['dies', 'enters']) {
+    await page.keyboard.press('PageDown');
+    await expectFrame(page, labels[label]!);
+  }
+});
+
+test('a figure takes the height that a speaker’s own words leave', async ({ page }) => {
+  const words = '<p>One line</p><ul><li>A bullet</li><li>Another</li></ul>';
+  const slide = (await copySlide(page, 'dies')).replace('</h2>', `</h2>${words}`);
+  await page.goto(await serveDeck(slide));
+  await expectFrame(page, (await loadRunAt(PATH)).labels.dies!);
+  const { y, height } = (await page.locator('iframe').boundingBox())!;
+  expect(y + height).toBeGreaterThan(680);
+  expect(y + height).toBeLessThanOrEqual(720);
+  for (const part of ['.stage', '.words'])
+    await expect(locateFigure(page).locator(part)).toBeInViewport({ ratio: 0.99 });
+});
+
+test('print has a page for each moment', async ({ page }) => {
+  const run = await loadRunAt(PATH);
+  const slides = (await copySlide(page, 2, 'dies', 'enters')) + (await copySlide(page, 5));
+  await page.goto(`${await serveDeck(slides)}?print-pdf`);
+  await expect(page.locator('.pdf-page')).toHaveCount(4);
+  const pages = await extractPageTexts(await page.pdf({ preferCSSPageSize: true }));
+  for (const [i, frame] of [run.labels.dies!, run.labels.enters!, 5].entries())
+    expect(pages[i]!.replaceAll(/\s+/g, ' ')).toContain(run.captionAt(frame));
+});

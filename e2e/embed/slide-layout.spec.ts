@@ -1,0 +1,191 @@
+import type { Page } from '@playwright/test';
+import { THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
+import { kinds, loadRun, scenarioPages } from '../support/runs.ts';
+import { expect, FigureView, sharedPageTest } from '../support/site.ts';
+import {
+  captureBackground,
+  findOverlaps,
+  listWords,
+  measureContrast,
+  measureEmptyBand,
+  type Word,
+} from '../support/slide-probe.ts';
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** 16:9 slide on which one pixel is one point. */
+const FULL_SLIDE: Size = { width: 960, height: 540 };
+const LOW_FRAME: Size = { width: 960, height: 380 };
+const PHONE: Size = { width: 390, height: 760 };
+/** 18 pt, less a tolerance for rounding. */
+const MIN_TEXT_PT = 17.95;
+/** WCAG 2, level AA. */
+const MIN_CONTRAST = 4.5;
+const MIN_HEIGHT_SHARE = 0.75;
+
+const getTexts = (words: readonly Word[]): readonly string[] => words.map(({ text }) => text);
+
+/** Expects the figure inside the viewport, and as wide or as high as it. */
+async function expectFitted(page: Page): Promise<void> {
+  const measureSlack = (): Promise<number> =>
+    new FigureView(page).root.evaluate((figure) => {
+      const { left, top, right, bottom } = figure.getBoundingClientRect();
+      return Math.abs(Math.min(left, top, innerWidth - right, innerHeight - bottom));
+    });
+  await expect.poll(measureSlack, { intervals: [20] }).toBeLessThan(1);
+}
+
+async function resize(page: Page, size: Size): Promise<void> {
+  await page.setViewportSize(size);
+  await expectFitted(page);
+}
+
+async function openSlide(
+  page: Page,
+  path: string,
+  frame: number | string,
+  query = '',
+): Promise<FigureView> {
+  await page.setViewportSize(FULL_SLIDE);
+  await page.goto(`${path}?view=slide&steps=1&f=${frame}${query}`);
+  const figure = new FigureView(page);
+  await page.waitForFunction(() => {
+    const isScaled = document.querySelector<HTMLElement>('.figure')!.style.scale !== '';
+    const isBusy = document.querySelector('.figure [aria-busy]') !== null;
+    return isScaled && !isBusy && document.fonts.status === 'loaded';
+  });
+  await expectFitted(page);
+  return figure;
+}
+
+function expectWhole(words: readonly Word[]): void {
+  expect.soft(getTexts(words.filter(({ isClipped }) => isClipped)), 'clipped words').toEqual([]);
+  expect.soft(findOverlaps(words), 'overlapping words').toEqual([]);
+}
+
+/** Expects contrast in both themes, and with `isFull` that no third of the height is empty. */
+async function expectPainted(page: Page, isFull: boolean): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme });
+    const words = await listWords(page);
+    const background = await captureBackground(page);
+    // Figures dim inactive parts by opacity, in articles too.
+    const faint = words.filter(
+      (word) => word.opacity === 1 && measureContrast(word, background) < MIN_CONTRAST,
+    );
+    expect.soft(getTexts(faint), `faint words, ${colorScheme}`).toEqual([]);
+    if (isFull && colorScheme === 'light')
+      expect.soft(measureEmptyBand(background, words), 'empty band').toBeLessThan(1 / 3);
+  }
+}
+
+/** Scenarios with much more or much less to draw than the first of their kind. */
+const EXTREMES = new Set([
+  'crdt/forced-tear',
+  'crdt/merge-yata',
+  'crdt/shortest-drop-children',
+  'flp/own-paxos',
+  'isolation/dirty-read',
+  'lsm/tombstones',
+  'lsm/ycsb-e',
+  'nat/and-back',
+  'nat/ice-lost-nomination',
+  'paxos/ballot-reused',
+  'paxos/by-letter',
+]);
+const measuredPages = scenarioPages.filter(
+  (each) =>
+    THOROUGH || kinds.includes(each) || EXTREMES.has(`${each.topic.id}/${each.scenario.id}`),
+);
+
+for (const { topic, scenario, path } of measuredPages) {
+  sharedPageTest(`${topic.id}/${scenario.id} is legible on a slide`, async ({ page }) => {
+    const frames = [...thoroughOnly('0', 'last'), scenario.poster];
+    for (const frame of frames) {
+      const at = frame === 'last' ? (await loadRun(topic, scenario)).last : frame;
+      const figure = await openSlide(page, path, at);
+      const words = await listWords(page);
+      const smallest = Math.min(...words.map(({ size }) => size));
+      expect.soft(smallest, 'smallest word in points').toBeGreaterThan(MIN_TEXT_PT);
+      const { height } = (await figure.root.boundingBox())!;
+      expect.soft(height / FULL_SLIDE.height, 'used height').toBeGreaterThan(MIN_HEIGHT_SHARE);
+      expectWhole(words);
+      // A first or last frame may leave the room of other frames' content empty.
+      await expectPainted(page, frame === scenario.poster);
+    }
+    await resize(page, LOW_FRAME);
+    expectWhole(await listWords(page));
+  });
+}
+
+for (const { topic, scenario, path } of scenarioPages) {
+  if (!scenario.questions || !(THOROUGH || scenario.id === 'long-fork')) continue;
+  sharedPageTest(`the questions of ${topic.id}/${scenario.id} are legible`, async ({ page }) => {
+    for (const { at } of Object.values(scenario.questions!)) {
+      await openSlide(page, path, at, '&ask=1');
+      const words = await listWords(page);
+      expect(getTexts(words.filter(({ size }) => size < MIN_TEXT_PT))).toEqual([]);
+      expectWhole(words);
+    }
+  });
+}
+
+sharedPageTest('a long program shows its active line', async ({ page }) => {
+  const figure = await openSlide(page, '/embed/flp/own-paxos/', 'beaten');
+  await expect(figure.root.locator('.editor li').first()).not.toBeInViewport();
+  await expect(figure.root.locator('.editor .acting').first()).toBeInViewport({ ratio: 0.99 });
+});
+
+sharedPageTest('steps keep the scale and the minimum font size', async ({ page }) => {
+  // The run has text that is scaled down, and ends with a notice.
+  const { topic, scenario, path } = kinds.find(({ scenario }) => scenario.id === 'is-it-safe')!;
+  const { last } = await loadRun(topic, scenario);
+  const first = last - 6;
+  const figure = await openSlide(page, path, first);
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const box = await figure.root.boundingBox();
+  await figure.root.focus();
+  for (let frame = first + 1; frame <= last; frame += 1) {
+    await page.keyboard.press('PageDown');
+    await figure.expectFrame(frame);
+    expect(await figure.root.boundingBox()).toEqual(box);
+    expect(getTexts((await listWords(page)).filter(({ size }) => size < MIN_TEXT_PT))).toEqual([]);
+  }
+  await expect(figure.notice).toBeInViewport({ ratio: 0.99 });
+});
+
+sharedPageTest('a slide follows changes of its viewport and of its content', async ({ page }) => {
+  const figure = await openSlide(page, '/embed/nat/two-cones/', 'dies');
+  const box = await figure.root.boundingBox();
+  for (const size of [PHONE, { width: 960, height: 720 }, LOW_FRAME, FULL_SLIDE]) {
+    await resize(page, size);
+    const words = await listWords(page);
+    expectWhole(words);
+    expect(Math.min(...words.map(({ size }) => size))).toBeGreaterThan(11.95);
+  }
+  expect(await figure.root.boundingBox()).toEqual(box);
+  await figure.root.evaluate((root) => {
+    root.appendChild(document.createElement('div')).style.height = '130px';
+  });
+  await expectFitted(page);
+});
+
+sharedPageTest(
+  'a slide that loads in a hidden iframe is laid out when it is shown',
+  async ({ page }) => {
+    const body = `<!doctype html><link rel="icon" href="data:,"><title>Deck</title>
+    <iframe src="/embed/nat/two-cones/?view=slide&f=dies" width="0" height="0" style="border: 0"></iframe>`;
+    await page.route('/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+    await page.goto('/deck.html', { waitUntil: 'networkidle' });
+    await page
+      .locator('iframe')
+      .evaluate((iframe, size) => void Object.assign(iframe, size), FULL_SLIDE);
+    const figure = page.frameLocator('iframe').locator('.figure');
+    await expect(figure.locator('.stage')).toHaveAttribute('data-min-font');
+    await expect(figure).toBeInViewport({ ratio: 0.99 });
+    expect((await figure.boundingBox())!.width).toBeCloseTo(FULL_SLIDE.width, 0);
+  },
+);

@@ -1,0 +1,236 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from '@playwright/test';
+import sharp from 'sharp';
+import { createBlogPage, readEmbedCode, serveHostPage, tickMoments } from '../support/host-page.ts';
+import { extractPageTexts } from '../support/pdf-text.ts';
+import { loadRunAt, steppedKinds } from '../support/runs.ts';
+import { expect, FigureView, holdScripts, sharedPageTest, test } from '../support/site.ts';
+
+/** Stills of the chosen moments, wherever a figure does not run. */
+
+const PATH = '/embed/nat/two-cones/';
+/** Frame without a label. */
+const UNLABELLED = 24;
+
+const openShare = (page: Page, frame: number | string) =>
+  FigureView.open(page, `${PATH}?f=${frame}&share=1`);
+
+const decodePicture = (code: string): Buffer =>
+  Buffer.from(/base64,([^")]+)/.exec(code)![1]!, 'base64');
+
+const toThumbnail = (image: Buffer) =>
+  sharp(image).resize(120, 40, { fit: 'fill' }).removeAlpha().raw().toBuffer();
+
+/** Returns the frame whose picture on the screen is nearest to the first picture of a code. */
+async function identifyFrame(page: Page, code: string, candidates: readonly number[]) {
+  const still = await toThumbnail(decodePicture(code));
+  await page.setViewportSize({ width: 960, height: 900 });
+  const distances: number[] = [];
+  for (const frame of candidates) {
+    const figure = await FigureView.open(page, `${PATH}?f=${frame}`);
+    const { x, y, width, height } = (await figure.picture.boundingBox())!;
+    const clip = { x: x - 24, y: y - 24, width: width + 48, height: height + 48 };
+    const shown = await toThumbnail(await page.screenshot({ clip }));
+    distances.push(shown.reduce((sum, value, i) => sum + (value - still[i]!) ** 2, 0));
+  }
+  return candidates[distances.indexOf(Math.min(...distances))];
+}
+
+test('every code carries the picture and the caption of the chosen frame', async ({ page }) => {
+  const run = await loadRunAt(PATH);
+  const figure = await openShare(page, UNLABELLED);
+  const codes: string[] = [];
+  for (const form of ['element', 'iframe', 'reveal', 'slidev', 'marp', 'quarto'])
+    codes.push(await readEmbedCode(figure, form));
+  await figure.expectFrame(UNLABELLED);
+  const pictures = codes.map((code) => /base64,[^")]+/.exec(code)![0]);
+  // Pages share one picture, and slides another; Quarto's is a PNG.
+  expect(new Set(pictures).size).toBe(3);
+  for (const code of codes) expect(code).toContain(run.captionAt(UNLABELLED));
+  for (const code of [codes[0]!, codes.at(-1)!])
+    expect(await identifyFrame(page, code, [18, UNLABELLED, 26])).toBe(UNLABELLED);
+});
+
+test('a still waits for a picture that is computed in the background', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/flp/cube-rounds/?f=open&share=1');
+  const still = decodePicture(await readEmbedCode(figure, 'marp'));
+  // The region holds the graph's first nodes, and neither the processes nor the notice.
+  const graph = await sharp(still)
+    .extract({ left: 40, top: 230, width: 360, height: 300 })
+    .toBuffer();
+  expect((await sharp(graph).stats()).channels[0]!.stdev).toBeGreaterThan(5);
+});
+
+/** Largest share of a thumbnail's pixels that may differ, as by line numbers or smoothing. */
+const MAX_DIFFERENT_SHARE = 0.03;
+
+const toTrimmedThumbnail = async (image: Buffer) =>
+  sharp(await sharp(image).trim({ threshold: 42 }).toBuffer())
+    .resize(60, 24, { fit: 'fill' })
+    .greyscale()
+    .raw()
+    .toBuffer();
+
+for (const { path, scenario } of steppedKinds) {
+  sharedPageTest(`the still of ${path} is the picture on the screen`, async ({ page }) => {
+    await page.setViewportSize({ width: 960, height: 900 });
+    const figure = new FigureView(page);
+    const capture = async (parameter: string) => {
+      await page.goto(`${path}?f=${scenario.poster}&${parameter}`);
+      await figure.waitUntilReady();
+      return toTrimmedThumbnail(await figure.root.locator('.stage').screenshot());
+    };
+    const screen = await capture('share=1');
+    const still = await toTrimmedThumbnail(decodePicture(await readEmbedCode(figure, 'element')));
+    const compare = (shown: Buffer) =>
+      shown.filter((value, i) => Math.abs(value - still[i]!) > 30).length / still.length;
+    if (compare(screen) < MAX_DIFFERENT_SHARE) return;
+    // A still has no buttons, except for those that show a setting.
+    expect(compare(await capture('controls=none'))).toBeLessThan(MAX_DIFFERENT_SHARE);
+  });
+}
+
+test('an element shows its still until the figure runs, and keeps it without the site', async ({
+  page,
+  baseURL,
+  pageErrors,
+}) => {
+  const run = await loadRunAt(PATH);
+  const code = await readEmbedCode(await openShare(page, 'dies'), 'element');
+  const url = await serveHostPage(createBlogPage(code));
+  const [still, iframe] = [page.locator('lockstep-figure img'), page.locator('iframe')];
+  const release = await holdScripts(page);
+  await page.goto(url, { waitUntil: 'commit' });
+  await expect(iframe).toBeAttached();
+  await expect(iframe).toBeHidden();
+  await expect(still).toBeVisible();
+  release();
+  await expect(iframe).toBeVisible();
+  await expect(still).toBeHidden();
+  // React hydrates an element only if its children are those of the code.
+  const listChildren = ({ children }: Element) => Array.from(children, (child) => child.localName);
+  expect(await page.locator('lockstep-figure').evaluate(listChildren)).toEqual(['a', 'br', 'span']);
+
+  pageErrors.allow(/ERR_FAILED/);
+  await page.route(`${baseURL}/**`, (route) => route.abort());
+  await page.reload();
+  await expect(still).toBeVisible();
+  await expect(page.getByText(run.captionAt(run.labels.dies!))).toBeVisible();
+});
+
+for (const frame of ['dies', UNLABELLED]) {
+  test(`codes for frame ${frame} show it on paper unscrolled, and without scripts`, async ({
+    page,
+    browser,
+  }) => {
+    const run = await loadRunAt(PATH);
+    const caption = run.captionAt(run.labels[frame] ?? UNLABELLED);
+    const prerendered = run.captionAt(18);
+    const figure = await openShare(page, frame);
+    const codes = [await readEmbedCode(figure, 'element'), await readEmbedCode(figure, 'iframe')];
+    const plain = await browser.newPage({ javaScriptEnabled: false });
+    for (const code of codes) {
+      const url = await serveHostPage(createBlogPage(`<p style="height:9000px"></p>${code}`));
+      for (const reader of [page, plain]) {
+        await reader.goto(url, { waitUntil: 'networkidle' });
+        const text = (await extractPageTexts(await reader.pdf())).join(' ').replaceAll(/\s+/g, ' ');
+        expect(text, code.slice(0, 20)).toContain(caption);
+        expect(text).not.toContain(prerendered);
+      }
+    }
+    await plain.close();
+  });
+}
+
+test('without scripts an iframe gives way to its still, or says why it is empty', async ({
+  page,
+  browser,
+}) => {
+  const code = await readEmbedCode(await openShare(page, UNLABELLED), 'iframe');
+  const plain = await browser.newPage({ javaScriptEnabled: false });
+  await plain.goto(await serveHostPage(createBlogPage(code)));
+  await expect(plain.locator('img')).toBeVisible();
+  await expect(plain.locator('iframe')).toBeHidden();
+
+  // A host may keep nothing but the iframe.
+  await plain.goto(await serveHostPage(createBlogPage(code.split('\n')[0]!)));
+  const frame = plain.frameLocator('iframe');
+  await expect(frame.locator('noscript span').first()).toBeVisible();
+  await expect(frame.locator('noscript span').last()).toBeHidden();
+  // Articles refuse to be framed.
+  const popup = plain.waitForEvent('popup');
+  await frame.getByRole('link', { name: 'The article explains it.' }).click();
+  await expect((await popup).getByRole('heading', { level: 1 })).toBeVisible();
+  await plain.close();
+});
+
+test('a page does not show its prerendered frame in the place of another', async ({ page }) => {
+  const release = await holdScripts(page);
+  await page.goto(`${PATH}?f=dies`, { waitUntil: 'commit' });
+  await expect(page.getByText('on its way')).toBeVisible();
+  await expect(page.locator('.stage')).toHaveCSS('opacity', '0');
+  await page.goto(`${PATH}dies/?f=dies`, { waitUntil: 'commit' });
+  await expect(page.locator('.stage')).toHaveCSS('opacity', '1');
+  await expect(page.getByText('on its way')).toBeHidden();
+  release();
+});
+
+test('the offline page shows each moment where its scripts are refused', async ({
+  page,
+  browser,
+}) => {
+  const run = await loadRunAt(PATH);
+  const figure = await openShare(page, 2);
+  await tickMoments(figure, 'dies', 'enters');
+  const html = readFileSync(await (await figure.download('Page')).path(), 'utf8');
+  const policies = ["default-src 'self' 'unsafe-inline'", "script-src 'unsafe-inline'", 'sandbox'];
+  // Violations of the policies are logged, so the page is not one that the fixture observes.
+  const reader = await browser.newPage();
+  for (const policy of policies) {
+    await reader.goto(await serveHostPage(html, { 'Content-Security-Policy': policy }));
+    for (const label of ['dies', 'enters'])
+      await expect(reader.getByText(run.captionAt(run.labels[label]!)), policy).toBeVisible();
+    await expect(reader.getByText('This picture stands still')).toBeVisible();
+    await expect(reader.locator('.figure .caption')).toBeHidden();
+    await expect(reader.locator('svg.picture').filter({ visible: true })).toHaveCount(2);
+  }
+  await reader.goto(await serveHostPage(html));
+  await new FigureView(reader).expectFrame(run.labels.dies!);
+  await expect(reader.locator('svg.picture')).toHaveCount(1);
+  await reader.close();
+});
+
+test('a release gives a label’s still an address, and only then is it named', async ({
+  page,
+  baseURL,
+}) => {
+  const name = 'nat/two-cones/dies';
+  const built = await readEmbedCode(await openShare(page, 'dies'), 'element');
+  if (!existsSync('dist/stills')) {
+    expect(built).not.toContain('/stills/');
+    for (const file of [`embed/${name}/index.html`, `oembed/${name}.json`])
+      expect(readFileSync(join('dist', file), 'utf8')).not.toContain('/stills/');
+  }
+  const release = test.info().outputPath();
+  execFileSync(process.execPath, ['scripts/stills.ts', name, release]);
+  const read = (file: string) => readFileSync(join(release, file));
+  const { width, height } = await sharp(read(`stills/${name}.png`)).metadata();
+  expect(JSON.parse(String(read(`oembed/${name}.json`)))).toMatchObject({
+    thumbnail_url: expect.stringMatching(`/stills/${name}.png$`),
+    thumbnail_width: width,
+    thumbnail_height: height,
+  });
+  expect(String(read(`embed/${name}/index.html`))).toMatch(/og:image" content="[^"]+\/stills\//);
+  await page.route(`**/oembed/${name}.json`, (route) =>
+    route.fulfill({ path: join(release, `oembed/${name}.json`) }),
+  );
+  const figure = await openShare(page, 'dies');
+  expect(await readEmbedCode(figure, 'element')).toContain(`src="${baseURL}/stills/${name}.png"`);
+  expect(await readEmbedCode(figure, 'reveal')).toContain('src="data:image/');
+  // A label of a what-if may name another state.
+  await figure.press('Back');
+  await figure.takeFirstChoice();
+  expect(await readEmbedCode(figure, 'element')).toContain('src="data:image/');
+});

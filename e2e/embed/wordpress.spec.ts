@@ -1,0 +1,52 @@
+import type { Page } from '@playwright/test';
+import { createBlogPage, serveHostPage } from '../support/host-page.ts';
+import { expect, sharedPageTest as test } from '../support/site.ts';
+
+/** Figures in WordPress, whose wp-embed.js limits the height of an iframe to 200 to 1,000 px. */
+
+/** Opens a post with a figure in a column of a width. A height out of range fails the test. */
+async function openPost(page: Page, url: string, width: number): Promise<void> {
+  const post = createBlogPage(`<script>
+      onmessage = ({ data: { message, value, secret } }) => {
+        if (message !== 'height' || secret !== 's3cr3t') return;
+        if (value < 200 || value > 1000) console.error('Height out of range: ' + value);
+        document.querySelector('iframe').height = Math.min(1000, Math.max(200, value));
+      };
+    </script>
+    <iframe src="${url}#?secret=s3cr3t" sandbox="allow-scripts" width="${width}"></iframe>`);
+  await page.goto(await serveHostPage(post));
+}
+
+for (const [path, width] of [
+  ['/embed/paxos/duel/?f=end', 645],
+  ['/embed/lsm/race/?f=0', 330],
+] as const) {
+  test(`${path} fits at ${width} px, and regains its size after a panel is closed`, async ({
+    page,
+    baseURL,
+  }) => {
+    await openPost(page, `${baseURL}${path}`, width);
+    const figure = page.frameLocator('iframe').locator('section.figure');
+    await expect(figure).toHaveAttribute('data-ready', 'true');
+    /** Waits until the iframe has the figure's height for ten frames, and returns the zoom. */
+    const getFittedZoom = async (): Promise<number> => {
+      const measureMisfit = () =>
+        figure.evaluate(async (root) => {
+          let misfit = 0;
+          for (let i = 0; i < 10; i++) {
+            await new Promise(requestAnimationFrame);
+            misfit = Math.max(misfit, Math.abs(root.getBoundingClientRect().height - innerHeight));
+          }
+          return misfit;
+        });
+      await expect.poll(measureMisfit).toBeLessThan(3);
+      return figure.evaluate((root) => Number(getComputedStyle(root).zoom));
+    };
+    const zoom = await getFittedZoom();
+    const more = figure.getByRole('button', { name: 'More', exact: true });
+    await more.click();
+    expect(await getFittedZoom()).toBeLessThan(zoom);
+    await more.click();
+    expect(await getFittedZoom()).toBe(zoom);
+  });
+}

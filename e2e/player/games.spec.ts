@@ -1,0 +1,229 @@
+import type { Page } from '@playwright/test';
+import { encodeRun } from '#core/link.ts';
+import { sampleCases } from '#core/testing/thorough.ts';
+import { createMainRun } from '#core/timeline.ts';
+import { challenges } from '#topics/paxos/games/challenges.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { expect, test } from '../support/site.ts';
+
+const GAME = '/play/paxos/nobody-asks/';
+/** Shortest solution: green is chosen in ballot 0, and R1 proposes blue without phase 1. */
+const SHORTEST = [
+  'propose-0-0-green',
+  'vote-0-0-green',
+  'vote-1-0-green',
+  'propose-1-1-blue',
+  'vote-1-1-blue',
+  'vote-2-1-blue',
+];
+
+async function open(page: Page, path: string): Promise<void> {
+  await page.goto(path);
+  await expect(page.locator('[data-running]')).toBeVisible();
+}
+async function play(page: Page, presses: readonly string[]): Promise<void> {
+  for (const name of presses) await page.locator(`[data-name="${name}"]`).click();
+}
+const picture = (page: Page) => page.locator('.board svg.picture');
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+test('a game is counted to its end, its best is kept, and its link replays it', async ({
+  page,
+}) => {
+  await open(page, GAME);
+  await play(page, SHORTEST);
+  const board = page.getByRole('region', { name: 'The board' });
+  await expect(board).toContainText('Lost the data in 6 moves');
+  await expect(board).toContainText('That is par');
+  const end = await picture(page).getAttribute('aria-label');
+  const text = await page.getByLabel('Your result, to send on').inputValue();
+  expect(text).toContain('Lost the data in 6 moves, par 6\n🟩🟩⬜ ⬜🟦🟦 ⬜⬜⬜\n');
+
+  await page.goto('/play/');
+  await expect(page.locator('[data-best="paxos/nobody-asks"]')).toHaveText('your best: 6');
+
+  await open(page, text.split('\n').at(-1)!);
+  await expect(board).toContainText('Lost the data in 6 moves, par 6. Somebody has sent you');
+  await press(page, 'Watch it');
+  await expect(picture(page)).toHaveAttribute('aria-label', end!, { timeout: 15_000 });
+  await press(page, 'Play it yourself');
+  await expect(board).toContainText('0 moves, par 6');
+});
+
+test('an unwinnable game is reported, and a move can be undone', async ({ page }) => {
+  await open(page, GAME);
+  await play(page, ['propose-0-0-green', 'propose-1-1-green', 'propose-2-2-green']);
+  await expect(page.getByText('Nobody can do it from here.')).toBeVisible();
+  await press(page, 'Undo');
+  await expect(page.getByText('Nobody can do it from here.')).toBeHidden();
+  await expect(page.getByText('2 moves, par 6')).toBeVisible();
+});
+
+test('a refused move does not hide that the game is unwinnable', async ({ page }) => {
+  await open(page, '/play/raft/lose-a-saved-entry/');
+  await play(page, ['A-stand', 'A-stand', 'A-stand', 'A-stand']);
+  const verdict = page.getByText('Nobody can do it from here.');
+  await expect(verdict).toBeVisible();
+  await play(page, ['A-lead']);
+  await expect(page.locator('.game-caption .notice')).toBeVisible();
+  await expect(verdict).toBeVisible();
+});
+
+test('the largest button plays a game to its end, and shows its lesson', async ({ page }) => {
+  await page.clock.install();
+  await open(page, GAME);
+  await press(page, 'Show me');
+  await expect(async () => {
+    await page.clock.runFor(3_000);
+    await expect(page.getByText('Ask before you propose')).toBeVisible({ timeout: 50 });
+  }).toPass();
+  await expect(page.getByText('6 moves, par 6')).toBeVisible();
+});
+
+/** Encodes moves for a link, legal or not. */
+const encodeMoves = (actions: readonly unknown[]) => {
+  const deviations = actions.map((action, at) => ({ at, action }));
+  return encodeRun({ ...createMainRun(challenges[0]!.scenario), deviations });
+};
+const propose = { type: 'propose', ballot: 0, value: 0 };
+const HOSTILE: Readonly<Record<string, readonly [search: string, notice: string]>> = {
+  garbage: ['a=%25%00garbage', 'its text is damaged or cut short'],
+  'a later format': ['v=<img src=x onerror=alert(1)>', 'its format is version <img src=x onerro'],
+  'a text that is too long': [`a=${'A'.repeat(3000)}`, 'it is longer than 1500 characters'],
+  'a move of another figure': [
+    `a=${encodeMoves([{ type: 'explode' }])}`,
+    'is not an action of this',
+  ],
+  'a move that is not allowed': [
+    `a=${encodeMoves([{ type: 'vote', ballot: 0, member: 0, value: 0 }])}`,
+    'R0 may not vote green',
+  ],
+  'a board with other rules': [
+    `a=${encodeMoves([{ type: 'set-up', board: { ...challenges[1]!.scenario.config.board } }])}`,
+    'That is no move of this game.',
+  ],
+  'a game that is not won': [`a=${encodeMoves([propose])}`, 'The game in it is not won.'],
+};
+test('an invalid link changes nothing, and shows the reason', async ({ page }) => {
+  for (const [what, [search, notice]] of Object.entries(HOSTILE)) {
+    await test.step(what, async () => {
+      await open(page, `${GAME}?${search}`);
+      await expect(page.locator('.notice')).toContainText(notice);
+      await expect(page.getByText('0 moves, par 6')).toBeVisible();
+      await expect(page.locator('main img')).toHaveCount(0);
+      await play(page, SHORTEST.slice(0, 1));
+      await expect(page.getByText('1 move, par 6')).toBeVisible();
+      expect(await page.evaluate(() => localStorage.length)).toBe(0);
+    });
+  }
+});
+
+test('the keyboard alone wins a game, and never loses its place', async ({ page }) => {
+  await open(page, GAME);
+  for (const name of SHORTEST) {
+    await expect(async () => {
+      await page.keyboard.press('Tab');
+      const here = await page.evaluate(() => (document.activeElement as HTMLElement).dataset.name);
+      expect(here).toBe(name);
+    }).toPass({ intervals: [0] });
+    await page.keyboard.press('Enter');
+    await expect(page.locator('.board :focus')).toHaveCount(1);
+  }
+  await expect(page.getByText('Lost the data in 6 moves')).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 700 } });
+  for (const { id, par } of sampleCases(
+    challenges.filter(({ figure }) => figure === 'OneRuleOff'),
+  )) {
+    test(`${id} fits, and axe finds nothing in it`, async ({ page }) => {
+      await open(page, `/play/paxos/${id}/`);
+      await expect(page.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
+      for (let moves = 1; moves <= par; moves++) {
+        await press(page, 'Hint');
+        await expect(page.locator('.game-caption')).toHaveText(/^Hint: \w/);
+        await expect(page.getByText(new RegExp(`^${moves - 1} moves?, par`))).toBeVisible();
+        await press(page, 'Do it');
+        await expect(page.getByText(new RegExp(`^${moves} moves?, par`))).toBeVisible();
+        const cut = await page
+          .locator('.moves li')
+          .evaluateAll(
+            (cells) =>
+              cells.filter(
+                (c) => c.scrollWidth > c.clientWidth + 1 || c.scrollHeight > c.clientHeight + 3,
+              ).length,
+          );
+        expect(cut, `buttons that are wider or higher than their cells, after ${moves}`).toBe(0);
+      }
+      await expect(page.getByText('Your result, to send on')).toBeVisible();
+      const wide = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(wide).toBe(390);
+      await expectAccessible(page, id);
+    });
+  }
+});
+
+/** Solution in which blue is chosen in ballot 1, and R2 receives the older green vote first. */
+const SABOTAGE = [
+  ...['promise-0-0', 'promise-0-1', 'vote-0-0', 'machine-0', 'machine-0'],
+  ...['promise-1-1', 'promise-1-2', 'vote-1-1', 'vote-1-2', 'machine-1', 'machine-1'],
+  ...['promise-2-0', 'promise-2-1', 'vote-2-0', 'vote-2-1'],
+];
+
+test('the saboteur carries messages until two colours win, and then names the rule', async ({
+  page,
+}) => {
+  await open(page, '/play/paxos/saboteur-3/');
+  const board = page.getByRole('region', { name: 'The board' });
+  await play(page, SABOTAGE);
+  await expect(board).toContainText('16 moves, par 16');
+  await play(page, ['guess-ignore-votes']);
+  await expect(board).toContainText('That rule was kept.');
+  await play(page, ['guess-copy-any']);
+  await expect(board).toContainText('Lost the data in 17 moves');
+  const text = await page.getByLabel('Your result, to send on').inputValue();
+  expect(text).toContain('🟩⬜⬜ ⬜🟦🟦 🟩🟩⬜');
+  await open(page, text.split('\n').at(-1)!);
+  await expect(board).toContainText('Lost the data in 17 moves, par 16. Somebody has sent you');
+});
+
+for (const [width, height] of [
+  [390, 700],
+  [1280, 720],
+] as const) {
+  test(`the keyboard alone sabotages Paxos, on one screen of ${width} × ${height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, '/play/paxos/saboteur-3/');
+    for (const name of SABOTAGE) {
+      await expect(page.getByRole('button', { name: 'Show me' })).toBeInViewport({ ratio: 1 });
+      const here = () =>
+        page.evaluate(() => (document.activeElement as HTMLElement).dataset.name ?? '');
+      for (let tabs = 0; tabs < 60 && (await here()) !== name; tabs++) {
+        await page.keyboard.press('Tab');
+      }
+      expect(await here()).toBe(name);
+      await page.keyboard.press('Enter');
+      await expect(page.locator('.board :focus')).toHaveCount(1);
+    }
+    await expect(page.getByText('Which rule was off?')).toBeInViewport();
+    await expect(page.locator('[data-name="guess-lower-overwrites"]')).toBeInViewport({ ratio: 1 });
+    await expectAccessible(page, 'the saboteur');
+  });
+}
+
+test('a tiny store that drops its deletes too early brings a key back in seven moves', async ({
+  page,
+}) => {
+  await open(page, '/play/lsm/key-returns/');
+  for (const name of ['write', 'flush', 'write', 'flush', 'delete', 'flush', 'merge']) {
+    // The store answers some moves by itself, and takes no other meanwhile.
+    await expect(page.locator(`[data-name="${name}"]`)).toBeEnabled({ timeout: 10_000 });
+    await play(page, [name]);
+  }
+  const board = page.getByRole('region', { name: 'The board' });
+  await expect(board).toContainText('Brought a key back in 7 moves');
+  await expect(board).toContainText('That is par');
+});

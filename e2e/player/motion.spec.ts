@@ -1,0 +1,132 @@
+import type { Page } from '@playwright/test';
+import { installMotionProbe } from '../support/motion-probe.ts';
+import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+
+test.use({ reducedMotion: 'no-preference' });
+
+const EXAMPLES = [
+  'lsm/uniform',
+  'paxos/three-rivals',
+  'flp/slow-or-dead',
+  'crdt/backward',
+  'nat/two-cones',
+];
+const countAnimations = (page: Page) => page.evaluate(() => document.getAnimations().length);
+
+for (const example of EXAMPLES) {
+  test(`${example}: a step back starts from the previous positions, and leaves nothing behind`, async ({
+    page,
+  }) => {
+    await FigureView.open(page, `/embed/${example}/`);
+    await page.evaluate(installMotionProbe);
+    const [found, left] = await page.evaluate(async () => {
+      const { measureElements, press, goTo, pauseAtStart, listMoved } = window.motionProbe;
+      const { dataset } = document.documentElement;
+      /** All that is there, in whatever order attributes and classes are written. */
+      const serializeStage = () =>
+        [...document.querySelectorAll('section.figure .stage *')]
+          .map(({ localName, attributes }) => {
+            const own = [...attributes].map(({ name, value }) => [
+              name,
+              value.split(' ').toSorted(),
+            ]);
+            return `${localName} ${own.toSorted()}`;
+          })
+          .join('\n');
+      const found: string[] = [];
+      const left: string[] = [];
+      for (const frame of [3, 5, 6]) {
+        dataset.motion = 'off';
+        await goTo(frame);
+        await press('ArrowLeft');
+        const drawn = serializeStage();
+        await goTo(frame);
+        const before = measureElements();
+        delete dataset.motion;
+        await press('ArrowLeft');
+        pauseAtStart();
+        found.push(...listMoved(before, measureElements()));
+        for (const animation of document.getAnimations()) animation.finish();
+        await new Promise((done) => setTimeout(done, 100));
+        if (serializeStage() !== drawn) left.push(`something at frame ${frame - 1}`);
+        if (document.getAnimations().length > 0) left.push(`motion at frame ${frame - 1}`);
+      }
+      return [found, left];
+    });
+    expect(found).toEqual([]);
+    expect(left).toEqual([]);
+  });
+}
+
+for (const example of EXAMPLES) {
+  test(`${example}: what goes is last seen where it stood, in a larger picture too`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1600, height: 900 });
+    for (const view of ['slide', 'screen']) {
+      const figure = await FigureView.open(page, `/embed/${example}/?f=0&view=${view}`);
+      if (view === 'screen') await figure.press('Expand');
+      await page.evaluate(installMotionProbe);
+      const { gone, found } = await page.evaluate(async () => {
+        const { measureElements, press, pauseAtStart, listMoved, getBox } = window.motionProbe;
+        const found: string[] = [];
+        let gone = 0;
+        for (let frame = 0; frame < 20; frame += 1) {
+          const before = measureElements();
+          await press('ArrowRight');
+          pauseAtStart();
+          const left = [...document.querySelectorAll<HTMLElement>('.gone [data-shared-id]')];
+          gone += left.length;
+          const now = new Map(left.map((element) => [element.dataset.sharedId!, getBox(element)]));
+          found.push(...listMoved(before, now).map((name) => `${frame}: ${name}`));
+          for (const animation of document.getAnimations()) animation.finish();
+          await new Promise((done) => setTimeout(done, 20));
+        }
+        return { gone, found };
+      });
+      expect(gone, view).toBeGreaterThan(0);
+      expect(found, view).toEqual([]);
+    }
+  });
+}
+
+test('a second step finishes the first, and a jump over many frames is none', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/');
+  await page.evaluate(installMotionProbe);
+  const states = await page.evaluate(async () => {
+    await window.motionProbe.press('ArrowRight');
+    const first = document.getAnimations();
+    window.motionProbe.pauseAtStart();
+    await window.motionProbe.press('ArrowRight');
+    return first.map(({ playState }) => playState);
+  });
+  expect(new Set(states)).toEqual(new Set(['idle']));
+  await figure.root.press('End');
+  expect(await countAnimations(page)).toBe(0);
+});
+
+test('nothing moves for a reader who wants no motion', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const figure = await FigureView.open(page, '/embed/nat/two-doors/');
+  await page.evaluate(installMotionProbe);
+  await page.evaluate(() => window.motionProbe.press('ArrowRight'));
+  await figure.expectFrame(1);
+  expect(await countAnimations(page)).toBe(0);
+});
+
+test('the words for the ear are there at once, and those for the eye when it has happened', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-doors/');
+  await page.evaluate(installMotionProbe);
+  await page.evaluate(async () => {
+    await window.motionProbe.press('ArrowRight');
+    window.motionProbe.pauseAtStart();
+  });
+  await expect(figure.liveRegion).toContainText('Frame 1 of');
+  await expect(figure.caption).toHaveCSS('opacity', '0');
+  await page.evaluate(() => {
+    for (const animation of document.getAnimations()) animation.finish();
+  });
+  await expect(figure.caption).toHaveCSS('opacity', '1');
+});

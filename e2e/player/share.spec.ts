@@ -1,0 +1,103 @@
+import { createBlogPage, readEmbedCode, serveHostPage } from '../support/host-page.ts';
+import { loadDefaultRun } from '../support/runs.ts';
+import { expect, FigureView, holdScripts, sharedPageTest as test } from '../support/site.ts';
+
+for (const form of ['iframe', 'element']) {
+  test(`the code for an ${form} shows the same state on another site, as it is`, async ({
+    page,
+  }) => {
+    const run = await loadDefaultRun();
+    const figure = await FigureView.open(page, `${run.path}?f=5`);
+    await figure.takeFirstChoice();
+    const caption = (await figure.caption.textContent())!;
+    await figure.press('Share');
+    await page.goto(await serveHostPage(createBlogPage(await readEmbedCode(figure, form))));
+    const framed = page.frameLocator('iframe').locator('section.figure');
+    await expect(framed).toHaveAttribute('data-ready', 'true', { timeout: 20_000 });
+    await expect(framed).toHaveAttribute('data-frame', '6');
+    await expect(framed.locator('.caption .words')).toHaveText(caption);
+    const hidden = () =>
+      framed.evaluate((root) => root.getBoundingClientRect().bottom - window.innerHeight);
+    await expect.poll(hidden).toBeLessThan(2);
+  });
+}
+
+test('moments that are ticked are the stops of a slide, by their labels', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3');
+  await figure.press('Share');
+  await figure.root.getByLabel('Form').selectOption('reveal');
+  const code = figure.root.getByLabel(/for your own page/);
+  await expect(code).toHaveValue(/ frame="3".* steps>/);
+  await figure.root.getByLabel('dies', { exact: true }).check();
+  await figure.root.getByLabel('enters', { exact: true }).check();
+  await figure.root.getByLabel('3', { exact: true }).check();
+  await expect(code).toHaveValue(/ frame="3".* data-stops="dies enters">/);
+});
+
+test('a link leads to what was chosen on a figure’s own page', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3');
+  const menu = figure.root.getByLabel('Scenario');
+  const other = (await menu.locator('option').nth(1).getAttribute('value'))!;
+  await menu.selectOption(other);
+  await figure.press('Share');
+  const link = figure.root.getByLabel(/^A link to frame/);
+  await expect(link).toHaveValue(new RegExp(`/embed/nat/${other}/\\?v=1&f=start$`));
+});
+
+test('a link names its frame by its label', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=22&share=1');
+  await expect(figure.root.getByLabel(/^A link to frame/)).toHaveValue(/\?v=1&f=dies$/);
+});
+
+test('an element follows the theme of its page, however that is set', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3&share=1');
+  const style =
+    '<style>.night { background: #111; color: #ddd } [data-dark] { color-scheme: dark }</style>';
+  await page.goto(
+    await serveHostPage(createBlogPage(style + (await readEmbedCode(figure, 'element')))),
+  );
+  const expectTheme = (theme: string) =>
+    expect(page.frameLocator('iframe').locator('html')).toHaveAttribute('data-theme', theme);
+  await expectTheme('light');
+  for (const theme of ['dark', 'light']) {
+    await page.evaluate(() => document.body.classList.toggle('night'));
+    await expectTheme(theme);
+  }
+  await page.evaluate(() => document.documentElement.toggleAttribute('data-dark'));
+  await expectTheme('dark');
+  await page
+    .locator('lockstep-figure')
+    .evaluate((element) => element.setAttribute('theme', 'light'));
+  await expectTheme('light');
+});
+
+test('a slide outside a deck counts the presses that come before it runs', async ({ page }) => {
+  const release = await holdScripts(page);
+  await page.goto('/embed/nat/two-cones/?f=3&steps=1&stops=3+4+5+6&view=slide', {
+    waitUntil: 'commit',
+  });
+  await page.locator('.figure').waitFor({ state: 'attached' });
+  for (const key of ['PageDown', 'PageDown', 'Space', 'PageUp']) await page.keyboard.press(key);
+  release();
+  await new FigureView(page).expectFrame(5);
+});
+
+test('on the page about slides a clicker steps the figure on its slide', async ({ page }) => {
+  await page.goto('/slides/');
+  const figure = page.frameLocator('lockstep-figure iframe').locator('section.figure');
+  await expect(figure).toHaveAttribute('data-ready', 'true');
+  // As tall as what is in it, and from then on nothing moves.
+  const [frame, inside] = [page.locator('lockstep-figure iframe'), figure];
+  await expect
+    .poll(async () => {
+      const [outer, inner] = [await frame.boundingBox(), await inside.boundingBox()];
+      return Math.abs(outer!.height - inner!.height);
+    })
+    .toBeLessThan(4);
+  const start = Number(await figure.getAttribute('data-frame'));
+  // By key: a click can meet a page that still scrolls, with a frame of another process on it.
+  for (const name of ['Next', 'Next', 'Back']) {
+    await page.getByRole('button', { name, exact: true }).press('Enter');
+  }
+  await expect(figure).toHaveAttribute('data-frame', String(start + 1));
+});

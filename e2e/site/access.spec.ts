@@ -1,0 +1,41 @@
+import { expectAccessible } from '../support/axe.ts';
+import { loadDefaultRun } from '../support/runs.ts';
+import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+
+// `reach.spec.ts` scans the other pages, since it opens them anyway.
+test('axe finds nothing on a page of search results', async ({ page }) => {
+  await page.goto('/search/?q=tombstone');
+  await page.getByRole('link', { name: /^Tombstones/ }).waitFor();
+  await expectAccessible(page, 'search');
+});
+
+test('axe finds nothing when the home page’s game is lost', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Lose the data' }).click();
+  await page.getByRole('button', { name: 'Put the rule back' }).waitFor();
+  await expectAccessible(page, 'lost');
+});
+
+test('axe finds nothing with every panel open', async ({ page }) => {
+  const run = await loadDefaultRun();
+  const figure = await FigureView.open(page, `${run.path}?f=12`);
+  await figure.press('Share');
+  await expect(figure.button('Copy link')).toBeVisible();
+  await expectAccessible(page, 'share');
+  await figure.press('More');
+  await expect(figure.button('Keys')).toBeVisible();
+  await expectAccessible(page, 'more');
+  await figure.press('Show as list');
+  await expect(figure.root.getByRole('table')).toBeVisible();
+  await expectAccessible(page, 'list');
+  await figure.press('More');
+  await figure.press('Keys');
+  await expect(figure.root.locator('kbd').first()).toBeVisible();
+  await expectAccessible(page, 'keys');
+  await figure.takeFirstChoice();
+  await figure.press('Compare');
+  await figure.press('What if…');
+  await expectAccessible(page, 'compare and what if');
+  await FigureView.open(page, `${run.path}?v=77`);
+  await expectAccessible(page, 'notice');
+});

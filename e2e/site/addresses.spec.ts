@@ -1,0 +1,154 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pieces } from '#catalog/pieces.ts';
+import { topics } from '#catalog/topics.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
+import { getScenario, type Topic } from '#core/topic.ts';
+import { type GroupedAddresses, listAddresses } from '../../compat/addresses.ts';
+import { parseRedirects, resolveRedirect } from '../../src/cli/server/redirects-file.ts';
+import { getBuiltFile } from '../support/built-site.ts';
+import { loadRun } from '../support/runs.ts';
+import { expect, sharedPageTest as test } from '../support/site.ts';
+
+/** Record of `npm run record -- <commit> addresses`. */
+interface AddressRecord {
+  readonly addresses: GroupedAddresses;
+  /** IDs that links point at, by page. */
+  readonly hashes: Readonly<Record<string, string>>;
+  /** Scenarios that a figure could show, by page and by the figures' ids. */
+  readonly runs: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
+
+const releases = readdirSync('compat')
+  .map((commit) => ({ commit, path: join('compat', commit, 'addresses.json') }))
+  .filter(({ path }) => existsSync(path))
+  .map(({ commit, path }) => ({
+    commit,
+    recorded: JSON.parse(readFileSync(path, 'utf8')) as AddressRecord,
+  }));
+
+const textAt = (address: string) => readFileSync(getBuiltFile(address), 'utf8');
+const redirects = parseRedirects(textAt('/_redirects'));
+
+/** Describes how the response to a released URL is wrong; `null` if it is right. */
+function findFault(address: string): string | null {
+  const moved = resolveRedirect(redirects, address);
+  // Cloudflare Pages follows a redirect even where there is a file.
+  if (moved && existsSync(getBuiltFile(address))) return 'a redirect hides the file';
+  const found = moved ?? address;
+  if (!existsSync(getBuiltFile(found))) return 'nothing is there';
+  const [, kind, topic, scenario] = /^\/(\w+)\/([\w-]+)\/([\w-]+)/.exec(address) ?? [];
+  if (kind === 'posters' && found !== `/cards/${topic}/${scenario}.png`) return `leads to ${found}`;
+  const shown = `${topic}/${scenario}`;
+  if (kind === 'oembed' && topic !== 'articles')
+    return textAt(found).includes(`/embed/${shown}/`) ? null : `is not about ${shown}`;
+  if (kind !== 'embed' || !scenario) return null;
+  const mount = /data-mount="([^"]+)"/.exec(textAt(found))![1]!.replaceAll(/&(quot|#34);/g, '"');
+  const { topic: own, scenario: id } = JSON.parse(mount.replaceAll('&amp;', '&'));
+  return shown === `${own}/${id}` ? null : `shows ${own}/${id}`;
+}
+
+/** Each pair of a figure and a scenario that a release's links could open on a page. */
+const listPairs = ({ runs }: AddressRecord) =>
+  Object.entries(runs).flatMap(([page, figures]) =>
+    Object.entries(figures).flatMap(([ids, scenarios]) =>
+      ids
+        .split(' ')
+        .flatMap((figure) => scenarios.split(' ').map((scenario) => ({ page, figure, scenario }))),
+    ),
+  );
+/** An article, and then perhaps another page, on a busy machine. */
+const NAVIGATION_TIMEOUT = { timeout: 20_000 };
+
+/** Returns the topic that lists the scenarios of an article's or a piece's page. */
+function getTopic(page: string): Topic {
+  const piece = pieces.find(({ id }) => page === `/pieces/${id}/`);
+  return topics.find(
+    ({ id, article }) => id === piece?.listedIn || page === `/articles/${article}/`,
+  )!;
+}
+
+for (const { commit, recorded } of releases) {
+  test(`every address of ${commit} is answered with what it stood for`, () => {
+    const addresses = listAddresses(recorded.addresses);
+    expect(addresses.length).toBeGreaterThan(1000);
+    const faults = addresses.map((address) => [address, findFault(address)] as const);
+    expect(faults.filter(([, fault]) => fault !== null)).toEqual([]);
+  });
+
+  test(`every hash of ${commit} is an element of its page`, () => {
+    const gone = Object.entries(recorded.hashes).flatMap(([page, ids]) => {
+      const html = textAt(page);
+      return ids
+        .split(' ')
+        .filter((id) => html.split(` id="${id}"`).length !== 2)
+        .map((id) => `${page}#${id}`);
+    });
+    expect(gone).toEqual([]);
+  });
+
+  test(`every run that a link of ${commit} could open has a page`, () => {
+    const gone = listPairs(recorded).filter(
+      ({ page, scenario }) => !existsSync(getBuiltFile(`/embed/${getTopic(page).id}/${scenario}/`)),
+    );
+    expect(gone).toEqual([]);
+  });
+}
+
+/** A figure that has a successor, two whose scenario only its own page can show, and one returned. */
+const KINDS = ['walls two-firewalls', 'typing shopping-lists', 'bytes answer', 'cube cube-commit'];
+const pairs = releases
+  .flatMap(({ recorded }) => listPairs(recorded))
+  .filter(({ figure, scenario }) => THOROUGH || KINDS.includes(`${figure} ${scenario}`));
+const links = new Map(pairs.map((pair) => [Object.values(pair).join(' '), pair]));
+
+for (const { page: path, figure, scenario } of links.values()) {
+  test(`${path}#${figure} opens ${scenario}, whichever figure shows it today`, async ({ page }) => {
+    const topic = getTopic(path);
+    const run = await loadRun(topic, getScenario(topic, scenario));
+    const frame = Math.min(3, run.last);
+    const search = `v=1&f=${frame}&theme=dark`;
+    await page.goto(`${path}?figure=${figure}&scenario=${scenario}&${search}#${figure}`);
+    const shown = page.locator(`.figure[data-ready][data-frame="${frame}"] .words`);
+    await expect(shown.getByText(run.captionAt(frame), { exact: true })).toBeInViewport(
+      NAVIGATION_TIMEOUT,
+    );
+    const address = new URL(page.url());
+    if (address.pathname !== path) expect(address.search).toBe(`?${search}`);
+  });
+}
+
+test('a link to an unknown run shows a notice, and opens no other run', async ({
+  page,
+  pageErrors,
+}) => {
+  pageErrors.allow(/404/);
+  const unknown = [
+    ['/articles/causal-trees-vs-fugue/?figure=typing&scenario=nonsense&v=1&f=5#typing', 'nonsense'],
+    ['/articles/nat-traversal/?figure=nowhere&v=1&f=5#nowhere', 'nowhere'],
+  ] as const;
+  for (const [link, name] of unknown) {
+    await page.goto(link);
+    const notice = page.getByRole('alert').filter({ hasText: 'This link could not be followed' });
+    await expect(notice).toContainText(`“${name}”`);
+    await expect(page.locator('.figure[data-frame="5"][data-ready]')).toHaveCount(0);
+  }
+});
+
+test('an old picture is answered with a new one', async ({ page }) => {
+  const answer = await page.request.get('/posters/nat/two-cones/dies.dark.png');
+  expect(new URL(answer.url()).pathname).toBe('/cards/nat/two-cones.png');
+  expect(answer.headers()['content-type']).toBe('image/png');
+});
+
+test('every picture that the site names is there', () => {
+  const site = new URL(/<link rel="canonical" href="([^"]+)"/.exec(textAt('/'))![1]!).origin;
+  const named = new RegExp(`["'](?:${site})?(/[^"'\\s]+\\.(?:png|svg|jpg|gif))["']`, 'g');
+  const pictures = new Map<string, string>();
+  for (const file of readdirSync('dist', { recursive: true, encoding: 'utf8' })) {
+    if (!/\.(html|json|xml)$/.test(file)) continue;
+    for (const [, picture] of textAt(`/${file}`).matchAll(named)) pictures.set(picture!, file);
+  }
+  expect(pictures.size).toBeGreaterThan(topics.length);
+  expect([...pictures].filter(([picture]) => !existsSync(getBuiltFile(picture)))).toEqual([]);
+});

@@ -1,0 +1,117 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'node-html-parser';
+import { pieces } from '#catalog/pieces.ts';
+import { articles, galleries, scenarioPages } from '../support/runs.ts';
+import { expect, sharedPageTest as test } from '../support/site.ts';
+
+const readBuiltPage = (path: string) => readFileSync(join('dist', path, 'index.html'), 'utf8');
+
+/** Search terms, by the slug of the article that has to contain them. */
+const SEARCH_TERMS = {
+  'lsm-compaction': ['LSM compaction', 'write amplification', 'write-ahead log', 'tombstones'],
+  'paxos-board-game': ['Paxos', 'quorum', 'Multi-Paxos', 'Raft'],
+  'causal-trees-vs-fugue': ['CRDT', 'Fugue', 'Yjs', 'Automerge'],
+  'flp-bivalence': ['FLP', 'impossibility of consensus', 'two-phase commit'],
+  'nat-traversal': ['NAT traversal', 'hole punching', 'STUN', 'TURN', 'ICE', 'symmetric NAT'],
+};
+
+test('words that people search for stand where search engines look', () => {
+  for (const [article, words] of Object.entries(SEARCH_TERMS)) {
+    const html = readBuiltPage(`articles/${article}`);
+    const places = html.matchAll(
+      /<title>([^<]+)|name="description" content="([^"]+)|<h[123][^>]*>([^<]+)|<nav class="contents"[\s\S]*?<\/nav>/g,
+    );
+    const text = [...places].map(([all]) => all.replaceAll(/<[^>]+>/g, ' ')).join(' ');
+    for (const word of words) expect(text.toLowerCase(), article).toContain(word.toLowerCase());
+  }
+});
+
+/** The searched word and the hook of each page, which both its title and its description have. */
+const HEAD_PHRASES: Readonly<Record<string, readonly [string, string]>> = {
+  'articles/fsync-and-rename': ['fsync', 'power cut'],
+  'articles/lsm-compaction': ['LSM compaction', 'written six times'],
+  'articles/raft': ['Raft', 'three of five'],
+  'articles/paxos-board-game': ['consensus', 'board game'],
+  'articles/flp-bivalence': ['FLP impossibility', 'slow or dead'],
+  'articles/overload-retry-storms': ['retry storm', 'works for nobody'],
+  'articles/exactly-once': ['exactly once', 'charged twice'],
+  'articles/isolation-levels': ['write skew', 'twenty orders'],
+  'articles/causal-trees-vs-fugue': ['CRDT', 'type in the same place'],
+  'articles/nat-traversal': ['NAT traversal', 'dies to open the door'],
+  'pieces/linearizable': ['linearizability', 'could this history have happened'],
+  'pieces/dns-race': ['AWS outage', 'eleven moves'],
+  'pieces/two-phase-commit': ['2PC', 'left waiting'],
+  'pieces/fencing-tokens': ['distributed lock', 'is not a lock'],
+  'pieces/herd': ['thundering herd', 'a thousand wake-ups'],
+  'pieces/gossip': ['gossip protocol', 'rumour reaches everybody'],
+  'pieces/clocks': ['vector clocks', 'whose clock is right'],
+  'pieces/escrow': ['escrow', 'last ticket offline'],
+  'pieces/fast-paxos': ['Fast Paxos', 'may have won'],
+  'pieces/load-test': ['coordinated omission', 'load test that waits'],
+};
+
+function readHead(path: string) {
+  const html = parse(readBuiltPage(path));
+  const read = (selector: string) =>
+    html.querySelector(`meta[${selector}]`)!.getAttribute('content')!;
+  return {
+    title: html.querySelector('title')!.text,
+    description: read('name="description"'),
+    sharedTitle: read('property="og:title"'),
+    sharedDescription: read('property="og:description"'),
+    card: new URL(read('property="og:image"')).pathname,
+  };
+}
+
+test('titles and descriptions have the searched word and the hook', () => {
+  for (const [path, phrases] of Object.entries(HEAD_PHRASES)) {
+    const { title, description } = readHead(path);
+    for (const phrase of phrases)
+      for (const text of [title, description])
+        expect(text.toLowerCase(), path).toContain(phrase.toLowerCase());
+  }
+});
+
+test('head, feed and card of each article and piece agree', () => {
+  const feed = parse(readFileSync('dist/rss.xml', 'utf8').replaceAll('link>', 'url>'));
+  const items = new Map(
+    feed.querySelectorAll('item').map((item) => {
+      const [url, ...texts] = ['url', 'title', 'description'].map(
+        (tag) => item.querySelector(tag)!.text,
+      );
+      return [new URL(url!).pathname, texts];
+    }),
+  );
+  const paths = [...articles, ...pieces.map(({ id }) => `/pieces/${id}/`)];
+  expect([...items.keys()].sort()).toEqual(paths.toSorted());
+  const cards = paths.map((path) => {
+    const { title, description, sharedTitle, sharedDescription, card } = readHead(path);
+    expect(title).toBe(`${sharedTitle} · Lockstep`);
+    expect(description).toBe(sharedDescription);
+    expect(description.length, path).toBeLessThanOrEqual(160);
+    expect(items.get(path)).toEqual([sharedTitle, description]);
+    expect(existsSync(join('dist', card)), card).toBe(true);
+    return card;
+  });
+  expect(new Set(cards).size).toBe(paths.length);
+});
+
+test('a link to any page shows a picture elsewhere', () => {
+  const paths = ['', 'about', 'glossary', 'play', 'proofs', ...articles, ...galleries];
+  for (const path of [...paths, scenarioPages[0]!.path]) {
+    expect(readBuiltPage(path), path).toMatch(/property="og:image" content="https:[^"]+\.png"/);
+  }
+  const { topic, scenario, path } = scenarioPages[0]!;
+  expect(readBuiltPage(path)).toContain(`/cards/${topic.id}/${scenario.id}.png"`);
+});
+
+test('a term leads to where it is explained, and one press leads back', async ({ page }) => {
+  await page.goto('/glossary/');
+  await page.getByRole('link', { name: 'memtable' }).click();
+  await expect(page.locator('dfn#term-memtable')).toBeInViewport();
+  await page.getByRole('button', { name: 'Back to where you were' }).click();
+  await expect(page).toHaveURL(/\/glossary\/$/);
+  await page.goto(articles[0]!);
+  await expect(page.getByRole('button', { name: 'Back to where you were' })).toBeHidden();
+});

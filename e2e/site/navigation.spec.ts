@@ -1,0 +1,135 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { pageTable } from '#site/navigation/testing/load-pages.ts';
+import { TOUR } from '#site/navigation/tour.ts';
+import { getBuiltFile } from '../support/built-site.ts';
+import { denyStorage, expect, FigureView, test } from '../support/site.ts';
+
+const getHref = (id: string) => pageTable.get(id)!.href;
+const currentStop = (page: Page) => page.locator('[aria-current=step]');
+const nextLink = (page: Page) => page.locator('.ending .next-link:visible a');
+const loadStored = (page: Page) => page.evaluate(() => localStorage.getItem('progress'));
+
+/** Presses a figure's main button until its first story has ended. */
+async function playStory(page: Page, id: string): Promise<void> {
+  const figure = new FigureView(page, id);
+  await figure.waitUntilReady();
+  await expect(async () => {
+    await figure.root
+      .locator('.choices button, footer .main')
+      .locator('visible=true')
+      .first()
+      .click();
+    await expect(figure.root).not.toHaveClass(/inviting|mid-story/, { timeout: 300 });
+  }).toPass({ intervals: [0] });
+}
+
+test('the holes of each page are its figures, and the home page links to every page', () => {
+  const read = (path: string) => readFileSync(getBuiltFile(path), 'utf8');
+  const home = read('/');
+  for (const { href, figures } of pageTable.values()) {
+    const ids = [...read(href).matchAll(/<section[^>]* class="figure[ "][^>]*>/g)].map(
+      ([tag]) => / id="([^"]+)"/.exec(tag)![1],
+    );
+    expect(ids, href).toEqual(figures);
+    expect(home, href).toContain(`href="${href}"`);
+  }
+});
+
+test('the tour records a played figure, resumes after it, and ends in the next stop', async ({
+  page,
+}) => {
+  await page.goto('/start/');
+  await page.getByRole('link', { name: 'Begin' }).click();
+  await new FigureView(page, 'opening').waitUntilReady();
+  expect(await loadStored(page)).toBeNull();
+  await playStory(page, 'opening');
+  await expect.poll(() => loadStored(page)).toBe('plug=opening');
+
+  await page.goto('/start/');
+  await expect(currentStop(page).locator('.filled')).toHaveCount(1);
+  await page.getByRole('link', { name: 'Go on' }).click();
+  await expect(page).toHaveURL(`${getHref('plug')}#rename`);
+  await expect(nextLink(page)).toHaveAttribute('href', getHref('isolation'));
+  // The page returns to its anchor while figures load.
+  await expect(async () => {
+    await nextLink(page).scrollIntoViewIfNeeded();
+    expect(await loadStored(page)).toMatch(/\bend\b/);
+  }).toPass({ timeout: 15_000 });
+
+  await page.goto('/');
+  await expect(currentStop(page)).toContainText('Isolation levels');
+  await expect(page.locator('#articles [data-read]')).toHaveText('fsync and rename, read');
+});
+
+test('a link carries the place to another browser, which can forget it', async ({ page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/start/#plug=end');
+  await page.goto('/start/#isolation=end&once=opening');
+  await expect(currentStop(page)).toContainText('No answer is not a no.');
+  await page.getByRole('button', { name: /^Copy a link/ }).click();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+    /\/start\/#plug=end&isolation=end&once=opening$/,
+  );
+  await page.getByRole('button', { name: 'Forget it' }).click();
+  await page.reload();
+  await expect(currentStop(page).getByRole('link', { name: 'Begin' })).toBeVisible();
+  await expect(page.locator('.holes .filled, [data-read]')).toHaveCount(0);
+});
+
+test('a piece leads to its article, back to its place there, or on if that is read', async ({
+  page,
+}) => {
+  const expectNext = async (href: string) => {
+    await playStory(page, 'piece');
+    await expect(nextLink(page)).toHaveAttribute('href', new RegExp(`${href}$`));
+  };
+  await page.goto(getHref('escrow'));
+  await expectNext(getHref('crdt'));
+  await expect.poll(() => loadStored(page)).toBe('escrow=piece.end');
+  await page.goto('/start/#crdt=end');
+  await page.goto(getHref('escrow'));
+  await expectNext(getHref('clocks'));
+  await page.goto(getHref('crdt'));
+  await page.locator('#piece-escrow strong').click();
+  await expectNext(`${getHref('crdt')}#piece-escrow`);
+});
+
+test('without storage the tour works, and shows the place of a link', async ({ page }) => {
+  await denyStorage(page);
+  await page.goto('/start/#plug=end');
+  await expect(page.getByRole('status')).toContainText('keeps nothing');
+  await page.getByRole('link', { name: 'Go on' }).click();
+  await expect(page).toHaveURL(getHref('isolation'));
+  await playStory(page, 'opening');
+  await expect(
+    page.locator('.tour-note').getByRole('link', { name: 'Exactly once' }),
+  ).toBeVisible();
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('the keyboard leads from the home page through all stops', async ({ page }) => {
+    await page.goto('/');
+    await page.getByRole('link', { name: 'Start here' }).press('Enter');
+    await page.getByRole('link', { name: 'Begin' }).and(page.locator('.main')).press('Enter');
+    for (const [i, stop] of TOUR.entries()) {
+      await expect(page).toHaveURL(getHref(stop.page));
+      await expect(page.locator('.ending .lesson')).toBeVisible();
+      const next = TOUR[i + 1];
+      if (next)
+        await page.locator('.tour-note').getByRole('link', { name: next.name }).press('Enter');
+    }
+  });
+});
+
+test('a piece can be shared with its question still open', async ({ page }) => {
+  await page.goto(getHref('escrow'));
+  await playStory(page, 'piece');
+  await new FigureView(page, 'piece').press('Share');
+  await page.getByRole('checkbox', { name: /^From the start/ }).check();
+  await page.goto(await page.getByLabel('A link to the start').inputValue());
+  await expect(page.locator('#piece')).toHaveClass(/inviting/);
+  await expect(page.locator('.lesson')).toBeHidden();
+});

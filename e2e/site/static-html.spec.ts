@@ -1,0 +1,137 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { topics } from '#catalog/topics.ts';
+import { type BuiltPage, crawl, getBuiltFile } from '../support/built-site.ts';
+import {
+  articles,
+  listPrerenderedFrames,
+  loadRun,
+  scenarioPages,
+  sitePages,
+} from '../support/runs.ts';
+
+/** Checks of the built HTML, without a browser. The site is crawled once for all. */
+
+let frames: readonly { readonly path: string; readonly caption: string }[];
+let pages: ReadonlyMap<string, BuiltPage>;
+
+test.describe.configure({ mode: 'default' });
+test.beforeAll(async () => {
+  test.setTimeout(240_000);
+  const runs = await Promise.all(
+    scenarioPages.map(({ topic, scenario }) => loadRun(topic, scenario)),
+  );
+  frames = runs.flatMap((run) =>
+    listPrerenderedFrames(run).map(([path, frame]) => ({ path, caption: run.captionAt(frame) })),
+  );
+  pages = crawl(['/', '/404.html', ...frames.map(({ path }) => path)]);
+});
+
+const isDrawn = (path: string) => {
+  const { shapeCounts } = pages.get(path)!;
+  return shapeCounts.length > 0 && Math.min(...shapeCounts) > 3;
+};
+const listPointers = () =>
+  [...pages.values()].flatMap(({ pointers, mounts }) =>
+    pointers.map((each) => ({ ...each, mount: mounts.find(({ id }) => id === each.figureId) })),
+  );
+
+test('every link, picture, script and style of every page exists', () => {
+  /** A fragment with `=` holds data instead of an element's ID. */
+  const isAnchor = (id: string) => id !== '' && !id.includes('=');
+  const broken = [...pages].flatMap(([source, { links }]) =>
+    links
+      .filter(
+        ({ path, id }) => !pages.has(path) || (isAnchor(id) && !pages.get(path)!.ids.includes(id)),
+      )
+      .map((link) => ({ source, ...link })),
+  );
+  expect(broken).toEqual([]);
+  expect(sitePages.filter((path) => !pages.has(path))).toEqual([]);
+});
+
+test('every pointing sentence links to a rendered frame', () => {
+  const paths = listPointers().flatMap(({ path }) => path ?? []);
+  expect(paths).not.toEqual([]);
+  expect(paths.filter((path) => !isDrawn(path))).toEqual([]);
+});
+
+test('every pointing sentence names a figure of its page that can show its scenario', () => {
+  const unusable = listPointers().filter(({ mount, scenario = mount?.scenario }) => {
+    const { scenarios = [] } = topics.find(({ id }) => id === mount?.topic) ?? {};
+    return !scenarios.some(({ id, figures }) => id === scenario && figures.includes(mount!.figure));
+  });
+  expect(unusable).toEqual([]);
+});
+
+test('an article has at most one badge of each proof', () => {
+  for (const path of articles) {
+    const html = readFileSync(getBuiltFile(path), 'utf8');
+    const badges = html.match(/class="stamp[^>]*>/g) ?? [];
+    expect.soft(badges, path).toEqual([...new Set(badges)]);
+  }
+});
+
+test('the numbered figures of an article have different titles', () => {
+  for (const path of articles) {
+    const html = readFileSync(getBuiltFile(path), 'utf8');
+    const titles = html.match(/(?<=aria-label="Figure \d+: )[^"]+/g)!;
+    expect.soft(titles, path).toEqual([...new Set(titles)]);
+  }
+});
+
+test('the glossary has each term once, and capitals only in names', () => {
+  const html = readFileSync(getBuiltFile('/glossary/'), 'utf8');
+  const terms = html.match(/(?<=<dt[^>]*><a[^>]*>)[^<]+/g)!;
+  expect(new Set(terms.map((term) => term.toLowerCase())).size).toBe(terms.length);
+  const raftTerms = ['quorum', 'split brain', 'PreVote', 'ReadIndex', 'learner', 'no-op', 'fsync'];
+  const names = ['Bloom filter', 'Lamport timestamp', 'Fugue', 'Eg-walker', 'WireGuard', 'Lemma 1'];
+  const sentenceStarts = ['filtering', 'read amplification'];
+  expect(terms).toEqual(expect.arrayContaining([...raftTerms, ...names, ...sentenceStarts]));
+});
+
+test('every labelled frame is rendered with its caption', () => {
+  const normalize = (text: string) => text.replace(/\s+/g, ' ').trim();
+  expect(frames.map(({ path }) => [path, normalize(pages.get(path)!.caption)])).toEqual(
+    frames.map(({ path, caption }) => [path, normalize(caption)]),
+  );
+  expect(frames.filter(({ path }) => !isDrawn(path))).toEqual([]);
+});
+
+test('each page has its own title, description, canonical address and preview', () => {
+  const paths = [...sitePages, ...scenarioPages.map(({ path }) => path)];
+  for (const path of paths) {
+    expect(pages.get(path), path).toMatchObject({
+      lang: 'en',
+      headingCount: 1,
+      canonical: expect.stringMatching(`^https://[^/]+${path}$`),
+      meta: {
+        description: expect.stringMatching(/.{31}/),
+        'og:title': expect.stringMatching(/./),
+        'og:description': expect.stringMatching(/./),
+      },
+    });
+  }
+  expect(new Set(paths.map((path) => pages.get(path)!.title)).size).toBe(paths.length);
+});
+
+test('articles have the Open Graph type, address and card of an article', () => {
+  for (const path of articles) {
+    const { meta } = pages.get(path)!;
+    expect(meta['og:type'], path).toBe('article');
+    expect(new URL(meta['og:url']!).pathname).toBe(path);
+    const card = path.replace(/^\/articles(.+)\/$/, '/cards$1.png');
+    expect(new URL(meta['og:image']!).pathname).toBe(card);
+  }
+});
+
+test('each embed page and each article links to its oEmbed file', () => {
+  const unlinked = [...frames.map(({ path }) => path), ...articles].filter((path) => {
+    const [link, ...others] = pages.get(path)!.oembedLinks;
+    const file = `/oembed${path.replace(/^\/embed|\/$/g, '')}.json`;
+    const isLinked =
+      link?.rel === 'alternate' && link.title && new URL(link.href!).pathname === file;
+    return !isLinked || others.length > 0 || !existsSync(getBuiltFile(file));
+  });
+  expect(unlinked).toEqual([]);
+});

@@ -1,0 +1,29 @@
+import { TEXT_KINDS } from '#site/yours/kinds.ts';
+import { expect, sharedPageTest as test } from '../support/site.ts';
+
+/** Grammars are fetched when there is a text. */
+const ANSWER_TIMEOUT = { timeout: 15_000 };
+
+test('each example is answered, with its figure', async ({ page }) => {
+  for (const { title } of TEXT_KINDS) {
+    await page.goto('/yours/');
+    await page.getByRole('button', { name: title }).click();
+    await expect(page.getByText(`Read as ${title}`)).toBeVisible(ANSWER_TIMEOUT);
+    await expect(page.locator('.case h2')).not.toHaveText('This text alone does not tell.');
+    await expect(page.locator('#your-case[data-ready]')).toBeVisible(ANSWER_TIMEOUT);
+  }
+});
+
+test('an answer goes with its text', async ({ page }) => {
+  await page.goto('/yours/');
+  await page.getByRole('button', { name: TEXT_KINDS[0]!.title }).click();
+  const field = page.getByRole('textbox', { name: 'What your system printed' });
+  await expect(page.getByText('Read as')).toBeVisible(ANSWER_TIMEOUT);
+  await page.getByRole('button', { name: 'Change the text' }).click();
+  await field.pressSequentially('x');
+  await expect(page.getByText('Read as')).toHaveCount(0);
+  await field.fill('Lorem ipsum dolor sit amet');
+  await expect(page.getByText('no page has these words')).toBeVisible(ANSWER_TIMEOUT);
+  await field.fill('Lorem ipsum\n'.repeat(5));
+  await expect(page.getByText('This is nothing I know.')).toBeVisible(ANSWER_TIMEOUT);
+});

@@ -1,0 +1,101 @@
+import { topics } from '#catalog/topics.ts';
+import { type AnyScenario, loadConfig } from '#core/engine.ts';
+import { THOROUGH } from '#core/testing/thorough.ts';
+import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
+import { getTopicPath, type Topic } from '#core/topic.ts';
+import { getLeadIn } from '#player/invitation.ts';
+import { isInFocus } from './focus.ts';
+
+/** Main run of a scenario, computed in Node as the expectation for its embed page at `path`. */
+export interface ExpectedRun {
+  readonly topic: Topic;
+  readonly scenario: AnyScenario;
+  readonly path: string;
+  readonly frames: readonly AnyFrame[];
+  readonly last: number;
+  readonly labels: Readonly<Record<string, number>>;
+  captionAt(frame: number): string;
+}
+
+const cache = new Map<string, Promise<ExpectedRun>>();
+
+async function computeRun(topic: Topic, definition: AnyScenario): Promise<ExpectedRun> {
+  const scenario = await loadConfig(definition);
+  const frames = computeFrames(scenario, createMainRun(scenario));
+  return {
+    topic,
+    scenario,
+    path: `/embed/${topic.id}/${scenario.id}/`,
+    frames,
+    last: frames.length - 1,
+    labels: labelFrames(scenario, frames),
+    captionAt: (index) => {
+      const { state, events } = frames[index]!;
+      return scenario.engine.caption(state, events);
+    },
+  };
+}
+
+export function loadRun(topic: Topic, scenario: AnyScenario): Promise<ExpectedRun> {
+  const key = `${topic.id}/${scenario.id}`;
+  const run = cache.get(key) ?? computeRun(topic, scenario);
+  cache.set(key, run);
+  return run;
+}
+
+/** Lists the path and frame index of each prerendered page of a run. */
+export function listPrerenderedFrames(run: ExpectedRun): readonly (readonly [string, number])[] {
+  const { path, labels, last, scenario } = run;
+  const labelled = Object.entries(labels).map(([label, at]) => [`${path}${label}/`, at] as const);
+  const keyFrame = labels[scenario.poster] ?? Number(scenario.poster);
+  const { from = getLeadIn(keyFrame, last).from } = scenario.opening ?? {};
+  return [[path, labels[from] ?? Number(from)], ...labelled];
+}
+
+/** Every scenario's page, known without running an engine. */
+export const scenarioPages = topics.flatMap((topic) =>
+  topic.scenarios.map((scenario) => ({
+    topic,
+    scenario,
+    path: `/embed/${topic.id}/${scenario.id}/`,
+  })),
+);
+
+/** Loads the run of a scenario by the path of its embed page. */
+export function loadRunAt(path: string): Promise<ExpectedRun> {
+  const { topic, scenario } = scenarioPages.find((page) => page.path === path)!;
+  return loadRun(topic, scenario);
+}
+
+/** The first scenario of each kind of figure. */
+export const kinds = scenarioPages.filter(
+  ({ topic, scenario }) =>
+    scenario === topic.scenarios.find(({ figures }) => figures[0] === scenario.figures[0]),
+);
+
+const isFirstKind = ({ topic, scenario }: (typeof kinds)[number]): boolean =>
+  scenario === topic.scenarios[0];
+
+/** Every kind of the topics in focus, and the first of each other topic. */
+export const steppedKinds = kinds.filter((kind) => isInFocus(kind.topic) || isFirstKind(kind));
+
+/** For checks of code that all figures share: one kind of each topic in focus; all if thorough. */
+export const sampledKinds = kinds.filter(
+  (kind) => isInFocus(kind.topic) && (THOROUGH || isFirstKind(kind)),
+);
+
+/** Loads the run that tests of the player use: the first of the registry. */
+export function loadDefaultRun(): Promise<ExpectedRun> {
+  const [topic] = topics;
+  return loadRun(topic!, topic!.scenarios[0]!);
+}
+
+export const articles = [...new Set(topics.filter(({ article }) => article).map(getTopicPath))];
+/** Gallery pages. One topic represents all. */
+export const galleries = ['/figures/', `/figures/${topics[0]!.id}/`];
+const proofs = ['/proofs/', '/proofs/lsm/', '/proofs/lsm/leveldb/'];
+const indexPages = ['/start/', '/articles/', '/play/', '/play/raft/'];
+const otherPages = ['/about/', '/glossary/', ...indexPages, '/slides/', ...proofs];
+/** The pages of the site that are no articles. */
+export const generalPages = ['/', ...galleries, ...otherPages];
+export const sitePages = [...generalPages, ...articles];

@@ -1,0 +1,375 @@
+import { gzipSync } from 'node:zlib';
+import type { Locator, Page } from '@playwright/test';
+import { encodeRun } from '#core/link.ts';
+import { PRESETS, type PresetAlgorithm } from '#topics/crdt/engine/testing/presets.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+import { goToEnd, locateAlert, pressControl } from '../paxos/support.ts';
+
+/** Interaction with the CRDT figures: typing, syncing, swapping IDs, deletion rules and traces. */
+
+const editor = (figure: FigureView, name: string): Locator =>
+  figure.root.getByLabel(`${name}’s text`);
+
+/** Returns an algorithm’s merged text from the picture. */
+const getMergedText = async (figure: FigureView, algorithm: number): Promise<string> =>
+  (await figure.picture.locator(`[data-shared-id^="${algorithm} "] text`).allTextContents()).join(
+    '',
+  );
+
+/** Opens a blank session with the two replicas disconnected. */
+async function openOffline(page: Page): Promise<FigureView> {
+  const figure = await FigureView.open(page, '/embed/crdt/blank/');
+  await connection(figure).click();
+  await expect(connection(figure)).not.toBeChecked();
+  return figure;
+}
+
+const connection = (figure: FigureView): Locator => figure.root.getByRole('switch');
+
+/** Types a word so that its last letter comes first. */
+async function typeBackwards({ page }: FigureView, field: Locator, word: string): Promise<void> {
+  await field.click();
+  for (const letter of [...word].toReversed()) {
+    await page.keyboard.type(letter);
+    await page.keyboard.press('Home');
+  }
+}
+
+/** Pause that ends an undo group. */
+const UNDO_PAUSE_MS = 850;
+
+test.describe('the editors', () => {
+  test('two words typed backwards are kept by Fugue and shuffled by a causal tree', async ({
+    page,
+  }) => {
+    const figure = await openOffline(page);
+    const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
+    await typeBackwards(figure, ada, 'bread');
+    await typeBackwards(figure, ben, 'cakes');
+    await expect(ada).toHaveValue('bread');
+    await expect(ben).toHaveValue('cakes');
+    await connection(figure).click();
+    for (const field of [ada, ben]) await expect(field).toHaveValue('breadcakes');
+    await figure.press(/^Causal tree/);
+    for (const field of [ada, ben]) await expect(field).toHaveValue('cbarkeeasd');
+  });
+
+  test('what is typed online is there at once, on one branch, also after Tab', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/blank/');
+    const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
+    await ada.click();
+    await page.keyboard.type('one');
+    await expect(ben).toHaveValue('one');
+    await ben.focus();
+    await page.keyboard.press('End');
+    await page.keyboard.type(' two');
+    await ada.focus();
+    await page.keyboard.type('!');
+    await expect(ben).toHaveValue('one! two');
+    await expect(figure.tabs).toHaveCount(2);
+    // A word is one step.
+    expect(await figure.getFrame()).toBeLessThanOrEqual(6);
+  });
+
+  test('undo goes back key by key after pauses, and by the word without', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/blank/');
+    const ada = editor(figure, 'Ada');
+    await ada.click();
+    for (const key of ['c', 'a', 't', 'Backspace']) {
+      await page.keyboard.press(key);
+      await page.waitForTimeout(UNDO_PAUSE_MS);
+    }
+    for (const text of ['cat', 'ca', 'c', '']) {
+      await page.keyboard.press('ControlOrMeta+z');
+      await expect(ada).toHaveValue(text);
+    }
+    await page.keyboard.type('tea and');
+    await page.waitForTimeout(UNDO_PAUSE_MS);
+    await page.keyboard.type(' jam');
+    await page.keyboard.press('ControlOrMeta+z');
+    await expect(ada).toHaveValue('tea and');
+    await page.keyboard.press('ControlOrMeta+Shift+z');
+    await expect(ada).toHaveValue('tea and jam');
+    await figure.press('Undo what Ada did');
+    await figure.press('Undo what Ada did');
+    await expect(ada).toHaveValue('');
+  });
+
+  test('two who retype a word have both words, in whole lines', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/blank/');
+    const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
+    await ada.click();
+    await page.keyboard.type('tea');
+    await connection(figure).click();
+    for (const [field, word] of [
+      [ada, 'ten'],
+      [ben, 'the'],
+    ] as const) {
+      await field.focus();
+      await page.keyboard.press('ControlOrMeta+a');
+      await page.keyboard.type(word);
+    }
+    await connection(figure).click();
+    await expect(ada).toHaveValue('tenthe');
+    await ada.focus();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.press('Enter');
+    await page.keyboard.type('milk');
+    await expect(ben).toHaveValue('tenthe\nmilk');
+  });
+
+  test('a caret stays with its letter during a remote edit', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/blank/');
+    const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
+    await ada.click();
+    await page.keyboard.type('a cat');
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('ArrowLeft');
+    await ben.focus();
+    await page.keyboard.press('ControlOrMeta+Home');
+    await page.keyboard.type('It is ');
+    await ada.focus();
+    await page.keyboard.type('h');
+    await expect(ben).toHaveValue('It is a chat');
+    // Undo restores deleted text with the caret after it.
+    await page.keyboard.press('ControlOrMeta+Home');
+    await page.keyboard.press('ControlOrMeta+Delete');
+    await expect(ben).toHaveValue(/^ ?is a chat$/);
+    await page.keyboard.press('ControlOrMeta+z');
+    await page.keyboard.type('?');
+    await expect(ben).toHaveValue(/^It ?\? ?is a chat$/);
+  });
+
+  test('words are deleted, cut and pasted, and an emoji stays whole', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/blank/');
+    const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
+    await ada.click();
+    await page.keyboard.type('one two');
+    await page.keyboard.press('ControlOrMeta+Backspace');
+    await expect(ben).toHaveValue('one ');
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.press('ControlOrMeta+x');
+    await expect(ben).toHaveValue('');
+    await page.keyboard.press('ControlOrMeta+v');
+    await page.keyboard.press('ControlOrMeta+v');
+    await expect(ben).toHaveValue('one one ');
+    await page.keyboard.insertText('👩‍👩‍👧');
+    await expect(ben).toHaveValue('one one 👩‍👩‍👧');
+    await page.keyboard.press('Backspace');
+    await expect(ben).toHaveValue('one one ');
+    await page.keyboard.insertText('x'.repeat(2500));
+    await expect(ben).toHaveValue(`one one ${'x'.repeat(2500)}`);
+  });
+
+  test('a word is dragged to another place, and nothing is set anew under the keys', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/blank/');
+    const [ada, ben] = [editor(figure, 'Ada'), editor(figure, 'Ben')];
+    await ada.click();
+    await page.keyboard.type('one two three');
+    const { x, y } = (await ada.boundingBox())!;
+    await page.mouse.dblclick(x + 25, y + 22);
+    await page.mouse.move(x + 26, y + 23);
+    await page.mouse.down();
+    await page.mouse.move(x + 60, y + 22, { steps: 6 });
+    await page.mouse.move(x + 300, y + 22, { steps: 6 });
+    await page.mouse.up();
+    await expect(ben).toHaveValue(' two threeone');
+    await expect(ada).toHaveValue(' two threeone');
+  });
+
+  test('a composed word is typed when it is finished', async ({ page, context }) => {
+    const figure = await openOffline(page);
+    await editor(figure, 'Ada').click();
+    const before = await figure.getFrame();
+    const client = await context.newCDPSession(page);
+    const composed = { text: 'か', selectionStart: 1, selectionEnd: 1 };
+    await client.send('Input.imeSetComposition', composed);
+    await figure.expectFrame(before);
+    await client.send('Input.insertText', { text: '仮名' });
+    await expect(figure.caption).toContainText('仮名');
+    await figure.expectFrame(before + 1);
+  });
+});
+
+/** As the figures list them; the last is RGA, which reads as a causal tree does. */
+const COLUMNS: readonly PresetAlgorithm[] = [
+  'causal-tree',
+  'fugue',
+  'fugue-max',
+  'yata',
+  'causal-tree',
+];
+const SHOWN: readonly (readonly [scenario: string, preset: string])[] = [
+  ['forward', 'forward'],
+  ['backward', 'backward'],
+  ['shopping-lists', 'prepended-lists'],
+  ['laptop-and-phone', 'laptop-and-phone'],
+  ['figure-6', 'figure-6-words'],
+  ['figure-7', 'figure-7'],
+  ['figure-7-words', 'figure-7-words'],
+];
+
+for (const [scenario, preset] of SHOWN) {
+  test(`${scenario} ends on the page as the preset says, in every algorithm`, async ({ page }) => {
+    const figure = await FigureView.open(page, `/embed/crdt/${scenario}/merged/`);
+    const { texts } = PRESETS.find(({ id }) => id === preset)!;
+    // Two trees stand over a list of all texts; elsewhere each algorithm has a line in the picture.
+    if ((await figure.picture.locator('text.lane').count()) > 0) {
+      for (const [i, column] of COLUMNS.entries())
+        expect(await getMergedText(figure, i)).toBe(texts[column]);
+      return;
+    }
+    await expect(editor(figure, 'Ada')).toHaveValue(texts[COLUMNS[0]!]);
+    const rows = figure.root.locator('tbody tr td:nth-child(2)');
+    await expect(rows).toHaveText(COLUMNS.map((column) => texts[column]));
+  });
+}
+
+test('swapped ids swap what ties decide, and the table has every order', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/backward-swapped/merged/');
+  expect(await getMergedText(figure, 0)).toBe('cbarkeeasd');
+  await pressControl(figure, 'order-10');
+  await expect(figure.caption).toContainText('bcraekaeds');
+  expect(await getMergedText(figure, 0)).toBe('bcraekaeds');
+  await expect(figure.root.locator('table')).toContainText('breadcakes');
+});
+
+test('each step of a merge has a caption, and is marked in the list', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/merge-fugue/offline/');
+  await figure.press('Step');
+  await expect(figure.caption).toHaveText('Ben’s “m” reaches Ada. The left origin is the start.');
+  for (let i = 0; i < 3; i += 1) await figure.press('Step');
+  await expect(figure.caption).toContainText('Id B > A: “m” goes behind “a”');
+  await expect(figure.root.locator('.steps')).toContainText('Compare with sibling 1');
+});
+
+test('a letter that is pointed at is lit in both trees', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/backward/last-letter/');
+  await figure.root.locator('[data-name^="letter-0-"]').nth(3).hover();
+  const lit = figure.root.locator('[data-name^="letter-"].lit');
+  await expect(lit).toHaveCount(2);
+  const [here, there] = await lit.all();
+  expect(await here!.getAttribute('aria-label')).toBe(await there!.getAttribute('aria-label'));
+});
+
+test('the tree of another algorithm is shown in place of the second', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/backward/merged/');
+  await expect(figure.picture).toContainText('Fugue');
+  await figure.press('Show its tree: RGA');
+  await expect(figure.picture).toContainText('RGA');
+  await expect(figure.picture).not.toContainText('Fugue');
+  await expect(figure.button('Show its tree: Fugue')).toBeVisible();
+});
+
+test('the opening ends with one list below both faces', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/tunnel/merged/');
+  await expect(figure.caption).toContainText('Ada and Ben have the same text');
+  await expect(figure.picture.getByText('apples', { exact: true })).toHaveCount(1);
+  const list = (await figure.picture.locator('.paper').boundingBox())!;
+  for (const phone of [0, 1]) {
+    const face = (await figure.picture.locator(`[data-shared-id="phone ${phone}"]`).boundingBox())!;
+    expect(face.y + face.height).toBeLessThan(list.y);
+    expect(face.x).toBeGreaterThan(list.x);
+    expect(face.x + face.width).toBeLessThan(list.x + list.width);
+  }
+});
+
+test('the rule under a tree with a tombstone stays inside the picture', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/delete-tombstone/?f=3');
+  const rule = (await figure.picture.getByText('r before t').boundingBox())!;
+  const picture = (await figure.picture.boundingBox())!;
+  expect(rule.y + rule.height).toBeLessThanOrEqual(picture.y + picture.height);
+});
+
+test('the shortest failure of a faulty deletion rule is found and played', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/crdt/delete-drop-children/');
+  await figure.press('Find the shortest failure');
+  const play = figure.root.getByRole('button', { name: /^Play it/ }).first();
+  await expect(play).toBeVisible({ timeout: 60_000 });
+  await play.click();
+  await goToEnd(figure);
+  await figure.expectFrame(3);
+  await expect(figure.notice).toContainText('Broken');
+});
+
+test.describe('a recording', () => {
+  const txns = [...'hello'].map((letter, i) => ({ patches: [[i, 0, letter]] }));
+  const trace = { startContent: '', endContent: 'hello', txns };
+  const file = (content: unknown, name = 'mine.json.gz') => ({
+    name,
+    mimeType: 'application/gzip',
+    buffer: gzipSync(JSON.stringify(content)),
+  });
+
+  test('is opened, stepped, and typed in at its end', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/long-text/');
+    await figure.root.getByLabel('Open a trace…').setInputFiles(file(trace));
+    await expect(figure.root.getByRole('status').first()).toContainText('the very text');
+    await figure.expectFrame(0);
+    await goToEnd(figure);
+    const field = figure.root.getByLabel('The text, to be typed in');
+    await expect(field).toHaveValue('hello');
+    await field.focus();
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.type('!');
+    await expect(figure.caption).toContainText('You type “!” at 5, in a text of 6 letters');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('ArrowLeft');
+    await expect(field).toHaveValue('hello');
+  });
+
+  test('puts the caret at its last edit, also behind emoji', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/long-text/');
+    const patches = [
+      [0, 0, '👍👍👍 end'],
+      [3, 0, 'x'],
+    ];
+    const emoji = {
+      ...trace,
+      endContent: '👍👍👍x end',
+      txns: patches.map((patch) => ({ patches: [patch] })),
+    };
+    await figure.root.getByLabel('Open a trace…').setInputFiles(file(emoji));
+    await expect(figure.root.getByRole('status').first()).toContainText('the very text');
+    await goToEnd(figure);
+    const field = figure.root.getByLabel('The text, to be typed in');
+    await field.focus();
+    await page.keyboard.type('y');
+    await expect(field).toHaveValue('👍👍👍yx end');
+  });
+
+  test('that is invalid shows an error, and leaves the figure unchanged', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/long-text/half/');
+    const before = await figure.getFrame();
+    const bad = { ...trace, txns: [...txns, { patches: [[99, 0, '?']] }] };
+    await figure.root.getByLabel('Open a trace…').setInputFiles(file(bad));
+    await expect(locateAlert(figure)).toContainText('Transaction 5');
+    await figure.expectFrame(before);
+  });
+});
+
+test.describe('what a reader writes in both texts', () => {
+  test('is merged in three ways', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/crdt/one-tea/apart/');
+    await expect(figure.button('Merge these')).toBeDisabled();
+    await figure.root.getByRole('textbox', { name: 'Ada' }).fill('iced tea');
+    await figure.root.getByRole('textbox', { name: 'Ben' }).fill('the');
+    await figure.press('Merge these');
+    await goToEnd(figure);
+    await expect(figure.caption).toContainText('Both have “iced the”');
+  });
+
+  test('travels with a link, and a past that cannot have been is refused', async ({ page }) => {
+    const link = (at: number) => {
+      const config = { authors: ['Ada', 'Ben'], shared: [[0, at, 0, 'jam']], apart: [] };
+      const run = encodeRun({ scenario: 'one-tea', seed: 1, deviations: [], config });
+      return `/embed/crdt/one-tea/?v=1&f=0&a=${run}`;
+    };
+    const figure = await FigureView.open(page, link(0));
+    await expect(figure.caption).toContainText('both have “jam”');
+    const refused = await FigureView.open(page, link(5));
+    await expect(refused.notice).toContainText('ada’s text has 0 letters');
+  });
+});

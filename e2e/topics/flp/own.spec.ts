@@ -1,0 +1,168 @@
+import type { Page } from '@playwright/test';
+import { TEMPLATES } from '#topics/flp/engine/custom/templates.ts';
+import {
+  expect,
+  FigureView,
+  test as freshPageTest,
+  sharedPageTest as test,
+} from '../../support/site.ts';
+import { getShareLink, locateControl, pressControl } from '../paxos/support.ts';
+
+/** A reader's own protocol: written, beaten, sent on, and kept from reaching anything. */
+
+const PAGE = '/embed/flp/own-failover/?f=start';
+const editor = (figure: FigureView) => figure.root.getByRole('textbox');
+
+test('a changed protocol is beaten, and its link holds the text and runs nothing', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, PAGE);
+  // p1 is never to take over.
+  const text = (await editor(figure).inputValue()).replace('me.p === 1 &&', 'me.p === 4 &&');
+  await editor(figure).fill(text);
+  await pressControl(figure, 'beat');
+  await expect(figure.root.locator('.verdict')).toContainText('All wait for p0');
+  await figure.skipStory();
+  await expect(figure.caption).toContainText('they cannot decide without p0');
+  const link = await getShareLink(figure);
+  const workers: unknown[] = [];
+  page.on('worker', (worker) => workers.push(worker));
+  const opened = await FigureView.open(page, link);
+  await expect(editor(opened)).toHaveValue(text);
+  await expect(opened.root.locator('.verdict')).toHaveText('');
+  expect(workers).toEqual([]);
+  await pressControl(opened, 'beat');
+  await expect(opened.root.locator('.verdict')).toContainText('All wait for p0');
+});
+
+test('an error is shown under the text, and its line is marked', async ({ page }) => {
+  const figure = await FigureView.open(page, PAGE);
+  await editor(figure).fill('function step(me, message) {\n  me.decide(7)\n}');
+  await pressControl(figure, 'beat');
+  await expect(figure.root.getByRole('alert')).toContainText('Line 2: p0 decides 7');
+  await expect(figure.root.locator('li.wrong')).toHaveText('  me.decide(7)');
+});
+
+test('a changed text has no verdict, caption or message of the previous one', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/flp/own-failover/?f=beaten');
+  await expect(figure.caption).toBeVisible();
+  await editor(figure).fill('function step(me, message) { while (true) {} }');
+  await pressControl(figure, 'beat');
+  await expect(figure.root.getByRole('alert')).toContainText('does not come to an end');
+  await expect(figure.root.locator('.verdict')).toHaveText('');
+  await expect(figure.caption).toBeHidden();
+  await expect(figure.root.locator('[data-shared-id^="packet"]')).toHaveCount(0);
+});
+
+test('a partial answer offers a longer search, which an edit cancels', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/flp/own-paxos/?f=beaten');
+  await expect(figure.root.locator('.verdict')).toContainText(/never ends.*in the first/);
+  await pressControl(figure, 'look-further');
+  await expect(figure.root.getByText(/,\d+ positions so far/)).toBeVisible();
+  await editor(figure).fill('function step() {}');
+  await expect(locateControl(figure, 'beat')).toBeEnabled();
+  await expect(figure.root.getByRole('alert')).toHaveCount(0);
+});
+
+test('on a phone the text can be read whole, and a verdict moves nothing', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const figure = await FigureView.open(page, PAGE);
+  const measure = (selector: string) =>
+    figure.root.locator(selector).evaluate((box) => ({
+      height: box.clientHeight,
+      hidden: [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight],
+    }));
+  expect((await measure('.editor')).hidden).toEqual([0, 0]);
+  const { height } = await measure('.own');
+  await editor(figure).fill(TEMPLATES.find(({ id }) => id === 'own-paxos')!.text);
+  expect((await measure('textarea')).hidden).toEqual([0, 0]);
+  await pressControl(figure, 'beat');
+  await expect(figure.root.locator('.verdict span')).toBeVisible();
+  expect((await measure('.own')).height).toBe(height);
+});
+
+test('a protocol reaches neither network nor storage nor page', async ({ page }) => {
+  const figure = await FigureView.open(page, PAGE);
+  const asked: string[] = [];
+  page.on('request', (request) => asked.push(request.url()));
+  for (const attempt of [
+    "fetch('/stolen')",
+    "new XMLHttpRequest().open('GET', '/stolen')",
+    "new WebSocket('/stolen')",
+    "importScripts('/stolen')",
+    "indexedDB.open('stolen')",
+    "caches.open('stolen')",
+    "new BroadcastChannel('stolen').postMessage(1)",
+    "postMessage('stolen')",
+    'self.close()',
+    "document.title = 'stolen'",
+    "new Function('return this')().fetch('/stolen')",
+    "me.send.constructor('return self')()",
+  ]) {
+    await editor(figure).fill(`function step(me, message) {\n  ${attempt}\n}`);
+    await pressControl(figure, 'beat');
+    await expect(figure.root.getByRole('alert'), attempt).toContainText(
+      /^Line 2: .*(not|no function)/,
+    );
+  }
+  // A module asked for by name is never there.
+  await editor(figure).fill("function step(me) {\n  import('/stolen')\n  me.decide(0)\n}");
+  await pressControl(figure, 'beat');
+  await expect(figure.root.locator('.verdict')).toContainText('It always decides 0');
+  expect(asked.filter((url) => url.includes('stolen'))).toEqual([]);
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+  expect(await page.title()).not.toBe('stolen');
+});
+
+freshPageTest(
+  'a step without progress gets a notice and no verdict, and can be stopped',
+  async ({ page }) => {
+    await page.clock.install();
+    const figure = await FigureView.open(page, PAGE);
+    await editor(figure).fill(
+      'function step(me) {\n  Array.prototype.indexOf.call({ length: 2 ** 53 }, 1)\n}',
+    );
+    await pressControl(figure, 'beat');
+    await expect(async () => {
+      await page.clock.fastForward(60_000);
+      await expect(figure.root.getByText('may never end')).toBeVisible({ timeout: 100 });
+    }).toPass();
+    await expect(figure.root.getByRole('alert')).toHaveCount(0);
+    await pressControl(figure, 'stop-search');
+    await expect(locateControl(figure, 'beat')).toBeEnabled();
+  },
+);
+
+test.describe('in the article', () => {
+  const TEXT = 'function step(me) {\n  me.decide(0)\n}';
+  const sentence = (page: Page) => page.locator('a.points[data-scenario="own-paxos"]');
+
+  test('a click into a partly visible editor does not scroll the page', async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const figure = await FigureView.open(page, '/articles/flp-bivalence/', 'own');
+    await editor(figure).evaluate((field) => {
+      window.scrollBy({ top: field.getBoundingClientRect().top - 600, behavior: 'instant' });
+    });
+    const before = await page.evaluate(() => window.scrollY);
+    await page.mouse.click(400, 640);
+    await expect(editor(figure)).toBeFocused();
+    expect(await page.evaluate(() => window.scrollY)).toBe(before);
+  });
+
+  test('a reader’s text outlasts scrolling, and is restored after a press', async ({ page }) => {
+    const figure = await FigureView.open(page, '/articles/flp-bivalence/', 'own');
+    await editor(figure).fill(TEXT);
+    await pressControl(figure, 'beat');
+    await expect(figure.root.locator('.verdict')).toContainText('It always decides 0');
+    await page.evaluate(async () => {
+      const detail = { figure: 'own', scenario: 'own-paxos', frame: 'beaten', isFromScroll: true };
+      document.dispatchEvent(new CustomEvent('lockstep:goto', { detail }));
+      await new Promise((resolve) => setTimeout(resolve, 200));
+    });
+    await expect(editor(figure)).toHaveValue(TEXT);
+    await sentence(page).dispatchEvent('click');
+    await expect(editor(figure)).toHaveValue(/ballot/);
+    await locateControl(figure, 'restore').dispatchEvent('click');
+    await expect(editor(figure)).toHaveValue(TEXT);
+  });
+});

@@ -1,0 +1,184 @@
+import { generateTruncatedLog } from '#topics/lsm/engine/workloads/truncated-log.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+
+/** Interaction with the LSM figures: breaking a rule, and running custom operations. */
+
+test.describe('break a rule', () => {
+  for (const [rule, steps] of [
+    ['Drop tombstones early', 14],
+    ['Skip the log', 3],
+    ['Ignore snapshots', 11],
+  ] as const) {
+    test(`${rule}: the shortest counterexample is found and played`, async ({ page }) => {
+      const figure = await FigureView.open(page, '/embed/lsm/resurrected/');
+      await figure.root.getByLabel('Switch off a rule').selectOption({ label: rule });
+      await figure.press('Find the shortest way to fail');
+      await expect(figure.root.getByRole('status').filter({ hasText: 'fewest' })).toContainText(
+        `Broken after ${steps} steps`,
+      );
+      await figure.expectFrame(0);
+      for (let i = 0; i < steps; i++) await figure.press('Step');
+      await figure.expectFrame(steps);
+      await expect(figure.notice.first()).toHaveText(/Broken: .*[^.]\.$/);
+    });
+  }
+
+  test('with the rule kept, every state is sound', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/lsm/resurrected/');
+    await figure.press('Search with the rule kept');
+    await expect(figure.root.getByRole('status').filter({ hasText: 'kept' })).toContainText(
+      /no promise is broken in any of the \d+ states/,
+    );
+  });
+});
+
+test('a workload of one’s own runs, and a bad line is named by its number', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/lsm/uniform/');
+  await figure.press('More');
+  const operations = Array.from({ length: 40 }, (_, i) => `put,${(i * 7) % 13},500`);
+  const text = [
+    'op,key,valueBytes',
+    ...operations.slice(0, 5),
+    'putt,3,500',
+    ...operations.slice(5),
+  ];
+  const field = figure.root.getByRole('textbox', { name: 'Your own operations' });
+  await field.fill(text.join('\n'));
+  await expect(figure.root.getByText(/^Line 7, which is left out: "putt"/)).toBeVisible();
+  await expect(figure.root.getByText('the beginning of 40 operations over 13 keys')).toBeVisible();
+  await figure.expectFrame(0);
+  await figure.press('Step');
+  await expect(figure.caption).toContainText('Put 0');
+  await figure.press('More');
+  await figure.press('More');
+  await expect(field).toHaveValue(text.join('\n'));
+});
+
+test('a long workload is run to its end beside the figure, as LevelDB ends it', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/lsm/uniform/');
+  await figure.press('More');
+  const lines = generateTruncatedLog(40, 1000, 9000).map(
+    ({ op, key, bytes }) => `${op},${String(key).padStart(16, '0')},${op === 'put' ? bytes : ''}`,
+  );
+  await figure.root.getByLabel('Open a file…').setInputFiles({
+    name: 'log.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(lines.join('\n')),
+  });
+  await expect(figure.root.getByText('the beginning of 79,999 operations')).toBeVisible();
+  await expect(figure.root.getByText('A real LevelDB would now have')).toContainText(
+    '2 files in level 0, 10 files in level 1, 24 files in level 2, and 23 files in level 3, 200 MB',
+    { timeout: 20_000 },
+  );
+});
+
+test('a bet starts the race, and a load of one’s own is given to all eight stores', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/lsm/race/');
+  await figure.root.getByRole('button', { name: 'Bet that universal' }).click();
+  await expect(figure.root.getByText('your bet')).toBeVisible();
+  await expect(figure.caption).toContainText('182 MB at most', { timeout: 15_000 });
+  await figure.root.getByLabel('Records of').selectOption('1,000 bytes');
+  await figure.root.getByLabel('Disk', { exact: true }).selectOption('a disk 40 times slower');
+  const lines = Array.from({ length: 3000 }, (_, i) => `put,user${(i * 48_271) % 500},900`);
+  await figure.root.getByLabel('Open your operations').setInputFiles({
+    name: 'mine.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(['upsert,user1,900', ...lines].join('\n')),
+  });
+  await expect(figure.root.getByText('"upsert" is not an operation')).toBeVisible();
+  await figure.press('Let all eight run');
+  // The operations write 2.7 MB, all of which a log keeps.
+  await expect(async () => {
+    await figure.root.press('End');
+    await expect(figure.caption).toContainText('have alive: 1.0 times, and 3 MB', {
+      timeout: 1_000,
+    });
+  }).toPass({ timeout: 20_000 });
+  await expect(figure.root.getByText('made its client wait least')).toBeVisible();
+  await expect(figure.picture.getByText('B-tree')).toBeVisible();
+  await figure.root.getByRole('button', { name: 'Show universal when' }).click();
+  await expect(figure.root).not.toHaveAttribute('data-frame', '60');
+});
+
+test('a load of one’s own is given to the incremental and unified strategies', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/lsm/race/?f=1');
+  const lines = Array.from({ length: 3000 }, (_, i) => `put,user${(i * 48_271) % 500},900`);
+  await figure.root.getByLabel('Open your operations').setInputFiles({
+    name: 'mine.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(lines.join('\n')),
+  });
+  await expect(figure.root.getByText('Your 3,000 operations')).toBeVisible();
+  await figure.press('Try Incremental and Unified');
+  await expect(figure.picture.getByText('Unified L10')).toBeVisible();
+  await expect(figure.picture.getByText('FIFO')).toBeHidden();
+});
+
+test('the article’s bill starts at zero, ends with the average, and takes one more level', async ({
+  page,
+}) => {
+  await page.goto('/articles/lsm-compaction/');
+  const bill = page.locator('section#bill');
+  const sums = bill.locator('.picture .sum');
+  await expect(sums).toHaveText(['0 KB']);
+  await bill.getByRole('button', { name: 'Write it' }).click();
+  await expect(sums).toHaveText(['1 KB']);
+  await bill.press('End');
+  await expect(sums).toHaveText(['6 KB', '6.0 KB']);
+  await bill.getByRole('button', { name: 'Add a level' }).click();
+  await bill.getByRole('button', { name: 'Skip' }).click();
+  await expect(sums).toHaveText(['12 KB', '11.7 KB']);
+  await expect(bill.locator('.picture .line')).toHaveCount(12);
+});
+
+test('the bill follows another key on a branch of its own', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/lsm/kilobyte/?f=1');
+  await figure.root.getByLabel('Follow another key').fill('400');
+  await expect(figure.root.getByRole('tab', { name: 'Key 400' })).toBeVisible();
+  await figure.root.press('Home');
+  await expect(figure.caption).toContainText('under key 400');
+});
+
+test('a log that is truncated sooner leaves less, and its tombstones are explained', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/lsm/cut-back/');
+  await figure.root.press('End');
+  await expect(figure.caption).toContainText('After 40 rounds 210 MB');
+  await figure.root.getByRole('button', { name: 'Show what the deletes' }).first().click();
+  await expect(figure.root.getByText('what it would erase')).toBeVisible();
+  await figure.root.getByLabel('Delete after every').fill('600');
+  await expect(figure.caption).toContainText('After 40 rounds 67 MB', { timeout: 15_000 });
+  await figure.press('A memtable of 16 MB');
+  await expect(figure.caption).toContainText('It grows no more', { timeout: 15_000 });
+});
+
+test('a pasted log is analysed for write stalls, until the text changes', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/lsm/waits/');
+  const field = figure.root.getByRole('textbox', { name: 'What your store printed' });
+  const sample = /77 times a write had to wait/;
+  await expect(figure.caption).toContainText(sample);
+  await field.fill(`2026/12/20-08:17:05.000000 1 Compacting 12@0 + 3@1 files
+2026/12/20-08:17:05.250000 1 Too many L0 files; waiting...
+2026/12/20-08:17:06.000000 1 Compacted 12@0 + 3@1 files => 900 bytes`);
+  await expect(figure.root.getByText('A write stood still for 0.8 seconds')).toBeVisible();
+  await expect(figure.caption).toContainText('A write waits for 750 ms.');
+  await expect(figure.caption).toContainText('Meanwhile 12 files of level 0');
+  await field.fill('nothing to see here');
+  await expect(figure.root.getByText('no line of RocksDB, LevelDB or goleveldb')).toBeVisible();
+  await expect(figure.caption).toContainText(sample);
+});
+
+test('the panel is that of the picture, also where a figure has two kinds', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/lsm/tombstones/?f=38');
+  const panel = figure.root.locator('> .panel').last();
+  await expect(panel).toContainText('write amp');
+  for (let i = 0; i < 2; i++) await figure.press('Step');
+  await expect(panel).toContainText('Each cursor stands at its first entry');
+  await figure.press('Back');
+  await expect(panel).toContainText('write amp');
+});

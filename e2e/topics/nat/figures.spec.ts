@@ -1,0 +1,340 @@
+import { RESPONSE_IPV6 } from '#topics/nat/engine/stun/testing/vectors.ts';
+import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+import { expectNoLongTask } from '../../support/tasks.ts';
+import { getShareLink, goToEnd, pressControl } from '../paxos/support.ts';
+
+/** Interaction with the NAT figures: device choice, packet loss, port guessing and STUN bytes. */
+
+const locateNatMenu = (figure: FigureView, side: string) =>
+  figure.root.getByLabel(`In front of ${side}`, { exact: true });
+
+test.describe('the network', () => {
+  test('another kind in front of a side begins the run again, and it ends otherwise', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, '/embed/nat/two-cones/');
+    await locateNatMenu(figure, 'B').selectOption('symmetric');
+    await expect(figure.tabs).toHaveCount(2);
+    await goToEnd(figure);
+    await expect(figure.caption).toContainText(/gives up|No way was found/);
+    await locateNatMenu(figure, 'A').selectOption('restricted-cone');
+    await goToEnd(figure);
+    await expect(figure.caption).toContainText('at an address that nobody had offered');
+    // The runs before it stay, and can be set beside it.
+    await expect(figure.tabs).toHaveText([
+      'Main line',
+      'B behind: symmetric',
+      'A behind: restricted cone; B behind: symmetric',
+    ]);
+    await figure.press('Compare');
+    await expect(figure.root.locator('.opposite')).toContainText('Main line, at the same frame');
+    await locateNatMenu(figure, 'A').selectOption('port-restricted-cone');
+    await expect(figure.tabs).toHaveCount(3);
+    await expect(figure.tabs.nth(1)).toHaveAttribute('aria-selected', 'true');
+  });
+
+  test('a relay is tried from the what-if menu, and the link to that has both runs', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, '/embed/nat/a-minute-late/end/');
+    await figure.press('What if…');
+    await figure.press('Give them a relay');
+    await figure.expectFrame(0);
+    await goToEnd(figure);
+    await expect(figure.caption).toContainText('over the relay');
+    const link = new URL(await getShareLink(figure));
+    const again = await FigureView.open(page, link.pathname + link.search);
+    await expect(again.tabs).toHaveText(['Main line', 'Give them a relay']);
+    await expect(again.caption).toContainText('over the relay');
+  });
+
+  test('remedies apply to one pair, which can be restored', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/two-cones/');
+    await locateNatMenu(figure, 'B').selectOption('symmetric');
+    await goToEnd(figure);
+    await figure.press('What would fix it?');
+    await figure.press('With the remedy');
+    await expect(figure.caption).toContainText('A and B meet', { timeout: 15_000 });
+    await figure.press('As it is');
+    await expect(locateNatMenu(figure, 'B')).toHaveValue('symmetric');
+    await expect(figure.caption).toContainText('No way was found', { timeout: 15_000 });
+    await locateNatMenu(figure, 'B').selectOption('full-cone');
+    await expect(figure.button('As it is')).toHaveCount(0);
+  });
+
+  test('a pressed packet is lost, and a pressed mapping expires', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/two-cones/a-sends/');
+    await figure.press('Step');
+    await figure.press('Step');
+    await figure.root.getByRole('button', { name: /^A’s probe: lose it/ }).click();
+    await figure.root.getByRole('button', { name: 'Lose it', exact: true }).click();
+    await expect(figure.caption).toContainText('dropped by hand');
+    await figure.root.getByRole('button', { name: /^Expire the row for 198\.51/ }).click();
+    await expect(figure.caption).toContainText('no longer lets in 198.51.100.20:40002');
+  });
+
+  test('a packet’s menu is opened and left by keys, and holds it back', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/two-cones/a-sends/');
+    const packet = figure.root.getByRole('button', { name: /^A’s probe: lose it/ });
+    await packet.focus();
+    await page.keyboard.press('Enter');
+    await expect(figure.root.getByRole('button', { name: 'Lose it', exact: true })).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(packet).toBeFocused();
+    await page.keyboard.press('Enter');
+    await figure.root.getByRole('button', { name: 'Hold it back 100 ms' }).click();
+    await expect(figure.caption).toContainText('is held back for 100 ms');
+    // The keys are the figure’s again.
+    await page.keyboard.press('ArrowLeft');
+    await expect(figure.caption).toContainText('A’s probe leaves for');
+  });
+
+  test('a rule is changed by itself, and the link has it', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/hard-and-easy/');
+    await figure.root.getByRole('button', { name: 'Rules…' }).click();
+    const side = figure.root.getByRole('group', { name: 'In front of B' });
+    await side.getByRole('combobox', { name: 'Lets in' }).selectOption('by address');
+    await expect(figure.root.getByRole('combobox', { name: 'In front of B' })).toHaveValue(
+      'changed',
+    );
+    await figure.root.getByRole('slider', { name: /^Frame/ }).press('End');
+    await expect(figure.caption).toContainText('at an address that nobody had offered');
+  });
+
+  test('a slider sets the first sender', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/linux-first/');
+    await figure.root.getByRole('slider', { name: 'Who sends first' }).fill('2');
+    await expect(figure.root.locator('.lead')).toContainText('B sends 100 ms before A');
+    await goToEnd(figure);
+    await expect(figure.caption).not.toContainText('punched holes');
+  });
+});
+
+/** Opens a cell's packets in a new tab, at the last frame. */
+async function openPackets(figure: FigureView, address: RegExp): Promise<FigureView> {
+  const tab = figure.page.context().waitForEvent('page');
+  await figure.press('See its packets');
+  const page = await tab;
+  await page.waitForURL(address);
+  const opened = new FigureView(page);
+  await opened.waitUntilReady();
+  return opened;
+}
+
+test('a cell is guessed, played, and opened packet by packet', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/matrix/');
+  await pressControl(figure, 'cell-5-3');
+  await figure.press('relayed');
+  await expect(figure.caption).toContainText('they punch through');
+  await expect(figure.caption).toContainText('You said relayed');
+  const opened = await openPackets(figure, /two-cones/);
+  await expect(locateNatMenu(opened, 'A')).toHaveValue('symmetric');
+  await expect(locateNatMenu(opened, 'B')).toHaveValue('restricted-cone');
+});
+
+test('a cell that is left with the relay is opened with one, whatever the circumstances', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/nat/matrix/');
+  await figure.root.getByRole('combobox', { name: 'Circumstances' }).selectOption('IPv6');
+  await goToEnd(figure);
+  await pressControl(figure, 'cell-1-9');
+  const opened = await openPackets(figure, /ipv6/);
+  await expect(locateNatMenu(opened, 'B')).toHaveValue('udp-blocked');
+  await goToEnd(opened);
+  await expect(opened.caption).toContainText('over the relay');
+  // The server that is drawn is the one that is talked to.
+  await expect(opened.picture.getByText('relay', { exact: true })).toBeVisible();
+});
+
+test('ports are guessed cell by cell, and the page answers meanwhile', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/matrix/all/?f=all');
+  const cells = await figure.getFrame();
+  await expectNoLongTask(page, async () => {
+    await figure.press('Guess ports too');
+    await expect(figure.caption).toContainText('12 more cells need no relay', { timeout: 30_000 });
+  });
+  expect(await figure.getFrame()).toBeGreaterThan(cells + 20);
+  await expect(figure.button('Guess ports too')).toBeDisabled();
+  await figure.press('Back');
+  await expect(figure.button('Guess ports too')).toBeEnabled();
+});
+
+test('any field of a message can be looked at, and a flipped bit breaks its seals', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/nat/answer/');
+  await figure.root.getByRole('button', { name: /^X-Address, byte 44/ }).click();
+  await expect(figure.caption).toContainText('Bytes 44 to 47, X-Address');
+  for (let byte = 0; byte < 4; byte += 1) await figure.press('Step');
+  await expect(figure.caption).toContainText('All of it is 192.0.2.1');
+});
+
+test('a message of the reader’s own is read byte by byte', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/answer/');
+  const field = figure.root.getByLabel('A message of your own');
+  await field.fill('my cat');
+  await field.press('Enter');
+  await expect(figure.root.getByRole('alert')).toContainText('not the bytes of a message');
+  // The answer of RFC 5769, section 2.3, as its text prints it.
+  await field.fill(RESPONSE_IPV6.replaceAll(/(..)/g, '$1 '));
+  await field.press('Enter');
+  await expect(figure.caption).toContainText('A STUN message of 92 bytes');
+  await goToEnd(figure);
+  await expect(figure.root).toContainText('Fingerprint holds');
+  await figure.root
+    .getByRole('button', { name: /^X-Address/ })
+    .first()
+    .click();
+  for (let byte = 0; byte < 16; byte += 1) await figure.press('Step');
+  await expect(figure.caption).toContainText('2001:db8:1234:5678:11:2233:4455:6677');
+});
+
+test('more sockets are met sooner', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/birthday/');
+  await figure.press('1024');
+  await goToEnd(figure);
+  await expect(figure.caption).toContainText('500 runs');
+  await expect(figure.root.getByRole('button', { name: '1024' })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
+});
+
+test('without UDP the talk goes back to the relay', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/upgrade/directly/');
+  await figure.press('Stop UDP at A');
+  await expect(figure.tabs).toHaveCount(2);
+  await goToEnd(figure);
+  await expect(figure.picture).toContainText('A: no UDP');
+  await expect(figure.root).not.toContainText('A 14 of B’s 14');
+});
+
+test('ICE without a TURN server is a run beside the one with it', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/ice-relay/end/');
+  await expect(figure.caption).toContainText('A selects relay → learned');
+  await figure.press('TURN server');
+  await expect(figure.tabs).toHaveText(['Main line', 'Without a TURN server']);
+  await goToEnd(figure);
+  await expect(figure.caption).toContainText('its checklist has failed');
+});
+
+test('what stands in front of a host is found out, whatever it is', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/discover-cone/verdict/');
+  await expect(figure.root).toContainText('the mapping is endpoint-independent');
+  // NAT testers disagree on this router, and the kernel gave both results.
+  await figure.root.getByLabel('The router is').selectOption('Linux, open INPUT');
+  await expect(figure.root).toContainText('calls the same router symmetric', { timeout: 20_000 });
+  await expect(figure.root).toContainText('the mapping is endpoint-independent');
+});
+
+test('a pasted test is read, and what would fix the connection is played', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
+  await figure.root.getByLabel(/^B is/).selectOption('behind a usual home router');
+  await expect(figure.caption).toContainText('through punched holes');
+  const field = figure.root.getByLabel('What a test of the connection printed').last();
+  await field.fill('* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: \nmy cat');
+  await expect(figure.root.getByText('A hard router: it opens another port')).toBeVisible();
+  await expect(figure.root.getByText('Not understood, and left out.')).toBeVisible();
+  await expect(figure.caption).toContainText('over the relay');
+  await figure.press('What would fix it?');
+  await figure.root.getByRole('button', { name: 'Keep the port of outgoing packets' }).click();
+  await expect(figure.caption).toContainText('through punched holes', { timeout: 15_000 });
+  await expect(figure.root.getByText('Firewall › NAT › Outbound').first()).toBeVisible();
+  // The others can still be tried.
+  await expect(figure.root.getByText('Gets through')).toBeVisible();
+  await figure.press('As it is');
+  await expect(figure.caption).toContainText('over the relay', { timeout: 15_000 });
+  await expect(figure.root.getByRole('button', { name: 'With the remedy' })).toBeVisible();
+});
+
+test('a text without facts about the router removes the previous one from the picture', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
+  const field = figure.root.getByLabel('What a test of the connection printed').last();
+  await field.fill('* UDP: false');
+  await expect(figure.caption).toContainText('lets no UDP out');
+  await field.fill('* UDP: true');
+  await expect(figure.root.getByText('This text does not show')).toBeVisible();
+  await expect(figure.caption).toContainText('B’s phone company');
+});
+
+test.describe('a line of devices between two peers', () => {
+  const device = (figure: FigureView, name: string) =>
+    figure.root.getByRole('button', { name: `${name}: how it is set` });
+
+  test('each switch changes the answer, and a link holds them', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
+    await goToEnd(figure);
+    await expect(figure.caption).toContainText(
+      'B’s phone company opens another port for each peer',
+    );
+    await device(figure, 'phone company').click();
+    await figure.press('one for all');
+    await expect(figure.caption).toContainText('through punched holes');
+    await figure.press('Share');
+    const link = await figure.root.getByLabel(/^A link to frame/).inputValue();
+    const again = await FigureView.open(page, new URL(link).href.replace(/^https?:..[^/]+/, ''));
+    await expect(again.caption).toContainText('through punched holes');
+    await expect(again.tabs).toHaveCount(0);
+    await device(again, 'phone company').click();
+    await again.press('30 s');
+    await expect(again.caption).toContainText('after 45 s of silence a door is shut');
+    await again.press('What would fix it?');
+    await expect(again.root.getByText('Send a small packet every 15 seconds.')).toBeVisible();
+  });
+
+  test('one is dragged there, and taken away', async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
+    const firewall = figure.root.getByRole('button', { name: 'office firewall', exact: true });
+    await firewall.hover();
+    await page.mouse.down();
+    const { x, y, height } = (await figure.picture.boundingBox())!;
+    await page.mouse.move(x + 90, y + height / 2, { steps: 8 });
+    await page.mouse.up();
+    await expect(figure.caption).toContainText('A’s office firewall lets no UDP out');
+    await expect(figure.picture.locator('.name')).toHaveText([
+      'office firewall',
+      'home router',
+      'phone company',
+    ]);
+    await figure.press('Take it away');
+    await expect(device(figure, 'office firewall')).toHaveCount(0);
+  });
+
+  test('or put there by keys alone', async ({ page }) => {
+    const figure = await FigureView.open(page, '/embed/nat/home-and-phone/');
+    await figure.root.getByRole('button', { name: 'same Wi-Fi' }).focus();
+    await page.keyboard.press('Enter');
+    await expect(
+      figure.root.getByRole('button', { name: 'Put it in front of both' }),
+    ).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(figure.caption).toContainText('directly');
+    await expect(device(figure, 'Wi-Fi router')).toBeFocused();
+  });
+});
+
+test('the article’s failed pair offers its remedies in view, on a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/articles/nat-traversal/#yours');
+  const figure = new FigureView(page, 'yours');
+  await figure.press('Let them try');
+  await figure.press('Skip');
+  await expect(figure.button('What would fix it?')).toBeInViewport({ ratio: 1 });
+  await figure.press('What would fix it?');
+  await expect(figure.root.getByText(/UPnP/).filter({ visible: true }).first()).toBeInViewport();
+});
+
+test('a search for remedies whose script does not arrive ends with a message', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/hard-and-hard/?f=end');
+  await page.route(
+    '**/_astro/evaluate*.js',
+    (route) => route.fulfill({ contentType: 'text/javascript', body: 'throw new Error()' }),
+    { times: 1 },
+  );
+  await figure.press('What would fix it?');
+  await expect(figure.root.getByRole('alert')).toContainText('could not be tried');
+});

@@ -1,0 +1,60 @@
+import type { Page } from '@playwright/test';
+import { expect, FigureView, test } from '../../support/site.ts';
+
+const locate = (page: Page, name: string) =>
+  page.locator(`[data-name="${name}"]`).filter({ visible: true });
+
+test('a dragged charge turns twice into never, and the key cures it only inside', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/once/last-red-tile/?f=start');
+  await expect(figure.caption).toContainText('In 1 of 12 cuts the card is charged twice');
+  await locate(page, 'line-charge').dragTo(locate(page, 'line-commit'));
+  await expect(figure.caption).toContainText('In 1 of 12 cuts the card is never charged');
+  await page.getByLabel('Change the code').selectOption('Hand the key to the provider');
+  await expect(figure.caption).toContainText('never charged');
+  await locate(page, 'line-commit').click();
+  await locate(page, 'line-charge').click();
+  await expect(figure.caption).toContainText('None of the 12 cuts goes wrong');
+});
+
+test('a tile plays its run, on a phone too', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  const figure = await FigureView.open(page, '/embed/once/every-cut/?f=tiles');
+  await page.getByRole('button', { name: 'Watch: before “charge the card”, wakes later' }).click();
+  await figure.root.press('End');
+  await expect(figure.picture).toContainText('Charges: 2');
+  await figure.press('Back to every cut');
+  await figure.press('Two cuts');
+  await expect(figure.caption).toContainText('35 of 36 pairs');
+});
+
+test('the handler is mended in three moves without a unique order', async ({ page }) => {
+  await page.goto('/play/once/no-unique-order/');
+  await expect(page.locator('[data-running]')).toBeVisible();
+  for (const name of [
+    'insert-key',
+    'line-order',
+    'wrap',
+    'line-key',
+    'line-charge',
+    'toggle-charge',
+  ])
+    await locate(page, name).click();
+  await expect(page.getByText('Mended it in 3 moves', { exact: true })).toBeVisible();
+});
+
+test('a pending edit replaces the game’s tools by its instruction', async ({ page }) => {
+  await page.goto('/play/once/mend-it/');
+  await expect(page.locator('[data-running]')).toBeVisible();
+  await locate(page, 'insert-key').click();
+  await expect(page.getByText('Press the line that comes after “save the key”.')).toBeVisible();
+  await expect(locate(page, 'wrap')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await expect(locate(page, 'wrap')).toHaveCount(1);
+});
+
+test('a charge without an order counts as one charge', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/once/closed-tab/?f=closed');
+  await expect(figure.picture).toContainText(/1\s*no order/);
+});

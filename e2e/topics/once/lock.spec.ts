@@ -1,0 +1,55 @@
+import { expect, FigureView, test } from '../../support/site.ts';
+
+test('the switch changes the tiles, and a tile plays its order, on a phone too', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  const figure = await FigureView.open(page, '/embed/once/holder-sleeps/?f=tiles');
+  await expect(figure.caption).toContainText('lost in 36 of 70 ways');
+  await expect(page.getByRole('button', { name: 'Back', exact: true })).toBeInViewport({
+    ratio: 1,
+  });
+  for (const [option, caption] of [
+    ['Same value, no lock', 'none of 6 ways. In 4 '],
+    ['On reads too', 'none of 70 ways. In 44 '],
+    ['Token on writes', '18 of 70 ways. In 26 '],
+  ] as const) {
+    await figure.press(option);
+    await expect(figure.caption).toContainText(caption);
+  }
+  await page.getByRole('button', { name: 'Watch BBAABBAA: lose a write' }).click();
+  await figure.root.press('End');
+  await expect(figure.picture.locator('text.lost')).toHaveText('write by B');
+});
+
+test('the piece answers its question with the lost line', async ({ page }) => {
+  await page.goto('/pieces/fencing-tokens/');
+  await page.getByRole('button', { name: 'Just tell me' }).click();
+  await expect(page.locator('#piece text.lost')).toHaveText('line by A');
+});
+
+for (const [path, presses, par, textPath] of [
+  [
+    'once/past-the-fence',
+    [...'AABBAAB'].map((name) => `step-${name}`),
+    3,
+    /^\/articles\/exactly-once\//,
+  ],
+  [
+    'pieces/lose-a-line',
+    ['A', 'expire', 'A', 'B', 'B', 'A', 'B'],
+    7,
+    /^\/pieces\/fencing-tokens\//,
+  ],
+] as const) {
+  test(`${path} is won at par, and links to its text`, async ({ page }) => {
+    await page.goto(`/play/${path}/`);
+    await expect(page.locator('[data-running]')).toBeVisible();
+    for (const name of presses) await page.locator(`[data-name="${name}"]`).click();
+    await expect(page.locator('.game.over')).toContainText(`${par} moves`);
+    await expect(page.getByRole('link', { name: 'goes on from here' })).toHaveAttribute(
+      'href',
+      textPath,
+    );
+  });
+}

@@ -1,0 +1,110 @@
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, FigureView, test } from '../../support/site.ts';
+
+const STOPS = '/embed/overload/two-stops/';
+
+test('the opening runs the clock between frames, and ends with one server stuck', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto(STOPS);
+  const figure = new FigureView(page);
+  await figure.waitUntilReady();
+  const counts = figure.root.evaluate(async (root) => {
+    const [frames, pictures] = [new Set(), new Set()];
+    while (root.dataset.mode !== 'ended') {
+      await new Promise(requestAnimationFrame);
+      frames.add(root.dataset.frame);
+      pictures.add(root.querySelector('.picture')!.textContent);
+    }
+    return { frames: frames.size, pictures: pictures.size };
+  });
+  await figure.press('Stop them both');
+  const { frames, pictures } = await counts;
+  expect(pictures).toBeGreaterThan(2 * frames);
+  await expect(figure.caption).toContainText('the lower one is busier than ever');
+});
+
+test('a run is stepped by second, by request and by event', async ({ page }) => {
+  const figure = await FigureView.open(page, `${STOPS}?f=tipping`);
+  await figure.press('Step');
+  await expect(figure.caption).toContainText('Second 7.');
+  const start = await figure.getFrame();
+  await figure.root.getByLabel('Step by').selectOption('Event');
+  await figure.press('Step');
+  await figure.expectFrame(start + 1);
+  await expect(figure.caption).toContainText(/^At 7\.0\d s/);
+  await figure.root.getByLabel('Step by').selectOption('Request');
+  await figure.press('Step');
+  await figure.press('Step');
+  // Callers come every 1/28 s.
+  await expect(figure.caption).toContainText('At 7.07 s');
+});
+
+test('a dragged stop and another number of tries are simulated, and survive a link', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, `${STOPS}?f=calm`);
+  const expectEnd = async (text: string) => {
+    await expect(figure.root).toHaveClass(/mid-story/);
+    await figure.skipStory();
+    await expect(figure.caption).toContainText(text);
+  };
+  await page.getByLabel('Length of the upper stop').fill('2000');
+  await expectEnd('Both are busier than ever');
+  await page.getByRole('group', { name: 'Tries for each caller' }).getByText('1').click();
+  await expectEnd('Both answer again');
+  await figure.press('Share');
+  await page.goto(await page.getByLabel(/^A link to frame/).inputValue());
+  await expect(figure.picture).toContainText('Stops for 2.0 s');
+  await expect(figure.caption).toContainText('Both answer again');
+});
+
+async function openGame(page: Page, id: string): Promise<void> {
+  await page.goto(`/play/overload/${id}/`);
+  await expect(page.locator('[data-running]')).toBeVisible();
+}
+const press = (page: Page, name: string) => page.locator(`[data-name="${name}"]`).click();
+
+/** Skips the engine's reports until the game shows a text. */
+async function expectOutcome(page: Page, text: string): Promise<void> {
+  await expect(async () => {
+    await page
+      .getByRole('button', { name: 'Go on' })
+      .evaluateAll((all: HTMLElement[]) => all[0]?.click());
+    await expect(page.locator('.game-caption')).toContainText(text, { timeout: 100 });
+  }).toPass({ intervals: [0] });
+}
+
+test('on call, a restart alone loses, and a restart with a short line wins at par', async ({
+  page,
+}) => {
+  await openGame(page, 'on-call');
+  await expectAccessible(page, 'on call');
+  await press(page, 'newest-first');
+  await expect(page.locator('.game-caption')).toContainText('Win without it');
+  await press(page, 'restart');
+  await press(page, 'watch');
+  await expectOutcome(page, 'still stuck');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await press(page, 'restart');
+  await press(page, 'short-line');
+  await expectOutcome(page, 'Brought it back in 2 moves');
+  await expect(page.locator('[data-name="newest-first"]')).toContainText('alone:');
+});
+
+test('the day’s server gets over a short stop, and the engine ends it at par', async ({ page }) => {
+  await openGame(page, 'shortest-stop');
+  await expectAccessible(page, 'shortest stop');
+  await page.getByLabel('Length').fill('8');
+  await press(page, 'stop');
+  await expectOutcome(page, 'got over it');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expectOutcome(page, 'Ended it in 9 moves');
+  await page.goto(
+    (await page.getByLabel('Your result, to send on').inputValue()).split('\n').at(-1)!,
+  );
+  await expect(page.locator('.game-caption')).toContainText('Somebody has sent you');
+});

@@ -1,0 +1,32 @@
+import { expect, FigureView, test } from '../../support/site.ts';
+
+/** The settings in the pictures of the tail-latency figures. */
+
+test('a page of fewer calls meets fewer slow ones', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/overload/one-page/?f=all-pages');
+  await expect(figure.caption).toContainText('63 % of 1,000 pages');
+  const slider = figure.root.getByRole('slider', { name: 'Calls in a page' });
+  await slider.press('Home');
+  await expect(figure.picture).toContainText('One page, one call');
+  await expect(figure.caption).toContainText(/^[01]\.\d\s% of 1,000 pages/);
+  await expect(slider).toBeFocused();
+});
+
+test('the first try wins the race if the question is slow', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/overload/second-try/?f=won');
+  await expect(figure.picture).toContainText('took 30 ms');
+  await figure.press('the question');
+  await expect(figure.button('the question')).toHaveAttribute('aria-pressed', 'true');
+  await figure.slider.press('End');
+  await expect(figure.picture).toContainText('took 200 ms');
+});
+
+test('a higher load starts a storm, which cancelling the loser prevents', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/overload/twenty-servers/?f=end');
+  await expect(figure.caption).toContainText('falls from 200 ms to 30 ms');
+  await figure.root.getByRole('slider', { name: 'Load' }).fill('70');
+  await expect(figure.caption).toContainText('Not one error');
+  await figure.press('leaves it');
+  await expect(figure.caption).toContainText('falls from 200 ms to 30 ms');
+  await expect(figure.picture).toContainText('70 % load');
+});

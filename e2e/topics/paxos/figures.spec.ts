@@ -1,0 +1,376 @@
+import type { Page } from '@playwright/test';
+import { test as apart, expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
+import { getShareLink, goToEnd, locateAlert, locateControl, pressControl } from './support.ts';
+
+/** Interaction with the Paxos boards: moves, refusals, a member's view, and message loss. */
+
+const QUORUM = '/embed/paxos/three-rivals/quorum/';
+/** Frame index of that label: R3 has promises from R0, R2 and itself. */
+const AT_QUORUM = 17;
+const ARTICLE = '/articles/paxos-board-game/';
+
+/** Captures the picture, caption and position of a figure. */
+async function captureView(figure: FigureView) {
+  return {
+    frame: await figure.getFrame(),
+    of: await figure.slider.getAttribute('max'),
+    caption: await figure.caption.textContent(),
+    tabs: await figure.tabs.allTextContents(),
+    picture: await figure.serializePicture(),
+  };
+}
+
+test.describe('a move on the board', () => {
+  test('that may not be made is answered with its reasons and announced, and nothing moves', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, QUORUM);
+    await figure.expectFrame(AT_QUORUM);
+    await pressControl(figure, 'pick-0');
+    await expect(figure.root).toContainText('R3 may not propose green');
+    await expect(figure.root).toContainText('R2 reports blue in ballot 2: the highest.');
+    await expect(locateAlert(figure)).toContainText('The rule: Copy the reported vote');
+    await figure.expectFrame(AT_QUORUM);
+    await expect(figure.tabs).toHaveCount(0);
+
+    // The one that may is the run’s own next move.
+    await pressControl(figure, 'pick-1');
+    await figure.expectFrame(AT_QUORUM + 1);
+    await expect(figure.tabs).toHaveCount(0);
+    await expect(locateAlert(figure)).toHaveCount(0);
+    await expect(figure.root).not.toContainText('R3 may not propose green');
+  });
+
+  test('can be forced against the rule, and the shortest run to two chosen values is played', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, QUORUM);
+    await pressControl(figure, 'pick-0');
+    await pressControl(figure, 'anyway');
+    await expect(figure.tabs.nth(1)).toContainText('R3 proposes green in 3, against the rule');
+    await expect(figure.root).toHaveClass(/mid-story/, { timeout: 20_000 });
+    await figure.skipStory();
+    // Three votes for green, and the two that blue lacks.
+    await expect(figure.caption).toContainText('have both won');
+    await figure.expectFrame(AT_QUORUM + 1 + 3 + 2);
+    await expect(figure.root).toBeFocused();
+
+    // An unrequested promise does not constrain other members.
+    const other = await FigureView.open(page, QUORUM);
+    await pressControl(other, 'cell-1-4');
+    await pressControl(other, 'anyway');
+    await expect(other.caption).toContainText('This time it does no harm');
+    await expect(other.root).toContainText('two colours never win');
+  });
+
+  test('that the run does not make opens a branch, which grows as one plays on', async ({
+    page,
+    context,
+  }) => {
+    const figure = await FigureView.open(page, QUORUM);
+    await pressControl(figure, 'cell-1-2');
+    await figure.expectFrame(AT_QUORUM + 1);
+    await expect(figure.tabs).toHaveCount(2);
+    await expect(figure.tabs.nth(1)).toContainText('R1 votes blue in 2');
+    await pressControl(figure, 'cell-4-2');
+    await figure.expectFrame(AT_QUORUM + 2);
+    await expect(figure.tabs).toHaveCount(2);
+    await expect(figure.caption).toContainText('blue has won');
+    await expect(figure.slider).toHaveAttribute('max', String(AT_QUORUM + 2));
+
+    // Going back keeps what was played, and playing it again makes nothing new.
+    await figure.press('Back');
+    await figure.expectFrame(AT_QUORUM + 1);
+    await expect(figure.tabs).toHaveCount(2);
+    await pressControl(figure, 'cell-4-2');
+    await figure.expectFrame(AT_QUORUM + 2);
+    await expect(figure.tabs).toHaveCount(2);
+
+    const link = await getShareLink(figure);
+    const reopened = await FigureView.open(await context.newPage(), link);
+    await reopened.expectFrame(AT_QUORUM + 2);
+    await figure.press('Share');
+    expect(await captureView(reopened)).toEqual(await captureView(figure));
+  });
+
+  test('by keyboard alone: the arrows go from cell to cell, Enter plays, outside they step', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, QUORUM);
+    const here = () => page.evaluate(() => document.activeElement?.getAttribute('data-name'));
+    await figure.root.focus();
+    for (let i = 0; i < 20 && (await here()) !== 'cell-0-0'; i += 1)
+      await page.keyboard.press('Tab');
+    await expect(locateControl(figure, 'cell-0-0')).toBeFocused();
+    await expect(figure.root.locator('[data-name^="cell-"][tabindex="0"]')).toHaveCount(1);
+    for (const key of ['ArrowDown', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) {
+      await page.keyboard.press(key);
+    }
+    await expect(locateControl(figure, 'cell-1-2')).toBeFocused();
+    await figure.expectFrame(AT_QUORUM);
+    for (const key of ['ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+    await expect(locateAlert(figure)).toContainText('R0 may not vote blue in ballot 2');
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await figure.expectFrame(AT_QUORUM + 1);
+    await expect(figure.tabs).toHaveCount(2);
+    await expect(locateControl(figure, 'cell-1-2')).toBeFocused();
+    // Tab leaves the board with one press, wherever in it one was.
+    await page.keyboard.press('Tab');
+    expect((await here()) ?? '').not.toMatch(/^cell-/);
+    await figure.root.focus();
+    await page.keyboard.press('ArrowLeft');
+    await figure.expectFrame(AT_QUORUM);
+  });
+
+  test('made with a pointer leaves the arrow keys to the figure', async ({ page }) => {
+    const figure = await FigureView.open(page, QUORUM);
+    await pressControl(figure, 'cell-1-2');
+    await page.keyboard.press('ArrowLeft');
+    await figure.expectFrame(AT_QUORUM);
+  });
+});
+
+test.describe('by touch', () => {
+  apart.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+
+  apart('a cell and a message can be pressed, and a message is large enough', async ({ page }) => {
+    const figure = await FigureView.open(page, QUORUM);
+    await locateControl(figure, 'cell-1-2').tap();
+    await figure.expectFrame(AT_QUORUM + 1);
+    await expect(figure.tabs).toHaveCount(2);
+    const message = figure.root.getByRole('button', { name: /^R4 vote blue in 2.*deliver/ });
+    const box = (await message.boundingBox())!;
+    expect(box.height).toBeGreaterThanOrEqual(43.5);
+    await message.tap();
+    await figure.expectFrame(AT_QUORUM + 2);
+    await expect(figure.caption).toContainText('blue has won');
+  });
+});
+
+test.describe('in the fog', () => {
+  test('a machine shows what it knows, and pressed again the whole table', async ({ page }) => {
+    const fog = await FigureView.open(page, '/embed/paxos/by-letter/decided/');
+    await expect(fog.root).toContainText('nobody at the table knows it');
+    const before = await fog.serializePicture();
+    await pressControl(fog, 'machine-3');
+    await expect(fog.root).toContainText('What R3 knows');
+    await expect(fog.root).toContainText('R3 has promised nothing.');
+    expect(await fog.serializePicture()).not.toEqual(before);
+    await pressControl(fog, 'machine-3');
+    expect(await fog.serializePicture()).toEqual(before);
+  });
+
+  test('a message can be held, let go, copied, delivered or lost, and a held one waits', async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, '/embed/paxos/by-letter/known/');
+    const start = await figure.getFrame();
+    const message = 'promise-1-0';
+    const take = (tool: string) => figure.root.getByText(tool, { exact: true }).click();
+    const copies = locateControl(figure, message).locator('.copies');
+    await take('hold');
+    await pressControl(figure, message);
+    await figure.expectFrame(start + 1);
+    await expect(figure.caption).toContainText('is held back');
+    await take('deliver');
+    await pressControl(figure, message);
+    await expect(locateAlert(figure)).toContainText('on its way arrives.');
+    await figure.expectFrame(start + 1);
+    await take('hold');
+    await pressControl(figure, message);
+    await expect(figure.caption).toContainText('is on its way again');
+    await take('copy');
+    await pressControl(figure, message);
+    await expect(copies).toHaveText('×2');
+    await take('deliver');
+    await pressControl(figure, message);
+    await expect(figure.caption).toContainText('R0 promises ballot 1');
+    await expect(copies).toHaveCount(0);
+    await take('lose');
+    await pressControl(figure, message);
+    await expect(figure.caption).toContainText('is lost. Nobody is told.');
+    await expect(locateControl(figure, message)).toHaveCount(0);
+    await figure.expectFrame(start + 5);
+    await expect(figure.tabs).toHaveCount(2);
+  });
+});
+
+test.describe('in the article', () => {
+  // High enough for figures to stand whole in their places.
+  test.use({ viewport: { width: 1280, height: 1400 } });
+
+  async function running(page: Page, id: string): Promise<FigureView> {
+    const figure = new FigureView(page, id);
+    await figure.waitUntilReady();
+    return figure;
+  }
+
+  test('the opening has no move markers, and stops at the reason for the proposal', async ({
+    page,
+  }) => {
+    await page.goto(ARTICLE);
+    const opening = await running(page, 'opening');
+    await expect(opening.picture.locator('.focus, .shut, .legal, .useful, .fresh')).toHaveCount(0);
+    await opening.press('Let it choose');
+    await expect(opening.caption).toContainText('Blue: the later vote.');
+    await opening.expectMode('paused');
+    await opening.expectFrame(AT_QUORUM + 1);
+  });
+
+  for (const width of [1280, 390]) {
+    apart(
+      `an unsafe proposal is played to a disagreement at constant height, ${width} px wide`,
+      async ({ page }) => {
+        await page.setViewportSize({ width, height: 844 });
+        await page.clock.install();
+        await page.goto(ARTICLE);
+        const figure = await running(page, 'lead');
+        const measureHeight = async () => (await figure.root.boundingBox())!.height;
+        const height = await measureHeight();
+        await expect(figure.root.getByRole('button')).toHaveText([/green/, /blue/, /red/]);
+        await expect(figure.caption).not.toContainText(/\bred\b/i);
+        for (const [value, ending] of [
+          [0, 'red and green have both won'],
+          [1, 'red and blue have both won'],
+          [2, 'Red: the latest vote'],
+        ] as const) {
+          await pressControl(figure, `choose-${value}`);
+          await expect(async () => {
+            await page.clock.fastForward(15_000);
+            expect(await figure.caption.textContent()).toContain(ending);
+          }).toPass({ intervals: [50] });
+          expect(Math.abs((await measureHeight()) - height)).toBeLessThanOrEqual(8);
+        }
+      },
+    );
+  }
+
+  test('a ballot picked out in one figure ends with its next move, and no other figure knows of it', async ({
+    page,
+  }) => {
+    await page.goto(ARTICLE);
+    const board = await running(page, 'board');
+    const closing = await running(page, 'close');
+    const mark = (figure: FigureView) =>
+      figure.root.locator('[data-name="ballot-2"][aria-pressed=true]');
+    // The sentence beside it may change its scenario until it is touched.
+    await expect(async () => {
+      await pressControl(board, 'ballot-2');
+      await expect(mark(board)).toHaveCount(1, { timeout: 1000 });
+    }).toPass();
+    await expect(mark(closing)).toHaveCount(0);
+    await board.press('Step');
+    await expect(mark(board)).toHaveCount(0);
+  });
+});
+
+test('two leaders who wait decide in the end, and two who do not never do', async ({ page }) => {
+  const waiting = await FigureView.open(page, '/embed/paxos/duel-backoff/');
+  await goToEnd(waiting);
+  await expect(waiting.root).toContainText('Green has won');
+  const duel = await FigureView.open(page, '/embed/paxos/duel/');
+  await goToEnd(duel);
+  await expect(duel.root).toContainText('R1 may propose blue');
+});
+
+test('the formal view names the step, and the one conjunct that a refused one breaks', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, QUORUM);
+  await figure.press('Formal');
+  const formal = figure.root.locator('.formal');
+  await expect(formal).toContainText('Phase1b(R2), m.bal = 3');
+  await expect(formal.getByLabel('does not hold')).toHaveCount(0);
+  await pressControl(figure, 'pick-0');
+  await expect(formal).toContainText('Phase2a(3, green) was tried, and is not enabled.');
+  await expect(formal.getByLabel('does not hold')).toHaveCount(1);
+});
+
+test('a set of the quorums can be changed before the first move, and not after', async ({
+  page,
+}) => {
+  const quorums = await FigureView.open(page, '/embed/paxos/flexible-quorums/');
+  await expect(quorums.root).toContainText('All 3 pairs meet.');
+  await quorums.root.getByText('Which sets are enough').click();
+  await pressControl(quorums, 'quorums1-0-2');
+  await quorums.expectFrame(1);
+  await expect(quorums.root).toContainText('1 of 3 pairs share nobody.');
+  await expect(quorums.root).toContainText('R0 and R1 can promise while R2');
+  const begun = await FigureView.open(page, '/embed/paxos/flexible-quorums/heard/');
+  await begun.root.getByText('Which sets are enough').click();
+  await pressControl(begun, 'quorums1-0-2');
+  await expect(locateAlert(begun)).toContainText(
+    'The rule: Set the board up before the first move.',
+  );
+});
+
+test('a vote in the one column, and a second one is refused', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/paxos/split-vote/');
+  await pressControl(figure, 'cast-0-2');
+  await figure.expectFrame(1);
+  await expect(figure.tabs).toHaveCount(0);
+  await pressControl(figure, 'cast-1-0');
+  await figure.expectFrame(2);
+  await expect(figure.tabs).toHaveCount(2);
+  await pressControl(figure, 'cast-1-1');
+  await figure.expectFrame(2);
+  await expect(locateAlert(figure)).toContainText('R1');
+});
+
+test('the log takes another turn where a reader chooses one', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/paxos/multi-paxos/');
+  await figure.press('Step');
+  const words = await figure.takeFirstChoice();
+  await figure.expectFrame(2);
+  await expect(figure.tabs.nth(1)).toContainText(words);
+  await expect(figure.picture).toBeVisible();
+});
+
+test('a press in the log is played, or answered with the rule it breaks', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/paxos/multi-paxos/');
+  for (let i = 0; i < 24; i++) await figure.press('Step');
+  await pressControl(figure, 'cell-1-3');
+  await figure.expectFrame(24);
+  await expect(locateAlert(figure)).toContainText(
+    'R1 may not propose x=4 for slot 4. The rule: Propose only when a quorum has promised.',
+  );
+  await expect(figure.root).toContainText('R1 has heard 1 of the 3 promises');
+  await pressControl(figure, 'cell-4-6');
+  await figure.expectFrame(25);
+  await expect(figure.tabs).toHaveCount(2);
+  await expect(figure.root).toContainText('R4 promises ballot 1 for every slot');
+  await pressControl(figure, 'submit');
+  await expect(figure.root).toContainText('A client sends');
+  await figure.root.getByRole('button', { name: 'Formal' }).click();
+  await expect(figure.root).toContainText('Len(sent) < Len(Commands)');
+});
+
+test('a press in Fast Paxos is played, or answered with the reason against it', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/paxos/fast-collision/');
+  for (let i = 0; i < 8; i++) await figure.press('Step');
+  const button = (name: string) => figure.root.getByRole('button', { name });
+  await button('R0, 0: why nothing can be done').click();
+  await figure.expectFrame(8);
+  await expect(locateAlert(figure)).toContainText('R0 has voted for green in ballot 0');
+  for (const member of ['R1', 'R0', 'R2']) await button(`${member} promises ballot 1`).click();
+  await figure.expectFrame(11);
+  await button('R1 proposes blue in ballot 1').click();
+  await expect(locateAlert(figure)).toContainText('so R1 may not propose blue');
+  await button('R1 proposes green in ballot 1').click();
+  await figure.expectFrame(12);
+});
+
+test('a game in text form is played as far as it is legal', async ({ page }) => {
+  const board = await FigureView.open(page, '/embed/paxos/three-rivals/quorum/');
+  await board.press('More');
+  // From a ScyllaDB report: an acceptor that voted in ballot 1 receives a message of ballot 0.
+  const text = `board 3 members, 2 colours, 4 ballots
+    ask 0\n promise 0: R0 R1\n ask 1\n promise 1: R0 R1\n propose 1 blue\n vote 1: R1 R2
+    propose 0 green\n vote 0: R2`;
+  await board.root.getByRole('textbox', { name: 'A game of your own' }).fill(text);
+  await expect(board.root).toContainText('Line 9: R2 may not vote green in ballot 0.');
+  await expect(board.caption).toContainText('R0 proposes green in ballot 0');
+});

@@ -1,0 +1,34 @@
+import { expect, FigureView, test } from '../../support/site.ts';
+
+/** The switches and the slider of the database figures. */
+
+test('the bank offers recorded settings only, and names SQLite’s findings', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/plug/bank/?f=default');
+  await expect(figure.caption).toContainText('None of 97 disks is broken, but 2 have lost');
+  await figure.press('WAL');
+  await expect(figure.button('EXTRA')).toHaveCount(0);
+  await figure.press('NORMAL');
+  await expect(figure.picture.locator('rect.lost')).toHaveCount(129);
+  await figure.press('MEMORY');
+  await figure.press('Show a broken disk');
+  await expect(figure.root).toContainText('10 cents are gone: Ann 90, Bob 100, Eve 100');
+  const tile = (await figure.picture.locator('rect.broken').nth(2).boundingBox())!;
+  await page.mouse.click(tile.x + tile.width / 2, tile.y + tile.height / 2);
+  await expect(figure.root).toContainText('10 cents come from nowhere');
+});
+
+test('the switches of the torn page change the end of the run', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/plug/half-a-page/?f=end');
+  await expect(figure.picture).toContainText('found: 3,600');
+  await figure.press('checksum');
+  await expect(figure.picture).toContainText('invalid page');
+  await figure.press('page image');
+  await expect(figure.picture).toContainText('found: 3,636');
+});
+
+test('the slider sets the checkpoint interval', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/plug/checkpoints/?f=often');
+  await expect(figure.caption).toContainText('PostgreSQL wrote 47,711 and 316 MB');
+  await figure.root.getByRole('slider', { name: 'Checkpoint every' }).press('Home');
+  await expect(figure.caption).toContainText('PostgreSQL wrote 2,069 and 22 MB');
+});

@@ -1,0 +1,60 @@
+import type { Page } from '@playwright/test';
+import { expect, FigureView, test } from '../../support/site.ts';
+
+async function play(page: Page, game: string, names: readonly string[]): Promise<void> {
+  await page.goto(`/play/plug/${game}/`);
+  await expect(page.locator('[data-running]')).toBeVisible();
+  for (const name of names) {
+    if (name === 'next') await page.getByRole('button', { name: 'Go on' }).click();
+    else await page.locator(`[data-name="${name}"]`).click();
+  }
+}
+
+test('the cut deals ten disks, of which ext4 leaves four, and leads to the game', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/plug/pull-the-plug/?f=saved');
+  await figure.press('Step');
+  const disks = page.getByRole('button', { name: /^Disk \d+:/ });
+  await expect(disks).toHaveCount(10);
+  await expect(page.getByRole('link', { name: 'Save it better' })).toHaveAttribute(
+    'href',
+    /\/play\/plug\/save-it\/$/,
+  );
+  await page.getByRole('button', { name: /: empty$/ }).focus();
+  await expect(figure.root).toContainText('Empty. Arrived: the truncation.');
+  await figure.press('ext4');
+  await expect(disks).toHaveCount(4);
+});
+
+test('another program’s fsync empties the file on XFS, and not on ext4', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/plug/stranger/?f=cut');
+  await expect(figure.caption).toContainText('an empty file');
+  await figure.press('ext4');
+  await expect(figure.caption).toContainText('the new text');
+});
+
+test('the recipe wins, with a forgotten call inserted in its place', async ({ page }) => {
+  await play(page, 'save-it', [
+    'remove-0',
+    'remove-0',
+    'open-tmp',
+    'write-tmp',
+    'rename',
+    'fsync-folder',
+  ]);
+  await expect(page.locator('.game-caption')).toContainText('6 hold neither');
+  for (const name of ['before-2', 'fsync-tmp']) await page.locator(`[data-name="${name}"]`).click();
+  await expect(page.getByText('Saved it in 5 moves', { exact: true })).toBeVisible();
+});
+
+test('the power cut needs one piece, one, none, and gives up at the recipe', async ({ page }) => {
+  const rounds = [
+    ['call', 'whole-0', 'cut', 'next'],
+    ['call', 'call', 'call', 'whole-3', 'cut', 'next'],
+    ['call', 'call', 'call', 'call', 'cut', 'next'],
+    ['concede'],
+  ];
+  await play(page, 'be-the-power-cut', rounds.flat());
+  await expect(page.getByText('Ruined three in 2 moves', { exact: true })).toBeVisible();
+});

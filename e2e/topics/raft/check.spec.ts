@@ -1,0 +1,80 @@
+import { expect, FigureView, scrollTo, sharedPageTest as test } from '../../support/site.ts';
+import { expectNoLongTask } from '../../support/tasks.ts';
+import { getShareLink } from '../paxos/support.ts';
+
+/** Every position of three machines, searched from the board of Raft. */
+
+const CHECK = 'Check every position';
+const verdict = (figure: FigureView) => figure.root.locator('.figure-controls').getByRole('status');
+
+test('every position of three machines is checked, without a long task on the page', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/embed/raft/own-term-first/refused/');
+  await expectNoLongTask(page, async () => {
+    await figure.press(CHECK);
+    await expect(verdict(figure)).toContainText(
+      'All 54,666 positions checked: none loses a saved entry.',
+      { timeout: 30_000 },
+    );
+  });
+  expect(page.workers()).toHaveLength(1);
+  await figure.press(CHECK);
+  await figure.press('Cancel');
+  await expect(verdict(figure)).toHaveText('Cancelled.');
+});
+
+test('with a rule off the shortest loss is there to step, and a link holds it', async ({
+  page,
+  context,
+}) => {
+  const figure = await FigureView.open(page, '/embed/raft/is-it-safe/gone/');
+  await figure.press('Compare');
+  await figure.press(CHECK);
+  await expect(verdict(figure)).toContainText('After 18 moves, the fewest', { timeout: 30_000 });
+  await expect(figure.root.locator('.opposite')).toHaveCount(0);
+  await figure.expectFrame(18);
+  await expect(figure.notice).toContainText('leads without b, which is saved');
+  const link = await getShareLink(figure);
+  const reopened = await FigureView.open(await context.newPage(), link);
+  await reopened.expectFrame(18);
+  await expect(reopened.notice).toContainText('leads without b, which is saved');
+});
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+]) {
+  test(`the article's link checks with all rules on, in view at ${viewport.width} px`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    // The opening figure has a rule off, and has lost its entry.
+    await FigureView.open(page, '/articles/raft/?figure=opening&f=gone', 'opening');
+    const link = page.getByRole('link', { name: 'check every position' });
+    const result = page.locator('#check-result > *');
+    const isUncovered = () =>
+      result.evaluate((element) => {
+        const { left, top, bottom } = element.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) =>
+          element.contains(document.elementFromPoint(left + 20, y)),
+        );
+      });
+    await scrollTo(link, 0.95);
+    await link.click();
+    await expect(result).toContainText('All 54,666 positions checked: none loses a saved entry.', {
+      timeout: 30_000,
+    });
+    expect(await isUncovered()).toBe(true);
+
+    // A press on a sentence high in the window pins its figure below it, over the result.
+    const sentence = page.getByRole('link', { name: 'Three machines are enough' });
+    await page.keyboard.press('Escape');
+    await scrollTo(sentence, 0.2);
+    await sentence.click();
+    await expect(page.locator('.folded.low')).toHaveCount(1);
+    await link.press('Enter');
+    await expect(result).toContainText('Checking three machines');
+    await expect.poll(isUncovered).toBe(true);
+  });
+}

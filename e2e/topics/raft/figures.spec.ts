@@ -1,0 +1,163 @@
+import { expect, FigureView, sharedPageTest, test } from '../../support/site.ts';
+
+/** Two runs of one board, with a rule off and on, and how a reader gets from one to the other. */
+
+sharedPageTest(
+  'with the rule back, what was lost sets out from where it lies',
+  async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
+    const moved = await figure.root.evaluate(async (root) => {
+      const topOfEntry = () =>
+        root.querySelector('[data-shared-id="entry 1-0-1 1"]')!.getBoundingClientRect().top;
+      const before = topOfEntry();
+      root.querySelector<HTMLElement>('.onward button')!.click();
+      while (root.dataset.frame !== '19') await new Promise((done) => setTimeout(done));
+      for (const animation of document.getAnimations()) {
+        animation.pause();
+        animation.currentTime = 0;
+      }
+      return topOfEntry() - before;
+    });
+    // The lost entry lies 62 px below its slot, and is drawn slightly thicker there.
+    expect(Math.abs(moved)).toBeLessThan(6);
+  },
+);
+
+sharedPageTest('Compare sets the run with the rule on beside the one without', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
+  await figure.press('Compare');
+  const opposite = figure.root.locator('.opposite');
+  await expect(opposite.locator('.which')).toHaveText('The rule that saves it, at the same frame');
+  await expect(opposite.locator('.compared-caption')).toHaveText(/^C does not vote for E/);
+  await expect(opposite).toBeInViewport({ ratio: 1 });
+  await figure.press('Compare');
+  await expect(opposite).toHaveCount(0);
+});
+
+sharedPageTest(
+  'by keyboard, the one button of a quiet figure plays as far as by mouse',
+  async ({ page }) => {
+    await page.goto('/embed/raft/who-may-lead/');
+    const figure = new FigureView(page);
+    await figure.waitUntilReady();
+    await figure.button('Let A and C ask for votes').press('Enter');
+    await figure.expectMode('playing');
+    await figure.skipStory();
+    await figure.expectFrame(18);
+  },
+);
+
+test('a leader who calls a write saved too early sees it written over, and then keeps it in par', async ({
+  page,
+}) => {
+  await page.goto('/play/raft/you-lead/');
+  await expect(page.locator('[data-running]')).toBeVisible();
+  const board = page.getByRole('region', { name: 'The board' });
+  const press = (name: string) => page.locator(`[data-name="${name}"]`).click();
+  const goOn = board.getByRole('button', { name: 'Go on' });
+  for (const move of ['B-take-b', 'C-take-b', 'A-save-b', 'A-write']) {
+    await press(move);
+    await goOn.click();
+  }
+  // E writes over every copy but A's own, by itself.
+  await expect(board).toContainText('You have lost. B takes g from E, and drops b.', {
+    timeout: 20_000,
+  });
+  await board.getByRole('button', { name: 'Try again' }).click();
+  for (const move of ['A-write', 'B-take-3']) {
+    await press(move);
+    await goOn.click();
+  }
+  // No remaining server would vote for E.
+  await press('C-take-3');
+  await press('A-save-3');
+  await expect(board).toContainText('Kept the data in 4 moves');
+  const text = await page.getByLabel('Your result, to send on').inputValue();
+  await page.goto(text.split('\n').at(-1)!);
+  await expect(board).toContainText('Kept the data in 4 moves, par 4. Somebody has sent you');
+});
+
+test.describe('on a phone', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 700 } });
+
+  /** Moves after which the servers have the most actions. */
+  const MOVES = ['A-stand', 'B-vote-A', 'C-vote-A', 'B-stand', 'D-vote-B', 'A-lead'];
+
+  test('whatever a machine may do can be hit with a finger, and stays in one screen', async ({
+    page,
+  }) => {
+    await page.goto('/play/raft/two-groups/');
+    await expect(page.locator('[data-running]')).toBeVisible();
+    for (const name of MOVES) await page.locator(`[data-name="${name}"]`).tap();
+    const boxes = await page.locator('.board button').evaluateAll((buttons) =>
+      buttons
+        .filter((button) => !button.closest('.gone'))
+        .map((button) => button.getBoundingClientRect())
+        .map(({ width, height, bottom }) => ({
+          least: Math.round(Math.min(width, height)),
+          bottom,
+        })),
+    );
+    expect(boxes.length).toBeGreaterThan(10);
+    expect(Math.min(...boxes.map(({ least }) => least))).toBeGreaterThanOrEqual(44);
+    expect(Math.max(...boxes.map(({ bottom }) => bottom))).toBeLessThanOrEqual(700);
+  });
+});
+
+sharedPageTest('who puts the rule back by keyboard goes on by keyboard', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=gone');
+  await figure.button('Put the rule back').press('Enter');
+  await figure.expectMode('playing');
+  await figure.skipStory();
+  await expect(figure.button('Try to lose it')).toBeVisible();
+  await page.keyboard.press('Home');
+  await figure.expectFrame(0);
+});
+
+test('the opening waits at the vote, and goes on at a press', async ({ page }) => {
+  await page.clock.install();
+  await page.goto('/articles/raft/');
+  const figure = new FigureView(page, 'opening');
+  await figure.waitUntilReady();
+  await figure.press('Tell the client: saved');
+  await page.clock.runFor(60_000);
+  await expect(figure.caption).toHaveText(/^C votes for E/);
+  await expect(figure.notice).toHaveCount(0);
+  await figure.press('Go on');
+  await page.clock.runFor(60_000);
+  await expect(figure.notice).toContainText('Missing rule');
+});
+
+sharedPageTest('the line below the board names a voter only after its vote', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const figure = await FigureView.open(page, '/embed/raft/is-it-safe/?f=21');
+  const shown = await figure.root.evaluate(async (root) => {
+    root.querySelector<HTMLElement>('footer .main')!.click();
+    await new Promise((done) => setTimeout(done));
+    for (const animation of document.getAnimations()) {
+      animation.pause();
+      animation.currentTime = 200;
+    }
+    return [...root.querySelectorAll('[data-shared-id=compared] strong')]
+      .filter((line) => line.checkVisibility({ opacityProperty: true }))
+      .map((line) => line.textContent);
+  });
+  expect(shown).toEqual(['B had to vote for E.']);
+});
+
+sharedPageTest('a message with many entries is printed to its end', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/raft/seven-logs/');
+  const messages = await figure.root.evaluate(async (root) => {
+    const texts: string[] = [];
+    const step = root.querySelector<HTMLElement>('footer .main')!;
+    while (step.textContent === 'Step') {
+      step.click();
+      await new Promise((done) => setTimeout(done));
+      texts.push(root.querySelector('.panel code')?.textContent ?? '');
+    }
+    return texts.filter((text) => text.includes('Entries:['));
+  });
+  expect(messages.filter((text) => !text.endsWith(']'))).toEqual([]);
+  expect(messages.some(({ length }) => length > 150)).toBe(true);
+});

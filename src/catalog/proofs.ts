@@ -1,0 +1,74 @@
+import type { Comparison, Proof } from '#core/comparison.ts';
+import { pieces } from './pieces.ts';
+
+/** Proof definitions, by the path of each topic's `proofs.ts`. */
+const definitions = import.meta.glob<readonly Proof[]>('../topics/*/proofs.ts', {
+  eager: true,
+  import: 'proofs',
+});
+const files = import.meta.glob<Comparison>('../topics/*/compared/*.json', {
+  eager: true,
+  import: 'default',
+});
+
+const pieceFiles = import.meta.glob<Comparison>('../pieces/*/*/compared.json', {
+  eager: true,
+  import: 'default',
+});
+
+/** Proof with its comparison files loaded, and the URL of its page. */
+export interface ResolvedProof extends Omit<Proof, 'comparisonFiles'> {
+  readonly topic: string;
+  readonly href: string;
+  readonly countText: string;
+  readonly comparisonFiles: readonly Comparison[];
+}
+
+function resolveProof(topic: string, proof: Proof): ResolvedProof {
+  const comparisonFiles = proof.comparisonFiles.map((name) => {
+    const file =
+      files[`../topics/${topic}/compared/${name}.json`] ??
+      Object.entries(pieceFiles).find(([path]) => path.endsWith(`/${name}/compared.json`))?.[1];
+    if (!file) throw new Error(`${topic} has no compared/${name}.json, which “${proof.id}” names.`);
+    return file;
+  });
+  const sum = (key: 'agreed' | 'total') =>
+    comparisonFiles.reduce((total, each) => total + each[key], 0).toLocaleString('en');
+  return {
+    countText: `${sum('agreed')} of ${sum('total')}`,
+    ...proof,
+    topic,
+    href: `/proofs/${topic}/${proof.id}/`,
+    comparisonFiles,
+  };
+}
+
+export const proofs: readonly ResolvedProof[] = [
+  ...Object.entries(definitions).flatMap(([path, topicProofs]) => {
+    const topic = path.split('/')[2]!;
+    return topicProofs.map((proof) => resolveProof(topic, proof));
+  }),
+  ...pieces.flatMap(({ id, title, proof }) =>
+    proof
+      ? [resolveProof('pieces', { ...proof, id, title, comparisonFiles: [id], figures: [id] })]
+      : [],
+  ),
+];
+
+/** Finds the proof for a scenario of a figure. One that names the scenario has priority. */
+export function findProof(
+  topic: string,
+  figure: string,
+  scenario: string,
+): ResolvedProof | undefined {
+  const candidates = proofs.filter(
+    (proof) => proof.topic === topic && proof.figures.includes(figure),
+  );
+  return (
+    candidates.find(({ scenarios }) => scenarios?.includes(scenario)) ??
+    candidates.find((p) => !p.scenarios)
+  );
+}
+
+export const listProofs = (topic: string): readonly ResolvedProof[] =>
+  proofs.filter((proof) => proof.topic === topic);

@@ -1,0 +1,65 @@
+import { BadInput, type CommandInput, type CommandOption, parseIntegerOption } from '../topic.ts';
+import type { SearchLimits, SearchStats, Violation } from './packed/breadth-first.ts';
+
+/** Command-line options that limit an exhaustive search. */
+export const LIMIT_OPTIONS: readonly CommandOption[] = [
+  {
+    flag: '--max-states',
+    value: 'n',
+    summary: 'stop at so many states, and say what was checked',
+  },
+  { flag: '--max-mib', value: 'n', summary: 'stop at so much memory, and say what was checked' },
+];
+
+export function parseLimits(input: CommandInput): SearchLimits {
+  const maxStates = parseIntegerOption(input, 'max-states', 0, { min: 1, max: 2 ** 31 - 2 });
+  const maxMib = parseIntegerOption(input, 'max-mib', 0, { min: 1, max: 2 ** 16 });
+  return {
+    ...(maxStates > 0 ? { maxStates } : {}),
+    ...(maxMib > 0 ? { maxBytes: maxMib * 2 ** 20 } : {}),
+  };
+}
+
+/** Throws `BadInput` if a search stopped at a default limit, which the caller did not set. */
+export function assertComplete(
+  { stopped }: Pick<SearchStats, 'stopped'>,
+  limits: SearchLimits,
+): void {
+  if (stopped === null || Object.keys(limits).length > 0) return;
+  throw createLimitError(stopped);
+}
+
+/** Creates the error for a search that is too large, with a hint at the limit options. */
+export function createLimitError(reason: string): BadInput {
+  return new BadInput(`${reason} With --max-states or --max-mib it searches as far as that.`);
+}
+
+/** Builds the result of a search command. The keys of its output are a released format. */
+export function createSearchReport<Action>(
+  model: string,
+  invariantNames: readonly string[],
+  result: SearchStats & { readonly violation: Violation<Action> | null },
+  seconds: number,
+  formatAction: (action: Action) => unknown,
+) {
+  const { distinct, generated, depth, levels, complete, stopped, violation } = result;
+  const statesPerSecond = Math.round(distinct / Math.max(seconds, 1e-6));
+  const output = {
+    model,
+    distinct,
+    generated,
+    depth,
+    levels,
+    seconds,
+    statesPerSecond,
+    complete,
+    stopped,
+    checked: invariantNames,
+    violation: violation && {
+      invariant: violation.invariant,
+      message: violation.message,
+      moves: violation.actions.map(formatAction),
+    },
+  };
+  return { output, passed: violation === null };
+}

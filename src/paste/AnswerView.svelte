@@ -1,0 +1,98 @@
+<script lang="ts">
+import Switch from '#drawing/Switch.svelte';
+import AnnotatedLines from './AnnotatedLines.svelte';
+import type { TextAnalysis } from './read-text.ts';
+
+/** Answer to a pasted text: verdict, advice, missing information, and the meaning of each line. */
+interface Props extends TextAnalysis {
+  /** Called when the reader answers one of the answer's choices. */
+  onchoose: (key: string, value: string) => void;
+}
+const { text, answer, onchoose }: Props = $props();
+const heading = $derived(answer.verdict ?? answer.summary ?? 'This text alone does not tell.');
+/** Label at the start of an advice, which is set in bold. */
+const LEAD = /^(?:Now|For good)\b[^:.]{0,32}[:.]/;
+let copiedText = $state<string | null>(null);
+
+async function copy(text: string): Promise<void> {
+  await navigator.clipboard.writeText(text).then(
+    () => {
+      copiedText = text;
+    },
+    () => {},
+  );
+}
+</script>
+
+<div class="answer" role="status">
+  <h2>{heading.replaceAll(/(?<=\d) (?=m?s\b|%)/g, '\u00a0')}</h2>
+  {#if answer.verdict && answer.summary}<p class="answer-summary">{answer.summary}</p>{/if}
+  {#each answer.choices ?? [] as { question, key, values, selected } (key)}
+    <div class="choice"><Switch label={question} options={values.map((value) => [value, value] as const)} value={selected} onchange={(value) => onchoose(key, value!)} /></div>
+  {/each}
+  {#if answer.advice.length > 0}
+    <ul>
+      {#each answer.advice as advice (advice)}
+        {@const [prose, ...code] = advice.split('\n')}
+        {@const [lead = ''] = LEAD.exec(prose!) ?? []}
+        <li>
+          {#if lead}<b>{lead}</b>{/if}{prose!.slice(lead.length)}
+          {#if code.length > 0}
+            {@const text = code.join('\n')}
+            <code>{text}<button type="button" class="button" onclick={() => copy(text)}>{copiedText === text ? 'Copied' : 'Copy'}</button></code>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  {/if}
+  {#if answer.missing.length > 0}
+    <p>This text does not show the following. If you have it, paste it below the rest:</p>
+    <ul>
+      {#each answer.missing as missing (missing)}<li>{missing}</li>{/each}
+    </ul>
+  {/if}
+  <AnnotatedLines lines={answer.lines} {text} />
+</div>
+
+<style>
+  .answer {
+    container-type: inline-size;
+    flex: 1 1 100%;
+    min-width: 0;
+    font-size: var(--answer-size, 15px);
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    margin: 0.3em 0;
+    font-size: var(--verdict-size, 22px);
+    line-height: 1.15;
+  }
+  p,
+  ul {
+    max-width: 76ch;
+    margin: 0.5em 0;
+  }
+  ul {
+    padding-left: 1.3em;
+  }
+  code {
+    display: block;
+    margin: 4px 0 8px;
+    font: 0.85em/1.4 var(--mono);
+    white-space: pre-wrap;
+  }
+  code button {
+    min-height: 28px;
+    display: block;
+    margin-top: 6px;
+    padding: 0 10px;
+    min-width: 68px;
+    font: 650 13px var(--sans);
+  }
+  .choice {
+    margin: 6px 0;
+  }
+  .answer-summary {
+    font-size: 1.15em;
+  }
+</style>

@@ -1,0 +1,57 @@
+<script lang="ts">
+import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import type { FigureControlsProps } from '#player/stage.ts';
+import PasteField from '../PasteField.svelte';
+import type { Answer, Grammar } from '../reading.ts';
+
+/** Field for a game as text, below a permanent example of the notation. */
+interface Props extends Pick<FigureControlsProps, 'open'> {
+  protocol: string;
+  scenario: AnyScenario;
+  example: string;
+  loadGrammar: () => Promise<Grammar>;
+}
+const { open, protocol, scenario, example, loadGrammar }: Props = $props();
+/** Whether the reader has used the field. A restored text must not replace the figure's run. */
+let isTouched = false;
+let latestAnswer: Answer | null = null;
+
+function show(answer: Answer | null): void {
+  latestAnswer = answer;
+  if (!answer?.visualization || !isTouched) return;
+  const { config, deviations = [] } = answer.visualization;
+  open(
+    scenario.configSchema ? withCustomConfig(scenario, config) : scenario,
+    deviations,
+    deviations.length,
+  );
+}
+
+function touch(): void {
+  if (isTouched) return;
+  isTouched = true;
+  show(latestAnswer);
+}
+</script>
+
+<div class="figure-controls" onfocusin={touch} ondropcapture={touch}>
+  <p>A game of your own, a move a line. Members go by number, letter or name.</p>
+  <pre>{example}</pre>
+  <PasteField {loadGrammar} label="A game of your own, in {protocol}" placeholder="Type or paste it here" onanswer={show} />
+</div>
+
+<style>
+  div {
+    margin-top: 12px;
+    padding: 12px 0 0;
+    border: 0;
+    border-top: 1px solid var(--rule);
+  }
+  pre {
+    flex: 1 1 100%;
+    margin: 0;
+    color: var(--soft);
+    font: 13px / 1.45 var(--mono);
+    white-space: pre-wrap;
+  }
+</style>

@@ -1,0 +1,68 @@
+import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { runToEnd } from '#core/slices.ts';
+import { createMainRun, getBranch, openRun, openTimeline } from '#core/timeline.ts';
+import { BadInput, type CliCommand } from '#core/topic.ts';
+import { cleanText, decodeText } from '../text.ts';
+import { createGameAnswer, tryPlay } from './answer.ts';
+import { type Game, MAX_GAME_BYTES, type Notation } from './game.ts';
+import { NotationError } from './statements.ts';
+
+/** Creates a site-relative link to the last legal move; `null` if the run is too large. */
+export function createGameLink(topic: string, { scenario, deviations }: Game): string | null {
+  if (!scenario) return null;
+  const timeline = openRun(openTimeline(scenario), { ...createMainRun(scenario), deviations });
+  const branch = getBranch(timeline, timeline.nextId - 1);
+  const parameters = createLinkParameters(branch, deviations.length, scenario.seed);
+  if (parameters.get('a')!.length > MAX_RUN_TEXT) return null;
+  return `/embed/${topic}/${scenario.id}/?${parameters}`;
+}
+
+function describeNotation({ verbs, rules }: Notation): string {
+  const examples = new Set(Object.values(verbs).map(([, example]) => example));
+  const lines = [`board 3 members, without ${rules[0]}`, 'members: A, B, C', ...examples];
+  return `\nThe lines of a game:\n  ${lines.join('\n  ')}\n\nThe first two are optional. Members go by number, letter or name; # begins a comment.\nRules that can be off: ${rules.join(', ')}.\n`;
+}
+
+/** Creates a topic's `play` command. `reportMoves` gives the output field `moves`. */
+export const createPlayCommand = <Result extends Game>(
+  notation: Notation<Result>,
+  reportMoves: (game: Result) => readonly object[],
+): CliCommand => ({
+  name: 'play',
+  summary: 'Plays a game that is written down, and says what each move did.',
+  helpFooter: describeNotation(notation),
+  arguments: [
+    { name: 'game', summary: 'a text file with a move a line, or - for what is typed in' },
+  ],
+  options: [
+    {
+      flag: '--site',
+      value: 'address',
+      summary: 'where the link is to lead; http://localhost:4321 unless told',
+    },
+  ],
+  async run(input, context) {
+    const bytes = await context.readFile(input.arguments.game!);
+    if (bytes.length > MAX_GAME_BYTES) throw new BadInput('That is too long for a game.');
+    const { lines } = cleanText(decodeText(bytes));
+    const game = tryPlay(notation, lines);
+    if (game instanceof NotationError)
+      throw new BadInput(`${game.message} A line like this would do: ${game.example}`);
+    const { summary, advice } = runToEnd(createGameAnswer(notation, lines, game));
+    const { refused, facts, aliases, outcome } = game;
+    const path = createGameLink(notation.topic, game);
+    const link = path && `${input.options.site ?? 'http://localhost:4321'}${path}`;
+    return {
+      output: {
+        moves: reportMoves(game),
+        refused,
+        ...facts,
+        link,
+        says: summary,
+        advice,
+        names: aliases,
+      },
+      passed: refused === null && outcome.violationLine === null,
+    };
+  },
+});

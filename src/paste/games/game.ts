@@ -1,0 +1,97 @@
+import type { AnyScenario } from '#core/engine.ts';
+import type { Deviation } from '#core/timeline.ts';
+import type { SampleText } from '../reading.ts';
+import type { Line } from '../text.ts';
+import { isSetupLine, type Setup } from './setup.ts';
+import {
+  createSyntaxError,
+  NotationError,
+  parseStatement,
+  type Statement,
+  stripDecoration,
+  type Vocabulary,
+} from './statements.ts';
+
+/** First illegal move of a game, in the board's names. */
+export interface RefusedMove {
+  readonly line: number;
+  readonly move: string;
+  readonly title: string;
+  readonly rule: string;
+  readonly reasons: readonly string[];
+}
+
+/** Result of playing a text up to its end or its first illegal move. */
+export interface Game {
+  readonly setup: Setup<string>;
+  /** Names in the text, by member index. */
+  readonly members: readonly string[];
+  /** Executed moves, in the board's names. */
+  readonly moves: readonly { readonly line: number; readonly move: string }[];
+  readonly refused: RefusedMove | null;
+  /** Unverified replacements for the refused line, each of one or more lines, best first. */
+  readonly repairs: readonly string[];
+  readonly outcome: {
+    readonly verdict: string;
+    /** Sentence in the board's names. */
+    readonly summary: string;
+    /** Line whose move violated an invariant; `null` if all hold. */
+    readonly violationLine: number | null;
+  };
+  /** Board names by name in the text, where the two differ. */
+  readonly aliases: Readonly<Record<string, string>>;
+  /** Replaces the board's names in a sentence with those of the text. */
+  translate(sentence: string): string;
+  /** Topic-specific output fields. */
+  readonly facts: Readonly<Record<string, unknown>>;
+  /** Scenario that `deviations` branch from; `null` if no figure has room for the game. */
+  readonly scenario: AnyScenario | null;
+  readonly deviations: readonly Deviation[];
+}
+
+/** Text format of one topic's games. */
+export interface Notation<Result extends Game = Game> {
+  readonly topic: string;
+  readonly sample: SampleText;
+  readonly verbs: Vocabulary<string>;
+  /** IDs of the rules that can be disabled. */
+  readonly rules: readonly string[];
+  /** Tests whether a line is a move that no other format has. */
+  recognises(line: Line): boolean;
+  /** Plays a text. Throws `NotationError`. */
+  play(lines: readonly Line[]): Result;
+}
+
+export const MAX_GAME_BYTES = 100_000;
+const MAX_MOVE_LINES = 500;
+
+export const isMoveLine = (line: Line): boolean =>
+  stripDecoration(line.text) !== '' && !isSetupLine(line);
+
+/** Parses all move lines. Throws `NotationError` where `parseMove` returns `null`. */
+export function parseMoves<Verb extends string, Move>(
+  lines: readonly Line[],
+  verbs: Vocabulary<Verb>,
+  parseMove: (statement: Statement<Verb>) => Move | null,
+): readonly Move[] {
+  const [, example] = Object.values<Vocabulary<Verb>[Verb]>(verbs)[0]!;
+  const moves = lines.filter(isMoveLine).map((line, i) => {
+    if (i === MAX_MOVE_LINES) {
+      const predicate = `is one more than the ${MAX_MOVE_LINES} lines of moves that a game may have.`;
+      throw new NotationError(line.number, predicate, '# the game ends here');
+    }
+    const statement = parseStatement(line, verbs);
+    const move = statement && parseMove(statement);
+    if (!move) throw createSyntaxError(line, verbs);
+    return move;
+  });
+  if (moves.length > 0) return moves;
+  throw new NotationError(
+    lines.at(-1)?.number ?? 1,
+    'ends the text. There is no move in it.',
+    example,
+  );
+}
+
+export const createAliases = (pairs: readonly (readonly [string, string])[]): Game['aliases'] =>
+  Object.fromEntries(pairs.filter(([own, board]) => own.toLowerCase() !== board.toLowerCase()));

@@ -1,0 +1,49 @@
+import { runInSlices, type SlicedTask, type TaskOptions } from '#core/slices.ts';
+import { type Answer, assertSize, type Grammar } from './reading.ts';
+import { type CleanText, cleanTextSliced } from './text.ts';
+
+/** Cleaned text with its answer. */
+export interface TextAnalysis {
+  readonly text: CleanText;
+  readonly answer: Answer;
+}
+
+type Options = TaskOptions<number>;
+
+/** Approximate fraction of the total time that cleaning takes. */
+const CLEANING_FRACTION = 0.2;
+
+/** Runs a task, and maps its progress to a range of the total progress. */
+function runPart<Result>(
+  task: SlicedTask<number, Result>,
+  { onProgress, ...options }: Options,
+  [from, to]: readonly [number, number],
+): Promise<Result> {
+  return runInSlices(task, {
+    ...options,
+    onProgress: (fraction) => onProgress?.(from + fraction * (to - from)),
+  });
+}
+
+export const cleanInSlices = (text: string, options: Options): Promise<CleanText> =>
+  runPart(cleanTextSliced(text), options, [0, CLEANING_FRACTION]);
+
+export const answerInSlices = (
+  text: CleanText,
+  grammar: Grammar,
+  options: Options,
+): Promise<Answer> => runPart(grammar.read(text), options, [CLEANING_FRACTION, 1]);
+
+/**
+ * Cleans and analyses a text with a topic's grammar, in slices. Rejects with `Unreadable` if it is
+ * too large, or with `Cancelled`.
+ */
+export async function readText(
+  text: string,
+  grammar: Grammar,
+  options: Options = {},
+): Promise<TextAnalysis> {
+  assertSize(text.length, grammar);
+  const clean = await cleanInSlices(text, options);
+  return { text: clean, answer: await answerInSlices(clean, grammar, options) };
+}

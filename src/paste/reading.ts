@@ -1,0 +1,124 @@
+import type { SlicedTask } from '#core/slices.ts';
+import type { Deviation } from '#core/timeline.ts';
+import type { CleanText, Line } from './text.ts';
+
+/** Interpretation of one line of a reader's text. */
+export interface LineAnnotation {
+  /** Line number in the original text, from 1. */
+  readonly line: number;
+  /** `read`: yielded a fact. `idle`: recognised, but irrelevant. `unknown`: not recognised. */
+  readonly status: 'read' | 'idle' | 'unknown';
+  /** Short description: “level 0 has 36 files”, “a prompt”. Empty for an unknown line. */
+  readonly meaning: string;
+  /** Whether the fault that the answer names is in this line. */
+  readonly isCause?: true;
+}
+
+/** Scenario ID and configuration with which a figure shows the reader's case. */
+export interface Visualization {
+  readonly scenario: string;
+  readonly config: unknown;
+  /** Actions that replace the scenario's course. */
+  readonly deviations?: readonly Deviation[];
+  /** Index or label of the frame to open. */
+  readonly frame: number | string;
+}
+
+/** Question that one press answers, by writing the line `key: value` into the text. */
+export interface Choice {
+  readonly question: string;
+  readonly key: string;
+  readonly values: readonly string[];
+  /** Value that the answer rests on; `null` if there is none yet. */
+  readonly selected: string | null;
+}
+
+/** Replaces the lines `key: …` of a text by one last line; by none if `value` is empty. */
+export function withSetting(text: string, key: string, value: string): string {
+  const others = text.split('\n').filter((line) => !line.trimStart().startsWith(`${key}:`));
+  return `${others.join('\n').trimEnd()}\n${value && `${key}: ${value}`}`.replace(/^\n/, '');
+}
+
+/** Result of analysing a text; the same for every topic, in the page and on the command line. */
+export interface Answer {
+  /** Heading of at most seven words; absent if the text allows no conclusion. */
+  readonly verdict?: string;
+  /** Conclusion in one sentence; `null` if the text allows none. */
+  readonly summary: string | null;
+  /**
+   * Recommendations in the product's terms, with their cost. Lines after the first are code to
+   * copy.
+   */
+  readonly advice: readonly string[];
+  /** Extracted values by name, as `lab read` prints them. */
+  readonly facts: Readonly<Record<string, unknown>>;
+  /** Annotations of the non-blank lines, in order. */
+  readonly lines: readonly LineAnnotation[];
+  /** Information that the text lacks and how to obtain it, most useful first. */
+  readonly missing: readonly string[];
+  readonly choices?: readonly Choice[];
+  /** Figure for the case; `null` if none can show it. */
+  readonly visualization: Visualization | null;
+}
+
+/** Example of a supported text, three lines at most. */
+export interface SampleText {
+  /** Source of the text: “etcdctl endpoint status”. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Recogniser and analyser of one topic's texts. */
+export interface Grammar {
+  readonly samples: readonly SampleText[];
+  /** Size of the largest accepted text. */
+  readonly maxBytes: number;
+  /**
+   * Tests whether a line belongs to this grammar. Needs no context, since people paste excerpts.
+   */
+  recognises(line: Line): boolean;
+  /** Tests whether a line settles the kind of a text that embeds another's, as code embeds SQL. */
+  isDecisive?(line: Line): boolean;
+  /** Analyses a text. Yields the fraction done, from 0 to 1. */
+  read(text: CleanText): SlicedTask<number, Answer>;
+}
+
+/** Marks the lines that hold the fault which an answer names. */
+export function markCauses(
+  lines: readonly LineAnnotation[],
+  causes: readonly number[],
+): readonly LineAnnotation[] {
+  const causeLines = new Set(causes);
+  return lines.map((line) =>
+    line.status === 'read' && causeLines.has(line.line) ? { ...line, isCause: true } : line,
+  );
+}
+
+/** Error for a text that cannot be analysed. Its message names the cause. */
+export class Unreadable extends Error {
+  override readonly name = 'Unreadable';
+}
+
+const formatMegabytes = (bytes: number): string =>
+  `${(bytes / 1e6).toLocaleString('en', { maximumFractionDigits: 1 })} MB`;
+
+/** Throws `Unreadable` if a size exceeds a grammar's limit. */
+export function assertSize(bytes: number, { maxBytes }: Pick<Grammar, 'maxBytes'>): void {
+  if (bytes <= maxBytes) return;
+  throw new Unreadable(
+    `The text has ${formatMegabytes(bytes)}, and ${formatMegabytes(maxBytes)} are read at most. The lines around the moment that matters are enough.`,
+  );
+}
+
+/** Lines that are irrelevant to every topic: shell prompts, commands and separators. */
+const IRRELEVANT_LINES: readonly (readonly [means: string, form: RegExp])[] = [
+  ['a command', /^(?:\S+@\S+[:~]\S*|[\w.-]+)? ?[$#%❯] (?=\S)/],
+  ['a prompt', /^(?:\S+@\S+[:~]\S*|[\w.-]+)? ?[$#%❯]$/],
+  ['a rule', /^[-=+_*|─━┌┬┐├┼┤└┴┘\s]{4,}$/],
+];
+
+/** Annotates a line that the grammar does not recognise, as irrelevant or unknown. */
+export function annotateOtherLine({ number, text }: Line): LineAnnotation {
+  const [meaning] = IRRELEVANT_LINES.find(([, pattern]) => pattern.test(text)) ?? [];
+  return { line: number, status: meaning ? 'idle' : 'unknown', meaning: meaning ?? '' };
+}

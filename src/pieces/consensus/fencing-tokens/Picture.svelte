@@ -1,0 +1,45 @@
+<script lang="ts">
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import Stage from '#drawing/Stage.svelte';
+import type { StageProps } from '#player/stage.ts';
+import type { LockAction, LockEvent, LockState } from '#topics/once/engine/lock.ts';
+import LockScene from '#topics/once/figures/LockScene.svelte';
+
+/** Two workers and the page, with a button for each worker's next action and for the expiry. */
+const { frame, scenario, controller }: StageProps = $props();
+const lock = $derived(frame.state as LockState);
+
+function getNextAction(worker: number): LockAction {
+  const { token, copy } = lock.workers[worker]!;
+  if (token === null) return { type: 'take', worker };
+  return { type: copy === null ? 'read' : 'write', worker };
+}
+
+const moves = $derived(
+  Object.entries({ A: getNextAction(0), expire: { type: 'expire' }, B: getNextAction(1) }).map(
+    ([name, action]) => ({
+      name,
+      action,
+      label: lock.workers['AB'.indexOf(name)]?.isDone
+        ? `${name} is done`
+        : scenario.engine.describe(lock, action),
+      isDisabled: scenario.engine.refusalReason(lock, action) !== null,
+    }),
+  ),
+);
+</script>
+
+<Stage label={scenario.engine.caption(lock, frame.events)} height={216}>
+  {#snippet picture()}<svg y="22" overflow="visible"><LockScene {lock} event={frame.events[0] as LockEvent | undefined} /></svg>{/snippet}
+  {#snippet panel()}<div><MoveButtons {moves} act={controller?.act} /></div>{/snippet}
+</Stage>
+
+<style>
+  div {
+    width: 100%;
+  }
+  div :global(div.moves) {
+    grid-template-columns: repeat(3, 1fr);
+    margin: 0;
+  }
+</style>

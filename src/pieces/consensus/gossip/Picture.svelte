@@ -1,0 +1,100 @@
+<script lang="ts">
+import Machine from '#drawing/Machine.svelte';
+import { toPercent } from '#drawing/percent.ts';
+import SharedElement from '#drawing/SharedElement.svelte';
+import Stage from '#drawing/Stage.svelte';
+import Switch from '#drawing/Switch.svelte';
+import type { StageProps } from '#player/stage.ts';
+import Moves from '../../kit/Moves.svelte';
+import { type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
+import Runs from './Runs.svelte';
+
+/** The machines with the last round's calls above a bar for each round, or the compared runs. */
+const { frame, scenario, controller }: StageProps = $props();
+const { config, redundantPushes, calls, history, residue } = $derived(frame.state as GossipState);
+const action = $derived(frame.action as { type: string; round?: number } | null);
+/** The comparison of runs has neither settings nor moves. */
+const isSingleRun = $derived(scenario.configSchema !== undefined);
+
+const COLUMNS = 10;
+const BARS = { base: 248, height: 50, minCount: 12 };
+const getX = (machine: number) => toPercent(((machine % COLUMNS) + 0.5) / COLUMNS);
+const getY = (machine: number) => 26 + 46 * Math.floor(machine / COLUMNS);
+/** Width of a bar and its gap, as a fraction of the picture. */
+const pitch = $derived(0.5 / Math.max(BARS.minCount, history.length));
+const actions = [
+  [{ type: 'push' }, 'Tell'],
+  [{ type: 'pull' }, 'Ask'],
+  [{ type: 'both' }, 'Both'],
+] as const;
+</script>
+
+<Stage label={scenario.engine.caption(frame.state, frame.events)} height={254}>
+  {#snippet picture()}
+    {#if action?.round}
+      <Runs {config} round={action.round} />
+    {:else}
+      {#each calls as { from, to, outcome } (from)}
+        <line class={outcome} x1={getX(from)} y1={getY(from)} x2={getX(to)} y2={getY(to)} />
+      {/each}
+      {#each redundantPushes as redundant, machine (machine)}
+        <SharedElement name="machine {machine}" x={getX(machine)} y={getY(machine)}>
+          {#if residue.includes(machine)}<rect class="residue" x="-15" y="-14" width="30" height="31" rx="5" />{/if}
+          <g class:asleep={redundant === null}><Machine width={22} isHeadOnly isSilent={redundant === null} /></g>
+          {#if action?.type !== 'pull' && isPushing(config, redundant)}<path class="bubble" d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z" />{/if}
+        </SharedElement>
+      {/each}
+      <text class="strong" y="216">Round {history.length - 1}: {history.at(-1)} know{history.at(-1) === 1 ? 's' : ''}</text>
+      {#if residue.length > 0}
+        <text class="strong missed" y="242">Telling missed {residue.length}</text>
+      {:else}
+        <line class="news" x2="20" y1="237" y2="237" /><text class="label soft" x="26" y="242">a call with news</text>
+      {/if}
+      <rect class="well" x="50%" y={BARS.base - BARS.height} width="50%" height={BARS.height} />
+      {#each history as informed, round (round)}
+        {@const height = (BARS.height * informed) / config.machines}
+        <rect class="bar" data-shared-id="round {round}" x={toPercent(0.5 + round * pitch)} y={BARS.base - height} width={toPercent(0.8 * pitch)} {height} />
+      {/each}
+    {/if}
+  {/snippet}
+  {#snippet panel()}
+    <Moves {frame} {scenario} controller={isSingleRun ? controller : undefined} {actions} />
+    <div style:visibility={isSingleRun ? undefined : 'hidden'}><Switch label="Calls lost" options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)} value={config.lossPercent} onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })} /></div>
+  {/snippet}
+</Stage>
+
+<style>
+  div {
+    margin-top: 8px;
+  }
+  line {
+    stroke: var(--rule);
+    stroke-width: 1.2;
+  }
+  .news {
+    stroke: var(--active-line);
+    stroke-width: 2.5;
+  }
+  .lost {
+    stroke: var(--danger);
+    stroke-dasharray: 2 5;
+  }
+  .asleep {
+    --tile: var(--edge);
+  }
+  .bubble {
+    fill: var(--active);
+    stroke: var(--active-line);
+  }
+  .residue {
+    fill: var(--board);
+    stroke: var(--danger);
+    stroke-width: 2;
+  }
+  .missed {
+    fill: var(--danger-ink);
+  }
+  .bar {
+    fill: var(--accent);
+  }
+</style>

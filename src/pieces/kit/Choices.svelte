@@ -1,0 +1,30 @@
+<script lang="ts">
+import { pieces } from '#catalog/pieces.ts';
+import type { StageProps } from '#player/stage.ts';
+
+/** Answer buttons of a piece. Only the piece's page shows them, instead of the figure's button. */
+const { scenario, controller }: Pick<StageProps, 'scenario' | 'controller'> = $props();
+const piece = $derived(pieces.find(({ id }) => id === scenario.figures[0]));
+</script>
+
+<div class="choices">
+  {#each Object.entries(piece?.choices ?? {}) as [answer, action] (answer)}
+    <button type="button" onclick={() => controller?.act(action)}>{answer}</button>
+  {/each}
+</div>
+
+<style>
+  .choices {
+    display: none;
+    gap: 12px;
+  }
+  button {
+    flex: 1;
+    min-height: 44px;
+    border: 0;
+    background: var(--tile);
+    color: var(--eye);
+    font-size: 17px;
+    box-shadow: 0 4px 0 var(--tile-side);
+  }
+</style>

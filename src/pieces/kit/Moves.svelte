@@ -1,0 +1,31 @@
+<script lang="ts">
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import type { StageProps } from '#player/stage.ts';
+
+/** Buttons for a piece's actions. Each is disabled while the engine refuses its action. */
+interface Props extends Pick<StageProps, 'frame' | 'scenario' | 'controller'> {
+  /** Actions, each with its text if that is not the engine's. */
+  actions: readonly (readonly [action: object, label?: string])[];
+  columns?: number;
+}
+const { frame, scenario, controller, actions, columns = 3 }: Props = $props();
+const moves = $derived(
+  actions.map(([action, label = scenario.engine.describe(frame.state, action)]) => ({
+    name: Object.values(action).join('-'),
+    label,
+    action,
+    isDisabled: scenario.engine.refusalReason(frame.state, action) !== null,
+  })),
+);
+</script>
+
+<div><MoveButtons {moves} {columns} act={controller?.act} /></div>
+
+<style>
+  div {
+    width: 100%;
+  }
+  div :global(div.moves) {
+    margin: 0;
+  }
+</style>

@@ -1,0 +1,173 @@
+import type { AnyChallenge, Challenge } from '#core/challenge.ts';
+import type { Proof } from '#core/comparison.ts';
+import {
+  type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
+  type LabEvent,
+  type LabelPredicate,
+  type PlayableEngine,
+  type Scenario,
+} from '#core/engine.ts';
+import pars from './pars.json' with { type: 'json' };
+
+/** One figure with a page of its own, `/pieces/<id>/`. */
+export interface Piece {
+  /** Name of the piece's folder and figure, and last segment of its URL. */
+  readonly id: string;
+  readonly title: string;
+  /** Question shown below the title. */
+  readonly question: string;
+  /** Title for search engines, cards and the feed, where `title` lacks the searched word. */
+  readonly searchTitle?: string;
+  /** Summary for search engines, previews and the feed, in at most 160 characters. */
+  readonly description: string;
+  /** Comma-separated search phrases that lead to the piece, whether or not its text has them. */
+  readonly words: string;
+  /** Date in the feed, as `YYYY-MM-DD`. */
+  readonly published: string;
+  /** ID of the topic whose article the piece belongs to. */
+  readonly topic: string;
+  /** ID of the topic in the URLs of the piece's scenarios. Default: `pieces`. */
+  readonly listedIn: string;
+  /** Action of each answer button, by label. The engine takes or refuses it. */
+  readonly choices?: Readonly<Record<string, unknown>>;
+  /** ID of the scenario whose poster answers the question. Default: the first. */
+  readonly answerScenario?: string;
+  /** Whether the opening button injects a fault, and is therefore red. */
+  readonly isDestructive?: true;
+  /** Main takeaway, in one sentence. */
+  readonly lesson: string;
+  /** Teaser for the topic's article, in a sentence or two. */
+  readonly articleTeaser: string;
+  /** ID of another piece to recommend. */
+  readonly alternative?: string;
+  /** Height of the panel below the controls, in CSS pixels. Default: 0. */
+  readonly panelHeight?: number;
+  /** Scenarios of the piece. Its page opens the first. */
+  readonly scenarios: readonly AnyScenario[];
+  /** Games on the piece's engine and picture, at `/play/pieces/<id>/`. */
+  readonly games: readonly AnyChallenge[];
+  /** The comparison in `compared.json`. */
+  readonly proof?: Omit<Proof, 'id' | 'comparisonFiles' | 'figures' | 'title'>;
+}
+
+/** Action of a script. A list in place of a number repeats the action with each of its items. */
+type ScriptEntry<Action> = {
+  readonly [Field in keyof Action]: Action[Field] extends number
+    ? number | readonly number[]
+    : Action[Field];
+};
+
+/** Scripted course in parts. The name of a part is the label of its last frame. */
+type Script<Action> = Readonly<Record<string, readonly ScriptEntry<Action>[]>>;
+
+type DefaultedField = 'seed' | 'maxFrames' | 'title' | 'summary';
+
+/** Scenario of a piece, with either a script or a computed course and its labels. */
+type PieceScenario<Full extends AnyScenario, Action> = Omit<
+  Full,
+  'id' | 'engine' | 'figures' | 'course' | 'labels' | DefaultedField
+> &
+  Partial<Pick<Full, DefaultedField>> &
+  ({ readonly script: Script<Action> } | Pick<Full, 'course' | 'labels'>);
+
+/** Game of a piece, in which each of the engine's actions is a move. */
+type PieceGame<Config, State, Action> = Omit<
+  Challenge<State, Action>,
+  'scenario' | 'figure' | 'par' | 'loadSolver' | 'debrief'
+> & {
+  readonly config: Config;
+  /** Default: a breadth-first search, which ignores `moveCost`. */
+  readonly loadSolver?: Challenge<State, Action>['loadSolver'];
+  /** Text after a win, below the piece's lesson. */
+  readonly explanation: string;
+};
+
+const DEFAULT_MAX_FRAMES = 100;
+
+/** Lists the actions that a script entry stands for. Of several lists the first varies slowest. */
+function expandEntry(entry: object): readonly object[] {
+  const list = Object.entries(entry).find(([, value]) => Array.isArray(value));
+  if (!list) return [entry];
+  const [field, items] = list;
+  return items.flatMap((item: number) => expandEntry({ ...entry, [field]: item }));
+}
+
+/** Creates the course and the labels of a script. */
+function compileScript<Action>(script: Script<Action>) {
+  const actions: Action[] = [];
+  const labels: Record<string, LabelPredicate<unknown, Action, unknown>> = {};
+  for (const [label, part] of Object.entries(script)) {
+    const end = actions.push(...(part.flatMap(expandEntry) as Action[]));
+    labels[label] = ({ index }) => index === end;
+  }
+  return { course: createScriptedCourse(actions), labels };
+}
+
+/** Completes a game with its scenario, its recorded par and a breadth-first solver. */
+function defineGame<Config, State, Action, Event extends LabEvent>(
+  engine: PlayableEngine<Config, State, Action, Event>,
+  { id: figure, lesson }: Pick<Piece, 'id' | 'lesson'>,
+  { config, explanation, ...game }: PieceGame<Config, State, Action>,
+): AnyChallenge {
+  const scenario: AnyScenario = defineScenario(engine, {
+    id: game.id,
+    title: game.title,
+    summary: game.goal,
+    config,
+    course: () => null,
+    maxFrames: DEFAULT_MAX_FRAMES,
+    figures: [figure],
+    poster: 0,
+  });
+  const isAllowed = (state: State, action: Action) => !game.refusalReason?.(state, action);
+  return {
+    scenario,
+    figure,
+    par: (pars as Readonly<Record<string, number>>)[game.id] ?? 0,
+    debrief: { lesson, explanation, section: 'piece' },
+    async loadSolver() {
+      const { createSolver } = await import('#core/search/solver.ts');
+      return createSolver<Config, State & { config: Config }, Action, Event>(
+        scenario.engine,
+        game.isWon,
+        isAllowed,
+        JSON.stringify,
+      );
+    },
+    ...game,
+  };
+}
+
+/** Defines a piece from its engine and its scenarios (`runs`) by ID. */
+export function definePiece<Config, State, Action, Event extends LabEvent>({
+  engine,
+  runs,
+  games = [],
+  ...rest
+}: Omit<Piece, 'scenarios' | 'listedIn' | 'choices' | 'games'> & {
+  readonly listedIn?: string;
+  readonly choices?: NoInfer<Readonly<Record<string, Action>>>;
+  readonly games?: NoInfer<readonly PieceGame<Config, State, Action>[]>;
+  readonly engine: PlayableEngine<Config, State, Action, Event>;
+  readonly runs: NoInfer<
+    Readonly<Record<string, PieceScenario<Scenario<Config, State, Action, Event>, Action>>>
+  >;
+}): Piece {
+  const { id: figure, title, question: summary } = rest;
+  const scenarios = Object.entries(runs).map(([id, run], at) =>
+    defineScenario(engine, {
+      ...{ title, summary, maxFrames: DEFAULT_MAX_FRAMES, isVariant: at > 0 },
+      ...('script' in run ? { ...run, ...compileScript<Action>(run.script) } : run),
+      id,
+      figures: [figure],
+    }),
+  );
+  return {
+    listedIn: 'pieces',
+    ...rest,
+    scenarios,
+    games: games.map((game) => defineGame(engine, rest, game)),
+  };
+}

@@ -1,0 +1,198 @@
+import { group } from 'd3-array';
+import { mapProgress, type SlicedTask } from '#core/slices.ts';
+import { type Answer, type Grammar, markCauses, Unreadable } from '#paste/reading.ts';
+import type { CleanText } from '#paste/text.ts';
+import { FIGURE_LIMITS, fitsFigure } from '../engine.ts';
+import {
+  assignClients,
+  type Call,
+  describeConflict,
+  findConflict,
+  type History,
+  nameCall,
+  parseCall,
+} from '../history.ts';
+import {
+  EDN_TYPE,
+  LOG_OPERATION,
+  type ParsedText,
+  type PastedCall,
+  parseText,
+  splitShortCalls,
+} from '../parse-text.ts';
+import { type Budget, type SearchResult, searchOrder } from '../search.ts';
+
+const MAX_CALLS = 5_000;
+/** Budget of all searches on one text: a few seconds. */
+const MAX_WORK = 3_000_000;
+
+/** History of one register. Its calls are `PastedCall`s. */
+interface Register extends History {
+  /** Opening of a sentence about this register: “On key 3: ”; empty if it has no key. */
+  readonly prefix: string;
+}
+
+type Finding = Partial<Answer> & { readonly causes?: readonly Call[] };
+
+const getLines = (call: Call): readonly number[] => (call as Partial<PastedCall>).lines ?? [];
+
+function listRegisters({ shortCalls, jepsenCalls, initial }: ParsedText): readonly Register[] {
+  const answered = shortCalls.filter(({ to, written }) => to < Infinity || written !== null);
+  if (answered.length > 0)
+    return [{ prefix: '', initial: initial ?? '0', ...assignClients(answered) }];
+  return [...group(jepsenCalls, ({ key }) => key)].map(([key, calls]) => {
+    const processes = [...new Set(calls.map(({ process }) => process))];
+    processes.sort((a, b) => Number(a) - Number(b));
+    const clients = new Map(processes.map((process, client) => [process, client]));
+    return {
+      prefix: key && `On key ${key}: `,
+      initial: initial ?? 'nil',
+      names: processes.map((process) => `P${process}`),
+      calls: calls.map((call) => ({ ...call, client: clients.get(call.process)! })),
+    };
+  });
+}
+
+/** Replaces times by their ranks, for the figure; `null` if it cannot draw the history. */
+function visualize({ initial, names, calls }: History): Answer['visualization'] {
+  // The figure gives every call a point, which a swap without a response need not have.
+  const hasOptionalCall = calls.some(({ to, expected }) => to === Infinity && expected !== null);
+  if (calls.length > FIGURE_LIMITS.calls || hasOptionalCall) return null;
+  const times = [...new Set(calls.flatMap(({ from, to }) => [from, to]))].sort((a, b) => a - b);
+  const ranked = calls.map(({ client, from, to, expected, written }) => ({
+    ...{ client, expected, written },
+    ...{ from: times.indexOf(from), to: times.indexOf(to) },
+  }));
+  const config = { history: { initial, names, calls: ranked } };
+  if (!fitsFigure(config.history)) return null;
+  return { scenario: 'linearizable-two-writes', config, frame: 'end' };
+}
+
+function explainFailure(register: Register, blocked: Call): Finding {
+  const conflict = findConflict(register);
+  const summary = conflict
+    ? describeConflict(register, conflict)
+    : `No order of the calls gets past ${nameCall(register, blocked)}, which ends in line ${getLines(blocked).at(-1)}.`;
+  const causes =
+    conflict && 'zones' in conflict
+      ? conflict.zones.flatMap(({ first, last }) => [first, last])
+      : [conflict?.read ?? blocked];
+  return {
+    verdict: 'These calls are not linearizable.',
+    summary: register.prefix + summary,
+    advice: [
+      'Before you blame the store, make sure that this is the whole history, in the order of one clock. A write that is left out, or a timeout that is recorded as a failure, can look just like this.',
+      'Then look at where the reads were answered. A replica, a cache or a leader that has been replaced can return an old value.',
+    ],
+    facts: { linearizable: false },
+    visualization: visualize(register),
+    causes,
+  };
+}
+
+/** Finds another initial value with which a history fits, or may fit; `null` if there is none. */
+function* findOtherInitial(register: Register, budget: Budget): SlicedTask<void, string | null> {
+  const firstEnd = Math.min(...register.calls.map(({ to }) => to));
+  const early = register.calls.filter(({ from }) => from <= firstEnd);
+  for (const initial of new Set(early.flatMap(({ expected }) => expected ?? []))) {
+    if (initial === register.initial) continue;
+    const { outcome } = yield* searchOrder({ ...register, initial }, budget);
+    if (outcome !== 'not-linearizable') return initial;
+  }
+  return null;
+}
+
+function describeSuccess(registers: readonly Register[], { order }: SearchResult): Finding {
+  const register = registers[0]!;
+  const count = registers.reduce((sum, { calls }) => sum + calls.length, 0);
+  const keys = registers.length > 1 ? ` on ${registers.length.toLocaleString('en')} keys` : '';
+  const ends = new Map(register.calls.map((call) => [call.to, call]));
+  const tie = register.calls.find((call) => (ends.get(call.from) ?? call) !== call);
+  return {
+    verdict: 'These calls are linearizable.',
+    summary:
+      count <= FIGURE_LIMITS.calls && order.length > 0 && !keys
+        ? `Starting from ${register.initial}, this order fits: ${order.map((call) => nameCall(register, call)).join(', ')}.`
+        : `Starting from ${register.initial}, an order fits the ${count.toLocaleString('en')} calls${keys} that may have taken effect.`,
+    advice: [
+      'That clears this run only. Stale reads tend to need a fault: a partition, a pause, a new leader.',
+    ],
+    facts: { linearizable: true },
+    missing: tie
+      ? [`Finer times: calls that end and begin at ${tie.from} were taken to overlap.`]
+      : [],
+    visualization: keys ? null : visualize(register),
+  };
+}
+
+function* judge(parsed: ParsedText, budget: Budget): SlicedTask<void, Finding> {
+  const unknown = [...parsed.annotations.values()].filter(({ status }) => status === 'unknown');
+  if (unknown.length > 0) {
+    const others = unknown.length > 1 ? `, and ${unknown.length - 1} more` : '';
+    const hint =
+      'Any call could change the verdict. Reads, writes and compare-and-set are read, as Jepsen prints them or like 2-3:r1, 0-9:w1 and 4-5:c1>2. Put # before a line that is no call.';
+    return { missing: [`The meaning of line ${unknown[0]!.line}${others}. ${hint}`] };
+  }
+  if (parsed.shortCalls.length > 0 && parsed.jepsenCalls.length > 0)
+    return { missing: ['One notation: the short form and Jepsen’s lines have no common clock.'] };
+  const registers = listRegisters(parsed);
+  if (!registers.some(({ calls }) => calls.some(({ to }) => to < Infinity)))
+    return { missing: ['A call that succeeded. Without one there is nothing to judge.'] };
+  let [result, question]: [SearchResult?, Finding?] = [];
+  for (const register of registers) {
+    const { prefix, initial } = register;
+    result = yield* searchOrder(register, budget);
+    if (result.outcome === 'cut-off') {
+      const line = result.blocked ? getLines(result.blocked).at(-1) : 1;
+      const advice = 'Fewer clients at once, or fewer calls without an answer, make it shorter.';
+      return { missing: [`${prefix}The search reached its limit near line ${line}. ${advice}`] };
+    }
+    if (result.outcome === 'linearizable') continue;
+    // The short form starts from 0 by definition, whereas Jepsen's lines may be an excerpt.
+    const isAssumed = parsed.initial === null && parsed.jepsenCalls.length > 0;
+    const other = isAssumed ? yield* findOtherInitial(register, budget) : null;
+    if (other === null) return explainFailure(register, result.blocked!);
+    question ??= {
+      missing: [
+        `${prefix}The value before the first line. No order fits if it was ${initial}, but one may if it was ${other}.`,
+      ],
+      choices: [
+        { question: 'It started as', key: 'initial', values: [initial, other], selected: null },
+      ],
+    };
+  }
+  return question ?? describeSuccess(registers, result!);
+}
+
+function* read(text: CleanText): SlicedTask<number, Answer> {
+  const parsed = yield* mapProgress(parseText(text.lines), () => 0);
+  const calls = parsed.shortCalls.length + parsed.jepsenCalls.length;
+  if (calls > MAX_CALLS)
+    throw new Unreadable(
+      `The history has ${calls.toLocaleString('en')} calls, and ${MAX_CALLS.toLocaleString('en')} are checked at most. The calls on one key are enough.`,
+    );
+  const budget = { remaining: MAX_WORK };
+  const { causes = [], ...finding } = yield* mapProgress(
+    judge(parsed, budget),
+    () => 1 - budget.remaining / MAX_WORK,
+  );
+  return {
+    ...{ summary: null, advice: [], missing: [], visualization: null },
+    ...finding,
+    facts: { calls, linearizable: null, ...finding.facts },
+    lines: markCauses([...parsed.annotations.values()], causes.flatMap(getLines)),
+  };
+}
+
+export const reading: Grammar = {
+  samples: [
+    { name: 'Calls on a register', text: '0-9:w1 2-3:r1 5-6:r0' },
+    { name: 'A history of Jepsen', text: '{:process 0, :type :invoke, :f :write, :value 1}' },
+  ],
+  maxBytes: 1_000_000,
+  recognises: ({ text }) =>
+    EDN_TYPE.test(text) ||
+    LOG_OPERATION.test(text) ||
+    splitShortCalls(text.slice(0, 200)).some(parseCall),
+  read,
+};

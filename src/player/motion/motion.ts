@@ -1,0 +1,281 @@
+import { FRAMES_PER_SECOND } from '../machine.ts';
+import { STEP_MS } from '../story.ts';
+import type { Interpolation } from './interpolation.svelte.ts';
+import {
+  canMorph,
+  createExitLayer,
+  type ElementSnapshot,
+  type ElementSnapshots,
+  getShiftInto,
+  getShiftTo,
+  isUnmoved,
+  measureSharedElements,
+  type Shift,
+} from './shared-elements.ts';
+
+/**
+ * Animation between two frames (FLIP). The DOM holds the new frame from the start, and Web
+ * Animations move each shared element from its old position. A stage only sets attributes:
+ *
+ * - `data-shared-id="packet-7"`: an element with the same ID in both frames travels.
+ * - `data-from="hat-2"`: a new element enters from that one; by default it fades in last.
+ * - `data-to="wall-4"`: a removed element exits into that one; by default it fades out.
+ * - `data-route="across"`: horizontal, then vertical; `"down"`: vertical, then horizontal.
+ * - `data-motion-phase="2"`: the element moves and changes in the last part of the step.
+ * - `data-stagger="0.5"`: the element travels briefly, and starts this far through its series.
+ *
+ * An element keeps the style of its old class until it has arrived (see `StageFrame`). Shared
+ * elements must not be nested. Removed elements fade above all others, so backgrounds should stay
+ * in the DOM and be hidden by their class.
+ */
+
+/** Fractions of a step at which elements start and stop moving. */
+const TRAVEL_START = 0.12;
+const TRAVEL_END = 0.65;
+type Phase = readonly [start: number, end: number];
+const TRAVEL_PHASE: Phase = [TRAVEL_START, TRAVEL_END];
+const OUTCOME_PHASE: Phase = [TRAVEL_END, 1];
+
+/** Fraction of a step that the travel of a staggered element takes. */
+const STAGGERED_TRAVEL = 0.25;
+
+function getTravelPhase({ dataset }: HTMLElement | SVGElement): Phase {
+  if (dataset.stagger === undefined)
+    return dataset.motionPhase === '2' ? OUTCOME_PHASE : TRAVEL_PHASE;
+  const start = TRAVEL_START + Number(dataset.stagger) * (1 - TRAVEL_START - STAGGERED_TRAVEL);
+  return [start, Math.min(1, start + STAGGERED_TRAVEL)];
+}
+
+/** Speed and direction of a step's animation. */
+export interface StepPlayback {
+  /** Playback rate; 1 for a manual step. */
+  readonly speed: number;
+  /** Whether the animation runs in reverse. */
+  readonly isReverse: boolean;
+  /** Whether interpolated values change linearly, until the next step of playback is due. */
+  readonly isContinuous?: boolean;
+}
+
+/** Tests whether a figure is visible and motion is enabled. */
+export function shouldAnimate(figure: Element): boolean {
+  const { top, bottom } = figure.getBoundingClientRect();
+  return (
+    bottom > 0 &&
+    top < innerHeight &&
+    !document.hidden &&
+    document.documentElement.dataset.motion !== 'off' &&
+    !matchMedia('(prefers-reduced-motion: reduce)').matches
+  );
+}
+
+const toKeyframe = ({ x, y, geometry }: Shift): Keyframe => ({
+  translate: `${x}px ${y}px`,
+  ...geometry,
+});
+const isSame = (a: Shift, b: Shift) =>
+  Math.hypot(a.x - b.x, a.y - b.y) < 0.5 &&
+  JSON.stringify(a.geometry) === JSON.stringify(b.geometry);
+const NO_SHIFT: Shift = { x: 0, y: 0 };
+
+/** Tests whether an element still has an ID: Svelte may have reused it for another. */
+const hasSharedId = ({ element }: ElementSnapshot, name: string) =>
+  element.dataset.sharedId === name;
+
+export class Motion {
+  readonly #stage: HTMLElement;
+  readonly #interpolation: Interpolation;
+  #playback: StepPlayback = { speed: 1, isReverse: false };
+  #before: ElementSnapshots | null = null;
+  #animations: Animation[] = [];
+  /** Elements whose class changed, which takes effect on arrival. */
+  #restyled: Element[] = [];
+  /** Layer with the removed elements during their exit. */
+  #exitLayer: Element | null = null;
+
+  constructor(stage: HTMLElement, interpolation: Interpolation) {
+    this.#stage = stage;
+    this.#interpolation = interpolation;
+  }
+
+  /** Measures the shared elements. Call before the DOM is updated. */
+  prepare(playback: StepPlayback): void {
+    const figure = this.#stage.parentElement!;
+    if (!shouldAnimate(figure)) return;
+    this.#playback = playback;
+    this.#before = measureSharedElements(figure);
+    this.#interpolation.begin();
+  }
+
+  /** Starts the animations from the measured positions. Call after the DOM is updated. */
+  play(): void {
+    const before = this.#before;
+    if (!before) return;
+    this.#before = null;
+    if (this.#interpolation.movesSharedElements) {
+      this.#startPlayback(true);
+      return;
+    }
+    this.#enableTransitions(before);
+    const now = measureSharedElements(this.#stage.parentElement!);
+    // Elements hidden by CSS get no exit animation.
+    const removed = [...before.values()].filter(
+      ({ element, box }) => !element.isConnected && box.width + box.height > 0,
+    );
+    if (removed.length > 0) this.#exitLayer = createExitLayer(this.#stage, removed);
+    const travels = this.#playback.isReverse
+      ? this.#animateAll(now, before)
+      : this.#animateAll(before, now);
+    this.#startPlayback(this.#interpolation.checkRunning() || travels);
+  }
+
+  /** Ends all animations immediately. */
+  finish(): void {
+    this.#before = null;
+    for (const animation of this.#animations) animation.cancel();
+    this.#animations = [];
+    this.#exitLayer?.remove();
+    this.#exitLayer = null;
+    for (const element of this.#restyled) element.removeAttribute('data-turning');
+    this.#restyled = [];
+    this.#interpolation.progress = 1;
+  }
+
+  /** Enables CSS transitions before the browser computes the styles of the new classes. */
+  #enableTransitions(before: ElementSnapshots): void {
+    for (const { element, className } of before.values()) {
+      if (!element.isConnected || element.getAttribute('class') === className) continue;
+      element.setAttribute('data-turning', '');
+      this.#restyled.push(element);
+    }
+  }
+
+  /** Creates the animations from one frame to the next. Returns whether any element travels. */
+  #animateAll(earlier: ElementSnapshots, later: ElementSnapshots): boolean {
+    let travels = false;
+    for (const [name, end] of later) {
+      const start = earlier.get(name);
+      if (start) travels = this.#travel(name, start, end) || travels;
+      else if (hasSharedId(end, name)) travels = this.#enter(end, earlier, later) || travels;
+    }
+    for (const [name, start] of earlier) {
+      if (later.has(name) || !hasSharedId(start, name)) continue;
+      travels = this.#leave(start, earlier, later) || travels;
+    }
+    return travels;
+  }
+
+  #travel(name: string, start: ElementSnapshot, end: ElementSnapshot): boolean {
+    if (isUnmoved(start, end)) return false;
+    const current = this.#playback.isReverse ? start : end;
+    const snapshots =
+      start.element === end.element ? [current] : [start, end].filter((t) => hasSharedId(t, name));
+    let travels = false;
+    for (const snapshot of snapshots) {
+      const [from, to] = [getShiftTo(snapshot, start), getShiftTo(snapshot, end)];
+      if (isSame(from, to)) continue;
+      this.#move(snapshot, from, to, canMorph(start, end) ? undefined : [TRAVEL_END, TRAVEL_END]);
+      travels ||= snapshot.element.dataset.motionPhase !== '2';
+    }
+    // If the element was recreated, the old node is shown until arrival.
+    if (snapshots.length > 1) {
+      this.#animate(start.element, { opacity: 1 }, { opacity: 0 }, [TRAVEL_END, TRAVEL_END]);
+      this.#animate(end.element, { opacity: 0 }, { opacity: 1 }, [TRAVEL_END, TRAVEL_END]);
+    }
+    return travels;
+  }
+
+  #enter(snapshot: ElementSnapshot, earlier: ElementSnapshots, later: ElementSnapshots): boolean {
+    const { from = '' } = snapshot.element.dataset;
+    const source = earlier.get(from) ?? later.get(from);
+    if (!source) {
+      this.#animate(snapshot.element, { opacity: 0 }, {}, OUTCOME_PHASE);
+      return false;
+    }
+    this.#move(snapshot, getShiftInto(snapshot, source.box), NO_SHIFT);
+    const { element } = snapshot;
+    const start = element.dataset.stagger === undefined ? TRAVEL_START : getTravelPhase(element)[0];
+    this.#animate(element, { opacity: 0 }, { opacity: 1 }, [start - TRAVEL_START / 2, start]);
+    return true;
+  }
+
+  #leave(snapshot: ElementSnapshot, earlier: ElementSnapshots, later: ElementSnapshots): boolean {
+    const { to = '', motionPhase } = snapshot.element.dataset;
+    const target = later.get(to) ?? earlier.get(to);
+    if (target) this.#move(snapshot, NO_SHIFT, getShiftInto(snapshot, target.box));
+    const waits = target || motionPhase === '2';
+    const phase: Phase = waits ? [TRAVEL_END, TRAVEL_END + 0.1] : [TRAVEL_START, TRAVEL_END / 2];
+    this.#animate(snapshot.element, { opacity: 1 }, { opacity: 0 }, phase);
+    return target !== undefined;
+  }
+
+  #move({ element }: ElementSnapshot, from: Shift, to: Shift, at?: Phase): void {
+    const phase = at ?? getTravelPhase(element);
+    const corners: Record<string, Keyframe> = {
+      across: { translate: `${to.x}px ${from.y}px` },
+      down: { translate: `${from.x}px ${to.y}px` },
+    };
+    const corner = corners[element.dataset.route ?? ''];
+    this.#animate(element, toKeyframe(from), toKeyframe(to), phase, corner);
+  }
+
+  /** Animates an element during one phase of the step, and holds it otherwise. */
+  #animate(
+    element: Element,
+    from: Keyframe,
+    to: Keyframe,
+    [start, end]: Phase,
+    via?: Keyframe,
+  ): void {
+    const frames: Keyframe[] = [
+      { ...from, offset: 0 },
+      { ...from, offset: start, easing: 'ease-in-out' },
+      ...(via ? [{ ...via, offset: (start + end) / 2, easing: 'ease-in-out' }] : []),
+      { ...to, offset: end },
+      { ...to, offset: 1 },
+    ];
+    const direction = this.#playback.isReverse ? 'reverse' : 'normal';
+    this.#animations.push(element.animate(frames, { duration: STEP_MS, fill: 'both', direction }));
+  }
+
+  #startPlayback(travels: boolean): void {
+    const { isReverse, isContinuous } = this.#playback;
+    const speed = this.#playback.speed * (isContinuous ? (STEP_MS * FRAMES_PER_SECOND) / 1000 : 1);
+    this.#animate(this.#stage, {}, {}, TRAVEL_PHASE);
+    const clock = this.#animations.at(-1)!;
+    clock.onfinish = () => this.finish();
+    const transitions = this.#transitions();
+    // The travel phase is skipped if nothing travels. In reverse, classes change first.
+    if (isReverse || !travels)
+      for (const transition of transitions) transition.currentTime = TRAVEL_END * STEP_MS;
+    if (!isReverse && !travels)
+      for (const animation of this.#animations) animation.currentTime = TRAVEL_END * STEP_MS;
+    this.#animations.push(...transitions);
+    for (const animation of this.#animations) animation.playbackRate = speed * (isReverse ? 2 : 1);
+    if (this.#interpolation.progress < 1) this.#driveInterpolation(clock);
+  }
+
+  /** Lists the running class transitions in one query, since each query forces a style pass. */
+  #transitions(): readonly Animation[] {
+    if (this.#restyled.length === 0) return [];
+    const all = this.#stage.parentElement!.getAnimations({ subtree: true });
+    return all.filter((animation) => {
+      const { target } = animation.effect as KeyframeEffect;
+      return animation instanceof CSSTransition && target!.closest('[data-turning]');
+    });
+  }
+
+  /** Drives interpolated values from the clock animation, so that they pause with it. */
+  #driveInterpolation(clock: Animation): void {
+    if (!this.#animations.includes(clock)) return;
+    const progress = clock.effect?.getComputedTiming().progress ?? 1;
+    const travelled = Math.min(
+      1,
+      Math.max(0, (progress - TRAVEL_START) / (TRAVEL_END - TRAVEL_START)),
+    );
+    const eased = this.#playback.isContinuous
+      ? progress
+      : travelled * travelled * (3 - 2 * travelled);
+    this.#interpolation.progress = this.#playback.isReverse ? 1 - eased : eased;
+    requestAnimationFrame(() => this.#driveInterpolation(clock));
+  }
+}

@@ -1,0 +1,210 @@
+import { encodeRun, LINK_VERSION } from '#core/link.ts';
+import type { Player } from '../player.svelte.ts';
+import { collectFontFaces } from './fonts.ts';
+import { convertHtmlToSvg } from './html-layer.ts';
+
+/** Properties that a picture takes from the page's style sheets. */
+const INLINED_PROPERTIES = [
+  'fill',
+  'fill-opacity',
+  'stroke',
+  'stroke-width',
+  'stroke-dasharray',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'stroke-opacity',
+  'paint-order',
+  'vector-effect',
+  'opacity',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'letter-spacing',
+  'text-decoration',
+  'text-anchor',
+  'dominant-baseline',
+  'visibility',
+  'display',
+] as const;
+const PNG_WIDTH = 1920;
+const MARGIN = 24;
+
+/** Properties that a running animation sets. */
+const ANIMATED_PROPERTIES = ['d', 'width', 'height'] as const;
+/** Transforms that a style sheet or an animation may set. */
+const TRANSFORM_PROPERTIES = ['translate', 'rotate', 'scale', 'transform'] as const;
+/** Geometry of a rectangle that a style sheet may set. */
+const RECT_PROPERTIES = ['x', 'y', 'width', 'height', 'rx'] as const;
+
+/** Returns a figure's visible picture. Throws if there is none. */
+function getVisiblePicture(root: HTMLElement): SVGSVGElement {
+  const pictures = [...root.querySelectorAll<SVGSVGElement>('.stage svg.picture')];
+  const picture = pictures.find((svg) => svg.getClientRects().length > 0);
+  if (!picture) throw new Error('The figure shows no picture to export.');
+  return picture;
+}
+
+const getStage = (picture: Element): Element => picture.closest('.stage')!;
+
+const getSize = (picture: SVGSVGElement): DOMRectReadOnly =>
+  picture.hasAttribute('viewBox') ? picture.viewBox.baseVal : picture.getBoundingClientRect();
+
+/**
+ * Measures the bounds of an export in the picture's units: all that the stage shows and a margin,
+ * cut at the figure's left and right edges.
+ */
+export function measureExport(root: HTMLElement): DOMRect {
+  const picture = getVisiblePicture(root);
+  const [figure, pictureBox] = [root.getBoundingClientRect(), picture.getBoundingClientRect()];
+  const unit = getSize(picture).width / pictureBox.width;
+  const toUnits = ({ x, y, width, height }: DOMRect) =>
+    new DOMRect((x - pictureBox.x) * unit, (y - pictureBox.y) * unit, width * unit, height * unit);
+  const parts = [...getStage(picture).querySelectorAll(':scope > :not(.gone, .panel)')]
+    .map((part) => part.getBoundingClientRect())
+    .filter(({ height }) => height > 0);
+  // The result of `getBBox` has no `right` and `bottom`.
+  const boxes = [DOMRect.fromRect(picture.getBBox()), ...[pictureBox, ...parts].map(toUnits)];
+  const edges = toUnits(figure);
+  const left = Math.max(Math.min(...boxes.map((box) => box.left)) - MARGIN, edges.left);
+  const right = Math.min(Math.max(...boxes.map((box) => box.right)) + MARGIN, edges.right);
+  const top = Math.min(...boxes.map((box) => box.top)) - MARGIN;
+  const bottom = Math.max(...boxes.map((box) => box.bottom)) + MARGIN;
+  return new DOMRect(left, top, right - left, bottom - top);
+}
+
+/** Lists an element's transforms. One that is `none` would override the attribute `transform`. */
+function listTransformProperties(element: SVGElement): readonly string[] {
+  const style = getComputedStyle(element);
+  const names = TRANSFORM_PROPERTIES.filter((name) => style[name] !== 'none');
+  return names.length > 0 ? [...names, 'transform-origin', 'transform-box'] : [];
+}
+
+/** Clones an SVG with its computed styles inlined, including those of running animations. */
+function cloneWithStyles(drawing: SVGSVGElement, moving: ReadonlySet<Element>): SVGSVGElement {
+  const copy = drawing.cloneNode(true) as SVGSVGElement;
+  const originals = [drawing, ...drawing.querySelectorAll<SVGElement>('*')];
+  const copies = [copy, ...copy.querySelectorAll<SVGElement>('*')];
+  originals.forEach((original, i) => {
+    const box = original instanceof SVGRectElement ? RECT_PROPERTIES : [];
+    const moved = moving.has(original) ? ANIMATED_PROPERTIES : [];
+    const transforms = original === drawing ? [] : listTransformProperties(original);
+    inlineStyle(original, copies[i]!, [...INLINED_PROPERTIES, ...box, ...moved, ...transforms]);
+  });
+  const { width, height } = getSize(drawing);
+  for (const [name, value] of Object.entries({ width, height, overflow: 'visible' })) {
+    copy.setAttribute(name, String(value));
+  }
+  return copy;
+}
+
+/** Exports the current frame as self-contained SVG source. A video passes fixed `bounds`. */
+export async function exportSvg(
+  root: HTMLElement,
+  caption: string,
+  bounds = measureExport(root),
+): Promise<string> {
+  const picture = getVisiblePicture(root);
+  const animations = root.getAnimations({ subtree: true });
+  const moving = new Set(animations.map(({ effect }) => (effect as KeyframeEffect).target!));
+  const { x, y, width, height } = bounds;
+  const title = createSvgElement('title', {});
+  title.textContent = caption;
+  const fontStyles = createSvgElement('style', {});
+  const fill = getComputedStyle(root).backgroundColor;
+  const node = createSvgElement('svg', { viewBox: `${x} ${y} ${width} ${height}`, width, height });
+  const board = createSvgElement('rect', { x, y, width, height, fill });
+  // Nesting the SVG keeps percentages relative to the picture's width.
+  node.append(title, fontStyles, board, cloneWithStyles(picture, moving));
+  const stage = getStage(picture);
+  node.append(createOverlay(picture, new DOMPoint(), ...convertHtmlToSvg(stage)));
+  // Further pictures, drawings within HTML, and the exit layer.
+  for (const drawing of stage.querySelectorAll<SVGSVGElement>('svg:not(svg svg)')) {
+    if (drawing === picture || !drawing.checkVisibility({ visibilityProperty: true })) continue;
+    const box = drawing.getBoundingClientRect();
+    const copy = cloneWithStyles(drawing, moving);
+    for (const side of ['width', 'height'] as const) copy.setAttribute(side, String(box[side]));
+    node.append(createOverlay(picture, box, copy));
+  }
+  // Fonts are awaited last, since the page may change meanwhile.
+  fontStyles.textContent = await collectFontFaces(stage.querySelectorAll('*'));
+  return new XMLSerializer().serializeToString(node);
+}
+
+/** Wraps elements, positioned in CSS pixels from a viewport point, into the picture's units. */
+function createOverlay(
+  picture: SVGSVGElement,
+  from: { x: number; y: number },
+  ...all: SVGElement[]
+) {
+  const at = picture.getBoundingClientRect();
+  const unit = getSize(picture).width / at.width;
+  const transform = `scale(${unit}) translate(${from.x - at.x} ${from.y - at.y})`;
+  const layer = createSvgElement('g', { transform });
+  layer.append(...all);
+  return layer;
+}
+
+function createSvgElement(name: string, attributes: Readonly<Record<string, unknown>>): SVGElement {
+  const node = document.createElementNS('http://www.w3.org/2000/svg', name);
+  for (const [key, value] of Object.entries(attributes)) node.setAttribute(key, String(value));
+  return node;
+}
+
+function inlineStyle(from: SVGElement, to: SVGElement, names: readonly string[]): void {
+  const style = getComputedStyle(from);
+  const text = names.map((name) => `${name}:${style.getPropertyValue(name)}`).join(';');
+  to.setAttribute('style', text);
+  to.removeAttribute('class');
+}
+
+export async function decodeSvg(svg: string): Promise<HTMLImageElement> {
+  const image = new Image();
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+  await image.decode();
+  return image;
+}
+
+export const exportPng = (svg: string): Promise<Blob> => rasterize(svg, PNG_WIDTH, 'image/png');
+
+/** Rasterises an SVG at a width in pixels, to a MIME type that a canvas encodes. */
+export async function rasterize(svg: string, width: number, type: string): Promise<Blob> {
+  const image = await decodeSvg(svg);
+  const canvas = document.createElement('canvas');
+  canvas.width = width;
+  canvas.height = Math.round((image.height / image.width) * width);
+  const context = canvas.getContext('2d');
+  if (!context) throw new Error('This browser cannot draw a picture.');
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return new Promise((resolve, reject) => {
+    const onblob = (blob: Blob | null) =>
+      blob ? resolve(blob) : reject(new Error('The picture came out empty.'));
+    canvas.toBlob(onblob, type);
+  });
+}
+
+/** Exports the current branch as JSON, with actions, events and captions. Its keys are format 1. */
+export function exportRun(player: Player): Blob {
+  const { branch, scenario } = player;
+  const document = {
+    lockstep: LINK_VERSION,
+    scenario: scenario.id,
+    run: branch.run,
+    text: encodeRun(branch.run),
+    frame: player.index,
+    frames: branch.frames.map((frame) => ({
+      frame: frame.index,
+      action: frame.action,
+      events: frame.events,
+      caption: player.getCaption(frame),
+    })),
+  };
+  return new Blob([JSON.stringify(document, null, 1)], { type: 'application/json' });
+}
+
+/** Starts the download of a file. */
+export function downloadFile(name: string, content: Blob): void {
+  const url = URL.createObjectURL(content);
+  const link = Object.assign(document.createElement('a'), { href: url, download: name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+}

@@ -1,0 +1,193 @@
+<script lang="ts">
+import { onMount, untrack } from 'svelte';
+import QrCode from '#player/QrCode.svelte';
+import { openRoom, type Room, type TalkUpdate } from '#player/room.ts';
+
+/** Slide of a presented article: a frame, with the sentence and paragraph that point to it. */
+interface TalkSlide {
+  /** URL of the frame's embed page. */
+  readonly page: URL;
+  readonly sentence: string;
+  readonly paragraph: string;
+}
+interface Props {
+  /** Links that point to frames, in document order. */
+  links: Iterable<HTMLAnchorElement>;
+  onclose: () => void;
+}
+const { links, onclose }: Props = $props();
+
+const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
+
+/** Returns the sentence that contains a link. */
+function findSentence(link: Element, paragraph: Element): string {
+  const before = document.createRange();
+  before.setStart(paragraph, 0);
+  before.setEndBefore(link);
+  const found = segmenter.segment(paragraph.textContent!).containing(before.toString().length);
+  return found?.segment.trim() ?? link.textContent!;
+}
+const slides: readonly TalkSlide[] = Array.from(
+  untrack(() => links),
+  (link) => {
+    const paragraph = link.closest('p, li')!;
+    const page = new URL(link.href);
+    return { page, sentence: findSentence(link, paragraph), paragraph: paragraph.textContent! };
+  },
+);
+
+let index = $state(0);
+const slide = $derived(slides[index]!);
+/** Returns the embed path without the frame. Slides with the same path share one iframe. */
+const getRunPath = ({ page }: TalkSlide) => page.pathname.split('/').slice(0, 4).join('/');
+const run = $derived(getRunPath(slide));
+const getFrameLabel = ({ page }: TalkSlide) => page.pathname.split('/')[4]!;
+
+/** Whether the QR code is shown. It links to the room if the host has rooms, else to the frame. */
+let showsQrCode = $state(false);
+let room = $state.raw<Room>();
+const qrUrl = $derived(room?.getUrl(`/follow/#${room.name}`) ?? slide.page.href);
+const broadcastSlide = () =>
+  room?.send({ run, label: getFrameLabel(slide), sentence: slide.sentence } satisfies TalkUpdate);
+
+async function toggleQrCode() {
+  if (!showsQrCode) room ??= await openRoom();
+  showsQrCode = !showsQrCode;
+  broadcastSlide();
+}
+
+let dialog: HTMLDialogElement;
+let iframe: HTMLIFrameElement | undefined = $state();
+let notesWindow: Window | null = null;
+
+function showSlide(next: number) {
+  if (next < 0 || next >= slides.length) return;
+  const isSameRun = getRunPath(slides[next]!) === run;
+  index = next;
+  if (isSameRun) {
+    iframe?.contentWindow?.postMessage({ lockstep: 1, type: 'goto', f: getFrameLabel(slide) }, '*');
+  }
+  updateNotes();
+  broadcastSlide();
+}
+
+function onkeydown(event: KeyboardEvent) {
+  const steps: Record<string, number> = { PageDown: 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
+  const step = steps[event.key];
+  if (!step) return;
+  event.preventDefault();
+  showSlide(index + step);
+}
+
+/** Writes the current paragraph and the next sentence into the notes window. */
+function updateNotes() {
+  if (!notesWindow || notesWindow.closed) return;
+  const { body } = notesWindow.document;
+  const next = slides[index + 1]?.sentence ?? 'the end';
+  body.replaceChildren(
+    ...[`${index + 1} of ${slides.length}`, slide.paragraph, `Next: ${next}`].map((text) =>
+      Object.assign(notesWindow!.document.createElement('p'), { textContent: text }),
+    ),
+  );
+}
+function openNotes() {
+  notesWindow = window.open('', 'notes', 'popup,width=640,height=720');
+  if (!notesWindow) return;
+  notesWindow.document.title = 'Notes';
+  notesWindow.document.body.style.cssText = 'margin: 24px; font: 22px/1.5 system-ui';
+  notesWindow.onkeydown = onkeydown;
+  updateNotes();
+}
+
+onMount(() => {
+  dialog.showModal();
+  dialog.requestFullscreen?.().catch(() => {});
+  return () => notesWindow?.close();
+});
+</script>
+
+<svelte:window {onkeydown} />
+<dialog bind:this={dialog} aria-label="The article as a talk" {onclose}>
+  <p class="sentence" aria-live="polite">{slide.sentence}</p>
+  {#key run}
+    <iframe bind:this={iframe} src="{slide.page.pathname}?view=slide" title="The figure that it is about" inert></iframe>
+  {/key}
+  {#if showsQrCode}
+    <figure>
+      <QrCode text={qrUrl} label="A code for {qrUrl}" />
+      <figcaption>{room ? 'Follow on your phone' : 'On your phone'}</figcaption>
+    </figure>
+  {/if}
+  <nav>
+    <button type="button" class="button" disabled={index === 0} onclick={() => showSlide(index - 1)}>Back</button>
+    <button type="button" class="button main" disabled={index === slides.length - 1} onclick={() => showSlide(index + 1)}>Next</button>
+    <span>{index + 1} of {slides.length}</span>
+    <button type="button" class="button" onclick={openNotes}>Notes</button>
+    <button type="button" class="button" aria-pressed={showsQrCode} onclick={toggleQrCode}>Code</button>
+    <button type="button" class="button" onclick={() => dialog.close()}>Back to the text</button>
+  </nav>
+</dialog>
+
+<style>
+  dialog {
+    position: fixed;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    max-width: none;
+    max-height: none;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    background: var(--board);
+    color: var(--ink);
+  }
+  dialog[open] {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr) auto;
+  }
+  .sentence {
+    max-width: 34em;
+    min-height: 2.6em;
+    margin: 0 auto;
+    padding: 3vh 4vw 0;
+    font: 800 clamp(20px, 3.2vw, 54px) / 1.25 var(--display);
+    text-align: center;
+    text-wrap: balance;
+  }
+  /* The iframe takes no input, or it would capture the clicker's keys. */
+  iframe {
+    width: 100%;
+    height: 100%;
+    border: 0;
+  }
+  figure {
+    position: absolute;
+    right: 24px;
+    bottom: 92px;
+    width: 24vh;
+    margin: 0;
+    background: white;
+    color: black;
+    text-align: center;
+  }
+  figcaption {
+    padding-bottom: 8px;
+    font-size: 17px;
+  }
+  nav {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    padding: 10px 24px 16px;
+    background: var(--well);
+  }
+  span {
+    flex: 1;
+    font-family: var(--mono);
+    color: var(--soft);
+  }
+  button {
+    font-size: 17px;
+  }
+</style>

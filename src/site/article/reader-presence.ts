@@ -1,0 +1,37 @@
+import { getPageUrl } from '#player/page-url.ts';
+
+const INPUT_EVENTS = [
+  'pointermove',
+  'pointerdown',
+  'keydown',
+  'focusin',
+  'scroll',
+  'dragover',
+] as const;
+/** Time after the load event at which a reader is assumed, even without input. */
+const IDLE_TIMEOUT_MS = 5000;
+
+function waitForReader(): Promise<void> {
+  // A link to a frame, a host page and early input all need a running figure at once.
+  if (getPageUrl().search || window.parent !== window || window.early.length > 0) {
+    return Promise.resolve();
+  }
+  const listeners = new AbortController();
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const options = { capture: true, passive: true, signal: listeners.signal };
+  for (const type of INPUT_EVENTS) addEventListener(type, () => resolve(), options);
+  addEventListener('load', () => setTimeout(resolve, IDLE_TIMEOUT_MS));
+  return promise.then(() => listeners.abort());
+}
+
+/**
+ * Resolves at the first input, or `IDLE_TIMEOUT_MS` after loading. Until then the prerendered
+ * figures suffice, and hydration would only delay the page.
+ */
+export const readerPresent = waitForReader();
+
+const painted = new Promise<void>((resolve) => {
+  addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve)));
+});
+/** Resolves at the first input or the first paint after loading, when prefetching may begin. */
+export const prefetchAllowed = Promise.race([readerPresent, painted]);

@@ -1,0 +1,100 @@
+import { flushSync, hydrate } from 'svelte';
+import type { ResolvedFigure } from '#catalog/figures.ts';
+import { loadConfig } from '#core/engine.ts';
+import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
+import { openTimelineSliced } from '#core/timeline.ts';
+import Figure from '#player/Figure.svelte';
+import type { Invitation } from '#player/invitation.ts';
+import { getPageUrl } from '#player/page-url.ts';
+import { Player } from '#player/player.svelte.ts';
+import type { FigureSpec } from '#player/stage.ts';
+import type { LinkedRun } from './linked-run.ts';
+
+/** Props that `Figure.astro` serialises into the `data-mount` attribute. */
+export interface MountData {
+  readonly topic: string;
+  /** Name of the kind of figure. */
+  readonly figure: string;
+  readonly scenario: string;
+  readonly frame?: number | string;
+  /** Element ID of the figure. */
+  readonly id: string;
+  /** Number of the figure in its article; absent if it has none. */
+  readonly number?: number;
+  /** Title that replaces that of the kind of figure. */
+  readonly title?: string;
+  readonly controls: 'full' | 'min' | 'stage' | 'none';
+  readonly invitation?: Invitation;
+}
+
+/** Hydrates a prerendered figure. `isLinked`: whether the page's URL links to a run in it. */
+export async function startFigure(
+  element: Element,
+  mount: MountData,
+  resolved: ResolvedFigure,
+  isLinked: boolean,
+): Promise<void> {
+  const { spec, scenario, scenarios } = resolved;
+  const searchParams = getPageUrl().searchParams;
+  const loadedScenario = await loadConfig(scenario);
+  const link = isLinked || isEmbed() ? getLinkParameters(searchParams, mount) : undefined;
+  const inArticle = link && !isEmbed();
+  const run: LinkedRun = inArticle
+    ? await (await import('./linked-run.ts')).resolveLinkedRun(element, mount.topic, link, resolved)
+    : {};
+  const linkProps =
+    link && !run.notice ? { link, linkedScenario: run.scenario ?? loadedScenario } : {};
+  // Yielding between the steps keeps a slow device responsive.
+  const timeline = await runInSlices(openTimelineSliced(loadedScenario));
+  await yieldToEventLoop();
+  const player = new Player({ scenario: loadedScenario, frame: mount.frame, timeline });
+  await yieldToEventLoop();
+  const needsBridge = isEmbed() && (window.parent !== window || hasEmbedParameters(searchParams));
+  const embed = needsBridge ? createEmbedConnector(mount.topic, spec, searchParams) : undefined;
+  hydrate(Figure, {
+    target: element,
+    props: {
+      ...mount,
+      player,
+      spec,
+      scenarios,
+      ...linkProps,
+      ...(embed && { embed }),
+    },
+  });
+  // Flushing registers the figure's listeners for frame requests.
+  flushSync();
+  if (run.notice) player.notice = run.notice;
+}
+
+function isEmbed(): boolean {
+  return getPageUrl().pathname.startsWith('/embed/');
+}
+
+/** URL parameters that need the embed bridge. They also suppress the invitation. */
+const EMBED_PARAMETERS = ['from', 'to', 'view', 'steps', 'autoplay', 'print', 'ask'];
+const hasEmbedParameters = (searchParams: URLSearchParams) =>
+  EMBED_PARAMETERS.some((name) => searchParams.has(name));
+
+/** Creates the lazy connector between a figure and its host page. */
+function createEmbedConnector(topic: string, { stage }: FigureSpec, searchParams: URLSearchParams) {
+  return async (player: Player, root: HTMLElement) => {
+    const bridge = await import('#player/embed/bridge.svelte.ts');
+    const embedded = { player, root, topic, stage, searchParams };
+    await bridge.applyParameters(embedded);
+    return { connect: () => bridge.connectHost(embedded) };
+  };
+}
+
+/** Returns the URL parameters if they select a state; otherwise `undefined`. */
+function getLinkParameters(
+  searchParams: URLSearchParams,
+  mount: MountData,
+): URLSearchParams | undefined {
+  const hasState = ['f', 'a', 'v', 'controls', 'share'].some((name) => searchParams.has(name));
+  if (!hasState && !hasEmbedParameters(searchParams)) return undefined;
+  // The page of a labelled frame defaults to that frame.
+  if (isEmbed() && !mount.invitation && !searchParams.has('f'))
+    searchParams.set('f', String(mount.frame));
+  return searchParams;
+}

@@ -1,0 +1,43 @@
+import { getCollection } from 'astro:content';
+import { slug } from 'github-slugger';
+import { pieces } from '#catalog/pieces.ts';
+import type { CatalogPage } from './catalog.ts';
+
+/** Article or piece, as the search and the feed list it. */
+export interface Listing extends CatalogPage {
+  readonly published: Date;
+}
+
+const splitPhrases = (list: string): string[] => list.split(',').map((phrase) => phrase.trim());
+
+export async function getListings(): Promise<readonly Listing[]> {
+  const articles = (await getCollection('articles')).sort((a, b) => a.data.order - b.data.order);
+  return [
+    ...articles.map(
+      ({ id, data }): Listing => ({
+        kind: 'article',
+        url: `/articles/${id}/`,
+        title: data.searchTitle ?? data.title,
+        description: data.description,
+        published: data.published,
+        words: splitPhrases(data.words),
+        sections: Object.entries(data.terms).map(([title, terms]) => ({
+          id: slug(title),
+          title,
+          words: splitPhrases(terms),
+        })),
+      }),
+    ),
+    ...pieces.map(
+      (piece): Listing => ({
+        kind: 'piece',
+        url: `/pieces/${piece.id}/`,
+        title: piece.searchTitle ?? piece.title,
+        description: piece.description,
+        published: new Date(piece.published),
+        words: splitPhrases(piece.words),
+        sections: [],
+      }),
+    ),
+  ];
+}

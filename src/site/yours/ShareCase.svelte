@@ -1,0 +1,49 @@
+<script lang="ts">
+import type { CaseFigure } from './find-answer.ts';
+import { createTextLink, isShortEnough } from './text-link.ts';
+
+/** Shares a text as a link, or as an offline page if it is too long for one. */
+interface Props {
+  text: string;
+  as: string | null;
+  figure: CaseFigure | null;
+}
+const { text, as, figure }: Props = $props();
+const link = $derived(createTextLink({ text, as }));
+let status = $state('');
+
+async function copy(): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(link.href);
+    status = 'Copied.';
+  } catch {
+    // Without clipboard permission the URL can be copied from the address bar.
+    history.replaceState(null, '', link);
+    status = 'It is this page’s address now.';
+  }
+}
+
+async function savePage(): Promise<void> {
+  status = 'Making it …';
+  try {
+    const [{ createOfflinePage }, { downloadFile }] = await Promise.all([
+      import('#player/share/offline-page.ts'),
+      import('#player/share/export.ts'),
+    ]);
+    downloadFile(
+      'your-case.html',
+      await createOfflinePage(link, { figures: figure ? [figure.name] : [] }),
+    );
+    status = 'It goes to your downloads.';
+  } catch (error) {
+    status = `It could not be made. ${(error as Error).message}`;
+  }
+}
+</script>
+
+{#if isShortEnough(link)}
+  <button type="button" onclick={copy}>Copy a link with this text</button>
+{:else}
+  <button type="button" onclick={savePage}>Save a page with this text</button>
+{/if}
+{#if status}<span role="status">{status}</span>{/if}

@@ -1,0 +1,224 @@
+<script lang="ts">
+import { onMount, tick } from 'svelte';
+import AnswerView from '#paste/AnswerView.svelte';
+import ReadingStatus from '#paste/ReadingStatus.svelte';
+import { withSetting } from '#paste/reading.ts';
+import TextField from '#paste/TextField.svelte';
+import { TextInput } from '#paste/text-input.svelte.ts';
+import { replayEarlyInput } from '#player/early-input.ts';
+import Figure from '#player/Figure.svelte';
+import { getPageUrl } from '#player/page-url.ts';
+import type { CaseResult } from './find-answer.ts';
+import { takeHandover } from './handover.ts';
+import { TEXT_KINDS } from './kinds.ts';
+import PhraseMatches from './PhraseMatches.svelte';
+import { isPhrase, isPlainSentence } from './phrase.ts';
+import SampleTexts from './SampleTexts.svelte';
+import ShareCase from './ShareCase.svelte';
+
+/** Field for any supported system output, with its answer and figure. */
+
+let root: HTMLElement;
+let field = $state<TextField<CaseResult>>();
+/** The kind that a reader chose for a text. */
+let kindOverride = $state.raw<{ readonly text: string; readonly as: string } | null>(null);
+let isEditing = $state(false);
+let notice = $state('');
+/** Previous text of the field, which the URL may still contain. */
+let previousText = '';
+
+const input = new TextInput<CaseResult>({
+  name: 'your case',
+  analyze: async (text, options) =>
+    (await import('./find-answer.ts')).findAnswer(text, getForcedKind(), options),
+  getMaxBytes: async () => (await import('#catalog/grammars.ts')).getMaxTextBytes(),
+});
+const getForcedKind = (): string | null =>
+  kindOverride?.text === input.text ? kindOverride.as : null;
+const result = $derived(input.result);
+const answered = $derived(result?.caseAnswer ?? null);
+const isOpen = $derived(!answered || isEditing);
+
+function chooseKind(kind: string): void {
+  kindOverride = { text: input.text, as: kind };
+  input.analyze();
+}
+
+/** Adds a reader's choice to the text, which stays of the same kind. */
+function choose(key: string, value: string): void {
+  const text = withSetting(input.text, key, value);
+  if (getForcedKind()) kindOverride = { text, as: kindOverride!.as };
+  input.setText(text, input.fileName);
+}
+
+/** The answer replaces the samples, and begins above the last rows of them. */
+function showSample(text: string): void {
+  input.setText(text);
+  if (root.getBoundingClientRect().top < 0) root.scrollIntoView({ behavior: 'instant' });
+}
+
+async function toggleEditing(): Promise<void> {
+  isEditing = !isEditing;
+  await tick();
+  if (isEditing) field?.focusEnd();
+}
+
+/** A text that is pasted beside an answer takes its place. */
+function onpaste(event: ClipboardEvent): void {
+  const text = event.clipboardData?.getData('text') ?? '';
+  if (!isOpen && text.trim() !== '') input.setText(text);
+}
+
+async function openLinked(): Promise<void> {
+  if (!getPageUrl().hash.includes('text=')) return;
+  const { parseTextLink } = await import('./text-link.ts');
+  try {
+    const linked = parseTextLink();
+    if (!linked) return;
+    if (linked.as) kindOverride = { text: linked.text, as: linked.as };
+    previousText = linked.text;
+    input.setText(linked.text);
+  } catch (error) {
+    notice = (error as Error).message;
+  }
+}
+
+/** Removes the text from the URL once the field changes. */
+$effect(() => {
+  const { text } = input;
+  const isOther = previousText !== '' && text !== previousText;
+  previousText = text;
+  if (isOther && location.hash.includes('text=')) history.replaceState(null, '', location.pathname);
+});
+
+onMount(async () => {
+  const handedOver = takeHandover();
+  if (handedOver === null) await openLinked();
+  else input.setText(handedOver);
+  replayEarlyInput(root);
+});
+</script>
+
+<svelte:window {onpaste} onhashchange={openLinked} />
+
+<div
+  bind:this={root}
+  class="case"
+  role="group"
+  aria-label="Your case"
+  ondragover={(event) => event.preventDefault()}
+  ondropcapture={(event) => {
+    event.preventDefault();
+    event.stopPropagation();
+    input.openFile(event.dataTransfer?.files[0]);
+  }}
+>
+  {#if answered}
+    <div class="bar">
+      <span>Read as <b>{answered.kind.title}, {answered.answer.lines.length} {answered.answer.lines.length === 1 ? 'line' : 'lines'}</b></span>
+      <select aria-label="It is something else" onchange={(event) => chooseKind(event.currentTarget.value)}>
+        <option selected disabled>It is something else</option>
+        {#each TEXT_KINDS.filter((kind) => kind !== answered.kind) as { id, title } (id)}<option value={id}>{title}</option>{/each}
+      </select>
+      <button type="button" class="end" onclick={toggleEditing}>{isEditing ? 'Hide the text' : 'Change the text'}</button>
+      <ShareCase text={input.text} as={getForcedKind()} figure={answered.figure} />
+    </div>
+  {/if}
+  <h1 class:visually-hidden={answered}>What happened to you?</h1>
+  {#if isOpen}
+    {#if !answered}<p>Paste what your system printed, or your code, and see what it did. The text stays in this browser.</p>{/if}
+    <div class="field">
+      <TextField bind:this={field} {input} label="What your system printed" placeholder="Paste it here, or drop a file" rows={4} />
+    </div>
+  {/if}
+  {#if notice && input.isEmpty}<p class="failure" role="alert">{notice}</p>{/if}
+  <ReadingStatus {input} />
+
+  {#if answered}
+    {@const { kind, text, answer, figure } = answered}
+    {@const isSentence = isPlainSentence(input.text)}
+    {#if isSentence && answer.summary === null}<PhraseMatches text={input.text} maxPages={1} />{/if}
+    <div data-shown={kind.id}><AnswerView {text} {answer} onchoose={choose} /></div>
+    {#if figure}
+      {#key figure}
+        <Figure spec={figure.spec} player={figure.player} scenarios={figure.spec.scenarios} topic={kind.topic ?? kind.id} id="your-case" />
+      {/key}
+    {/if}
+    {#if isSentence && answer.summary !== null}<PhraseMatches text={input.text} maxPages={1} isJudged />{/if}
+  {:else if result && result.kinds.length > 0}
+    <h2>Which of these is it?</h2>
+    <p class="choice">
+      {#each result.kinds as { id, title } (id)}
+        <button type="button" class="button" onclick={() => chooseKind(id)}>{title}</button>
+      {/each}
+    </p>
+  {:else if result && isPhrase(input.text)}
+    <PhraseMatches text={input.text} maxPages={3} />
+  {:else if result}
+    <h2>This is nothing I know.</h2>
+    <p>So nothing was judged.</p>
+  {/if}
+  {#if !answered}<SampleTexts onselect={showSample} />{/if}
+</div>
+
+<style>
+  .case {
+    --answer-size: 17px;
+    --verdict-size: clamp(30px, 4.4vw, 48px);
+  }
+  h1 {
+    margin: 0;
+    font-size: clamp(34px, 5vw, 52px);
+    line-height: 1.1;
+  }
+  h2 {
+    margin: 16px 0 8px;
+    font-size: var(--verdict-size);
+    line-height: 1.12;
+  }
+  p {
+    margin: 10px 0 20px;
+    font-size: 20px;
+    color: var(--soft);
+  }
+  .failure {
+    color: var(--danger-ink);
+  }
+  .field :global(textarea) {
+    min-height: 104px;
+    padding: 14px 18px;
+    border: 2px solid var(--ink);
+    border-radius: 6px;
+    font-size: 14px;
+  }
+  .field :global(textarea::placeholder) {
+    color: var(--soft);
+    font: 20px var(--sans);
+  }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 18px;
+    font-size: 16px;
+    color: var(--soft);
+  }
+  .bar b {
+    color: var(--ink);
+  }
+  .bar :is(select, :global(button)) {
+    min-height: 44px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--soft);
+    font: inherit;
+    text-decoration: underline;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 4px;
+    cursor: pointer;
+  }
+  .end {
+    margin-left: auto;
+  }
+</style>

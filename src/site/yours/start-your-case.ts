@@ -1,0 +1,19 @@
+import { prefetchAllowed, readerPresent } from '../article/reader-presence.ts';
+import { hasHandover } from './handover.ts';
+
+/** Hydrates the prerendered field: at once if a text is waiting, else at the first input. */
+const target = document.querySelector('[data-your-case]')!;
+const hasText = location.hash.includes('text=') || hasHandover();
+if (!hasText) await prefetchAllowed;
+try {
+  const [{ hydrate }, { default: YourCase }] = await Promise.all([
+    import('svelte'),
+    import('./YourCase.svelte'),
+  ]);
+  if (!hasText) await readerPresent;
+  hydrate(YourCase, { target });
+} catch (error) {
+  // A failed dynamic import fires no event, and `EarlyInput.astro` shows its notice on this one.
+  document.querySelector('script')!.dispatchEvent(new Event('error'));
+  console.error(error);
+}

@@ -1,0 +1,21 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { complaintScenarios } from './complaint.ts';
+import { deleteScenarios } from './delete.ts';
+import { historyScenarios } from './history.ts';
+import { mergeScenarios } from './merge.ts';
+import { sessionScenarios } from './session.ts';
+import { tieScenarios } from './tie.ts';
+import { formerTrace, sampleTrace } from './trace.ts';
+import { writingScenarios } from './writing.ts';
+
+export const scenarios: readonly AnyScenario[] = [
+  ...writingScenarios,
+  ...sessionScenarios,
+  ...tieScenarios,
+  ...mergeScenarios,
+  ...deleteScenarios,
+  ...complaintScenarios,
+  ...historyScenarios,
+  sampleTrace,
+  formerTrace,
+];

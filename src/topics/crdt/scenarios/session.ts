@@ -1,0 +1,191 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { getText } from '../engine/algorithm.ts';
+import { SCRIPTS } from '../engine/preset-scripts.ts';
+import { sessionEngine } from '../engine/session/engine.ts';
+import {
+  createScriptedSession,
+  createSyncAction,
+  DEFAULT_ALGORITHMS,
+  isFirstFrame,
+  isSyncFrame,
+  type SessionFrame,
+  whenArrived,
+  whenFirstAuthorHas,
+  whenMerged,
+  whenSettled,
+} from './scripted-session.ts';
+
+const hasTypedBothWords = ({ state }: SessionFrame): boolean =>
+  state.networks[0]!.replicas.every(({ doc }) => doc.length >= 5);
+const isMerged = whenMerged(1);
+
+const FIGURES = ['Trees', 'Order'];
+
+const backward = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS.backward,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'backward',
+  title: 'Both type backwards',
+  summary: 'Bread and cakes, the last letter first: a causal tree shuffles them, Fugue does not.',
+  labels: {
+    start: isFirstFrame,
+    'first-word': whenFirstAuthorHas(5),
+    typed: hasTypedBothWords,
+    'first-letter': whenArrived('s', 0),
+    'last-letter': whenSettled('c', 0),
+    merged: isMerged,
+  },
+  questions: {
+    shuffle: {
+      text: 'Ada has typed bread and Ben cakes, each from the last letter to the first. What will a causal tree read after the sync?',
+      at: 'typed',
+      reveal: 'merged',
+      choices: () => ['breadcakes', 'cakesbread', 'cbarkeeasd', 'sekacdaerb'],
+      answer: ({ state }) => getText(state.networks[0]!.replicas[0]!.doc),
+    },
+  },
+  figures: FIGURES,
+  poster: 'last-letter',
+});
+
+const forward = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS.forward,
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'forward',
+  title: 'Both type forwards',
+  summary: 'The same words typed as they are read: both trees keep them whole.',
+  labels: {
+    start: isFirstFrame,
+    typed: hasTypedBothWords,
+    'first-letter': whenArrived('c', 0),
+    merged: isMerged,
+  },
+  figures: FIGURES,
+  poster: 'merged',
+});
+
+const mixed = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: {
+      replicas: ['Ada', 'Ben'],
+      steps: [
+        { replica: 'Ada', at: 0, type: 'bread', backward: true },
+        { replica: 'Ben', at: 0, insert: 'cakes' },
+      ],
+    },
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'mixed',
+  title: 'One backwards, one forwards',
+  summary: 'A word typed forwards hangs by its first letter; it can be pushed into the other word.',
+  labels: { start: isFirstFrame, typed: hasTypedBothWords, merged: isMerged },
+  isVariant: true,
+  figures: FIGURES,
+  poster: 'merged',
+});
+
+const lists = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['prepended-lists'],
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'shopping-lists',
+  title: 'Two shopping lists, each line before the last',
+  summary: 'Ada and Ben put line before line, offline; then they sync.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  figures: ['Trees'],
+  poster: 'merged',
+});
+
+const skewed = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: {
+      replicas: ['Ada', 'Ben'],
+      steps: [
+        { replica: 'Ada', at: 0, insert: 'warm-up' },
+        { replica: 'Ada', at: 0, delete: 7 },
+        { replica: 'Ada', at: 0, type: 'bread', backward: true },
+        { replica: 'Ben', at: 0, type: 'cakes', backward: true },
+      ],
+    },
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'skewed-clocks',
+  title: 'Backwards, with clocks far apart',
+  summary:
+    'Ada’s clock is ahead of all of Ben’s, so that even a causal tree keeps the words whole.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  isVariant: true,
+  figures: FIGURES,
+  poster: 'merged',
+});
+
+const bothReplace = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: {
+      replicas: ['Ada', 'Ben'],
+      steps: [
+        { replica: 'Ada', at: 0, insert: 'tea' },
+        { send: ['Ada', 'Ben'] },
+        { replica: 'Ada', at: 0, delete: 3 },
+        { replica: 'Ada', at: 0, insert: 'jam' },
+        { replica: 'Ben', at: 0, delete: 3 },
+        { replica: 'Ben', at: 0, insert: 'egg' },
+      ],
+    },
+    after: [createSyncAction(2)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'both-replace',
+  title: 'Both replace one word',
+  summary: 'Each deletes tea and types something else: both new words stay, and the ghost between.',
+  labels: { start: isFirstFrame, replaced: isSyncFrame, merged: whenMerged(15) },
+  isVariant: true,
+  figures: FIGURES,
+  poster: 'merged',
+});
+
+const swapped = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS.backward,
+    after: [createSyncAction(2), { type: 'order', order: [1, 0] }],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'backward-swapped',
+  title: 'Both type backwards, and the ids are swapped',
+  summary: 'Every tie falls the other way; the words shuffle as before.',
+  labels: {
+    start: isFirstFrame,
+    merged: isMerged,
+    swapped: ({ events }: SessionFrame) => events.some(({ kind }) => kind === 'order'),
+  },
+  figures: ['Order', 'Trees'],
+  poster: 'swapped',
+});
+
+/** Scenarios of `sessionEngine` that feed the same keystrokes to every algorithm. */
+export const sessionScenarios: readonly AnyScenario[] = [
+  backward,
+  forward,
+  mixed,
+  lists,
+  skewed,
+  bothReplace,
+  swapped,
+];

@@ -1,0 +1,223 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { SCRIPTS } from '../engine/preset-scripts.ts';
+import type { ScriptStep } from '../engine/script.ts';
+import { sessionEngine } from '../engine/session/engine.ts';
+import { getReplica } from '../engine/session/references.ts';
+import {
+  createScriptedSession,
+  createSyncAction,
+  DEFAULT_ALGORITHMS,
+  isFirstFrame,
+  isSyncFrame,
+  type SessionFrame,
+  whenFirstAuthorHas,
+  whenMerged,
+} from './scripted-session.ts';
+
+const isMerged = whenMerged(1);
+const isSwapFrame = ({ events }: SessionFrame): boolean =>
+  events.some(({ kind }) => kind === 'order');
+
+const threeWords = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: {
+      replicas: ['Ada', 'Ben', 'Cleo'],
+      steps: [
+        { replica: 'Ada', at: 0, type: 'tea', backward: true },
+        { replica: 'Ben', at: 0, type: 'jam', backward: true },
+        { replica: 'Cleo', at: 0, type: 'egg', backward: true },
+      ],
+    },
+    after: [createSyncAction(3)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'three-words',
+  title: 'Three words at once, backwards',
+  summary: 'Three fans in one, or three chains that stay apart, in every order of ids.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  isVariant: true,
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const laptop = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['laptop-and-phone'],
+    after: [createSyncAction(3)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'laptop-and-phone',
+  title: 'A laptop, a phone, and somebody else',
+  summary: 'One author types b on one device and a before it on another; YATA lets an x between.',
+  labels: {
+    start: isFirstFrame,
+    'both-letters': whenFirstAuthorHas(2),
+    offline: isSyncFrame,
+    merged: isMerged,
+  },
+  isVariant: true,
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const laptopSwapped = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['laptop-and-phone'],
+    after: [createSyncAction(3), { type: 'order', order: [1, 0, 2] }],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'laptop-swapped',
+  title: 'A laptop and a phone, with ids swapped',
+  summary: 'With other ids the anomaly is gone: nothing about it was in the text.',
+  labels: {
+    start: isFirstFrame,
+    merged: isMerged,
+    swapped: isSwapFrame,
+  },
+  isVariant: true,
+  figures: ['Order'],
+  poster: 'swapped',
+});
+
+const figure6 = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['figure-6-words'],
+    after: [createSyncAction(3)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'figure-6',
+  title: 'A word that two neighbours want',
+  summary: 'Old was typed behind The and before cat; it can stand beside one of them only.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  isVariant: true,
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const figure7 = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['figure-7'],
+    after: [createSyncAction(5)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'figure-7',
+  title: 'Fugue against FugueMax',
+  summary: 'Five letters by five authors, and one pair that Fugue tears apart for no reason.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  isVariant: true,
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const figure7Words = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['figure-7-words'],
+    after: [createSyncAction(5)],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'figure-7-words',
+  title: 'Fugue against FugueMax, in words',
+  summary: 'The big old dog cat, or The old big dog cat: by what each word was typed before.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  isVariant: true,
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const DEVICES = ['Phone', 'Ben', 'Laptop'];
+
+/** The script of `laptop-and-phone`, with the replicas named after the devices. */
+const twoDevices = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: {
+      replicas: DEVICES,
+      steps: [
+        { replica: 'Laptop', at: 0, insert: 'b' },
+        { send: ['Laptop', 'Phone'] },
+        { replica: 'Phone', at: 0, insert: 'a' },
+        { replica: 'Ben', at: 0, insert: 'x' },
+      ],
+    },
+    authors: DEVICES,
+    after: [createSyncAction(3), { type: 'order', order: [1, 0, 2] }],
+    algorithms: DEFAULT_ALGORITHMS,
+    detail: 'comparisons',
+  }),
+  id: 'phone-ben-laptop',
+  title: 'One author on two devices',
+  summary: 'Ada types b on her laptop and a before it on her phone; YATA lets Ben’s x between.',
+  labels: {
+    start: isFirstFrame,
+    'both-letters': whenFirstAuthorHas(2),
+    merged: isMerged,
+    swapped: isSwapFrame,
+  },
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const FORCED_TEAR_STEPS: readonly ScriptStep[] = [
+  { replica: 'Ada', at: 0, insert: 'The ' },
+  { replica: 'Ben', at: 0, insert: 'dog ' },
+  { replica: 'Cleo', at: 0, insert: 'cat ' },
+  { send: ['Ada', 'Dan'] },
+  { send: ['Cleo', 'Dan'] },
+  { replica: 'Dan', at: { after: 'The ' }, insert: 'old ' },
+];
+
+/** Only algorithms that put the lower ID first, so that Dan sees “The cat” in each. */
+const FUGUE_ALGORITHMS = ['fugue', 'fugue-max'] as const;
+
+const forcedTear = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: { replicas: ['Ada', 'Ben', 'Cleo', 'Dan'], steps: FORCED_TEAR_STEPS },
+    after: [createSyncAction(4)],
+    algorithms: FUGUE_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'forced-tear',
+  title: 'A tear that cannot be avoided',
+  summary: 'Dan types old between The and cat, and Ben’s dog belongs between them too.',
+  labels: {
+    start: isFirstFrame,
+    typed: ({ state }: SessionFrame) =>
+      getReplica(state, 0, state.focusedAuthor).doc.length === 'The old cat '.length,
+    merged: isMerged,
+  },
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+const needlessTear = defineScenario(sessionEngine, {
+  ...createScriptedSession({
+    script: SCRIPTS['figure-7'],
+    after: [createSyncAction(5)],
+    algorithms: FUGUE_ALGORITHMS,
+    detail: 'letters',
+  }),
+  id: 'needless-tear',
+  title: 'A tear that FugueMax avoids',
+  summary: 'Eve types Y before B. Fugue puts Dan’s X between them, and FugueMax does not.',
+  labels: { start: isFirstFrame, offline: isSyncFrame, merged: isMerged },
+  figures: ['Order'],
+  poster: 'merged',
+});
+
+/** Scenarios in which replica IDs break ties, or two elements compete for one position. */
+export const tieScenarios: readonly AnyScenario[] = [
+  threeWords,
+  laptop,
+  laptopSwapped,
+  figure6,
+  figure7,
+  figure7Words,
+  twoDevices,
+  forcedTear,
+  needlessTear,
+];

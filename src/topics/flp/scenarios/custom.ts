@@ -1,0 +1,66 @@
+import {
+  type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
+  withCustomConfig,
+} from '#core/engine.ts';
+import runs from '../compared/own-runs.json' with { type: 'json' };
+import { customConfigSchema, customEngine } from '../engine/custom/engine.ts';
+import type { RecordedMove } from '../engine/custom/record.ts';
+import { TEMPLATES } from '../engine/custom/templates.ts';
+
+/** Counterexample of each template, recorded so that the page need not search. */
+const RECORDED_RUNS = runs as unknown as Readonly<Record<string, readonly RecordedMove[]>>;
+
+/** Plays the moves only for the source that they were recorded from. */
+const createCourse = (text: string, moves: readonly RecordedMove[]) => {
+  const play = createScriptedCourse(moves);
+  return (state: { readonly text: string }, context: Parameters<typeof play>[1]) =>
+    state.text === text ? play(state, context) : null;
+};
+
+export const templateScenarios: readonly AnyScenario[] = TEMPLATES.map(({ id, title, text }, i) =>
+  defineScenario(customEngine, {
+    id,
+    title,
+    summary: 'A protocol for three machines, as a few lines of text, and a run that beats it.',
+    config: { text },
+    configSchema: customConfigSchema,
+    describeConfig: (config) =>
+      TEMPLATES.some((template) => template.text === config.text)
+        ? null
+        : {
+            title: 'A protocol for three machines',
+            summary: 'What it does when messages are late, and a run that beats it.',
+          },
+    course: createCourse(text, RECORDED_RUNS[id] ?? []),
+    maxFrames: 60,
+    labels: {
+      start: ({ index }) => index === 0,
+      inputs: ({ index }) => index === 1,
+      beaten: ({ state: { verdict, steps } }) => verdict !== null && steps === verdict.steps,
+    },
+    opening: {
+      from: 'start',
+      prompt:
+        'Three machines run this text. Every message arrives, but it may be late. Does it always decide?',
+      buttonLabel: 'Beat it',
+    },
+    figures: ['Own'],
+    poster: 'beaten',
+    ...(i > 0 && { isVariant: true }),
+  }),
+);
+
+/** Creates the scenario for a reader's source and its counterexample, if one was found. */
+export function createCustomScenario(
+  text: string,
+  moves: readonly RecordedMove[] = [],
+): AnyScenario {
+  return {
+    ...withCustomConfig(templateScenarios[0]!, { text }),
+    course: createCourse(text, moves),
+    maxFrames: moves.length + 2,
+    isSearchResult: true,
+  };
+}

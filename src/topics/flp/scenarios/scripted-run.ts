@@ -1,0 +1,88 @@
+import { createScriptedCourse, type Frame } from '#core/engine.ts';
+import type { Bit } from '../engine/protocol.ts';
+import {
+  cacheAnalysis,
+  getCachedAnalysis,
+  isCheapToAnalyse,
+} from '../engine/run/analysis-queries.ts';
+import type { ModelExtension } from '../engine/run/extensions.ts';
+import type { FlpAction, FlpConfig, FlpState, RunEvent } from '../engine/run/types.ts';
+
+export type FlpFrame = Frame<FlpState, FlpAction, RunEvent>;
+
+interface ScriptedRunOptions {
+  readonly protocol: FlpConfig['protocol'];
+  /** One input bit per process: `011`. */
+  readonly inputs: string;
+  /** Maximum number of crashes. Default 1. */
+  readonly faults?: number;
+  readonly hatch?: ModelExtension;
+  /** Whether captions omit the valency. */
+  readonly game?: true;
+  readonly seed?: number;
+  /** Script in the syntax of `parseMoves`. */
+  readonly moves: string;
+}
+
+const parseBits = (text: string) => [...text].map((bit) => Number(bit) as Bit);
+
+/**
+ * Returns scenario options for a scripted run, which the reader takes over after a what-if. The
+ * analysis is loaded before the figure runs, because captions state the valency.
+ */
+export function createScriptedRun({ seed = 1, moves, ...run }: ScriptedRunOptions) {
+  const { protocol, faults = 1, hatch: extension, game } = run;
+  const inputs = parseBits(run.inputs);
+  const config = {
+    protocol,
+    inputs,
+    faults,
+    ...(extension && { hatch: extension }),
+    ...(game && { game }),
+  };
+  return {
+    config,
+    seed,
+    maxFrames: 200,
+    course: createScriptedCourse(parseMoves(moves)),
+    ...(!isCheapToAnalyse(protocol) &&
+      !extension &&
+      !game && { load: () => preloadAnalysis(config) }),
+  };
+}
+
+/** Analyses in a worker, in browsers only. During the build the analysis is computed on demand. */
+async function preloadAnalysis(config: FlpConfig): Promise<FlpConfig> {
+  const setup = { config, inputs: config.inputs };
+  if (typeof window !== 'undefined' && !getCachedAnalysis(setup)) {
+    const { analyseInWorker } = await import('../workers/classify-client.ts');
+    cacheAnalysis(setup, await analyseInWorker(config.protocol, config.inputs));
+  }
+  return config;
+}
+
+/**
+ * Parses `set 011 · p1 · p0 V1 · stop p2`: new inputs, an empty delivery, a delivery and a crash. A
+ * trailing `=1` gives a coin result.
+ */
+function parseMoves(text: string): readonly FlpAction[] {
+  return text
+    .split('·')
+    .map((move) => move.trim())
+    .filter(Boolean)
+    .map((move): FlpAction => {
+      const [head, ...rest] = move.split(' ');
+      if (head === 'stop') return { type: 'stop', p: Number(rest[0]!.slice(1)) };
+      if (head === 'set') return { type: 'set-up', inputs: parseBits(rest[0]!) };
+      const coins = rest.at(-1)?.startsWith('=') ? rest.pop()!.slice(1) : '';
+      const message = rest.join(' ') || null;
+      return { type: 'step', p: Number(head!.slice(1)), message, ...(coins && { coins }) };
+    });
+}
+
+export const isAtStep = (n: number) => (frame: FlpFrame) => frame.state.steps === n;
+export const hasDecision = (value: Bit) => (frame: FlpFrame) =>
+  frame.events.some((e) => e.kind === 'decide' && e.value === value);
+
+export const hasCrash = ({ events }: FlpFrame) => events.some((e) => e.kind === 'stop');
+export const hasConflict = ({ events }: FlpFrame) => events.some((e) => e.kind === 'conflict');

@@ -1,0 +1,213 @@
+import * as v from 'valibot';
+import { formatInteger, formatList } from '#core/format.ts';
+import { runToEnd } from '#core/slices.ts';
+import { BadInput, type CliCommand, type CommandContext, type CommandInput } from '#core/topic.ts';
+import { decodeText } from '#paste/text.ts';
+import { CASES, type Case } from '../engine/cases.ts';
+import { evaluateFix, listFailingLevels, listFixes } from '../engine/fixes.ts';
+import {
+  countInterleavings,
+  groupOutcomes,
+  runAllInterleavings,
+  tallyOutcomes,
+} from '../engine/interleavings.ts';
+import { ParseError } from '../engine/language/parse.ts';
+import { parseRule } from '../engine/language/rule.ts';
+import type { Config } from '../engine/scheduler.ts';
+import { SYSTEMS } from '../engine/systems/levels.ts';
+import type { SqlFix } from '../paste/sql/fixes/find-fixes.ts';
+
+/** Limit on interleavings. A fix can add a line to each transaction, and is run at every level. */
+const MAX_CLI_ORDERS = 20_000;
+
+const caseFileSchema = v.object({
+  start: v.record(
+    v.pipe(v.string(), v.regex(/^[a-z]\w{0,19}$/)),
+    v.pipe(v.number(), v.safeInteger()),
+  ),
+  txns: v.pipe(
+    v.array(v.array(v.pipe(v.string(), v.maxLength(200)))),
+    v.minLength(1),
+    v.maxLength(4),
+  ),
+  rule: v.optional(v.string()),
+});
+
+async function loadCase(
+  name: string,
+  context: CommandContext,
+): Promise<Pick<Case, 'start' | 'txns' | 'rule'>> {
+  const builtIn = CASES.find(({ id }) => id === name);
+  // A built-in case is judged by serializability: its rule is the goal of a game.
+  if (builtIn) return { start: builtIn.start, txns: builtIn.txns };
+  if (/^[\w-]+$/.test(name)) {
+    throw new BadInput(
+      `There is no case ${name}; there are ${formatList(CASES.map(({ id }) => id))}.`,
+    );
+  }
+  const text = new TextDecoder().decode(await context.readFile(name));
+  try {
+    const { rule, ...workload } = v.parse(caseFileSchema, JSON.parse(text));
+    if (rule) parseRule(rule);
+    return { ...workload, ...(rule && { rule }) };
+  } catch (error) {
+    if (error instanceof ParseError) throw new BadInput(`${name}: rule: ${error.message}`);
+    const path = v.isValiError(error) ? `${v.getDotPath(error.issues[0])}: ` : '';
+    throw new BadInput(`${name}: ${path}${(error as Error).message}`);
+  }
+}
+
+/** Returns the choice that an option names, or the first if the option is absent. */
+function resolveOption<Choice extends { readonly id: string }>(
+  input: CommandInput,
+  option: string,
+  choices: readonly Choice[],
+): Choice {
+  const id = input.options[option] ?? choices[0]!.id;
+  const found = choices.find((choice) => choice.id === id);
+  if (found) return found;
+  const ids = formatList(choices.map((choice) => choice.id));
+  throw new BadInput(`--${option} takes one of ${ids}, not ${id}.`);
+}
+
+/** Reports each fix's result at the configured level, and the levels at which it fails. */
+function reportFixes(config: Config): readonly unknown[] {
+  return listFixes(config).map((fix) => {
+    const { id, title } = fix;
+    const result = evaluateFix(fix);
+    if (typeof result === 'string') return { cure: id, title, impossible: result };
+    const { txns, level } = fix.config as Config;
+    const { orders, wrong, waits, aborts } = result;
+    const isEffective = wrong.state + wrong.reads === 0;
+    return {
+      cure: id,
+      title,
+      level,
+      txns,
+      cures: isEffective,
+      orders,
+      wrong,
+      waits,
+      aborts,
+      failsAt: listFailingLevels(fix),
+    };
+  });
+}
+
+const ordersCommand: CliCommand = {
+  name: 'orders',
+  summary: 'plays transactions in every order of their lines, and says which orders go wrong',
+  arguments: [
+    {
+      name: 'case',
+      summary:
+        'the id of a case, or a JSON file with start, the rows, txns, the lines of each, and optionally a rule',
+    },
+  ],
+  options: [
+    {
+      flag: '--system',
+      value: 'name',
+      summary: `${formatList(SYSTEMS.map(({ id }) => id))}; the first unless told`,
+    },
+    {
+      flag: '--level',
+      value: 'name',
+      summary: 'one of the system’s, such as repeatable-read; its weakest unless told',
+    },
+    { flag: '--cures', value: null, summary: 'tries what people change, and says what each costs' },
+  ],
+  async run(input, context) {
+    const workload = await loadCase(input.arguments.case ?? '', context);
+    const system = resolveOption(input, 'system', SYSTEMS);
+    const level = resolveOption(input, 'level', system.levels);
+    const count = countInterleavings(workload.txns.map(({ length }) => length));
+    if (count > MAX_CLI_ORDERS) {
+      const limit = formatInteger(MAX_CLI_ORDERS);
+      throw new BadInput(
+        `There are ${formatInteger(count)} orders of these lines, and ${limit} are played at most.`,
+      );
+    }
+    const config: Config = { ...workload, system: system.id, level: level.id };
+    try {
+      const outcomes = runToEnd(runAllInterleavings(config));
+      const output = {
+        system: system.id,
+        level: level.id,
+        ...tallyOutcomes(outcomes),
+        outcomes: groupOutcomes(outcomes).map(
+          ({ orders, example: { order, trace, left, verdict } }) => ({
+            orders,
+            order,
+            trace: trace.join(' '),
+            left,
+            verdict,
+          }),
+        ),
+        ...(input.options.cures && { cures: reportFixes(config) }),
+      };
+      return { output, passed: true };
+    } catch (error) {
+      if (error instanceof ParseError) throw new BadInput(error.message);
+      throw error;
+    }
+  },
+};
+
+/** Returns the ID that the command prints: for a change of level, that of the level. */
+const getOutputFixId = ({ id, config }: SqlFix): string => (id === 'level' ? config.level : id);
+
+const EMPTY_OUTPUT = {
+  refusal: null,
+  orders: 0,
+  wrong: { state: 0, reads: 0 },
+  waits: 0,
+  aborts: 0,
+  never: false,
+  harm: null,
+  cures: [],
+};
+
+const askCommand: CliCommand = {
+  name: 'ask',
+  summary:
+    'plays pasted SQL in every order of its lines, and says what goes wrong and what mends it',
+  arguments: [
+    { name: 'file', summary: 'one transaction, or the two that meet, or - for standard input' },
+  ],
+  options: [
+    {
+      flag: '--system',
+      value: 'name',
+      summary: `${formatList(SYSTEMS.map(({ id }) => id))}; the first unless told`,
+    },
+    { flag: '--level', value: 'name', summary: 'one of the system’s; its default unless told' },
+  ],
+  async run(input, context) {
+    const system = resolveOption(input, 'system', SYSTEMS);
+    const level = input.options.level
+      ? resolveOption(input, 'level', system.levels)
+      : system.levels.find(({ id }) => id === system.defaultLevel)!;
+    const text = decodeText(await context.readFile(input.arguments.file ?? ''));
+    const { analyzeSql } = await import('../paste/sql/analyze.ts');
+    try {
+      const { tally, compiled, anomalyCount, summary, fixes } = runToEnd(
+        analyzeSql([text], system.id, level.id),
+      );
+      const { orders, wrong, waits, aborts } = tally;
+      const output = {
+        ...EMPTY_OUTPUT,
+        ...{ orders, wrong, waits, aborts, never: !compiled.isViable },
+        harm: anomalyCount > 0 ? summary : null,
+        cures: fixes.map(getOutputFixId),
+      };
+      return { output, passed: true };
+    } catch (error) {
+      if (error instanceof ParseError)
+        return { output: { ...EMPTY_OUTPUT, refusal: error.message }, passed: true };
+      throw error;
+    }
+  },
+};
+
+export const commands: readonly CliCommand[] = [ordersCommand, askCommand];

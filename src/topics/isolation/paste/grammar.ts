@@ -1,0 +1,224 @@
+import { formatInteger, formatList } from '#core/format.ts';
+import type { SlicedTask } from '#core/slices.ts';
+import {
+  type Answer,
+  annotateOtherLine,
+  type Grammar,
+  type LineAnnotation,
+} from '#paste/reading.ts';
+import type { CleanText, Line } from '#paste/text.ts';
+import {
+  type CustomCase,
+  type Exploration,
+  getValidationError,
+} from '../engine/exploration/engine.ts';
+import { ParseError } from '../engine/language/parse.ts';
+import { findSystem } from '../engine/systems/levels.ts';
+import { analyzeSql, type SqlAnalysis } from './sql/analyze.ts';
+import { detectSystem } from './sql/detect-system.ts';
+import { getEditorTexts } from './sql/editor-texts.ts';
+import type { SqlFix } from './sql/fixes/find-fixes.ts';
+import { createPatch } from './sql/fixes/patch.ts';
+import { LineParseError } from './sql/line-parse-error.ts';
+import { splitStatements } from './sql/split-statements.ts';
+import { stripDecorations } from './sql/strip.ts';
+import { parseTransactions, type SqlStatement, type SqlTransaction } from './sql/transactions.ts';
+
+/** System assumed if the text does not reveal one. */
+const DEFAULT_SYSTEM = 'postgresql-15';
+const UNKNOWN_SYSTEM_NOTE =
+  'Which database this is. It was tried on PostgreSQL; others can be chosen below the picture.';
+/** Number of fixes listed above the figure, which has them all. */
+const MAX_LISTED_FIXES = 3;
+
+const STATEMENT =
+  /\b(?:select\s.*\b(?:from|for update|count)\b|select\s+\S|insert\s+(?:ignore\s+)?into\s|replace\s+into\s|update\s+["`[\w.\]]+\s*(?:$|(?:as\s+)?(?:\w+\s+)?set\b)|delete\s+from\s|start transaction\b|for update\b)/i;
+const TRANSACTION_BOUNDARY =
+  /(?:^|[\s>#:])(?:begin|commit|rollback)\b(?:\s+(?:transaction|work|immediate))?\s*;?\s*$/i;
+
+/** Patterns of lines that do not affect the analysis, with their annotations. */
+const IGNORED_LINES: readonly (readonly [means: string, form: RegExp])[] = [
+  ['a comment', /^\s*(?:--|\/\*|#)/],
+  ['an answer', /^(?:BEGIN|COMMIT|ROLLBACK|UPDATE \d+|INSERT 0 \d+|Query OK\b.*|Empty set\b.*)$/],
+  ['the end of a condition', /^\s*(?:end if|\})\s*;?\s*$/i],
+  ['a prompt', /^[\w.@~ -]*(?:[=*!]*[>#]|\$)\s*$/],
+  ['a line of a log', /^\W*(?:debug|info)\b|^executed dbcommand/i],
+];
+
+/** Joins the lines, with blanks for removed ones, so that line numbers match the original. */
+function restoreLineNumbers({ lines }: CleanText): string {
+  const all: string[] = [];
+  for (const { number, text } of lines) all[number - 1] = text;
+  return Array.from(all, (text) => text ?? '').join('\n');
+}
+
+function describeStatement(statement: SqlStatement): string {
+  if (statement.kind === 'commit') return 'ends the transaction';
+  if (statement.kind === 'rollback') return 'takes everything back';
+  if (statement.kind === 'lock') return 'takes a lock';
+  const { query } = statement;
+  const table = query.table;
+  if (query.kind === 'select') return `${query.lock ? 'reads and locks' : 'reads'} ${table}`;
+  if (query.kind === 'insert') return `inserts into ${table}`;
+  return query.kind === 'change' && query.how === 'delete'
+    ? `deletes from ${table}`
+    : `changes ${table}`;
+}
+
+/** Annotates each non-blank line with how it was interpreted. */
+function annotateLines(
+  { lines }: CleanText,
+  {
+    transactions,
+    lineMeanings,
+  }: Pick<ReturnType<typeof parseTransactions>, 'transactions' | 'lineMeanings'>,
+): readonly LineAnnotation[] {
+  const meanings = new Map<number, string>(lineMeanings);
+  const conditions = new Set<string>();
+  const answers = new Set<string>();
+  for (const { line, endLine, parsed, condition, output } of transactions.flatMap(
+    (each: SqlTransaction) => each.statements,
+  )) {
+    meanings.set(line, describeStatement(parsed));
+    for (let next = line + 1; next <= endLine; next += 1) meanings.set(next, 'the same statement');
+    if (condition) conditions.add(condition);
+    for (const each of output) answers.add(each.trim());
+  }
+  for (const { number, text, values } of stripDecorations(
+    restoreLineNumbers({ lines, removedArtefacts: [] }),
+  )) {
+    if (values && text.trim() === '') meanings.set(number, 'values of the statement');
+  }
+  const isCondition = ({ text }: Line) => [...conditions].some((each) => text.includes(each));
+  return lines
+    .filter(({ text }) => text.trim() !== '')
+    .map((line): LineAnnotation => {
+      const parsedMeaning = meanings.get(line.number);
+      if (parsedMeaning) return { line: line.number, status: 'read', meaning: parsedMeaning };
+      if (isCondition(line)) {
+        return { line: line.number, status: 'read', meaning: 'a condition of the program' };
+      }
+      if (answers.has(line.text.trim())) {
+        return { line: line.number, status: 'idle', meaning: 'an answer' };
+      }
+      const [meaning] = IGNORED_LINES.find(([, form]) => form.test(line.text)) ?? [];
+      return meaning ? { line: line.number, status: 'idle', meaning } : annotateOtherLine(line);
+    });
+}
+
+function createRefusal(text: CleanText, error: ParseError): Answer {
+  const errorLine = error instanceof LineParseError ? error.line : null;
+  const sql = new Set<number>();
+  for (const { line, endLine } of splitStatements(restoreLineNumbers(text))) {
+    for (let each = line; each <= endLine; each += 1) sql.add(each);
+  }
+  return {
+    verdict:
+      errorLine === null ? 'These are not played here.' : `Line ${errorLine} is not played here.`,
+    summary: `${error.message} So no order was judged.`,
+    advice: [],
+    facts: { refusal: error.message },
+    lines: text.lines
+      .filter((line) => line.text.trim() !== '')
+      .map((line) =>
+        line.number === errorLine || !sql.has(line.number)
+          ? {
+              ...annotateOtherLine(line),
+              ...(line.number === errorLine && { status: 'unknown', meaning: '' }),
+            }
+          : { line: line.number, status: 'idle', meaning: 'SQL' },
+      ),
+    missing: [],
+    visualization: null,
+  };
+}
+
+function createVisualization(
+  text: string,
+  { compiled: { config } }: SqlAnalysis,
+): Answer['visualization'] {
+  const { level, levels, txns, script } = config;
+  const { id: system } = findSystem(config.system)!;
+  const own: CustomCase = {
+    texts: getEditorTexts([text], config),
+    start: {},
+    txns,
+    script: script!,
+  };
+  const second = levels && levels[1] !== level ? { second: levels[1]! } : {};
+  const exploration: Exploration = { id: 'own', system, level, ...second, again: false, own };
+  return getValidationError(exploration) === null
+    ? { scenario: 'yours', config: exploration, frame: 'tried' }
+    : null;
+}
+
+function formatAdvice(fix: SqlFix, { lines }: SqlAnalysis['compiled']): string {
+  const { location, sql } = createPatch(fix, lines);
+  const text = lines.flat().map((line) => line.parameterizedSql ?? line.text);
+  const names = new Set(sql.match(/(?<=\s):\w+/g));
+  const newParameters = [...names].filter((name) => !text.some((line) => line.includes(name)));
+  const parameterNote =
+    newParameters.length > 0 ? ` Your program fills in ${formatList(newParameters)}.` : '';
+  return `${fix.title}. ${fix.tradeoff}${parameterNote}${location && ` ${location}:`}\n${sql}`;
+}
+
+const isSqlLine = ({ text }: Line): boolean =>
+  STATEMENT.test(text) || TRANSACTION_BOUNDARY.test(text);
+
+/** Yields a progress that approaches 1, since the number of steps is not known in advance. */
+function* withEstimatedProgress<Result>(
+  work: SlicedTask<number, Result>,
+): SlicedTask<number, Result> {
+  for (let steps = 0; ; steps += 1) {
+    const { done, value } = work.next();
+    if (done) return value;
+    yield 1 - 1 / (1 + steps / 200);
+  }
+}
+
+export const reading: Grammar = {
+  samples: [
+    {
+      name: 'the SQL of a transaction',
+      text: 'BEGIN;\nSELECT stock FROM items WHERE id = 7;\nUPDATE items SET stock = stock - 1 WHERE id = 7;',
+    },
+  ],
+  maxBytes: 100_000,
+  recognises: isSqlLine,
+  *read(text) {
+    const pasted = restoreLineNumbers(text);
+    const database = detectSystem(pasted);
+    const system = findSystem(database ?? DEFAULT_SYSTEM)!;
+    try {
+      const analysis = yield* withEstimatedProgress(
+        analyzeSql([pasted], system.id, system.defaultLevel),
+      );
+      const { tally, compiled, anomalyCount, headline, summary, fixes } = analysis;
+      return {
+        verdict: headline,
+        summary,
+        advice: fixes
+          // A parent lock is needless if the row itself can be locked.
+          .filter(
+            ({ id }) => id !== 'parent-row' || !fixes.some((each) => each.id === 'for-update'),
+          )
+          .slice(0, MAX_LISTED_FIXES)
+          .map((fix) => formatAdvice(fix, compiled)),
+        facts: {
+          database: system.title,
+          level: compiled.config.level,
+          orders: formatInteger(tally.orders),
+          'go wrong': anomalyCount,
+          waits: tally.waits,
+          errors: tally.aborts,
+        },
+        lines: annotateLines(text, parseTransactions(pasted)),
+        missing: [...(database ? [] : [UNKNOWN_SYSTEM_NOTE]), ...compiled.notes],
+        visualization: createVisualization(pasted, analysis),
+      };
+    } catch (error) {
+      if (error instanceof ParseError) return createRefusal(text, error);
+      throw error;
+    }
+  },
+};

@@ -1,0 +1,168 @@
+import type { SlicedTask } from '#core/slices.ts';
+import { runAllInterleavings, type Tally, tallyOutcomes } from '../../../engine/interleavings.ts';
+import { createRowId } from '../../../engine/queries.ts';
+import {
+  type Config,
+  createInitialState,
+  formatFinalRows,
+  runInterleaving,
+} from '../../../engine/scheduler.ts';
+import type { InitialRow, Table } from '../../../engine/statements.ts';
+import { findSystem } from '../../../engine/systems/levels.ts';
+import { addAffectedRowsCheck } from './affected-rows.ts';
+import { mergeReadIntoUpdate } from './atomic-update.ts';
+import { addConstraint } from './constraint.ts';
+import { addForUpdate, addParentLock, addSkipLocked, PARENT_TABLE } from './locks.ts';
+import type { Rewrite, RewriteInput } from './rewrite.ts';
+
+/** Kind of fix, as in the command output. `changed` checks the number of affected rows. */
+export type SqlFixId =
+  | 'constraint'
+  | 'changed'
+  | 'atomic'
+  | 'skip-locked'
+  | 'for-update'
+  | 'parent-row'
+  | 'level';
+
+/** Single change to two SQL transactions after which no interleaving is anomalous. */
+export interface SqlFix {
+  readonly id: SqlFixId;
+  readonly title: string;
+  /** Drawback of the fix, worded for the user. */
+  readonly tradeoff: string;
+  /** Configuration with the fix applied. */
+  readonly config: Config;
+  /** SQL to run once beforehand, such as a constraint; `null` if none. */
+  readonly setupSql: string | null;
+  /** Query for existing rows that violate that constraint; `null` if none. */
+  readonly violationsQuery: string | null;
+  readonly tally: Tally;
+}
+
+/** Returns each transaction's lines, without source line numbers. */
+export const getProgramLines = ({ txns, script }: Config): RewriteInput['lines'] =>
+  txns.map((texts, txn) =>
+    texts.map((text, at) => ({ text, line: null, statements: script!.program[txn]![at]! })),
+  );
+
+const STRATEGIES: readonly {
+  readonly id: SqlFixId;
+  readonly title: string;
+  readonly tradeoff: string;
+  readonly rewrite: (input: RewriteInput) => Rewrite | null;
+}[] = [
+  {
+    id: 'constraint',
+    title: 'A constraint',
+    tradeoff:
+      'The second one gets an error, which your program has to catch. It can be made once no such rows are left.',
+    rewrite: addConstraint,
+  },
+  {
+    id: 'changed',
+    title: 'Look at the number of changed rows',
+    tradeoff: 'Where none was changed, somebody else was faster: tell them, or try again.',
+    rewrite: (input) => addAffectedRowsCheck(input) ?? mergeReadIntoUpdate(input, 'changed'),
+  },
+  {
+    id: 'atomic',
+    title: 'One statement that reads and writes',
+    tradeoff: 'Your program goes on only if a row was changed, and else gives up.',
+    rewrite: (input) => mergeReadIntoUpdate(input, 'atomic'),
+  },
+  {
+    id: 'skip-locked',
+    title: 'FOR UPDATE SKIP LOCKED',
+    tradeoff: 'Each worker takes the next row that nobody has.',
+    rewrite: addSkipLocked,
+  },
+  {
+    id: 'for-update',
+    title: 'SELECT … FOR UPDATE',
+    tradeoff: 'The second one waits.',
+    rewrite: addForUpdate,
+  },
+  {
+    id: 'parent-row',
+    title: 'Lock a common row first',
+    tradeoff: 'Whoever locks the same waits in turn, and every program has to do it.',
+    rewrite: addParentLock,
+  },
+];
+
+const runSerialOrders = (config: Config): readonly string[] => {
+  const start = createInitialState(config);
+  const orders = config.txns.map((lines, txn) => lines.map(() => txn));
+  return [orders.flat(), orders.toReversed().flat()].map((order) => {
+    const { state, trace } = runInterleaving(start, order);
+    return trace.some((token) => token.includes('!')) ? 'an error' : formatFinalRows(state);
+  });
+};
+
+/** Removes the table that the parent-row fix adds from formatted final rows. */
+const withoutParent = (finalRows: string): string => finalRows.replace(/; parent: .*$/, '');
+
+function applyRewrite({ config }: RewriteInput, { lines, tables }: Rewrite): Config {
+  const script = config.script!;
+  const hasParent = tables?.includes(PARENT_TABLE);
+  const parent = { table: 'parent', key: 'parent 000000000001', value: { id: 1 }, times: 1 };
+  const newTables = tables ?? script.tables;
+  return {
+    ...config,
+    txns: lines.map((txnLines) => txnLines.map(({ text }) => text)),
+    script: {
+      ...script,
+      tables: newTables,
+      rows: [...script.rows.map((row) => rekeyRow(row, newTables)), ...(hasParent ? [parent] : [])],
+      program: lines.map((txnLines) => txnLines.map(({ statements }) => statements)),
+    },
+  };
+}
+
+/** Recomputes a row's key after its table's primary key has changed. */
+function rekeyRow(row: InitialRow, tables: readonly Table[]): InitialRow {
+  const { key } = tables.find(({ name }) => name === row.table)!;
+  const values = key.map((column) => row.value[column] ?? null);
+  return key.length > 0 ? { ...row, ...createRowId(row.table, values) } : row;
+}
+
+/** Limit for both transactions together. One more line in each gives too many interleavings. */
+const MAX_TOTAL_LINES = 10;
+
+/** Finds the fixes that remove all anomalies and keep the results of both serial orders. */
+export function* findSqlFixes(
+  config: Config,
+  hasAnomaly: (tally: Tally) => boolean,
+): SlicedTask<number, readonly SqlFix[]> {
+  const input = { config, lines: getProgramLines(config) };
+  const before = runSerialOrders(config);
+  const fixes: SqlFix[] = [];
+  function* verify(fix: Omit<SqlFix, 'tally'>): SlicedTask<number, void> {
+    const after = runSerialOrders(fix.config).map(withoutParent);
+    if (after.some((finalRows, at) => finalRows !== before[at])) return;
+    const tally = tallyOutcomes(yield* runAllInterleavings(fix.config));
+    if (!hasAnomaly(tally)) fixes.push({ ...fix, tally });
+  }
+  for (const { rewrite, ...rest } of STRATEGIES) {
+    const rewritten = rewrite(input);
+    if (!rewritten || rewritten.lines.flat().length > MAX_TOTAL_LINES) continue;
+    const { lines: _, tables: __, ...overrides } = rewritten;
+    const config = applyRewrite(input, rewritten);
+    yield* verify({ setupSql: null, violationsQuery: null, ...rest, ...overrides, config });
+  }
+  const levels = findSystem(config.system)?.levels ?? [];
+  const { levels: _, ...base } = config;
+  for (const { id, title } of levels.slice(levels.findIndex(({ id }) => id === config.level) + 1)) {
+    yield* verify({
+      id: 'level',
+      title: `Isolation level: ${title.toLowerCase()}`,
+      tradeoff:
+        'The database stops one of the two with an error, and your program starts it again from the first line.',
+      setupSql: null,
+      violationsQuery: null,
+      config: { ...base, level: id },
+    });
+  }
+  return fixes;
+}

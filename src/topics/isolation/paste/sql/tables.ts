@@ -1,0 +1,160 @@
+import type { Expression } from '../../engine/expressions.ts';
+import type { Query, Select, Table } from '../../engine/statements.ts';
+import { listEqualities, walkExpression } from '../../engine/walk.ts';
+import type { SqlTransaction, UniqueKey } from './transactions.ts';
+import { parseCondition } from './translate.ts';
+
+/** Table schema inferred from the statements. */
+export interface InferredTable extends Table {
+  /** All columns that are named, its key first. */
+  readonly columns: readonly string[];
+}
+
+const ID = /^(id|uuid|key|pk|_id)$/i;
+
+/** Lists all queries, each after its subqueries. */
+export const listQueries = (transactions: readonly SqlTransaction[]): readonly Query[] =>
+  transactions.flatMap(({ statements }) =>
+    statements.flatMap(({ parsed }) =>
+      parsed.kind === 'query'
+        ? [...parsed.subqueries.map(({ select }) => select), parsed.query]
+        : [],
+    ),
+  );
+
+const listNames = (expression: Expression | null): readonly string[] =>
+  expression
+    ? [...walkExpression(expression)].flatMap((part) => (part.kind === 'name' ? [part.name] : []))
+    : [];
+
+const isColumnName = (name: string): boolean => !/^(\$|inner )/.test(name);
+
+function listQueryColumns(query: Query): readonly string[] {
+  if (query.kind === 'lock') return [];
+  if (query.kind === 'insert') {
+    const sets = typeof query.ifThere === 'object' ? query.ifThere : {};
+    return [...Object.keys(query.cells), ...Object.keys(sets)];
+  }
+  const where = listNames(query.where);
+  if (query.kind === 'change') {
+    return [...where, ...Object.keys(query.sets), ...Object.values(query.sets).flatMap(listNames)];
+  }
+  const columns = query.keeps.kind === 'columns' ? (query.keeps.columns ?? []) : [];
+  return [
+    ...where,
+    ...columns.flatMap(({ by }) => listNames(by)),
+    ...query.order.flatMap(({ by }) => listNames(by)),
+  ];
+}
+
+/** Words for the number of rows, where a condition names no column. */
+const ROW_COUNT_ALIAS =
+  /^(found|not_found|exists|affected(_rows)?|rows_affected|updated|row_?count|n|num|cnt|count|total|sum|rows?|result)$/i;
+
+/** Lists the columns that only a guard names: `select * …`, then “if price < 15”. */
+function listGuardColumns({ statements }: SqlTransaction, table: string): readonly string[] {
+  let last: Query | null = null;
+  return statements.flatMap(({ condition, parsed }) => {
+    const isSelectStar =
+      last?.kind === 'select' && last.table === table && getSelectList(last) === null;
+    const test =
+      condition && isSelectStar ? parseCondition(condition.replace(/[\s:?]+$/, '')) : null;
+    if (parsed.kind === 'query' && parsed.query.kind === 'select') last = parsed.query;
+    const isCompared = test?.kind === 'pair' && test.left.kind === 'name';
+    return isCompared && test.right.kind === 'value' && !ROW_COUNT_ALIAS.test(test.left.name)
+      ? [test.left.name]
+      : [];
+  });
+}
+
+const getSelectList = ({ keeps }: Select) => (keeps.kind === 'columns' ? keeps.columns : null);
+
+/**
+ * Infers the key columns. A table with inserts but no updates gets none, which means generated
+ * keys.
+ */
+function inferPrimaryKey(
+  tableQueries: readonly Query[],
+  declaredKey: readonly string[] | undefined,
+): readonly string[] {
+  if (declaredKey) return declaredKey;
+  const inserts = tableQueries.filter((query) => query.kind === 'insert');
+  const changes = tableQueries.filter((query) => query.kind === 'change');
+  const assigned = [
+    ...changes.map(({ sets }) => sets),
+    ...inserts.map(({ ifThere }) => ifThere),
+  ].flatMap((sets) => (typeof sets === 'object' ? Object.keys(sets) : []));
+  const upsert = inserts.find(({ ifThere }) => ifThere !== 'fail');
+  if (upsert) return Object.keys(upsert.cells).filter((column) => !assigned.includes(column));
+  if (inserts.length > 0 && changes.length === 0) return [];
+  const tested = (changes.length > 0 ? changes : tableQueries).map((query) =>
+    ('where' in query ? listEqualities(query.where) : [])
+      .map(({ column }) => column)
+      .filter((column) => !assigned.includes(column)),
+  );
+  const pickIdColumn = (columns: readonly string[]) =>
+    columns.filter((column) => ID.test(column)).slice(0, 1);
+  const wheres = tableQueries.flatMap((query) => ('where' in query ? listNames(query.where) : []));
+  const choices = [pickIdColumn(tested.flat()), pickIdColumn(wheres), ...tested];
+  return (
+    choices.find((columns) => columns.length > 0) ??
+    pickIdColumn(tableQueries.flatMap(listQueryColumns))
+  );
+}
+
+/** Whether the inserted rows have literal bounds and none overlap, so that none is excluded. */
+function areDisjoint(
+  { from, to, isClosed }: NonNullable<UniqueKey['range']>,
+  queries: readonly Query[],
+): boolean {
+  const getLiteral = (cell: Expression | undefined) => (cell?.kind === 'value' ? cell.value : null);
+  const rows = queries.flatMap((query) =>
+    query.kind === 'insert'
+      ? [{ start: getLiteral(query.cells[from]), end: getLiteral(query.cells[to]) }]
+      : [],
+  );
+  const isBefore = ({ end }: (typeof rows)[number], { start }: (typeof rows)[number]) =>
+    end !== null && start !== null && (end < start || (!isClosed && end === start));
+  return (
+    rows.length > 1 &&
+    rows.every((one, at) =>
+      rows.slice(at + 1).every((other) => isBefore(one, other) || isBefore(other, one)),
+    )
+  );
+}
+
+export function inferTables(
+  transactions: readonly SqlTransaction[],
+  unique: readonly UniqueKey[],
+): readonly InferredTable[] {
+  const queries = listQueries(transactions);
+  const names = [...new Set(queries.flatMap((query) => query.table ?? []))];
+  return names.map((name) => {
+    const tableQueries = queries.filter(({ table }) => table === name);
+    const conflictTargets = transactions.flatMap(({ statements }) =>
+      statements.flatMap(({ parsed }) =>
+        parsed.kind === 'query' && parsed.query.table === name
+          ? (parsed.conflictColumns ?? [])
+          : [],
+      ),
+    );
+    const conflictColumns = conflictTargets.filter((column) => column !== 'duplicate');
+    const declaredKey =
+      conflictColumns.length > 0
+        ? [...new Set(conflictColumns)]
+        : unique.find(
+            ({ table, range }) =>
+              table.toLowerCase() === name.toLowerCase() &&
+              !(range && areDisjoint(range, tableQueries)),
+          )?.columns;
+    const key = inferPrimaryKey(tableQueries, declaredKey);
+    const compared = transactions.flatMap((each) => listGuardColumns(each, name));
+    const columns = [
+      ...new Set([...key, ...tableQueries.flatMap(listQueryColumns), ...compared]),
+    ].filter(
+      // A generated ID only reflects the insertion order.
+      (column) => isColumnName(column) && (key.length > 0 || !ID.test(column)),
+    );
+    return { name, key, columns };
+  });
+}

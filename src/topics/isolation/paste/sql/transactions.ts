@@ -1,0 +1,205 @@
+import { ParseError } from '../../engine/language/parse.ts';
+import { LineParseError, withLineContext } from './line-parse-error.ts';
+import { type StatementSource, splitStatements } from './split-statements.ts';
+import { type TranslatedQuery, translateQuery } from './translate.ts';
+
+/** Parsed form of a statement that the engine executes. */
+export type SqlStatement =
+  | ({ readonly kind: 'query' } & TranslatedQuery)
+  | { readonly kind: 'lock'; readonly table: string | null; readonly name: string | null }
+  | { readonly kind: 'commit' }
+  | { readonly kind: 'rollback' };
+
+export interface ParsedStatement extends StatementSource {
+  readonly parsed: SqlStatement;
+}
+
+export interface SqlTransaction {
+  readonly statements: readonly ParsedStatement[];
+  /** Isolation level that the text sets, such as `serializable` or `immediate`; `null` if none. */
+  readonly level: string | null;
+  /** SET TRANSACTION statement that comes after BEGIN; `null` if none. */
+  readonly lateLevelStatement: StatementSource | null;
+}
+
+/** Primary or unique key that the text declares. */
+export interface UniqueKey {
+  readonly table: string;
+  readonly columns: readonly string[];
+  /** Range of an exclusion constraint: rows with equal `columns` conflict only if these overlap. */
+  readonly range?: { readonly from: string; readonly to: string; readonly isClosed: boolean };
+}
+
+export interface ParsedText {
+  readonly transactions: readonly SqlTransaction[];
+  readonly uniqueKeys: readonly UniqueKey[];
+  /** Annotation of each statement's first line, by line number. */
+  readonly lineMeanings: ReadonlyMap<number, string>;
+}
+
+const collapseWhitespace = (sql: string): string => sql.replace(/\s+/g, ' ').trim();
+const unquote = (name: string): string => name.replace(/^["`[]|["`\]]$/g, '');
+const parseColumnList = (text: string): readonly string[] =>
+  text.split(',').map((part) => unquote(part.trim().split(/\s/)[0]!));
+
+const LEVEL =
+  /(?:isolation level |transaction_isolation ?(?:=|to) ?'?)(read[ -]uncommitted|read[ -]committed|repeatable[ -]read|serializable)/i;
+
+/** Range constructor over two columns, each optionally added to a date: `tsrange(a, b, '[]')`. */
+const RANGE = /range\((?:[^,]*\+ ?)?(["\w]+), ?(?:[^,]*\+ ?)?(["\w]+)(, ?'\[\]')?/i;
+
+function parseExclusion(sql: string): readonly Omit<UniqueKey, 'table'>[] {
+  const excluded = /\bexclude using gist\s*\((.*)\)/i.exec(sql)?.[1] ?? '';
+  const columns = [...excluded.matchAll(/(["\w]+) with =/gi)].map(([, name]) => unquote(name!));
+  const [, from, to, closed] = RANGE.exec(excluded) ?? [];
+  const range = from && { from: unquote(from), to: unquote(to!), isClosed: closed !== undefined };
+  return columns.length > 0 ? [{ columns, ...(range && { range }) }] : [];
+}
+
+function parseUniqueKeys(sql: string): readonly UniqueKey[] {
+  const table =
+    /^(?:create (?:temp\w* |unlogged )?table (?:if not exists )?|alter table )(\S+?)[\s(]/i.exec(
+      sql,
+    );
+  if (table) {
+    const keys = [...sql.matchAll(/(?:primary key|unique)\s*(?:key\s*\w*\s*)?\(([^)]*)\)/gi)];
+    const inline = [
+      ...sql.matchAll(
+        /[(,]\s*(["`\w]+)\s+[^,()]*?(?:\([^)]*\))?[^,()]*?\b(?:primary key|unique)\b(?!\s*\()/gi,
+      ),
+    ];
+    const columns = [
+      ...keys.map(([, list]) => parseColumnList(list!)),
+      ...inline.map(([, one]) => [unquote(one!)]),
+    ];
+    return [...parseExclusion(sql), ...columns.map((each) => ({ columns: each }))].map((key) => ({
+      table: unquote(table[1]!),
+      ...key,
+    }));
+  }
+  const index = /^create unique index .*?\bon (\S+?)\s*\(([^)]*)\)/i.exec(sql);
+  return index ? [{ table: unquote(index[1]!), columns: parseColumnList(index[2]!) }] : [];
+}
+
+/** `pg_advisory_xact_lock(2)` and `get_lock('rota', 5)`. */
+const ADVISORY_LOCK =
+  /^(?:select|do|perform) (?:pg_advisory_(?:xact_)?lock|get_lock|sp_getapplock)\((.*?)\)/i;
+
+function parseStatement(sql: string): SqlStatement | 'release' | null {
+  if (/^(?:select|do|perform) (?:pg_advisory_unlock|release_lock|release_all_locks)\(/i.test(sql))
+    return 'release';
+  if (/^(commit|end)\b/i.test(sql)) return { kind: 'commit' };
+  if (/^(rollback|abort) to\b/i.test(sql))
+    throw new ParseError('going back to a savepoint is not played here.');
+  if (/^(rollback|abort)\b/i.test(sql)) return { kind: 'rollback' };
+  if (/^(begin|start|savepoint|release|set|create|alter)\b/i.test(sql)) return null;
+  const table = /^lock (?:tables? )?(\S+)/i.exec(sql);
+  if (table) return { kind: 'lock', table: unquote(table[1]!), name: null };
+  const name = ADVISORY_LOCK.exec(sql);
+  if (name)
+    return { kind: 'lock', table: null, name: name[1]!.replace(/\W+/g, ' ').trim() || 'lock' };
+  if (/^(call|execute)\b/i.test(sql))
+    throw new ParseError('what this procedure does is not in the text. Paste its body.');
+  return { kind: 'query', ...translateQuery(sql) };
+}
+
+const MEANINGS: Readonly<Record<string, string>> = {
+  commit: 'ends the transaction',
+  rollback: 'takes everything back',
+  lock: 'takes a lock',
+};
+
+export const TOO_MANY_TRANSACTIONS_MESSAGE =
+  'There are more than two transactions. Leave the two that meet.';
+
+/** Limit per transaction. Against a transaction of two lines it gives 903 interleavings. */
+const MAX_STATEMENTS = 41;
+
+/** Transaction whose statements are being collected. */
+interface PendingTransaction {
+  readonly statements: ParsedStatement[];
+  isOver: boolean;
+}
+
+const hasQuery = ({ statements }: Pick<SqlTransaction, 'statements'>): boolean =>
+  statements.some(({ parsed }) => parsed.kind === 'query');
+
+/**
+ * Groups a text's statements into transactions. Throws `ParseError`, with the line, on an
+ * unsupported one.
+ */
+export function parseTransactions(pasted: string): ParsedText {
+  const sources = splitStatements(pasted);
+  const lineMeanings = new Map<number, string>();
+  const uniqueKeys: UniqueKey[] = [];
+  const transactions: (Omit<SqlTransaction, 'statements'> & PendingTransaction)[] = [];
+  let level: string | null = null;
+  for (const source of sources) {
+    const sql = collapseWhitespace(source.sql);
+    const namedLevel = LEVEL.exec(sql)?.[1]?.toLowerCase().replaceAll(' ', '-');
+    const requestedLevel = /^begin (immediate|exclusive)\b/i.test(sql) ? 'immediate' : namedLevel;
+    const last = transactions.at(-1);
+    const begins = /^(begin|start)\b/i.test(sql);
+    if (begins && last?.statements.length !== 0) {
+      transactions.push({
+        statements: [],
+        level: requestedLevel ?? level,
+        lateLevelStatement: null,
+        isOver: false,
+      });
+    } else if (requestedLevel) {
+      if (last && !last.isOver) {
+        const isLate = /^set transaction\b/i.test(sql);
+        transactions[transactions.length - 1] = {
+          ...last,
+          level: requestedLevel,
+          lateLevelStatement: isLate ? source : null,
+        };
+      }
+      level = requestedLevel;
+    }
+    uniqueKeys.push(...parseUniqueKeys(sql));
+    uniqueKeys.push(...parseKeysFromErrors(source, sql));
+    const parsed = withLineContext(source.line, sql, () => parseStatement(sql));
+    const meaning = parsed === 'release' ? 'releases a lock' : MEANINGS[parsed?.kind ?? ''];
+    const fallbackMeaning = begins
+      ? 'begins the transaction'
+      : requestedLevel
+        ? 'sets the level'
+        : 'changes no row';
+    lineMeanings.set(source.line, meaning ?? (parsed ? 'sent' : fallbackMeaning));
+    if (!parsed) continue;
+    if (parsed === 'release') {
+      if (last?.isOver) continue;
+      throw new LineParseError(
+        source.line,
+        sql,
+        'a lock that is released before COMMIT is not played here.',
+      );
+    }
+    if (transactions.length === 0 || transactions.at(-1)!.isOver) {
+      if (parsed.kind === 'commit' || parsed.kind === 'rollback') continue;
+      transactions.push({ statements: [], level, lateLevelStatement: null, isOver: false });
+    }
+    const open = transactions.at(-1)!;
+    open.statements.push({ ...source, parsed });
+    if (transactions.filter(hasQuery).length > 2) {
+      throw new ParseError(TOO_MANY_TRANSACTIONS_MESSAGE);
+    }
+    if (open.statements.length > MAX_STATEMENTS) {
+      throw new ParseError(
+        `A transaction has more than ${MAX_STATEMENTS} statements. Leave those that read or write the same rows as the other.`,
+      );
+    }
+    const isEnd = parsed.kind === 'commit' || (parsed.kind === 'rollback' && !source.condition);
+    if (isEnd) open.isOver = true;
+  }
+  return { transactions: transactions.filter(hasQuery), uniqueKeys, lineMeanings };
+}
+
+/** Infers a unique key from output such as “Key (slug)=(blue) already exists.” */
+function parseKeysFromErrors({ output }: StatementSource, sql: string): readonly UniqueKey[] {
+  const columns = /\bkey \(([^)]+)\)=/i.exec(output.join(' '))?.[1];
+  const table = /^insert (?:ignore )?into (\S+?)[\s(]/i.exec(sql)?.[1];
+  return columns && table ? [{ table: unquote(table), columns: parseColumnList(columns) }] : [];
+}

@@ -1,0 +1,79 @@
+import { formatList } from '#core/format.ts';
+import { type Diagnosis, NO_CAUSE_LINES, omitNullish, roundTo } from './diagnosis.ts';
+import { formatCount, formatDuration, formatSize } from './format.ts';
+import type { StoreEvidence } from './store.ts';
+
+/** Returns the counts of flushes and compactions, and the longest compaction's duration. */
+export function getActivityFacts({
+  timeline: { flushes, compactions, longestCompactionMicros },
+}: StoreEvidence): Readonly<Record<string, unknown>> {
+  return omitNullish({
+    // An excerpt is incomplete, so a count of 0 is omitted.
+    flushes: flushes.length || null,
+    merges: compactions.length || null,
+    mergeMs: longestCompactionMicros > 0 ? Math.round(longestCompactionMicros / 1000) : null,
+  });
+}
+
+const GREP_HINTS: Readonly<Record<StoreEvidence['implementation'], string>> = {
+  RocksDB:
+    'Whether writes waited at other times: lines with “Stalling” or “Stopping” (grep "writes because" LOG*).',
+  LevelDB: 'Whether writes waited at other times: lines with “waiting” (grep waiting LOG LOG.old).',
+  goleveldb:
+    'Whether writes waited at other times: lines with “was delayed” (grep delayed LOG LOG.old).',
+};
+
+/** Diagnosis for lines in which RocksDB only increases its compaction threads. */
+const MORE_THREADS_DIAGNOSIS: Diagnosis = {
+  heading: 'Nothing is wrong yet.',
+  causeLines: NO_CAUSE_LINES,
+  summary:
+    'No write waits here: RocksDB only lets more threads merge, because level 0 fills up. It is the step before writes are slowed down.',
+  isHealthy: true,
+  advice: [
+    'If this comes often, raise max_background_jobs (2 by default): it is the number of threads that may help, and they take processor and disk.',
+  ],
+  facts: { waits: 0 },
+  missing: [
+    'Whether writes were slowed down later: lines with “Stalling” (grep "writes because" LOG).',
+  ],
+};
+
+/** Summarises the flushes and compactions of a log without stalls; `null` if it has no activity. */
+export function diagnoseActivity(store: StoreEvidence): Diagnosis | null {
+  const { flushes, compactions } = store.timeline;
+  const work = flushes.length + compactions.length;
+  if (work === 0) return store.hasIncreasedThreads ? MORE_THREADS_DIAGNOSIS : null;
+  const [merge] = compactions;
+  const durationMicros = merge ? merge.to - merge.from : 0;
+  const bytes = compactions.length === 1 ? merge!.bytes : undefined;
+  const wrote = bytes ? ` and wrote ${formatSize(bytes)}` : '';
+  const counts = [
+    ...(flushes.length > 0 ? [formatCount(flushes.length, 'flush', 'flushes')] : []),
+    ...(compactions.length > 0 ? [formatCount(compactions.length, 'merge')] : []),
+  ];
+  const opened = store.hasRecoveredLog ? 'The store was opened, and read its log back. ' : '';
+  const done =
+    compactions.length === 1 && merge!.inputsText && durationMicros > 0
+      ? `A merge of ${merge!.inputsText} took ${formatDuration(durationMicros)}${wrote}.`
+      : `They tell of ${formatList(counts)}.`;
+  const maker = store.hasMillisecondStamp
+    ? 'LevelDB, as Chromium writes its log (or Node on Windows)'
+    : store.implementation;
+  return {
+    heading: 'These lines look healthy.',
+    causeLines: NO_CAUSE_LINES,
+    summary: `No write had to wait in these lines of a ${maker}. ${opened}${done}`,
+    isHealthy: true,
+    advice: [],
+    facts: {
+      ...getActivityFacts(store),
+      ...omitNullish({
+        bytes,
+        seconds: durationMicros > 0 ? roundTo(durationMicros / 1e6, 1) : null,
+      }),
+      waits: 0,
+    },
+    missing: [GREP_HINTS[store.implementation]],
+  };
+}

@@ -1,0 +1,212 @@
+import { formatList } from '#core/format.ts';
+import type { SlicedTask } from '#core/slices.ts';
+import { type Answer, type LineAnnotation, markCauses } from '#paste/reading.ts';
+import { findLongestStallFrame } from '../engine/stalls/engine.ts';
+import { type Diagnosis, NO_CAUSE_LINES, omitNullish } from './diagnosis.ts';
+import { formatCount } from './format.ts';
+import { diagnoseGoLevelDB } from './goleveldb-diagnosis.ts';
+import { diagnoseLevelDB } from './leveldb-diagnosis.ts';
+import type { ParsedLine } from './line.ts';
+import { diagnoseRocksDB } from './rocksdb-diagnosis.ts';
+import { addToStore, createStoreEvidence, type StoreEvidence } from './store.ts';
+import { buildStallTimeline } from './timeline.ts';
+
+/** Everything parsed from a pasted text, grouped by store. */
+export interface Findings {
+  readonly stores: Map<string, StoreEvidence>;
+  /** Pending compaction count by name of an unsupported database; `null` if it is not reported. */
+  readonly foreignSystems: Map<string, number | null>;
+  readonly grepCounts: { readonly file: string; readonly count: number }[];
+  grepPattern: string;
+  /** Unrecognised lines with keywords such as “error”. */
+  readonly suspiciousLines: { readonly line: number; readonly text: string }[];
+}
+
+export const createFindings = (): Findings => ({
+  stores: new Map(),
+  foreignSystems: new Map(),
+  grepCounts: [],
+  grepPattern: '',
+  suspiciousLines: [],
+});
+
+export function addParsedLine(findings: Findings, parsed: ParsedLine, lineNumber: number): void {
+  const { content, line } = parsed;
+  const { fact } = content;
+  if (fact?.kind === 'foreign-system') {
+    const pending = fact.pending ?? findings.foreignSystems.get(fact.name) ?? null;
+    findings.foreignSystems.set(fact.name, pending);
+  } else if (fact?.kind === 'grep-count') findings.grepCounts.push(fact);
+  else if (fact?.kind === 'grep-pattern') findings.grepPattern = fact.text;
+  else {
+    const maker =
+      content.implementation ?? (fact?.kind === 'error' && line.at !== null ? 'LevelDB' : null);
+    if (maker === null) return;
+    const key = `${line.source}\n${maker}`;
+    const store = findings.stores.get(key) ?? createStoreEvidence(line.source, maker);
+    findings.stores.set(key, store);
+    addToStore(store, parsed, lineNumber);
+  }
+}
+
+const DIAGNOSERS = {
+  RocksDB: diagnoseRocksDB,
+  LevelDB: diagnoseLevelDB,
+  goleveldb: diagnoseGoLevelDB,
+};
+
+const formatImplementation = ({ implementation, hasMillisecondStamp }: StoreEvidence): string =>
+  implementation === 'LevelDB' && hasMillisecondStamp ? 'LevelDB in Chromium' : implementation;
+
+/** Combines all diagnoses of one store; `null` if there are none. */
+function diagnoseStore(store: StoreEvidence): Diagnosis | null {
+  const diagnoses = DIAGNOSERS[store.implementation](store);
+  if (diagnoses.length === 0) return null;
+  const summaries = diagnoses.flatMap((diagnosis) => diagnosis.summary ?? []);
+  const worst = diagnoses.find(({ isHealthy }) => !isHealthy) ?? diagnoses[0]!;
+  return {
+    heading: worst.heading,
+    causeLines: worst.causeLines,
+    summary: summaries.join(' '),
+    isHealthy: diagnoses.every(({ isHealthy }) => isHealthy),
+    advice: [...new Set(diagnoses.flatMap(({ advice }) => advice))],
+    facts: Object.assign(
+      omitNullish({
+        maker: formatImplementation(store),
+        version: store.version,
+        inside: store.hostProgram || null,
+      }),
+      // The first verdict is the worst, and its facts stay.
+      ...diagnoses.map(({ facts }) => facts).reverse(),
+    ),
+    missing: [...new Set(diagnoses.flatMap(({ missing }) => missing))],
+  };
+}
+
+function diagnoseForeignSystem({ foreignSystems }: Findings): Diagnosis | null {
+  const [[name, pending] = []] = foreignSystems;
+  if (!name) return null;
+  const sorted = ['Cassandra', 'ScyllaDB', 'Pebble'].includes(name);
+  const what = sorted
+    ? 'It merges sorted files too, but only RocksDB, LevelDB and goleveldb are read here.'
+    : 'It keeps no LSM tree in these lines: this is no log of RocksDB, LevelDB or goleveldb.';
+  const waiting = pending
+    ? ` ${formatCount(pending, 'merge waits', 'merges wait')} in it, which slows reads down and takes disk, and stops no write.`
+    : '';
+  return {
+    heading: `${name} is not judged here.`,
+    causeLines: NO_CAUSE_LINES,
+    summary: `This comes from ${name}.${waiting} ${what}`,
+    isHealthy: false,
+    advice: [],
+    facts: omitNullish({ maker: sorted ? name : 'none of these', pending }),
+    missing: pending
+      ? ['Whether the number grows: run the same command again in some minutes.']
+      : [],
+  };
+}
+
+function diagnoseGrepCounts({ grepCounts, grepPattern }: Findings): Diagnosis | null {
+  if (grepCounts.length === 0) return null;
+  const files = grepCounts.map(({ file, count }) => `${file} has ${formatCount(count, 'line')}`);
+  const what = grepPattern ? ` with “${grepPattern}”` : ' of what was searched for';
+  return {
+    heading: 'A count alone shows no cause.',
+    causeLines: NO_CAUSE_LINES,
+    summary: `${formatList(files)}${what}. That counts lines, and not writes: a store may log one wait several times.`,
+    isHealthy: false,
+    advice: [],
+    facts: { counts: grepCounts.map(({ count }) => count) },
+    missing: [
+      `The cause, the times and how long it took: the lines themselves (the same grep without -c, with | tail -20).`,
+    ],
+  };
+}
+
+const NO_LINES_HINT =
+  'What your writes wait for: no line of RocksDB, LevelDB or goleveldb was understood here. They are in the file LOG, without an ending, among the store’s tables: grep -E "writes because|waiting|delayed" LOG | tail -20';
+
+/** Combines the diagnoses of several stores, prefixing each summary with its source. */
+function combineDiagnoses(
+  diagnoses: readonly (readonly [source: string, Diagnosis])[],
+): Diagnosis | null {
+  const [first] = diagnoses;
+  if (!first) return null;
+  if (diagnoses.length === 1) return first[1];
+  const sources = [...new Set(diagnoses.map(([source]) => source))].filter(Boolean);
+  const collectFact = (name: string) => [
+    ...new Set(diagnoses.flatMap(([, { facts }]) => facts[name] ?? [])),
+  ];
+  const all = diagnoses.map(([, diagnosis]) => diagnosis);
+  const summaries = diagnoses.map(([source, { summary }]) =>
+    source ? `${source}: ${summary}` : summary,
+  );
+  const several = sources.length > 1 ? `These are ${sources.length} separate databases. ` : '';
+  const troubled = all.filter(({ isHealthy }) => !isHealthy);
+  const headings = new Set(troubled.map(({ heading }) => heading));
+  return {
+    heading:
+      headings.size > 1 && sources.length > 1
+        ? `${troubled.length} databases need a look.`
+        : (troubled[0] ?? first[1]).heading,
+    causeLines: all.flatMap(({ causeLines }) => causeLines),
+    summary: `${several}${summaries.join(' ')}`,
+    isHealthy: all.every(({ isHealthy }) => isHealthy),
+    advice: [...new Set(all.flatMap(({ advice }) => advice))],
+    facts: {
+      ...(sources.length > 1 ? {} : Object.assign({}, ...all.map(({ facts }) => facts).reverse())),
+      hosts: sources,
+      makers: collectFact('maker'),
+      causes: collectFact('causes'),
+    },
+    missing: [...new Set(all.flatMap(({ missing }) => missing))],
+  };
+}
+
+/** Only one store fits into the picture. */
+function* createVisualization(
+  stores: readonly StoreEvidence[],
+): SlicedTask<number, Answer['visualization']> {
+  const [store] = stores;
+  const timeline =
+    store && stores.length === 1
+      ? yield* buildStallTimeline(store.timeline, store.implementation)
+      : null;
+  return (
+    timeline && { scenario: 'waits', config: timeline, frame: findLongestStallFrame(timeline) }
+  );
+}
+
+/** Diagnoses every store, and assembles the answer that the reader sees. */
+export function* buildAnswer(
+  findings: Findings,
+  lines: readonly LineAnnotation[],
+): SlicedTask<number, Answer> {
+  const stores = [...findings.stores.values()];
+  const found = stores.flatMap((store) => {
+    const diagnosis = diagnoseStore(store);
+    return diagnosis ? [[store.source, diagnosis] as const] : [];
+  });
+  const others = [
+    diagnoseGrepCounts(findings),
+    found.length > 0 ? null : diagnoseForeignSystem(findings),
+  ];
+  const diagnosis = combineDiagnoses([
+    ...found,
+    ...others.flatMap((other) => (other ? [['', other] as const] : [])),
+  ]);
+  const doubts = findings.suspiciousLines.map(
+    ({ line, text }) =>
+      `What line ${line} means, which was not understood and may matter: “${text.slice(0, 120)}”.`,
+  );
+  const isInconclusive = !diagnosis || (diagnosis.isHealthy && doubts.length > 0);
+  return {
+    ...(isInconclusive ? {} : { verdict: diagnosis.heading }),
+    summary: isInconclusive ? null : diagnosis.summary,
+    advice: isInconclusive ? [] : diagnosis.advice,
+    facts: diagnosis?.facts ?? {},
+    lines: isInconclusive ? lines : markCauses(lines, diagnosis.causeLines),
+    missing: [...doubts, ...(diagnosis?.missing ?? [NO_LINES_HINT])],
+    visualization: isInconclusive ? null : yield* createVisualization(stores),
+  };
+}

@@ -1,0 +1,23 @@
+import type { Answer } from '#paste/reading.ts';
+
+/** Conclusion drawn from the lines of one store. */
+export interface Diagnosis extends Pick<Answer, 'summary' | 'advice' | 'facts' | 'missing'> {
+  /** At most seven words. */
+  readonly heading: string;
+  /** Numbers of the lines that hold the fault; none where nothing is wrong. */
+  readonly causeLines: readonly number[];
+  /** Whether no problem was found. An unrecognised suspicious line suppresses such a diagnosis. */
+  readonly isHealthy: boolean;
+}
+
+export const NO_CAUSE_LINES: readonly number[] = [];
+
+export const omitNullish = (
+  facts: Readonly<Record<string, unknown>>,
+): Readonly<Record<string, unknown>> =>
+  Object.fromEntries(
+    Object.entries(facts).filter(([, value]) => value !== undefined && value !== null),
+  );
+
+export const roundTo = (value: number, digits: number): number =>
+  Math.round(value * 10 ** digits) / 10 ** digits;

@@ -1,0 +1,209 @@
+import { formatList } from '#core/format.ts';
+import type { StallCause } from '../engine/stalls/timeline.ts';
+import { getAdvice } from './advice.ts';
+import { type Diagnosis, NO_CAUSE_LINES, omitNullish } from './diagnosis.ts';
+import { capitalize, formatCount, formatDuration } from './format.ts';
+import type { LevelRow, StallCounts } from './line-content.ts';
+import type { FamilyStatistics, StoreEvidence } from './store.ts';
+
+const CAUSES: readonly (readonly [StallCause, string, keyof StallCounts, keyof StallCounts])[] = [
+  ['level 0', 'too many files in level 0', 'l0Slowdowns', 'l0Stops'],
+  ['memtable', 'full memtables that waited to be flushed', 'memtableSlowdowns', 'memtableStops'],
+  ['backlog', 'too many bytes that waited to be merged', 'pendingSlowdowns', 'pendingStops'],
+];
+
+/** Stalls by cause, the most frequent first; causes without any are left out. */
+const rankCauses = (counts: StallCounts) =>
+  CAUSES.map(([cause, text, slow, stop]) => ({
+    cause,
+    text,
+    count: counts[slow] + counts[stop],
+  }))
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => b.count - a.count);
+
+const countStalls = ({ counts }: FamilyStatistics): number =>
+  counts ? Object.values(counts).reduce((sum, count) => sum + count, 0) : -1;
+
+/** Writes that wait a smaller percentage of the time need no other options. */
+const NEGLIGIBLE_STALL_PERCENT = 0.5;
+
+/** “0:00:32.669” in microseconds. */
+function parseDurationMicros(time: string): number {
+  const [hours = 0, minutes = 0, seconds = 0] = time.split(':').map(Number);
+  return (hours * 3600 + minutes * 60 + seconds) * 1e6;
+}
+
+function describeShare({
+  cumulativeStall,
+  intervalStall,
+  uptimeSeconds,
+}: StoreEvidence): string | null {
+  if (!cumulativeStall) {
+    return intervalStall && `writes waited ${intervalStall.percent} % of the last interval`;
+  }
+  const micros = parseDurationMicros(cumulativeStall.time);
+  if (micros === 0) return 'no write ever had to wait (0.0 percent)';
+  const lately = intervalStall ? `, and lately ${intervalStall.percent} %` : '';
+  const of =
+    uptimeSeconds === null
+      ? ''
+      : ` of the ${formatDuration(uptimeSeconds * 1e6)} since the store was opened`;
+  return `writes waited ${cumulativeStall.percent} % of the time (${formatDuration(micros)}${of})${lately}`;
+}
+
+function describeCounts(counts: StallCounts): string {
+  const causes = rankCauses(counts);
+  const [first] = causes;
+  if (!first) return 'no stall was counted';
+  if (causes.length === 1) {
+    const others = CAUSES.filter(([cause]) => cause !== first.cause);
+    const fine = others.map(([cause]) =>
+      cause === 'backlog' ? 'the backlog' : cause === 'memtable' ? 'the memtables' : cause,
+    );
+    return `all ${formatCount(first.count, 'stall')} were for ${first.text}; ${formatList(fine)} are fine`;
+  }
+  const text = causes.map(({ count, text }) => `${formatCount(count, 'time')} for ${text}`);
+  return `writes were held up ${formatList(text)}`;
+}
+
+/** The level that is due for a merge first. */
+const findHighestScoreRow = (levels: FamilyStatistics['levels']): LevelRow | undefined =>
+  [...levels.values()].sort((a, b) => (b.score ?? 0) - (a.score ?? 0))[0];
+
+function describeRows({ levels, writeAmplification }: FamilyStatistics): string | null {
+  const row = findHighestScoreRow(levels);
+  if (!row)
+    return writeAmplification === undefined
+      ? null
+      : `each byte is written ${writeAmplification} times`;
+  const due =
+    (row.score ?? 0) >= 1 ? `, and is due for a merge (score ${row.score!.toFixed(1)})` : '';
+  return `level ${row.level} has ${formatCount(row.files, 'file')}${due}`;
+}
+
+function getStatisticsFacts(
+  store: StoreEvidence,
+  { levels, writeAmplification, counts }: FamilyStatistics,
+) {
+  const rows = [...levels.values()];
+  const single = rows.length === 1 ? rows[0] : undefined;
+  return omitNullish({
+    stallPercent: store.cumulativeStall?.percent,
+    stallTime: store.cumulativeStall?.time,
+    intervalPercent: store.intervalStall?.percent,
+    wAmp: writeAmplification,
+    l0Files: levels.get(0)?.files,
+    level: single?.level,
+    files: single?.files,
+    score: single?.score,
+    ...counts,
+    l0: counts && counts.l0Slowdowns + counts.l0Stops,
+    pending: counts && counts.pendingSlowdowns + counts.pendingStops,
+  });
+}
+
+function listMissingData(
+  { cumulativeStall, uptimeSeconds }: StoreEvidence,
+  { counts, levels }: FamilyStatistics,
+): readonly string[] {
+  if (cumulativeStall && cumulativeStall.percent < NEGLIGIBLE_STALL_PERCENT) {
+    const isYoung = uptimeSeconds !== null && uptimeSeconds < 3600;
+    return isYoung
+      ? [
+          `How it does under a longer load: these are its first ${formatDuration(uptimeSeconds * 1e6)}.`,
+        ]
+      : [];
+  }
+  return [
+    ...(cumulativeStall
+      ? []
+      : ['How long writes waited: the line “Cumulative stall” under ** DB Stats **.']),
+    ...(counts
+      ? []
+      : [
+          'What writes waited for: the line “Stalls(count)”, which is “Write Stall (count)” since RocksDB 8.1.',
+        ]),
+    ...(levels.size === 1 && !counts ? ['The other levels: the other rows of the table.'] : []),
+  ];
+}
+
+const CAUSE_HEADINGS: Readonly<Record<StallCause, string>> = {
+  'level 0': 'Level 0 holds up writes.',
+  memtable: 'Full memtables hold up writes.',
+  backlog: 'Unfinished merges hold up writes.',
+};
+
+/** By the most frequent cause where it is known, and else by how often writes wait. */
+function chooseHeading(
+  { cumulativeStall, intervalStall }: StoreEvidence,
+  { counts, levels, writeAmplification }: FamilyStatistics,
+): string {
+  const percent = cumulativeStall?.percent ?? intervalStall?.percent;
+  const [cause] = counts ? rankCauses(counts) : [];
+  if (cause && (percent ?? NEGLIGIBLE_STALL_PERCENT) >= NEGLIGIBLE_STALL_PERCENT)
+    return CAUSE_HEADINGS[cause.cause];
+  if (percent !== undefined) {
+    if (percent >= 50) return 'Writes wait most of the time.';
+    if (percent >= NEGLIGIBLE_STALL_PERCENT) return 'Writes often have to wait.';
+    return cause || percent > 0 ? 'Writes hardly ever wait.' : 'Writes go through.';
+  }
+  if (counts) return 'Writes go through.';
+  const row = findHighestScoreRow(levels);
+  if (!row) return `The write amplification is ${writeAmplification}.`;
+  return (row.score ?? 0) >= 1 ? 'A merge is due.' : 'No merge is due.';
+}
+
+/** Diagnoses RocksDB's statistics dump; briefly if stall lines already give the causes. */
+export function diagnoseStatistics(store: StoreEvidence, hasStalls: boolean): Diagnosis | null {
+  const families = [...store.families].sort(([, a], [, b]) => countStalls(b) - countStalls(a));
+  const [name, worst] = families[0] ?? ['', { levels: new Map() }];
+  const share = describeShare(store);
+  const { counts } = worst;
+  const rows = describeRows(worst);
+  if (share === null && !counts && rows === null) return null;
+  const waiting = store.cumulativeStall ?? store.intervalStall;
+  const isFine = waiting
+    ? waiting.percent < NEGLIGIBLE_STALL_PERCENT
+    : !counts || countStalls(worst) === 0;
+  const heading = chooseHeading(store, worst);
+  const causeLines = isFine
+    ? NO_CAUSE_LINES
+    : [waiting?.line, counts && worst.line].flatMap((n) => n ?? []);
+  const facts = getStatisticsFacts(store, worst);
+  if (hasStalls) {
+    return {
+      heading,
+      causeLines,
+      summary: share && `In all, ${share}.`,
+      isHealthy: false,
+      advice: [],
+      facts,
+      missing: [],
+    };
+  }
+  const where = families.length > 1 && name ? ` in the column family ${name}` : '';
+  const cause = counts && countStalls(worst) > 0 ? `${describeCounts(counts)}${where}` : null;
+  const times =
+    cause && worst.writeAmplification
+      ? `each byte is written ${worst.writeAmplification} times`
+      : null;
+  const clauses = [share, cause, times].flatMap((text) => text ?? []);
+  const sentences = clauses.length > 0 ? clauses : [counts ? describeCounts(counts) : rows!];
+  const causes = counts ? rankCauses(counts) : [];
+  const mainCauses = causes.filter(({ count }) => count * 4 >= causes[0]!.count);
+  return {
+    heading,
+    causeLines,
+    summary: sentences.map((text) => `${capitalize(text)}.`).join(' '),
+    isHealthy: isFine,
+    advice: isFine
+      ? []
+      : getAdvice(
+          store,
+          mainCauses.map(({ cause }) => cause),
+        ),
+    facts,
+    missing: listMissingData(store, worst),
+  };
+}

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { loadConfig } from '#core/engine.ts';
+import { labelFrames, openTimeline } from '#core/timeline.ts';
+import { buildDecisionView } from '../figures/decision-view.ts';
+import { buildMergeView } from '../figures/merge-view.ts';
+import type { SimFrame } from '../figures/sim-view.ts';
+import { scenarios } from './index.ts';
+
+/** Returns a labelled frame of a scenario's main run, with its caption. */
+async function openFrame(id: string, label: string) {
+  const scenario = await loadConfig(scenarios.find((each) => each.id === id)!);
+  const { frames } = openTimeline(scenario).branches[0]!;
+  const frame = frames[labelFrames(scenario, frames)[label]!]!;
+  return { scenario, frames, frame, caption: scenario.engine.caption(frame.state, frame.events) };
+}
+
+test('an installed compaction names its inputs by level', async () => {
+  const { caption } = await openFrame('uniform', 'level-0-installed');
+  expect(caption).toContain('4 files of level 0 and 6 of level 1');
+});
+
+test('the compact pointer is drawn before a pick, where the pick then starts', async () => {
+  const { frame, frames } = await openFrame('uniform', 'level-1-refilled');
+  const [before, after] = [frame, frames[frame.index + 1]].map(
+    (each) => buildDecisionView(each as SimFrame, frames as readonly SimFrame[]).pointer,
+  );
+  expect(after).toBeGreaterThan(0);
+  expect(before).toBe(after);
+});
+
+test('a merge marks the newest version of each key up to the snapshot', async () => {
+  const { frame } = await openFrame('tombstones', 'picked');
+  const cells = buildMergeView(frame as SimFrame, null)!.rows.flatMap((row) => row.cells);
+  const marked = cells.filter((cell) => cell.isInSnapshot).map((cell) => cell.seq);
+  // Writes 17 to 24 precede the snapshot; 23 overwrites 19.
+  expect(marked.toSorted()).toEqual([17, 18, 20, 21, 22, 23, 24]);
+});
+
+test('a replayed compaction accounts for the files flushed while it ran', async () => {
+  const { caption, frame, frames } = await openFrame('real-store', 'first-wide');
+  expect(frames[frame.index - 1]!.state).toHaveProperty('version.levels.0.length', 10);
+  expect(caption).toMatch(/^Level 0 had 8 files, and 2 more came/);
+});
+
+test('a race compared by bytes written leads with that number', async () => {
+  const { caption } = await openFrame('race-small', 'end');
+  expect(caption).toMatch(/^B-tree writes whole pages: each byte written 13\.6 times/);
+});
+
+test('a resurrected key is reported as such', async () => {
+  const { scenario, frame } = await openFrame('resurrected', 'end');
+  expect(scenario.engine.invariants.durability!(frame.state)).toBe('deleted key 0 is back');
+});

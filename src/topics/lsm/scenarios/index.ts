@@ -1,0 +1,18 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { filterScenario } from './filter.ts';
+import { raceScenarios } from './race.ts';
+import { sampleReplayScenario } from './replay.ts';
+import { simScenarios } from './sim.ts';
+import { spaceGrowthScenarios } from './space-growth.ts';
+import { stallScenario } from './stall.ts';
+import { writeCostScenarios } from './write-cost.ts';
+
+export const scenarios: readonly AnyScenario[] = [
+  ...simScenarios,
+  sampleReplayScenario,
+  ...writeCostScenarios,
+  filterScenario,
+  stallScenario,
+  ...spaceGrowthScenarios,
+  ...raceScenarios,
+];

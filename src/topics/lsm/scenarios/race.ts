@@ -1,0 +1,92 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { getLaneSnapshots, type Race, raceCourse, raceEngine } from '../engine/race/engine.ts';
+
+type RecordingName = 'overwrites' | 'in-order' | 'small' | 'large' | 'today';
+
+/** Loads a recorded race, so that a page need not simulate 1.2 GB of writes for its first frame. */
+async function loadRecording(name: RecordingName): Promise<Race> {
+  const { default: races } = await import('./recorded/Race.recorded.ts');
+  const race = races[name] as Race;
+  if (name === 'in-order') return { ...race, by: 'written' };
+  return name === 'today' ? { ...race, captionStores: ['incremental', 'unified-t4'] } : race;
+}
+
+type ScenarioOptions = Pick<AnyScenario, 'id' | 'title' | 'summary' | 'opening'> &
+  ({ readonly config: Race } | { load(): Promise<Race> });
+
+const createRaceScenario = (options: ScenarioOptions): AnyScenario =>
+  defineScenario(raceEngine, {
+    course: raceCourse,
+    maxFrames: 200,
+    labels: {
+      // The moment of the largest disk that any of them needs.
+      'most-disk': ({ state }) => {
+        const { race } = state;
+        const highestPeak = Math.max(
+          ...getLaneSnapshots({ race, userBytes: race.bytes }).map(({ peak }) => peak),
+        );
+        return getLaneSnapshots(state).some(({ peak }) => peak === highestPeak);
+      },
+      end: ({ state }) => state.userBytes === state.race.bytes,
+    },
+    figures: ['Race'],
+    poster: 'end',
+    ...options,
+  });
+
+const createRecordedScenario = (
+  id: string,
+  title: string,
+  summary: string,
+  prompt: string,
+  name: RecordingName,
+): AnyScenario =>
+  createRaceScenario({
+    id,
+    title,
+    summary,
+    load: () => loadRecording(name),
+    opening: { from: 0, prompt, buttonLabel: 'Let them run' },
+  });
+
+/** A race over a reader's own load. */
+export const createCustomRaceScenario = (config: Race): AnyScenario =>
+  createRaceScenario({ id: 'own-race', title: 'Your load', summary: `${config.load}.`, config });
+
+export const raceScenarios: readonly AnyScenario[] = [
+  createRecordedScenario(
+    'race',
+    'Five ways to merge, random overwrites',
+    'Leveled, lazy leveling, universal, size-tiered and FIFO get the same 240 MB.',
+    'Each gets the same 240 MB of random overwrites, and keeps 48 MB of them. Which one will need the most disk on the way? Bet on it.',
+    'overwrites',
+  ),
+  createRecordedScenario(
+    'race-today',
+    'Incremental and Unified, the same writes',
+    'ScyllaDB’s Incremental and Cassandra’s Unified strategy beside leveled and size-tiered.',
+    'Three newer strategies get the same 240 MB as the two old ones. Which one will need the most disk?',
+    'today',
+  ),
+  createRecordedScenario(
+    'race-in-order',
+    'The same with keys in order',
+    'Nothing overlaps, so leveled compaction writes each byte once, and the others merge for nothing.',
+    'Now every key is new, and larger than the one before. Which one will write the most?',
+    'in-order',
+  ),
+  createRecordedScenario(
+    'race-small',
+    'LSM tree or B-tree, small records',
+    'With records of 100 bytes a B-tree writes a page of 4 KB for nearly each of them.',
+    'Four stores get the same records of 100 bytes. Which one will write the most to keep them?',
+    'small',
+  ),
+  createRecordedScenario(
+    'race-large',
+    'The same with records of 1 KB',
+    'With records of 1,000 bytes a B-tree writes about as much as an LSM tree.',
+    'Now the records are ten times as large, and there are a tenth as many. Does the order change?',
+    'large',
+  ),
+];

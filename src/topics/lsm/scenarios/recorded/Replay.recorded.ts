@@ -1,0 +1,4 @@
+// Fetched as a module of its own: Vite's server cannot answer `import()` of JSON with its type.
+import recorded from '../../compared/sample-replay.json' with { type: 'json' };
+
+export default recorded;

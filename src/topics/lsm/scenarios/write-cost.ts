@@ -1,0 +1,130 @@
+import * as v from 'valibot';
+import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
+import { UNIFORM_OVERWRITES } from '../engine/sim/presets.ts';
+import {
+  getCurrentStep,
+  isLastStep,
+  type WriteCostConfig,
+  type WriteCostState,
+  writeCostEngine,
+} from '../engine/write-costs/engine.ts';
+import type { TraceStep } from '../engine/write-costs/trace.ts';
+
+type WriteCostScenario = ScenarioOf<typeof writeCostEngine>;
+type Label = (frame: { readonly state: WriteCostState }) => boolean;
+
+const TRACKED_KEY = 217;
+
+/** Matches a step of a kind, at a level if one is given. */
+const isStep =
+  (kind: TraceStep['kind'], level?: number): Label =>
+  ({ state }) => {
+    const step = getCurrentStep(state);
+    return step.kind === kind && (level === undefined || step.holder?.level === level);
+  };
+
+/** Matches the frame in which the entry is written to a table for the nth time. */
+const isNthTableWrite =
+  (nth: number): Label =>
+  ({ state }) =>
+    getCurrentStep(state).entryWrites.filter(({ kind }) => kind !== 'log').length === nth;
+
+/** A reader may change only the key. */
+function createConfigSchema({
+  keys,
+  tableWriteCount,
+}: WriteCostConfig): v.GenericSchema<unknown, WriteCostConfig> {
+  const entries = {
+    keys: v.literal(keys),
+    key: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(keys - 1)),
+  };
+  return tableWriteCount === undefined
+    ? v.strictObject(entries)
+    : v.strictObject({ ...entries, tableWriteCount: v.literal(tableWriteCount) });
+}
+
+const createBillScenario = (
+  options: Pick<
+    WriteCostScenario,
+    'id' | 'title' | 'summary' | 'config' | 'seed' | 'labels' | 'opening' | 'poster' | 'isVariant'
+  >,
+): AnyScenario =>
+  defineScenario(writeCostEngine, {
+    course: (state) => (isLastStep(state) ? null : { type: 'write' }),
+    maxFrames: 200,
+    configSchema: createConfigSchema(options.config),
+    describeSettings: ({ key }) => [`Key ${key}`],
+    figures: ['Bill'],
+    ...options,
+    labels: { ...options.labels, end: ({ state }) => isLastStep(state) },
+  });
+
+/** The seeds give the tracked key a bill that is close to its store's average. */
+const billScenario: AnyScenario = createBillScenario({
+  id: 'kilobyte',
+  title: 'The bill for one kilobyte',
+  summary: 'One kilobyte from its put to its end, with a line for each time that it is written.',
+  config: { keys: 500, key: TRACKED_KEY },
+  seed: 172,
+  labels: {
+    logged: isStep('log'),
+    flushed: isStep('flush'),
+    'in-level-1': isStep('descent', 1),
+    'in-level-2': isStep('descent', 2),
+    rewritten: isStep('rewrite'),
+    'last-write': ({ state }) => state.steps[state.index + 1]?.kind === 'drop',
+    dropped: isStep('drop'),
+  },
+  opening: {
+    from: 0,
+    prompt: 'You put one kilobyte, once, and never touch it again. How much does the disk write?',
+    buttonLabel: 'Write it',
+  },
+  poster: 'last-write',
+});
+
+export const deeperBillScenario: AnyScenario = createBillScenario({
+  id: 'kilobyte-deeper',
+  title: 'The same with one more level',
+  summary: 'Ten times as many keys need a level 3, and the bill for one kilobyte gets longer.',
+  config: { keys: 5000, key: 10 * TRACKED_KEY },
+  seed: 33,
+  labels: {},
+  opening: {
+    from: 0,
+    prompt: 'Ten times as many keys need one more level. What does that add to the bill?',
+    buttonLabel: 'Write it',
+  },
+  poster: 'end',
+});
+
+const everyWriteScenario: AnyScenario = createBillScenario({
+  id: 'bill',
+  title: 'Every flush and merge on the way',
+  summary: 'Fourteen flushes and merges in a row, four of which write one kilobyte of yours.',
+  config: {
+    keys: UNIFORM_OVERWRITES.config.keys,
+    key: TRACKED_KEY,
+    tableWriteCount: 14,
+  },
+  seed: UNIFORM_OVERWRITES.seed,
+  labels: {
+    'written-once': isNthTableWrite(1),
+    'written-twice': isNthTableWrite(2),
+    'written-three-times': isNthTableWrite(3),
+    'written-four-times': isNthTableWrite(4),
+  },
+  opening: {
+    from: 0,
+    prompt: 'The store flushes and merges fourteen times. How often is your kilobyte among them?',
+    buttonLabel: 'Write it',
+  },
+  isVariant: true,
+  poster: 'end',
+});
+
+export const writeCostScenarios: readonly AnyScenario[] = [
+  billScenario,
+  deeperBillScenario,
+  everyWriteScenario,
+];

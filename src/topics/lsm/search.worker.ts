@@ -1,4 +1,0 @@
-import { exposeService } from '../../lab/worker-service.ts';
-import { SearchService } from './search-service.ts';
-
-exposeService(new SearchService());

@@ -1,0 +1,4 @@
+import { exposeService } from '#core/worker-service.ts';
+import { SearchService } from './search-service.ts';
+
+exposeService(new SearchService());

@@ -1,0 +1,140 @@
+import type { SlicedTask } from '#core/slices.ts';
+import {
+  type Answer,
+  annotateOtherLine,
+  type Grammar,
+  type LineAnnotation,
+  markCauses,
+} from '#paste/reading.ts';
+import type { CleanText, Line } from '#paste/text.ts';
+import { customNetworkScenarios } from '../scenarios/custom-network.ts';
+import { type Evidence, EvidenceDraft } from './evidence.ts';
+import { findProducts, isRecognizedLine, parseLinePart, splitLine } from './lines.ts';
+import { analyzeNetworks } from './networks.ts';
+import type { Observation } from './observation.ts';
+import { canSimulate, pairNetworks, pairWithHome } from './pair.ts';
+import { analyzePeerPaths } from './peers.ts';
+import { analyzeTurnLog } from './turn.ts';
+
+const MAX_PROMPT_CHARS = 200;
+const MAX_MEANINGS_PER_LINE = 4;
+
+function annotateLine(line: Line, observations: readonly (Observation | null)[]): LineAnnotation {
+  const known = observations.filter((each) => each !== null && each.kind !== 'unclear');
+  const unclear = observations.some((each) => each?.kind === 'unclear');
+  if (known.length === 0 || unclear) {
+    return unclear
+      ? { line: line.number, status: 'unknown', meaning: '' }
+      : annotateOtherLine({ number: line.number, text: line.text.slice(0, MAX_PROMPT_CHARS) });
+  }
+  const read = known.filter((each) => each!.kind !== 'nothing');
+  const relevant = read.length > 0 ? read : known;
+  const means = relevant.slice(0, MAX_MEANINGS_PER_LINE).map((each) => each!.meaning);
+  return {
+    line: line.number,
+    status: read.length > 0 ? 'read' : 'idle',
+    meaning: means.join('; '),
+  };
+}
+
+/** Hint for a text without information on a router. */
+const NO_EVIDENCE_HINT =
+  'Everything on the router: “tailscale netcheck” (it needs no account), or “stunclient --mode behavior SERVER”.';
+
+/** Time of the simulated pair, in milliseconds, as in the scenario of the figure. */
+const TIME_LIMIT_MS = 600_000;
+
+function createVisualization({
+  networks,
+  isAmbiguous,
+  unclear,
+}: Evidence): Answer['visualization'] {
+  const [a, b] = networks;
+  if (
+    !a ||
+    isAmbiguous ||
+    unclear.length > 0 ||
+    networks.length > 2 ||
+    !networks.every(canSimulate)
+  ) {
+    return null;
+  }
+  const config = b ? pairNetworks(a, b) : pairWithHome(a);
+  return {
+    scenario: customNetworkScenarios[0]!.id,
+    config: { ...config, until: TIME_LIMIT_MS },
+    frame: 'end',
+  };
+}
+
+function* buildAnswer(
+  evidence: Evidence,
+  lines: readonly LineAnnotation[],
+): SlicedTask<void, Answer> {
+  const { unclear, networks } = evidence;
+  const network = yield* analyzeNetworks(evidence);
+  const parts = [network, ...analyzePeerPaths(evidence.peers), analyzeTurnLog(evidence.turn)];
+  const facts = Object.assign({}, ...parts.map((part) => part.facts));
+  const unclearNotes = unclear.map(
+    ({ line, field }) => `What line ${line} means: this value of “${field}” is not known here.`,
+  );
+  // A verdict on the network could depend on a field that was not understood.
+  const relevant = unclear.length > 0 ? parts.slice(1) : parts;
+  const summary = relevant.flatMap((part) => part.summary ?? []).join(' ');
+  // The first part that names a fault supplies the heading.
+  const main =
+    relevant.find(({ causes }) => causes.length > 0) ?? relevant.find((part) => part.summary);
+  const missing = [...unclearNotes, ...parts.flatMap((part) => part.missing)];
+  const nothing = summary === '' && missing.length === 0;
+  return {
+    ...(main?.verdict && { verdict: main.verdict }),
+    summary: summary === '' ? null : summary,
+    advice: relevant.flatMap((part) => part.advice),
+    facts: nothing && networks.length === 0 ? { ...facts, mapping: 'not known' } : facts,
+    lines: markCauses(lines, main?.causes ?? []),
+    missing: nothing ? [NO_EVIDENCE_HINT] : [...new Set(missing)],
+    visualization: createVisualization(evidence),
+  };
+}
+
+function* read(text: CleanText): SlicedTask<number, Answer> {
+  const draft = new EvidenceDraft();
+  const lines: LineAnnotation[] = [];
+  for (const [i, line] of text.lines.entries()) {
+    if (line.text.trim() !== '') {
+      const observations: (Observation | null)[] = [];
+      for (const part of splitLine(line.text)) {
+        const observation = parseLinePart(part);
+        observations.push(observation);
+        if (observation) draft.add(observation, line.number);
+        yield i / text.lines.length;
+      }
+      draft.addProducts(findProducts(line.text.slice(0, 1_000)));
+      lines.push(annotateLine(line, observations));
+    }
+  }
+  const work = buildAnswer(draft.finish(), lines);
+  for (;;) {
+    const step = work.next();
+    if (step.done) return step.value;
+    yield 1;
+  }
+}
+
+export const reading: Grammar = {
+  samples: [
+    {
+      name: 'tailscale netcheck',
+      text: '* UDP: true\n* MappingVariesByDestIP: true\n* PortMapping: ',
+    },
+    {
+      name: 'candidates of a browser',
+      text: 'candidate:1 1 udp 1686052607 203.0.113.10 36646 typ srflx raddr 192.168.1.5 rport 40001',
+    },
+    { name: 'stunclient', text: 'Nat behavior: Endpoint Independent Mapping' },
+    { name: 'a game console', text: 'NAT Type: Strict' },
+  ],
+  maxBytes: 5e6,
+  recognises: ({ text }) => isRecognizedLine(text),
+  read,
+};

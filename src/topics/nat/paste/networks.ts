@@ -1,0 +1,192 @@
+import type { SlicedTask } from '#core/slices.ts';
+import { describeRouter, diagnoseNetwork } from './diagnosis.ts';
+import { type Evidence, findCauseLines, type NetworkReport } from './evidence.ts';
+import { recommendForNetwork } from './network-remedies.ts';
+import { listOpenQuestions } from './open-questions.ts';
+import {
+  type Connectivity,
+  canSimulate,
+  hasCarrierNat,
+  hasDoubleNat,
+  pairNetworks,
+  predictConnectivity,
+} from './pair.ts';
+import { type AnswerPart, EMPTY_PART, formatList } from './part.ts';
+import type { Recommendation } from './recommendation.ts';
+import { recommendRemedies } from './remedies.ts';
+
+const UNKNOWN = 'not known';
+
+/** Verdicts of consoles that have several causes. */
+const isUnreachable = (natType: string | undefined): boolean =>
+  ['Strict', 'Type 3', 'F', 'Failed'].includes(natType ?? '');
+
+/**
+ * Returns the answer's `facts`; an inconclusive test has “not known”, and `words` is a console's
+ * NAT type.
+ */
+function collectFacts(network: NetworkReport): Readonly<Record<string, unknown>> {
+  const { findings, programs, candidates, hasContradiction } = network;
+  const { address, refused, stunFailed, iceFailed, pinged, console: words, ...facts } = findings;
+  const asked = ['tailscale', 'browser', 'stun'].some((program) => programs.has(program as never));
+  const unknown = (key: string, is: boolean) => (is ? { [key]: UNKNOWN } : {});
+  return {
+    ...unknown('mapping', asked),
+    ...unknown('portMapping', programs.has('tailscale')),
+    ...unknown('udp', stunFailed === true),
+    ...unknown('ipv6', candidates !== null),
+    ...facts,
+    ...unknown('mapping', hasContradiction),
+    ...(hasCarrierNat(network) && { carrierNat: true }),
+    ...(hasDoubleNat(network) && { doubleNat: true }),
+    ...(address && programs.has('router') && { public: address }),
+    ...(candidates && { sockets: candidates.sockets, srflx: candidates.reflexiveCount }),
+    ...(words && { words }),
+    ...unknown('cause', isUnreachable(words)),
+  };
+}
+
+const listAdviceTexts = (advice: readonly Recommendation[]): readonly string[] =>
+  advice.map(({ text }) => text);
+
+function* analyzeOneNetwork(
+  network: NetworkReport,
+  product: string | null,
+): SlicedTask<void, AnswerPart> {
+  const [verdict, summary, ...faults] = diagnoseNetwork(network) ?? [null, null];
+  return {
+    ...{ verdict, summary, causes: findCauseLines(network, faults) },
+    advice: listAdviceTexts(yield* recommendForNetwork(network, product)),
+    facts: collectFacts(network),
+    missing: listOpenQuestions(network),
+  };
+}
+
+/** Returns the name from a prompt or heading, or else an ordinal. */
+const getHostName = ({ name }: NetworkReport, i: number): string =>
+  name ?? ['the first machine', 'the second machine'][i] ?? `machine ${i + 1}`;
+
+const CONNECTIVITY_TEXTS: Readonly<
+  Record<Connectivity, readonly [verdict: string, summary: string]>
+> = {
+  direct: ['A direct connection works.', 'They can meet directly.'],
+  relayed: ['These two need a relay.', 'Only a relay joins the two as they are.'],
+  depends: [
+    'A direct connection may work.',
+    'Whether they meet directly depends on what is let in at',
+  ],
+};
+
+/** “: laptop has a hard router, server an easy router”. */
+function describeRouters(networks: readonly NetworkReport[], names: readonly string[]): string {
+  const kinds = networks.map(describeRouter);
+  if (new Set(kinds).size === 1) return `, each with ${kinds[0]}`;
+  return `: ${kinds.map((kind, i) => `${names[i]}${i === 0 ? ' has' : ''} ${kind}`).join(', ')}`;
+}
+
+/** Lists open questions; those common to all networks appear once. */
+function mergeOpenQuestions(
+  networks: readonly NetworkReport[],
+  names: readonly string[],
+): readonly string[] {
+  const all = networks.map((network) => (canSimulate(network) ? [] : listOpenQuestions(network)));
+  return [...new Set(all.flat())].map((text) => {
+    const which = names.filter((_, i) => all[i]!.includes(text));
+    return which.length === networks.length ? text : `Of ${formatList(which)}: ${text}`;
+  });
+}
+
+function listPairQuestions(connectivity: Connectivity, open: string): readonly string[] {
+  if (connectivity === 'relayed') return [];
+  return connectivity === 'direct'
+    ? [
+        'Whether a firewall on either side is in the way: “tailscale ping NAME” prints which way the answers take.',
+      ]
+    : [
+        `What is let in at ${open}: “stunclient --mode filtering SERVER” there, with a server that has two addresses.`,
+      ];
+}
+
+function* analyzeSeveralNetworks(
+  networks: readonly NetworkReport[],
+  product: string | null,
+): SlicedTask<void, AnswerPart> {
+  const names = networks.map(getHostName);
+  const facts = {
+    machines: networks.length,
+    mappings: networks.map(({ findings }) => findings.mapping ?? UNKNOWN),
+  };
+  const summary = `${networks.length === 2 ? 'Two' : networks.length} networks${describeRouters(networks, names)}.`;
+  const [a, b] = networks;
+  if (!a || !b || networks.length > 2 || !networks.every(canSimulate)) {
+    const missing = mergeOpenQuestions(networks, names);
+    const known = networks.filter(canSimulate).length;
+    const verdict =
+      known === 0
+        ? null
+        : known < networks.length
+          ? 'Only a part is known yet.'
+          : 'These are more than two networks.';
+    return { ...EMPTY_PART, verdict, summary: verdict && summary, facts, missing };
+  }
+  if (a.findings.ipv6 && b.findings.ipv6) {
+    return {
+      ...{ ...EMPTY_PART, facts, verdict: 'A direct connection works over IPv6.' },
+      summary: `${summary} Both have IPv6, and meet directly there.`,
+    };
+  }
+  const connectivity = predictConnectivity(a, b);
+  yield;
+  const open =
+    names[
+      networks.findIndex(
+        ({ findings }) => findings.open || findings.mapping === 'endpoint-independent',
+      )
+    ] ?? names[0]!;
+  const circumstances = {
+    product,
+    programs: new Set([...a.programs, ...b.programs]),
+    ipv6: false,
+    names: { a: names[0]!, b: names[1]! },
+  };
+  const [verdict, words] = CONNECTIVITY_TEXTS[connectivity];
+  const hard = networks.filter(({ findings }) => findings.mapping !== 'endpoint-independent');
+  return {
+    verdict,
+    summary: `${summary} ${words}${connectivity === 'depends' ? ` ${open}.` : ''}`,
+    causes:
+      connectivity === 'direct'
+        ? []
+        : hard.flatMap((network) =>
+            findCauseLines(network, [network.findings.udp === false ? 'udp' : 'mapping']),
+          ),
+    advice:
+      connectivity === 'direct'
+        ? []
+        : listAdviceTexts(yield* recommendRemedies(pairNetworks(a, b), circumstances)),
+    facts,
+    missing: listPairQuestions(connectivity, open),
+  };
+}
+
+/** Builds the part of the answer on the NATs in the text. */
+export function* analyzeNetworks({
+  networks,
+  isAmbiguous,
+  products,
+}: Evidence): SlicedTask<void, AnswerPart> {
+  const product = products.size === 1 ? [...products][0]! : null;
+  if (networks.length === 0) return EMPTY_PART;
+  if (isAmbiguous) {
+    return {
+      ...EMPTY_PART,
+      facts: { mapping: UNKNOWN },
+      missing: [
+        'Whether these reports are of one machine or of several: they contradict each other, and have no addresses that tell. Paste one at a time.',
+      ],
+    };
+  }
+  return yield* networks.length === 1
+    ? analyzeOneNetwork(networks[0]!, product)
+    : analyzeSeveralNetworks(networks, product);
+}

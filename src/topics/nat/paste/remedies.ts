@@ -1,0 +1,115 @@
+import type { SlicedTask } from '#core/slices.ts';
+import { simulateConnection } from '../engine/connect.ts';
+import type { PairConfig } from '../engine/pair.ts';
+import { evaluateRemediesSliced, isBetter } from '../engine/remedies/evaluate.ts';
+import { PRODUCT_MENUS } from '../engine/remedies/menus.ts';
+import type { RemedyId } from '../engine/remedies/remedies.ts';
+import type { SourceProgram } from './observation.ts';
+import { SEED, withLocation } from './pair.ts';
+import { type Recommendation, recommendIfEffective } from './recommendation.ts';
+
+/** Facts from the pasted text that shape the advice. */
+interface AdviceContext {
+  /** The router that the text names; null where it names none, or several. */
+  readonly product: string | null;
+  readonly programs: ReadonlySet<SourceProgram>;
+  /** Whether the host has IPv6. */
+  readonly ipv6: boolean;
+  /** The two machines of the text, where it has two. */
+  readonly names?: Readonly<Record<'a' | 'b', string>>;
+}
+
+type AdviceTemplate = (
+  context: Omit<AdviceContext, 'product'> & { readonly menu: string },
+) => string;
+
+const describePort = (programs: ReadonlySet<SourceProgram>): string =>
+  programs.has('tailscale')
+    ? 'the UDP port of Tailscale (41641, unless it was started with another)'
+    : 'the UDP port of the program';
+
+const STATIC_PORT = 'two machines can then not use the same port for one destination';
+
+/** Advice that connects any pair; a browser has no TURN server unless one is configured. */
+export const TURN_ADVICE =
+  'Name a TURN server in “iceServers”; it carries everything where no direct way is found, at the cost of its traffic.';
+
+/** Each with its cost or its condition. `menu` is empty where the router is not known. */
+const ADVICE_TEMPLATES: Partial<Record<RemedyId, AdviceTemplate>> = {
+  ask: ({ menu }) =>
+    `Switch on UPnP or NAT-PMP in the router${menu}, if every program in this network may then open ports to the internet.`,
+  'static-port': ({ menu }) =>
+    menu
+      ? `Keep the port of outgoing UDP${menu}; ${STATIC_PORT}.`
+      : `On pfSense and OPNsense, an outbound NAT rule with Static Port keeps the port of outgoing UDP; ${STATIC_PORT}.`,
+  forward: ({ menu, programs }) =>
+    `Forward ${describePort(programs)} to this machine${menu}, if it may be open to everybody.`,
+  ipv6: ({ ipv6 }) =>
+    ipv6
+      ? 'Use IPv6, which this machine has, if the other side has it too.'
+      : 'Use IPv6 on both sides, if both providers have it.',
+  'let-udp-out': ({ programs }) =>
+    programs.has('tailscale')
+      ? 'Let UDP out to any port, 3478 among them, if whoever runs the firewall agrees; until then the relay carries everything over TCP.'
+      : 'Let UDP out, if whoever runs the firewall agrees; until then a relay over TCP is the only way.',
+  'turn-tcp': () => TURN_ADVICE,
+};
+
+/** Remedies that the program in question cannot use: a browser takes another port each time. */
+const UNUSABLE: Partial<Record<SourceProgram, readonly RemedyId[]>> = {
+  browser: ['forward', 'ask'],
+  console: ['forward', 'ipv6'],
+};
+
+/** Whether a change is enough only where the other side is easy to meet. */
+function needsEasyPeer(before: PairConfig, after: PairConfig): boolean {
+  const [was, is] = [before, after].map((config) =>
+    simulateConnection(withLocation('mobile-hard', config, 'b'), SEED),
+  );
+  return !isBetter(is!, was!);
+}
+const EASY_PEER = ' This alone is enough only if the other side’s router is an easy one.';
+
+/** The engine orders remedies by cost, so the cheapest are kept. */
+const MAX_RECOMMENDATIONS = 4;
+
+/** Returns the remedies that work in simulation, with the product's menu paths. */
+export function* recommendRemedies(
+  config: PairConfig,
+  { product, ...context }: AdviceContext,
+): SlicedTask<void, readonly Recommendation[]> {
+  const { programs, ipv6, names } = context;
+  const before = programs.has('browser') ? { ...config, relay: false } : config;
+  const { works } = yield* evaluateRemediesSliced(before, SEED);
+  const alone = works.filter(({ and, side }) => !and && (names || side !== 'b'));
+  const unusable = [...programs].flatMap((program) => UNUSABLE[program] ?? []);
+  const recommendations: Recommendation[] = [];
+  for (const id of new Set(alone.map(({ remedy }) => remedy))) {
+    const template = ADVICE_TEMPLATES[id];
+    const menu = PRODUCT_MENUS[id]?.find((each) => each.product === product);
+    // Advice for other products is omitted if the text names one.
+    const isElsewhere = id === 'static-port' && product !== null && !menu;
+    if (!template || unusable.includes(id) || isElsewhere) continue;
+    const text = template({
+      ...context,
+      menu: menu ? ` (${menu.product}: ${menu.path})` : '',
+    });
+    const same = alone.filter(({ remedy }) => remedy === id);
+    const sides = same.flatMap(({ side }) => side ?? []);
+    const place = names && sides.length > 0 ? formatSidePrefix(sides, names) : '';
+    const after = same[0]!.config;
+    const condition = !names && needsEasyPeer(before, after) ? EASY_PEER : '';
+    const some = yield* recommendIfEffective(place + text + condition, before, after);
+    if (id === 'ipv6' && ipv6) recommendations.unshift(...some);
+    else recommendations.push(...some);
+  }
+  return recommendations.slice(0, MAX_RECOMMENDATIONS);
+}
+
+function formatSidePrefix(
+  sides: readonly ('a' | 'b' | 'both')[],
+  names: Readonly<Record<'a' | 'b', string>>,
+): string {
+  if (sides.includes('both')) return 'On both sides: ';
+  return `At ${sides.map((side) => names[side as 'a' | 'b']).join(' or ')}: `;
+}

@@ -1,0 +1,73 @@
+import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
+import {
+  type BirthdayAction,
+  birthdayEngine,
+  isFirstTrialFinished,
+} from '../engine/birthday/engine.ts';
+import { DEMO_SEED } from '../engine/birthday/formula.ts';
+import type { BirthdayState } from '../engine/birthday/types.ts';
+
+const TRIALS_PER_FRAME = 50;
+/** Number of initial frames with one guess each. */
+const SINGLE_GUESS_FRAMES = 6;
+const GUESSES_PER_FRAME = 8;
+
+function course(state: BirthdayState): BirthdayAction | null {
+  const { config, openedCount, guessCount, hits } = state;
+  if (openedCount < config.sockets) return { type: 'open', count: config.sockets - openedCount };
+  if (!isFirstTrialFinished(state))
+    return { type: 'guess', count: guessCount < SINGLE_GUESS_FRAMES ? 1 : GUESSES_PER_FRAME };
+  const left = config.runs + 1 - hits.length;
+  // The first batch is one trial short, because the first trial counts towards it.
+  const count = Math.min(
+    left,
+    hits.length % TRIALS_PER_FRAME === 0
+      ? TRIALS_PER_FRAME
+      : TRIALS_PER_FRAME - (hits.length % TRIALS_PER_FRAME),
+  );
+  return left > 0 ? { type: 'runs', count } : null;
+}
+
+const scenarioDefaults = {
+  seed: DEMO_SEED,
+  course,
+  maxFrames: 400,
+  labels: {
+    start: ({ index }) => index === 0,
+    open: ({ events }) => events.some(({ kind }) => kind === 'open'),
+    hit: ({ events }) => events.some(({ kind }) => kind === 'hit'),
+    'five-hundred': ({ state }) => state.hits.length >= 500,
+  },
+  figures: ['Birthday'],
+  poster: 'five-hundred',
+} satisfies Partial<ScenarioOf<typeof birthdayEngine>>;
+
+/**
+ * Parameters from the sources that describe the technique: 256 sockets, 2,048 guesses at 100 a
+ * second.
+ */
+const DEFAULT_CONFIG = { sockets: 256, probes: 2048, rate: 100, runs: 499 } as const;
+
+export const birthdayScenarios: readonly AnyScenario[] = [
+  defineScenario(birthdayEngine, {
+    ...scenarioDefaults,
+    id: 'birthday',
+    title: 'Port guessing: 256 sockets, 2,048 guesses',
+    summary: 'One side opens many ports, the other guesses: half the time fewer than 175 do.',
+    config: DEFAULT_CONFIG,
+    opening: {
+      from: 'open',
+      prompt:
+        'B has opened 256 ports to A, and A knows none of them. How long does it have to guess?',
+      buttonLabel: 'Guess',
+    },
+  }),
+  defineScenario(birthdayEngine, {
+    ...scenarioDefaults,
+    id: 'few-guesses',
+    title: 'Port guessing: 256 sockets, 174 guesses',
+    summary: 'As many guesses as hit half the time.',
+    isVariant: true,
+    config: { ...DEFAULT_CONFIG, probes: 174 },
+  }),
+];

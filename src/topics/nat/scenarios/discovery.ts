@@ -1,0 +1,107 @@
+import * as v from 'valibot';
+import { type AnyScenario, defineScenario, type Frame, type ScenarioOf } from '#core/engine.ts';
+import { type DiscoveryAction, discoveryEngine, withKind } from '../engine/discovery/engine.ts';
+import type { TestId } from '../engine/discovery/tests.ts';
+import {
+  DEFAULT_DISCOVERY,
+  type DiscoveryConfig,
+  STUN_ALTERNATE,
+} from '../engine/discovery/topology.ts';
+import type { DiscoveryEvent, DiscoveryState } from '../engine/discovery/types.ts';
+import { DEVICE_KIND_IDS, formatDeviceKind, getDeviceKind } from '../engine/kinds.ts';
+import { isSameEndpoint } from '../engine/net/address.ts';
+
+export type DiscoveryFrame = Frame<DiscoveryState, DiscoveryAction, DiscoveryEvent>;
+type DiscoveryScenario = ScenarioOf<typeof discoveryEngine>;
+
+/** Enough frames for five tests, each sent three times. */
+const MAX_FRAMES = 200;
+
+const endsTest =
+  (id: TestId) =>
+  ({ events }: DiscoveryFrame): boolean =>
+    events.some((event) => 'test' in event && event.test === id);
+
+const LABELS: DiscoveryScenario['labels'] = {
+  start: ({ index }) => index === 0,
+  'behind-a-nat': endsTest('mapping-1'),
+  'asked-elsewhere': endsTest('mapping-2'),
+  verdict: ({ events }) => events.some((event) => event.kind === 'verdict'),
+};
+
+/** Label of the filtering test's response where the filter drops it. */
+const DROP_LABELS: DiscoveryScenario['labels'] = {
+  dies: ({ events }) => events.some((event) => event.kind === 'drop'),
+};
+const PASS_LABELS: DiscoveryScenario['labels'] = {
+  enters: ({ events }) =>
+    events.some(
+      (event) => event.kind === 'pass' && isSameEndpoint(event.packet.from, STUN_ALTERNATE),
+    ),
+};
+
+const createScenarioBase = (config: DiscoveryConfig) =>
+  ({
+    config,
+    // Only the device kind is configurable.
+    configSchema: v.pipe(
+      v.object({ kind: v.picklist(DEVICE_KIND_IDS) }),
+      v.transform((changed) => withKind(config, changed)),
+    ),
+    describeSettings: ({ kind }) => [
+      `In front of the host: ${formatDeviceKind(getDeviceKind(kind))}`,
+    ],
+    seed: 7,
+    course: (state) =>
+      discoveryEngine.refusalReason(state, { type: 'next' }) === null ? { type: 'next' } : null,
+    maxFrames: MAX_FRAMES,
+    figures: ['Discovery'],
+    opening: {
+      from: 0,
+      prompt: 'Two servers can each tell this machine where they see it. Will they say the same?',
+      buttonLabel: 'Ask them',
+    },
+    poster: 'verdict',
+  }) satisfies Partial<DiscoveryScenario>;
+
+export const discoveryScenarios: readonly AnyScenario[] = [
+  defineScenario(discoveryEngine, {
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'port-restricted-cone' }),
+    id: 'discover-cone',
+    title: 'STUN tests of a port-restricted cone',
+    summary: 'The same port toward every server, and answers only from where one has asked.',
+    labels: { ...LABELS, ...DROP_LABELS },
+  }),
+  defineScenario(discoveryEngine, {
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'symmetric' }),
+    id: 'discover-symmetric',
+    isVariant: true,
+    title: 'STUN tests of a symmetric NAT',
+    summary: 'Every server sees another port.',
+    labels: { ...LABELS, ...DROP_LABELS },
+  }),
+  defineScenario(discoveryEngine, {
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'linux' }),
+    id: 'discover-linux',
+    isVariant: true,
+    title: 'STUN tests of Linux',
+    summary: 'It keeps its port for three questions, and so looks endpoint-independent.',
+    labels: { ...LABELS, ...DROP_LABELS },
+  }),
+  defineScenario(discoveryEngine, {
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'full-cone' }),
+    id: 'discover-full-cone',
+    isVariant: true,
+    title: 'STUN tests of a full cone',
+    summary: 'An answer comes in from an address that nobody has written to.',
+    labels: { ...LABELS, ...PASS_LABELS },
+  }),
+  defineScenario(discoveryEngine, {
+    ...createScenarioBase({ ...DEFAULT_DISCOVERY, kind: 'restricted-cone', fresh: false }),
+    id: 'discover-used-port',
+    isVariant: true,
+    title: 'STUN tests from a used port',
+    summary: 'Asked from the port of the mapping tests, a restricted cone passes for a full one.',
+    labels: { ...LABELS, ...PASS_LABELS },
+  }),
+];

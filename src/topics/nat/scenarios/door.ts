@@ -1,0 +1,46 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { type DoorsAction, type DoorsState, doorsEngine } from '../engine/doors/engine.ts';
+
+const SEND_ACTIONS = { a: { type: 'send', by: 'a' }, b: { type: 'send', by: 'b' } } as const;
+const WAIT_ACTION = { type: 'wait' } as const;
+const SCRIPT: readonly DoorsAction[] = [
+  SEND_ACTIONS.a,
+  SEND_ACTIONS.b,
+  WAIT_ACTION,
+  WAIT_ACTION,
+  WAIT_ACTION,
+];
+
+/** Returns the most instructive next action, which the scenario's course takes as well. */
+export function suggestAction({ lastPacket, net }: DoorsState): DoorsAction {
+  if (lastPacket)
+    return lastPacket.fate === 'dead'
+      ? SEND_ACTIONS[lastPacket.by === 'a' ? 'b' : 'a']
+      : WAIT_ACTION;
+  return Object.values(net.tables).some(({ mappings }) => mappings.length > 0)
+    ? WAIT_ACTION
+    : SEND_ACTIONS.a;
+}
+
+export const doorScenarios: readonly AnyScenario[] = [
+  defineScenario(doorsEngine, {
+    id: 'two-doors',
+    title: 'Two doors that open from the inside only',
+    summary: 'The first packet dies at the other’s door, and leaves its own ajar.',
+    config: { thief: false },
+    course: (state, { actionCount }) => (actionCount < SCRIPT.length ? suggestAction(state) : null),
+    maxFrames: 200,
+    labels: {
+      dies: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'dead',
+      enters: ({ events: [event] }) => event?.kind === 'sent' && event.fate === 'arrived',
+      shut: ({ events: [event] }) => event?.kind === 'waited' && event.shut.length > 0,
+    },
+    opening: {
+      from: 0,
+      prompt: 'A wants to talk to B. Each door opens from the inside only.',
+      buttonLabel: 'Send a packet',
+    },
+    figures: ['Doors'],
+    poster: 'dies',
+  }),
+];

@@ -1,0 +1,23 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { birthdayScenarios } from './birthday.ts';
+import { checklistScenarios } from './checklist.ts';
+import { customNetworkScenarios } from './custom-network.ts';
+import { discoveryScenarios } from './discovery.ts';
+import { doorScenarios } from './door.ts';
+import { inspectorScenarios } from './inspector.ts';
+import { matrixScenarios } from './matrix.ts';
+import { pathScenarios } from './path.ts';
+import { traversalScenarios } from './traversal.ts';
+
+/** Every named run of this topic, in the order of the article. */
+export const scenarios: readonly AnyScenario[] = [
+  ...doorScenarios,
+  ...traversalScenarios,
+  ...inspectorScenarios,
+  ...matrixScenarios,
+  ...discoveryScenarios,
+  ...birthdayScenarios,
+  ...checklistScenarios,
+  ...pathScenarios,
+  ...customNetworkScenarios,
+];

@@ -1,0 +1,100 @@
+import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
+import { isFinished, isUdpAllowed, type PathAction, pathEngine } from '../engine/path/engine.ts';
+import type { PathConfig, PathEvent, PathState } from '../engine/path/types.ts';
+
+type PathScenario = ScenarioOf<typeof pathEngine>;
+
+/** Tailscale's heartbeat interval and path timeout; half a second between messages. */
+const DEFAULT_CONFIG: PathConfig = {
+  a: 'port-restricted-cone',
+  b: 'port-restricted-cone',
+  messageIntervalMs: 500,
+  messageCount: 14,
+  probeIntervalMs: 1000,
+  heartbeatIntervalMs: 3000,
+  pathTimeoutMs: 6500,
+  outage: null,
+};
+
+/** Advances the run, and blocks UDP during the configured outage. */
+function course(state: PathState): PathAction | null {
+  const { config, net } = state;
+  if (isFinished(state)) return null;
+  const { outage } = config;
+  if (outage) {
+    const out = net.now >= outage.from && net.now < outage.to;
+    if (isUdpAllowed(state, 'a') === out) return { type: 'udp', side: 'a', allowed: !out };
+  }
+  return { type: 'next' };
+}
+
+const scenarioDefaults = { seed: 5, course, maxFrames: 400, figures: ['Path'], poster: 'end' };
+
+const startLabels: PathScenario['labels'] = {
+  start: ({ index }) => index === 0,
+  'first-words': ({ events }) => events.some(({ kind }) => kind === 'message'),
+};
+const end = ({ state }: { readonly state: PathState }): boolean => isFinished(state);
+
+const findsDirectPath = ({ events }: { readonly events: readonly PathEvent[] }): boolean =>
+  events.some((event) => event.kind === 'way' && event.route === 'direct');
+const hasDirectMessage = ({ events }: { readonly events: readonly PathEvent[] }): boolean =>
+  events.some((event) => event.kind === 'message' && !event.relayed);
+
+export const pathScenarios: readonly AnyScenario[] = [
+  defineScenario(pathEngine, {
+    ...scenarioDefaults,
+    id: 'upgrade',
+    title: 'The relay first, then directly',
+    summary: 'The first words take the long way. Meanwhile both look for a shorter one.',
+    config: DEFAULT_CONFIG,
+    labels: { ...startLabels, found: findsDirectPath, directly: hasDirectMessage, end },
+  }),
+  defineScenario(pathEngine, {
+    ...scenarioDefaults,
+    id: 'and-back',
+    title: 'Directly, and back to the relay',
+    summary:
+      'A’s network stops letting UDP out. Some words are lost, and then the relay takes over.',
+    config: { ...DEFAULT_CONFIG, messageCount: 44, outage: { from: 5000, to: 16_000 } },
+    labels: {
+      ...startLabels,
+      found: findsDirectPath,
+      stops: ({ events }) => events.some((e) => e.kind === 'udp' && !e.allowed),
+      'gives-up': ({ events }) => events.some((e) => e.kind === 'way' && e.to === null),
+      end,
+    },
+  }),
+  defineScenario(pathEngine, {
+    ...scenarioDefaults,
+    id: 'relay-for-good',
+    title: 'Two hard NATs stay with the relay',
+    summary: 'No way is found, and nothing is lost by having looked for one.',
+    isVariant: true,
+    config: { ...DEFAULT_CONFIG, a: 'symmetric', b: 'symmetric' },
+    labels: {
+      ...startLabels,
+      died: ({ events }) => events.some(({ kind }) => kind === 'died'),
+      end,
+    },
+  }),
+  defineScenario(pathEngine, {
+    ...scenarioDefaults,
+    id: 'peer-relay',
+    title: 'A peer relay: a relay of one’s own',
+    summary: 'Two hard NATs, and a third machine beside B with one open port.',
+    config: { ...DEFAULT_CONFIG, a: 'symmetric', b: 'symmetric', hasPeerRelay: true },
+    labels: {
+      ...startLabels,
+      'through-c': ({ events }) =>
+        events.some((event) => event.kind === 'message' && event.route === 'peer-relay'),
+      end,
+    },
+    opening: {
+      from: 0,
+      prompt:
+        'Two hard NATs, and a relay far away. Beside B stands a third machine, C, with one open port. How long do their messages take?',
+      buttonLabel: 'Let them talk',
+    },
+  }),
+];

@@ -1,0 +1,30 @@
+import type { Proof } from '#core/comparison.ts';
+
+const COMMON = {
+  referenceHeading: 'What was recorded',
+  engineHeading: 'What our engine says',
+  command: 'npx vitest run src/topics/once/engine/delivery',
+};
+
+export const deliveryProofs: readonly Proof[] = [
+  {
+    ...COMMON,
+    id: 'outbox',
+    comparisonFiles: ['outbox'],
+    figures: ['LateCommit'],
+    summary: 'orders as PostgreSQL 15 gave them to a relay',
+    title: 'Reading an outbox: PostgreSQL and our engine',
+    method:
+      'Two or three writers each inserted a row and committed it, while a relay looked once or twice, and once more at the end. Every order ran on PostgreSQL with six relays: by id, by time, marking rows, below pg_snapshot_xmin (“horizon”), from the log, and from messages in the log without a table. In an order, a writer’s letter is first its insert and then its commit, and R is a look. The result lists whose events each look gave, separated by |. The table shows the orders of two writers and one look; all are compared.',
+  },
+  {
+    ...COMMON,
+    id: 'offset',
+    comparisonFiles: ['offset'],
+    figures: ['Offset'],
+    summary: 'crashes as NATS JetStream redelivered after them',
+    title: 'Acknowledgements: JetStream and our engine',
+    method:
+      'A consumer of NATS JetStream took three messages, finished and acknowledged some of them in a given order, and stopped. Then the messages that came again were noted. Each order ran with an acknowledgement that covers all before it, as an offset does (“offset”), and with one for each message (“each”). The offset that moves only without a gap is computed, and Kafka itself was not measured.',
+  },
+];

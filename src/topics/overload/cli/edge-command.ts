@@ -1,0 +1,57 @@
+import { runToEnd } from '#core/slices.ts';
+import { BadInput, type CliCommand, type CommandInput, parseChoiceOption } from '#core/topic.ts';
+import { PRODUCT_IDS } from '../engine/products.ts';
+import { parseCount, parseDuration } from '../engine/quantities.ts';
+import { reportEdge } from '../paste/edge-report.ts';
+import { type Numbers, toService } from '../paste/numbers.ts';
+
+/** Numeric options by name: kind of value, and summary. */
+const OPTIONS = {
+  rate: ['n', 'calls a second, without retries'],
+  workers: ['n', 'calls that are worked on at once'],
+  work: ['time', 'work of one call: 100, 100ms or 0.1s'],
+  timeout: ['time', 'time after which a try is given up'],
+  tries: ['n', 'tries of a call, the first included'],
+  retries: ['n', 'tries after the first, instead of --tries'],
+  layers: ['n', 'layers that each have so many tries; default 1'],
+  places: ['n', 'places in the line; default: no limit'],
+} as const;
+
+function parseNumbers({ options }: CommandInput): Numbers {
+  const given = Object.entries(OPTIONS).filter(([name]) => options[name] !== undefined);
+  const entries = given.map(([name, [kind]]) => {
+    const text = String(options[name]);
+    const value = kind === 'time' && /[a-z]$/i.test(text) ? parseDuration(text) : parseCount(text);
+    if (Number.isFinite(value)) return [name, value];
+    const example = kind === 'time' ? 'a time such as 100, 100ms or 1.5s' : 'a number such as 4';
+    throw new BadInput(`--${name} takes ${example}, not ${JSON.stringify(text)}.`);
+  });
+  const numbers: Numbers = Object.fromEntries(entries);
+  const absent = ['rate', 'workers', 'work', 'timeout', 'tries'].filter(
+    (name) => !(name in numbers) && !(name === 'tries' && 'retries' in numbers),
+  );
+  if (absent.length > 0) throw new BadInput(`It needs --${absent.join(', --')}.`);
+  return numbers;
+}
+
+export const edgeCommand: CliCommand = {
+  name: 'edge',
+  summary: 'Find the stop that ends a service, and the load below which it heals.',
+  helpFooter: 'Example: --rate 28 --workers 4 --work 100ms --timeout 1s --tries 4',
+  arguments: [],
+  options: [
+    ...Object.entries(OPTIONS).map(([name, [value, summary]]) => ({
+      flag: `--${name}`,
+      value,
+      summary,
+    })),
+    { flag: '--product', value: 'name', summary: `words of the advice: ${PRODUCT_IDS.join(', ')}` },
+  ],
+  async run(input) {
+    const service = toService(parseNumbers(input));
+    if (typeof service === 'string') throw new BadInput(service);
+    const product = parseChoiceOption(input, 'product', PRODUCT_IDS) ?? 'other';
+    const { verdict, summary, facts, advice } = runToEnd(reportEdge(service, product));
+    return { output: { summary: `${verdict} ${summary}`, ...facts, advice }, passed: true };
+  },
+};

@@ -1,0 +1,16 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { cureScenarios } from './cure.ts';
+import { loadScenarios } from './load.ts';
+import { mapScenarios } from './map.ts';
+import { stopScenarios } from './stop.ts';
+import { tailScenarios } from './tail.ts';
+import { yoursScenarios } from './yours.ts';
+
+export const scenarios: readonly AnyScenario[] = [
+  ...stopScenarios,
+  ...mapScenarios,
+  ...loadScenarios,
+  ...cureScenarios,
+  ...tailScenarios,
+  ...yoursScenarios,
+];

@@ -1,0 +1,31 @@
+import { createScriptedCourse, defineScenario } from '#core/engine.ts';
+import { loadEngine, MAX_STEPS, PLACES, STEP_MS } from '../engine/load-steps.ts';
+
+const LATER_LOADS = [70, 100, 110, 100, 70, 40, 30, 24] as const;
+
+const thereAndBack = defineScenario(loadEngine, {
+  id: 'there-and-back',
+  title: 'There and back',
+  summary:
+    'The load rises until the server tips over, and falls again. The server stays stuck at loads that it carried with ease.',
+  config: 20,
+  course: createScriptedCourse(LATER_LOADS.map((load) => ({ type: 'load', load }) as const)),
+  maxFrames: MAX_STEPS + 1,
+  labels: {
+    calm: ({ index }) => index === 0,
+    full: ({ state }) => state.points.at(-1)!.load === 100,
+    tipped: ({ events }) => events.some(({ kind }) => kind === 'collapse'),
+    'normal-again': ({ state }) => state.points.some(({ load, share }) => load === 70 && !share),
+    healed: ({ events }) => events.some(({ kind }) => kind === 'recovery'),
+  },
+  opening: {
+    from: 'calm',
+    prompt: `No stop this time, and ${PLACES} places in the line. Every ${STEP_MS / 1000} seconds the load changes: up until it is too much, then down again.`,
+    buttonLabel: 'Raise the load',
+  },
+  storyPause: 'tipped',
+  figures: ['Load'],
+  poster: 'healed',
+});
+
+export const loadScenarios = [thereAndBack];

@@ -1,0 +1,90 @@
+import { defineScenario } from '#core/engine.ts';
+import { atTime, createLanesEngine, type LanesState, lanesCourse } from '../engine/lanes.ts';
+import { countLost, countRecentAnswers, getContents } from '../engine/measure.ts';
+import { formatAmount, formatDuration, formatShare, formatTries } from '../engine/quantities.ts';
+import { MODEL_STOP_AT, toTrial } from '../engine/remedies.ts';
+import { getServiceLoad, MODEL_TIMEOUT, toModelTime } from '../engine/service.ts';
+import { type YoursConfig, yoursConfigSchema } from '../engine/yours-config.ts';
+
+/** Model times from the end of the stop until an emergency remedy, and until the last frame. */
+const STUCK_FOR = 5 * MODEL_TIMEOUT;
+const OBSERVED_FOR = 11 * MODEL_TIMEOUT;
+
+function toLanes({ service, stops, remedy }: YoursConfig) {
+  const [upper, lower] = stops.map((ms) => toModelTime(service, ms)) as [number, number];
+  const until = MODEL_TIMEOUT * Math.ceil((MODEL_STOP_AT + upper + OBSERVED_FOR) / MODEL_TIMEOUT);
+  const toSchedule = (stop: number) => ({ stop, stuckFor: STUCK_FOR, observedFor: 0 });
+  return [
+    { ...toTrial(service, null, toSchedule(upper)), until },
+    { ...toTrial(service, remedy, toSchedule(remedy ? upper : lower)), until },
+  ];
+}
+
+function describeLane(state: LanesState<YoursConfig>, lane: number): string {
+  const { traces, now } = state;
+  const trace = traces[lane]!;
+  const { at, duration } = trace.settings.disturbances![0]!;
+  const restart = trace.settings.interventions?.find(({ closeFor }) => closeFor);
+  if (now < at + duration) return 'stands still, and its line grows';
+  if (restart && restart.at <= now && now < restart.at + restart.closeFor!) return 'restarts';
+  const { queued, running } = getContents(trace, now);
+  const isLate = [...running, ...queued].some(({ abandonedAt }) => abandonedAt <= now);
+  if (isLate && countRecentAnswers(trace, now) === 0) return 'works only for callers who have left';
+  if (isLate) return 'answers some, and works for others who have left';
+  if (queued.length > 0) return 'answers, and works off its line';
+  return countLost(trace, now) === 0 ? 'has lost nobody' : 'answers everybody again';
+}
+
+const engine = createLanesEngine<YoursConfig>({
+  toLanes,
+  levers: [],
+  story: { label: 'Timeout', includes: ({ kind }) => ['tick', 'stop', 'wake'].includes(kind) },
+  caption(state) {
+    const { service } = state.config;
+    if (state.now < MODEL_STOP_AT)
+      return `Both run at ${formatShare(getServiceLoad(service))}, and answer everybody.`;
+    const elapsed = ((state.now - MODEL_STOP_AT) * service.timeout) / MODEL_TIMEOUT;
+    const time = elapsed === 0 ? 'Now' : `After ${formatDuration(elapsed)}`;
+    return `${time} the upper one ${describeLane(state, 0)}. The lower one ${describeLane(state, 1)}.`;
+  },
+});
+
+const yourService = defineScenario(engine, {
+  id: 'your-service',
+  title: 'Your own service',
+  summary: 'Five numbers give the stop that ends a service, and each remedy is played against it.',
+  config: {
+    service: { rate: 120, workers: 8, work: 50, timeout: 500, tries: 3 },
+    product: 'other',
+    stops: [600, 400],
+    remedies: [
+      'retries-off-restart',
+      'token-budget',
+      'deadline',
+      'short-line',
+      'twice-the-workers',
+    ],
+    remedy: null,
+  },
+  configSchema: yoursConfigSchema,
+  describeConfig: ({ service: { rate, timeout, tries }, stops }) => ({
+    title: `A stop of ${formatDuration(stops[0])} at ${formatAmount(rate)} calls a second`,
+    summary: `Each caller has ${formatTries(tries)} of ${formatDuration(timeout)}.`,
+  }),
+  course: lanesCourse,
+  maxFrames: 60_000,
+  labels: {
+    calm: atTime(MODEL_STOP_AT - MODEL_TIMEOUT),
+    stopped: atTime(MODEL_STOP_AT),
+    end: ({ state }) => lanesCourse(state) === null,
+  },
+  opening: {
+    from: 'calm',
+    prompt: 'Here is an example service, twice. Stop it, or put in your own numbers below.',
+    buttonLabel: 'Stop them both',
+  },
+  figures: ['Yours'],
+  poster: 'end',
+});
+
+export const yoursScenarios = [yourService];

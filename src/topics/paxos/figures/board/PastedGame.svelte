@@ -1,0 +1,15 @@
+<script lang="ts">
+import GameField from '#paste/games/GameField.svelte';
+import type { FigureControlsProps } from '#player/stage.ts';
+import { checkerScenario } from '../../scenarios/small.ts';
+
+const { open }: FigureControlsProps = $props();
+const EXAMPLE = `members: A, B, C
+ask 0            # A: prepare(0)
+promise 0: A, B  # B: promise(0)
+propose 0 green  # A: accept(0, x)
+vote 0: A, B     # B: accepted(0)`;
+const loadGrammar = async () => (await import('../../games/text-game.ts')).reading;
+</script>
+
+<GameField {open} {loadGrammar} protocol="Paxos" scenario={checkerScenario} example={EXAMPLE} />

@@ -1,0 +1,155 @@
+import { getLeader } from '../../engine/game/messages.ts';
+import { memberName, valueName } from '../../engine/game/names.ts';
+import { isProtocolAction, type ProtocolAction } from '../../engine/game/protocol.ts';
+import { rules } from '../../engine/game/rules.ts';
+import type { GameAction, GameState } from '../../engine/game/types.ts';
+import { NONE } from '../../engine/spec/types.ts';
+import type { GameFrame } from '../board/board-view.ts';
+import type { FormalPage } from './log-formal.ts';
+
+const VARIABLES = ['maxBal', 'maxVBal', 'maxVal'] as const;
+
+/** A frame in the terms of Paxos.tla: the action taken, its conjuncts, what it changed. */
+export function createFormalPage(
+  before: GameFrame | null,
+  frame: GameFrame,
+  refusedAction: unknown,
+): FormalPage {
+  const { state } = frame;
+  const transition = refusedAction
+    ? { from: state, action: refusedAction as GameAction }
+    : getTransition(before, frame);
+  return {
+    ...createHeading(transition, Boolean(refusedAction)),
+    conditions: transition ? rules.listConjuncts(transition.from, transition.action) : [],
+    effects: transition && !refusedAction ? listEffects(transition, state) : [],
+    memberNames: state.spec.maxBal.map((_, member) => memberName(member)),
+    rows: createVariableRows(before?.state ?? null, state),
+    globalVariables: [],
+    legend: summarizeMessages(state),
+  };
+}
+
+interface Transition {
+  readonly from: GameState;
+  readonly action: GameAction;
+  /** Set if `anyway` forced the action. */
+  readonly isForced?: true;
+}
+
+/** Returns the frame's action; a delivery is mapped to the promise or vote that it triggers. */
+function getTransition(before: GameFrame | null, { action, events }: GameFrame): Transition | null {
+  if (!before || !action) return null;
+  if (action.type === 'anyway') return { from: before.state, action: action.move, isForced: true };
+  const event = events.find((e) => e.kind === 'promise' || e.kind === 'vote');
+  if (action.type !== 'deliver' || !event) return { from: before.state, action };
+  const { ballot, member, value } = event;
+  return event.kind === 'promise'
+    ? { from: before.state, action: { type: 'promise', ballot, member } }
+    : { from: before.state, action: { type: 'vote', ballot, member, value } };
+}
+
+function createHeading(
+  transition: Transition | null,
+  isRefused: boolean,
+): Pick<FormalPage, 'name' | 'note'> {
+  if (!transition)
+    return { name: 'Init', note: 'Nobody has taken part in anything, and nothing is sent.' };
+  const { action, isForced } = transition;
+  if (action.type === 'prune' || (action.type === 'restart' && action.memory === 'lost')) {
+    return {
+      name: `${memberName(action.member)} forgets`,
+      note: 'The specification has no such action: what a member has written down stays.',
+    };
+  }
+  if (!isProtocolAction(action)) {
+    return {
+      name: 'UNCHANGED vars',
+      note: 'The specification does not see this: it is about the table, not the protocol.',
+    };
+  }
+  const note = isForced ? 'was not enabled, and was done all the same.' : '';
+  const { name }: ActionNotation<ProtocolAction> = NOTATION[action.type];
+  return { name: name(action), note: isRefused ? 'was tried, and is not enabled.' : note };
+}
+
+function listEffects({ from, action }: Transition, after: GameState): readonly string[] {
+  if (!isProtocolAction(action)) return [];
+  const { writes }: ActionNotation<ProtocolAction> = NOTATION[action.type];
+  return writes(action, from, after);
+}
+
+interface ActionNotation<Action> {
+  name(action: Action): string;
+  writes(action: Action, from: GameState, after: GameState): readonly string[];
+}
+
+const NOTATION: {
+  readonly [Type in ProtocolAction['type']]: ActionNotation<
+    Extract<ProtocolAction, { readonly type: Type }>
+  >;
+} = {
+  ask: {
+    name: ({ ballot }) => `Phase1a(${ballot})`,
+    writes: ({ ballot }) => [`Send([type |-> "1a", bal |-> ${ballot}])`],
+  },
+  promise: {
+    name: ({ ballot, member }) => `Phase1b(${memberName(member)}), m.bal = ${ballot}`,
+    writes({ ballot, member }, { spec, config }) {
+      const a = memberName(member);
+      const omitsVote = config.board.broken === 'omit-votes';
+      const voted = omitsVote ? NONE : spec.maxVBal[member]!;
+      const value = omitsVote ? NONE : spec.maxVal[member]!;
+      const renumbered = config.board.broken === 'one-number' && value !== NONE;
+      return [
+        `maxBal′[${a}] = ${renumbered ? `maxVBal′[${a}] = ` : ''}${ballot}`,
+        `Send([type |-> "1b", acc |-> ${a}, bal |-> ${ballot}, mbal |-> ${voted}, mval |-> ${formatValue(value)}])`,
+      ];
+    },
+  },
+  propose: {
+    name: ({ ballot, value }) => `Phase2a(${ballot}, ${valueName(value)})`,
+    writes: ({ ballot, value }) => [
+      `Send([type |-> "2a", bal |-> ${ballot}, val |-> ${valueName(value)}])`,
+    ],
+  },
+  vote: {
+    name: ({ ballot, member }) => `Phase2b(${memberName(member)}), m.bal = ${ballot}`,
+    writes({ ballot, member, value }, _, { spec }) {
+      const a = memberName(member);
+      const [maxBal, voted] = [spec.maxBal[member]!, spec.maxVBal[member]!];
+      const numbers =
+        maxBal === voted
+          ? `maxBal′[${a}] = maxVBal′[${a}] = ${maxBal}`
+          : `maxBal′[${a}] = ${maxBal}, maxVBal′[${a}] = ${voted}`;
+      return [
+        `${numbers}, maxVal′[${a}] = ${valueName(spec.maxVal[member]!)}`,
+        `Send([type |-> "2b", acc |-> ${a}, bal |-> ${ballot}, val |-> ${valueName(value)}])`,
+      ];
+    },
+  },
+};
+
+const formatValue = (value: number) => (value === NONE ? 'None' : valueName(value));
+
+function createVariableRows(before: GameState | null, { spec }: GameState): FormalPage['rows'] {
+  return VARIABLES.map((variable) => ({
+    name: `${variable}[a]`,
+    cells: spec[variable].map((now, member) => ({
+      text: variable === 'maxVal' ? formatValue(now) : String(now),
+      changed: before !== null && before.spec[variable][member] !== now,
+    })),
+  }));
+}
+
+function summarizeMessages(state: GameState): string {
+  const counts = ['1a', '1b', '2a', '2b'].map((type) => {
+    const n = state.spec.messages.filter((m) => m.type === type).length;
+    return `${n} of type ${type}`;
+  });
+  const leaders =
+    getLeader(state, 0) === 0
+      ? ' The specification names no leader: whoever has a quorum’s 1b may send the 2a.'
+      : '';
+  return `msgs holds ${counts.join(', ')}.${leaders}`;
+}

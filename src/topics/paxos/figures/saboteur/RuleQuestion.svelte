@@ -1,0 +1,77 @@
+<script lang="ts">
+import type { StageController } from '#player/stage.ts';
+import { CANDIDATE_RULES, type CandidateRule } from '../../engine/saboteur/types.ts';
+import type { BrokenRule } from '../../engine/spec/types.ts';
+
+/**
+ * Buttons for guessing the disabled rule, displayed over the messages and machines once the game
+ * ends.
+ */
+interface Props {
+  guesses: readonly CandidateRule[];
+  brokenRule: BrokenRule | null;
+  controller: StageController | undefined;
+  width: string;
+}
+const { guesses, brokenRule, controller, width }: Props = $props();
+/** Behaviour of the machines without each rule. */
+const RULE_LABELS: Readonly<Record<CandidateRule, string>> = {
+  'ignore-votes': 'Leaders ignore old votes',
+  'break-promise': 'Promises are not kept',
+  'copy-any': 'Leaders copy any old vote',
+  'lower-overwrites': 'A late vote hides a newer one',
+};
+const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
+</script>
+
+<fieldset disabled={!controller || isSolved} style:width>
+  <legend>Which rule was off?</legend>
+  {#each CANDIDATE_RULES as rule (rule)}
+    {@const wasGuessed = guesses.includes(rule)}
+    <button type="button" data-name="guess-{rule}" class:wrong={wasGuessed && rule !== brokenRule} class:right={wasGuessed && rule === brokenRule} disabled={wasGuessed} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
+  {/each}
+</fieldset>
+
+<style>
+  fieldset {
+    position: absolute;
+    inset: 0 auto 0 0;
+    display: flex;
+    flex-direction: column;
+    gap: 5px;
+    margin: 0;
+    padding: 0 8px 6px 0;
+    border: 0;
+    background: var(--board);
+  }
+  legend {
+    float: left;
+    height: 19px;
+    padding: 0;
+    font-size: 15px;
+    font-weight: 700;
+    line-height: 19px;
+  }
+  button {
+    flex: 1;
+    padding: 2px 8px;
+    border: 1.5px solid var(--edge);
+    border-radius: 6px;
+    background: var(--card);
+    color: var(--ink);
+    font-size: 15px;
+    font-weight: 650;
+    line-height: 1.2;
+    cursor: pointer;
+  }
+  button:disabled {
+    cursor: default;
+  }
+  .wrong {
+    color: var(--soft);
+    text-decoration: line-through;
+  }
+  .right {
+    border: 3px solid var(--accent);
+  }
+</style>

@@ -1,0 +1,11 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { boardScenarios } from './board.ts';
+import { incidentScenarios } from './incident.ts';
+import { smallScenarios } from './small.ts';
+
+/** All scenarios of `gameEngine`. */
+export const gameScenarios: readonly AnyScenario[] = [
+  ...boardScenarios,
+  ...smallScenarios,
+  ...incidentScenarios,
+];

@@ -1,0 +1,15 @@
+import type { AnyScenario } from '#core/engine.ts';
+import { fastPaxos } from '#pieces/consensus/fast-paxos/piece.ts';
+import { gameScenarios } from './game.ts';
+import { logScenarios } from './log.ts';
+import { pollScenarios } from './poll.ts';
+import { proposalScenarios } from './proposal.ts';
+
+/** Scenarios of all engines of this topic. */
+export const scenarios: readonly AnyScenario[] = [
+  ...gameScenarios,
+  ...pollScenarios,
+  ...proposalScenarios,
+  ...logScenarios,
+  ...fastPaxos.scenarios,
+];

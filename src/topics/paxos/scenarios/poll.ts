@@ -1,0 +1,52 @@
+import {
+  type AnyScenario,
+  createScriptedCourse,
+  defineScenario,
+  type Frame,
+} from '#core/engine.ts';
+import {
+  type PollAction,
+  type PollConfig,
+  type PollEvent,
+  type PollState,
+  pollEngine,
+} from '../engine/majority-vote/poll.ts';
+
+const FIVE_MEMBERS: PollConfig = { members: 5, values: 3 };
+const [GREEN, BLUE, RED] = [0, 1, 2] as const;
+
+const cast = (member: number, value: number): PollAction => ({ type: 'cast', member, value });
+const hasEvent =
+  (kind: PollEvent['kind']) =>
+  ({ events }: Frame<PollState, PollAction, PollEvent>) =>
+    events.some((e) => e.kind === kind);
+
+const SCENARIO_DEFAULTS = { config: FIVE_MEMBERS, maxFrames: 12, figures: ['Poll'] };
+
+export const pollScenarios: readonly AnyScenario[] = [
+  defineScenario(pollEngine, {
+    ...SCENARIO_DEFAULTS,
+    course: createScriptedCourse([
+      cast(0, RED),
+      cast(1, BLUE),
+      cast(2, RED),
+      cast(3, BLUE),
+      cast(4, GREEN),
+    ]),
+    id: 'split-vote',
+    title: 'A split vote',
+    summary: 'Five members vote as they like, and after the last vote no colour can win any more.',
+    labels: { even: ({ index }) => index === 4, stuck: hasEvent('stuck') },
+    poster: 'stuck',
+  }),
+  defineScenario(pollEngine, {
+    ...SCENARIO_DEFAULTS,
+    course: createScriptedCourse([cast(0, RED), cast(1, BLUE), cast(2, RED), cast(3, RED)]),
+    id: 'majority-vote',
+    title: 'Three of five',
+    summary: 'Red has three votes, and R4’s is not waited for.',
+    labels: { decided: hasEvent('decide') },
+    isVariant: true,
+    poster: 'decided',
+  }),
+];

@@ -1,0 +1,70 @@
+import * as v from 'valibot';
+import { BadInput, type CliCommand } from '#core/topic.ts';
+import { parseJsonFile, readTextFile } from '#paste/command-file.ts';
+import { Unreadable } from '#paste/reading.ts';
+import { cleanText } from '#paste/text.ts';
+import { callSchema, filesSchema, MAX_CALLS, OLD_CONTENT, type Program } from '../engine/calls.ts';
+import { listCrashStates } from '../engine/crash-states.ts';
+import { execute } from '../engine/execution.ts';
+import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
+import { reading } from '../paste/grammar.ts';
+import { readSave } from '../paste/to-save.ts';
+
+const DEFAULT_START = { f: OLD_CONTENT };
+
+const programSchema = v.object({
+  name: v.optional(v.string()),
+  calls: v.pipe(
+    v.array(callSchema),
+    v.maxLength(MAX_CALLS, `${MAX_CALLS} calls are taken at most`),
+  ),
+  start: v.optional(filesSchema),
+});
+
+/** Lists the disks by file system. Throws `BadInput` if a call fails. */
+function listDisks(program: Program) {
+  const disks = FILE_SYSTEM_IDS.map((id) => {
+    const execution = execute(program, FILE_SYSTEMS[id]);
+    const [failed] = execution.failedCalls;
+    if (failed !== undefined)
+      throw new BadInput(
+        `Call ${failed + 1}, ${JSON.stringify(program.calls[failed])}, names a file that is not there. Open it first, or list it in "start".`,
+      );
+    return [id, listCrashStates(execution).map(({ files, ackCount }) => [files, ackCount])];
+  });
+  return Object.fromEntries(disks);
+}
+
+function cutText(text: string, path: string) {
+  // A line of strace may begin with `[pid` or an address in brackets, but not with a brace.
+  if (/^\s*(\{|\[\s*[{["\]])/.test(text)) {
+    const given = parseJsonFile(programSchema, text, path);
+    return { ...given, ...listDisks({ start: given.start ?? DEFAULT_START, calls: given.calls }) };
+  }
+  const { file, start, calls } = readSave(cleanText(text));
+  return { name: file, calls, start, ...listDisks({ start, calls }) };
+}
+
+const cut: CliCommand = {
+  name: 'cut',
+  summary: 'List every disk that a power cut can leave, on any disk, on ext4 and on XFS.',
+  helpFooter: `The file holds the output of strace -f, or calls as JSON:
+  {"calls": [["open", "tmp"], ["write", "tmp", "nn"], ["rename", "tmp", "f"], ["ack"]]}
+Further calls: trunc, append, fsync, close, link, unlink, syncdir. "ack" is where the program
+reports success. A file has one letter for each page; "start" names the files that are there
+before, by default {"f": "oo"}. Each disk is printed as [files, acks before the cut at most].`,
+  arguments: [{ name: 'file', summary: 'JSON with "calls", or strace; - for standard input' }],
+  options: [],
+  async run({ arguments: { file = '' } }, context) {
+    const text = await readTextFile(context, file, reading.maxBytes);
+    try {
+      return { output: cutText(text, file), passed: true };
+    } catch (error) {
+      if (error instanceof RangeError || error instanceof Unreadable)
+        throw new BadInput(`${file}: ${error.message}`);
+      throw error;
+    }
+  },
+};
+
+export const commands: readonly CliCommand[] = [cut];

@@ -1,0 +1,46 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { type BankState, bankCourse, bankEngine, isFinished, TOUR } from '../engine/bank.ts';
+import { analyzeRecording, countVerdict } from '../engine/bank-disks.ts';
+
+const CHOICES = ['Nothing', 'Whole commits', 'Half a transfer'] as const;
+
+const count = ({ recording, callCount }: BankState, verdict: 'lost' | 'broken'): number =>
+  countVerdict(analyzeRecording(recording).disks[callCount]!, verdict);
+
+export const bankScenarios: readonly AnyScenario[] = [
+  defineScenario(bankEngine, {
+    id: 'bank',
+    title: 'A bank in SQLite',
+    summary: 'SQLite’s recorded calls, and what SQLite found on every disk that a cut can leave.',
+    config: null,
+    course: bankCourse,
+    maxFrames: 80,
+    labels: {
+      'first-commit': ({ events }) => events[0]?.kind === 'commit',
+      default: ({ state }) => isFinished(state),
+      ...Object.fromEntries(
+        Object.entries(TOUR).map(([label, recording]) => [
+          label,
+          ({ state }: { state: BankState }) => state.recording === recording,
+        ]),
+      ),
+    },
+    opening: {
+      from: 0,
+      prompt: 'SQLite, with its default settings, makes two transfers. What can a cut leave?',
+      buttonLabel: 'Cut everywhere',
+    },
+    questions: {
+      'wal-normal': {
+        text: 'Two accounts, one power cut, WAL NORMAL: what can be gone?',
+        at: 'wal-full',
+        reveal: 'wal-normal',
+        choices: () => CHOICES,
+        answer: ({ state }) =>
+          CHOICES[count(state, 'broken') > 0 ? 2 : count(state, 'lost') > 0 ? 1 : 0],
+      },
+    },
+    figures: ['Bank'],
+    poster: 'default',
+  }),
+];

@@ -1,0 +1,25 @@
+import { defineScenario } from '#core/engine.ts';
+import { toSave } from '../engine/examples.ts';
+import { yoursConfigSchema, yoursCourse, yoursEngine } from '../engine/yours.ts';
+
+export const yourSave = defineScenario(yoursEngine, {
+  id: 'your-save',
+  title: 'Your own program',
+  summary: 'Paste a trace or name a language, and see what a cut can leave and what would mend it.',
+  config: { ...toSave(['open-tmp', 'write-tmp', 'rename']), fileSystem: 'promise' },
+  configSchema: yoursConfigSchema,
+  describeConfig: ({ file, calls }) => ({
+    title: 'Your own program',
+    summary: `Every disk that a cut can leave of ${file}, which ${calls.length - 1} calls save.`,
+  }),
+  course: yoursCourse,
+  maxFrames: 60,
+  labels: { disks: ({ state }) => state.isCut },
+  opening: {
+    from: 0,
+    prompt: 'This is how sed -i saves a file. Try it, or bring your own program below.',
+    buttonLabel: 'Pull the plug',
+  },
+  figures: ['Yours'],
+  poster: 'disks',
+});

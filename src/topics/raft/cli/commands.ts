@@ -1,0 +1,148 @@
+import {
+  assertComplete,
+  createSearchReport,
+  LIMIT_OPTIONS,
+  parseLimits,
+} from '#core/search/search-command.ts';
+import { runToEnd } from '#core/slices.ts';
+import {
+  BadInput,
+  type CliCommand,
+  type CommandInput,
+  parseChoiceOption,
+  parseIntegerOption,
+} from '#core/topic.ts';
+import { createPlayCommand } from '#paste/games/command.ts';
+import { Unreadable } from '#paste/reading.ts';
+import type { ReplayResult } from '../engine/etcd/run-steps.ts';
+import { InvalidRecording } from '../engine/etcd/script.ts';
+import { formatServer } from '../engine/format.ts';
+import { INVARIANT_IDS } from '../engine/invariants.ts';
+import { type CheckOptions, packedSearch } from '../engine/packed/search.ts';
+import {
+  BROKEN_RULES,
+  type BrokenRule,
+  type RaftAction,
+  type RaftConfig,
+} from '../engine/types.ts';
+import { notation } from '../games/text-game.ts';
+import { replayRecording } from '../paste/recorded-run.ts';
+
+const exploreCommand: CliCommand = {
+  name: 'explore',
+  summary: 'Counts every state of a small board as TLC does, and looks for a lost entry.',
+  arguments: [],
+  options: [
+    { flag: '--servers', value: 'n', summary: 'servers, 3 unless told' },
+    { flag: '--terms', value: 'n', summary: 'terms, 2 unless told' },
+    { flag: '--log', value: 'n', summary: 'entries that a log has room for, 1 unless told' },
+    { flag: '--requests', value: 'n', summary: 'requests of clients, 1 unless told' },
+    { flag: '--restarts', value: null, summary: 'candidates and leaders may restart' },
+    {
+      flag: '--members',
+      value: 'way',
+      summary: 'members change: one at a time (single), or joint',
+    },
+    { flag: '--break', value: 'rule', summary: `one of ${BROKEN_RULES.join(', ')}` },
+    {
+      flag: '--until',
+      value: 'loss',
+      summary: `look for one of ${INVARIANT_IDS.join(', ')} alone`,
+    },
+    { flag: '--symmetry', value: null, summary: 'states that differ in names alone are one' },
+    { flag: '--tidy', value: null, summary: 'throw away messages that nobody will take' },
+    { flag: '--without-news', value: null, summary: 'followers never hear what is committed' },
+    ...LIMIT_OPTIONS,
+  ],
+  async run(input, context) {
+    const config = parseConfig(input);
+    const until = parseChoiceOption(input, 'until', INVARIANT_IDS);
+    const invariants = until ? [until] : INVARIANT_IDS;
+    const symmetry = input.options.symmetry === true;
+    const pruneMessages = input.options.tidy === true;
+    const commitMessages = input.options['without-news'] !== true;
+    const limits = parseLimits(input);
+    const startMs = context.now();
+    const result = runSearch(config, {
+      symmetry,
+      pruneMessages,
+      commitMessages,
+      invariants,
+      ...limits,
+    });
+    assertComplete(result, limits);
+    return createSearchReport(
+      'raft',
+      invariants,
+      result,
+      (context.now() - startMs) / 1000,
+      withServerNames,
+    );
+  },
+};
+
+function runSearch(config: RaftConfig, options: CheckOptions) {
+  try {
+    return runToEnd(packedSearch(config, options));
+  } catch (error) {
+    throw error instanceof RangeError ? new BadInput(error.message) : error;
+  }
+}
+
+function parseConfig(input: CommandInput): RaftConfig {
+  const broken = parseChoiceOption(input, 'break', BROKEN_RULES);
+  const restarts = input.options.restarts === true;
+  if (!restarts && (broken === 'forget-vote' || broken === 'answer-before-disk')) {
+    throw new BadInput(`--break ${broken} shows in a restart alone: add --restarts.`);
+  }
+  return {
+    servers: parseIntegerOption(input, 'servers', 3, { min: 1, max: 5 }),
+    terms: parseIntegerOption(input, 'terms', 2, { min: 1, max: 6 }),
+    places: parseIntegerOption(input, 'log', 1, { min: 1, max: 5 }),
+    requests: parseIntegerOption(input, 'requests', 1, { min: 0, max: 9 }),
+    restarts,
+    members: parseChoiceOption(input, 'members', ['single', 'joint']),
+    broken,
+  };
+}
+
+/** Replaces the server numbers in an action with letters. */
+function withServerNames({ type, server, ...rest }: RaftAction) {
+  const from = 'from' in rest ? { from: formatServer(rest.from) } : {};
+  return { type, server: formatServer(server), ...rest, ...from };
+}
+
+const replayCommand: CliCommand = {
+  name: 'replay',
+  summary: 'Plays what etcd’s Raft has recorded, and says where it goes another way here.',
+  arguments: [
+    { name: 'file', summary: 'a scripted run or an ndjson trace, or - for what is typed in' },
+  ],
+  options: [{ flag: '--break', value: 'rule', summary: 'to see whether the record notices' }],
+  async run(input, context) {
+    const bytes = await context.readFile(input.arguments.file!);
+    const { compared, mismatches } = runReplay(
+      bytes,
+      parseChoiceOption(input, 'break', BROKEN_RULES),
+    );
+    const mismatchCount = new Set(mismatches.map(({ line }) => line)).size;
+    const [first = null] = mismatches;
+    return { output: { compared, same: compared - mismatchCount, first }, passed: first === null };
+  },
+};
+
+function runReplay(bytes: Uint8Array, broken: BrokenRule | null): ReplayResult {
+  try {
+    return runToEnd(replayRecording(bytes, broken));
+  } catch (error) {
+    throw error instanceof InvalidRecording || error instanceof Unreadable
+      ? new BadInput(error.message)
+      : error;
+  }
+}
+
+const playCommand = createPlayCommand(notation, ({ moves }) =>
+  moves.map(({ line, move, caption }) => ({ line, move, says: caption })),
+);
+
+export const commands: readonly CliCommand[] = [exploreCommand, replayCommand, playCommand];

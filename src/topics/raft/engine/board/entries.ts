@@ -1,0 +1,63 @@
+import { listServers } from '../derived.ts';
+import { formatServer, formatServers } from '../format.ts';
+import type { Entry, RaftState } from '../types.ts';
+
+/** Display form of a log entry. */
+export interface EntryView {
+  /** ID shared by all replicas of the entry. */
+  readonly id: string;
+  readonly tone: 'blue' | 'green' | 'red' | 'empty';
+  /** Label; empty for a new leader’s no-op entry. */
+  readonly text: string;
+  readonly term: number;
+  /** Name in captions: “b”, “the empty entry of term 3”, “the change to A and B”. */
+  readonly name: string;
+}
+
+/** The letters of what clients write, by colour; each is one write. */
+const LETTERS = { blue: 'bcd', green: 'gh', red: 'rst' } as const;
+
+/**
+ * Returns blue for A, green for its rival (the last server, or B among three), and red otherwise.
+ */
+function getWriterTone(writer: number, servers: number): keyof typeof LETTERS {
+  if (writer === 0) return 'blue';
+  return writer === (servers > 3 ? servers - 1 : 1) ? 'green' : 'red';
+}
+
+/**
+ * Returns the view of the entry at `index`, from 1. A leader’s first entry in a non-empty log is
+ * shown as a no-op.
+ */
+export function getEntryView(log: readonly Entry[], index: number, servers: number): EntryView {
+  const { term, writer, written = term, members } = log[index - 1]!;
+  const id = `${written}-${writer}-${index}`;
+  if (members) {
+    const set = listServers(members.voters);
+    const text = set.map(formatServer).join('') + (members.joint ? '+' : '');
+    const change = members.joint ? 'joint change' : 'change';
+    return { id, tone: 'empty', text, term, name: `the ${change} to ${formatServers(set)}` };
+  }
+  const before = log[index - 2];
+  if (before && (before.written ?? before.term) !== written) {
+    return { id, tone: 'empty', text: '', term, name: `the empty entry of term ${term}` };
+  }
+  const tone = getWriterTone(writer, servers);
+  const own = log.slice(0, index - 1).filter((entry) => entry.writer === writer).length;
+  const text = LETTERS[tone][own] ?? '?';
+  return { id, tone, text, term, name: text };
+}
+
+/** Lists the entries that leaders have committed, each with the term of the commit. */
+export function listCommittedEntries({
+  termRecords,
+  servers,
+}: RaftState): readonly { readonly entry: EntryView; readonly term: number }[] {
+  return termRecords.flatMap((row, t) =>
+    row.flatMap(({ leaderLog, leaderCommit }) =>
+      (leaderLog ?? [])
+        .slice(0, leaderCommit)
+        .map((_, i) => ({ entry: getEntryView(leaderLog!, i + 1, servers.length), term: t + 1 })),
+    ),
+  );
+}

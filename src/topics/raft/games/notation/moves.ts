@@ -1,0 +1,86 @@
+import { isName, isWildcard } from '#paste/games/members.ts';
+import type { Statement } from '#paste/games/statements.ts';
+import type { Line } from '#paste/text.ts';
+
+export const VERBS = {
+  timeout: ['timeout stand stands campaign campaigns candidate', 'A times out'],
+  vote: ['vote votes voted', 'B, C vote for A'],
+  refuse: ['refuse refuses reject rejects', 'C refuses A'],
+  request: ['requestvote request-vote', 'A -> B: RequestVote(term=1)'],
+  lead: ['lead leads leader elected wins become-leader', 'A leads'],
+  write: ['write writes client-request', 'A writes'],
+  copy: [
+    'copy copies replicate replicates append appends appendentries append-entries',
+    'A copies to B, C up to 1',
+  ],
+  commit: ['commit commits advance-commit', 'A commits 1'],
+  announce: ['announce announces commit-index', 'A announces to B up to 1'],
+  change: ['change changes change-members', 'A changes members to A, B'],
+  crash: ['crash crashes crashed', 'A crashes'],
+  restart: ['restart restarts restarted recovers', 'A restarts'],
+} as const;
+type Verb = keyof typeof VERBS;
+
+export const MAX_TERM = 99;
+
+/** Move with the names of the text. Absent numbers default to the actor's latest. */
+export interface Move {
+  readonly line: Line;
+  readonly verb: Verb;
+  /** Acting servers; for a message, the one candidate or leader that sent the request. */
+  readonly actors: readonly string[];
+  /** Receivers of a request, or the new voters of a `change`. */
+  readonly peers: readonly string[];
+  readonly term: number | undefined;
+  readonly after: number | undefined;
+  readonly upTo: number | undefined;
+}
+
+function assignRoles(
+  move: Move,
+  { subjects, recipients }: Statement<Verb>,
+  words: readonly string[],
+): Move | null {
+  const { verb } = move;
+  const names = [...subjects, ...recipients, ...words];
+  if (['vote', 'refuse', 'request', 'copy', 'announce', 'change'].includes(verb)) {
+    const isReply = subjects.length > 0 && (verb === 'vote' || verb === 'refuse');
+    const actors = isReply ? names.slice(subjects.length) : names.slice(0, subjects.length || 1);
+    const peers = isReply ? subjects : names.slice(1);
+    return actors.length === 1 && !isWildcard(actors[0]!) && peers.length > 0
+      ? { ...move, actors, peers }
+      : null;
+  }
+  if (names.length === 0 || recipients.length > 0) return null;
+  if (verb !== 'commit' && verb !== 'write')
+    return subjects.length > 0 && words.length > 0 ? null : { ...move, actors: names };
+  const [actor, operand, excess] = names;
+  if (subjects.length > 1 || excess !== undefined) return null;
+  // Entries have no content, so the label of a write is dropped.
+  if (verb === 'write' || operand === undefined) return { ...move, actors: [actor!] };
+  return /^\d{1,3}$/.test(operand) ? { ...move, actors: [actor!], upTo: Number(operand) } : null;
+}
+
+/** Parses `vote A: B C`, `B votes for A in term 2` or `A -> B: AppendEntries`; `null` if malformed. */
+export function parseMove(statement: Statement<Verb>): Move | null {
+  const { line, verb } = statement;
+  let text = statement.operands.join(' ');
+  const takeNumber = (keyword: string): number | undefined => {
+    const match = new RegExp(`\\b(?:${keyword}) (\\d{1,3})(?= |$)`, 'i').exec(text);
+    if (match) text = text.replace(match[0], '');
+    return match ? Number(match[1]) : undefined;
+  };
+  const term = takeNumber('(?:in |of )?term');
+  const after = verb === 'copy' ? takeNumber('after|prevLogIndex') : undefined;
+  const upTo = ['copy', 'commit', 'announce'].includes(verb)
+    ? takeNumber('(?:up to )?(?:index|place|entry)|up ?to')
+    : undefined;
+  if (term !== undefined && (term < 1 || term > MAX_TERM)) return null;
+  const words = text.split(' ').filter((word) => !/^(?:|to|for|members|→)$/i.test(word));
+  const move = assignRoles(
+    { line, verb, actors: [], peers: [], term, after, upTo },
+    statement,
+    words,
+  );
+  return move && [...move.actors, ...move.peers, ...words].every(isName) ? move : null;
+}

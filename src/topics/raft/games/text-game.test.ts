@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import { readAnyText } from '#catalog/grammars.ts';
+import { openLink } from '#core/link.ts';
+import { runToEnd } from '#core/slices.ts';
+import { getBranch } from '#core/timeline.ts';
+import { createGameLink } from '#paste/games/command.ts';
+import { cleanText } from '#paste/text.ts';
+import { becomeLeader, campaign, commit, replicate, vote, write } from '../engine/builders.ts';
+import { anyGame } from '../scenarios/board.ts';
+import { notation, reading } from './text-game.ts';
+
+const play = (text: string) => notation.play(cleanText(text).lines);
+const read = (text: string) => runToEnd(reading.read(cleanText(text)));
+
+/** Figure 8 (a) to (d) of the Raft paper, without the common first entry. */
+const FIGURE_8 = `S1 stands for term 2
+S2, S3 vote for S1
+S1 leads
+S1 writes
+S1 copies to S2
+S1 crashes
+S5 stands for term 3
+S3, S4 and S5 vote for S5
+S5 leads
+S5 writes
+S5 crashes
+S1 restarts
+S1 stands for term 4
+S2, S3 vote for S1
+S1 leads
+S1 copies to S2, S3
+S1 commits
+S1 crashes
+S5 restarts
+S5 stands for term 5
+S2, S3, S4 vote for S5
+S5 leads
+S5 copies to S2, S3, S4`;
+
+test('figure 8: the commit is refused, and the suggested repair blocks S5 as in (e)', () => {
+  const { summary, advice } = read(FIGURE_8);
+  expect(summary).toMatch(/^Line 17: S1 may not commit place 1/);
+  expect(advice[1]).toMatch(/\nboard without commit-by-counting$/);
+  const repaired = FIGURE_8.replace('S1 commits', advice[0]!.replace(/.*\n/, ''));
+  expect(read(repaired).summary).toContain('S2 does not vote for S5');
+});
+
+test('figure 8: without the rule S5 leads without the entry, also in the link', async () => {
+  const game = play(`${FIGURE_8}\nWithout commit by counting`);
+  expect(game).toMatchObject({ refused: null, outcome: { violationLine: 22 } });
+  const url = new URL(createGameLink('raft', game)!, 'https://example.org');
+  const { timeline, branch, frame, notice } = await openLink(anyGame, url.searchParams);
+  expect(notice).toBeNull();
+  expect(getBranch(timeline, branch).frames[frame]!.state.servers).toEqual(
+    game.moves.at(-1)!.state.servers,
+  );
+});
+
+test.each([
+  'timeout a\nvote a: b\nlead a\nwrite a\ncopy a: b\ncommit a',
+  '1 times out\n2 votes for 1\n1 leads\n1 writes\n1 copies to 2\n1 commits 1',
+  '- Ada Stands # first\n- Ben votes for Ada.\n- Ada becomes leader of term 1\n- Ada writes x\n- Ada replicates index 1 to Ben\n- ADA commits',
+  'n0: timeout\nn0 -> n1: RequestVote(term=1)\nn0: leader\nn0: write(x)\nn0 -> n1: AppendEntries(term=1, prevLogIndex=0)\nn0: commit(1)',
+])('%j is recognised as one committed write', async (text) => {
+  expect(play(text).moves.map(({ action }) => action)).toEqual(
+    [
+      campaign('A'),
+      vote(1, 'A', 'B'),
+      becomeLeader('A'),
+      write('A'),
+      replicate(1, 'A', 1, 'B'),
+      commit('A', 1),
+    ].flat(),
+  );
+  expect((await readAnyText(text)).analysis?.kind).toBe('raft-game');
+});
+
+test.each([
+  ['A stands\nA leads', 'Line 2: A cannot lead', 'B votes for A\nA leads'],
+  ['A stands\nB crashes\nB votes for A', 'Line 3: B can do nothing', 'B restarts\nB votes for A'],
+  ['A stands\nB refuses A', 'Line 2: B has no reason to refuse A', 'B votes for A'],
+  ['A stands\nA stands for term 1', 'Line 2: A cannot do that in term 1', 'A times out'],
+])('%j is refused with a legal replacement', (text, cause, repair) => {
+  const { summary, advice } = read(text);
+  expect(summary).toContain(cause);
+  expect(advice[0]!.replace(/.*\n/, '')).toBe(repair);
+});
+
+test('a negated move gets no verdict', () => {
+  expect(read('Ada stands\nBen does not vote for Ada').summary).toBeNull();
+});
+
+test('a game that the figure cannot draw is still judged', () => {
+  const answer = read('7 servers\nA stands\nB, C vote for A\nA leads');
+  expect(answer).toMatchObject({ verdict: 'Line 4 breaks a rule.', visualization: null });
+});
+
+test('every sample line is accepted', () => {
+  for (const [, example] of Object.values(notation.verbs))
+    expect(read(example).summary).not.toBeNull();
+});

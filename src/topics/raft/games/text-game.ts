@@ -1,0 +1,195 @@
+import * as v from 'valibot';
+import { withCustomConfig } from '#core/engine.ts';
+import { createGameGrammar } from '#paste/games/answer.ts';
+import { createAliases, type Game, type Notation, parseMoves } from '#paste/games/game.ts';
+import { listMemberNames, resolveNames } from '#paste/games/members.ts';
+import { parseSetup } from '#paste/games/setup.ts';
+import { parseStatement, stripDecoration } from '#paste/games/statements.ts';
+import type { Grammar } from '#paste/reading.ts';
+import type { Line } from '#paste/text.ts';
+import { boardEngine } from '../engine/board/board-engine.ts';
+import { createRaftConfig } from '../engine/builders.ts';
+import { formatIndexRange, formatServer } from '../engine/format.ts';
+import { INVARIANTS } from '../engine/invariants.ts';
+import { BROKEN_RULES, type RaftAction, type RaftConfig, type RaftState } from '../engine/types.ts';
+import { anyGame } from '../scenarios/board.ts';
+import { findRefusal, isNoOp, toActions } from './notation/actions.ts';
+import { type Move, parseMove, VERBS } from './notation/moves.ts';
+
+interface PlayedMove {
+  readonly line: number;
+  readonly move: string;
+  readonly caption: string;
+  readonly action: RaftAction;
+  readonly state: RaftState;
+}
+
+interface RaftGame extends Game {
+  readonly moves: readonly PlayedMove[];
+}
+
+/** Invariants with the heading of their violation, most severe first. */
+const CHECKS = [
+  ['Two leaders in one term.', INVARIANTS['one-leader']],
+  ['A committed entry is lost.', INVARIANTS['two-truths']],
+  ['A committed entry is not safe.', INVARIANTS.doomed],
+  ['A committed entry is not safe.', boardEngine.invariants.kept],
+  ['A read can be stale.', INVARIANTS['stale-read']],
+] as const;
+
+/** Lists replacements for a refused move: its missing prerequisites, the other reply, an election. */
+function listRepairs(
+  { verb, actors: [actor], line }: Move,
+  server: string,
+  running: readonly string[],
+): readonly string[] {
+  const text = stripDecoration(line.text);
+  const others = running.filter((name) => name.toLowerCase() !== actor!.toLowerCase());
+  const groups = [...others, others.join(', ')];
+  const timeout = `${actor} times out`;
+  const prerequisites = [
+    `${server} restarts`,
+    `${actor} leads`,
+    ...groups.map((group) => `${group} ${group.includes(',') ? 'vote' : 'votes'} for ${actor}`),
+    ...groups.map((group) => `${actor} copies to ${group}`),
+    timeout,
+  ];
+  const ownTermCommit = `${actor} writes\n${actor} copies to ${others.join(', ')}\n${actor} commits`;
+  const byVerb: Partial<Record<Move['verb'], string>> = {
+    vote: `${server} refuses ${actor}`,
+    refuse: `${server} votes for ${actor}`,
+    commit: ownTermCommit,
+    change: `${ownTermCommit}\n${text}`,
+  };
+  return [
+    ...(verb === 'refuse' ? [] : prerequisites).map((first) => `${first}\n${text}`),
+    byVerb[verb] ?? timeout,
+    timeout,
+    `${actor} writes`,
+  ];
+}
+
+function describeAction(state: RaftState, action: RaftAction, { verb }: Move): string {
+  const name = formatServer(action.server);
+  if (verb === 'crash') return `${name} crashes`;
+  if (action.type !== 'request-vote' || verb === 'request')
+    return boardEngine.describe(state, action);
+  return `${name} ${verb === 'vote' ? 'votes for' : 'refuses'} ${formatServer(action.from)} in term ${action.term}`;
+}
+
+function playMoves(
+  script: readonly Move[],
+  members: readonly string[],
+  config: RaftConfig,
+): Pick<RaftGame, 'moves' | 'refused' | 'repairs'> {
+  const moves: PlayedMove[] = [];
+  const crashed = new Set<number>();
+  let state = boardEngine.init(config, 0);
+  for (const move of script) {
+    for (const actor of resolveNames(members, move.actors)) {
+      // The engine has no downtime: its `restart` action is applied at the crash.
+      if (move.verb === 'restart' && crashed.delete(actor)) continue;
+      for (const action of toActions(state, move, actor, resolveNames(members, move.peers))) {
+        if (isNoOp(state, action, move)) continue;
+        const label = { line: move.line.number, move: describeAction(state, action, move) };
+        const refusal = findRefusal(state, action, move, crashed.has(action.server));
+        if (refusal) {
+          const running = members.filter((_, i) => !crashed.has(i));
+          return {
+            moves,
+            refused: { ...label, ...refusal },
+            repairs: listRepairs(move, members[action.server]!, running),
+          };
+        }
+        const step = boardEngine.step(state, action);
+        state = step.state;
+        moves.push({ ...label, caption: boardEngine.caption(state, step.events), action, state });
+      }
+      if (move.verb === 'crash') crashed.add(actor);
+    }
+  }
+  return { moves, refused: null, repairs: [] };
+}
+
+function judge(moves: readonly PlayedMove[], committed: number): Game['outcome'] {
+  for (const [verdict, check] of CHECKS) {
+    const move = moves.find(({ state }) => check(state));
+    if (move) return { verdict, summary: check(move.state)!, violationLine: move.line };
+  }
+  const result =
+    committed > 0
+      ? `${formatIndexRange(1, committed)} of the log ${committed > 1 ? 'are' : 'is'} committed`
+      : 'no leader has committed an entry';
+  return {
+    verdict: committed > 0 ? 'Nothing committed is lost here.' : 'Nothing is committed yet.',
+    summary: `Every move is allowed, and ${result}.`,
+    violationLine: null,
+  };
+}
+
+function play(lines: readonly Line[]): RaftGame {
+  const setup = parseSetup(lines, BROKEN_RULES);
+  const script = parseMoves(lines, VERBS, parseMove);
+  const mentions = script.flatMap(({ actors, peers, line }) =>
+    [...actors, ...peers].map((name) => ({ name, line: line.number })),
+  );
+  const members = listMemberNames(mentions, setup.names, setup.counts.member);
+  const count = (verb: Move['verb']) =>
+    script.flatMap((move) => (move.verb === verb ? resolveNames(members, move.actors) : [])).length;
+  // The model's bounds exceed what the text needs, so that they refuse no move.
+  const terms = Math.max(2, ...script.map(({ term = 0 }) => term)) + count('timeout');
+  const entries = count('write') + count('change') + 2;
+  const changeMode = setup.broken === 'leave-joint-early' ? 'joint' : 'single';
+  const config = createRaftConfig([terms, entries, entries], {
+    servers: members.length,
+    restarts: true,
+    members: count('change') > 0 ? changeMode : null,
+    broken: setup.broken,
+  });
+  const run = playMoves(script, members, config);
+  const servers = run.moves.map(({ state, action }) => state.servers[action.server]!);
+  const committed = Math.max(0, ...servers.map(({ commit }) => commit));
+  const drawn = { ...config, places: Math.max(2, ...servers.map(({ log }) => log.length)) };
+  const fitsFigure = v.is(anyGame.configSchema!, drawn) && run.moves.length < anyGame.maxFrames;
+  const outcome = judge(run.moves, committed);
+  return {
+    ...run,
+    setup,
+    members,
+    outcome,
+    aliases: createAliases(members.map((name, i) => [name, formatServer(i)])),
+    translate: (sentence) =>
+      sentence.replaceAll(
+        /\b[A-I]\b(?! client)/g,
+        (letter) => members[letter.charCodeAt(0) - 65] ?? letter,
+      ),
+    facts: { committed, violation: outcome.violationLine === null ? null : outcome.summary },
+    scenario: fitsFigure ? withCustomConfig(anyGame, drawn) : null,
+    deviations: run.moves.map(({ action }, at) => ({ at, action })),
+  };
+}
+
+/** Words of moves that Paxos and SQL do not have. */
+const DISTINCTIVE_WORD =
+  /time[sd]? ?out|stand|campaign|candidate|vote[sd]? for \S+$|vote [a-z]|request|lead|elected|writes|cop[yi]|replicate|append|commits/i;
+
+/** Games of Raft as text; docs/games-as-text.md has the format. */
+export const notation: Notation<RaftGame> = {
+  topic: 'raft',
+  sample: { name: 'moves of Raft', text: 'A times out\nB votes for A\nA leads' },
+  verbs: VERBS,
+  rules: BROKEN_RULES,
+  recognises(line) {
+    const statement = DISTINCTIVE_WORD.test(line.text) && parseStatement(line, VERBS);
+    const move = statement && parseMove(statement);
+    // Settings such as `timeout: 30` or `timeout: 3s`, and log messages also contain the verbs.
+    return Boolean(
+      move &&
+        move.actors.length === 1 &&
+        !/^\d\d|^[\d.]+m?s$|^\d[mh]$|^(?:true|false)$/i.test(move.actors[0]!),
+    );
+  },
+  play,
+};
+
+export const reading: Grammar = createGameGrammar(notation);

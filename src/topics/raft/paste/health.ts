@@ -1,0 +1,150 @@
+import { formatList } from '#core/format.ts';
+import { getQuorumSize, getShortNames } from '../engine/status/members.ts';
+import { CLIENT_ERRORS } from './client-errors.ts';
+import { isAddress } from './columns.ts';
+import { type Evidence, filterFacts, type HealthCheck } from './evidence.ts';
+import { type LocatedFinding, oneOrList, type Report } from './report.ts';
+
+/** The answer of one endpoint, and the line that it stands in. */
+type LocatedCheck = HealthCheck & { readonly line: number };
+
+/** Errors that reject the request itself and imply nothing about health. */
+const AUTH_ERROR_IDS = ['user', 'permission', 'certificate'];
+
+const findClientError = ({ error }: HealthCheck) =>
+  CLIENT_ERRORS.find(({ pattern }) => pattern.test(error));
+
+const formatStatusRequest = (endpoints: string) =>
+  `Who leads, how large the databases are, and alarms: etcdctl --endpoints=${endpoints} endpoint status -w table.`;
+
+function summarizeChecks(
+  names: readonly string[],
+  checks: readonly LocatedCheck[],
+): LocatedFinding {
+  const up = names.filter((_, i) => checks[i]!.healthy);
+  const down = names.filter((_, i) => !checks[i]!.healthy);
+  const quorumSize = getQuorumSize(names.length);
+  const faultTolerance = up.length - quorumSize;
+  const lines = checks.filter(({ healthy }) => !healthy).map(({ line }) => line);
+  if (names.length === 1) {
+    return {
+      ...{ id: 'health', tone: up.length === 1 ? 'good' : 'bad', lines },
+      verdict: up.length === 1 ? 'The cluster has a leader.' : 'No leader was reached.',
+      message:
+        up.length === 1
+          ? `${names[0]} answered a read through the leader, so there is one.`
+          : `${names[0]} could not be read through a leader: it is not reached, or it knows none.`,
+      help: 'Ask it and the others for their status, which needs no leader.',
+    };
+  }
+  if (up.length === 0) {
+    return {
+      ...{ id: 'health', tone: 'bad', verdict: 'No leader was reached.', lines },
+      message: `None of the ${names.length} endpoints asked could be read through a leader: none of them is reached, or nobody leads.`,
+      help: 'Ask each of them for its status, which needs no leader.',
+    };
+  }
+  if (down.length === 0) {
+    return {
+      ...{ id: 'health', tone: 'good', verdict: 'Nothing is wrong in this check.' },
+      message: `All ${names.length} endpoints answered a read through the leader, so there is one. Whether a put is accepted, this check does not tell in every version.`,
+      help: '',
+    };
+  }
+  const reserve =
+    faultTolerance > 0
+      ? `${faultTolerance} more may fail`
+      : 'no more may fail, or nothing can be written';
+  return {
+    ...{ id: 'health', tone: faultTolerance > 0 ? 'watch' : 'bad', lines },
+    verdict: 'Not every member answers.',
+    message: `${up.length} of ${names.length} answered a read through the leader, so there is one; ${formatList(down)} did not. If these are all voters, ${reserve}.`,
+    help: `Find out why ${formatList(down)} did not answer: is etcd running there, and what does its log say? “unhealthy cluster” is only what etcdctl prints when any one fails.`,
+  };
+}
+
+/** Learners answer no reads, so that this check cannot ask them. */
+const reportLearners = (learners: readonly HealthCheck[]): Report => ({
+  findings: [
+    {
+      ...{ id: 'learner', tone: 'good', verdict: 'A learner cannot be checked so.' },
+      message: `${formatList(getShortNames(learners))} ${learners.length === 1 ? 'is a learner' : 'are learners'}, which this check cannot ask.`,
+      help: '',
+    },
+  ],
+  facts: { learner: oneOrList(getShortNames(learners)), healthy: 'not known' },
+  missing: [formatStatusRequest(learners.map(({ endpoint }) => endpoint).join(','))],
+});
+
+/** Reports on `etcdctl endpoint health` output. */
+export function reportHealth(evidence: Evidence): Report {
+  // Version 2 of etcdctl prints health and members together.
+  const isV2 = filterFacts(evidence, 'listed').some(({ member }) => member.leads !== null);
+  const byEndpoint = new Map(
+    filterFacts(evidence, 'health').map(({ check, line }) => [check.endpoint, { ...check, line }]),
+  );
+  const all = [...byEndpoint.values()];
+  const learners = all.filter(({ error }) => /not supported for learner/.test(error));
+  const checks = all.filter((check) => !learners.includes(check));
+  if (checks.length === 0) return reportLearners(learners);
+  const isNamed = checks.length > 0 && checks.every(({ endpoint }) => isAddress(endpoint));
+  const endpoints = isNamed ? checks.map(({ endpoint }) => endpoint).join(',') : 'A,B,C';
+  const names = getShortNames(checks);
+  const alarms = checks.flatMap(({ error }) => /\b(NOSPACE|CORRUPT)\b/.exec(error)?.[1] ?? []);
+  const refused = checks
+    .map(findClientError)
+    .find((clientError) => AUTH_ERROR_IDS.includes(clientError?.id ?? ''));
+  const healthy = checks.filter((check) => check.healthy).length;
+  if (refused && healthy === 0) {
+    const { error, line } = checks.find((check) => findClientError(check) === refused)!;
+    const { id, verdict, message, help } = refused;
+    return {
+      findings: [{ ...{ id, verdict, message, help }, tone: 'watch', lines: [line] }],
+      facts: { cause: refused.pattern.exec(error)![0], healthy: 'not known' },
+      missing: [refused.missing],
+    };
+  }
+  if (alarms.length > 0) {
+    const isFull = alarms[0] === 'NOSPACE';
+    const clientError = CLIENT_ERRORS.find(({ id }) => id === (isFull ? 'no-space' : 'corrupt'))!;
+    const answering = checks.filter(({ healthy: is, error }) => is || /alarm/i.test(error)).length;
+    const reason = isFull
+      ? 'some database has reached its quota, so every put is refused'
+      : 'one member is reported to hold other data than the rest, so every write is refused';
+    return {
+      findings: [
+        {
+          ...{ id: clientError.id, tone: 'bad', verdict: clientError.verdict },
+          lines: checks
+            .filter(({ error }) => /\b(?:NOSPACE|CORRUPT)\b/.test(error))
+            .map(({ line }) => line),
+          message: `${answering === checks.length ? `All ${answering}` : `${answering} of ${checks.length}`} members answer. They count as unhealthy because of an alarm: ${reason}.`,
+          help: clientError.help,
+        },
+      ],
+      facts: { answering, alarm: alarms[0] },
+      missing: [clientError.missing],
+    };
+  }
+  const down = names.filter((_, i) => !checks[i]!.healthy);
+  return {
+    findings:
+      isV2 && down.length === 0
+        ? [
+            {
+              ...{ id: 'health', tone: 'good', verdict: 'Nothing is wrong in this check.' },
+              ...{ message: `All ${healthy} are healthy.`, help: '' },
+            },
+          ]
+        : [
+            summarizeChecks(names, checks),
+            ...(learners.length > 0 ? reportLearners(learners).findings : []),
+          ],
+    facts: {
+      healthy,
+      ...(down.length > 0 ? { unhealthy: oneOrList(down) } : {}),
+      ...(healthy > 0 ? { mayFail: Math.max(0, healthy - getQuorumSize(checks.length)) } : {}),
+    },
+    missing: isV2 ? [] : [formatStatusRequest(endpoints)],
+  };
+}

@@ -1,0 +1,130 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync, gzipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { runToEnd } from '#core/slices.ts';
+import {
+  BUNDLED_DIR,
+  MISSING_DATA_WARNING,
+  readBundledScript,
+  readSharedTrace,
+} from '../engine/etcd/testing/scripts.ts';
+import type { BrokenRule } from '../engine/types.ts';
+import { replayRecording } from './recorded-run.ts';
+
+const encode = (text: string) => new TextEncoder().encode(text);
+const replay = (bytes: Uint8Array, broken: BrokenRule | null = null) =>
+  runToEnd(replayRecording(bytes, broken));
+
+/** The first 300 events of etcd’s own trace of ten servers. */
+const bundledTrace = new Uint8Array(readFileSync(`${BUNDLED_DIR}/trace.ndjson.gz`));
+const lines = new TextDecoder().decode(gunzipSync(bundledTrace)).split('\n');
+const shared = readSharedTrace();
+if (!shared) console.warn(MISSING_DATA_WARNING);
+
+describe('a trace of real servers', () => {
+  test('has the same answers and the same states at every event', () => {
+    expect(replay(bundledTrace)).toMatchObject({ compared: 300, mismatches: [] });
+  });
+
+  test.skipIf(!shared)('matches in its full length', () => {
+    expect(replay(shared!)).toMatchObject({ compared: 4_888, mismatches: [] });
+  });
+
+  /** No script detects this bug. */
+  test('detects a follower that truncates its log on every append', () => {
+    expect(replay(bundledTrace, 'cut-every-time').mismatches[0]).toMatchObject({ line: 268 });
+  });
+
+  test.each([
+    ['"type":"MsgVoteResp","term":2,"from":"5"', '"type":"MsgVoteResp","term":3,"from":"5"', 88],
+    [
+      '"Ready","nid":"2","state":{"term":2,"vote":"2","commit":6},"role":"StateLeader","log":7',
+      '"Ready","nid":"2","state":{"term":2,"vote":"2","commit":7},"role":"StateLeader","log":7',
+      149,
+    ],
+  ])('gives a mismatch if %s is altered', (from, to, line) => {
+    const text = lines.join('\n');
+    expect(text).toContain(from);
+    expect(replay(encode(text.replace(from, to))).mismatches[0]).toMatchObject({ line });
+  });
+
+  test.each([
+    [[...lines.slice(0, 3), '{"event":'], 'Line 4 is no JSON: “{"event":”.'],
+    [[lines[0]!, '{"level":"debug"}'], 'Line 2 is no event of a trace: at event'],
+    [lines.slice(75, 80), 'Line 1: server 2 has not begun yet.'],
+  ])('with a wrong line is refused, and the line named', (wrong, message) => {
+    expect(() => replay(encode(wrong.join('\n')))).toThrow(message);
+  });
+});
+
+describe('a run as editors and loggers save it', () => {
+  const script = readBundledScript('campaign');
+  test.each([
+    ['with the line ends of Windows', encode(script.replaceAll('\n', '\r\n'))],
+    ['in UTF-16', new Uint8Array(Buffer.from(`\ufeff${script}`, 'utf16le'))],
+    ['in a fence of Markdown', encode(`\`\`\`\n${script}\n\`\`\``)],
+    ['with blanks at the ends of lines', encode(script.replaceAll('\n', ' \n'))],
+  ])('%s', (_, bytes) => {
+    expect(replay(bytes)).toMatchObject({
+      compared: replay(encode(script)).compared,
+      mismatches: [],
+    });
+  });
+
+  test('a container’s log wraps each line of a trace', () => {
+    const wrapped = lines
+      .filter(Boolean)
+      .map((line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr' }));
+    expect(replay(encode(wrapped.join('\n')))).toMatchObject({ compared: 300, mismatches: [] });
+  });
+});
+
+test('a file that is too large is refused with its size', () => {
+  expect(() => replay(new Uint8Array(21_000_000))).toThrow(/21 MB, and 20 MB are read at most/);
+});
+
+describe('a message', () => {
+  const { steps } = replay(encode(readBundledScript('probe_and_replicate')));
+  const getCaptions = (line: number, type: string) =>
+    steps
+      .filter((moment) => moment.line === line && moment.received?.type === type)
+      .map(({ caption }) => caption);
+
+  /** The script has the same numbers, in etcd’s words. */
+  test.each([
+    [
+      384,
+      'MsgVote',
+      2,
+      'S4 refuses: its own log ends at 21 in term 6, and that of S1 ends at 20 in term 6, which is older. Term 8 is newer than 6, so S4 leads no more.',
+    ],
+    [
+      611,
+      'MsgApp',
+      0,
+      'S5 refuses: the message builds on an entry of term 6 at 20, and it has one of term 7 there.',
+    ],
+    [
+      709,
+      'MsgApp',
+      1,
+      'S7 agrees with S1 up to entry 13. After that the terms differ, so it drops 8 entries and takes 8 entries, up to 21. All up to 21 is committed.',
+    ],
+    [
+      571,
+      'MsgAppResp',
+      0,
+      'S4 has all up to 21. With that a majority has 21, which is of term 8, so it is committed.',
+    ],
+  ])('at line %i, %s, comes with the rule behind its answer', (line, type, which, message) => {
+    expect(getCaptions(line, type)[which]).toBe(message);
+  });
+});
+
+test.each([
+  [encode('\n\n'), 'There is no command in it, and no event.'],
+  [encode('campaign 1'), 'Line 1 has no ---- after it'],
+  [gzipSync(encode('x')).fill(7, 10, 14), 'It begins as gzip does, and is none'],
+])('a file that is no recording is rejected with a message', (bytes, message) => {
+  expect(() => replay(bytes)).toThrow(message);
+});

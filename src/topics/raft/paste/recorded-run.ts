@@ -1,0 +1,71 @@
+import { gunzipSync } from 'fflate';
+import { formatInteger } from '#core/format.ts';
+import type { SlicedTask } from '#core/slices.ts';
+import { Unreadable } from '#paste/reading.ts';
+import { cleanTextSliced, decodeText } from '#paste/text.ts';
+import { compareScript, type ReplayResult } from '../engine/etcd/run-steps.ts';
+import { InvalidRecording } from '../engine/etcd/script.ts';
+import { compareTrace } from '../engine/etcd/trace-validator.ts';
+import type { BrokenRule } from '../engine/types.ts';
+
+/** Limit after decompression: ten times the size of etcd’s example trace. */
+const MAX_BYTES = 20_000_000;
+/** Limit in characters: about twenty times etcd’s longest script. */
+const MAX_SCRIPT_LENGTH = 1_000_000;
+
+/** Throws `Unreadable` where a file is larger than is read. A run is followed from its first line on. */
+export function assertLength(bytes: number): void {
+  if (bytes <= MAX_BYTES) return;
+  const [actual, limit] = [bytes, MAX_BYTES].map(
+    (size) => `${formatInteger(Math.round(size / 1e6))} MB`,
+  );
+  throw new Unreadable(
+    `The run has ${actual}, and ${limit} are read at most. Its beginning is enough, up to the moment that matters.`,
+  );
+}
+
+/**
+ * Replays and compares an etcd script or trace, gzipped or not. Yields the number of steps
+ * compared. Throws `InvalidRecording`, with the line if known, or `Unreadable`.
+ */
+export function* replayRecording(
+  bytes: Uint8Array,
+  broken: BrokenRule | null = null,
+): SlicedTask<number, ReplayResult> {
+  const source = yield* decodeRecording(bytes);
+  if (source.trimStart().startsWith('{')) return yield* compareTrace(source, broken);
+  if (source.length > MAX_SCRIPT_LENGTH)
+    throw new InvalidRecording('That is too long for a scripted run.');
+  const run = yield* compareScript(source, broken);
+  if (run.compared === 0) throw new InvalidRecording('There is no command in it, and no event.');
+  return run;
+}
+
+/** The text of a file without what editors and loggers have added; each line keeps its number. */
+function* decodeRecording(bytes: Uint8Array): SlicedTask<number, string> {
+  const plain = bytes[0] === 0x1f && bytes[1] === 0x8b ? inflate(bytes) : bytes;
+  assertLength(plain.length);
+  const work = cleanTextSliced(decodeText(plain));
+  let step = work.next();
+  for (; !step.done; step = work.next()) yield 0;
+  const lines: string[] = [];
+  for (const { number, text } of step.value.lines) {
+    while (lines.length < number - 1) lines.push('');
+    lines.push(text);
+  }
+  return lines.join('\n');
+}
+
+/** A gzip file ends with the length of what is in it. */
+function inflate(bytes: Uint8Array): Uint8Array {
+  const size =
+    bytes.length < 18
+      ? 0
+      : new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true);
+  assertLength(size);
+  try {
+    return gunzipSync(bytes, { out: new Uint8Array(size) });
+  } catch (error) {
+    throw new InvalidRecording(`It begins as gzip does, and is none: ${(error as Error).message}.`);
+  }
+}

@@ -1,0 +1,239 @@
+import { formatList } from '#core/format.ts';
+import type { EventSummary, Evidence } from './evidence.ts';
+import { parseDurationMs } from './log.ts';
+import { oneOrList, type Report } from './report.ts';
+
+type EventLookup = (kind: string) => EventSummary | undefined;
+/** Diagnoses related kinds of log event; `null` if none occurred. */
+type LogCheck = (events: EventLookup) => Report | null;
+
+/** etcd’s default election timeout. */
+const TIMEOUT_MS = 1_000;
+
+/** The worst line of each kind of event. */
+const linesOfEvents = (events: EventLookup, ...kinds: readonly string[]): readonly number[] =>
+  kinds.flatMap((kind) => events(kind)?.worstLine ?? []);
+
+const formatSeconds = (duration: string) => {
+  const seconds = parseDurationMs(duration) / 1_000;
+  return `${Number(seconds.toPrecision(2))} s`;
+};
+
+/** Different values of some names, those of the first name first. */
+const listValues = (summary: EventSummary, ...names: readonly string[]): readonly string[] => [
+  ...new Set(names.flatMap((name) => [...(summary.values[name] ?? [])])),
+];
+
+const DISK_HELP =
+  'Give etcd a faster disk, or one that it shares with nothing else. A longer --election-timeout only hides it, and then a dead leader is replaced later.';
+const DISK_MISSING =
+  'The election timeout, and how often this happens: --election-timeout, and the metric etcd_disk_wal_fsync_duration_seconds.';
+
+const checkDisk: LogCheck = (events) => {
+  const fsync = events('slow-fsync')?.longest.took;
+  const heartbeats = events('late-heartbeat');
+  const late = heartbeats?.longest.late;
+  const request = events('slow-request')?.longest.took;
+  if (!fsync && !heartbeats && !request) return null;
+  const isLong = late !== undefined && parseDurationMs(late) >= TIMEOUT_MS;
+  const election = isLong
+    ? 'with the usual timeout of 1 s the others then elect a new leader for nothing'
+    : 'with the usual timeout of 1 s that alone starts no election, but it is the warning before one';
+  const message = fsync
+    ? `The disk took ${formatSeconds(fsync)} for one fsync${late ? `, so the leader’s heartbeats came ${formatSeconds(late)} late: ${election}` : ', and etcd wants 10 ms for most of them'}.`
+    : heartbeats
+      ? `The leader sent heartbeats ${late ? `up to ${formatSeconds(late)} ` : ''}late, most often because its disk is slow: ${election}.`
+      : `Requests took up to ${formatSeconds(request!)}. A slow disk does that, or requests that read or write very much at once.`;
+  const heartbeat = heartbeats?.longest.interval;
+  return {
+    findings: [
+      {
+        ...{ id: 'slow-disk', tone: isLong || fsync ? 'bad' : 'watch', message, help: DISK_HELP },
+        verdict: fsync
+          ? 'The disk is too slow.'
+          : heartbeats
+            ? `The leader is ${isLong ? '' : 'nearly '}too slow.`
+            : 'Requests take too long.',
+        lines: linesOfEvents(events, 'slow-fsync', 'late-heartbeat', 'slow-request').slice(0, 2),
+      },
+    ],
+    facts: fsync
+      ? { fsync, ...(late ? { heartbeatLate: late } : {}), cause: 'disk' }
+      : late
+        ? { late, ...(heartbeat ? { heartbeat } : {}) }
+        : { slowest: request },
+    missing: [fsync ? DISK_MISSING : `How long the disk takes. ${DISK_MISSING}`],
+  };
+};
+
+const checkClusterIds: LogCheck = (events) => {
+  const summary = events('cluster-mismatch');
+  if (!summary) return null;
+  const remote = listValues(summary, 'peer');
+  const ids = listValues(summary, 'local', 'own', 'remote', 'other');
+  return {
+    findings: [
+      {
+        ...{ id: 'two-clusters', tone: 'bad', verdict: 'Two clusters are mixed up.' },
+        lines: linesOfEvents(events, 'cluster-mismatch'),
+        message: `${remote.length > 0 ? `Another node (${formatList(remote)})` : 'Another node'} talks to this one as to a member, but the two belong to different clusters, as after a restore, or when one node was started alone.`,
+        help: 'They never join by themselves. Find out first which cluster holds the data that you need, and save a copy of the other’s; only then can the node of that other one come back with an empty data directory.',
+      },
+    ],
+    facts: { clusterIds: ids, ...(remote.length > 0 ? { remote: oneOrList(remote) } : {}) },
+    missing: [
+      'Which of the two clusters holds the wanted data: etcdctl endpoint status -w json at each.',
+    ],
+  };
+};
+
+const checkPeers: LogCheck = (events) => {
+  const summary = events('unreachable');
+  if (!summary) return null;
+  const names = listValues(summary, 'peer', 'name');
+  const refused = listValues(summary, 'error').flatMap(
+    (error) => /dial tcp (\S+): .*connection refused/.exec(error)?.[1] ?? [],
+  );
+  const subject = names.length > 0 ? formatList(names) : 'A peer';
+  const [is, there] = names.length > 1 ? ['are', 'at those'] : ['is', 'there'];
+  return {
+    findings: [
+      {
+        ...{ id: 'unreachable', tone: 'bad', verdict: 'Another member is out of reach.' },
+        lines: linesOfEvents(events, 'unreachable'),
+        message:
+          refused.length > 0
+            ? `${subject} ${names.length > 1 ? 'refuse' : 'refuses'} connections at ${formatList(refused)}: etcd does not run ${there}, or listens elsewhere.`
+            : `${subject} ${is} not reached from this member.`,
+        help: 'Look whether etcd runs there and what its log says, and whether the peer port is open in both directions.',
+      },
+    ],
+    facts: refused.length > 0 ? { refused: oneOrList(refused) } : { unreachable: oneOrList(names) },
+    missing: [
+      'Whether a majority is left: etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of all members.',
+    ],
+  };
+};
+
+const checkClocks: LogCheck = (events) => {
+  const summary = events('clock');
+  if (!summary) return null;
+  const difference = summary.longest.difference;
+  const names = formatList(listValues(summary, 'peer'));
+  return {
+    findings: [
+      {
+        ...{ id: 'clock', tone: 'watch', verdict: 'A clock is wrong.' },
+        lines: linesOfEvents(events, 'clock'),
+        message: `The clock of ${names} is ${difference ? formatSeconds(difference) : 'more than a second'} off. Raft bears that, but leases and certificates may not.`,
+        help: 'Set up time synchronisation on all machines, with chrony or NTP.',
+      },
+    ],
+    facts: difference ? { clockDifference: difference } : {},
+    missing: [],
+  };
+};
+
+const checkElections: LogCheck = (events) => {
+  const count = (events('leader-lost')?.count ?? 0) + (events('election')?.count ?? 0);
+  const last = events('elected')?.last;
+  if (count === 0 && !last) return null;
+  const term = last?.term ?? last?.ownTerm;
+  const leader = last?.leader ?? last?.own;
+  const lost = events('leader-lost') ?? events('election');
+  const isOpen = !last || (events('leader-lost')?.lastLine ?? 0) > events('elected')!.lastLine;
+  return {
+    findings: [
+      {
+        ...{ id: 'elections', tone: isOpen ? 'bad' : count > 0 ? 'watch' : 'good' },
+        verdict: isOpen
+          ? 'There is no leader here.'
+          : count > 0
+            ? 'The leader has changed.'
+            : 'A leader was elected.',
+        lines: lost ? [lost.lastLine] : [],
+        message: isOpen
+          ? 'This member lost its leader, and no new one is elected in these lines.'
+          : `${count > 0 ? 'The leader was lost, and a new one elected: ' : ''}${leader} leads since term ${term}.`,
+        help: 'Look for the cause in the lines before it: a slow disk, a peer that is not reached, or a leader that was stopped.',
+      },
+    ],
+    facts: { ...(leader ? { leader, term: Number(term) } : { leader: null }) },
+    missing: isOpen
+      ? [
+          'Whether somebody leads by now: etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of all members.',
+        ]
+      : [],
+  };
+};
+
+/** Kinds of events that each mean one thing. */
+const SIMPLE_EVENT_TEXTS: Readonly<
+  Record<string, readonly [verdict: string, message: string, help: string, missing: string]>
+> = {
+  'log-lost': [
+    'This member cannot start.',
+    'A part of this member’s Raft log is missing or damaged, so it cannot start as it is.',
+    'Leave its data directory untouched until you know that a majority of the others is well; only then can it come back as a new member with an empty one.',
+    'Whether a majority is well: etcdctl --endpoints=A,B,C endpoint status -w table, with the addresses of the others.',
+  ],
+  'disk-full': [
+    'There is no room left.',
+    'The disk under this member is full, so it can save nothing.',
+    'Make room on the disk outside of etcd’s data directory, and start it again.',
+    'What fills the disk: df and du.',
+  ],
+  removed: [
+    'This member has to stop.',
+    'This member was removed from the cluster, so it stops by itself.',
+    'If that was not meant, add it anew with etcdctl member add, with an empty data directory, while a majority of the others runs.',
+    'Who the members are now: etcdctl member list -w table, at another member.',
+  ],
+  certificate: [
+    'A certificate is not accepted.',
+    'A connection was refused because the certificates do not fit.',
+    'Compare the authority, the names and the dates in the certificates of both sides.',
+    'Which side it is: the remote address in the same line.',
+  ],
+};
+
+const checkSimpleEvents = (events: EventLookup): readonly Report[] =>
+  Object.entries(SIMPLE_EVENT_TEXTS).flatMap(([id, [verdict, message, help, missing]]) => {
+    if (!events(id)) return [];
+    const lines = linesOfEvents(events, id);
+    const finding = { ...{ id, verdict, message, help, lines }, tone: 'bad' as const };
+    return [{ findings: [finding], facts: { cause: id }, missing: [missing] }];
+  });
+
+const checkAlarms: LogCheck = (events) => {
+  const raised = events('alarm');
+  if (!raised) return null;
+  const isCorrupt = raised.values.alarm?.has('CORRUPT') ?? false;
+  return {
+    findings: [
+      {
+        ...{ id: isCorrupt ? 'corrupt' : 'no-space', tone: 'bad' },
+        verdict: isCorrupt ? 'A member may hold wrong data.' : 'Nothing new can be written.',
+        lines: linesOfEvents(events, 'alarm'),
+        message: isCorrupt
+          ? 'One member is reported to hold other data than the rest, so the cluster refuses every write.'
+          : 'Some member’s database has reached its quota, so the cluster refuses every put; reads and deletions work.',
+        help: isCorrupt
+          ? 'Compare the copies before anything is replaced: etcdctl --endpoints=A,B,C endpoint hashkv.'
+          : 'Compact the history with etcdctl compact, then run etcdctl defrag on one member after the other, and only then etcdctl alarm disarm.',
+      },
+    ],
+    facts: { alarm: isCorrupt ? 'CORRUPT' : 'NOSPACE' },
+    missing: ['Which member it is, and whether the alarm still stands: etcdctl alarm list.'],
+  };
+};
+
+export function reportServerLog(evidence: Evidence): readonly Report[] {
+  const events: EventLookup = (kind) => evidence.events.get(kind);
+  return [
+    ...checkSimpleEvents(events),
+    ...[checkClusterIds, checkAlarms, checkDisk, checkPeers, checkElections, checkClocks].flatMap(
+      (judge) => judge(events) ?? [],
+    ),
+  ];
+}

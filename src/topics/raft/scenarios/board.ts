@@ -1,0 +1,291 @@
+import * as v from 'valibot';
+import { type AnyScenario, createScriptedCourse, defineScenario } from '#core/engine.ts';
+import { boardEngine } from '../engine/board/board-engine.ts';
+import {
+  becomeLeader,
+  campaign,
+  commit,
+  createRaftConfig,
+  replicate,
+  vote,
+  write,
+} from '../engine/builders.ts';
+import { BROKEN_RULES } from '../engine/types.ts';
+import { createSearchConfig, searchConfigSchema } from '../workers/search-config.ts';
+
+/**
+ * Figure 8 of the Raft paper: in term 3, an entry of term 1 is replicated to three of five servers.
+ */
+const REPLICATE_OLD_ENTRY = [
+  ...[campaign('A'), vote(1, 'A', 'E', 'D'), becomeLeader('A'), write('A')],
+  ...[
+    campaign('E'),
+    vote(2, 'E', 'A'),
+    campaign('A'),
+    vote(2, 'E', 'D', 'C'),
+    becomeLeader('E'),
+    write('E'),
+  ],
+  ...[
+    vote(3, 'A', 'E'),
+    campaign('E'),
+    vote(3, 'A', 'B', 'C'),
+    becomeLeader('A'),
+    replicate(3, 'A', 1, 'B', 'C'),
+  ],
+].flat();
+
+/** Safe continuation: A first commits an entry of its own term. */
+const COMMIT_OWN_TERM = [
+  ...[...REPLICATE_OLD_ENTRY, ...write('A'), ...replicate(3, 'A', 2, 'B', 'C'), ...commit('A', 2)],
+  ...vote(4, 'E', 'B', 'C'),
+];
+
+/** Figure 8 with three servers, until the old entry is overwritten. */
+const THREE_SERVER_RUN = [
+  ...[campaign('A'), vote(1, 'A', 'B'), becomeLeader('A'), write('A')],
+  ...[
+    campaign('B'),
+    vote(2, 'B', 'A'),
+    campaign('A'),
+    vote(2, 'B', 'C'),
+    becomeLeader('B'),
+    write('B'),
+  ],
+  ...[
+    vote(3, 'A', 'B'),
+    campaign('B'),
+    vote(3, 'A', 'C'),
+    becomeLeader('A'),
+    replicate(3, 'A', 1, 'C'),
+  ],
+  ...[vote(4, 'B', 'C'), becomeLeader('B'), replicate(4, 'B', 1, 'C')],
+].flat();
+
+/** A leads, is replaced by B, and leads again. B has sent A only half of its log. */
+const PARTIAL_APPEND_RUN = [
+  ...[
+    campaign('A'),
+    vote(1, 'A', 'B'),
+    becomeLeader('A'),
+    write('A', 'A'),
+    replicate(1, 'A', 2, 'B'),
+  ],
+  ...[
+    commit('A', 2),
+    campaign('B'),
+    vote(2, 'B', 'A'),
+    becomeLeader('B'),
+    replicate(2, 'B', 1, 'A'),
+  ],
+  ...[campaign('A'), vote(3, 'A', 'C'), becomeLeader('A'), replicate(3, 'A', 1, 'B')],
+].flat();
+
+/** Creates a predicate for the frame after `moves` actions. */
+const atFrame = (moves: number) => (frame: { readonly index: number }) => frame.index === moves;
+
+const fiveServers = { ...createRaftConfig([4, 2, 3]), servers: 5 };
+
+/**
+ * Smallest cluster in which an entry on a majority is overwritten. All rules are on, so it was
+ * never committed.
+ */
+export const threeMachines = defineScenario(boardEngine, {
+  id: 'three-machines',
+  title: 'Three machines are enough',
+  summary:
+    'The smallest board on which an old entry is written over. A page can search every position of it.',
+  config: createSearchConfig(null),
+  configSchema: searchConfigSchema,
+  course: ({ config }, context) =>
+    config.broken ? null : createScriptedCourse(THREE_SERVER_RUN)(null, context),
+  maxFrames: 80,
+  labels: { copied: atFrame(15), 'rival-leads': atFrame(17), gone: atFrame(18) },
+  opening: {
+    from: 'copied',
+    prompt:
+      'b has just arrived on the second of three machines. A leads, and wrote it two terms ago. May A call it saved?',
+    buttonLabel: 'See what B does',
+  },
+  next: {
+    buttonLabel: 'See what saves it',
+    scenario: 'own-term-first',
+    from: REPLICATE_OLD_ENTRY.length,
+  },
+  figures: ['Board'],
+  poster: 'gone',
+});
+
+const integerIn = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+
+/** Base of games from text. The schema admits what the figure can draw; the course is legal in all of it. */
+export const anyGame = defineScenario(boardEngine, {
+  id: 'any-game',
+  title: 'A game of your own',
+  summary:
+    'An election and a write on an empty board. Play on, or paste your own moves under More.',
+  config: createRaftConfig([4, 2, 4], { restarts: true }),
+  configSchema: v.strictObject({
+    servers: integerIn(3, 5),
+    terms: integerIn(1, 200),
+    places: integerIn(1, 3),
+    requests: integerIn(1, 200),
+    restarts: v.boolean(),
+    members: v.nullable(v.picklist(['single', 'joint'])),
+    broken: v.nullable(v.picklist(BROKEN_RULES)),
+  }),
+  course: createScriptedCourse(
+    [
+      campaign('A'),
+      vote(1, 'A', 'B', 'C'),
+      becomeLeader('A'),
+      write('A'),
+      replicate(1, 'A', 1, 'B', 'C'),
+      commit('A', 1),
+    ].flat(),
+  ),
+  maxFrames: 200,
+  labels: {
+    elected: ({ events }) => events[0]?.kind === 'lead',
+    saved: ({ events }) => events[0]?.kind === 'commit',
+  },
+  figures: ['Board'],
+  poster: 'saved',
+});
+
+export const boardScenarios: readonly AnyScenario[] = [
+  defineScenario(boardEngine, {
+    id: 'is-it-safe',
+    expectedViolations: ['kept'],
+    title: 'On three of five, and lost',
+    summary: 'An old entry stands on three of five machines. The client is told, and it is lost.',
+    config: { ...fiveServers, broken: 'commit-by-counting' },
+    course: createScriptedCourse([
+      ...REPLICATE_OLD_ENTRY,
+      ...commit('A', 1),
+      ...vote(4, 'E', 'B', 'C'),
+      ...becomeLeader('E'),
+      ...replicate(4, 'E', 1, 'A', 'B', 'C'),
+    ]),
+    maxFrames: 80,
+    labels: {
+      written: atFrame(5),
+      'rival-writes': atFrame(12),
+      copied: atFrame(19),
+      saved: atFrame(20),
+      voted: atFrame(22),
+      'rival-leads': atFrame(23),
+      gone: atFrame(26),
+    },
+    storyPause: 'voted',
+    opening: {
+      from: 'copied',
+      prompt:
+        'Your write b has just arrived on the third of five machines. A, which leads, is alive and well. Is b safe?',
+      buttonLabel: 'Tell the client: saved',
+    },
+    next: {
+      buttonLabel: 'Put the rule back',
+      scenario: 'own-term-first',
+      from: REPLICATE_OLD_ENTRY.length,
+    },
+    compareWith: 'own-term-first',
+    figures: ['Board'],
+    poster: 'gone',
+  }),
+  defineScenario(boardEngine, {
+    id: 'own-term-first',
+    title: 'The rule that saves it',
+    summary:
+      'The leader first puts an entry of its own term on top. Once that is on three machines, the rival gets no votes.',
+    config: fiveServers,
+    course: createScriptedCourse(COMMIT_OWN_TERM),
+    maxFrames: 80,
+    labels: {
+      copied: atFrame(19),
+      'own-entry': atFrame(20),
+      saved: atFrame(23),
+      refused: atFrame(25),
+    },
+    opening: {
+      from: 'copied',
+      prompt:
+        'The same five machines, with every rule of Raft on. b is on three of them. What does A do before it calls b saved?',
+      buttonLabel: 'Play it by the rules',
+    },
+    next: {
+      buttonLabel: 'Try to lose it',
+      scenario: 'lose-it-yourself',
+      from: COMMIT_OWN_TERM.length,
+    },
+    compareWith: 'is-it-safe',
+    figures: ['Board'],
+    poster: 'refused',
+  }),
+  defineScenario(boardEngine, {
+    id: 'lose-it-yourself',
+    title: 'Try to lose it yourself',
+    summary: 'Every rule is on, and every move is yours. Nobody has lost b yet.',
+    config: { ...fiveServers, terms: 8, requests: 9 },
+    course: createScriptedCourse(COMMIT_OWN_TERM),
+    maxFrames: 200,
+    labels: { yours: atFrame(COMMIT_OWN_TERM.length) },
+    opening: {
+      from: 'yours',
+      prompt: 'b is saved, and every rule is on. You are the network, the clocks and the clients.',
+      buttonLabel: 'Try to lose it',
+    },
+    figures: ['Board'],
+    poster: 'yours',
+  }),
+  defineScenario(boardEngine, {
+    id: 'stamp-anew',
+    expectedViolations: ['kept'],
+    title: 'The repair that loses more',
+    summary:
+      'A new leader puts its own term on old entries, as Paxos does. Half a message later a saved one is gone.',
+    config: createRaftConfig([3, 2, 2], { broken: 'stamp-anew' }),
+    course: createScriptedCourse(PARTIAL_APPEND_RUN),
+    maxFrames: 80,
+    labels: {
+      saved: atFrame(7),
+      stamped: atFrame(10),
+      half: atFrame(11),
+      'leads-without': atFrame(14),
+      gone: atFrame(15),
+    },
+    opening: {
+      from: 'saved',
+      prompt:
+        'Then let each new leader stamp its own term on the old entries. b and c are saved, and B is about to lead. What can go wrong?',
+      buttonLabel: 'Stamp them anew',
+    },
+    next: { buttonLabel: 'Put the rule back', scenario: 'stamp-kept', from: 9 },
+    compareWith: 'stamp-kept',
+    figures: ['Board'],
+    poster: 'gone',
+  }),
+  threeMachines,
+  defineScenario(boardEngine, {
+    id: 'stamp-kept',
+    title: 'Old entries keep their terms',
+    summary:
+      'The same half message comes. It brings nothing new, so nothing is cut, and what was saved stays.',
+    config: createRaftConfig([3, 2, 2]),
+    course: createScriptedCourse([...PARTIAL_APPEND_RUN, ...replicate(3, 'A', 2, 'C')]),
+    maxFrames: 80,
+    labels: { saved: atFrame(7), half: atFrame(11), leads: atFrame(14), kept: atFrame(16) },
+    opening: {
+      from: 'saved',
+      prompt:
+        'b and c are saved, and B is about to lead. The entries keep the term in which they were written. What can go wrong now?',
+      buttonLabel: 'Play it by the rules',
+    },
+    next: { buttonLabel: 'Stamp them anew', scenario: 'stamp-anew', from: 9 },
+    compareWith: 'stamp-anew',
+    figures: ['Board'],
+    poster: 'kept',
+  }),
+  anyGame,
+];

@@ -1,0 +1,180 @@
+import { type AnyScenario, createScriptedCourse, defineScenario } from '#core/engine.ts';
+import { boardEngine } from '../engine/board/board-engine.ts';
+import {
+  becomeLeader,
+  campaign,
+  commit,
+  createRaftConfig,
+  replicate,
+  vote,
+  write,
+} from '../engine/builders.ts';
+import type { BrokenRule, RaftAction, RaftConfig } from '../engine/types.ts';
+
+/** Question at the end of a run. Each answer, right or wrong, opens a scenario by ID. */
+export interface Question {
+  readonly text: string;
+  readonly answers: readonly { readonly buttonLabel: string; readonly scenario: string }[];
+}
+
+interface ScriptedRun {
+  readonly id: string;
+  readonly title: string;
+  readonly summary: string;
+  readonly moves: readonly RaftAction[];
+}
+
+interface QuestionSpec {
+  readonly figure: string;
+  readonly config: RaftConfig;
+  readonly setup: ScriptedRun & {
+    readonly prompt: string;
+    readonly buttonLabel: string;
+    /** Frame at which the figure opens. */
+    readonly from: number;
+  };
+  readonly right: ScriptedRun;
+  readonly wrong: ScriptedRun & { readonly broken: BrokenRule };
+}
+
+/**
+ * Creates three scenarios: the run up to the question, and its continuations without and with the
+ * rule.
+ */
+function createQuestionScenarios({
+  figure,
+  config,
+  setup,
+  right,
+  wrong,
+}: QuestionSpec): readonly AnyScenario[] {
+  const at = setup.moves.length;
+  const run = (
+    { moves, ...texts }: ScriptedRun,
+    broken: BrokenRule | null,
+    more: Partial<Pick<AnyScenario, 'opening' | 'next' | 'compareWith' | 'expectedViolations'>>,
+  ) =>
+    defineScenario(boardEngine, {
+      ...texts,
+      ...more,
+      config: { ...config, broken },
+      course: createScriptedCourse(moves),
+      maxFrames: 60,
+      labels: {
+        asked: ({ index }) => index === at,
+        end: ({ index }) => index === moves.length,
+      },
+      figures: [figure],
+      poster: 'end',
+    });
+  const { prompt, buttonLabel, from, ...question } = setup;
+  const { broken, ...wrongRun } = wrong;
+  const opening = { from, prompt, buttonLabel: 'See what happens' };
+  const withSetup = (more: ScriptedRun) => ({ ...more, moves: [...setup.moves, ...more.moves] });
+  return [
+    run(question, null, { opening: { from, prompt, buttonLabel } }),
+    run(withSetup(wrongRun), broken, {
+      expectedViolations: ['kept'],
+      opening,
+      next: { buttonLabel: 'Play it by the rule', scenario: right.id, from: at },
+      compareWith: right.id,
+    }),
+    run(withSetup(right), null, {
+      opening,
+      next: { buttonLabel: 'Play the other answer', scenario: wrong.id, from: at },
+      compareWith: wrong.id,
+    }),
+  ];
+}
+
+export const voteScenarios = createQuestionScenarios({
+  figure: 'Vote',
+  config: createRaftConfig([3, 3, 5], { restarts: true }),
+  setup: {
+    id: 'who-may-lead',
+    title: 'Who may lead?',
+    summary: 'One candidate has the longer log, the other the newer entry. Whom does B vote for?',
+    moves: [
+      ...[campaign('A'), vote(1, 'A', 'B'), becomeLeader('A'), write('A', 'A', 'A')],
+      ...[campaign('C', 'C'), vote(2, 'C', 'B', 'A'), becomeLeader('C'), write('C')],
+      ...[replicate(2, 'C', 1, 'B'), commit('C', 1), write('C')],
+      [{ type: 'restart', server: 2 } as const],
+      ...[campaign('C'), campaign('A')],
+    ].flat(),
+    prompt:
+      'A has three old entries. C has two that are newer, and the first of them, r, is on B as well and saved. C has just restarted, so there is no leader.',
+    buttonLabel: 'Let A and C ask for votes',
+    from: 16,
+  },
+  wrong: {
+    id: 'longer-log-wins',
+    title: 'B votes for the longer log',
+    summary: 'A wins with three old entries, and writes them over one that is saved.',
+    broken: 'longest-log-wins',
+    moves: [vote(3, 'A', 'B'), becomeLeader('A'), replicate(3, 'A', 3, 'B', 'C')].flat(),
+  },
+  right: {
+    id: 'newer-entry-wins',
+    title: 'B votes for the newer entry',
+    summary: 'C leads again, and what was saved is still there.',
+    moves: [
+      vote(3, 'A', 'B'),
+      vote(3, 'C', 'B'),
+      becomeLeader('C'),
+      replicate(3, 'C', 2, 'A', 'B'),
+    ].flat(),
+  },
+});
+
+export const cutScenarios = createQuestionScenarios({
+  figure: 'Cut',
+  config: createRaftConfig([3, 2, 2], { restarts: true }),
+  setup: {
+    id: 'cut-or-keep',
+    title: 'Cut or keep?',
+    summary: 'A leader sends its first entry to a machine that has two. What becomes of the other?',
+    moves: [
+      ...[campaign('A'), vote(1, 'A', 'B'), becomeLeader('A'), write('A', 'A')],
+      ...[replicate(1, 'A', 2, 'B'), commit('A', 2), [{ type: 'restart', server: 0 } as const]],
+      ...[campaign('A'), vote(2, 'A', 'C'), becomeLeader('A')],
+    ].flat(),
+    prompt:
+      'b and c are on two machines, and saved. A, which leads, restarts. It will be elected again and send its log anew, beginning with b.',
+    buttonLabel: 'Elect A again',
+    from: 8,
+  },
+  wrong: {
+    id: 'cut-every-time',
+    title: 'B cuts what A did not send',
+    summary: 'B drops a saved entry, and the next leader has never heard of it.',
+    broken: 'cut-every-time',
+    moves: [
+      ...[replicate(2, 'A', 1, 'B'), campaign('B'), vote(3, 'B', 'C'), becomeLeader('B')],
+      ...[replicate(3, 'B', 1, 'A')],
+    ].flat(),
+  },
+  right: {
+    id: 'cut-where-it-differs',
+    title: 'B keeps what does not differ',
+    summary: 'B compares the entry that came, finds it the same, and leaves the rest alone.',
+    moves: [replicate(2, 'A', 1, 'B'), replicate(2, 'A', 2, 'B', 'C')].flat(),
+  },
+});
+
+/** Questions by ID of the scenario that ends with them. */
+export const QUESTIONS: Readonly<Record<string, Question>> = {
+  'who-may-lead': {
+    text: 'Both ask B. Whom does it vote for?',
+    answers: [
+      { buttonLabel: 'A, whose log is longer', scenario: 'longer-log-wins' },
+      { buttonLabel: 'C, whose entry is newer', scenario: 'newer-entry-wins' },
+    ],
+  },
+  'cut-or-keep': {
+    text: 'A sends b alone. What does B do with its c?',
+    answers: [
+      { buttonLabel: 'Cut it: A did not send it', scenario: 'cut-every-time' },
+      { buttonLabel: 'Keep it', scenario: 'cut-where-it-differs' },
+    ],
+  },
+};

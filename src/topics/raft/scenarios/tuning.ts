@@ -1,0 +1,35 @@
+import { type AnyScenario, defineScenario } from '#core/engine.ts';
+import { tuningSchema } from '../engine/tuning/advice.ts';
+import { PHASES, type Phase, type TuningState, tuningEngine } from '../engine/tuning/engine.ts';
+
+const at =
+  (phase: Phase) =>
+  ({ state }: { readonly state: TuningState }) =>
+    state.phase === phase;
+
+export const tuningScenarios: readonly AnyScenario[] = [
+  defineScenario(tuningEngine, {
+    id: 'election-timeout',
+    title: 'How long does it take to replace a leader?',
+    summary:
+      'Five numbers of your cluster, what comes of them when a leader dies, and what to change.',
+    config: { fsync: 5, roundTrip: 2, heartbeat: 100, timeout: 1000, clockError: 1 },
+    configSchema: tuningSchema,
+    course: ({ phase }) => (phase === PHASES.at(-1) ? null : { type: 'next' }),
+    maxFrames: 20,
+    labels: {
+      well: at('well'),
+      silent: at('silent'),
+      stands: at('stands'),
+      leads: at('leads'),
+      writes: at('writes'),
+    },
+    opening: {
+      from: 'well',
+      prompt: 'A leads, with etcd’s default timeouts. For how long can nobody write if it dies?',
+      buttonLabel: 'Pull the plug',
+    },
+    figures: ['Timeouts'],
+    poster: 'writes',
+  }),
+];
