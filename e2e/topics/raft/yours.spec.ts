@@ -16,9 +16,9 @@ test('a trace of real servers is stepped, and sent nowhere', async ({ page }) =>
   page.on('request', (request) => request.method() !== 'GET' && sent.push(request.url()));
   await file(figure).setInputFiles(createUpload('mine.ndjson.gz', trace));
   await expect(figure.root.getByRole('status')).toContainText('mine.ndjson.gz: all 300 steps');
-  await expect(figure.caption).toContainText('The timer of S2 runs out');
+  await expect(figure.caption).toContainText('The timer of S3 runs out');
   await figure.press('Step');
-  await expect(figure.caption).toContainText('S5 votes for S2');
+  await expect(figure.caption).toContainText('S5 votes for S3');
   await figure.press('Share');
   await expect(figure.root).toContainText('no link can hold it');
   expect(sent).toEqual([]);
@@ -27,14 +27,14 @@ test('a trace of real servers is stepped, and sent nowhere', async ({ page }) =>
 test('a diverging run opens at the divergence, and an invalid line is named', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/raft/seven-logs/');
   const lines = gunzipSync(trace).toString().split('\n');
-  const changed = lines.with(112, lines[112]!.replace('"index":6', '"index":7'));
+  const changed = lines.with(118, lines[118]!.replace('"index":6', '"index":7'));
   await file(figure).setInputFiles(createUpload('other.ndjson', Buffer.from(changed.join('\n'))));
-  await expect(figure.caption).toContainText('At line 113 the two part.');
+  await expect(figure.caption).toContainText('At line 119 the two part.');
   await file(figure).setInputFiles(
     createUpload('torn.ndjson', Buffer.from(lines.join('\n').slice(0, 9_000))),
   );
   await expect(figure.root.getByRole('alert')).toContainText(/^Line \d+ is no JSON/);
-  await expect(figure.caption).toContainText('At line 113 the two part.');
+  await expect(figure.caption).toContainText('At line 119 the two part.');
 });
 
 test('a run may be dropped on the picture, and the page stays', async ({ page }) => {

@@ -20,7 +20,7 @@ export const proofs: readonly Proof[] = [
     summary: 'steps of Raft servers, as etcd’s library took them',
     title: 'Who answers what: etcd’s servers and ours',
     method:
-      'Ten servers of etcd’s Raft library wrote down what they sent, what they received and what became of them. Ours were told the same messages, in the same order, and had to send the same answers and to end in the same state at every event. The library’s own scripted tests print everything that a cluster does, and ours has to print it too. Here is the first of both.',
+      'We ran five to seven servers of etcd’s Raft library on a network that loses, repeats and reorders messages. They wrote down what they sent, what they received and what became of them. Ours were told the same messages, in the same order, and had to send the same answers and to end in the same state at every event. We also wrote sixteen scripts of elections, repairs, snapshots and changes of members. The library printed everything that it did in them, and ours has to print it too. Here is the first of both.',
     referenceHeading: 'What etcd did',
     engineHeading: 'What our engine does',
     command: 'npx vitest run src/topics/raft/engine/etcd',

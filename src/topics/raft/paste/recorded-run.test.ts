@@ -2,12 +2,8 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
-import {
-  BUNDLED_DIR,
-  MISSING_DATA_WARNING,
-  readBundledScript,
-  readSharedTrace,
-} from '../engine/etcd/testing/scripts.ts';
+import { locateExternalData } from '#core/testing/recorded.ts';
+import { readRecordedScript, readRecordedTrace } from '../engine/etcd/testing/scripts.ts';
 import type { BrokenRule } from '../engine/types.ts';
 import { replayRecording } from './recorded-run.ts';
 
@@ -15,32 +11,31 @@ const encode = (text: string) => new TextEncoder().encode(text);
 const replay = (bytes: Uint8Array, broken: BrokenRule | null = null) =>
   runToEnd(replayRecording(bytes, broken));
 
-/** The first 300 events of etcd’s own trace of ten servers. */
-const bundledTrace = new Uint8Array(readFileSync(`${BUNDLED_DIR}/trace.ndjson.gz`));
-const lines = new TextDecoder().decode(gunzipSync(bundledTrace)).split('\n');
-const shared = readSharedTrace();
-if (!shared) console.warn(MISSING_DATA_WARNING);
+const shortTrace = readRecordedTrace('trace');
+const lines = new TextDecoder().decode(gunzipSync(shortTrace)).split('\n');
 
 describe('a trace of real servers', () => {
   test('has the same answers and the same states at every event', () => {
-    expect(replay(bundledTrace)).toMatchObject({ compared: 300, mismatches: [] });
+    expect(replay(shortTrace)).toMatchObject({ compared: 300, mismatches: [] });
   });
 
-  test.skipIf(!shared)('matches in its full length', () => {
-    expect(replay(shared!)).toMatchObject({ compared: 4_888, mismatches: [] });
+  test('matches in etcd’s own example of ten servers', ({ skip }) => {
+    const example = locateExternalData('raft/trace.ndjson.gz', 'the example trace of etcd’s Raft');
+    skip(example.isMissing, example.skipReason);
+    expect(replay(readFileSync(example.url))).toMatchObject({ compared: 4_888, mismatches: [] });
   });
 
   /** No script detects this bug. */
   test('detects a follower that truncates its log on every append', () => {
-    expect(replay(bundledTrace, 'cut-every-time').mismatches[0]).toMatchObject({ line: 268 });
+    expect(replay(shortTrace, 'cut-every-time').mismatches[0]).toMatchObject({ line: 268 });
   });
 
   test.each([
-    ['"type":"MsgVoteResp","term":2,"from":"5"', '"type":"MsgVoteResp","term":3,"from":"5"', 88],
+    ['"type":"MsgVoteResp","term":2,"from":"5"', '"type":"MsgVoteResp","term":3,"from":"5"', 86],
     [
-      '"Ready","nid":"2","state":{"term":2,"vote":"2","commit":6},"role":"StateLeader","log":7',
-      '"Ready","nid":"2","state":{"term":2,"vote":"2","commit":7},"role":"StateLeader","log":7',
-      149,
+      '"Ready","nid":"3","state":{"term":2,"vote":"3","commit":6},"role":"StateLeader","log":6',
+      '"Ready","nid":"3","state":{"term":2,"vote":"3","commit":7},"role":"StateLeader","log":6',
+      143,
     ],
   ])('gives a mismatch if %s is altered', (from, to, line) => {
     const text = lines.join('\n');
@@ -51,14 +46,14 @@ describe('a trace of real servers', () => {
   test.each([
     [[...lines.slice(0, 3), '{"event":'], 'Line 4 is no JSON: “{"event":”.'],
     [[lines[0]!, '{"level":"debug"}'], 'Line 2 is no event of a trace: at event'],
-    [lines.slice(75, 80), 'Line 1: server 2 has not begun yet.'],
+    [lines.slice(75, 80), 'Line 1: server 3 has not begun yet.'],
   ])('with a wrong line is refused, and the line named', (wrong, message) => {
     expect(() => replay(encode(wrong.join('\n')))).toThrow(message);
   });
 });
 
 describe('a run as editors and loggers save it', () => {
-  const script = readBundledScript('campaign');
+  const script = readRecordedScript('campaign');
   test.each([
     ['with the line ends of Windows', encode(script.replaceAll('\n', '\r\n'))],
     ['in UTF-16', new Uint8Array(Buffer.from(`\ufeff${script}`, 'utf16le'))],
@@ -84,7 +79,7 @@ test('a file that is too large is refused with its size', () => {
 });
 
 describe('a message', () => {
-  const { steps } = replay(encode(readBundledScript('probe_and_replicate')));
+  const { steps } = replay(encode(readRecordedScript('figure-seven')));
   const getCaptions = (line: number, type: string) =>
     steps
       .filter((moment) => moment.line === line && moment.received?.type === type)
@@ -93,28 +88,28 @@ describe('a message', () => {
   /** The script has the same numbers, in etcd’s words. */
   test.each([
     [
-      384,
+      382,
       'MsgVote',
       2,
-      'S4 refuses: its own log ends at 21 in term 6, and that of S1 ends at 20 in term 6, which is older. Term 8 is newer than 6, so S4 leads no more.',
+      'S4 refuses: its own log ends at 11 in term 6, and that of S1 ends at 10 in term 6, which is older. Term 8 is newer than 6, so S4 leads no more.',
     ],
     [
-      611,
+      576,
       'MsgApp',
       0,
-      'S5 refuses: the message builds on an entry of term 6 at 20, and it has one of term 7 there.',
+      'S5 refuses: the message builds on an entry of term 6 at 10, and it has one of term 7 there.',
     ],
     [
-      709,
+      670,
       'MsgApp',
       1,
-      'S7 agrees with S1 up to entry 13. After that the terms differ, so it drops 8 entries and takes 8 entries, up to 21. All up to 21 is committed.',
+      'S7 agrees with S1 up to entry 3. After that the terms differ, so it drops 8 entries and takes 8 entries, up to 11. All up to 11 is committed.',
     ],
     [
-      571,
+      538,
       'MsgAppResp',
       0,
-      'S4 has all up to 21. With that a majority has 21, which is of term 8, so it is committed.',
+      'S4 has all up to 11. With that a majority has 11, which is of term 8, so it is committed.',
     ],
   ])('at line %i, %s, comes with the rule behind its answer', (line, type, which, message) => {
     expect(getCaptions(line, type)[which]).toBe(message);

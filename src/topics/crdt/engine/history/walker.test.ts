@@ -1,7 +1,6 @@
-import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
+import { locateExternalData } from '#core/testing/recorded.ts';
 import type { Algorithm } from '../algorithm.ts';
 import { fugue, fugueMax } from '../plain/index.ts';
 import { diamondEditors, loroEditors } from '../testing/editors.ts';
@@ -13,17 +12,14 @@ import {
   SeededRandom,
 } from '../testing/histories.ts';
 import type { EventGraph } from './graph.ts';
-import { type ConformanceCase, parseConformanceCases } from './testing/conformance.ts';
+import {
+  type ConformanceCase,
+  loadExportedCases,
+  loadRecordedCases,
+} from './testing/conformance.ts';
 import { walkerEditors } from './testing/editors.ts';
 import { mergeEdits } from './testing/merge.ts';
 import { createWalker } from './walker.ts';
-
-const fileAt = (path: string) => fileURLToPath(new URL(path, import.meta.url));
-
-/** All 1,000 histories, kept beside the repository. */
-const FULL_SET_PATH = fileAt('../../../../../../shared/data/eg-walker/conformance.json.gz');
-/** The first histories, and last the one on which Fugue and FugueMax differ. */
-const SAMPLE_PATH = fileAt('testing/eg-walker-histories.json.gz');
 
 const mergeToText = (history: EventGraph, order: readonly number[], algorithm: Algorithm = fugue) =>
   mergeEdits(createWalker(algorithm), history, order).text.join('');
@@ -43,50 +39,47 @@ function shuffleTopologically({ history }: ConformanceCase, seed: number): reado
   return order;
 }
 
-const sampleCases = parseConformanceCases(new Uint8Array(await readFile(SAMPLE_PATH)));
+const recordedCases = loadRecordedCases();
 
-test('50 histories of eg-walker’s authors merge to the texts that they have', () => {
-  expect(sampleCases).toHaveLength(50);
-  for (const testCase of sampleCases)
-    expect(mergeToText(testCase.history, getOriginalOrder(testCase))).toBe(testCase.text);
+test('1,000 random histories merge to the texts of the reference implementation', async () => {
+  const answers = recordedCases.map((testCase, i) => {
+    const { history, text } = testCase;
+    const ours = mergeToText(history, getOriginalOrder(testCase));
+    return [`history ${i + 1}, ${history.length} edits`, text, ours] as const;
+  });
+  const agreed = answers.filter(([, theirs, ours]) => theirs === ours).length;
+  expect(agreed).toBe(1_000);
+  await expect(
+    serializeComparison({
+      referenceSystem: 'eg-walker-reference 7287f4b',
+      date: '2026-12-26',
+      agreed,
+      total: answers.length,
+      answers: answers.slice(0, 40),
+    }),
+  ).toMatchFileSnapshot('../../compared/eg-walker.json');
 });
 
 test('the order in which edits arrive changes nothing, also where one author wrote on two branches', () => {
-  for (const [seed, testCase] of sampleCases.entries()) {
+  for (const [seed, testCase] of recordedCases.slice(0, 50).entries()) {
     expect(mergeToText(testCase.history, shuffleTopologically(testCase, seed + 1))).toBe(
       testCase.text,
     );
   }
 });
 
-test('their order is Fugue’s: one of the histories tells it from FugueMax', () => {
-  const { history, text } = sampleCases.at(-1)!;
+test('the reference implementation orders as Fugue: FugueMax merges the fifth history otherwise', () => {
+  const { history, text } = recordedCases[4]!;
   expect(mergeToText(history, [...history.keys()], fugueMax)).not.toBe(text);
 });
 
-const bytes = await readFile(FULL_SET_PATH).catch(() => null);
-if (!bytes)
-  console.warn(`Only 50 of eg-walker’s 1,000 histories are merged: there is no ${FULL_SET_PATH}.`);
-
-describe.skipIf(!bytes)('all histories of eg-walker’s authors', () => {
-  test('merge to the texts that they have', async () => {
-    const all = parseConformanceCases(new Uint8Array(bytes!));
-    const texts = all.map(
-      (testCase) =>
-        [testCase.text, mergeToText(testCase.history, getOriginalOrder(testCase))] as const,
-    );
-    const agreed = texts.filter(([theirs, ours]) => theirs === ours).length;
-    expect(agreed).toBe(1_000);
-    const answers = texts
-      .slice(0, 40)
-      .map((pair, i) => [`history ${i + 1}, ${all[i]!.history.length} edits`, ...pair] as const);
-    const referenceSystem = 'eg-walker-reference 7287f4b';
-    // Publication date of the histories.
-    const date = '2023-11-01';
-    await expect(
-      serializeComparison({ referenceSystem, date, agreed, total: all.length, answers }),
-    ).toMatchFileSnapshot('../../compared/eg-walker.json');
-  }, 30_000);
+test('the 1,000 histories of eg-walker’s authors merge to the texts that they have', ({ skip }) => {
+  const data = locateExternalData('eg-walker/conformance.json.gz', 'eg-walker’s own histories');
+  skip(data.isMissing, data.skipReason);
+  const matching = loadExportedCases(data.url).filter(
+    (testCase) => mergeToText(testCase.history, getOriginalOrder(testCase)) === testCase.text,
+  );
+  expect(matching).toHaveLength(1_000);
 });
 
 const LIBRARIES = [

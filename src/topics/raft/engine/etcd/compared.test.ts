@@ -6,15 +6,19 @@ import { replayRecording } from '../../paste/recorded-run.ts';
 import { formatMessage } from './format.ts';
 import { replay } from './replay.ts';
 import type { RunStep } from './run-steps.ts';
-import { MISSING_DATA_WARNING, readSharedScripts, readSharedTrace } from './testing/scripts.ts';
+import {
+  readRecordedScript,
+  readRecordedTrace,
+  SCRIPT_NAMES,
+  TRACE_NAMES,
+} from './testing/scripts.ts';
 import { readTrace, type TraceEvent } from './trace.ts';
 
 /** Number of comparisons on the proof page. */
-const MAX_ANSWERS = 40;
+const MAX_ANSWERS = 30;
 const getSnapshotPath = (name: string) => `../../compared/${name}.json`;
-const bytes = readSharedTrace();
-const scripts = readSharedScripts();
-if (!bytes) console.warn(MISSING_DATA_WARNING);
+/** Date of the recordings. */
+const DATE = '2026-12-26';
 
 /** Returns a message, and its receiver’s state afterwards in the trace and in this engine. */
 function compareReceiver({ line, received, nodes }: RunStep, events: readonly TraceEvent[]) {
@@ -32,39 +36,38 @@ function compareReceiver({ line, received, nodes }: RunStep, events: readonly Tr
   ] as const;
 }
 
-test.skipIf(!bytes)('matches the trace of ten etcd servers at every event', async () => {
-  const { steps, compared, mismatches } = runToEnd(replayRecording(bytes!));
-  const events = [...readTrace(new TextDecoder().decode(gunzipSync(bytes!)))];
-  const answers = steps
+test('matches the traces of etcd’s servers at every event', async () => {
+  const results = TRACE_NAMES.map((name) => runToEnd(replayRecording(readRecordedTrace(name))));
+  expect(results.flatMap(({ mismatches }) => mismatches)).toEqual([]);
+  const total = results.reduce((sum, { compared }) => sum + compared, 0);
+  const events = [...readTrace(new TextDecoder().decode(gunzipSync(readRecordedTrace('trace'))))];
+  const answers = results[0]!.steps
     .filter(({ received }) => received)
     .slice(0, MAX_ANSWERS)
     .map((runStep) => compareReceiver(runStep, events));
   for (const [, theirs, ours] of answers) expect(ours).toBe(theirs);
-  const agreed = compared - mismatches.length;
   await expect(
     serializeComparison({
-      referenceSystem: 'etcd’s Raft, ten servers',
-      date: '2024-04-05',
-      agreed,
-      total: compared,
+      referenceSystem: 'etcd’s Raft at cdfbeed, four traces',
+      date: DATE,
+      agreed: total,
+      total,
       answers,
     }),
   ).toMatchFileSnapshot(getSnapshotPath('trace'));
 });
 
-test.skipIf(scripts.length === 0)('matches etcd’s scripts at every command', async () => {
-  const results = scripts.flatMap(([name, text]) =>
-    [...replay(text)].map((each) => ({ ...each, name })),
+test('matches etcd’s output at every command of the scripts', async () => {
+  const results = SCRIPT_NAMES.flatMap((name) =>
+    [...replay(readRecordedScript(name))].map((each) => ({ ...each, name })),
   );
   const answers = results
-    .filter(
-      ({ name, found }) => name.startsWith('testdata') && found.length > 1 && found.length < 9,
-    )
+    .filter(({ env, found }) => env.nodes.length > 0 && found.length > 1 && found.length < 9)
     .slice(0, MAX_ANSWERS)
     .map(({ name, line, command, args, expected, found }) => {
       const expectedOutput = expected.filter((text) => !/^\s*(DEBUG|INFO|WARN|ERROR) /.test(text));
       return [
-        `${name}, line ${line}: ${[command, ...args].join(' ')}`,
+        `${name}.txt, line ${line}: ${[command, ...args].join(' ')}`,
         expectedOutput.join('\n'),
         found.join('\n'),
       ] as const;
@@ -72,7 +75,8 @@ test.skipIf(scripts.length === 0)('matches etcd’s scripts at every command', a
   const agreed = results.filter((each) => each.isMatch).length;
   await expect(
     serializeComparison({
-      referenceSystem: 'etcd’s Raft at cdfbeed, its scripts',
+      referenceSystem: 'etcd’s Raft at cdfbeed, sixteen scripts',
+      date: DATE,
       agreed,
       total: results.length,
       answers,

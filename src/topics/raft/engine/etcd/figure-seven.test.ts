@@ -4,11 +4,11 @@ import { createFigureSevenRun } from './figure-seven.ts';
 import { areLogsEqual } from './recording-engine.ts';
 import type { RunStep } from './run-steps.ts';
 import { compareScript } from './run-steps.ts';
-import { readBundledScript } from './testing/scripts.ts';
+import { readRecordedScript } from './testing/scripts.ts';
 
-/** The script has compacted the first ten entries of its logs, and ours begin where the paper’s do. */
-const COMPACTED = 10;
-const toComparable = ({ received, isRejected, nodes }: RunStep, compacted: number) => ({
+/** Entries in the snapshot that the script’s servers start with; the figure’s have no snapshot. */
+const SNAPSHOT_LENGTH = 2;
+const toComparable = ({ received, isRejected, nodes }: RunStep, hiddenCount: number) => ({
   ...{
     type: received?.type,
     from: received?.from,
@@ -17,16 +17,16 @@ const toComparable = ({ received, isRejected, nodes }: RunStep, compacted: numbe
     isRejected,
   },
   ...{ logTerm: received?.logTerm, entries: received?.entries.length, reject: received?.reject },
-  index: received && received.index > 0 ? received.index - compacted : 0,
-  nodes: nodes.map(({ terms, role, commit }) => `${role} ${commit - compacted} ${terms}`),
+  index: received?.index,
+  nodes: nodes.map(({ terms, role, commit }) => `${role} ${commit} ${terms.slice(hiddenCount)}`),
 });
 
-test('the figure 7 run matches etcd’s script at every message, until all logs are equal', () => {
-  const { steps } = runToEnd(compareScript(readBundledScript('probe_and_replicate'), null));
+test('the figure 7 run matches its recording on etcd at every message, until all logs are equal', () => {
+  const { steps } = runToEnd(compareScript(readRecordedScript('figure-seven'), null));
   const campaign = steps.findLastIndex(({ caption }) => caption.startsWith('The timer of S1'));
   const own = createFigureSevenRun().steps;
-  expect(own.slice(1).map((runStep) => toComparable(runStep, 0))).toEqual(
-    steps.slice(campaign).map((runStep) => toComparable(runStep, COMPACTED)),
+  expect(own.slice(1).map((runStep) => toComparable(runStep, SNAPSHOT_LENGTH))).toEqual(
+    steps.slice(campaign).map((runStep) => toComparable(runStep, 0)),
   );
   expect(own.findIndex(areLogsEqual)).toBe(own.length - 2);
 });

@@ -6,7 +6,10 @@ import type { RecordedRun } from './recording-engine.ts';
 import { listRunSteps } from './run-steps.ts';
 import { readScript } from './script.ts';
 
-/** The seven logs of figure 7 in the Raft paper, as entry terms. Two nodes are stale leaders. */
+/**
+ * The seven logs of figure 7 in the Raft paper, as entry terms, except that the fifth has term 7 from
+ * index 9 on. Two nodes are stale leaders. `compared/etcd/figure-seven.txt` leads to this state.
+ */
 const LOGS = [
   { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], term: 7, commit: 8 },
   { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6], term: 6, commit: 8 },
@@ -17,7 +20,7 @@ const LOGS = [
   { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], term: 7, commit: 3 },
 ];
 
-/** Commands of etcd’s script: node 1 is elected and then repairs each follower in turn. */
+/** Node 1 is elected and then repairs each follower in turn. */
 const COMMANDS = ['campaign 1', 'stabilize 1', 'stabilize 2 3 4 5 6 7', 'stabilize 1'].concat(
   [2, 3, 4, 5, 6, 7].map((id) => `stabilize 1 ${id}`),
 );

@@ -1,8 +1,10 @@
+import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { locateExternalData, readRecording } from '#core/testing/recorded.ts';
 import type { BrokenRule } from '../types.ts';
 import { replay } from './replay.ts';
 import { readScript } from './script.ts';
-import { MISSING_DATA_WARNING, readBundledScript, readSharedScripts } from './testing/scripts.ts';
+import { readRecordedScript, SCRIPT_NAMES } from './testing/scripts.ts';
 
 /** Lists the commands whose output differs from the script. */
 const listMismatches = (text: string, broken: BrokenRule | null = null) =>
@@ -10,21 +12,23 @@ const listMismatches = (text: string, broken: BrokenRule | null = null) =>
     .filter(({ isMatch }) => !isMatch)
     .map(({ line, expected, found }) => ({ line, expected, found }));
 
-const shared = readSharedScripts();
-if (shared.length === 0) console.warn(MISSING_DATA_WARNING);
-
-test.each(['campaign', 'probe_and_replicate', 'majority_vote', 'joint_safety'])(
-  'etcd prints the same: %s',
-  (name) => expect(listMismatches(readBundledScript(name))).toEqual([]),
+test.each(SCRIPT_NAMES)('etcd prints the same: %s', (name) =>
+  expect(listMismatches(readRecordedScript(name))).toEqual([]),
 );
 
-test.skipIf(shared.length === 0)(
-  'etcd prints the same in all scripts beside the repository',
-  () => {
-    for (const [name, text] of shared) expect([name, listMismatches(text)]).toEqual([name, []]);
-    expect(shared.length).toBeGreaterThan(15);
-  },
-);
+test('etcd prints the same in its own test scripts', ({ skip }) => {
+  const { url, isMissing, skipReason } = locateExternalData(
+    'raft/',
+    'the test data of etcd’s Raft',
+  );
+  skip(isMissing, skipReason);
+  const files = ['quorum', 'confchange', 'testdata'].flatMap((folder) =>
+    readdirSync(new URL(folder, url)).map((file) => `${folder}/${file}`),
+  );
+  for (const file of files)
+    expect([file, listMismatches(readRecording(new URL(file, url)))]).toEqual([file, []]);
+  expect(files.length).toBeGreaterThan(15);
+});
 
 /**
  * Scripts test conformance with etcd but miss several disabled rules; the exhaustive search tests
@@ -34,13 +38,11 @@ test.each<[BrokenRule, number | null]>([
   ['commit-by-counting', null],
   ['cut-every-time', null],
   ['believe-commit-index', null],
-  ['vote-for-any-log', 384],
-  ['longest-log-wins', 243],
-  ['skip-previous-entry', 611],
+  ['vote-for-any-log', 391],
+  ['longest-log-wins', 259],
+  ['skip-previous-entry', 576],
 ])('with %s, the figure 7 script first mismatches at line %s', (broken, line) => {
-  expect(listMismatches(readBundledScript('probe_and_replicate'), broken)[0]?.line ?? null).toBe(
-    line,
-  );
+  expect(listMismatches(readRecordedScript('figure-seven'), broken)[0]?.line ?? null).toBe(line);
 });
 
 describe('a script', () => {
@@ -77,9 +79,9 @@ describe('a script', () => {
   });
 
   test('with altered expected output gives a mismatch', () => {
-    const text = readBundledScript('campaign').replace(
-      '3->1 MsgAppResp Term:1 Log:0/3',
-      '3->1 nothing',
+    const text = readRecordedScript('campaign').replace(
+      '3->4 MsgAppResp Term:1 Log:0/7',
+      '3->4 nothing',
     );
     expect(listMismatches(text)).toHaveLength(1);
   });

@@ -1,4 +1,4 @@
-import { gunzipSync } from 'fflate';
+import { loadRecording } from '#core/testing/recorded.ts';
 import type { EditEvent, EventGraph } from '../graph.ts';
 
 /** A history as `dt export` writes it, with the text that it merges to. */
@@ -20,10 +20,35 @@ export interface ConformanceCase {
   readonly text: string;
 }
 
-export function parseConformanceCases(bytes: Uint8Array): readonly ConformanceCase[] {
-  const exported = JSON.parse(
-    new TextDecoder().decode(gunzipSync(bytes)),
-  ) as readonly ExportedHistory[];
+/** History of `histories.json.gz`. A parent is an index into `edits`. */
+interface RecordedHistory {
+  readonly edits: readonly (readonly [
+    replica: number,
+    parents: readonly number[],
+    at: number,
+    remove: number,
+    insert: string,
+  ])[];
+  readonly text: string;
+}
+
+/** Loads the random histories that the reference implementation merged; see README.md. */
+export function loadRecordedCases(): readonly ConformanceCase[] {
+  const recorded = loadRecording<RecordedHistory[]>(new URL('histories.json.gz', import.meta.url));
+  return recorded.map(({ edits, text }) => {
+    const nextCounters = new Map<number, number>();
+    const history = edits.map(([replica, parents, at, remove, insert]): EditEvent => {
+      const counter = nextCounters.get(replica) ?? 1;
+      nextCounters.set(replica, counter + remove + insert.length);
+      return { id: { replica, counter }, parents, at, remove, insert: [...insert] };
+    });
+    return { history, text };
+  });
+}
+
+/** Loads histories in the format of the reference implementation's `conformance.json`. */
+export function loadExportedCases(url: URL): readonly ConformanceCase[] {
+  const exported = loadRecording<ExportedHistory[]>(url);
   return exported.map(({ txns, endContent }) => {
     const history: EditEvent[] = [];
     /** Index of each transaction's last event, by the number of its last operation. */

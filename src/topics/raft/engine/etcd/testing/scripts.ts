@@ -1,35 +1,21 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readRecording } from '#core/testing/recorded.ts';
 
-/** Folder of the etcd recordings in the repository. */
-export const BUNDLED_DIR = join(import.meta.dirname, '../../../compared/etcd');
-/** Optional folder beside the repository with the full test data. */
-const SHARED_DIR = join(import.meta.dirname, '../../../../../../../shared/data/raft');
+/** Folder of the scripts and traces that were recorded on etcd’s library. */
+const FOLDER = new URL('../../../compared/etcd/', import.meta.url);
 
-export const MISSING_DATA_WARNING = `There are no scripts of etcd in ${SHARED_DIR}; those in the repository are played.`;
+/** Names of the recorded scripts, without extension. */
+export const SCRIPT_NAMES: readonly string[] = readdirSync(FOLDER)
+  .filter((file) => file.endsWith('.txt'))
+  .map((file) => file.slice(0, -'.txt'.length))
+  .sort();
 
-export const readBundledScript = (name: string): string =>
-  readFileSync(join(BUNDLED_DIR, `${name}.txt`), 'utf8');
+/** Names of the recorded traces, without extension; the first is the short one. */
+export const TRACE_NAMES = ['trace', 'long-trace-1', 'long-trace-2', 'long-trace-3'] as const;
 
-/** Names with their texts; none where the folder is absent. */
-export function readSharedScripts(): readonly (readonly [name: string, text: string])[] {
-  try {
-    return ['quorum', 'confchange', 'testdata'].flatMap((folder) =>
-      readdirSync(join(SHARED_DIR, folder)).map(
-        (file) =>
-          [`${folder}/${file}`, readFileSync(join(SHARED_DIR, folder, file), 'utf8')] as const,
-      ),
-    );
-  } catch {
-    return [];
-  }
-}
+export const readRecordedScript = (name: string): string =>
+  readRecording(new URL(`${name}.txt`, FOLDER));
 
-/** The whole trace of ten servers, gzipped; null where it is absent. */
-export function readSharedTrace(): Uint8Array | null {
-  try {
-    return new Uint8Array(readFileSync(join(SHARED_DIR, 'trace.ndjson.gz')));
-  } catch {
-    return null;
-  }
-}
+/** Returns a trace's gzipped bytes. */
+export const readRecordedTrace = (name: (typeof TRACE_NAMES)[number]): Uint8Array =>
+  new Uint8Array(readFileSync(new URL(`${name}.ndjson.gz`, FOLDER)));
