@@ -163,9 +163,8 @@ export const linearizable = definePiece({
       origin: 'The verdicts are recorded in the repository.',
       steps: [
         {
-          title: 'Ask Porcupine again.',
-          text: 'This needs Go and a clone of github.com/anishathalye/porcupine.',
-          command: 'node src/pieces/replication/linearizable/testing/record/record.ts ../porcupine',
+          title: 'Ask Porcupine.',
+          text: 'Porcupine at 55508eb checked each history against a model of one register that starts at 0. A call without an answer stayed open until the end.',
         },
       ],
     },

@@ -209,9 +209,8 @@ export const escrow = definePiece({
       origin: 'The rows are random. The counter ran by itself, without the database around it.',
       steps: [
         {
-          title: 'Ask AntidoteDB again.',
-          text: 'This needs Erlang and a clone of AntidoteDB/antidote.',
-          command: 'node src/pieces/sync/escrow/testing/record/record.ts ../antidote',
+          title: 'Ask AntidoteDB.',
+          text: 'The module was compiled from AntidoteDB’s source at ed9cfbc. Each row began with a new counter, and each operation that the counter allowed was applied before the next. The answers are recorded in our source.',
         },
       ],
     },
