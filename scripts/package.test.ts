@@ -107,16 +107,17 @@ lockstep({ site: 'https://lockstep.example' }).id.toUpperCase();
   expect({ taken, broken }).toEqual({ taken: last, broken: null });
 });
 
-test.runIf(THOROUGH)('the package uses nothing of JavaScript that Node 20 lacks', () => {
-  const config = {
-    extends: resolve('tsconfig.json'),
-    files: ['index', 'bin'].map((name) => resolve(`src/package/${name}.ts`)),
-    include: [],
-    compilerOptions: {
-      lib: ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'],
-      typeRoots: [resolve('node_modules/@types')],
-    },
-  };
-  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
-  expect(tsc('-p', 'tsconfig.json')).toBe('');
-});
+if (THOROUGH)
+  test('the package uses nothing of JavaScript that Node 20 lacks', () => {
+    const config = {
+      extends: resolve('tsconfig.json'),
+      files: ['index', 'bin'].map((name) => resolve(`src/package/${name}.ts`)),
+      include: [],
+      compilerOptions: {
+        lib: ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'],
+        typeRoots: [resolve('node_modules/@types')],
+      },
+    };
+    writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
+    expect(tsc('-p', 'tsconfig.json')).toBe('');
+  });

@@ -1,25 +1,19 @@
 import { execFile } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, Page } from '@playwright/test';
+import { readRecording } from '#core/testing/recorded.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
+import { PASTED_PROTOCOLS, type Truth } from '#topics/flp/paste/testing/pastes.ts';
 import { expect, FigureView, sharedPageTest as test } from '../../support/site.ts';
 import { pressControl } from '../paxos/support.ts';
 
 /** A protocol gets the same verdict in the lab, in the page, and in the page at a quarter speed. */
 
-const PASTES = '../shared/data/pastes/flp';
-const REVIEW = '../shared/reviews/paxos-flp.md';
-
-interface Truth {
-  readonly fate: string;
-  readonly who?: readonly number[];
-  readonly line?: number;
-}
 type Case = readonly [name: string, text: string, truth: Truth];
 
-/** Protocols that the review describes in words, and of which there is no paste. */
-const DESCRIBED: readonly Case[] = [
+/** Short protocols whose fate is evident. */
+const SHORT_CASES: readonly Case[] = [
   [
     'three of three',
     `const data = { heard: [] }
@@ -50,26 +44,14 @@ function step(me, message) {
 ];
 
 function listCases(): readonly Case[] {
-  const read = (path: string) => readFileSync(path, 'utf8');
-  const pastes = readdirSync(PASTES)
-    .filter((name) => name.endsWith('.js'))
-    .map(
-      (name): Case => [
-        name,
-        read(`${PASTES}/${name}`),
-        JSON.parse(read(`${PASTES}/${name}on`)).truth,
-      ],
-    );
-  const [rotating, paxos] = [...read(REVIEW).matchAll(/```js\n(.*?)```/gs)].map(
-    ([, text]) => text!,
-  );
+  const read = (name: string) => readRecording(new URL(`testing/${name}.txt`, import.meta.url));
   const all: readonly Case[] = [
-    ...pastes,
-    ['the review’s rotating leader', rotating!, { fate: 'conflict' }],
-    ['the review’s Paxos', paxos!, { fate: 'loop' }],
-    ...DESCRIBED,
+    ...PASTED_PROTOCOLS.map(({ id, text, truth }): Case => [id, text, truth]),
+    ['a rotating leader', read('rotating-leader'), { fate: 'conflict' }],
+    ['Paxos with two proposers', read('two-proposers'), { fate: 'loop' }],
+    ...SHORT_CASES,
   ];
-  return THOROUGH ? all : all.filter(([name]) => name === 'leader-decides.js');
+  return THOROUGH ? all : all.filter(([name]) => name === 'leader-decides');
 }
 
 /** Runs `flp classify`, and returns its verdict or error message with what it found. */
@@ -131,23 +113,19 @@ async function runAtQuarterSpeed<Result>(
   }
 }
 
-if (existsSync(PASTES) && existsSync(REVIEW)) {
-  for (const [name, text, truth] of listCases()) {
-    test(`${name} gets one verdict, and the right one`, async ({ page, browser }, info) => {
-      test.setTimeout(600_000);
-      const path = info.outputPath('protocol.js');
-      writeFileSync(path, text);
-      const { verdict, fate } = await judgeInLab(path);
-      expect(fate.kind).toBe(truth.fate);
-      expect(fate.laps, 'laps that were only played').toBeUndefined();
-      expect(fate.line).toBe(truth.line);
-      if (truth.fate === 'waits') expect(truth.who).toContain(fate.p);
-      expect(await test.step('page', () => judgeInPage(page, text))).toBe(verdict);
-      if (process.platform === 'win32') return;
-      const slowly = () => runAtQuarterSpeed(browser, () => judgeInPage(page, text));
-      expect(await test.step('slow page', slowly)).toBe(verdict);
-    });
-  }
-} else {
-  test(`verdicts are not compared: there is no ${PASTES} or no ${REVIEW}`, () => test.skip());
+for (const [name, text, truth] of listCases()) {
+  test(`${name} gets one verdict, and the right one`, async ({ page, browser }, info) => {
+    test.setTimeout(600_000);
+    const path = info.outputPath('protocol.js');
+    writeFileSync(path, text);
+    const { verdict, fate } = await judgeInLab(path);
+    expect(fate.kind).toBe(truth.fate);
+    expect(fate.laps, 'laps that were only played').toBeUndefined();
+    expect(fate.line).toBe(truth.line);
+    if (truth.fate === 'waits') expect(truth.who).toContain(fate.p);
+    expect(await test.step('page', () => judgeInPage(page, text))).toBe(verdict);
+    if (process.platform === 'win32') return;
+    const slowly = () => runAtQuarterSpeed(browser, () => judgeInPage(page, text));
+    expect(await test.step('slow page', slowly)).toBe(verdict);
+  });
 }

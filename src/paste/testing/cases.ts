@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { loadRecording } from '#core/testing/recorded.ts';
 
 /** Test input with its expected analysis. */
 export interface PastedCase {
@@ -14,17 +14,9 @@ export interface PastedCase {
   readonly ifNotKnown?: string;
 }
 
-const FOLDER = '../shared/data/pastes';
-
-/** The cases of a topic in the folder of test data beside the repository; none where it is absent. */
+/** Loads the cases that `index.json` lists in a topic's `paste/testing/pastes`. */
 export function loadPastedCases(topic: string): readonly PastedCase[] {
-  const index = join(FOLDER, topic, 'index.json');
-  if (!existsSync(index)) {
-    console.warn(`Pasted texts are not tested: there is no ${index}.`);
-    return [];
-  }
-  const entries: readonly (PastedCase & { readonly file: string })[] = JSON.parse(
-    readFileSync(index, 'utf8'),
-  );
-  return entries.map((each) => ({ ...each, bytes: readFileSync(join(FOLDER, topic, each.file)) }));
+  const folder = new URL(`../../topics/${topic}/paste/testing/pastes/`, import.meta.url);
+  const entries = loadRecording<(PastedCase & { file: string })[]>(new URL('index.json', folder));
+  return entries.map((each) => ({ ...each, bytes: readFileSync(new URL(each.file, folder)) }));
 }

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { mean, range, sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { scaleRuns, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
 import {
@@ -38,14 +38,16 @@ function average(seeds: number, measure: (seed: number) => number): number {
   return mean(range(1, seeds + 1), measure)!;
 }
 
-const exact = loadRecorded<{ rounds: Record<string, Record<number, number>> }>('pieces/gossip');
+const exact = loadRecording<{ rounds: Record<string, Record<number, number>> }>(
+  new URL('testing/recordings/exact-rounds.json', import.meta.url),
+);
 
 /** Compares the mean rounds of each mode with the exact value. Returns the cases. */
 function expectMeanRounds(machines: number, lossPercent: number, seeds: number) {
   const config = { ...CONFIG, machines, lossPercent };
   return (['push', 'pull', 'both'] as const).map((mode) => {
     const name = `${machines} machines, ${MODE_NAMES[mode]}, ${lossPercent} % lost`;
-    const expected = exact!.rounds[`${MODE_NAMES[mode]} loss ${lossPercent / 100}`]![machines]!;
+    const expected = exact.rounds[`${MODE_NAMES[mode]} loss ${lossPercent / 100}`]![machines]!;
     const measured = average(seeds, (seed) => playToEnd(config, mode, seed).history.length - 1);
     // The tolerance is 0.05 rounds for 20,000 seeds, and grows as the standard error does.
     expect.soft(Math.abs(measured - expected), name).toBeLessThan(0.05 * Math.sqrt(20_000 / seeds));
@@ -53,11 +55,11 @@ function expectMeanRounds(machines: number, lossPercent: number, seeds: number) 
   });
 }
 
-test.skipIf(!exact).each([0, 30])('a thousand machines at %i percent loss', SLOW, (loss) => {
+test.each([0, 30])('a thousand machines at %i percent loss', SLOW, (loss) => {
   expectMeanRounds(1000, loss, THOROUGH ? SEEDS : 20);
 });
 
-test.skipIf(!exact)('the mean number of rounds is that of the Markov chain', SLOW, async () => {
+test('the mean number of rounds is that of the Markov chain', SLOW, async () => {
   const cases = [...thoroughOnly(10, 20), 40].flatMap((machines) =>
     LOSS_PERCENTS.flatMap((loss) => expectMeanRounds(machines, loss, SEEDS)),
   );
@@ -74,14 +76,14 @@ test.skipIf(!exact)('the mean number of rounds is that of the Markov chain', SLO
   ).toMatchFileSnapshot(join(import.meta.dirname, 'compared.json'));
 });
 
-test.skipIf(!exact).each([
+test.each([
   [40, 0, [9.93, 8.05, 5.39]],
   [40, 30, [13.48, 11.73, 7.26]],
   [1000, 0, [18.04, 13.77, 9.15]],
   [1000, 30, [24.49, 20.83, 12.83]],
 ])('%i machines at %i percent loss need %j rounds', (machines, loss, rounded) => {
   for (const [index, name] of Object.values(MODE_NAMES).entries()) {
-    const rounds = exact!.rounds[`${name} loss ${loss / 100}`]![machines]!;
+    const rounds = exact.rounds[`${name} loss ${loss / 100}`]![machines]!;
     // Half a unit of the second decimal, and of the third, to which the file is rounded.
     expect(Math.abs(rounds - rounded[index]!), name).toBeLessThan(0.0055);
   }
@@ -93,8 +95,8 @@ const MAX_EXCESS = 1.2;
 const getExcess = (machines: number, rounds: number): number =>
   rounds - Math.log2(machines) - Math.log(machines);
 
-test.skipIf(!exact).each(SIZES)('exact push to %i takes log₂n + ln n + at most 1.2', (machines) => {
-  const excess = getExcess(machines, exact!.rounds['tell loss 0']![machines]!);
+test.each(SIZES)('exact push to %i takes log₂n + ln n + at most 1.2', (machines) => {
+  const excess = getExcess(machines, exact.rounds['tell loss 0']![machines]!);
   expect(excess).toBeGreaterThan(0);
   expect(excess).toBeLessThan(MAX_EXCESS);
 });
@@ -160,9 +162,9 @@ test.each(BOTH_MODES)('the compared runs of %s have the exact means, rounded', (
   }
 });
 
-test.skipIf(!exact).each(BOTH_MODES)('the chain of %s has the recorded duration', (mode) => {
+test.each(BOTH_MODES)('the chain of %s has the recorded duration', (mode) => {
   const rounds = sum(range(40), (round) => 1 - getExactRound(40, mode, round).completeShare);
-  expect(rounds).toBeCloseTo(exact!.rounds[`${MODE_NAMES[mode]} loss 0`]![40]!, 2);
+  expect(rounds).toBeCloseTo(exact.rounds[`${MODE_NAMES[mode]} loss 0`]![40]!, 2);
 });
 
 test('the scenarios show the mean outcomes, rounded', () => {

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { expectAgreement } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { collectStates } from '#core/testing/states.ts';
 import {
@@ -38,16 +38,16 @@ test('releases and departures have the effects recorded on ZooKeeper, after ever
   expect(Object.fromEntries(ours)).toEqual(zookeeper.runs);
 });
 
-const recorded = loadRecorded<
+const recorded = loadRecording<
   Record<Recipe, { n: number; notices: number; requests: number }[]> & {
     'first release, n = 1000': Record<Recipe, number>;
   }
->('pieces/herd');
+>(new URL('testing/recordings/zookeeper-totals.json', import.meta.url));
 
-test.skipIf(!recorded)('watch events and requests are as counted on ZooKeeper', async () => {
+test('watch events and requests are as counted on ZooKeeper', async () => {
   const answers = RECIPES.flatMap((recipe) => {
     const name = recipe === 'all' ? 'herd' : 'queue';
-    const totals = recorded![recipe].flatMap(({ n, notices, requests }) => {
+    const totals = recorded[recipe].flatMap(({ n, notices, requests }) => {
       const ours = playReleases(recipe, n);
       return [
         [`${name} of ${n}: wake-ups`, `${notices}`, `${ours.notices}`],
@@ -56,7 +56,7 @@ test.skipIf(!recorded)('watch events and requests are as counted on ZooKeeper', 
     });
     const first = [
       `${name} of 1000: wake-ups at the first release`,
-      `${recorded!['first release, n = 1000'][recipe]}`,
+      `${recorded['first release, n = 1000'][recipe]}`,
       `${playReleases(recipe, 1000, 1).notices}`,
     ] as const;
     return [...totals, first];

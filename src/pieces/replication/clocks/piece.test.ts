@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { expectAgreement } from '#core/testing/comparison.ts';
-import { readRecorded } from '#core/testing/recorded.ts';
+import { readRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import {
   type ClockEvent,
@@ -36,10 +36,10 @@ const listPairs = (events: readonly ClockEvent[]) =>
     events.slice(i + 1).map((b, k) => ({ a, b, hasPath: findPath(events, i, i + k + 1) !== null })),
   );
 
-const recorded = readRecorded('pieces/clocks.txt');
+const recorded = readRecording(new URL('testing/recordings/govector.txt', import.meta.url));
 
-test.skipIf(!recorded)('vectors and arrows rank all pairs as GoVector does', async () => {
-  const answers = recorded!
+test('vectors and arrows rank all pairs as GoVector does', async () => {
+  const answers = recorded
     .trim()
     .split('\n')
     .map((line) => {
@@ -129,7 +129,8 @@ test('all runs of five steps rank as in GoVector, and 46.6 % of ordered pairs ar
 /** Path of `log/simpledb.log` of DistributedClocks/shiviz, which the repository does not include. */
 const { SIMPLEDB_LOG } = process.env;
 
-test.skipIf(!SIMPLEDB_LOG)('in the log of a database, 13 % of ordered pairs are concurrent', () => {
+test('in the log of a database, 13 % of ordered pairs are concurrent', ({ skip }) => {
+  skip(!SIMPLEDB_LOG, 'needs the path of ShiViz’s simpledb.log in SIMPLEDB_LOG');
   const entries = [...readFileSync(SIMPLEDB_LOG!, 'utf8').matchAll(/^(\d+) (\{.*\})/gm)];
   const hosts = [...new Set(entries.map(([, host]) => host!))];
   const events = entries

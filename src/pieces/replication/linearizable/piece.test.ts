@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type AnyChallenge, getGameStatus } from '#core/challenge.ts';
 import { runToEnd } from '#core/slices.ts';
 import { expectAgreement } from '#core/testing/comparison.ts';
-import { readRecorded } from '#core/testing/recorded.ts';
+import { readRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { collectStates } from '#core/testing/states.ts';
 import { scaleRuns } from '#core/testing/thorough.ts';
@@ -21,7 +21,9 @@ const histories = listHistories();
 const { verdicts, batches, ...recording } = porcupine;
 const [quiz, daily] = linearizable.games as [AnyChallenge, AnyChallenge];
 const solver = await daily.loadSolver();
-const recorded = readRecorded('pieces/linearizable.txt');
+const recorded = readRecording(
+  new URL('testing/recordings/porcupine-puzzles.txt', import.meta.url),
+);
 const toLetter = (fits: unknown) => (fits ? 'y' : 'n');
 const bySearch = (text: string) => toLetter(isLinearizable(parseHistory(text)));
 const byZones = (text: string) => toLetter(!findConflict(parseHistory(text)));
@@ -73,8 +75,8 @@ describe('verdicts', () => {
     expect(ours.join('')).toBe(verdicts.daily.slice(0, texts.length));
   });
 
-  test.skipIf(!recorded)('agree with an independent recording of 366 histories', () => {
-    const lines = recorded!.trim().split('\n');
+  test('agree with an independent recording of 366 histories', () => {
+    const lines = recorded.trim().split('\n');
     for (const judge of [bySearch, byZones])
       expect(lines.map((line) => `${judge(line.slice(2))}${line.slice(1)}`)).toEqual(lines);
     expect([lines.length, lines.filter((line) => line[0] === 'y').length]).toEqual([366, 183]);
@@ -158,8 +160,8 @@ describe('games', () => {
     expect(histories.daily!.map(byPicks).join('')).toBe(verdicts.daily);
   });
 
-  test.skipIf(!recorded)('have a winning pick exactly in the rejected 183 of the 366', () => {
-    const lines = recorded!.trim().split('\n');
+  test('have a winning pick exactly in the rejected 183 of the 366', () => {
+    const lines = recorded.trim().split('\n');
     expect(lines.map((line) => `${byPicks(line.slice(2))}${line.slice(1)}`)).toEqual(lines);
   });
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { expectAgreement } from '#core/testing/comparison.ts';
-import { readRecorded } from '#core/testing/recorded.ts';
+import { readRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { collectStates } from '#core/testing/states.ts';
 import {
@@ -70,10 +70,10 @@ test('every operation is allowed or refused as by AntidoteDB', async () => {
   );
 });
 
-const recorded = readRecorded('pieces/escrow.txt');
+const recorded = readRecording(new URL('testing/recordings/antidote-rows.txt', import.meta.url));
 
-test.skipIf(!recorded)('an independent recording of AntidoteDB has the same answers', () => {
-  for (const line of recorded!.trim().split('\n')) {
+test('an independent recording of AntidoteDB has the same answers', () => {
+  for (const line of recorded.trim().split('\n')) {
     const [row, theirs] = line.split(' = ') as [string, string];
     expect(playRow(row), row).toBe(theirs);
   }

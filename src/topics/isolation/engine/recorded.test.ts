@@ -8,17 +8,12 @@ import {
   createCaseConfig,
   createReplayer,
   LEVEL_BY_FILE,
-  loadRecording,
-  MISSING_RECORDINGS_WARNING,
+  loadRuns,
   type RecordedRun,
-  type Recording,
 } from './testing/recorded.ts';
 
-/**
- * Cases whose recordings are in the repository: the fewest that show each system's specific
- * behaviour.
- */
-const CHECKED_IN_CASES: Readonly<Record<SystemInfo['id'], readonly string[]>> = {
+/** Cases on the proof page: the fewest that show each system's specific behaviour. */
+const SHOWN_CASES: Readonly<Record<SystemInfo['id'], readonly string[]>> = {
   'postgresql-15': ['doctors', 'moving-rows', 'fifty-plus-ten', 'read-only', 'insert-strangers'],
   'mariadb-10.11': ['moving-rows', 'fifty-plus-ten', 'lost-update', 'booking-for-update'],
   'mysql-9': ['fifty-plus-ten'],
@@ -40,7 +35,7 @@ describe.each(SYSTEMS)('$title', ({ id, levels }) => {
   const file = join(import.meta.dirname, `../compared/${name}.json`);
   const getLevelTitle = (level: string) => levels.find((each) => each.id === level)!.title;
 
-  test('matches the real database on the checked-in interleavings', () => {
+  test('matches the real database on the interleavings of the proof page', () => {
     const { answers }: Comparison = JSON.parse(readFileSync(file, 'utf8'));
     expect(answers.length).toBeGreaterThan(40);
     for (const [label, theirs] of answers) {
@@ -51,37 +46,31 @@ describe.each(SYSTEMS)('$title', ({ id, levels }) => {
     }
   });
 
-  const all = Object.entries(LEVEL_BY_FILE[id]).map(
-    ([each, level]) => [level, loadRecording(each)] as const,
-  );
-  const hasRecordings = all.every(([, records]) => records);
-  if (!hasRecordings) console.warn(MISSING_RECORDINGS_WARNING);
-
-  test.skipIf(!hasRecordings)(
-    'matches the real database on all recorded interleavings',
-    async () => {
-      const answers: Comparison['answers'][number][] = [];
-      let total = 0;
-      const mismatches: string[] = [];
-      for (const [level, records] of all as readonly (readonly [string, Recording])[]) {
-        for (const [caseId, runs] of Object.entries(records.cases)) {
-          const ours = createReplayer(createCaseConfig(caseId, id, level));
-          for (const run of runs) {
-            const label = `${getLevelTitle(level)}, ${caseId}, ${run[0]}`;
-            const both = [formatRun(run), formatRun(ours(run[0]))] as const;
-            total += 1;
-            if (both[0] !== both[1]) mismatches.push(`${label}: ${both.join(' and here ')}`);
-            if (CHECKED_IN_CASES[id].includes(caseId)) answers.push([label, ...both]);
-          }
+  test('matches the real database on all recorded interleavings', async () => {
+    const all = Object.entries(LEVEL_BY_FILE[id]).map(
+      ([each, level]) => [level, loadRuns(each)] as const,
+    );
+    const answers: Comparison['answers'][number][] = [];
+    let total = 0;
+    const mismatches: string[] = [];
+    for (const [level, records] of all) {
+      for (const [caseId, runs] of Object.entries(records.cases)) {
+        const ours = createReplayer(createCaseConfig(caseId, id, level));
+        for (const run of runs) {
+          const label = `${getLevelTitle(level)}, ${caseId}, ${run[0]}`;
+          const both = [formatRun(run), formatRun(ours(run[0]))] as const;
+          total += 1;
+          if (both[0] !== both[1]) mismatches.push(`${label}: ${both.join(' and here ')}`);
+          if (SHOWN_CASES[id].includes(caseId)) answers.push([label, ...both]);
         }
       }
-      expect(mismatches).toEqual([]);
-      expect(total).toBe(RECORDED_RUN_COUNTS[id]);
-      const { system, version } = all[0]![1]!;
-      const referenceSystem = `${system} ${version}`;
-      await expect(
-        serializeComparison({ referenceSystem, agreed: total, total, answers }),
-      ).toMatchFileSnapshot(file);
-    },
-  );
+    }
+    expect(mismatches).toEqual([]);
+    expect(total).toBe(RECORDED_RUN_COUNTS[id]);
+    const { system, version } = all[0]![1];
+    const referenceSystem = `${system} ${version}`;
+    await expect(
+      serializeComparison({ referenceSystem, agreed: total, total, answers }),
+    ).toMatchFileSnapshot(file);
+  });
 });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadGrammars } from '#catalog/grammars.ts';
@@ -72,13 +72,12 @@ test.each([
   expect(detectSystem(text)).toBe(system);
 });
 
-const FOLDER = '../shared/data/pastes/sql';
-const texts = existsSync(FOLDER)
-  ? readdirSync(FOLDER).filter((name) => name.endsWith('.txt') && !name.startsWith('beyond-orm'))
-  : [];
+const FOLDER = join(import.meta.dirname, 'testing/pastes');
+const texts = readdirSync(FOLDER).filter(
+  (name) => name.endsWith('.txt') && !name.startsWith('beyond-orm'),
+);
 
 describe('pasted transactions are recognised', () => {
-  test.skipIf(texts.length > 0)('skipped: the texts are not beside this repository', () => {});
   test.each(texts)('%s', async (name) => {
     const text = cleanText(decodeText(readFileSync(join(FOLDER, name))));
     expect(recogniseKind(text, await loadGrammars()).dominantKind).toBe('isolation');

@@ -168,7 +168,7 @@ const normalizeFacts = ({ inside, ...facts }: Readonly<Record<string, unknown>>)
 
 const cases = loadPastedCases('lsm');
 
-test.runIf(cases.length > 0).each(cases)('$id', ({ id, bytes, facts }) => {
+test.each(cases)('$id', ({ id, bytes, facts }) => {
   const { summary, advice, missing, ...answer } = answerTo(decodeText(bytes));
   const expected = EXPECTED[id]!;
   expect(answer.facts).toMatchObject(normalizeFacts(facts));
@@ -180,7 +180,7 @@ test.runIf(cases.length > 0).each(cases)('$id', ({ id, bytes, facts }) => {
 
 const WORDS = /\S+/g;
 
-test.runIf(cases.length > 0).each(cases)('the heading of $id', ({ bytes }) => {
+test.each(cases)('the heading of $id', ({ bytes }) => {
   const { verdict, summary, lines } = answerTo(decodeText(bytes));
   const words = verdict?.match(WORDS)?.length ?? 0;
   if (summary === null) expect(verdict).toBeUndefined();

@@ -156,7 +156,7 @@ function expectAnswer(answer: Answer, { summary, advice, missing, never }: Expec
 }
 
 const CASES = loadPastedCases('nat');
-test.skipIf(CASES.length === 0).each(CASES)('$id', async ({ id, bytes, facts }) => {
+test.each(CASES)('$id', async ({ id, bytes, facts }) => {
   const text = decodeText(bytes);
   const answer = await answerTo(text);
   expect(answer.facts).toMatchObject(facts);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { commands } from './commands.ts';
 
 function run(content: unknown, options = {}) {
@@ -12,10 +12,12 @@ function run(content: unknown, options = {}) {
   return commands[0]!.run({ arguments: { file: content ? 'case.json' : '' }, options }, context);
 }
 
-const recorded = loadRecorded<Record<string, unknown>>('once/cuts');
+const recorded = loadRecording<Record<string, unknown>>(
+  new URL('../engine/testing/recordings/cuts.json', import.meta.url),
+);
 
-test.skipIf(!recorded)('a recorded program is printed as it was recorded', async () => {
-  for (const entry of Object.values(recorded!)) expect((await run(entry)).output).toEqual(entry);
+test('a recorded program is printed as it was recorded', async () => {
+  for (const entry of Object.values(recorded)) expect((await run(entry)).output).toEqual(entry);
 });
 
 test('--all needs no file, and finds no cure without the provider’s key', {

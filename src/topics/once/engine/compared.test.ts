@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import type { Program } from './program.ts';
 import { listPairRuns, listSingleRuns, type RecordedRun } from './recorded-form.ts';
 
@@ -10,9 +10,11 @@ for (const [name, listRuns, total] of [
   ['cuts', listSingleRuns, 684],
   ['two-cuts', listPairRuns, 306],
 ] as const) {
-  const recording = loadRecorded<Recording>(`once/${name}`);
-  test.skipIf(!recording)(`${name}: every run ends as on PostgreSQL and JetStream`, async () => {
-    const answers = Object.entries(recording!).flatMap(([id, { prog, runs }]) => {
+  const recording = loadRecording<Recording>(
+    new URL(`testing/recordings/${name}.json`, import.meta.url),
+  );
+  test(`${name}: every run ends as on PostgreSQL and JetStream`, async () => {
+    const answers = Object.entries(recording).flatMap(([id, { prog, runs }]) => {
       const ours = listRuns(prog);
       expect(ours, id).toEqual(runs);
       return runs.map(([cuts, client, theirs], i) => {

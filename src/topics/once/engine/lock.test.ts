@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { fenceGames } from '../games/fence.ts';
 import { lockBoardEngine } from './lock-board.ts';
 import { countVerdict, createOrderConfig, runAllOrders, runOrder } from './lock-orders.ts';
 
 type RecordedOrder = [order: string, value: number, accepted: number, refused: number];
-const recording = loadRecorded<Record<string, RecordedOrder[]>>('once/locks');
+const recording = loadRecording<Record<string, RecordedOrder[]>>(
+  new URL('testing/recordings/locks.json', import.meta.url),
+);
 const CONFIGS = {
   'no lock': createOrderConfig('none', false),
   lease: createOrderConfig('none'),
@@ -19,8 +21,8 @@ const CONFIGS = {
 const formatCounts = ([, value, accepted, refused]: RecordedOrder) =>
   `value ${value}, ${accepted} accepted, ${refused} refused`;
 
-test.skipIf(!recording)('every order ends as recorded', async () => {
-  expect(Object.keys(recording!)).toEqual(Object.keys(CONFIGS));
+test('every order ends as recorded', async () => {
+  expect(Object.keys(recording)).toEqual(Object.keys(CONFIGS));
   const answers = Object.entries(CONFIGS).flatMap(([name, config]) => {
     const ours = runAllOrders(config).map(
       ({ order, state, refusalCount }): RecordedOrder => [
@@ -30,8 +32,8 @@ test.skipIf(!recording)('every order ends as recorded', async () => {
         refusalCount,
       ],
     );
-    expect(ours, name).toEqual(recording![name]);
-    return recording![name]!.map(
+    expect(ours, name).toEqual(recording[name]);
+    return recording[name]!.map(
       (theirs, i) =>
         [`${name}: ${theirs[0]}`, formatCounts(theirs), formatCounts(ours[i]!)] as const,
     );

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import type { Comparison } from '#core/comparison.ts';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { Codel } from './codel.ts';
 import { type GivenOutcome, givenCaseSchema, runGivenCase } from './given-case.ts';
 import { recovers } from './recovery.ts';
@@ -13,17 +13,17 @@ const record = (name: string, comparison: Comparison) =>
     `../compared/${name}.json`,
   );
 
-const simpy = loadRecorded<{ by: string; cases: (GivenOutcome & { id: string })[] }>(
-  'overload/queue-simpy',
+const simpy = loadRecording<{ by: string; cases: (GivenOutcome & { id: string })[] }>(
+  new URL('testing/recordings/queue-simpy.json.gz', import.meta.url),
 );
 
-test.skipIf(!simpy)('every request ends as in SimPy', async () => {
+test('every request ends as in SimPy', async () => {
   const summarize = ({ answered, tries }: GivenOutcome) => {
     const times = answered.filter((time) => time !== null);
     return `${times.length} answered, ${tries.reduce((a, b) => a + b)} tries, the last answer at ${Math.max(...times).toFixed(1)} ms`;
   };
   let [agreed, total] = [0, 0];
-  const answers = simpy!.cases.map((theirs) => {
+  const answers = simpy.cases.map((theirs) => {
     const ours = runGivenCase(v.parse(givenCaseSchema, theirs));
     for (const [i, time] of theirs.answered.entries()) {
       const isSameTime =
@@ -40,7 +40,7 @@ test.skipIf(!simpy)('every request ends as in SimPy', async () => {
     ] as const;
   });
   expect([agreed, total]).toEqual([7100, 7100]);
-  await record('simpy', { referenceSystem: simpy!.by, agreed, total, answers });
+  await record('simpy', { referenceSystem: simpy.by, agreed, total, answers });
 });
 
 interface CodelCase {
@@ -49,13 +49,15 @@ interface CodelCase {
   waits: [time: number, wait: number][];
   dropped: string;
 }
-const folly = loadRecorded<{ cases: CodelCase[] }>('overload/codel-folly');
+const folly = loadRecording<{ cases: CodelCase[] }>(
+  new URL('testing/recordings/codel-folly.json.gz', import.meta.url),
+);
 
-test.skipIf(!folly)('every decision of CoDel is folly’s', async () => {
+test('every decision of CoDel is folly’s', async () => {
   const summarize = (decisions: string) =>
     `${decisions.replaceAll('0', '').length} dropped${decisions.includes('1') ? `, first number ${decisions.indexOf('1') + 1}` : ''}`;
   let total = 0;
-  const answers = folly!.cases.map(({ interval, target, waits, dropped }) => {
+  const answers = folly.cases.map(({ interval, target, waits, dropped }) => {
     const codel = new Codel();
     // The recording is in microseconds.
     const rule = { interval: 1000 * interval, target: 1000 * target };

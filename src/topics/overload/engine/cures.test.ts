@@ -59,27 +59,28 @@ describe('the same stop under each cure', () => {
     expect(Math.round(lostPercent)).toBe(percent);
   });
 
-  describe.runIf(THOROUGH)('policies that the figure omits', () => {
-    test('gRPC’s tokens lose as many as no retries', () => {
-      expect(measure({ budget: { kind: 'grpc', ratio: 0.1, max: 10 } }).lost).toBe(456);
-    });
+  if (THOROUGH)
+    describe('policies that the figure omits', () => {
+      test('gRPC’s tokens lose as many as no retries', () => {
+        expect(measure({ budget: { kind: 'grpc', ratio: 0.1, max: 10 } }).lost).toBe(456);
+      });
 
-    // The reference does not state this budget's cap; 100 requests' worth is assumed, as at 10 %.
-    test('a budget of 20 % recovers after 9 s and loses about 768', () => {
-      const { seconds, lost } = measure({ budget: { kind: 'ratio', ratio: 0.2, max: 20 } });
-      expect(seconds).toBe(9);
-      expect(Math.abs(lost / 768 - 1)).toBeLessThan(0.01);
-    });
+      // The reference does not state this budget's cap; 100 requests' worth is assumed, as at 10 %.
+      test('a budget of 20 % recovers after 9 s and loses about 768', () => {
+        const { seconds, lost } = measure({ budget: { kind: 'ratio', ratio: 0.2, max: 20 } });
+        expect(seconds).toBe(9);
+        expect(Math.abs(lost / 768 - 1)).toBeLessThan(0.01);
+      });
 
-    test('cancelling running tries recovers at once, but only if service times vary', () => {
-      const { seconds, lost } = measure({ cancel: 'running' });
-      expect(seconds).toBe(0);
-      expect(lost).toBeLessThanOrEqual(29);
-      expect(measure({ cancel: 'running', work: { mean: 100, shape: 'fixed' } }).seconds).toBe(
-        NEVER,
-      );
+      test('cancelling running tries recovers at once, but only if service times vary', () => {
+        const { seconds, lost } = measure({ cancel: 'running' });
+        expect(seconds).toBe(0);
+        expect(lost).toBeLessThanOrEqual(29);
+        expect(measure({ cancel: 'running', work: { mean: 100, shape: 'fixed' } }).seconds).toBe(
+          NEVER,
+        );
+      });
     });
-  });
 
   test('CoDel with newest first recovers in 10 of 10 runs if its signal is a standing queue', () => {
     const settings = getCureSettings({ ...CURES['standing-newest-first'].change, until: 25_000 });
@@ -147,18 +148,20 @@ describe('budgets of many client processes', () => {
   });
 
   // The reference's times are those of single runs, so they are only required to occur.
-  test.runIf(THOROUGH).each([
-    [1, 5],
-    [100, 43],
-  ])('%i processes with 10 percent each can take %i s', (processes, seconds) => {
-    const settings = getCureSettings({ budget: getRatioBudget(processes) });
-    expect(listRecoveryTimes(settings, STOP_END_SECOND)).toContain(seconds);
-  });
+  if (THOROUGH)
+    test.each([
+      [1, 5],
+      [100, 43],
+    ])('%i processes with 10 percent each can take %i s', (processes, seconds) => {
+      const settings = getCureSettings({ budget: getRatioBudget(processes) });
+      expect(listRecoveryTimes(settings, STOP_END_SECOND)).toContain(seconds);
+    });
 
-  test.runIf(THOROUGH)('ten proxies with three retries at a time are stuck in 4 of 5 runs', () => {
-    const budget = { kind: 'envoy', ratio: 0, floor: 3, processes: 10 } as const;
-    expect(countRecoveries(getCureSettings({ budget }), STOP_END_SECOND)).toBe(1);
-  });
+  if (THOROUGH)
+    test('ten proxies with three retries at a time are stuck in 4 of 5 runs', () => {
+      const budget = { kind: 'envoy', ratio: 0, floor: 3, processes: 10 } as const;
+      expect(countRecoveries(getCureSettings({ budget }), STOP_END_SECOND)).toBe(1);
+    });
 });
 
 test('at half speed nobody is answered, unless at most 20 tries are under way', () => {

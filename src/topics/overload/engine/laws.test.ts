@@ -77,13 +77,14 @@ describe('shortest fatal stop', () => {
     expectWithinOneStep(findFatalStop(70, 3, 250), 290);
   });
 
-  test.runIf(THOROUGH)('is blurred by random arrivals and service times', () => {
-    const counts = [1000, 1100, 1200, 1300].map((stop) => {
-      const settings = withStop({ ...LARGE_SERVER, until: 50_000 }, 10_000, stop);
-      return listSeeds(20).filter((seed) => recovers(settings, seed)).length;
+  if (THOROUGH)
+    test('is blurred by random arrivals and service times', () => {
+      const counts = [1000, 1100, 1200, 1300].map((stop) => {
+        const settings = withStop({ ...LARGE_SERVER, until: 50_000 }, 10_000, stop);
+        return listSeeds(20).filter((seed) => recovers(settings, seed)).length;
+      });
+      expect(counts).toEqual([20, 15, 5, 0]);
     });
-    expect(counts).toEqual([20, 15, 5, 0]);
-  });
 });
 
 test.each(

@@ -34,8 +34,9 @@ test.each(['no-retries', 'newest-first'])('%s recovers on every tile', (policy) 
   expect(maps[policy]!.join('')).toBe('#'.repeat(100));
 });
 
-test.runIf(THOROUGH).each(MAP_POLICY_IDS)('%s: early exit agrees with the full run', (policy) => {
-  const hasRecoveryTime = (settings: Settings) =>
-    findRecoveryTime(countCohorts(simulate(settings), 1000).slice(7)) !== null;
-  expect(drawMap(policy, hasRecoveryTime)).toEqual(maps[policy]);
-});
+if (THOROUGH)
+  test.each(MAP_POLICY_IDS)('%s: early exit agrees with the full run', (policy) => {
+    const hasRecoveryTime = (settings: Settings) =>
+      findRecoveryTime(countCohorts(simulate(settings), 1000).slice(7)) !== null;
+    expect(drawMap(policy, hasRecoveryTime)).toEqual(maps[policy]);
+  });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { createDraw } from './chance.ts';
 import { countCohorts, countLost, getContents } from './measure.ts';
 import { SMALL_SERVER, STOP_AT } from './presets.ts';
@@ -44,11 +44,13 @@ interface ReferenceCase {
   };
   outcomes: Record<string, { meanTime: number }>;
 }
-const reference = loadRecorded<{ cases: ReferenceCase[] }>('overload/reference');
+const reference = loadRecording<{ cases: ReferenceCase[] }>(
+  new URL('testing/recordings/reference.json', import.meta.url),
+);
 
-describe.skipIf(!reference)('another program with the same rules', () => {
+describe('another program with the same rules', () => {
   // The other program allows more retries under Envoy's budget than Envoy's rule of active requests.
-  const cases = reference?.cases.filter(({ config }) => config.budget?.kind !== 'envoy') ?? [];
+  const cases = reference.cases.filter(({ config }) => config.budget?.kind !== 'envoy');
   test.each(cases)(
     '$id',
     ({ config: { blow, room, cancel, kill, leave, ...config }, outcomes }) => {

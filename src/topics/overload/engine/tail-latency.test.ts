@@ -118,15 +118,16 @@ describe('twenty servers of which one try in a hundred is slow', () => {
     }
   });
 
-  test.runIf(THOROUGH)('at 80 percent load, cancelled: 12 and 33 are in the range of seeds', () => {
-    const runs = seeds.map((seed) => {
-      const { mean, p99 } = measureFleet({ cancelsLoser: true }, true, seed);
-      return { mean, p99: Math.round(p99) };
+  if (THOROUGH)
+    test('at 80 percent load, cancelled: 12 and 33 are in the range of seeds', () => {
+      const runs = seeds.map((seed) => {
+        const { mean, p99 } = measureFleet({ cancelsLoser: true }, true, seed);
+        return { mean, p99: Math.round(p99) };
+      });
+      for (const { mean } of runs) expectNear(mean, 12, NOISE);
+      expect(Math.min(...runs.map(({ p99 }) => p99))).toBeLessThanOrEqual(33);
+      expect(Math.max(...runs.map(({ p99 }) => p99))).toBeGreaterThanOrEqual(33);
     });
-    for (const { mean } of runs) expectNear(mean, 12, NOISE);
-    expect(Math.min(...runs.map(({ p99 }) => p99))).toBeLessThanOrEqual(33);
-    expect(Math.max(...runs.map(({ p99 }) => p99))).toBeGreaterThanOrEqual(33);
-  });
 
   test('the better of two servers gives a mean of 25 ms and a p99 of 210 at 80 % load', () => {
     const { mean, p99 } = measureFleet({ routing: 'two' }, false);

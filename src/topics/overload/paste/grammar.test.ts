@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording, locateExternalData } from '#core/testing/recorded.ts';
 import type { Answer } from '#paste/reading.ts';
 import { loadPastedCases } from '#paste/testing/cases.ts';
 import { expectHeading } from '#paste/testing/heading.ts';
@@ -30,10 +30,10 @@ interface PublicCase {
   readonly also?: string;
   readonly options?: string;
 }
-const samples = loadRecorded<{ readonly cases: readonly PublicCase[] }>('overload/samples');
+const SAMPLES = locateExternalData('overload/samples.json', 'texts quoted from public issues');
 
 // Expected values are those that the recorded cases state.
-it.skipIf(!samples).each([
+it.for<[index: number, phrase: string, expected: object]>([
   [0, 'cannot show overload', { inFlight: near(9.86), connections: 10 }],
   [
     1,
@@ -55,8 +55,10 @@ it.skipIf(!samples).each([
   [6, 'never retries its own timeout; with no retryThrottling', { tries: 5, healsBelow: 0.2 }],
   [7, 'allows 4 tries, and 3 of 1 s fit', { tries: 3, healsBelow: near(0.333, 3) }],
   [8, 'below 33 %', { outcome: 'metastable', load: 0.4, longestLine: 15 }],
-])('public case %d is answered with “%s”', (index, phrase, expected) => {
-  const { options, text, also } = samples!.cases[index]!;
+])('public case %d is answered with “%s”', ([index, phrase, expected], { skip }) => {
+  skip(SAMPLES.isMissing, SAMPLES.skipReason);
+  const { cases } = loadRecording<{ readonly cases: readonly PublicCase[] }>(SAMPLES.url);
+  const { options, text, also } = cases[index]!;
   const { facts, summary } = read([options, text, also].join('\n'));
   expect(facts).toMatchObject(expected);
   expect(summary).toContain(phrase);

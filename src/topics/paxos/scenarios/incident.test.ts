@@ -33,23 +33,24 @@ test.each(incidentScenarios.map((one) => [one.id, one] as const))(
   },
 );
 
-test.runIf(THOROUGH)('random play rarely exposes the copy-any bug', () => {
-  const board = createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' });
-  let random = seedRandom(7);
-  let violations = 0;
-  for (let game = 0; game < 20_000; game += 1) {
-    let state = gameEngine.init({ board, replies: 'at-once' }, 0);
-    for (let move = 0; move < 40; move += 1) {
-      const moves = gameEngine
-        .enabled(state)
-        .filter(({ type }) => PROTOCOL_ACTION_TYPES.includes(type));
-      if (moves.length === 0) break;
-      const [pick, next] = drawInt(random, 0, moves.length - 1);
-      random = next;
-      state = gameEngine.step(state, moves[pick]!).state;
+if (THOROUGH)
+  test('random play rarely exposes the copy-any bug', () => {
+    const board = createModelConfig({ acceptors: 3, values: 2, ballots: 3, broken: 'copy-any' });
+    let random = seedRandom(7);
+    let violations = 0;
+    for (let game = 0; game < 20_000; game += 1) {
+      let state = gameEngine.init({ board, replies: 'at-once' }, 0);
+      for (let move = 0; move < 40; move += 1) {
+        const moves = gameEngine
+          .enabled(state)
+          .filter(({ type }) => PROTOCOL_ACTION_TYPES.includes(type));
+        if (moves.length === 0) break;
+        const [pick, next] = drawInt(random, 0, moves.length - 1);
+        random = next;
+        state = gameEngine.step(state, moves[pick]!).state;
+      }
+      if (gameEngine.invariants.agreement!(state)) violations += 1;
     }
-    if (gameEngine.invariants.agreement!(state)) violations += 1;
-  }
-  // The article quotes this number.
-  expect(violations).toBe(14);
-});
+    // The article quotes this number.
+    expect(violations).toBe(14);
+  });

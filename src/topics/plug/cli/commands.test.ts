@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { loadRecorded, readRecorded } from '#core/testing/recorded.ts';
+import { loadRecording, readRecording } from '#core/testing/recorded.ts';
 import { commands } from './commands.ts';
 
 type Output = Record<string, unknown[]>;
@@ -15,20 +15,22 @@ async function run(content: unknown) {
     .output as Output;
 }
 
-const references = loadRecorded<Output[]>('plug/ways');
+const references = loadRecording<Output[]>(
+  new URL('../engine/testing/recordings/ways.json', import.meta.url),
+);
 
-test.skipIf(!references)('a reference program is printed with its disks', async () => {
+test('a reference program is printed with its disks', async () => {
   const toSets = ({ promise, ext4, xfs, ...rest }: Output) => [
     rest,
     [promise, ext4, xfs].map((disks) => new Set(disks)),
   ];
-  for (const reference of references!)
+  for (const reference of references)
     expect(toSets(await run(reference))).toEqual(toSets(reference));
 });
 
-const sed = readRecorded('plug/strace/sed.txt');
+const sed = readRecording(new URL('../paste/testing/recordings/sed.txt', import.meta.url));
 
-test.skipIf(!sed)('a trace of sed -i leaves the disks of a rename without fsync', async () => {
+test('a trace of sed -i leaves the disks of a rename without fsync', async () => {
   const { promise, ext4, xfs } = await run(sed);
   expect([promise, ext4, xfs].map((disks) => disks!.length)).toEqual([15, 5, 7]);
   expect(xfs).toContainEqual([{ 'notes.txt': '' }, 1]);

@@ -36,7 +36,7 @@ const STEPS: readonly RecordingStep[] = [
 
 export const FIRST_RECORDING: Proof['recording'] = {
   origin:
-    'These disks were recorded earlier, by the method below but with another recorder, which we no longer have. Their raw rows are not in the source either, so there the test under “Do it again” skips them. The steps are those of the recorder that is in the source. Timing differs from run to run, so expect other counts.',
+    'These disks were recorded earlier, by the method below but with another recorder, which we no longer have. Their rows are in the source. The steps are those of the recorder that is in the source. Timing differs from run to run, so expect other counts.',
   steps: STEPS,
 };
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import type { Call, Files } from './calls.ts';
 import { listCrashStates } from './crash-states.ts';
 import { execute } from './execution.ts';
@@ -13,11 +13,13 @@ type Reference = { name: string; calls: Call[]; start?: Files } & Record<
   FileSystemId,
   [Files, number][]
 >;
-const references = loadRecorded<Reference[]>('plug/ways');
+const references = loadRecording<Reference[]>(
+  new URL('testing/recordings/ways.json', import.meta.url),
+);
 
-test.skipIf(!references)('each program leaves the disks of the reference model', () => {
+test('each program leaves the disks of the reference model', () => {
   expect(references).toHaveLength(14);
-  for (const reference of references!)
+  for (const reference of references)
     for (const id of FILE_SYSTEM_IDS) {
       const program = { start: reference.start ?? { f: 'oo' }, calls: reference.calls };
       const states = listCrashStates(execute(program, FILE_SYSTEMS[id]));
@@ -28,10 +30,12 @@ test.skipIf(!references)('each program leaves the disks of the reference model',
 });
 
 type Known = { id: string; model?: Call[] } & Record<'promise' | 'ext4', Record<string, number>>;
-const programs = loadRecorded<Known[]>('plug/programs');
+const programs = loadRecording<Known[]>(
+  new URL('testing/recordings/programs.json', import.meta.url),
+);
 
-test.skipIf(!programs)('known programs get the verdicts of the reference model', () => {
-  for (const known of programs!.filter(({ model }) => model))
+test('known programs get the verdicts of the reference model', () => {
+  for (const known of programs.filter(({ model }) => model))
     for (const id of ['promise', 'ext4'] as const) {
       const { counts } = analyze({ start: { f: 'oo' }, file: 'f', calls: known.model! }, id);
       const found = Object.entries(counts).filter(([, count]) => count > 0);
@@ -39,17 +43,17 @@ test.skipIf(!programs)('known programs get the verdicts of the reference model',
     }
 });
 
-const runs = loadRecorded<LinuxRun[]>('plug/linux');
+const runs = loadRecording<LinuxRun[]>(new URL('testing/recordings/linux.json', import.meta.url));
 
-describe.skipIf(!runs)('Linux 6.1', () => {
+describe('Linux 6.1', () => {
   const find = (fs: string, title: string) =>
-    runs!.find((run) => run.fs === fs && run.title === title)!;
+    runs.find((run) => run.fs === fs && run.title === title)!;
 
   test.each([
     ['ext4', 'ext4', 868],
     ['xfs', 'XFS', 24],
   ])('every disk that %s left is allowed, at its moment', async (fs, name, total) => {
-    const own = runs!.filter((run) => run.fs === fs);
+    const own = runs.filter((run) => run.fs === fs);
     expect(own.flatMap((run) => findUnexplainedDisks(run, getRules(run)))).toEqual([]);
     const comparison = compareRuns(`${name} on Linux 6.1.195`, own, 'Recorded once.');
     expect(comparison.agreed).toBe(total);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Comparison } from '#core/comparison.ts';
 import { formatInteger } from '#core/format.ts';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { TOUR } from './bank.ts';
 import { captionBank, describeBankDisk } from './bank-captions.ts';
 import {
@@ -34,16 +34,16 @@ async function expectAgreement(
 
 describe('SQLite', () => {
   type Row = { pieces: unknown[]; disks: [string, number, string, string][] };
-  const rows = loadRecorded<Row[]>('plug/sqlite');
+  const rows = loadRecording<Row[]>(new URL('testing/recordings/sqlite.json', import.meta.url));
 
-  test.skipIf(!rows)('the bundled findings equal the recording', () => {
-    expect(RECORDINGS).toHaveLength(rows!.length);
+  test('the bundled findings equal the recording', () => {
+    expect(RECORDINGS).toHaveLength(rows.length);
     for (const [i, { calls, findings }] of RECORDINGS.entries()) {
       const disks = findings.flatMap(({ disks, ackCount, verdict, detail }) =>
         disks.split(';').map((disk) => [disk, ackCount, verdict, detail]),
       );
-      expect(disks.sort()).toEqual(rows![i]!.disks.toSorted());
-      expect(calls.split(';')).toHaveLength(rows![i]!.pieces.length);
+      expect(disks.sort()).toEqual(rows[i]!.disks.toSorted());
+      expect(calls.split(';')).toHaveLength(rows[i]!.pieces.length);
     }
   });
 
@@ -103,15 +103,17 @@ describe('SQLite', () => {
 
 describe('PostgreSQL', () => {
   type Wal = Record<'updates_between_checkpoints' | 'images' | 'bytes', number>;
-  const postgres = loadRecorded<{ wal: Wal[]; torn: [string, string, string][] }>('plug/postgres');
+  const postgres = loadRecording<{ wal: Wal[]; torn: [string, string, string][] }>(
+    new URL('testing/recordings/postgres.json', import.meta.url),
+  );
 
   function recover(settings: RedoSettings, ...before: RedoStep[]): string {
     const server = runServer(settings, [...before, 'tear', 'restart', 'replay', 'replay']);
     return server.phase === 'failed' ? 'does not start' : formatInteger(sumAccounts(server.memory));
   }
 
-  test.skipIf(!postgres)('each torn page ends as recorded', async () => {
-    const answers = postgres!.torn.flatMap(([setting, tear, result]) => {
+  test('each torn page ends as recorded', async () => {
+    const answers = postgres.torn.flatMap(([setting, tear, result]) => {
       const protection = setting === 'on' ? 'image' : setting === 'off' ? 'none' : 'checksum';
       const tears = { head: 'first half new', rows: 'last half new' };
       return HALVES.filter((half) => tear === 'either' || tear === tears[half]).map((newHalf) => {
@@ -148,8 +150,8 @@ describe('PostgreSQL', () => {
     await expectAgreement('page-images', 'PostgreSQL 15.18', answers);
   });
 
-  test.skipIf(!postgres)('the bundled volumes equal the recording', () => {
-    const runs = postgres!.wal.filter(({ images }) => images > 0);
+  test('the bundled volumes equal the recording', () => {
+    const runs = postgres.wal.filter(({ images }) => images > 0);
     for (const { updates_between_checkpoints: interval, images, bytes } of runs) {
       const { recorded } = VOLUMES.find((volume) => volume.interval === interval)!;
       expect(recorded).toMatchObject({ images, bytes });
@@ -158,15 +160,17 @@ describe('PostgreSQL', () => {
 });
 
 describe('a failed fsync', () => {
-  const runs = loadRecorded<{ fs: string; steps: [string, string][] }[]>('plug/fsync-fails');
+  const runs = loadRecording<{ fs: string; steps: [string, string][] }[]>(
+    new URL('testing/recordings/fsync-fails.json', import.meta.url),
+  );
   const run = (types: readonly CacheOperation[]): CacheState =>
     types.reduce(
       (state, type) => failedFsyncEngine.step(state, { type }).state,
       failedFsyncEngine.init(null, 1),
     );
 
-  test.skipIf(!runs)('each step has the result of Linux', async () => {
-    const answers = runs!.flatMap(({ fs, steps }) => {
+  test('each step has the result of Linux', async () => {
+    const answers = runs.flatMap(({ fs, steps }) => {
       const types = steps.map(([text]) => text.split(' ')[0]!.replace('drop', 'evict'));
       const { history } = run(types as CacheOperation[]);
       return steps.map(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { GIT } from '../compared/linux-recording.ts';
 import { FILE_SYSTEMS } from './file-systems.ts';
 import { findUnexplainedDisks, getRules, type LinuxRun } from './testing/linux.ts';
@@ -55,11 +55,12 @@ test.each([
   );
 });
 
-const programs =
-  loadRecorded<{ program: string; disks: number; left: object }[]>('plug/programs-on-ext4');
+const programs = loadRecording<{ program: string; disks: number; left: object }[]>(
+  new URL('testing/recordings/programs-on-ext4.json', import.meta.url),
+);
 
-test.skipIf(!programs)('the table of Git has the recorded counts and failures', () => {
-  const recorded = programs!
+test('the table of Git has the recorded counts and failures', () => {
+  const recorded = programs
     .filter(({ program }) => program.startsWith('git'))
     .map(({ disks, left }) => [disks, Object.keys(left).join().includes('is empty')]);
   const rows = GIT.table!.slice(1);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readAnyText } from '#catalog/grammars.ts';
 import { runToEnd } from '#core/slices.ts';
-import { loadRecorded, readRecorded } from '#core/testing/recorded.ts';
+import { loadRecording, readRecording } from '#core/testing/recorded.ts';
 import { Unreadable, withSetting } from '#paste/reading.ts';
 import { expectHeading, getCauseLines } from '#paste/testing/heading.ts';
 import { cleanText } from '#paste/text.ts';
@@ -61,8 +61,10 @@ describe('recorded traces', () => {
     expect(read(readFixture(name)).missing[0]).toContain(cause);
   });
 
-  const programs = loadRecorded<{ id: string; promise: object; ext4: object }[]>('plug/programs');
-  it.skipIf(!programs).each([
+  const programs = loadRecording<{ id: string; promise: object; ext4: object }[]>(
+    new URL('../engine/testing/recordings/programs.json', import.meta.url),
+  );
+  it.each([
     ['python', 'python', 'Python open("w")', 'O_TRUNC'],
     ['node-writefile', 'node', 'Node fs.writeFileSync', 'O_TRUNC'],
     ['sed', 'sed', 'sed -i', 'rename('],
@@ -71,17 +73,18 @@ describe('recorded traces', () => {
     ['vim', 'vim', 'Vim', 'rename('],
     ['emacs', 'emacs', 'Emacs', 'rename('],
   ])('%s leaves the disks of programs.json', (file, id, name, cause) => {
-    const text = readRecorded(`plug/strace/${file}.txt`)!;
-    const { promise, ext4 } = programs!.find((program) => program.id === id)!;
+    const text = readRecording(new URL(`testing/recordings/${file}.txt`, import.meta.url));
+    const { promise, ext4 } = programs.find((program) => program.id === id)!;
     expect(read(text).facts.counts).toMatchObject(promise);
     expect(read(`${text}\ndisk: ext4`).facts.counts).toMatchObject(ext4);
     expect(analyze(createSave(...KNOWN_PROGRAMS[name]!), 'promise').counts).toMatchObject(promise);
     expect(getCauseLines(read(text), text)).toEqual([expect.stringContaining(cause)]);
   });
 
-  it.skipIf(!programs)('judges the recipe safe', () =>
-    expect(read(readRecorded('plug/strace/good.txt')!).verdict).toBe(SAFE),
-  );
+  it('judges the recipe safe', () =>
+    expect(
+      read(readRecording(new URL('testing/recordings/good.txt', import.meta.url))).verdict,
+    ).toBe(SAFE));
 });
 
 describe('forms of a trace', () => {

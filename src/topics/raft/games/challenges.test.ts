@@ -24,17 +24,18 @@ describe.each(challenges.map((game) => [game.id, game] as const))('%s', (id, gam
     expect(await searchPar(game)).toBe(game.par);
   });
 
-  test.skipIf(game.figure !== 'Board')('offers each move of a shortest game', async () => {
-    const { engine, config } = game.scenario;
-    const solve = await game.loadSolver();
-    let state = engine.init(config, 1);
-    for (const action of runToEnd(solve(state))!) {
-      const offered = listOffers(state).flat();
-      expect(offered.filter(({ isLegal }) => isLegal).map((offer) => offer.action)).toContainEqual(
-        action,
-      );
-      state = engine.step(state, action).state;
-    }
-    expect(game.isWon(state)).toBe(true);
-  });
+  if (game.figure === 'Board')
+    test('offers each move of a shortest game', async () => {
+      const { engine, config } = game.scenario;
+      const solve = await game.loadSolver();
+      let state = engine.init(config, 1);
+      for (const action of runToEnd(solve(state))!) {
+        const offered = listOffers(state).flat();
+        expect(
+          offered.filter(({ isLegal }) => isLegal).map((offer) => offer.action),
+        ).toContainEqual(action);
+        state = engine.step(state, action).state;
+      }
+      expect(game.isWon(state)).toBe(true);
+    });
 });

@@ -131,7 +131,7 @@ const CAUSES: Readonly<Record<string, readonly RegExp[]>> = {
 
 const CASES = loadPastedCases('raft');
 
-describe.skipIf(CASES.length === 0)('pasted texts', () => {
+describe('pasted texts', () => {
   test.each(CASES.map((each) => [each.id, each] as const))('%s', async (id, pasted) => {
     const text = decodeText(pasted.bytes);
     const answer = await read(text);

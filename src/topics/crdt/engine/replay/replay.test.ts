@@ -1,9 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
+import { locateExternalData } from '#core/testing/recorded.ts';
 import { ALGORITHM_IDS, type AlgorithmId } from './plain-text.ts';
 import { replayTrace } from './replay.ts';
 import { createReport, measureTask, type ReplayReport } from './report.ts';
-import { MISSING_TRACES_MESSAGE, readRecordedTrace } from './testing/traces.ts';
 import { compileTrace, type Trace, type TraceTransaction } from './trace.ts';
 import { parseTrace } from './trace-file.ts';
 
@@ -44,15 +45,22 @@ const EXPECTED_REPORTS: readonly ExpectedReport[] = [
 ];
 
 for (const { name, ...expected } of EXPECTED_REPORTS) {
-  const bytes = await readRecordedTrace(name);
-  if (!bytes) console.warn(`${name} is not replayed: ${MISSING_TRACES_MESSAGE}`);
+  const { url, isMissing, skipReason } = locateExternalData(
+    `editing-traces/${name}.json.gz`,
+    'a trace of josephg/editing-traces',
+  );
 
-  describe.skipIf(!bytes)(`the recorded trace ${name}`, () => {
-    const trace = bytes && parseTrace(bytes);
-    test.each(IMPLEMENTATIONS)('ends as it says by %s, %s', async (algorithm, variant) => {
-      const report = await runReplay(trace!, algorithm, variant === 'plain');
-      expect(report).toMatchObject({ ...expected, matches: true });
-    });
+  describe(`the recorded trace ${name}`, () => {
+    let trace: Trace | undefined;
+    test.for(IMPLEMENTATIONS)(
+      'ends as it says by %s, %s',
+      async ([algorithm, variant], { skip }) => {
+        skip(isMissing, skipReason);
+        trace ??= parseTrace(new Uint8Array(readFileSync(url)));
+        const report = await runReplay(trace, algorithm, variant === 'plain');
+        expect(report).toMatchObject({ ...expected, matches: true });
+      },
+    );
   });
 }
 

@@ -1,14 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { CASES } from '../cases.ts';
 import { type Config, createInitialState, runInterleaving } from '../scheduler.ts';
 import { createOutcomeChecker } from '../serializability.ts';
 import type { SystemInfo } from '../systems/levels.ts';
-
-/** All recorded runs, beside the repository. */
-const FOLDER = fileURLToPath(new URL('../../../../../../shared/data/isolation', import.meta.url));
-
-export const MISSING_RECORDINGS_WARNING = `There are no recorded runs in ${FOLDER}; those in the repository are played.`;
 
 /**
  * One interleaving on a real database: its order, trace tokens, final rows and serializability
@@ -46,13 +40,8 @@ export const LEVEL_BY_FILE: Readonly<Record<SystemInfo['id'], Readonly<Record<st
   'duckdb-1.5': { duck: 'snapshot' },
 };
 
-export function loadRecording(file: string): Recording | null {
-  try {
-    return JSON.parse(readFileSync(`${FOLDER}/${file}.json`, 'utf8'));
-  } catch {
-    return null;
-  }
-}
+export const loadRuns = (file: string): Recording =>
+  loadRecording(new URL(`recordings/${file}.json.gz`, import.meta.url));
 
 export function createCaseConfig(id: string, system: string, level: string): Config {
   const { start, txns } = CASES.find((each) => each.id === id)!;

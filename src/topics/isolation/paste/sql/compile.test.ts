@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
@@ -301,23 +301,19 @@ test.each([
   expect(() => analyze([text])).toThrow(message);
 });
 
-/** Fixtures beside the repository: pasted texts with their results on real databases. */
-const FOLDER = join(import.meta.dirname, '../../../../../../shared/data/pastes/sql');
+/** Pasted texts with their results on real databases. */
+const FOLDER = join(import.meta.dirname, '../testing/pastes');
 interface Case {
   readonly id: string;
   readonly system: string;
   readonly truth: { wrong: number; orders: number; never?: true; harm?: 'reads' } | null;
   readonly cures: readonly string[];
 }
-const hasFixtures = existsSync(FOLDER);
-const cases: readonly Case[] = hasFixtures
-  ? readdirSync(FOLDER)
-      .filter((name) => name.endsWith('.json'))
-      .map((name) => JSON.parse(readFileSync(join(FOLDER, name), 'utf8')))
-  : [];
+const cases: readonly Case[] = readdirSync(FOLDER)
+  .filter((name) => name.endsWith('.json'))
+  .map((name) => JSON.parse(readFileSync(join(FOLDER, name), 'utf8')));
 
 describe('pasted texts give the same results as on real databases', () => {
-  test.skipIf(hasFixtures)('skipped: the texts are not beside this repository', () => {});
   test.each(cases.map((each) => [each.id, each] as const))(
     '%s',
     (id, { system, truth, cures: fixes }) => {

@@ -142,20 +142,21 @@ describe('against LevelDB 1.20, the same operations', { timeout: TIMEOUT_MS }, (
     }
   });
 
-  test.runIf(THOROUGH)('zipf-like: write amplification near 13', async () => {
-    const ours = runFast(ZIPF_LIKE_LOAD, SEED);
-    const real = await runReal(ZIPF_LIKE_LOAD);
-    console.info(
-      'zipf-like',
-      ours.writeAmplification,
-      countFilesByLevel(ours),
-      real.writeAmplification,
-    );
-    expectSameFlushes(ours, real);
-    expectWithin(ours.writeAmplification, 13.1, 0.06);
-    // The zipf-like load depends on the speed of client and disk; see `MEASURED_TIMING`.
-    expectWithin(ours.writeAmplification, real.writeAmplification, 0.3);
-  });
+  if (THOROUGH)
+    test('zipf-like: write amplification near 13', async () => {
+      const ours = runFast(ZIPF_LIKE_LOAD, SEED);
+      const real = await runReal(ZIPF_LIKE_LOAD);
+      console.info(
+        'zipf-like',
+        ours.writeAmplification,
+        countFilesByLevel(ours),
+        real.writeAmplification,
+      );
+      expectSameFlushes(ours, real);
+      expectWithin(ours.writeAmplification, 13.1, 0.06);
+      // The zipf-like load depends on the speed of client and disk; see `MEASURED_TIMING`.
+      expectWithin(ours.writeAmplification, real.writeAmplification, 0.3);
+    });
 
   // Compaction inputs depend on timing; they have been the same in every run so far.
   test('a log of 1,000 records that is cut back forty times keeps 200 MB for 9 KB', {

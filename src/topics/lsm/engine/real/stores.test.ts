@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { readdirSync, readFileSync } from 'node:fs';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { locateExternalData } from '#core/testing/recorded.ts';
 import { type NamedFile, replayDirectory } from '../../cli/replay-command.ts';
 
 /** Files by level, deepest empty levels left out. */
@@ -27,14 +28,16 @@ describe('a MANIFEST of goleveldb', () => {
   });
 });
 
-const STORES = new URL('../../../../../../shared/data/stores/', import.meta.url);
+const STORES = locateExternalData('stores/', 'four stores of other projects');
 
 /** Expected levels come from each store's LOG or from the tools of its implementation. */
-describe.skipIf(!existsSync(STORES))('a real store: those of ../shared/data/stores', () => {
+describe('a real store', () => {
+  beforeEach(({ skip }) => skip(STORES.isMissing, STORES.skipReason));
+
   const store = (name: string): NamedFile[] =>
-    readdirSync(new URL(`${name}/`, STORES)).map((file) => ({
+    readdirSync(new URL(`${name}/`, STORES.url)).map((file) => ({
       name: file,
-      bytes: readFileSync(new URL(`${name}/${file}`, STORES)),
+      bytes: readFileSync(new URL(`${name}/${file}`, STORES.url)),
     }));
 
   test('goleveldb: as its LOG counts last', () => {

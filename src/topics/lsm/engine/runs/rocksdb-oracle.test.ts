@@ -3,7 +3,13 @@ import { describe, expect, test } from 'vitest';
 import type { Comparison } from '#core/comparison.ts';
 import { serializeComparison } from '#core/testing/comparison.ts';
 import { pickFifo } from './fifo.ts';
-import { FIFO_FLAGS, hasDbBench, overwriteRocksDB, UNIVERSAL_FLAGS } from './testing/db-bench.ts';
+import {
+  DB_BENCH_SKIP_REASON,
+  FIFO_FLAGS,
+  hasDbBench,
+  overwriteRocksDB,
+  UNIVERSAL_FLAGS,
+} from './testing/db-bench.ts';
 import recorded from './testing/rocksdb.json' with { type: 'json' };
 import {
   type FifoRun,
@@ -79,15 +85,12 @@ describe('universal compaction takes the runs that RocksDB took', () => {
     expect(differ.length).toBeGreaterThan(0);
   });
 
-  test.runIf(isInstalled)(
-    'in every merge of a new run',
-    () => {
-      const pick = recordPicks(overwriteRocksDB(8_000, 40_000, UNIVERSAL_FLAGS));
-      expect(pick.length).toBeGreaterThan(15);
-      expect(pick.map((each) => formatOurPick(each))).toEqual(pick.map(formatRocksPick));
-    },
-    60_000,
-  );
+  test('in every merge of a new run', ({ skip }) => {
+    skip(!isInstalled, DB_BENCH_SKIP_REASON);
+    const pick = recordPicks(overwriteRocksDB(8_000, 40_000, UNIVERSAL_FLAGS));
+    expect(pick.length).toBeGreaterThan(15);
+    expect(pick.map((each) => formatOurPick(each))).toEqual(pick.map(formatRocksPick));
+  }, 60_000);
 });
 
 describe('FIFO is left with the tables that RocksDB was left with', () => {
@@ -102,13 +105,10 @@ describe('FIFO is left with the tables that RocksDB was left with', () => {
   };
   test('on record', () =>
     expect(left(recorded.fifo as unknown as FifoRun)).toEqual(recorded.fifo.kept));
-  test.runIf(isInstalled)(
-    'in a new run',
-    () => {
-      const run = recordFifoRun(overwriteRocksDB(5_000, 40_000, FIFO_FLAGS));
-      expect(run.written.length).toBeGreaterThan(run.kept.length);
-      expect(left(run)).toEqual(run.kept);
-    },
-    60_000,
-  );
+  test('in a new run', ({ skip }) => {
+    skip(!isInstalled, DB_BENCH_SKIP_REASON);
+    const run = recordFifoRun(overwriteRocksDB(5_000, 40_000, FIFO_FLAGS));
+    expect(run.written.length).toBeGreaterThan(run.kept.length);
+    expect(left(run)).toEqual(run.kept);
+  }, 60_000);
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
 import { cleanText } from '#paste/text.ts';
 import { reading } from '../../paste/grammar.ts';
-import { hasDbBench, overwriteRocksDB } from '../runs/testing/db-bench.ts';
+import { DB_BENCH_SKIP_REASON, hasDbBench, overwriteRocksDB } from '../runs/testing/db-bench.ts';
 import { countStallsByCause, stallEngine } from './engine.ts';
 import type { StallTimeline } from './timeline.ts';
 
@@ -68,24 +68,21 @@ describe('stall causes are distinguished', () => {
 });
 
 /** RocksDB adds up its own waits, from before the line in the LOG to after the flush. */
-test.runIf(hasDbBench())(
-  'a real RocksDB run yields stalls, at most one per stall line',
-  () => {
-    const log = overwriteRocksDB(20_000, 120_000, [
-      '--benchmarks=fillrandom,stats',
-      '--compaction_style=1',
-      '--dump_malloc_stats=false',
-      '--stats_dump_period_sec=1',
-    ]);
-    const { waits } = parseTimeline(log);
-    // The same wait may be logged several times.
-    expect(waits.length).toBeLessThanOrEqual(
-      log.match(/(Stopping|Stalling) writes because/g)!.length,
-    );
-    expect(waits.length).toBeGreaterThan(5);
-  },
-  60_000,
-);
+test('a real RocksDB run yields stalls, at most one per stall line', ({ skip }) => {
+  skip(!hasDbBench(), DB_BENCH_SKIP_REASON);
+  const log = overwriteRocksDB(20_000, 120_000, [
+    '--benchmarks=fillrandom,stats',
+    '--compaction_style=1',
+    '--dump_malloc_stats=false',
+    '--stats_dump_period_sec=1',
+  ]);
+  const { waits } = parseTimeline(log);
+  // The same wait may be logged several times.
+  expect(waits.length).toBeLessThanOrEqual(
+    log.match(/(Stopping|Stalling) writes because/g)!.length,
+  );
+  expect(waits.length).toBeGreaterThan(5);
+}, 60_000);
 
 test('the caption reports a LOG without stalls', () => {
   const timeline = parseTimeline(`2026/12/20-08:17:05.000000 1 Level-0 table #5: started

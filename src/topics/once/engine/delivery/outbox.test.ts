@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { listInterleavings } from './interleavings.ts';
 import { judgeOutbox, listSkipped, POLL, runOutbox, type Strategy } from './outbox.ts';
 
 type Recording = Record<string, [order: string, commits: string, polls: string, verdict: string][]>;
-const recording = loadRecorded<Recording>('once/outbox');
+const recording = loadRecording<Recording>(
+  new URL('../testing/recordings/outbox.json.gz', import.meta.url),
+);
 
 /** Strategy of each recorded relay. */
 const STRATEGIES: Record<string, Strategy> = {
@@ -17,8 +19,8 @@ const STRATEGIES: Record<string, Strategy> = {
   message: 'log',
 };
 
-test.skipIf(!recording)('every poll returns the rows that PostgreSQL returned', async () => {
-  const answers = Object.entries(recording!).flatMap(([name, records]) => {
+test('every poll returns the rows that PostgreSQL returned', async () => {
+  const answers = Object.entries(recording).flatMap(([name, records]) => {
     const [relay, writerCount] = name.split('-');
     const steps = 'ABC'.slice(0, Number(writerCount)) + POLL;
     return records.map(([order, commits, polls, verdict]) => {

@@ -1,23 +1,25 @@
 import { expect, test } from 'vitest';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { listQueueVerdicts, offsetEngine } from './offset.ts';
 import { runQueue, toCrashSchedule } from './queue.ts';
 
 type Run = [order: string, count: number, redelivered: string, lost: string, repeated: string];
-const recording = loadRecorded<Record<'offset' | 'each', Run[]>>('once/queue');
+const recording = loadRecording<Record<'offset' | 'each', Run[]>>(
+  new URL('../testing/recordings/queue.json', import.meta.url),
+);
 
 const format = (lists: readonly string[]): string =>
   ['again', 'lost', 'twice'].map((word, i) => `${word}: ${lists[i] || 'none'}`).join(', ');
 
-test.skipIf(!recording)('every crash is followed by JetStream’s redeliveries', async () => {
+test('every crash is followed by JetStream’s redeliveries', async () => {
   const answers = (
     [
       ['offset', 'cumulative'],
       ['each', 'individual'],
     ] as const
   ).flatMap(([name, policy]) =>
-    recording![name].map(([order, count, ...theirs]) => {
+    recording[name].map(([order, count, ...theirs]) => {
       const { redelivered, lost, repeated } = runQueue(policy, toCrashSchedule(order, count));
       const ours = [redelivered, lost, repeated].map((messages) => messages.join(''));
       return [`${name}: ${order}, stopped after ${count}`, format(theirs), format(ours)] as const;

@@ -1,23 +1,25 @@
 import { describe, expect, test } from 'vitest';
-import { loadRecorded } from '#core/testing/recorded.ts';
+import { loadRecording } from '#core/testing/recorded.ts';
 import { listInterleavings } from '../delivery/interleavings.ts';
 import { FAULTS } from '../handler.ts';
 import { type IsolationLevel, METHODS, raceKeys } from './concurrent-keys.ts';
 import { JOB_PROGRAMS, runJob } from './job-table.ts';
 
-const recording = loadRecorded<Record<string, unknown>>('once/keys');
+const recording = loadRecording<Record<string, unknown>>(
+  new URL('recordings/keys.json', import.meta.url),
+);
 
 describe('the same key in two transactions', () => {
   const LEVELS: readonly IsolationLevel[] = ['read committed', 'repeatable read', 'serializable'];
   const ORDERS = listInterleavings('000111');
 
-  test.skipIf(!recording).each(LEVELS)('every order at %s ends as on PostgreSQL', (level) => {
+  test.each(LEVELS)('every order at %s ends as on PostgreSQL', (level) => {
     for (const [name, method] of Object.entries(METHODS)) {
       const ours = ORDERS.map((order) => {
         const { paymentCount, responses, hasWaited } = raceKeys(level, method, order);
         return [order, paymentCount, responses.join(' '), hasWaited ? '~' : ''];
       });
-      expect(ours, name).toEqual(recording![`${level}: ${name}`]);
+      expect(ours, name).toEqual(recording[`${level}: ${name}`]);
     }
   });
 
@@ -52,8 +54,8 @@ describe('a job table', () => {
     ['job deleted first', { total: 6, twice: 0, never: 1, stuck: 0 }],
   ] as const;
 
-  test.skipIf(!recording).each(COUNTS)('%s: every cut ends as on PostgreSQL', (name) => {
-    expect(listRuns(name)).toEqual(recording![name]);
+  test.each(COUNTS)('%s: every cut ends as on PostgreSQL', (name) => {
+    expect(listRuns(name)).toEqual(recording[name]);
   });
 
   test.each(COUNTS)('%s: %o', (name, counts) => {

@@ -143,9 +143,12 @@ describe('shortest agreement violation', () => {
   });
 
   // Every run checks this length with the packed search, and replays its path on this engine.
-  test.runIf(THOROUGH)('copying any vote takes 17 moves and three ballots', () => {
-    expect(searchAgreement({ broken: 'copy-any', ballots: 3 }).violation?.actions).toHaveLength(17);
-  });
+  if (THOROUGH)
+    test('copying any vote takes 17 moves and three ballots', () => {
+      expect(searchAgreement({ broken: 'copy-any', ballots: 3 }).violation?.actions).toHaveLength(
+        17,
+      );
+    });
 
   test('has a message that names both chosen values', () => {
     const { violation } = searchAgreement({ broken: 'skip-phase-1' });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
@@ -82,11 +82,11 @@ test('an advisory lock is used if there is no parent row', () => {
   );
 });
 
-/** Texts as people paste them, beside the repository. */
-const FOLDER = join(import.meta.dirname, '../../../../../../../shared/data/pastes/sql');
-const cases = existsSync(FOLDER)
-  ? readdirSync(FOLDER).filter((name) => name.endsWith('.json') && !name.startsWith('beyond'))
-  : [];
+/** Texts as people paste them. */
+const FOLDER = join(import.meta.dirname, '../../testing/pastes');
+const cases = readdirSync(FOLDER).filter(
+  (name) => name.endsWith('.json') && !name.startsWith('beyond'),
+);
 
 const LOCATION = /^(Instead of|Before) lines? (\d+)(?: to (\d+))?$/;
 /** Applies a patch; `null` unless its location is a single range of lines. */
@@ -99,7 +99,6 @@ function applyPatch(text: string, { location, sql }: SqlPatch): string | null {
 }
 
 describe('applying the first fix removes all anomalies', () => {
-  test.skipIf(cases.length > 0)('skipped: the texts are not beside this repository', () => {});
   test.each(cases)('%s', (name) => {
     const { id, system } = JSON.parse(readFileSync(join(FOLDER, name), 'utf8'));
     const text = readFileSync(join(FOLDER, `${id}.txt`), 'utf8');

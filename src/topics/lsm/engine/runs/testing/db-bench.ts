@@ -43,3 +43,6 @@ export const FIFO_FLAGS = [
   '--fifo_compaction_max_table_files_size_mb=5',
   '--fifo_compaction_allow_compaction=false',
 ];
+
+/** Note of a test that is skipped without `db_bench`. */
+export const DB_BENCH_SKIP_REASON = 'needs RocksDB’s db_bench (Debian: rocksdb-tools)';
