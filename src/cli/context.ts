@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { BadInput, type CommandContext } from '#core/topic.ts';
+import { BadInput, type CommandContext } from '#core/command.ts';
 
 /** The files, standard input and clock of this process. */
 export const nodeContext: CommandContext = {

@@ -1,7 +1,7 @@
+import { BadInput, type CliCommand } from '#core/command.ts';
 import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
 import { describeMissingScenario, openRunFile, parseRunFile } from '#core/run-file.ts';
 import { getBranch } from '#core/timeline.ts';
-import { BadInput, type CliCommand } from '#core/topic.ts';
 import { findScenario } from './scenarios.ts';
 
 async function replayRunFile(text: string, site: string) {

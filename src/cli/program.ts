@@ -1,6 +1,7 @@
 import { Option, Command as Program } from 'commander';
 import { topics } from '#catalog/topics.ts';
-import { BadInput, type CliCommand, type CommandContext, type Topic } from '#core/topic.ts';
+import { BadInput, type CliCommand, type CommandContext } from '#core/command.ts';
+import type { Topic } from '#core/topic.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { nodeContext } from './context.ts';
 import { formatExamples } from './help.ts';

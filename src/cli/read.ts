@@ -4,7 +4,7 @@ import {
   type RecognisedText,
   readAnyText,
 } from '#catalog/grammars.ts';
-import { BadInput, type CliCommand, parseChoiceOption } from '#core/topic.ts';
+import { BadInput, type CliCommand, parseChoiceOption } from '#core/command.ts';
 import { type LineAnnotation, Unreadable } from '#paste/reading.ts';
 import { decodeText } from '#paste/text.ts';
 

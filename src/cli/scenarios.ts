@@ -1,8 +1,9 @@
 import { topics } from '#catalog/topics.ts';
+import { BadInput, type CliCommand, parseIntegerOption } from '#core/command.ts';
 import { type AnyScenario, findViolation, loadConfig } from '#core/engine.ts';
 import { exploreAll } from '#core/search/explore.ts';
 import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
-import { BadInput, type CliCommand, parseIntegerOption, type Topic } from '#core/topic.ts';
+import type { Topic } from '#core/topic.ts';
 
 /** Finds a scenario and its topic by the scenario's ID; `null` if there is none. */
 export function findScenario(

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Command as Program } from 'commander';
-import { BadInput } from '#core/topic.ts';
+import { BadInput } from '#core/command.ts';
 import { describeSystemError } from './context.ts';
 
 const DEFAULT_PORT = 4321;

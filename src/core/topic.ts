@@ -1,61 +1,6 @@
 import type { AnyChallenge } from './challenge.ts';
+import { BadInput, type CliCommand } from './command.ts';
 import type { AnyScenario } from './engine.ts';
-
-/** Input and clock of a command, injected so that commands import no Node module. */
-export interface CommandContext {
-  /** Reads a file, or standard input for `-`. Rejects with an `Error` that names the path. */
-  readFile(path: string): Promise<Uint8Array>;
-  /** Names of the files in a directory, not of its folders. */
-  listFiles(path: string): Promise<readonly string[]>;
-  /** Monotonic clock, in milliseconds. */
-  now(): number;
-}
-
-export interface CommandOption {
-  /** Flag with its dashes: `--operations`. */
-  readonly flag: string;
-  /** Name of the value in the help, in brackets if it is optional; `null` for a switch. */
-  readonly value: string | null;
-  readonly summary: string;
-  /** Switch that earlier releases had instead: still accepted, and hidden in the help. */
-  readonly legacyFlag?: string;
-}
-
-export interface CommandArgument {
-  readonly name: string;
-  readonly summary: string;
-  /** Whether the argument may be omitted; its value is then empty. */
-  readonly optional?: true;
-}
-
-export interface CommandInput {
-  /** Arguments by name. */
-  readonly arguments: Readonly<Record<string, string>>;
-  /** Options by flag without dashes, as typed; a switch is `true`. */
-  readonly options: Readonly<Record<string, string | true | undefined>>;
-}
-
-/** Result of a command: `output` is printed as JSON, and the exit status is 1 unless `passed`. */
-export interface CommandResult {
-  readonly output: unknown;
-  readonly passed: boolean;
-}
-
-export interface CliCommand {
-  readonly name: string;
-  readonly summary: string;
-  /** Preformatted text at the end of the command's help. */
-  readonly helpFooter?: string;
-  readonly arguments: readonly CommandArgument[];
-  readonly options: readonly CommandOption[];
-  /** Throws `BadInput` where an argument or a file is wrong. */
-  run(input: CommandInput, context: CommandContext): Promise<CommandResult>;
-}
-
-/** Invalid argument or file, reported with exit status 2. */
-export class BadInput extends Error {
-  override readonly name = 'BadInput';
-}
 
 /** Everything about a topic that needs no browser. Pages, embeds and tests follow from it. */
 export interface Topic {
@@ -74,37 +19,6 @@ export interface Topic {
 /** Returns the path of the page that explains a topic. */
 export const getTopicPath = ({ article }: Pick<Topic, 'article'>): string =>
   article === null ? '/pieces/' : `/articles/${article}/`;
-
-/** Reads a whole number from an option. Throws `BadInput` naming the option. */
-export function parseIntegerOption(
-  input: CommandInput,
-  name: string,
-  fallback: number,
-  range: { readonly min: number; readonly max: number },
-): number {
-  const text = input.options[name];
-  if (text === undefined) return fallback;
-  const value = Number(text);
-  if (text === true || !Number.isInteger(value) || value < range.min || value > range.max) {
-    throw new BadInput(
-      `--${name} takes a whole number from ${range.min} to ${range.max}, not ${JSON.stringify(text)}.`,
-    );
-  }
-  return value;
-}
-
-/** Reads one of some names from an option, or `null`. Throws `BadInput` listing them. */
-export function parseChoiceOption<Choice extends string>(
-  input: CommandInput,
-  name: string,
-  choices: readonly Choice[],
-): Choice | null {
-  const text = input.options[name];
-  if (text === undefined) return null;
-  const match = choices.find((choice) => choice === text);
-  if (match !== undefined) return match;
-  throw new BadInput(`--${name} takes ${choices.join(', ')}, not ${JSON.stringify(text)}.`);
-}
 
 /** Finds a scenario by id. Throws `BadInput` listing those there are. */
 export function getScenario(topic: Topic, id: string): AnyScenario {

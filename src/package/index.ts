@@ -1,6 +1,7 @@
 /** `lockstep`: the topics with their scenarios and engines, and the functions that compute runs. */
 
 export { topics } from '#catalog/topics.ts';
+export type { CliCommand, CommandContext, CommandInput, CommandResult } from '#core/command.ts';
 export {
   type AnyScenario,
   type CourseContext,
@@ -34,10 +35,4 @@ export {
   type Timeline,
   takeAction,
 } from '#core/timeline.ts';
-export type {
-  CliCommand,
-  CommandContext,
-  CommandInput,
-  CommandResult,
-  Topic,
-} from '#core/topic.ts';
+export type { Topic } from '#core/topic.ts';

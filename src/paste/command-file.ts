@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { BadInput, type CommandContext } from '#core/topic.ts';
+import { BadInput, type CommandContext } from '#core/command.ts';
 import { decodeText } from './text.ts';
 
 /** Reads a command's file as text, in any usual encoding. Throws `BadInput` past `maxBytes`. */

@@ -1,4 +1,4 @@
-import type { CommandContext } from '#core/topic.ts';
+import type { CommandContext } from '#core/command.ts';
 import { nodeContext } from '../context.ts';
 import { runCli } from '../program.ts';
 

@@ -1,4 +1,4 @@
-import { BadInput, type CommandInput, type CommandOption, parseIntegerOption } from '../topic.ts';
+import { BadInput, type CommandInput, type CommandOption, parseIntegerOption } from '../command.ts';
 import type { SearchLimits, SearchStats, Violation } from './packed/breadth-first.ts';
 
 /** Command-line options that limit an exhaustive search. */

@@ -1,7 +1,7 @@
+import { BadInput, type CliCommand } from '#core/command.ts';
 import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
 import { runToEnd } from '#core/slices.ts';
 import { createMainRun, getBranch, openRun, openTimeline } from '#core/timeline.ts';
-import { BadInput, type CliCommand } from '#core/topic.ts';
 import { cleanText, decodeText } from '../text.ts';
 import { createGameAnswer, tryPlay } from './answer.ts';
 import { type Game, MAX_GAME_BYTES, type Notation } from './game.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { gzipSync, strToU8 } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { BadInput, type CommandContext } from '#core/topic.ts';
+import { BadInput, type CommandContext } from '#core/command.ts';
 import { runCaptured } from '../../../cli/testing/run-captured.ts';
 import { ALGORITHMS, causalTree, fugue } from '../engine/plain/index.ts';
 import { mergeScript } from '../engine/replay/merge.ts';

@@ -1,4 +1,4 @@
-import { BadInput, type CliCommand, type CommandInput } from '#core/topic.ts';
+import { BadInput, type CliCommand, type CommandInput } from '#core/command.ts';
 import { ALGORITHMS } from '../engine/plain/index.ts';
 import { mergeScript } from '../engine/replay/merge.ts';
 import { ALGORITHM_IDS, type AlgorithmId } from '../engine/replay/plain-text.ts';

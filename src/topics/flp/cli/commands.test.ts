@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CommandContext } from '#core/topic.ts';
+import type { CommandContext } from '#core/command.ts';
 import { TEMPLATES } from '../engine/custom/templates.ts';
 import { applyEvent, createInitialConfiguration } from '../engine/exact-configuration.ts';
 import { createProtocol, type ProtocolName } from '../engine/protocols/index.ts';

@@ -1,5 +1,3 @@
-import { formatInteger } from '#core/format.ts';
-import { runToEnd } from '#core/slices.ts';
 import {
   BadInput,
   type CliCommand,
@@ -8,7 +6,9 @@ import {
   type CommandResult,
   parseChoiceOption,
   parseIntegerOption,
-} from '#core/topic.ts';
+} from '#core/command.ts';
+import { formatInteger } from '#core/format.ts';
+import { runToEnd } from '#core/slices.ts';
 import { type Analysis, isCritical, listBivalentRoots } from '../engine/analysis.ts';
 import {
   type Classification,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { CommandContext } from '#core/topic.ts';
+import type { CommandContext } from '#core/command.ts';
 import { commands } from './commands.ts';
 
 const createContext = (file: unknown): CommandContext => ({

@@ -1,7 +1,12 @@
 import * as v from 'valibot';
+import {
+  BadInput,
+  type CliCommand,
+  type CommandContext,
+  type CommandInput,
+} from '#core/command.ts';
 import { formatInteger, formatList } from '#core/format.ts';
 import { runToEnd } from '#core/slices.ts';
-import { BadInput, type CliCommand, type CommandContext, type CommandInput } from '#core/topic.ts';
 import { decodeText } from '#paste/text.ts';
 import { CASES, type Case } from '../engine/cases.ts';
 import { evaluateFix, listFailingLevels, listFixes } from '../engine/fixes.ts';

@@ -1,16 +1,16 @@
-import type { AnyScenario } from '#core/engine.ts';
-import { runToEnd } from '#core/slices.ts';
-import { computeFrames, createMainRun } from '#core/timeline.ts';
 import {
   BadInput,
   type CliCommand,
   type CommandContext,
   type CommandInput,
   type CommandResult,
-  getScenario,
   parseChoiceOption,
   parseIntegerOption,
-} from '#core/topic.ts';
+} from '#core/command.ts';
+import type { AnyScenario } from '#core/engine.ts';
+import { runToEnd } from '#core/slices.ts';
+import { computeFrames, createMainRun } from '#core/timeline.ts';
+import { getScenario } from '#core/topic.ts';
 import { assertSize, Unreadable } from '#paste/reading.ts';
 import { cleanText, decodeText } from '#paste/text.ts';
 import {

@@ -4,7 +4,7 @@ import {
   type CommandContext,
   type CommandInput,
   parseIntegerOption,
-} from '#core/topic.ts';
+} from '#core/command.ts';
 import { computeHitProbability } from '../engine/birthday/formula.ts';
 import { simulateTrials } from '../engine/birthday/trial.ts';
 import { fromHex, isHex, toHex } from '../engine/stun/bytes.ts';

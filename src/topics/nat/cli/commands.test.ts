@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { BadInput, type CommandContext } from '#core/topic.ts';
+import { BadInput, type CommandContext } from '#core/command.ts';
 import { simulateConnection } from '../engine/connect.ts';
 import { DEVICE_OPTIONS, insertDevice } from '../engine/custom-network/device-chain.ts';
 import { HOST_LOCATIONS, TYPICAL_PAIR } from '../engine/custom-network/locations.ts';

@@ -1,4 +1,4 @@
-import { type CliCommand, type CommandInput, parseIntegerOption } from '#core/topic.ts';
+import { type CliCommand, type CommandInput, parseIntegerOption } from '#core/command.ts';
 import { simulateConnection } from '../engine/connect.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
 import { discoverBehavior } from '../engine/discovery/discover.ts';

@@ -3,7 +3,7 @@ import {
   type CommandInput,
   type CommandOption,
   parseIntegerOption,
-} from '#core/topic.ts';
+} from '#core/command.ts';
 import { DEVICE_KIND_IDS } from '../engine/kinds.ts';
 import type { DeviceBehavior, EndpointDependence, PortAllocation } from '../engine/net/types.ts';
 import {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { BadInput, type CliCommand } from '#core/topic.ts';
+import { BadInput, type CliCommand } from '#core/command.ts';
 import { parseJsonFile, readTextFile } from '#paste/command-file.ts';
 import { FAULTS } from '../engine/handler.ts';
 import { LINES, programSchema } from '../engine/program.ts';

@@ -1,4 +1,4 @@
-import { BadInput, type CliCommand } from '#core/topic.ts';
+import { BadInput, type CliCommand } from '#core/command.ts';
 import { parseJsonFile, readTextFile } from '#paste/command-file.ts';
 import { findCaseFault, givenCaseSchema, runGivenCase } from '../engine/given-case.ts';
 import { edgeCommand } from './edge-command.ts';

@@ -1,5 +1,5 @@
+import { BadInput, type CliCommand, type CommandInput, parseChoiceOption } from '#core/command.ts';
 import { runToEnd } from '#core/slices.ts';
-import { BadInput, type CliCommand, type CommandInput, parseChoiceOption } from '#core/topic.ts';
 import { PRODUCT_IDS } from '../engine/products.ts';
 import { parseCount, parseDuration } from '../engine/quantities.ts';
 import { reportEdge } from '../paste/edge-report.ts';

@@ -1,3 +1,10 @@
+import {
+  BadInput,
+  type CliCommand,
+  type CommandInput,
+  parseChoiceOption,
+  parseIntegerOption,
+} from '#core/command.ts';
 import { exploreAll } from '#core/search/explore.ts';
 import type { CheckResult } from '#core/search/packed/breadth-first.ts';
 import {
@@ -8,13 +15,6 @@ import {
   parseLimits,
 } from '#core/search/search-command.ts';
 import { runToEnd } from '#core/slices.ts';
-import {
-  BadInput,
-  type CliCommand,
-  type CommandInput,
-  parseChoiceOption,
-  parseIntegerOption,
-} from '#core/topic.ts';
 import { createPlayCommand } from '#paste/games/command.ts';
 import { checkModel, TooLarge } from '../engine/packed/check.ts';
 import { getInvariants } from '../engine/spec/invariants.ts';

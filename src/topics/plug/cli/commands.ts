@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { BadInput, type CliCommand } from '#core/topic.ts';
+import { BadInput, type CliCommand } from '#core/command.ts';
 import { parseJsonFile, readTextFile } from '#paste/command-file.ts';
 import { Unreadable } from '#paste/reading.ts';
 import { cleanText } from '#paste/text.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CommandContext, CommandInput } from '#core/topic.ts';
+import type { CommandContext, CommandInput } from '#core/command.ts';
 import { commands } from './commands.ts';
 
 const context: CommandContext = {

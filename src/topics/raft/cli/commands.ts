@@ -1,17 +1,17 @@
 import {
+  BadInput,
+  type CliCommand,
+  type CommandInput,
+  parseChoiceOption,
+  parseIntegerOption,
+} from '#core/command.ts';
+import {
   assertComplete,
   createSearchReport,
   LIMIT_OPTIONS,
   parseLimits,
 } from '#core/search/search-command.ts';
 import { runToEnd } from '#core/slices.ts';
-import {
-  BadInput,
-  type CliCommand,
-  type CommandInput,
-  parseChoiceOption,
-  parseIntegerOption,
-} from '#core/topic.ts';
 import { createPlayCommand } from '#paste/games/command.ts';
 import { Unreadable } from '#paste/reading.ts';
 import type { ReplayResult } from '../engine/etcd/run-steps.ts';
