@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { capitalize } from '#core/format.ts';
 
 /** Shared code of `new-topic` and `new-piece`. */
 
@@ -25,7 +26,7 @@ export interface ScaffoldResult {
 /** `raft-log` as `Raft log`. */
 export function toTitle(id: string): string {
   const words = id.replaceAll('-', ' ');
-  return words.charAt(0).toUpperCase() + words.slice(1);
+  return capitalize(words);
 }
 
 /** `raft-log` as `RaftLog`. */

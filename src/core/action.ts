@@ -3,6 +3,10 @@ import * as v from 'valibot';
 /** Schema of a count or an index. */
 export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
+/** Creates the schema of a whole number from `min` to `max`, both included. */
+export const integerBetween = (min: number, max: number): v.GenericSchema<number> =>
+  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
+
 type ActionSchema<Type extends string, Entries> = v.StrictObjectSchema<
   { readonly type: v.LiteralSchema<Type, undefined> } & Entries,
   undefined

@@ -13,3 +13,13 @@ export function formatList(items: readonly string[]): string {
   if (items.length < 3) return items.join(' and ');
   return `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`;
 }
+
+/** Joins a count and its noun: “1 file”, “1,200 files”. */
+export function formatCount(count: number, one: string, many: string = `${one}s`): string {
+  return `${formatInteger(count)} ${count === 1 ? one : many}`;
+}
+
+/** Puts the first letter into upper case, and leaves the others as they are. */
+export function capitalize(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

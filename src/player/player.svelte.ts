@@ -2,6 +2,7 @@ import { type Actor, createActor } from 'xstate';
 import { getBranchConfig, selectConfig } from '#core/configure.ts';
 import type { AnyScenario } from '#core/engine.ts';
 import { findViolation, IllegalAction } from '#core/engine.ts';
+import { capitalize } from '#core/format.ts';
 import type { OpenedLink } from '#core/link.ts';
 import {
   type AnyFrame,
@@ -249,7 +250,7 @@ export class Player {
         frame: resolveFrame(this.timeline, this.branchId, String(indexOrLabel)),
       });
     } catch (error) {
-      this.notice = `${upperFirst((error as Error).message)}.`;
+      this.notice = `${capitalize((error as Error).message)}.`;
     }
   }
 
@@ -375,8 +376,4 @@ function listStops(
     .slice(first, last + 1)
     .filter((f) => f.index === first || f.index === last || isStop(f))
     .map((f) => f.index);
-}
-
-function upperFirst(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

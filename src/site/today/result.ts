@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import type { HistoryState } from '#pieces/replication/linearizable/engine.ts';
 import type { RuinState } from '#topics/isolation/engine/ruin-game/engine.ts';
 import type { LeaderState } from '#topics/paxos/engine/leader/types.ts';
@@ -61,5 +62,5 @@ export function formatResult(kind: KindId, record: DayRecord, par: number): stri
     ruin: score,
     stop: `${score}, at ${formatTry(index)}`,
   }[kind];
-  return `${words.charAt(0).toUpperCase()}${words.slice(1)}${usedHint ? ', with help' : ''} ${squares}`;
+  return `${capitalize(words)}${usedHint ? ', with help' : ''} ${squares}`;
 }

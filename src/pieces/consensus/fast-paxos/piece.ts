@@ -1,8 +1,7 @@
 import { cross, range } from 'd3-array';
 import type { ActionOf } from '#core/action.ts';
-import { formatList } from '#core/format.ts';
+import { capitalize, formatList } from '#core/format.ts';
 import {
-  capitalize,
   formatMembers,
   memberName,
   spellNumber,

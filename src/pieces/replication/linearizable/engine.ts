@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import { createPieceTables, indexFields } from '../../kit/tables.ts';
 import { findClash, getPickedZone, refusePair } from './clash.ts';
 import {
@@ -37,7 +38,7 @@ export interface HistoryState extends HistoryConfig {
 }
 
 const word = v.pipe(v.string(), v.maxLength(12));
-const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(max));
+const upTo = (max: number) => integerBetween(0, max);
 const [time, value] = [upTo(2 * FIGURE_LIMITS.calls), v.nullable(word)];
 const callSchema = v.object({
   client: upTo(9),

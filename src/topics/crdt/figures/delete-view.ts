@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatList } from '#core/format.ts';
 import {
   type Doc,
@@ -259,7 +260,7 @@ function describeStatus(state: DeletingState): string {
   const undeliveredCounts = state.replicas.map(
     (_, replica) => listUndelivered(state, replica).length,
   );
-  const open = undeliveredCounts.reduce((sum, n) => sum + n, 0);
+  const open = sum(undeliveredCounts);
   if (open > 0) {
     return open === 1 ? 'One operation is on its way.' : `${open} operations are on their way.`;
   }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { mapProgress, runToEnd } from '#core/slices.ts';
 import {
   type Analysis,
@@ -172,7 +173,7 @@ function* countStructures(analysis: Analysis, sliceSize = 25) {
       if (isStuckWithout(analysis, node, p)) stuckIfStops[p]! += 1;
     }
   }
-  const hooks = hooksByProcess.reduce((sum, n) => sum + n, 0);
+  const hooks = sum(hooksByProcess);
   return {
     critical,
     hooks,

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import {
   applyEvent,
   createInitialConfiguration,
@@ -80,7 +81,7 @@ export function findLasso(
 }
 
 const weighViolations = (violations: readonly LassoViolation[]): number =>
-  violations.reduce((sum, { kind }) => sum + (kind === 'no-step' ? 2 : 1), 0);
+  sum(violations, ({ kind }) => (kind === 'no-step' ? 2 : 1));
 
 const hasSameState = (a: ExactConfiguration, b: ExactConfiguration, p: number): boolean =>
   JSON.stringify(a.localStates[p]) === JSON.stringify(b.localStates[p]);

@@ -53,12 +53,12 @@ function listCountRows(
   before: OutcomeCounts | null,
   after: OutcomeCounts | null,
 ): ExtensionView['rows'] {
-  const formatCount = (counts: OutcomeCounts | null, select: (t: OutcomeCounts) => number) =>
+  const formatCell = (counts: OutcomeCounts | null, select: (t: OutcomeCounts) => number) =>
     counts ? formatInteger(select(counts)) : '…';
   const row = (label: string, select: (t: OutcomeCounts) => number) => ({
     label,
-    before: formatCount(before, select),
-    after: formatCount(after, select),
+    before: formatCell(before, select),
+    after: formatCell(after, select),
   });
   return [
     row('configurations, one crash allowed', (t) => t.configurations),

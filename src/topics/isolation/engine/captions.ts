@@ -1,4 +1,4 @@
-import { formatList } from '#core/format.ts';
+import { capitalize, formatList } from '#core/format.ts';
 import { findWording, PRONOUNS } from './exploration/wording.ts';
 import { formatCells, formatRowName } from './format-row.ts';
 import { formatFinalRows } from './scheduler.ts';
@@ -20,10 +20,9 @@ type WordingSource = Pick<State, 'wordingId'>;
 export const getTxnName = ({ wordingId }: WordingSource, txn: number): string =>
   findWording(wordingId)?.names[txn] ?? `console ${txn + 1}`;
 export const getCapitalizedTxnName = (state: WordingSource, txn: number): string =>
-  upperFirst(getTxnName(state, txn));
+  capitalize(getTxnName(state, txn));
 const getPronoun = ({ wordingId }: WordingSource, txn: number): string =>
   findWording(wordingId) ? PRONOUNS[txn]! : 'it';
-const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Returns a transaction's lines, paraphrased if the case has a wording. */
 export const getDisplayLines = (
@@ -133,7 +132,7 @@ export function describeSerialMatch(state: State, verdict: SerialMatch): string 
   if (committedCount < 2) return verdict === 'reads' ? ' What was read has been taken back.' : '';
   const wording = findWording(state.wordingId);
   if (verdict === 'reads') {
-    if (wording?.readAnomalySummary) return ` ${upperFirst(wording.readAnomalySummary)}.`;
+    if (wording?.readAnomalySummary) return ` ${capitalize(wording.readAnomalySummary)}.`;
     return ` No order of the ${spellNumber(committedCount)} explains what they were told.`;
   }
   if (verdict === 'state') {
@@ -154,7 +153,7 @@ function describeInitialState(state: State): string {
     (row) => `${formatRowName(state, row)} is ${formatCells(state, row, row.versions[0]!.value!)}`,
   );
   const title = findSystem(system)?.title;
-  return `${upperFirst(spellNumber(txns.length))} consoles are connected to ${title}. In its table, ${formatList(existing)}.`;
+  return `${capitalize(spellNumber(txns.length))} consoles are connected to ${title}. In its table, ${formatList(existing)}.`;
 }
 
 /** Describes writes by others to rows of which the transaction has read an older value. */
@@ -169,7 +168,7 @@ function describeMissedWrites(state: State, txn: number): string {
     const phrase = describeWrite?.(key)[1] ?? `has set ${key} to ${value}`;
     return isMissed ? [`${getTxnName(state, writer)} ${phrase}`] : [];
   });
-  const subject = upperFirst(getPronoun(state, txn));
+  const subject = capitalize(getPronoun(state, txn));
   return missed.length > 0 ? ` ${subject} does not see that ${formatList(missed)}.` : '';
 }
 

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatList } from '#core/format.ts';
 import type { Expression } from './expressions.ts';
 import { isVersionColumn, singularize } from './format-row.ts';
@@ -47,9 +48,8 @@ function describeExtraRows(
     const count = (rows: FinalRows) => rows.filter(({ table }) => table === name).length;
     const maxSerialCount = Math.max(...serialResults.map(count));
     if (count(finalRows) <= maxSerialCount) continue;
-    const implicitRows = config.script!.rows.reduce(
-      (sum, row) => sum + (row.table === name ? row.times - 1 : 0),
-      0,
+    const implicitRows = sum(config.script!.rows, (row) =>
+      row.table === name ? row.times - 1 : 0,
     );
     const rows = count(finalRows) + implicitRows;
     const limit = statements.flatMap((each) => findRowLimits(name, each))[0];

@@ -1,6 +1,7 @@
+import { capitalize } from '#core/format.ts';
 import { getCapitalizedTxnName, getDisplayLines, getTxnName } from '../engine/captions.ts';
 import { getVisibleVersions } from '../engine/executor.ts';
-import { capitalize, findWording } from '../engine/exploration/wording.ts';
+import { findWording } from '../engine/exploration/wording.ts';
 import { formatCells, formatRowName } from '../engine/format-row.ts';
 import { abbreviateLine } from '../engine/format-sql.ts';
 import { findPendingLock, listBlockers } from '../engine/locks.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
+import { sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { sum } from '../engine/sim/amplification.ts';
-import { formatCount } from '../engine/sim/phrases.ts';
+import { formatUngroupedCount } from '../engine/sim/phrases.ts';
 import { getCurrentStep, type WriteCostState } from '../engine/write-costs/engine.ts';
 import { deeperBillScenario } from '../scenarios/write-cost.ts';
 import {
@@ -62,7 +62,7 @@ function followKey(key: number): void {
     {@const y = getLaneTop(level)}
     <text class="lane" y={y + 14}>{level < 0 ? 'memtable' : `level ${level}`}</text>
     <rect class="well" width={toPercent(TREE_WIDTH)} y={y + FILES.offset} height={FILES.height + 3} rx="2" />
-    {#if level >= 0}<text class="small" x={toPercent(TREE_WIDTH)} y={y + 14} text-anchor="end">{formatCount(step.levels[level]!.length, 'file')}</text>{/if}
+    {#if level >= 0}<text class="small" x={toPercent(TREE_WIDTH)} y={y + 14} text-anchor="end">{formatUngroupedCount(step.levels[level]!.length, 'file')}</text>{/if}
   {/each}
   {#each levels as level (level)}
     {#each layOutLevel(step, level) as { name, tone, from, to, y, height } (name)}

@@ -1,5 +1,5 @@
+import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
-import { sum } from '../engine/sim/amplification.ts';
 import { layOutReceipt } from './bill-view.ts';
 
 test.each([0, 1, 15, 16, 60])('a receipt of %d writes adds up to them in 15 lines', (count) => {

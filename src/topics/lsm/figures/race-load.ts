@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import type { RaceSpec } from '../engine/race/record.ts';
@@ -108,6 +109,6 @@ function createCsvWorkload({ operations, keys, keyBytes }: CsvWorkload): RaceWor
     keys,
     keyBytes,
     workload: { kind: 'list', operations: [] },
-    aliveBytes: sizes.reduce((sum, bytes) => sum + bytes, 0),
+    aliveBytes: sum(sizes),
   };
 }

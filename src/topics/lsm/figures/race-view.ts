@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatList } from '#core/format.ts';
 import type { StoreName } from '../engine/others/stores.ts';
 import { type LaneFile, STORE_TITLES, type StallTotals } from '../engine/race/engine.ts';
@@ -145,7 +146,7 @@ export function layOutFiles(
   const scale = (height - rows.length * gap) / fullScaleBytes;
   let y = 0;
   const row = (files: readonly LaneFile[]) => {
-    const bytes = files.reduce((sum, each) => sum + each.bytes, 0);
+    const bytes = sum(files, (each) => each.bytes);
     const high = Math.max(1.5 * gap, bytes * scale);
     for (const { number, from, to } of files) {
       const tone = snapshot.compaction?.files.has(number) ? 'active' : 'calm';

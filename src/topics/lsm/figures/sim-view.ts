@@ -1,4 +1,4 @@
-import { ticks } from 'd3-array';
+import { sum, ticks } from 'd3-array';
 import type { Frame } from '#core/engine.ts';
 import {
   readAmplification,
@@ -130,7 +130,7 @@ function formatLevelFill(level: number, files: readonly Table[], state: SimState
   if (level === 0) return formatFileUsage(files.length, level0Trigger);
   const target = level1Bytes * levelMultiplier ** (level - 1);
   return formatUsage(
-    files.reduce((sum, { bytes }) => sum + bytes, 0),
+    sum(files, ({ bytes }) => bytes),
     target,
   );
 }

@@ -1,3 +1,5 @@
+import { sum } from 'd3-array';
+
 /** A folder with a store in it, as a reader has picked or dropped it. */
 export interface StoreFolder {
   /** Path relative to the selection; empty if single files were picked. */
@@ -59,7 +61,7 @@ export function findStores(files: readonly LocatedFile[]): readonly StoreFolder[
   const all = Array.from(folders, ([name, members]) => {
     const folderFiles = members.map(({ file }) => file);
     const data = folderFiles.filter((file) => /\.(ldb|sst|log)$/.test(file.name));
-    return { name, files: folderFiles, bytes: data.reduce((sum, { size }) => sum + size, 0) };
+    return { name, files: folderFiles, bytes: sum(data, ({ size }) => size) };
   });
   const stores = all.filter((folder) => folder.files.some(({ name }) => /^MANIFEST-/.test(name)));
   const found = stores.toSorted((a, b) => b.bytes - a.bytes);

@@ -1,6 +1,6 @@
-import { formatList } from '#core/format.ts';
+import { formatCount, formatList } from '#core/format.ts';
 import { type Diagnosis, NO_CAUSE_LINES, omitNullish, roundTo } from './diagnosis.ts';
-import { formatCount, formatDuration, formatSize } from './format.ts';
+import { formatDuration, formatSize } from './format.ts';
 import type { StoreEvidence } from './store.ts';
 
 /** Returns the counts of flushes and compactions, and the longest compaction's duration. */

@@ -1,9 +1,8 @@
-import { formatList } from '#core/format.ts';
+import { formatCount, formatList } from '#core/format.ts';
 import type { SlicedTask } from '#core/slices.ts';
 import { type Answer, type LineAnnotation, markCauses } from '#paste/reading.ts';
 import { findLongestStallFrame } from '../engine/stalls/engine.ts';
 import { type Diagnosis, NO_CAUSE_LINES, omitNullish } from './diagnosis.ts';
-import { formatCount } from './format.ts';
 import { diagnoseGoLevelDB } from './goleveldb-diagnosis.ts';
 import { diagnoseLevelDB } from './leveldb-diagnosis.ts';
 import type { ParsedLine } from './line.ts';

@@ -46,8 +46,3 @@ export const parseGoDuration = (text: string): number =>
       0,
     ),
   );
-
-export const formatCount = (count: number, one: string, many = `${one}s`): string =>
-  `${formatInteger(count)} ${count === 1 ? one : many}`;
-
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,8 +1,9 @@
+import { formatCount } from '#core/format.ts';
 import { diagnoseActivity, getActivityFacts } from './activity-diagnosis.ts';
 import { getAdvice } from './advice.ts';
 import { type Diagnosis, NO_CAUSE_LINES, omitNullish } from './diagnosis.ts';
 import { diagnoseErrors } from './error-diagnosis.ts';
-import { formatCount, formatDuration, parseGoDuration } from './format.ts';
+import { formatDuration, parseGoDuration } from './format.ts';
 import type { StoreEvidence } from './store.ts';
 import { diagnoseStatsTable } from './table-diagnosis.ts';
 

@@ -1,4 +1,5 @@
-import { formatCount, formatDuration, parseGoDuration } from './format.ts';
+import { formatCount } from '#core/format.ts';
+import { formatDuration, parseGoDuration } from './format.ts';
 import { createContent, type LineContent } from './line-content.ts';
 
 /** Time of the day, and the part of goleveldb that writes. */

@@ -1,8 +1,9 @@
+import { formatCount } from '#core/format.ts';
 import { diagnoseActivity, getActivityFacts } from './activity-diagnosis.ts';
 import { getAdvice } from './advice.ts';
 import { type Diagnosis, omitNullish, roundTo } from './diagnosis.ts';
 import { diagnoseErrors } from './error-diagnosis.ts';
-import { formatCount, formatDuration } from './format.ts';
+import { formatDuration } from './format.ts';
 import { formatStallHeading } from './stall-heading.ts';
 import type { StoreEvidence } from './store.ts';
 import { diagnoseStatsTable } from './table-diagnosis.ts';

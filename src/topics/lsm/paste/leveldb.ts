@@ -1,6 +1,6 @@
+import { formatCount } from '#core/format.ts';
 import type { FileCounts, LogMessage } from '../engine/real/log.ts';
 import { parseLogMessage } from '../engine/real/log.ts';
-import { formatCount } from './format.ts';
 import { createContent, type LineContent } from './line-content.ts';
 
 const describeInputs = (level: number, [upper, lower]: FileCounts): string =>

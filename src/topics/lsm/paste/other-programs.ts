@@ -1,4 +1,4 @@
-import { formatCount } from './format.ts';
+import { formatCount } from '#core/format.ts';
 import { createContent, type LineContent } from './line-content.ts';
 
 const GETH = /Database compacting, degraded performance/;

@@ -1,9 +1,10 @@
+import { capitalize, formatCount } from '#core/format.ts';
 import type { StallCause } from '../engine/stalls/timeline.ts';
 import { diagnoseActivity, getActivityFacts } from './activity-diagnosis.ts';
 import { getAdvice } from './advice.ts';
 import { type Diagnosis, omitNullish, roundTo } from './diagnosis.ts';
 import { diagnoseErrors } from './error-diagnosis.ts';
-import { capitalize, formatCount, formatDuration, formatSize } from './format.ts';
+import { formatDuration, formatSize } from './format.ts';
 import { formatStallHeading } from './stall-heading.ts';
 import { diagnoseStatistics } from './statistics-diagnosis.ts';
 import type { StallGroup, StoreEvidence } from './store.ts';

@@ -1,5 +1,6 @@
+import { formatCount } from '#core/format.ts';
 import type { StallCause } from '../engine/stalls/timeline.ts';
-import { formatCount, formatSize } from './format.ts';
+import { formatSize } from './format.ts';
 import { createContent, type LineContent, type StallFact } from './line-content.ts';
 
 /** Forms of `ColumnFamilyData::RecalculateWriteStallConditions` (db/column_family.cc). */

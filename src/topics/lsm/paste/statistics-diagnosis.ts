@@ -1,8 +1,8 @@
-import { formatList } from '#core/format.ts';
+import { capitalize, formatCount, formatList } from '#core/format.ts';
 import type { StallCause } from '../engine/stalls/timeline.ts';
 import { getAdvice } from './advice.ts';
 import { type Diagnosis, NO_CAUSE_LINES, omitNullish } from './diagnosis.ts';
-import { capitalize, formatCount, formatDuration } from './format.ts';
+import { formatDuration } from './format.ts';
 import type { LevelRow, StallCounts } from './line-content.ts';
 import type { FamilyStatistics, StoreEvidence } from './store.ts';
 

@@ -1,4 +1,4 @@
-import { formatCount } from './format.ts';
+import { formatCount } from '#core/format.ts';
 import { createContent, type LineContent, type StallCounts } from './line-content.ts';
 
 const ROCKSDB_ROW =

@@ -1,4 +1,4 @@
-import { formatInteger, formatList } from '#core/format.ts';
+import { formatCount, formatInteger, formatList } from '#core/format.ts';
 import type { CompactionForecast } from '../engine/real/forecast.ts';
 import type { FullCompaction } from '../engine/real/full-compaction.ts';
 import type { StoreContents } from '../engine/real/store-scanner.ts';
@@ -191,9 +191,6 @@ function listPermanentRemedies(memtable: number, lifeBytes: number): readonly Re
 
 /** Largest memtable to recommend; few stores are given more. */
 const MAX_MEMTABLE_MB = 256;
-
-const formatCount = (count: number, one: string, many = `${one}s`) =>
-  `${formatInteger(count)} ${count === 1 ? one : many}`;
 
 /** Summarises the MANIFEST, which covers only the time since the store was last opened. */
 export function describeHistory(store: StoreSummary): string {

@@ -1,5 +1,5 @@
+import { formatCount } from '#core/format.ts';
 import { type Diagnosis, NO_CAUSE_LINES, omitNullish, roundTo } from './diagnosis.ts';
-import { formatCount } from './format.ts';
 import type { StoreEvidence } from './store.ts';
 
 /**

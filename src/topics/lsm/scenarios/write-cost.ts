@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import { type AnyScenario, defineScenario, type ScenarioOf } from '#core/engine.ts';
 import { UNIFORM_OVERWRITES } from '../engine/sim/presets.ts';
 import {
@@ -36,7 +37,7 @@ function createConfigSchema({
 }: WriteCostConfig): v.GenericSchema<unknown, WriteCostConfig> {
   const entries = {
     keys: v.literal(keys),
-    key: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(keys - 1)),
+    key: integerBetween(0, keys - 1),
   };
   return tableWriteCount === undefined
     ? v.strictObject(entries)

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { Cancelled, runInSlices, yieldToEventLoop } from '#core/slices.ts';
 import { Service } from '#core/worker-service.ts';
 import {
@@ -131,7 +132,7 @@ export class ReplayService extends Service {
       unsupportedComparator: store.unsupportedComparator,
       forecast: forecastCompaction(
         replayed.last,
-        logs.reduce((sum, { size }) => sum + size, 0),
+        sum(logs, ({ size }) => size),
       ),
     };
   }

@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import type { Located, PeerPath } from './observation.ts';
 import { type AnswerPart, EMPTY_PART, formatList } from './part.ts';
 
@@ -106,7 +107,7 @@ function describeNetbirdPeer({ name, path, local, remote }: PeerPath): string {
   const own = local
     ? `: the chosen address of this side is ${CANDIDATES[local] ?? local}, that of the other ${CANDIDATES[remote ?? ''] ?? remote}`
     : '';
-  return `${subject[0]!.toUpperCase()}${subject.slice(1)} talk over a relay${own}.`;
+  return `${capitalize(subject)} talk over a relay${own}.`;
 }
 
 function analyzeNetbird(paths: readonly Located<PeerPath>[]): AnswerPart {

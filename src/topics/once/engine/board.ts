@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import type { CourseContext } from '#core/engine.ts';
 import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import type { BoardConfig, BoardEvent, BoardState, Subject } from './board-state.ts';
@@ -15,7 +16,7 @@ const { row, engine } = createEngineTables<BoardConfig, BoardState, BoardEvent>(
 /** Number of attempts in a run that can be cut. */
 const MAX_CUTS = 2;
 const cutSchema = v.strictObject({
-  after: v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_LINES)),
+  after: integerBetween(0, MAX_LINES),
   fault: v.picklist(FAULTS),
 });
 

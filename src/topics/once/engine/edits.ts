@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import {
   findProgramFault,
   getBaseLine,
@@ -10,7 +11,7 @@ import {
 } from './program.ts';
 import { wrapLines } from './search.ts';
 
-const index = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_LINES));
+const index = integerBetween(0, MAX_LINES);
 export const KEY_LINES = ['key', 'find'] as const;
 /** Lines that have an idempotent form. */
 export const TOGGLED_LINES = ['charge', 'order', 'publish'] as const;

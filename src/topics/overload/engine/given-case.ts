@@ -1,11 +1,11 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import type { Settings } from './settings.ts';
 import { simulate } from './simulation.ts';
 
 const MAX_COUNT = 10_000;
 const time = v.pipe(v.number(), v.finite(), v.minValue(0));
-const count = (min: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(MAX_COUNT));
+const count = (min: number) => integerBetween(min, MAX_COUNT);
 
 /** Case with given arrivals and service times, as `lab overload run` reads it. Times are in ms. */
 export const givenCaseSchema = v.object({

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { NEVER, type Trace } from './trace.ts';
 
 /** Statistics of response times, in milliseconds. All are 0 for an empty sample. */
@@ -18,7 +19,7 @@ export function summarizeLatencies(latencies: readonly number[]): LatencySummary
   const sorted = new Float64Array(latencies).sort();
   const getQuantile = (share: number) => sorted[Math.floor(share * sorted.length)] ?? 0;
   return {
-    mean: latencies.reduce((sum, each) => sum + each, 0) / (sorted.length || 1),
+    mean: sum(latencies) / (sorted.length || 1),
     median: getQuantile(0.5),
     p99: getQuantile(0.99),
     max: sorted.at(-1) ?? 0,

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Cohort } from './measure.ts';
 
 /** Share of a second's requests that a recovered service answers, and for how many in a row. */
@@ -18,6 +19,6 @@ export function findRecoveryTime(cohorts: readonly Cohort[]): number | null {
 }
 
 export const sumCohorts = (cohorts: readonly Cohort[]): Cohort => ({
-  arrived: cohorts.reduce((sum, { arrived }) => sum + arrived, 0),
-  answered: cohorts.reduce((sum, { answered }) => sum + answered, 0),
+  arrived: sum(cohorts, ({ arrived }) => arrived),
+  answered: sum(cohorts, ({ answered }) => answered),
 });

@@ -1,33 +1,33 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import type { Budget, Settings } from './settings.ts';
 
 export const MAX_TRIES = 256;
 /** Bound on the first backoff times the tries, in timeouts, which bounds the length of a run. */
 export const MAX_BACKOFF = 60;
 const between = (min: number, max: number) => v.pipe(v.number(), v.minValue(min), v.maxValue(max));
-const whole = (min: number, max: number) => v.pipe(between(min, max), v.integer());
 
 export const serviceSchema = v.strictObject({
   /** Requests per second, without retries. */
   rate: between(0.001, 1e9),
-  workers: whole(1, 1e7),
+  workers: integerBetween(1, 1e7),
   /** Service time and timeout of one try, in milliseconds. */
   work: between(0.001, 864e5),
   timeout: between(0.1, 864e5),
   /** Tries of a request that times out, over all layers. */
-  tries: whole(1, MAX_TRIES),
+  tries: integerBetween(1, MAX_TRIES),
   /** Capacity of the queue. Default: unbounded. */
-  places: v.exactOptional(whole(0, 1e10)),
+  places: v.exactOptional(integerBetween(0, 1e10)),
   /** Longest wait before the first retry, in milliseconds; it doubles, with full jitter. */
   backoff: v.exactOptional(between(0, 864e5)),
   /** Number of client processes or proxies, each with its own limit on retries. Default: 1. */
-  clients: v.exactOptional(whole(1, 1e7)),
+  clients: v.exactOptional(integerBetween(1, 1e7)),
   /** Concurrent retries that each client may always have. */
-  retryFloor: v.exactOptional(whole(0, 1e10)),
+  retryFloor: v.exactOptional(integerBetween(0, 1e10)),
   /** Percentage of the active requests that may be retries, if that is more than `retryFloor`. */
   retryPercent: v.exactOptional(between(0, 100)),
   /** Retry quota of each client, as in the AWS SDKs. */
-  retryTokens: v.exactOptional(whole(0, 1e6)),
+  retryTokens: v.exactOptional(integerBetween(0, 1e6)),
 });
 
 /** Numbers of a reader's own service. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import type { Solver } from '#core/challenge.ts';
 import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { countRecentAnswers, getContents } from '../engine/measure.ts';
@@ -90,14 +91,12 @@ function caption(state: StopGameState): string {
 
 const { row, engine } = createEngineTables<null, StopGameState, { kind: 'step' }>();
 const events = [{ kind: 'step' }] as const;
-const integer = (min: number, max: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const refuseAfterStop = ({ stop }: StopGameState) =>
   stop ? 'The server has been stopped already.' : null;
 
 const actions = {
   'set-up': row(
-    { day: integer(1, 100_000) },
+    { day: integerBetween(1, 100_000) },
     {
       candidates: () => [],
       refusal: refuseAfterStop,
@@ -107,8 +106,8 @@ const actions = {
   ),
   stop: row(
     {
-      at: v.pipe(integer(MOMENTS.first, LAST_MOMENT), v.multipleOf(MOMENTS.step)),
-      tenths: integer(1, MAX_TENTHS),
+      at: v.pipe(integerBetween(MOMENTS.first, LAST_MOMENT), v.multipleOf(MOMENTS.step)),
+      tenths: integerBetween(1, MAX_TENTHS),
     },
     {
       candidates: () => listStops(10),

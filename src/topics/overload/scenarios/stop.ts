@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import { defineScenario } from '#core/engine.ts';
 import { atTime, createLanesEngine, type LanesState, lanesCourse } from '../engine/lanes.ts';
 import { countLost, countRecentAnswers } from '../engine/measure.ts';
@@ -8,7 +9,7 @@ import { type Settings, withStop } from '../engine/settings.ts';
 
 export const MAX_STOP_MS = 3000;
 export const TRY_COUNTS = [1, 2, 4] as const;
-const stop = v.pipe(v.number(), v.integer(), v.minValue(100), v.maxValue(MAX_STOP_MS));
+const stop = integerBetween(100, MAX_STOP_MS);
 const configSchema = v.strictObject({
   stops: v.tuple([stop, stop]),
   tries: v.picklist(TRY_COUNTS),

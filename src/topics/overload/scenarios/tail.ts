@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import { defineScenario } from '#core/engine.ts';
 import { countSlowPages, fanOutCourse, fanOutEngine } from '../engine/fan-out.ts';
 import {
@@ -11,9 +12,6 @@ import {
 import { atTime, createLanesEngine, type LanesState, lanesCourse } from '../engine/lanes.ts';
 import { formatLatency } from '../engine/latency.ts';
 import type { LaneEvent } from '../engine/moments.ts';
-
-const integer = (min: number, max: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
 export const MAX_CALLS = 200;
 /** Answers to the question, with the share of pages that each stands for. */
@@ -29,7 +27,7 @@ const onePage = defineScenario(fanOutEngine, {
   title: 'One call, one page',
   summary: 'A page waits for the slowest of its 100 calls, so most pages meet the slow one.',
   config: { calls: 100 },
-  configSchema: v.strictObject({ calls: integer(1, MAX_CALLS) }),
+  configSchema: v.strictObject({ calls: integerBetween(1, MAX_CALLS) }),
   describeConfig: ({ calls }) => ({
     title: `A page of ${calls === 1 ? 'one call' : `${calls} calls`}`,
     summary: 'One call in a hundred is slow, and a page waits for its slowest call.',
@@ -165,8 +163,8 @@ const calmFleet = defineScenario(fleetEngine, {
   summary: 'At half load a few second tries take the slow one in a hundred away.',
   config: HALF_LOAD,
   configSchema: v.strictObject({
-    load: integer(LOAD_RANGE.min, LOAD_RANGE.max),
-    correlation: integer(0, 100),
+    load: integerBetween(LOAD_RANGE.min, LOAD_RANGE.max),
+    correlation: integerBetween(0, 100),
     routing: v.picklist(['random', 'two', 'least']),
     cancelsLoser: v.boolean(),
     isCapped: v.boolean(),

@@ -1,4 +1,5 @@
 import type { Step } from '#core/engine.ts';
+import { capitalize } from '#core/format.ts';
 import { createGameGrammar } from '#paste/games/answer.ts';
 import { type Game, type Notation, parseMoves, type RefusedMove } from '#paste/games/game.ts';
 import { indexOfName, resolveNames } from '#paste/games/members.ts';
@@ -13,7 +14,7 @@ import { rules } from '../engine/game/rules.ts';
 import type { GameAction, GameEvent, GameState } from '../engine/game/types.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import { createModelConfig } from '../engine/spec/model-config.ts';
-import { capitalize, memberName, valueName } from '../engine/spec/names.ts';
+import { memberName, valueName } from '../engine/spec/names.ts';
 import { BROKEN_RULES, type BrokenRule, type ModelConfig, NONE } from '../engine/spec/types.ts';
 import { checkerScenario } from '../scenarios/small.ts';
 import { type Binding, bindNames } from './notation/binding.ts';

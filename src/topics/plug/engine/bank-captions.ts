@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { analyzeRecording, type BankDisk, countVerdict, type Recording } from './bank-disks.ts';
 import type { Call } from './calls.ts';
 import { countAcks } from './crash-states.ts';
@@ -12,7 +13,6 @@ const BALANCES = [
 ];
 const TRANSFERS = ['Ann has given Eve 10 cents', 'Bob has given Dan 20 cents'];
 
-const sum = (cents: readonly number[]): number => cents.reduce((a, b) => a + b);
 const formatRows = (cents: readonly number[]): string =>
   cents.map((each, i) => `${OWNERS[i]} ${each}`).join(', ');
 const parseRows = (detail: string): number[] =>

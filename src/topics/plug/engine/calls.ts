@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 
 /**
  * Content by file name. Content has one character for each page: `o` is old, `n` new, and `0` a page
@@ -26,7 +27,7 @@ const MAX_PAGES = 16;
 
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(255));
 const content = v.pipe(v.string(), v.regex(/^[a-z0-9]*$/i), v.maxLength(MAX_PAGES));
-const pageCount = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_PAGES));
+const pageCount = integerBetween(0, MAX_PAGES);
 
 export const filesSchema: v.GenericSchema<unknown, Files> = v.record(name, content);
 

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import { type AnyScenario, createScriptedCourse, defineScenario } from '#core/engine.ts';
 import { boardEngine } from '../engine/board/board-engine.ts';
 import {
@@ -116,9 +117,6 @@ export const threeMachines = defineScenario(boardEngine, {
   poster: 'gone',
 });
 
-const integerIn = (min: number, max: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
-
 /** Base of games from text. The schema admits what the figure can draw; the course is legal in all of it. */
 export const anyGame = defineScenario(boardEngine, {
   id: 'any-game',
@@ -127,10 +125,10 @@ export const anyGame = defineScenario(boardEngine, {
     'An election and a write on an empty board. Play on, or paste your own moves under More.',
   config: createRaftConfig([4, 2, 4], { restarts: true }),
   configSchema: v.strictObject({
-    servers: integerIn(3, 5),
-    terms: integerIn(1, 200),
-    places: integerIn(1, 3),
-    requests: integerIn(1, 200),
+    servers: integerBetween(3, 5),
+    terms: integerBetween(1, 200),
+    places: integerBetween(1, 3),
+    requests: integerBetween(1, 200),
     restarts: v.boolean(),
     members: v.nullable(v.picklist(['single', 'joint'])),
     broken: v.nullable(v.picklist(BROKEN_RULES)),

@@ -1,4 +1,4 @@
-import { group } from 'd3-array';
+import { group, sum } from 'd3-array';
 import { mapProgress, type SlicedTask } from '#core/slices.ts';
 import { type Answer, type Grammar, markCauses, Unreadable } from '#paste/reading.ts';
 import type { CleanText } from '#paste/text.ts';
@@ -104,7 +104,7 @@ function* findOtherInitial(register: Register, budget: Budget): SlicedTask<void,
 
 function describeSuccess(registers: readonly Register[], { order }: SearchResult): Finding {
   const register = registers[0]!;
-  const count = registers.reduce((sum, { calls }) => sum + calls.length, 0);
+  const count = sum(registers, ({ calls }) => calls.length);
   const keys = registers.length > 1 ? ` on ${registers.length.toLocaleString('en')} keys` : '';
   const ends = new Map(register.calls.map((call) => [call.to, call]));
   const tie = register.calls.find((call) => (ends.get(call.from) ?? call) !== call);

@@ -12,12 +12,12 @@ export function quote(letters: readonly string[], maxLength = 60): string {
   return `“${first} … ${text.slice(-maxLength * 0.35).replace(/^\S*\s/, '')}”`;
 }
 
-const formatCount = (n: number, one: string) =>
+const spellCount = (n: number, one: string) =>
   `${n === 1 ? 'one' : formatInteger(n)} ${one}${n === 1 ? '' : 's'}`;
 
 function describeEdit({ at, remove, insert }: Pick<EditEvent, 'at' | 'remove' | 'insert'>): string {
-  if (insert.length === 0) return `deletes ${formatCount(remove, 'letter')} at place ${at}`;
-  const over = remove > 0 ? ` over ${formatCount(remove, 'letter')}` : '';
+  if (insert.length === 0) return `deletes ${spellCount(remove, 'letter')} at place ${at}`;
+  const over = remove > 0 ? ` over ${spellCount(remove, 'letter')}` : '';
   return `writes ${quote(insert)}${over} at place ${at}`;
 }
 
@@ -82,6 +82,6 @@ function describeMerge(state: MergingState, direct: boolean): string {
   if (direct)
     return `${localName} has written nothing meanwhile, so the edit goes in at its place. ${reads}.`;
   if (left > 0)
-    return `${reads}. ${formatCount(left, 'edit')} of ${remoteName}’s ${left === 1 ? 'is' : 'are'} still to come.`;
+    return `${reads}. ${spellCount(left, 'edit')} of ${remoteName}’s ${left === 1 ? 'is' : 'are'} still to come.`;
   return `${reads}. Each has found the place in its own way.`;
 }

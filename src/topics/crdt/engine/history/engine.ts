@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { assertLegal, defineEngine } from '#core/engine.ts';
 import { getText, listVisible } from '../algorithm.ts';
 import { fugue } from '../plain/index.ts';
@@ -43,7 +44,7 @@ export const listUnmergedEdits = ({ history, walker }: MergingState): readonly n
 
 /** Counts the pairwise transformations that OT has done since the fork. */
 export const countTransforms = ({ transforms }: MergingState): number =>
-  transforms.reduce((sum, { steps }) => sum + steps.length, 0);
+  sum(transforms, ({ steps }) => steps.length);
 
 /** Returns the graphemes of an author's visible text. */
 export const getCharacters = ({ crdt }: MergingState, author: number): readonly string[] =>

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { type Algorithm, getText, toKey } from '../algorithm.ts';
 import { countAvoidableBrokenPairs } from '../broken-pairs.ts';
 import { listConcurrentElements, measureInterleaving } from '../interleaving.ts';
@@ -48,8 +49,7 @@ export function mergeScript(algorithm: Algorithm, script: Script): MergeReport {
   };
 }
 
-const countOperations = ({ versionVector }: Replica) =>
-  versionVector.reduce((sum, count) => sum + count, 0);
+const countOperations = ({ versionVector }: Replica) => sum(versionVector);
 
 function hasConverged({ replicas }: Network): boolean {
   const lists = new Map<string, string>();

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import * as v from 'valibot';
 import type { Script, ScriptStep } from '../script.ts';
 
@@ -73,7 +74,7 @@ export function parseScript(bytes: Uint8Array): Script {
   }
   const { replicas, steps } = parseWithSchema(ScriptOutline, value, 'The script');
   const script: Script = { replicas, steps: steps.map((step, i) => parseStep(step, i + 1)) };
-  const letters = script.steps.reduce((sum, step) => sum + countCharacters(step), 0);
+  const letters = sum(script.steps, (step) => countCharacters(step));
   if (letters <= MAX_CHARACTERS) return script;
   throw new BadScript(
     `The script types and deletes ${letters} letters, and ${MAX_CHARACTERS} is most.`,

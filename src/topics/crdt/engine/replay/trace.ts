@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
 /** Size limit after decompression; the largest published trace has 40 MB. */
 export const MAX_TRACE_BYTES = 2 ** 28;
@@ -72,7 +73,7 @@ const NO_CAUSALITY: Pick<Trace, 'transactionAgents' | 'parents'> = {
 
 function packEdits(txns: readonly unknown[]) {
   const lists = txns.map(getPatches);
-  const editCount = lists.reduce((sum, { length }) => sum + length, 0);
+  const editCount = sum(lists, ({ length }) => length);
   if (editCount > MAX_EDITS) {
     throw new BadTrace(`It has ${formatInteger(editCount)} patches, more than are replayed.`);
   }

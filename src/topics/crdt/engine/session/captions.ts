@@ -1,4 +1,4 @@
-import { formatList } from '#core/format.ts';
+import { capitalize, formatList } from '#core/format.ts';
 import { type Doc, getText, type Id, listVisible } from '../algorithm.ts';
 import { measureInterleaving } from '../interleaving.ts';
 import { splitGraphemes } from '../script.ts';
@@ -264,7 +264,6 @@ function getTexts(state: SessionState): readonly string[] {
 const formatAlgorithmName = ({ id, title }: { readonly id: string; readonly title: string }) =>
   id === 'causal-tree' ? 'the causal tree' : title;
 const formatText = (doc: Doc) => getText(doc).replaceAll(' ', '\u00a0').trim();
-const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 
 export function describeAction(state: SessionState, action: SessionAction): string {
   switch (action.type) {

@@ -4,6 +4,7 @@ import {
   type QuickJSContext,
   type QuickJSHandle,
 } from 'quickjs-emscripten-core';
+import { capitalize } from '#core/format.ts';
 import type { Bit, Envelope, LocalState } from '../protocol.ts';
 import { LIMITS } from './limits.ts';
 import { SANDBOX_SOURCE } from './sandbox-source.ts';
@@ -131,5 +132,5 @@ function formatError(message: string): string {
   if (replacement) return replacement;
   const text = (message || 'something was thrown that says nothing').slice(0, 200);
   const isName = /^(me\.|data|p\d)/.test(text);
-  return (isName ? text : text.charAt(0).toUpperCase() + text.slice(1)).replace(/\.?$/, '.');
+  return (isName ? text : capitalize(text)).replace(/\.?$/, '.');
 }

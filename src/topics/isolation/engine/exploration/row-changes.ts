@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { formatList } from '#core/format.ts';
 import { formatCells, formatRowName } from '../format-row.ts';
 import { type Config, createInitialState, runInterleaving } from '../scheduler.ts';
@@ -17,9 +18,8 @@ export function describeRowChanges(config: Config, order: string): string {
       ({ table, versions }) => table === name && versions[0]?.writer === INITIAL_WRITER,
     );
     if (rows.length !== initialRows.length) {
-      const implicitRows = config.script!.rows.reduce(
-        (sum, row) => sum + (row.table === name ? row.times - 1 : 0),
-        0,
+      const implicitRows = sum(config.script!.rows, (row) =>
+        row.table === name ? row.times - 1 : 0,
       );
       const count = rows.length + implicitRows;
       clauses.push(`${name} has ${count === 1 ? '1 row' : `${count || 'no'} rows`}`);

@@ -1,4 +1,4 @@
-import { formatList } from '#core/format.ts';
+import { capitalize, formatList } from '#core/format.ts';
 import type { Script } from '../statements.ts';
 import type { Cells } from '../values.ts';
 import type { Exploration } from './engine.ts';
@@ -44,7 +44,6 @@ const parseValues = (finalRows: string): readonly number[] =>
 const describeRows = (finalRows: string): string =>
   formatList(finalRows.split(' ').map((row) => row.replace(':', ' is ')));
 const ON_CALL_PHRASES = ['nobody is on call', 'one is on call', 'both are on call'];
-export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 const READ_ANOMALIES = {
   report: 'the report says that Ann came before Bob, and the fee says the opposite',

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { type Exploration, exploreAll, toConfig } from '../exploration/engine.ts';
 import { listFixes } from '../fixes.ts';
 import type { Config } from '../scheduler.ts';
@@ -56,8 +57,8 @@ export function computeScore(exploration: Exploration): Score {
     ({ verdict, trace }) =>
       typeof verdict !== 'string' && !trace.some((token) => token.includes('!')),
   );
-  const sum = successes.reduce((orders, tile) => orders + tile.orders, 0);
-  return { successes: sum, waits: tally.waits, orders: tally.orders };
+  const successCount = sum(successes, (tile) => tile.orders);
+  return { successes: successCount, waits: tally.waits, orders: tally.orders };
 }
 
 /**

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import type { Solver } from '#core/challenge.ts';
 import { type ActionIn, createEngineTables } from '#core/engine-tables.ts';
 import { describeStep } from '../captions.ts';
@@ -96,7 +97,7 @@ const readsBeforeUse = (lines: readonly string[]): boolean =>
   );
 
 const LINE = /^(read [xy]|[xy] = ([xy]|\d{1,2})( [-+] ([xy]|\d{1,2}))?)$/;
-const value = v.pipe(v.number(), v.integer(), v.minValue(-999), v.maxValue(999));
+const value = integerBetween(-999, 999);
 const values = v.strictObject({ x: value, y: value });
 const transaction = v.pipe(
   v.array(v.pipe(v.string(), v.regex(LINE))),

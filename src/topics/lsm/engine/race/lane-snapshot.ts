@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { StoreName } from '../others/stores.ts';
 import type { Lane, LaneEdit, LaneFile, StallTotals } from './engine.ts';
 
@@ -103,6 +104,6 @@ function summarizeCompaction(
   files: ReadonlyMap<number, LaneFile>,
   outputBytes: number,
 ): NonNullable<LaneSnapshot['compaction']> {
-  const inputBytes = removed.reduce((sum, number) => sum + (files.get(number)?.bytes ?? 0), 0);
+  const inputBytes = sum(removed, (number) => files.get(number)?.bytes ?? 0);
   return { files: new Set(removed), inputBytes, outputBytes };
 }

@@ -1,3 +1,5 @@
+import { sum } from 'd3-array';
+import { formatUngroupedCount } from '../sim/phrases.ts';
 import { formatDecimalBytes } from '../sizes.ts';
 import { LEVELDB_OPTIONS, type TreeOptions } from '../tree/options.ts';
 import { computeScores } from '../tree/picker.ts';
@@ -58,8 +60,8 @@ function describeFullCompaction({ taken, added, version }: Outcome): string {
 }
 
 function describeFileCount(state: Outcome): string {
-  const count = state.version.levels.reduce((sum, files) => sum + files.length, 0);
-  return count === 0 ? 'without a single file' : `with ${formatCount(count, 'file')}`;
+  const count = sum(state.version.levels, (files) => files.length);
+  return count === 0 ? 'without a single file' : `with ${formatUngroupedCount(count, 'file')}`;
 }
 
 function describeRecovery(state: Outcome): string {
@@ -88,7 +90,7 @@ function describeTrigger(state: Outcome, options: TreeOptions): string {
   if (level === 0) {
     const trigger = options.level0Trigger;
     const picked = Math.round(score * trigger);
-    const had = `Level 0 had ${formatCount(picked, 'file')}`;
+    const had = `Level 0 had ${formatUngroupedCount(picked, 'file')}`;
     // Flushes that finish during a compaction precede its edit, so the figure draws their files.
     const later = state.version.levels[0]!.length + (state.taken?.files[0].length ?? 0) - picked;
     return later > 0
@@ -112,11 +114,11 @@ function describeChange(state: Outcome): string {
   if (taken === null) return 'takes files away.';
   const { level, into, files } = taken;
   const many = files.flat().length > MAX_LISTED_FILES;
-  const upper = `${many ? formatCount(files[0].length, 'file') : formatFiles(files[0])} of level ${level}`;
+  const upper = `${many ? formatUngroupedCount(files[0].length, 'file') : formatFiles(files[0])} of level ${level}`;
   if (kind === 'move') return `moves ${upper} to level ${into}, unread.`;
   const below = many ? files[1].length : formatNumberRanges(files[1]);
   const lower = files[1].length === 0 ? '' : ` and ${below} of level ${into}`;
-  const outputs = added.length === 0 ? 'nothing' : formatCount(added.length, 'new file');
+  const outputs = added.length === 0 ? 'nothing' : formatUngroupedCount(added.length, 'new file');
   return `replaces ${upper}${lower} by ${outputs}.`;
 }
 
@@ -156,8 +158,4 @@ const NUMERALS =
 
 function spellNumber(count: number): string {
   return NUMERALS[count] ?? String(count);
-}
-
-function formatCount(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { completeInputs } from '../tree/picker.ts';
 import { isBaseLevelForKey, pickFlushLevel } from '../tree/placement.ts';
 import type { Version } from '../tree/types.ts';
@@ -167,11 +168,11 @@ class FullCompactionSimulator {
     this.#lastFileNumber += 1;
     const deletes = held.filter(({ isTombstone }) => isTombstone).length;
     this.#tables[this.#lastFileNumber] = { entries: held.length, deletes };
-    const sum = held.reduce((total, entry) => total + entry.bytes, 0);
+    const heldBytes = sum(held, (entry) => entry.bytes);
     const end = (user: string) => ({ user, seq: 0, type: 'put' as const });
     return {
       number: this.#lastFileNumber,
-      bytes: bytes || Math.round(sum * this.#compressionRatio),
+      bytes: bytes || Math.round(heldBytes * this.#compressionRatio),
       smallest: end(held[0]!.key),
       largest: end(held.at(-1)!.key),
     };

@@ -1,4 +1,5 @@
 import { crc32c } from '@aws-crypto/crc32c';
+import { sum } from 'd3-array';
 import { readFixed } from './coding.ts';
 
 /**
@@ -121,7 +122,7 @@ function checkFragmentOrder(fragment: Fragment, before: readonly Fragment[]): st
 
 function joinFragments(pieces: readonly Fragment[]): Uint8Array {
   if (pieces.length === 1) return pieces[0]!.payload;
-  const whole = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.payload.length, 0));
+  const whole = new Uint8Array(sum(pieces, (piece) => piece.payload.length));
   let at = 0;
   for (const piece of pieces) {
     whole.set(piece.payload, at);

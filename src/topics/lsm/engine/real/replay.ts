@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { DisabledRules, StoreImplementation, TreeOptions } from '../tree/options.ts';
 import { pickFlushLevel } from '../tree/placement.ts';
 import type { CompactPointers, Version } from '../tree/types.ts';
@@ -186,7 +187,7 @@ function replayFlush(state: ReplayState, edit: VersionEdit): Partial<ReplayState
 }
 
 function withFlushBytes(totals: ReplayTotals, edit: VersionEdit): ReplayTotals {
-  const bytes = edit.added.reduce((sum, { file }) => sum + file.bytes, 0);
+  const bytes = sum(edit.added, ({ file }) => file.bytes);
   return {
     ...totals,
     flushes: totals.flushes + edit.added.length,
@@ -257,7 +258,7 @@ function addCompactionTotals(
   const verdict = judgement?.verdict;
   const counted = verdict ? { ...totals, [verdict]: totals[verdict] + 1 } : totals;
   if (kind === 'move') return { ...counted, moves: totals.moves + 1 };
-  const written = edit.added.reduce((sum, { file }) => sum + file.bytes, 0);
+  const written = sum(edit.added, ({ file }) => file.bytes);
   return {
     ...counted,
     compactions: totals.compactions + 1,

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { Counters } from './types.ts';
 
 /**
@@ -28,10 +29,6 @@ export function readAmplification(counters: Counters): number | null {
 /** Bytes of flushes and compaction outputs. */
 export function tableBytesWritten(counters: Counters): number {
   return counters.flushBytes + sum(counters.compactionWritten);
-}
-
-export function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }
 
 function ratio(part: number, whole: number): number | null {

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { computeScores, pickCompaction } from '../tree/picker.ts';
 import { pickFlushLevel } from '../tree/placement.ts';
 import type { CompactPointers } from '../tree/types.ts';
@@ -167,8 +168,8 @@ function installCompaction(draft: StepDraft, job: CompactionJob): void {
   const { decision, outputs } = job;
   const { level, inputs } = decision;
   const { counters } = state;
-  const read = listInputTables(decision).reduce((sum, table) => sum + table.bytes, 0);
-  const written = outputs.reduce((sum, table) => sum + table.bytes, 0);
+  const read = sum(listInputTables(decision), (table) => table.bytes);
+  const written = sum(outputs, (table) => table.bytes);
   draft.events.push({ kind: 'installed', decision, outputs, written });
   // The files go before the thread does anything else (`DBImpl::DeleteObsoleteFiles`).
   const deleting = (state.config.timing.deleteMicros ?? 0) * (inputs[0].length + inputs[1].length);

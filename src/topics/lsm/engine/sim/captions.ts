@@ -1,6 +1,6 @@
 import { UNTIL_FULL } from './client.ts';
 import { describeCompaction, describeFlush, describeMerge } from './compaction-captions.ts';
-import { formatCount, formatMicros, joinWithAnd } from './phrases.ts';
+import { formatMicros, formatUngroupedCount, joinWithAnd } from './phrases.ts';
 import type {
   Entry,
   Operation,
@@ -27,7 +27,7 @@ export function describeAction(state: SimState, action: SimAction): string {
         ? `Get key ${action.key}`
         : `Get key ${action.key} at the snapshot of seq ${action.snapshot}`;
     case 'scan':
-      return `Scan ${formatCount(action.count, 'key')} from ${action.key}`;
+      return `Scan ${formatUngroupedCount(action.count, 'key')} from ${action.key}`;
     case 'operate':
       return describeOperation(action.operation);
     case 'next':
@@ -52,7 +52,7 @@ function describeNext(operations: number): string {
 }
 
 function describeOperation({ kind, key, count: keys }: Operation): string {
-  if (kind === 'scan') return `Scan ${formatCount(keys, 'key')} from ${key}`;
+  if (kind === 'scan') return `Scan ${formatUngroupedCount(keys, 'key')} from ${key}`;
   if (kind === 'read-modify-write') return `Read, modify and write key ${key}`;
   return `${kind === 'put' ? 'Put' : kind === 'get' ? 'Get' : 'Delete'} key ${key}`;
 }
@@ -92,10 +92,10 @@ function describeInitialState(state: SimState): string {
   if (state.seq === 0)
     return `An empty store: log ${state.wal.number} and a memtable wait for the first write.`;
   const levels = state.version.levels.flatMap((files, level) =>
-    files.length === 0 ? [] : [`${formatCount(files.length, 'file')} in level ${level}`],
+    files.length === 0 ? [] : [`${formatUngroupedCount(files.length, 'file')} in level ${level}`],
   );
   const tree = levels.length === 0 ? 'the tree is empty' : `the tree has ${joinWithAnd(levels)}`;
-  return `After ${formatCount(state.seq, 'write')}, ${tree}.`;
+  return `After ${formatUngroupedCount(state.seq, 'write')}, ${tree}.`;
 }
 
 /** A write in one frame, with what came before it in the same frame. */
@@ -122,7 +122,7 @@ function getVerb(entry: Entry): string {
 }
 
 function describeSlowdown(files: number, micros: number): string {
-  return `Level 0 has ${formatCount(files, 'file')}, so the write first sleeps for ${formatMicros(micros)}.`;
+  return `Level 0 has ${formatUngroupedCount(files, 'file')}, so the write first sleeps for ${formatMicros(micros)}.`;
 }
 
 function describeEvent(state: SimState, event: SimEvent, events: readonly SimEvent[]): string[] {
@@ -180,13 +180,13 @@ function describeInsert(entry: Entry, events: readonly SimEvent[]): string {
 
 function describeBatch(event: Extract<SimEvent, { kind: 'batch' }>): string {
   const done = [
-    event.puts > 0 ? formatCount(event.puts, 'put') : null,
-    event.deletes > 0 ? formatCount(event.deletes, 'delete') : null,
-    event.reads > 0 ? formatCount(event.reads, 'read') : null,
+    event.puts > 0 ? formatUngroupedCount(event.puts, 'put') : null,
+    event.deletes > 0 ? formatUngroupedCount(event.deletes, 'delete') : null,
+    event.reads > 0 ? formatUngroupedCount(event.reads, 'read') : null,
   ].filter((part) => part !== null);
   const slept =
     event.slowdowns > 0
-      ? ` Level 0 is near its limit, so ${formatCount(event.slowdowns, 'write')} slept first.`
+      ? ` Level 0 is near its limit, so ${formatUngroupedCount(event.slowdowns, 'write')} slept first.`
       : '';
   const why = {
     count: 'are done',
@@ -198,10 +198,10 @@ function describeBatch(event: Extract<SimEvent, { kind: 'batch' }>): string {
 }
 
 function describeRead(trace: ReadTrace): string {
-  const places = formatCount(trace.steps.length, 'place');
+  const places = formatUngroupedCount(trace.steps.length, 'place');
   const at = trace.snapshot === null ? '' : ` at the snapshot of seq ${trace.snapshot}`;
   if (trace.kind === 'scan')
-    return `Scan from ${trace.key}: ${formatCount(trace.result.length, 'key')} from ${places}, passing over ${formatCount(trace.skipped, 'hidden entry')}.`;
+    return `Scan from ${trace.key}: ${formatUngroupedCount(trace.result.length, 'key')} from ${places}, passing over ${formatUngroupedCount(trace.skipped, 'hidden entry')}.`;
   const last = trace.steps.at(-1);
   if (last === undefined || last.outcome === 'absent')
     return `Get ${trace.key}${at}: not found after ${places}.`;
@@ -221,7 +221,7 @@ function describeCrash(lost: number, logged: number): string {
   const memory =
     lost === 0
       ? 'The store crashes with empty memtables'
-      : `The store crashes: the memtables and their ${formatCount(lost, 'write')} are gone`;
+      : `The store crashes: the memtables and their ${formatUngroupedCount(lost, 'write')} are gone`;
   const log = logged === 0 ? 'the log holds nothing to replay' : `the log still holds ${logged}`;
   return `${memory}; ${log}. Tables that were installed remain.`;
 }
@@ -236,7 +236,7 @@ function describeRecovery(event: Extract<SimEvent, { kind: 'recovered' }>): stri
       `Seq ${seq} of key ${key} comes back too: it was logged, though never acknowledged.`,
   );
   return [
-    `Recovery replays ${formatCount(event.replayed, 'write')} from the log and flushes them as ${files} of level 0.`,
+    `Recovery replays ${formatUngroupedCount(event.replayed, 'write')} from the log and flushes them as ${files} of level 0.`,
     ...unanswered,
   ];
 }

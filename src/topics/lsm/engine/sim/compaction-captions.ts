@@ -1,7 +1,8 @@
+import { sum } from 'd3-array';
 import type { CompactionPick } from '../tree/picker.ts';
 import { isBaseLevelForKey } from '../tree/placement.ts';
 import { listInputTables } from './merge.ts';
-import { formatCount, joinWithAnd } from './phrases.ts';
+import { formatUngroupedCount, joinWithAnd } from './phrases.ts';
 import type { CompactionJob, Entry, SimEvent, SimState, Table } from './types.ts';
 
 type Event<Kind extends SimEvent['kind']> = Extract<SimEvent, { kind: Kind }>;
@@ -12,7 +13,7 @@ export function describeFlush(
 ): string {
   switch (event.kind) {
     case 'rotated':
-      return `The memtable with its ${formatCount(event.entries, 'entry')} becomes immutable; a new one and log ${event.log} take the next writes.`;
+      return `The memtable with its ${formatUngroupedCount(event.entries, 'entry')} becomes immutable; a new one and log ${event.log} take the next writes.`;
     case 'flush-started':
       return `The immutable memtable is written in key order as file ${event.table.number}. ${describePlacement(state, event)}`;
     case 'flushed':
@@ -69,11 +70,11 @@ function describeMergeProgress(state: SimState, event: Event<'merged'>): string 
   if (event.entries === 1 && job !== null) return describeEntryOutcome(state, job, event.last);
   const progress = job === null ? '' : `, ${job.readEntries} of ${job.totalEntries} so far`;
   const dropped = [
-    event.shadowed > 0 ? formatCount(event.shadowed, 'hidden version') : null,
-    event.tombstones > 0 ? formatCount(event.tombstones, 'tombstone') : null,
+    event.shadowed > 0 ? formatUngroupedCount(event.shadowed, 'hidden version') : null,
+    event.tombstones > 0 ? formatUngroupedCount(event.tombstones, 'tombstone') : null,
   ].filter((part) => part !== null);
   const what = dropped.length === 0 ? 'and keeps them all' : `and drops ${joinWithAnd(dropped)}`;
-  return `The merge reads ${formatCount(event.entries, 'entry')}${progress}, ${what}.`;
+  return `The merge reads ${formatUngroupedCount(event.entries, 'entry')}${progress}, ${what}.`;
 }
 
 function describeEntryOutcome(
@@ -136,7 +137,7 @@ function describePick(state: SimState, decision: CompactionPick<Table>): string 
   const { level0Trigger } = state.config.options;
   const why =
     level === 0
-      ? `Level 0 has ${formatCount(state.version.levels[0]!.length, 'file')}, and ${level0Trigger} are enough for a merge.`
+      ? `Level 0 has ${formatUngroupedCount(state.version.levels[0]!.length, 'file')}, and ${level0Trigger} are enough for a merge.`
       : `Level ${level} is too full, and has the highest score, ${scores[level]!.toFixed(2)}.`;
   if (decision.trivialMove) return `${why} File ${seed.number} overlaps nothing below it.`;
   const turn =
@@ -150,14 +151,14 @@ function describePick(state: SimState, decision: CompactionPick<Table>): string 
     inputs[1].length === 0
       ? `nothing of level ${level + 1}`
       : `${inputs[1].length} of level ${level + 1}`;
-  return `${why}${turn} The store merges ${formatCount(inputs[0].length, 'file')} of level ${level} with ${below}.${free}`;
+  return `${why}${turn} The store merges ${formatUngroupedCount(inputs[0].length, 'file')} of level ${level} with ${below}.${free}`;
 }
 
 function describeInstall({ decision, outputs }: Event<'installed'>): string {
   const { level, inputs } = decision;
-  const read = listInputTables(decision).reduce((sum, table) => sum + table.entries.length, 0);
-  const kept = outputs.reduce((sum, table) => sum + table.entries.length, 0);
+  const read = sum(listInputTables(decision), (table) => table.entries.length);
+  const kept = sum(outputs, (table) => table.entries.length);
   const below = inputs[1].length === 0 ? '' : ` and ${inputs[1].length} of level ${level + 1}`;
   const lost = read === kept ? 'none' : read - kept;
-  return `The merge is done: it has rewritten ${formatCount(inputs[0].length, 'file')} of level ${level}${below} as ${formatCount(outputs.length, 'new file')}, and dropped ${lost} of ${formatCount(read, 'entry')}.`;
+  return `The merge is done: it has rewritten ${formatUngroupedCount(inputs[0].length, 'file')} of level ${level}${below} as ${formatUngroupedCount(outputs.length, 'new file')}, and dropped ${lost} of ${formatUngroupedCount(read, 'entry')}.`;
 }

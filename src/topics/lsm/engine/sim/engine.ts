@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { defineEngine, type Step } from '#core/engine.ts';
 import { runToEnd, type SlicedTask as Slices } from '#core/slices.ts';
 import type { CompactPointers } from '../tree/types.ts';
@@ -203,7 +204,7 @@ function unfinishedBytes({ job }: SimState): number {
   const merging = job.kind === 'flush' ? job.pausedCompaction : job;
   const flushing = job.kind === 'flush' ? job.table.bytes : 0;
   if (merging === null) return flushing;
-  const finished = merging.outputs.reduce((sum, { bytes }) => sum + bytes, 0);
+  const finished = sum(merging.outputs, ({ bytes }) => bytes);
   return flushing + finished + merging.openBytes;
 }
 

@@ -1,6 +1,6 @@
+import { sum } from 'd3-array';
 import { compareInternalKeys } from '../tree/keys.ts';
 import { checkVersionOrder, sumFileBytes } from '../tree/version.ts';
-import { sum } from './amplification.ts';
 import { compareEntries, computeTableBytes, getLayoutRules, toInternalKey } from './entries.ts';
 import { listInputTables } from './merge.ts';
 import { lookUp } from './read.ts';

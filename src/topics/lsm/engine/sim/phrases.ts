@@ -1,5 +1,5 @@
-/** A number with its noun: "1 file", "4 files", "2 entries". */
-export function formatCount(amount: number, noun: string): string {
+/** Joins a count and its noun, without separating thousands: "1 file", "2 entries", "1200 files". */
+export function formatUngroupedCount(amount: number, noun: string): string {
   const plural = noun.endsWith('try') ? `${noun.slice(0, -1)}ies` : `${noun}s`;
   return `${amount} ${amount === 1 ? noun : plural}`;
 }

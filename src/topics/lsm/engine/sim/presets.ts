@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import type { CourseContext } from '#core/engine.ts';
 import type { TreeOptions } from '../tree/options.ts';
 import { LEVELDB_OPTIONS } from '../tree/options.ts';
@@ -316,7 +317,7 @@ export function createListPreset(
   keys: number,
 ): ScenarioPreset {
   const sizes = operations.filter(({ op }) => op === 'put').map(({ bytes }) => bytes + KEY_BYTES);
-  const total = sizes.reduce((sum, bytes) => sum + bytes, 0);
+  const total = sum(sizes);
   const largest = sizes.reduce((most, bytes) => Math.max(most, bytes), ENTRY_BYTES);
   const buffer = Math.max(4 * largest, Math.ceil(total / MEMTABLES_TO_FILL));
   return {

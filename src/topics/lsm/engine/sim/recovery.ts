@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import { applyChanges } from '../tree/version.ts';
 import type { StepDraft } from './client.ts';
 import { withEntry } from './client.ts';
@@ -24,7 +25,7 @@ export function crash(draft: StepDraft): void {
   draft.events.push({
     kind: 'crashed',
     lost: memtable.entries.length + (immutable?.memtable.entries.length ?? 0),
-    logged: listLogs(state).reduce((sum, log) => sum + log.entries.length, 0),
+    logged: sum(listLogs(state), (log) => log.entries.length),
   });
   draft.state = {
     ...state,
@@ -65,7 +66,7 @@ export function recover(draft: StepDraft): void {
           computeTableBytes(memtable.entries, getLayoutRules(config)),
         ),
       );
-  const bytes = tables.reduce((sum, table) => sum + table.bytes, 0);
+  const bytes = sum(tables, (table) => table.bytes);
   const clock =
     Math.max(state.clock, state.backgroundClock) +
     Math.floor(bytes / config.timing.backgroundBytesPerMicro);

@@ -1,6 +1,6 @@
+import { sum } from 'd3-array';
 import { formatInteger } from '#core/format.ts';
-import { sum } from '../sim/amplification.ts';
-import { formatCount } from '../sim/phrases.ts';
+import { formatUngroupedCount } from '../sim/phrases.ts';
 import type { TableWrite, TraceStep } from './trace.ts';
 
 const formatKilobytes = (bytes: number): string => `${formatInteger(bytes / 1024)} KB`;
@@ -34,6 +34,6 @@ function describeOtherWrite({ upperInputs, outputLevel, writtenBytes }: TableWri
   const job =
     upperInputs.length === 0
       ? 'A flush'
-      : `Merging ${formatCount(upperInputs.length, 'file')} into level ${outputLevel}`;
+      : `Merging ${formatUngroupedCount(upperInputs.length, 'file')} into level ${outputLevel}`;
   return `${job} writes ${formatKilobytes(writtenBytes)}. Your kilobyte is not among them.`;
 }

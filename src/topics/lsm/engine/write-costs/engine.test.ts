@@ -1,8 +1,8 @@
+import { sum } from 'd3-array';
 import { expect, test } from 'vitest';
 import { runToEnd } from '#core/slices.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
 import { writeCostScenarios } from '../../scenarios/write-cost.ts';
-import { sum } from '../sim/amplification.ts';
 import { simCourse } from '../sim/course.ts';
 import { simEngine } from '../sim/engine.ts';
 import type { SimConfig } from '../sim/types.ts';

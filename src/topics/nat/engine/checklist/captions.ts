@@ -1,3 +1,4 @@
+import { capitalize, formatCount } from '#core/format.ts';
 import type { IcePairConfig } from '../ice/pair.ts';
 import { getIceAgents } from '../ice/run.ts';
 import type { CandidateType, IceCandidate, PairState } from '../ice/types.ts';
@@ -9,11 +10,8 @@ import type { ChecklistEvent, ChecklistState, CheckReason } from './types.ts';
 
 const formatPeer = (side: PeerId): string => side.toUpperCase();
 const formatOtherPeer = (side: PeerId): string => (side === 'a' ? 'B' : 'A');
-const formatCount = (n: number, one: string, many: string): string =>
-  `${n} ${n === 1 ? one : many}`;
 const formatCandidate = (c: IceCandidate): string =>
   `${CANDIDATE_TYPE_LABELS[c.type]} ${formatEndpoint(c)}`;
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 type EventOfKind<Kind extends ChecklistEvent['kind']> = Extract<
   ChecklistEvent,

@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { formatDropReason } from '../net/reasons.ts';
@@ -60,7 +61,6 @@ function describeEvent(state: DiscoveryState, event: DiscoveryEvent): string | n
 
 const formatDevice = ({ topology }: NetState): string =>
   `the ${topology.devices.nat?.name ?? 'host'}`;
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const getLatestTest = (net: NetState): TestRun => getDiscoveryClient(net).tests.at(-1)!;
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh'];
 

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { ActionOf } from '#core/action.ts';
 import { createEngineTables } from '#core/engine-tables.ts';
+import { capitalize } from '#core/format.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { formatDrop } from '../net/reasons.ts';
@@ -147,7 +148,7 @@ function describeEvent(event: PathEvent): string {
       }[event.route];
     }
     case 'died':
-      return `${formatPeer(event.by)}’s probe dies. ${event.words.charAt(0).toUpperCase()}${event.words.slice(1)}.`;
+      return `${formatPeer(event.by)}’s probe dies. ${capitalize(event.words)}.`;
     case 'udp':
       return event.allowed
         ? `${formatPeer(event.side)}’s network lets UDP out again.`

@@ -1,3 +1,5 @@
+import { sum } from 'd3-array';
+
 /** Bytes as lower-case hexadecimal digits, two to a byte. */
 export function toHex(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
@@ -27,7 +29,7 @@ export function formatHexNumber(value: number | bigint, digits: number): string 
 }
 
 export function concat(...parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
+  const whole = new Uint8Array(sum(parts, (part) => part.length));
   let at = 0;
   for (const part of parts) {
     whole.set(part, at);

@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import { isSettled } from '../connect.ts';
 import { formatDeviceKind, getDeviceKind } from '../kinds.ts';
 import { formatEndpoint } from '../net/address.ts';
@@ -11,7 +12,6 @@ import { formatPacketName } from './packets.ts';
 import type { TraversalState } from './types.ts';
 import { describeOutcome } from './verdict.ts';
 
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const formatPort = ({ port: number }: { readonly port: number }): string => `:${number}`;
 
 /** One or two plain sentences: what happened and why. */

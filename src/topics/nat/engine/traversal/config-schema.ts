@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { integerBetween } from '#core/action.ts';
 import { DEVICE_KIND_IDS } from '../kinds.ts';
 import type { TraversalConfig } from './types.ts';
 
@@ -11,8 +12,6 @@ const dependence = v.picklist([
   'address-dependent',
   'address-and-port-dependent',
 ]);
-const integerBetween = (min: number, max: number) =>
-  v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const DAY_MS = 86_400_000;
 const wait = integerBetween(0, 600_000);
 const port = integerBetween(1, 65_535);

@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import { type Endpoint, formatEndpoint, isSameEndpoint } from '../net/address.ts';
 import { formatDropReason, getNodeName } from '../net/reasons.ts';
 import type { NetEvent, NetState } from '../net/types.ts';
@@ -8,7 +9,6 @@ type Drop = Extract<NetEvent, { kind: 'drop' }>;
 /** Prefix of the addresses that the simulated carriers give to their customers (RFC 6598). */
 const CARRIER_PREFIX = '100.64.';
 
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const getPortSuffix = (address: string): string => address.slice(address.lastIndexOf(':'));
 const admits = (remote: string, { ip, port }: Endpoint): boolean =>
   remote === '*' || remote === ip || remote === formatEndpoint({ ip, port });

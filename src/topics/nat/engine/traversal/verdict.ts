@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import { getHolePunchers, getOutcome } from '../connect.ts';
 import { formatEndpoint } from '../net/address.ts';
 import { getNodeName } from '../net/reasons.ts';
@@ -52,7 +53,6 @@ function explainRelayFallback(net: NetState, lastDrop: TraversalState['lastDrop'
   return '';
 }
 
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 const getOwnerAndPeer = (device: string) => (device.endsWith('-b') ? ['B', 'A'] : ['A', 'B']);
 
 /** Whether a device maps one internal socket to several external ports. */

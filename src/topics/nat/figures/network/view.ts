@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import { getDeviceKind } from '../../engine/kinds.ts';
 import { formatEndpoint } from '../../engine/net/address.ts';
 import { formatDropReason } from '../../engine/net/reasons.ts';
@@ -70,8 +71,6 @@ export interface NetworkView {
   readonly currentPacketId: number | null;
   readonly header: HeaderView | null;
 }
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Mappings shown per device; the oldest are hidden. */
 const MAX_MAPPINGS = 3;
@@ -158,7 +157,7 @@ function deviceView(
   return {
     id,
     side,
-    name: device.name.charAt(0).toUpperCase() + device.name.slice(1),
+    name: capitalize(device.name),
     kind: home ? getDeviceKind(state.config[side]).id : null,
     firewall: device.rules.translation === 'firewall',
     translationLabel:

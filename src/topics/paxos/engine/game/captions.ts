@@ -1,4 +1,4 @@
-import { formatList } from '#core/format.ts';
+import { capitalize, formatList } from '#core/format.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { isSound, satisfiesInductiveInvariant } from '../spec/invariants.ts';
 import { listMembers } from '../spec/model-config.ts';
@@ -14,7 +14,7 @@ import {
   listVotedValues,
   type Promise1b,
 } from './messages.ts';
-import { capitalize, formatMembers, memberName, spellNumber, valueName } from './names.ts';
+import { formatMembers, memberName, spellNumber, valueName } from './names.ts';
 import { describeMessage } from './network.ts';
 import { protocolRules } from './protocol.ts';
 import type { GameEvent, GameState, ProtocolAction } from './types.ts';

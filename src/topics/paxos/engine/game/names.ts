@@ -1,6 +1,6 @@
 import { memberName } from '../spec/names.ts';
 
-export { capitalize, formatQuorum, memberName, valueName } from '../spec/names.ts';
+export { formatQuorum, memberName, valueName } from '../spec/names.ts';
 
 /** Formats members as "R0", "R0 and R2" or "R0, R2 and R3". */
 export function formatMembers(members: readonly number[]): string {

@@ -1,7 +1,7 @@
-import { formatInteger } from '#core/format.ts';
+import { capitalize, formatInteger } from '#core/format.ts';
 import { listChosen } from '../spec/chosen.ts';
 import { listMembers } from '../spec/model-config.ts';
-import { capitalize, memberName, valueName } from '../spec/names.ts';
+import { memberName, valueName } from '../spec/names.ts';
 import { BALLOT, LEADER } from './position.ts';
 import type { LeaderEvent, LeaderState } from './types.ts';
 

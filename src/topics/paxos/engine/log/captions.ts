@@ -1,3 +1,4 @@
+import { capitalize } from '#core/format.ts';
 import {
   countVotes,
   getCurrentBallot,
@@ -11,7 +12,6 @@ import {
 } from './derived.ts';
 import {
   ballotName,
-  capitalize,
   commandName,
   formatSlots,
   leaderName,

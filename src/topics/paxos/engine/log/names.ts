@@ -2,7 +2,7 @@ import { memberName } from '../game/names.ts';
 import { getLeader } from './derived.ts';
 import { type Command, type LogState, NO_OP } from './types.ts';
 
-export { capitalize, formatMembers, memberName, spellNumber } from '../game/names.ts';
+export { formatMembers, memberName, spellNumber } from '../game/names.ts';
 
 /** Returns the name of a ballot's leader, such as "R1". */
 export const leaderName = (state: LogState, ballot: number): string =>

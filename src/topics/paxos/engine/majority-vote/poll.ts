@@ -2,7 +2,8 @@ import { range } from 'd3-array';
 import * as v from 'valibot';
 import { type ActionOf, actionSchema, nonNegativeInteger } from '#core/action.ts';
 import { defineEngine, type LabEvent } from '#core/engine.ts';
-import { capitalize, formatMembers, memberName, spellNumber, valueName } from '../game/names.ts';
+import { capitalize } from '#core/format.ts';
+import { formatMembers, memberName, spellNumber, valueName } from '../game/names.ts';
 import { getMajoritySize } from '../spec/model-config.ts';
 import { NONE } from '../spec/types.ts';
 

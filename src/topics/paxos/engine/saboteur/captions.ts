@@ -1,5 +1,6 @@
+import { capitalize } from '#core/format.ts';
 import { listPromises, listProposals } from '../spec/messages.ts';
-import { capitalize, memberName, valueName } from '../spec/names.ts';
+import { memberName, valueName } from '../spec/names.ts';
 import { NONE } from '../spec/types.ts';
 import type { PendingRequest, SaboteurAction, SaboteurEvent, SaboteurState } from './types.ts';
 

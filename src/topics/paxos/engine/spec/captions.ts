@@ -1,5 +1,6 @@
+import { capitalize } from '#core/format.ts';
 import { listChosen } from './chosen.ts';
-import { capitalize, formatQuorum, memberName, valueName } from './names.ts';
+import { formatQuorum, memberName, valueName } from './names.ts';
 import { NONE, type SpecAction, type SpecEvent, type SpecState } from './types.ts';
 
 /** Returns the menu text of an action. */

@@ -1,6 +1,7 @@
+import { capitalize } from '#core/format.ts';
 import { listChosen } from './chosen.ts';
 import { listProposals, listVotes, type Promise1b, type Proposal } from './messages.ts';
-import { capitalize, formatQuorum, memberName, valueName } from './names.ts';
+import { formatQuorum, memberName, valueName } from './names.ts';
 import { findConflictingChoice } from './safety.ts';
 import type { ModelConfig, SpecState } from './types.ts';
 

@@ -1,7 +1,8 @@
+import { capitalize } from '#core/format.ts';
 import { listChosen } from './chosen.ts';
 import { listProposals, listUsablePromises } from './messages.ts';
 import { listMembers, listPromiseQuorums } from './model-config.ts';
-import { capitalize, formatQuorum, memberName, valueName } from './names.ts';
+import { formatQuorum, memberName, valueName } from './names.ts';
 import { getQuorumPromises, listForcingPromises, mayVote } from './rules.ts';
 import { NONE, type SpecAction, type SpecState } from './types.ts';
 

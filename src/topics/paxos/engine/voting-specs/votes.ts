@@ -1,6 +1,7 @@
 import { assertLegal, type Engine } from '#core/engine.ts';
+import { capitalize } from '#core/format.ts';
 import { listMembers } from '../spec/model-config.ts';
-import { capitalize, formatQuorum, memberName, valueName } from '../spec/names.ts';
+import { formatQuorum, memberName, valueName } from '../spec/names.ts';
 import { type ModelConfig, NONE, type Quorum } from '../spec/types.ts';
 
 /** Paxos without messages: only the votes and each acceptor's promise. */

@@ -1,4 +1,5 @@
 import { range } from 'd3-array';
+import { capitalize } from '#core/format.ts';
 import { findHint } from '../../engine/game/hint.ts';
 import {
   getLeader,
@@ -10,7 +11,7 @@ import {
   listReceivedPromises,
   listVotedValues,
 } from '../../engine/game/messages.ts';
-import { capitalize, memberName, valueName } from '../../engine/game/names.ts';
+import { memberName, valueName } from '../../engine/game/names.ts';
 import { rules } from '../../engine/game/rules.ts';
 import type { GameAction, GameEvent, GameState } from '../../engine/game/types.ts';
 import { listChosen } from '../../engine/spec/chosen.ts';

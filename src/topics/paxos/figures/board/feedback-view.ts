@@ -1,4 +1,4 @@
-import { formatList } from '#core/format.ts';
+import { capitalize, formatList } from '#core/format.ts';
 import type { DisagreementResult } from '../../engine/game/disagreement.ts';
 import { describeImpasse } from '../../engine/game/hint.ts';
 import {
@@ -8,7 +8,7 @@ import {
   listProposedValues,
   listReceivedPromises,
 } from '../../engine/game/messages.ts';
-import { capitalize, memberName, valueName } from '../../engine/game/names.ts';
+import { memberName, valueName } from '../../engine/game/names.ts';
 import { getRequestedAction, isProtocolAction } from '../../engine/game/protocol.ts';
 import type { Cell } from '../../engine/game/reasons.ts';
 import { rules } from '../../engine/game/rules.ts';

@@ -1,8 +1,9 @@
+import { capitalize } from '#core/format.ts';
 import { listProposableValues } from '../../engine/game/captions.ts';
 import { gameEngine } from '../../engine/game/engine.ts';
 import { getLeader } from '../../engine/game/messages.ts';
 import type { GameState } from '../../engine/game/types.ts';
-import { capitalize, memberName, valueName } from '../../engine/spec/names.ts';
+import { memberName, valueName } from '../../engine/spec/names.ts';
 import { findChoosingQuorums } from '../../engine/spec/safety.ts';
 import type { PaxosGame } from '../text-game.ts';
 

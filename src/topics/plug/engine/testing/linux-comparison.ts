@@ -3,9 +3,9 @@ import { findUnexplainedDisks, getRules, type LinuxRun } from './linux.ts';
 
 const BYTE_NAMES: Readonly<Record<string, string>> = { o: 'old bytes', n: 'new bytes', 0: 'zeros' };
 
-const formatCount = (count: number | string): string => Number(count).toLocaleString('en');
+const formatNumber = (count: number | string): string => Number(count).toLocaleString('en');
 const formatBytes = (letter: string, count: number | string): string =>
-  `${formatCount(count)} ${BYTE_NAMES[letter] ?? `letters “${letter}”`}`;
+  `${formatNumber(count)} ${BYTE_NAMES[letter] ?? `letters “${letter}”`}`;
 
 /** Rewrites `f=o:10000; g=empty` for a reader. */
 const formatDisk = (disk: string): string =>
@@ -31,7 +31,7 @@ function formatCalls(script: string): string {
       return `open ${b}${{ t: ' empty', a: ' to append' }[c] ?? ''}`;
     }
     if (kind === 'write') return `write ${formatBytes(c, b)}`;
-    if (kind === 'pwrite') return `write ${formatBytes(c, 4096)} at byte ${formatCount(b)}`;
+    if (kind === 'pwrite') return `write ${formatBytes(c, 4096)} at byte ${formatNumber(b)}`;
     if (kind === 'rename') return `rename ${a} to ${b}`;
     if (kind === 'sleep') return `wait ${Number(a) / 1000} s`;
     if (kind === 'wait') return 'wait 48 s';
@@ -72,6 +72,6 @@ export function compareRuns(
     const allowed = disks.map((disk) => (unexplained.includes(disk) ? 'NOT ALLOWED' : disk));
     return [formatProgram(run), formatList(disks), formatList(allowed)] as const;
   });
-  const description = `${origin} ${runs.length} programs left ${formatCount(total)} disks, and our rules allow ${agreed === total ? 'them all' : formatCount(agreed)}. Disks with the same files are listed once.`;
+  const description = `${origin} ${runs.length} programs left ${formatNumber(total)} disks, and our rules allow ${agreed === total ? 'them all' : formatNumber(agreed)}. Disks with the same files are listed once.`;
   return { referenceSystem, description, agreed, total, answers };
 }

@@ -1,3 +1,4 @@
+import { sum } from 'd3-array';
 import * as v from 'valibot';
 import { getMaxSafeLease } from '../lease/read.ts';
 
@@ -103,8 +104,7 @@ export function listAdvice(tuning: Tuning): readonly Advice[] {
 }
 
 const TONE_WEIGHTS = { good: 0, watch: 1, bad: 3 } as const;
-const scoreFaults = (tuning: Tuning) =>
-  listAdvice(tuning).reduce((sum, { tone }) => sum + TONE_WEIGHTS[tone], 0);
+const scoreFaults = (tuning: Tuning) => sum(listAdvice(tuning), ({ tone }) => TONE_WEIGHTS[tone]);
 
 /** Suggests etcd’s defaults, scaled up for a long round trip; `null` if that is no improvement. */
 export function suggestTuning(tuning: Tuning): Tuning | null {
