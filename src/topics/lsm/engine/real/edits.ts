@@ -18,6 +18,11 @@ export function getEdit(edits: EditSource, index: number): VersionEdit {
   return edit;
 }
 
+/** Drops the changes to any column family but the default one, since each is a tree of its own. */
+export function restrictToDefaultFamily(edit: VersionEdit): VersionEdit {
+  return edit.columnFamily ? { ...edit, pointers: [], deleted: [], added: [] } : edit;
+}
+
 export type EditKind =
   /** Full state of the tree, with which every MANIFEST begins. */
   | 'snapshot'

@@ -1,4 +1,4 @@
-import { countEdits, type EditSource, getEdit } from './edits.ts';
+import { countEdits, type EditSource, getEdit, restrictToDefaultFamily } from './edits.ts';
 
 /** Target file size of a store, inferred from its tables. */
 export interface FileSizeEstimate {
@@ -29,7 +29,7 @@ export function inferMaxFileBytes(edits: EditSource): FileSizeEstimate | null {
   const sizes: number[] = [];
   const count = Math.min(countEdits(edits), MAX_SAMPLED_EDITS);
   for (let index = 1; index < count; index++) {
-    const edit = getEdit(edits, index);
+    const edit = restrictToDefaultFamily(getEdit(edits, index));
     if (edit.deleted.length === 0) continue;
     for (const { file } of edit.added.slice(0, -1)) sizes.push(file.bytes);
   }

@@ -19,6 +19,7 @@ import {
   type EditSource,
   getCompactionInputs,
   getEdit,
+  restrictToDefaultFamily,
 } from './edits.ts';
 import type { RealFile, VersionEdit } from './version-edit.ts';
 
@@ -122,14 +123,13 @@ export function startReplay(config: ReplayConfig): ReplayState {
 
 /** The state after the next edit. Throws `RangeError` when there are no more. */
 export function replayNext(state: ReplayState): ReplayState {
-  const edit = getEdit(state.config.edits, state.index);
+  const edit = restrictToDefaultFamily(getEdit(state.config.edits, state.index));
   const { history, implementation } = state.config;
   const kind = classifyEdit(edit, state.index, history, implementation);
   const next: ReplayState = {
     ...state,
     index: state.index + 1,
-    // Another column family is another tree.
-    version: edit.columnFamily ? state.version : applyChanges(state.version, edit),
+    version: applyChanges(state.version, edit),
     pointers: applyRecordedPointers(state.pointers, edit),
     kind,
     decision: null,

@@ -4,6 +4,7 @@ import type { Version } from '../tree/types.ts';
 import { applyChanges, checkVersionOrder } from '../tree/version.ts';
 import { formatReplayCaption } from './captions.ts';
 import type { PickComparison, RealPick } from './compare-pick.ts';
+import { restrictToDefaultFamily } from './edits.ts';
 import type { ReplayState } from './replay.ts';
 import {
   deriveReplayEvents,
@@ -85,7 +86,7 @@ export const windowEngine = defineEngine<ReplayWindow, WindowState, ReplayAction
   },
   step(state) {
     const { edit, outcome } = state.window.steps[state.stepIndex]!;
-    const version = applyChanges(state.version, edit);
+    const version = applyChanges(state.version, restrictToDefaultFamily(edit));
     const next = createWindowState(state.window, state.stepIndex + 1, version, outcome);
     return { state: next, events: deriveReplayEvents(next) };
   },
