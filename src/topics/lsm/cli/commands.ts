@@ -121,7 +121,8 @@ async function scanTables(dir: string, { version }: ReplayState, context: Comman
   for (const [level, tables] of version.levels.entries())
     for (const { number } of tables) {
       const name = names.get(number);
-      if (name) scanner.addTable(name, level, await context.readFile(`${dir}/${name}`));
+      if (name && !scanner.isStopped)
+        scanner.addTable(name, level, await context.readFile(`${dir}/${name}`));
     }
   for (const name of all.filter((each) => each.endsWith('.log')))
     scanner.addLog(name, await context.readFile(`${dir}/${name}`));

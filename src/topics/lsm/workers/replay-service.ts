@@ -153,7 +153,7 @@ export class ReplayService extends Service {
     const named = new Map(files.map((file) => [parseTableNumber(file.name), file]));
     for (const [i, [number, level]] of (tables ?? []).entries()) {
       if (cancelled()) throw new Cancelled();
-      if (scanner.isFull) break;
+      if (scanner.isStopped) break;
       const file = named.get(number);
       if (!file) continue;
       await onProgress({ label: 'Counting what is alive', fraction: i / tables!.length });

@@ -66,3 +66,18 @@ test('an invalid table is reported and not counted', () => {
     problems: ['000005.ldb: it does not end as a table of LevelDB does'],
   });
 });
+
+test('a scan ends at the limit on keys, and counts as stopped only if it omits a table', async () => {
+  const table = await inTemporaryDirectory(async (path) => {
+    const store = new ClassicLevel(path);
+    await store.batch([1, 2, 3].map((key) => ({ type: 'put', key: name(key), value: 'v' })));
+    await store.compactRange('', '~');
+    await store.close();
+    return readFile(join(path, (await readdir(path)).find((each) => each.endsWith('.ldb'))!));
+  });
+  const scanner = new StoreScanner(2);
+  scanner.addTable('000005.ldb', 1, table);
+  expect(scanner.getContents()).toMatchObject({ entries: 3, stopped: false });
+  scanner.addTable('000006.ldb', 1, table);
+  expect(scanner.getContents()).toMatchObject({ entries: 3, stopped: true });
+});

@@ -30,7 +30,7 @@ export interface StoreContents {
   readonly aliveOnDisk: number;
   /** One message per unreadable table. */
   readonly problems: readonly string[];
-  /** Whether the scan reached the limit on distinct keys. */
+  /** Whether tables were omitted, since the scan had reached the limit on distinct keys. */
   readonly stopped: boolean;
 }
 
@@ -74,10 +74,16 @@ export class StoreScanner {
   #tableBytes = 0;
   #entryBytes = 0;
   #logBytes = 0;
+  #isStopped = false;
+  readonly #maxKeys: number;
 
-  /** Whether the limit on distinct keys has been reached. */
-  get isFull(): boolean {
-    return this.#historyByKey.size >= MAX_KEYS;
+  constructor(maxKeys: number = MAX_KEYS) {
+    this.#maxKeys = maxKeys;
+  }
+
+  /** Whether a table was omitted for the limit on distinct keys, as all further ones will be. */
+  get isStopped(): boolean {
+    return this.#isStopped;
   }
   hasTable(table: number): boolean {
     return table in this.#tables;
@@ -90,7 +96,10 @@ export class StoreScanner {
     return this.#entryBytes > 0 ? this.#tableBytes / this.#entryBytes : 1;
   }
 
+  /** Scans a table, unless the earlier ones have reached the limit on distinct keys. */
   addTable(name: string, level: number, table: Uint8Array): void {
+    this.#isStopped ||= this.#historyByKey.size >= this.#maxKeys;
+    if (this.#isStopped) return;
     const number = parseTableNumber(name) ?? -1;
     let [entries, deletes] = [0, 0];
     try {
@@ -177,7 +186,7 @@ export class StoreScanner {
       diskBytes: this.#tableBytes + this.#logBytes,
       aliveOnDisk: Math.round(aliveBytes * this.compressionRatio),
       problems: this.#problems,
-      stopped: this.isFull,
+      stopped: this.#isStopped,
     };
   }
 }
