@@ -19,6 +19,8 @@ interface ChallengeOptions {
 /** Creates a game whose goal is to violate an invariant of a tiny store with one rule disabled. */
 function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimState, SimAction> {
   const { rules, bounds } = RULE_EXPERIMENTS[rule];
+  // The bound suffices to win. Released results may use one write more, so a game allows it.
+  const maxWrites = bounds.writes + 1;
   const moves: readonly SimAction['type'][] = [
     'operate',
     'rotate',
@@ -43,11 +45,11 @@ function createChallenge({ rule, ...options }: ChallengeOptions): Challenge<SimS
     par: pars[options.id],
     refusalReason: ({ seq, snapshots }, { type }) => {
       if (!moves.includes(type)) return 'That is no move of this game.';
-      if (type === 'operate' && seq > bounds.writes) return 'This game has no more writes.';
+      if (type === 'operate' && seq >= maxWrites) return 'This game has no more writes.';
       return type === 'snapshot' && snapshots.length > 0 ? 'One snapshot is enough.' : null;
     },
     reply: getAutomaticAction,
-    loadSolver: async () => (await import('./solve.ts')).createSolver(moves, bounds.writes),
+    loadSolver: async () => (await import('./solve.ts')).createSolver(moves, maxWrites),
     shareText,
   };
 }

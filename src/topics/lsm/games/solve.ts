@@ -29,7 +29,7 @@ function stepWithReplies(
  */
 export const createSolver = (
   moves: readonly SimAction['type'][],
-  writes: number,
+  maxWrites: number,
 ): Solver<SimState, SimAction> =>
   function* (start) {
     const engine = {
@@ -39,7 +39,7 @@ export const createSolver = (
         simEngine
           .enabled(state)
           .filter(({ type }) => moves.includes(type))
-          .filter(({ type }) => type !== 'operate' || state.seq <= writes)
+          .filter(({ type }) => type !== 'operate' || state.seq < maxWrites)
           .filter(({ type }) => type !== 'snapshot' || state.snapshots.length === 0),
       step: (state: SimState, action: SimAction) => ({
         state: stepWithReplies(state, action).state,
