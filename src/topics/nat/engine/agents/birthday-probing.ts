@@ -15,7 +15,10 @@ export interface BirthdayProbingConfig {
   readonly intervalMs: number;
 }
 
-/** Range of guessed ports, which excludes the well-known ones. */
+/**
+ * Range of guessed ports. It lacks 1024, one of the 64,512 ports that a NAT assigns: another range
+ * would change the seeded guesses in released links.
+ */
 export const GUESSED_PORTS = { first: 1025, last: 65_535 } as const;
 const FIRST_SOCKET_PORT = 50_000;
 

@@ -1,3 +1,4 @@
+import { extent } from 'd3-array';
 import { describe, expect, test } from 'vitest';
 import { simulateConnection } from '../connect.ts';
 import { DEFAULT_PAIR } from '../pair.ts';
@@ -45,8 +46,12 @@ describe('trials', () => {
     const { open, guesses } = drawTrial(2000, 3000, SEED, 5);
     expect(new Set(open).size).toBe(2000);
     expect(new Set(guesses).size).toBe(3000);
-    expect(Math.min(...open, ...guesses)).toBeGreaterThanOrEqual(1025);
+    expect(Math.min(...open, ...guesses)).toBeGreaterThanOrEqual(1024);
     expect(Math.max(...open, ...guesses)).toBeLessThanOrEqual(65_535);
+  });
+  test('the range is exactly 1024 to 65535', () => {
+    const { open, guesses } = drawTrial(PORT_COUNT, PORT_COUNT, SEED, 0);
+    for (const ports of [open, guesses]) expect(extent(ports)).toEqual([1024, 65_535]);
   });
   test('simulateTrials matches drawTrial', () => {
     const hits = simulateTrials(256, 2048, SEED, { from: 0, count: 200 });

@@ -67,7 +67,7 @@ export interface IceConfig {
   readonly nominationDelayMs: { readonly direct: number; readonly relayed: number };
   /** RFC 8445 §6.1.2.5. */
   readonly maxPairs: number;
-  /** Tr: milliseconds of silence before a keepalive. RFC 8445 §11. */
+  /** Tr: milliseconds between keepalives. RFC 8445 §11 counts them from any packet on the pair. */
   readonly tr: number;
 }
 
