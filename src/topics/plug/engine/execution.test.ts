@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Call } from './calls.ts';
 import { describeDisks } from './captions.ts';
+import { listCrashStates } from './crash-states.ts';
 import { BACKUP, CALLS, createSave, FILE, RECIPE, toSave } from './examples.ts';
+import { execute } from './execution.ts';
+import { FILE_SYSTEMS } from './file-systems.ts';
 import { isSafe } from './remedies.ts';
 import { analyze } from './verdict.ts';
 
@@ -59,6 +62,20 @@ test('an fsync of another directory secures no name', () => {
       'promise',
     ).isDurable;
   expect([isDurable('etc'), isDurable('.')]).toEqual([true, false]);
+});
+
+/** ALICE's `delete_dir_entry` deletes the entry of a name, whichever file it refers to. */
+test('a rename that persists alone removes its source name, even from an older file', () => {
+  const calls: Call[] = [
+    ['unlink', 'f'],
+    ['open', 'f'],
+    ['rename', 'f', 'old'],
+  ];
+  const disks = listCrashStates(execute({ start: { f: 'oo' }, calls }, FILE_SYSTEMS.promise));
+  // The last of the three operations that persists decides the disk.
+  expect(new Set(disks.map(({ files }) => files))).toEqual(
+    new Set([{ f: 'oo' }, {}, { f: '' }, { old: '' }]),
+  );
 });
 
 test('a program with too many disks is refused', () => {
