@@ -1,5 +1,6 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import {
+  globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -10,24 +11,27 @@ import {
 } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { tmpdir } from 'node:os';
-import { delimiter, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { ImportType, init, parse } from 'es-module-lexer';
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { THOROUGH } from '#core/testing/thorough.ts';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { loadGrammars } from '#catalog/grammars.ts';
+import { topics } from '#catalog/topics.ts';
+import { TEXT_KINDS } from '#site/yours/kinds.ts';
+import { splitArguments } from '../compat/invocations.ts';
+import { runCaptured } from '../src/cli/testing/run-captured.ts';
+import { installIn } from './install.mjs';
 
 /** A project elsewhere, in which the package is unpacked as npm does it. */
 let project = '';
 const installed = () => join(project, 'node_modules', 'lockstep');
 const MAX_BYTES = 2e6;
 
-/** The machine's own Node, which may be older than the project's. */
-const PATH = process.env.PATH!.split(delimiter).filter((folder) => !/node_modules/.test(folder));
+/** Package that pins the oldest supported Node. Only this test installs it. */
+const OLDEST_NODE_FOLDER = resolve('scripts/oldest-node');
+const OLDEST_NODE = join(OLDEST_NODE_FOLDER, 'node_modules', '.bin', 'node');
+
 const run = (program: string, ...args: string[]): string =>
-  execFileSync(program, args, {
-    cwd: project,
-    encoding: 'utf8',
-    env: { ...process.env, PATH: PATH.join(delimiter) },
-  });
+  execFileSync(program, args, { cwd: project, encoding: 'utf8' });
 const tsc = (...args: string[]) =>
   run(
     resolve('node_modules/.bin/node'),
@@ -35,7 +39,8 @@ const tsc = (...args: string[]) =>
     ...args,
   );
 
-beforeAll(() => {
+beforeAll(async () => {
+  await installIn(OLDEST_NODE_FOLDER);
   project = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
   mkdirSync(installed(), { recursive: true });
   execFileSync('npm', ['pack', '--silent', '--pack-destination', project]);
@@ -50,13 +55,83 @@ test('needs no other package, and runs a command', () => {
   const manifest = JSON.parse(readFileSync(join(installed(), 'package.json'), 'utf8'));
   expect(manifest.dependencies).toBeUndefined();
   const orders = run(
-    'node',
+    OLDEST_NODE,
     join(installed(), manifest.bin.lockstep),
     'isolation',
     'orders',
     'doctors',
   );
   expect(JSON.parse(orders)).toMatchObject({ orders: 20, level: 'read-committed' });
+});
+
+/** One quick call of each command. `read` is called with every sample instead. */
+const COMMAND_LINES: readonly string[] = [
+  'lsm replay public/samples/leveldb',
+  'lsm explain public/samples/leveldb --count',
+  'lsm run --csv compat/inputs/load.csv',
+  'lsm explore --break skip-log',
+  'paxos explore --acceptors 2',
+  'paxos play compat/inputs/refused.txt',
+  'flp classify --protocol two-phase-commit-timeout --processes 2',
+  'flp classify compat/inputs/mine.txt',
+  'crdt merge --algorithm fugue compat/inputs/words.json',
+  'crdt replay --algorithm fugue compat/inputs/trace.json',
+  'nat connect --a full-cone --b port-restricted-cone',
+  'nat fix --a symmetric --b port-restricted-cone',
+  'nat matrix',
+  'nat discover --kind linux',
+  'nat presets',
+  'nat stun decode 000100002112a442000000000000000000000001',
+  'nat birthday --trials 20',
+  'isolation orders doctors --cures',
+  'isolation ask compat/inputs/withdrawal.sql',
+  'raft explore --servers 2',
+  'raft replay src/topics/raft/compared/etcd/campaign.txt',
+  'raft play compat/inputs/election.txt',
+  'overload run compat/inputs/requests.json',
+  'overload edge --rate 10 --workers 2 --work 100ms --timeout 1s --tries 2',
+  'plug cut compat/inputs/strace.txt',
+  'once cut compat/inputs/handler.json',
+  'run gossip',
+  'explore two-phase-commit --states 500 --depth 6',
+  'open compat/inputs/run.json',
+];
+
+/** Runs the packed command, and returns its JSON output. Fails on any output to standard error. */
+function runPacked(args: readonly string[], input: string = ''): unknown {
+  const command = [join(installed(), 'lib', 'bin.js'), ...args];
+  const options = { cwd: project, input, encoding: 'utf8', maxBuffer: 1 << 26 } as const;
+  const { stdout, stderr } = spawnSync(OLDEST_NODE, command, options);
+  // A stack trace starts with a long line of minified source.
+  expect(stderr.slice(-1000)).toBe('');
+  return JSON.parse(stdout);
+}
+
+describe('on the oldest supported Node', () => {
+  test('its version is the lowest in `engines`', () => {
+    const { engines } = JSON.parse(readFileSync(join(installed(), 'package.json'), 'utf8'));
+    expect(run(OLDEST_NODE, '--version').trim()).toBe(`v${engines.node.replace('>=', '')}.0.0`);
+  });
+
+  test('every command of a topic is called, and every grammar has a sample', async () => {
+    const called = COMMAND_LINES.map((line) => line.split(' ', 2).join(' '));
+    for (const { id, commands } of topics)
+      for (const { name } of (await commands?.()) ?? []) expect(called).toContain(`${id} ${name}`);
+    const kinds = TEXT_KINDS.map(({ id }) => id);
+    expect(new Set(kinds)).toEqual(new Set(Object.keys(await loadGrammars())));
+  });
+
+  test.each(COMMAND_LINES)('lockstep %s', (line) => {
+    expect(runPacked(splitArguments(line))).toBeTypeOf('object');
+  });
+
+  test.each(TEXT_KINDS)('the sample of $id is read as on the project’s Node', async (kind) => {
+    const path = join(project, `${kind.id}.txt`);
+    writeFileSync(path, kind.sample);
+    const output = runPacked(['read', '-'], kind.sample);
+    expect(output).toMatchObject({ kind: kind.id });
+    expect(output).toEqual(JSON.parse((await runCaptured(['read', path])).stdout));
+  });
 });
 
 const STEPS = `
@@ -102,22 +177,24 @@ lockstep({ site: 'https://lockstep.example' }).id.toUpperCase();
   writeFileSync(join(project, 'page.ts'), page);
   const options = ['--strict', '--target', 'es2022', '--module', 'nodenext', '--types', ''];
   tsc(...options, 'steps.ts', 'page.ts');
-  const { taken, last, broken } = JSON.parse(run('node', 'steps.js'));
+  const { taken, last, broken } = JSON.parse(run(OLDEST_NODE, 'steps.js'));
   expect(taken).toBeGreaterThan(5);
   expect({ taken, broken }).toEqual({ taken: last, broken: null });
 });
 
-if (THOROUGH)
-  test('the package uses nothing of JavaScript that Node 20 lacks', () => {
-    const config = {
-      extends: resolve('tsconfig.json'),
-      files: ['index', 'bin'].map((name) => resolve(`src/package/${name}.ts`)),
-      include: [],
-      compilerOptions: {
-        lib: ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'],
-        typeRoots: [resolve('node_modules/@types')],
-      },
-    };
-    writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
-    expect(tsc('-p', 'tsconfig.json')).toBe('');
-  });
+test('the package uses nothing of JavaScript that Node 20 lacks', () => {
+  const config = {
+    extends: resolve('tsconfig.json'),
+    files: ['index', 'bin'].map((name) => resolve(`src/package/${name}.ts`)),
+    // Files that the bundle finds by a pattern, which the compiler does not follow.
+    include: ['src/pieces/*/*/piece.ts', 'src/{topics/*,pieces/*/*}/paste/kind.ts'].flatMap(
+      (pattern) => globSync(resolve(pattern)),
+    ),
+    compilerOptions: {
+      lib: ['ES2023', 'ES2024.String', 'DOM', 'DOM.Iterable'],
+      typeRoots: [resolve('node_modules/@types')],
+    },
+  };
+  writeFileSync(join(project, 'tsconfig.json'), JSON.stringify(config));
+  expect(tsc('-p', 'tsconfig.json')).toBe('');
+});

@@ -1,3 +1,4 @@
+import { group } from 'd3-array';
 import { type Call, getDirectory, NEW_CONTENT, OLD_CONTENT } from '../engine/calls.ts';
 import type { Save } from '../engine/verdict.ts';
 import type { FileEvent } from './file-events.ts';
@@ -65,7 +66,7 @@ export function reduceSave(
   file: string,
   existed: boolean,
 ): ReducedSave {
-  const writes = Map.groupBy(events.filter(isWrite), ({ inode }) => inode);
+  const writes = group(events.filter(isWrite), ({ inode }) => inode);
   const names = new Set(existed ? [file] : []);
   const folders = new Set(events.map(({ path, target }) => getDirectory(target ?? path)));
   const toCalls = (event: FileEvent, i: number): readonly Call[] => {
