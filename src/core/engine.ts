@@ -238,6 +238,22 @@ export function withCustomConfig(
   return { ...scenario, ...scenario.describeConfig?.(config), config, hasCustomConfig: true };
 }
 
+/** Engine with erased type parameters. */
+export type AnyEngine = AnyScenario['engine'];
+
+/** Type of the configurations of an engine. */
+export type ConfigOf<E extends AnyEngine> = Parameters<E['init']>[0];
+
+/** Union of the actions of an engine. */
+export type EngineAction<E extends AnyEngine> = Parameters<E['step']>[1];
+
+/** Type of the frames of an engine. */
+export type FrameOf<E extends AnyEngine> = Frame<
+  ReturnType<E['init']>,
+  EngineAction<E>,
+  ReturnType<E['step']>['events'][number]
+>;
+
 /** Type of the scenarios of an engine. */
 export type ScenarioOf<E> =
   E extends PlayableEngine<infer Config, infer State, infer Action, infer Event>

@@ -1,21 +1,21 @@
 <script lang="ts" module>
 import type { Colour } from './colours.ts';
 
-export interface Cell {
+export interface Cell<Action> {
   readonly value: Colour | undefined;
   readonly tone: 'plain' | 'closed' | 'chosen';
   /** Actions available in the cell, each drawn as a value or a word while the cell is empty. */
   readonly choices: readonly {
-    readonly action: unknown;
+    readonly action: Action;
     readonly label: string;
     readonly symbol: Colour | string;
   }[];
   /** Illegal action that is tried when there are no choices, so that its refusal is shown. */
-  readonly fallbackAction: unknown;
+  readonly fallbackAction: Action;
 }
 </script>
 
-<script lang="ts">
+<script lang="ts" generics="Action">
 import type { Snippet } from 'svelte';
 import { attachArrowKeys } from './arrow-keys.ts';
 import Machine from './Machine.svelte';
@@ -25,15 +25,16 @@ import Value from './Value.svelte';
 
 /** Table with a row for each machine. A cell shows its value, or the values that it may take. */
 interface Props {
-  label: string;
+  /** Text alternative of the picture. Default: the frame's caption. */
+  label?: string;
   columns: readonly { readonly title: string; readonly note: string }[];
   rows: readonly {
     readonly name: string;
     readonly isLeader: boolean;
-    readonly cells: readonly Cell[];
+    readonly cells: readonly Cell<Action>[];
   }[];
   /** Handler of a pressed choice. Without it no buttons are rendered. */
-  onchoose?: ((action: unknown) => void) | undefined;
+  onchoose?: ((action: Action) => void) | undefined;
   panel?: Snippet;
 }
 const { label, columns, rows, onchoose, panel }: Props = $props();

@@ -1,11 +1,11 @@
-<script lang="ts">
+<script lang="ts" generics="Action">
 /** Grid of a game's moves below its picture. It keeps its height when there are fewer. */
 interface Props {
   moves: readonly {
     /** Value of `data-name`, unique among the moves. */
     readonly name: string;
     readonly label: string;
-    readonly action: unknown;
+    readonly action: NoInfer<Action>;
     readonly isDisabled?: boolean;
   }[];
   /** Number of buttons for which there is room. */
@@ -13,7 +13,7 @@ interface Props {
   /** Number of columns. Default: as many as fit. */
   columns?: number;
   /** Takes an action; absent in a replay. */
-  act: ((action: unknown) => void) | undefined;
+  act: ((action: Action) => void) | undefined;
 }
 const { moves, capacity = moves.length, columns, act }: Props = $props();
 </script>

@@ -1,5 +1,6 @@
 <script lang="ts">
 import { onDestroy, type Snippet, untrack } from 'svelte';
+import { getFrameCaption } from './frame-caption.ts';
 import Panel from './Panel.svelte';
 import { getPanelOutlet, hasPanelOutlet } from './panel-outlet.svelte.ts';
 
@@ -9,8 +10,8 @@ import { getPanelOutlet, hasPanelOutlet } from './panel-outlet.svelte.ts';
  * percentages, and narrow layouts use container queries.
  */
 interface Props {
-  /** Text alternative of the picture. */
-  label: string;
+  /** Text alternative of the picture. Default: the frame's caption. */
+  label?: string | undefined;
   /** Height of the picture, in CSS pixels. */
   height: number;
   /** Height that this run draws on. A slide under 760 px is cut to it, and if it is low, enlarged. */
@@ -38,13 +39,14 @@ const {
 /** Height up to which a cut picture needs a narrower layout to fill a slide. */
 const MAX_LOW_HEIGHT_PX = 220;
 
+const getCaption = getFrameCaption();
 const outlet = hasPanelOutlet() ? getPanelOutlet() : null;
 const initialPanel = untrack(() => panel);
 if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
 </script>
 
 <div class="sheet" class:cut={slideHeight !== undefined} class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX} class:names={hasLaneNames} style:height="{height}px" style:--slide-height={slideHeight && `${slideHeight}px`} style:--aside={rightMargin}>
-  <svg class="picture" role="img" aria-label={label}>{@render picture()}</svg>
+  <svg class="picture" role="img" aria-label={label ?? getCaption()}>{@render picture()}</svg>
   {@render overlay?.()}
 </div>
 {#if panel && !outlet}<Panel>{@render panel()}</Panel>{/if}

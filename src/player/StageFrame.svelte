@@ -2,16 +2,17 @@
 import { type Component, onMount, untrack } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
 import { type AnyFrame, continuesGroup } from '#core/timeline.ts';
+import { setFrameCaption } from '#drawing/frame-caption.ts';
 import { provideInterpolation } from './motion/interpolation.svelte.ts';
 import { Motion } from './motion/motion.ts';
-import type { StageController, StageProps } from './stage.ts';
+import type { AnyStageController, AnyStageProps } from './stage.ts';
 
 interface Props {
-  stage: Component<StageProps>;
+  stage: Component<AnyStageProps>;
   frame: AnyFrame;
   frames: readonly AnyFrame[];
   scenario: AnyScenario;
-  controller?: StageController | undefined;
+  controller?: AnyStageController | undefined;
   /** Playback rate of a step's motion; 0 disables it. */
   speed?: number;
 }
@@ -20,6 +21,7 @@ let element: HTMLElement;
 /** Longer jumps are not animated. */
 const MAX_ANIMATED_STEPS = 3;
 const interpolation = provideInterpolation();
+setFrameCaption(() => scenario.engine.caption(frame.state, frame.events));
 let motion: Motion | undefined;
 let last = untrack(() => ({ frame, scenario }));
 $effect.pre(() => {

@@ -3,12 +3,12 @@ import type { Component } from 'svelte';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
-import type { StageProps } from './stage.ts';
+import type { AnyStageProps } from './stage.ts';
 
 /** One frame of the player's branch outside its figure, without controls and panel. */
 interface Props {
   player: Player;
-  stage: Component<StageProps>;
+  stage: Component<AnyStageProps>;
   index: number;
   caption?: string;
 }

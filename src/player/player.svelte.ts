@@ -1,6 +1,6 @@
 import { type Actor, createActor } from 'xstate';
 import { getBranchConfig, selectConfig } from '#core/configure.ts';
-import type { AnyScenario } from '#core/engine.ts';
+import type { AnyEngine, AnyScenario } from '#core/engine.ts';
 import { findViolation, IllegalAction } from '#core/engine.ts';
 import { capitalize } from '#core/format.ts';
 import type { OpenedLink } from '#core/link.ts';
@@ -52,7 +52,7 @@ export class Player {
   /** Whether the player has received no command since it was created. */
   isUntouched = $state(true);
   /** Illegal action that the reader tried at this frame, until the next step; else `null`. */
-  refusedAction = $state.raw<RefusedAction | null>(null);
+  refusedAction = $state.raw<RefusedAction<AnyEngine> | null>(null);
   #selection = $state.raw<{ readonly at: AnyFrame; readonly indices: Selection } | null>(null);
   #story = $state.raw<Story | null>(null);
 

@@ -1,11 +1,8 @@
 import type { Player } from './player.svelte.ts';
-import type { StageController } from './stage.ts';
+import type { AnyStageController, OpenScenario } from './stage.ts';
 
 /** Creates the controller through which a stage operates its player. */
-export function createStageController(
-  player: Player,
-  open: StageController['open'],
-): StageController {
+export function createStageController(player: Player, open: OpenScenario): AnyStageController {
   return {
     act: (action) => player.act(action),
     configure: (config) => player.configure(config),

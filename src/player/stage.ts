@@ -1,41 +1,51 @@
 import type { Component } from 'svelte';
-import type { AnyScenario } from '#core/engine.ts';
-import type { AnyFrame, Deviation } from '#core/timeline.ts';
+import type {
+  AnyEngine,
+  AnyScenario,
+  ConfigOf,
+  EngineAction,
+  FrameOf,
+  ScenarioOf,
+} from '#core/engine.ts';
+import type { Deviation } from '#core/timeline.ts';
 import type { SharedBranch } from './shared-branch.ts';
 
-/** Props of a stage, the component that draws one frame. A stage keeps no history. */
-export interface StageProps {
-  readonly frame: AnyFrame;
+/**
+ * Props of a stage, the component that draws one frame: `StageProps<typeof ringEngine>`. A stage
+ * keeps no history.
+ */
+export interface StageProps<E extends AnyEngine> {
+  readonly frame: FrameOf<E>;
   /** All frames of the branch, for totals over time. */
-  readonly frames: readonly AnyFrame[];
-  readonly scenario: AnyScenario;
+  readonly frames: readonly FrameOf<E>[];
+  readonly scenario: ScenarioOf<E>;
   /** Interaction with the player; absent in print and without JavaScript. */
-  readonly controller?: StageController | undefined;
+  readonly controller?: StageController<E> | undefined;
 }
 
 /** Illegal action that the reader tried, with the engine's refusal reason. */
-export interface RefusedAction {
-  readonly action: unknown;
+export interface RefusedAction<E extends AnyEngine> {
+  readonly action: EngineAction<E>;
   readonly reason: string;
 }
 
 /** Commands and interaction state that the player provides to a stage. */
-export interface StageController {
+export interface StageController<E extends AnyEngine> {
   /** Takes an action: steps along the branch, forks a what-if, or sets `refusedAction`. */
-  readonly act: (action: unknown) => void;
+  readonly act: (action: EngineAction<E>) => void;
   /** Plays another configuration of the scenario, from the first frame and on a branch of its own. */
-  readonly configure?: (config: unknown) => void;
+  readonly configure?: (config: ConfigOf<E>) => void;
   /** The reader's latest action on this branch; `null` at frames before it. */
-  readonly lastAction?: unknown;
+  readonly lastAction?: EngineAction<E> | null;
   /** Replaces `lastAction`, as when a typed word grows by a letter. */
-  readonly replaceLastAction?: (action: unknown) => void;
-  readonly refusedAction: RefusedAction | null;
+  readonly replaceLastAction?: (action: EngineAction<E>) => void;
+  readonly refusedAction: RefusedAction<E> | null;
   /** Selected index by category, such as `member`. Cleared by the figure's next move. */
   readonly selection: Readonly<Record<string, number>>;
   /** Selects an index in a category; `null` clears it. */
   readonly select: (category: string, index: number | null) => void;
   /** Shows another scenario of the same kind, such as one that the reader has made. */
-  readonly open: FigureControlsProps['open'];
+  readonly open: OpenScenario;
   /** Starts a branch at this frame that other tabs or devices edit as well. */
   readonly createSharedBranch?: () => Promise<SharedBranch>;
   /** Advances to the branch's end: at reading pace, as a time-lapse, or at once. */
@@ -44,10 +54,23 @@ export interface StageController {
   readonly goToFrame: (frame: number) => void;
 }
 
+/** Opens a scenario, optionally with deviations and at a frame index. */
+export type OpenScenario = (
+  scenario: AnyScenario,
+  deviations?: readonly Deviation[],
+  frame?: number,
+) => Promise<void>;
+
+/** Stage props with the engine's types erased, as the player passes them. */
+export type AnyStageProps = StageProps<AnyEngine>;
+
+/** Controller with the engine's types erased, as the player creates it. */
+export type AnyStageController = StageController<AnyEngine>;
+
 /** Definition of a kind of figure: its title, components and scenarios. */
 export interface FigureSpec {
   readonly title: string;
-  readonly stage: Component<StageProps>;
+  readonly stage: Component<AnyStageProps>;
   /** Typical height of the panel in a wide layout, in CSS pixels. */
   readonly panelHeight?: number;
   /** Whether the panel explains a refusal in more detail than the caption. */
@@ -58,22 +81,19 @@ export interface FigureSpec {
    */
   readonly scenarios: readonly AnyScenario[];
   /** Loads the view of the frame in formal notation. */
-  readonly loadFormalView?: () => Promise<{ readonly default: Component<StageProps> }>;
+  readonly loadFormalView?: () => Promise<{ readonly default: Component<AnyStageProps> }>;
   /** Figure-specific controls below the header, such as a file picker. */
-  readonly controls?: Component<FigureControlsProps>;
+  readonly controls?: Component<FigureControlsProps<AnyEngine>>;
   /** Loads the figure-specific controls of the More panel. */
-  readonly loadMoreControls?: () => Promise<{ readonly default: Component<FigureControlsProps> }>;
+  readonly loadMoreControls?: () => Promise<{
+    readonly default: Component<FigureControlsProps<AnyEngine>>;
+  }>;
 }
 
-export interface FigureControlsProps {
+export interface FigureControlsProps<E extends AnyEngine> {
   /** Current frame; absent if the controls are not beside a picture. */
-  readonly frame?: AnyFrame;
-  /** Opens a scenario, optionally with deviations and at a frame index. */
-  readonly open: (
-    scenario: AnyScenario,
-    deviations?: readonly Deviation[],
-    frame?: number,
-  ) => Promise<void>;
+  readonly frame?: FrameOf<E>;
+  readonly open: OpenScenario;
   /** Interaction with the player; absent if the controls are not beside a picture. */
-  readonly controller?: StageController;
+  readonly controller?: StageController<E>;
 }

@@ -5,14 +5,14 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Choices from '../../kit/Choices.svelte';
-import type { State } from './piece.ts';
+import type { ringEngine } from './piece.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const state = $derived(frame.state as State);
+const { frame, scenario, controller }: StageProps<typeof ringEngine> = $props();
+const state = $derived(frame.state);
 const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} height={170}>
+<Stage height={170}>
   {#snippet picture()}
     {#each state.writes as count, machine (machine)}
       <svg x={at(machine)} y="60" overflow="visible">

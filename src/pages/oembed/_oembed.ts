@@ -1,7 +1,8 @@
 import { render } from 'svelte/server';
 import { findFigure } from '#catalog/figures.ts';
 import { clampWordPressHeight } from '#player/embed/wordpress.ts';
-import type { StageController } from '#player/stage.ts';
+import StaticStage from '#player/StaticStage.svelte';
+import type { AnyStageController } from '#player/stage.ts';
 import { loadMainTimeline } from '#site/article/main-timeline.ts';
 
 /**
@@ -45,7 +46,7 @@ const DAY_SECONDS = 86_400;
 const SHEET_HEIGHT = /class="sheet[^>]*height: ?([\d.]+)px/;
 
 /** Controller for measuring: an embedded picture is interactive, and then may be taller. */
-const INERT_CONTROLLER: StageController = {
+const INERT_CONTROLLER: AnyStageController = {
   act: () => {},
   refusedAction: null,
   selection: {},
@@ -88,7 +89,7 @@ function getMeasuredFigure(topic: string, figure: string, id: string) {
 /** Returns a figure's height at full width, in CSS pixels, by rendering it once. */
 function measureHeight({ topic, spec, scenario, frames }: LoadedFigure): number {
   const props = { frame: frames[0]!, frames, scenario, controller: INERT_CONTROLLER };
-  const { body } = render(spec.stage, { props });
+  const { body } = render(StaticStage, { props: { stage: spec.stage, ...props } });
   const [, height] = SHEET_HEIGHT.exec(body) ?? [];
   if (!height) throw new Error(`${topic}/${scenario.id}: its figure says no height.`);
   const controls = spec.controls ? CONTROLS_HEIGHT_PX : 0;

@@ -1,11 +1,12 @@
 <script lang="ts">
 import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
-import type { FigureControlsProps } from '#player/stage.ts';
+import type { OpenScenario } from '#player/stage.ts';
 import PasteField from '../PasteField.svelte';
 import type { Answer, Grammar } from '../reading.ts';
 
 /** Field for a game as text, below a permanent example of the notation. */
-interface Props extends Pick<FigureControlsProps, 'open'> {
+interface Props {
+  open: OpenScenario;
   protocol: string;
   scenario: AnyScenario;
   example: string;

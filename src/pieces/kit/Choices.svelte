@@ -1,9 +1,9 @@
 <script lang="ts">
 import { pieces } from '#catalog/pieces.ts';
-import type { StageProps } from '#player/stage.ts';
+import type { AnyStageProps } from '#player/stage.ts';
 
 /** Answer buttons of a piece. Only the piece's page shows them, instead of the figure's button. */
-const { scenario, controller }: Pick<StageProps, 'scenario' | 'controller'> = $props();
+const { scenario, controller }: Pick<AnyStageProps, 'scenario' | 'controller'> = $props();
 const piece = $derived(pieces.find(({ id }) => id === scenario.figures[0]));
 </script>
 

@@ -1,6 +1,6 @@
 import type { Component } from 'svelte';
 import type { Player } from '../player.svelte.ts';
-import type { StageProps } from '../stage.ts';
+import type { AnyStageProps } from '../stage.ts';
 import type { FigureMessage } from './messages.ts';
 
 /** Figure on an embed page, inside an iframe or not. */
@@ -8,7 +8,7 @@ export interface EmbedContext {
   readonly player: Player;
   readonly root: HTMLElement;
   readonly topic: string;
-  readonly stage: Component<StageProps>;
+  readonly stage: Component<AnyStageProps>;
   /** Parameters of the page's URL: from, to, view, steps, stops, autoplay and print. */
   readonly searchParams: URLSearchParams;
 }

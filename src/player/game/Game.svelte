@@ -5,7 +5,7 @@ import { Cancelled } from '#core/slices.ts';
 import { getBranch } from '#core/timeline.ts';
 import { replayEarlyInput } from '../early-input.ts';
 import StageFrame from '../StageFrame.svelte';
-import type { FigureSpec, StageController } from '../stage.ts';
+import type { AnyStageController, FigureSpec } from '../stage.ts';
 import { storeResult } from './best.ts';
 import { formatDay, getLocalDay, pickInRotation } from './day.ts';
 import type { GamePlayer } from './game-player.svelte.ts';
@@ -67,7 +67,7 @@ const remark = $derived.by(() => {
     : 'That is par: no game is shorter.';
 });
 
-const controller: StageController = {
+const controller: AnyStageController = {
   act: (action) => {
     isDemonstrating = false;
     player.act(action);

@@ -3,7 +3,7 @@ import { type Component, untrack } from 'svelte';
 import { listScenarioQuestions } from '../ask/question.ts';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
-import type { StageProps } from '../stage.ts';
+import type { AnyStageProps } from '../stage.ts';
 import EmbedCode from './EmbedCode.svelte';
 import FileDownloads from './FileDownloads.svelte';
 import Questions from './Questions.svelte';
@@ -11,7 +11,7 @@ import { SharedRun } from './shared-run.svelte.ts';
 
 interface Props {
   player: Player;
-  stage: Component<StageProps>;
+  stage: Component<AnyStageProps>;
   topic: string;
   /** Element ID of the figure. */
   id: string;

@@ -4,7 +4,7 @@ import type { Branch } from '#core/timeline.ts';
 import { createDefaultQuestion, formatQuestion, type PosedQuestion } from '../ask/question.ts';
 import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
-import type { StageProps } from '../stage.ts';
+import type { AnyStageProps } from '../stage.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
 import { renderStill, type Still, type StillLayout } from './stills.ts';
 
@@ -26,7 +26,7 @@ const selections = new WeakMap<Branch, Selection>();
 /** The player's current branch with its selected moments, their addresses, questions and stills. */
 export class SharedRun {
   readonly player: Player;
-  readonly stage: Component<StageProps>;
+  readonly stage: Component<AnyStageProps>;
   readonly topic: string;
   readonly selection: Selection;
   /** Last frame that a link can open. A search result is not stored in links. */
@@ -39,7 +39,7 @@ export class SharedRun {
   /** Stills by frame index, layout and caption. */
   readonly #stills = new Map<string, Promise<Still>>();
 
-  constructor(player: Player, stage: Component<StageProps>, topic: string) {
+  constructor(player: Player, stage: Component<AnyStageProps>, topic: string) {
     const { branch, scenario } = player;
     this.player = player;
     this.stage = stage;

@@ -2,7 +2,7 @@ import { type Component, mount, unmount } from 'svelte';
 import { applyMinFont } from '../embed/min-font.ts';
 import type { Player } from '../player.svelte.ts';
 import StillFrame from '../Still.svelte';
-import type { StageProps } from '../stage.ts';
+import type { AnyStageProps } from '../stage.ts';
 import { exportSvg, measureExport, rasterize } from './export.ts';
 import { readAsDataUrl } from './fonts.ts';
 import { waitForLayout } from './slide-rendering.ts';
@@ -46,7 +46,7 @@ async function waitForPicture(root: Element): Promise<void> {
 /** Renders a frame off screen, so that the figure itself does not move. */
 export async function renderStill(
   player: Player,
-  stage: Component<StageProps>,
+  stage: Component<AnyStageProps>,
   index: number,
   caption: string,
   layout: StillLayout,

@@ -8,11 +8,12 @@ import Value from '#drawing/Value.svelte';
 import { shouldAnimate } from '#player/motion/motion.ts';
 import type { StageProps } from '#player/stage.ts';
 import { memberName } from '#topics/paxos/engine/game/names.ts';
+import type { Attempt } from './attempt.ts';
 import { createHomeGameView, type Token } from './home-game-view.ts';
 import { startIdleAnimations } from './idle.ts';
 
 /** Three machines on a wire. All is drawn for one width, and scales. */
-const { frame }: StageProps = $props();
+const { frame }: StageProps<Attempt['engine']> = $props();
 const view = $derived(createHomeGameView(frame));
 
 const WIDTH = 144;

@@ -1,28 +1,23 @@
 <script lang="ts">
-import type { Frame } from '#core/engine.ts';
 import Block from '#drawing/Block.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Sparkline from '#drawing/Sparkline.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { BufferAction, BufferEvent, BufferState } from '../engine/engine.ts';
+import type { engine } from '../engine/engine.ts';
 
-type BufferFrame = Frame<BufferState, BufferAction, BufferEvent>;
-
-const { frame, frames, scenario }: StageProps = $props();
-const { state, events } = $derived(frame as BufferFrame);
+const { frame, frames }: StageProps<typeof engine> = $props();
+const { state, events } = $derived(frame);
 const { capacity, items } = $derived(state.config);
 const touched = $derived(events[0]?.kind === 'put' ? events[0].item : null);
-const waiting = $derived(
-  (frames as readonly BufferFrame[]).slice(0, frame.index + 1).map((f) => f.state.waiting.length),
-);
+const waiting = $derived(frames.slice(0, frame.index + 1).map((f) => f.state.waiting.length));
 /** The lane, in per cent of the width; the oldest item stands next to the consumer. */
 const LANE = { from: 24, to: 76 };
 const slot = $derived((LANE.to - LANE.from) / capacity);
 const left = (i: number) => `${LANE.to - (i + 1) * slot + 0.3}%`;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={150}>
+<Stage height={150}>
   {#snippet picture()}
     {#each { length: capacity }, i}
       <rect class="well" x={left(i)} y="40" width="{slot - 0.6}%" height="48" rx="2" />

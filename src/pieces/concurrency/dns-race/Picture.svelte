@@ -5,11 +5,11 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Moves from '../../kit/Moves.svelte';
-import { getName, isDown, type RaceState } from './piece.ts';
+import { getName, isDown, type raceEngine } from './piece.ts';
 
 /** The workers above a shelf of plans, at one of which the DNS name points. */
-const { frame, scenario, controller }: StageProps = $props();
-const race = $derived(frame.state as RaceState);
+const { frame, scenario, controller }: StageProps<typeof raceEngine> = $props();
+const race = $derived(frame.state);
 const { config, workers, active, latest, deleted } = $derived(race);
 const getPlanX = (plan: number) => toPercent(0.5 + (plan - (config.maxPlans + 1) / 2) * 0.17);
 const actions = $derived([
@@ -21,7 +21,7 @@ const actions = $derived([
 ]);
 </script>
 
-<Stage label={scenario.engine.caption(race, frame.events)} height={226}>
+<Stage height={226}>
   {#snippet picture()}
     {#each workers as held, worker (worker)}
       <svg x={toPercent((worker + 0.5) / workers.length)} y="42" overflow="visible">

@@ -4,13 +4,13 @@ import type { StageProps } from '#player/stage.ts';
 import { memberName, valueName } from '#topics/paxos/engine/game/names.ts';
 import { getValueColour } from '#topics/paxos/figures/colours.ts';
 import Choices from '../../kit/Choices.svelte';
-import { type FastAction, type FastState, getLeader, listChosen, NONE } from './piece.ts';
+import { type FastAction, type fastEngine, getLeader, listChosen, NONE } from './piece.ts';
 
 /** Votes of the members in each ballot, with the actions available in each cell. */
-const { frame, scenario, controller }: StageProps = $props();
+const { frame, scenario, controller }: StageProps<typeof fastEngine> = $props();
 const { engine } = $derived(scenario);
-const state = $derived(frame.state as FastState);
-const legal = $derived(engine.enabled(state) as readonly FastAction[]);
+const state = $derived(frame.state);
+const legal = $derived(engine.enabled(state));
 const chosen = $derived(listChosen(state).map(String));
 const latestBallot = $derived(state.asked.lastIndexOf(true));
 
@@ -27,7 +27,7 @@ function listActions(member: number, ballot: number): readonly FastAction[] {
     : cellActions.filter((action) => action.type === type);
 }
 
-function createCell(member: number, ballot: number): Cell {
+function createCell(member: number, ballot: number): Cell<FastAction> {
   const { votes, promised } = state.members[member]!;
   const vote = votes[ballot]!;
   return {
@@ -44,7 +44,6 @@ function createCell(member: number, ballot: number): Cell {
 </script>
 
 <Grid
-  label={engine.caption(state, frame.events)}
   columns={state.asked.map((_, ballot) => ({ title: String(ballot), note: ballot === 0 ? 'fast' : `${memberName(getLeader(state, ballot))} leads` }))}
   rows={state.members.map((_, member) => ({
     name: memberName(member),

@@ -2,12 +2,12 @@
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { LockAction, LockEvent, LockState } from '#topics/once/engine/lock.ts';
+import type { LockAction, lockEngine } from '#topics/once/engine/lock.ts';
 import LockScene from '#topics/once/figures/LockScene.svelte';
 
 /** Two workers and the page, with a button for each worker's next action and for the expiry. */
-const { frame, scenario, controller }: StageProps = $props();
-const lock = $derived(frame.state as LockState);
+const { frame, scenario, controller }: StageProps<typeof lockEngine> = $props();
+const lock = $derived(frame.state);
 
 function getNextAction(worker: number): LockAction {
   const { token, copy } = lock.workers[worker]!;
@@ -16,21 +16,23 @@ function getNextAction(worker: number): LockAction {
 }
 
 const moves = $derived(
-  Object.entries({ A: getNextAction(0), expire: { type: 'expire' }, B: getNextAction(1) }).map(
-    ([name, action]) => ({
-      name,
-      action,
-      label: lock.workers['AB'.indexOf(name)]?.isDone
-        ? `${name} is done`
-        : scenario.engine.describe(lock, action),
-      isDisabled: scenario.engine.refusalReason(lock, action) !== null,
-    }),
-  ),
+  Object.entries<LockAction>({
+    A: getNextAction(0),
+    expire: { type: 'expire' },
+    B: getNextAction(1),
+  }).map(([name, action]) => ({
+    name,
+    action,
+    label: lock.workers['AB'.indexOf(name)]?.isDone
+      ? `${name} is done`
+      : scenario.engine.describe(lock, action),
+    isDisabled: scenario.engine.refusalReason(lock, action) !== null,
+  })),
 );
 </script>
 
-<Stage label={scenario.engine.caption(lock, frame.events)} height={216}>
-  {#snippet picture()}<svg y="22" overflow="visible"><LockScene {lock} event={frame.events[0] as LockEvent | undefined} /></svg>{/snippet}
+<Stage height={216}>
+  {#snippet picture()}<svg y="22" overflow="visible"><LockScene {lock} event={frame.events[0]} /></svg>{/snippet}
   {#snippet panel()}<div><MoveButtons {moves} act={controller?.act} /></div>{/snippet}
 </Stage>
 

@@ -6,13 +6,13 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Moves from '../../kit/Moves.svelte';
-import { type GossipState, isPushing, LOSS_PERCENTS } from './piece.ts';
+import { type gossipEngine, isPushing, LOSS_PERCENTS } from './piece.ts';
 import Runs from './Runs.svelte';
 
 /** The machines with the last round's calls above a bar for each round, or the compared runs. */
-const { frame, scenario, controller }: StageProps = $props();
-const { config, redundantPushes, calls, history, residue } = $derived(frame.state as GossipState);
-const action = $derived(frame.action as { type: string; round?: number } | null);
+const { frame, scenario, controller }: StageProps<typeof gossipEngine> = $props();
+const { config, redundantPushes, calls, history, residue } = $derived(frame.state);
+const action = $derived(frame.action);
 /** The comparison of runs has neither settings nor moves. */
 const isSingleRun = $derived(scenario.configSchema !== undefined);
 
@@ -29,9 +29,9 @@ const actions = [
 ] as const;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={254}>
+<Stage height={254}>
   {#snippet picture()}
-    {#if action?.round}
+    {#if action && 'round' in action && action.round}
       <Runs {config} round={action.round} />
     {:else}
       {#each calls as { from, to, outcome } (from)}

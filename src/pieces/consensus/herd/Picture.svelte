@@ -6,11 +6,11 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Moves from '../../kit/Moves.svelte';
-import { CROWD, countNotices, type HerdState } from './piece.ts';
+import { CROWD, countNotices, type herdEngine } from './piece.ts';
 
 /** One field of clients for each lock. A chain joins each client of a queue to its predecessor. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const { config, line, locks } = $derived(frame.state as HerdState);
+const { frame, frames, scenario, controller }: StageProps<typeof herdEngine> = $props();
+const { config, line, locks } = $derived(frame.state);
 const isSingleRow = $derived(locks.length === 1);
 const columns = $derived(isSingleRow ? config.clients : 5);
 const size = $derived(isSingleRow ? 36 : 24);
@@ -35,7 +35,7 @@ const actions = $derived([
 ]);
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={254}>
+<Stage height={254}>
   {#snippet picture()}
     {#each locks as { recipe, holders, notified, notices }, field (recipe)}
       {@const middle = toPercent((field + 0.5) / locks.length)}

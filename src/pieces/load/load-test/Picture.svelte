@@ -6,11 +6,11 @@ import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import Choices from '../../kit/Choices.svelte';
-import { formatMs, type LoadTestState, STOP_AT } from './piece.ts';
+import { formatMs, type LoadTestState, type loadTestEngine, STOP_AT } from './piece.ts';
 
 /** Response time by time of sending, around the stop, for the callers and for the load test. */
-const { frame, scenario, controller }: StageProps = $props();
-const { stopMs, phase, callers, tool } = $derived(frame.state as LoadTestState);
+const { frame, scenario, controller }: StageProps<typeof loadTestEngine> = $props();
+const { stopMs, phase, callers, tool } = $derived(frame.state);
 /** Columns in all, before the stop, and during it. */
 const COLUMNS = { all: 60, before: 10, stop: 20 };
 const END_COLUMNS = {
@@ -41,7 +41,7 @@ const lanes = $derived([
 ]);
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={232}>
+<Stage height={232}>
   {#snippet picture()}
     {#each lanes as { name, p99, columns }, lane (name)}
       <g transform="translate(0 {lane * LANE.pitch})">

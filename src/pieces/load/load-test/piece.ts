@@ -57,7 +57,7 @@ const describeReport = ({ tool, callers }: LoadTestState): string =>
 const { row, engine } = createPieceTables<{ readonly stopMs: number }, LoadTestState>();
 const REPORTED = 'The minute is over.';
 
-const loadTestEngine = engine({
+export const loadTestEngine = engine({
   init: ({ stopMs }) => ({
     stopMs,
     callers: measure(stopMs, (index) => index * CALLER_GAP_MS),

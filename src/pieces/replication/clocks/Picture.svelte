@@ -4,11 +4,11 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Moves from '../../kit/Moves.svelte';
-import { type ClockState, findPath, MAX_EVENTS, NAMES } from './piece.ts';
+import { type clockEngine, findPath, MAX_EVENTS, NAMES } from './piece.ts';
 
 /** One lane for each machine. An event shows its Lamport timestamp, and its vector beneath. */
-const { frame, scenario, controller }: StageProps = $props();
-const { events, inTransit, compared } = $derived(frame.state as ClockState);
+const { frame, scenario, controller }: StageProps<typeof clockEngine> = $props();
+const { events, inTransit, compared } = $derived(frame.state);
 const path = $derived((compared && findPath(events, ...compared)) ?? []);
 
 const getX = (index: number) => toPercent(0.12 + (0.88 * (index + 0.5)) / MAX_EVENTS);
@@ -35,7 +35,7 @@ const actions = [
 ];
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={226}>
+<Stage height={226}>
   {#snippet picture()}
     <marker id="clock-arrow" viewBox="0 -4 8 8" refX="18" markerWidth="12" markerHeight="12" markerUnits="userSpaceOnUse" orient="auto"><path d="M0-4L8 0 0 4z" /></marker>
     {#each NAMES as name, machine (name)}

@@ -6,12 +6,12 @@ import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Moves from '../../kit/Moves.svelte';
 import { getPickedZone } from './clash.ts';
-import { getConflict, getPicked, getValue, type HistoryState } from './engine.ts';
+import { getConflict, getPicked, getValue, type historyEngine } from './engine.ts';
 import { describeCall, formatCall, type Zone } from './history.ts';
 
 /** One lane of calls for each client. Below them the value, or the stretches that conflict. */
-const { frame, scenario, controller }: StageProps = $props();
-const { history, pins, picks, claim, isRefuted, game } = $derived(frame.state as HistoryState);
+const { frame, scenario, controller }: StageProps<typeof historyEngine> = $props();
+const { history, pins, picks, claim, isRefuted, game } = $derived(frame.state);
 const { names } = $derived(history);
 
 /** Time by which a bar extends beyond each end, so that a short call has room for its label. */

@@ -6,11 +6,11 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Moves from '../../kit/Moves.svelte';
-import { type EscrowState, getAllowance, getName, getPayload, sum } from './piece.ts';
+import { type escrowEngine, getAllowance, getName, getPayload, sum } from './piece.ts';
 
 /** Shops with the number that each may sell, messages in transit below them, and the seats. */
-const { frame, scenario, controller }: StageProps = $props();
-const escrow = $derived(frame.state as EscrowState);
+const { frame, scenario, controller }: StageProps<typeof escrowEngine> = $props();
+const escrow = $derived(frame.state);
 const { config, sold, received } = $derived(escrow);
 const shops = $derived([...sold.keys()]);
 const getX = (shop: number) => toPercent((shop + 0.5) / sold.length);
@@ -41,7 +41,7 @@ const actions = $derived.by(() => {
 });
 </script>
 
-<Stage label={scenario.engine.caption(escrow, frame.events)} height={214}>
+<Stage height={214}>
   {#snippet picture()}
     {#each shops.slice(1) as shop (shop)}
       <line class="wire" x1={getX(shop - 1)} x2={getX(shop)} y1="28" y2="28" />

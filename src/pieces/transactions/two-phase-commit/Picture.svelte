@@ -3,11 +3,11 @@ import Door from '#drawing/Door.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { type CommitState, inferOutcome } from './piece.ts';
+import { type commitEngine, inferOutcome } from './piece.ts';
 
 /** The coordinator above its participants, each beside the rows that it keeps locked. */
-const { frame, scenario, controller }: StageProps = $props();
-const state = $derived(frame.state as CommitState);
+const { frame, scenario, controller }: StageProps<typeof commitEngine> = $props();
+const state = $derived(frame.state);
 const PHASE_LABELS = { working: '', promised: 'yes', committed: 'done', aborted: 'no' } as const;
 const COORDINATOR_Y = 52;
 const PARTICIPANT_Y = 178;
@@ -20,7 +20,7 @@ const askingParticipant = $derived(
 const isStuck = $derived(state.isSilent && inferOutcome(state) === null);
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} height={246}>
+<Stage height={246}>
   {#snippet picture()}
     <line class="wire" x1="{getX(0)}%" x2="{getX(state.participants.length - 1)}%" y1="112" y2="112" />
     <svg x="50%" overflow="visible"><line class="wire" y1={COORDINATOR_Y} y2="112" /></svg>

@@ -3,12 +3,12 @@ import { withCustomConfig } from '#core/engine.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import { CARDS } from '../engine/complaints/cards.ts';
 import type { DiffGranularity } from '../engine/complaints/edits.ts';
-import type { ComplaintState } from '../engine/complaints/types.ts';
+import type { complaintEngine } from '../engine/complaints/engine.ts';
 import { complaintScenarios, customComplaint } from '../scenarios/complaint.ts';
 
 /** Buttons for the next complaint and for a custom case. */
-const { frame, open, controller }: FigureControlsProps = $props();
-const current = $derived((frame as { state: ComplaintState }).state);
+const { frame, open, controller }: FigureControlsProps<typeof complaintEngine> = $props();
+const current = $derived(frame!.state);
 const cardIndex = $derived(CARDS.findIndex(({ id }) => id === current.config.card));
 const customCase = $derived(current.config.own);
 

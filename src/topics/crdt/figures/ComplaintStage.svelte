@@ -4,7 +4,7 @@ import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { toSingleLine } from '../engine/complaints/captions.ts';
 import { findCard } from '../engine/complaints/cards.ts';
-import type { ComplaintState } from '../engine/complaints/types.ts';
+import type { complaintEngine } from '../engine/complaints/engine.ts';
 import CustomCaseForm from './complaint/CustomCaseForm.svelte';
 import CustomCaseResults from './complaint/CustomCaseResults.svelte';
 import { groupResultCells, layOutEdits, listResultCells } from './complaint/complaint-view.ts';
@@ -13,8 +13,8 @@ import MergeResults from './complaint/MergeResults.svelte';
 import Verdict from './complaint/Verdict.svelte';
 
 /** Stage for a reported merge: the reader picks the expected text, and then sees the results. */
-const { frame, scenario, controller }: StageProps = $props();
-const current = $derived(frame.state as ComplaintState);
+const { frame, scenario, controller }: StageProps<typeof complaintEngine> = $props();
+const current = $derived(frame.state);
 const card = $derived(findCard(current.config.card));
 const isAsking = $derived(current.phase === 'wishes');
 
@@ -33,7 +33,7 @@ async function submitGuess(guess: string) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(current, frame.events)} height={HEIGHT} overlay={presses}>
+<Stage height={HEIGHT} overlay={presses}>
   {#snippet picture()}
     {#if card}
       {@const layout = layOutEdits(current)}

@@ -5,6 +5,7 @@ import { runInSlices } from '#core/slices.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import { RULE_NAMES } from '../engine/deleting/captions.ts';
+import type { deletingEngine } from '../engine/deleting/engine.ts';
 import {
   createSearchConfig,
   GUARANTEES,
@@ -12,12 +13,12 @@ import {
   searchDeletes,
 } from '../engine/deleting/search.ts';
 import type { DeleteRule } from '../engine/deleting/types.ts';
-import { createCounterexampleScenario, type DeletingFrame } from '../scenarios/delete.ts';
+import { createCounterexampleScenario } from '../scenarios/delete.ts';
 import { type SearchSummary, summarizeSearch } from './search-summary.ts';
 
 /** Searches every small history by the rule in the picture for the shortest that fails. */
-const { open, frame }: FigureControlsProps = $props();
-const rule = $derived((frame as DeletingFrame | undefined)?.state.rule ?? 'tombstone');
+const { open, frame }: FigureControlsProps<typeof deletingEngine> = $props();
+const rule = $derived(frame?.state.rule ?? 'tombstone');
 
 const job = new Job<ExploreProgress>();
 let summaries = $state.raw<readonly SearchSummary[]>([]);

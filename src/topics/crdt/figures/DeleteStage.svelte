@@ -1,7 +1,7 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { DeletingFrame } from '../scenarios/delete.ts';
+import type { deletingEngine } from '../engine/deleting/engine.ts';
 import { createDeleteView, listEditOptions } from './delete-view.ts';
 import Branches from './tree/Branches.svelte';
 import Leaves from './tree/Leaves.svelte';
@@ -9,9 +9,8 @@ import { fitRowHeight } from './tree/layout.ts';
 import { layOutRows } from './tree/rows.ts';
 
 /** Stage with each replica’s tree under a deletion rule, and the guarantees that hold. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const run = $derived(frames as readonly DeletingFrame[]);
-const currentFrame = $derived(run[frame.index]!);
+const { frame, frames, controller }: StageProps<typeof deletingEngine> = $props();
+const currentFrame = $derived(frames[frame.index]!);
 const view = $derived(createDeleteView(currentFrame));
 /** The letter that a reader has picked in one of the copies. */
 let picked = $state.raw<{ readonly copy: number; readonly key: string } | null>(null);
@@ -24,7 +23,7 @@ const TREE_HEIGHT = 190;
 const maxRows = $derived(
   Math.max(
     1,
-    ...run.flatMap((of) =>
+    ...frames.flatMap((of) =>
       createDeleteView(of).replicas.map(({ tree }) => layOutRows(tree).rows.length),
     ),
   ),
@@ -55,7 +54,7 @@ const pick = (copy: number, key: string) =>
   (picked = picked?.copy === copy && picked.key === key ? null : { copy, key });
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 52} slideHeight={treeBottom + 52} overlay={controller && presses}>
+<Stage height={HEADER_HEIGHT + TREE_HEIGHT + 52} slideHeight={treeBottom + 52} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { copy, tree, layout, rule } (copy)}
       {@const { name } = view.replicas[copy]!.author}

@@ -1,7 +1,7 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { SessionFrame } from '../scenarios/scripted-session.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import EditorPair from './writing/EditorPair.svelte';
 import Invite from './writing/Invite.svelte';
 import ListCard from './writing/ListCard.svelte';
@@ -10,8 +10,8 @@ import OtherAlgorithms from './writing/OtherAlgorithms.svelte';
 import type { Sharing } from './writing/sharing.svelte.ts';
 
 /** Stage with two editors for one text, and the results of other algorithms for the same edits. */
-const { frame, scenario, controller }: StageProps = $props();
-const current = $derived((frame as SessionFrame).state);
+const { frame, controller }: StageProps<typeof sessionEngine> = $props();
+const current = $derived(frame.state);
 /** Index of the algorithm whose text is in the editors. */
 let algorithm = $state(0);
 let sharing = $state.raw<Sharing>();
@@ -30,7 +30,7 @@ const HEADER_HEIGHT = 40;
 const MAX_LINES = 8;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && desk} {panel}>
+<Stage height={HEIGHT} overlay={controller && desk} {panel}>
   {#snippet picture()}
     <!-- Static fallback, which the editors cover. -->
     {#each current.config.authors as name, i (name)}

@@ -4,13 +4,13 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { isFullySynced } from '../engine/session/captions.ts';
-import type { SessionFrame } from '../scenarios/scripted-session.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import ListCard, { getHeight } from './writing/ListCard.svelte';
 import { type Line, listLines } from './writing/lines.ts';
 
 /** Stage with a list on each of two phones; after the sync, one list below both. */
-const { frame, scenario }: StageProps = $props();
-const current = $derived((frame as SessionFrame).state);
+const { frame }: StageProps<typeof sessionEngine> = $props();
+const current = $derived(frame.state);
 const connected = $derived(current.online.every(Boolean));
 /** Whether the phone that the frame is about has the other’s lines. */
 const hasReceived = $derived(connected && frame.events[0]?.kind === 'delivered');
@@ -39,7 +39,7 @@ const rows = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
+<Stage height={HEIGHT}>
   {#snippet picture()}
     <SharedElement name="tunnel" x={connected ? '-50%' : '25%'} y={GROUND_Y}>
       <path class="inside" d="M-70 0V-168A70 80 0 0 1 70 -168V0z" />

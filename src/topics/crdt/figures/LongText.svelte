@@ -1,13 +1,18 @@
 <script lang="ts">
 import { untrack } from 'svelte';
 import type { StageController } from '#player/stage.ts';
-import { getDocument, getSnapshot, type TraceState } from '../engine/trace/engine.ts';
+import {
+  getDocument,
+  getSnapshot,
+  type TraceState,
+  type traceEngine,
+} from '../engine/trace/engine.ts';
 import { diffLongText, toCodeUnitOffset } from './long-typing.ts';
 
 /** Editor for a long text. The textarea is uncontrolled, since setting its value is slow. */
 interface Props {
   state: TraceState;
-  controller: StageController;
+  controller: StageController<typeof traceEngine>;
 }
 const props: Props = $props();
 let field = $state() as HTMLTextAreaElement;

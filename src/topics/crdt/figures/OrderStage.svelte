@@ -1,26 +1,25 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { SessionFrame } from '../scenarios/scripted-session.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { listOrderRows } from './strips-view.ts';
 import TextLines, { getHeight } from './TextLines.svelte';
 
 /**
  * Stage with each algorithm’s text and its broken pairs, and the texts under other orders of IDs.
  */
-const props: StageProps = $props();
+const props: StageProps<typeof sessionEngine> = $props();
 const { controller } = $derived(props);
-const run = $derived(props.frames as readonly SessionFrame[]);
-const session = $derived(run[props.frame.index]!.state);
+const session = $derived(props.frames[props.frame.index]!.state);
 const algorithms = $derived(session.networks.map(({ algorithm }) => algorithm));
 const height = $derived(getHeight(algorithms.length));
 const orders = $derived(listOrderRows(session));
 const authors = $derived(orders.find(({ isCurrent }) => isCurrent)!.authors);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} {height} slideHeight={height} hasLaneNames>
+<Stage {height} slideHeight={height} hasLaneNames>
   {#snippet picture()}
-    <TextLines {run} index={props.frame.index} />
+    <TextLines run={props.frames} index={props.frame.index} />
   {/snippet}
   {#snippet panel()}
     <p>An arc joins two letters that were typed side by side and are now apart. It is dashed if the tear was forced, and red if it was needless.</p>

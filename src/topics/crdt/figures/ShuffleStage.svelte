@@ -4,7 +4,7 @@ import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { AUTHORS, type ShuffleState, shuffleEngine } from '../engine/shuffle/engine.ts';
+import { AUTHORS, shuffleEngine } from '../engine/shuffle/engine.ts';
 import { isTyped } from '../engine/shuffle/typing.ts';
 import { listMerges, listOfflineTrees } from './shuffle-view.ts';
 import Branches from './tree/Branches.svelte';
@@ -12,8 +12,8 @@ import { fitRowHeight, getNodeX, getRowY, type TreeLayout } from './tree/layout.
 import type { TreeRows } from './tree/rows.ts';
 
 /** Stage with each author's keys and causal tree; after the merge, the causal tree beside Fugue. */
-const { frame, controller }: StageProps = $props();
-const current = $derived(frame.state as ShuffleState);
+const { frame, controller }: StageProps<typeof shuffleEngine> = $props();
+const current = $derived(frame.state);
 const canMerge = $derived(shuffleEngine.refusalReason(current, { type: 'merge' }) === null);
 
 /** CSS pixels. */
@@ -57,7 +57,7 @@ function merge({ currentTarget }: Event): void {
   {/each}
 {/snippet}
 
-<Stage label={shuffleEngine.caption(current, frame.events as never)} height={HEIGHT} overlay={controller && !current.isMerged ? presses : undefined}>
+<Stage height={HEIGHT} overlay={controller && !current.isMerged ? presses : undefined}>
   {#snippet picture()}
     {#if current.isMerged}
       {#each listMerges(current) as { algorithm, tree, letters, tally }, column (algorithm.id)}

@@ -2,8 +2,8 @@
 import { withCustomConfig } from '#core/engine.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { mergingEngine } from '../engine/history/engine.ts';
 import type { MergingConfig } from '../engine/history/types.ts';
-import type { MergingFrame } from '../scenarios/history.ts';
 import CustomEditsForm from './history/CustomEditsForm.svelte';
 import EditGraph from './history/EditGraph.svelte';
 import Letters, { getHeight, getLetterX } from './history/Letters.svelte';
@@ -14,9 +14,9 @@ import TextBlock, { getLetterX as getBlockLetterX } from './history/TextBlock.sv
 import TransformSteps from './history/TransformSteps.svelte';
 
 /** Stage with an event graph, and a pane each for its merge by OT, a CRDT and eg-walker. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const view = $derived(createMergingView(frame as MergingFrame));
-const paneCaptions = $derived(getPaneCaptions(frame as MergingFrame));
+const { frame, frames, scenario, controller }: StageProps<typeof mergingEngine> = $props();
+const view = $derived(createMergingView(frame));
+const paneCaptions = $derived(getPaneCaptions(frame));
 /** Index of the only pane that a narrow screen displays. */
 let selectedPane = $derived(scenario.id === 'long-fork' ? 0 : 2);
 
@@ -81,7 +81,7 @@ const panes = $derived([
   </g>
 {/snippet}
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && tabs}>
+<Stage height={HEIGHT} overlay={controller && tabs}>
   {#snippet picture()}
     {#if !controller}{@render slideLayout()}{/if}
     <g class="wide">
@@ -111,7 +111,7 @@ const panes = $derived([
     </g>
   {/snippet}
   {#snippet panel()}
-    {#if controller}<CustomEditsForm state={(frames[0] as MergingFrame).state} onmerge={merge} />{/if}
+    {#if controller}<CustomEditsForm state={frames[0]!.state} onmerge={merge} />{/if}
   {/snippet}
 </Stage>
 

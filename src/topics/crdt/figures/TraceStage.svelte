@@ -3,13 +3,13 @@ import { formatInteger } from '#core/format.ts';
 import Facts from '#drawing/Facts.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { getDocument, getSnapshot, type TraceState } from '../engine/trace/engine.ts';
+import { getDocument, getSnapshot, type traceEngine } from '../engine/trace/engine.ts';
 import LongText from './LongText.svelte';
 import { createCurve, getMetadataBytesPerCharacter } from './trace-view.ts';
 
 /** Stage with an excerpt of a replayed trace, a chart of its size, and an editor at its end. */
-const { frame, scenario, controller }: StageProps = $props();
-const current = $derived(frame.state as TraceState);
+const { frame, controller }: StageProps<typeof traceEngine> = $props();
+const current = $derived(frame.state);
 const { recording } = $derived(current);
 const { snapshots } = $derived(recording);
 const snapshot = $derived(getSnapshot(current));
@@ -49,7 +49,7 @@ const facts = $derived([
 const id = $props.id();
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={PAGE_HEIGHT + CHART_HEIGHT + 26} overlay={page}>
+<Stage height={PAGE_HEIGHT + CHART_HEIGHT + 26} overlay={page}>
   {#snippet picture()}
     <symbol {id} viewBox="0 0 100 {CHART_HEIGHT}" preserveAspectRatio="none">
       <path class="curve kept" d={totalCurve.d} />

@@ -2,8 +2,8 @@
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { getText } from '../engine/algorithm.ts';
+import type { sessionEngine } from '../engine/session/engine.ts';
 import { getReplica } from '../engine/session/references.ts';
-import type { SessionFrame } from '../scenarios/scripted-session.ts';
 import { listStepLines } from './merge-view.ts';
 import Branches from './tree/Branches.svelte';
 import Leaves from './tree/Leaves.svelte';
@@ -15,10 +15,9 @@ import EditorPair from './writing/EditorPair.svelte';
 /**
  * Stage with the trees of two algorithms for the same keystrokes, each in text order from the top.
  */
-const props: StageProps = $props();
+const props: StageProps<typeof sessionEngine> = $props();
 const { controller } = $derived(props);
-const run = $derived(props.frames as readonly SessionFrame[]);
-const current = $derived(run[props.frame.index]!.state);
+const current = $derived(props.frames[props.frame.index]!.state);
 const algorithms = $derived(current.networks.map(({ algorithm }) => algorithm));
 /** Index of the algorithm whose tree is next to the first one's. */
 let rightAlgorithm = $state(1);
@@ -35,7 +34,7 @@ const TREE_HEIGHT = 264;
 const maxRows = $derived(
   Math.max(
     4,
-    ...run.flatMap(({ state }) =>
+    ...props.frames.flatMap(({ state }) =>
       sides.map((algorithm) => layOutRows(createPanelView(state, algorithm, null)).rows.length),
     ),
   ),
@@ -53,7 +52,7 @@ const trees = $derived(
 const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(current) : []);
 </script>
 
-<Stage label={props.scenario.engine.caption(props.frame.state, props.frame.events)} height={HEADER_HEIGHT + TREE_HEIGHT + 18} slideHeight={treeBottom + 18} overlay={controller && presses}>
+<Stage height={HEADER_HEIGHT + TREE_HEIGHT + 18} slideHeight={treeBottom + 18} overlay={controller && presses}>
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, layout } (algorithm)}
       <text class="title" x="{layout.left}%" y="16">{view.captions.title}</text>

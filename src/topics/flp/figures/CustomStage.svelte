@@ -9,7 +9,7 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { Job } from '#player/job.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import type { CustomState } from '../engine/custom/engine.ts';
+import type { customEngine } from '../engine/custom/engine.ts';
 import { SEARCH_LIMITS } from '../engine/custom/limits.ts';
 import { describeSearchSummary } from '../engine/custom/verdict-text.ts';
 import { createCustomScenario, templateScenarios } from '../scenarios/custom.ts';
@@ -17,8 +17,8 @@ import { checkProtocolSource, type SearchProgress } from '../workers/custom-clie
 import { layOutPackets } from './custom-view.ts';
 
 /** Editor for a custom protocol, beside three processes that replay its counterexample. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const current = $derived(frame.state as CustomState);
+const { frame, frames, scenario, controller }: StageProps<typeof customEngine> = $props();
+const current = $derived(frame.state);
 /** Edited source, with the scenario's source that it is based on. */
 let draft = $state.raw<{ readonly baseText: string; readonly text: string } | null>(null);
 const text = $derived(draft?.baseText === current.text ? draft.text : current.text);
@@ -132,7 +132,7 @@ function startSearch(limit: number) {
     <div class="verdict" class:partial={current.verdict?.limit} role="status">
       {#if verdict}<strong>{verdict.title}</strong><span>{verdict.detail}</span>{/if}
     </div>
-    <Stage label={isStale ? 'This text has not been run.' : scenario.engine.caption(current, frame.events)} height={166}>
+    <Stage label={isStale ? 'This text has not been run.' : undefined} height={166}>
       {#snippet picture()}
         {#each current.processes as { input, output, stopped }, p (p)}
           <svg x="{getXPercent(p)}%" y={CENTER_Y} overflow="visible">

@@ -1,32 +1,31 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { flpEngine } from '../engine/run/engine.ts';
 import { readAnalysis, requestAnalysis } from './analysis-store.svelte.ts';
 import { findDecidingStep } from './deciding-step.ts';
 import ExtensionTable from './ExtensionTable.svelte';
 import Glyph from './Glyph.svelte';
 import { createGameView } from './game-view.ts';
 import NetworkStage from './NetworkStage.svelte';
-import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
+import { createSchedulerView } from './scheduler-view.ts';
 import { VALENCY_PHRASES } from './valency-phrases.ts';
 
 /** Network with a panel of the game's status, hints and next events. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const current = $derived(frame as FlpFrame);
-const run = $derived(frames as readonly FlpFrame[]);
+const { frame, frames, scenario, controller }: StageProps<typeof flpEngine> = $props();
 /** Valencies are computed for the plain model only. */
-const analysis = $derived(current.state.config.hatch ? null : readAnalysis(current.state));
+const analysis = $derived(frame.state.config.hatch ? null : readAnalysis(frame.state));
 $effect(() => {
-  if (!current.state.config.hatch) requestAnalysis(current.state);
+  if (!frame.state.config.hatch) requestAnalysis(frame.state);
 });
-const view = $derived(createSchedulerView(current, analysis));
-const game = $derived(createGameView(current.state, analysis));
+const view = $derived(createSchedulerView(frame, analysis));
+const game = $derived(createGameView(frame.state, analysis));
 const decidingStep = $derived(
-  analysis && game.tone === 'lost' ? findDecidingStep(run, frame.index, analysis) : null,
+  analysis && game.tone === 'lost' ? findDecidingStep(frames, frame.index, analysis) : null,
 );
 /** Indices of the frames at which the reader requested a hint. */
 let hintFrames = $state<readonly number[]>([]);
 const isHintVisible = $derived(hintFrames.includes(frame.index));
-const hasRounds = $derived(current.state.config.protocol.name === 'majority-rounds');
+const hasRounds = $derived(frame.state.config.protocol.name === 'majority-rounds');
 
 /** Rewinds to before the deciding step and stops the process that took it. */
 function stopBefore() {
@@ -92,7 +91,7 @@ function stopBefore() {
         {/each}
       </ul>
     {/if}
-    {#if current.state.config.hatch}<ExtensionTable state={current.state} />{/if}
+    {#if frame.state.config.hatch}<ExtensionTable state={frame.state} />{/if}
   {/snippet}
 </NetworkStage>
 

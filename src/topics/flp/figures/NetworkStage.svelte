@@ -7,18 +7,19 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { flpEngine } from '../engine/run/engine.ts';
 import { createNetworkView } from './network-view.ts';
-import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
+import { createSchedulerView } from './scheduler-view.ts';
 
 /** Processes and messages in flight. A press on a message delivers it. */
-interface Props extends StageProps {
+interface Props extends StageProps<typeof flpEngine> {
   panel?: Snippet;
   /** Outcome of the game, shown below the machines. */
   outcome?: string | undefined;
 }
-const { frame, scenario, controller, panel, outcome }: Props = $props();
-const view = $derived(createSchedulerView(frame as FlpFrame, null));
-const network = $derived(createNetworkView(frame as FlpFrame, view));
+const { frame, controller, panel, outcome }: Props = $props();
+const view = $derived(createSchedulerView(frame, null));
+const network = $derived(createNetworkView(frame, view));
 const activeProcess = $derived(view.rows.findIndex(({ isActive }) => isActive));
 const getColumn = (p: number) => network.machines.findIndex((machine) => machine.p === p);
 const getGaze = (p: number) =>
@@ -38,7 +39,7 @@ const tileWidth = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={236} overlay={controller && presses} {panel}>
+<Stage height={236} overlay={controller && presses} {panel}>
   {#snippet picture()}
     {#each network.machines as { p, name, x, stopped, isLeader, memory, decision } (p)}
       <svg x={toPercent(x)} y={CENTER_Y} overflow="visible">

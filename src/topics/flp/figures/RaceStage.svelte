@@ -9,14 +9,14 @@ import { interpolatePercent } from '#drawing/scale.ts';
 import type { StageProps } from '#player/stage.ts';
 import {
   getMeasurement,
-  type RaceState,
+  type raceEngine,
   SCHEDULERS,
   type SchedulerName,
 } from '../engine/race/engine.ts';
 
 /** One lane for each of four schedulers, which runs until the first decision. */
-const { frame, scenario }: StageProps = $props();
-const current = $derived(frame.state as RaceState);
+const { frame }: StageProps<typeof raceEngine> = $props();
+const current = $derived(frame.state);
 
 const LANE_NAMES: Readonly<Record<SchedulerName, readonly [string, string]>> = {
   oldest: ['Oldest', 'first'],
@@ -38,7 +38,7 @@ const lanes = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(current, frame.events)} height={BOTTOM + 20} hasLaneNames>
+<Stage height={BOTTOM + 20} hasLaneNames>
   {#snippet picture()}
     <text class="small" x="-12" y={BOTTOM + 14} text-anchor="end">steps</text>
     <Axis scale={x} y={BOTTOM - 6} ticks={4} format={formatInteger} gridHeight={BOTTOM - 6} />

@@ -1,14 +1,13 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { flpEngine } from '../engine/run/engine.ts';
 import { readAnalysis } from './analysis-store.svelte.ts';
 import { createFormalView } from './formal-view.ts';
-import type { FlpFrame } from './scheduler-view.ts';
 
 /** The current configuration in the paper's notation, with its successors and predecessors. */
-const { frame, controller }: StageProps = $props();
-const current = $derived(frame as FlpFrame);
+const { frame, controller }: StageProps<typeof flpEngine> = $props();
 const view = $derived(
-  createFormalView(current, current.state.config.hatch ? null : readAnalysis(current.state)),
+  createFormalView(frame, frame.state.config.hatch ? null : readAnalysis(frame.state)),
 );
 </script>
 

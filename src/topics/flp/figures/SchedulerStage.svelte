@@ -5,31 +5,30 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { flpEngine } from '../engine/run/engine.ts';
 import { readAnalysis, readExploredCount, requestAnalysis } from './analysis-store.svelte.ts';
 import Glyph from './Glyph.svelte';
 import { createGraphDrawing, HEIGHT } from './graph-drawing.ts';
 import ProcessCard from './ProcessCard.svelte';
-import { createSchedulerView, type FlpFrame } from './scheduler-view.ts';
+import { createSchedulerView } from './scheduler-view.ts';
 import { VALENCY_PHRASES } from './valency-phrases.ts';
 import { createWitnessView, joinTruncated } from './witness-view.ts';
 
 /** The configuration graph of the run, with a card for each process. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const currentFrame = $derived(frame as FlpFrame);
-const run = $derived(frames as readonly FlpFrame[]);
-const analysis = $derived(readAnalysis(currentFrame.state));
-const view = $derived(createSchedulerView(currentFrame, analysis));
+const { frame, frames, controller }: StageProps<typeof flpEngine> = $props();
+const analysis = $derived(readAnalysis(frame.state));
+const view = $derived(createSchedulerView(frame, analysis));
 $effect(() => {
-  requestAnalysis(currentFrame.state);
+  requestAnalysis(frame.state);
 });
 /** Whether valencies are hidden, so that the reader can guess them. */
 let isValencyHidden = $state(false);
 const drawing = $derived(
-  createGraphDrawing(currentFrame, run, analysis, readExploredCount(currentFrame.state)),
+  createGraphDrawing(frame, frames, analysis, readExploredCount(frame.state)),
 );
 const currentNode = $derived(drawing.nodes.find(({ isCurrent }) => isCurrent));
 const witnesses = $derived(
-  analysis && createWitnessView(currentFrame.state, analysis, controller?.selection.node),
+  analysis && createWitnessView(frame.state, analysis, controller?.selection.node),
 );
 const getFirstOptionIndex = (p: number) =>
   view.rows.slice(0, p).reduce((sum, { options }) => sum + options.length, 0);
@@ -39,7 +38,7 @@ const getGaze = (p: number) =>
   [activeProcess < 0 || activeProcess === p ? 0.5 : Math.sign(activeProcess - p) * 0.9, 0] as const;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
+<Stage height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
     {#if !analysis}<text class="label soft" aria-busy="true" x="50%" y={HEIGHT / 2} text-anchor="middle">Working out all that can happen …</text>{/if}
     {#each drawing.edges as { from, to, kind }, i (`${i} ${kind}`)}

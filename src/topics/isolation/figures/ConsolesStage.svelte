@@ -1,9 +1,9 @@
 <script lang="ts">
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { isolationEngine } from '../engine/engine.ts';
 import { parseTransaction } from '../engine/language/parse.ts';
 import { formatLine } from '../engine/language/sql.ts';
-import type { IsolationEvent, State } from '../engine/state.ts';
 import Consoles from './Consoles.svelte';
 import { createConsolesView } from './consoles-view.ts';
 import Layouts from './Layouts.svelte';
@@ -11,15 +11,15 @@ import { layOutConsoles, measureNarrowLayout } from './layout.ts';
 import SendButtons from './SendButtons.svelte';
 
 /** Stage for one interleaving of two or more transactions. */
-interface Props extends StageProps {
+interface Props extends StageProps<typeof isolationEngine> {
   /** Whether to leave room for a game's controls, instead of for arrows and the panel. */
   inGame?: boolean;
 }
 const { frame, frames, scenario, controller, inGame = false }: Props = $props();
-const state = $derived(frame.state as State);
-const events = $derived(frames.map((each) => each.events as readonly IsolationEvent[]));
+const state = $derived(frame.state);
+const events = $derived(frames.map((each) => each.events));
 const views = $derived(
-  frames.map((each, i) => createConsolesView(each.state as State, events.slice(0, i + 1))),
+  frames.map((each, i) => createConsolesView(each.state, events.slice(0, i + 1))),
 );
 const view = $derived(views[frame.index]!);
 const lineCounts = $derived(state.lines.map(({ length }) => length));
@@ -40,7 +40,7 @@ const sendLabels = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} {height} {slideHeight} overlay={controller && buttons} panel={inGame ? undefined : tools}>
+<Stage {height} {slideHeight} overlay={controller && buttons} panel={inGame ? undefined : tools}>
   {#snippet picture()}
     <Layouts>{#snippet children(layout)}<Consoles {view} {layout} {height} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
   {/snippet}

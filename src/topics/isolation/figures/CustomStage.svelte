@@ -7,7 +7,7 @@ import {
   type CustomCase,
   describeTile,
   type Exploration,
-  type ExplorationState,
+  type explorationEngine,
   exploreAll,
   getValidationError,
   toConfig,
@@ -21,8 +21,8 @@ import Tile from './Tile.svelte';
 import { COMPACT_GRID_HEIGHT_PX, layOutCompactGrid } from './tile-layout.ts';
 
 /** Stage with two editors for custom transactions, the tiles of their interleavings, and fixes. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const { exploration, revealedCount, replay } = $derived(frame.state as ExplorationState);
+const { frame, frames, scenario, controller }: StageProps<typeof explorationEngine> = $props();
+const { exploration, revealedCount, replay } = $derived(frame.state);
 const customCase = $derived(exploration.own!);
 const result = $derived(exploreAll(exploration));
 const isComplete = $derived(revealedCount === result.tiles.length);
@@ -165,7 +165,7 @@ const grid = $derived(layOutCompactGrid(result.tiles));
     {/each}
   </div>
   <div class="answer" class:stale={isStale}>
-    <Stage label={scenario.engine.caption(frame.state, frame.events)} height={COMPACT_GRID_HEIGHT_PX} overlay={controller && buttons}>
+    <Stage height={COMPACT_GRID_HEIGHT_PX} overlay={controller && buttons}>
       {#snippet picture()}
         {#each result.tiles as tile, i (tile.order)}
           {@const { x, y, ...size } = grid.getBox(i)}

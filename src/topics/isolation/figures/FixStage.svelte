@@ -3,7 +3,7 @@ import CodeEditor from '#drawing/CodeEditor.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { exploreAll } from '../engine/exploration/engine.ts';
-import { applyLatestFix, type FixState } from '../engine/fix-game/engine.ts';
+import { applyLatestFix, type fixEngine } from '../engine/fix-game/engine.ts';
 import { computeScore, listBestFixIds, listFixOptions } from '../engine/fix-game/options.ts';
 import Tile from './Tile.svelte';
 import { COMPACT_GRID_HEIGHT_PX, layOutCompactGrid } from './tile-layout.ts';
@@ -12,8 +12,8 @@ import { COMPACT_GRID_HEIGHT_PX, layOutCompactGrid } from './tile-layout.ts';
  * Stage of the fix game: two transactions, the tiles of their interleavings, and the fixes to
  * choose from.
  */
-const { frame, scenario, controller }: StageProps = $props();
-const current = $derived(frame.state as FixState);
+const { frame, controller }: StageProps<typeof fixEngine> = $props();
+const current = $derived(frame.state);
 const displayed = $derived(applyLatestFix(current));
 const tiles = $derived(exploreAll(displayed).tiles);
 const grid = $derived(layOutCompactGrid(tiles));
@@ -35,7 +35,7 @@ const TOKEN_PATTERN =
     {/each}
   </div>
   <div>
-    <Stage label={scenario.engine.caption(current, frame.events)} height={COMPACT_GRID_HEIGHT_PX}>
+    <Stage height={COMPACT_GRID_HEIGHT_PX}>
       {#snippet picture()}
         <g class:dense={grid.isDense}>
           {#each tiles as tile, i (i)}

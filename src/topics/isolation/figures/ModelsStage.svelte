@@ -9,7 +9,7 @@ import {
   AXIOMS,
   findModel,
   listAllowedAnomalies,
-  type ModelsState,
+  type modelsEngine,
 } from '../engine/models/engine.ts';
 import {
   ANOMALY_LINES,
@@ -24,8 +24,8 @@ import {
  * Stage with the hierarchy of six consistency models, four axiom switches, and the anomalies
  * allowed.
  */
-const { frame, scenario, controller }: StageProps = $props();
-const current = $derived(frame.state as ModelsState);
+const { frame, controller }: StageProps<typeof modelsEngine> = $props();
+const current = $derived(frame.state);
 const model = $derived(findModel(current)?.id);
 const allowed = $derived(listAllowedAnomalies(current));
 const { total, allowedCounts: counts } = HISTORY_COUNTS.at(-1)!;
@@ -75,7 +75,7 @@ const BOX_HEIGHT_PX = { wide: 42, narrow: 23 };
 {/snippet}
 
 <div class="sheet models" style:height="334px">
-  <Stage label={scenario.engine.caption(current, frame.events)} height={262}>
+  <Stage height={262}>
     {#snippet picture()}
       {#each LAYOUTS as layout (layout)}<g class={layout}>{@render map(layout)}</g>{/each}
       {#each ANOMALIES as anomaly, i (anomaly.id)}{@render anomalyCard(anomaly, i)}{/each}

@@ -6,7 +6,7 @@ import { describeSerialOrder } from '../engine/captions.ts';
 import {
   describeTile,
   type Exploration,
-  type ExplorationState,
+  type explorationEngine,
   exploreAll,
   type Tile as TileOutcome,
 } from '../engine/exploration/engine.ts';
@@ -23,12 +23,12 @@ import Tile from './Tile.svelte';
 import { layOutTiles } from './tile-layout.ts';
 
 /** Stage with the consoles and one tile per interleaving. */
-interface Props extends StageProps {
+interface Props extends StageProps<typeof explorationEngine> {
   /** Whether the level buttons are above the picture instead of in the panel. */
   hasLevelBar?: boolean;
 }
 const { frame, frames, scenario, controller, hasLevelBar = false }: Props = $props();
-const { exploration, revealedCount, replay } = $derived(frame.state as ExplorationState);
+const { exploration, revealedCount, replay } = $derived(frame.state);
 const result = $derived(exploreAll(exploration));
 const wording = $derived(getWording(exploration));
 const selectedIndex = $derived(controller?.selection.order ?? null);
@@ -68,7 +68,7 @@ const view = $derived.by(() => {
   );
   return createConsolesView(
     replay.state,
-    replayFrames.map(({ events: [event] }) => event.events),
+    replayFrames.map(({ events: [event] }) => (event?.kind === 'pressed' ? event.events : [])),
   );
 });
 /** Describes the serial order that a tile is equivalent to, if any. */
@@ -90,7 +90,7 @@ const sendLabels = $derived(
 /** Starts a replay, replacing one that has just been started. */
 function open(order: string) {
   const action = { type: 'open', order } as const;
-  const isOpen = (controller?.lastAction as { type?: string } | undefined)?.type === 'open';
+  const isOpen = controller?.lastAction?.type === 'open';
   if (replay && isOpen) controller?.replaceLastAction?.(action);
   else controller?.act(action);
 }
@@ -124,7 +124,7 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
   <div class="level-bar" data-kept><strong>{system.title}</strong>{@render levelButtons()}</div>
   <p class="level-name">{system.title}: <b>{system.levels.find(({ id }) => id === exploration.level)?.title}</b></p>
 {/if}
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && buttons}>
+<Stage height={HEIGHT} overlay={controller && buttons}>
   {#snippet picture()}
     <Layouts>
       {#snippet children(layout)}

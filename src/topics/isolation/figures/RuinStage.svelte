@@ -5,23 +5,20 @@ import {
   describeEnd,
   describeValues,
   isRuined,
-  type RuinState,
+  type ruinEngine,
 } from '../engine/ruin-game/engine.ts';
-import type { IsolationEvent } from '../engine/state.ts';
 import Consoles from './Consoles.svelte';
 import { createConsolesView } from './consoles-view.ts';
 import Layouts from './Layouts.svelte';
 import SendButtons from './SendButtons.svelte';
 
 /** Two consoles below the values that the rows have to end with. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const game = $derived(frame.state as RuinState);
+const { frame, frames, scenario, controller }: StageProps<typeof ruinEngine> = $props();
+const game = $derived(frame.state);
 const { database, position } = $derived(game);
 /** Events of each step of the current attempt. */
 const events = $derived(
-  frames
-    .slice(frame.index - database.sendOrder.length, frame.index + 1)
-    .map((each) => each.events as readonly IsolationEvent[]),
+  frames.slice(frame.index - database.sendOrder.length, frame.index + 1).map((each) => each.events),
 );
 const view = $derived(createConsolesView(database, events));
 /** View without spaces around operators, which leaves room for the Enter key on a phone. */
@@ -33,9 +30,12 @@ const narrowView = $derived({
   })),
 });
 const lineCounts = $derived(database.lines.map(({ length }) => length));
+const SEND_ACTIONS = [
+  { type: 'send', txn: 0 },
+  { type: 'send', txn: 1 },
+] as const;
 const sendLabels = $derived(
-  lineCounts.map((_, txn) => {
-    const action = { type: 'send', txn };
+  SEND_ACTIONS.map((action) => {
     const { engine } = scenario;
     return engine.refusalReason(game, action) ? null : engine.describe(game, action);
   }),
@@ -49,7 +49,7 @@ const HEIGHT = 304;
   <p>End with <strong>{describeValues(position.goal)}</strong></p>
   <button type="button" class="button" class:main={canRestart && describeEnd(database)} data-name="restart" aria-disabled={!canRestart} onclick={() => canRestart && controller?.act({ type: 'restart' })}>Start again</button>
 </div>
-<Stage label={scenario.engine.caption(game, frame.events)} height={HEIGHT} overlay={controller && buttons}>
+<Stage height={HEIGHT} overlay={controller && buttons}>
   {#snippet picture()}
     <Layouts>{#snippet children(layout)}<Consoles view={layout === 'narrow' ? narrowView : view} {layout} height={HEIGHT} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
   {/snippet}
@@ -58,7 +58,7 @@ const HEIGHT = 304;
 {#snippet buttons()}
   <Layouts html>
     {#snippet children(layout)}
-      <SendButtons {lineCounts} {layout} height={HEIGHT} {sendLabels} onSend={(txn) => controller?.act({ type: 'send', txn })} />
+      <SendButtons {lineCounts} {layout} height={HEIGHT} {sendLabels} onSend={(txn) => controller?.act(SEND_ACTIONS[txn]!)} />
     {/snippet}
   </Layouts>
 {/snippet}

@@ -7,7 +7,7 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { formatUngroupedCount } from '../engine/sim/phrases.ts';
-import { getCurrentStep, type WriteCostState } from '../engine/write-costs/engine.ts';
+import { getCurrentStep, type writeCostEngine } from '../engine/write-costs/engine.ts';
 import { deeperBillScenario } from '../scenarios/write-cost.ts';
 import {
   BODY,
@@ -23,8 +23,8 @@ import {
   TREE_WIDTH,
 } from './bill-view.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const costs = $derived(frame.state as WriteCostState);
+const { frame, scenario, controller }: StageProps<typeof writeCostEngine> = $props();
+const costs = $derived(frame.state);
 const { config } = $derived(costs);
 const step = $derived(getCurrentStep(costs));
 const { kind, entryWrites, tableWrite, averages } = $derived(step);
@@ -100,7 +100,7 @@ function followKey(key: number): void {
   {/each}
 {/snippet}
 
-<Stage label={scenario.engine.caption(costs, frame.events)} height={HEIGHT}>
+<Stage height={HEIGHT}>
   {#snippet picture()}
     {@render slip(RECEIPT_LEFT, 1, 'Your bill', String(entryWrites.length))}
     {#if kind === 'average'}{@render average()}{:else}{@render tree()}{/if}

@@ -5,7 +5,7 @@ import type { Answer } from '#paste/reading.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { StageController } from '#player/stage.ts';
 import type { StoreName } from '../engine/others/stores.ts';
-import { STORE_TITLES } from '../engine/race/engine.ts';
+import { type raceEngine, STORE_TITLES } from '../engine/race/engine.ts';
 import type { CsvWorkload } from '../paste/operations/csv.ts';
 import { createCustomRaceScenario } from '../scenarios/race.ts';
 import { connectRace } from '../workers/race-client.ts';
@@ -18,7 +18,7 @@ import {
   STORE_GROUPS,
 } from './race-load.ts';
 
-const { controller }: { controller: StageController } = $props();
+const { controller }: { controller: StageController<typeof raceEngine> } = $props();
 
 const selection = $state<SettingSelection>({
   record: 1,

@@ -3,11 +3,11 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { simEngine } from '../engine/sim/engine.ts';
 import { buildDecisionView } from './decision-view.ts';
-import type { SimFrame } from './sim-view.ts';
 
-const { frame, frames, scenario }: StageProps = $props();
-const view = $derived(buildDecisionView(frame as SimFrame, frames as readonly SimFrame[]));
+const { frame, frames }: StageProps<typeof simEngine> = $props();
+const view = $derived(buildDecisionView(frame, frames));
 
 const BAR_STEP_PX = 25;
 /** Longer bars are clipped; their label has the exact score. */
@@ -30,7 +30,7 @@ const laneY = (i: number) =>
 const MIN_LABELLED_WIDTH = 0.075;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={lanesTop + LANES_HEIGHT_PX} hasLaneNames>
+<Stage height={lanesTop + LANES_HEIGHT_PX} hasLaneNames>
   {#snippet picture()}
     {#each view.scores as bar, i (bar.level)}
       {@const y = 16 + i * BAR_STEP_PX}

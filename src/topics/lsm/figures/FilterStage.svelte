@@ -10,15 +10,15 @@ import {
   mayContain,
 } from '../engine/filter/bloom.ts';
 import {
-  type FilterState,
+  type filterEngine,
   getLookupKey,
   MAX_BITS_PER_KEY,
   measureFalsePositiveRate,
   SAMPLE_KEYS,
 } from '../engine/filter/engine.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const filterState = $derived(frame.state as FilterState);
+const { frame, controller }: StageProps<typeof filterEngine> = $props();
+const filterState = $derived(frame.state);
 const key = $derived(getLookupKey(filterState));
 const falsePositiveRate = $derived.by(() => {
   if (filterState.bitsPerKey === 0) return 1;
@@ -54,7 +54,7 @@ async function compare() {
 }
 </script>
 
-<Stage label={scenario.engine.caption(filterState, frame.events)} height={TOP + filterState.filters.length * STEP - 8} hasLaneNames>
+<Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames>
   {#snippet picture()}
     <text class="key" x="0" y="16">{key}?</text>
     {#each filterState.filters as filter, i (i)}

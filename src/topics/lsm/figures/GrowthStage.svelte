@@ -10,12 +10,12 @@ import {
   type GrowthTable,
   getDiskBytes,
   isTombstoneOnly,
-  type SpaceGrowthState,
+  type spaceGrowthEngine,
 } from '../engine/space-growth/engine.ts';
 import { createCustomGrowthScenario } from '../scenarios/space-growth.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const growthState = $derived(frame.state as SpaceGrowthState);
+const { frame, controller }: StageProps<typeof spaceGrowthEngine> = $props();
+const growthState = $derived(frame.state);
 const keys = $derived(growthState.growth.rounds.length * growthState.growth.records);
 
 /** Geometry of the disk curve and the level lanes, in CSS pixels. */
@@ -86,7 +86,7 @@ function formatLevelFill(level: number): string {
   {/if}
 {/snippet}
 
-<Stage label={scenario.engine.caption(growthState, frame.events)} height={getLaneY(LEVELS.length) - 8} hasLaneNames>
+<Stage height={getLaneY(LEVELS.length) - 8} hasLaneNames>
   {#snippet picture()}
     <text class="lane" x="-12" y="24" text-anchor="end">on disk</text>
     {#if growthState.round === 0}

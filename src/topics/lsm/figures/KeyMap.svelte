@@ -18,8 +18,6 @@ import {
 interface Props {
   view: MapView;
   extent: MapExtent;
-  /** Accessible description of the figure. */
-  label: string;
   /** Tones to list in the legend. */
   legend?: readonly (keyof typeof LEGEND)[];
 }
@@ -29,7 +27,7 @@ const LEGEND = {
   fresh: 'being written',
   danger: 'tombstone',
 } as const;
-const { view, extent, label, legend = ['active', 'calm', 'fresh', 'danger'] }: Props = $props();
+const { view, extent, legend = ['active', 'calm', 'fresh', 'danger'] }: Props = $props();
 
 const layout = $derived(layOutLanes(extent));
 /** A file never vanishes, and leaves its neighbour a gap. */
@@ -79,7 +77,7 @@ const isNumberCovered = (file: MapFile) =>
   {/if}
 {/snippet}
 
-<Stage {label} height={layout.height} hasLaneNames>
+<Stage height={layout.height} hasLaneNames>
   {#snippet picture()}
     {#each layout.memory as at, i (i)}
       {@render name(i === 0 ? 'memtable' : 'immutable', view.memory[i]?.note ?? 'none', at)}

@@ -1,11 +1,11 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { simEngine } from '../engine/sim/engine.ts';
 import KeyMap from './KeyMap.svelte';
-import { buildSimView, getSimExtent, type SimFrame } from './sim-view.ts';
+import { buildSimView, getSimExtent } from './sim-view.ts';
 
-const { frame, frames, scenario }: StageProps = $props();
-const run = $derived(frames as readonly SimFrame[]);
-const view = $derived(buildSimView(frame as SimFrame, run));
+const { frame, frames }: StageProps<typeof simEngine> = $props();
+const view = $derived(buildSimView(frame, frames));
 </script>
 
-<KeyMap {view} extent={getSimExtent(run)} label={scenario.engine.caption(frame.state, frame.events)} />
+<KeyMap {view} extent={getSimExtent(frames)} />

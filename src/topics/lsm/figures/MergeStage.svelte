@@ -4,15 +4,14 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { simEngine } from '../engine/sim/engine.ts';
 import KeyMap from './KeyMap.svelte';
 import { layOutLanes } from './map-view.ts';
 import { buildMergeView } from './merge-view.ts';
-import { buildSimView, getSimExtent, type SimFrame } from './sim-view.ts';
+import { buildSimView, getSimExtent } from './sim-view.ts';
 
-const { frame, frames, scenario }: StageProps = $props();
-const run = $derived(frames as readonly SimFrame[]);
-const view = $derived(buildMergeView(frame as SimFrame, run[frame.index - 1]?.state ?? null));
-const label = $derived(scenario.engine.caption(frame.state, frame.events));
+const { frame, frames }: StageProps<typeof simEngine> = $props();
+const view = $derived(buildMergeView(frame, frames[frame.index - 1]?.state ?? null));
 
 const TOP = 16;
 const CELL_HEIGHT_PX = 24;
@@ -24,7 +23,7 @@ const MAX_LABELLED_SLOTS = 34;
 const MAX_DIGITS_PER_ROW = 60;
 /** Height of all but the distances between rows: top, gap before the output, last row and axis. */
 const FIXED_HEIGHT_PX = TOP + 8 + CELL_HEIGHT_PX + 50;
-const mapHeight = $derived(layOutLanes(getSimExtent(run)).height);
+const mapHeight = $derived(layOutLanes(getSimExtent(frames)).height);
 /** Distance between rows. A few rows spread over the key map's height. */
 const step = $derived.by(() => {
   const rows = view?.rows.length ?? 1;
@@ -46,7 +45,7 @@ const id = $props.id();
 </script>
 
 {#if view}
-  <Stage {label} {height} hasLaneNames>
+  <Stage {height} hasLaneNames>
     {#snippet picture()}
       <pattern {id} width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
         <rect class="well" width="5" height="5" />
@@ -96,7 +95,7 @@ const id = $props.id();
     {/snippet}
   </Stage>
 {:else}
-  <KeyMap view={buildSimView(frame as SimFrame, run)} extent={getSimExtent(run)} {label} />
+  <KeyMap view={buildSimView(frame, frames)} extent={getSimExtent(frames)} />
 {/if}
 
 <style>

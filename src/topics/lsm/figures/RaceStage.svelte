@@ -4,7 +4,7 @@ import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import {
   getLaneSnapshots,
-  type RaceState,
+  type raceEngine,
   STORE_TITLES,
   selectCaptionLanes,
 } from '../engine/race/engine.ts';
@@ -13,8 +13,8 @@ import { formatDecimalBytes } from '../engine/space-growth/engine.ts';
 import CustomRaceForm from './CustomRaceForm.svelte';
 import { formatStalls, layOutFiles, STORE_DESCRIPTIONS, summarizeWinners } from './race-view.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const raceState = $derived(frame.state as RaceState);
+const { frame, controller }: StageProps<typeof raceEngine> = $props();
+const raceState = $derived(frame.state);
 const lanes = $derived(getLaneSnapshots(raceState));
 const captionLanes = $derived(selectCaptionLanes(raceState, lanes));
 const started = $derived(raceState.userBytes > 0);
@@ -54,7 +54,7 @@ function betOn(lane: number): void {
 }
 </script>
 
-<Stage label={scenario.engine.caption(raceState, frame.events)} height={TOP + lanes.length * STEP} hasLaneNames>
+<Stage height={TOP + lanes.length * STEP} hasLaneNames>
   {#snippet picture()}
     {#if started}
       <text class="small wide" y="12">files, newest on top</text>

@@ -7,7 +7,7 @@ import { getPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
 import { parseTableNumber } from '../engine/real/table-name.ts';
-import { appendCurrentFrame, type ReplayWindow } from '../engine/real/window.ts';
+import { appendCurrentFrame, type ReplayWindow, type windowEngine } from '../engine/real/window.ts';
 import { formatDecimalBytes } from '../engine/sizes.ts';
 import { formatHeadline } from '../paste/store-report.ts';
 import { createWindowScenario, WINDOW_EDITS } from '../scenarios/replay.ts';
@@ -27,7 +27,7 @@ import {
   type StoreFolder,
 } from './store-folders.ts';
 
-const { open, controller, frame }: FigureControlsProps = $props();
+const { open, controller, frame }: FigureControlsProps<typeof windowEngine> = $props();
 
 /** Stores up to this size are scanned without a click, which takes a second or two. */
 const MAX_AUTO_SCAN_BYTES = 64e6;

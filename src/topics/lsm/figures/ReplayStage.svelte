@@ -1,16 +1,15 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { windowEngine } from '../engine/real/window.ts';
 import KeyMap from './KeyMap.svelte';
-import { buildReplayView, getReplayExtent, type ReplayFrame } from './replay-view.ts';
+import { buildReplayView, getReplayExtent } from './replay-view.ts';
 
-const { frame, frames, scenario }: StageProps = $props();
-const run = $derived(frames as readonly ReplayFrame[]);
-const view = $derived(buildReplayView(frame as ReplayFrame, run));
+const { frame, frames }: StageProps<typeof windowEngine> = $props();
+const view = $derived(buildReplayView(frame, frames));
 </script>
 
 <KeyMap
   {view}
-  extent={getReplayExtent(run)}
-  label={scenario.engine.caption(frame.state, frame.events)}
+  extent={getReplayExtent(frames)}
   legend={['active', 'calm', 'fresh', ...(view.levels.some(({ tombstoneNote }) => tombstoneNote) ? ['danger'] as const : [])]}
 />

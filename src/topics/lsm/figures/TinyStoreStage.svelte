@@ -1,10 +1,11 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
-import type { SimAction, SimState } from '../engine/sim/types.ts';
+import type { simEngine } from '../engine/sim/engine.ts';
+import type { SimAction } from '../engine/sim/types.ts';
 import WriteStage from './WriteStage.svelte';
 
-const props: StageProps = $props();
-const state = $derived(props.frame.state as SimState);
+const props: StageProps<typeof simEngine> = $props();
+const state = $derived(props.frame.state);
 
 /** Log, two memtables, and as many tables as a game fills. */
 const LANES = 6;

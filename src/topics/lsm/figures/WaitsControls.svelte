@@ -5,9 +5,10 @@ import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
+import type { stallEngine } from '../engine/stalls/engine.ts';
 import { stallScenario } from '../scenarios/stall.ts';
 
-const { open }: FigureControlsProps = $props();
+const { open }: FigureControlsProps<typeof stallEngine> = $props();
 const job = new Job();
 /** Factors relative to the disk of `MEASURED_TIMING`. */
 const DISK_SLOWDOWNS = [1, 4, 20, 60];

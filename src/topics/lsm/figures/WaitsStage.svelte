@@ -7,13 +7,13 @@ import {
   countStallsByCause,
   formatDuration,
   getCurrentStall,
-  type StallState,
+  type stallEngine,
 } from '../engine/stalls/engine.ts';
 import type { Span } from '../engine/stalls/timeline.ts';
 import { STALL_ADVICE } from '../paste/advice.ts';
 
-const { frame, scenario }: StageProps = $props();
-const state = $derived(frame.state as StallState);
+const { frame, scenario }: StageProps<typeof stallEngine> = $props();
+const state = $derived(frame.state);
 const { timeline } = $derived(state);
 const stall = $derived(getCurrentStall(state));
 const causes = $derived(countStallsByCause(timeline));
@@ -60,7 +60,7 @@ function layOutSpans(spans: readonly Span[]) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} height={LANES.top + lanes.length * LANES.step} hasLaneNames>
+<Stage height={LANES.top + lanes.length * LANES.step} hasLaneNames>
   {#snippet picture()}
     <text class="lane" x="-12" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">all waits</text>
     <rect class="well" width="100%" y={OVERVIEW.y} {height} />

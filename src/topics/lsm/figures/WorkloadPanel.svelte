@@ -1,8 +1,8 @@
 <script module lang="ts">
-import type { FigureControlsProps } from '#player/stage.ts';
+import type { OpenScenario } from '#player/stage.ts';
 
 /** Text of each figure's field at the time its panel was closed. */
-const savedTexts = new WeakMap<FigureControlsProps['open'], string>();
+const savedTexts = new WeakMap<OpenScenario, string>();
 </script>
 
 <script lang="ts">
@@ -17,7 +17,7 @@ import type { ReplayService, WorkloadSummary } from '../workers/replay-service.t
 import { describeWorkloadResult } from '../paste/store-report.ts';
 import { createCsvScenario } from '../paste/operations/scenario.ts';
 
-const { open }: Pick<FigureControlsProps, 'open'> = $props();
+const { open }: { open: OpenScenario } = $props();
 
 const EXAMPLE = 'op,key,valueBytes\nput,apple,1000\nput,pear,800\nget,apple,';
 /** Work that is over sooner shows no progress. */

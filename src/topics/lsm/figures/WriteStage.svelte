@@ -6,22 +6,22 @@ import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { SimFrame } from './sim-view.ts';
+import type { simEngine } from '../engine/sim/engine.ts';
 import { buildWriteView, type WriteCell } from './write-view.ts';
 
 /** A game passes `moves`, which replaces the counters, and reserves `minLanes` from its start. */
-interface Props extends StageProps {
+interface Props extends StageProps<typeof simEngine> {
   minLanes?: number;
   moves?: Snippet;
 }
-const { frame, frames, scenario, minLanes = 0, moves }: Props = $props();
-const view = $derived(buildWriteView(frame as SimFrame));
+const { frame, frames, minLanes = 0, moves }: Props = $props();
+const view = $derived(buildWriteView(frame));
 
 /** Room for the fullest frame, so that stepping moves nothing. */
 const extent = $derived.by(() => {
   let lanes = minLanes;
   let cells = MIN_CELLS;
-  for (const each of frames as readonly SimFrame[]) {
+  for (const each of frames) {
     const { lanes: drawn } = buildWriteView(each);
     lanes = Math.max(lanes, drawn.length);
     for (const { cells: list } of drawn) cells = Math.max(cells, list.length);
@@ -57,7 +57,7 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
   {#if hasRoomBelow}<text class="seq-below" x={toPercent(unit / 2)} dx="1" y={height + 11} text-anchor="middle">{cell.seq}</text>{/if}
 {/snippet}
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={extent.lanes * step + legendHeight} hasLaneNames>
+<Stage height={extent.lanes * step + legendHeight} hasLaneNames>
   {#snippet picture()}
     {#each view.lanes as lane, i (lane.id)}
       {@const y = i * step}

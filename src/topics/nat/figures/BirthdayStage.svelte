@@ -2,18 +2,17 @@
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { countFlows } from '../engine/birthday/engine.ts';
-import { type BirthdayFrame, createBirthdayView, type PortMark } from './birthday/view.ts';
+import { type birthdayEngine, countFlows } from '../engine/birthday/engine.ts';
+import { createBirthdayView, type PortMark } from './birthday/view.ts';
 
 /** Strip of all ports with the open and guessed ones, and a histogram of guesses per trial. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const run = $derived(frames as readonly BirthdayFrame[]);
+const { frame, frames, controller }: StageProps<typeof birthdayEngine> = $props();
 const ROWS = 4;
-const view = $derived(createBirthdayView(run, frame.index, ROWS));
+const view = $derived(createBirthdayView(frames, frame.index, ROWS));
 /** The end of the run has the tallest bars: a scale for all its frames. */
-const tallest = $derived(createBirthdayView(run, run.length - 1, ROWS).maxBarCount);
-const config = $derived(run[frame.index]!.state.config);
-const flows = $derived(countFlows(run[frame.index]!.state));
+const tallest = $derived(createBirthdayView(frames, frames.length - 1, ROWS).maxBarCount);
+const config = $derived(frames[frame.index]!.state.config);
+const flows = $derived(countFlows(frames[frame.index]!.state));
 
 /** CSS pixels down. */
 const ROW_HEIGHT = 28;
@@ -38,7 +37,7 @@ const curve = $derived(
 );
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={290} hasLaneNames>
+<Stage height={290} hasLaneNames>
   {#snippet picture()}
     {#each view.rowLabels as port, row (row)}
       <text class="small mono" x="-12" y={TOP + row * ROW_HEIGHT + 16} text-anchor="end">from {port}</text>

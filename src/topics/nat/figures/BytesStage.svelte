@@ -2,13 +2,13 @@
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { inspectorEngine } from '../engine/inspector/engine.ts';
 import { createPastedMessageScenario } from '../scenarios/inspector.ts';
-import { createBytesView, type InspectorFrame } from './bytes/view.ts';
+import { createBytesView } from './bytes/view.ts';
 
 /** Hex dump of a STUN message, with the selected field's meaning and XOR mask. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const run = $derived(frames as readonly InspectorFrame[]);
-const view = $derived(createBytesView(run[frame.index]!));
+const { frame, frames, controller }: StageProps<typeof inspectorEngine> = $props();
+const view = $derived(createBytesView(frames[frame.index]!));
 /** The field under the pointer, else the one that is read. */
 let hoveredField = $state<number | null>(null);
 const activeField = $derived(view.fields[hoveredField ?? view.selectedField]);
@@ -18,7 +18,7 @@ let failure = $state('');
 const BYTES_PER_ROW = 12;
 /** Maximum row count over the run, so that the layout is stable. */
 const rows = $derived(
-  Math.max(...run.map(({ state }) => Math.ceil(state.message.length / 2 / BYTES_PER_ROW))),
+  Math.max(...frames.map(({ state }) => Math.ceil(state.message.length / 2 / BYTES_PER_ROW))),
 );
 const ROW_HEIGHT = $derived(Math.min(34, Math.floor(330 / rows)));
 const x = (at: number) => toPercent((at % BYTES_PER_ROW) / BYTES_PER_ROW);
@@ -34,7 +34,7 @@ function openHexMessage(text: string) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={rows * ROW_HEIGHT + 4} overlay={controller && presses}>
+<Stage height={rows * ROW_HEIGHT + 4} overlay={controller && presses}>
   {#snippet picture()}
     {#each view.bytes as byte (byte.offset)}
       <rect class="byte" class:here={byte.isSelected} class:mask={byte.isMask} class:over={byte.field === hoveredField} class:flipped={byte.flipped} x={x(byte.offset)} width={toPercent(0.94 / BYTES_PER_ROW)} y={y(byte.offset)} height={ROW_HEIGHT - 4} rx="3" />

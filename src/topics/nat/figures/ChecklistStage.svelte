@@ -6,16 +6,15 @@ import { checklistEngine } from '../engine/checklist/engine.ts';
 import { CONFIG_CHANGES, hasRoleConflict } from '../engine/checklist/settings.ts';
 import type { IcePairConfig } from '../engine/ice/pair.ts';
 import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
-import { type ChecklistFrame, createChecklistViews } from './checklist-view.ts';
+import { createChecklistViews } from './checklist-view.ts';
 
 /** Both checklists, a row for each pair of addresses, the best on top. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const run = $derived(frames as readonly ChecklistFrame[]);
-const currentFrame = $derived(run[frame.index]!);
+const { frame, frames, controller }: StageProps<typeof checklistEngine> = $props();
+const currentFrame = $derived(frames[frame.index]!);
 const lists = $derived(createChecklistViews(currentFrame));
 /** Maximum over the run, so that the layout is stable. */
 const maxRows = $derived(
-  Math.max(1, ...run.flatMap((f) => createChecklistViews(f).map(({ rows }) => rows.length))),
+  Math.max(1, ...frames.flatMap((f) => createChecklistViews(f).map(({ rows }) => rows.length))),
 );
 const config = $derived(currentFrame.state.config);
 
@@ -39,7 +38,7 @@ function restartWith(config: IcePairConfig) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={TOP + LIST_HEIGHT + 4} slideHeight={TOP + maxRows * ROW_HEIGHT + 4} overlay={controller && presses}>
+<Stage height={TOP + LIST_HEIGHT + 4} slideHeight={TOP + maxRows * ROW_HEIGHT + 4} overlay={controller && presses}>
   {#snippet picture()}
     {#each lists as { side, role, rows, emptyText }, i (side)}
       <text class="strong" x={toPercent(left(i))} y="17">{side.toUpperCase()}</text>

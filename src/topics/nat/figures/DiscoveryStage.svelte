@@ -8,25 +8,23 @@ import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { discoverClassic } from '../engine/discovery/classic.ts';
 import { getDiscoveryClient } from '../engine/discovery/discover.ts';
-import { withKind } from '../engine/discovery/engine.ts';
+import { type discoveryEngine, withKind } from '../engine/discovery/engine.ts';
 import { explainWrongVerdict, formatVerdict } from '../engine/discovery/findings.ts';
 import { inferBehavior } from '../engine/discovery/tests.ts';
 import { STUN_ALTERNATE, STUN_PRIMARY } from '../engine/discovery/topology.ts';
 import { DEVICE_KINDS, type DeviceKindId } from '../engine/kinds.ts';
-import type { DiscoveryFrame } from '../scenarios/discovery.ts';
 import { createPacketView, createTestRows, listExternalPorts } from './discovery-view.ts';
 
 /** NAT behavior discovery: a host, its router, two server addresses, and the table of tests. */
-const { frame, scenario, controller }: StageProps = $props();
-const currentFrame = $derived(frame as DiscoveryFrame);
-const config = $derived(currentFrame.state.config);
-const doors = $derived(listExternalPorts(currentFrame));
-const packet = $derived(createPacketView(currentFrame));
-const client = $derived(getDiscoveryClient(currentFrame.state.net));
+const { frame, controller }: StageProps<typeof discoveryEngine> = $props();
+const config = $derived(frame.state.config);
+const doors = $derived(listExternalPorts(frame));
+const packet = $derived(createPacketView(frame));
+const client = $derived(getDiscoveryClient(frame.state.net));
 const verdict = $derived(
   client.phase === 'done' ? formatVerdict(inferBehavior(client.tests)) : null,
 );
-const classic = $derived(verdict && discoverClassic(config.kind, currentFrame.state.seed).verdict);
+const classic = $derived(verdict && discoverClassic(config.kind, frame.state.seed).verdict);
 
 /** CSS pixels down; across, shares of the width. */
 const HEIGHT = 236;
@@ -64,7 +62,7 @@ function choose(kind: DeviceKindId) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
+<Stage height={HEIGHT}>
   {#snippet picture()}
     {#each SERVERS as y, i (i)}
       <line class="wire" x1={toPercent(WALL + 0.03)} y1={WIRE_Y} x2="92%" y2={y} />
@@ -75,7 +73,7 @@ function choose(kind: DeviceKindId) {
     {/each}
     <line class="wire" x1="6%" x2={toPercent(WALL - 0.03)} y1={WIRE_Y} y2={WIRE_Y} />
     <svg x="0%" y={WIRE_Y} overflow="visible"><g transform="translate(28)"><Machine width={56} gaze={[0.9, 0]} /></g></svg>
-    {#if currentFrame.state.net.topology.devices.nat}
+    {#if frame.state.net.topology.devices.nat}
       <svg x={toPercent(WALL)} overflow="visible">
         {#each bars as [from, to], i (i)}<rect class="wall" data-shared-id="bar {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />{/each}
         {#each doors as port, i (port)}
@@ -100,13 +98,13 @@ function choose(kind: DeviceKindId) {
     <table>
       <thead><tr><th scope="col">asked</th><th scope="col">seen at</th><th scope="col">so</th></tr></thead>
       <tbody>
-        {#each createTestRows(currentFrame) as { id, name, request, state, response, conclusion } (id)}
+        {#each createTestRows(frame) as { id, name, request, state, response, conclusion } (id)}
           <tr class={state}><td title={name}>{request}</td><td>{response}</td><td>{conclusion}</td></tr>
         {/each}
       </tbody>
     </table>
     {#if verdict}
-      <p>By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter <strong>{verdict[1]}</strong>. {explainWrongVerdict(currentFrame.state) ?? ''}</p>
+      <p>By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter <strong>{verdict[1]}</strong>. {explainWrongVerdict(frame.state) ?? ''}</p>
       <p>The older test, of RFC 3489, calls the same router <strong>{classic}</strong>.</p>
     {/if}
   {/snippet}

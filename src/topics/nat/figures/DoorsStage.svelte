@@ -9,7 +9,7 @@ import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import {
   type DoorsAction,
-  type DoorsState,
+  type doorsEngine,
   findFilterRule,
   formatSide,
   getOtherSide,
@@ -21,8 +21,8 @@ import {
 import { suggestAction } from '../scenarios/door.ts';
 
 /** Two hosts behind firewalls, drawn as walls with doors; the reader sends the packets. */
-const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as DoorsState);
+const { frame, scenario, controller }: StageProps<typeof doorsEngine> = $props();
+const now = $derived(frame.state);
 const { lastPacket } = $derived(now);
 /** Suggested action as JSON; empty in challenges. */
 const suggestedAction = $derived(scenario.opening ? JSON.stringify(suggestAction(now)) : '');
@@ -56,7 +56,7 @@ const packetPosition = $derived.by(() => {
 });
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={272} overlay={controller && presses}>
+<Stage height={272} overlay={controller && presses}>
   {#snippet picture()}
     <line class="wire" x1="8%" x2="92%" y1={WIRE_Y} y2={WIRE_Y} />
     {#each SIDES as side (side)}

@@ -1,25 +1,17 @@
 <script lang="ts">
-import type { Frame } from '#core/engine.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { type DeviceKindId, formatDeviceKind, getDeviceKind } from '../engine/kinds.ts';
 import { formatPath } from '../engine/matrix/captions.ts';
-import type { MatrixAction } from '../engine/matrix/engine.ts';
-import {
-  cellKey,
-  type MatrixCell,
-  type MatrixEvent,
-  type MatrixState,
-} from '../engine/matrix/types.ts';
+import type { matrixEngine } from '../engine/matrix/engine.ts';
+import { cellKey, type MatrixCell } from '../engine/matrix/types.ts';
 import MatrixPanel from './matrix/MatrixPanel.svelte';
 import Mix from './matrix/Mix.svelte';
 
 /** Connectivity matrix of device kinds; a cell can be predicted, simulated and inspected. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const table = $derived(
-  (frames as readonly Frame<MatrixState, MatrixAction, MatrixEvent>[])[frame.index]!.state,
-);
+const { frame, frames, scenario, controller }: StageProps<typeof matrixEngine> = $props();
+const table = $derived(frames[frame.index]!.state);
 const { kinds } = $derived(table.config);
 const caption = $derived(scenario.engine.caption(frame.state, frame.events));
 let picked = $state<{ readonly a: DeviceKindId; readonly b: DeviceKindId } | null>(null);
@@ -58,7 +50,7 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
   path ? `${LETTER[path]}${learned && path !== 'birthday' ? '*' : ''}` : '';
 </script>
 
-<Stage label={caption} height={TOP + kinds.length * ROW_HEIGHT + 2} overlay={controller && presses} hasLaneNames>
+<Stage height={TOP + kinds.length * ROW_HEIGHT + 2} overlay={controller && presses} hasLaneNames>
   {#snippet picture()}
     <g class="wide detail">
       {#each legend as [pathKind, word], i (pathKind)}

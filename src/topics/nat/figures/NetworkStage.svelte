@@ -11,12 +11,11 @@ import type { StageProps } from '#player/stage.ts';
 import { getOutcome, needsRemedy } from '../engine/connect.ts';
 import { describeLead, getEndReason, getLeadMs } from '../engine/traversal/action-rules.ts';
 import { describeOverrides, listEditableAxes, withAxis } from '../engine/traversal/axes.ts';
-import type { TraversalAction } from '../engine/traversal/engine.ts';
+import type { TraversalAction, traversalEngine } from '../engine/traversal/engine.ts';
 import { getPacketKey } from '../engine/traversal/packets.ts';
 import { listTableRows } from '../engine/traversal/rows.ts';
 import { CONFIG_CHANGES } from '../engine/traversal/settings.ts';
 import type { TraversalConfig } from '../engine/traversal/types.ts';
-import type { TraversalFrame } from '../scenarios/peer.ts';
 import { SIDES } from './network/lanes.ts';
 import RouterTable from './network/RouterTable.svelte';
 import { RemedySearch } from './network/remedy-search.svelte.ts';
@@ -24,7 +23,7 @@ import { createScene, HEIGHT, type Scene, WIRE_Y } from './network/scene.ts';
 import { createNetworkView } from './network/view.ts';
 
 /** Two peers, their routers drawn as walls, and the packets in flight. */
-interface Props extends StageProps {
+interface Props extends StageProps<typeof traversalEngine> {
   /** Snippets of an external device editor: controls over the picture, and content of the panel. */
   editorOverlay?: Snippet<[Scene]>;
   editorPanel?: Snippet;
@@ -40,16 +39,15 @@ const {
   editorPanel,
   selectedDevice = null,
 }: Props = $props();
-const run = $derived(frames as readonly TraversalFrame[]);
-const current = $derived(run[frame.index]!.state);
-const view = $derived(createNetworkView(run, frame.index));
+const current = $derived(frames[frame.index]!.state);
+const view = $derived(createNetworkView(frames, frame.index));
 const scene = $derived(createScene(view));
 const now = interpolate(() => view.now);
 /** Half a machine, in CSS pixels. */
 const EDGE = 28;
 
 const remedies = new RemedySearch();
-const ended = $derived(frame.index === run.length - 1 && getEndReason(current) !== null);
+const ended = $derived(frame.index === frames.length - 1 && getEndReason(current) !== null);
 const isStuck = $derived(ended && needsRemedy(current.net));
 const isTrying = $derived(current.config === remedies.active?.config);
 const report = $derived(remedies.getReport(current.config));
@@ -109,7 +107,7 @@ function restartWith(config: TraversalConfig) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} overlay={controller && presses}>
+<Stage height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
     {#each scene.wires as [x1, y1, x2, y2] (`${x1} ${y1} ${x2} ${y2}`)}
       <line class="wire" x1={toPercent(x1)} {y1} x2={toPercent(x2)} {y2} />

@@ -4,15 +4,14 @@ import Axis from '#drawing/Axis.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import type { StageProps } from '#player/stage.ts';
-import { isUdpAllowed } from '../engine/path/engine.ts';
+import { isUdpAllowed, type pathEngine } from '../engine/path/engine.ts';
 import RouteMap from './path/RouteMap.svelte';
-import { createPathView, type PathFrame } from './path/view.ts';
+import { createPathView } from './path/view.ts';
 
 /** Route map, and chart of message latencies over time, and of each peer's relayed and direct periods. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const run = $derived(frames as readonly PathFrame[]);
-const view = $derived(createPathView(run, frame.index));
-const here = $derived(run[frame.index]!.state);
+const { frame, frames, controller }: StageProps<typeof pathEngine> = $props();
+const view = $derived(createPathView(frames, frame.index));
+const here = $derived(frames[frame.index]!.state);
 
 /** CSS pixels down. */
 const CHART = { top: 138, bottom: 206 };
@@ -20,15 +19,15 @@ const ROW_HEIGHT = 28;
 const BANDS = CHART.bottom + 34;
 const SIDES = ['a', 'b'] as const;
 const ROUTE_LABELS = { direct: 'directly', 'peer-relay': 'through C', relay: 'relay' } as const;
-const end = $derived(Math.max(1000, ...run.map(({ state }) => state.net.now)));
+const end = $derived(Math.max(1000, ...frames.map(({ state }) => state.net.now)));
 const slowest = $derived(
-  Math.max(100, ...createPathView(run, run.length - 1).dots.map(({ latency }) => latency)),
+  Math.max(100, ...createPathView(frames, frames.length - 1).dots.map(({ latency }) => latency)),
 );
 const x = $derived(createXScale(0, end));
 const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2));
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={BANDS + 2 * ROW_HEIGHT} hasLaneNames>
+<Stage height={BANDS + 2 * ROW_HEIGHT} hasLaneNames>
   {#snippet picture()}
     {#each view.outages as { from, to } (from)}
       <rect class="outage" x={x(from)} width={x(to - from)} y={CHART.top} height={BANDS + 2 * ROW_HEIGHT - CHART.top} />

@@ -8,12 +8,12 @@ import {
   getSetting,
   SETTING_LABELS,
   type SwitchesAction,
-  type SwitchesState,
+  type switchesEngine,
 } from '../engine/switches/engine.ts';
 
 /** Two routers that a reader sets up, and whether the machines behind them get through. */
-const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as SwitchesState);
+const { frame, controller }: StageProps<typeof switchesEngine> = $props();
+const now = $derived(frame.state);
 const isConnected = $derived(now.path !== null && now.path !== 'relayed');
 
 const SIDES = ['a', 'b'] as const;
@@ -29,13 +29,13 @@ function set(
   axis: SwitchesAction['axis'],
   select: HTMLSelectElement,
 ) {
-  controller?.act({ type: 'set', side, axis, to: select.value });
+  controller?.act({ type: 'set', side, axis, to: select.value as SwitchesAction['to'] });
   // Resets the control if the action was refused.
   select.value = getSetting(now, side, axis);
 }
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={176}>
+<Stage height={176}>
   {#snippet picture()}
     <line class="wire" x1="8%" x2="92%" y1={WIRE_Y} y2={WIRE_Y} />
     {#each SIDES as side (side)}

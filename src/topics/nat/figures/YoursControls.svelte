@@ -6,13 +6,13 @@ import type { FigureControlsProps } from '#player/stage.ts';
 import { copySide, withDevice } from '../engine/custom-network/device-chain.ts';
 import { findHostLocation, HOST_LOCATIONS } from '../engine/custom-network/locations.ts';
 import type { PairConfig, PeerId } from '../engine/pair.ts';
+import type { traversalEngine } from '../engine/traversal/engine.ts';
 import { customNetworkScenarios } from '../scenarios/custom-network.ts';
-import type { TraversalFrame } from '../scenarios/peer.ts';
 import AskBrowser from './AskBrowser.svelte';
 
 /** Controls that configure the devices from a location menu or from pasted test output. */
-const { frame, open, controller }: FigureControlsProps = $props();
-const { config } = $derived((frame as TraversalFrame).state);
+const { frame, open, controller }: FigureControlsProps<typeof traversalEngine> = $props();
+const { config } = $derived(frame!.state);
 const SIDES = ['a', 'b'] as const;
 const GROUPS = [...new Set(HOST_LOCATIONS.map(({ group }) => group))];
 

@@ -14,7 +14,7 @@ import {
 } from '../engine/custom-network/device-chain.ts';
 import { listDeviceSettings } from '../engine/custom-network/settings.ts';
 import type { PairConfig } from '../engine/pair.ts';
-import type { TraversalFrame } from '../scenarios/peer.ts';
+import type { traversalEngine } from '../engine/traversal/engine.ts';
 import Bench from './custom-network/Bench.svelte';
 import Settings from './custom-network/Settings.svelte';
 import Tray from './custom-network/Tray.svelte';
@@ -22,8 +22,8 @@ import NetworkStage from './NetworkStage.svelte';
 import type { Scene } from './network/scene.ts';
 
 /** Network figure with an editor for the chain of devices. */
-const props: StageProps = $props();
-const { config } = $derived((props.frame as TraversalFrame).state);
+const props: StageProps<typeof traversalEngine> = $props();
+const { config } = $derived(props.frame.state);
 let picked = $state.raw<DeviceSlot | null>(null);
 const selectedDevice = $derived(picked && getDevice(config, picked) ? picked : null);
 let held = $state.raw<DeviceOption | null>(null);

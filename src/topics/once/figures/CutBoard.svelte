@@ -20,8 +20,6 @@ import RunLanes from './RunLanes.svelte';
 /** A program with a tile at each cut, or with one run. It reads across, and on a phone downwards. */
 interface Props {
   view: Pick<BoardState, 'subject'> & Partial<BoardState>;
-  /** Text alternative of the picture. */
-  label: string;
   /** Editor of the lines; absent if they cannot be changed. */
   editor?: LineEditor | undefined;
   /** Whether the caller shows the editor's prompt. */
@@ -29,7 +27,7 @@ interface Props {
   /** Plays the run of a pressed tile; absent if tiles cannot be pressed. */
   onwatch?: ((cuts: readonly Cut[]) => void) | undefined;
 }
-const { view, label, editor, hasOwnPrompt = false, onwatch }: Props = $props();
+const { view, editor, hasOwnPrompt = false, onwatch }: Props = $props();
 const prompt = $derived(hasOwnPrompt ? null : editor?.prompt);
 const { subject, run = null, revealStep = null, showsPairs = false } = $derived(view);
 
@@ -68,7 +66,7 @@ function watchPair({
   {@const layout = layOut(subject.program.length, laneCount)}
   {@const getCell = ({ after, fault }: Cut) => layout.getCell(after, subject.faults.indexOf(fault))}
   <div class={layout.id}>
-    <Stage {label} height={layout.height} hasLaneNames={layout.id === 'across'}>
+    <Stage height={layout.height} hasLaneNames={layout.id === 'across'}>
       {#snippet picture()}
         {#if showsPairs}
           <PairSquare {outcomes} top={SQUARE_TOP} height={layout.height - SQUARE_TOP} hasRowNames={layout.id === 'across'} />

@@ -1,13 +1,12 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
-import type { BoardAction } from '../engine/board.ts';
-import type { BoardState } from '../engine/board-state.ts';
+import type { BoardAction, boardEngine } from '../engine/board.ts';
 import type { Cut } from '../engine/cuts.ts';
 import CutBoard from './CutBoard.svelte';
 import { LineEditor, listTools } from './line-editor.svelte.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const board = $derived(frame.state as BoardState);
+const { frame, scenario, controller }: StageProps<typeof boardEngine> = $props();
+const board = $derived(frame.state);
 const act = (action: BoardAction) => controller?.act(action);
 
 const editor = new LineEditor((edit) => act({ type: 'edit', edit }));
@@ -31,7 +30,7 @@ function choose({ currentTarget: select }: { currentTarget: HTMLSelectElement })
 }
 </script>
 
-<CutBoard view={board} label={scenario.engine.caption(board, frame.events)} editor={controller && editor} onwatch={controller && watch} />
+<CutBoard view={board} editor={controller && editor} onwatch={controller && watch} />
 <div class="bar by-hand" data-destructive={board.config.isHidden}>
   {#if controller && (board.run || board.showsPairs)}
     <button type="button" class="button" onclick={() => act({ type: 'tiles', pairs: false })}>Back to every cut</button>

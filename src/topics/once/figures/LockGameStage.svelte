@@ -2,16 +2,16 @@
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { type LockEvent, WORKER_NAMES } from '../engine/lock.ts';
-import type { LockBoardState } from '../engine/lock-board.ts';
+import { WORKER_NAMES } from '../engine/lock.ts';
+import type { lockBoardEngine } from '../engine/lock-board.ts';
 import LockScene from './LockScene.svelte';
 import OrderStrip from './OrderStrip.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const board = $derived(frame.state as LockBoardState);
+const { frame, scenario, controller }: StageProps<typeof lockBoardEngine> = $props();
+const board = $derived(frame.state);
 const moves = $derived(
   WORKER_NAMES.map((name, worker) => {
-    const action = { type: 'step', worker };
+    const action = { type: 'step', worker } as const;
     const refusal = scenario.engine.refusalReason(board, action);
     const label = refusal ?? scenario.engine.describe(board, action);
     return { name: `step-${name}`, label, action, isDisabled: refusal !== null };
@@ -20,9 +20,9 @@ const moves = $derived(
 </script>
 
 <div>
-  <Stage label={scenario.engine.caption(board, frame.events)} height={196}>
+  <Stage height={196}>
     {#snippet picture()}
-      <LockScene lock={board.lock} event={frame.events.at(-1) as LockEvent | undefined} />
+      <LockScene lock={board.lock} event={frame.events.at(-1)} />
       <OrderStrip {board} y={172} />
     {/snippet}
   </Stage>

@@ -5,8 +5,7 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { LockEvent } from '../engine/lock.ts';
-import { type LockBoardState, spellOrder } from '../engine/lock-board.ts';
+import { type lockBoardEngine, spellOrder } from '../engine/lock-board.ts';
 import {
   countVerdict,
   createOrderConfig,
@@ -17,8 +16,8 @@ import LockScene from './LockScene.svelte';
 import OrderStrip from './OrderStrip.svelte';
 
 /** One order of the two workers, above a tile for each order. */
-const { frame, scenario, controller }: StageProps = $props();
-const board = $derived(frame.state as LockBoardState);
+const { frame, controller }: StageProps<typeof lockBoardEngine> = $props();
+const board = $derived(frame.state);
 const fence = $derived(board.lock.config.fence);
 const outcomes = $derived(runAllOrders(createOrderConfig(fence)));
 
@@ -49,9 +48,9 @@ function watch({ order }: OrderOutcome) {
 </script>
 
 <div class="lock">
-  <Stage label={scenario.engine.caption(board, frame.events)} height={334}>
+  <Stage height={334}>
     {#snippet picture()}
-      <LockScene lock={board.lock} event={frame.events.at(-1) as LockEvent | undefined} />
+      <LockScene lock={board.lock} event={frame.events.at(-1)} />
       <OrderStrip {board} y={168} />
       {#each outcomes as { order, verdict }, i (order)}
         {@const { tone, mark } = VERDICTS[verdict]}

@@ -1,12 +1,12 @@
 <script lang="ts">
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { MendState } from '../games/mend.ts';
+import type { mendEngine } from '../games/mend.ts';
 import CutBoard from './CutBoard.svelte';
 import { LineEditor, listTools, type Tool } from './line-editor.svelte.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const game = $derived(frame.state as MendState);
+const { frame, controller }: StageProps<typeof mendEngine> = $props();
+const game = $derived(frame.state);
 
 const editor = new LineEditor((edit) => controller?.act({ type: 'edit', edit }));
 $effect(() => {
@@ -20,11 +20,11 @@ const moves = $derived([
   ),
   ...(game.config.lockedLine === 'charge' ? [CONCEDE] : []),
 ]);
-const act = (action: unknown) =>
-  action ? editor.choose(action as Tool['action']) : controller?.act({ type: 'concede' });
+const act = (action: Tool['action'] | null) =>
+  action ? editor.choose(action) : controller?.act({ type: 'concede' });
 </script>
 
-<CutBoard view={{ subject: game.subject }} label={scenario.engine.caption(game, frame.events)} editor={controller && editor} hasOwnPrompt />
+<CutBoard view={{ subject: game.subject }} editor={controller && editor} hasOwnPrompt />
 <div class="tools">
   <div class:covered={editor.prompt}><MoveButtons {moves} act={controller && act} /></div>
   <div class:shown={editor.prompt}>

@@ -3,12 +3,13 @@ import { withCustomConfig } from '#core/engine.ts';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
+import type { boardEngine } from '../engine/board.ts';
 import { EXAMPLES } from '../paste/examples.ts';
 import { findOverride, OVERRIDES, setOverride } from '../paste/handler-text.ts';
 import { yourHandler } from '../scenarios/yours.ts';
 
 /** Field for a handler. A meaning that is set by hand is written into its text, as a comment. */
-const { open }: FigureControlsProps = $props();
+const { open }: FigureControlsProps<typeof boardEngine> = $props();
 
 let paste: PasteField;
 let answer = $state.raw<Answer | null>(null);

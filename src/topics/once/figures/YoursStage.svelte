@@ -2,8 +2,7 @@
 import { withCustomConfig } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
 import type { StageProps } from '#player/stage.ts';
-import type { BoardAction } from '../engine/board.ts';
-import type { BoardState } from '../engine/board-state.ts';
+import type { BoardAction, boardEngine } from '../engine/board.ts';
 import { type Cut, listBadCuts } from '../engine/cuts.ts';
 import { findMend } from '../engine/mend-search.ts';
 import {
@@ -18,8 +17,8 @@ import { withRevelation, type YoursConfig } from '../scenarios/yours.ts';
 import CutBoard from './CutBoard.svelte';
 import { LineEditor, listTools } from './line-editor.svelte.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const board = $derived(frame.state as BoardState);
+const { frame, scenario, controller }: StageProps<typeof boardEngine> = $props();
+const board = $derived(frame.state);
 const { program } = $derived(board.subject);
 const { locked } = $derived(board.config as YoursConfig);
 const act = (action: BoardAction) => controller?.act(action);
@@ -88,7 +87,7 @@ function watch(cuts: readonly Cut[]) {
 }
 </script>
 
-<CutBoard view={board} label={scenario.engine.caption(board, frame.events)} editor={controller && editor} onwatch={controller && watch} />
+<CutBoard view={board} editor={controller && editor} onwatch={controller && watch} />
 <div class="bar by-hand">
   {#if controller && (board.run || board.showsPairs)}
     <button type="button" class="button" onclick={() => act({ type: 'tiles', pairs: false })}>Back to every cut</button>

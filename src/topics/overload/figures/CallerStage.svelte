@@ -3,13 +3,12 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import type { LanesState } from '../engine/lanes.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { FOLLOWED } from '../scenarios/stop.ts';
+import { type callerEngine, FOLLOWED } from '../scenarios/stop.ts';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario }: StageProps = $props();
-const { traces, now } = $derived(frame.state as LanesState);
+const { frame }: StageProps<typeof callerEngine> = $props();
+const { traces, now } = $derived(frame.state);
 const trace = $derived(traces[0]!);
 const getTime = interpolate(() => now);
 const request = $derived(trace.requests[FOLLOWED]!);
@@ -24,7 +23,7 @@ const getSpan = (from: number, to: number) => ({
 });
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={ROWS.top + 2 * ROWS.step} hasLaneNames>
+<Stage height={ROWS.top + 2 * ROWS.step} hasLaneNames>
   {#snippet picture()}
     <text class="you" y="17">The blue tries are yours</text>
     <text class="small mono" x="100%" y="90" text-anchor="end">{formatSeconds(getTime())}</text>

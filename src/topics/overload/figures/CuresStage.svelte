@@ -4,11 +4,11 @@ import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import { CURE_IDS, CURE_STOP, CURES } from '../engine/cures.ts';
-import { type CuresState, describeOutcome, MAX_ROWS, SHOWN_SECONDS } from '../scenarios/cure.ts';
+import { type curesEngine, describeOutcome, MAX_ROWS, SHOWN_SECONDS } from '../scenarios/cure.ts';
 import CohortColumns from './CohortColumns.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { rows, pickCount } = $derived(frame.state as CuresState);
+const { frame, controller }: StageProps<typeof curesEngine> = $props();
+const { rows, pickCount } = $derived(frame.state);
 const getPickCount = interpolate(() => pickCount);
 
 const ROW = { top: 24, pitch: 53, columnsY: 22, height: 24 };
@@ -23,12 +23,12 @@ const progress = $derived(Math.min(1, Math.max(0, getPickCount() - pickCount + 1
 const scroll = $derived(pickCount < MAX_ROWS ? 0 : 1 - progress);
 
 function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
-  controller?.act({ type: 'cure', cure: select.value });
+  controller?.act({ type: 'cure', cure: select.value as (typeof CURE_IDS)[number] });
   select.value = '';
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={336}>
+<Stage height={336}>
   {#snippet picture()}
     <text class="soft" x={stop.x} y="10">stop</text>
     <rect class="wall" {...stop} y="15" height="5" rx="2" />

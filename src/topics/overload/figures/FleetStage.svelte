@@ -7,15 +7,15 @@ import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { COPY_CAP, type FleetConfig, type FleetState, SERVER_COUNT } from '../engine/fleet.ts';
+import { COPY_CAP, type FleetConfig, type fleetEngine, SERVER_COUNT } from '../engine/fleet.ts';
 import { formatLatency, formatShare } from '../engine/latency.ts';
 import { LOAD_RANGE } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 import TryTile from './TryTile.svelte';
 
 /** Twenty servers above their queues, the share of copies by second, and the response times. */
-const { frame, scenario, controller }: StageProps = $props();
-const { config, samples, position } = $derived(frame.state as FleetState);
+const { frame, scenario, controller }: StageProps<typeof fleetEngine> = $props();
+const { config, samples, position } = $derived(frame.state);
 const sample = $derived(samples[position]!);
 
 const TILE = { size: 21, runningY: 36, queueY: 65, pitch: 23 };
@@ -48,7 +48,7 @@ async function rerun(change: Partial<FleetConfig>) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={326}>
+<Stage height={326}>
   {#snippet picture()}
     <text class="heading" y="14">{config.load} % load</text>
     <text class="detail" x="100%" y="14" text-anchor="end">{formatInteger(sample.queuedCount)} tries in the lines</text>

@@ -4,12 +4,12 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { LOADS, type LoadPoint, type LoadState, STEP_MS } from '../engine/load-steps.ts';
+import { LOADS, type LoadPoint, type loadEngine, STEP_MS } from '../engine/load-steps.ts';
 import { toRate } from '../engine/presets.ts';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { points, trace } = $derived(frame.state as LoadState);
+const { frame, controller }: StageProps<typeof loadEngine> = $props();
+const { points, trace } = $derived(frame.state);
 const current = $derived(points.at(-1)!);
 
 /** Vertical positions of the shares 1 and 0. */
@@ -21,7 +21,7 @@ const toY = ({ share }: Pick<LoadPoint, 'share'>): number =>
 const segments = $derived(points.slice(1).map((to, i) => ({ from: points[i]!, to })));
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={336} hasLaneNames>
+<Stage height={336} hasLaneNames>
   {#snippet picture()}
     <text class="heading" y="17">{Math.round(toRate(current.load))} callers a second</text>
     <ServerLane {trace} now={points.length * STEP_MS} name="try" y={0} />
@@ -51,7 +51,7 @@ const segments = $derived(points.slice(1).map((to, i) => ({ from: points[i]!, to
   {#snippet overlay()}
     {#if controller}
       <p>
-        <Slider label="Load" min={0} max={LOADS.length - 1} value={LOADS.findIndex((load) => load === current.load)} format={(i) => `${LOADS[i]} %`} onchange={(i) => controller.act({ type: 'load', load: LOADS[i] })} />
+        <Slider label="Load" min={0} max={LOADS.length - 1} value={LOADS.findIndex((load) => load === current.load)} format={(i) => `${LOADS[i]} %`} onchange={(i) => controller.act({ type: 'load', load: LOADS[i]! })} />
       </p>
     {/if}
   {/snippet}

@@ -16,10 +16,10 @@ import {
   type Tile,
 } from '../engine/map.ts';
 import { formatSeconds, SMALL_SERVER } from '../engine/presets.ts';
-import { isRecovering, MAP_VIEWS, type MapState, tileScenario } from '../scenarios/map.ts';
+import { isRecovering, MAP_VIEWS, type mapEngine, tileScenario } from '../scenarios/map.ts';
 
-const { frame, scenario, controller, height }: StageProps & { height: number } = $props();
-const view = $derived(MAP_VIEWS[(frame.state as MapState).view]!);
+const { frame, controller, height }: StageProps<typeof mapEngine> & { height: number } = $props();
+const view = $derived(MAP_VIEWS[frame.state.view]!);
 const { policy } = $derived(view);
 /** The reader's choice of whether the laws are drawn; `null` leaves it to the frame. */
 let lawsChoice = $state<boolean | null>(null);
@@ -67,7 +67,7 @@ async function play(tile: Tile) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} {height}>
+<Stage {height}>
   {#snippet picture()}
     {#if !controller && policy}
       <text class="strong" x={toPercent(GRID.left)} y="30">{MAP_POLICIES[policy].label}</text>

@@ -1,12 +1,16 @@
 <script lang="ts">
-import type { StageProps } from '#player/stage.ts';
+import type { AnyStageProps } from '#player/stage.ts';
 import { mapScenario } from '../scenarios/map.ts';
 import MapGrid from './MapGrid.svelte';
 import MapTile from './MapTile.svelte';
 
-const props: StageProps = $props();
+// The map and its tiles have different engines. The views below are typed by one each.
+const props: AnyStageProps = $props();
 const HEIGHT_PX = 336;
-const View = $derived(props.scenario.id === mapScenario.id ? MapGrid : MapTile);
 </script>
 
-<View {...props} height={HEIGHT_PX} />
+{#if props.scenario.id === mapScenario.id}
+  <MapGrid {...props} height={HEIGHT_PX} />
+{:else}
+  <MapTile {...props} height={HEIGHT_PX} />
+{/if}

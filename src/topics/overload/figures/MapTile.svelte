@@ -2,16 +2,15 @@
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import type { LanesState } from '../engine/lanes.ts';
-import { MAP_POLICIES, type Tile } from '../engine/map.ts';
+import { MAP_POLICIES } from '../engine/map.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { MAP_VIEWS, mapScenario } from '../scenarios/map.ts';
+import { MAP_VIEWS, mapScenario, type tileEngine } from '../scenarios/map.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario, controller, height }: StageProps & { height: number } = $props();
-const { traces, config, now: frameTime } = $derived(frame.state as LanesState<Tile>);
+const { frame, controller, height }: StageProps<typeof tileEngine> & { height: number } = $props();
+const { traces, config, now: frameTime } = $derived(frame.state);
 const trace = $derived(traces[0]!);
 /** Steps shorter than this move single tiles; longer ones run the clock. */
 const MIN_SWEEP_MS = 80;
@@ -20,7 +19,7 @@ const now = $derived(getTime());
 const mapFrame = $derived(MAP_VIEWS.findIndex(({ policy }) => policy === config.policy));
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} {height} hasLaneNames>
+<Stage {height} hasLaneNames>
   {#snippet picture()}
     <text class="strong" y="82">Stops for {formatSeconds(config.stop)} at {config.load} % load</text>
     <ServerLane {trace} {now} name="try" y={66} />

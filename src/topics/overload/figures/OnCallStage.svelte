@@ -11,15 +11,15 @@ import {
   isPlanFinal,
   LOCKED_LEVERS,
   ON_CALL_END,
-  type OnCallState,
+  type onCallEngine,
   PAGED_AT,
   playPlan,
 } from '../games/on-call.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const game = $derived(frame.state as OnCallState);
+const { frame, controller }: StageProps<typeof onCallEngine> = $props();
+const game = $derived(frame.state);
 const getTime = interpolate(() => game.now);
 const now = $derived(getTime());
 const isJudged = $derived(isOnCallJudged(game));
@@ -36,7 +36,7 @@ function getNote(lever: LeverId): string {
 }
 </script>
 
-<Stage label={scenario.engine.caption(game, frame.events)} height={138} hasLaneNames>
+<Stage height={138} hasLaneNames>
   {#snippet picture()}
     <text class="small" y="17">Broken tiles: their callers have left</text>
     <ServerLane trace={game.trace} {now} name="try" y={0} />

@@ -8,14 +8,14 @@ import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import { countSlowPages, type FanOutState, getMedianPage } from '../engine/fan-out.ts';
+import { countSlowPages, type fanOutEngine, getMedianPage } from '../engine/fan-out.ts';
 import { formatLatency } from '../engine/latency.ts';
 import { MAX_CALLS } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 
 /** The calls of one page as dots on a time axis, above the histogram of all pages. */
-const { frame, scenario, controller }: StageProps = $props();
-const state = $derived(frame.state as FanOutState);
+const { frame, scenario, controller }: StageProps<typeof fanOutEngine> = $props();
+const state = $derived(frame.state);
 const { config, callSummary, firstCalls, pageTimes, pageCount } = $derived(state);
 const getTime = interpolate(() => state.now);
 const getPageCount = interpolate(() => pageCount);
@@ -52,7 +52,7 @@ async function setCalls(calls: number) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(state, frame.events)} height={334}>
+<Stage height={334}>
   {#snippet picture()}
     <text class="heading" y="16">One page, {config.calls === 1 ? 'one call' : `${config.calls} calls`}</text>
     <text class="detail" x="100%" y="16" text-anchor="end">{pageCount > 0 && getTime() === state.now ? 'took' : 'waiting'} {formatLatency(getTime())}</text>

@@ -9,16 +9,15 @@ import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import { HEDGE_AFTER_MS } from '../engine/fleet.ts';
-import type { LanesState } from '../engine/lanes.ts';
 import { formatLatency } from '../engine/latency.ts';
 import { getContents } from '../engine/measure.ts';
-import type { RaceConfig } from '../scenarios/tail.ts';
+import type { RaceConfig, raceEngine } from '../scenarios/tail.ts';
 import PictureSettings from './PictureSettings.svelte';
 import TryTile from './TryTile.svelte';
 
 /** Two servers, each with its queue and a timeline of its work, below the first caller's wait. */
-const { frame, scenario, controller }: StageProps = $props();
-const { traces, config, now } = $derived(frame.state as LanesState<RaceConfig>);
+const { frame, scenario, controller }: StageProps<typeof raceEngine> = $props();
+const { traces, config, now } = $derived(frame.state);
 const trace = $derived(traces[0]!);
 const request = $derived(trace.requests[0]!);
 const getTime = interpolate(() => now);
@@ -51,7 +50,7 @@ async function setCause(cause: RaceConfig['cause']) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={322} hasLaneNames>
+<Stage height={322} hasLaneNames>
   {#snippet picture()}
     <text class="lane" x={LANES.machineX} y="41" text-anchor="middle">you</text>
     <rect class="well" y="24" width="100%" height="24" rx="4" />

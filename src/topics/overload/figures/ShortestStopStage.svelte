@@ -8,11 +8,11 @@ import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { LAST_MOMENT, MAX_TENTHS, MOMENTS, type StopGameState } from '../games/shortest-stop.ts';
+import { LAST_MOMENT, MAX_TENTHS, MOMENTS, type stopGameEngine } from '../games/shortest-stop.ts';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const game = $derived(frame.state as StopGameState);
+const { frame, controller }: StageProps<typeof stopGameEngine> = $props();
+const game = $derived(frame.state);
 const getTime = interpolate(() => game.now);
 const draft = $state({ at: 6000, tenths: 10 });
 const stop = $derived(game.stop ?? draft);
@@ -30,7 +30,7 @@ function pickMoment({ currentTarget, clientX }: MouseEvent & { currentTarget: El
 }
 </script>
 
-<Stage label={scenario.engine.caption(game, frame.events)} height={CHART.bottom + 26} hasLaneNames>
+<Stage height={CHART.bottom + 26} hasLaneNames>
   {#snippet picture()}
     <text class="small" y="17">It serves 40 a second; about 26 come</text>
     <ServerLane trace={game.trace} now={getTime()} name="try" y={0} />

@@ -5,15 +5,14 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import type { LanesState } from '../engine/lanes.ts';
 import { countCohorts, countRecentAnswers } from '../engine/measure.ts';
 import { formatSeconds } from '../engine/presets.ts';
-import { MAX_STOP_MS, type StopsConfig, TRY_COUNTS } from '../scenarios/stop.ts';
+import { MAX_STOP_MS, type StopsConfig, type stopsEngine, TRY_COUNTS } from '../scenarios/stop.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { traces, config, now: frameTime } = $derived(frame.state as LanesState<StopsConfig>);
+const { frame, scenario, controller }: StageProps<typeof stopsEngine> = $props();
+const { traces, config, now: frameTime } = $derived(frame.state);
 /** Steps shorter than this move single tiles; longer ones run the clock. */
 const MIN_SWEEP_MS = 80;
 const getTime = interpolate(() => frameTime, MIN_SWEEP_MS);
@@ -28,7 +27,7 @@ async function rerun(change: Partial<StopsConfig>) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={2 * LANE_HEIGHT_PX - 16} hasLaneNames>
+<Stage height={2 * LANE_HEIGHT_PX - 16} hasLaneNames>
   {#snippet picture()}
     {#each traces as trace, lane (lane)}
       {@const y = lane * LANE_HEIGHT_PX}

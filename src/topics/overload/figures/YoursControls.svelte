@@ -4,16 +4,15 @@ import { withCustomConfig } from '#core/engine.ts';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
-import type { LanesState } from '../engine/lanes.ts';
 import { PRODUCT_IDS, PRODUCT_NAMES, type ProductId } from '../engine/products.ts';
 import type { Service } from '../engine/service.ts';
 import type { YoursConfig } from '../engine/yours-config.ts';
-import { yoursScenarios } from '../scenarios/yours.ts';
+import { type yoursEngine, yoursScenarios } from '../scenarios/yours.ts';
 
 /** Fields for five numbers. They write lines into the paste field, whose text alone is answered. */
-const { frame, open, controller }: FigureControlsProps = $props();
+const { frame, open, controller }: FigureControlsProps<typeof yoursEngine> = $props();
 const [scenario] = yoursScenarios;
-const { config } = $derived(frame!.state as LanesState<YoursConfig>);
+const { config } = $derived(frame!.state);
 
 /** Fields by key: label, words of the line, and unit. */
 const FIELDS = {

@@ -3,17 +3,16 @@ import { withCustomConfig } from '#core/engine.ts';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import type { LanesState } from '../engine/lanes.ts';
 import { countCohorts } from '../engine/measure.ts';
 import { formatAmount, formatDuration } from '../engine/quantities.ts';
 import { isEmergency, REMEDIES, type RemedyId } from '../engine/remedies.ts';
 import { MODEL_TIMEOUT, toModel } from '../engine/service.ts';
-import type { YoursConfig } from '../engine/yours-config.ts';
+import type { yoursEngine } from '../scenarios/yours.ts';
 import CohortColumns from './CohortColumns.svelte';
 import ServerLane from './ServerLane.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { traces, config, now: frameTime } = $derived(frame.state as LanesState<YoursConfig>);
+const { frame, scenario, controller }: StageProps<typeof yoursEngine> = $props();
+const { traces, config, now: frameTime } = $derived(frame.state);
 /** Steps shorter than this move single tiles; longer ones run the clock. */
 const MIN_SWEEP_MS = 80;
 const getTime = interpolate(() => frameTime, MIN_SWEEP_MS);
@@ -32,7 +31,7 @@ async function playRemedy(remedy: string) {
 const hasMenu = $derived(controller !== undefined && config.remedies.length > 0);
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={2 * LANE_HEIGHT_PX - 24} hasLaneNames>
+<Stage height={2 * LANE_HEIGHT_PX - 24} hasLaneNames>
   {#snippet picture()}
     <text class="heading" y="17">{nameStop(0)}</text>
     {#if !hasMenu}<text class="heading" y={LANE_HEIGHT_PX + 17}>{nameLower(config.remedy)}</text>{/if}

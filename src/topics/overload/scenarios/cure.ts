@@ -55,7 +55,7 @@ const { row, engine } = createEngineTables<
   { readonly kind: 'recovery' | 'failure' }
 >();
 
-const curesEngine = engine({
+export const curesEngine = engine({
   init: (_, seed) => ({ seed, rows: [simulateRow('none', seed)], pickCount: 0 }),
   actions: {
     cure: row(

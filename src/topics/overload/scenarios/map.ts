@@ -88,7 +88,7 @@ export interface MapState {
 const mapCourse = ({ view }: MapState): { type: 'next' } | null =>
   view + 1 < MAP_VIEWS.length ? { type: 'next' } : null;
 
-const mapEngine = createEngineTables<null, MapState, { readonly kind: 'view' }>().engine({
+export const mapEngine = createEngineTables<null, MapState, { readonly kind: 'view' }>().engine({
   init: () => ({ view: 0 }),
   actions: {
     next: {
@@ -142,7 +142,7 @@ function captionTile(state: LanesState<Tile>): string | null {
   return `It is back ${seconds === 0 ? 'at once' : `about ${seconds} s after the stop`}, and has lost ${cost}.`;
 }
 
-const tileEngine = createLanesEngine<Tile>({
+export const tileEngine = createLanesEngine<Tile>({
   toLanes: (tile) => [{ ...getTileSettings(tile), until: PLAYED_MS }],
   caption: captionTile,
 });

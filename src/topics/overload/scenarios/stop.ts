@@ -31,7 +31,7 @@ function captionStops(state: LanesState<StopsConfig>): string | null {
   return `Both answer again. The upper one has lost ${lost[0]}, and the lower one ${lost[1]}.`;
 }
 
-const stopsEngine = createLanesEngine<StopsConfig>({
+export const stopsEngine = createLanesEngine<StopsConfig>({
   toLanes: ({ stops, tries }) =>
     stops.map((duration) => withStop({ ...SMALL_SERVER, retries: tries - 1 }, STOP_AT, duration)),
   caption: captionStops,
@@ -124,7 +124,7 @@ const STORY: readonly (readonly [kind: LaneEvent['kind'], number: number, captio
   ],
 ];
 
-const callerEngine = createLanesEngine<null>({
+export const callerEngine = createLanesEngine<null>({
   toLanes: () => [SLOW_SERVER],
   story: { label: 'Your tries', includes: (event) => isFollowed(event) || event.kind === 'wake' },
   levers: ['newest-first', 'twice-the-workers', 'empty-line', 'retries-off'],

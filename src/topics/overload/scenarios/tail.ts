@@ -95,7 +95,7 @@ function captionRace({ traces, now }: LanesState, events: readonly LaneEvent[]):
     : 'So that caller’s timer runs out too. One second try has led to another.';
 }
 
-const raceEngine = createLanesEngine<RaceConfig>({
+export const raceEngine = createLanesEngine<RaceConfig>({
   toLanes: ({ cause }) => [
     {
       servers: 2,

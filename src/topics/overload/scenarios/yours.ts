@@ -35,7 +35,7 @@ function describeLane(state: LanesState<YoursConfig>, lane: number): string {
   return countLost(trace, now) === 0 ? 'has lost nobody' : 'answers everybody again';
 }
 
-const engine = createLanesEngine<YoursConfig>({
+export const yoursEngine = createLanesEngine<YoursConfig>({
   toLanes,
   levers: [],
   story: { label: 'Timeout', includes: ({ kind }) => ['tick', 'stop', 'wake'].includes(kind) },
@@ -49,7 +49,7 @@ const engine = createLanesEngine<YoursConfig>({
   },
 });
 
-const yourService = defineScenario(engine, {
+const yourService = defineScenario(yoursEngine, {
   id: 'your-service',
   title: 'Your own service',
   summary: 'Five numbers give the stop that ends a service, and each remedy is played against it.',

@@ -1,6 +1,5 @@
 <script lang="ts">
 import type { Snippet } from 'svelte';
-import type { AnyFrame } from '#core/timeline.ts';
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -8,10 +7,11 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { gameEngine } from '../engine/game/engine.ts';
 import { getLeader } from '../engine/game/messages.ts';
 import type { GameAction } from '../engine/game/types.ts';
 import BoardPanel from './board/BoardPanel.svelte';
-import { type CellView, createBoardView, type GameFrame } from './board/board-view.ts';
+import { type CellView, createBoardView } from './board/board-view.ts';
 import {
   createFeedbackView,
   createNoViolationView,
@@ -22,7 +22,7 @@ import { toPlainView } from './board/plain-view.ts';
 import { getValueColour } from './colours.ts';
 import ReasonMark from './ReasonMark.svelte';
 
-interface Props extends StageProps {
+interface Props extends StageProps<typeof gameEngine> {
   /** Content below the panel. */
   more?: Snippet;
   /** Whether the picture is reduced by `toPlainView`. */
@@ -30,13 +30,15 @@ interface Props extends StageProps {
 }
 
 /** A row for each acceptor, a column for each ballot, and what each has voted. */
-const { frame, frames, scenario, controller, more, isPlain = false }: Props = $props();
-const gameState = $derived((frame as GameFrame).state);
-const view = $derived(createBoardView(frame as GameFrame, controller?.selection.ballot));
+const { frame, frames, controller, more, isPlain = false }: Props = $props();
+const gameState = $derived(frame.state);
+const view = $derived(createBoardView(frame, controller?.selection.ballot));
 const pictureView = $derived(isPlain ? toPlainView(view) : view);
-const refusedAction = $derived((controller?.refusedAction?.action ?? null) as GameAction | null);
+const refusedAction = $derived(controller?.refusedAction?.action ?? null);
 /** Search status after a forced action, and the frame of that action. */
-let outcome = $state.raw<{ readonly at: AnyFrame; readonly feedback: FeedbackView } | null>(null);
+let outcome = $state.raw<{ readonly at: typeof frame; readonly feedback: FeedbackView } | null>(
+  null,
+);
 const feedback = $derived(
   outcome?.at === frame && !refusedAction
     ? outcome.feedback
@@ -96,17 +98,13 @@ function pressCell(cell: CellView) {
   if (cell.intent.type !== 'choose') return controller?.act(cell.intent);
   controller?.select('ballot', cell.ballot);
   // No proposal is legal yet: attempt one to show the refusal.
-  const { options } = createFeedbackView(
-    gameState,
-    createBoardView(frame as GameFrame, cell.ballot),
-    null,
-  );
+  const { options } = createFeedbackView(gameState, createBoardView(frame, cell.ballot), null);
   if (!options.some((option) => option.isLegal))
     controller?.act({ type: 'propose', ballot: cell.ballot, value: 0 });
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + rowHeight * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
+<Stage height={HEADER_HEIGHT + rowHeight * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#if pictureView.focusedBallot !== null}
       <rect class="focus" data-shared-id="focus" x={left(pictureView.focusedBallot)} {width} y="1" height={HEADER_HEIGHT + rowHeight * view.rows.length - 2} rx="5" />
@@ -162,7 +160,7 @@ function pressCell(cell: CellView) {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <BoardPanel {feedback} {view} frames={frames as readonly GameFrame[]} state={gameState} {controller} onbreak={breakRule} />
+    <BoardPanel {feedback} {view} frames={frames} state={gameState} {controller} onbreak={breakRule} />
     {@render more?.()}
   {/snippet}
 </Stage>

@@ -1,8 +1,8 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { gameEngine } from '../engine/game/engine.ts';
 import { memberName } from '../engine/game/names.ts';
 import type { GameAction, MessageKey } from '../engine/game/types.ts';
-import type { GameFrame } from './board/board-view.ts';
 import { createLocalView, describeGlobalOutcome } from './fog/local-view.ts';
 import { createMessageRows } from './fog/messages-view.ts';
 import MessageTable from './table/MessageTable.svelte';
@@ -10,34 +10,32 @@ import Tools from './table/Tools.svelte';
 import type { MessageView } from './table/table-view.ts';
 
 /** Figure with per-message delivery, optionally limited to one member's local view. */
-const { frame, scenario, controller }: StageProps = $props();
-const gameFrame = $derived(frame as GameFrame);
+const { frame, controller }: StageProps<typeof gameEngine> = $props();
 /** Member whose local view is displayed; ignored if the model has no such member. */
 let selectedMember = $state<number | null>(null);
 const observer = $derived(
-  selectedMember !== null && selectedMember < gameFrame.state.config.board.acceptors
+  selectedMember !== null && selectedMember < frame.state.config.board.acceptors
     ? selectedMember
     : null,
 );
 const TOOLS = ['deliver', 'hold', 'copy', 'lose'] as const;
 let tool = $state<(typeof TOOLS)[number]>('deliver');
 const knowledge = $derived(
-  observer === null ? [] : createLocalView(gameFrame, observer, undefined).summary,
+  observer === null ? [] : createLocalView(frame, observer, undefined).summary,
 );
 
-function applyTool({ message, isHeld }: MessageView): void {
+function applyTool({ message, isHeld }: MessageView<MessageKey>): void {
   const type = { deliver: 'deliver', hold: 'hold', copy: 'duplicate', lose: 'drop' } as const;
   const action: GameAction = {
     type: isHeld && tool === 'hold' ? 'release' : type[tool],
-    ...(message as MessageKey),
+    ...message,
   };
   controller?.act(action);
 }
 </script>
 
 <MessageTable
-  label={scenario.engine.caption(frame.state, frame.events)}
-  rows={createMessageRows(gameFrame, observer)}
+  rows={createMessageRows(frame, observer)}
   messageAction={controller ? tool : null}
   onmessage={applyTool}
   onmachine={controller && (({ member }) => (selectedMember = selectedMember === member ? null : member))}
@@ -48,10 +46,10 @@ function applyTool({ message, isHeld }: MessageView): void {
       {#if controller}<Tools tools={TOOLS} bind:tool label="What to do with a message that you press" />{/if}
       <div class="known">
         {#if observer === null}
-          <p>{describeGlobalOutcome(gameFrame.state, null)}{#if controller}&ensp;Press a machine to see what it knows.{/if}</p>
+          <p>{describeGlobalOutcome(frame.state, null)}{#if controller}&ensp;Press a machine to see what it knows.{/if}</p>
         {:else}
           <h3>What {memberName(observer)} knows</h3>
-          <p>{knowledge.join(' ')} {describeGlobalOutcome(gameFrame.state, observer)}</p>
+          <p>{knowledge.join(' ')} {describeGlobalOutcome(frame.state, observer)}</p>
         {/if}
       </div>
     </div>

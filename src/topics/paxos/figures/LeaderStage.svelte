@@ -5,14 +5,14 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { leaderEngine } from '../engine/leader/engine.ts';
 import { BALLOT, LEADER, MODEL } from '../engine/leader/position.ts';
-import type { LeaderState } from '../engine/leader/types.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import { valueName } from '../engine/spec/names.ts';
 import { getValueColour } from './colours.ts';
 import { createLeaderRows } from './leader/leader-view.ts';
 
-interface Props extends StageProps {
+interface Props extends StageProps<typeof leaderEngine> {
   /** Handler of the value buttons. Default: the action `choose`. */
   onchoose?: (value: number) => void;
 }
@@ -24,7 +24,7 @@ const {
   controller,
   onchoose = (value) => controller?.act({ type: 'choose', value }),
 }: Props = $props();
-const leaderState = $derived(frame.state as LeaderState);
+const leaderState = $derived(frame.state);
 const rows = $derived(createLeaderRows(leaderState));
 const hasDisagreement = $derived(
   new Set(listChosen(leaderState.spec).map(({ value }) => value)).size > 1,

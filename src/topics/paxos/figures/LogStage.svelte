@@ -4,8 +4,9 @@ import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { RefusedAction, StageProps } from '#player/stage.ts';
+import type { logEngine } from '../engine/log/engine.ts';
 import { memberName, slotName } from '../engine/log/names.ts';
-import { type LogAction, rules } from '../engine/log/rules.ts';
+import { rules } from '../engine/log/rules.ts';
 import { type Command, NO_OP } from '../engine/log/types.ts';
 import FeedbackPanel from './log/FeedbackPanel.svelte';
 import {
@@ -21,15 +22,15 @@ import { createLogView, type LogFrame } from './log/log-view.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 /** A row for each member's copy of the log, a column for each slot. */
-const { frame, scenario, controller }: StageProps = $props();
-const logState = $derived((frame as LogFrame).state);
-const view = $derived(createLogView(frame as LogFrame));
+const { frame, controller }: StageProps<typeof logEngine> = $props();
+const logState = $derived(frame.state);
+const view = $derived(createLogView(frame));
 const leader = $derived(view.rows.find((row) => row.isLeader)?.member ?? null);
 
 /** Menu opened for a slot or member. Another frame closes it; a later refusal takes precedence. */
 interface OpenMenu {
   readonly state: LogFrame['state'];
-  readonly priorRefusal: RefusedAction | null | undefined;
+  readonly priorRefusal: RefusedAction<typeof logEngine> | null | undefined;
   readonly slot?: number;
   readonly member?: number;
 }
@@ -40,7 +41,7 @@ const refusal = $derived(
     ? null
     : controller?.refusedAction,
 );
-const refusedAction = $derived((refusal?.action ?? null) as LogAction | null);
+const refusedAction = $derived(refusal?.action ?? null);
 const feedback = $derived(
   createLogFeedback(logState, {
     refusedAction,
@@ -88,7 +89,7 @@ function pickMember(member: number) {
   </svg>
 {/snippet}
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={footerY + 38} hasLaneNames overlay={controller && presses}>
+<Stage height={footerY + 38} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each view.columns as { slot } (slot)}
       <text class="strong mono" x={centre(slot)} y="16" text-anchor="middle">{slot + 1}</text>

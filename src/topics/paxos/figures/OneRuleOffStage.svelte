@@ -5,10 +5,12 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { gameEngine } from '../engine/game/engine.ts';
 import { valueName } from '../engine/game/names.ts';
+import type { GameAction } from '../engine/game/types.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import { listMembers } from '../engine/spec/model-config.ts';
-import { type CellView, createBoardView, type GameFrame } from './board/board-view.ts';
+import { type CellView, createBoardView } from './board/board-view.ts';
 import { type CellMove, listCellMoves } from './board/cell-moves.ts';
 import { getValueColour } from './colours.ts';
 
@@ -16,9 +18,9 @@ import { getValueColour } from './colours.ts';
  * Board of the one-rule challenges, for newcomers: each legal move is a labelled button, and there
  * are no hints.
  */
-const { frame, scenario, controller }: StageProps = $props();
-const gameState = $derived((frame as GameFrame).state);
-const view = $derived(createBoardView(frame as GameFrame, undefined));
+const { frame, controller }: StageProps<typeof gameEngine> = $props();
+const gameState = $derived(frame.state);
+const view = $derived(createBoardView(frame, undefined));
 const hasAmnesia = $derived(gameState.config.board.broken === 'amnesia');
 const chosen = $derived(listChosen(gameState.spec));
 const hasDisagreement = $derived(new Set(chosen.map(({ value }) => value)).size > 1);
@@ -52,12 +54,13 @@ const describeMove = (name: string, ballot: number, { verb, value }: CellMove) =
 /**
  * Returns the action to attempt in a cell without legal moves, so that its refusal is displayed.
  */
-function getRefusedAction({ intent, ballot }: CellView) {
+function getRefusedAction({ intent, ballot }: CellView): GameAction | null {
   return intent?.type === 'choose' ? { type: 'propose', ballot, value: 0 } : intent;
 }
 
 /** Runs the action, and restores keyboard focus if it removed the pressed button. */
-async function act(event: Event, action: unknown) {
+async function act(event: Event, action: GameAction | null) {
+  if (action === null) return;
   const button = event.currentTarget as HTMLElement;
   const cell = button.closest('li');
   controller?.act(action);
@@ -66,7 +69,7 @@ async function act(event: Event, action: unknown) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEADER_HEIGHT + ROW_HEIGHT * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
+<Stage height={HEADER_HEIGHT + ROW_HEIGHT * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each view.columns as { ballot, leader } (ballot)}
       <text class="label ballot" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">ballot {ballot}</text>

@@ -10,15 +10,15 @@ import {
   countVotes,
   getMajorityValue,
   listViableValues,
-  type PollState,
+  type pollEngine,
 } from '../engine/majority-vote/poll.ts';
 import { getMajoritySize } from '../engine/spec/model-config.ts';
 import { NONE } from '../engine/spec/types.ts';
 import { getValueColour } from './colours.ts';
 
 /** One row per member with its vote, and below a tally per value. */
-const { frame, scenario, controller }: StageProps = $props();
-const pollState = $derived(frame.state as PollState);
+const { frame, controller }: StageProps<typeof pollEngine> = $props();
+const pollState = $derived(frame.state);
 const majority = $derived(getMajoritySize(pollState.members));
 const viableValues = $derived(listViableValues(pollState));
 const winner = $derived(getMajorityValue(pollState));
@@ -37,7 +37,7 @@ const choiceX = (value: number, share = 0.5) =>
 const tallyShift = (i: number) => `translate(${18 * (i - (majority - 1) / 2)})`;
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={tallyY + 58} hasLaneNames overlay={controller && presses}>
+<Stage height={tallyY + 58} hasLaneNames overlay={controller && presses}>
   {#snippet picture()}
     {#each range(pollState.members) as member (member)}
       {@const vote = pollState.votes[member]!}

@@ -1,9 +1,10 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { leaderEngine } from '../engine/leader/engine.ts';
 import LeaderStage from './LeaderStage.svelte';
 
 /** The leader's board outside a challenge: each value is played from the first frame to its end. */
-const props: StageProps = $props();
+const props: StageProps<typeof leaderEngine> = $props();
 
 function playProposal(value: number): void {
   const { controller } = props;

@@ -3,7 +3,7 @@ import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
-import type { BankState } from '../engine/bank.ts';
+import type { bankEngine } from '../engine/bank.ts';
 import { describeBankDisk } from '../engine/bank-captions.ts';
 import {
   analyzeRecording,
@@ -15,8 +15,8 @@ import {
 import BankCalls from './BankCalls.svelte';
 import SettingsBar from './SettingsBar.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { recording, callCount } = $derived(frame.state as BankState);
+const { frame, controller }: StageProps<typeof bankEngine> = $props();
+const { recording, callCount } = $derived(frame.state);
 const analysis = $derived(analyzeRecording(recording));
 const disks = $derived(analysis.disks[callCount]!);
 
@@ -60,7 +60,7 @@ function change(journal: string, level: string): void {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={GRID.top + GRID.height} hasLaneNames>
+<Stage height={GRID.top + GRID.height} hasLaneNames>
   {#snippet picture()}
     <BankCalls execution={analysis.execution} {callCount} />
     <text class="lane" x="-8" y={GRID.top + 15} text-anchor="end">{disks.length} {disks.length === 1 ? 'disk' : 'disks'}</text>

@@ -4,11 +4,11 @@ import { toPercent } from '#drawing/percent.ts';
 import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
+import { type checkpointsEngine, RECORD_BYTES, VOLUMES } from '../engine/checkpoints.ts';
 import SettingsBar from './SettingsBar.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const index = $derived(frame.state as number);
+const { frame, controller }: StageProps<typeof checkpointsEngine> = $props();
+const index = $derived(frame.state);
 
 const BASELINE = 196;
 const getHeight = (bytes: number) => (bytes / VOLUMES.at(-1)!.bytes) * (BASELINE - 28);
@@ -16,7 +16,7 @@ const getX = (position: number) => toPercent(position / VOLUMES.length);
 const format = (i: number) => `${formatInteger(VOLUMES[i]!.interval)} updates`;
 </script>
 
-<Stage label={scenario.engine.caption(index, frame.events)} height={BASELINE + 44}>
+<Stage height={BASELINE + 44}>
   {#snippet picture()}
     <circle cx="8" cy="11" r="5" />
     <text x="22" y="16">PostgreSQL, recorded</text>

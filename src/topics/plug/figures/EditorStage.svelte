@@ -4,13 +4,13 @@ import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { formatCall } from '../engine/calls.ts';
 import { CALL_IDS, CALLS } from '../engine/examples.ts';
-import { analyzeCalls, canFollow, type EditorState } from '../games/editor.ts';
+import { analyzeCalls, canFollow, type editorEngine } from '../games/editor.ts';
 import Desk from './Desk.svelte';
 import DiskTiles from './DiskTiles.svelte';
 import { createGrid } from './tiles.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { calls, config } = $derived(frame.state as EditorState);
+const { frame, controller }: StageProps<typeof editorEngine> = $props();
+const { calls, config } = $derived(frame.state);
 const { outcomes, execution } = $derived(analyzeCalls(calls, config.fileSystem));
 
 const HEIGHT = 196;
@@ -21,11 +21,11 @@ const moves = $derived([
   ...CALL_IDS.map((call) => ({
     name: call,
     label: formatCall(CALLS[call]),
-    action: { type: 'add', call, at: cursor },
+    action: { type: 'add', call, at: cursor } as const,
     isDisabled: !canFollow(calls.slice(0, cursor), call),
   })),
   ...(config.isSingleEdit
-    ? [{ name: 'concede', label: 'No single call helps', action: { type: 'concede' } }]
+    ? [{ name: 'concede', label: 'No single call helps', action: { type: 'concede' } as const }]
     : []),
 ]);
 </script>
@@ -44,7 +44,7 @@ const moves = $derived([
       {/each}
     </ol>
   {/snippet}
-  <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
+  <Stage height={HEIGHT}>
     {#snippet picture()}<DiskTiles {outcomes} rowCount={2} grid={createGrid(outcomes.length, HEIGHT)} />{/snippet}
   </Stage>
 </Desk>

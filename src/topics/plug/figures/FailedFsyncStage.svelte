@@ -2,11 +2,11 @@
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { type CacheState, isReadFromDisk } from '../engine/failed-fsync.ts';
+import { type failedFsyncEngine, isReadFromDisk } from '../engine/failed-fsync.ts';
 import Page from './Page.svelte';
 
-const { frame, scenario }: StageProps = $props();
-const { cache, disk, isDirty, hasFailed, history } = $derived(frame.state as CacheState);
+const { frame }: StageProps<typeof failedFsyncEngine> = $props();
+const { cache, disk, isDirty, hasFailed, history } = $derived(frame.state);
 
 const SHELF = { x: '48%', width: '52%', height: 111, diskTop: 121, pageY: 64 };
 const PAGE = { x: '74%', size: 60 };
@@ -19,7 +19,7 @@ const isCovered = $derived(hasFailed && !isRevealed);
 const isRejected = $derived(history.at(-1)?.result === 'error');
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={SHELF.diskTop + SHELF.height}>
+<Stage height={SHELF.diskTop + SHELF.height}>
   {#snippet picture()}
     <rect class="card" x="1" y="1" width="45%" height={SHELF.diskTop + SHELF.height - 2} rx="6" />
     <text class="heading soft" x="10" y="22">Your program</text>

@@ -5,15 +5,15 @@ import type { StageProps } from '#player/stage.ts';
 import { describeOp } from '../engine/captions.ts';
 import { saveEngine } from '../engine/save.ts';
 import { getAnalysis, getPersistence } from '../engine/save-state.ts';
-import type { PowerCutState } from '../games/power-cut.ts';
+import type { powerCutEngine } from '../games/power-cut.ts';
 import CallList from './CallList.svelte';
 import Desk from './Desk.svelte';
 import DiskTiles from './DiskTiles.svelte';
 import Shelves from './Shelves.svelte';
 import { createGrid } from './tiles.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { save } = $derived(frame.state as PowerCutState);
+const { frame, controller }: StageProps<typeof powerCutEngine> = $props();
+const { save } = $derived(frame.state);
 const { execution, outcomes } = $derived(getAnalysis(save));
 
 const HEIGHT = 232;
@@ -38,19 +38,19 @@ const moves = $derived([
           {
             name: `${move.extent}-${move.op}`,
             label: `Send ${describeOp(execution, move.op, move.extent)}`,
-            action: { type: 'play', move },
+            action: { type: 'play', move } as const,
           },
         ]
       : [],
   ),
-]);
+] as const);
 </script>
 
 <Desk height={HEIGHT}>
   {#snippet program()}
     <CallList {execution} callCount={save.callCount} persistence={getPersistence(save)} current={save.callCount - 1} />
   {/snippet}
-  <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT}>
+  <Stage height={HEIGHT}>
     {#snippet picture()}
       <Shelves state={save} height={HEIGHT} />
       {#if save.phase === 'listed'}<DiskTiles {outcomes} rowCount={2} grid={createGrid(outcomes.length, HEIGHT)} from="disk shelf" />{/if}

@@ -4,7 +4,8 @@ import Switch from '#drawing/Switch.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { describeOp } from '../engine/captions.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
-import { getAnalysis, getPersistence, type SaveState } from '../engine/save-state.ts';
+import type { saveEngine } from '../engine/save.ts';
+import { getAnalysis, getPersistence } from '../engine/save-state.ts';
 import { describeContent } from '../engine/verdict.ts';
 import CallList from './CallList.svelte';
 import Desk from './Desk.svelte';
@@ -12,8 +13,8 @@ import DiskTiles from './DiskTiles.svelte';
 import Shelves from './Shelves.svelte';
 import { createGrid, getTileBox } from './tiles.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const save = $derived(frame.state as SaveState);
+const { frame, scenario, controller }: StageProps<typeof saveEngine> = $props();
+const save = $derived(frame.state);
 const analysis = $derived(getAnalysis(save));
 const isListed = $derived(save.phase === 'listed');
 
@@ -60,7 +61,7 @@ const note = $derived.by(() => {
       otherProcessFrom={save.config.otherProcessFrom}
     />
   {/snippet}
-  <Stage label={scenario.engine.caption(save, frame.events)} height={HEIGHT}>
+  <Stage height={HEIGHT}>
     {#snippet picture()}
       <Shelves state={save} height={HEIGHT} />
       {#if isListed}<DiskTiles {outcomes} rowCount={2} {grid} selected={selected?.content} from="disk shelf" />{/if}

@@ -10,13 +10,13 @@ import {
   HALF_NAMES,
   isCommitLost,
   PROTECTION_NAMES,
-  type TornPageState,
+  type tornPageEngine,
 } from '../engine/torn-page.ts';
 import SettingsBar from './SettingsBar.svelte';
 import SplitPage from './SplitPage.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const { settings } = $derived(frame.state as TornPageState);
+const { frame, controller }: StageProps<typeof tornPageEngine> = $props();
+const { settings } = $derived(frame.state);
 const server = $derived(getServer(frame.state));
 const { phase, memory, disk, committed, log, replays } = $derived(server);
 
@@ -37,7 +37,7 @@ function change(changes: Partial<RedoSettings>): void {
 }
 </script>
 
-<Stage label={scenario.engine.caption(frame.state, frame.events)} height={SHELF.diskTop + SHELF.height + 18}>
+<Stage height={SHELF.diskTop + SHELF.height + 18}>
   {#snippet picture()}
     {@const y = SHELF.diskTop + SHELF.pageTop}
     <rect class="well" data-shared-id="memory shelf" y={isCut ? SHELF.height - 5 : 0} width="100%" height={isCut ? 5 : SHELF.height} rx="5" />

@@ -8,13 +8,13 @@ import type { FigureControlsProps } from '#player/stage.ts';
 import { formatCall } from '../engine/calls.ts';
 import { CALL_IDS, CALLS } from '../engine/examples.ts';
 import type { SaveConfig } from '../engine/save-state.ts';
-import { describeFileSystem, type YoursState } from '../engine/yours.ts';
+import { describeFileSystem, type yoursEngine } from '../engine/yours.ts';
 import { KNOWN_PROGRAMS, LANGUAGES, MAX_PICKED_CALLS } from '../paste/known-programs.ts';
 import { yourSave } from '../scenarios/yours.ts';
 
 /** Menus for languages, programs and calls. They write lines into the paste field, whose text alone is answered. */
-const { frame, open, controller }: FigureControlsProps = $props();
-const { config, fileSystem } = $derived(frame!.state as YoursState);
+const { frame, open, controller }: FigureControlsProps<typeof yoursEngine> = $props();
+const { config, fileSystem } = $derived(frame!.state);
 
 let paste: PasteField;
 let answer = $state.raw<Answer | null>(null);

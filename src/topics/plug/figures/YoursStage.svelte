@@ -5,13 +5,13 @@ import type { StageProps } from '#player/stage.ts';
 import { type Call, formatCall } from '../engine/calls.ts';
 import { FILE_SYSTEM_IDS, FILE_SYSTEMS } from '../engine/file-systems.ts';
 import { findHarmfulCall } from '../engine/remedies.ts';
-import { describeWorst, getRemedies, getShown, type YoursState } from '../engine/yours.ts';
+import { describeWorst, getRemedies, getShown, type yoursEngine } from '../engine/yours.ts';
 import DiskTiles from './DiskTiles.svelte';
 import RemedyTable from './RemedyTable.svelte';
 import { createGrid } from './tiles.ts';
 
-const { frame, scenario, controller }: StageProps = $props();
-const yours = $derived(frame.state as YoursState);
+const { frame, controller }: StageProps<typeof yoursEngine> = $props();
+const yours = $derived(frame.state);
 const { save, analysis } = $derived(getShown(yours));
 const cause = $derived(yours.isCut ? findHarmfulCall(save, analysis, yours.fileSystem) : -1);
 
@@ -40,7 +40,7 @@ const formatShort = (call: Call): string => formatCall(call).replaceAll(/[^(, ]*
   </div>
   <div class="board">
     <p class="worst">{yours.isCut ? describeWorst(save, analysis) : 'What can a cut leave?'}</p>
-    <Stage label={scenario.engine.caption(yours, frame.events)} height={HEIGHT}>
+    <Stage height={HEIGHT}>
       {#snippet picture()}
         {#if yours.isCut}<DiskTiles outcomes={analysis.outcomes} {grid} />{:else}<DiskTiles outcomes={FLAT_TILES} grid={createGrid(FLAT_TILES.length, HEIGHT)} />{/if}
       {/snippet}

@@ -1,5 +1,6 @@
-<script lang="ts">
+<script lang="ts" generics="State extends RaftState">
 import type { Snippet } from 'svelte';
+import type { PlayableEngine } from '#core/engine.ts';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
@@ -9,32 +10,25 @@ import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { listOffers, type Offer } from '../engine/board/offers.ts';
 import { formatServer } from '../engine/format.ts';
-import type { RaftState } from '../engine/types.ts';
+import type { RaftAction, RaftConfig, RaftEvent, RaftState } from '../engine/types.ts';
 import { QUESTIONS } from '../scenarios/question.ts';
-import {
-  createServerViews,
-  HEIGHT,
-  isCompact,
-  MACHINE,
-  type RaftFrame,
-  WIRE_Y,
-} from './board-view.ts';
+import { createServerViews, HEIGHT, isCompact, MACHINE, WIRE_Y } from './board-view.ts';
 import Entry from './Entry.svelte';
 import Offers from './Offers.svelte';
 import QuestionPrompt from './QuestionPrompt.svelte';
 import VoteComparison from './VoteComparison.svelte';
 
 /** Machines with their logs as piles, the newest entry on top, and the wire between them. */
-interface Props extends StageProps {
+interface Props extends StageProps<PlayableEngine<RaftConfig, State, RaftAction, RaftEvent>> {
   /** Content below the legend. */
   panelExtra?: Snippet;
   /** Returns the action buttons of each server. Default: `listOffers`. */
-  getOffers?: (state: RaftState) => readonly (readonly Offer[])[];
+  getOffers?: (state: State) => readonly (readonly Offer[])[];
 }
 const { frame, frames, scenario, controller, panelExtra, getOffers = listOffers }: Props = $props();
-const past = $derived((frames as readonly RaftFrame[]).slice(0, frame.index + 1));
+const past = $derived(frames.slice(0, frame.index + 1));
 const servers = $derived(createServerViews(past));
-const state = $derived(frame.state as RaftState);
+const state = $derived(frame.state);
 const low = $derived(isCompact(state));
 /** First leader of the highest term; with `forget-vote` there may be two. */
 const firstLeader = $derived(servers.find(({ hat }) => hat === 'on')?.server);
@@ -62,7 +56,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
 {/snippet}
 
 <div class="board" class:yours={isInteractive} style:--servers={servers.length} style:--shift={50 / servers.length - left} style:--left={left}>
-  <Stage label={scenario.engine.caption(frame.state, frame.events)} height={HEIGHT} panel={hasPanelOutlet() ? legend : undefined}>
+  <Stage height={HEIGHT} panel={hasPanelOutlet() ? legend : undefined}>
     {#snippet picture()}
       <g class="wires">
         <line x1={getX(0)} x2={getX(servers.length - 1)} y1={WIRE_Y} y2={WIRE_Y} />
@@ -113,7 +107,7 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
     {/snippet}
   </Stage>
   {#if isInteractive}
-    <Offers state={(frame as RaftFrame).state} {controller} offers={getOffers((frame as RaftFrame).state)} />
+    <Offers state={frame.state} {controller} offers={getOffers(frame.state)} />
   {:else if question && controller && frame.index === frames.length - 1}
     <QuestionPrompt {question} {controller} frameIndex={frame.index} />
   {:else}<VoteComparison frames={past} />{/if}

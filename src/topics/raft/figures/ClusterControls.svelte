@@ -3,10 +3,11 @@ import { withCustomConfig } from '#core/engine.ts';
 import PasteField from '#paste/PasteField.svelte';
 import type { Answer } from '#paste/reading.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
+import type { clusterEngine } from '../engine/status/engine.ts';
 import { clusterScenarios } from '../scenarios/cluster.ts';
 
 /** Paste field for the reader’s own etcd output. */
-const { open, controller }: FigureControlsProps = $props();
+const { open, controller }: FigureControlsProps<typeof clusterEngine> = $props();
 const [example] = clusterScenarios;
 /** Whether the figure shows the reader’s cluster. */
 let isOwn = false;

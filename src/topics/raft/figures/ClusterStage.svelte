@@ -3,12 +3,12 @@ import { formatInteger } from '#core/format.ts';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { type ClusterState, getCurrentFinding } from '../engine/status/engine.ts';
+import { type clusterEngine, getCurrentFinding } from '../engine/status/engine.ts';
 import { getShortNames } from '../engine/status/members.ts';
 
 /** Members of an etcd cluster, with one finding per frame. */
-const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as ClusterState);
+const { frame, controller }: StageProps<typeof clusterEngine> = $props();
+const now = $derived(frame.state);
 const { members, findings, shownCount } = $derived(now);
 const finding = $derived(getCurrentFinding(now));
 const names = $derived(getShortNames(members));
@@ -39,7 +39,7 @@ const getGaze = (at: number): [number, number] => {
 </script>
 
 <div class="cluster" class:many={members.length > 5} style:--digits={isLong ? '20px' : '24px'} style:--members={members.length} style:--fit={Math.min(1, 3.2 / members.length)} style:--wide={Math.min(1, 8 / members.length)}>
-  <Stage label={scenario.engine.caption(now, frame.events)} height={284}>
+  <Stage height={284}>
     {#snippet picture()}
       {#each members as { leads, learner, answered, term, index, unstarted }, at (at)}
         {@const about = finding?.memberIndexes.includes(at) ? finding : null}

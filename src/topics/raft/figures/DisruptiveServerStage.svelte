@@ -5,15 +5,15 @@ import Packet from '#drawing/Packet.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { type DisruptiveServerState, isLeader } from '../engine/etcd/disruptive-server.ts';
+import { type disruptiveServerEngine, isLeader } from '../engine/etcd/disruptive-server.ts';
 import { getMessageTag } from './runs-view.ts';
 
 /**
  * Three machines on one wire. Pressing a cable toggles it; pressing a machine fires its election
  * timer.
  */
-const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as DisruptiveServerState);
+const { frame, scenario, controller }: StageProps<typeof disruptiveServerEngine> = $props();
+const now = $derived(frame.state);
 const { config, nodes, disconnected, lastDelivery } = $derived(now);
 
 /** Sizes and vertical positions in CSS pixels. */
@@ -36,9 +36,15 @@ async function setPreVote(preVote: boolean) {
   await controller?.open(withCustomConfig(scenario, { preVote }));
   controller?.playToEnd('through');
 }
+
+/** Vertical extent of the button for each action on a server, in CSS pixels. */
+const PRESS_AREAS = [
+  { type: 'timeout', top: 40, height: 188 },
+  { type: 'cable', top: 230, height: 64 },
+] as const;
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={300} overlay={controller && presses}>
+<Stage height={300} overlay={controller && presses}>
   {#snippet picture()}
     <line class="cable" x1={getX(1)} x2={getX(3)} y1={WIRE_Y} y2={WIRE_Y} />
     {#each nodes as node (node.id)}
@@ -77,7 +83,8 @@ async function setPreVote(preVote: boolean) {
 {#snippet presses()}
   <div>
     {#each nodes as { id } (id)}
-      {#each [{ type: 'timeout', server: id, top: 40, height: 188 }, { type: 'cable', server: id, top: 230, height: 64 }] as { top, height, ...move } (move.type)}
+      {#each PRESS_AREAS as { type, top, height } (type)}
+        {@const move = { type, server: id }}
         <button type="button" data-name="{move.type}-{id}" aria-label={scenario.engine.describe(now, move)} style="left: calc({getX(id)} - 50px); top: {top}px; width: 100px; height: {height}px" onclick={() => controller?.act(move)}></button>
       {/each}
     {/each}

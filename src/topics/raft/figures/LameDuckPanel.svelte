@@ -1,13 +1,13 @@
 <script lang="ts">
-import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import type { StageController } from '#player/stage.ts';
-import type { ReadConfig } from '../engine/lease/read.ts';
+import type { ReadConfig, readEngine } from '../engine/lease/read.ts';
 
 /** Selector for the behaviour of a leader with a full disk, and a note on etcd’s quota. */
 interface Props {
   config: ReadConfig;
-  scenario: AnyScenario;
-  controller: StageController | undefined;
+  scenario: ScenarioOf<typeof readEngine>;
+  controller: StageController<typeof readEngine> | undefined;
 }
 const { config, scenario, controller }: Props = $props();
 

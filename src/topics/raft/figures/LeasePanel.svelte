@@ -1,9 +1,10 @@
 <script lang="ts">
-import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import type { StageController } from '#player/stage.ts';
 import {
   getMaxSafeLease,
   type ReadConfig,
+  type readEngine,
   TICKS_PER_TIMEOUT,
   ticksToSeconds,
   toLeaseConfig,
@@ -16,8 +17,8 @@ import { findStaleRead } from '../engine/lease/search.ts';
  */
 interface Props {
   config: ReadConfig;
-  scenario: AnyScenario;
-  controller: StageController | undefined;
+  scenario: ScenarioOf<typeof readEngine>;
+  controller: StageController<typeof readEngine> | undefined;
 }
 const { config, scenario, controller }: Props = $props();
 

@@ -8,7 +8,7 @@ import type { RaftState } from '../engine/types.ts';
 /** Action buttons beside each machine; on a phone, below it. */
 interface Props {
   state: RaftState;
-  controller: StageController | undefined;
+  controller: StageController<typeof boardEngine> | undefined;
   /** Offers by server. */
   offers: readonly (readonly Offer[])[];
 }

@@ -1,9 +1,10 @@
 <script lang="ts">
 import GameField from '#paste/games/GameField.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
+import type { boardEngine } from '../engine/board/board-engine.ts';
 import { anyGame } from '../scenarios/board.ts';
 
-const { open }: FigureControlsProps = $props();
+const { open }: FigureControlsProps<typeof boardEngine> = $props();
 const EXAMPLE = `members: A, B, C
 A times out
 B, C vote for A

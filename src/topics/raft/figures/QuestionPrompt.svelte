@@ -1,11 +1,12 @@
 <script lang="ts">
 import type { StageController } from '#player/stage.ts';
+import type { boardEngine } from '../engine/board/board-engine.ts';
 import { cutScenarios, type Question, voteScenarios } from '../scenarios/question.ts';
 
 /** Multiple-choice question below the board. Each answer plays its own scenario from this frame. */
 interface Props {
   question: Question;
-  controller: StageController;
+  controller: StageController<typeof boardEngine>;
   /** Frame at which the question appears. */
   frameIndex: number;
 }

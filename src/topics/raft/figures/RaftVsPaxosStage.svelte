@@ -3,20 +3,18 @@ import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
+import type { raftVsPaxosEngine } from '../engine/raft-vs-paxos/engine.ts';
 import Entry from './Entry.svelte';
-import { createSideViews, type RaftVsPaxosFrame } from './raft-vs-paxos-view.ts';
+import { createSideViews } from './raft-vs-paxos-view.ts';
 
 /** Two boards: a row for each machine, a column for each term. On a phone one is above the other. */
-const { frame, frames, scenario }: StageProps = $props();
-const now = $derived(frame as RaftVsPaxosFrame);
-const sides = $derived(
-  createSideViews((frames as readonly RaftVsPaxosFrame[]).slice(0, frame.index + 1)),
-);
-const terms = $derived(Array.from({ length: now.state.config.terms }, (_, i) => i + 1));
+const { frame, frames }: StageProps<typeof raftVsPaxosEngine> = $props();
+const sides = $derived(createSideViews(frames.slice(0, frame.index + 1)));
+const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) => i + 1));
 </script>
 
 <div class="both" style:--terms={terms.length}>
-  <Stage label={scenario.engine.caption(frame.state, frame.events)} height={250}>
+  <Stage height={250}>
     {#snippet picture()}
       {#each sides as { id, title, column, status, rows } (id)}
         <g class="side {id}">

@@ -9,7 +9,7 @@ import Value from '#drawing/Value.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import { rivalMayCommit } from '../engine/lease/engine.ts';
-import { type ReadAction, ticksToSeconds } from '../engine/lease/read.ts';
+import { type ReadAction, type readEngine, ticksToSeconds } from '../engine/lease/read.ts';
 import LameDuckPanel from './LameDuckPanel.svelte';
 import LeasePanel from './LeasePanel.svelte';
 import {
@@ -21,12 +21,11 @@ import {
   getAxisSeconds,
   getClockPeriod,
   listHeartbeatTimes,
-  type ReadFrame,
 } from './reads-view.ts';
 
 /** Timeline of the old and the new leader, each with its own clock. */
-const { frame, frames, scenario, controller }: StageProps = $props();
-const past = $derived((frames as readonly ReadFrame[]).slice(0, frame.index + 1));
+const { frame, frames, scenario, controller }: StageProps<typeof readEngine> = $props();
+const past = $derived(frames.slice(0, frame.index + 1));
 const now = $derived(past.at(-1)!.state);
 const { config, lease, answer } = $derived(now);
 const stale = $derived(findStaleInterval(past));
@@ -80,7 +79,7 @@ const MOVES: readonly ReadAction[] = [
   {/each}
 {/snippet}
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={isGame ? 292 : END + 14} hasLaneNames overlay={controller && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
+<Stage height={isGame ? 292 : END + 14} hasLaneNames overlay={controller && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
   {#snippet picture()}
     {@render head('A', LANES.a, answer !== 'asks' && !exited, exited)}
     {#if isLameDuck}<g class="lane-label"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}

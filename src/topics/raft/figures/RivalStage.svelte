@@ -7,19 +7,15 @@ import {
   type RivalState,
   rivalEngine,
 } from '../engine/board/rival-engine.ts';
-import type { RaftState } from '../engine/types.ts';
 import BoardStage from './BoardStage.svelte';
 
 /** Board of the rival challenge: buttons for A’s legal actions, and none during E’s turn. */
-const props: StageProps = $props();
+const props: StageProps<typeof rivalEngine> = $props();
 
-function getOffers(state: RaftState) {
-  const isPlayerTurn = (state as RivalState).turn === LEADER && !isSafelyCommitted(state);
+function getOffers(state: RivalState) {
+  const isPlayerTurn = state.turn === LEADER && !isSafelyCommitted(state);
   return listOffers(state).map((own) =>
-    own.filter(
-      ({ action }) =>
-        isPlayerTurn && rivalEngine.refusalReason(state as RivalState, action) === null,
-    ),
+    own.filter(({ action }) => isPlayerTurn && rivalEngine.refusalReason(state, action) === null),
   );
 }
 </script>

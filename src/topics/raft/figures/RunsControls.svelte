@@ -3,10 +3,11 @@ import { formatInteger } from '#core/format.ts';
 import { Cancelled, runInSlices } from '#core/slices.ts';
 import { Job } from '#player/job.svelte.ts';
 import type { FigureControlsProps } from '#player/stage.ts';
+import type { recordingEngine } from '../engine/etcd/recording-engine.ts';
 import { createLocalScenario } from '../scenarios/run.ts';
 
 /** Opens what etcd’s Raft has recorded, from a file on the reader’s machine. */
-const { open }: FigureControlsProps = $props();
+const { open }: FigureControlsProps<typeof recordingEngine> = $props();
 
 interface OpenedRun {
   readonly name: string;

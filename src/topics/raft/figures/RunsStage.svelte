@@ -5,13 +5,13 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { formatMessage } from '../engine/etcd/format.ts';
-import { getCurrentStep, type RecordingState } from '../engine/etcd/recording-engine.ts';
+import { getCurrentStep, type recordingEngine } from '../engine/etcd/recording-engine.ts';
 import type { Message } from '../engine/etcd/types.ts';
 import { countColumns, createRows, getFirstVisibleIndex, getRowOrder } from './runs-view.ts';
 
 /** One row per log, with the message just delivered. */
-const { frame, scenario }: StageProps = $props();
-const now = $derived(frame.state as RecordingState);
+const { frame }: StageProps<typeof recordingEngine> = $props();
+const now = $derived(frame.state);
 const { run } = $derived(now);
 const runStep = $derived(getCurrentStep(now));
 const order = $derived(getRowOrder(run));
@@ -34,7 +34,7 @@ const formatMessageLine = (message: Message): string =>
 const TONES = ['calm', 'green', 'blue', 'red'];
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={TOP + order.length * pitch + 4} hasLaneNames>
+<Stage height={TOP + order.length * pitch + 4} hasLaneNames>
   {#snippet picture()}
     {#each { length: width }, i (i)}
       <svg x={getX(first + i + 0.5)} overflow="visible"><text class="small" y="14" text-anchor="middle">{first + i}</text></svg>

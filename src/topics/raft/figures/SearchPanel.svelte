@@ -3,7 +3,7 @@ import { onMount, untrack } from 'svelte';
 import { withCustomConfig } from '#core/engine.ts';
 import type { TimedCheck } from '#core/search/search-service.ts';
 import SearchControls from '#player/SearchControls.svelte';
-import type { StageController } from '#player/stage.ts';
+import type { OpenScenario } from '#player/stage.ts';
 import { threeMachines } from '../scenarios/board.ts';
 import {
   createSearchConfig,
@@ -17,7 +17,7 @@ import { createCheckJob } from './check-job.ts';
 interface Props {
   /** The rule that is off to begin with. */
   initialRule: DisabledRule | null;
-  open: StageController['open'];
+  open: OpenScenario;
 }
 const { initialRule, open }: Props = $props();
 let rule = $state<DisabledRule | 'none'>(untrack(() => initialRule ?? 'none'));

@@ -1,11 +1,12 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
+import type { boardEngine } from '../engine/board/board-engine.ts';
 import { boardScenarios } from '../scenarios/board.ts';
 import { getDisabledRule } from '../workers/search-config.ts';
 import BoardStage from './BoardStage.svelte';
 
 /** The board, with an exhaustive search that is loaded on demand. */
-const props: StageProps = $props();
+const props: StageProps<typeof boardEngine> = $props();
 let isSearchOpen = $state(false);
 /** Whether the search is offered; challenges have none. */
 const canSearch = $derived(

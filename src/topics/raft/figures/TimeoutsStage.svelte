@@ -7,12 +7,12 @@ import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import { estimateOutage, formatDuration } from '../engine/tuning/advice.ts';
-import { getElapsedMs, PHASES, type Phase, type TuningState } from '../engine/tuning/engine.ts';
+import { getElapsedMs, PHASES, type Phase, type tuningEngine } from '../engine/tuning/engine.ts';
 import TuningPanel from './TuningPanel.svelte';
 
 /** Timeline of a leader failover; time 0 is the last heartbeat. */
-const { frame, scenario, controller }: StageProps = $props();
-const now = $derived(frame.state as TuningState);
+const { frame, scenario, controller }: StageProps<typeof tuningEngine> = $props();
+const now = $derived(frame.state);
 const { tuning } = $derived(now);
 const outage = $derived(estimateOutage(tuning));
 const [earliest, latest] = $derived(outage.timeoutRange);
@@ -41,7 +41,7 @@ const share = (time: number) => time / (end + before);
 const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || share(time) > 0.2));
 </script>
 
-<Stage label={scenario.engine.caption(now, frame.events)} height={218} hasLaneNames>
+<Stage height={218} hasLaneNames>
   {#snippet picture()}
     <g class="lane-label">
       <g transform="translate(0 {LANES.a + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly isLeader={!isPast('leads')} isSilent={isPast('silent')} gaze={[0.9, 0]} /></g>

@@ -1,13 +1,14 @@
 <script lang="ts">
-import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import type { StageController } from '#player/stage.ts';
 import { listAdvice, suggestTuning, type Tuning } from '../engine/tuning/advice.ts';
+import type { tuningEngine } from '../engine/tuning/engine.ts';
 
 /** Inputs for five timing values, with advice. */
 interface Props {
   tuning: Tuning;
-  scenario: AnyScenario;
-  controller: StageController | undefined;
+  scenario: ScenarioOf<typeof tuningEngine>;
+  controller: StageController<typeof tuningEngine> | undefined;
 }
 const { tuning, scenario, controller }: Props = $props();
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 import { untrack } from 'svelte';
-import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
+import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
 import { formatInteger } from '#core/format.ts';
 import type { StageController } from '#player/stage.ts';
 import {
@@ -9,14 +9,15 @@ import {
   inferGranularity,
   MAX_GRAPHEMES,
 } from '../../engine/complaints/custom-case.ts';
+import type { complaintEngine } from '../../engine/complaints/engine.ts';
 import type { ComplaintState } from '../../engine/complaints/types.ts';
 import { customComplaint } from '../../scenarios/complaint.ts';
 
 /** Form for the texts of a custom case. */
 interface Props {
   current: ComplaintState;
-  scenario: AnyScenario;
-  controller: StageController | undefined;
+  scenario: ScenarioOf<typeof complaintEngine>;
+  controller: StageController<typeof complaintEngine> | undefined;
 }
 const { current, scenario, controller }: Props = $props();
 

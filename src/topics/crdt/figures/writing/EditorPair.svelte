@@ -2,6 +2,7 @@
 import type { StageController } from '#player/stage.ts';
 import { getText } from '../../engine/algorithm.ts';
 import { type EditAction, planRevert } from '../../engine/session/editing.ts';
+import type { sessionEngine } from '../../engine/session/engine.ts';
 import {
   anchorToOffset,
   coalesceEdits,
@@ -28,7 +29,7 @@ interface Props {
   state: SessionState;
   /** Index of the algorithm whose text is displayed. */
   algorithm: number;
-  controller: StageController;
+  controller: StageController<typeof sessionEngine>;
   /** Connection to the other author's tab or device, if there is one. */
   sharing?: Sharing;
 }
@@ -117,7 +118,7 @@ function write(author: number, input: TextInput) {
 }
 
 function writeLocally(next: EditAction, coalesce: boolean) {
-  const last = controller.lastAction as EditAction | null;
+  const last = controller.lastAction;
   const coalesced = coalesce && last?.type === 'edit' ? coalesceEdits(current, last, next) : null;
   if (coalesced) controller.replaceLastAction!(coalesced);
   else controller.act(next);

@@ -37,7 +37,7 @@ const envelopeSchema = v.strictObject({
 type BeginPayload = Extract<v.InferOutput<typeof payloadSchema>, { type: 'begin' }>;
 
 interface SharingFigure {
-  getController(): StageController;
+  getController(): StageController<typeof sessionEngine>;
   getState(): SessionState;
 }
 

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import type { ActionOf } from '#core/action.ts';
 import type { Step } from '#core/engine.ts';
 import { createEngineTables } from '#core/engine-tables.ts';
 import { type ConnectionOutcome, simulateConnection } from '../connect.ts';
@@ -176,5 +175,3 @@ export const matrixEngine = engine({
     'a cell and its mirror come to the same, but for who was first': checkSymmetry,
   },
 });
-
-export type MatrixAction = ActionOf<typeof matrixEngine.actions>;

@@ -2,6 +2,7 @@
 import type { StageController } from '#player/stage.ts';
 import { type DeviceKindId, getDeviceKind } from '../../engine/kinds.ts';
 import { describeCell } from '../../engine/matrix/captions.ts';
+import type { matrixEngine } from '../../engine/matrix/engine.ts';
 import {
   cellKey,
   findNextCellToGuess,
@@ -15,7 +16,7 @@ import { getMatrixVariant, MATRIX_VARIANTS } from '../../engine/matrix/variants.
 /** Controls of the matrix: variant, selected cell, and the reader's prediction. */
 interface Props {
   table: MatrixState;
-  controller: StageController;
+  controller: StageController<typeof matrixEngine>;
   /** Current caption, which the panel does not repeat. */
   caption: string;
   picked: { readonly a: DeviceKindId; readonly b: DeviceKindId } | null;
@@ -33,7 +34,7 @@ function choose(side: 'a' | 'b', kind: DeviceKindId) {
   onpick(pair.a, pair.b);
 }
 
-function restartWith(id: string) {
+function restartWith(id: typeof variant) {
   controller.act({ type: 'circumstances', id });
   controller.playToEnd('through');
 }
@@ -66,7 +67,7 @@ async function openPackets(cell: MatrixCell) {
 <div class="row" role="group" aria-label="Circumstances">
   <label>
     Circumstances
-    <select value={variant} onchange={(e) => restartWith(e.currentTarget.value)}>
+    <select value={variant} onchange={(e) => restartWith(e.currentTarget.value as typeof variant)}>
       {#each MATRIX_VARIANTS as { id, title } (id)}<option value={id}>{title}</option>{/each}
     </select>
   </label>

@@ -2,6 +2,7 @@ import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
 import { runInSlices } from '#core/slices.ts';
 import type { StageController } from '#player/stage.ts';
 import type { RemedyReport, RemedyResult } from '../../engine/remedies/evaluate.ts';
+import type { traversalEngine } from '../../engine/traversal/engine.ts';
 import type { TraversalConfig, TraversalState } from '../../engine/traversal/types.ts';
 
 /** Remedy report with the run that it is for; kept while its remedies are played. */
@@ -42,7 +43,10 @@ export class RemedySearch {
   }
 
   /** Plays the evaluated pair with a remedy, or unchanged for `null`. */
-  async play(controller: StageController, result: RemedyResult | null): Promise<void> {
+  async play(
+    controller: StageController<typeof traversalEngine>,
+    result: RemedyResult | null,
+  ): Promise<void> {
     const { scenario, config: original } = this.#evaluation!;
     if (result) {
       const config = { ...result.config, until: original.until };

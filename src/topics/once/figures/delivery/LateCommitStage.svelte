@@ -1,15 +1,15 @@
 <script lang="ts">
 import type { StageProps } from '#player/stage.ts';
 import {
-  type LateCommitState,
+  type lateCommitEngine,
   lateCommitModel,
   listOutboxVerdicts,
 } from '../../engine/delivery/late-commit.ts';
 import OutboxScene, { SCENE_HEIGHT, STEP_AREAS } from './OutboxScene.svelte';
 import ScheduleBoard from './ScheduleBoard.svelte';
 
-const props: StageProps = $props();
-const board = $derived(props.frame.state as LateCommitState);
+const props: StageProps<typeof lateCommitEngine> = $props();
+const board = $derived(props.frame.state);
 </script>
 
 <ScheduleBoard {...props} model={lateCommitModel} verdicts={listOutboxVerdicts(board)} grid={[0, SCENE_HEIGHT + 6, 1, 102]} columnCount={10} stepAreas={STEP_AREAS} switchLabel="How the relay reads">

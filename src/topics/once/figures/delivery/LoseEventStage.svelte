@@ -2,22 +2,22 @@
 import MoveButtons from '#drawing/MoveButtons.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { type LateCommitState, lateCommitModel } from '../../engine/delivery/late-commit.ts';
+import { type lateCommitEngine, lateCommitModel } from '../../engine/delivery/late-commit.ts';
 import OutboxScene, { SCENE_HEIGHT, STEP_AREAS } from './OutboxScene.svelte';
 
-const { frame, scenario, controller }: StageProps = $props();
-const board = $derived(frame.state as LateCommitState);
+const { frame, controller }: StageProps<typeof lateCommitEngine> = $props();
+const board = $derived(frame.state);
 const moves = $derived(
   Object.keys(STEP_AREAS).map((step) => ({
     name: `step-${step}`,
     label: lateCommitModel.describeStep(board.steps, step),
-    action: { type: 'step', step },
+    action: { type: 'step', step } as const,
     isDisabled: lateCommitModel.findStepRefusal(board.steps, step) !== null,
   })),
 );
 </script>
 
-<Stage label={scenario.engine.caption(board, frame.events)} height={SCENE_HEIGHT}>
+<Stage height={SCENE_HEIGHT}>
   {#snippet picture()}<OutboxScene {board} />{/snippet}
 </Stage>
 <MoveButtons {moves} act={controller?.act} />

@@ -6,16 +6,16 @@ import type { StageProps } from '#player/stage.ts';
 import {
   listQueueVerdicts,
   MOMENTS,
-  type OffsetState,
   ORDERS,
+  type offsetEngine,
   offsetModel,
 } from '../../engine/delivery/offset.ts';
 import { CRASH, MESSAGES, RESTART, runQueue } from '../../engine/delivery/queue.ts';
 import EventCard from './EventCard.svelte';
 import ScheduleBoard, { type Area } from './ScheduleBoard.svelte';
 
-const props: StageProps = $props();
-const board = $derived(props.frame.state as OffsetState);
+const props: StageProps<typeof offsetEngine> = $props();
+const board = $derived(props.frame.state);
 const queue = $derived(runQueue(board.mode, board.steps));
 const isCrashed = $derived(board.steps.endsWith(CRASH));
 const isRestarted = $derived(board.steps.endsWith(RESTART));

@@ -3,17 +3,18 @@
 export type Area = readonly [x: number, y: number, width: number, height: number];
 </script>
 
-<script lang="ts">
+<script lang="ts" generics="Config extends ScheduleConfig<string>">
 import type { Snippet } from 'svelte';
+import type { PlayableEngine } from '#core/engine.ts';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { describeSchedule, type ScheduleAction, type ScheduleConfig, type ScheduleModel, type ScheduleState } from '../../engine/delivery/schedule-engine.ts';
+import { describeSchedule, type ScheduleAction, type ScheduleConfig, type ScheduleEvent, type ScheduleModel, type ScheduleState } from '../../engine/delivery/schedule-engine.ts';
 
 /** A scene, a tile for each schedule below it, and a switch for the mode. */
-interface Props extends StageProps {
+interface Props extends StageProps<PlayableEngine<Config, ScheduleState<Config>, ScheduleAction, ScheduleEvent>> {
   model: Pick<ScheduleModel<ScheduleConfig<string>>, 'modes' | 'schedules' | 'describeStep'>;
   verdicts: readonly (keyof typeof FACES)[];
   /** Area of all tiles, and their number in a row. */
@@ -24,8 +25,8 @@ interface Props extends StageProps {
   switchLabel: string;
   children: Snippet;
 }
-const { frame, scenario, controller, model, verdicts, grid, columnCount, stepAreas, switchLabel, children }: Props = $props();
-const board = $derived(frame.state as ScheduleState<ScheduleConfig<string>>);
+const { frame, controller, model, verdicts, grid, columnCount, stepAreas, switchLabel, children }: Props = $props();
+const board = $derived(frame.state);
 
 const FACES = {
   ok: { symbol: '✓', word: 'fine', tone: 'good', isFilled: true },
@@ -56,7 +57,7 @@ function watch(plan: string) {
 }
 </script>
 
-<Stage label={scenario.engine.caption(board, frame.events)} height={footerY + FOOTER_HEIGHT}>
+<Stage height={footerY + FOOTER_HEIGHT}>
   {#snippet picture()}
     {@render children()}
     {#each tiles as { plan, area: [x, y, width, height], symbol, tone, isFilled }, i (i)}

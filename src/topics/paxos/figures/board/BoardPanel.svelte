@@ -1,6 +1,7 @@
 <script lang="ts">
 import Value from '#drawing/Value.svelte';
 import type { StageController } from '#player/stage.ts';
+import type { gameEngine } from '../../engine/game/engine.ts';
 import { formatMembers, valueName } from '../../engine/game/names.ts';
 import type { GameAction, GameState } from '../../engine/game/types.ts';
 import { listMembers } from '../../engine/spec/model-config.ts';
@@ -19,7 +20,7 @@ interface Props {
   /** All frames of the branch: the panel keeps the height that the fullest needs. */
   frames: readonly GameFrame[];
   state: GameState;
-  controller: StageController | undefined;
+  controller: StageController<typeof gameEngine> | undefined;
   /** Called with the `anyway` action that forces a refused move. */
   onbreak: (move: GameAction) => void;
 }

@@ -1,9 +1,10 @@
 <script lang="ts">
 import GameField from '#paste/games/GameField.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
+import type { gameEngine } from '../../engine/game/engine.ts';
 import { checkerScenario } from '../../scenarios/small.ts';
 
-const { open }: FigureControlsProps = $props();
+const { open }: FigureControlsProps<typeof gameEngine> = $props();
 const EXAMPLE = `members: A, B, C
 ask 0            # A: prepare(0)
 promise 0: A, B  # B: promise(0)

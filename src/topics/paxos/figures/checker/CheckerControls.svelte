@@ -3,7 +3,7 @@ import type { TimedCheck, TimedProgress } from '#core/search/search-service.ts';
 import { Job } from '#player/job.svelte.ts';
 import SearchControls from '#player/SearchControls.svelte';
 import type { FigureControlsProps } from '#player/stage.ts';
-import type { GameState } from '../../engine/game/types.ts';
+import type { gameEngine } from '../../engine/game/engine.ts';
 import { createModelConfig, getMajoritySize, listQuorums } from '../../engine/spec/model-config.ts';
 import type { BrokenRule, ModelConfig, Quorum, SpecAction } from '../../engine/spec/types.ts';
 import { createCounterexampleRun } from '../../scenarios/counterexample.ts';
@@ -14,7 +14,7 @@ import { BROKEN_RULE_LABELS } from './rule-labels.ts';
 import { describeCheckResult } from './verdict.ts';
 
 /** Chooses a board and a rule, and searches every position that play can reach. */
-const { open, frame }: FigureControlsProps = $props();
+const { open, frame }: FigureControlsProps<typeof gameEngine> = $props();
 
 let acceptors = $state(3);
 let values = $state(2);
@@ -34,7 +34,7 @@ const PARTIAL_SEARCH_BYTES = 400 * 2 ** 20;
 
 const oneTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);
 /** Model of the current frame, which initializes the controls. */
-const displayedModel = $derived((frame?.state as GameState | undefined)?.config.board ?? null);
+const displayedModel = $derived(frame?.state?.config.board ?? null);
 const board = $derived.by<ModelConfig>(() => {
   const broken = rule === 'none' ? null : rule;
   const quorumSizes = { quorum1: quorum1 || 1, quorum2: quorum2 || 1 };

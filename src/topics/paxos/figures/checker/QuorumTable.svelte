@@ -1,13 +1,16 @@
 <script lang="ts">
 import type { StageController } from '#player/stage.ts';
+import type { gameEngine } from '../../engine/game/engine.ts';
 import { formatMembers, memberName } from '../../engine/game/names.ts';
 import { listMembers } from '../../engine/spec/model-config.ts';
 import type { ModelConfig, Quorum } from '../../engine/spec/types.ts';
 import { createQuorumView, describeQuorumPair, toggleMember } from './quorum-view.ts';
 
 /** Editable table of phase 1 and phase 2 quorums and their intersections. */
-const { board, controller }: { board: ModelConfig; controller: StageController | undefined } =
-  $props();
+const {
+  board,
+  controller,
+}: { board: ModelConfig; controller: StageController<typeof gameEngine> | undefined } = $props();
 const view = $derived(createQuorumView(board));
 const members = $derived(Array.from({ length: board.acceptors }, (_, m) => m));
 /** Description of one pair of quorums, a disjoint one if there is any. */

@@ -1,11 +1,14 @@
 <script lang="ts">
 import Value from '#drawing/Value.svelte';
 import type { StageController } from '#player/stage.ts';
+import type { logEngine } from '../../engine/log/engine.ts';
 import { getValueColour } from '../colours.ts';
 import type { Feedback } from './feedback.ts';
 
-const { feedback, controller }: { feedback: Feedback; controller: StageController | undefined } =
-  $props();
+const {
+  feedback,
+  controller,
+}: { feedback: Feedback; controller: StageController<typeof logEngine> | undefined } = $props();
 </script>
 
 {#snippet value(piece: number, held: boolean)}

@@ -1,3 +1,5 @@
+import type { LogAction } from '../../engine/log/rules.ts';
+
 interface FeedbackLine {
   readonly text: string;
   /** Value drawn before the text. */
@@ -12,7 +14,7 @@ export interface FeedbackOption {
   readonly name: string;
   readonly label: string;
   readonly ariaLabel: string;
-  readonly action: unknown;
+  readonly action: LogAction;
   readonly isLegal: boolean;
   /** Value drawn before the label. */
   readonly valueIcon?: number;

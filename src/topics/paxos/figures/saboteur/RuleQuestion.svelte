@@ -1,5 +1,6 @@
 <script lang="ts">
 import type { StageController } from '#player/stage.ts';
+import type { saboteurEngine } from '../../engine/saboteur/engine.ts';
 import { CANDIDATE_RULES, type CandidateRule } from '../../engine/saboteur/types.ts';
 import type { BrokenRule } from '../../engine/spec/types.ts';
 
@@ -10,7 +11,7 @@ import type { BrokenRule } from '../../engine/spec/types.ts';
 interface Props {
   guesses: readonly CandidateRule[];
   brokenRule: BrokenRule | null;
-  controller: StageController | undefined;
+  controller: StageController<typeof saboteurEngine> | undefined;
   width: string;
 }
 const { guesses, brokenRule, controller, width }: Props = $props();

@@ -5,13 +5,14 @@ export type Tool = 'deliver' | 'copy' | 'lose' | 'silence';
 <script lang="ts">
 import Value from '#drawing/Value.svelte';
 import type { StageController } from '#player/stage.ts';
+import type { saboteurEngine } from '../../engine/saboteur/engine.ts';
 import { getValueColour } from '../colours.ts';
 import Tools from '../table/Tools.svelte';
 
 /** Tool selector, and the values chosen so far. */
 interface Props {
   winners: readonly number[];
-  controller: StageController | undefined;
+  controller: StageController<typeof saboteurEngine> | undefined;
   tool: Tool;
 }
 let { winners, controller, tool = $bindable() }: Props = $props();

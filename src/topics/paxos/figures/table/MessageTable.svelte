@@ -1,4 +1,4 @@
-<script lang="ts">
+<script lang="ts" generics="Message">
 import { type Snippet, tick } from 'svelte';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
@@ -11,15 +11,16 @@ import type { MessageView, TableRow } from './table-view.ts';
 
 /** Table with one row per machine: its inbox, the machine, and its row of the board. */
 interface Props {
-  label: string;
-  rows: readonly TableRow[];
+  /** Text alternative of the picture. Default: the frame's caption. */
+  label?: string;
+  rows: readonly TableRow<Message>[];
   /** Whether two values are chosen. */
   hasDisagreement?: boolean;
   /** Machine towards which the drawn eyes turn; negative for none. */
   gazeTarget?: number;
   /** Verb for a press on a message; `null` disables the messages. */
   messageAction: string | null;
-  onmessage: (message: MessageView) => void;
+  onmessage: (message: MessageView<Message>) => void;
   /** Called on a press on a machine. */
   onmachine?: ((row: TableRow) => void) | undefined;
   highlightsMachines?: boolean;
