@@ -185,7 +185,11 @@ lockstep({ site: 'https://lockstep.example' }).id.toUpperCase();
 test('the package uses nothing of JavaScript that Node 20 lacks', () => {
   const config = {
     extends: resolve('tsconfig.json'),
-    files: ['index', 'bin'].map((name) => resolve(`src/package/${name}.ts`)),
+    files: [
+      'src/package/index.ts',
+      'src/package/bin.ts',
+      'node_modules/vite/types/importMeta.d.ts',
+    ].map((path) => resolve(path)),
     // Files that the bundle finds by a pattern, which the compiler does not follow.
     include: ['src/pieces/*/*/piece.ts', 'src/{topics/*,pieces/*/*}/paste/kind.ts'].flatMap(
       (pattern) => globSync(resolve(pattern)),
