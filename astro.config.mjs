@@ -47,6 +47,8 @@ const groups = [
     minShareCount: 2,
     priority: 1,
   },
+  // A group takes along what its modules import: every paste field would load the SQL parser.
+  { name: 'pasted-text', test: /\/src\/paste\/(text|prefixes)\.ts/ },
   { name: getTopicChunk, minShareCount: 3 },
 ];
 
