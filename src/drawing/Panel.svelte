@@ -2,7 +2,7 @@
 import type { Snippet } from 'svelte';
 
 /**
- * HTML part of a figure, with default styles for text, buttons and tables. A component's own styles
+ * HTML part of a figure, with default styles for text and tables. A component's own styles
  * take precedence.
  */
 const { children }: { children: Snippet } = $props();
@@ -41,23 +41,9 @@ const { children }: { children: Snippet } = $props();
     padding: 4px 6px;
     border-top: 1px solid var(--rule);
   }
-  :global(:where(.panel) :is(button, select)) {
-    min-height: 40px;
-    padding: 0 12px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    font-weight: 650;
-    cursor: pointer;
-  }
   @container (max-width: 600px) {
     .panel {
       padding: 12px 18px 16px;
-    }
-  }
-  @media (pointer: coarse) {
-    :global(:where(.panel) :is(button, select)) {
-      min-height: 44px;
     }
   }
 </style>

@@ -8,18 +8,35 @@ interface Props {
   value: number;
   /** Text of a value, with its unit. */
   format: (value: number) => string;
+  /** Text of a value for screen readers. Default: `format`. */
+  describe?: (value: number) => string;
+  /** Whether the track is below the label and the value, and fills the width. */
+  isStacked?: boolean;
+  isDisabled?: boolean;
   /** Whether each value of a drag is reported. Default: only the one on release. */
   isLive?: boolean;
   onchange: (value: number) => void;
 }
-const { label, min, max, step = 1, value, format, isLive = false, onchange }: Props = $props();
+const {
+  label,
+  min,
+  max,
+  step = 1,
+  value,
+  format,
+  describe = format,
+  isStacked = false,
+  isDisabled = false,
+  isLive = false,
+  onchange,
+}: Props = $props();
 /** Value of the thumb, which differs from `value` during a drag. */
 let shown = $derived(value);
 </script>
 
-<label>
+<label class:stacked={isStacked}>
   {label}
-  <input type="range" {min} {max} {step} bind:value={shown} aria-valuetext={format(shown)} oninput={() => isLive && onchange(shown)} onchange={() => onchange(shown)} />
+  <input type="range" {min} {max} {step} bind:value={shown} disabled={isDisabled} aria-valuetext={describe(shown)} oninput={() => isLive && onchange(shown)} onchange={() => onchange(shown)} />
   <b aria-hidden="true">{format(shown)}</b>
 </label>
 
@@ -41,5 +58,24 @@ let shown = $derived(value);
     min-width: 3.2em;
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
+  }
+  .stacked {
+    flex-wrap: wrap;
+    align-content: space-between;
+    gap: 2px 4px;
+  }
+  .stacked input {
+    order: 1;
+    width: 100%;
+  }
+  .stacked b {
+    min-width: 0;
+  }
+  @container (min-width: 560px) {
+    @media (pointer: fine) {
+      .stacked input {
+        height: 28px;
+      }
+    }
   }
 </style>

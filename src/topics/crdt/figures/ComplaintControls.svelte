@@ -41,7 +41,7 @@ function editTexts({ currentTarget }: Event): void {
   {:else if current.phase === 'wishes'}
     <button type="button" class="button" onclick={() => open(complaintScenarios[0]!)}>See what others reported</button>
   {:else}
-    <select class="button" aria-label="How it was typed" value={customCase.typed} onchange={({ currentTarget }) => compareBy(currentTarget.value as DiffGranularity)}>
+    <select aria-label="How it was typed" value={customCase.typed} onchange={({ currentTarget }) => compareBy(currentTarget.value as DiffGranularity)}>
       {#each Object.entries(GRANULARITY_LABELS) as [value, label] (value)}<option {value}>{label}</option>{/each}
     </select>
     <button type="button" class="button" onclick={editTexts}>Edit the texts</button>

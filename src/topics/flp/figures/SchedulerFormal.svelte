@@ -109,10 +109,6 @@ const view = $derived(
   button {
     min-height: 32px;
     padding: 2px 10px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
     color: var(--accent);
-    cursor: pointer;
   }
 </style>

@@ -72,7 +72,7 @@ async function copy() {
   </select>
   <div class="levels" role="group" aria-label="Isolation level">
     {#each system.levels as { id, title } (id)}
-      <button type="button" aria-pressed={id === exploration.level && (exploration.second ?? id) === id} onclick={() => setSystemAndLevel(system.id, id)}>{title}</button>
+      <button type="button" class="toggle" aria-pressed={id === exploration.level && (exploration.second ?? id) === id} onclick={() => setSystemAndLevel(system.id, id)}>{title}</button>
     {/each}
   </div>
   {#if system.levels.length > 1}
@@ -118,10 +118,6 @@ async function copy() {
   }
   .levels {
     gap: 4px;
-  }
-  .levels button[aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--paper);
   }
   .main {
     margin-left: auto;

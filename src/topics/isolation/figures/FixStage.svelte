@@ -47,7 +47,7 @@ const TOKEN_PATTERN =
     </Stage>
     <div class="changes" role="group" aria-label="Change one thing">
       {#each options as { id, title, score } (id)}
-        <button type="button" data-name="change-{id}" disabled={!controller || score !== null} aria-pressed={id === current.triedFixIds.at(-1)} onclick={() => controller?.act({ type: 'change', to: id })}>
+        <button type="button" class="button" data-name="change-{id}" disabled={!controller || score !== null} aria-pressed={id === current.triedFixIds.at(-1)} onclick={() => controller?.act({ type: 'change', to: id })}>
           {title}
           {#if score}<span class:best={listBestFixIds(current.exploration).includes(id)} class:bad={score.successes < score.orders}>{score.successes} of {score.orders}</span>{/if}
         </button>
@@ -84,19 +84,10 @@ const TOKEN_PATTERN =
     gap: 8px;
     min-height: 42px;
     padding: 2px 12px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: 650 15px/1.2 var(--sans);
+    font-size: 15px;
+    line-height: 1.2;
+    white-space: normal;
     text-align: left;
-    cursor: pointer;
-  }
-  button:not(:disabled):hover {
-    border-color: var(--accent);
-  }
-  button:disabled {
-    cursor: default;
   }
   button[aria-pressed='true'] {
     border: 2.5px solid var(--accent);

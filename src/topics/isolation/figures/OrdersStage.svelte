@@ -115,7 +115,7 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
 {#snippet levelButtons()}
   <div class="levels" role="group" aria-label="Isolation level">
     {#each system.levels as { id, title } (id)}
-      <button type="button" class:button={hasLevelBar} aria-pressed={id === exploration.level} disabled={!controller} onclick={() => changeSettings({ level: id })}>{title}</button>
+      <button type="button" class="toggle" class:button={hasLevelBar} aria-pressed={id === exploration.level} disabled={!controller} onclick={() => changeSettings({ level: id })}>{title}</button>
     {/each}
   </div>
 {/snippet}
@@ -287,9 +287,5 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
       font-size: 13px;
       white-space: normal;
     }
-  }
-  .levels button[aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--paper);
   }
 </style>

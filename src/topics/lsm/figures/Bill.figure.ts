@@ -4,7 +4,7 @@ import BillStage from './BillStage.svelte';
 
 export default {
   title: 'The bill',
-  panelHeight: 60,
+  panelHeight: 85,
   stage: BillStage,
   scenarios: writeCostScenarios,
 } satisfies FigureSpec;

@@ -4,6 +4,7 @@ import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
+import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { formatUngroupedCount } from '../engine/sim/phrases.ts';
@@ -125,10 +126,7 @@ function followKey(key: number): void {
   {/snippet}
   {#snippet panel()}
     {#if controller}
-      <label>
-        Follow another key
-        <input type="range" min="0" max={config.keys - 1} value={config.key} onchange={(event) => followKey(Number(event.currentTarget.value))} />
-      </label>
+      <Slider label="Follow another key" min={0} max={config.keys - 1} value={config.key} format={String} onchange={followKey} />
     {/if}
   {/snippet}
 </Stage>
@@ -190,14 +188,6 @@ function followKey(key: number): void {
   }
   .sum {
     font: 800 30px var(--display);
-  }
-  label {
-    display: flex;
-    gap: 10px;
-    align-items: center;
-  }
-  input {
-    width: min(320px, 40vw);
   }
   @container (max-width: 859px) {
     .note {

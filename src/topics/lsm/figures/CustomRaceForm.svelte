@@ -131,13 +131,4 @@ const start = (stores: readonly StoreName[]) =>
     display: inline-flex;
     align-items: center;
   }
-  select {
-    min-height: 40px;
-    padding: 0 8px;
-    border: 1px solid var(--rule);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
-  }
 </style>

@@ -4,7 +4,7 @@ import FilterStage from './FilterStage.svelte';
 
 export default {
   title: 'Bloom filters',
-  panelHeight: 60,
+  panelHeight: 85,
   stage: FilterStage,
   scenarios: [filterScenario],
 } satisfies FigureSpec;

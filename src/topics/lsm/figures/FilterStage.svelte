@@ -1,5 +1,6 @@
 <script lang="ts">
 import { toPercent } from '#drawing/percent.ts';
+import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import {
@@ -52,6 +53,11 @@ async function compare() {
   const fuse = createBinaryFuseFilter(SAMPLE_KEYS);
   comparisonText = `With all bits of a key in one line of the processor’s cache, as in RocksDB, it is ${formatPercent(measureFalsePositiveRate(line.mayContain))}. A binary fuse filter takes ${fuse.bitsPerKey.toFixed(0)} bits for each key, and errs for ${formatPercent(measureFalsePositiveRate(fuse.mayContain))}.`;
 }
+
+function rebuild(bits: number) {
+  comparisonText = null;
+  controller?.act({ type: 'rebuild', bits });
+}
 </script>
 
 <Stage height={TOP + filterState.filters.length * STEP - 8} hasLaneNames>
@@ -81,11 +87,7 @@ async function compare() {
   {/snippet}
   {#snippet panel()}
     <div class="dial">
-      <label>
-        Bits for each key
-        <input type="range" min="0" max={MAX_BITS_PER_KEY} value={filterState.bitsPerKey} onchange={(event) => { comparisonText = null; controller?.act({ type: 'rebuild', bits: Number(event.currentTarget.value) }); }} />
-        <strong>{filterState.bitsPerKey}</strong>
-      </label>
+      <Slider label="Bits for each key" min={0} max={MAX_BITS_PER_KEY} value={filterState.bitsPerKey} format={String} onchange={rebuild} />
       <p>Of 10,000 keys that no file has, {formatPercent(falsePositiveRate)} would open a file in vain.</p>
       {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<button type="button" class="button" onclick={compare}>Other filters</button>{/if}
     </div>
@@ -120,14 +122,10 @@ async function compare() {
   .dial {
     display: flex;
     flex-wrap: wrap;
-    gap: 6px 28px;
+    gap: 6px 12px;
     align-items: center;
   }
-  .dial label,
   .dial p {
-    display: flex;
-    gap: 10px;
-    align-items: center;
     margin: 0;
   }
   @container (max-width: 559px) {

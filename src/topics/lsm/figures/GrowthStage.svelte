@@ -3,6 +3,7 @@ import { formatInteger } from '#core/format.ts';
 import Block from '#drawing/Block.svelte';
 import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
+import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import {
@@ -55,13 +56,8 @@ const SMALL_MEMTABLE_MB = 4;
 const LARGE_MEMTABLE_MB = 16;
 const memtable = $derived(growthState.growth.writeBufferBytes / 2 ** 20);
 
-/** Value during a drag; otherwise `null`. */
-let sliderValue = $state<number | null>(null);
-const records = $derived(sliderValue ?? growthState.growth.records);
-
 /** Simulates the run again with another round length or memtable size. */
 async function rerun(length: number, megabytes: number) {
-  sliderValue = null;
   const { recordGrowth } = await import('../engine/space-growth/record.ts');
   await controller?.open(createCustomGrowthScenario(recordGrowth(length, megabytes * 2 ** 20)));
   controller?.playToEnd('through');
@@ -128,10 +124,7 @@ function formatLevelFill(level: number): string {
     {#if controller && growthState.round > 0}
       <div class="remedies">
         <strong>What helps?</strong>
-        <label>Delete after every
-          <input type="range" min="100" max="1000" step="100" value={growthState.growth.records} oninput={({ currentTarget }) => { sliderValue = currentTarget.valueAsNumber; }} onchange={({ currentTarget }) => rerun(currentTarget.valueAsNumber, memtable)} />
-          <output>{formatInteger(records)} records</output>
-        </label>
+        <Slider label="Delete after every" min={100} max={1000} step={100} value={growthState.growth.records} format={(records) => `${formatInteger(records)} records`} onchange={(records) => rerun(records, memtable)} />
         <button type="button" class="button" onclick={() => rerun(growthState.growth.records, memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB)}>A memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB</button>
         <button type="button" class="button" disabled={growthState.round === growthState.lastFullCompactionRound} onclick={() => controller.act({ type: 'merge-all' })}>Merge everything by hand</button>
       </div>
@@ -147,19 +140,6 @@ function formatLevelFill(level: number): string {
     gap: 8px 14px;
     align-items: center;
     margin-bottom: 12px;
-  }
-  label {
-    display: flex;
-    gap: 8px;
-    align-items: center;
-  }
-  input {
-    width: 130px;
-    accent-color: var(--accent);
-  }
-  output {
-    min-width: 6.5em;
-    font-weight: 700;
   }
   .sum {
     font: 800 34px var(--display);

@@ -215,6 +215,7 @@ function ondrop(event: DragEvent) {
   label.lesser {
     border-color: transparent;
     padding: 0;
+    background: none;
     font-weight: 400;
     color: var(--accent);
     text-decoration: underline;

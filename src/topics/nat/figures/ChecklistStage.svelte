@@ -137,15 +137,6 @@ function restartWith(config: IcePairConfig) {
     gap: 8px 14px;
     align-items: center;
   }
-  select {
-    min-height: 40px;
-    padding: 0 8px;
-    border: 1px solid var(--rule);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
-  }
   @container (max-width: 799px) {
     .ports {
       display: none;

@@ -114,15 +114,6 @@ function choose(kind: DeviceKindId) {
   .port {
     font: 650 16px var(--mono);
   }
-  select {
-    min-height: 40px;
-    padding: 0 8px;
-    border: 1px solid var(--rule);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
-  }
   td:nth-child(2) {
     font: 600 14px var(--mono);
   }

@@ -5,6 +5,7 @@ import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
+import Slider from '#drawing/Slider.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
@@ -192,21 +193,19 @@ function restartWith(config: TraversalConfig) {
     </div>
     {#if controller}
       <div class="settings" role="group" aria-label="Who is first, and what the kinds are made of">
-        <label>
-          <span class="lead">{describeLead(lead)}</span>
-          <input
-            type="range"
-            min="0"
+        <div class="lead">
+          <Slider
+            label="Who sends first"
+            min={0}
             max={LEADS.length - 1}
             value={nearest}
-            aria-label="Who sends first"
-            aria-valuetext={describeLead(lead)}
-            onchange={(e) => {
-              const ms = LEADS[Number(e.currentTarget.value)]!;
+            format={(i) => describeLead(i === nearest ? lead : LEADS[i]!)}
+            onchange={(i) => {
+              const ms = LEADS[i]!;
               if (ms !== lead) restartWith(CONFIG_CHANGES.lead(current.config, { ms }));
             }}
           />
-        </label>
+        </div>
         {#if settable.length > 0}
           <button type="button" aria-expanded={isRulesPanelOpen} onclick={() => (isRulesPanelOpen = !isRulesPanelOpen)}>Rules…</button>
         {/if}
@@ -312,7 +311,7 @@ function restartWith(config: TraversalConfig) {
     gap: 14px 40px;
   }
   .settings,
-  .settings label {
+  .settings :global(label) {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
@@ -321,13 +320,8 @@ function restartWith(config: TraversalConfig) {
   .settings {
     margin-top: 12px;
   }
-  .lead {
+  .lead :global(b) {
     min-width: 13em;
-  }
-  input {
-    width: 200px;
-    min-height: 44px;
-    accent-color: var(--accent);
   }
   /* Around what is written beside its doors, and the doors themselves. */
   @container (min-width: 800px) {

@@ -86,11 +86,5 @@ function set(
     width: 100%;
     min-height: 44px;
     margin-top: 6px;
-    padding: 0 10px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
   }
 </style>

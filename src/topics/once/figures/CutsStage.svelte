@@ -57,8 +57,6 @@ function choose({ currentTarget: select }: { currentTarget: HTMLSelectElement })
   }
   select {
     width: 192px;
-    font: inherit;
-    font-weight: 650;
   }
   span {
     margin-left: auto;

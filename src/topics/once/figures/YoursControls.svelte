@@ -94,9 +94,6 @@ function setMeaning(line: number, name: string) {
   .idle code {
     color: var(--soft);
   }
-  select {
-    max-width: 100%;
-  }
   .line select {
     width: min(45%, 260px);
   }

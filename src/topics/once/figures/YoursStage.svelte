@@ -113,8 +113,6 @@ function watch(cuts: readonly Cut[]) {
   }
   select {
     width: 192px;
-    font: inherit;
-    font-weight: 650;
   }
   span {
     margin-left: auto;

@@ -50,7 +50,7 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
   {/snippet}
   {#snippet overlay()}
     {#if controller && pickCount > 0}
-      <select aria-label="Pick a cure" onchange={pick}>
+      <select class="button" aria-label="Pick a cure" onchange={pick}>
         <option value="">Pick a cure…</option>
         {#each CURE_IDS.slice(1) as cure (cure)}
           <option value={cure} disabled={rows.some((row) => row.cure === cure)}>{CURES[cure].label}</option>
@@ -75,14 +75,7 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
     position: absolute;
     bottom: 0;
     left: 0;
-    height: 44px;
-    padding: 0 12px;
     border: 2px solid var(--accent);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
-    font-weight: 700;
   }
   @container (width < 420px) {
     text:is(.name, .outcome) {

@@ -49,7 +49,7 @@ function getNote(lever: LeverId): string {
 <div class="levers">
   {#each LEVER_IDS as lever (lever)}
     {@const note = getNote(lever)}
-    <button type="button" class="button" class:locked={note === 'locked'} aria-pressed={game.plan.includes(lever)} disabled={!controller || (isPlanFinal(game) && !note)} data-name={lever} onclick={() => controller?.act({ type: 'press', lever })}>
+    <button type="button" class="button toggle" class:locked={note === 'locked'} aria-pressed={game.plan.includes(lever)} disabled={!controller || (isPlanFinal(game) && !note)} data-name={lever} onclick={() => controller?.act({ type: 'press', lever })}>
       {LEVERS[lever].label}{#if note}<small>{note}</small>{/if}
     </button>
   {/each}
@@ -73,10 +73,6 @@ function getNote(lever: LeverId): string {
     font-size: 15px;
     line-height: 1.15;
     white-space: normal;
-  }
-  .button[aria-pressed='true'] {
-    background: var(--tile);
-    color: var(--eye);
   }
   .locked {
     border-style: dashed;

@@ -47,7 +47,7 @@ const hasMenu = $derived(controller !== undefined && config.remedies.length > 0)
   {/snippet}
   {#snippet overlay()}
     {#if hasMenu}
-      <select aria-label="What the lower one does" value={config.remedy ?? ''} onchange={(event) => playRemedy(event.currentTarget.value)}>
+      <select class="button" aria-label="What the lower one does" value={config.remedy ?? ''} onchange={(event) => playRemedy(event.currentTarget.value)}>
         {#each [null, ...config.remedies] as remedy (remedy)}<option value={remedy ?? ''}>{nameLower(remedy)}</option>{/each}
       </select>
     {/if}
@@ -63,12 +63,6 @@ const hasMenu = $derived(controller !== undefined && config.remedies.length > 0)
     bottom: 111px;
     left: 0;
     max-width: 100%;
-    height: 44px;
-    padding: 0 8px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: 700 15px var(--sans);
+    font-size: 15px;
   }
 </style>

@@ -80,7 +80,7 @@ const width = `${98 / MODEL.ballots}%`;
 <div class="choices" role="group" aria-label="The colour that you propose">
   {#each { length: MODEL.values }, value}
     {@const wasTried = leaderState.triedValues.includes(value)}
-    <button type="button" data-name="choose-{value}" aria-disabled={!controller || wasTried} class:tried={wasTried} onclick={() => onchoose(value)}>
+    <button type="button" class="button" data-name="choose-{value}" aria-disabled={!controller || wasTried} class:tried={wasTried} onclick={() => onchoose(value)}>
       <svg width="38" height="40" viewBox="-19 -19 38 40" aria-hidden="true"><Value colour={getValueColour(value)} size={30} state={wasTried && value !== proposed ? 'trail' : 'held'} /></svg>
       {valueName(value)}
     </button>
@@ -132,17 +132,8 @@ const width = `${98 / MODEL.ballots}%`;
     gap: 8px;
     min-height: 46px;
     padding: 2px 10px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
     box-shadow: 0 3px 0 var(--edge);
     font-size: 17px;
-    font-weight: 650;
-    cursor: pointer;
-  }
-  button:hover {
-    border-color: var(--accent);
   }
   .tried {
     box-shadow: none;

@@ -72,8 +72,8 @@ const PRESS_AREAS = [
   {#snippet panel()}
     {#if controller}
       <div class="variants" role="group" aria-label="Before an election">
-        <button type="button" aria-pressed={!config.preVote} onclick={() => setPreVote(false)}>Stand at once</button>
-        <button type="button" aria-pressed={config.preVote} onclick={() => setPreVote(true)}>Ask first (PreVote)</button>
+        <button type="button" class="toggle" aria-pressed={!config.preVote} onclick={() => setPreVote(false)}>Stand at once</button>
+        <button type="button" class="toggle" aria-pressed={config.preVote} onclick={() => setPreVote(true)}>Ask first (PreVote)</button>
       </div>
     {/if}
     <p>Press a cable to pull it or to plug it in, and a machine to let its timer run out.</p>
@@ -113,10 +113,6 @@ const PRESS_AREAS = [
     flex-wrap: wrap;
     gap: 8px;
     margin-bottom: 8px;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: inset 0 0 0 1px var(--accent);
   }
   @container (max-width: 559px) {
     .strong {

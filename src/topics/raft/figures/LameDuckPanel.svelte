@@ -26,7 +26,7 @@ async function set(sends: ReadConfig['sends']) {
   <div class="variants" role="group" aria-label="When A cannot write">
     <span>When A cannot write:</span>
     {#each OPTIONS as { sends, name } (sends)}
-      <button type="button" aria-pressed={config.sends === sends} onclick={() => set(sends)}>{name}</button>
+      <button type="button" class="toggle" aria-pressed={config.sends === sends} onclick={() => set(sends)}>{name}</button>
     {/each}
   </div>
 {/if}
@@ -41,9 +41,5 @@ async function set(sends: ReadConfig['sends']) {
     align-items: center;
     gap: 8px;
     margin-bottom: 8px;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--accent);
-    box-shadow: inset 0 0 0 1px var(--accent);
   }
 </style>

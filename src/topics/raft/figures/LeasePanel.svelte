@@ -1,5 +1,6 @@
 <script lang="ts">
 import { type ScenarioOf, withCustomConfig } from '#core/engine.ts';
+import Slider from '#drawing/Slider.svelte';
 import type { StageController } from '#player/stage.ts';
 import {
   getMaxSafeLease,
@@ -41,10 +42,7 @@ async function set(change: Partial<ReadConfig>) {
 
 <div class="numbers">
   {#each SLIDERS as { key, name, unit, ...range } (key)}
-    <label>
-      <span>{name} <b>{config[key]}&nbsp;{unit}</b></span>
-      <input type="range" {...range} value={config[key]} disabled={!controller} oninput={(event) => set({ [key]: Number(event.currentTarget.value) })} />
-    </label>
+    <Slider label={name} {...range} value={config[key]} format={(value) => `${value} ${unit}`} isStacked isLive isDisabled={!controller} onchange={(value) => value !== config[key] && set({ [key]: value })} />
   {/each}
 </div>
 <p class="formula">
@@ -65,14 +63,6 @@ async function set(change: Partial<ReadConfig>) {
     grid-template-columns: repeat(3, minmax(0, 1fr));
     gap: 6px 28px;
   }
-  label {
-    display: grid;
-    gap: 2px;
-  }
-  input {
-    width: 100%;
-    min-height: 28px;
-  }
   .formula {
     font-family: var(--mono);
     font-size: 14px;
@@ -89,12 +79,6 @@ async function set(change: Partial<ReadConfig>) {
   @container (max-width: 559px) {
     .numbers {
       gap: 4px 12px;
-    }
-    input {
-      min-height: 44px;
-    }
-    label {
-      align-content: space-between;
       font-size: 14px;
     }
     .formula {

@@ -25,7 +25,7 @@ async function answer(id: string) {
 <div class="asked">
   <strong>{question.text}</strong>
   {#each question.answers as { buttonLabel, scenario } (scenario)}
-    <button type="button" data-name="answer-{scenario}" onclick={() => answer(scenario)}>{buttonLabel}</button>
+    <button type="button" class="button" data-name="answer-{scenario}" onclick={() => answer(scenario)}>{buttonLabel}</button>
   {/each}
 </div>
 
@@ -40,17 +40,10 @@ async function answer(id: string) {
   }
   button {
     min-height: 40px;
-    padding: 0 14px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
     box-shadow: 0 3px 0 var(--edge);
-    font: 650 16px/1.2 var(--sans);
-    cursor: pointer;
-  }
-  button:hover {
-    border-color: var(--accent);
+    font-size: 16px;
+    line-height: 1.2;
+    white-space: normal;
   }
   @container (max-width: 559px) {
     .asked {

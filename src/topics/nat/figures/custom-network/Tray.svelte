@@ -69,9 +69,7 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
     box-shadow: 0 3px 0 var(--edge);
   }
   button:disabled {
-    color: var(--soft);
     box-shadow: none;
-    cursor: default;
   }
   [aria-pressed='true'] {
     outline: 2px solid var(--accent);

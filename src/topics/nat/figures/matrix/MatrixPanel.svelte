@@ -116,15 +116,6 @@ async function openPackets(cell: MatrixCell) {
   .row {
     margin-bottom: 8px;
   }
-  select {
-    min-height: 40px;
-    padding: 0 8px;
-    border: 1px solid var(--rule);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
-  }
   p {
     flex: 1 1 100%;
     margin: 0;

@@ -1,4 +1,5 @@
 <script lang="ts">
+import Slider from '#drawing/Slider.svelte';
 import {
   computePathShares,
   describePathShares,
@@ -29,12 +30,12 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
 </script>
 
 <div class="mix">
-  <label>
+  <div class="peers">
     <span>{peers}</span>
     {#if isInteractive}
-      <input type="range" min="0" max="100" bind:value={hardPercent} aria-label="Peers of 100 behind a symmetric NAT" aria-valuetext="{hardPercent} of 100. {summary}" />
+      <Slider label="Symmetric NATs" min={0} max={100} value={hardPercent} format={(percent) => `${percent} %`} describe={(percent) => `${percent} of 100 peers. ${summary}`} isLive onchange={(percent) => (hardPercent = percent)} />
     {/if}
-  </label>
+  </div>
   <div class="bar" aria-hidden="true">
     {#each PATH_KINDS as pathKind (pathKind)}
       {@const share = mix?.[pathKind] ?? 0}
@@ -50,16 +51,11 @@ const PATH_LABELS = { direct: 'direct', punched: 'punched', birthday: 'guessed',
     padding-top: 10px;
     border-top: 1px solid var(--rule);
   }
-  label {
+  .peers {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 2px 16px;
-  }
-  input {
-    flex: 1 1 200px;
-    min-height: 44px;
-    accent-color: var(--accent);
   }
   .bar {
     display: flex;

@@ -61,20 +61,6 @@ const { config, sides, onset }: Props = $props();
     gap: 10px;
     color: var(--soft);
   }
-  select {
-    min-height: 36px;
-    padding: 0 8px;
-    border: 1px solid var(--rule);
-    border-radius: 7px;
-    background: var(--card);
-    color: var(--ink);
-    font: 500 13.5px var(--sans);
-  }
-  @media (pointer: coarse) {
-    select {
-      min-height: 44px;
-    }
-  }
   @media print {
     .axes {
       display: none;

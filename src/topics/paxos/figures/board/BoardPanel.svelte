@@ -187,7 +187,6 @@ const CHIP_STYLES = { dead: 'trail', open: 'open', live: 'held', locked: 'held' 
   li button:disabled {
     border-color: var(--rule);
     color: inherit;
-    cursor: default;
   }
   .soft {
     color: var(--soft);

@@ -29,7 +29,7 @@ const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
   <legend>Which rule was off?</legend>
   {#each CANDIDATE_RULES as rule (rule)}
     {@const wasGuessed = guesses.includes(rule)}
-    <button type="button" data-name="guess-{rule}" class:wrong={wasGuessed && rule !== brokenRule} class:right={wasGuessed && rule === brokenRule} disabled={wasGuessed} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
+    <button type="button" class="button" data-name="guess-{rule}" class:wrong={wasGuessed && rule !== brokenRule} class:right={wasGuessed && rule === brokenRule} disabled={wasGuessed} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
   {/each}
 </fieldset>
 
@@ -55,18 +55,11 @@ const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
   }
   button {
     flex: 1;
+    min-height: 0;
     padding: 2px 8px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
+    white-space: normal;
     font-size: 15px;
-    font-weight: 650;
     line-height: 1.2;
-    cursor: pointer;
-  }
-  button:disabled {
-    cursor: default;
   }
   .wrong {
     color: var(--soft);
