@@ -107,7 +107,7 @@ describe('the scheduler comparison', () => {
     expect(networks.deadlines!.at(-1)).toMatchObject({ steps: 15 });
     expect(networks.adversary!.at(-1)).toEqual({ steps: MAX_STEPS, value: null, wait: 7 });
     await expect(`${JSON.stringify({ marks: all, networks }, null, 1)}\n`).toMatchFileSnapshot(
-      'compared/race.json',
+      '../compared/race.json',
     );
   });
 });

@@ -22,7 +22,7 @@ test('the recorded run of each template matches the search result', {
   for (const { id, text } of TEMPLATES) {
     runs[id] = id === 'own-rounds' ? await recordReleasedLoop(text) : await search(text);
   }
-  await expect(formatRuns(runs)).toMatchFileSnapshot('compared/own-runs.json');
+  await expect(formatRuns(runs)).toMatchFileSnapshot('../compared/own-runs.json');
 });
 
 /** Lap of `own-rounds` that released links point into, as process, round and value. */

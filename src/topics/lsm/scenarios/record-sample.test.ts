@@ -13,5 +13,5 @@ test('the recorded replay is what replaying the sample gives', async () => {
   const { config, manifest } = openStore(files);
   const { file, count } = manifest!;
   const text = `${JSON.stringify(recordWindow(file, startReplay(config), count, count))}\n`;
-  await expect(text).toMatchFileSnapshot('compared/sample-replay.json');
+  await expect(text).toMatchFileSnapshot('../compared/sample-replay.json');
 });
