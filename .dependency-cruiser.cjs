@@ -2,8 +2,28 @@
 const ENGINE = '^src/topics/[^/]+/engine/';
 const TESTS = '\\.(test|spec)\\.ts$|/testing/';
 
+/** Folders of `src`. Each may import only those before it. */
+const LAYERS = ['core', 'drawing', 'player', 'paste', 'topics', 'pieces', 'catalog', 'site'];
+const BROWSER_CODE =
+  '\\.svelte$|\\.figure\\.ts$|^src/site/.+/(start-[\\w-]+|mount|ending|show-progress)\\.ts$';
+
+const layerRules = LAYERS.map((layer, i) => ({
+  name: `${layer}-imports-lower-layers-only`,
+  severity: 'error',
+  from: { path: `^src/${layer}/`, pathNot: TESTS },
+  to: { path: `^src/(?!(${LAYERS.slice(0, i + 1).join('|')})/)` },
+}));
+
 module.exports = {
   forbidden: [
+    ...layerRules,
+    {
+      name: 'embed-stands-alone',
+      comment: 'Its scripts run on third-party pages.',
+      severity: 'error',
+      from: { path: '^src/embed/', pathNot: TESTS },
+      to: { pathNot: '^src/embed/|^node_modules/(vite|astro)/' },
+    },
     {
       name: 'no-cycles',
       severity: 'error',
@@ -18,16 +38,13 @@ module.exports = {
       name: 'no-testing-code-in-the-product',
       severity: 'error',
       from: { path: '^src/', pathNot: TESTS },
-      to: { path: TESTS },
+      to: { path: `${TESTS}|^(scripts|e2e|compat)/` },
     },
     {
-      name: 'core-knows-no-one',
-      comment: 'The stepping core knows no topic, no figure, no page and no browser.',
+      name: 'core-needs-no-browser',
       severity: 'error',
       from: { path: '^src/core/', pathNot: TESTS },
-      to: {
-        path: '^src/(?!core/)|(^|/)node_modules/(svelte|astro|d3|xstate)|^(node:)?(fs|path|os)',
-      },
+      to: { path: '(^|/)node_modules/(svelte|astro|d3(?!-array)|xstate)' },
     },
     {
       name: 'engines-are-pure',
@@ -63,10 +80,25 @@ module.exports = {
       to: { path: '/figures/|\\.svelte$|^src/(player|embed|site|pages)/' },
     },
     {
-      name: 'player-knows-no-topic',
+      name: 'headless-piece',
+      comment: 'A piece runs in Node without a browser, apart from its picture and its figure.',
       severity: 'error',
-      from: { path: '^src/player/' },
-      to: { path: '^src/(topics|catalog|site|pages|embed)' },
+      from: { path: '^src/pieces/.+\\.ts$', pathNot: `${TESTS}|[./]figure\\.ts$` },
+      to: { path: '/figures/|\\.svelte$|^src/player/|(^|/)node_modules/svelte/' },
+    },
+    {
+      name: 'pieces-stay-apart',
+      comment: 'Code that two pieces share belongs in pieces/kit, drawing or core.',
+      severity: 'error',
+      from: { path: '^src/pieces/(kit|[^/]+/[^/]+)/' },
+      to: { path: '^src/pieces/', pathNot: '^src/pieces/(kit|$1)/' },
+    },
+    {
+      name: 'browser-loads-one-piece',
+      comment: 'These modules load every engine, and are for the build and the command line.',
+      severity: 'error',
+      from: { path: BROWSER_CODE },
+      to: { path: '^src/catalog/(pieces|topics|proofs)\\.ts$', reachable: true },
     },
     {
       name: 'd3-is-mathematics',

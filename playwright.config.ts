@@ -1,15 +1,18 @@
 import { defineConfig, devices } from '@playwright/test';
+import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { isInFocus } from './e2e/support/focus.ts';
 import { BROWSER_ARGS, findBrowser } from './scripts/browser.mjs';
-import { getSpecPattern } from './scripts/topic-focus.ts';
 
 const port = Number(process.env.E2E_PORT ?? 4399);
 const executablePath = findBrowser()?.path;
 
 export default defineConfig({
   testMatch: [`${import.meta.dirname}/{e2e,src/pieces}/**/*.spec.ts`],
-  testIgnore: topics.filter((topic) => !isInFocus(topic)).map(({ id }) => getSpecPattern(id)),
+  // The own tests of a topic or piece run while it is in focus.
+  testIgnore: [...topics, ...pieces]
+    .filter((each) => !isInFocus(each))
+    .map(({ id }) => `${import.meta.dirname}/{e2e/topics,src/pieces/*}/${id}/**`),
   outputDir: '.cache/browser-tests',
   fullyParallel: true,
   // More workers than cores, since tests also wait for playback.

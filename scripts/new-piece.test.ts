@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { compile } from 'svelte/compiler';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ListedPiece } from '#catalog/pieces.ts';
 import { findViolation } from '#core/engine.ts';
 import { computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
-import type { Piece } from '#pieces/kit/piece.ts';
 import { newPiece } from './new-piece.ts';
 import { InvalidRequest } from './scaffold.ts';
 
@@ -13,24 +13,44 @@ const project = join(import.meta.dirname, '..');
 const TITLE = 'Who’s "next"?';
 let root: string;
 
-/** A checkout with nothing in it but what a new piece changes or imports. */
+const listFiles = () => globSync('**/*.*', { cwd: root }).sort();
+const FOLDER = join('src', 'pieces', 'load', 'token-ring');
+let filesBefore: readonly string[];
+
+/** A checkout with only the pieces and the code that finds them. */
 beforeAll(() => {
   mkdirSync(join(project, '.cache'), { recursive: true });
   root = mkdtempSync(join(project, '.cache', 'new-piece-'));
-  mkdirSync(join(root, 'src'));
-  cpSync(join(project, 'src/catalog/pieces.ts'), join(root, 'src/catalog/pieces.ts'));
-  cpSync(join(project, 'src', 'pieces'), join(root, 'src', 'pieces'), { recursive: true });
-  newPiece(root, 'token-ring', TITLE);
+  const copied = [
+    'catalog/{pieces,discover}.ts',
+    'pieces/kit',
+    'pieces/*/subject.ts',
+    'pieces/load/load-test',
+  ];
+  for (const path of globSync(copied, { cwd: join(project, 'src') }))
+    cpSync(join(project, 'src', path), join(root, 'src', path), { recursive: true });
+  filesBefore = listFiles();
+  newPiece(root, 'load/token-ring', TITLE);
 });
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
-const read = (...path: string[]) =>
-  readFileSync(join(root, 'src', 'pieces', 'consensus', ...path), 'utf8');
+const read = (name: string) => readFileSync(join(root, FOLDER, name), 'utf8');
 
-test('it is listed, and runs to its end with every label', async () => {
+test('only its own folder is written', () => {
+  expect(listFiles().filter((path) => !path.startsWith(FOLDER))).toEqual(filesBefore);
+  for (const path of filesBefore)
+    expect(readFileSync(join(root, path), 'utf8')).toBe(readFileSync(join(project, path), 'utf8'));
+});
+
+test('it is found as the last of its subject, and runs to its end with every label', async () => {
   const { pieces } = await import(/* @vite-ignore */ join(root, 'src', 'catalog', 'pieces.ts'));
-  const piece = (pieces as readonly Piece[]).at(-1)!;
-  expect([piece.id, piece.title]).toEqual(['token-ring', TITLE]);
+  const [sibling, piece] = pieces as [ListedPiece, ListedPiece];
+  expect(piece).toMatchObject({
+    id: 'token-ring',
+    subject: 'load',
+    title: TITLE,
+    order: sibling.order + 1,
+  });
   const [scenario] = piece.scenarios;
   const frames = computeFrames(scenario!, createMainRun(scenario!));
   expect(Object.keys(labelFrames(scenario!, frames))).toEqual(Object.keys(scenario!.labels));
@@ -39,10 +59,10 @@ test('it is listed, and runs to its end with every label', async () => {
 
 test('its picture compiles without a warning, and its files are formatted', () => {
   const filename = 'Picture.svelte';
-  const { warnings } = compile(read('token-ring', filename), { generate: 'server', filename });
+  const { warnings } = compile(read(filename), { generate: 'server', filename });
   expect(warnings.map(({ message }) => message)).toEqual([]);
   const biome = join(project, 'node_modules', '.bin', 'biome');
-  const folder = join(root, 'src', 'pieces', 'consensus', 'token-ring');
+  const folder = join(root, FOLDER);
   const { status, stdout, stderr } = spawnSync(
     biome,
     ['ci', '--colors=off', `--config-path=${project}`, folder],
@@ -51,6 +71,16 @@ test('its picture compiles without a warning, and its files are formatted', () =
   expect(status, stdout + stderr).toBe(0);
 });
 
-test('an ID that is taken is refused', () => {
-  expect(() => newPiece(root, 'gossip')).toThrow(InvalidRequest);
+test.each([
+  ['storage/load-test', 'src/pieces/load/load-test already exists'],
+  ['lode/ring', 'The subjects are concurrency, consensus, load,'],
+  ['../load/ring', 'There is no subject'],
+  ['load/Ring', 'lowercase letters'],
+])('%s is refused with its cause', (name, cause) => {
+  expect(() => newPiece(root, name)).toThrow(InvalidRequest);
+  expect(() => newPiece(root, name)).toThrow(cause);
+});
+
+test('an ID without a subject gets the default subject', () => {
+  expect(newPiece(root, 'bully').createdFiles).toContain('src/pieces/consensus/bully/piece.ts');
 });

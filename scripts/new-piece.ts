@@ -1,49 +1,71 @@
 /**
- * Starts a small piece: its folder with a working engine, picture, page and test, and a line in the
- * list of pieces. Everything else follows from that list.
+ * Creates the folder of a piece, with a working engine, picture, page and test. The catalogue finds
+ * the folder, so no other file changes.
  *
- *     npm run new-piece <id> ["Title"]
+ *     npm run new-piece <subject>/<id> ["Title"]
  */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import {
-  addRegistryEntry,
   checkId,
   checkTitle,
+  InvalidRequest,
   renderTemplate,
   runScaffold,
   type ScaffoldResult,
-  toCamelCase,
   toStringLiteral,
   toTitle,
   writeAll,
 } from './scaffold.ts';
 
-const REGISTRY = join('src', 'catalog', 'pieces.ts');
-const LIST = /^(export const pieces: readonly Piece\[\] = \[)([^\]]*)\];$/m;
+const PIECES = join('src', 'pieces');
+/** Subject of a piece that is named without one. The example piece is about mutual exclusion. */
+const DEFAULT_SUBJECT = 'consensus';
 
-/** Creates the piece under `root`. Throws `InvalidRequest` before writing anything. */
-export function newPiece(root: string, id: string, title: string = toTitle(id)): ScaffoldResult {
-  const folder = join('src', 'pieces', 'consensus', id);
-  checkId(root, 'piece', id, [folder]);
-  checkTitle(title);
-  const source = readFileSync(join(root, REGISTRY), 'utf8');
-  const registered = addRegistryEntry(
-    source,
-    LIST,
-    toCamelCase(id),
-    `../pieces/consensus/${id}/piece.ts`,
-  );
-  const files = renderTemplate('piece', folder, {
-    id,
-    name: toCamelCase(id),
-    date: new Date().toISOString().slice(0, 10),
-    TITLE: toStringLiteral(title),
+const listSubjects = (root: string): readonly string[] =>
+  globSync('*/subject.ts', { cwd: join(root, PIECES) })
+    .map((path) => dirname(path))
+    .sort();
+
+/** Returns the position after the last piece of a subject. */
+function getNextOrder(root: string, subject: string): number {
+  const orders = globSync('*/piece.ts', { cwd: join(root, PIECES, subject) }).map((path) => {
+    const source = readFileSync(join(root, PIECES, subject, path), 'utf8');
+    return Number(/^ {2}order: (\d+)/m.exec(source)?.[1] ?? 0);
   });
-  writeAll(root, new Map([...files, [REGISTRY, registered]]));
-  return { id, title, createdFiles: [...files.keys()].sort(), changedFiles: [REGISTRY] };
+  return Math.max(0, ...orders) + 1;
+}
+
+/** Creates the piece `<subject>/<id>` under `root`. Throws `InvalidRequest` before writing anything. */
+export function newPiece(root: string, name: string, givenTitle?: string): ScaffoldResult {
+  const [subject, id] = name.includes('/')
+    ? [dirname(name), basename(name)]
+    : [DEFAULT_SUBJECT, name];
+  const subjects = listSubjects(root);
+  if (!subjects.includes(subject)) {
+    throw new InvalidRequest(
+      `There is no subject ${JSON.stringify(subject)}. The subjects are ${subjects.join(', ')}.`,
+    );
+  }
+  // Pieces and topics share one space of IDs, in reading progress and in `TOPICS`.
+  checkId(root, 'piece', id, [
+    ...subjects.map((each) => join(PIECES, each, id)),
+    join('src', 'topics', id),
+  ]);
+  const title = givenTitle ?? toTitle(id);
+  checkTitle(title);
+  const files = renderTemplate('piece', join(PIECES, subject, id), {
+    id,
+    date: new Date().toISOString().slice(0, 10),
+    order: String(getNextOrder(root, subject)),
+    TITLE: toStringLiteral(title),
+    DESCRIPTION: toStringLiteral(`${title} (replace this by a summary of at most 160 characters).`),
+    WORDS: toStringLiteral(title.split(',')[0]!),
+  });
+  writeAll(root, files);
+  return { id, title, createdFiles: [...files.keys()].sort(), changedFiles: [] };
 }
 
 if (import.meta.main) {
-  runScaffold('npm run new-piece <id> ["Title"]', newPiece);
+  runScaffold('npm run new-piece <subject>/<id> ["Title"]', newPiece);
 }

@@ -21,7 +21,7 @@ import {
 } from './scaffold.ts';
 
 const REGISTRY = join('src', 'catalog', 'topics.ts');
-const LIST = /^(export const topics: readonly Topic\[\] = \[)([^\]]*)\];$/m;
+const LIST = /^(const articleTopics: readonly Topic\[\] = \[)([^\]]*)\];$/m;
 
 /** One more than the highest `order` among the articles. */
 function nextOrder(root: string): number {

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { addPrefetchLinks, addPreloadLinks, type Chunk, hoistStyles } from './optimize-html.ts';
+import {
+  addPieceScripts,
+  addPrefetchLinks,
+  addPreloadLinks,
+  type Chunk,
+  hoistStyles,
+} from './optimize-html.ts';
 
 const chunk = (fileName: string, module: string | null, ...imports: string[]): Chunk => ({
   fileName,
@@ -46,4 +52,13 @@ test('what a script imports is fetched together with it', () => {
     (file) => `<link rel="modulepreload" href="/${file}">`,
   );
   expect(addPreloadLinks(page, chunks)).toBe(page.replace('</head>', `${links.join('')}</head>`));
+});
+
+test('the figure or game of a piece names its script, and that of a topic does not', () => {
+  const withPiece = [...chunks, chunk('herd.js', 'pieces/consensus/herd/herd.figure.ts')];
+  for (const attribute of ['data-mount', 'data-game']) {
+    const html = place('pieces', 'herd').replace('data-mount', attribute);
+    expect(addPieceScripts(html, withPiece)).toContain(' data-script="/herd.js"');
+  }
+  expect(addPieceScripts(place('lsm', 'KeyMap'), withPiece)).toBe(place('lsm', 'KeyMap'));
 });

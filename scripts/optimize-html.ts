@@ -19,6 +19,7 @@ export interface Chunk {
 }
 
 const FIRST_FIGURE = /<div class="figure-mount[^>]*data-mount="([^"]*)"/;
+const FIGURE_OR_GAME = / data-(?:mount|game)="([^"]*)"/g;
 const PAGE_SCRIPT = /<script type="module" src="\/([^"]+)"/g;
 const COMPONENT_STYLE = /<style id="svelte-[^>]*>[^<]*<\/style>/g;
 
@@ -46,16 +47,30 @@ function listChunkFiles(chunks: readonly Chunk[], modules: readonly string[]): r
   return [...new Set(files)];
 }
 
+/** Parses the JSON of a `data-mount` or `data-game` attribute. */
+const parseMount = (attribute: string): { readonly topic: string; readonly figure: string } =>
+  JSON.parse(attribute.replaceAll(/&(quot|#34);/g, '"'));
+
+const findPieceChunk = (chunks: readonly Chunk[], id: string): Chunk | undefined =>
+  chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/${id}/${id}.figure.ts`));
+
+/** Adds the URL of a piece's script to its figure or game, which then needs no table of all pieces. */
+export function addPieceScripts(html: string, chunks: readonly Chunk[]): string {
+  return html.replaceAll(FIGURE_OR_GAME, (attribute, mount: string) => {
+    const chunk = findPieceChunk(chunks, parseMount(mount).figure);
+    return chunk ? `${attribute} data-script="/${chunk.fileName}"` : attribute;
+  });
+}
+
 /** Adds a template with prefetch links for the first figure, which `mount.ts` activates. */
 export function addPrefetchLinks(html: string, chunks: readonly Chunk[]): string {
   const [mountTag, mount] = FIRST_FIGURE.exec(html) ?? [];
   if (!mountTag) return html;
-  const { topic, figure } = JSON.parse(mount!.replaceAll(/&(quot|#34);/g, '"'));
-  const picture = `/${figure}/Picture.svelte`;
-  const figureModules = chunks.some(({ facadeModuleId }) => facadeModuleId?.endsWith(picture))
-    ? [picture, '/src/catalog/pieces.ts']
-    : [`/src/topics/${topic}/figures/${figure}.figure.ts`];
-  const files = listChunkFiles(chunks, ['/src/site/article/start-figure.ts', ...figureModules]);
+  const { topic, figure } = parseMount(mount!);
+  const figureModule =
+    findPieceChunk(chunks, figure)?.facadeModuleId ??
+    `/src/topics/${topic}/figures/${figure}.figure.ts`;
+  const files = listChunkFiles(chunks, ['/src/site/article/start-figure.ts', figureModule]);
   const links = files.map((file) => `<link rel="prefetch" href="/${file}">`).join('');
   return html.replace(mountTag, () => `<template id="later">${links}</template>${mountTag}`);
 }
@@ -109,7 +124,7 @@ export function optimizeHtml(): AstroIntegration {
         for (const file of readdirSync(root, { recursive: true, encoding: 'utf8' })) {
           if (!file.endsWith('.html')) continue;
           const path = join(root, file);
-          const html = readFileSync(path, 'utf8');
+          const html = addPieceScripts(readFileSync(path, 'utf8'), chunks);
           writeFileSync(path, hoistStyles(addPreloadLinks(addPrefetchLinks(html, chunks), chunks)));
         }
       },

@@ -3,6 +3,7 @@ import { builtinModules } from 'node:module';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type InputOptions, type Plugin, rolldown } from 'rolldown';
+import { importGlobPlugin } from 'rolldown/experimental';
 import { dts } from 'rolldown-plugin-dts';
 
 /** Builds what the npm package holds, `lib/`: a command, three entry points and their types. */
@@ -59,8 +60,9 @@ const forNode: InputOptions = {
   input: { index: getEntryPath('index'), bin: getEntryPath('bin') },
   platform: 'browser',
   external: [/^node:/, ...builtinModules],
-  transform: { target: 'node20' },
-  plugins: [workers],
+  // With `import.meta.env` defined, the catalogue finds its pieces by `import.meta.glob`.
+  transform: { target: 'node20', define: { 'import.meta.env': 'true' } },
+  plugins: [workers, importGlobPlugin({ root })],
 };
 rmSync(folder, { recursive: true, force: true });
 const modules = await write(forNode, '#!/usr/bin/env node');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatSlowestFiles } from './test-reports.ts';
+import { formatSkippedTests, formatSlowestFiles } from './test-reports.ts';
 
 test('the slowest files come first, and no more than asked for', () => {
   const files = [
@@ -10,5 +10,20 @@ test('the slowest files come first, and no more than asked for', () => {
   expect(formatSlowestFiles(files, 2).split('\n')).toEqual([
     '  101.0 s  e2e/b.spec.ts',
     '    7.0 s  src/c.test.ts',
+  ]);
+});
+
+test('skipped tests are listed and counted by reason', () => {
+  const tests = [
+    { name: 'a', reason: 'No data.' },
+    { name: 'b' },
+    { name: 'c', reason: 'No data.' },
+  ];
+  expect(formatSkippedTests(tests).split('\n')).toEqual([
+    '  No data. (2)',
+    '    a',
+    '    c',
+    '  No reason is given. (1)',
+    '    b',
   ]);
 });

@@ -1,6 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** File that `unit-reporter.ts` writes. */
+export const UNIT_REPORT = join('.cache', 'reports', 'unit.json');
+
+export interface SkippedTest {
+  /** File and title. */
+  readonly name: string;
+  readonly reason?: string | undefined;
+}
+
 export interface TestFile {
   readonly path: string;
   /** Time of all its tests; those of one file may run at once. */
@@ -12,19 +21,8 @@ export interface TestReport {
   readonly failed: number;
   /** File and title of each failed test. */
   readonly failedTests: readonly string[];
+  readonly skippedTests: readonly SkippedTest[];
   readonly files: readonly TestFile[];
-}
-
-/** Part of the report of Vitest's JSON reporter. Times are in milliseconds. */
-interface VitestReport {
-  readonly numPassedTests: number;
-  readonly numFailedTests: number;
-  readonly testResults: readonly {
-    readonly name: string;
-    readonly startTime: number;
-    readonly endTime: number;
-    readonly assertionResults: readonly { readonly status: string; readonly fullName: string }[];
-  }[];
 }
 
 /** Part of the report of Playwright's JSON reporter. Times are in milliseconds. */
@@ -42,34 +40,19 @@ interface PlaywrightSuite {
   readonly specs: readonly {
     readonly title: string;
     readonly ok: boolean;
-    readonly tests: readonly { readonly results: readonly { readonly duration: number }[] }[];
+    readonly tests: readonly {
+      readonly status: string;
+      readonly annotations: readonly { readonly type: string; readonly description?: string }[];
+      readonly results: readonly { readonly duration: number }[];
+    }[];
   }[];
 }
 
 const read = <Report>(path: string): Report | null =>
   existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as Report) : null;
 
-const getRelativePath = (path: string): string => path.replace(join(process.cwd(), '/'), '');
-
-/** Reads a report of `vitest --reporter=json`; `null` where there is none. */
-export function readVitestReport(path: string): TestReport | null {
-  const report = read<VitestReport>(path);
-  return (
-    report && {
-      passed: report.numPassedTests,
-      failed: report.numFailedTests,
-      failedTests: report.testResults.flatMap(({ name, assertionResults }) =>
-        assertionResults
-          .filter(({ status }) => status === 'failed')
-          .map(({ fullName }) => `${getRelativePath(name)}: ${fullName}`),
-      ),
-      files: report.testResults.map(({ name, startTime, endTime }) => ({
-        path: getRelativePath(name),
-        seconds: (endTime - startTime) / 1000,
-      })),
-    }
-  );
-}
+/** Reads the report of the unit tests; `null` where there is none. */
+export const readUnitReport = (): TestReport | null => read<TestReport>(UNIT_REPORT);
 
 /** Reads a report of Playwright's JSON reporter; `null` where there is none. */
 export function readPlaywrightReport(path: string): TestReport | null {
@@ -79,8 +62,9 @@ export function readPlaywrightReport(path: string): TestReport | null {
       passed: report.stats.expected + report.stats.flaky,
       failed: report.stats.unexpected,
       failedTests: report.suites.flatMap(listFailedSpecs),
+      skippedTests: report.suites.flatMap(listSkippedSpecs),
       files: report.suites.map((suite) => ({
-        path: join('e2e', suite.file),
+        path: suite.file,
         seconds: sumDurations(suite) / 1000,
       })),
     }
@@ -88,8 +72,20 @@ export function readPlaywrightReport(path: string): TestReport | null {
 }
 
 function listFailedSpecs({ file, specs, suites = [] }: PlaywrightSuite): readonly string[] {
-  const own = specs.filter(({ ok }) => !ok).map(({ title }) => `${join('e2e', file)}: ${title}`);
+  const own = specs.filter(({ ok }) => !ok).map(({ title }) => `${file}: ${title}`);
   return [...own, ...suites.flatMap(listFailedSpecs)];
+}
+
+function listSkippedSpecs({ file, specs, suites = [] }: PlaywrightSuite): readonly SkippedTest[] {
+  const own = specs.flatMap(({ title, tests }) =>
+    tests
+      .filter(({ status }) => status === 'skipped')
+      .map(({ annotations }) => ({
+        name: `${file}: ${title}`,
+        reason: annotations.find(({ type }) => type === 'skip')?.description,
+      })),
+  );
+  return [...own, ...suites.flatMap(listSkippedSpecs)];
 }
 
 function sumDurations({ specs, suites = [] }: PlaywrightSuite): number {
@@ -104,5 +100,16 @@ export function formatSlowestFiles(files: readonly TestFile[], count: number): s
     .toSorted((a, b) => b.seconds - a.seconds)
     .slice(0, count)
     .map(({ path, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${path}`)
+    .join('\n');
+}
+
+/** Lists the skipped tests below their reasons. */
+export function formatSkippedTests(tests: readonly SkippedTest[]): string {
+  const groups = Map.groupBy(tests, ({ reason }) => reason ?? 'No reason is given.');
+  return [...groups]
+    .flatMap(([reason, group]) => [
+      `  ${reason} (${group.length})`,
+      ...group.map(({ name }) => `    ${name}`),
+    ])
     .join('\n');
 }

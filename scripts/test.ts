@@ -1,16 +1,19 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
+import { resolveFocus } from './focus.ts';
 import {
+  formatSkippedTests,
   formatSlowestFiles,
   readPlaywrightReport,
-  readVitestReport,
+  readUnitReport,
+  type SkippedTest,
   type TestFile,
   type TestReport,
 } from './test-reports.ts';
-import { resolveFocus } from './topic-focus.ts';
 
 /** Step of `npm test`. A static check counts as one test; test runners report their own counts. */
 interface CheckStep {
@@ -29,9 +32,8 @@ interface StepResult {
 const MAX_LISTED_FAILURES = 30;
 
 // Resolved once, so that every worker of the browser tests lists the same tests.
-const focus = resolveFocus(process.env.TOPICS ?? (THOROUGH ? 'all' : 'recent'), topics);
+const focus = resolveFocus(process.env.TOPICS ?? (THOROUGH ? 'all' : 'recent'), { topics, pieces });
 const reports = join('.cache', 'reports');
-const unitReport = join(reports, 'unit.json');
 const browserReport = join(reports, 'browser.json');
 
 /** Mostly downloads, so it runs beside the checks that need no browser. */
@@ -69,8 +71,9 @@ const checks: readonly CheckStep[] = [
 ];
 const unitTests: CheckStep = {
   name: 'unit tests',
-  command: ['vitest', 'run', '--reporter=default', '--reporter=json', `--outputFile=${unitReport}`],
-  report: () => readVitestReport(unitReport),
+  // A missing snapshot file fails instead of being written.
+  command: ['vitest', 'run', '--update=none', '--reporter=default', '--reporter=./scripts/unit-reporter.ts'],
+  report: readUnitReport,
 };
 const cards: CheckStep = {
   name: 'cards of articles',
@@ -118,6 +121,7 @@ async function run(step: CheckStep, isConcurrent = false): Promise<TestReport> {
     passed: +succeeded,
     failed: +!succeeded,
     failedTests: [],
+    skippedTests: [],
     files: [],
   };
   // A runner can fail without a failed test, such as when a file does not load.
@@ -133,11 +137,13 @@ let passed = 0;
 let failed = 0;
 const files: TestFile[] = [];
 const failedTests: string[] = [];
+const skippedTests: SkippedTest[] = [];
 function recordReport({ name }: CheckStep, report: TestReport): void {
   passed += report.passed;
   failed += report.failed;
   files.push(...report.files);
   failedTests.push(...report.failedTests);
+  skippedTests.push(...report.skippedTests);
   if (report.failed > 0) failures.add(name);
 }
 
@@ -159,8 +165,11 @@ async function runIfPossible(step: CheckStep, isConcurrent = false): Promise<voi
 await Promise.all([runIfPossible(unitTests), runIfPossible(cards, true)]);
 await runIfPossible(browserTests);
 console.log(`\nSlowest test files:\n${formatSlowestFiles(files, 10)}`);
-console.log(`\nTopics with every browser test: ${focus.join(', ')}. TOPICS=all selects all.`);
+if (skippedTests.length > 0) console.log(`\nSkipped tests:\n${formatSkippedTests(skippedTests)}`);
+console.log(
+  `\nTopics and pieces with every browser test: ${focus.join(', ')}. TOPICS=all selects all.`,
+);
 if (failures.size > 0) console.log(`\nFailed: ${[...failures].join(', ')}`);
 for (const name of failedTests.slice(0, MAX_LISTED_FAILURES)) console.log(`  ${name}`);
-console.log(`${passed} passed, ${failed} failed`);
+console.log(`${passed} passed, ${failed} failed, ${skippedTests.length} skipped`);
 process.exit(failed > 0 ? 1 : 0);

@@ -29,6 +29,19 @@ const articles = defineCollection({
     words: z.string(),
     /** ID of the article's topic. */
     topic: z.string(),
+    /** ID of the article's subject, a folder of `src/pieces/`. */
+    subject: z.string(),
+    /** Line below the article's name in lists. */
+    tagline: z.string(),
+    ending: z.object({
+      /** Main takeaway, in one sentence. */
+      lesson: z.string(),
+      /** ID of one of the topic's challenges. */
+      game: z.string().optional(),
+      /** ID of the recommended topic or piece, and the reason to read it. */
+      next: z.string(),
+      reason: z.string(),
+    }),
     /** The scenario whose poster stands for the article on cards and in other sites. */
     poster: z.object({ figure: z.string(), scenario: z.string() }),
     /** Figure above the text, shown with an invitation. */

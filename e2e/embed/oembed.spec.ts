@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { getBuiltFile } from '../support/built-site.ts';
 import { articles, scenarioPages } from '../support/runs.ts';
-import { expect, sharedPageTest as test } from '../support/site.ts';
+import { browserlessTest, expect, sharedPageTest as test } from '../support/site.ts';
 
 /** Schema of a rich response, with its optional fields (https://oembed.com, §2.3.4). */
 const pixels = v.pipe(v.number(), v.integer(), v.minValue(1));
@@ -49,18 +49,21 @@ const readResponses = () =>
     answer: v.parse(Rich, JSON.parse(readFileSync(getBuiltFile(path), 'utf8')), { message: path }),
   }));
 
-test('each page of a figure and each article has a file that the specification calls valid', () => {
-  const found = readResponses().map(({ path }) => path);
-  const wanted = [
-    ...filesUnder('embed', '/index.html').map((path) =>
-      path.replace(/^\/embed(.+)\/index.html$/, '/oembed$1.json'),
-    ),
-    ...articles.map((path) => path.replace(/^(.+)\/$/, '/oembed$1.json')),
-  ];
-  expect(found.toSorted()).toEqual(wanted.toSorted());
-});
+browserlessTest(
+  'each page of a figure and each article has a file that the specification calls valid',
+  () => {
+    const found = readResponses().map(({ path }) => path);
+    const wanted = [
+      ...filesUnder('embed', '/index.html').map((path) =>
+        path.replace(/^\/embed(.+)\/index.html$/, '/oembed$1.json'),
+      ),
+      ...articles.map((path) => path.replace(/^(.+)\/$/, '/oembed$1.json')),
+    ];
+    expect(found.toSorted()).toEqual(wanted.toSorted());
+  },
+);
 
-test('each names a scenario’s card as its thumbnail', async () => {
+browserlessTest('each names a scenario’s card as its thumbnail', () => {
   const cards = scenarioPages.map(({ path }) => path.replace(/^\/embed(.+)\/$/, '/cards$1.png'));
   const others = readResponses().filter(
     ({ answer }) => !cards.includes(new URL(answer.thumbnail_url!).pathname),

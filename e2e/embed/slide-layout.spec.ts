@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
-import { kinds, loadRun, scenarioPages } from '../support/runs.ts';
+import { isInFocus } from '../support/focus.ts';
+import { focusKinds, kinds, loadRun, sampledKinds, scenarioPages } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
 import {
   captureBackground,
@@ -66,6 +67,12 @@ function expectWhole(words: readonly Word[]): void {
   expect.soft(findOverlaps(words), 'overlapping words').toEqual([]);
 }
 
+async function expectOnlyPictureAndCaption(figure: FigureView): Promise<void> {
+  await expect(figure.caption).toBeInViewport({ ratio: 0.98 });
+  await expect(figure.picture).toBeInViewport({ ratio: 0.98 });
+  await expect(figure.root.getByRole('button').filter({ visible: true })).toHaveCount(0);
+}
+
 /** Expects contrast in both themes, and with `isFull` that no third of the height is empty. */
 async function expectPainted(page: Page, isFull: boolean): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
@@ -98,10 +105,13 @@ const EXTREMES = new Set([
 ]);
 const measuredPages = scenarioPages.filter(
   (each) =>
-    THOROUGH || kinds.includes(each) || EXTREMES.has(`${each.topic.id}/${each.scenario.id}`),
+    THOROUGH ||
+    focusKinds.includes(each) ||
+    (isInFocus(each.topic) && EXTREMES.has(`${each.topic.id}/${each.scenario.id}`)),
 );
 
-for (const { topic, scenario, path } of measuredPages) {
+for (const measured of measuredPages) {
+  const { topic, scenario, path } = measured;
   sharedPageTest(`${topic.id}/${scenario.id} is legible on a slide`, async ({ page }) => {
     const frames = [...thoroughOnly('0', 'last'), scenario.poster];
     for (const frame of frames) {
@@ -113,6 +123,7 @@ for (const { topic, scenario, path } of measuredPages) {
       const { height } = (await figure.root.boundingBox())!;
       expect.soft(height / FULL_SLIDE.height, 'used height').toBeGreaterThan(MIN_HEIGHT_SHARE);
       expectWhole(words);
+      if (sampledKinds.includes(measured)) await expectOnlyPictureAndCaption(figure);
       // A first or last frame may leave the room of other frames' content empty.
       await expectPainted(page, frame === scenario.poster);
     }

@@ -5,8 +5,9 @@ import type { Page } from '@playwright/test';
 import sharp from 'sharp';
 import { createBlogPage, readEmbedCode, serveHostPage, tickMoments } from '../support/host-page.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
-import { loadRunAt, steppedKinds } from '../support/runs.ts';
-import { expect, FigureView, holdScripts, sharedPageTest, test } from '../support/site.ts';
+import { loadRunAt } from '../support/runs.ts';
+import { expect, FigureView, holdScripts, test } from '../support/site.ts';
+import { decodePicture } from '../support/still.ts';
 
 /** Stills of the chosen moments, wherever a figure does not run. */
 
@@ -16,9 +17,6 @@ const UNLABELLED = 24;
 
 const openShare = (page: Page, frame: number | string) =>
   FigureView.open(page, `${PATH}?f=${frame}&share=1`);
-
-const decodePicture = (code: string): Buffer =>
-  Buffer.from(/base64,([^")]+)/.exec(code)![1]!, 'base64');
 
 const toThumbnail = (image: Buffer) =>
   sharp(image).resize(120, 40, { fit: 'fill' }).removeAlpha().raw().toBuffer();
@@ -62,35 +60,6 @@ test('a still waits for a picture that is computed in the background', async ({ 
     .toBuffer();
   expect((await sharp(graph).stats()).channels[0]!.stdev).toBeGreaterThan(5);
 });
-
-/** Largest share of a thumbnail's pixels that may differ, as by line numbers or smoothing. */
-const MAX_DIFFERENT_SHARE = 0.03;
-
-const toTrimmedThumbnail = async (image: Buffer) =>
-  sharp(await sharp(image).trim({ threshold: 42 }).toBuffer())
-    .resize(60, 24, { fit: 'fill' })
-    .greyscale()
-    .raw()
-    .toBuffer();
-
-for (const { path, scenario } of steppedKinds) {
-  sharedPageTest(`the still of ${path} is the picture on the screen`, async ({ page }) => {
-    await page.setViewportSize({ width: 960, height: 900 });
-    const figure = new FigureView(page);
-    const capture = async (parameter: string) => {
-      await page.goto(`${path}?f=${scenario.poster}&${parameter}`);
-      await figure.waitUntilReady();
-      return toTrimmedThumbnail(await figure.root.locator('.stage').screenshot());
-    };
-    const screen = await capture('share=1');
-    const still = await toTrimmedThumbnail(decodePicture(await readEmbedCode(figure, 'element')));
-    const compare = (shown: Buffer) =>
-      shown.filter((value, i) => Math.abs(value - still[i]!) > 30).length / still.length;
-    if (compare(screen) < MAX_DIFFERENT_SHARE) return;
-    // A still has no buttons, except for those that show a setting.
-    expect(compare(await capture('controls=none'))).toBeLessThan(MAX_DIFFERENT_SHARE);
-  });
-}
 
 test('an element shows its still until the figure runs, and keeps it without the site', async ({
   page,

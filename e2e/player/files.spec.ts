@@ -4,6 +4,7 @@ import { topics } from '#catalog/topics.ts';
 import { sampleCases } from '#core/testing/thorough.ts';
 import { downloadFile, type StopSelection, selectStops } from '../support/downloads.ts';
 import { extractPageTexts } from '../support/pdf-text.ts';
+import { findPiecesIn } from '../support/piece-scripts.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -29,6 +30,8 @@ test('a figure runs from one file without a network', async ({ page, browser }) 
     await figure.press('Share');
     const html = readFileSync(await downloadFile(figure, 'Page'), 'utf8');
     expect(html.length, path).toBeLessThan(MAX_PAGE_LENGTH);
+    const ownPiece = path.startsWith('/embed/pieces/') ? scenario.figures : [];
+    expect(findPiecesIn(html), path).toEqual(ownPiece);
     const name = test.info().outputPath('figure.html');
     writeFileSync(name, html);
     await offlinePage.goto(`file://${name}`);

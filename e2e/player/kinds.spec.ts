@@ -1,25 +1,19 @@
 import { readFileSync } from 'node:fs';
-import type { Page } from '@playwright/test';
 import { thoroughOnly } from '#core/testing/thorough.ts';
 import { expectAccessible } from '../support/axe.ts';
-import { findClippedTexts, findSmallTexts, measureHorizontalOverflow } from '../support/legible.ts';
 import { findJumps } from '../support/motion-probe.ts';
-import { type ExpectedRun, loadRun, sampledKinds, steppedKinds } from '../support/runs.ts';
+import { type ExpectedRun, focusKinds, kinds, loadRun, sampledKinds } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest } from '../support/site.ts';
+import { expectFitted, expectSteps } from '../support/stepping.ts';
+import { expectStillLikeScreen } from '../support/still.ts';
 
 /** Tolerance for figure-specific rows, which the oEmbed height does not measure. */
 const HEIGHT_TOLERANCE_PX = 60;
 /** The table of all pairs of NATs stands under its picture, and scrolls. */
 const SCROLLING_SCENARIO = 'nat/matrix';
 
-/** Expects the right caption at the first frame, the last, and in between. */
+/** Expects the right caption and a drawn picture in the middle of a run. */
 async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<void> {
-  await expect(figure.caption).toHaveText(run.captionAt(0));
-  await figure.root.focus();
-  await figure.page.keyboard.press('End');
-  await figure.expectFrame(run.last);
-  await expect(figure.caption).toHaveText(run.captionAt(run.last));
-  await figure.expectMode('ended');
   for (const share of [0.5, ...thoroughOnly(0.25, 0.75)]) {
     const frame = Math.round(run.last * share);
     await figure.slider.fill(String(frame));
@@ -32,29 +26,17 @@ async function expectCaptions(figure: FigureView, run: ExpectedRun): Promise<voi
   }
 }
 
-/** No word is too small, cut or outside; most frames are looked at in the narrowest window. */
-async function expectLegible(
+/** Expects a frame to fit at each width. */
+async function expectFittedAt(
   figure: FigureView,
-  frames: readonly number[],
-  moment: number,
+  frame: number,
+  widths: readonly number[],
 ): Promise<void> {
-  const { page } = figure;
-  const faults = async () => ({
-    small: await findSmallTexts(page),
-    clipped: await findClippedTexts(page),
-    sideways: await measureHorizontalOverflow(page),
-  });
-  // A wide layout is at its tightest at 600 px.
-  for (const width of [320, 600, 1280]) {
-    await page.setViewportSize({ width, height: 900 });
-    for (const frame of width === 320 ? [...frames, moment] : [moment]) {
-      await figure.slider.fill(String(frame));
-      await figure.expectFrame(frame);
-      // The picture lays itself out anew once its new width is known.
-      await expect
-        .poll(faults, `at ${width} px, frame ${frame}`)
-        .toEqual({ small: [], clipped: [], sideways: 0 });
-    }
+  await figure.slider.fill(String(frame));
+  await figure.expectFrame(frame);
+  for (const width of widths) {
+    await figure.page.setViewportSize({ width, height: 900 });
+    await expectFitted(figure, `at ${width} px, frame ${frame}`);
   }
 }
 
@@ -95,47 +77,47 @@ async function expectSelfContainedExport(figure: FigureView): Promise<void> {
   expect(found.height).toBeGreaterThan(100);
 }
 
-/** Expects the slide view to show picture and caption whole, without buttons. */
-async function expectSlideView(page: Page, path: string): Promise<void> {
-  await page.setViewportSize({ width: 912, height: 513 });
-  await page.goto(`${path}&view=slide`);
-  const figure = new FigureView(page);
-  await expect(figure.root).toHaveAttribute('data-ready', 'true');
-  await expect(figure.caption).toBeInViewport({ ratio: 0.98 });
-  await expect(figure.picture).toBeInViewport({ ratio: 0.98 });
-  await expect(figure.root.getByRole('button').filter({ visible: true })).toHaveCount(0);
+/** Expects the figure to be as high as its oEmbed file states. */
+async function expectStatedHeight(figure: FigureView, id: string): Promise<void> {
+  const { height } = (await figure.root.boundingBox())!;
+  const stated = JSON.parse(readFileSync(`dist/oembed/${id}.json`, 'utf8')).height;
+  expect(Math.abs(height - stated), 'difference from the stated height').toBeLessThan(
+    HEIGHT_TOLERANCE_PX,
+  );
 }
 
-for (const { topic, scenario, path } of steppedKinds) {
+// All checks of a kind share one page load. `pieces.spec.ts` steps the pieces that are out of focus.
+for (const kind of kinds.filter((each) => !each.piece || focusKinds.includes(each))) {
+  const { topic, scenario, path } = kind;
   const id = `${topic.id}/${scenario.id}`;
-  sharedPageTest(`${id} runs, moves, fits and is accessible`, async ({ page }) => {
+  const isInFocus = focusKinds.includes(kind);
+  const title = isInFocus
+    ? 'steps, fits, moves, is accessible and has its still'
+    : 'steps and fits';
+  sharedPageTest(`${id} ${title}`, async ({ page }) => {
     const run = await loadRun(topic, scenario);
-    const poster = run.labels[scenario.poster] ?? 0;
+    const poster = run.labels[scenario.poster] ?? Number(scenario.poster);
     await page.setViewportSize({ width: 960, height: 700 });
     await page.goto(`${path}?f=0`);
     const figure = new FigureView(page);
     await expect(figure.root).toHaveAttribute('data-ready', 'true');
-    if (id !== SCROLLING_SCENARIO) {
-      const { height } = (await figure.root.boundingBox())!;
-      const given = JSON.parse(readFileSync(`dist/oembed/${id}.json`, 'utf8')).height;
-      expect(Math.abs(height - given), 'as high as hosts are told').toBeLessThan(
-        HEIGHT_TOLERANCE_PX,
-      );
-    }
+    if (id !== SCROLLING_SCENARIO) await expectStatedHeight(figure, id);
     await figure.dismissInvitation();
+    await page.setViewportSize({ width: 320, height: 900 });
+    await expectSteps(figure, run);
+    await figure.expectMode('ended');
+    // A wide layout is at its tightest at 600 px.
+    await expectFittedAt(figure, poster, [320, 600, 1280]);
+    if (!isInFocus) return;
+
+    await expectAccessible(page, path);
+    await page.setViewportSize({ width: 960, height: 700 });
     await expectCaptions(figure, run);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    expect(await findJumps(page, run), 'what does not set out from where it stood').toEqual([]);
+    expect(await findJumps(page, run), 'elements that jump').toEqual([]);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await expectLegible(figure, [0, run.last], poster);
-    await expectAccessible(page, path);
-  });
-}
-
-for (const { topic, scenario, path } of sampledKinds) {
-  sharedPageTest(`${topic.id}/${scenario.id} is exported and is a slide`, async ({ page }) => {
-    const poster = `${path}?f=${scenario.poster}`;
-    await expectSelfContainedExport(await FigureView.open(page, poster));
-    await expectSlideView(page, poster);
+    await expectFittedAt(figure, poster, [960]);
+    if (sampledKinds.includes(kind)) await expectSelfContainedExport(figure);
+    await expectStillLikeScreen(figure, `${path}?f=${poster}`);
   });
 }

@@ -76,7 +76,7 @@ test('a link by label opens the frame of that name', async ({ page }) => {
   }
 });
 
-// `lab/timeline.test.ts` has every kind of bad link.
+// `core/timeline.test.ts` has every kind of bad link.
 test('a bad link shows its reason as text, until the next step', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?v=1&f=${run.last + 1}`);

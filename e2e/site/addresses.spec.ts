@@ -8,7 +8,7 @@ import { type GroupedAddresses, listAddresses } from '../../compat/addresses.ts'
 import { parseRedirects, resolveRedirect } from '../../src/cli/server/redirects-file.ts';
 import { getBuiltFile } from '../support/built-site.ts';
 import { loadRun } from '../support/runs.ts';
-import { expect, sharedPageTest as test } from '../support/site.ts';
+import { browserlessTest, expect, sharedPageTest as test } from '../support/site.ts';
 
 /** Record of `npm run record -- <commit> addresses`. */
 interface AddressRecord {
@@ -69,14 +69,14 @@ function getTopic(page: string): Topic {
 }
 
 for (const { commit, recorded } of releases) {
-  test(`every address of ${commit} is answered with what it stood for`, () => {
+  browserlessTest(`every address of ${commit} is answered with what it stood for`, () => {
     const addresses = listAddresses(recorded.addresses);
     expect(addresses.length).toBeGreaterThan(1000);
     const faults = addresses.map((address) => [address, findFault(address)] as const);
     expect(faults.filter(([, fault]) => fault !== null)).toEqual([]);
   });
 
-  test(`every hash of ${commit} is an element of its page`, () => {
+  browserlessTest(`every hash of ${commit} is an element of its page`, () => {
     const gone = Object.entries(recorded.hashes).flatMap(([page, ids]) => {
       const html = textAt(page);
       return ids
@@ -87,7 +87,7 @@ for (const { commit, recorded } of releases) {
     expect(gone).toEqual([]);
   });
 
-  test(`every run that a link of ${commit} could open has a page`, () => {
+  browserlessTest(`every run that a link of ${commit} could open has a page`, () => {
     const gone = listPairs(recorded).filter(
       ({ page, scenario }) => !existsSync(getBuiltFile(`/embed/${getTopic(page).id}/${scenario}/`)),
     );
@@ -141,7 +141,7 @@ test('an old picture is answered with a new one', async ({ page }) => {
   expect(answer.headers()['content-type']).toBe('image/png');
 });
 
-test('every picture that the site names is there', () => {
+browserlessTest('every picture that the site names is there', () => {
   const site = new URL(/<link rel="canonical" href="([^"]+)"/.exec(textAt('/'))![1]!).origin;
   const named = new RegExp(`["'](?:${site})?(/[^"'\\s]+\\.(?:png|svg|jpg|gif))["']`, 'g');
   const pictures = new Map<string, string>();

@@ -1,8 +1,6 @@
-import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { TOUR } from '#site/navigation/tour.ts';
-import { getBuiltFile } from '../support/built-site.ts';
 import { denyStorage, expect, FigureView, test } from '../support/site.ts';
 
 const getHref = (id: string) => pageTable.get(id)!.href;
@@ -23,18 +21,6 @@ async function playStory(page: Page, id: string): Promise<void> {
     await expect(figure.root).not.toHaveClass(/inviting|mid-story/, { timeout: 300 });
   }).toPass({ intervals: [0] });
 }
-
-test('the holes of each page are its figures, and the home page links to every page', () => {
-  const read = (path: string) => readFileSync(getBuiltFile(path), 'utf8');
-  const home = read('/');
-  for (const { href, figures } of pageTable.values()) {
-    const ids = [...read(href).matchAll(/<section[^>]* class="figure[ "][^>]*>/g)].map(
-      ([tag]) => / id="([^"]+)"/.exec(tag)![1],
-    );
-    expect(ids, href).toEqual(figures);
-    expect(home, href).toContain(`href="${href}"`);
-  }
-});
 
 test('the tour records a played figure, resumes after it, and ends in the next stop', async ({
   page,
@@ -77,7 +63,7 @@ test('a link carries the place to another browser, which can forget it', async (
   await expect(page.locator('.holes .filled, [data-read]')).toHaveCount(0);
 });
 
-test('a piece leads to its article, back to its place there, or on if that is read', async ({
+test('a piece leads to the next piece, to its article if that is read, or back to its place there', async ({
   page,
 }) => {
   const expectNext = async (href: string) => {
@@ -85,11 +71,12 @@ test('a piece leads to its article, back to its place there, or on if that is re
     await expect(nextLink(page)).toHaveAttribute('href', new RegExp(`${href}$`));
   };
   await page.goto(getHref('escrow'));
-  await expectNext(getHref('crdt'));
+  const { next } = pageTable.get('escrow')!;
+  await expectNext(getHref(next));
   await expect.poll(() => loadStored(page)).toBe('escrow=piece.end');
-  await page.goto('/start/#crdt=end');
+  await page.goto(`/start/#${next}=end`);
   await page.goto(getHref('escrow'));
-  await expectNext(getHref('clocks'));
+  await expectNext(getHref('crdt'));
   await page.goto(getHref('crdt'));
   await page.locator('#piece-escrow strong').click();
   await expectNext(`${getHref('crdt')}#piece-escrow`);

@@ -130,7 +130,7 @@ test.describe('with reduced motion', () => {
     );
 
   // The figures of a topic share their styles.
-  for (const { id, scenarios } of topics.filter(isInFocus)) {
+  for (const { id, scenarios } of topics.filter((topic) => !topic.article || isInFocus(topic))) {
     const path = `/embed/${id}/${scenarios[0]!.id}/`;
     sharedPageTest(
       `nothing moves on ${path}, by the system’s wish or by motion=off`,

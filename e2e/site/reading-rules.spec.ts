@@ -1,8 +1,7 @@
 import type { Page } from '@playwright/test';
-import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
-import { focusArticles } from '../support/focus.ts';
+import { focusArticles, focusPieces } from '../support/focus.ts';
 import { installReadingProbe } from '../support/reading-probe.ts';
 import { expect, simulateReader, sharedPageTest as test } from '../support/site.ts';
 
@@ -179,7 +178,7 @@ const findGrowthByMoves = (page: Page) =>
 for (const { viewport, maxPinnedPx } of SCREENS) {
   test.describe(`at ${viewport.width} × ${viewport.height}`, () => {
     test.use({ viewport });
-    for (const path of [...focusArticles, ...pieces.map(({ id }) => `/pieces/${id}/`)]) {
+    for (const path of [...focusArticles, ...focusPieces.map(({ id }) => `/pieces/${id}/`)]) {
       test(`${path} follows the reading rules`, async ({ page }) => {
         test.setTimeout(180_000);
         await page.goto(path);

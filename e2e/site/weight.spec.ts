@@ -1,5 +1,7 @@
 import { brotliCompressSync, constants } from 'node:zlib';
-import type { Response } from '@playwright/test';
+import type { Page, Response } from '@playwright/test';
+import { pieces } from '#catalog/pieces.ts';
+import { findPiecesIn, measurePieceScripts } from '../support/piece-scripts.ts';
 import { articles, loadDefaultRun, sitePages } from '../support/runs.ts';
 import { expect, test } from '../support/site.ts';
 
@@ -18,6 +20,26 @@ function expectSmaller(text: string, limit: number, path: string): void {
   );
 }
 
+const fetchAll = async (page: Page, files: Iterable<string>): Promise<string> =>
+  (
+    await Promise.all(Array.from(files, async (file) => (await page.request.get(file)).text()))
+  ).join('\n');
+
+/** Opens a page, and returns its HTML and the source of all scripts that it loads. */
+async function loadPage(page: Page, path: string): Promise<{ html: string; scripts: string }> {
+  const files = new Set<string>();
+  // A figure in a frame is a page of its own.
+  const collect = (answer: Response) => {
+    const { pathname } = new URL(answer.url());
+    if (answer.frame() === page.mainFrame() && pathname.endsWith('.js')) files.add(pathname);
+  };
+  page.on('response', collect);
+  const html = await (await page.goto(path, { waitUntil: 'networkidle' }))!.text();
+  page.off('response', collect);
+  // The browser does not keep the scripts that it has run, so they are fetched again.
+  return { html, scripts: await fetchAll(page, files) };
+}
+
 test('a page is light, and brings the scripts of its first figure alone before another is near', async ({
   page,
 }) => {
@@ -28,25 +50,34 @@ test('a page is light, and brings the scripts of its first figure alone before a
   });
   const { path: embed } = await loadDefaultRun();
   for (const path of [...sitePages, embed]) {
-    const scripts = new Set<string>();
-    // A figure in a frame is a page of its own.
-    const collect = (answer: Response) => {
-      const own = answer.frame() === page.mainFrame();
-      const { pathname } = new URL(answer.url());
-      if (own && pathname.endsWith('.js')) scripts.add(pathname);
-    };
-    page.on('response', collect);
-    const html = await (await page.goto(path, { waitUntil: 'networkidle' }))!.text();
-    page.off('response', collect);
+    const { html, scripts } = await loadPage(page, path);
     expectSmaller(html, MAX_HTML_BYTES, path);
-    // Asked for again: a browser does not keep what it has run.
-    const textOf = async (file: string) => (await page.request.get(file)).text();
-    const fetchAll = async (some: Iterable<string>) =>
-      (await Promise.all(Array.from(some, textOf))).join('\n');
-    expectSmaller(await fetchAll(scripts), MAX_EARLY_SCRIPT_BYTES, path);
+    expectSmaller(scripts, MAX_EARLY_SCRIPT_BYTES, path);
     if (![...articles, '/', embed].includes(path)) continue;
     const first = [...html.matchAll(FIRST_SCRIPT_URL)].map(([, file]) => file!);
     expect(first.length, path).toBeGreaterThan(0);
-    expectSmaller(await fetchAll(first), MAX_FIRST_SCRIPT_BYTES, path);
+    expectSmaller(await fetchAll(page, first), MAX_FIRST_SCRIPT_BYTES, path);
+  }
+});
+
+test('the heaviest piece and the heaviest game of a piece are light, and load no other piece', async ({
+  page,
+}) => {
+  await page.addInitScript(() =>
+    addEventListener('load', () => dispatchEvent(new Event('pointermove'))),
+  );
+  const byWeight = pieces
+    .map((piece) => ({ ...piece, length: measurePieceScripts(piece.id) }))
+    .sort((a, b) => b.length - a.length);
+  const [heaviest, withGame] = [byWeight[0]!, byWeight.find(({ games }) => games.length > 0)!];
+  for (const [id, path] of [
+    [heaviest.id, `/pieces/${heaviest.id}/`],
+    [withGame.id, `/play/pieces/${withGame.games[0]!.id}/`],
+  ] as const) {
+    const { html, scripts } = await loadPage(page, path);
+    await expect(page.locator('[data-ready], [data-running]').first()).toBeVisible();
+    expectSmaller(html, MAX_HTML_BYTES, path);
+    expectSmaller(scripts, MAX_EARLY_SCRIPT_BYTES, path);
+    expect(findPiecesIn(scripts), path).toEqual([id]);
   }
 });

@@ -1,3 +1,4 @@
+import { pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import { type AnyScenario, loadConfig } from '#core/engine.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
@@ -57,6 +58,8 @@ export const scenarioPages = topics.flatMap((topic) =>
   topic.scenarios.map((scenario) => ({
     topic,
     scenario,
+    /** The piece that the scenario belongs to, if any. */
+    piece: pieces.find(({ id }) => id === scenario.figures[0]),
     path: `/embed/${topic.id}/${scenario.id}/`,
   })),
 );
@@ -76,12 +79,18 @@ export const kinds = scenarioPages.filter(
 const isFirstKind = ({ topic, scenario }: (typeof kinds)[number]): boolean =>
   scenario === topic.scenarios[0];
 
-/** Every kind of the topics in focus, and the first of each other topic. */
-export const steppedKinds = kinds.filter((kind) => isInFocus(kind.topic) || isFirstKind(kind));
+const isFocusKind = ({ topic, piece }: (typeof kinds)[number]): boolean =>
+  isInFocus(piece ?? topic);
 
-/** For checks of code that all figures share: one kind of each topic in focus; all if thorough. */
-export const sampledKinds = kinds.filter(
-  (kind) => isInFocus(kind.topic) && (THOROUGH || isFirstKind(kind)),
+/** Kinds that get every check: all of the topics and pieces in focus, and the first of each other topic. */
+export const focusKinds = kinds.filter((kind) => isFocusKind(kind) || isFirstKind(kind));
+
+/**
+ * For checks of code that all figures share: one kind of each topic in focus, and one piece; all in
+ * focus if thorough.
+ */
+export const sampledKinds = kinds.filter((kind) =>
+  THOROUGH ? isFocusKind(kind) : isFirstKind(kind) && (isFocusKind(kind) || kind.piece),
 );
 
 /** Loads the run that tests of the player use: the first of the registry. */
@@ -94,7 +103,7 @@ export const articles = [...new Set(topics.filter(({ article }) => article).map(
 /** Gallery pages. One topic represents all. */
 export const galleries = ['/figures/', `/figures/${topics[0]!.id}/`];
 const proofs = ['/proofs/', '/proofs/lsm/', '/proofs/lsm/leveldb/'];
-const indexPages = ['/start/', '/articles/', '/play/', '/play/raft/'];
+const indexPages = ['/start/', '/articles/', '/pieces/', '/play/', '/play/raft/'];
 const otherPages = ['/about/', '/glossary/', ...indexPages, '/slides/', ...proofs];
 /** The pages of the site that are no articles. */
 export const generalPages = ['/', ...galleries, ...otherPages];

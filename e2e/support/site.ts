@@ -72,6 +72,9 @@ export const test = base.extend<{ pageErrors: PageErrors }>({
 });
 export { expect };
 
+/** Variant of `test` for checks of the built files, which opens no browser. */
+export const browserlessTest = base;
+
 /** Reused pages, by whether JavaScript is enabled. */
 type SharedPages = Map<boolean | undefined, Page>;
 

@@ -3,9 +3,6 @@ import type { FigureSpec } from '#player/stage.ts';
 
 /** Lazy loaders of the figures, so that a page fetches only those that it contains. */
 const modules = import.meta.glob<{ default: FigureSpec }>('../topics/*/figures/*.figure.ts');
-const pictures = import.meta.glob<FigureSpec['stage']>('../pieces/*/*/Picture.svelte', {
-  import: 'default',
-});
 
 export interface ResolvedFigure {
   readonly spec: FigureSpec;
@@ -14,18 +11,17 @@ export interface ResolvedFigure {
   readonly scenarios: readonly AnyScenario[];
 }
 
-const getPicturePath = (piece: string) =>
-  Object.keys(pictures).find((path) => path.endsWith(`/${piece}/Picture.svelte`)) ?? '';
 const getFigurePath = (topic: string, figure: string) =>
   `../topics/${topic}/figures/${figure}.figure.ts`;
 
-/** Loads a figure and its scenario by name. Throws an `Error` that lists the valid names. */
+/** Loads a figure like `findSpec`, with a scenario. Throws an `Error` that lists the valid names. */
 export async function findFigure(
   topic: string,
   figure: string,
   scenario: string,
+  script?: string,
 ): Promise<ResolvedFigure> {
-  const spec = await findSpec(topic, figure);
+  const spec = await findSpec(topic, figure, script);
   const scenarios = spec.scenarios.filter((s) => s.figures.includes(figure));
   const found = scenarios.find((s) => s.id === scenario);
   if (!found) {
@@ -35,22 +31,22 @@ export async function findFigure(
   return { spec, scenario: found, scenarios };
 }
 
-/** Loads a figure's definition by name. Throws an `Error` that lists the valid names. */
-export async function findSpec(topic: string, figure: string): Promise<FigureSpec> {
-  if (topic === 'pieces' || getPicturePath(figure) in pictures) return loadPieceSpec(figure);
+/**
+ * Loads a figure's definition by name, or from the URL `script` if the page has one. A piece's
+ * figure has the piece's ID as its name. Throws an `Error` that lists the valid names.
+ */
+export async function findSpec(
+  topic: string,
+  figure: string,
+  script?: string,
+): Promise<FigureSpec> {
+  if (script) return (await import(/* @vite-ignore */ script)).default;
   const load = modules[getFigurePath(topic, figure)];
-  if (!load)
-    throw new Error(`There is no figure “${figure}” in “${topic}”; ${describeFigures(topic)}`);
-  return (await load()).default;
-}
-
-/** Builds the figure definition of a small piece. */
-async function loadPieceSpec(id: string): Promise<FigureSpec> {
-  const load = pictures[getPicturePath(id)];
-  if (!load) throw new Error(`There is no piece “${id}”.`);
-  const [stage, { pieces }] = await Promise.all([load(), import('./pieces.ts')]);
-  const { title, scenarios, panelHeight = 0 } = pieces.find((piece) => piece.id === id)!;
-  return { title, stage, scenarios, panelHeight };
+  if (load) return (await load()).default;
+  const piece = await (await import('./piece-figures.ts')).loadPieceFigure(figure);
+  if (piece) return piece;
+  if (topic === 'pieces') throw new Error(`There is no piece “${figure}”.`);
+  throw new Error(`There is no figure “${figure}” in “${topic}”; ${describeFigures(topic)}`);
 }
 
 function describeFigures(topic: string): string {

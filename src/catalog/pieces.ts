@@ -1,39 +1,48 @@
-import type { AnyChallenge } from '#core/challenge.ts';
-import type { Topic } from '#core/topic.ts';
-import { dnsRace } from '#pieces/concurrency/dns-race/piece.ts';
-import { fastPaxos } from '#pieces/consensus/fast-paxos/piece.ts';
-import { fencingTokens } from '#pieces/consensus/fencing-tokens/piece.ts';
-import { gossip } from '#pieces/consensus/gossip/piece.ts';
-import { herd } from '#pieces/consensus/herd/piece.ts';
 import type { Piece } from '#pieces/kit/piece.ts';
-import { loadTest } from '#pieces/load/load-test/piece.ts';
-import { clocks } from '#pieces/replication/clocks/piece.ts';
-import { linearizable } from '#pieces/replication/linearizable/piece.ts';
-import { escrow } from '#pieces/sync/escrow/piece.ts';
-import { twoPhaseCommit } from '#pieces/transactions/two-phase-commit/piece.ts';
+import type { Subject } from '#pieces/kit/subject-type.ts';
+import { importDefaults, type Modules } from './discover.ts';
 
-/** Registry of the small pieces. Their pages, embeds, cards and tests are derived from it. */
-export const pieces: readonly Piece[] = [
-  twoPhaseCommit,
-  fastPaxos,
-  loadTest,
-  dnsRace,
-  fencingTokens,
-  clocks,
-  escrow,
-  linearizable,
-  herd,
-  gossip,
-];
+/** Piece with the ID of its subject, which is its parent folder. */
+export interface ListedPiece extends Piece {
+  readonly subject: string;
+}
 
-export const challenges: readonly AnyChallenge[] = pieces.flatMap(({ games }) => games);
+/** Subject with its pieces in reading order. */
+export interface ListedSubject extends Subject {
+  readonly id: string;
+  readonly pieces: readonly ListedPiece[];
+}
 
-export const piecesTopic: Topic = {
-  id: 'pieces',
-  title: 'Small pieces',
-  article: null,
-  challenges,
-  scenarios: pieces
-    .filter(({ listedIn }) => listedIn === 'pieces')
-    .flatMap(({ scenarios }) => scenarios),
-};
+const subjectModules: Modules<Subject> = import.meta.env
+  ? import.meta.glob('../pieces/*/subject.ts', { eager: true, import: 'default' })
+  : await importDefaults('../pieces/*/subject.ts');
+const pieceModules: Modules<Piece> = import.meta.env
+  ? import.meta.glob('../pieces/*/*/piece.ts', { eager: true, import: 'default' })
+  : await importDefaults('../pieces/*/*/piece.ts');
+
+type Ordered = Pick<ListedSubject, 'id' | 'order'>;
+const byOrder = (a: Ordered, b: Ordered): number =>
+  a.order - b.order || a.id.localeCompare(b.id, 'en');
+
+/** Adds the subject to a piece. Throws an `Error` if the piece is in the wrong folder. */
+function listPiece(path: string, piece: Piece): ListedPiece {
+  const [subject, folder] = path.split('/').slice(2) as [string, string];
+  if (piece.id !== folder)
+    throw new Error(`The piece in src/pieces/${subject}/${folder} has the ID “${piece.id}”.`);
+  if (!(`../pieces/${subject}/subject.ts` in subjectModules))
+    throw new Error(`The piece “${folder}” is in src/pieces/${subject}, which has no subject.ts.`);
+  return { ...piece, subject };
+}
+
+const found = Object.entries(pieceModules).map(([path, piece]) => listPiece(path, piece));
+
+/** All subjects in order, including those without pieces. */
+export const subjects: readonly ListedSubject[] = Object.entries(subjectModules)
+  .map(([path, subject]) => {
+    const id = path.split('/')[2]!;
+    return { ...subject, id, pieces: found.filter((piece) => piece.subject === id).sort(byOrder) };
+  })
+  .sort(byOrder);
+
+/** All pieces in reading order. This loads every engine, so browser code must not import it. */
+export const pieces: readonly ListedPiece[] = subjects.flatMap((subject) => subject.pieces);

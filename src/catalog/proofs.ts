@@ -1,4 +1,5 @@
 import type { Comparison, Proof } from '#core/comparison.ts';
+import type { Modules } from './discover.ts';
 import { pieces } from './pieces.ts';
 
 /** Proof definitions, by the path of each topic's `proofs.ts`. */
@@ -24,14 +25,17 @@ export interface ResolvedProof extends Omit<Proof, 'comparisonFiles'> {
   readonly comparisonFiles: readonly Comparison[];
 }
 
-function resolveProof(topic: string, proof: Proof): ResolvedProof {
-  const comparisonFiles = proof.comparisonFiles.map((name) => {
-    const file =
-      files[`../topics/${topic}/compared/${name}.json`] ??
-      Object.entries(pieceFiles).find(([path]) => path.endsWith(`/${name}/compared.json`))?.[1];
-    if (!file) throw new Error(`${topic} has no compared/${name}.json, which “${proof.id}” names.`);
-    return file;
-  });
+function getComparison(modules: Modules<Comparison>, path: string): Comparison {
+  const file = modules[`../${path}`];
+  if (!file) throw new Error(`A proof needs src/${path}, which does not exist.`);
+  return file;
+}
+
+function resolveProof(
+  topic: string,
+  proof: Omit<Proof, 'comparisonFiles'>,
+  comparisonFiles: readonly Comparison[],
+): ResolvedProof {
   const sum = (key: 'agreed' | 'total') =>
     comparisonFiles.reduce((total, each) => total + each[key], 0).toLocaleString('en');
   return {
@@ -46,11 +50,23 @@ function resolveProof(topic: string, proof: Proof): ResolvedProof {
 export const proofs: readonly ResolvedProof[] = [
   ...Object.entries(definitions).flatMap(([path, topicProofs]) => {
     const topic = path.split('/')[2]!;
-    return topicProofs.map((proof) => resolveProof(topic, proof));
+    return topicProofs.map((proof) =>
+      resolveProof(
+        topic,
+        proof,
+        proof.comparisonFiles.map((name) =>
+          getComparison(files, `topics/${topic}/compared/${name}.json`),
+        ),
+      ),
+    );
   }),
-  ...pieces.flatMap(({ id, title, proof }) =>
+  ...pieces.flatMap(({ id, subject, title, proof }) =>
     proof
-      ? [resolveProof('pieces', { ...proof, id, title, comparisonFiles: [id], figures: [id] })]
+      ? [
+          resolveProof('pieces', { ...proof, id, title, figures: [id] }, [
+            getComparison(pieceFiles, `pieces/${subject}/${id}/compared.json`),
+          ]),
+        ]
       : [],
   ),
 ];

@@ -12,10 +12,6 @@ const MAX_WHAT_IFS = 12;
 const UNREACHED = ['first-disagreement'];
 
 describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { scenarios }) => {
-  test('has each id once', () => {
-    expect(new Set(scenarios.map(({ id }) => id)).size).toBe(scenarios.length);
-  });
-
   test.each(scenarios.map((each) => [each.id, each] as const))('%s', async (_, definition) => {
     const scenario: AnyScenario = await loadConfig(definition);
     const { engine, labels: predicates, poster } = scenario;

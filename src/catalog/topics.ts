@@ -9,10 +9,9 @@ import { overload } from '#topics/overload/topic.ts';
 import { paxos } from '#topics/paxos/topic.ts';
 import { plug } from '#topics/plug/topic.ts';
 import { raft } from '#topics/raft/topic.ts';
-import { piecesTopic } from './pieces.ts';
+import { pieces } from './pieces.ts';
 
-/** Registry of the topics. Pages, embeds, the gallery and the tests are derived from it. */
-export const topics: readonly Topic[] = [
+const articleTopics: readonly Topic[] = [
   lsm,
   paxos,
   flp,
@@ -23,5 +22,21 @@ export const topics: readonly Topic[] = [
   overload,
   plug,
   once,
-  piecesTopic,
 ];
+
+const piecesTopic: Topic = {
+  id: 'pieces',
+  title: 'Small pieces',
+  article: null,
+  challenges: pieces.flatMap(({ games }) => games),
+  scenarios: [],
+};
+
+/** Appends the scenarios of the pieces that have the topic's ID in their URLs. */
+function addPieces(topic: Topic): Topic {
+  const listed = pieces.filter(({ listedIn }) => listedIn === topic.id);
+  return { ...topic, scenarios: [topic, ...listed].flatMap(({ scenarios }) => scenarios) };
+}
+
+/** Registry of the topics. Pages, embeds, the gallery and the tests are derived from it. */
+export const topics: readonly Topic[] = [...articleTopics, piecesTopic].map(addPieces);

@@ -1,10 +1,9 @@
-import { getCollection } from 'astro:content';
 import { buildGlossary } from '#site/article/glossary.ts';
 import type { Catalog } from '#site/search/catalog.ts';
 import { getListings } from '#site/search/listings.ts';
 
 export async function GET(): Promise<Response> {
-  const glossary = buildGlossary(await getCollection('articles'));
+  const glossary = await buildGlossary();
   return Response.json({
     pages: await getListings(),
     definitions: glossary.flatMap(({ definitions }) => definitions),

@@ -4,6 +4,12 @@ standfirst: What the reader will understand at the end, in one or two sentences.
 description: The word that people search for, and the surprise, in at most 160 characters.
 words: bounded buffer, producer and consumer
 topic: __id__
+subject: streams
+tagline: What the article explains, in a few words
+ending:
+  lesson: A full buffer makes the producer wait.
+  next: overload
+  reason: A queue without a limit can keep a server overloaded.
 poster: { figure: __Name__, scenario: uneven }
 opening:
   figure: __Name__

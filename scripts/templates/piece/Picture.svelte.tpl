@@ -5,9 +5,9 @@ import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
 import Choices from '../../kit/Choices.svelte';
-import type { ringEngine } from './piece.ts';
+import piece, { type ringEngine } from './piece.ts';
 
-const { frame, scenario, controller }: StageProps<typeof ringEngine> = $props();
+const { frame, controller }: StageProps<typeof ringEngine> = $props();
 const state = $derived(frame.state);
 const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
 </script>
@@ -22,6 +22,6 @@ const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
     <SharedElement name="token" x={at(state.holder)} y={142}><Packet text="token" /></SharedElement>
   {/snippet}
   {#snippet panel()}
-    <Choices {scenario} {controller} />
+    <Choices choices={piece.choices} {controller} />
   {/snippet}
 </Stage>

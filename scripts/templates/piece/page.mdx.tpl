@@ -2,8 +2,8 @@ Say in two or three short paragraphs what the figure has just shown, and why it 
 
 <aside>
 
-## Where you meet this
+## In practice
 
-- Name the product, its setting, and what to do on Monday.
+- Name the product, its setting, and what the reader should do.
 
 </aside>

@@ -37,18 +37,17 @@ export const ringEngine = engine({
   events: { write: { mark: ['a write', 'fresh'] } },
 });
 
-export const __name__ = definePiece({
+export default definePiece({
   id: '__id__',
   title: __TITLE__,
   question: 'Three machines, one token. Who may write?',
-  description: 'The word that people search for, and the surprise, in at most 160 characters.',
-  words: 'token ring, mutual exclusion',
+  description: __DESCRIPTION__,
+  words: __WORDS__,
   published: '__date__',
-  topic: 'raft',
+  order: __order__,
   // Answers to the question, shown until the first press.
   choices: { Write: { type: 'write' }, 'Pass the token on': { type: 'pass' } },
-  lesson: 'Whoever has the token may write, and nobody else.',
-  articleTeaser: 'A leader that is elected does without a token.',
+  lesson: 'Only the machine that holds the token may write.',
   engine: ringEngine,
   runs: {
     '__id__': {

@@ -1,14 +1,14 @@
 <script lang="ts">
-import { pieces } from '#catalog/pieces.ts';
 import type { AnyStageProps } from '#player/stage.ts';
+import type { Piece } from './piece.ts';
 
 /** Answer buttons of a piece. Only the piece's page shows them, instead of the figure's button. */
-const { scenario, controller }: Pick<AnyStageProps, 'scenario' | 'controller'> = $props();
-const piece = $derived(pieces.find(({ id }) => id === scenario.figures[0]));
+const { choices = {}, controller }: Pick<Piece, 'choices'> & Pick<AnyStageProps, 'controller'> =
+  $props();
 </script>
 
 <div class="choices">
-  {#each Object.entries(piece?.choices ?? {}) as [answer, action] (answer)}
+  {#each Object.entries(choices) as [answer, action] (answer)}
     <button type="button" onclick={() => controller?.act(action)}>{answer}</button>
   {/each}
 </div>

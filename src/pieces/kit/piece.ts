@@ -9,7 +9,6 @@ import {
   type PlayableEngine,
   type Scenario,
 } from '#core/engine.ts';
-import pars from './pars.json' with { type: 'json' };
 
 /** One figure with a page of its own, `/pieces/<id>/`. */
 export interface Piece {
@@ -22,12 +21,17 @@ export interface Piece {
   readonly searchTitle?: string;
   /** Summary for search engines, previews and the feed, in at most 160 characters. */
   readonly description: string;
-  /** Comma-separated search phrases that lead to the piece, whether or not its text has them. */
+  /**
+   * Comma-separated search phrases that lead to the piece, whether or not its text has them. The
+   * first is the main term, which the search title and the description must contain.
+   */
   readonly words: string;
   /** Date in the feed, as `YYYY-MM-DD`. */
   readonly published: string;
-  /** ID of the topic whose article the piece belongs to. */
-  readonly topic: string;
+  /** Position among the pieces of its subject. Gaps are allowed. */
+  readonly order: number;
+  /** ID of the topic whose article is related to the piece. */
+  readonly topic?: string;
   /** ID of the topic in the URLs of the piece's scenarios. Default: `pieces`. */
   readonly listedIn: string;
   /** Action of each answer button, by label. The engine takes or refuses it. */
@@ -38,10 +42,8 @@ export interface Piece {
   readonly isDestructive?: true;
   /** Main takeaway, in one sentence. */
   readonly lesson: string;
-  /** Teaser for the topic's article, in a sentence or two. */
-  readonly articleTeaser: string;
-  /** ID of another piece to recommend. */
-  readonly alternative?: string;
+  /** Reason to read the related article, in a sentence or two. Default: the article's tagline. */
+  readonly articleTeaser?: string;
   /** Height of the panel below the controls, in CSS pixels. Default: 0. */
   readonly panelHeight?: number;
   /** Scenarios of the piece. Its page opens the first. */
@@ -84,6 +86,9 @@ type PieceGame<Config, State, Action> = Omit<
   readonly explanation: string;
 };
 
+/** Minimum number of moves, by the ID of a game. */
+type Pars = Readonly<Record<string, number>>;
+
 const DEFAULT_MAX_FRAMES = 100;
 
 /** Lists the actions that a script entry stands for. Of several lists the first varies slowest. */
@@ -109,6 +114,7 @@ function compileScript<Action>(script: Script<Action>) {
 function defineGame<Config, State, Action, Event extends LabEvent>(
   engine: PlayableEngine<Config, State, Action, Event>,
   { id: figure, lesson }: Pick<Piece, 'id' | 'lesson'>,
+  pars: Pars,
   { config, explanation, ...game }: PieceGame<Config, State, Action>,
 ): AnyChallenge {
   const scenario: AnyScenario = defineScenario(engine, {
@@ -125,7 +131,14 @@ function defineGame<Config, State, Action, Event extends LabEvent>(
   return {
     scenario,
     figure,
-    par: (pars as Readonly<Record<string, number>>)[game.id] ?? 0,
+    // A getter, so that `npm run pars` can load a game whose par it has yet to compute.
+    get par() {
+      const par = pars[game.id];
+      if (par !== undefined) return par;
+      throw new Error(
+        `The game “${game.id}” has no par. Run “npm run pars ${figure}”, and pass its pars.json to definePiece as “pars”.`,
+      );
+    },
     debrief: { lesson, explanation, section: 'piece' },
     async loadSolver() {
       const { createSolver } = await import('#core/search/solver.ts');
@@ -145,9 +158,12 @@ export function definePiece<Config, State, Action, Event extends LabEvent>({
   engine,
   runs,
   games = [],
+  pars = {},
   ...rest
 }: Omit<Piece, 'scenarios' | 'listedIn' | 'choices' | 'games'> & {
   readonly listedIn?: string;
+  /** Content of the piece's `pars.json`. */
+  readonly pars?: Pars;
   readonly choices?: NoInfer<Readonly<Record<string, Action>>>;
   readonly games?: NoInfer<readonly PieceGame<Config, State, Action>[]>;
   readonly engine: PlayableEngine<Config, State, Action, Event>;
@@ -168,6 +184,6 @@ export function definePiece<Config, State, Action, Event extends LabEvent>({
     listedIn: 'pieces',
     ...rest,
     scenarios,
-    games: games.map((game) => defineGame(engine, rest, game)),
+    games: games.map((game) => defineGame(engine, rest, pars, game)),
   };
 }

@@ -29,7 +29,7 @@ const bins = engine({
 });
 
 const { scenarios } = definePiece({
-  ...{ id: 'bins', title: '', question: '', topic: '', lesson: '', articleTeaser: '' },
+  ...{ id: 'bins', title: '', question: '', lesson: '', order: 1 },
   ...{ description: '', words: '', published: '' },
   engine: bins,
   runs: {

@@ -14,8 +14,8 @@ async function fetchOrThrow(path: string): Promise<Response> {
   return response;
 }
 
-/** Chunks that are omitted: other figures, their recorded runs, and the exporters. */
-const EXCLUDED_CHUNKS = /\.figure\.|\.recorded\.|\/(offline-page|powerpoint|video)\./;
+/** Chunks that are omitted: other figures, their recorded runs, the table of pieces, and the exporters. */
+const EXCLUDED_CHUNKS = /\.figure\.|\.recorded\.|\/(piece-figures|offline-page|powerpoint|video)\./;
 
 const getFileName = (path: string): string => path.split('/').at(-1)!;
 const getSpecifier = (path: string): string => `lockstep/${getFileName(path)}`;
@@ -27,11 +27,11 @@ const toDataUrl = (source: string): string =>
   `data:text/javascript;charset=utf-8,${source.trimEnd().replace(/[%#\t\r\n]/g, encodeURIComponent)}`;
 
 /**
- * Fetches a script with its transitive imports, omitting figures other than `figures`. Returns the
+ * Fetches scripts with their transitive imports, omitting figures other than `figures`. Returns the
  * sources by path, with imports rewritten by `getSpecifier`.
  */
 async function collectScripts(
-  entry: string,
+  entries: readonly string[],
   figures: readonly string[],
 ): Promise<Map<string, string>> {
   const sources = new Map<string, string>();
@@ -55,7 +55,7 @@ async function collectScripts(
     sources.set(path, pieces.join('') + source.slice(from));
     await Promise.all(imported.map(add));
   };
-  await add(entry);
+  await Promise.all(entries.map(add));
   return sources;
 }
 
@@ -108,7 +108,12 @@ export async function createOfflinePage(
   const preloads = page.querySelector<HTMLTemplateElement>('template#later')?.content;
   const links = preloads?.querySelectorAll('link') ?? [];
   const pageFigures = Array.from(links, (link) => getFigureName(link.getAttribute('href')!));
-  const scripts = await collectScripts(entry, [...pageFigures, ...figures]);
+  const entries = [entry];
+  for (const { dataset } of page.querySelectorAll<HTMLElement>('[data-script]')) {
+    entries.push(dataset.script!);
+    dataset.script = getSpecifier(dataset.script!);
+  }
+  const scripts = await collectScripts(entries, [...pageFigures, ...figures]);
   const imports: Record<string, string> = {};
   for (const [path, source] of scripts) {
     imports[getSpecifier(path)] = toDataUrl(source);

@@ -1,7 +1,8 @@
-import type { CollectionEntry } from 'astro:content';
+import { getCollection } from 'astro:content';
 import { slug } from 'github-slugger';
+import { pieces } from '#catalog/pieces.ts';
 
-/** Definition that an article gives with `Term.astro`, with the article's short title. */
+/** Definition that an article or piece gives with `Term.astro`, with the page's short title. */
 interface TermDefinition {
   readonly term: string;
   readonly definition: string;
@@ -9,7 +10,7 @@ interface TermDefinition {
   readonly article: string;
 }
 
-/** Term with its definition in each article that has one. */
+/** Term with its definition on each page that has one. */
 export interface GlossaryEntry {
   readonly term: string;
   readonly definitions: readonly TermDefinition[];
@@ -25,16 +26,36 @@ function toHeadword(term: string, body: string): string {
   return isName ? headword : word.toLowerCase() + headword.slice(word.length);
 }
 
-export function buildGlossary(
-  articles: readonly CollectionEntry<'articles'>[],
-): readonly GlossaryEntry[] {
-  const definitions = articles
-    .flatMap(({ id, body = '', data }) =>
+/** Lists the path, title and MDX source of every article and piece. */
+async function listSources() {
+  const texts = import.meta.glob<string>('../../pieces/*/*/page.mdx', {
+    eager: true,
+    query: '?raw',
+    import: 'default',
+  });
+  const articles = await getCollection('articles');
+  return [
+    ...articles.map(({ id, data, body = '' }) => ({
+      path: `/articles/${id}/`,
+      title: data.title,
+      body,
+    })),
+    ...pieces.map(({ id, subject, title }) => ({
+      path: `/pieces/${id}/`,
+      title,
+      body: texts[`../../pieces/${subject}/${id}/page.mdx`]!,
+    })),
+  ];
+}
+
+export async function buildGlossary(): Promise<readonly GlossaryEntry[]> {
+  const definitions = (await listSources())
+    .flatMap(({ path, title, body }) =>
       [...body.matchAll(TERM)].map(([, definition, term]) => ({
         term: toHeadword(term!, body),
         definition: definition!,
-        href: `/articles/${id}/#term-${slug(term!)}`,
-        article: data.title.split(':')[0]!,
+        href: `${path}#term-${slug(term!)}`,
+        article: title.split(':')[0]!,
       })),
     )
     .toSorted((a, b) => a.term.localeCompare(b.term, 'en', { sensitivity: 'base' }));

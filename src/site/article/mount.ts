@@ -29,10 +29,10 @@ function findLinkedMount(): Element | null {
 const linkedMount = findLinkedMount();
 
 /** Fetches a figure's modules in parallel, and hydrates it. */
-async function start(element: Element, mount: MountData): Promise<void> {
+async function start(element: HTMLElement, mount: MountData): Promise<void> {
   const [{ startFigure }, resolved] = await Promise.all([
     import('./start-figure.ts'),
-    findFigure(mount.topic, mount.figure, mount.scenario),
+    findFigure(mount.topic, mount.figure, mount.scenario, element.dataset.script),
   ]);
   await startFigure(element, mount, resolved, element === linkedMount);
   starters.delete(mount.id);

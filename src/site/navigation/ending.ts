@@ -34,15 +34,15 @@ new IntersectionObserver((entries) => {
 
 function selectLink(): HTMLElement {
   const find = (role: string) => ending.querySelector<HTMLElement>(`[data-link="${role}"]`);
-  const [tour, next, alternative] = [find('tour'), find('next')!, find('alternative')];
-  const title = next.querySelector<HTMLAnchorElement>('h3 a')!;
-  if (ending.dataset.anchor && document.referrer === title.href) {
-    title.hash = ending.dataset.anchor;
-    next.querySelector('p')!.textContent = 'Back to the place that you came from.';
-    return next;
+  const [tour, next, article] = [find('tour'), find('next')!, find('article')];
+  const title = article?.querySelector<HTMLAnchorElement>('h3 a');
+  if (article && title?.href === document.referrer) {
+    title.hash = `piece-${page}`;
+    article.querySelector('p')!.textContent = 'Back to the place that you came from.';
+    return article;
   }
   if (tour && isOnTour()) return tour;
-  return alternative && isRead(loadProgress(), next.dataset.page!) ? alternative : next;
+  return article && isRead(loadProgress(), next.dataset.page!) ? article : next;
 }
 
 const selected = selectLink();

@@ -1,47 +1,39 @@
 import { expect, test } from 'vitest';
-import { ARTICLE_ROWS } from './articles.ts';
+import { subjects } from '#catalog/pieces.ts';
 import { parseOutline } from './outline.ts';
 import { SYMPTOMS } from './symptoms.ts';
-import { articleSources, pageTable } from './testing/load-pages.ts';
+import { pageTable } from './testing/load-pages.ts';
 import { TOUR } from './tour.ts';
 
-/** IDs of the pieces that each article links to, by topic ID. */
-const linkedPieces = new Map(
-  articleSources.map(({ data, body }) => [
-    data.topic,
-    Object.values(parseOutline(body!).pieces).flat(),
-  ]),
-);
 const pages = [...pageTable.values()];
 const articles = pages.filter(({ piece }) => !piece);
 
-test('every article has a row in articles.ts and one symptom in symptoms.ts', () => {
+test('every article has a known subject, and one symptom in symptoms.ts', () => {
   const ids = articles.map(({ id }) => id).sort();
-  expect(Object.keys(ARTICLE_ROWS).sort()).toEqual(ids);
+  for (const { subject } of articles) expect(subjects.map(({ id }) => id)).toContain(subject);
   expect(SYMPTOMS.flatMap(({ articles }) => articles).sort()).toEqual(ids);
 });
 
-test.each(pages)('$id ends with a lesson, an activity and another page', (page) => {
+test.each(pages)('$id ends with a lesson and another page', (page) => {
   expect(page.lesson).toMatch(/\.$/);
-  expect(page.game ?? page.piece?.scenarios[1]).toBeTruthy();
-  for (const id of [page.next, page.alternative ?? page.next]) {
+  if (!page.piece) expect(page.game).toBeTruthy();
+  for (const id of [page.next, page.piece?.topic ?? page.next]) {
     expect(pageTable.has(id), id).toBe(true);
     expect(id).not.toBe(page.id);
   }
 });
 
-test('every piece is linked from the article of its topic', () => {
-  const unlinked = pages.filter(
-    ({ id, piece }) => piece && !linkedPieces.get(piece.topic)!.includes(id),
-  );
-  expect(unlinked.map(({ id }) => id)).toEqual([]);
+test('a piece leads to the next of its subject, and the last to the next subject', () => {
+  const listed = subjects.filter(({ pieces }) => pieces.length > 0);
+  for (const [i, { pieces }] of listed.entries()) {
+    const following = [...pieces.slice(1), listed[(i + 1) % listed.length]!.pieces[0]!];
+    expect(pieces.map(({ id }) => pageTable.get(id)!.next)).toEqual(following.map(({ id }) => id));
+  }
 });
 
-test('endings and links to pieces reach every page from the first stop', () => {
+test('endings reach every page from the first stop', () => {
   const reached = new Set([TOUR[0]!.page]);
-  for (const id of reached)
-    for (const next of [pageTable.get(id)!.next, ...(linkedPieces.get(id) ?? [])])
-      reached.add(next);
+  for (const id of reached) reached.add(pageTable.get(id)!.next);
   expect([...reached].sort()).toEqual([...pageTable.keys()].sort());
 });
 

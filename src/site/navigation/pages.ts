@@ -1,12 +1,9 @@
-import { pieces } from '#catalog/pieces.ts';
+import { type ListedPiece, pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import type { AnyChallenge } from '#core/challenge.ts';
 import { getTopicPath, type Topic } from '#core/topic.ts';
-import type { Piece } from '#pieces/kit/piece.ts';
-import { ARTICLE_ROWS } from './articles.ts';
 import { parseOutline } from './outline.ts';
 import { SYMPTOMS } from './symptoms.ts';
-import { TOUR } from './tour.ts';
 
 export interface GameLink extends Pick<AnyChallenge, 'title' | 'goal' | 'par'> {
   readonly href: string;
@@ -16,13 +13,15 @@ export interface GameLink extends Pick<AnyChallenge, 'title' | 'goal' | 'par'> {
 export interface Page {
   /** ID of the article's topic, or of the piece. */
   readonly id: string;
-  readonly piece: Piece | null;
+  readonly piece: ListedPiece | null;
   readonly href: string;
   readonly title: string;
   /** Subject without the hook, for lists. */
   readonly name: string;
   readonly tagline: string;
-  /** ID of the symptom that lists the page; `null` if none does. */
+  /** ID of the page's subject. */
+  readonly subject: string;
+  /** ID of the symptom that lists an article; `null` if none does. */
   readonly symptom: string | null;
   readonly figures: readonly string[];
   readonly minutes: number;
@@ -31,13 +30,14 @@ export interface Page {
   /** ID of the recommended page, and the reason to read it. */
   readonly next: string;
   readonly reason: string;
-  /** ID of the page that is recommended once `next` has been read. */
-  readonly alternative: string | null;
 }
 
 /** Front matter and MDX source of an article. */
 export interface ArticleSource {
-  readonly data: { readonly topic: string; readonly title: string; readonly standfirst: string };
+  readonly data: Pick<Page, 'title' | 'tagline' | 'subject'> & {
+    readonly topic: string;
+    readonly ending: Pick<Page, 'lesson' | 'next' | 'reason'> & { readonly game?: string };
+  };
   readonly body?: string | undefined;
 }
 
@@ -49,49 +49,41 @@ const toGameLink = (topic: string, game: AnyChallenge | undefined): GameLink | n
     ? { title: game.title, goal: game.goal, par: game.par, href: `/play/${topic}/${game.id}/` }
     : null;
 
-/** An article without a row, such as a newly generated one, leads to the start of the tour. */
 function describeArticle(topic: Topic, { data, body = '' }: ArticleSource): Page {
   const { figures, minutes } = parseOutline(body);
-  const { game, ...row } = ARTICLE_ROWS[topic.id] ?? {
-    tagline: data.standfirst,
-    lesson: data.standfirst,
-    game: topic.challenges?.[0]?.id,
-    next: TOUR[0]!.page,
-    reason: `${TOUR[0]!.claim}.`,
-  };
+  const { game, ...ending } = data.ending;
   const challenge = topic.challenges?.find(({ id }) => id === game);
   return {
-    ...row,
+    ...ending,
     id: topic.id,
     piece: null,
     href: getTopicPath(topic),
     title: data.title,
     name: topic.title,
+    tagline: data.tagline,
+    subject: data.subject,
     symptom: findSymptom(topic.id),
     figures,
     minutes,
     game: toGameLink(topic.id, challenge),
-    alternative: null,
   };
 }
 
-const describePiece = (piece: Piece): Page => ({
+const describePiece = (piece: ListedPiece, next: ListedPiece): Page => ({
   id: piece.id,
   piece,
   href: `/pieces/${piece.id}/`,
   title: piece.title,
   name: piece.title,
   tagline: piece.question,
-  symptom:
-    SYMPTOMS.find(({ otherPieces }) => otherPieces?.includes(piece.id))?.id ??
-    findSymptom(piece.topic),
+  subject: piece.subject,
+  symptom: null,
   figures: ['piece'],
   minutes: 1,
   lesson: piece.lesson,
   game: toGameLink('pieces', piece.games[0]),
-  next: piece.topic,
-  reason: piece.articleTeaser,
-  alternative: piece.alternative ?? null,
+  next: next.id,
+  reason: next.question,
 });
 
 /** Creates the table of all articles and pieces, by ID. */
@@ -100,7 +92,8 @@ export function createPageTable(articles: readonly ArticleSource[]): ReadonlyMap
     ...articles.map((article) =>
       describeArticle(topics.find(({ id }) => id === article.data.topic)!, article),
     ),
-    ...pieces.map(describePiece),
+    // The last piece of a subject leads to the next subject, and the very last to the first.
+    ...pieces.map((piece, i) => describePiece(piece, pieces[i + 1] ?? pieces[0]!)),
   ];
   return new Map(pages.map((page) => [page.id, page]));
 }

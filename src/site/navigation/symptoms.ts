@@ -1,13 +1,11 @@
-/** Group of pages under a problem in a visitor's words. */
+/** Group of articles under a problem in a visitor's words. */
 export interface Symptom {
   readonly id: string;
   readonly quote: string;
   /** Result of an engine that illustrates the problem. */
   readonly fact: string;
-  /** Topic IDs. The first has its picture shown. A piece is listed with its topic by default. */
+  /** Topic IDs. The first has its picture shown. */
   readonly articles: readonly string[];
-  /** IDs of pieces that are listed here instead of with their topic. */
-  readonly otherPieces?: readonly string[];
   /** ID of the topic whose game is offered. */
   readonly gameTopic: string;
 }
@@ -18,7 +16,6 @@ export const SYMPTOMS: readonly Symptom[] = [
     quote: 'My data is gone.',
     fact: 'Your program said “saved”. The disk had not heard of it yet.',
     articles: ['plug', 'raft', 'paxos'],
-    otherPieces: ['fencing-tokens'],
     gameTopic: 'raft',
   },
   {

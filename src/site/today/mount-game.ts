@@ -1,20 +1,18 @@
 import { type ComponentProps, mount } from 'svelte';
-import type { AnyChallenge } from '#core/challenge.ts';
+import type { ResolvedGame } from '#catalog/games.ts';
 import { yieldToEventLoop } from '#core/slices.ts';
 import { GamePlayer } from '#player/game/game-player.svelte.ts';
-import type { FigureSpec } from '#player/stage.ts';
 import DayGame from './DayGame.svelte';
 
-type Options = Omit<ComponentProps<typeof DayGame>, 'player' | 'spec'> & {
-  readonly challenge: AnyChallenge;
-  readonly stage: FigureSpec['stage'];
-  readonly setupAction: unknown;
-};
+type Options = Omit<ComponentProps<typeof DayGame>, 'player' | 'spec'> &
+  ResolvedGame & {
+    readonly setupAction: unknown;
+  };
 
 /** Mounts a game at a day's position. Its steps are separate tasks, so that the page responds. */
 export async function mountDayGame(
   target: HTMLElement,
-  { challenge, stage, setupAction, ...props }: Options,
+  { challenge, spec: { stage }, setupAction, ...props }: Options,
 ): Promise<void> {
   await yieldToEventLoop();
   const player = new GamePlayer(challenge);

@@ -11,6 +11,8 @@ export interface Kind {
   /** Rules that follow the task above the board. */
   readonly rules: string;
   readonly topic: string;
+  /** Name of the challenge's figure. */
+  readonly figure: string;
   /** ID of the topic's challenge. */
   readonly challenge: string;
 }
@@ -23,6 +25,7 @@ export const KINDS: Readonly<Record<KindId, Kind>> = {
     rules:
       'Each call takes effect at one point inside its bar. Show the order, or two calls that clash.',
     topic: 'pieces',
+    figure: 'linearizable',
     challenge: 'could-it-be',
   },
   colour: {
@@ -32,6 +35,7 @@ export const KINDS: Readonly<Record<KindId, Kind>> = {
     rules:
       'Three votes in one ballot save a colour for good. You know your own, and what two others told you.',
     topic: 'paxos',
+    figure: 'Leader',
     challenge: 'position-of-the-day',
   },
   ruin: {
@@ -41,6 +45,7 @@ export const KINDS: Readonly<Record<KindId, Kind>> = {
     rules:
       'Press a console to send its next line to PostgreSQL, at read committed. Each calculates with what it has read.',
     topic: 'isolation',
+    figure: 'Ruin',
     challenge: 'ruin-it',
   },
   stop: {
@@ -50,6 +55,7 @@ export const KINDS: Readonly<Record<KindId, Kind>> = {
     rules:
       'Its callers come by chance, and the same ones at every try. Choose the moment and the length.',
     topic: 'overload',
+    figure: 'ShortestStop',
     challenge: 'shortest-stop',
   },
 };

@@ -1,5 +1,5 @@
+import { findGame } from '#catalog/games.ts';
 import { formatDay, getLocalDay, pickInRotation } from '#player/game/day.ts';
-import { loadGame } from './load-game.ts';
 import { formatIsoDay, getDayPath, getWeekday, getWeekdayIndex, selectDay } from './schedule.ts';
 import { markPlayed, showWeek } from './show-week.ts';
 
@@ -28,7 +28,7 @@ page.dataset.dated = '';
 
 const positions: readonly (readonly unknown[])[] = JSON.parse(find('[data-positions]').textContent);
 try {
-  const [{ mountDayGame }, game] = await Promise.all([import('./mount-game.ts'), loadGame(kind)]);
+  const [{ mountDayGame }, game] = await Promise.all([import('./mount-game.ts'), findGame(kind)]);
   await mountDayGame(find('.day-game'), {
     ...game,
     day,

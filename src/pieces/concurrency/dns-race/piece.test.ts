@@ -4,7 +4,7 @@ import { expectAgreement } from '#core/testing/comparison.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { collectStates } from '#core/testing/states.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
-import { CONFIG, dnsRace, isDown, type RaceConfig, type RaceState, raceEngine } from './piece.ts';
+import dnsRace, { CONFIG, isDown, type RaceConfig, type RaceState, raceEngine } from './piece.ts';
 
 const search = (change: Partial<RaceConfig>) => collectStates(raceEngine, { ...CONFIG, ...change });
 

@@ -1,5 +1,6 @@
 import { definePiece } from '../../kit/piece.ts';
 import { createPieceTables, indexFields } from '../../kit/tables.ts';
+import pars from './pars.json' with { type: 'json' };
 
 export interface RaceConfig {
   readonly workers: number;
@@ -142,7 +143,7 @@ const GAME = {
   shareText: ({ active, highest }: RaceState) => `plan ${highest} ⏪ plan ${active} 🗑️`,
 };
 
-export const dnsRace = definePiece({
+export default definePiece({
   id: 'dns-race',
   title: 'Eleven moves to take down us-east-1',
   question: 'Two workers keep DNS up to date, and each checks before it writes. Is that enough?',
@@ -152,12 +153,12 @@ export const dnsRace = definePiece({
   words:
     'AWS outage, DynamoDB, empty DNS record, October 2025, TOCTOU, check then act, race condition, post mortem, NXDOMAIN, stale plan',
   published: '2026-12-26',
+  order: 2,
   topic: 'isolation',
   isDestructive: true,
   lesson: 'The check never said no. It was asked too early to be of use.',
   articleTeaser:
     'Check, then write, and somebody slips in between: transactions have the same race.',
-  alternative: 'fencing-tokens',
   panelHeight: 76,
   engine: raceEngine,
   runs: {
@@ -191,6 +192,7 @@ export const dnsRace = definePiece({
       poster: 'old',
     },
   },
+  pars,
   games: [
     { ...GAME, id: 'take-it-down', title: 'Take down us-east-1', config: CONFIG },
     {

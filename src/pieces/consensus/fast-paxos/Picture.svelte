@@ -4,7 +4,7 @@ import type { StageProps } from '#player/stage.ts';
 import { memberName, valueName } from '#topics/paxos/engine/game/names.ts';
 import { getValueColour } from '#topics/paxos/figures/colours.ts';
 import Choices from '../../kit/Choices.svelte';
-import { type FastAction, type fastEngine, getLeader, listChosen, NONE } from './piece.ts';
+import piece, { type FastAction, type fastEngine, getLeader, listChosen, NONE } from './piece.ts';
 
 /** Votes of the members in each ballot, with the actions available in each cell. */
 const { frame, scenario, controller }: StageProps<typeof fastEngine> = $props();
@@ -53,7 +53,7 @@ function createCell(member: number, ballot: number): Cell<FastAction> {
   onchoose={controller?.act}
 >
   {#snippet panel()}
-    <Choices {scenario} {controller} />
+    <Choices choices={piece.choices} {controller} />
     {#if controller}
       <p>
         A client proposes

@@ -284,7 +284,7 @@ const propose = (value: number) => ({ type: 'propose', ballot: 1, value }) as co
 const votes = (ballot: number, value: number, member: number[]) =>
   ({ type: 'vote', ballot, member, value }) as const;
 
-export const fastPaxos = definePiece({
+export default definePiece({
   id: 'fast-paxos',
   title: 'Fast Paxos: the colour that may have won',
   question: 'Two proposals arrive at once, and no leader stands between. Which one has to win?',
@@ -293,13 +293,13 @@ export const fastPaxos = definePiece({
   words:
     'Fast Paxos, fast quorum, fast round, collision, one round trip, leaderless, EPaxos, classic round, consensus latency, three quarters',
   published: '2026-12-24',
+  order: 5,
   topic: 'paxos',
   listedIn: 'paxos',
   choices: { Green: propose(GREEN), Blue: propose(BLUE) },
   lesson: 'One round less costs a fourth member.',
   articleTeaser:
     'Why a leader asks before it proposes, and why three members are enough if it does.',
-  alternative: 'two-phase-commit',
   panelHeight: 76,
   engine: fastEngine,
   runs: {

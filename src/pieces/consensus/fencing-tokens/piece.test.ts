@@ -3,7 +3,7 @@ import { exploreAll } from '#core/search/explore.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { listLostWrites, lockEngine } from '#topics/once/engine/lock.ts';
 import compared from './compared.json' with { type: 'json' };
-import { createConfig, fencingTokens } from './piece.ts';
+import fencingTokens, { createConfig } from './piece.ts';
 import { formatResult, formatRun, listRuns } from './testing/runs.ts';
 
 test('every run ends as it was recorded on Redis', () => {

@@ -6,6 +6,7 @@ import {
   lockEngine,
 } from '#topics/once/engine/lock.ts';
 import { definePiece } from '../../kit/piece.ts';
+import pars from './pars.json' with { type: 'json' };
 
 export const createConfig = (fence: Fence): LockConfig => ({
   fence,
@@ -22,7 +23,7 @@ const write = (worker: number): LockAction[] => [{ type: 'write', worker }];
 /** Start of every run: A reads and loses its lease, and B reads too. */
 const OVERLAP = { asleep: [...takeAndRead(A), { type: 'expire' }], two: takeAndRead(B) } as const;
 
-export const fencingTokens = definePiece({
+export default definePiece({
   id: 'fencing-tokens',
   title: 'A lock is not a lock: fencing tokens',
   question:
@@ -33,13 +34,13 @@ export const fencingTokens = definePiece({
   words:
     'distributed lock, Redlock, SET NX PX, lock expired, GC pause, lease, two leaders, job ran twice, ZooKeeper lock, etcdctl lock',
   published: '2026-12-26',
+  order: 2,
   topic: 'once',
   isDestructive: true,
   lesson:
     'A token protects from the moment the store has seen it, not from the moment it is given out.',
   articleTeaser:
     'A server that sleeps can also charge a card twice. Cut a payment at every line, and count.',
-  alternative: 'two-phase-commit',
   answerScenario: 'fencing-tokens-early',
   panelHeight: 76,
   engine: lockEngine,
@@ -78,6 +79,7 @@ export const fencingTokens = definePiece({
       poster: 'refused',
     },
   },
+  pars,
   games: [
     {
       id: 'lose-a-line',

@@ -5,13 +5,12 @@ import { serializeComparison } from '#core/testing/comparison.ts';
 import { loadRecording } from '#core/testing/recorded.ts';
 import { scaleRuns, THOROUGH, thoroughOnly } from '#core/testing/thorough.ts';
 import { computeFrames, createMainRun } from '#core/timeline.ts';
-import {
+import gossip, {
   COMPARED_ROUNDS,
   CONFIG,
   countUninformed,
   type GossipConfig,
   type GossipState,
-  gossip,
   gossipEngine,
   LOSS_PERCENTS,
   type Mode,

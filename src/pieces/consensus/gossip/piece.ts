@@ -195,7 +195,7 @@ const createRun = (mode: Mode) => ({
 });
 const [PUSH, PULL] = [createRun('push'), createRun('pull')];
 
-export const gossip = definePiece({
+export default definePiece({
   id: 'gossip',
   title: 'Gossip: how a rumour reaches everybody',
   question: 'Forty machines, nobody in charge. When may they stop passing it on?',
@@ -203,12 +203,12 @@ export const gossip = definePiece({
   description:
     'A gossip protocol on forty machines with nobody in charge: how a rumour reaches everybody by push and pull, and when they may stop passing it on.',
   words:
-    'epidemic protocol, SWIM, memberlist, Consul, Serf, anti-entropy, broadcast, rumour, node flapping, membership',
+    'gossip protocol, epidemic protocol, SWIM, memberlist, Consul, Serf, anti-entropy, broadcast, rumour, node flapping, membership',
   published: '2026-12-26',
+  order: 4,
   topic: 'flp',
   lesson: 'Telling is slow at the end, and asking at the start. So do both.',
   articleTeaser: 'Often the news is that a machine has died. But how would anybody know that?',
-  alternative: 'clocks',
   panelHeight: 126,
   engine: gossipEngine,
   // Each seed is chosen for a run with the mean outcome of its rule.

@@ -4,12 +4,11 @@ import { expectAgreement } from '#core/testing/comparison.ts';
 import { loadRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { collectStates } from '#core/testing/states.ts';
-import {
+import herd, {
   CROWD,
   countNotices,
   type HerdState,
   hasTwoHolders,
-  herd,
   herdEngine,
   type Lock,
   NO_RECHECK,

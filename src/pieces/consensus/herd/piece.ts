@@ -1,6 +1,7 @@
 import { formatInteger } from '#core/format.ts';
 import { definePiece } from '../../kit/piece.ts';
 import { createPieceTables, indexFields } from '../../kit/tables.ts';
+import pars from './pars.json' with { type: 'json' };
 
 /** `all`: each waiting client watches the lock's node. `queue`: each watches its predecessor's. */
 export type Recipe = 'all' | 'queue';
@@ -133,7 +134,7 @@ const RELEASE = { type: 'release' } as const;
 const LEAVE = { type: 'leave', client: 3 } as const;
 export const NO_RECHECK: HerdConfig = { clients: 6, recipes: ['queue'], rechecks: false };
 
-export const herd = definePiece({
+export default definePiece({
   id: 'herd',
   title: 'The herd: a thousand wake-ups for one lock',
   question: 'A thousand clients take one turn each. How many wake-ups is that in all?',
@@ -143,10 +144,10 @@ export const herd = definePiece({
   words:
     'thundering herd, cache stampede, dogpile, everybody reconnects, ZooKeeper watch, Curator, wake-up, connection storm, lock queue, sequential node',
   published: '2026-12-26',
+  order: 3,
   topic: 'overload',
   lesson: 'Watch the one before you, and look again when you wake. Being woken is not being next.',
   articleTeaser: 'Callers that all come back at once can keep a healthy server down for good.',
-  alternative: 'fencing-tokens',
   panelHeight: 76,
   engine: herdEngine,
   runs: {
@@ -184,6 +185,7 @@ export const herd = definePiece({
       poster: 'gap',
     },
   },
+  pars,
   games: [
     {
       id: 'two-holders',

@@ -6,10 +6,10 @@ import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
 import Choices from '../../kit/Choices.svelte';
-import { formatMs, type LoadTestState, type loadTestEngine, STOP_AT } from './piece.ts';
+import piece, { formatMs, type LoadTestState, type loadTestEngine, STOP_AT } from './piece.ts';
 
 /** Response time by time of sending, around the stop, for the callers and for the load test. */
-const { frame, scenario, controller }: StageProps<typeof loadTestEngine> = $props();
+const { frame, controller }: StageProps<typeof loadTestEngine> = $props();
 const { stopMs, phase, callers, tool } = $derived(frame.state);
 /** Columns in all, before the stop, and during it. */
 const COLUMNS = { all: 60, before: 10, stop: 20 };
@@ -60,7 +60,7 @@ const lanes = $derived([
     <Axis {scale} y={LANE.pitch + LANE.base} ticks={[0, stopMs, 2 * stopMs]} format={(ms) => `${ms / 1000} s`} />
   {/snippet}
   {#snippet panel()}
-    <Choices {scenario} {controller} />
+    <Choices choices={piece.choices} {controller} />
     <p>Ten workers, and one minute of calls. The picture shows the seconds around the stop.</p>
   {/snippet}
 </Stage>

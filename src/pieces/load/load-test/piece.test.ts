@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '#topics/overload/engine/simulation.ts';
-import { type LoadTestState, loadTest, STOP_AT } from './piece.ts';
+import loadTest, { type LoadTestState, STOP_AT } from './piece.ts';
 
 const [short, long] = loadTest.scenarios.map(
   ({ engine, config }): LoadTestState => engine.init(config, 1),

@@ -106,7 +106,7 @@ const script = {
   reported: [{ type: 'report' }],
 } as const;
 
-export const loadTest = definePiece({
+export default definePiece({
   id: 'load-test',
   title: 'The load test that waits for you',
   question: 'Your server stops for a second. Will your load test notice?',
@@ -116,6 +116,7 @@ export const loadTest = definePiece({
   words:
     'coordinated omission, load testing, benchmark, wrk, vegeta, open loop, closed loop, latency percentile, p99, constant rate',
   published: '2026-12-26',
+  order: 5,
   topic: 'overload',
   choices: {
     '10 ms': { type: 'guess', p99: 10 },

@@ -6,11 +6,10 @@ import { expect, test } from 'vitest';
 import { expectAgreement } from '#core/testing/comparison.ts';
 import { readRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
-import {
+import clocks, {
   type ClockEvent,
   type ClockState,
   clockEngine,
-  clocks,
   findPath,
   precedesByVector,
 } from './piece.ts';

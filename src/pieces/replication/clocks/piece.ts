@@ -1,5 +1,6 @@
 import { definePiece } from '../../kit/piece.ts';
 import { createPieceTables, indexFields } from '../../kit/tables.ts';
+import pars from './pars.json' with { type: 'json' };
 
 export const NAMES = ['Ann', 'Ben', 'Cleo'];
 export const MAX_EVENTS = 8;
@@ -141,7 +142,7 @@ const STORY = {
   ],
 } as const;
 
-export const clocks = definePiece({
+export default definePiece({
   id: 'clocks',
   title: 'Whose clock is right? Lamport and vector clocks',
   question: '2 comes before 4. Did it have anything to do with it?',
@@ -149,8 +150,9 @@ export const clocks = definePiece({
   description:
     'Whose clock is right? Lamport timestamps put 2 before 4, but only vector clocks tell whether one event had anything to do with the other.',
   words:
-    'Lamport timestamp, vector clock, clock skew, NTP, last write wins, happened before, causality, logical clock, out of order, time drift',
+    'vector clock, Lamport timestamp, clock skew, NTP, last write wins, happened before, causality, logical clock, out of order, time drift',
   published: '2026-12-26',
+  order: 1,
   topic: 'crdt',
   lesson: 'A cause always has the smaller number. The smaller number is often no cause.',
   articleTeaser:
@@ -175,6 +177,7 @@ export const clocks = definePiece({
       poster: 'apart',
     },
   },
+  pars,
   games: [
     {
       id: 'numbers-that-lie',

@@ -11,7 +11,7 @@ import { computeFrames, createMainRun } from '#core/timeline.ts';
 import { DAY_MS, pickInRotation } from '#player/game/day.ts';
 import { getConflict, type HistoryAction, type HistoryState, historyEngine } from './engine.ts';
 import { findConflict, parseHistory } from './history.ts';
-import { linearizable, QUIZ } from './piece.ts';
+import linearizable, { QUIZ } from './piece.ts';
 import { isSubtle } from './puzzles.ts';
 import { isLinearizable } from './search.ts';
 import { BATCH_COUNT, digestVerdicts, listBatch, listHistories } from './testing/histories.ts';

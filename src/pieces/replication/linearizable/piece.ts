@@ -10,6 +10,7 @@ import {
   isSettled,
 } from './engine.ts';
 import { describeCall, parseHistory } from './history.ts';
+import pars from './pars.json' with { type: 'json' };
 import { isLinearizable } from './search.ts';
 
 type HistoryFrame = Frame<HistoryState, HistoryAction, LabEvent>;
@@ -55,7 +56,7 @@ const GAME = {
   shareText: ({ marks }: HistoryState) => marks.map((isRight) => (isRight ? '■' : '□')).join(''),
 } as const;
 
-export const linearizable = definePiece({
+export default definePiece({
   id: 'linearizable',
   title: 'Is this history linearizable?',
   question: 'Three clients, one value. Could it all have happened one call after another?',
@@ -63,14 +64,14 @@ export const linearizable = definePiece({
   description:
     'Linearizability by hand: three clients read and write one value. Could this history have happened one call after another, or is a read stale?',
   words:
-    'read your writes, stale read, replica lag, consistency model, eventual consistency, strict serializable, Jepsen, Porcupine, sequential consistency, atomic register',
+    'linearizability, read your writes, stale read, replica lag, consistency model, eventual consistency, strict serializable, Jepsen, Porcupine, sequential consistency, atomic register',
   published: '2026-12-26',
+  order: 2,
   topic: 'raft',
   lesson:
     'Once anybody has seen the new value, nobody who asks afterwards may be told the old one.',
   articleTeaser:
     'A leader that was replaced and does not know it still answers reads. What does it take to stop that?',
-  alternative: 'clocks',
   engine: historyEngine,
   runs: {
     linearizable: {
@@ -115,6 +116,7 @@ export const linearizable = definePiece({
       describeConfig: () => ({ title: 'Your history', summary: 'A reader’s own calls.' }),
     },
   },
+  pars,
   games: [
     {
       ...GAME,

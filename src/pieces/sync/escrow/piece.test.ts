@@ -4,11 +4,10 @@ import { expectAgreement } from '#core/testing/comparison.ts';
 import { readRecording } from '#core/testing/recorded.ts';
 import { searchPar } from '#core/testing/search-par.ts';
 import { collectStates } from '#core/testing/states.ts';
-import {
+import escrow, {
   CONFIG,
   countFreeSeats,
   type EscrowState,
-  escrow,
   escrowEngine,
   getAllowance,
   sum,

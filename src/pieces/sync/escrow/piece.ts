@@ -1,5 +1,6 @@
 import { definePiece } from '../../kit/piece.ts';
 import { createPieceTables, indexFields } from '../../kit/tables.ts';
+import pars from './pars.json' with { type: 'json' };
 
 export interface EscrowConfig {
   /** Tickets of each shop at the start. */
@@ -130,7 +131,7 @@ const GAME = {
   shareText: ({ sold }: EscrowState) => `💺 ${'🎟️'.repeat(sum(sold))}`,
 };
 
-export const escrow = definePiece({
+export default definePiece({
   id: 'escrow',
   title: 'Sell the last ticket offline: escrow',
   question:
@@ -139,12 +140,12 @@ export const escrow = definePiece({
   description:
     'Three shops sell the last ticket offline. With escrow, a bounded counter, no seat is sold twice, but somebody may be turned away.',
   words:
-    'oversold, negative stock, offline sales, bounded counter, last item sold twice, quota, point of sale, CALM, reservation, inventory',
+    'escrow, oversold, negative stock, offline sales, bounded counter, last item sold twice, quota, point of sale, CALM, reservation, inventory',
   published: '2026-12-26',
+  order: 1,
   topic: 'crdt',
   lesson: 'Offline you either turn somebody away wrongly, or sell twice. Escrow chooses the first.',
   articleTeaser: 'Counts that only grow can be merged in any order. So can the letters of a text.',
-  alternative: 'clocks',
   panelHeight: 176,
   engine: escrowEngine,
   runs: {
@@ -177,6 +178,7 @@ export const escrow = definePiece({
       poster: 'twice',
     },
   },
+  pars,
   games: [
     {
       ...GAME,

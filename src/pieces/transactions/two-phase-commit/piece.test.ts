@@ -4,7 +4,7 @@ import type { Comparison } from '#core/comparison.ts';
 import { exploreAll } from '#core/search/explore.ts';
 import { serializeComparison } from '#core/testing/comparison.ts';
 import { openTimeline } from '#core/timeline.ts';
-import { type CommitState, commitEngine, inferOutcome, isLocked, twoPhaseCommit } from './piece.ts';
+import twoPhaseCommit, { type CommitState, commitEngine, inferOutcome, isLocked } from './piece.ts';
 
 /** Distinct states and depth that TLC prints for TwoPhase.tla, tlaplus/Examples@32a32c7. */
 const TLC = [

@@ -155,7 +155,7 @@ export const commitEngine = engine({
 
 const ALL = [0, 1, 2];
 const config = { participants: ALL.length, canFail: true };
-export const twoPhaseCommit = definePiece({
+export default definePiece({
   id: 'two-phase-commit',
   title: 'Two-phase commit: who is left waiting',
   question: 'Everybody has promised. The one who decides is gone.',
@@ -165,6 +165,7 @@ export const twoPhaseCommit = definePiece({
   words:
     '2PC, prepared transaction, XA, in doubt, pg_prepared_xacts, locks never released, coordinator, saga, distributed transaction, max_prepared_transactions',
   published: '2026-12-24',
+  order: 1,
   topic: 'flp',
   isDestructive: true,
   lesson: 'A promise can’t be taken back, and who knows the answer is gone.',

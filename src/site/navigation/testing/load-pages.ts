@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { type ArticleSource, createPageTable } from '../pages.ts';
 
 /** Sources of the articles, read without Astro. */
-export const articleSources: readonly Required<ArticleSource>[] = readdirSync('content')
+const articleSources: readonly Required<ArticleSource>[] = readdirSync('content')
   .filter((name) => name.endsWith('.mdx'))
   .map((name) => {
     const [, data, body] = /^---\n(.*?)\n---\n(.*)$/s.exec(

@@ -1,5 +1,4 @@
 import type { AnyScenario } from '#core/engine.ts';
-import { fastPaxos } from '#pieces/consensus/fast-paxos/piece.ts';
 import { gameScenarios } from './game.ts';
 import { logScenarios } from './log.ts';
 import { pollScenarios } from './poll.ts';
@@ -11,5 +10,4 @@ export const scenarios: readonly AnyScenario[] = [
   ...pollScenarios,
   ...proposalScenarios,
   ...logScenarios,
-  ...fastPaxos.scenarios,
 ];

@@ -7,7 +7,7 @@ const CREATE: readonly Call[] = [['open', FILE], CALLS.write];
 
 /**
  * Calls with which programs save a file, as strace showed them on Linux: Python 3.11, Node 24, dash,
- * GNU sed, sort and tar, write-file-atomic 7, Git 2.39, Vim 9.0 and Emacs 28. `reading/testing/traces/`
+ * GNU sed, sort and tar, write-file-atomic 7, Git 2.39, Vim 9.0 and Emacs 28. `paste/testing/traces/`
  * has the other languages.
  */
 export const KNOWN_PROGRAMS: Readonly<Record<string, readonly Call[]>> = {

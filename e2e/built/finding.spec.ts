@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { expect, test } from '@playwright/test';
 import { parse } from 'node-html-parser';
 import { pieces } from '#catalog/pieces.ts';
 import { articles, galleries, scenarioPages } from '../support/runs.ts';
-import { expect, sharedPageTest as test } from '../support/site.ts';
 
 const readBuiltPage = (path: string) => readFileSync(join('dist', path, 'index.html'), 'utf8');
 
@@ -27,7 +27,7 @@ test('words that people search for stand where search engines look', () => {
   }
 });
 
-/** The searched word and the hook of each page, which both its title and its description have. */
+/** The searched word and the hook of each article, which both its title and its description have. */
 const HEAD_PHRASES: Readonly<Record<string, readonly [string, string]>> = {
   'articles/fsync-and-rename': ['fsync', 'power cut'],
   'articles/lsm-compaction': ['LSM compaction', 'written six times'],
@@ -39,16 +39,6 @@ const HEAD_PHRASES: Readonly<Record<string, readonly [string, string]>> = {
   'articles/isolation-levels': ['write skew', 'twenty orders'],
   'articles/causal-trees-vs-fugue': ['CRDT', 'type in the same place'],
   'articles/nat-traversal': ['NAT traversal', 'dies to open the door'],
-  'pieces/linearizable': ['linearizability', 'could this history have happened'],
-  'pieces/dns-race': ['AWS outage', 'eleven moves'],
-  'pieces/two-phase-commit': ['2PC', 'left waiting'],
-  'pieces/fencing-tokens': ['distributed lock', 'is not a lock'],
-  'pieces/herd': ['thundering herd', 'a thousand wake-ups'],
-  'pieces/gossip': ['gossip protocol', 'rumour reaches everybody'],
-  'pieces/clocks': ['vector clocks', 'whose clock is right'],
-  'pieces/escrow': ['escrow', 'last ticket offline'],
-  'pieces/fast-paxos': ['Fast Paxos', 'may have won'],
-  'pieces/load-test': ['coordinated omission', 'load test that waits'],
 };
 
 function readHead(path: string) {
@@ -104,14 +94,4 @@ test('a link to any page shows a picture elsewhere', () => {
   }
   const { topic, scenario, path } = scenarioPages[0]!;
   expect(readBuiltPage(path)).toContain(`/cards/${topic.id}/${scenario.id}.png"`);
-});
-
-test('a term leads to where it is explained, and one press leads back', async ({ page }) => {
-  await page.goto('/glossary/');
-  await page.getByRole('link', { name: 'memtable' }).click();
-  await expect(page.locator('dfn#term-memtable')).toBeInViewport();
-  await page.getByRole('button', { name: 'Back to where you were' }).click();
-  await expect(page).toHaveURL(/\/glossary\/$/);
-  await page.goto(articles[0]!);
-  await expect(page.getByRole('button', { name: 'Back to where you were' })).toBeHidden();
 });

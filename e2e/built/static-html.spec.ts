@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { topics } from '#catalog/topics.ts';
+import { pageTable } from '#site/navigation/testing/load-pages.ts';
 import { type BuiltPage, crawl, getBuiltFile } from '../support/built-site.ts';
 import {
   articles,
@@ -134,4 +135,17 @@ test('each embed page and each article links to its oEmbed file', () => {
     return !isLinked || others.length > 0 || !existsSync(getBuiltFile(file));
   });
   expect(unlinked).toEqual([]);
+});
+
+test('the holes of each page are its figures, and the home page or the list of pieces links to it', () => {
+  const read = (path: string) => readFileSync(getBuiltFile(path), 'utf8');
+  const [home, list] = [read('/'), read('/pieces/')];
+  expect(home).toContain('href="/pieces/#');
+  for (const { href, figures, piece } of pageTable.values()) {
+    const ids = [...read(href).matchAll(/<section[^>]* class="figure[ "][^>]*>/g)].map(
+      ([tag]) => / id="([^"]+)"/.exec(tag)![1],
+    );
+    expect(ids, href).toEqual(figures);
+    expect(piece ? list : home, href).toContain(`href="${href}"`);
+  }
 });

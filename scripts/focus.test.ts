@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { resolveFocus } from './focus.ts';
+
+const candidates = {
+  topics: [...'abcdef'].map((id) => ({ id, article: `about-${id}` })),
+  pieces: [...'pqrstuv'].map((id) => ({ id, subject: 'load' })),
+};
+const resolveRecent = (...changes: string[][]) => resolveFocus('recent', candidates, () => changes);
+
+test('the three most recently changed topics are in focus, by source, article or browser test', () => {
+  const changes = [
+    [],
+    ['src/topics/f/engine.ts', 'src/player/Figure.svelte'],
+    ['content/about-b.mdx'],
+    ['src/topics/f/topic.ts'],
+    ['e2e/site/dev.spec.ts', 'src/topics/cc/topic.ts'],
+    ['e2e/topics/e/paste.spec.ts'],
+    ['e2e/topics/a/figures.spec.ts'],
+    ['src/topics/c/topic.ts'],
+  ];
+  expect(resolveRecent(...changes)).toEqual(['f', 'b', 'e']);
+});
+
+test('the five most recently changed pieces are in focus beside the topics', () => {
+  const changes = [...'vvuqpst'].map((id) => [`src/pieces/load/${id}/piece.ts`]);
+  expect(resolveRecent(...changes, ['src/topics/a/topic.ts'])).toEqual([...'avuqps']);
+});
+
+test('of one wide change, the topics with the most changed files are in focus', () => {
+  const change = [...'abbcddde'].map((id, i) => `src/topics/${id}/${i}.ts`);
+  expect(resolveRecent(change, ['src/topics/f/topic.ts'])).toEqual(['d', 'b', 'a']);
+});
+
+test('without Git everything is in focus', () => {
+  expect(resolveFocus('recent', candidates, () => null)).toHaveLength(13);
+});
+
+test('topics and pieces can be named, and an unknown one is refused', () => {
+  expect(resolveFocus('c,q', candidates)).toEqual(['c', 'q']);
+  expect(resolveFocus('a,pieces', candidates)).toEqual([...'apqrstuv']);
+  expect(resolveFocus('all', candidates)).toHaveLength(13);
+  expect(() => resolveFocus('a,z', candidates)).toThrow('TOPICS has “z”');
+});

@@ -1,0 +1,45 @@
+import { existsSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { pieces, subjects } from './pieces.ts';
+import { topics } from './topics.ts';
+
+/** Released IDs of scenarios that do not begin with the ID of their piece. */
+const RELEASED_IDS = ['fast-collision', 'fast-clean', 'fast-small-quorum'];
+
+const findDuplicates = (ids: readonly string[]) => ids.filter((id, i) => ids.indexOf(id) !== i);
+
+test('no two topics or pieces have the same ID', () => {
+  expect(findDuplicates([...topics, ...pieces].map(({ id }) => id))).toEqual([]);
+});
+
+test('no two scenarios have the same ID, since `run` finds one by its ID alone', () => {
+  const ids = topics.flatMap(({ scenarios }) => scenarios.map(({ id }) => id));
+  expect(findDuplicates(ids)).toEqual([]);
+});
+
+test('no two games of pieces have the same ID', () => {
+  expect(findDuplicates(pieces.flatMap(({ games }) => games.map(({ id }) => id)))).toEqual([]);
+});
+
+test('no two subjects have the same position', () => {
+  expect(findDuplicates(subjects.map(({ order }) => String(order)))).toEqual([]);
+});
+
+describe.each(pieces)('$id', (piece) => {
+  test('has a figure, a page and a test in its folder', () => {
+    const files = [`${piece.id}.figure.ts`, 'page.mdx', 'piece.test.ts'];
+    const folder = `src/pieces/${piece.subject}/${piece.id}`;
+    expect(files.filter((file) => !existsSync(`${folder}/${file}`))).toEqual([]);
+  });
+
+  test('begins the IDs of its scenarios with its own', () => {
+    const ids = piece.scenarios.map(({ id }) => id).filter((id) => !RELEASED_IDS.includes(id));
+    expect(ids.filter((id) => !`${id}-`.startsWith(`${piece.id}-`))).toEqual([]);
+  });
+
+  test('has its first search phrase in its title and description', () => {
+    const phrase = piece.words.split(',')[0]!.toLowerCase();
+    expect((piece.searchTitle ?? piece.title).toLowerCase()).toContain(phrase);
+    expect(piece.description.toLowerCase()).toContain(phrase);
+  });
+});

@@ -1,0 +1,7 @@
+import type { Subject } from '../kit/subject-type.ts';
+
+export default {
+  title: 'Concurrency and testing',
+  summary: 'Race conditions, and how a search of all interleavings finds them.',
+  order: 11,
+} satisfies Subject;

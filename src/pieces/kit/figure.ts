@@ -1,0 +1,13 @@
+import type { FigureSpec } from '#player/stage.ts';
+import type { Piece } from './piece.ts';
+
+/** Figure of a piece, with the piece's games. */
+export interface PieceFigure extends FigureSpec, Pick<Piece, 'games'> {}
+
+/** Joins a piece and its picture into all that a browser loads of it. */
+export function definePieceFigure(
+  { title, scenarios, games, panelHeight = 0 }: Piece,
+  stage: FigureSpec['stage'],
+): PieceFigure {
+  return { title, stage, scenarios, games, panelHeight };
+}

@@ -1,0 +1,7 @@
+import type { Subject } from '../kit/subject-type.ts';
+
+export default {
+  title: 'Networking',
+  summary: 'The protocols behind common connection problems.',
+  order: 8,
+} satisfies Subject;

@@ -1,0 +1,7 @@
+import type { Subject } from '../kit/subject-type.ts';
+
+export default {
+  title: 'Data structures',
+  summary: 'What standard containers and sketches do with real input.',
+  order: 10,
+} satisfies Subject;

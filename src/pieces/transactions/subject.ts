@@ -1,0 +1,7 @@
+import type { Subject } from '../kit/subject-type.ts';
+
+export default {
+  title: 'Transactions',
+  summary: 'How concurrent and distributed transactions commit, conflict and abort.',
+  order: 4,
+} satisfies Subject;
