@@ -11,6 +11,8 @@ import { searchIndex } from './scripts/search-index.ts';
  * default the bundler makes thirty, each a request.
  */
 const getTopicChunk = (id) => {
+  // `/yours/` lists every kind of text, and needs none of the topics for it.
+  if (/\/paste\/kind\.ts/.test(id)) return null;
   // An opening figure that stands by itself needs none of what the others share.
   if (/\/lsm\/(engine\/space-growth|scenarios\/space-growth)/.test(id)) return 'growth';
   // The SQL parser is fetched only when there is SQL to read.

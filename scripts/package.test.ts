@@ -14,9 +14,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { ImportType, init, parse } from 'es-module-lexer';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { loadGrammars } from '#catalog/grammars.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { topics } from '#catalog/topics.ts';
-import { TEXT_KINDS } from '#site/yours/kinds.ts';
 import { splitArguments } from '../compat/invocations.ts';
 import { runCaptured } from '../src/cli/testing/run-captured.ts';
 import { installIn } from './install.mjs';
@@ -113,12 +112,10 @@ describe('on the oldest supported Node', () => {
     expect(run(OLDEST_NODE, '--version').trim()).toBe(`v${engines.node.replace('>=', '')}.0.0`);
   });
 
-  test('every command of a topic is called, and every grammar has a sample', async () => {
+  test('every command of a topic is called', async () => {
     const called = COMMAND_LINES.map((line) => line.split(' ', 2).join(' '));
     for (const { id, commands } of topics)
       for (const { name } of (await commands?.()) ?? []) expect(called).toContain(`${id} ${name}`);
-    const kinds = TEXT_KINDS.map(({ id }) => id);
-    expect(new Set(kinds)).toEqual(new Set(Object.keys(await loadGrammars())));
   });
 
   test.each(COMMAND_LINES)('lockstep %s', (line) => {

@@ -20,7 +20,7 @@ async function loadModules(checkout: string) {
   const load = <Module>(path: string): Promise<Module> => import(join(checkout, path));
   return {
     ...(await load<typeof import('#catalog/grammars.ts')>('src/catalog/grammars.ts')),
-    ...(await load<typeof import('#site/yours/kinds.ts')>('src/site/yours/kinds.ts')),
+    ...(await load<typeof import('#catalog/text-kinds.ts')>('src/catalog/text-kinds.ts')),
     ...(await load<typeof import('#site/yours/text-link.ts')>('src/site/yours/text-link.ts')),
     ...(await load<typeof import('#site/yours/handover.ts')>('src/site/yours/handover.ts')),
     ...(await load<typeof import('#paste/text-storage.ts')>('src/paste/text-storage.ts')),

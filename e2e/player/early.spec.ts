@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { Page } from '@playwright/test';
-import { TEXT_KINDS } from '#site/yours/kinds.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
 
 const [lsm, raft, nat] = TEXT_KINDS.map(({ sample }) => sample);

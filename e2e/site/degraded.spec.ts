@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { TEXT_KINDS } from '#site/yours/kinds.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { serveBuilt } from '../../src/cli/server/static-server.ts';
 import { type BrowserDriver, browserLaunchers } from '../support/browsers.ts';
 

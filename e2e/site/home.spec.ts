@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { TEXT_KINDS } from '#site/yours/kinds.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { denyStorage, expect, test } from '../support/site.ts';
 
 test.use({ reducedMotion: 'no-preference' });

@@ -1,4 +1,4 @@
-import { TEXT_KINDS } from '#site/yours/kinds.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { expect, sharedPageTest as test } from '../support/site.ts';
 
 /** Grammars are fetched when there is a text. */

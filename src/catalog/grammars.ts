@@ -2,25 +2,11 @@ import type { TaskOptions } from '#core/slices.ts';
 import { answerInSlices, cleanInSlices, type TextAnalysis } from '#paste/read-text.ts';
 import { assertSize, type Grammar } from '#paste/reading.ts';
 import { recogniseKind } from '#paste/recognise.ts';
+import { TEXT_KINDS } from './text-kinds.ts';
 
-/** Lazy loaders of the grammars for readers' texts, by kind. */
-export const grammarLoaders: Readonly<Record<string, () => Promise<Grammar>>> = {
-  lsm: async () => (await import('#topics/lsm/paste/grammar.ts')).reading,
-  raft: async () => (await import('#topics/raft/paste/grammar.ts')).reading,
-  'raft-game': async () => (await import('#topics/raft/games/text-game.ts')).reading,
-  paxos: async () => (await import('#topics/paxos/games/text-game.ts')).reading,
-  isolation: async () => (await import('#topics/isolation/paste/grammar.ts')).reading,
-  flp: async () => (await import('#topics/flp/paste/grammar.ts')).reading,
-  nat: async () => (await import('#topics/nat/paste/grammar.ts')).reading,
-  overload: async () => (await import('#topics/overload/paste/grammar.ts')).reading,
-  plug: async () => (await import('#topics/plug/paste/grammar.ts')).reading,
-  once: async () => (await import('#topics/once/paste/grammar.ts')).reading,
-  linearizable: async () =>
-    (await import('#pieces/replication/linearizable/paste/grammar.ts')).reading,
-};
-
+/** Loads every grammar, by the ID of its kind. */
 export async function loadGrammars(): Promise<Readonly<Record<string, Grammar>>> {
-  const entries = Object.entries(grammarLoaders).map(async ([kind, load]) => [kind, await load()]);
+  const entries = TEXT_KINDS.map(async (kind) => [kind.id, await kind.loadGrammar()]);
   return Object.fromEntries(await Promise.all(entries));
 }
 
@@ -30,7 +16,7 @@ export async function getMaxTextBytes(): Promise<number> {
 }
 
 export interface RecognisedText {
-  /** IDs of the topics whose grammar matches some line, by descending number of matches. */
+  /** IDs of the kinds whose grammar matches some line, by descending number of matches. */
   readonly kinds: readonly string[];
   /** Analysis by the chosen grammar; `null` if no kind dominates. */
   readonly analysis: (TextAnalysis & { readonly kind: string }) | null;

@@ -1,12 +1,10 @@
-import {
-  grammarLoaders,
-  loadGrammars,
-  type RecognisedText,
-  readAnyText,
-} from '#catalog/grammars.ts';
+import { loadGrammars, type RecognisedText, readAnyText } from '#catalog/grammars.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { BadInput, type CliCommand, parseChoiceOption } from '#core/command.ts';
 import { type LineAnnotation, Unreadable } from '#paste/reading.ts';
 import { decodeText } from '#paste/text.ts';
+
+const KIND_IDS: readonly string[] = TEXT_KINDS.map(({ id }) => id);
 
 async function describeSamples(): Promise<readonly string[]> {
   return Object.values(await loadGrammars()).flatMap((grammar) =>
@@ -44,13 +42,11 @@ export const readCommand: CliCommand = {
   name: 'read',
   summary: 'Reads what a store, a cluster or a network has printed, and says what it means.',
   arguments: [{ name: 'file', summary: 'the file, or - for standard input' }],
-  options: [
-    { flag: '--as', value: 'kind', summary: `one of ${Object.keys(grammarLoaders).join(', ')}` },
-  ],
+  options: [{ flag: '--as', value: 'kind', summary: `one of ${KIND_IDS.join(', ')}` }],
   async run(input, context) {
     const path = input.arguments.file ?? '';
     const text = decodeText(await context.readFile(path));
-    const kind = parseChoiceOption(input, 'as', Object.keys(grammarLoaders)) ?? null;
+    const kind = parseChoiceOption(input, 'as', KIND_IDS) ?? null;
     try {
       return { output: await toOutput(await readAnyText(text, kind)), passed: true };
     } catch (error) {

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { TEXT_KINDS } from './kinds.ts';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 
 /** Supported kinds of text, each with a sample that is analysed when pressed. */
 const { onselect }: { readonly onselect: (text: string) => void } = $props();

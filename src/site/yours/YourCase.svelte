@@ -1,5 +1,6 @@
 <script lang="ts">
 import { onMount, tick } from 'svelte';
+import { TEXT_KINDS } from '#catalog/text-kinds.ts';
 import AnswerView from '#paste/AnswerView.svelte';
 import ReadingStatus from '#paste/ReadingStatus.svelte';
 import { withSetting } from '#paste/reading.ts';
@@ -10,7 +11,6 @@ import Figure from '#player/Figure.svelte';
 import { getPageUrl } from '#player/page-url.ts';
 import type { CaseResult } from './find-answer.ts';
 import { takeHandover } from './handover.ts';
-import { TEXT_KINDS } from './kinds.ts';
 import PhraseMatches from './PhraseMatches.svelte';
 import { isPhrase, isPlainSentence } from './phrase.ts';
 import SampleTexts from './SampleTexts.svelte';

@@ -1,5 +1,6 @@
 import { findSpec } from '#catalog/figures.ts';
 import { readAnyText } from '#catalog/grammars.ts';
+import { type ListedTextKind, TEXT_KINDS } from '#catalog/text-kinds.ts';
 import { type AnyScenario, withCustomConfig } from '#core/engine.ts';
 import type { TaskOptions } from '#core/slices.ts';
 import { createMainRun, openRun, openTimeline, resolveFrame } from '#core/timeline.ts';
@@ -7,7 +8,6 @@ import type { TextAnalysis } from '#paste/read-text.ts';
 import type { Answer, Visualization } from '#paste/reading.ts';
 import { Player } from '#player/player.svelte.ts';
 import type { FigureSpec } from '#player/stage.ts';
-import { TEXT_KINDS, type TextKind } from './kinds.ts';
 import { isPlainSentence } from './phrase.ts';
 
 /** A figure that shows a case, without the controls that its own page has. */
@@ -18,18 +18,18 @@ export interface CaseFigure {
 }
 
 export interface CaseAnswer extends TextAnalysis {
-  readonly kind: TextKind;
+  readonly kind: ListedTextKind;
   readonly figure: CaseFigure | null;
 }
 
 export interface CaseResult {
   /** Kinds whose grammar matches some line, most probable first. */
-  readonly kinds: readonly TextKind[];
+  readonly kinds: readonly ListedTextKind[];
   /** Analysis with its figure; `null` if no kind dominates. */
   readonly caseAnswer: CaseAnswer | null;
 }
 
-const getKind = (kindId: string): TextKind => TEXT_KINDS.find(({ id }) => id === kindId)!;
+const getKind = (kindId: string): ListedTextKind => TEXT_KINDS.find(({ id }) => id === kindId)!;
 
 function createPlayer(base: AnyScenario, { config, frame, deviations }: Visualization): Player {
   const scenario = config === base.config ? base : withCustomConfig(base, config);
@@ -47,13 +47,12 @@ function createPlayer(base: AnyScenario, { config, frame, deviations }: Visualiz
   });
 }
 
-async function createFigure(kind: TextKind, { visualization }: Answer): Promise<CaseFigure | null> {
+async function createFigure(
+  kind: ListedTextKind,
+  { visualization }: Answer,
+): Promise<CaseFigure | null> {
   if (!visualization) return null;
-  const {
-    controls: _,
-    loadMoreControls: __,
-    ...spec
-  } = await findSpec(kind.topic ?? kind.id, kind.figure);
+  const { controls: _, loadMoreControls: __, ...spec } = await findSpec(kind.topic, kind.figure);
   const scenario = spec.scenarios.find(({ id }) => id === visualization.scenario);
   if (!scenario) return null;
   return { name: kind.figure, spec, player: createPlayer(scenario, visualization) };

@@ -1,0 +1,21 @@
+import type { TextKind } from '#paste/kind.ts';
+
+const kinds: readonly TextKind[] = [
+  {
+    id: 'flp',
+    order: 70,
+    figure: 'Own',
+    section: 'bring-your-protocol-and-we-will-beat-it',
+    title: 'A protocol',
+    question: 'Which run breaks it?',
+    highlight: 'function step',
+    sample: `function step(me, message) {
+  if (me.output !== null) return
+  me.decide(+(message ?? me.input))
+  me.broadcast(String(me.output))
+}`,
+    loadGrammar: async () => (await import('./grammar.ts')).reading,
+  },
+];
+
+export default kinds;

@@ -1,0 +1,22 @@
+import type { TextKind } from '#paste/kind.ts';
+
+const kinds: readonly TextKind[] = [
+  {
+    id: 'nat',
+    order: 30,
+    figure: 'Yours',
+    section: 'it-does-not-connect-what-would-fix-it',
+    title: 'netcheck, SDP',
+    question: 'Why do they not connect?',
+    highlight: 'MappingVariesByDestIP: true',
+    sample: `Report:
+	* UDP: true
+	* IPv4: yes, 203.0.113.7:41641
+	* IPv6: no, but OS has support
+	* MappingVariesByDestIP: true
+	* PortMapping: `,
+    loadGrammar: async () => (await import('./grammar.ts')).reading,
+  },
+];
+
+export default kinds;

@@ -1,0 +1,21 @@
+import type { TextKind } from '#paste/kind.ts';
+
+const kinds: readonly TextKind[] = [
+  {
+    id: 'once',
+    order: 100,
+    figure: 'Yours',
+    section: 'what-to-do-on-monday',
+    title: 'A handler',
+    question: 'Why was it charged twice?',
+    highlight: 'paymentIntents.create',
+    sample: `app.post('/webhook', async (req, res) => {
+  await stripe.paymentIntents.create(payment);
+  await db.order.create({ data });
+  res.sendStatus(200);
+});`,
+    loadGrammar: async () => (await import('./grammar.ts')).reading,
+  },
+];
+
+export default kinds;

@@ -1,0 +1,25 @@
+import type { TextKind } from '#paste/kind.ts';
+
+const kinds: readonly TextKind[] = [
+  {
+    id: 'paxos',
+    order: 50,
+    figure: 'Board',
+    section: 'it-happened',
+    title: 'Moves of Paxos',
+    question: 'Which move breaks a rule?',
+    highlight: 'prepare(1)',
+    sample: `members: A, B, C
+A: prepare(1)
+A, B: promise(1)
+A: accept(1, x)
+A, B: accepted(1, x)
+C: prepare(2)
+B, C: promise(2)
+C: accept(2, y)
+B, C: accepted(2, y)`,
+    loadGrammar: async () => (await import('../games/text-game.ts')).reading,
+  },
+];
+
+export default kinds;
