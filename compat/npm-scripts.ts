@@ -5,7 +5,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'astro build': 'builds the site',
   'node scripts/cards.ts': 'builds the site with its cards',
   'node scripts/test.ts': 'checks everything',
-  'biome check --write .': 'formats',
+  'prettier --write --log-level warn --cache --cache-location .cache/prettier src': 'formats',
   'node src/cli.ts': 'runs engines',
   'node scripts/prepare.mjs': 'prepares the package',
   'node scripts/pack-site.ts': 'packs the built site',

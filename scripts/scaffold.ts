@@ -132,12 +132,15 @@ export function writeAll(root: string, files: ReadonlyMap<string, string>): void
   }
 }
 
-/** Orders imports and breaks lines as the linter wants them, whatever the id's length. */
+/** Orders imports and breaks lines as the checks want them, whatever the id's length. */
 export function formatFiles(root: string, { createdFiles, changedFiles }: ScaffoldResult): void {
   const files = [...createdFiles, ...changedFiles].filter((path) => /\.(ts|svelte)$/.test(path));
-  const biome = join(root, 'node_modules', '.bin', 'biome');
-  const { status } = spawnSync(biome, ['check', '--write', ...files], { cwd: root });
-  if (status !== 0) console.error('The new files could not be formatted: run npm run format.');
+  const run = (program: string, ...args: readonly string[]) =>
+    spawnSync(join(root, 'node_modules', '.bin', program), [...args, ...files], { cwd: root });
+  // Prettier comes second, since Biome leaves the imports that it has ordered unformatted.
+  const results = [run('biome', 'check', '--write'), run('prettier', '--write')];
+  if (results.some(({ status }) => status !== 0))
+    console.error('The new files could not be formatted: run npm run format.');
 }
 
 /** Runs a scaffolding command with the process's arguments, and prints the affected files. */

@@ -62,6 +62,10 @@ const checks: readonly CheckStep[] = [
     ],
   },
   { name: 'lint and format', command: ['biome', 'ci', '.'] },
+  {
+    name: 'format of Svelte and Astro files',
+    command: ['prettier', '--check', '--cache', '--cache-location', '.cache/prettier', 'src'],
+  },
   { name: 'import rules', command: ['depcruise', 'src', 'scripts', 'e2e', 'compat', '--config'] },
   { name: 'unused code', command: ['knip', '--no-progress'] },
   {
@@ -72,7 +76,13 @@ const checks: readonly CheckStep[] = [
 const unitTests: CheckStep = {
   name: 'unit tests',
   // A missing snapshot file fails instead of being written.
-  command: ['vitest', 'run', '--update=none', '--reporter=default', '--reporter=./scripts/unit-reporter.ts'],
+  command: [
+    'vitest',
+    'run',
+    '--update=none',
+    '--reporter=default',
+    '--reporter=./scripts/unit-reporter.ts',
+  ],
   report: readUnitReport,
 };
 const cards: CheckStep = {

@@ -38,7 +38,14 @@ const isClipped = (text: string, x: string) => 3.7 * text.length > 18 + 2 * (100
   {#if typeof position === 'string'}
     <svg x={position} {y} overflow="visible">
       <line class={gridHeight > 0 ? 'rule' : 'tick'} y1={-gridHeight} y2="6" />
-      <text class="small" class:second={values.length > 5 && i % 2 === 1} y="20" text-anchor={isClipped(text, position) ? 'end' : 'middle'}>{text}</text>
+      <text
+        class="small"
+        class:second={values.length > 5 && i % 2 === 1}
+        y="20"
+        text-anchor={isClipped(text, position) ? 'end' : 'middle'}
+      >
+        {text}
+      </text>
     </svg>
   {:else}
     <line class="rule" x2="100%" y1={position} y2={position} />
@@ -47,19 +54,19 @@ const isClipped = (text: string, x: string) => 3.7 * text.length > 18 + 2 * (100
 {/each}
 
 <style>
-  .tick {
-    stroke: var(--edge);
-    stroke-width: 1.5;
+.tick {
+  stroke: var(--edge);
+  stroke-width: 1.5;
+}
+/* The halo keeps a label legible where a line crosses it. */
+text {
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 6px;
+}
+@container (max-width: 559px) {
+  .second {
+    display: none;
   }
-  /* The halo keeps a label legible where a line crosses it. */
-  text {
-    paint-order: stroke;
-    stroke: var(--board);
-    stroke-width: 6px;
-  }
-  @container (max-width: 559px) {
-    .second {
-      display: none;
-    }
-  }
+}
 </style>

@@ -19,29 +19,49 @@ const DEPTH_PX = 3;
 </script>
 
 <!-- Both rectangles are shared elements, since only a `rect` animates its size. -->
-<rect class="side {tone}" data-shared-id="{name}-side" data-from={from} data-to={to} {x} y={y + DEPTH_PX} {width} {height} rx="2" />
-<rect class="top {tone}" data-shared-id={name} data-from={from} data-to={to} {x} {y} {width} {height} rx="2" />
+<rect
+  class="side {tone}"
+  data-shared-id="{name}-side"
+  data-from={from}
+  data-to={to}
+  {x}
+  y={y + DEPTH_PX}
+  {width}
+  {height}
+  rx="2"
+/>
+<rect
+  class="top {tone}"
+  data-shared-id={name}
+  data-from={from}
+  data-to={to}
+  {x}
+  {y}
+  {width}
+  {height}
+  rx="2"
+/>
 
 <style>
-  .active {
-    --face: var(--active);
-  }
-  .calm {
-    --face: var(--calm);
-  }
-  .fresh {
-    --face: var(--fresh);
-  }
-  .danger {
-    --face: var(--danger);
-  }
-  .side {
-    fill: color-mix(in oklab, var(--face), black 46%);
-  }
-  .top {
-    fill: var(--face);
-  }
-  .top.active {
-    stroke: var(--active-line);
-  }
+.active {
+  --face: var(--active);
+}
+.calm {
+  --face: var(--calm);
+}
+.fresh {
+  --face: var(--fresh);
+}
+.danger {
+  --face: var(--danger);
+}
+.side {
+  fill: color-mix(in oklab, var(--face), black 46%);
+}
+.top {
+  fill: var(--face);
+}
+.top.active {
+  stroke: var(--active-line);
+}
 </style>

@@ -88,13 +88,21 @@ $effect(() => {
 });
 </script>
 
-{#snippet highlightedLine(line: string)}{#each tokenize(line) as { text, kind }, i (i)}<span class={kind}>{text}</span>{/each}{/snippet}
+{#snippet highlightedLine(line: string)}{#each tokenize(line) as { text, kind }, i (i)}<span
+      class={kind}
+    >
+      {text}
+    </span>{/each}{/snippet}
 
 <div class="editor" class:wrapping={wrapsLines} bind:this={box} bind:contentRect={boxSize}>
   <div class="sheet">
     <ol aria-hidden={editable}>
       {#each lineDiffs as [start, inserted, end], i (i)}
-        <li class:acting={activeLines.includes(i + 1)} class:wrong={errorLine === i + 1}>{@render highlightedLine(start)}{#if inserted}<mark>{@render highlightedLine(inserted)}</mark>{/if}{@render highlightedLine(end)}</li>
+        <li class:acting={activeLines.includes(i + 1)} class:wrong={errorLine === i + 1}>
+          {@render highlightedLine(start)}{#if inserted}<mark>
+              {@render highlightedLine(inserted)}
+            </mark>{/if}{@render highlightedLine(end)}
+        </li>
       {/each}
     </ol>
     {#if editable}
@@ -106,108 +114,111 @@ $effect(() => {
         autocapitalize="off"
         autocomplete="off"
         wrap={wrapsLines ? 'soft' : 'off'}
-        oninput={(event) => oninput(event.currentTarget.value, (event as unknown as InputEvent).inputType === 'insertFromPaste')}
-      ></textarea>
+        oninput={(event) =>
+          oninput(
+            event.currentTarget.value,
+            (event as unknown as InputEvent).inputType === 'insertFromPaste',
+          )}></textarea>
     {/if}
   </div>
 </div>
 
 <style>
-  .editor {
-    position: relative;
-    overflow: auto;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-  }
-  .editor:focus-within {
-    outline: 2px solid var(--accent);
-    outline-offset: 1px;
-  }
-  .sheet {
-    position: relative;
-    width: max-content;
-    min-width: 100%;
-  }
-  ol {
-    margin: 0;
-    padding: 6px 0;
-    list-style: none;
-    counter-reset: line;
-  }
-  li,
+.editor {
+  position: relative;
+  overflow: auto;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+}
+.editor:focus-within {
+  outline: 2px solid var(--accent);
+  outline-offset: 1px;
+}
+.sheet {
+  position: relative;
+  width: max-content;
+  min-width: 100%;
+}
+ol {
+  margin: 0;
+  padding: 6px 0;
+  list-style: none;
+  counter-reset: line;
+}
+li,
+textarea {
+  font: var(--code, 14.5px / 22px) var(--mono);
+  white-space: pre;
+  tab-size: 2;
+}
+.editor li {
+  min-height: 1lh;
+  margin: 0;
+  padding: 0 14px 0 44px;
+  counter-increment: line;
+}
+li::before {
+  content: counter(line);
+  position: absolute;
+  left: 0;
+  width: 30px;
+  text-align: right;
+  font-size: max(12.5px, var(--min-font, 0px));
+  color: var(--soft);
+}
+textarea {
+  position: absolute;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+  margin: 0;
+  padding: 6px 14px 6px 44px;
+  border: 0;
+  outline: 0;
+  overflow: hidden;
+  resize: none;
+  background: none;
+  color: transparent;
+  caret-color: var(--ink);
+}
+.wrapping .sheet {
+  width: auto;
+}
+.wrapping :is(li, textarea) {
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.acting {
+  background: var(--active-wash);
+  box-shadow: inset 4px 0 var(--active-line);
+}
+.wrong {
+  box-shadow: inset 4px 0 var(--danger);
+  text-decoration: underline wavy var(--danger);
+}
+mark {
+  border-radius: 3px;
+  background: var(--active);
+  color: var(--on-active);
+}
+mark span {
+  color: inherit !important;
+}
+.note {
+  color: var(--soft);
+}
+.word {
+  color: var(--accent);
+  font-weight: 650;
+}
+.string {
+  color: var(--fresh-ink);
+}
+@media print {
   textarea {
-    font: var(--code, 14.5px / 22px) var(--mono);
-    white-space: pre;
-    tab-size: 2;
+    display: none;
   }
-  .editor li {
-    min-height: 1lh;
-    margin: 0;
-    padding: 0 14px 0 44px;
-    counter-increment: line;
-  }
-  li::before {
-    content: counter(line);
-    position: absolute;
-    left: 0;
-    width: 30px;
-    text-align: right;
-    font-size: max(12.5px, var(--min-font, 0px));
-    color: var(--soft);
-  }
-  textarea {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    margin: 0;
-    padding: 6px 14px 6px 44px;
-    border: 0;
-    outline: 0;
-    overflow: hidden;
-    resize: none;
-    background: none;
-    color: transparent;
-    caret-color: var(--ink);
-  }
-  .wrapping .sheet {
-    width: auto;
-  }
-  .wrapping :is(li, textarea) {
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .acting {
-    background: var(--active-wash);
-    box-shadow: inset 4px 0 var(--active-line);
-  }
-  .wrong {
-    box-shadow: inset 4px 0 var(--danger);
-    text-decoration: underline wavy var(--danger);
-  }
-  mark {
-    border-radius: 3px;
-    background: var(--active);
-    color: var(--on-active);
-  }
-  mark span {
-    color: inherit !important;
-  }
-  .note {
-    color: var(--soft);
-  }
-  .word {
-    color: var(--accent);
-    font-weight: 650;
-  }
-  .string {
-    color: var(--fresh-ink);
-  }
-  @media print {
-    textarea {
-      display: none;
-    }
-  }
+}
 </style>

@@ -17,19 +17,19 @@ const end = $derived(open ? `${direction * height * 0.92} ${height * 0.32}` : `0
 <path class:open data-shared-id={name} data-motion-phase="2" d="M0 2L{end}" />
 
 <style>
-  path {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 7;
-    stroke-linecap: round;
-  }
+path {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 7;
+  stroke-linecap: round;
+}
+.open {
+  stroke: var(--fresh);
+}
+/* Two doors that open to each other must not meet. */
+@container (max-width: 500px) {
   .open {
-    stroke: var(--fresh);
+    scale: 0.7 1;
   }
-  /* Two doors that open to each other must not meet. */
-  @container (max-width: 500px) {
-    .open {
-      scale: 0.7 1;
-    }
-  }
+}
 </style>

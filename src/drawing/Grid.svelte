@@ -59,15 +59,28 @@ const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].
     {/each}
     {#each rows as { name, isLeader, cells }, row (row)}
       <text class="lane" x="-54" y={middle(row) + 5} text-anchor="end">{name}</text>
-      <svg x="-28" y={middle(row)} overflow="visible"><Machine isHeadOnly width={36} {isLeader} gaze={[0.8, 0]} /></svg>
+      <svg x="-28" y={middle(row)} overflow="visible">
+        <Machine isHeadOnly width={36} {isLeader} gaze={[0.8, 0]} />
+      </svg>
       {#each cells as { tone }, column (column)}
-        <rect class="cell {tone}" data-shared-id="cell {row} {column}" data-motion-phase="2" x={left(column)} width={width()} y={top(row)} height={ROW_HEIGHT_PX - 4} rx="3" />
+        <rect
+          class="cell {tone}"
+          data-shared-id="cell {row} {column}"
+          data-motion-phase="2"
+          x={left(column)}
+          width={width()}
+          y={top(row)}
+          height={ROW_HEIGHT_PX - 4}
+          rx="3"
+        />
       {/each}
     {/each}
     {#each rows as { cells }, row (row)}
       {#each cells as { value, choices }, column (column)}
         {#if value}
-          <SharedElement name="value {row} {column}" x={left(column, 1, 2)} y={middle(row)}><Value colour={value} size={32} /></SharedElement>
+          <SharedElement name="value {row} {column}" x={left(column, 1, 2)} y={middle(row)}>
+            <Value colour={value} size={32} />
+          </SharedElement>
         {:else}
           {#each choices as { label: choiceLabel, symbol }, part (choiceLabel)}
             <svg x={left(column, part + 0.5, choices.length)} y={middle(row)} overflow="visible">
@@ -85,12 +98,17 @@ const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].
   <div data-arrows="" {@attach attachArrowKeys(columns.length)}>
     {#each rows as { name, cells }, row (row)}
       {#each cells as { choices, fallbackAction }, column (column)}
-        {@const fallback = { action: fallbackAction, label: `${name}, ${columns[column]!.title}: why nothing can be done` }}
+        {@const fallback = {
+          action: fallbackAction,
+          label: `${name}, ${columns[column]!.title}: why nothing can be done`,
+        }}
         {#each choices.length > 0 ? choices : [fallback] as { action, label: choiceLabel }, part (choiceLabel)}
           <button
             type="button"
             aria-label={choiceLabel}
-            style="left: {left(column, part, choices.length || 1)}; width: {width(choices.length || 1)}; top: {top(row)}px; height: {ROW_HEIGHT_PX - 4}px"
+            style="left: {left(column, part, choices.length || 1)}; width: {width(
+              choices.length || 1,
+            )}; top: {top(row)}px; height: {ROW_HEIGHT_PX - 4}px"
             onclick={() => onchoose?.(action)}
           ></button>
         {/each}
@@ -100,15 +118,15 @@ const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].
 {/snippet}
 
 <style>
-  .cell {
-    fill: light-dark(var(--card), var(--paper));
-  }
-  .closed {
-    fill: light-dark(var(--well), var(--board));
-    stroke: light-dark(transparent, var(--rule));
-  }
-  .chosen {
-    stroke: var(--ink);
-    stroke-width: 3;
-  }
+.cell {
+  fill: light-dark(var(--card), var(--paper));
+}
+.closed {
+  fill: light-dark(var(--well), var(--board));
+  stroke: light-dark(transparent, var(--rule));
+}
+.chosen {
+  stroke: var(--ink);
+  stroke-width: 3;
+}
 </style>

@@ -10,12 +10,12 @@ const { width }: { width: number } = $props();
 </g>
 
 <style>
-  .hat {
-    fill: var(--active);
-    stroke: var(--on-active);
-  }
-  .band {
-    fill: var(--on-active);
-    stroke: none;
-  }
+.hat {
+  fill: var(--active);
+  stroke: var(--on-active);
+}
+.band {
+  fill: var(--on-active);
+  stroke: none;
+}
 </style>

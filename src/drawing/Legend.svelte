@@ -14,29 +14,29 @@ const { colours }: Props = $props();
 </ul>
 
 <style>
-  ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px 18px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-    font-size: 14px;
-    color: var(--soft);
-  }
-  li {
-    display: flex;
-    align-items: center;
-    gap: 7px;
-  }
+ul {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 18px;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+  font-size: 14px;
+  color: var(--soft);
+}
+li {
+  display: flex;
+  align-items: center;
+  gap: 7px;
+}
+i {
+  width: 12px;
+  height: 12px;
+  border-radius: 2px;
+}
+@media print {
   i {
-    width: 12px;
-    height: 12px;
-    border-radius: 2px;
+    print-color-adjust: exact;
   }
-  @media print {
-    i {
-      print-color-adjust: exact;
-    }
-  }
+}
 </style>

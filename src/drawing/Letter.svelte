@@ -31,46 +31,51 @@ const outline = $derived.by(() => {
 });
 </script>
 
-<g class="letters {state}" style="--own: var(--{'abcde'[author % 5]}); --own-wash: var(--{'abcde'[author % 5]}-wash); --own-ink: var(--{'abcde'[author % 5]}-ink)">
+<g
+  class="letters {state}"
+  style="--own: var(--{'abcde'[author % 5]}); --own-wash: var(--{'abcde'[
+    author % 5
+  ]}-wash); --own-ink: var(--{'abcde'[author % 5]}-ink)"
+>
   {#if state !== 'deleted'}<path class="side" d={outline} transform="translate(0 {depth})" />{/if}
   <path class="top" d={outline} />
   <text text-anchor="middle" y={size * 0.33} font-size={size}>{text}</text>
 </g>
 
 <style>
-  path {
-    stroke-linejoin: round;
-    stroke-width: 1.2;
-  }
-  .side {
-    fill: color-mix(in oklab, var(--own), black 20%);
-    stroke: color-mix(in oklab, var(--own), black 20%);
-  }
-  .top {
-    fill: var(--own-wash);
-    stroke: var(--own);
-  }
-  text {
-    font-family: var(--mono);
-    font-weight: 700;
-    fill: var(--own-ink);
-    white-space: pre;
-  }
-  .active .top {
-    stroke: var(--active-line);
-    stroke-width: 3;
-  }
-  .compared .top {
-    stroke-width: 3;
-    stroke-dasharray: 4 2;
-  }
-  .deleted .top {
-    fill: var(--board);
-    stroke: var(--danger);
-    stroke-dasharray: 4 3;
-  }
-  .deleted text {
-    fill: var(--danger-ink);
-    text-decoration: line-through;
-  }
+path {
+  stroke-linejoin: round;
+  stroke-width: 1.2;
+}
+.side {
+  fill: color-mix(in oklab, var(--own), black 20%);
+  stroke: color-mix(in oklab, var(--own), black 20%);
+}
+.top {
+  fill: var(--own-wash);
+  stroke: var(--own);
+}
+text {
+  font-family: var(--mono);
+  font-weight: 700;
+  fill: var(--own-ink);
+  white-space: pre;
+}
+.active .top {
+  stroke: var(--active-line);
+  stroke-width: 3;
+}
+.compared .top {
+  stroke-width: 3;
+  stroke-dasharray: 4 2;
+}
+.deleted .top {
+  fill: var(--board);
+  stroke: var(--danger);
+  stroke-dasharray: 4 3;
+}
+.deleted text {
+  fill: var(--danger-ink);
+  text-decoration: line-through;
+}
 </style>

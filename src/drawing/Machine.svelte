@@ -33,13 +33,29 @@ const dividerY = $derived(isHeadOnly ? w * 0.71 : height * 0.47);
 const eye = $derived({ width: w * 0.125, height: w * 0.215, y: dividerY * 0.53 });
 </script>
 
-<g class="machine" class:silent={isSilent} transform="translate({-w / 2} {-height / 2 + (isSilent ? depth : 0)})">
+<g
+  class="machine"
+  class:silent={isSilent}
+  transform="translate({-w / 2} {-height / 2 + (isSilent ? depth : 0)})"
+>
   {#if !isSilent}<rect class="side" y={depth} width={w} {height} rx={w * 0.1} />{/if}
   <rect class="top" width={w} {height} rx={w * 0.1} />
-  <rect class="eye" x={w * 0.1} y={dividerY} width={w * 0.8} height={Math.max(1.5, w * (isHeadOnly ? 0.05 : 0.022))} />
+  <rect
+    class="eye"
+    x={w * 0.1}
+    y={dividerY}
+    width={w * 0.8}
+    height={Math.max(1.5, w * (isHeadOnly ? 0.05 : 0.022))}
+  />
   {#each [-0.18, 0.18] as side (side)}
     {#if isSilent}
-      <rect class="eye" x={w * (0.5 + side) - eye.width} y={eye.y} width={eye.width * 2} height={Math.max(1.8, w * 0.04)} />
+      <rect
+        class="eye"
+        x={w * (0.5 + side) - eye.width}
+        y={eye.y}
+        width={eye.width * 2}
+        height={Math.max(1.8, w * 0.04)}
+      />
     {:else}
       <rect
         class="eye"
@@ -51,22 +67,24 @@ const eye = $derived({ width: w * 0.125, height: w * 0.215, y: dividerY * 0.53 }
       />
     {/if}
   {/each}
-  {#if children && !isHeadOnly}<g transform="translate({w / 2} {(dividerY + height) / 2})">{@render children()}</g>{/if}
+  {#if children && !isHeadOnly}<g transform="translate({w / 2} {(dividerY + height) / 2})">
+      {@render children()}
+    </g>{/if}
   {#if isLeader}<g transform="translate({w / 2} {w * 0.04})"><Hat width={w * 0.86} /></g>{/if}
 </g>
 
 <style>
-  .side {
-    fill: var(--tile-side);
-  }
-  .top {
-    fill: var(--tile);
-  }
-  .silent .top {
-    fill: color-mix(in oklab, var(--tile) 80%, var(--board));
-  }
-  .eye,
-  .machine :global(text) {
-    fill: var(--eye);
-  }
+.side {
+  fill: var(--tile-side);
+}
+.top {
+  fill: var(--tile);
+}
+.silent .top {
+  fill: color-mix(in oklab, var(--tile) 80%, var(--board));
+}
+.eye,
+.machine :global(text) {
+  fill: var(--eye);
+}
 </style>

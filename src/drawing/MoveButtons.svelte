@@ -20,33 +20,41 @@ const { moves, capacity = moves.length, columns, act }: Props = $props();
 
 <div class="moves" style:grid-template-columns={columns && `repeat(${columns}, minmax(0, 1fr))`}>
   {#each moves as { name, label, action, isDisabled } (name)}
-    <button type="button" class="button" data-name={name} disabled={!act || isDisabled} onclick={() => act?.(action)}>{label}</button>
+    <button
+      type="button"
+      class="button"
+      data-name={name}
+      disabled={!act || isDisabled}
+      onclick={() => act?.(action)}
+    >
+      {label}
+    </button>
   {/each}
   {#each { length: Math.max(0, capacity - moves.length) }, i (i)}<span></span>{/each}
 </div>
 
 <style>
-  .moves {
-    display: grid;
-    grid-auto-rows: 44px;
-    grid-template-columns: repeat(auto-fill, minmax(clamp(88px, 30%, 170px), 1fr));
-    gap: 6px;
-    margin-top: 10px;
-  }
+.moves {
+  display: grid;
+  grid-auto-rows: 44px;
+  grid-template-columns: repeat(auto-fill, minmax(clamp(88px, 30%, 170px), 1fr));
+  gap: 6px;
+  margin-top: 10px;
+}
+.button {
+  padding: 0 4px;
+  font-size: 15px;
+  line-height: 1.05;
+  white-space: normal;
+}
+.button:disabled {
+  border-style: dashed;
+  background: none;
+  font-weight: 400;
+}
+@container (width < 560px) {
   .button {
-    padding: 0 4px;
-    font-size: 15px;
-    line-height: 1.05;
-    white-space: normal;
+    font-size: 13px;
   }
-  .button:disabled {
-    border-style: dashed;
-    background: none;
-    font-weight: 400;
-  }
-  @container (width < 560px) {
-    .button {
-      font-size: 13px;
-    }
-  }
+}
 </style>

@@ -32,46 +32,53 @@ const depth = $derived(Math.max(2, height * 0.12));
   {#if state === 'moving'}<path class="side" d={outline} transform="translate(0 {depth})" />{/if}
   <path class="top" d={outline} />
   {#if state !== 'trail'}
-    <text text-anchor="middle" x={children ? -width * 0.19 : (direction === 'right' ? -1 : 1) * height * 0.16} y={height * 0.17} font-size={height * 0.48}>{text}</text>
+    <text
+      text-anchor="middle"
+      x={children ? -width * 0.19 : (direction === 'right' ? -1 : 1) * height * 0.16}
+      y={height * 0.17}
+      font-size={height * 0.48}
+    >
+      {text}
+    </text>
   {/if}
   {#if children}<g transform="translate({width * 0.22})">{@render children()}</g>{/if}
 </g>
 
 <style>
-  path {
-    stroke-linejoin: round;
-    stroke-width: 1.5;
-  }
-  text {
-    font-weight: 700;
-    fill: var(--on-active);
-  }
-  .side {
-    fill: color-mix(in oklab, var(--active), black 46%);
-  }
-  .top {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .trail .top {
-    fill: none;
-    stroke: var(--edge);
-    stroke-dasharray: 3 4;
-  }
-  .late .top {
-    fill: var(--well);
-    stroke: var(--edge);
-  }
-  .late text {
-    fill: var(--soft);
-  }
-  .lost .top {
-    fill: var(--board);
-    stroke: var(--danger);
-    stroke-width: 2;
-    stroke-dasharray: 6 4;
-  }
-  .lost text {
-    fill: var(--danger-ink);
-  }
+path {
+  stroke-linejoin: round;
+  stroke-width: 1.5;
+}
+text {
+  font-weight: 700;
+  fill: var(--on-active);
+}
+.side {
+  fill: color-mix(in oklab, var(--active), black 46%);
+}
+.top {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.trail .top {
+  fill: none;
+  stroke: var(--edge);
+  stroke-dasharray: 3 4;
+}
+.late .top {
+  fill: var(--well);
+  stroke: var(--edge);
+}
+.late text {
+  fill: var(--soft);
+}
+.lost .top {
+  fill: var(--board);
+  stroke: var(--danger);
+  stroke-width: 2;
+  stroke-dasharray: 6 4;
+}
+.lost text {
+  fill: var(--danger-ink);
+}
 </style>

@@ -45,6 +45,8 @@ const {
     data-to={to}
     data-stagger={stagger}
     data-route={horizontalFirst ? 'across' : verticalFirst ? 'down' : undefined}
-    data-motion-phase={isDelayed ? 2 : undefined}>{@render children()}</g
+    data-motion-phase={isDelayed ? 2 : undefined}
   >
+    {@render children()}
+  </g>
 </svg>

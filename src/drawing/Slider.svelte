@@ -36,46 +36,56 @@ let shown = $derived(value);
 
 <label class:stacked={isStacked}>
   {label}
-  <input type="range" {min} {max} {step} bind:value={shown} disabled={isDisabled} aria-valuetext={describe(shown)} oninput={() => isLive && onchange(shown)} onchange={() => onchange(shown)} />
+  <input
+    type="range"
+    {min}
+    {max}
+    {step}
+    bind:value={shown}
+    disabled={isDisabled}
+    aria-valuetext={describe(shown)}
+    oninput={() => isLive && onchange(shown)}
+    onchange={() => onchange(shown)}
+  />
   <b aria-hidden="true">{format(shown)}</b>
 </label>
 
 <style>
-  label {
-    display: inline-flex;
-    align-items: center;
-    gap: 8px;
-    max-width: 100%;
-  }
-  input {
-    width: 140px;
-    min-width: 0;
-    height: 44px;
-    background: none;
-    accent-color: var(--accent);
-  }
-  b {
-    min-width: 3.2em;
-    font-variant-numeric: tabular-nums;
-    white-space: nowrap;
-  }
-  .stacked {
-    flex-wrap: wrap;
-    align-content: space-between;
-    gap: 2px 4px;
-  }
-  .stacked input {
-    order: 1;
-    width: 100%;
-  }
-  .stacked b {
-    min-width: 0;
-  }
-  @container (min-width: 560px) {
-    @media (pointer: fine) {
-      .stacked input {
-        height: 28px;
-      }
+label {
+  display: inline-flex;
+  align-items: center;
+  gap: 8px;
+  max-width: 100%;
+}
+input {
+  width: 140px;
+  min-width: 0;
+  height: 44px;
+  background: none;
+  accent-color: var(--accent);
+}
+b {
+  min-width: 3.2em;
+  font-variant-numeric: tabular-nums;
+  white-space: nowrap;
+}
+.stacked {
+  flex-wrap: wrap;
+  align-content: space-between;
+  gap: 2px 4px;
+}
+.stacked input {
+  order: 1;
+  width: 100%;
+}
+.stacked b {
+  min-width: 0;
+}
+@container (min-width: 560px) {
+  @media (pointer: fine) {
+    .stacked input {
+      height: 28px;
     }
   }
+}
 </style>

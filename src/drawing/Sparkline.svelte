@@ -26,26 +26,26 @@ const path = $derived.by(() => {
 </div>
 
 <style>
-  .sparkline {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    justify-content: space-between;
-    gap: 0 8px;
-    min-width: 0;
-  }
-  strong {
-    font: 700 17px var(--mono);
-  }
-  svg {
-    width: 100%;
-    height: 24px;
-    overflow: visible;
-  }
-  path {
-    fill: none;
-    stroke: var(--accent);
-    stroke-width: 1.6;
-    vector-effect: non-scaling-stroke;
-  }
+.sparkline {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: baseline;
+  justify-content: space-between;
+  gap: 0 8px;
+  min-width: 0;
+}
+strong {
+  font: 700 17px var(--mono);
+}
+svg {
+  width: 100%;
+  height: 24px;
+  overflow: visible;
+}
+path {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 1.6;
+  vector-effect: non-scaling-stroke;
+}
 </style>

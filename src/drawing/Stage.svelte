@@ -45,98 +45,106 @@ const initialPanel = untrack(() => panel);
 if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
 </script>
 
-<div class="sheet" class:cut={slideHeight !== undefined} class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX} class:names={hasLaneNames} style:height="{height}px" style:--slide-height={slideHeight && `${slideHeight}px`} style:--aside={rightMargin}>
+<div
+  class="sheet"
+  class:cut={slideHeight !== undefined}
+  class:low={slideHeight !== undefined && slideHeight <= MAX_LOW_HEIGHT_PX}
+  class:names={hasLaneNames}
+  style:height="{height}px"
+  style:--slide-height={slideHeight && `${slideHeight}px`}
+  style:--aside={rightMargin}
+>
   <svg class="picture" role="img" aria-label={label ?? getCaption()}>{@render picture()}</svg>
   {@render overlay?.()}
 </div>
 {#if panel && !outlet}<Panel>{@render panel()}</Panel>{/if}
 
 <style>
-  .picture {
-    --stage-small: 13px;
-    --stage-label: 15px;
-    --stage-strong: 17px;
-    font-size: var(--stage-label);
-  }
-  .picture :global(:is(.small, .label, .strong)) {
-    font-size: var(--stage-label);
-  }
-  .picture :global(.small) {
-    font-size: var(--stage-small);
-  }
-  .picture :global(.strong) {
-    font-size: var(--stage-strong);
-    font-weight: 700;
-  }
-  .picture :global(:is(.soft, .small)) {
-    fill: var(--soft);
-  }
-  /* The name of a lane, to its left. */
-  .picture :global(text.lane) {
-    font-size: 15px;
-    font-weight: 700;
-  }
-  .picture :global(.mono) {
-    font-family: var(--mono);
-  }
-  /* Empty lane, rule between lanes, message path and barrier. */
-  .picture :global(.well) {
-    fill: var(--well);
-  }
-  .picture :global(.rule) {
-    stroke: var(--rule);
-  }
-  .picture :global(.wire) {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 2;
-    stroke-dasharray: 3 6;
-  }
-  .picture :global(.wall) {
-    fill: var(--wall);
+.picture {
+  --stage-small: 13px;
+  --stage-label: 15px;
+  --stage-strong: 17px;
+  font-size: var(--stage-label);
+}
+.picture :global(:is(.small, .label, .strong)) {
+  font-size: var(--stage-label);
+}
+.picture :global(.small) {
+  font-size: var(--stage-small);
+}
+.picture :global(.strong) {
+  font-size: var(--stage-strong);
+  font-weight: 700;
+}
+.picture :global(:is(.soft, .small)) {
+  fill: var(--soft);
+}
+/* The name of a lane, to its left. */
+.picture :global(text.lane) {
+  font-size: 15px;
+  font-weight: 700;
+}
+.picture :global(.mono) {
+  font-family: var(--mono);
+}
+/* Empty lane, rule between lanes, message path and barrier. */
+.picture :global(.well) {
+  fill: var(--well);
+}
+.picture :global(.rule) {
+  stroke: var(--rule);
+}
+.picture :global(.wire) {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 2;
+  stroke-dasharray: 3 6;
+}
+.picture :global(.wall) {
+  fill: var(--wall);
+}
+.sheet.names {
+  --names: max(118px, 8.8 * var(--min-font, 0px));
+  width: calc((100% - var(--names)) * (1 - var(--aside)));
+  margin-left: var(--names);
+}
+@container (max-width: 559px) {
+  .sheet {
+    --aside: 0 !important;
   }
   .sheet.names {
-    --names: max(118px, 8.8 * var(--min-font, 0px));
-    width: calc((100% - var(--names)) * (1 - var(--aside)));
-    margin-left: var(--names);
+    --names: 82px;
   }
-  @container (max-width: 559px) {
-    .sheet {
-      --aside: 0 !important;
-    }
-    .sheet.names {
-      --names: 82px;
-    }
-    .picture :global(text.lane) {
-      font-size: 14px;
-    }
+  .picture :global(text.lane) {
+    font-size: 14px;
   }
-  .sheet {
-    position: relative;
+}
+.sheet {
+  position: relative;
+}
+@container (max-width: 759px) {
+  :global([data-min-font]) .cut {
+    height: var(--slide-height) !important;
   }
-  @container (max-width: 759px) {
-    :global([data-min-font]) .cut {
-      height: var(--slide-height) !important;
-    }
-  }
-  :global(.figure):has(.low) {
-    --min-slide-width: 480px;
-  }
-  /* Lane names overflow to the left. */
-  .sheet > .picture {
-    overflow: visible;
-    height: 100%;
-  }
-  /* Overlay buttons become visible on hover or focus. Buttons of a menu keep their own style. */
-  .sheet > :global(div:not([role=dialog]) button) {
-    position: absolute;
-    padding: 0;
-    border: 0;
-    border-radius: 4px;
-    background: none;
-    cursor: pointer;
-  }
-  .sheet > :global(div:not([role=dialog]) button:hover) {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
+}
+:global(.figure):has(.low) {
+  --min-slide-width: 480px;
+}
+/* Lane names overflow to the left. */
+.sheet > .picture {
+  overflow: visible;
+  height: 100%;
+}
+/* Overlay buttons become visible on hover or focus. Buttons of a menu keep their own style. */
+.sheet > :global(div:not([role='dialog']) button) {
+  position: absolute;
+  padding: 0;
+  border: 0;
+  border-radius: 4px;
+  background: none;
+  cursor: pointer;
+}
+.sheet > :global(div:not([role='dialog']) button:hover) {
+  box-shadow: inset 0 0 0 2px var(--accent);
+}
 </style>

@@ -15,38 +15,40 @@ const { label, isLabelHidden = false, options, value, onchange }: Props = $props
   {#if !isLabelHidden}<span aria-hidden="true">{label}</span>{/if}
   <span class="options">
     {#each options as [option, text] (text)}
-      <button type="button" aria-pressed={option === value} onclick={() => onchange(option)}>{text}</button>
+      <button type="button" aria-pressed={option === value} onclick={() => onchange(option)}>
+        {text}
+      </button>
     {/each}
   </span>
 </div>
 
 <style>
-  .switch,
-  .options {
-    display: inline-flex;
-    flex-wrap: wrap;
-    align-items: center;
-  }
-  .switch {
-    gap: 0 8px;
-  }
-  .options {
-    border-radius: 6px;
-    background: var(--well);
-  }
-  button {
-    min-width: 44px;
-    min-height: 44px;
-    padding: 0 10px;
-    border: 0;
-    border-radius: 6px;
-    background: none;
-    color: var(--ink);
-    font-weight: 650;
-    cursor: pointer;
-  }
-  button[aria-pressed='true'] {
-    background: var(--tile);
-    color: var(--eye);
-  }
+.switch,
+.options {
+  display: inline-flex;
+  flex-wrap: wrap;
+  align-items: center;
+}
+.switch {
+  gap: 0 8px;
+}
+.options {
+  border-radius: 6px;
+  background: var(--well);
+}
+button {
+  min-width: 44px;
+  min-height: 44px;
+  padding: 0 10px;
+  border: 0;
+  border-radius: 6px;
+  background: none;
+  color: var(--ink);
+  font-weight: 650;
+  cursor: pointer;
+}
+button[aria-pressed='true'] {
+  background: var(--tile);
+  color: var(--eye);
+}
 </style>

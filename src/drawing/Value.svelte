@@ -33,55 +33,57 @@ const depth = $derived(Math.max(2.5, size * 0.09));
     {/if}
     <path class="top" d={SHAPES[colour]} />
   </g>
-  {#if state !== 'trail'}<text text-anchor="middle" y={size * 0.19} font-size={size * 0.56}>{text}</text>{/if}
+  {#if state !== 'trail'}<text text-anchor="middle" y={size * 0.19} font-size={size * 0.56}>
+      {text}
+    </text>{/if}
 </g>
 
 <style>
-  .value path {
-    vector-effect: non-scaling-stroke;
-    stroke-width: 1.4px;
-    stroke-linejoin: round;
-  }
-  .value text {
-    font-weight: 750;
-    fill: var(--on-value);
-  }
-  .green {
-    --face: var(--green);
-    --thick: var(--green-side);
-  }
-  .blue {
-    --face: var(--blue);
-    --thick: var(--blue-side);
-  }
-  .red {
-    --face: var(--red);
-    --thick: var(--red-side);
-  }
-  .side {
-    fill: var(--thick);
-    stroke: var(--thick);
-  }
-  .top {
-    fill: var(--face);
-    stroke: var(--thick);
-  }
-  .open .top,
-  .trail .top {
-    fill: none;
-    stroke: var(--edge);
-    stroke-dasharray: 3 4;
-  }
-  .open text {
-    fill: var(--ink);
-  }
-  .lost .top {
-    fill: var(--board);
-    stroke: var(--danger);
-    stroke-width: 2px;
-    stroke-dasharray: 6 4;
-  }
-  .lost text {
-    fill: var(--danger-ink);
-  }
+.value path {
+  vector-effect: non-scaling-stroke;
+  stroke-width: 1.4px;
+  stroke-linejoin: round;
+}
+.value text {
+  font-weight: 750;
+  fill: var(--on-value);
+}
+.green {
+  --face: var(--green);
+  --thick: var(--green-side);
+}
+.blue {
+  --face: var(--blue);
+  --thick: var(--blue-side);
+}
+.red {
+  --face: var(--red);
+  --thick: var(--red-side);
+}
+.side {
+  fill: var(--thick);
+  stroke: var(--thick);
+}
+.top {
+  fill: var(--face);
+  stroke: var(--thick);
+}
+.open .top,
+.trail .top {
+  fill: none;
+  stroke: var(--edge);
+  stroke-dasharray: 3 4;
+}
+.open text {
+  fill: var(--ink);
+}
+.lost .top {
+  fill: var(--board);
+  stroke: var(--danger);
+  stroke-width: 2px;
+  stroke-dasharray: 6 4;
+}
+.lost text {
+  fill: var(--danger-ink);
+}
 </style>

@@ -48,8 +48,14 @@ function getLineText(number: number): string {
 {#if visibleLines.length > 0}{@render table(visibleLines)}{/if}
 {#if visibleLines.length < lines.length || text.removedArtefacts.length > 0}
   <details bind:open={isOpen}>
-    <summary>How each of the {lines.length} lines was read{unknownCount > 0 ? `: ${unknownCount} not understood` : ''}</summary>
-    {#if text.removedArtefacts.length > 0}<p>Taken away before: {text.removedArtefacts.join(', ')}.</p>{/if}
+    <summary>
+      How each of the {lines.length} lines was read{unknownCount > 0
+        ? `: ${unknownCount} not understood`
+        : ''}
+    </summary>
+    {#if text.removedArtefacts.length > 0}<p>
+        Taken away before: {text.removedArtefacts.join(', ')}.
+      </p>{/if}
     {#if isOpen && visibleLines.length < lines.length}
       {@render table(lines)}
       {#if lines.length > MAX_ROWS}<p>And {lines.length - MAX_ROWS} more.</p>{/if}
@@ -58,69 +64,69 @@ function getLineText(number: number): string {
 {/if}
 
 <style>
-  table {
-    width: 100%;
-    margin: 12px 0;
-    border-top: 2px solid var(--ink);
-    border-collapse: collapse;
-    table-layout: fixed;
-    font-size: 15px;
-    line-height: 1.4;
-  }
+table {
+  width: 100%;
+  margin: 12px 0;
+  border-top: 2px solid var(--ink);
+  border-collapse: collapse;
+  table-layout: fixed;
+  font-size: 15px;
+  line-height: 1.4;
+}
+td {
+  padding: 6px 14px 6px 0;
+  border-bottom: 1px solid var(--rule);
+  vertical-align: top;
+}
+td:first-child {
+  padding-left: 8px;
+}
+.text {
+  overflow: hidden;
+  font-family: var(--mono);
+  font-size: 13px;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.text::before {
+  content: attr(data-line);
+  display: inline-block;
+  min-width: 2ch;
+  margin-right: 1.5ch;
+  color: var(--soft);
+  font-weight: 400;
+  text-align: right;
+}
+.idle {
+  color: var(--soft);
+}
+.unknown td {
+  background: var(--active-wash);
+  color: var(--active-ink);
+  font-weight: 600;
+}
+.cause {
+  color: var(--danger-ink);
+  font-weight: 600;
+}
+summary {
+  min-height: 44px;
+  padding: 10px 0;
+  cursor: pointer;
+}
+p {
+  margin: 6px 0;
+}
+@container (max-width: 600px) {
   td {
-    padding: 6px 14px 6px 0;
-    border-bottom: 1px solid var(--rule);
-    vertical-align: top;
+    display: block;
   }
-  td:first-child {
+  td.text {
+    padding-bottom: 0;
+    border: 0;
+  }
+  td:last-child {
     padding-left: 8px;
   }
-  .text {
-    overflow: hidden;
-    font-family: var(--mono);
-    font-size: 13px;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .text::before {
-    content: attr(data-line);
-    display: inline-block;
-    min-width: 2ch;
-    margin-right: 1.5ch;
-    color: var(--soft);
-    font-weight: 400;
-    text-align: right;
-  }
-  .idle {
-    color: var(--soft);
-  }
-  .unknown td {
-    background: var(--active-wash);
-    color: var(--active-ink);
-    font-weight: 600;
-  }
-  .cause {
-    color: var(--danger-ink);
-    font-weight: 600;
-  }
-  summary {
-    min-height: 44px;
-    padding: 10px 0;
-    cursor: pointer;
-  }
-  p {
-    margin: 6px 0;
-  }
-  @container (max-width: 600px) {
-    td {
-      display: block;
-    }
-    td.text {
-      padding-bottom: 0;
-      border: 0;
-    }
-    td:last-child {
-      padding-left: 8px;
-    }
-  }
+}
 </style>

@@ -28,7 +28,14 @@ async function copy(text: string): Promise<void> {
   <h2>{heading.replaceAll(/(?<=\d) (?=m?s\b|%)/g, '\u00a0')}</h2>
   {#if answer.verdict && answer.summary}<p class="answer-summary">{answer.summary}</p>{/if}
   {#each answer.choices ?? [] as { question, key, values, selected } (key)}
-    <div class="choice"><Switch label={question} options={values.map((value) => [value, value] as const)} value={selected} onchange={(value) => onchoose(key, value!)} /></div>
+    <div class="choice">
+      <Switch
+        label={question}
+        options={values.map((value) => [value, value] as const)}
+        value={selected}
+        onchange={(value) => onchoose(key, value!)}
+      />
+    </div>
   {/each}
   {#if answer.advice.length > 0}
     <ul>
@@ -39,7 +46,11 @@ async function copy(text: string): Promise<void> {
           {#if lead}<b>{lead}</b>{/if}{prose!.slice(lead.length)}
           {#if code.length > 0}
             {@const text = code.join('\n')}
-            <code>{text}<button type="button" class="button" onclick={() => copy(text)}>{copiedText === text ? 'Copied' : 'Copy'}</button></code>
+            <code>
+              {text}<button type="button" class="button" onclick={() => copy(text)}>
+                {copiedText === text ? 'Copied' : 'Copy'}
+              </button>
+            </code>
           {/if}
         </li>
       {/each}
@@ -55,44 +66,44 @@ async function copy(text: string): Promise<void> {
 </div>
 
 <style>
-  .answer {
-    container-type: inline-size;
-    flex: 1 1 100%;
-    min-width: 0;
-    font-size: var(--answer-size, 15px);
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    margin: 0.3em 0;
-    font-size: var(--verdict-size, 22px);
-    line-height: 1.15;
-  }
-  p,
-  ul {
-    max-width: 76ch;
-    margin: 0.5em 0;
-  }
-  ul {
-    padding-left: 1.3em;
-  }
-  code {
-    display: block;
-    margin: 4px 0 8px;
-    font: 0.85em/1.4 var(--mono);
-    white-space: pre-wrap;
-  }
-  code button {
-    min-height: 28px;
-    display: block;
-    margin-top: 6px;
-    padding: 0 10px;
-    min-width: 68px;
-    font: 650 13px var(--sans);
-  }
-  .choice {
-    margin: 6px 0;
-  }
-  .answer-summary {
-    font-size: 1.15em;
-  }
+.answer {
+  container-type: inline-size;
+  flex: 1 1 100%;
+  min-width: 0;
+  font-size: var(--answer-size, 15px);
+  overflow-wrap: anywhere;
+}
+h2 {
+  margin: 0.3em 0;
+  font-size: var(--verdict-size, 22px);
+  line-height: 1.15;
+}
+p,
+ul {
+  max-width: 76ch;
+  margin: 0.5em 0;
+}
+ul {
+  padding-left: 1.3em;
+}
+code {
+  display: block;
+  margin: 4px 0 8px;
+  font: 0.85em/1.4 var(--mono);
+  white-space: pre-wrap;
+}
+code button {
+  min-height: 28px;
+  display: block;
+  margin-top: 6px;
+  padding: 0 10px;
+  min-width: 68px;
+  font: 650 13px var(--sans);
+}
+.choice {
+  margin: 6px 0;
+}
+.answer-summary {
+  font-size: 1.15em;
+}
 </style>

@@ -58,7 +58,11 @@ export const editText = (edit: (text: string) => string): void =>
   <div class="row">
     <div class="field"><TextField {input} {label} {placeholder} /></div>
     <label class="pick">
-      <input type="file" class="visually-hidden" onchange={(event) => input.openFile(event.currentTarget.files?.[0])} />
+      <input
+        type="file"
+        class="visually-hidden"
+        onchange={(event) => input.openFile(event.currentTarget.files?.[0])}
+      />
       Open a file…
     </label>
     {#if hint}<span class="hint">{hint} It stays on your machine.</span>{/if}
@@ -67,27 +71,29 @@ export const editText = (edit: (text: string) => string): void =>
   {#if analysis}
     <div class="read" class:stale={!input.result}>
       <AnswerView {...analysis} onchoose={choose} />
-      {#if !analysis.answer.visualization}<p class="hint">The picture does not show this case.</p>{/if}
+      {#if !analysis.answer.visualization}<p class="hint">
+          The picture does not show this case.
+        </p>{/if}
     </div>
   {/if}
 </div>
 
 <style>
-  .paste-field {
-    display: contents;
-  }
-  .row {
-    align-items: flex-start;
-  }
-  .field {
-    flex: 1 1 320px;
-    min-width: 0;
-  }
-  .read {
-    flex: 1 1 100%;
-    min-width: 0;
-  }
-  .stale {
-    opacity: 0.4;
-  }
+.paste-field {
+  display: contents;
+}
+.row {
+  align-items: flex-start;
+}
+.field {
+  flex: 1 1 320px;
+  min-width: 0;
+}
+.read {
+  flex: 1 1 100%;
+  min-width: 0;
+}
+.stale {
+  opacity: 0.4;
+}
 </style>

@@ -18,7 +18,7 @@ const { input }: { readonly input: TextInput<Result> } = $props();
 {/if}
 
 <style>
-  .failure {
-    color: var(--danger-ink);
-  }
+.failure {
+  color: var(--danger-ink);
+}
 </style>

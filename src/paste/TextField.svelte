@@ -51,26 +51,25 @@ onMount(() => {
     isDragOver = true;
   }}
   ondragleave={() => (isDragOver = false)}
-  {ondrop}
-></textarea>
+  {ondrop}></textarea>
 
 <style>
-  textarea {
-    display: block;
-    width: 100%;
-    min-width: 0;
-    min-height: 44px;
-    padding: 10px 12px;
-    border: 1px solid var(--edge);
-    border-radius: 8px;
-    background: var(--card);
-    color: var(--ink);
-    font: 13px / 1.45 var(--mono);
-    white-space: pre;
-    overflow: auto;
-    resize: vertical;
-  }
-  .over {
-    border-color: var(--accent);
-  }
+textarea {
+  display: block;
+  width: 100%;
+  min-width: 0;
+  min-height: 44px;
+  padding: 10px 12px;
+  border: 1px solid var(--edge);
+  border-radius: 8px;
+  background: var(--card);
+  color: var(--ink);
+  font: 13px / 1.45 var(--mono);
+  white-space: pre;
+  overflow: auto;
+  resize: vertical;
+}
+.over {
+  border-color: var(--accent);
+}
 </style>

@@ -55,97 +55,97 @@ $effect(() => {
 </div>
 
 <style>
-  .caption {
-    display: grid;
-    grid-template-columns: max-content minmax(0, 1fr);
-    gap: 2px 18px;
-    padding: 8px 30px 16px;
-    /* Room for two lines, so that stepping does not move what is below. */
-    min-height: calc(84px + var(--extra-lines, 0) * 28px);
-    align-content: start;
+.caption {
+  display: grid;
+  grid-template-columns: max-content minmax(0, 1fr);
+  gap: 2px 18px;
+  padding: 8px 30px 16px;
+  /* Room for two lines, so that stepping does not move what is below. */
+  min-height: calc(84px + var(--extra-lines, 0) * 28px);
+  align-content: start;
+}
+:global(.long-captions) .caption {
+  --extra-lines: 1;
+}
+.count {
+  font-family: var(--mono);
+  font-size: 15px;
+  font-weight: 650;
+  line-height: 28px;
+  color: var(--soft);
+  font-variant-numeric: tabular-nums;
+  min-width: 8ch;
+}
+.words,
+.prompt {
+  margin: 0;
+  font-size: 20px;
+  line-height: 28px;
+  max-width: 66ch;
+}
+.prompt {
+  grid-column: 1 / -1;
+}
+:global(html:not([data-js])) .prompt,
+:global(html[data-controls]) .prompt {
+  display: none;
+}
+@media print {
+  .prompt {
+    display: none;
   }
-  :global(.long-captions) .caption {
-    --extra-lines: 1;
+  :global(.article) .caption {
+    display: block;
+    min-height: 0;
+  }
+  :global(.article) .count {
+    display: none;
+  }
+  :global(.article) .words {
+    font-size: 10pt;
+    line-height: 1.4;
+  }
+}
+.notice {
+  grid-column: 2;
+  margin: 6px 0 0;
+  color: var(--danger-ink);
+}
+.single {
+  visibility: hidden;
+}
+/* A refusal takes the place of the caption, so that the figure keeps its height. */
+.refused .words {
+  display: none !important;
+}
+@container (min-width: 560px) {
+  .refused .notice {
+    margin-top: 0;
+    font-size: 18px;
+    line-height: 28px;
+  }
+}
+@container (max-width: 559px) {
+  .caption {
+    display: block;
+    padding: 6px 18px 10px;
+    min-height: calc(132px + var(--extra-lines, 0) * 24px);
   }
   .count {
-    font-family: var(--mono);
-    font-size: 15px;
-    font-weight: 650;
-    line-height: 28px;
-    color: var(--soft);
-    font-variant-numeric: tabular-nums;
-    min-width: 8ch;
+    display: block;
+    line-height: 20px;
   }
   .words,
   .prompt {
-    margin: 0;
-    font-size: 20px;
-    line-height: 28px;
-    max-width: 66ch;
+    font-size: 17px;
+    line-height: 24px;
   }
-  .prompt {
-    grid-column: 1 / -1;
+  /* Caption and notice have space for two lines each. */
+  .notice {
+    margin-top: 0;
   }
-  :global(html:not([data-js])) .prompt,
-  :global(html[data-controls]) .prompt {
+  .refused .count {
     display: none;
   }
-  @media print {
-    .prompt {
-      display: none;
-    }
-    :global(.article) .caption {
-      display: block;
-      min-height: 0;
-    }
-    :global(.article) .count {
-      display: none;
-    }
-    :global(.article) .words {
-      font-size: 10pt;
-      line-height: 1.4;
-    }
-  }
-  .notice {
-    grid-column: 2;
-    margin: 6px 0 0;
-    color: var(--danger-ink);
-  }
-  .single {
-    visibility: hidden;
-  }
-  /* A refusal takes the place of the caption, so that the figure keeps its height. */
-  .refused .words {
-    display: none !important;
-  }
-  @container (min-width: 560px) {
-    .refused .notice {
-      margin-top: 0;
-      font-size: 18px;
-      line-height: 28px;
-    }
-  }
-  @container (max-width: 559px) {
-    .caption {
-      display: block;
-      padding: 6px 18px 10px;
-      min-height: calc(132px + var(--extra-lines, 0) * 24px);
-    }
-    .count {
-      display: block;
-      line-height: 20px;
-    }
-    .words,
-    .prompt {
-      font-size: 17px;
-      line-height: 24px;
-    }
-    /* Caption and notice have space for two lines each. */
-    .notice {
-      margin-top: 0;
-    }
-    .refused .count {
-      display: none;
-    }
-  }
+}
 </style>

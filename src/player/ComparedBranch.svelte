@@ -25,45 +25,45 @@ const frame = $derived(branch.frames[Math.min(player.index, branch.frames.length
 </div>
 
 <style>
+.opposite {
+  border-top: 1px dashed var(--accent);
+}
+.which {
+  margin: 12px 30px 0;
+  font-size: 14px;
+  font-weight: 600;
+  color: var(--accent);
+}
+.compared-caption {
+  margin: 0 30px 18px;
+}
+/* A window has no room for two pictures one above the other. */
+@media screen and (min-width: 1000px) {
+  :global(:not(.folded) > .figure:has(> .opposite)) {
+    display: grid !important;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    grid-auto-flow: dense;
+    :global(> *) {
+      grid-column: 1 / -1;
+    }
+    :global(> :is(.stage, .caption)) {
+      grid-column: 1;
+    }
+  }
   .opposite {
-    border-top: 1px dashed var(--accent);
+    display: flex;
+    flex-direction: column;
+    grid-column: 2 !important;
+    grid-row: span 2;
+    border-top: 0;
+    border-left: 1px dashed var(--accent);
   }
   .which {
-    margin: 12px 30px 0;
-    font-size: 14px;
-    font-weight: 600;
-    color: var(--accent);
+    order: 1;
+    margin-top: 0;
   }
   .compared-caption {
-    margin: 0 30px 18px;
+    order: 2;
   }
-  /* A window has no room for two pictures one above the other. */
-  @media screen and (min-width: 1000px) {
-    :global(:not(.folded) > .figure:has(> .opposite)) {
-      display: grid !important;
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-      grid-auto-flow: dense;
-      :global(> *) {
-        grid-column: 1 / -1;
-      }
-      :global(> :is(.stage, .caption)) {
-        grid-column: 1;
-      }
-    }
-    .opposite {
-      display: flex;
-      flex-direction: column;
-      grid-column: 2 !important;
-      grid-row: span 2;
-      border-top: 0;
-      border-left: 1px dashed var(--accent);
-    }
-    .which {
-      order: 1;
-      margin-top: 0;
-    }
-    .compared-caption {
-      order: 2;
-    }
-  }
+}
 </style>

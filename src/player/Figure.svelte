@@ -167,7 +167,11 @@ function onMainButton() {
 /** Opens the follow-up scenario, and plays it after the transition. */
 async function openNextScenario() {
   const { scenario: id, from } = player.scenario.next!;
-  await openScenario(props.scenarios.find((s) => s.id === id)!, [], from);
+  await openScenario(
+    props.scenarios.find((s) => s.id === id)!,
+    [],
+    from,
+  );
   if (player.index < player.last) player.playStory(player.last);
 }
 
@@ -285,10 +289,24 @@ function onkeydown(event: KeyboardEvent) {
     {/if}
   {/if}
 
-  <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} {speed} controller={bare ? undefined : controller} />
+  <StageFrame
+    stage={spec.stage}
+    frame={player.frame}
+    frames={player.frames}
+    scenario={player.scenario}
+    {speed}
+    controller={bare ? undefined : controller}
+  />
   {#if panel === 'formal' && spec.loadFormalView}
     {#await spec.loadFormalView() then { default: Formal }}
-      <div class="formal"><Formal frame={player.frame} frames={player.frames} scenario={player.scenario} {controller} /></div>
+      <div class="formal">
+        <Formal
+          frame={player.frame}
+          frames={player.frames}
+          scenario={player.scenario}
+          {controller}
+        />
+      </div>
     {/await}
   {/if}
   <Caption {player} prompt={invitation?.prompt} />
@@ -300,7 +318,14 @@ function onkeydown(event: KeyboardEvent) {
 
   {#if controls === 'full' || controls === 'min'}
     <footer>
-      <Transport {player} {controls} {hydrated} buttonLabel={invitation?.buttonLabel} onstep={onMainButton} onnext={openNextScenario} />
+      <Transport
+        {player}
+        {controls}
+        {hydrated}
+        buttonLabel={invitation?.buttonLabel}
+        onstep={onMainButton}
+        onnext={openNextScenario}
+      />
       <!-- Tabs come below the buttons, so that these do not move. -->
       {#if player.timeline.branches.length > 1}
         {#await import('./Tabs.svelte') then { default: Tabs }}
@@ -319,70 +344,80 @@ function onkeydown(event: KeyboardEvent) {
     <Controls open={openScenario} frame={player.frame} {controller} />
   {/if}
   {#if outlet.panel}
-    <PanelToggle bind:isOpen={disclosure.isOpen} explainsRefusal={spec.explainsRefusals === true && player.refusedAction !== null} />
+    <PanelToggle
+      bind:isOpen={disclosure.isOpen}
+      explainsRefusal={spec.explainsRefusals === true && player.refusedAction !== null}
+    />
     <Panel>{@render outlet.panel()}</Panel>
   {/if}
 </section>
 
 <style>
-  .figure {
-    container-type: inline-size;
-    font-family: var(--sans);
-    font-size: 16px;
-    line-height: 1.5;
-    color: var(--ink);
-    background: var(--board);
-    border-radius: 6px;
-    margin: 18px 0 30px;
-    overflow: clip;
-  }
-  .figure:focus-visible {
-    outline: 2px solid var(--accent);
-    outline-offset: 2px;
-    border-radius: 6px;
-  }
-  .figure.expanded {
-    position: fixed;
-    inset: 0;
-    z-index: 20;
-    margin: 0;
-    border-radius: 0;
-    overflow: auto;
-  }
-  footer {
-    background: var(--well);
-  }
-  /* Invitation: picture, sentence and one button. Hidden parts keep their space. */
-  @media screen {
-    :global(html[data-js]:not([data-controls])) .inviting {
-      :global(:is(.tools, .transport :not(.main, :has(.main)), .picture :is(.small, .detail), .figure-controls:not(:has([type='file'], .paste)))) {
-        visibility: hidden;
-      }
-      :global(:is(.caption .count, .words)),
-      > :global(.panel) {
-        display: none;
-      }
-      footer {
-        background: none;
-      }
+.figure {
+  container-type: inline-size;
+  font-family: var(--sans);
+  font-size: 16px;
+  line-height: 1.5;
+  color: var(--ink);
+  background: var(--board);
+  border-radius: 6px;
+  margin: 18px 0 30px;
+  overflow: clip;
+}
+.figure:focus-visible {
+  outline: 2px solid var(--accent);
+  outline-offset: 2px;
+  border-radius: 6px;
+}
+.figure.expanded {
+  position: fixed;
+  inset: 0;
+  z-index: 20;
+  margin: 0;
+  border-radius: 0;
+  overflow: auto;
+}
+footer {
+  background: var(--well);
+}
+/* Invitation: picture, sentence and one button. Hidden parts keep their space. */
+@media screen {
+  :global(html[data-js]:not([data-controls])) .inviting {
+    :global(
+      :is(
+        .tools,
+        .transport :not(.main, :has(.main)),
+        .picture :is(.small, .detail),
+        .figure-controls:not(:has([type='file'], .paste))
+      )
+    ) {
+      visibility: hidden;
     }
-  }
-  .formal {
-    padding: 0 24px 12px;
-  }
-  @media (max-width: 600px) {
-    .figure:not(.expanded) {
-      border-radius: 0;
-    }
-  }
-  @media print {
-    .figure {
-      break-inside: avoid;
-      border: 1px solid var(--edge);
-    }
-    footer,
-    .figure > :global(.panel) {
+    :global(:is(.caption .count, .words)),
+    > :global(.panel) {
       display: none;
     }
+    footer {
+      background: none;
+    }
   }
+}
+.formal {
+  padding: 0 24px 12px;
+}
+@media (max-width: 600px) {
+  .figure:not(.expanded) {
+    border-radius: 0;
+  }
+}
+@media print {
+  .figure {
+    break-inside: avoid;
+    border: 1px solid var(--edge);
+  }
+  footer,
+  .figure > :global(.panel) {
+    display: none;
+  }
+}
 </style>

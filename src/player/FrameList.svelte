@@ -11,12 +11,18 @@ const rows = $derived(player.frames.slice(0, visibleCount));
 <!-- svelte-ignore a11y_no_noninteractive_tabindex: a region that scrolls must be reachable by keyboard -->
 <div class="panel" role="region" aria-label="All frames as a list" tabindex="0">
   <table>
-    <caption class="visually-hidden">{player.scenario.title}: every frame and what happens in it</caption>
+    <caption class="visually-hidden">
+      {player.scenario.title}: every frame and what happens in it
+    </caption>
     <thead><tr><th scope="col">Frame</th><th scope="col">What happens</th></tr></thead>
     <tbody>
       {#each rows as frame (frame.index)}
         <tr aria-current={frame.index === player.index ? 'true' : undefined}>
-          <td><button type="button" onclick={() => player.send({ type: 'GOTO', frame: frame.index })}>{frame.index}</button></td>
+          <td>
+            <button type="button" onclick={() => player.send({ type: 'GOTO', frame: frame.index })}>
+              {frame.index}
+            </button>
+          </td>
           <td>{player.getCaption(frame)}</td>
         </tr>
       {/each}
@@ -30,49 +36,49 @@ const rows = $derived(player.frames.slice(0, visibleCount));
 </div>
 
 <style>
-  .panel {
-    max-height: 340px;
-    overflow: auto;
-    padding: 8px 24px 16px;
-    border-bottom: 1px solid var(--rule);
-    background: var(--well);
-  }
-  table {
-    border-collapse: collapse;
-    font-size: 14px;
-    width: 100%;
-  }
-  th,
-  td {
-    text-align: left;
-    vertical-align: top;
-    padding: 6px 16px 6px 0;
-    border-bottom: 1px solid var(--rule);
-  }
-  th {
-    font-weight: 600;
-    color: var(--soft);
-  }
-  button {
-    min-width: 44px;
-    min-height: 28px;
-    border: 0;
-    background: none;
-    padding: 0 4px;
-    text-align: left;
-    font-family: var(--mono);
-    font-size: 13px;
-    color: var(--accent);
-    cursor: pointer;
-    text-decoration: underline;
-    text-underline-offset: 3px;
-  }
-  .rest {
-    font-family: var(--sans);
-    margin-top: 10px;
-    min-height: 44px;
-  }
-  [aria-current] td {
-    background: var(--accent-wash);
-  }
+.panel {
+  max-height: 340px;
+  overflow: auto;
+  padding: 8px 24px 16px;
+  border-bottom: 1px solid var(--rule);
+  background: var(--well);
+}
+table {
+  border-collapse: collapse;
+  font-size: 14px;
+  width: 100%;
+}
+th,
+td {
+  text-align: left;
+  vertical-align: top;
+  padding: 6px 16px 6px 0;
+  border-bottom: 1px solid var(--rule);
+}
+th {
+  font-weight: 600;
+  color: var(--soft);
+}
+button {
+  min-width: 44px;
+  min-height: 28px;
+  border: 0;
+  background: none;
+  padding: 0 4px;
+  text-align: left;
+  font-family: var(--mono);
+  font-size: 13px;
+  color: var(--accent);
+  cursor: pointer;
+  text-decoration: underline;
+  text-underline-offset: 3px;
+}
+.rest {
+  font-family: var(--sans);
+  margin-top: 10px;
+  min-height: 44px;
+}
+[aria-current] td {
+  background: var(--accent-wash);
+}
 </style>

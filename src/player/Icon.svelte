@@ -14,26 +14,33 @@ const FILLED = new Set<string>(['back', 'forward', 'play', 'pause']);
 </script>
 
 <script lang="ts">
-  const { name }: { name: keyof typeof SHAPES } = $props();
+const { name }: { name: keyof typeof SHAPES } = $props();
 </script>
 
-<svg class="icon" class:filled={FILLED.has(name)} viewBox="0 0 16 16" width="16" height="16" aria-hidden="true">
+<svg
+  class="icon"
+  class:filled={FILLED.has(name)}
+  viewBox="0 0 16 16"
+  width="16"
+  height="16"
+  aria-hidden="true"
+>
   <path d={SHAPES[name]} />
 </svg>
 
 <style>
-  .icon {
-    flex: none;
-    vertical-align: -2px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.5;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-  }
-  .icon.filled {
-    fill: currentColor;
-    stroke: none;
-    width: 13px;
-  }
+.icon {
+  flex: none;
+  vertical-align: -2px;
+  fill: none;
+  stroke: currentColor;
+  stroke-width: 1.5;
+  stroke-linecap: round;
+  stroke-linejoin: round;
+}
+.icon.filled {
+  fill: currentColor;
+  stroke: none;
+  width: 13px;
+}
 </style>

@@ -14,43 +14,52 @@ const KEYS = [
 <div class="panel">
   <dl>
     {#each KEYS as [keys, meaning] (meaning)}
-      <div><dt>{#each keys as key (key)}<kbd>{key}</kbd>{/each}</dt><dd>{meaning}</dd></div>
+      <div>
+        <dt>
+          {#each keys as key (key)}<kbd>{key}</kbd>{/each}
+        </dt>
+        <dd>{meaning}</dd>
+      </div>
     {/each}
   </dl>
-  <p>The keys work while the figure has focus{framed ? '. Esc gives them back to the page around it' : ''}.</p>
+  <p>
+    The keys work while the figure has focus{framed
+      ? '. Esc gives them back to the page around it'
+      : ''}.
+  </p>
 </div>
 
 <style>
-  dl {
-    margin: 0;
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 28px;
-  }
-  dl div {
-    display: flex;
-    gap: 8px;
-    align-items: baseline;
-  }
-  dd {
-    margin: 0;
-  }
-  kbd {
-    font-family: var(--mono);
-    font-size: 13px;
-    border: 1px solid var(--rule);
-    border-radius: 5px;
-    padding: 2px 7px;
-    background: var(--card);
-  }
-  p {
-    margin: 10px 0 0;
-    color: var(--soft);
-    font-size: 14px;
-  }
-  .panel {
-    padding: 16px 24px;
-    background: var(--well);
-    border-bottom: 1px solid var(--rule);
-  }
+dl {
+  margin: 0;
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 28px;
+}
+dl div {
+  display: flex;
+  gap: 8px;
+  align-items: baseline;
+}
+dd {
+  margin: 0;
+}
+kbd {
+  font-family: var(--mono);
+  font-size: 13px;
+  border: 1px solid var(--rule);
+  border-radius: 5px;
+  padding: 2px 7px;
+  background: var(--card);
+}
+p {
+  margin: 10px 0 0;
+  color: var(--soft);
+  font-size: 14px;
+}
+.panel {
+  padding: 16px 24px;
+  background: var(--well);
+  border-bottom: 1px solid var(--rule);
+}
 </style>

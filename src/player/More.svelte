@@ -58,17 +58,33 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
 <div class="panel">
   <div class="narrow">
     <ScenarioMenu player={p.player} scenarios={p.scenarios} onscenario={p.onscenario} />
-    <button type="button" class="button" aria-pressed={p.comparing} disabled={p.isOnlyBranch} onclick={p.oncompare}>Compare branches</button>
-    {#if p.onformal}<button type="button" class="button" onclick={p.onformal}>Formal view</button>{/if}
-    <button type="button" class="button" aria-pressed={p.expanded} onclick={p.onexpand}>{p.expanded ? 'Shrink' : 'Expand'}</button>
+    <button
+      type="button"
+      class="button"
+      aria-pressed={p.comparing}
+      disabled={p.isOnlyBranch}
+      onclick={p.oncompare}
+    >
+      Compare branches
+    </button>
+    {#if p.onformal}<button type="button" class="button" onclick={p.onformal}>
+        Formal view
+      </button>{/if}
+    <button type="button" class="button" aria-pressed={p.expanded} onclick={p.onexpand}>
+      {p.expanded ? 'Shrink' : 'Expand'}
+    </button>
     <PlaybackControls player={p.player} />
   </div>
   <div>
     <button type="button" class="button" onclick={p.onlist}>Show as list</button>
     <button type="button" class="button" onclick={() => exportAs('svg')}>Export SVG</button>
     <button type="button" class="button" onclick={() => exportAs('png')}>Export PNG</button>
-    <button type="button" class="button" onclick={() => exportAs('json')}>Export run as JSON</button>
-    <button type="button" class="button" onclick={() => picker.click()}>Open an exported run…</button>
+    <button type="button" class="button" onclick={() => exportAs('json')}>
+      Export run as JSON
+    </button>
+    <button type="button" class="button" onclick={() => picker.click()}>
+      Open an exported run…
+    </button>
     <input type="file" accept=".json" hidden bind:this={picker} onchange={onpick} />
     <button type="button" class="button" onclick={p.onkeys}>Keys</button>
   </div>
@@ -81,32 +97,32 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
 </div>
 
 <style>
-  .panel {
-    padding: 12px 20px;
-    background: var(--well);
-    font-size: 14px;
-  }
-  .panel > div {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
+.panel {
+  padding: 12px 20px;
+  background: var(--well);
+  font-size: 14px;
+}
+.panel > div {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+}
+.panel .narrow {
+  margin-bottom: 8px;
+}
+button {
+  font-size: 14px;
+}
+p {
+  margin: 6px 0 0;
+  color: var(--soft);
+}
+p:empty {
+  display: none;
+}
+@container (min-width: 700px) {
   .panel .narrow {
-    margin-bottom: 8px;
-  }
-  button {
-    font-size: 14px;
-  }
-  p {
-    margin: 6px 0 0;
-    color: var(--soft);
-  }
-  p:empty {
     display: none;
   }
-  @container (min-width: 700px) {
-    .panel .narrow {
-      display: none;
-    }
-  }
+}
 </style>

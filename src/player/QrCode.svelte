@@ -7,13 +7,15 @@ const { text, label }: { text: string; label: string } = $props();
 const code = $derived(generate(text));
 </script>
 
-<svg viewBox="-3 -3 {code.size + 6} {code.size + 6}" role="img" aria-label={label}><path d={toSvgPath(code)} /></svg>
+<svg viewBox="-3 -3 {code.size + 6} {code.size + 6}" role="img" aria-label={label}>
+  <path d={toSvgPath(code)} />
+</svg>
 
 <style>
-  svg {
-    display: block;
-    width: 100%;
-    background: white;
-    color: black;
-  }
+svg {
+  display: block;
+  width: 100%;
+  background: white;
+  color: black;
+}
 </style>

@@ -27,7 +27,11 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 
 {#if scenarios.length > 1 || !isListed}
   <select aria-label="Scenario" {value} {onchange}>
-    {#if player.scenario.hasCustomConfig}<option value={CUSTOM_OPTION}>Yours</option>{:else if !isListed}<option value={player.scenario.id}>{player.scenario.title}</option>{/if}
+    {#if player.scenario.hasCustomConfig}<option value={CUSTOM_OPTION}>
+        Yours
+      </option>{:else if !isListed}<option value={player.scenario.id}>
+        {player.scenario.title}
+      </option>{/if}
     {#each mounted ? scenarios : [] as scenario (scenario.id)}
       <option value={scenario.id}>{scenario.title}</option>
     {/each}
@@ -35,19 +39,19 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 {/if}
 
 <style>
+select {
+  min-height: 36px;
+  max-width: min(340px, 32cqw);
+  padding: 4px 8px;
+  border: 1px solid var(--rule);
+  border-radius: 8px;
+  background: var(--card);
+  font-size: 14px;
+  font-weight: 500;
+}
+@media (pointer: coarse) {
   select {
-    min-height: 36px;
-    max-width: min(340px, 32cqw);
-    padding: 4px 8px;
-    border: 1px solid var(--rule);
-    border-radius: 8px;
-    background: var(--card);
-    font-size: 14px;
-    font-weight: 500;
+    min-height: 44px;
   }
-  @media (pointer: coarse) {
-    select {
-      min-height: 44px;
-    }
-  }
+}
 </style>

@@ -35,7 +35,11 @@ const marks = $derived.by(() => {
 
 <div class="scrubber">
   {#if player.branch.parent !== null}
-    <div class="fork" style:left="{getPercent(player.branch.forkAt)}%" title="Forked at frame {player.branch.forkAt}"></div>
+    <div
+      class="fork"
+      style:left="{getPercent(player.branch.forkAt)}%"
+      title="Forked at frame {player.branch.forkAt}"
+    ></div>
   {/if}
   {#if hydrated}
     <svg class="holes" aria-hidden="true">
@@ -45,7 +49,9 @@ const marks = $derived.by(() => {
       {/if}
       {#each marks as index (index)}
         <svg x="{getPercent(index)}%" overflow="visible" class:done={index <= player.index}>
-          {#if markedFrames.has(index)}<path d="M0-6.500 6.500 0 0 6.500-6.500 0z" />{:else}<circle r="3.500" />{/if}
+          {#if markedFrames.has(index)}<path d="M0-6.500 6.500 0 0 6.500-6.500 0z" />{:else}<circle
+              r="3.500"
+            />{/if}
         </svg>
       {/each}
     </svg>
@@ -63,73 +69,73 @@ const marks = $derived.by(() => {
 </div>
 
 <style>
-  .scrubber {
-    position: relative;
-    height: 44px;
-    margin: 0 10px;
-  }
-  .fork {
-    position: absolute;
-    top: 4px;
-    height: 18px;
-    border-left: 2px dashed var(--accent);
-    margin-left: -1px;
-  }
-  .holes {
-    position: absolute;
-    left: 0;
-    top: 22px;
-    width: 100%;
-    height: 1px;
-    overflow: visible;
-    pointer-events: none;
-    fill: var(--well);
-    stroke: var(--edge);
-    stroke-width: 1.4;
-  }
-  .done {
-    fill: var(--ink);
-    stroke: var(--ink);
-  }
-  .groove:not(.done) {
-    fill: var(--rule);
-    stroke: none;
-  }
-  /* The native slider lies over the holes: its thumb is the peg. */
-  input {
-    --peg-side: color-mix(in oklab, var(--accent), black 45%);
-    position: absolute;
-    inset: 0 -7px auto;
-    width: calc(100% + 14px);
-    height: 44px;
-    margin: 0;
-    appearance: none;
-    background: none;
-    cursor: pointer;
-    touch-action: pan-y;
-  }
-  input::-webkit-slider-runnable-track {
-    height: 44px;
-    background: none;
-  }
-  input::-webkit-slider-thumb {
-    appearance: none;
-    width: 14px;
-    height: 30px;
-    margin-top: 5px;
-    border-radius: 4px;
-    background: var(--accent);
-    box-shadow: 0 3px 0 var(--peg-side);
-  }
-  input::-moz-range-track {
-    background: none;
-  }
-  input::-moz-range-thumb {
-    width: 14px;
-    height: 30px;
-    border: 0;
-    border-radius: 4px;
-    background: var(--accent);
-    box-shadow: 0 3px 0 var(--peg-side);
-  }
+.scrubber {
+  position: relative;
+  height: 44px;
+  margin: 0 10px;
+}
+.fork {
+  position: absolute;
+  top: 4px;
+  height: 18px;
+  border-left: 2px dashed var(--accent);
+  margin-left: -1px;
+}
+.holes {
+  position: absolute;
+  left: 0;
+  top: 22px;
+  width: 100%;
+  height: 1px;
+  overflow: visible;
+  pointer-events: none;
+  fill: var(--well);
+  stroke: var(--edge);
+  stroke-width: 1.4;
+}
+.done {
+  fill: var(--ink);
+  stroke: var(--ink);
+}
+.groove:not(.done) {
+  fill: var(--rule);
+  stroke: none;
+}
+/* The native slider lies over the holes: its thumb is the peg. */
+input {
+  --peg-side: color-mix(in oklab, var(--accent), black 45%);
+  position: absolute;
+  inset: 0 -7px auto;
+  width: calc(100% + 14px);
+  height: 44px;
+  margin: 0;
+  appearance: none;
+  background: none;
+  cursor: pointer;
+  touch-action: pan-y;
+}
+input::-webkit-slider-runnable-track {
+  height: 44px;
+  background: none;
+}
+input::-webkit-slider-thumb {
+  appearance: none;
+  width: 14px;
+  height: 30px;
+  margin-top: 5px;
+  border-radius: 4px;
+  background: var(--accent);
+  box-shadow: 0 3px 0 var(--peg-side);
+}
+input::-moz-range-track {
+  background: none;
+}
+input::-moz-range-thumb {
+  width: 14px;
+  height: 30px;
+  border: 0;
+  border-radius: 4px;
+  background: var(--accent);
+  box-shadow: 0 3px 0 var(--peg-side);
+}
 </style>

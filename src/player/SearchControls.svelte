@@ -34,34 +34,36 @@ const { job, result, verdict, onsearch, children, extraButtons }: Props = $props
     <SearchMeter history={job.reports} {result} busy={job.busy} />
   {/if}
   {#if verdict ?? job.error}
-    <p class="verdict" class:bad={result?.violation} role="status">{verdict ?? job.error?.message}</p>
+    <p class="verdict" class:bad={result?.violation} role="status">
+      {verdict ?? job.error?.message}
+    </p>
   {/if}
 </div>
 
 <style>
-  div {
-    align-items: end;
-  }
-  /* A panel provides its own spacing. */
-  :global(.panel) > div {
-    padding-inline: 0;
-  }
-  div :global(label) {
-    flex-direction: column;
-    align-items: stretch;
-    gap: 2px;
-    font-size: 13px;
-    color: var(--soft);
-  }
-  div :global(.rule) {
-    flex: 1 1 190px;
-    max-width: 300px;
-  }
-  .verdict {
-    color: var(--fresh-ink);
-    font-weight: 550;
-  }
-  .bad {
-    color: var(--danger-ink);
-  }
+div {
+  align-items: end;
+}
+/* A panel provides its own spacing. */
+:global(.panel) > div {
+  padding-inline: 0;
+}
+div :global(label) {
+  flex-direction: column;
+  align-items: stretch;
+  gap: 2px;
+  font-size: 13px;
+  color: var(--soft);
+}
+div :global(.rule) {
+  flex: 1 1 190px;
+  max-width: 300px;
+}
+.verdict {
+  color: var(--fresh-ink);
+  font-weight: 550;
+}
+.bad {
+  color: var(--danger-ink);
+}
 </style>

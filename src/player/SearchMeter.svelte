@@ -43,12 +43,21 @@ const bars = $derived.by(() => {
     <span class="number">{formatInteger(latest?.distinct ?? 0)}</span> positions,
     <span class="number">{formatInteger(latest?.generated ?? 0)}</span> moves tried,
     <span class="number">{Math.max(0, (latest?.depth ?? 0) - 1)}</span> moves deep
-    {#if statesPerSecond > 0}<span class="speed">{formatInteger(statesPerSecond)} positions a second</span>{/if}
+    {#if statesPerSecond > 0}<span class="speed">
+        {formatInteger(statesPerSecond)} positions a second
+      </span>{/if}
   </p>
-  <svg width={WIDTH} height={HEIGHT} role="img" aria-label={result ? 'Positions by number of moves' : 'Positions found so far'}>
+  <svg
+    width={WIDTH}
+    height={HEIGHT}
+    role="img"
+    aria-label={result ? 'Positions by number of moves' : 'Positions found so far'}
+  >
     {#if result}
       {#each bars as bar, i (i)}
-        <rect class="bar" x={bar.x} y={HEIGHT - bar.height} width={bar.width} height={bar.height}><title>{i} moves: {formatInteger(bar.count)}</title></rect>
+        <rect class="bar" x={bar.x} y={HEIGHT - bar.height} width={bar.width} height={bar.height}>
+          <title>{i} moves: {formatInteger(bar.count)}</title>
+        </rect>
       {/each}
     {:else}
       <path d={progressPath} />
@@ -58,35 +67,35 @@ const bars = $derived.by(() => {
 </div>
 
 <style>
-  .meter {
-    flex-basis: 100%;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 16px;
-  }
-  p {
-    margin: 0;
-  }
-  .number {
-    font-family: var(--mono);
-    font-variant-numeric: tabular-nums;
-    font-weight: 600;
-  }
-  .speed,
-  .soft {
-    color: var(--soft);
-    font-size: 13px;
-  }
-  .speed {
-    margin-left: 10px;
-  }
-  path {
-    fill: none;
-    stroke: var(--accent);
-    stroke-width: 1.8;
-  }
-  .bar {
-    fill: var(--calm-line);
-  }
+.meter {
+  flex-basis: 100%;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 16px;
+}
+p {
+  margin: 0;
+}
+.number {
+  font-family: var(--mono);
+  font-variant-numeric: tabular-nums;
+  font-weight: 600;
+}
+.speed,
+.soft {
+  color: var(--soft);
+  font-size: 13px;
+}
+.speed {
+  margin-left: 10px;
+}
+path {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 1.8;
+}
+.bar {
+  fill: var(--calm-line);
+}
 </style>

@@ -60,56 +60,56 @@ onMount(() => {
 </div>
 
 <style>
-  .stage {
-    position: relative;
-    padding: 18px 30px 8px;
-    container-type: inline-size;
-  }
-  :global(:where(.stage svg.picture)) {
-    display: block;
-    width: 100%;
-    height: auto;
-    overflow: visible;
-    font-family: var(--sans);
-  }
-  /* Minimal specificity, so that a picture's own classes win. */
-  :global(:where(svg.picture, .gone svg) text) {
-    fill: var(--ink);
-  }
-  /*
+.stage {
+  position: relative;
+  padding: 18px 30px 8px;
+  container-type: inline-size;
+}
+:global(:where(.stage svg.picture)) {
+  display: block;
+  width: 100%;
+  height: auto;
+  overflow: visible;
+  font-family: var(--sans);
+}
+/* Minimal specificity, so that a picture's own classes win. */
+:global(:where(svg.picture, .gone svg) text) {
+  fill: var(--ink);
+}
+/*
    * A changed class takes effect at `TRAVEL_END` of a step. Groups and spans are excluded, since
    * their children inherit the style and would be delayed twice.
    */
-  :global(.stage :is([data-turning], [data-turning] *):not(g, tspan)) {
-    transition: 60ms linear 390ms allow-discrete;
-    transition-property:
-      fill, fill-opacity, stroke, stroke-width, stroke-dasharray, opacity, background-color,
-      border-color;
+:global(.stage :is([data-turning], [data-turning] *):not(g, tspan)) {
+  transition: 60ms linear 390ms allow-discrete;
+  transition-property:
+    fill, fill-opacity, stroke, stroke-width, stroke-dasharray, opacity, background-color,
+    border-color;
+}
+.stage :global(.gone),
+.stage :global(.gone > svg),
+.stage :global(.gone > div) {
+  position: absolute;
+  overflow: visible;
+  pointer-events: none;
+}
+.stage :global(.gone),
+.stage :global(.gone > svg) {
+  inset: 0;
+  width: 100%;
+  height: 100%;
+}
+.stage :global(.gone > div > *) {
+  margin: 0;
+}
+@media (max-width: 600px) {
+  .stage {
+    padding: 12px 18px 4px;
   }
-  .stage :global(.gone),
-  .stage :global(.gone > svg),
-  .stage :global(.gone > div) {
-    position: absolute;
-    overflow: visible;
-    pointer-events: none;
+}
+@media print {
+  .stage {
+    padding: 8px;
   }
-  .stage :global(.gone),
-  .stage :global(.gone > svg) {
-    inset: 0;
-    width: 100%;
-    height: 100%;
-  }
-  .stage :global(.gone > div > *) {
-    margin: 0;
-  }
-  @media (max-width: 600px) {
-    .stage {
-      padding: 12px 18px 4px;
-    }
-  }
-  @media print {
-    .stage {
-      padding: 8px;
-    }
-  }
+}
 </style>

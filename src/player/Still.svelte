@@ -17,22 +17,28 @@ setPanelOutlet(new PanelOutlet());
 </script>
 
 <div class="still-frame">
-  <StageFrame {stage} frame={player.frames[index]!} frames={player.frames} scenario={player.scenario} speed={0} />
+  <StageFrame
+    {stage}
+    frame={player.frames[index]!}
+    frames={player.frames}
+    scenario={player.scenario}
+    speed={0}
+  />
   {#if caption}<p>{caption}</p>{/if}
 </div>
 
 <style>
-  .still-frame {
-    container-type: inline-size;
-    font: 16px / 1.5 var(--sans);
-    color: var(--ink);
-    background: var(--board);
-    break-inside: avoid;
-  }
-  p {
-    margin: 0;
-    padding: 8px 30px 16px;
-    font-size: 20px;
-    line-height: 28px;
-  }
+.still-frame {
+  container-type: inline-size;
+  font: 16px / 1.5 var(--sans);
+  color: var(--ink);
+  background: var(--board);
+  break-inside: avoid;
+}
+p {
+  margin: 0;
+  padding: 8px 30px 16px;
+  font-size: 20px;
+  line-height: 28px;
+}
 </style>

@@ -34,67 +34,72 @@ function onkeydown(event: KeyboardEvent) {
     {/each}
   </div>
   {#if player.branchId !== 0}
-    <button type="button" class="close" aria-label="Close this branch" onclick={() => player.closeBranch(player.branchId)}>
+    <button
+      type="button"
+      class="close"
+      aria-label="Close this branch"
+      onclick={() => player.closeBranch(player.branchId)}
+    >
       <Icon name="close" /> Close <span class="object">this branch</span>
     </button>
   {/if}
 </div>
 
 <style>
+.row {
+  display: flex;
+  gap: 12px;
+  padding: 0 16px 8px;
+}
+.tabs {
+  display: flex;
+  gap: 6px;
+  overflow-x: auto;
+  min-width: 0;
+}
+button {
+  min-height: 36px;
+  font-size: 13.5px;
+  font-weight: 500;
+  background: none;
+  border: 1px solid transparent;
+  border-radius: 0 0 8px 8px;
+  padding: 0 12px;
+  white-space: nowrap;
+  cursor: pointer;
+  color: var(--soft);
+}
+[role='tab'] {
+  border-color: var(--rule);
+  border-top: 0;
+}
+[aria-selected='true'] {
+  color: var(--ink);
+  box-shadow: inset 0 2px var(--accent);
+}
+.at {
+  color: var(--soft);
+  font-family: var(--mono);
+  font-size: 12px;
+  margin-left: 4px;
+}
+.close {
+  margin-left: auto;
+  flex: none;
+}
+@container (max-width: 599px) {
   .row {
-    display: flex;
-    gap: 12px;
-    padding: 0 16px 8px;
+    gap: 0;
+    padding-inline: 6px;
   }
-  .tabs {
-    display: flex;
-    gap: 6px;
-    overflow-x: auto;
-    min-width: 0;
-  }
-  button {
-    min-height: 36px;
-    font-size: 13.5px;
-    font-weight: 500;
-    background: none;
-    border: 1px solid transparent;
-    border-radius: 0 0 8px 8px;
-    padding: 0 12px;
-    white-space: nowrap;
-    cursor: pointer;
-    color: var(--soft);
-  }
-  [role='tab'] {
-    border-color: var(--rule);
-    border-top: 0;
-  }
-  [aria-selected='true'] {
-    color: var(--ink);
-    box-shadow: inset 0 2px var(--accent);
-  }
+  .object,
   .at {
-    color: var(--soft);
-    font-family: var(--mono);
-    font-size: 12px;
-    margin-left: 4px;
+    display: none;
   }
-  .close {
-    margin-left: auto;
-    flex: none;
+}
+@media (pointer: coarse) {
+  button {
+    min-height: 44px;
   }
-  @container (max-width: 599px) {
-    .row {
-      gap: 0;
-      padding-inline: 6px;
-    }
-    .object,
-    .at {
-      display: none;
-    }
-  }
-  @media (pointer: coarse) {
-    button {
-      min-height: 44px;
-    }
-  }
+}
 </style>

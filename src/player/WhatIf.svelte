@@ -21,49 +21,51 @@ onMount(() => box.querySelector<HTMLElement>('button')?.focus());
     {#each choices as choice, i (i)}
       <button type="button" onclick={choice.take}>{choice.label}</button>
     {/each}
-    <button type="button" class="leave" onclick={() => player.send({ type: 'DISMISS' })}>Leave it as it is</button>
+    <button type="button" class="leave" onclick={() => player.send({ type: 'DISMISS' })}>
+      Leave it as it is
+    </button>
   </div>
 </div>
 
 <style>
-  .what-if {
-    border-top: 1px solid var(--rule);
-    background: var(--well);
-    padding: 14px 24px 18px;
-  }
-  p {
-    margin: 0 0 10px;
-    color: var(--soft);
-    font-size: 14px;
-  }
-  .choices {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-    max-height: 220px;
-    overflow-y: auto;
-  }
+.what-if {
+  border-top: 1px solid var(--rule);
+  background: var(--well);
+  padding: 14px 24px 18px;
+}
+p {
+  margin: 0 0 10px;
+  color: var(--soft);
+  font-size: 14px;
+}
+.choices {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  max-height: 220px;
+  overflow-y: auto;
+}
+button {
+  min-height: 38px;
+  padding: 4px 14px;
+  border: 1px solid var(--edge);
+  border-radius: 19px;
+  background: var(--card);
+  font-size: 14px;
+  cursor: pointer;
+}
+button:hover {
+  border-color: var(--accent);
+  color: var(--accent);
+}
+.leave {
+  border-color: transparent;
+  background: none;
+  color: var(--soft);
+}
+@media (pointer: coarse) {
   button {
-    min-height: 38px;
-    padding: 4px 14px;
-    border: 1px solid var(--edge);
-    border-radius: 19px;
-    background: var(--card);
-    font-size: 14px;
-    cursor: pointer;
+    min-height: 44px;
   }
-  button:hover {
-    border-color: var(--accent);
-    color: var(--accent);
-  }
-  .leave {
-    border-color: transparent;
-    background: none;
-    color: var(--soft);
-  }
-  @media (pointer: coarse) {
-    button {
-      min-height: 44px;
-    }
-  }
+}
 </style>

@@ -38,21 +38,26 @@ function touch(): void {
 <div class="figure-controls" onfocusin={touch} ondropcapture={touch}>
   <p>A game of your own, a move a line. Members go by number, letter or name.</p>
   <pre>{example}</pre>
-  <PasteField {loadGrammar} label="A game of your own, in {protocol}" placeholder="Type or paste it here" onanswer={show} />
+  <PasteField
+    {loadGrammar}
+    label="A game of your own, in {protocol}"
+    placeholder="Type or paste it here"
+    onanswer={show}
+  />
 </div>
 
 <style>
-  div {
-    margin-top: 12px;
-    padding: 12px 0 0;
-    border: 0;
-    border-top: 1px solid var(--rule);
-  }
-  pre {
-    flex: 1 1 100%;
-    margin: 0;
-    color: var(--soft);
-    font: 13px / 1.45 var(--mono);
-    white-space: pre-wrap;
-  }
+div {
+  margin-top: 12px;
+  padding: 12px 0 0;
+  border: 0;
+  border-top: 1px solid var(--rule);
+}
+pre {
+  flex: 1 1 100%;
+  margin: 0;
+  color: var(--soft);
+  font: 13px / 1.45 var(--mono);
+  white-space: pre-wrap;
+}
 </style>

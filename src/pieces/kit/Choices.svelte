@@ -14,17 +14,17 @@ const { choices = {}, controller }: Pick<Piece, 'choices'> & Pick<AnyStageProps,
 </div>
 
 <style>
-  .choices {
-    display: none;
-    gap: 12px;
-  }
-  button {
-    flex: 1;
-    min-height: 44px;
-    border: 0;
-    background: var(--tile);
-    color: var(--eye);
-    font-size: 17px;
-    box-shadow: 0 4px 0 var(--tile-side);
-  }
+.choices {
+  display: none;
+  gap: 12px;
+}
+button {
+  flex: 1;
+  min-height: 44px;
+  border: 0;
+  background: var(--tile);
+  color: var(--eye);
+  font-size: 17px;
+  box-shadow: 0 4px 0 var(--tile-side);
+}
 </style>

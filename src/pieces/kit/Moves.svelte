@@ -4,11 +4,10 @@ import MoveButtons from '#drawing/MoveButtons.svelte';
 import type { StageProps } from '#player/stage.ts';
 
 /** Buttons for a piece's actions. Each is disabled while the engine refuses its action. */
-interface Props
-  extends Pick<
-    StageProps<PlayableEngine<Config, State, Action, Event>>,
-    'frame' | 'scenario' | 'controller'
-  > {
+interface Props extends Pick<
+  StageProps<PlayableEngine<Config, State, Action, Event>>,
+  'frame' | 'scenario' | 'controller'
+> {
   /** Actions, each with its text if that is not the engine's. */
   actions: readonly (readonly [action: NoInfer<Action>, label?: string])[];
   columns?: number;
@@ -27,10 +26,10 @@ const moves = $derived(
 <div><MoveButtons {moves} {columns} act={controller?.act} /></div>
 
 <style>
-  div {
-    width: 100%;
-  }
-  div :global(div.moves) {
-    margin: 0;
-  }
+div {
+  width: 100%;
+}
+div :global(div.moves) {
+  margin: 0;
+}
 </style>

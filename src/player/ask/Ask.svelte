@@ -73,7 +73,14 @@ $effect(() => {
 });
 </script>
 
-<div class="ask" role="group" aria-labelledby="ask-text" tabindex="-1" hidden={player.scenario !== scenario} bind:this={element}>
+<div
+  class="ask"
+  role="group"
+  aria-labelledby="ask-text"
+  tabindex="-1"
+  hidden={player.scenario !== scenario}
+  bind:this={element}
+>
   <p id="ask-text">{text}</p>
   {#if choices.length > 0}
     <div class="choices">
@@ -85,138 +92,147 @@ $effect(() => {
           class:wrong={isRevealed && i === chosen && answer !== null && i !== answer}
           aria-pressed={i === chosen}
           aria-disabled={guess !== null || isRevealed}
-          onclick={() => submit(i)}><b>{getChoiceLetter(i)}</b> <span>{choice}</span></button
+          onclick={() => submit(i)}
         >
+          <b>{getChoiceLetter(i)}</b> <span>{choice}</span>
+        </button>
       {/each}
     </div>
   {:else if guess === null && !isRevealed}
     <!-- No form element, since a sandboxed frame cannot submit one. -->
     <div class="choices">
-      <textarea rows="2" aria-label="Your guess" placeholder="Your guess" bind:value={draft} {onkeydown}></textarea>
+      <textarea
+        rows="2"
+        aria-label="Your guess"
+        placeholder="Your guess"
+        bind:value={draft}
+        {onkeydown}></textarea>
       <button type="button" class="button main" onclick={() => submit(null)}>Show me</button>
     </div>
   {/if}
   <p class="verdict">
     <span role="status">{verdict}</span>
-    {#if isRevealed}<button type="button" class="button as-text" onclick={restart}>Ask again</button>{/if}
+    {#if isRevealed}<button type="button" class="button as-text" onclick={restart}>
+        Ask again
+      </button>{/if}
   </p>
   {#if isRevealed && solution}<p class="solution"><b>The answer:</b> {solution}</p>{/if}
 </div>
 
 <style>
+.ask {
+  padding: 8px 30px 0;
+  font-size: 18px;
+  line-height: 1.35;
+  overflow-wrap: anywhere;
+  outline: 0;
+}
+p {
+  margin: 0 0 0.5em;
+  font-weight: 700;
+}
+.choices {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+}
+.choices .button {
+  padding-block: 4px;
+  font-size: inherit;
+  font-weight: 500;
+  text-align: left;
+  white-space: normal;
+}
+b {
+  margin-right: 0.3em;
+}
+.solution {
+  font-weight: 400;
+}
+textarea {
+  flex: 1;
+  min-width: 0;
+  max-width: 30em;
+  padding: 6px 12px;
+  resize: none;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: inherit;
+  font: inherit;
+}
+textarea::placeholder {
+  color: var(--soft);
+}
+.button[aria-pressed='true'] {
+  box-shadow: inset 0 0 0 1.5px var(--ink);
+}
+.button[aria-disabled='true'] {
+  cursor: default;
+}
+.button.right {
+  background: var(--fresh);
+  color: var(--on-fresh);
+}
+.wrong span {
+  color: var(--danger-ink);
+  text-decoration: line-through;
+}
+.verdict {
+  display: flex;
+  align-items: center;
+  min-height: 44px;
+  margin: 0;
+}
+.verdict .button {
+  flex: none;
+}
+@container (max-width: 559px) {
   .ask {
-    padding: 8px 30px 0;
-    font-size: 18px;
-    line-height: 1.35;
-    overflow-wrap: anywhere;
-    outline: 0;
+    padding-inline: 18px;
+    font-size: 17px;
   }
-  p {
-    margin: 0 0 0.5em;
-    font-weight: 700;
+  .choices:not(:has(textarea)) {
+    flex-direction: column;
   }
-  .choices {
+}
+/* On a slide the marked choice is the verdict, and the space goes to the picture. */
+:global([data-view='slide']) .ask {
+  padding: 2px 16px 4px;
+  font-size: 16px;
+  line-height: 1.25;
+  &:not([hidden]) {
     display: flex;
     flex-wrap: wrap;
-    gap: 8px;
-  }
-  .choices .button {
-    padding-block: 4px;
-    font-size: inherit;
-    font-weight: 500;
-    text-align: left;
-    white-space: normal;
-  }
-  b {
-    margin-right: 0.3em;
-  }
-  .solution {
-    font-weight: 400;
-  }
-  textarea {
-    flex: 1;
-    min-width: 0;
-    max-width: 30em;
-    padding: 6px 12px;
-    resize: none;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: inherit;
-    font: inherit;
-  }
-  textarea::placeholder {
-    color: var(--soft);
-  }
-  .button[aria-pressed='true'] {
-    box-shadow: inset 0 0 0 1.5px var(--ink);
-  }
-  .button[aria-disabled='true'] {
-    cursor: default;
-  }
-  .button.right {
-    background: var(--fresh);
-    color: var(--on-fresh);
-  }
-  .wrong span {
-    color: var(--danger-ink);
-    text-decoration: line-through;
-  }
-  .verdict {
-    display: flex;
     align-items: center;
-    min-height: 44px;
+    gap: 0.3em 1em;
+  }
+  p {
+    flex: 1 1 55%;
+    max-width: max-content;
     margin: 0;
   }
-  .verdict .button {
-    flex: none;
+  .button {
+    min-height: 30px;
   }
-  @container (max-width: 559px) {
-    .ask {
-      padding-inline: 18px;
-      font-size: 17px;
-    }
-    .choices:not(:has(textarea)) {
-      flex-direction: column;
-    }
+  textarea {
+    height: 34px;
   }
-  /* On a slide the marked choice is the verdict, and the space goes to the picture. */
-  :global([data-view='slide']) .ask {
-    padding: 2px 16px 4px;
-    font-size: 16px;
-    line-height: 1.25;
-    &:not([hidden]) {
-      display: flex;
-      flex-wrap: wrap;
-      align-items: center;
-      gap: 0.3em 1em;
-    }
-    p {
-      flex: 1 1 55%;
-      max-width: max-content;
-      margin: 0;
-    }
+  .verdict {
+    position: absolute;
+    clip-path: inset(50%);
     .button {
-      min-height: 30px;
-    }
-    textarea {
-      height: 34px;
-    }
-    .verdict {
-      position: absolute;
-      clip-path: inset(50%);
-      .button {
-        display: none;
-      }
-    }
-  }
-  /* The caption takes the place of the question. */
-  :global([data-view='slide'][data-ask='revealed']) #ask-text {
-    display: none;
-  }
-  @media print {
-    .ask .button.as-text {
       display: none;
     }
   }
+}
+/* The caption takes the place of the question. */
+:global([data-view='slide'][data-ask='revealed']) #ask-text {
+  display: none;
+}
+@media print {
+  .ask .button.as-text {
+    display: none;
+  }
+}
 </style>

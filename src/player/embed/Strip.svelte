@@ -24,31 +24,31 @@ const labelled = $derived(
 </div>
 
 <style>
+.strip {
+  display: none;
+}
+@media print {
   .strip {
+    display: block;
+  }
+  :global(html[data-print='strip'] .figure) {
     display: none;
   }
-  @media print {
-    .strip {
-      display: block;
-    }
-    :global(html[data-print='strip'] .figure) {
-      display: none;
-    }
-  }
-  figure {
-    max-width: 800px;
-    margin: 0 auto 24px;
-    break-inside: avoid;
-  }
-  figure :global(svg.picture) {
-    display: block;
-    width: 100%;
-    height: auto;
-    font-family: var(--sans);
-  }
-  figcaption {
-    padding-top: 8px;
-    font-family: var(--sans);
-    font-size: 14px;
-  }
+}
+figure {
+  max-width: 800px;
+  margin: 0 auto 24px;
+  break-inside: avoid;
+}
+figure :global(svg.picture) {
+  display: block;
+  width: 100%;
+  height: auto;
+  font-family: var(--sans);
+}
+figcaption {
+  padding-top: 8px;
+  font-family: var(--sans);
+  font-size: 14px;
+}
 </style>

@@ -172,18 +172,35 @@ onMount(async () => {
 </script>
 
 <!-- Clicks are deferred until the link is opened, which would undo them. -->
-<div class="game" class:over class:of-the-day={challenge.findDailyPositions} data-running={isHydrated || undefined} bind:this={root} onclickcapture={(event) => !isHydrated && event.stopPropagation()}>
+<div
+  class="game"
+  class:over
+  class:of-the-day={challenge.findDailyPositions}
+  data-running={isHydrated || undefined}
+  bind:this={root}
+  onclickcapture={(event) => !isHydrated && event.stopPropagation()}
+>
   {#if !host}<p class="rules"><strong>{challenge.goal}</strong> {challenge.rules}</p>{/if}
 
   <section class="board" tabindex="-1" aria-label="The board" bind:this={board}>
-    <StageFrame stage={spec.stage} frame={player.frame} frames={player.frames} scenario={player.scenario} controller={player.isReplay ? undefined : controller} speed={isHydrated ? 1 : 0} />
+    <StageFrame
+      stage={spec.stage}
+      frame={player.frame}
+      frames={player.frames}
+      scenario={player.scenario}
+      controller={player.isReplay ? undefined : controller}
+      speed={isHydrated ? 1 : 0}
+    />
 
     <div class="game-caption" aria-live="polite">
       {#if player.notice}
         <p class="notice">{player.notice}</p>
         {#if player.isLost && !isRefuted}<p><strong>Nobody can do it from here.</strong></p>{/if}
       {:else if sharedMoves !== null && player.index === player.startIndex}
-        <p><strong>{goalPhrase.past} in {formatMoves(sharedMoves)}, par {par}.</strong> Somebody has sent you this game. Watch it, or try it yourself first.</p>
+        <p>
+          <strong>{goalPhrase.past} in {formatMoves(sharedMoves)}, par {par}.</strong> Somebody has sent
+          you this game. Watch it, or try it yourself first.
+        </p>
       {:else if won && host}
         <p>{@render host.winCaption()} <strong>{challenge.debrief.lesson}</strong></p>
       {:else if won}
@@ -192,11 +209,18 @@ onMount(async () => {
       {:else if isRefuted}
         <p><strong>You have lost.</strong> {player.caption}</p>
       {:else if player.isLost}
-        <p><strong>Nobody can do it from here.</strong> The engine has looked at every way on. {challenge.answersAreFinal ? 'Try again.' : 'Undo a move or two, or try again.'}</p>
+        <p>
+          <strong>Nobody can do it from here.</strong> The engine has looked at every way on. {challenge.answersAreFinal
+            ? 'Try again.'
+            : 'Undo a move or two, or try again.'}
+        </p>
       {:else if player.hint}
         <p><strong>Hint:</strong> {player.hint}</p>
       {:else if player.index <= player.startIndex}
-        <p>{#if date}<strong>{date}.</strong>{/if} {challenge.initialCaption ?? 'Begin anywhere, or let the engine show you a game.'}</p>
+        <p>
+          {#if date}<strong>{date}.</strong>{/if}
+          {challenge.initialCaption ?? 'Begin anywhere, or let the engine show you a game.'}
+        </p>
       {:else}
         <p>{player.caption}</p>
       {/if}
@@ -216,15 +240,41 @@ onMount(async () => {
             {player.mode === 'playing' ? 'Pause' : won ? 'Watch it again' : 'Watch it'}
           </button>
         {:else if challenge.answersAreFinal && !over}
-          <button type="button" class="button {player.isEnginesTurn ? 'main' : 'as-text'}" onclick={() => (player.isEnginesTurn ? player.reply() : playHint())}>{player.isEnginesTurn ? 'Go on' : 'Show me'}</button>
+          <button
+            type="button"
+            class="button {player.isEnginesTurn ? 'main' : 'as-text'}"
+            onclick={() => (player.isEnginesTurn ? player.reply() : playHint())}
+          >
+            {player.isEnginesTurn ? 'Go on' : 'Show me'}
+          </button>
         {:else}
-          {#if !challenge.answersAreFinal}<button type="button" class="button" disabled={player.index === 0} onclick={undo}>Undo</button>{/if}
+          {#if !challenge.answersAreFinal}<button
+              type="button"
+              class="button"
+              disabled={player.index === 0}
+              onclick={undo}
+            >
+              Undo
+            </button>{/if}
           {#if !over}
-            <button type="button" class="button" disabled={player.index === 0} onclick={restart}>Try again</button>
-            <button type="button" class="button" disabled={isDemonstrating || isSearching} onclick={player.hint ? playHint : showHint}>{player.hint ? 'Do it' : 'Hint'}</button>
-            <button type="button" class="button as-text" onclick={toggleDemonstration}>{isDemonstrating ? 'Pause' : 'Show me'}</button>
+            <button type="button" class="button" disabled={player.index === 0} onclick={restart}>
+              Try again
+            </button>
+            <button
+              type="button"
+              class="button"
+              disabled={isDemonstrating || isSearching}
+              onclick={player.hint ? playHint : showHint}
+            >
+              {player.hint ? 'Do it' : 'Hint'}
+            </button>
+            <button type="button" class="button as-text" onclick={toggleDemonstration}>
+              {isDemonstrating ? 'Pause' : 'Show me'}
+            </button>
           {:else}
-            <button type="button" class="button" class:main={!host || !won} onclick={restart}>{won && player.usedHint ? 'Now you try' : 'Try again'}</button>
+            <button type="button" class="button" class:main={!host || !won} onclick={restart}>
+              {won && player.usedHint ? 'Now you try' : 'Try again'}
+            </button>
           {/if}
         {/if}
       </div>
@@ -239,118 +289,118 @@ onMount(async () => {
 </div>
 
 <style>
+.rules {
+  max-width: 76ch;
+  margin: 0 0 14px;
+  font-size: 18px;
+  line-height: 1.5;
+}
+.board {
+  overflow: clip;
+  border-radius: 6px;
+  background: var(--board);
+  color: var(--ink);
+  font-family: var(--sans);
+}
+/* Secondary content would push the buttons off the screen. */
+.board :global(.panel .aside) {
+  display: none;
+}
+.board:focus {
+  outline: none;
+}
+.game-caption {
+  /* Room for a result, so that nothing below it moves. */
+  min-height: 84px;
+  padding: 6px 30px 14px;
+  font-size: 19px;
+  line-height: 1.45;
+}
+.game-caption p {
+  max-width: 76ch;
+  margin: 0;
+}
+.game-caption .result {
+  margin-bottom: 4px;
+  font: 800 32px / 1.1 var(--display);
+  letter-spacing: -0.03em;
+}
+.notice {
+  color: var(--danger-ink);
+}
+.tray {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 8px 24px;
+  padding: 10px 30px 14px;
+  background: var(--well);
+}
+.count {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 16px;
+  margin: 0;
+  font-family: var(--mono);
+  font-size: 17px;
+  font-weight: 650;
+}
+.buttons {
+  display: flex;
+  gap: 10px;
+  margin-left: auto;
+}
+.main {
+  min-width: 130px;
+  font-size: 18px;
+}
+:global(html:not([data-js])) .tray {
+  display: none;
+}
+/* The board depends on the reader's date, so it is hidden until hydration. */
+:global(html[data-js]) .of-the-day:not([data-running]) .board > * {
+  visibility: hidden;
+}
+@media (max-width: 600px) {
   .rules {
-    max-width: 76ch;
-    margin: 0 0 14px;
-    font-size: 18px;
-    line-height: 1.5;
+    margin-bottom: 8px;
+    font-size: 16px;
+    line-height: 1.4;
   }
   .board {
-    overflow: clip;
-    border-radius: 6px;
-    background: var(--board);
-    color: var(--ink);
-    font-family: var(--sans);
-  }
-  /* Secondary content would push the buttons off the screen. */
-  .board :global(.panel .aside) {
-    display: none;
-  }
-  .board:focus {
-    outline: none;
+    margin-inline: calc(-1 * var(--gutter));
+    border-radius: 0;
   }
   .game-caption {
-    /* Room for a result, so that nothing below it moves. */
-    min-height: 84px;
-    padding: 6px 30px 14px;
-    font-size: 19px;
-    line-height: 1.45;
-  }
-  .game-caption p {
-    max-width: 76ch;
-    margin: 0;
+    min-height: 88px;
+    padding: 2px 18px 8px;
+    font-size: 16px;
+    line-height: 1.4;
   }
   .game-caption .result {
-    margin-bottom: 4px;
-    font: 800 32px / 1.1 var(--display);
-    letter-spacing: -0.03em;
-  }
-  .notice {
-    color: var(--danger-ink);
+    font-size: 26px;
   }
   .tray {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 8px 24px;
-    padding: 10px 30px 14px;
-    background: var(--well);
+    padding: 8px 18px 14px;
   }
   .count {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 16px;
-    margin: 0;
-    font-family: var(--mono);
-    font-size: 17px;
-    font-weight: 650;
+    gap: 4px 10px;
+    font-size: 15px;
   }
   .buttons {
-    display: flex;
-    gap: 10px;
-    margin-left: auto;
+    width: 100%;
+    gap: 6px;
   }
-  .main {
-    min-width: 130px;
-    font-size: 18px;
+  .buttons > :global(*) {
+    flex: auto;
+    padding: 0 8px;
+    font-size: 15px;
   }
-  :global(html:not([data-js])) .tray {
-    display: none;
+  .buttons > :global(.main) {
+    min-width: 96px;
+    font-size: 16px;
   }
-  /* The board depends on the reader's date, so it is hidden until hydration. */
-  :global(html[data-js]) .of-the-day:not([data-running]) .board > * {
-    visibility: hidden;
-  }
-  @media (max-width: 600px) {
-    .rules {
-      margin-bottom: 8px;
-      font-size: 16px;
-      line-height: 1.4;
-    }
-    .board {
-      margin-inline: calc(-1 * var(--gutter));
-      border-radius: 0;
-    }
-    .game-caption {
-      min-height: 88px;
-      padding: 2px 18px 8px;
-      font-size: 16px;
-      line-height: 1.4;
-    }
-    .game-caption .result {
-      font-size: 26px;
-    }
-    .tray {
-      padding: 8px 18px 14px;
-    }
-    .count {
-      gap: 4px 10px;
-      font-size: 15px;
-    }
-    .buttons {
-      width: 100%;
-      gap: 6px;
-    }
-    .buttons > :global(*) {
-      flex: auto;
-      padding: 0 8px;
-      font-size: 15px;
-    }
-    .buttons > :global(.main) {
-      min-width: 96px;
-      font-size: 16px;
-    }
-  }
+}
 </style>

@@ -9,32 +9,32 @@ const holes = $derived(Array.from({ length: Math.max(par, moves) }, (_, i) => i)
 </span>
 
 <style>
+.pegs {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 5px;
+}
+i {
+  width: 9px;
+  height: 9px;
+  border: 1.5px solid var(--edge);
+  border-radius: 50%;
+}
+.filled {
+  border-color: var(--ink);
+  background: var(--ink);
+}
+@media (max-width: 600px) {
   .pegs {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 5px;
+    gap: 3px;
   }
   i {
-    width: 9px;
-    height: 9px;
-    border: 1.5px solid var(--edge);
-    border-radius: 50%;
+    width: 8px;
+    height: 8px;
   }
-  .filled {
-    border-color: var(--ink);
-    background: var(--ink);
-  }
-  @media (max-width: 600px) {
-    .pegs {
-      gap: 3px;
-    }
-    i {
-      width: 8px;
-      height: 8px;
-    }
-  }
-  .over {
-    border-color: var(--danger);
-    background: var(--danger);
-  }
+}
+.over {
+  border-color: var(--danger);
+  background: var(--danger);
+}
 </style>

@@ -77,12 +77,24 @@ async function savePicture() {
 <section class="after" aria-label="The result">
   <div>
     <h2>Why the rule is there</h2>
-    <p>{debrief.explanation} <a href={getDebriefPath(challenge, article)}>The article goes on from here.</a></p>
-    <p>{#if next}<a class="next" href={next.path}>Next game: {next.title}</a> ·{/if} <a href="/play/">All games</a></p>
+    <p>
+      {debrief.explanation}
+      <a href={getDebriefPath(challenge, article)}>The article goes on from here.</a>
+    </p>
+    <p>
+      {#if next}<a class="next" href={next.path}>Next game: {next.title}</a> ·{/if}
+      <a href="/play/">All games</a>
+    </p>
   </div>
   <div>
     <h2><label for="result-text">Your result, to send on</label></h2>
-    <textarea id="result-text" readonly rows="4" value={text} bind:this={field} onfocus={(e) => e.currentTarget.select()}></textarea>
+    <textarea
+      id="result-text"
+      readonly
+      rows="4"
+      value={text}
+      bind:this={field}
+      onfocus={(e) => e.currentTarget.select()}></textarea>
     <p class="buttons">
       <button type="button" class="button" onclick={copy}>Copy</button>
       <button type="button" class="button" onclick={savePicture}>Save a picture</button>
@@ -92,40 +104,40 @@ async function savePicture() {
 </section>
 
 <style>
-  .after {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
-    gap: 12px 48px;
-    margin-top: 24px;
-    font-size: 17px;
-  }
-  h2 {
-    margin: 0 0 8px;
-    font-size: 22px;
-  }
-  p {
-    margin: 0 0 12px;
-  }
-  .next {
-    font-weight: 650;
-  }
-  textarea {
-    width: 100%;
-    padding: 10px 12px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: 14px / 1.5 var(--mono);
-    /* The long URL is not wrapped. */
-    white-space: pre;
-    resize: none;
-  }
-  .buttons {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 10px;
-    margin-top: 8px;
-  }
+.after {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
+  gap: 12px 48px;
+  margin-top: 24px;
+  font-size: 17px;
+}
+h2 {
+  margin: 0 0 8px;
+  font-size: 22px;
+}
+p {
+  margin: 0 0 12px;
+}
+.next {
+  font-weight: 650;
+}
+textarea {
+  width: 100%;
+  padding: 10px 12px;
+  border: 1px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  font: 14px / 1.5 var(--mono);
+  /* The long URL is not wrapped. */
+  white-space: pre;
+  resize: none;
+}
+.buttons {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 10px;
+  margin-top: 8px;
+}
 </style>

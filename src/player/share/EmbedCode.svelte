@@ -105,27 +105,42 @@ $effect(() => {
 <div class="forms">
   <label for="{id}-embed">The figure for your own page or slides, at this frame, as</label>
   <select bind:value={formId} aria-label="Form">
-    {#each Object.entries(FORMS) as [value, { title }] (value)}<option {value}>{title}</option>{/each}
+    {#each Object.entries(FORMS) as [value, { title }] (value)}<option {value}>
+        {title}
+      </option>{/each}
   </select>
 </div>
 <div class="row">
   {#if code === null}
     <textarea rows="3" disabled aria-label="Code" placeholder="Drawing its picture…"></textarea>
   {:else}
-    <textarea id="{id}-embed" rows="3" readonly value={code} bind:this={field} onfocus={(e) => e.currentTarget.select()}></textarea>
+    <textarea
+      id="{id}-embed"
+      rows="3"
+      readonly
+      value={code}
+      bind:this={field}
+      onfocus={(e) => e.currentTarget.select()}></textarea>
   {/if}
-  <button type="button" class="button" disabled={code === null} onclick={() => oncopy(code!, field!)}>Copy code</button>
+  <button
+    type="button"
+    class="button"
+    disabled={code === null}
+    onclick={() => oncopy(code!, field!)}
+  >
+    Copy code
+  </button>
 </div>
 
 <style>
-  .forms {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 10px;
-    margin-bottom: 6px;
-  }
-  select {
-    max-width: 100%;
-  }
+.forms {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 10px;
+  margin-bottom: 6px;
+}
+select {
+  max-width: 100%;
+}
 </style>

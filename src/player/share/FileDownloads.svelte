@@ -85,40 +85,56 @@ async function print() {
 <p class="files">Or as a file{stops.length > 0 ? ' with these moments' : ''}:</p>
 <dl>
   {#if !run.isLocalFile}
-    <dt><button type="button" class="button" onclick={() => download('html', exportPage)}>Page</button></dt>
+    <dt>
+      <button type="button" class="button" onclick={() => download('html', exportPage)}>
+        Page
+      </button>
+    </dt>
     <dd>The figure itself. It runs without a network.</dd>
   {/if}
-  <dt><button type="button" class="button" onclick={() => download('pptx', exportPowerPoint)}>PowerPoint</button></dt>
+  <dt>
+    <button type="button" class="button" onclick={() => download('pptx', exportPowerPoint)}>
+      PowerPoint
+    </button>
+  </dt>
   <dd>A slide for each moment, with its caption{fitsInLink ? ' and a link' : ''}.</dd>
   <dt><button type="button" class="button" onclick={print}>PDF</button></dt>
   <dd>The same slides, from your browser’s printer.</dd>
-  <dt><button type="button" class="button" onclick={() => download('mp4', () => exportVideo('mp4'))}>Film</button></dt>
+  <dt>
+    <button type="button" class="button" onclick={() => download('mp4', () => exportVideo('mp4'))}>
+      Film
+    </button>
+  </dt>
   <dd>It moves from moment to moment.</dd>
-  <dt><button type="button" class="button" onclick={() => download('gif', () => exportVideo('gif'))}>GIF</button></dt>
+  <dt>
+    <button type="button" class="button" onclick={() => download('gif', () => exportVideo('gif'))}>
+      GIF
+    </button>
+  </dt>
   <dd>The same, for a chat or a README.</dd>
 </dl>
 
 <style>
-  p.files {
-    margin: 12px 0 6px;
-  }
+p.files {
+  margin: 12px 0 6px;
+}
+dl {
+  display: grid;
+  grid-template-columns: auto minmax(0, 1fr);
+  align-items: center;
+  gap: 6px 14px;
+  margin: 0;
+}
+dd {
+  margin: 0;
+  color: var(--soft);
+}
+.button {
+  width: 100%;
+}
+@container (min-width: 800px) {
   dl {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    align-items: center;
-    gap: 6px 14px;
-    margin: 0;
+    grid-template-columns: repeat(2, auto minmax(0, 1fr));
   }
-  dd {
-    margin: 0;
-    color: var(--soft);
-  }
-  .button {
-    width: 100%;
-  }
-  @container (min-width: 800px) {
-    dl {
-      grid-template-columns: repeat(2, auto minmax(0, 1fr));
-    }
-  }
+}
 </style>

@@ -59,25 +59,54 @@ const picture = $derived(run.getStill(at).then((still) => encodeStill(still, 'we
   <div>
     {#await picture then src}<img {src} alt="" />{:catch}{/await}
     <p class="hint">Hidden until they guess: {player.describeFrame(at)}</p>
-    {#if spoiled}<p><b>Look twice:</b> on the sheet, this picture may give away the answer to question {spoiled}.</p>{/if}
+    {#if spoiled}<p>
+        <b>Look twice:</b> on the sheet, this picture may give away the answer to question {spoiled}.
+      </p>{/if}
   </div>
   <div class="fields">
-    <label>Your question <textarea rows="2" placeholder={fallback.text} bind:value={text} oninput={() => update({ text: text.trim() || fallback.text })}></textarea></label>
-    <label>Choices, one on each line; or none <textarea rows="3" bind:value={choicesText} oninput={updateChoices}></textarea></label>
+    <label>
+      Your question <textarea
+        rows="2"
+        placeholder={fallback.text}
+        bind:value={text}
+        oninput={() => update({ text: text.trim() || fallback.text })}></textarea>
+    </label>
+    <label>
+      Choices, one on each line; or none <textarea
+        rows="3"
+        bind:value={choicesText}
+        oninput={updateChoices}></textarea>
+    </label>
     {#if question.choices.length > 0}
       <label>
         The right one
-        <select value={question.answer ?? -1} onchange={({ currentTarget: { value } }) => update({ answer: +value < 0 ? null : +value })}>
+        <select
+          value={question.answer ?? -1}
+          onchange={({ currentTarget: { value } }) =>
+            update({ answer: +value < 0 ? null : +value })}
+        >
           <option value={-1}>Not marked: no guess is called right or wrong</option>
-          {#each question.choices as choice, i (i)}<option value={i}>{getChoiceLetter(i)}: {choice}</option>{/each}
+          {#each question.choices as choice, i (i)}<option value={i}>
+              {getChoiceLetter(i)}: {choice}
+            </option>{/each}
         </select>
       </label>
     {/if}
-    <label>The answer in your words, if you like <textarea rows="1" value={question.solution} oninput={({ currentTarget }) => update({ solution: currentTarget.value })}></textarea></label>
+    <label>
+      The answer in your words, if you like <textarea
+        rows="1"
+        value={question.solution}
+        oninput={({ currentTarget }) => update({ solution: currentTarget.value })}></textarea>
+    </label>
     <label>
       After the guess the figure plays to
-      <select value={question.reveal} onchange={({ currentTarget }) => update({ reveal: +currentTarget.value })}>
-        {#each revealCandidates as frame (frame)}<option value={frame}>{frame}: {player.describeFrame(frame)}</option>{/each}
+      <select
+        value={question.reveal}
+        onchange={({ currentTarget }) => update({ reveal: +currentTarget.value })}
+      >
+        {#each revealCandidates as frame (frame)}<option value={frame}>
+            {frame}: {player.describeFrame(frame)}
+          </option>{/each}
       </select>
     </label>
     {#if fault}
@@ -89,49 +118,49 @@ const picture = $derived(run.getStill(at).then((still) => encodeStill(still, 'we
 </fieldset>
 
 <style>
-  fieldset {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
-    gap: 0 20px;
-    min-width: 0;
-    margin: 0 0 12px;
-    padding: 0;
-    border: 0;
-  }
-  legend {
-    margin-bottom: 6px;
-    padding: 0;
-    font-size: 16px;
-    font-weight: 700;
-  }
-  img {
-    display: block;
-    width: 100%;
-    border-radius: 6px;
-  }
-  .fields label,
-  .fields :is(textarea, select) {
-    display: block;
-    width: 100%;
-  }
-  .fields label {
-    margin: 0 0 6px;
-  }
-  .fields textarea {
-    padding-block: 8px;
-    font: 16px / 1.35 var(--sans);
-  }
-  textarea::placeholder {
-    color: var(--soft);
-  }
-  select {
-    text-overflow: ellipsis;
-  }
-  a {
-    display: inline-block;
-    padding-block: 6px;
-  }
-  .fault {
-    color: var(--danger-ink);
-  }
+fieldset {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 300px), 1fr));
+  gap: 0 20px;
+  min-width: 0;
+  margin: 0 0 12px;
+  padding: 0;
+  border: 0;
+}
+legend {
+  margin-bottom: 6px;
+  padding: 0;
+  font-size: 16px;
+  font-weight: 700;
+}
+img {
+  display: block;
+  width: 100%;
+  border-radius: 6px;
+}
+.fields label,
+.fields :is(textarea, select) {
+  display: block;
+  width: 100%;
+}
+.fields label {
+  margin: 0 0 6px;
+}
+.fields textarea {
+  padding-block: 8px;
+  font: 16px / 1.35 var(--sans);
+}
+textarea::placeholder {
+  color: var(--soft);
+}
+select {
+  text-overflow: ellipsis;
+}
+a {
+  display: inline-block;
+  padding-block: 6px;
+}
+.fault {
+  color: var(--danger-ink);
+}
 </style>

@@ -31,8 +31,10 @@ async function print() {
   <div class="print">
     <button type="button" class="button main" onclick={print}>Print the sheet</button>
     <p class="hint">
-      {stops.length === 1 ? 'One question; tick more moments above for more' : `${stops.length} questions`}.
-      Each has a code to scan and lines to write on. The answers get a page of their own. This browser keeps your questions.
+      {stops.length === 1
+        ? 'One question; tick more moments above for more'
+        : `${stops.length} questions`}. Each has a code to scan and lines to write on. The answers
+      get a page of their own. This browser keeps your questions.
     </p>
   </div>
 {:else}
@@ -40,17 +42,17 @@ async function print() {
 {/if}
 
 <style>
-  label textarea {
-    display: block;
-    width: 100%;
-    padding-block: 8px;
-    font: 16px / 1.35 var(--sans);
-  }
-  .print {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px 14px;
-    margin-bottom: 18px;
-  }
+label textarea {
+  display: block;
+  width: 100%;
+  padding-block: 8px;
+  font: 16px / 1.35 var(--sans);
+}
+.print {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 14px;
+  margin-bottom: 18px;
+}
 </style>

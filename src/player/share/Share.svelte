@@ -74,29 +74,69 @@ let linkField = $state<HTMLInputElement>();
 
 <div class="panel">
   {#if run.isLocalFile}
-    <p>This run comes from a file on your machine, so no link can hold it. Keep that file: it opens the run again. “Export run as JSON”, under More, lists what happened.</p>
+    <p>
+      This run comes from a file on your machine, so no link can hold it. Keep that file: it opens
+      the run again. “Export run as JSON”, under More, lists what happened.
+    </p>
   {:else if !run.fitsInLink}
-    <p>This run is too long for a link. The page below holds all of it, and so does “Export run as JSON” under More.</p>
+    <p>
+      This run is too long for a link. The page below holds all of it, and so does “Export run as
+      JSON” under More.
+    </p>
   {:else}
-    <label for="{id}-link">{isAsking ? 'A link to question 1' : isUnplayed ? 'A link to the start' : `A link to frame ${player.index} of this run`}</label>
+    <label for="{id}-link">
+      {isAsking
+        ? 'A link to question 1'
+        : isUnplayed
+          ? 'A link to the start'
+          : `A link to frame ${player.index} of this run`}
+    </label>
     <div class="row">
-      <input id="{id}-link" readonly value={link} bind:this={linkField} onfocus={(e) => e.currentTarget.select()} />
-      <button type="button" class="button" onclick={() => copy('Link', link, linkField!)}>Copy link{#if copiedText === link}<span aria-hidden="true">{' ✓'}</span>{/if}</button>
+      <input
+        id="{id}-link"
+        readonly
+        value={link}
+        bind:this={linkField}
+        onfocus={(e) => e.currentTarget.select()}
+      />
+      <button type="button" class="button" onclick={() => copy('Link', link, linkField!)}>
+        Copy link{#if copiedText === link}<span aria-hidden="true">{' ✓'}</span>{/if}
+      </button>
     </div>
     {#if !isAsking && isInArticle()}
-      <label class="tick"><input type="checkbox" bind:checked={isUnplayed} /> <span><b>From the start:</b> the link gives nothing away</span></label>
+      <label class="tick">
+        <input type="checkbox" bind:checked={isUnplayed} />
+        <span><b>From the start:</b> the link gives nothing away</span>
+      </label>
     {/if}
   {/if}
   {#if run.fitsInLink}
-    <label class="tick"><input type="checkbox" checked={isAsking} onchange={({ currentTarget }) => run.setAsking(currentTarget.checked)} /> <span><b>Ask before you show:</b> a question first, the caption after the guess</span></label>
+    <label class="tick">
+      <input
+        type="checkbox"
+        checked={isAsking}
+        onchange={({ currentTarget }) => run.setAsking(currentTarget.checked)}
+      /> <span><b>Ask before you show:</b> a question first, the caption after the guess</span>
+    </label>
   {/if}
   <fieldset class:described={isAsking}>
-    <legend>{isAsking ? 'The moments to ask at.' : 'For slides: the moments to stop at.'} Move the figure to add another one.</legend>
+    <legend>
+      {isAsking ? 'The moments to ask at.' : 'For slides: the moments to stop at.'} Move the figure to
+      add another one.
+    </legend>
     {#each stopCandidates as frame (frame)}
       <label class="tick" title={isAsking ? undefined : player.describeFrame(frame)}>
-        <input type="checkbox" checked={selection.stops.includes(frame)} onchange={() => run.toggleStop(frame)} />
+        <input
+          type="checkbox"
+          checked={selection.stops.includes(frame)}
+          onchange={() => run.toggleStop(frame)}
+        />
         {#if isAsking}
-          <span><b>{frame}</b> {player.describeFrame(frame)} {#if questionFrames.includes(frame)}<b>Comes with a question.</b>{/if}</span>
+          <span>
+            <b>{frame}</b>
+            {player.describeFrame(frame)}
+            {#if questionFrames.includes(frame)}<b>Comes with a question.</b>{/if}
+          </span>
         {:else}
           {player.getFrameName(frame).replaceAll('-', ' ')}
         {/if}
@@ -117,85 +157,85 @@ let linkField = $state<HTMLInputElement>();
 </div>
 
 <style>
-  .panel {
-    padding: 14px 24px 10px;
-    background: var(--well);
-    border-bottom: 1px solid var(--rule);
-    font-size: 14px;
-  }
-  /* Fields of the panel and of its parts. */
-  .panel :global {
-    :where(label) {
-      display: block;
-      margin: 4px 0 6px;
-    }
-    :where(label, .hint) {
-      color: var(--soft);
-    }
-    :where(p) {
-      margin: 4px 0;
-    }
-    .row {
-      display: flex;
-      align-items: flex-start;
-      gap: 8px;
-      margin-bottom: 10px;
-    }
-    :where(select, textarea, input:not([type='checkbox'])) {
-      min-width: 0;
-      min-height: 44px;
-      padding: 0 12px;
-      border: 1px solid var(--edge);
-      border-radius: 8px;
-      background: var(--card);
-      color: var(--ink);
-    }
-    :where(textarea) {
-      padding: 12px;
-      resize: vertical;
-    }
-    .row > :is(input, textarea) {
-      flex: 1;
-      font: 13px / 1.45 var(--mono);
-    }
-  }
-  fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 18px;
-    margin: 0 0 8px;
-    padding: 0;
-    border: 0;
-  }
-  .described {
+.panel {
+  padding: 14px 24px 10px;
+  background: var(--well);
+  border-bottom: 1px solid var(--rule);
+  font-size: 14px;
+}
+/* Fields of the panel and of its parts. */
+.panel :global {
+  :where(label) {
     display: block;
+    margin: 4px 0 6px;
   }
-  legend {
-    padding: 0;
+  :where(label, .hint) {
     color: var(--soft);
   }
-  .panel .tick {
+  :where(p) {
+    margin: 4px 0;
+  }
+  .row {
     display: flex;
-    align-items: center;
-    gap: 7px;
-    min-height: 32px;
-    margin: 0;
+    align-items: flex-start;
+    gap: 8px;
+    margin-bottom: 10px;
+  }
+  :where(select, textarea, input:not([type='checkbox'])) {
+    min-width: 0;
+    min-height: 44px;
+    padding: 0 12px;
+    border: 1px solid var(--edge);
+    border-radius: 8px;
+    background: var(--card);
     color: var(--ink);
-    cursor: pointer;
   }
-  .tick input {
-    flex: none;
-    width: 18px;
-    height: 18px;
-    accent-color: var(--accent);
+  :where(textarea) {
+    padding: 12px;
+    resize: vertical;
   }
-  /* The panel may be taller than the viewport. */
-  .done {
-    position: sticky;
-    bottom: 0;
-    min-height: 22px;
+  .row > :is(input, textarea) {
+    flex: 1;
+    font: 13px / 1.45 var(--mono);
   }
-  .done:not(:empty) {
-    background: var(--well);
-  }
+}
+fieldset {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 18px;
+  margin: 0 0 8px;
+  padding: 0;
+  border: 0;
+}
+.described {
+  display: block;
+}
+legend {
+  padding: 0;
+  color: var(--soft);
+}
+.panel .tick {
+  display: flex;
+  align-items: center;
+  gap: 7px;
+  min-height: 32px;
+  margin: 0;
+  color: var(--ink);
+  cursor: pointer;
+}
+.tick input {
+  flex: none;
+  width: 18px;
+  height: 18px;
+  accent-color: var(--accent);
+}
+/* The panel may be taller than the viewport. */
+.done {
+  position: sticky;
+  bottom: 0;
+  min-height: 22px;
+}
+.done:not(:empty) {
+  background: var(--well);
+}
 </style>

@@ -110,7 +110,12 @@ onMount(() => {
 <dialog bind:this={dialog} aria-label="The article as a talk" {onclose}>
   <p class="sentence" aria-live="polite">{slide.sentence}</p>
   {#key run}
-    <iframe bind:this={iframe} src="{slide.page.pathname}?view=slide" title="The figure that it is about" inert></iframe>
+    <iframe
+      bind:this={iframe}
+      src="{slide.page.pathname}?view=slide"
+      title="The figure that it is about"
+      inert
+    ></iframe>
   {/key}
   {#if showsQrCode}
     <figure>
@@ -119,75 +124,91 @@ onMount(() => {
     </figure>
   {/if}
   <nav>
-    <button type="button" class="button" disabled={index === 0} onclick={() => showSlide(index - 1)}>Back</button>
-    <button type="button" class="button main" disabled={index === slides.length - 1} onclick={() => showSlide(index + 1)}>Next</button>
+    <button
+      type="button"
+      class="button"
+      disabled={index === 0}
+      onclick={() => showSlide(index - 1)}
+    >
+      Back
+    </button>
+    <button
+      type="button"
+      class="button main"
+      disabled={index === slides.length - 1}
+      onclick={() => showSlide(index + 1)}
+    >
+      Next
+    </button>
     <span>{index + 1} of {slides.length}</span>
     <button type="button" class="button" onclick={openNotes}>Notes</button>
-    <button type="button" class="button" aria-pressed={showsQrCode} onclick={toggleQrCode}>Code</button>
+    <button type="button" class="button" aria-pressed={showsQrCode} onclick={toggleQrCode}>
+      Code
+    </button>
     <button type="button" class="button" onclick={() => dialog.close()}>Back to the text</button>
   </nav>
 </dialog>
 
 <style>
-  dialog {
-    position: fixed;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    max-width: none;
-    max-height: none;
-    margin: 0;
-    padding: 0;
-    border: 0;
-    background: var(--board);
-    color: var(--ink);
-  }
-  dialog[open] {
-    display: grid;
-    grid-template-rows: auto minmax(0, 1fr) auto;
-  }
-  .sentence {
-    max-width: 34em;
-    min-height: 2.6em;
-    margin: 0 auto;
-    padding: 3vh 4vw 0;
-    font: 800 clamp(20px, 3.2vw, 54px) / 1.25 var(--display);
-    text-align: center;
-    text-wrap: balance;
-  }
-  /* The iframe takes no input, or it would capture the clicker's keys. */
-  iframe {
-    width: 100%;
-    height: 100%;
-    border: 0;
-  }
-  figure {
-    position: absolute;
-    right: 24px;
-    bottom: 92px;
-    width: 24vh;
-    margin: 0;
-    background: white;
-    color: black;
-    text-align: center;
-  }
-  figcaption {
-    padding-bottom: 8px;
-    font-size: 17px;
-  }
-  nav {
-    display: flex;
-    align-items: center;
-    gap: 10px;
-    padding: 10px 24px 16px;
-    background: var(--well);
-  }
-  span {
-    flex: 1;
-    font-family: var(--mono);
-    color: var(--soft);
-  }
-  button {
-    font-size: 17px;
-  }
+dialog {
+  position: fixed;
+  inset: 0;
+  width: 100%;
+  height: 100%;
+  max-width: none;
+  max-height: none;
+  margin: 0;
+  padding: 0;
+  border: 0;
+  background: var(--board);
+  color: var(--ink);
+}
+dialog[open] {
+  display: grid;
+  grid-template-rows: auto minmax(0, 1fr) auto;
+}
+.sentence {
+  max-width: 34em;
+  min-height: 2.6em;
+  margin: 0 auto;
+  padding: 3vh 4vw 0;
+  font: 800 clamp(20px, 3.2vw, 54px) / 1.25 var(--display);
+  text-align: center;
+  text-wrap: balance;
+}
+/* The iframe takes no input, or it would capture the clicker's keys. */
+iframe {
+  width: 100%;
+  height: 100%;
+  border: 0;
+}
+figure {
+  position: absolute;
+  right: 24px;
+  bottom: 92px;
+  width: 24vh;
+  margin: 0;
+  background: white;
+  color: black;
+  text-align: center;
+}
+figcaption {
+  padding-bottom: 8px;
+  font-size: 17px;
+}
+nav {
+  display: flex;
+  align-items: center;
+  gap: 10px;
+  padding: 10px 24px 16px;
+  background: var(--well);
+}
+span {
+  flex: 1;
+  font-family: var(--mono);
+  color: var(--soft);
+}
+button {
+  font-size: 17px;
+}
 </style>

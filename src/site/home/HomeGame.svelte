@@ -102,19 +102,43 @@ onMount(() => {
 });
 </script>
 
-<section class="toy" aria-label="A game to lose" data-phase={phase} data-frame={player.index} bind:this={root}>
+<section
+  class="toy"
+  aria-label="A game to lose"
+  data-phase={phase}
+  data-frame={player.index}
+  bind:this={root}
+>
   <div class="caption">
     <div class="words" aria-live="polite">
       {#key text}
-        <p data-shared-id="words"><strong>{headline}</strong>{#each text.split(/\b([gb])\b/) as part, i (i)}{#if i % 2}<b>{part}</b>{:else}{part}{/if}{/each}</p>
+        <p data-shared-id="words">
+          <strong>{headline}</strong>{#each text.split(/\b([gb])\b/) as part, i (i)}{#if i % 2}<b>
+                {part}
+              </b>{:else}{part}{/if}{/each}
+        </p>
       {/key}
     </div>
     <div class="presses">
-      <button type="button" class="button main" class:danger={phase === 'quiet'} onclick={onMainButton}>{BUTTON_LABELS[phase]}</button>
+      <button
+        type="button"
+        class="button main"
+        class:danger={phase === 'quiet'}
+        onclick={onMainButton}
+      >
+        {BUTTON_LABELS[phase]}
+      </button>
       {#if phase === 'safe'}
         <a class="button" href="/start/">Start here</a>
       {:else if hasStarted}
-        <button type="button" class="button" disabled={player.index === player.first} onclick={() => player.send({ type: 'BACK' })}>Back</button>
+        <button
+          type="button"
+          class="button"
+          disabled={player.index === player.first}
+          onclick={() => player.send({ type: 'BACK' })}
+        >
+          Back
+        </button>
       {/if}
     </div>
   </div>
@@ -135,112 +159,112 @@ onMount(() => {
 </section>
 
 <style>
+.toy {
+  display: grid;
+  grid-template: 1fr auto / minmax(330px, 1fr) minmax(0, 612px);
+  column-gap: 34px;
+}
+.toy :global(.stage) {
+  grid-area: 1 / 2;
+  padding: 0;
+}
+.caption {
+  grid-area: 1 / 1;
+  align-self: center;
+  max-width: 350px;
+}
+/* Words grow upwards, so that the buttons stay where they are. */
+.words {
+  display: flex;
+  flex-direction: column;
+  justify-content: end;
+  min-height: 4lh;
+  font-size: 22px;
+  line-height: 1.4;
+  text-wrap: pretty;
+}
+p {
+  margin: 0;
+}
+.presses {
+  display: flex;
+  gap: 12px;
+  margin-top: 24px;
+}
+.button {
+  padding: 13px 20px 14px;
+  font-size: 19px;
+  line-height: 1.2;
+  text-decoration: none;
+}
+.danger {
+  --face: var(--danger);
+  --side: color-mix(in oklab, var(--danger), black 46%);
+  --on-face: var(--on-danger);
+}
+.moves {
+  grid-area: 2 / 2;
+  display: flex;
+  align-items: center;
+  justify-content: center;
+  gap: 8px;
+  height: 44px;
+  margin-top: -14px;
+  font: 650 16px var(--mono);
+}
+.pegs {
+  flex: 0 1 440px;
+  min-width: 0;
+}
+.moves span:last-child {
+  min-width: 8ch;
+}
+:global(html:not([data-js])) .presses {
+  display: none;
+}
+@media (max-width: 860px) {
   .toy {
-    display: grid;
-    grid-template: 1fr auto / minmax(330px, 1fr) minmax(0, 612px);
-    column-gap: 34px;
+    grid-template: auto auto auto / minmax(0, 1fr);
   }
-  .toy :global(.stage) {
-    grid-area: 1 / 2;
-    padding: 0;
-  }
+  .toy :global(.stage),
+  .moves,
   .caption {
-    grid-area: 1 / 1;
-    align-self: center;
-    max-width: 350px;
-  }
-  /* Words grow upwards, so that the buttons stay where they are. */
-  .words {
-    display: flex;
-    flex-direction: column;
-    justify-content: end;
-    min-height: 4lh;
-    font-size: 22px;
-    line-height: 1.4;
-    text-wrap: pretty;
-  }
-  p {
-    margin: 0;
-  }
-  .presses {
-    display: flex;
-    gap: 12px;
-    margin-top: 24px;
-  }
-  .button {
-    padding: 13px 20px 14px;
-    font-size: 19px;
-    line-height: 1.2;
-    text-decoration: none;
-  }
-  .danger {
-    --face: var(--danger);
-    --side: color-mix(in oklab, var(--danger), black 46%);
-    --on-face: var(--on-danger);
+    grid-column: 1;
   }
   .moves {
-    grid-area: 2 / 2;
-    display: flex;
-    align-items: center;
+    grid-row: 2;
+  }
+  .caption {
+    grid-row: 3;
+    align-self: auto;
+    max-width: none;
+    padding-bottom: 18px;
+  }
+  .words {
+    --lines: 2lh;
+    min-height: var(--lines);
+    font-size: 20px;
+  }
+  /* The scrubber is still hidden, so the text may use its space. */
+  [data-phase='quiet'] .words {
     justify-content: center;
-    gap: 8px;
-    height: 44px;
-    margin-top: -14px;
-    font: 650 16px var(--mono);
+    min-height: calc(var(--lines) + 44px);
+    margin-top: -44px;
   }
-  .pegs {
-    flex: 0 1 440px;
-    min-width: 0;
+  .presses {
+    margin-top: 14px;
   }
-  .moves span:last-child {
-    min-width: 8ch;
-  }
-  :global(html:not([data-js])) .presses {
+  .moves span {
     display: none;
   }
-  @media (max-width: 860px) {
-    .toy {
-      grid-template: auto auto auto / minmax(0, 1fr);
-    }
-    .toy :global(.stage),
-    .moves,
-    .caption {
-      grid-column: 1;
-    }
-    .moves {
-      grid-row: 2;
-    }
-    .caption {
-      grid-row: 3;
-      align-self: auto;
-      max-width: none;
-      padding-bottom: 18px;
-    }
-    .words {
-      --lines: 2lh;
-      min-height: var(--lines);
-      font-size: 20px;
-    }
-    /* The scrubber is still hidden, so the text may use its space. */
-    [data-phase="quiet"] .words {
-      justify-content: center;
-      min-height: calc(var(--lines) + 44px);
-      margin-top: -44px;
-    }
-    .presses {
-      margin-top: 14px;
-    }
-    .moves span {
-      display: none;
-    }
+}
+@media (max-width: 600px) {
+  .words {
+    --lines: 3lh;
+    font-size: 18px;
   }
-  @media (max-width: 600px) {
-    .words {
-      --lines: 3lh;
-      font-size: 18px;
-    }
-    .main {
-      flex: 1;
-    }
+  .main {
+    flex: 1;
   }
+}
 </style>

@@ -48,10 +48,24 @@ const getGaze = (member: number): readonly [number, number] =>
 </script>
 
 <svg bind:this={picture} class="picture" viewBox="0 0 712 380" role="img" aria-label={view.label}>
-  <path class="wire" d="M{getMachineX(0)} {WIRE_Y - 32}v16l16 16H{getMachineX(2) - 16}l16-16v-16M{getMachineX(1)} {WIRE_Y - 32}v32" />
+  <path
+    class="wire"
+    d="M{getMachineX(0)} {WIRE_Y - 32}v16l16 16H{getMachineX(2) - 16}l16-16v-16M{getMachineX(
+      1,
+    )} {WIRE_Y - 32}v32"
+  />
   {#each view.machines as { silent }, member (member)}
-    <rect class="place" x={getMachineX(member) - WIDTH / 2 - 9} y={TOP - 9} width={WIDTH + 18} height={HEIGHT + 27} rx="18" />
-    <text class="name" x={getMachineX(member) + WIDTH / 2 + 17} y={TOP + 9}>{memberName(member)}</text>
+    <rect
+      class="place"
+      x={getMachineX(member) - WIDTH / 2 - 9}
+      y={TOP - 9}
+      width={WIDTH + 18}
+      height={HEIGHT + 27}
+      rx="18"
+    />
+    <text class="name" x={getMachineX(member) + WIDTH / 2 + 17} y={TOP + 9}>
+      {memberName(member)}
+    </text>
     <SharedElement name="machine {member}" x={getMachineX(member)} y={MIDDLE}>
       <g class:blink={idleAnimation?.member === member && idleAnimation.kind === 'blink'}>
         <Machine width={WIDTH} isSilent={silent} gaze={getGaze(member)} />
@@ -59,19 +73,40 @@ const getGaze = (member: number): readonly [number, number] =>
     </SharedElement>
   {/each}
   {#if view.leader !== null}
-    <SharedElement name="hat" x={getMachineX(view.leader)} y={TOP + 6}><Hat width={WIDTH * 0.86} /></SharedElement>
+    <SharedElement name="hat" x={getMachineX(view.leader)} y={TOP + 6}>
+      <Hat width={WIDTH * 0.86} />
+    </SharedElement>
   {/if}
   {#each view.tokens.filter(({ sender }) => sender !== undefined) as token (token.name)}
     {@const { x, y } = getPosition(token)}
-    <g class="trail" transform="translate({x + 62 * Math.sign(getMachineX(token.sender!) - x)} {y})">
-      {#if token.colour}<Value colour={token.colour} size={42} state="trail" />{:else}<Packet text="" width={48} height={32} state="trail" />{/if}
+    <g
+      class="trail"
+      transform="translate({x + 62 * Math.sign(getMachineX(token.sender!) - x)} {y})"
+    >
+      {#if token.colour}<Value colour={token.colour} size={42} state="trail" />{:else}<Packet
+          text=""
+          width={48}
+          height={32}
+          state="trail"
+        />{/if}
     </g>
   {/each}
   {#each view.tokens as token (token.name)}
     {@const { x, y } = getPosition(token)}
-    <SharedElement name={token.name} {x} {y} from={token.from} to={token.to} verticalFirst={token.place !== 'memory'}>
+    <SharedElement
+      name={token.name}
+      {x}
+      {y}
+      from={token.from}
+      to={token.to}
+      verticalFirst={token.place !== 'memory'}
+    >
       {#if token.colour}
-        <Value colour={token.colour} size={token.place === 'memory' ? 74 : 48} state={token.isLost ? 'lost' : 'held'} />
+        <Value
+          colour={token.colour}
+          size={token.place === 'memory' ? 74 : 48}
+          state={token.isLost ? 'lost' : 'held'}
+        />
       {:else}
         <Packet text="?" width={54} height={36} />
       {/if}
@@ -80,54 +115,54 @@ const getGaze = (member: number): readonly [number, number] =>
 </svg>
 
 <style>
-  .place {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 1.6;
-  }
-  .wire {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 2.5;
-    stroke-linejoin: round;
-  }
+.place {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 1.6;
+}
+.wire {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 2.5;
+  stroke-linejoin: round;
+}
+.name {
+  font: 650 17px var(--mono);
+}
+@media (max-width: 700px) {
   .name {
-    font: 650 17px var(--mono);
+    font-size: 25px;
   }
-  @media (max-width: 700px) {
-    .name {
-      font-size: 25px;
-    }
+}
+@media (max-width: 360px) {
+  .name {
+    font-size: 31px;
   }
-  @media (max-width: 360px) {
-    .name {
-      font-size: 31px;
-    }
-  }
-  /* With reduced motion, a trail shows where a token came from. */
+}
+/* With reduced motion, a trail shows where a token came from. */
+.trail {
+  display: none;
+}
+@media (prefers-reduced-motion: reduce) {
   .trail {
-    display: none;
+    display: inline;
   }
-  @media (prefers-reduced-motion: reduce) {
-    .trail {
-      display: inline;
-    }
-  }
-  /* Eyes move before anything else. The dividing line has the same class, but no `rx`. */
+}
+/* Eyes move before anything else. The dividing line has the same class, but no `rx`. */
+g :global(.eye[rx]) {
+  transform-box: fill-box;
+  transform-origin: center;
+  transition:
+    x 120ms,
+    y 120ms,
+    transform 70ms;
+}
+.blink :global(.eye[rx]) {
+  transform: scaleY(0.08);
+}
+@media (prefers-reduced-motion: reduce) {
   g :global(.eye[rx]) {
-    transform-box: fill-box;
-    transform-origin: center;
-    transition:
-      x 120ms,
-      y 120ms,
-      transform 70ms;
+    transition: none;
   }
-  .blink :global(.eye[rx]) {
-    transform: scaleY(0.08);
-  }
-  @media (prefers-reduced-motion: reduce) {
-    g :global(.eye[rx]) {
-      transition: none;
-    }
-  }
+}
 </style>

@@ -11,8 +11,8 @@ import Machine from '#drawing/Machine.svelte';
 </svg>
 
 <style>
-  path {
-    stroke: var(--edge);
-    stroke-width: 2.5;
-  }
+path {
+  stroke: var(--edge);
+  stroke-width: 2.5;
+}
 </style>

@@ -13,7 +13,11 @@ const missing = $derived(
 
 {#snippet passage(excerpt: Excerpt)}
   {#if excerpt.length > 0}
-    <p>{#each excerpt as { text, isMatch }, at (at)}{#if isMatch}<mark>{text}</mark>{:else}{text}{/if}{' '}{/each}</p>
+    <p>
+      {#each excerpt as { text, isMatch }, at (at)}{#if isMatch}<mark>
+            {text}
+          </mark>{:else}{text}{/if}{' '}{/each}
+    </p>
   {/if}
 {/snippet}
 
@@ -33,7 +37,9 @@ const missing = $derived(
   {/if}
   {#each pages as { kind, url, title, description, places } (url)}
     <h2><a href={url}>{title}</a></h2>
-    <p>{#if kind === 'piece'}<b>One minute.</b>{' '}{/if}{description}</p>
+    <p>
+      {#if kind === 'piece'}<b>One minute.</b>{' '}{/if}{description}
+    </p>
     {#if places.length > 0}
       <ul class="places">
         {#each places as place (place.url)}
@@ -53,64 +59,64 @@ const missing = $derived(
 </div>
 
 <style>
-  .results {
-    max-width: 760px;
-    overflow-wrap: anywhere;
-  }
-  dl {
-    margin: 20px 0 0;
-    padding: 4px 20px 16px;
-    border-radius: 6px;
-    background: var(--board);
-  }
-  dt {
-    margin-top: 12px;
-    font-size: 20px;
-    font-weight: 700;
-  }
-  dt span {
-    color: var(--soft);
-    font-size: 16px;
-    font-weight: 400;
-  }
-  dd {
-    margin: 0;
-  }
-  h2 {
-    margin: 28px 0 4px;
-    font-size: 22px;
-    line-height: 1.25;
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    margin-top: 10px;
-  }
-  .places {
-    padding-left: 16px;
-    border-left: 2px solid var(--rule);
-  }
-  .figures {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 300px), 1fr));
-    column-gap: 32px;
-  }
-  p {
-    margin: 2px 0 0;
-    color: var(--soft);
-    font-size: 16px;
-  }
-  .note {
-    margin-top: 12px;
-  }
-  b {
-    color: var(--ink);
-  }
-  mark {
-    background: var(--active-wash);
-    color: var(--active-ink);
-  }
+.results {
+  max-width: 760px;
+  overflow-wrap: anywhere;
+}
+dl {
+  margin: 20px 0 0;
+  padding: 4px 20px 16px;
+  border-radius: 6px;
+  background: var(--board);
+}
+dt {
+  margin-top: 12px;
+  font-size: 20px;
+  font-weight: 700;
+}
+dt span {
+  color: var(--soft);
+  font-size: 16px;
+  font-weight: 400;
+}
+dd {
+  margin: 0;
+}
+h2 {
+  margin: 28px 0 4px;
+  font-size: 22px;
+  line-height: 1.25;
+}
+ul {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  margin-top: 10px;
+}
+.places {
+  padding-left: 16px;
+  border-left: 2px solid var(--rule);
+}
+.figures {
+  display: grid;
+  grid-template-columns: repeat(auto-fill, minmax(min(100%, 300px), 1fr));
+  column-gap: 32px;
+}
+p {
+  margin: 2px 0 0;
+  color: var(--soft);
+  font-size: 16px;
+}
+.note {
+  margin-top: 12px;
+}
+b {
+  color: var(--ink);
+}
+mark {
+  background: var(--active-wash);
+  color: var(--active-ink);
+}
 </style>

@@ -39,44 +39,56 @@ onMount(() => {
 <form role="search" onsubmit={(event) => event.preventDefault()}>
   <h1><label for="q">What are you looking for?</label></h1>
   <!-- svelte-ignore a11y_autofocus -->
-  <input id="q" type="search" autocomplete="off" autofocus placeholder="A word, or what went wrong" bind:value={query} oninput={scheduleUpdate} />
+  <input
+    id="q"
+    type="search"
+    autocomplete="off"
+    autofocus
+    placeholder="A word, or what went wrong"
+    bind:value={query}
+    oninput={scheduleUpdate}
+  />
 </form>
 <div aria-live="polite">
   {#if hasFailed}
-    <p>The search did not load. The <a href="/glossary/">glossary</a> has every term, and <a href="/articles/">all articles</a> stand on one page.</p>
+    <p>
+      The search did not load. The <a href="/glossary/">glossary</a> has every term, and
+      <a href="/articles/">all articles</a> stand on one page.
+    </p>
   {:else if found}
     <ResultList results={found.results} />
     <p>
       {#if isEmpty(found.results)}Nothing here says “{found.query}”.{/if}
-      If it happened to you, <a href="/yours/">paste what your system printed</a>; the <a href="/glossary/">glossary</a> lists the terms that are explained.
+      If it happened to you, <a href="/yours/">paste what your system printed</a>; the
+      <a href="/glossary/">glossary</a> lists the terms that are explained.
     </p>
   {/if}
 </div>
 
 <style>
-  h1 {
-    margin: 56px 0 10px;
-    font-size: clamp(28px, 4vw, 40px);
-  }
-  input {
-    width: 100%;
-    max-width: 660px;
-    min-height: 52px;
-    padding: 8px 16px;
-    border: 2px solid var(--ink);
-    border-radius: 6px;
-    background: var(--card);
-    font-size: 19px;
-  }
-  div {
-    min-height: 50vh;
-    padding: 8px 0 48px;
-  }
-  p {
-    max-width: 66ch;
-    margin: 28px 0 0;
-    color: var(--soft);
-    font-size: 16px;
-    overflow-wrap: anywhere;
-  }
+h1 {
+  margin: 56px 0 10px;
+  font-size: clamp(28px, 4vw, 40px);
+}
+input {
+  width: 100%;
+  max-width: 660px;
+  min-height: 52px;
+  padding: 8px 16px;
+  border: 2px solid var(--ink);
+  border-radius: 6px;
+  background: var(--card);
+  font-size: 19px;
+}
+div {
+  min-height: 50vh;
+  padding: 8px 0 48px;
+}
+p {
+  max-width: 66ch;
+  margin: 28px 0 0;
+  color: var(--soft);
+  font-size: 16px;
+  overflow-wrap: anywhere;
+}
 </style>

@@ -66,7 +66,9 @@ async function copy() {
     {player.caption}
   {:else}
     <strong>{formatMoves(moves)}, and it never recovers.</strong>
-    {moves > par ? `At the right moment ${formatMoves(par)} is enough.` : 'There is no shorter stop: the engine has tried them all.'}
+    {moves > par
+      ? `At the right moment ${formatMoves(par)} is enough.`
+      : 'There is no shorter stop: the engine has tried them all.'}
   {/if}
 {/snippet}
 
@@ -74,12 +76,18 @@ async function copy() {
   {#if kind.id === 'stop' && record.tries.length > 0}
     <ol aria-label="Your stops">
       {#each record.tries.slice(-MAX_SHOWN_TRIES) as { moves: tenths, isWon }}
-        <li class:fatal={isWon}>{formatMoves(tenths)}<span class="visually-hidden">, it {isWon ? 'never recovered' : 'recovered'}</span></li>
+        <li class:fatal={isWon}>
+          {formatMoves(tenths)}<span class="visually-hidden">
+            , it {isWon ? 'never recovered' : 'recovered'}
+          </span>
+        </li>
       {/each}
     </ol>
   {/if}
   {#if result}
-    <p class="line" bind:this={field}>{lines}<span hidden={copyOutcome !== 'selected'}>{'\n'}{link}</span></p>
+    <p class="line" bind:this={field}>
+      {lines}<span hidden={copyOutcome !== 'selected'}>{'\n'}{link}</span>
+    </p>
   {:else if kind.id === 'stop'}
     <p class="count">par {formatMoves(par)}</p>
   {:else if kind.id === 'ruin'}
@@ -88,62 +96,72 @@ async function copy() {
 {/snippet}
 
 {#snippet resultButtons()}
-  {#if result}<button type="button" class="button" class:main={outcome === 'won'} onclick={copy}>{copyOutcome === 'copied' ? 'Copied' : 'Copy the line'}</button>{/if}
+  {#if result}<button type="button" class="button" class:main={outcome === 'won'} onclick={copy}>
+      {copyOutcome === 'copied' ? 'Copied' : 'Copy the line'}
+    </button>{/if}
   {#if outcome === 'won'}<a class="button" href={debriefPath}>Why?</a>{/if}
 {/snippet}
 
-<Game {player} {spec} topic={kind.topic} article={null} next={null} host={{ winCaption, score, resultButtons }} />
+<Game
+  {player}
+  {spec}
+  topic={kind.topic}
+  article={null}
+  next={null}
+  host={{ winCaption, score, resultButtons }}
+/>
 <p class="status" class:visually-hidden={copyOutcome !== 'selected'} role="status">
-  {#if copyOutcome === 'copied'}Copied, with a link to this day.{:else if copyOutcome}Selected. Press Ctrl+C or ⌘C to copy it.{/if}
+  {#if copyOutcome === 'copied'}Copied, with a link to this day.{:else if copyOutcome}Selected.
+    Press Ctrl+C or ⌘C to copy it.{/if}
 </p>
 
 <style>
-  ol {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    padding: 3px 5px;
-    border: 2px solid var(--fresh);
-    border-radius: 4px;
-    background: var(--fresh);
-    color: var(--on-fresh);
-    font: 700 14px / 20px var(--mono);
-    word-spacing: -4px;
-  }
-  .fatal {
-    border-color: var(--danger);
-    background: var(--card);
-    color: var(--danger-ink);
-  }
-  .count {
-    margin: 0;
-    font: 650 17px var(--mono);
-  }
+ol {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  padding: 3px 5px;
+  border: 2px solid var(--fresh);
+  border-radius: 4px;
+  background: var(--fresh);
+  color: var(--on-fresh);
+  font: 700 14px / 20px var(--mono);
+  word-spacing: -4px;
+}
+.fatal {
+  border-color: var(--danger);
+  background: var(--card);
+  color: var(--danger-ink);
+}
+.count {
+  margin: 0;
+  font: 650 17px var(--mono);
+}
+.line {
+  margin: 0;
+  padding: 2px 12px;
+  border: 1px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  font: 600 14px / 19px var(--mono);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+a {
+  display: grid;
+  place-items: center;
+  text-decoration: none;
+}
+@media (max-width: 600px) {
   .line {
-    margin: 0;
-    padding: 2px 12px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    font: 600 14px / 19px var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
+    width: 100%;
+    padding: 4px 8px;
+    font-size: 13px;
   }
-  a {
-    display: grid;
-    place-items: center;
-    text-decoration: none;
-  }
-  @media (max-width: 600px) {
-    .line {
-      width: 100%;
-      padding: 4px 8px;
-      font-size: 13px;
-    }
-  }
+}
 </style>

@@ -28,22 +28,31 @@ async function findMatches(query: string) {
     {#if !isJudged}<p>Nothing was judged.</p>{/if}
   {:then matches}
     {#if matches}
-      <p>Here is where to read about it.{#if !isJudged}{' '}For a verdict on your own case, paste its log or its code.{/if}</p>
+      <p>
+        Here is where to read about it.{#if !isJudged}{' '}For a verdict on your own case, paste its
+          log or its code.{/if}
+      </p>
       <matches.ResultList results={matches.results} />
     {:else if !isJudged}
-      <p>Nothing was judged, and no page has these words. <a href="/articles/">The articles</a> are sorted by what went wrong.</p>
+      <p>
+        Nothing was judged, and no page has these words. <a href="/articles/">The articles</a> are sorted
+        by what went wrong.
+      </p>
     {/if}
   {:catch}
-    {#if !isJudged}<p>Nothing was judged, and the search did not load. <a href="/articles/">The articles</a> are sorted by what went wrong.</p>{/if}
+    {#if !isJudged}<p>
+        Nothing was judged, and the search did not load. <a href="/articles/">The articles</a> are sorted
+        by what went wrong.
+      </p>{/if}
   {/await}
 </section>
 
 <style>
-  section {
-    margin-bottom: 32px;
-  }
-  p {
-    margin: 16px 0 -8px;
-    font-size: 20px;
-  }
+section {
+  margin-bottom: 32px;
+}
+p {
+  margin: 16px 0 -8px;
+  font-size: 20px;
+}
 </style>

@@ -115,20 +115,43 @@ onMount(async () => {
 >
   {#if answered}
     <div class="bar">
-      <span>Read as <b>{answered.kind.title}, {answered.answer.lines.length} {answered.answer.lines.length === 1 ? 'line' : 'lines'}</b></span>
-      <select aria-label="It is something else" onchange={(event) => chooseKind(event.currentTarget.value)}>
+      <span>
+        Read as <b>
+          {answered.kind.title}, {answered.answer.lines.length}
+          {answered.answer.lines.length === 1 ? 'line' : 'lines'}
+        </b>
+      </span>
+      <select
+        aria-label="It is something else"
+        onchange={(event) => chooseKind(event.currentTarget.value)}
+      >
         <option selected disabled>It is something else</option>
-        {#each TEXT_KINDS.filter((kind) => kind !== answered.kind) as { id, title } (id)}<option value={id}>{title}</option>{/each}
+        {#each TEXT_KINDS.filter((kind) => kind !== answered.kind) as { id, title } (id)}<option
+            value={id}
+          >
+            {title}
+          </option>{/each}
       </select>
-      <button type="button" class="end" onclick={toggleEditing}>{isEditing ? 'Hide the text' : 'Change the text'}</button>
+      <button type="button" class="end" onclick={toggleEditing}>
+        {isEditing ? 'Hide the text' : 'Change the text'}
+      </button>
       <ShareCase text={input.text} as={getForcedKind()} figure={answered.figure} />
     </div>
   {/if}
   <h1 class:visually-hidden={answered}>What happened to you?</h1>
   {#if isOpen}
-    {#if !answered}<p>Paste what your system printed, or your code, and see what it did. The text stays in this browser.</p>{/if}
+    {#if !answered}<p>
+        Paste what your system printed, or your code, and see what it did. The text stays in this
+        browser.
+      </p>{/if}
     <div class="field">
-      <TextField bind:this={field} {input} label="What your system printed" placeholder="Paste it here, or drop a file" rows={4} />
+      <TextField
+        bind:this={field}
+        {input}
+        label="What your system printed"
+        placeholder="Paste it here, or drop a file"
+        rows={4}
+      />
     </div>
   {/if}
   {#if notice && input.isEmpty}<p class="failure" role="alert">{notice}</p>{/if}
@@ -141,10 +164,20 @@ onMount(async () => {
     <div data-shown={kind.id}><AnswerView {text} {answer} onchoose={choose} /></div>
     {#if figure}
       {#key figure}
-        <Figure spec={figure.spec} player={figure.player} scenarios={figure.spec.scenarios} topic={kind.topic ?? kind.id} id="your-case" />
+        <Figure
+          spec={figure.spec}
+          player={figure.player}
+          scenarios={figure.spec.scenarios}
+          topic={kind.topic ?? kind.id}
+          id="your-case"
+        />
       {/key}
     {/if}
-    {#if isSentence && answer.summary !== null}<PhraseMatches text={input.text} maxPages={1} isJudged />{/if}
+    {#if isSentence && answer.summary !== null}<PhraseMatches
+        text={input.text}
+        maxPages={1}
+        isJudged
+      />{/if}
   {:else if result && result.kinds.length > 0}
     <h2>Which of these is it?</h2>
     <p class="choice">
@@ -162,63 +195,63 @@ onMount(async () => {
 </div>
 
 <style>
-  .case {
-    --answer-size: 17px;
-    --verdict-size: clamp(30px, 4.4vw, 48px);
-  }
-  h1 {
-    margin: 0;
-    font-size: clamp(34px, 5vw, 52px);
-    line-height: 1.1;
-  }
-  h2 {
-    margin: 16px 0 8px;
-    font-size: var(--verdict-size);
-    line-height: 1.12;
-  }
-  p {
-    margin: 10px 0 20px;
-    font-size: 20px;
-    color: var(--soft);
-  }
-  .failure {
-    color: var(--danger-ink);
-  }
-  .field :global(textarea) {
-    min-height: 104px;
-    padding: 14px 18px;
-    border: 2px solid var(--ink);
-    border-radius: 6px;
-    font-size: 14px;
-  }
-  .field :global(textarea::placeholder) {
-    color: var(--soft);
-    font: 20px var(--sans);
-  }
-  .bar {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 18px;
-    font-size: 16px;
-    color: var(--soft);
-  }
-  .bar b {
-    color: var(--ink);
-  }
-  .bar :is(select, :global(button)) {
-    min-height: 44px;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--soft);
-    font: inherit;
-    text-decoration: underline;
-    text-decoration-color: var(--edge);
-    text-underline-offset: 4px;
-    cursor: pointer;
-  }
-  .end {
-    margin-left: auto;
-  }
+.case {
+  --answer-size: 17px;
+  --verdict-size: clamp(30px, 4.4vw, 48px);
+}
+h1 {
+  margin: 0;
+  font-size: clamp(34px, 5vw, 52px);
+  line-height: 1.1;
+}
+h2 {
+  margin: 16px 0 8px;
+  font-size: var(--verdict-size);
+  line-height: 1.12;
+}
+p {
+  margin: 10px 0 20px;
+  font-size: 20px;
+  color: var(--soft);
+}
+.failure {
+  color: var(--danger-ink);
+}
+.field :global(textarea) {
+  min-height: 104px;
+  padding: 14px 18px;
+  border: 2px solid var(--ink);
+  border-radius: 6px;
+  font-size: 14px;
+}
+.field :global(textarea::placeholder) {
+  color: var(--soft);
+  font: 20px var(--sans);
+}
+.bar {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 18px;
+  font-size: 16px;
+  color: var(--soft);
+}
+.bar b {
+  color: var(--ink);
+}
+.bar :is(select, :global(button)) {
+  min-height: 44px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--soft);
+  font: inherit;
+  text-decoration: underline;
+  text-decoration-color: var(--edge);
+  text-underline-offset: 4px;
+  cursor: pointer;
+}
+.end {
+  margin-left: auto;
+}
 </style>

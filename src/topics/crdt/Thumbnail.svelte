@@ -13,7 +13,9 @@ const STEP = 19.4;
 <svg viewBox="0 5 208 109" aria-hidden="true">
   {#each typed as word, author (author)}
     {#each word as letter, i (i)}
-      <g transform="translate({13 + author * 104 + i * STEP} 24)"><Letter text={letter} {author} height={20} /></g>
+      <g transform="translate({13 + author * 104 + i * STEP} 24)">
+        <Letter text={letter} {author} height={20} />
+      </g>
     {/each}
   {/each}
   <path d="M104 43v19M97 56l7 7 7-7" />
@@ -23,10 +25,10 @@ const STEP = 19.4;
 </svg>
 
 <style>
-  path {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 2.5;
-    stroke-linejoin: round;
-  }
+path {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 2.5;
+  stroke-linejoin: round;
+}
 </style>

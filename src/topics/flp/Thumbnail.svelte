@@ -18,8 +18,8 @@ const machines = [
 </svg>
 
 <style>
-  text {
-    font-size: 24px;
-    font-weight: 750;
-  }
+text {
+  font-size: 24px;
+  font-weight: 750;
+}
 </style>

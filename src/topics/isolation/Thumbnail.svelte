@@ -15,13 +15,13 @@ const tiles = Array.from({ length: 20 }, (_, i) => ({
 </svg>
 
 <style>
-  rect {
-    fill: var(--danger);
-  }
-  .side {
-    fill: var(--edge);
-  }
-  .right {
-    fill: var(--fresh);
-  }
+rect {
+  fill: var(--danger);
+}
+.side {
+  fill: var(--edge);
+}
+.right {
+  fill: var(--fresh);
+}
 </style>

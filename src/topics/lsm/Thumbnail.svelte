@@ -23,13 +23,13 @@ const small = SMALL.map((width, i) => ({
 </svg>
 
 <style>
-  .well {
-    fill: var(--well);
-  }
-  .trail {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 1.8;
-    stroke-dasharray: 3 5;
-  }
+.well {
+  fill: var(--well);
+}
+.trail {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 1.8;
+  stroke-dasharray: 3 5;
+}
 </style>

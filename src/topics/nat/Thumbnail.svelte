@@ -14,8 +14,8 @@ import Packet from '#drawing/Packet.svelte';
 </svg>
 
 <style>
-  path {
-    stroke: var(--wall);
-    stroke-width: 7;
-  }
+path {
+  stroke: var(--wall);
+  stroke-width: 7;
+}
 </style>

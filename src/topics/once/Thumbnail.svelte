@@ -7,7 +7,10 @@ const CHARGES = [1, 2, 2, 2, 2, 2];
 
 <svg viewBox="0 5 208 109" aria-hidden="true">
   {#each CHARGES as count, i (i)}
-    <g class:bad={count > 1} transform="translate({24 + Math.floor(i / 2) * 58} {16 + (i % 2) * 46})">
+    <g
+      class:bad={count > 1}
+      transform="translate({24 + Math.floor(i / 2) * 58} {16 + (i % 2) * 46})"
+    >
       <Tile width={44} height={41} tone={count > 1 ? 'bad' : 'good'} isFilled />
       <text x="22" y="26">{count}</text>
     </g>
@@ -15,12 +18,12 @@ const CHARGES = [1, 2, 2, 2, 2, 2];
 </svg>
 
 <style>
-  text {
-    fill: var(--on-fresh);
-    font: 800 22px var(--sans);
-    text-anchor: middle;
-  }
-  .bad text {
-    fill: var(--on-danger);
-  }
+text {
+  fill: var(--on-fresh);
+  font: 800 22px var(--sans);
+  text-anchor: middle;
+}
+.bad text {
+  fill: var(--on-danger);
+}
 </style>

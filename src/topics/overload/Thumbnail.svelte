@@ -17,22 +17,22 @@ const ABANDONED_COUNT = 3;
 </svg>
 
 <style>
-  rect {
-    fill: var(--card);
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  text {
-    fill: var(--ink);
-    font: 700 15px var(--sans);
-    text-anchor: middle;
-  }
-  .abandoned rect {
-    fill: none;
-    stroke: var(--danger);
-    stroke-dasharray: 4 3;
-  }
-  .abandoned text {
-    fill: var(--danger-ink);
-  }
+rect {
+  fill: var(--card);
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+text {
+  fill: var(--ink);
+  font: 700 15px var(--sans);
+  text-anchor: middle;
+}
+.abandoned rect {
+  fill: none;
+  stroke: var(--danger);
+  stroke-dasharray: 4 3;
+}
+.abandoned text {
+  fill: var(--danger-ink);
+}
 </style>

@@ -9,7 +9,14 @@ const rows = [27, 61, 95];
 
 <svg viewBox="0 5 208 109" aria-hidden="true">
   {#each rows as y (y)}
-    {#each columns as x (x)}<rect class="cell" x={x - 15} y={y - 15} width="30" height="30" rx="3" />{/each}
+    {#each columns as x (x)}<rect
+        class="cell"
+        x={x - 15}
+        y={y - 15}
+        width="30"
+        height="30"
+        rx="3"
+      />{/each}
   {/each}
   <rect class="wall" x="138.500" y="12" width="3.500" height="98" />
   <g transform="translate(89 26)"><Value colour="green" size={25} /></g>
@@ -20,10 +27,10 @@ const rows = [27, 61, 95];
 </svg>
 
 <style>
-  .cell {
-    fill: var(--card);
-  }
-  .wall {
-    fill: var(--wall);
-  }
+.cell {
+  fill: var(--card);
+}
+.wall {
+  fill: var(--wall);
+}
 </style>

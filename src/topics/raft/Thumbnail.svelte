@@ -16,21 +16,28 @@ const machines = [
   {#each machines as { x, look, tone } (x)}
     <g transform="translate({x} 63)">
       <Machine width={33} gaze={[look, 0]} isLeader={x === 24} />
-      {#if tone}<rect class={tone} x="-12" y="11" width="24" height="11" rx={tone === 'blue' ? 5.5 : 1} />{/if}
+      {#if tone}<rect
+          class={tone}
+          x="-12"
+          y="11"
+          width="24"
+          height="11"
+          rx={tone === 'blue' ? 5.5 : 1}
+        />{/if}
     </g>
   {/each}
 </svg>
 
 <style>
-  path {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 2;
-  }
-  .blue {
-    fill: var(--blue);
-  }
-  .green {
-    fill: var(--green);
-  }
+path {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 2;
+}
+.blue {
+  fill: var(--blue);
+}
+.green {
+  fill: var(--green);
+}
 </style>

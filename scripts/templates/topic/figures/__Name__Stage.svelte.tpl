@@ -31,9 +31,18 @@ const left = (i: number) => `${LANE.to - (i + 1) * slot + 0.3}%`;
       <text class="strong" y="76" text-anchor="middle">consumer</text>
     </svg>
     {#each state.waiting as item, i (item)}
-      <Block name="item-{item}" x={left(i)} y={40} width="{slot - 0.6}%" height={45} tone={item === touched ? 'active' : 'calm'} />
+      <Block
+        name="item-{item}"
+        x={left(i)}
+        y={40}
+        width="{slot - 0.6}%"
+        height={45}
+        tone={item === touched ? 'active' : 'calm'}
+      />
     {/each}
-    <text class="label" x="50%" y="112" text-anchor="middle">{state.taken} of {items} items taken</text>
+    <text class="label" x="50%" y="112" text-anchor="middle">
+      {state.taken} of {items} items taken
+    </text>
   {/snippet}
   {#snippet panel()}
     <Sparkline label="waiting" value="{state.waiting.length} of {capacity}" points={waiting} />

@@ -44,7 +44,10 @@ function createCell(member: number, ballot: number): Cell<FastAction> {
 </script>
 
 <Grid
-  columns={state.asked.map((_, ballot) => ({ title: String(ballot), note: ballot === 0 ? 'fast' : `${memberName(getLeader(state, ballot))} leads` }))}
+  columns={state.asked.map((_, ballot) => ({
+    title: String(ballot),
+    note: ballot === 0 ? 'fast' : `${memberName(getLeader(state, ballot))} leads`,
+  }))}
   rows={state.members.map((_, member) => ({
     name: memberName(member),
     isLeader: latestBallot > 0 && getLeader(state, latestBallot) === member,
@@ -58,7 +61,9 @@ function createCell(member: number, ballot: number): Cell<FastAction> {
       <p>
         A client proposes
         {#each state.sent as _, value (value)}
-          <button type="button" onclick={() => controller.act({ type: 'client', value })}>{valueName(value)}</button>{' '}
+          <button type="button" onclick={() => controller.act({ type: 'client', value })}>
+            {valueName(value)}
+          </button>{' '}
         {/each}
       </p>
     {/if}

@@ -39,62 +39,92 @@ const actions = [
       {/each}
       {#each redundantPushes as redundant, machine (machine)}
         <SharedElement name="machine {machine}" x={getX(machine)} y={getY(machine)}>
-          {#if residue.includes(machine)}<rect class="residue" x="-15" y="-14" width="30" height="31" rx="5" />{/if}
-          <g class:asleep={redundant === null}><Machine width={22} isHeadOnly isSilent={redundant === null} /></g>
-          {#if action?.type !== 'pull' && isPushing(config, redundant)}<path class="bubble" d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z" />{/if}
+          {#if residue.includes(machine)}<rect
+              class="residue"
+              x="-15"
+              y="-14"
+              width="30"
+              height="31"
+              rx="5"
+            />{/if}
+          <g class:asleep={redundant === null}>
+            <Machine width={22} isHeadOnly isSilent={redundant === null} />
+          </g>
+          {#if action?.type !== 'pull' && isPushing(config, redundant)}<path
+              class="bubble"
+              d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z"
+            />{/if}
         </SharedElement>
       {/each}
-      <text class="strong" y="216">Round {history.length - 1}: {history.at(-1)} know{history.at(-1) === 1 ? 's' : ''}</text>
+      <text class="strong" y="216">
+        Round {history.length - 1}: {history.at(-1)} know{history.at(-1) === 1 ? 's' : ''}
+      </text>
       {#if residue.length > 0}
         <text class="strong missed" y="242">Telling missed {residue.length}</text>
       {:else}
-        <line class="news" x2="20" y1="237" y2="237" /><text class="label soft" x="26" y="242">a call with news</text>
+        <line class="news" x2="20" y1="237" y2="237" /><text class="label soft" x="26" y="242">
+          a call with news
+        </text>
       {/if}
       <rect class="well" x="50%" y={BARS.base - BARS.height} width="50%" height={BARS.height} />
       {#each history as informed, round (round)}
         {@const height = (BARS.height * informed) / config.machines}
-        <rect class="bar" data-shared-id="round {round}" x={toPercent(0.5 + round * pitch)} y={BARS.base - height} width={toPercent(0.8 * pitch)} {height} />
+        <rect
+          class="bar"
+          data-shared-id="round {round}"
+          x={toPercent(0.5 + round * pitch)}
+          y={BARS.base - height}
+          width={toPercent(0.8 * pitch)}
+          {height}
+        />
       {/each}
     {/if}
   {/snippet}
   {#snippet panel()}
     <Moves {frame} {scenario} controller={isSingleRun ? controller : undefined} {actions} />
-    <div style:visibility={isSingleRun ? undefined : 'hidden'}><Switch label="Calls lost" options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)} value={config.lossPercent} onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })} /></div>
+    <div style:visibility={isSingleRun ? undefined : 'hidden'}>
+      <Switch
+        label="Calls lost"
+        options={LOSS_PERCENTS.map((each) => [each, `${each} %`] as const)}
+        value={config.lossPercent}
+        onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })}
+      />
+    </div>
   {/snippet}
 </Stage>
 
 <style>
-  div {
-    margin-top: 8px;
-  }
-  line {
-    stroke: var(--rule);
-    stroke-width: 1.2;
-  }
-  .news {
-    stroke: var(--active-line);
-    stroke-width: 2.5;
-  }
-  .lost {
-    stroke: var(--danger);
-    stroke-dasharray: 2 5;
-  }
-  .asleep {
-    --tile: var(--edge);
-  }
-  .bubble {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .residue {
-    fill: var(--board);
-    stroke: var(--danger);
-    stroke-width: 2;
-  }
-  .missed {
-    fill: var(--danger-ink);
-  }
-  .bar {
-    fill: var(--accent);
-  }
+div {
+  margin-top: 8px;
+}
+line {
+  stroke: var(--rule);
+  stroke-width: 1.2;
+}
+.news {
+  stroke: var(--active-line);
+  stroke-width: 2.5;
+}
+.lost {
+  stroke: var(--danger);
+  stroke-dasharray: 2 5;
+}
+.asleep {
+  --tile: var(--edge);
+}
+.bubble {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.residue {
+  fill: var(--board);
+  stroke: var(--danger);
+  stroke-width: 2;
+}
+.missed {
+  fill: var(--danger-ink);
+}
+.bar {
+  fill: var(--accent);
+}
 </style>

@@ -23,29 +23,59 @@ const getHeight = (informed: number) => (HEIGHT * informed) / config.machines;
   {@const pitch = WIDTH / runs.length}
   <text class="strong" x={toPercent(left)} y="15">{name}</text>
   <text class="label" x={toPercent(left)} y="35">{Math.round(average)} know on average</text>
-  <rect class="well" x={toPercent(left)} y={BASE - HEIGHT} width={toPercent(WIDTH)} height={HEIGHT} />
+  <rect
+    class="well"
+    x={toPercent(left)}
+    y={BASE - HEIGHT}
+    width={toPercent(WIDTH)}
+    height={HEIGHT}
+  />
   {#each runs as informed, run (run)}
-    <rect class="run" class:done={informed === config.machines} data-shared-id="{mode} run {run}" x={toPercent(left + (run + 0.12) * pitch)} y={BASE - getHeight(informed)} width={toPercent(0.76 * pitch)} height={getHeight(informed)} />
-    {#if informed === config.machines}<circle class="done" cx={toPercent(left + (run + 0.5) * pitch)} cy={BASE + 6} r="3" />{/if}
+    <rect
+      class="run"
+      class:done={informed === config.machines}
+      data-shared-id="{mode} run {run}"
+      x={toPercent(left + (run + 0.12) * pitch)}
+      y={BASE - getHeight(informed)}
+      width={toPercent(0.76 * pitch)}
+      height={getHeight(informed)}
+    />
+    {#if informed === config.machines}<circle
+        class="done"
+        cx={toPercent(left + (run + 0.5) * pitch)}
+        cy={BASE + 6}
+        r="3"
+      />{/if}
   {/each}
-  <rect class="mean" data-shared-id="{mode} mean" x={toPercent(left)} y={BASE - getHeight(average) - 1.5} width={toPercent(WIDTH)} height="3" />
-  {#if doneCount > 0}<text class="label done" x={toPercent(left)} y="227">● {doneCount} of {runs.length} runs done</text>{/if}
+  <rect
+    class="mean"
+    data-shared-id="{mode} mean"
+    x={toPercent(left)}
+    y={BASE - getHeight(average) - 1.5}
+    width={toPercent(WIDTH)}
+    height="3"
+  />
+  {#if doneCount > 0}<text class="label done" x={toPercent(left)} y="227">
+      ● {doneCount} of {runs.length} runs done
+    </text>{/if}
 {/each}
-<text class="label soft" x="50%" y="248" text-anchor="middle">A bar is one run: how many of {config.machines} know</text>
+<text class="label soft" x="50%" y="248" text-anchor="middle">
+  A bar is one run: how many of {config.machines} know
+</text>
 
 <style>
-  .run {
-    fill: var(--accent);
-  }
-  .done {
-    fill: var(--fresh);
-  }
-  text.done {
-    fill: var(--fresh-ink);
-    font-weight: 700;
-  }
-  .mean {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
+.run {
+  fill: var(--accent);
+}
+.done {
+  fill: var(--fresh);
+}
+text.done {
+  fill: var(--fresh-ink);
+  font-weight: 700;
+}
+.mean {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
 </style>

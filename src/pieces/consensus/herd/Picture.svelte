@@ -48,7 +48,13 @@ const actions = $derived([
       {#each holders as client, i (i)}
         <SharedElement name="lock {recipe} {i}" {...locate(field, client)}>
           <g class="lock" class:second={i > 0} transform="scale({size / 22})">
-            <path d="M-6-14v-2a6 6 0 0 1 12 0v2" /><rect x="-14" y="-14" width="28" height="30" rx="5" />
+            <path d="M-6-14v-2a6 6 0 0 1 12 0v2" /><rect
+              x="-14"
+              y="-14"
+              width="28"
+              height="30"
+              rx="5"
+            />
           </g>
         </SharedElement>
       {/each}
@@ -63,35 +69,45 @@ const actions = $derived([
           {#if isSingleRow}<text class="label" y="48">{client + 1}</text>{/if}
         </SharedElement>
       {/each}
-      {#if frame.index > 0}<text class="strong" x={middle} y="224">{notices} wake-up{notices === 1 ? '' : 's'}</text>{/if}
-      {#if isProjected}<text class="label soft" x={middle} y="248">{formatInteger(countNotices(recipe, CROWD))} for {formatInteger(CROWD)}</text>{/if}
+      {#if frame.index > 0}<text class="strong" x={middle} y="224">
+          {notices} wake-up{notices === 1 ? '' : 's'}
+        </text>{/if}
+      {#if isProjected}<text class="label soft" x={middle} y="248">
+          {formatInteger(countNotices(recipe, CROWD))} for {formatInteger(CROWD)}
+        </text>{/if}
     {/each}
   {/snippet}
-  {#snippet panel()}<Moves {frame} {scenario} {controller} {actions} columns={isSingleRow ? 3 : 2} />{/snippet}
+  {#snippet panel()}<Moves
+      {frame}
+      {scenario}
+      {controller}
+      {actions}
+      columns={isSingleRow ? 3 : 2}
+    />{/snippet}
 </Stage>
 
 <style>
-  text {
-    text-anchor: middle;
-  }
-  .chain,
-  path {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 2.5;
-  }
-  .lock rect {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .second rect,
-  .dead {
-    fill: var(--danger-ink);
-  }
-  circle {
-    fill: var(--board);
-  }
-  .asleep {
-    --tile: var(--edge);
-  }
+text {
+  text-anchor: middle;
+}
+.chain,
+path {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 2.5;
+}
+.lock rect {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.second rect,
+.dead {
+  fill: var(--danger-ink);
+}
+circle {
+  fill: var(--board);
+}
+.asleep {
+  --tile: var(--edge);
+}
 </style>

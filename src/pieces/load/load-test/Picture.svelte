@@ -46,18 +46,39 @@ const lanes = $derived([
     {#each lanes as { name, p99, columns }, lane (name)}
       <g transform="translate(0 {lane * LANE.pitch})">
         <text class="label" y="15">{name}</text>
-        {#if phase === 'reported'}<text class="strong" x="100%" y="15" text-anchor="end">p99: {formatMs(p99)}</text>{/if}
-        <rect class="well" x={scale(0)} y={LANE.base - LANE.height} width={toPercent(COLUMNS.stop / COLUMNS.all)} height={LANE.height} />
+        {#if phase === 'reported'}<text class="strong" x="100%" y="15" text-anchor="end">
+            p99: {formatMs(p99)}
+          </text>{/if}
+        <rect
+          class="well"
+          x={scale(0)}
+          y={LANE.base - LANE.height}
+          width={toPercent(COLUMNS.stop / COLUMNS.all)}
+          height={LANE.height}
+        />
         <line class="rule" x2="100%" y1={LANE.base} y2={LANE.base} />
         {#each columns.slice(0, getEndColumn()) as latency, column (column)}
           {@const height = latency && Math.max(LANE.minHeight, (LANE.height * latency) / stopMs)}
-          <rect fill={latency > columns[0]! ? 'var(--danger)' : 'var(--fresh)'} x={toPercent(column / COLUMNS.all)} y={LANE.base - height} width={toPercent(0.75 / COLUMNS.all)} {height} />
+          <rect
+            fill={latency > columns[0]! ? 'var(--danger)' : 'var(--fresh)'}
+            x={toPercent(column / COLUMNS.all)}
+            y={LANE.base - height}
+            width={toPercent(0.75 / COLUMNS.all)}
+            {height}
+          />
         {/each}
       </g>
     {/each}
-    <text class="label soft" x={scale(stopMs / 2)} y={LANE.pitch + 66} text-anchor="middle">{phase === 'before' ? 'the stop' : 'no calls'}</text>
+    <text class="label soft" x={scale(stopMs / 2)} y={LANE.pitch + 66} text-anchor="middle">
+      {phase === 'before' ? 'the stop' : 'no calls'}
+    </text>
     <text class="small" x="100%" y="44" text-anchor="end">height: the wait</text>
-    <Axis {scale} y={LANE.pitch + LANE.base} ticks={[0, stopMs, 2 * stopMs]} format={(ms) => `${ms / 1000} s`} />
+    <Axis
+      {scale}
+      y={LANE.pitch + LANE.base}
+      ticks={[0, stopMs, 2 * stopMs]}
+      format={(ms) => `${ms / 1000} s`}
+    />
   {/snippet}
   {#snippet panel()}
     <Choices choices={piece.choices} {controller} />

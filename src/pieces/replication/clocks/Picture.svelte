@@ -37,19 +37,41 @@ const actions = [
 
 <Stage height={226}>
   {#snippet picture()}
-    <marker id="clock-arrow" viewBox="0 -4 8 8" refX="18" markerWidth="12" markerHeight="12" markerUnits="userSpaceOnUse" orient="auto"><path d="M0-4L8 0 0 4z" /></marker>
+    <marker
+      id="clock-arrow"
+      viewBox="0 -4 8 8"
+      refX="18"
+      markerWidth="12"
+      markerHeight="12"
+      markerUnits="userSpaceOnUse"
+      orient="auto"
+    >
+      <path d="M0-4L8 0 0 4z" />
+    </marker>
     {#each NAMES as name, machine (name)}
       <text class="lane" y={getY(machine) + 5}>{name}</text>
       <line class="rule" x1="13%" x2="100%" y1={getY(machine)} y2={getY(machine)} />
     {/each}
     {#each events as { machine, causes }, i (i)}
       {#each new Set(causes) as cause (cause)}
-        <line class="cause" class:lit={path.includes(cause) && path[path.indexOf(cause) + 1] === i} data-shared-id="cause {cause} {i}" x1={getX(cause)} y1={getY(events[cause]!.machine)} x2={getX(i)} y2={getY(machine)} marker-end="url(#clock-arrow)" />
+        <line
+          class="cause"
+          class:lit={path.includes(cause) && path[path.indexOf(cause) + 1] === i}
+          data-shared-id="cause {cause} {i}"
+          x1={getX(cause)}
+          y1={getY(events[cause]!.machine)}
+          x2={getX(i)}
+          y2={getY(machine)}
+          marker-end="url(#clock-arrow)"
+        />
       {/each}
     {/each}
     {#each events as { machine, lamport, vector, to = 0 }, i (i)}
       <SharedElement name="event {i}" x={getX(i)} y={getY(machine)}>
-        {#if inTransit.includes(i)}<path class="wire" d="M0 0L24 {Math.sign(to - machine) * 34}" />{/if}
+        {#if inTransit.includes(i)}<path
+            class="wire"
+            d="M0 0L24 {Math.sign(to - machine) * 34}"
+          />{/if}
         <circle class:marked={pressed === null ? compared?.includes(i) : pressed === i} r="15" />
         <text class="strong number" y="6">{lamport}</text>
         <text class="small vector" y="32">{vector.join('·')}</text>
@@ -60,7 +82,13 @@ const actions = [
   {#snippet overlay()}
     <div>
       {#each controller && scenario.labels.far ? events : [] as { machine, lamport }, i (i)}
-        <button type="button" aria-label="Compare {NAMES[machine]}’s {lamport}" aria-pressed={pressed === i} style="left:calc({getX(i)} - 15px);top:{getY(machine) - 22}px;width:30px;height:44px" onclick={() => press(i)}></button>
+        <button
+          type="button"
+          aria-label="Compare {NAMES[machine]}’s {lamport}"
+          aria-pressed={pressed === i}
+          style="left:calc({getX(i)} - 15px);top:{getY(machine) - 22}px;width:30px;height:44px"
+          onclick={() => press(i)}
+        ></button>
       {/each}
     </div>
   {/snippet}
@@ -68,36 +96,36 @@ const actions = [
 </Stage>
 
 <style>
-  .cause {
-    stroke: var(--edge);
-    stroke-width: 2;
-  }
-  marker {
-    fill: var(--edge);
-  }
-  .lit {
-    stroke: var(--active-line);
-    stroke-width: 6;
-  }
-  circle {
-    fill: var(--card);
-    stroke: var(--ink);
-  }
-  .marked {
-    fill: var(--active);
-    stroke-width: 3;
-  }
-  .marked + text {
-    fill: var(--on-active);
-  }
-  .vector {
-    letter-spacing: 0.07em;
-    paint-order: stroke;
-    stroke: var(--board);
-    stroke-width: 5;
-  }
-  .number,
-  .vector {
-    text-anchor: middle;
-  }
+.cause {
+  stroke: var(--edge);
+  stroke-width: 2;
+}
+marker {
+  fill: var(--edge);
+}
+.lit {
+  stroke: var(--active-line);
+  stroke-width: 6;
+}
+circle {
+  fill: var(--card);
+  stroke: var(--ink);
+}
+.marked {
+  fill: var(--active);
+  stroke-width: 3;
+}
+.marked + text {
+  fill: var(--on-active);
+}
+.vector {
+  letter-spacing: 0.07em;
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 5;
+}
+.number,
+.vector {
+  text-anchor: middle;
+}
 </style>

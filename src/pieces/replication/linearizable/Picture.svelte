@@ -90,7 +90,14 @@ const actions = $derived([
 
 {#snippet answers()}<Moves {frame} {scenario} {controller} {actions} />{/snippet}
 
-<Stage label="{calls.map((call) => describeCall(history, call)).join('; ')}. {scenario.engine.caption(frame.state, frame.events)}" height={getY(names.length) + 52} panel={game && answers}>
+<Stage
+  label="{calls.map((call) => describeCall(history, call)).join('; ')}. {scenario.engine.caption(
+    frame.state,
+    frame.events,
+  )}"
+  height={getY(names.length) + 52}
+  panel={game && answers}
+>
   {#snippet picture()}
     {#each names as name, client (client)}
       {@const y = getY(client) + LANE.height / 2}
@@ -99,10 +106,24 @@ const actions = $derived([
     {/each}
     {#each calls as call, i (i)}
       {@const colour = COLOURS[call.client]}
-      <rect class="call" class:picked={picks.includes(i)} data-shared-id="call {i}" {...getSpan(call.from - MARGIN, call.to + MARGIN)} y={getY(call.client)} height={LANE.height} rx={call.written === null ? 3 : 14} fill="var(--{colour}-wash)" stroke="var(--{colour})" />
+      <rect
+        class="call"
+        class:picked={picks.includes(i)}
+        data-shared-id="call {i}"
+        {...getSpan(call.from - MARGIN, call.to + MARGIN)}
+        y={getY(call.client)}
+        height={LANE.height}
+        rx={call.written === null ? 3 : 14}
+        fill="var(--{colour}-wash)"
+        stroke="var(--{colour})"
+      />
     {/each}
     {#each pins as pin, i (pin)}
-      <SharedElement name="point {pin}" x={toPercent(getX(pinTimes[i]!))} y={getY(calls[pin]!.client)}>
+      <SharedElement
+        name="point {pin}"
+        x={toPercent(getX(pinTimes[i]!))}
+        y={getY(calls[pin]!.client)}
+      >
         <line class="needle" y2={LANE.height} />
         <circle cy="-9" r="10" />
         <text class="label centred number" y="-4">{i + 1}</text>
@@ -110,14 +131,30 @@ const actions = $derived([
     {/each}
     {#each calls as call, i (i)}
       {@const [verb, values] = formatCall(call).split(/ (.*)/)}
-      <SharedElement name="label {i}" x={toPercent(getX((call.from + call.to) / 2))} y={getY(call.client) + 19}>
-        <text class="label centred haloed" stroke="var(--{COLOURS[call.client]}-wash)" class:tight={getShare(call.to - call.from + 2 * MARGIN) < 0.15}>{verb![0]}<tspan>{verb!.slice(1)}</tspan>&nbsp;{values}</text>
+      <SharedElement
+        name="label {i}"
+        x={toPercent(getX((call.from + call.to) / 2))}
+        y={getY(call.client) + 19}
+      >
+        <text
+          class="label centred haloed"
+          stroke="var(--{COLOURS[call.client]}-wash)"
+          class:tight={getShare(call.to - call.from + 2 * MARGIN) < 0.15}
+        >
+          {verb![0]}<tspan>{verb!.slice(1)}</tspan>&nbsp;{values}
+        </text>
       </SharedElement>
     {/each}
     {#each stretches as { from, to, text }, i (i)}
       {@const y = getY(names.length) - 10 + 32 * i}
       {@const isRight = getX(from) > 0.5}
-      <Block name="stretch {i}" {...getSpan(from, to)} {y} height={7} tone={isRefuted && i === stretches.length - 1 ? 'danger' : 'calm'} />
+      <Block
+        name="stretch {i}"
+        {...getSpan(from, to)}
+        {y}
+        height={7}
+        tone={isRefuted && i === stretches.length - 1 ? 'danger' : 'calm'}
+      />
       <SharedElement name="stretch label {i}" x={toPercent(getX(isRight ? to : from))} y={y + 25}>
         <text class="label" text-anchor={isRight ? 'end' : 'start'}>{text}</text>
       </SharedElement>
@@ -127,77 +164,94 @@ const actions = $derived([
     <div bind:this={overlayElement}>
       {#each controller && game !== 'quiz' ? calls : [] as call, i (i)}
         {@const { x, width } = getSpan(call.from - MARGIN, call.to + MARGIN)}
-        <button type="button" aria-label="{claim === false ? 'Clash' : 'Next point'}: {describeCall(history, call)}" aria-pressed={claim === false ? picks.includes(i) : undefined} style="left:{x};width:{width};top:{getY(call.client) - 8}px;height:44px" onclick={() => pressCall(i)}></button>
+        <button
+          type="button"
+          aria-label="{claim === false ? 'Clash' : 'Next point'}: {describeCall(history, call)}"
+          aria-pressed={claim === false ? picks.includes(i) : undefined}
+          style="left:{x};width:{width};top:{getY(call.client) - 8}px;height:44px"
+          onclick={() => pressCall(i)}
+        ></button>
       {/each}
       {#if isDraggable}
         {@const { to, client } = calls[DRAGGED]!}
-        <input type="range" aria-label="When Cleo asks" min="0" max={to - 1} bind:value={draggedFrom} onchange={() => controller?.configure?.({ history: { ...history, calls } })} style="left:calc({toPercent(getX(-MARGIN))} - 30px);width:calc({toPercent(getShare(to - 1))} + 28px);top:{getY(client) - 8}px" />
+        <input
+          type="range"
+          aria-label="When Cleo asks"
+          min="0"
+          max={to - 1}
+          bind:value={draggedFrom}
+          onchange={() => controller?.configure?.({ history: { ...history, calls } })}
+          style="left:calc({toPercent(getX(-MARGIN))} - 30px);width:calc({toPercent(
+            getShare(to - 1),
+          )} + 28px);top:{getY(client) - 8}px"
+        />
       {/if}
     </div>
   {/snippet}
 </Stage>
 
 <style>
-  .call,
-  .needle {
-    stroke-width: 2;
-  }
-  .needle,
-  .picked {
-    stroke: var(--ink);
-  }
-  .picked {
-    stroke-width: 5;
-  }
-  circle {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .centred {
-    font-weight: 700;
-    text-anchor: middle;
-  }
-  .haloed {
-    paint-order: stroke;
-    stroke-width: 4;
-  }
-  .number {
-    fill: var(--on-active);
-  }
-  @container (width < 560px) {
-    .tight tspan {
-      display: none;
-    }
-  }
-  /* Only the thumb is drawn and takes presses, as a handle left of the bar. */
-  input {
-    --handle: conic-gradient(from 55deg at 0 50%, var(--accent) 70deg, transparent 0) 100% 50% / 18px 26px no-repeat;
-    position: absolute;
-    height: 44px;
-    margin: 0;
-    padding: 0;
-    border: 0;
-    background: none;
-    appearance: none;
-    pointer-events: none;
-  }
-  input::-webkit-slider-thumb {
-    width: 28px;
-    height: 44px;
-    background: var(--handle);
-    appearance: none;
-    cursor: ew-resize;
-    pointer-events: auto;
-  }
-  input::-moz-range-thumb {
-    width: 28px;
-    height: 44px;
-    border: 0;
-    background: var(--handle);
-    cursor: ew-resize;
-    pointer-events: auto;
-  }
-  :global(.inviting) input {
+.call,
+.needle {
+  stroke-width: 2;
+}
+.needle,
+.picked {
+  stroke: var(--ink);
+}
+.picked {
+  stroke-width: 5;
+}
+circle {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.centred {
+  font-weight: 700;
+  text-anchor: middle;
+}
+.haloed {
+  paint-order: stroke;
+  stroke-width: 4;
+}
+.number {
+  fill: var(--on-active);
+}
+@container (width < 560px) {
+  .tight tspan {
     display: none;
   }
+}
+/* Only the thumb is drawn and takes presses, as a handle left of the bar. */
+input {
+  --handle: conic-gradient(from 55deg at 0 50%, var(--accent) 70deg, transparent 0) 100% 50% / 18px
+    26px no-repeat;
+  position: absolute;
+  height: 44px;
+  margin: 0;
+  padding: 0;
+  border: 0;
+  background: none;
+  appearance: none;
+  pointer-events: none;
+}
+input::-webkit-slider-thumb {
+  width: 28px;
+  height: 44px;
+  background: var(--handle);
+  appearance: none;
+  cursor: ew-resize;
+  pointer-events: auto;
+}
+input::-moz-range-thumb {
+  width: 28px;
+  height: 44px;
+  border: 0;
+  background: var(--handle);
+  cursor: ew-resize;
+  pointer-events: auto;
+}
+:global(.inviting) input {
+  display: none;
+}
 </style>

@@ -45,56 +45,90 @@ const actions = $derived.by(() => {
   {#snippet picture()}
     {#each shops.slice(1) as shop (shop)}
       <line class="wire" x1={getX(shop - 1)} x2={getX(shop)} y1="28" y2="28" />
-      {#if frame.action?.type !== 'letter'}<text class="strong none" x={getX(shop - 0.5)} y="34">✕</text>{/if}
+      {#if frame.action?.type !== 'letter'}<text class="strong none" x={getX(shop - 0.5)} y="34">
+          ✕
+        </text>{/if}
     {/each}
     {#each shops as shop (shop)}
       {@const allowance = getAllowance(escrow, shop)}
       <SharedElement name="shop {shop}" x={getX(shop)} y={48}>
         <Machine width={50}><text class="strong" y="6">{getName(shop)}</text></Machine>
-        <text class="allowance" class:none={allowance === 0} y="68">may sell {allowance || 'none'}</text>
+        <text class="allowance" class:none={allowance === 0} y="68">
+          may sell {allowance || 'none'}
+        </text>
       </SharedElement>
     {/each}
     {#each inTransit as { shop, to }, i (`${shop} ${to}`)}
-      <SharedElement name="letter {shop} {to}" x={toPercent((i + 0.5) / Math.max(sold.length, inTransit.length) + (inTransit.length === 1 ? (shop + to) / 2 / sold.length : 0))} y={144} from="shop {shop}" to="shop {to}">
-        <Packet text="{getPayload(escrow, shop, to)} {config.rule === 'trust' ? 'sold' : `for ${getName(to)}`}" width={84} height={30} direction={to > shop ? 'right' : 'left'} />
+      <SharedElement
+        name="letter {shop} {to}"
+        x={toPercent(
+          (i + 0.5) / Math.max(sold.length, inTransit.length) +
+            (inTransit.length === 1 ? (shop + to) / 2 / sold.length : 0),
+        )}
+        y={144}
+        from="shop {shop}"
+        to="shop {to}"
+      >
+        <Packet
+          text="{getPayload(escrow, shop, to)} {config.rule === 'trust'
+            ? 'sold'
+            : `for ${getName(to)}`}"
+          width={84}
+          height={30}
+          direction={to > shop ? 'right' : 'left'}
+        />
       </SharedElement>
     {/each}
     <text class="label soft seats" y="198">Seats sold</text>
     {#each { length: Math.max(seats, sum(sold)) }, seat (seat)}
       <g transform="translate({90 + 36 * seat} 178)">
-        <rect class={seat >= seats ? 'extra' : seat < sum(sold) ? 'sold' : 'well'} data-shared-id="seat {seat}" width="30" height="30" rx="5" />
-        {#if seat < sum(sold)}<text class="strong mark" x="15" y="21">{seat < seats ? '✓' : '!'}</text>{/if}
+        <rect
+          class={seat >= seats ? 'extra' : seat < sum(sold) ? 'sold' : 'well'}
+          data-shared-id="seat {seat}"
+          width="30"
+          height="30"
+          rx="5"
+        />
+        {#if seat < sum(sold)}<text class="strong mark" x="15" y="21">
+            {seat < seats ? '✓' : '!'}
+          </text>{/if}
       </g>
     {/each}
   {/snippet}
-  {#snippet panel()}<Moves {frame} {scenario} {controller} {actions} columns={sold.length} />{/snippet}
+  {#snippet panel()}<Moves
+      {frame}
+      {scenario}
+      {controller}
+      {actions}
+      columns={sold.length}
+    />{/snippet}
 </Stage>
 
 <style>
-  text:not(.seats) {
-    text-anchor: middle;
-  }
-  .allowance {
-    font-size: 14px;
-    font-weight: 700;
-  }
-  text.none {
-    fill: var(--danger-ink);
-  }
-  rect {
-    stroke: var(--edge);
-  }
-  .sold {
-    fill: var(--fresh);
-  }
-  .extra {
-    fill: var(--danger);
-  }
-  .mark {
-    fill: var(--on-fresh);
-  }
-  /* The opening asks what this label answers. */
-  :global(.inviting) .allowance.none {
-    visibility: hidden;
-  }
+text:not(.seats) {
+  text-anchor: middle;
+}
+.allowance {
+  font-size: 14px;
+  font-weight: 700;
+}
+text.none {
+  fill: var(--danger-ink);
+}
+rect {
+  stroke: var(--edge);
+}
+.sold {
+  fill: var(--fresh);
+}
+.extra {
+  fill: var(--danger);
+}
+.mark {
+  fill: var(--on-fresh);
+}
+/* The opening asks what this label answers. */
+:global(.inviting) .allowance.none {
+  visibility: hidden;
+}
 </style>

@@ -35,39 +35,56 @@ function editTexts({ currentTarget }: Event): void {
 
 <div class="figure-controls" role="group" aria-label="Complaints">
   {#if !customCase}
-    <button type="button" class="button" class:main={current.phase === 'verdict'} onclick={() => open(complaintScenarios[(cardIndex + 1) % CARDS.length]!)}>Next complaint</button>
+    <button
+      type="button"
+      class="button"
+      class:main={current.phase === 'verdict'}
+      onclick={() => open(complaintScenarios[(cardIndex + 1) % CARDS.length]!)}
+    >
+      Next complaint
+    </button>
     <span class="hint">{cardIndex + 1} of {CARDS.length}</span>
-    <button type="button" class="button" onclick={() => open(customComplaint)}>Type my own case</button>
+    <button type="button" class="button" onclick={() => open(customComplaint)}>
+      Type my own case
+    </button>
   {:else if current.phase === 'wishes'}
-    <button type="button" class="button" onclick={() => open(complaintScenarios[0]!)}>See what others reported</button>
+    <button type="button" class="button" onclick={() => open(complaintScenarios[0]!)}>
+      See what others reported
+    </button>
   {:else}
-    <select aria-label="How it was typed" value={customCase.typed} onchange={({ currentTarget }) => compareBy(currentTarget.value as DiffGranularity)}>
-      {#each Object.entries(GRANULARITY_LABELS) as [value, label] (value)}<option {value}>{label}</option>{/each}
+    <select
+      aria-label="How it was typed"
+      value={customCase.typed}
+      onchange={({ currentTarget }) => compareBy(currentTarget.value as DiffGranularity)}
+    >
+      {#each Object.entries(GRANULARITY_LABELS) as [value, label] (value)}<option {value}>
+          {label}
+        </option>{/each}
     </select>
     <button type="button" class="button" onclick={editTexts}>Edit the texts</button>
   {/if}
 </div>
 
 <style>
+.hint {
+  font: 650 15px var(--mono);
+}
+@container (max-width: 559px) {
+  .figure-controls {
+    padding-block: 0 10px;
+    flex-wrap: nowrap;
+  }
+  button {
+    flex: 1;
+    padding-inline: 4px;
+  }
+  select {
+    flex: 2;
+    min-width: 0;
+    padding-inline: 4px;
+  }
   .hint {
-    font: 650 15px var(--mono);
+    display: none;
   }
-  @container (max-width: 559px) {
-    .figure-controls {
-      padding-block: 0 10px;
-      flex-wrap: nowrap;
-    }
-    button {
-      flex: 1;
-      padding-inline: 4px;
-    }
-    select {
-      flex: 2;
-      min-width: 0;
-      padding-inline: 4px;
-    }
-    .hint {
-      display: none;
-    }
-  }
+}
 </style>

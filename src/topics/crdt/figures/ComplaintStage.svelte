@@ -42,16 +42,36 @@ async function submitGuess(guess: string) {
       <g class="narrow"><Letters {layout} {descriptions} maxWidth={300} maxLetterWidth={26} /></g>
     {:else if isAsking}
       <!-- Static placeholders, which the form covers. -->
-      {#each [0, 1, 2, 3, 4] as i (i)}<rect class="well" x="{(i % 3) * 34}%" y={i < 3 ? 20 : 166} width="32%" height="120" rx="6" />{/each}
+      {#each [0, 1, 2, 3, 4] as i (i)}<rect
+          class="well"
+          x="{(i % 3) * 34}%"
+          y={i < 3 ? 20 : 166}
+          width="32%"
+          height="120"
+          rx="6"
+        />{/each}
     {/if}
     {#if !isAsking}
       {@const verdict = current.phase === 'verdict' ? current.blame : null}
       <g class="wide">
-        {#if card}<MergeResults name="wide" cells={listResultCells(current)} columns={6} y={RESULTS_Y} height={66} showLibraries />{/if}
+        {#if card}<MergeResults
+            name="wide"
+            cells={listResultCells(current)}
+            columns={6}
+            y={RESULTS_Y}
+            height={66}
+            showLibraries
+          />{/if}
         {#if current.blame}<Verdict name="wide" {verdict} y={card ? BLAME_Y - 12 : BLAME_Y} />{/if}
       </g>
       <g class="narrow">
-        {#if card}<MergeResults name="narrow" cells={groupResultCells(current)} columns={2} y={RESULTS_Y} height={46} />{/if}
+        {#if card}<MergeResults
+            name="narrow"
+            cells={groupResultCells(current)}
+            columns={2}
+            y={RESULTS_Y}
+            height={46}
+          />{/if}
         <Verdict name="narrow" {verdict} y={BLAME_Y} isCompact />
       </g>
     {/if}
@@ -61,11 +81,25 @@ async function submitGuess(guess: string) {
 {#snippet presses()}
   <section bind:this={overlayElement}>
     {#if card}
-      <p><span>Reported as</span> <a href="https://github.com/{card.report.repository}/issues/{card.report.number}">{card.report.repository}#{card.report.number}</a></p>
+      <p>
+        <span>Reported as</span>
+        <a href="https://github.com/{card.report.repository}/issues/{card.report.number}">
+          {card.report.repository}#{card.report.number}
+        </a>
+      </p>
       {#if controller && isAsking}
         <ul style:top="{RESULTS_Y}px" aria-label="What it should say">
           {#each card.guessOptions as guess (guess)}
-            <li><button type="button" class="button" data-name="guess" onclick={() => submitGuess(guess)}>{toSingleLine(guess)}</button></li>
+            <li>
+              <button
+                type="button"
+                class="button"
+                data-name="guess"
+                onclick={() => submitGuess(guess)}
+              >
+                {toSingleLine(guess)}
+              </button>
+            </li>
           {/each}
         </ul>
       {/if}
@@ -78,57 +112,57 @@ async function submitGuess(guess: string) {
 {/snippet}
 
 <style>
-  section {
-    position: absolute;
-    inset: 0 0 auto;
-  }
-  p {
-    margin: 0;
-    font-size: 14px;
-    line-height: 18px;
-    color: var(--soft);
-  }
-  ul {
-    position: absolute;
-    inset: 0 0 auto;
-    display: flex;
-    gap: 10px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    flex: 1;
-    margin: 0;
-  }
-  li button {
-    width: 100%;
-    min-height: 72px;
-    font: 700 19px var(--mono);
-    white-space: pre;
-  }
-  .narrow {
+section {
+  position: absolute;
+  inset: 0 0 auto;
+}
+p {
+  margin: 0;
+  font-size: 14px;
+  line-height: 18px;
+  color: var(--soft);
+}
+ul {
+  position: absolute;
+  inset: 0 0 auto;
+  display: flex;
+  gap: 10px;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  flex: 1;
+  margin: 0;
+}
+li button {
+  width: 100%;
+  min-height: 72px;
+  font: 700 19px var(--mono);
+  white-space: pre;
+}
+.narrow {
+  display: none;
+}
+@container (max-width: 339px) {
+  p span {
     display: none;
   }
-  @container (max-width: 339px) {
-    p span {
-      display: none;
-    }
+}
+@container (max-width: 899px) {
+  .wide {
+    display: none;
   }
-  @container (max-width: 899px) {
-    .wide {
-      display: none;
-    }
-    .narrow {
-      display: inline;
-    }
-    ul {
-      flex-direction: column;
-      gap: 2px;
-    }
-    li button {
-      min-height: 44px;
-      font-size: 17px;
-    }
+  .narrow {
+    display: inline;
   }
+  ul {
+    flex-direction: column;
+    gap: 2px;
+  }
+  li button {
+    min-height: 44px;
+    font-size: 17px;
+  }
+}
 </style>

@@ -68,7 +68,9 @@ function openCounterexample({ guarantee, actions }: SearchSummary) {
       {#each summaries as result (result.guarantee)}
         <li class:bad={result.actions}>
           <span>{result.description}</span>
-          {#if result.actions}<button type="button" onclick={() => openCounterexample(result)}>Play it</button>{/if}
+          {#if result.actions}<button type="button" onclick={() => openCounterexample(result)}>
+              Play it
+            </button>{/if}
         </li>
       {/each}
     </ul>
@@ -77,25 +79,25 @@ function openCounterexample({ guarantee, actions }: SearchSummary) {
 </div>
 
 <style>
-  ul {
-    flex-basis: 100%;
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 2px 16px;
-    padding: 6px 0;
-    border-top: 1px solid var(--rule);
-  }
-  li span {
-    flex: 1 1 20em;
-  }
-  li.bad span {
-    color: var(--danger-ink);
-  }
+ul {
+  flex-basis: 100%;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 2px 16px;
+  padding: 6px 0;
+  border-top: 1px solid var(--rule);
+}
+li span {
+  flex: 1 1 20em;
+}
+li.bad span {
+  color: var(--danger-ink);
+}
 </style>

@@ -54,27 +54,54 @@ const pick = (copy: number, key: string) =>
   (picked = picked?.copy === copy && picked.key === key ? null : { copy, key });
 </script>
 
-<Stage height={HEADER_HEIGHT + TREE_HEIGHT + 52} slideHeight={treeBottom + 52} overlay={controller && presses}>
+<Stage
+  height={HEADER_HEIGHT + TREE_HEIGHT + 52}
+  slideHeight={treeBottom + 52}
+  overlay={controller && presses}
+>
   {#snippet picture()}
     {#each trees as { copy, tree, layout, rule } (copy)}
       {@const { name } = view.replicas[copy]!.author}
       <text class="lane" x="{layout.left}%" y="15">{name}’s copy</text>
       <Branches name={copy} {tree} {layout} />
       {@const lostValues = listLost(copy).map(({ value }) => value)}
-      <text class="small" class:lost={lostValues.length > 0} data-shared-id="rule {copy}" data-motion-phase="2" y={treeBottom + 14}>
-        {#each lostValues.length > 0 ? [`lost: ${lostValues.join(' ')}`] : rule as line, i (i)}<tspan x="{layout.left}%" dy={i === 0 ? 0 : 16}>{line}</tspan>{/each}
+      <text
+        class="small"
+        class:lost={lostValues.length > 0}
+        data-shared-id="rule {copy}"
+        data-motion-phase="2"
+        y={treeBottom + 14}
+      >
+        {#each lostValues.length > 0 ? [`lost: ${lostValues.join(' ')}`] : rule as line, i (i)}<tspan
+            x="{layout.left}%"
+            dy={i === 0 ? 0 : 16}
+          >
+            {line}
+          </tspan>{/each}
       </text>
     {/each}
   {/snippet}
   {#snippet panel()}
     <ul class="promises">
-      {#each view.guarantees as { label, holds } (label)}<li class:broken={!holds}>{holds ? '✓' : '✗'} {label}</li>{/each}
+      {#each view.guarantees as { label, holds } (label)}<li class:broken={!holds}>
+          {holds ? '✓' : '✗'}
+          {label}
+        </li>{/each}
     </ul>
     <p><strong>{view.status}</strong></p>
     <div class="choices" role="group" aria-label="Deleting a letter">
       <span>Deleting a letter:</span>
       {#each view.rules as { rule, name, isSelected: current } (rule)}
-        <button type="button" class="has-content" data-name="rule-{rule}" aria-pressed={current} disabled={!controller} onclick={() => !current && controller?.act({ type: 'rule', rule })}><span>{name}</span></button>
+        <button
+          type="button"
+          class="has-content"
+          data-name="rule-{rule}"
+          aria-pressed={current}
+          disabled={!controller}
+          onclick={() => !current && controller?.act({ type: 'rule', rule })}
+        >
+          <span>{name}</span>
+        </button>
       {/each}
     </div>
     {#if controller}
@@ -83,12 +110,31 @@ const pick = (copy: number, key: string) =>
           <section>
             <h3>{author.name}</h3>
             {#each undelivered as { key, isDeletion, value, isDeliverable, description, action } (`${key} ${isDeletion}`)}
-              <button type="button" data-name="deliver-{copy}-{key}" disabled={!isDeliverable} onclick={() => controller.act(action)}>Deliver {isDeletion ? `the deletion of ${value}` : value}<span class="visually-hidden">. {description}</span></button>
+              <button
+                type="button"
+                data-name="deliver-{copy}-{key}"
+                disabled={!isDeliverable}
+                onclick={() => controller.act(action)}
+              >
+                Deliver {isDeletion ? `the deletion of ${value}` : value}<span
+                  class="visually-hidden"
+                >
+                  . {description}
+                </span>
+              </button>
             {/each}
             {#each listEditOptions(currentFrame.state, copy, getPickedKey(copy)) as { action, text, description }, i (description)}
-              <button type="button" data-name="offer-{copy}-{i}" onclick={() => controller.act(action)}>{text}<span class="visually-hidden">. {description}</span></button>
+              <button
+                type="button"
+                data-name="offer-{copy}-{i}"
+                onclick={() => controller.act(action)}
+              >
+                {text}<span class="visually-hidden">. {description}</span>
+              </button>
             {/each}
-            {#if getPickedKey(copy) === null}<span class="soft">or press a letter of the tree</span>{/if}
+            {#if getPickedKey(copy) === null}<span class="soft">
+                or press a letter of the tree
+              </span>{/if}
           </section>
         {/each}
       </div>
@@ -111,42 +157,42 @@ const pick = (copy: number, key: string) =>
 {/snippet}
 
 <style>
-  .lost,
-  .broken {
-    font-weight: 700;
-    fill: var(--danger-ink);
-    color: var(--danger-ink);
-  }
-  .promises {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 2px 24px;
-    margin: 0 0 6px;
-    padding: 0;
-    list-style: none;
-  }
-  .choices,
-  section {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px;
-  }
-  [aria-pressed='true'] {
-    border-color: var(--accent);
-    background: var(--accent-wash);
-  }
-  .copies {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 280px), 1fr));
-    gap: 10px 30px;
-    margin-top: 12px;
-  }
-  h3 {
-    flex-basis: 100%;
-    margin: 0;
-  }
-  .soft {
-    color: var(--soft);
-  }
+.lost,
+.broken {
+  font-weight: 700;
+  fill: var(--danger-ink);
+  color: var(--danger-ink);
+}
+.promises {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 2px 24px;
+  margin: 0 0 6px;
+  padding: 0;
+  list-style: none;
+}
+.choices,
+section {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px;
+}
+[aria-pressed='true'] {
+  border-color: var(--accent);
+  background: var(--accent-wash);
+}
+.copies {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 280px), 1fr));
+  gap: 10px 30px;
+  margin-top: 12px;
+}
+h3 {
+  flex-basis: 100%;
+  margin: 0;
+}
+.soft {
+  color: var(--soft);
+}
 </style>

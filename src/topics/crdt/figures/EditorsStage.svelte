@@ -35,7 +35,15 @@ const MAX_LINES = 8;
     <!-- Static fallback, which the editors cover. -->
     {#each current.config.authors as name, i (name)}
       <text class="strong" x="{i * 51}%" y="24">{name}</text>
-      <ListCard name={i} lines={listLines(current, algorithm, i, MAX_LINES)} x={i * 51} width={49} y={HEADER_HEIGHT} height={HEIGHT - HEADER_HEIGHT} clip />
+      <ListCard
+        name={i}
+        lines={listLines(current, algorithm, i, MAX_LINES)}
+        x={i * 51}
+        width={49}
+        y={HEADER_HEIGHT}
+        height={HEIGHT - HEADER_HEIGHT}
+        clip
+      />
     {/each}
   {/snippet}
 </Stage>
@@ -46,32 +54,34 @@ const MAX_LINES = 8;
 
 {#snippet desk()}
   <section class="over">
-    <div class="desk"><EditorPair state={current} {algorithm} controller={controller!} {sharing} /></div>
+    <div class="desk">
+      <EditorPair state={current} {algorithm} controller={controller!} {sharing} />
+    </div>
     <OtherAlgorithms state={current} {algorithm} onchoose={(other) => (algorithm = other)} />
   </section>
 {/snippet}
 
 <style>
+.over {
+  position: absolute;
+  inset: 0;
+  padding-bottom: 8px;
+  display: grid;
+  grid-template-columns: 1fr 250px;
+  gap: 20px;
+  background: var(--board);
+}
+.desk {
+  min-height: 0;
+}
+/* Hide the results while the figure's opening question is displayed. */
+:global(.inviting) .over > :global(.others) {
+  visibility: hidden;
+}
+@container (max-width: 700px) {
   .over {
-    position: absolute;
-    inset: 0;
-    padding-bottom: 8px;
-    display: grid;
-    grid-template-columns: 1fr 250px;
-    gap: 20px;
-    background: var(--board);
+    grid-template: 1fr 62px / 1fr;
+    gap: 8px;
   }
-  .desk {
-    min-height: 0;
-  }
-  /* Hide the results while the figure's opening question is displayed. */
-  :global(.inviting) .over > :global(.others) {
-    visibility: hidden;
-  }
-  @container (max-width: 700px) {
-    .over {
-      grid-template: 1fr 62px / 1fr;
-      gap: 8px;
-    }
-  }
+}
 </style>

@@ -48,29 +48,61 @@ const rows = $derived(
     {#if hasReceived}
       {#each current.config.authors as name, i (name)}
         {@const x = isSynced ? 40 + i * 20 : 25 + i * 50}
-        <SharedElement name="phone {i}" x="{x}%" y={HEAD_Y}><Machine width={44} isHeadOnly gaze={[0, 1]} /></SharedElement>
-        <SharedElement name="name {i}" x="{x}%" y={HEAD_Y + 5}><text class="label name" x={i === 0 ? -44 : 44}>{name}</text></SharedElement>
+        <SharedElement name="phone {i}" x="{x}%" y={HEAD_Y}>
+          <Machine width={44} isHeadOnly gaze={[0, 1]} />
+        </SharedElement>
+        <SharedElement name="name {i}" x="{x}%" y={HEAD_Y + 5}>
+          <text class="label name" x={i === 0 ? -44 : 44}>{name}</text>
+        </SharedElement>
         {#if !isSynced}
           {@const isReceiver = i === current.focusedAuthor}
-          <ListCard name={isReceiver ? 'line' : 'unsent'} from="line" lines={lists[i]!} x={x - OWN_CARD_WIDTH / 2} width={OWN_CARD_WIDTH} y={CARD_Y} height={getCardHeight(lists[i]!)} />
+          <ListCard
+            name={isReceiver ? 'line' : 'unsent'}
+            from="line"
+            lines={lists[i]!}
+            x={x - OWN_CARD_WIDTH / 2}
+            width={OWN_CARD_WIDTH}
+            y={CARD_Y}
+            height={getCardHeight(lists[i]!)}
+          />
         {/if}
       {/each}
       {#if isSynced}
-        <ListCard name="line" lines={lists[0]!} x={50 - SHARED_CARD_WIDTH / 2} width={SHARED_CARD_WIDTH} y={CARD_Y} height={getCardHeight(lists[0]!)} />
+        <ListCard
+          name="line"
+          lines={lists[0]!}
+          x={50 - SHARED_CARD_WIDTH / 2}
+          width={SHARED_CARD_WIDTH}
+          y={CARD_Y}
+          height={getCardHeight(lists[0]!)}
+        />
       {/if}
     {:else}
       <line class="rail" x1="0" x2="100%" y1={GROUND_Y} y2={GROUND_Y} />
       <line class="wire" x1="25%" x2="75%" y1="94" y2="94" />
-      {#if !connected}<SharedElement name="cross" x="50%" y={94}><path class="cross" d="M-9 -9L9 9M9 -9L-9 9" /></SharedElement>{/if}
+      {#if !connected}<SharedElement name="cross" x="50%" y={94}>
+          <path class="cross" d="M-9 -9L9 9M9 -9L-9 9" />
+        </SharedElement>{/if}
       {#each current.config.authors as name, i (name)}
         {@const x = 25 + i * 50}
-        <SharedElement name="phone {i}" x="{x}%" y={GROUND_Y - 107}><Machine width={PHONE_WIDTH} gaze={[i === 0 ? 0.8 : -0.8, 0]} /></SharedElement>
+        <SharedElement name="phone {i}" x="{x}%" y={GROUND_Y - 107}>
+          <Machine width={PHONE_WIDTH} gaze={[i === 0 ? 0.8 : -0.8, 0]} />
+        </SharedElement>
         <svg x="{x}%" overflow="visible">
           <svg x={-PHONE_WIDTH / 2 + 6} width={PHONE_WIDTH - 12} height={HEIGHT} overflow="visible">
-            <ListCard name="line" lines={lists[i]!} x={0} width={100} y={GROUND_Y - getHeight(3) - 8} height={getHeight(3)} />
+            <ListCard
+              name="line"
+              lines={lists[i]!}
+              x={0}
+              width={100}
+              y={GROUND_Y - getHeight(3) - 8}
+              height={getHeight(3)}
+            />
           </svg>
         </svg>
-        <SharedElement name="name {i}" x="{x}%" y={GROUND_Y + 19}><text class="label name">{i === 0 && !connected ? `${name}, in a tunnel` : name}</text></SharedElement>
+        <SharedElement name="name {i}" x="{x}%" y={GROUND_Y + 19}>
+          <text class="label name">{i === 0 && !connected ? `${name}, in a tunnel` : name}</text>
+        </SharedElement>
       {/each}
     {/if}
   {/snippet}
@@ -79,7 +111,9 @@ const rows = $derived(
       <h3>All five algorithms</h3>
       <table>
         <tbody>
-          {#each rows as { title, list } (title)}<tr><th scope="row">{title}</th><td>{list.join(', ')}</td></tr>{/each}
+          {#each rows as { title, list } (title)}<tr>
+              <th scope="row">{title}</th><td>{list.join(', ')}</td>
+            </tr>{/each}
         </tbody>
       </table>
     {/if}
@@ -87,25 +121,25 @@ const rows = $derived(
 </Stage>
 
 <style>
-  .inside {
-    fill: var(--well);
-  }
-  .arch {
-    fill: none;
-    stroke: var(--wall);
-    stroke-width: 12;
-  }
-  .rail {
-    stroke: var(--wall);
-    stroke-width: 3;
-  }
-  .cross {
-    stroke: var(--danger);
-    stroke-width: 5;
-    stroke-linecap: round;
-  }
-  .name {
-    text-anchor: middle;
-    font-weight: 700;
-  }
+.inside {
+  fill: var(--well);
+}
+.arch {
+  fill: none;
+  stroke: var(--wall);
+  stroke-width: 12;
+}
+.rail {
+  stroke: var(--wall);
+  stroke-width: 3;
+}
+.cross {
+  stroke: var(--danger);
+  stroke-width: 5;
+  stroke-linecap: round;
+}
+.name {
+  text-anchor: middle;
+  font-weight: 700;
+}
 </style>

@@ -68,32 +68,31 @@ function onkeydown(event: KeyboardEvent) {
   autocomplete="off"
   {oninput}
   oncompositionend={oninput}
-  {onkeydown}
-></textarea>
+  {onkeydown}></textarea>
 
 <style>
+textarea {
+  box-sizing: border-box;
+  width: 100%;
+  height: 100%;
+  margin: 0;
+  padding: 12px 16px;
+  border: 0;
+  border-radius: 7px;
+  background: var(--card);
+  color: var(--ink);
+  caret-color: var(--accent);
+  font-family: var(--mono);
+  font-size: 14px;
+  line-height: 21px;
+  resize: none;
+}
+textarea:focus {
+  outline: 2px solid var(--accent);
+}
+@media print {
   textarea {
-    box-sizing: border-box;
-    width: 100%;
-    height: 100%;
-    margin: 0;
-    padding: 12px 16px;
-    border: 0;
-    border-radius: 7px;
-    background: var(--card);
-    color: var(--ink);
-    caret-color: var(--accent);
-    font-family: var(--mono);
-    font-size: 14px;
-    line-height: 21px;
-    resize: none;
+    display: none;
   }
-  textarea:focus {
-    outline: 2px solid var(--accent);
-  }
-  @media print {
-    textarea {
-      display: none;
-    }
-  }
+}
 </style>

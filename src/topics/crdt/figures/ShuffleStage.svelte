@@ -64,13 +64,26 @@ function merge({ currentTarget }: Event): void {
         {@const layout = getLayout(column, 61, fitRowHeight(162, tree.rows.length))}
         <text class="strong centred" x="{CENTRES[column]}%" y="14">{algorithm.title}</text>
         {#each letters as { key, value, author }, i (key)}
-          <SharedElement name="text {algorithm.id} {key}" from="causal-tree {key}" x="{CENTRES[column]}%" y={38}>
-            <g transform="translate({(i - (letters.length - 1) / 2) * RESULT_PITCH})"><Letter text={value} {author} height={26} /></g>
+          <SharedElement
+            name="text {algorithm.id} {key}"
+            from="causal-tree {key}"
+            x="{CENTRES[column]}%"
+            y={38}
+          >
+            <g transform="translate({(i - (letters.length - 1) / 2) * RESULT_PITCH})">
+              <Letter text={value} {author} height={26} />
+            </g>
           </SharedElement>
         {/each}
         <Branches name={algorithm.id} {tree} {layout} />
         {#if column === 0}{@render timestamps(tree, layout)}{/if}
-        {#each tally as line, i (i)}<text class="small centred" x="{CENTRES[column]}%" y={HEIGHT - 36 + i * 16}>{line}</text>{/each}
+        {#each tally as line, i (i)}<text
+            class="small centred"
+            x="{CENTRES[column]}%"
+            y={HEIGHT - 36 + i * 16}
+          >
+            {line}
+          </text>{/each}
       {/each}
     {:else}
       {#each listOfflineTrees(current) as tree, author (author)}
@@ -79,7 +92,9 @@ function merge({ currentTarget }: Event): void {
           <g transform="translate(-22)"><Machine width={30} isHeadOnly gaze={[0, 1]} /></g>
           <text class="strong" y="6">{AUTHORS[author]}</text>
         </SharedElement>
-        <text class="small" x="{getNodeX(layout, 0, tree)}%" dx="10" y={getRowY(layout, -1) + 4}>start</text>
+        <text class="small" x="{getNodeX(layout, 0, tree)}%" dx="10" y={getRowY(layout, -1) + 4}>
+          start
+        </text>
         <Branches name="causal-tree" {tree} {layout} />
         {@render timestamps(tree, layout)}
       {/each}
@@ -89,8 +104,22 @@ function merge({ currentTarget }: Event): void {
             {#if isDown}
               <Letter text={value} {author} height={KEY_SIZE - 4} />
             {:else}
-              <rect class="key-side" x={-KEY_SIZE / 2} y={-KEY_SIZE / 2 + 4} width={KEY_SIZE} height={KEY_SIZE} rx="6" />
-              <rect class="key-top" x={-KEY_SIZE / 2} y={-KEY_SIZE / 2} width={KEY_SIZE} height={KEY_SIZE} rx="6" />
+              <rect
+                class="key-side"
+                x={-KEY_SIZE / 2}
+                y={-KEY_SIZE / 2 + 4}
+                width={KEY_SIZE}
+                height={KEY_SIZE}
+                rx="6"
+              />
+              <rect
+                class="key-top"
+                x={-KEY_SIZE / 2}
+                y={-KEY_SIZE / 2}
+                width={KEY_SIZE}
+                height={KEY_SIZE}
+                rx="6"
+              />
               <text class="key centred" y="9">{value}</text>
             {/if}
           </g>
@@ -107,34 +136,43 @@ function merge({ currentTarget }: Event): void {
         type="button"
         data-name="key-{action.author}-{action.letter}"
         aria-label={shuffleEngine.describe(current, action)}
-        style="left: calc({CENTRES[action.author]}% + {offset - KEY_PITCH / 2}px); top: {KEY_Y - KEY_PITCH / 2}px; width: {KEY_PITCH}px; height: {KEY_PITCH + 2}px"
+        style="left: calc({CENTRES[action.author]}% + {offset - KEY_PITCH / 2}px); top: {KEY_Y -
+          KEY_PITCH / 2}px; width: {KEY_PITCH}px; height: {KEY_PITCH + 2}px"
         onclick={() => controller?.act(action)}
       ></button>
     {/each}
   </div>
-  <button type="button" class="button merge" class:main={canMerge} data-name="merge" onclick={merge}>Merge them</button>
+  <button
+    type="button"
+    class="button merge"
+    class:main={canMerge}
+    data-name="merge"
+    onclick={merge}
+  >
+    Merge them
+  </button>
 {/snippet}
 
 <style>
-  .centred {
-    text-anchor: middle;
-  }
-  .key-side {
-    fill: var(--accent);
-  }
-  .key-top {
-    fill: var(--card);
-    stroke: var(--accent);
-    stroke-width: 1.5;
-  }
-  .key {
-    font: 700 28px var(--mono);
-    fill: var(--accent);
-  }
-  .merge {
-    position: absolute;
-    inset: auto 0 4px;
-    width: 170px;
-    margin-inline: auto;
-  }
+.centred {
+  text-anchor: middle;
+}
+.key-side {
+  fill: var(--accent);
+}
+.key-top {
+  fill: var(--card);
+  stroke: var(--accent);
+  stroke-width: 1.5;
+}
+.key {
+  font: 700 28px var(--mono);
+  fill: var(--accent);
+}
+.merge {
+  position: absolute;
+  inset: auto 0 4px;
+  width: 170px;
+  margin-inline: auto;
+}
 </style>

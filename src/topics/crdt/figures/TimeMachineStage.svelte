@@ -49,19 +49,55 @@ const panes = $derived([
 
 {#snippet pane(which: number, name: string, lane: string)}
   {#if which === 0}
-    <svg x="0" y={TOP + 14} overflow="visible"><TextBlock name="{name} text" text={view.otText} isLeftAligned /></svg>
-    {#if view.transform}<TransformSteps {name} view={view.transform} top={TOP + 34} maxHeight={CONTENT_HEIGHT - 34} />{/if}
+    <svg x="0" y={TOP + 14} overflow="visible">
+      <TextBlock name="{name} text" text={view.otText} isLeftAligned />
+    </svg>
+    {#if view.transform}<TransformSteps
+        {name}
+        view={view.transform}
+        top={TOP + 34}
+        maxHeight={CONTENT_HEIGHT - 34}
+      />{/if}
   {:else if which === 1}
-    <RunTree {name} runs={view.crdtRuns} from={lane} top={TOP} maxHeight={CONTENT_HEIGHT} {baseHeight} getLetterX={(letter) => getLetterX(letter, view.baseElements.length)}>
+    <RunTree
+      {name}
+      runs={view.crdtRuns}
+      from={lane}
+      top={TOP}
+      maxHeight={CONTENT_HEIGHT}
+      {baseHeight}
+      getLetterX={(letter) => getLetterX(letter, view.baseElements.length)}
+    >
       {#snippet base(top)}<Letters {name} letters={view.baseElements} {top} />{/snippet}
     </RunTree>
   {:else}
-    {#if view.walkerRuns}<rect class="fork" x="-8" y={TOP - 4} height={CONTENT_HEIGHT + 4} rx="6" />{/if}
-    <RunTree {name} runs={view.walkerRuns ?? []} from={lane} top={TOP} maxHeight={CONTENT_HEIGHT} baseHeight={32} getLetterX={(letter) => getBlockLetterX(view.isBaseTextComplete ? letter : 0)}>
-      {#snippet base(top)}<svg x="0" y={top + 15} overflow="visible"><TextBlock name="{name} piece" text={view.walkerText} isLeftAligned /></svg>{/snippet}
+    {#if view.walkerRuns}<rect
+        class="fork"
+        x="-8"
+        y={TOP - 4}
+        height={CONTENT_HEIGHT + 4}
+        rx="6"
+      />{/if}
+    <RunTree
+      {name}
+      runs={view.walkerRuns ?? []}
+      from={lane}
+      top={TOP}
+      maxHeight={CONTENT_HEIGHT}
+      baseHeight={32}
+      getLetterX={(letter) => getBlockLetterX(view.isBaseTextComplete ? letter : 0)}
+    >
+      {#snippet base(top)}<svg x="0" y={top + 15} overflow="visible">
+          <TextBlock name="{name} piece" text={view.walkerText} isLeftAligned />
+        </svg>{/snippet}
     </RunTree>
   {/if}
-  {#each paneCaptions[which]! as line, i (i)}<text class="description detail" y={TOP + CONTENT_HEIGHT + 16 + i * 18}>{line}</text>{/each}
+  {#each paneCaptions[which]! as line, i (i)}<text
+      class="description detail"
+      y={TOP + CONTENT_HEIGHT + 16 + i * 18}
+    >
+      {line}
+    </text>{/each}
 {/snippet}
 
 <!-- A slide has no tabs, so its three panes stand side by side below the graph. -->
@@ -91,7 +127,12 @@ const panes = $derived([
       </svg>
       {#each panes as { id, title, method, storage }, i (id)}
         <rect class="card" x="{PANE_LEFTS[i]}%" width="{PANE_WIDTH}%" height={HEIGHT} rx="4" />
-        <svg x="{PANE_LEFTS[i]! + 1.6}%" width="{PANE_WIDTH - 3.2}%" height={HEIGHT} overflow="visible">
+        <svg
+          x="{PANE_LEFTS[i]! + 1.6}%"
+          width="{PANE_WIDTH - 3.2}%"
+          height={HEIGHT}
+          overflow="visible"
+        >
           <text class="title" y="27">{title}</text>
           <text class="label detail" y="48">{method}</text>
           {@render pane(i, id, 'lane')}
@@ -118,76 +159,83 @@ const panes = $derived([
 {#snippet tabs()}
   <section class="tabs" aria-label="Three ways to merge">
     {#each panes as { id, title }, i (id)}
-      <button type="button" aria-pressed={i === selectedPane} data-name="pane-{id}" onclick={() => (selectedPane = i)}>{title}</button>
+      <button
+        type="button"
+        aria-pressed={i === selectedPane}
+        data-name="pane-{id}"
+        onclick={() => (selectedPane = i)}
+      >
+        {title}
+      </button>
     {/each}
   </section>
 {/snippet}
 
 <style>
-  .title {
-    font: 800 19px var(--display);
-    letter-spacing: -0.02em;
-  }
-  .card {
-    fill: var(--card);
-  }
-  .keeps {
-    font-weight: 700;
-  }
-  .description {
-    font-size: 14px;
-  }
-  .fork {
-    width: calc(100% + 16px);
-    fill: none;
-    stroke: var(--active-line);
-    stroke-width: 2;
-    stroke-dasharray: 5 4;
-  }
-  .narrow,
-  .slide,
-  .tabs {
+.title {
+  font: 800 19px var(--display);
+  letter-spacing: -0.02em;
+}
+.card {
+  fill: var(--card);
+}
+.keeps {
+  font-weight: 700;
+}
+.description {
+  font-size: 14px;
+}
+.fork {
+  width: calc(100% + 16px);
+  fill: none;
+  stroke: var(--active-line);
+  stroke-width: 2;
+  stroke-dasharray: 5 4;
+}
+.narrow,
+.slide,
+.tabs {
+  display: none;
+}
+@container (max-width: 879px) {
+  .wide {
     display: none;
   }
-  @container (max-width: 879px) {
-    .wide {
-      display: none;
-    }
-    .narrow {
-      display: inline;
-    }
-    .tabs {
-      position: absolute;
-      top: 66px;
-      left: 0;
-      right: 0;
-      display: grid;
-      grid-template-columns: repeat(3, 1fr);
-      gap: 6px;
-    }
-    button {
-      height: 46px;
-      border: 0;
-      border-radius: 4px 4px 0 0;
-      background: var(--well);
-      color: var(--ink);
-      font-weight: 650;
-      cursor: pointer;
-    }
-    [aria-pressed="true"] {
-      background: var(--card);
-      box-shadow: inset 0 3px var(--accent);
-    }
+  .narrow {
+    display: inline;
   }
-  @container (min-width: 560px) {
-    :global([data-min-font] .sheet):has(.slide) {
-      height: 366px !important;
-    }
-    :global([data-min-font]) .slide {
-      display: inline;
-    }
-    :global([data-min-font]) .slide ~ g {
-      display: none;
-    }
+  .tabs {
+    position: absolute;
+    top: 66px;
+    left: 0;
+    right: 0;
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
+    gap: 6px;
   }
+  button {
+    height: 46px;
+    border: 0;
+    border-radius: 4px 4px 0 0;
+    background: var(--well);
+    color: var(--ink);
+    font-weight: 650;
+    cursor: pointer;
+  }
+  [aria-pressed='true'] {
+    background: var(--card);
+    box-shadow: inset 0 3px var(--accent);
+  }
+}
+@container (min-width: 560px) {
+  :global([data-min-font] .sheet):has(.slide) {
+    height: 366px !important;
+  }
+  :global([data-min-font]) .slide {
+    display: inline;
+  }
+  :global([data-min-font]) .slide ~ g {
+    display: none;
+  }
+}
 </style>

@@ -60,7 +60,14 @@ const id = $props.id();
     <text class="small" y={PAGE_HEIGHT + 14}>letters, and with tombstones (dashed)</text>
   {/snippet}
   {#snippet panel()}
-    <p><strong>{recording.name}.</strong> {isAtEnd ? 'This is the end: type on.' : recording.agentCount > 1 ? `Author ${snapshot.agent + 1} of ${recording.agentCount} writes.` : ''}</p>
+    <p>
+      <strong>{recording.name}.</strong>
+      {isAtEnd
+        ? 'This is the end: type on.'
+        : recording.agentCount > 1
+          ? `Author ${snapshot.agent + 1} of ${recording.agentCount} writes.`
+          : ''}
+    </p>
     <Facts {facts} />
   {/snippet}
 </Stage>
@@ -81,63 +88,63 @@ const id = $props.id();
 {/snippet}
 
 <style>
-  .page {
-    position: absolute;
-    inset: 0 0 auto;
-    overflow: hidden;
-    border-radius: 6px;
-    background: var(--card);
-  }
-  p {
-    overflow-wrap: anywhere;
-  }
-  .window {
-    height: 9lh;
-    margin: 12px 16px;
-    overflow: hidden;
-    font: 14px/21px var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  /* A hidden copy of the text before the caret overflows upwards, which keeps the caret in view. */
-  .anchor {
-    display: flex;
-    flex-direction: column;
-    justify-content: flex-end;
-    max-height: 8lh;
-  }
-  [data-before] {
-    position: relative;
-  }
-  [data-before]::before {
-    content: attr(data-before);
-    visibility: hidden;
-  }
-  .window p {
-    position: absolute;
-    inset: 0 0 auto;
-    margin: 0;
-    font: inherit;
-  }
-  i {
-    display: inline-block;
-    width: 3px;
-    height: 17px;
-    margin: 0 -1px -3px;
-    background: var(--active-line);
-  }
-  .curve,
-  .now {
-    fill: none;
-    stroke: var(--a);
-    stroke-width: 2;
-    vector-effect: non-scaling-stroke;
-  }
-  .kept {
-    stroke: var(--edge);
-    stroke-dasharray: 4 3;
-  }
-  .now {
-    stroke: var(--accent);
-  }
+.page {
+  position: absolute;
+  inset: 0 0 auto;
+  overflow: hidden;
+  border-radius: 6px;
+  background: var(--card);
+}
+p {
+  overflow-wrap: anywhere;
+}
+.window {
+  height: 9lh;
+  margin: 12px 16px;
+  overflow: hidden;
+  font: 14px/21px var(--mono);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+/* A hidden copy of the text before the caret overflows upwards, which keeps the caret in view. */
+.anchor {
+  display: flex;
+  flex-direction: column;
+  justify-content: flex-end;
+  max-height: 8lh;
+}
+[data-before] {
+  position: relative;
+}
+[data-before]::before {
+  content: attr(data-before);
+  visibility: hidden;
+}
+.window p {
+  position: absolute;
+  inset: 0 0 auto;
+  margin: 0;
+  font: inherit;
+}
+i {
+  display: inline-block;
+  width: 3px;
+  height: 17px;
+  margin: 0 -1px -3px;
+  background: var(--active-line);
+}
+.curve,
+.now {
+  fill: none;
+  stroke: var(--a);
+  stroke-width: 2;
+  vector-effect: non-scaling-stroke;
+}
+.kept {
+  stroke: var(--edge);
+  stroke-dasharray: 4 3;
+}
+.now {
+  stroke: var(--accent);
+}
 </style>

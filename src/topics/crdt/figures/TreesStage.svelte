@@ -52,15 +52,22 @@ const trees = $derived(
 const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(current) : []);
 </script>
 
-<Stage height={HEADER_HEIGHT + TREE_HEIGHT + 18} slideHeight={treeBottom + 18} overlay={controller && presses}>
+<Stage
+  height={HEADER_HEIGHT + TREE_HEIGHT + 18}
+  slideHeight={treeBottom + 18}
+  overlay={controller && presses}
+>
   {#snippet picture()}
     {#each trees as { algorithm, view, tree, layout } (algorithm)}
       <text class="title" x="{layout.left}%" y="16">{view.captions.title}</text>
-      <text class="small description" x="{layout.left}%" y="36">{view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}</text>
+      <text class="small description" x="{layout.left}%" y="36">
+        {view.ruleVariants[0]?.join(' ') || view.captions.rule[0]}
+      </text>
       <Branches name={algorithm} {tree} {layout} />
       {#if view.interleaving}
         <text class="label" x="{layout.left}%" y={treeBottom + 14}>
-          <tspan class="count">{view.interleaving.switches}</tspan> {view.interleaving.switches === 1 ? 'change' : 'changes'} of author
+          <tspan class="count">{view.interleaving.switches}</tspan>
+          {view.interleaving.switches === 1 ? 'change' : 'changes'} of author
         </text>
       {/if}
     {/each}
@@ -69,7 +76,9 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
     {#if current.config.detail === 'steps'}
       <ol class="steps">
         {#each mergeSteps as { heading, description, status }, i (i)}
-          <li class={status.replace(' ', '-')}><b>{heading}</b>{#if status !== 'to come'}. {description}{/if}</li>
+          <li class={status.replace(' ', '-')}>
+            <b>{heading}</b>{#if status !== 'to come'}. {description}{/if}
+          </li>
         {:else}
           <li class="to-come">Step on: the rules appear here as each letter is merged.</li>
         {/each}
@@ -87,7 +96,14 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
             <td>{getText(getReplica(current, i, current.focusedAuthor).doc)}</td>
             <td class="show">
               {#if controller && !sides.includes(i)}
-                <button type="button" data-name="show-{i}" aria-label="Show its tree: {title}" onclick={() => (rightAlgorithm = i)}>Show its tree</button>
+                <button
+                  type="button"
+                  data-name="show-{i}"
+                  aria-label="Show its tree: {title}"
+                  onclick={() => (rightAlgorithm = i)}
+                >
+                  Show its tree
+                </button>
               {/if}
             </td>
           </tr>
@@ -99,47 +115,54 @@ const mergeSteps = $derived(current.config.detail === 'steps' ? listStepLines(cu
 
 {#snippet presses()}
   {#each trees as { algorithm, view, tree, layout } (algorithm)}
-    <Leaves name={algorithm} label={view.captions.title} {tree} {layout} {highlightedKeys} onhighlight={(keys) => (highlightedKeys = keys)} />
+    <Leaves
+      name={algorithm}
+      label={view.captions.title}
+      {tree}
+      {layout}
+      {highlightedKeys}
+      onhighlight={(keys) => (highlightedKeys = keys)}
+    />
   {/each}
 {/snippet}
 
 <style>
+.title {
+  font: 800 18px var(--display);
+  letter-spacing: -0.02em;
+}
+.count {
+  font-weight: 700;
+}
+.desk {
+  height: 190px;
+}
+.steps {
+  min-height: 150px;
+  margin: 0 0 10px;
+  padding-left: 22px;
+}
+.now {
+  background: var(--active-wash);
+}
+.to-come {
+  color: var(--soft);
+}
+td {
+  font: 650 16px var(--mono);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.show {
+  font: inherit;
+  text-align: right;
+}
+@container (max-width: 759px) {
+  .description {
+    display: none;
+  }
   .title {
-    font: 800 18px var(--display);
-    letter-spacing: -0.02em;
+    font-size: 16px;
   }
-  .count {
-    font-weight: 700;
-  }
-  .desk {
-    height: 190px;
-  }
-  .steps {
-    min-height: 150px;
-    margin: 0 0 10px;
-    padding-left: 22px;
-  }
-  .now {
-    background: var(--active-wash);
-  }
-  .to-come {
-    color: var(--soft);
-  }
-  td {
-    font: 650 16px var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .show {
-    font: inherit;
-    text-align: right;
-  }
-  @container (max-width: 759px) {
-    .description {
-      display: none;
-    }
-    .title {
-      font-size: 16px;
-    }
-  }
+}
 </style>

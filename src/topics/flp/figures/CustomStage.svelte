@@ -106,21 +106,48 @@ function startSearch(limit: number) {
 
 <div class="own">
   <div class="left">
-    <CodeEditor label="One machine’s step, as JavaScript" tokenPattern={JAVASCRIPT_TOKENS} {text} activeLines={text === current.text ? current.activeLines : []} errorLine={currentError?.line ?? null} editable={controller !== undefined} oninput={edit} />
+    <CodeEditor
+      label="One machine’s step, as JavaScript"
+      tokenPattern={JAVASCRIPT_TOKENS}
+      {text}
+      activeLines={text === current.text ? current.activeLines : []}
+      errorLine={currentError?.line ?? null}
+      editable={controller !== undefined}
+      oninput={edit}
+    />
     {#if controller}
       <div class="row">
-        <button type="button" class="beat" data-name="beat" disabled={job.busy} onclick={searchCounterexample}>Beat it</button>
+        <button
+          type="button"
+          class="beat"
+          data-name="beat"
+          disabled={job.busy}
+          onclick={searchCounterexample}
+        >
+          Beat it
+        </button>
         {#if job.busy}
           <span role="status">{describeProgress(job.progress)}</span>
-          <button type="button" class="more" data-name="stop-search" onclick={() => job.cancel()}>Stop</button>
+          <button type="button" class="more" data-name="stop-search" onclick={() => job.cancel()}>
+            Stop
+          </button>
         {:else if currentError}
           <span class="fault" role="alert">{currentError.message}</span>
         {:else if job.error && !(job.error instanceof Cancelled)}
           <span class="fault" role="alert">{job.error.message}</span>
         {:else if ownText !== null && ownText !== text}
-          <button type="button" class="more" data-name="restore" onclick={() => edit(ownText!)}>Back to your text</button>
+          <button type="button" class="more" data-name="restore" onclick={() => edit(ownText!)}>
+            Back to your text
+          </button>
         {:else if nextLimit}
-          <button type="button" class="more" data-name="look-further" onclick={() => startSearch(nextLimit)}>Look further</button>
+          <button
+            type="button"
+            class="more"
+            data-name="look-further"
+            onclick={() => startSearch(nextLimit)}
+          >
+            Look further
+          </button>
           <span class="hint">up to {formatInteger(nextLimit)} positions</span>
         {:else}
           <span class="hint">It runs in this page, and nothing is sent.</span>
@@ -141,17 +168,33 @@ function startSearch(limit: number) {
                 <rect class="empty" x="-22" y="-12" width="44" height="24" rx="4" />
               {:else}
                 <g data-shared-id="decision {p}" data-motion-phase="2">
-                  <rect class={output === 0 ? 'zero' : 'one'} x="-22" y="-12" width="44" height="24" rx={output === 0 ? 12 : 3} />
-                  <text class={output === 0 ? 'zero' : 'one'} y="6" text-anchor="middle">{output}</text>
+                  <rect
+                    class={output === 0 ? 'zero' : 'one'}
+                    x="-22"
+                    y="-12"
+                    width="44"
+                    height="24"
+                    rx={output === 0 ? 12 : 3}
+                  />
+                  <text class={output === 0 ? 'zero' : 'one'} y="6" text-anchor="middle">
+                    {output}
+                  </text>
                 </g>
               {/if}
             </Machine>
             <text class="lane" data-shared-id="machine {p}" y="80" text-anchor="middle">p{p}</text>
-            <text class="small" y="98" text-anchor="middle">{isStale ? '' : stopped ? 'silent' : input === null ? '' : `has ${input}`}</text>
+            <text class="small" y="98" text-anchor="middle">
+              {isStale ? '' : stopped ? 'silent' : input === null ? '' : `has ${input}`}
+            </text>
           </svg>
         {/each}
         {#each isStale ? [] : layOutPackets(current) as { id, from, text, direction, gap, row } (id)}
-          <SharedElement name="packet {id}" from="machine {from}" x="{getXPercent(gap + 0.5)}%" y={16 + row * 30}>
+          <SharedElement
+            name="packet {id}"
+            from="machine {from}"
+            x="{getXPercent(gap + 0.5)}%"
+            y={16 + row * 30}
+          >
             <Packet {text} width={46} height={26} {direction} />
           </SharedElement>
         {/each}
@@ -161,181 +204,181 @@ function startSearch(limit: number) {
 </div>
 
 <style>
+.own {
+  display: grid;
+  grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
+  gap: 8px 30px;
+}
+.left {
+  display: grid;
+  grid-template-rows: 280px auto;
+  gap: 8px;
+}
+/* The player's caption describes the run of the previous source. */
+:global(.figure:has(.stale-run) .caption :is(.words, [aria-live])) {
+  visibility: hidden;
+}
+.more {
+  flex: none;
+  min-height: 44px;
+  min-width: 44px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: 600 15px var(--sans);
+  text-decoration: underline;
+  cursor: pointer;
+}
+.stale-run :global(.picture) {
+  opacity: 0.35;
+}
+.row {
+  min-height: 44px;
+  display: flex;
+  align-items: center;
+  gap: 14px;
+  font-size: 14px;
+  line-height: 1.3;
+}
+.beat {
+  flex: none;
+  min-height: 44px;
+  padding: 0 20px;
+  border: 0;
+  border-radius: 6px;
+  background: var(--danger);
+  color: var(--on-danger);
+  font: 700 17px var(--sans);
+  cursor: pointer;
+}
+.beat:disabled {
+  opacity: 0.6;
+}
+:global(.inviting) .row {
+  visibility: hidden;
+}
+.hint {
+  color: var(--soft);
+}
+.fault {
+  color: var(--danger-ink);
+  font-weight: 600;
+}
+.verdict {
+  min-height: 112px;
+  font-size: 16px;
+  line-height: 1.35;
+}
+.verdict strong {
+  display: block;
+  font: 800 25px / 1.15 var(--display, var(--sans));
+  letter-spacing: -0.02em;
+  color: var(--danger-ink);
+}
+.empty {
+  fill: none;
+  stroke: var(--eye);
+  stroke-opacity: 0.6;
+  stroke-dasharray: 3 3;
+}
+rect.zero {
+  fill: var(--a-wash);
+}
+rect.one {
+  fill: var(--b-wash);
+}
+.own text.zero {
+  fill: var(--a-ink);
+}
+.own text.one {
+  fill: var(--b-ink);
+}
+.own :is(text.zero, text.one) {
+  font-size: 17px;
+  font-weight: 700;
+}
+@container (max-width: 699px) {
+  /* The editor takes what the verdict leaves, so the figure keeps its height. */
   .own {
-    display: grid;
-    grid-template-columns: minmax(0, 1.3fr) minmax(0, 1fr);
-    gap: 8px 30px;
+    --code: 13px / 17px;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: 518px;
+    gap: 4px;
+  }
+  :global(.folded) .own {
+    height: 310px;
   }
   .left {
-    display: grid;
-    grid-template-rows: 280px auto;
-    gap: 8px;
+    grid-template-rows: minmax(0, 1fr) auto;
+    gap: 4px;
   }
-  /* The player's caption describes the run of the previous source. */
-  :global(.figure:has(.stale-run) .caption :is(.words, [aria-live])) {
-    visibility: hidden;
+  /* Lines wrap, at the same places in the text area as in the highlighted copy below it. */
+  .left :global(.editor .sheet) {
+    width: auto;
   }
-  .more {
-    flex: none;
-    min-height: 44px;
-    min-width: 44px;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: inherit;
-    font: 600 15px var(--sans);
-    text-decoration: underline;
-    cursor: pointer;
+  .left :global(.editor :is(li, textarea)) {
+    padding-inline: 30px 4px;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
-  .stale-run :global(.picture) {
-    opacity: 0.35;
+  .left :global(.editor li::before) {
+    width: 24px;
   }
-  .row {
-    min-height: 44px;
-    display: flex;
-    align-items: center;
-    gap: 14px;
-    font-size: 14px;
-    line-height: 1.3;
-  }
-  .beat {
-    flex: none;
-    min-height: 44px;
-    padding: 0 20px;
-    border: 0;
-    border-radius: 6px;
-    background: var(--danger);
-    color: var(--on-danger);
-    font: 700 17px var(--sans);
-    cursor: pointer;
-  }
-  .beat:disabled {
-    opacity: 0.6;
-  }
-  :global(.inviting) .row {
-    visibility: hidden;
-  }
-  .hint {
-    color: var(--soft);
-  }
-  .fault {
-    color: var(--danger-ink);
-    font-weight: 600;
+  /* A folded figure, beside the article's text, has no room for controls. */
+  :global(.folded) .row {
+    display: none;
   }
   .verdict {
-    min-height: 112px;
-    font-size: 16px;
-    line-height: 1.35;
+    min-height: 26px;
   }
   .verdict strong {
+    font-size: 19px;
+  }
+  .verdict span {
+    font-size: 14px;
+  }
+  .verdict:not(.partial) span,
+  :global(.folded) .verdict span {
+    display: none;
+  }
+}
+:global(.figure):has(.own) {
+  --min-slide-width: 700px;
+}
+/* On a slide lines wrap, and a long program is cut to the part around its active line. */
+@container (min-width: 700px) {
+  :global([data-min-font]) .own {
+    --code: 14px / 17px;
+    grid-template-columns: minmax(0, 1fr) 290px;
+    column-gap: 16px;
+  }
+  :global([data-min-font]) .verdict {
+    margin-bottom: 8px;
+  }
+  :global([data-min-font]) .left {
     display: block;
-    font: 800 25px / 1.15 var(--display, var(--sans));
-    letter-spacing: -0.02em;
-    color: var(--danger-ink);
   }
-  .empty {
-    fill: none;
-    stroke: var(--eye);
-    stroke-opacity: 0.6;
-    stroke-dasharray: 3 3;
+  :global([data-min-font]) .left :global(.editor) {
+    box-sizing: content-box;
+    max-height: calc(20 * 17px);
+    overflow: hidden auto;
   }
-  rect.zero {
-    fill: var(--a-wash);
+  :global([data-min-font]) .left :global(.editor ol) {
+    padding: 0;
   }
-  rect.one {
-    fill: var(--b-wash);
+  :global([data-min-font]) .left :global(.editor .sheet) {
+    width: auto;
   }
-  .own text.zero {
-    fill: var(--a-ink);
+  :global([data-min-font]) .left :global(.editor li) {
+    padding-inline: 80px 4px;
+    text-indent: -46px;
+    letter-spacing: -0.07em;
+    white-space: pre-wrap;
   }
-  .own text.one {
-    fill: var(--b-ink);
+  :global([data-min-font]) .left :global(.editor li::before) {
+    width: 26px;
+    text-indent: 0;
   }
-  .own :is(text.zero, text.one) {
-    font-size: 17px;
-    font-weight: 700;
-  }
-  @container (max-width: 699px) {
-    /* The editor takes what the verdict leaves, so the figure keeps its height. */
-    .own {
-      --code: 13px / 17px;
-      grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-      height: 518px;
-      gap: 4px;
-    }
-    :global(.folded) .own {
-      height: 310px;
-    }
-    .left {
-      grid-template-rows: minmax(0, 1fr) auto;
-      gap: 4px;
-    }
-    /* Lines wrap, at the same places in the text area as in the highlighted copy below it. */
-    .left :global(.editor .sheet) {
-      width: auto;
-    }
-    .left :global(.editor :is(li, textarea)) {
-      padding-inline: 30px 4px;
-      white-space: pre-wrap;
-      overflow-wrap: anywhere;
-    }
-    .left :global(.editor li::before) {
-      width: 24px;
-    }
-    /* A folded figure, beside the article's text, has no room for controls. */
-    :global(.folded) .row {
-      display: none;
-    }
-    .verdict {
-      min-height: 26px;
-    }
-    .verdict strong {
-      font-size: 19px;
-    }
-    .verdict span {
-      font-size: 14px;
-    }
-    .verdict:not(.partial) span,
-    :global(.folded) .verdict span {
-      display: none;
-    }
-  }
-  :global(.figure):has(.own) {
-    --min-slide-width: 700px;
-  }
-  /* On a slide lines wrap, and a long program is cut to the part around its active line. */
-  @container (min-width: 700px) {
-    :global([data-min-font]) .own {
-      --code: 14px / 17px;
-      grid-template-columns: minmax(0, 1fr) 290px;
-      column-gap: 16px;
-    }
-    :global([data-min-font]) .verdict {
-      margin-bottom: 8px;
-    }
-    :global([data-min-font]) .left {
-      display: block;
-    }
-    :global([data-min-font]) .left :global(.editor) {
-      box-sizing: content-box;
-      max-height: calc(20 * 17px);
-      overflow: hidden auto;
-    }
-    :global([data-min-font]) .left :global(.editor ol) {
-      padding: 0;
-    }
-    :global([data-min-font]) .left :global(.editor .sheet) {
-      width: auto;
-    }
-    :global([data-min-font]) .left :global(.editor li) {
-      padding-inline: 80px 4px;
-      text-indent: -46px;
-      letter-spacing: -0.07em;
-      white-space: pre-wrap;
-    }
-    :global([data-min-font]) .left :global(.editor li::before) {
-      width: 26px;
-      text-indent: 0;
-    }
-  }
+}
 </style>

@@ -41,14 +41,14 @@ $effect(() => {
 </section>
 
 <style>
-  del {
-    color: var(--soft);
-  }
-  ins {
-    font-weight: 650;
-    text-decoration: none;
-  }
-  .scroll {
-    overflow-x: auto;
-  }
+del {
+  color: var(--soft);
+}
+ins {
+  font-weight: 650;
+  text-decoration: none;
+}
+.scroll {
+  overflow-x: auto;
+}
 </style>

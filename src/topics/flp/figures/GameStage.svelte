@@ -36,20 +36,47 @@ function stopBefore() {
 }
 </script>
 
-<NetworkStage {frame} {frames} {scenario} {controller} outcome={game.tone === 'won' ? game.title : undefined}>
+<NetworkStage
+  {frame}
+  {frames}
+  {scenario}
+  {controller}
+  outcome={game.tone === 'won' ? game.title : undefined}
+>
   {#snippet panel()}
     <div class="top">
       <p class={game.tone} role="status"><strong>{game.title}.</strong> {game.lines.join(' ')}</p>
       {#if controller && analysis && game.tone === 'open'}
-        <button type="button" data-name="hint" aria-pressed={isHintVisible} onclick={() => (hintFrames = isHintVisible ? hintFrames.filter((at) => at !== frame.index) : [...hintFrames, frame.index])}>
+        <button
+          type="button"
+          data-name="hint"
+          aria-pressed={isHintVisible}
+          onclick={() =>
+            (hintFrames = isHintVisible
+              ? hintFrames.filter((at) => at !== frame.index)
+              : [...hintFrames, frame.index])}
+        >
           {isHintVisible ? 'Hide the hint' : 'Hint: what is still possible'}
         </button>
       {/if}
       {#if controller && game.adversaryActions}
-        <button type="button" data-name="stage" onclick={() => game.adversaryActions?.forEach(controller.act)}>Let the adversary play on</button>
+        <button
+          type="button"
+          data-name="stage"
+          onclick={() => game.adversaryActions?.forEach(controller.act)}
+        >
+          Let the adversary play on
+        </button>
       {/if}
     </div>
-    {#if isHintVisible && game.valency}<p class="hint"><svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph valency={game.valency} x={0} y={0} /></svg> Here {VALENCY_PHRASES[game.valency]}. {hintFrames.length === 1 ? 'One hint' : `${hintFrames.length} hints`} so far.</p>{/if}
+    {#if isHintVisible && game.valency}<p class="hint">
+        <svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true">
+          <Glyph valency={game.valency} x={0} y={0} />
+        </svg>
+        Here {VALENCY_PHRASES[game.valency]}. {hintFrames.length === 1
+          ? 'One hint'
+          : `${hintFrames.length} hints`} so far.
+      </p>{/if}
     {#if decidingStep}
       <section class="settled">
         <h3>The step that settled it was p{decidingStep.event.p}’s</h3>
@@ -57,16 +84,28 @@ function stopBefore() {
           {#each [decidingStep.event, decidingStep.alternative] as option, i (i)}
             {#if option}
               <li class:not={i > 0}>
-                <svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph valency={option.valency} x={0} y={0} /></svg>
-                {i === 0 ? 'It took this one' : 'This one was as good, and goes the other way'}: <b>{option.name}</b> {option.description}
+                <svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true">
+                  <Glyph valency={option.valency} x={0} y={0} />
+                </svg>
+                {i === 0 ? 'It took this one' : 'This one was as good, and goes the other way'}:
+                <b>{option.name}</b>
+                {option.description}
               </li>
             {/if}
           {/each}
         </ul>
         {#if controller}
           <p class="choices">
-            <button type="button" data-name="stop-before" class="main" onclick={stopBefore}>Stop p{decidingStep.event.p} before it</button>
-            <button type="button" data-name="before" onclick={() => controller.goToFrame(decidingStep.frameIndex)}>Back to before it</button>
+            <button type="button" data-name="stop-before" class="main" onclick={stopBefore}>
+              Stop p{decidingStep.event.p} before it
+            </button>
+            <button
+              type="button"
+              data-name="before"
+              onclick={() => controller.goToFrame(decidingStep.frameIndex)}
+            >
+              Back to before it
+            </button>
           </p>
         {/if}
       </section>
@@ -79,15 +118,36 @@ function stopBefore() {
         {#each view.rows as row (row.p)}
           {#each row.options.filter(({ isNoOp }) => !isNoOp) as option, i (`${option.message} ${option.action.coins}`)}
             <li>
-              <button type="button" data-name="step-{row.p}-{i}" onclick={() => controller.act(option.action)}>
-                <b>{row.name}</b> {option.description}
-                {#if isHintVisible && !option.isForbidden}<svg viewBox="-13 -13 26 26" width="24" height="24" aria-hidden="true"><Glyph valency={option.valency} x={0} y={0} /></svg>{/if}
+              <button
+                type="button"
+                data-name="step-{row.p}-{i}"
+                onclick={() => controller.act(option.action)}
+              >
+                <b>{row.name}</b>
+                {option.description}
+                {#if isHintVisible && !option.isForbidden}<svg
+                    viewBox="-13 -13 26 26"
+                    width="24"
+                    height="24"
+                    aria-hidden="true"
+                  >
+                    <Glyph valency={option.valency} x={0} y={0} />
+                  </svg>{/if}
               </button>
             </li>
           {/each}
         {/each}
         {#each view.rows.filter(({ canStop }) => canStop) as { p, name } (p)}
-          <li><button type="button" data-name="stop-{p}" class="stop" onclick={() => controller.act({ type: 'stop', p })}>Stop {name}</button></li>
+          <li>
+            <button
+              type="button"
+              data-name="stop-{p}"
+              class="stop"
+              onclick={() => controller.act({ type: 'stop', p })}
+            >
+              Stop {name}
+            </button>
+          </li>
         {/each}
       </ul>
     {/if}
@@ -96,59 +156,59 @@ function stopBefore() {
 </NetworkStage>
 
 <style>
-  .top,
-  .hint,
-  .settled li,
-  .choices,
-  .steps {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 12px;
-  }
-  .top {
-    min-height: 44px;
-    justify-content: space-between;
-  }
-  .top p {
-    flex: 1 1 300px;
-  }
-  .lost strong {
-    color: var(--danger-ink);
-  }
-  .won strong {
-    color: var(--fresh-ink);
-  }
-  ul {
-    margin: 6px 0;
-    padding: 0;
-    list-style: none;
-  }
-  .settled li {
-    gap: 4px 8px;
-  }
-  .not {
-    color: var(--soft);
-  }
-  .main {
-    border-color: var(--danger);
-    background: var(--danger);
-    color: var(--on-danger);
-  }
-  .steps button {
-    display: inline-flex;
-    align-items: center;
-    gap: 6px;
-    font-weight: 400;
-  }
-  .stop {
-    border-color: var(--danger);
-    color: var(--danger-ink);
-  }
-  .soft {
-    color: var(--soft);
-  }
-  .loop {
-    font-family: var(--mono);
-  }
+.top,
+.hint,
+.settled li,
+.choices,
+.steps {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px 12px;
+}
+.top {
+  min-height: 44px;
+  justify-content: space-between;
+}
+.top p {
+  flex: 1 1 300px;
+}
+.lost strong {
+  color: var(--danger-ink);
+}
+.won strong {
+  color: var(--fresh-ink);
+}
+ul {
+  margin: 6px 0;
+  padding: 0;
+  list-style: none;
+}
+.settled li {
+  gap: 4px 8px;
+}
+.not {
+  color: var(--soft);
+}
+.main {
+  border-color: var(--danger);
+  background: var(--danger);
+  color: var(--on-danger);
+}
+.steps button {
+  display: inline-flex;
+  align-items: center;
+  gap: 6px;
+  font-weight: 400;
+}
+.stop {
+  border-color: var(--danger);
+  color: var(--danger-ink);
+}
+.soft {
+  color: var(--soft);
+}
+.loop {
+  font-family: var(--mono);
+}
 </style>

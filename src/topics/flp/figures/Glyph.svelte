@@ -23,69 +23,79 @@ const right = $derived(`M${x} ${y - r * 1.2}L${x + r * 1.2} ${y}L${x} ${y + r * 
 {:else if valency === 'bivalent' || valency === 'conflicted'}
   <path class="half-zero" d={left} />
   <path class="half-one" d={right} />
-  <path class="rim" class:conflict={valency === 'conflicted'} d="M{x} {y - r * 1.2}L{x - r * 1.2} {y}L{x} {y + r * 1.2}L{x + r * 1.2} {y}Z" />
-  {#if valency === 'conflicted'}<path class="bolt" d="M{x + 2} {y - r * 1.5}l-4 {r * 1.3}h4.5l-4.5 {r * 1.5}" />{/if}
+  <path
+    class="rim"
+    class:conflict={valency === 'conflicted'}
+    d="M{x} {y - r * 1.2}L{x - r * 1.2} {y}L{x} {y + r * 1.2}L{x + r * 1.2} {y}Z"
+  />
+  {#if valency === 'conflicted'}<path
+      class="bolt"
+      d="M{x + 2} {y - r * 1.5}l-4 {r * 1.3}h4.5l-4.5 {r * 1.5}"
+    />{/if}
 {:else if valency === null}
   <circle class="unknown" cx={x} cy={y} {r} />
 {:else}
   <circle class="blocked" class:open={valency === 'open'} cx={x} cy={y} {r} />
-  {#if valency === 'open'}<text class="digit" {x} y={y + 4.3}>?</text>{:else}<path class="bar" d="M{x - r * 0.45} {y}h{r * 0.9}" />{/if}
+  {#if valency === 'open'}<text class="digit" {x} y={y + 4.3}>?</text>{:else}<path
+      class="bar"
+      d="M{x - r * 0.45} {y}h{r * 0.9}"
+    />{/if}
 {/if}
 
 <style>
-  .zero {
-    fill: var(--a-wash);
-    stroke: var(--a);
-    stroke-width: 1.5;
-  }
-  .one {
-    fill: var(--b);
-    stroke: var(--b);
-  }
-  .half-zero {
-    fill: var(--a-wash);
-  }
-  .half-one {
-    fill: var(--b);
-  }
-  .rim {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.3;
-    stroke-linejoin: round;
-  }
-  .conflict,
-  .bolt {
-    stroke: var(--danger);
-  }
-  .bolt {
-    fill: none;
-    stroke-width: 2.2;
-    paint-order: stroke;
-  }
-  .unknown,
-  .blocked {
-    fill: var(--well);
-    stroke: var(--edge);
-    stroke-width: 1.3;
-  }
-  .open {
-    stroke-dasharray: 2.5 2.5;
-  }
-  .bar {
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  .digit {
-    font-size: 12px;
-    font-weight: 700;
-    text-anchor: middle;
-    fill: var(--ink);
-  }
-  .on-zero {
-    fill: var(--a-ink);
-  }
-  .on-one {
-    fill: var(--card);
-  }
+.zero {
+  fill: var(--a-wash);
+  stroke: var(--a);
+  stroke-width: 1.5;
+}
+.one {
+  fill: var(--b);
+  stroke: var(--b);
+}
+.half-zero {
+  fill: var(--a-wash);
+}
+.half-one {
+  fill: var(--b);
+}
+.rim {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 1.3;
+  stroke-linejoin: round;
+}
+.conflict,
+.bolt {
+  stroke: var(--danger);
+}
+.bolt {
+  fill: none;
+  stroke-width: 2.2;
+  paint-order: stroke;
+}
+.unknown,
+.blocked {
+  fill: var(--well);
+  stroke: var(--edge);
+  stroke-width: 1.3;
+}
+.open {
+  stroke-dasharray: 2.5 2.5;
+}
+.bar {
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+.digit {
+  font-size: 12px;
+  font-weight: 700;
+  text-anchor: middle;
+  fill: var(--ink);
+}
+.on-zero {
+  fill: var(--a-ink);
+}
+.on-one {
+  fill: var(--card);
+}
 </style>

@@ -53,24 +53,47 @@ const tileWidth = $derived(
             {:else}
               {#each memory as value, i (i)}
                 <g transform="translate({(i - (memory.length - 1) / 2) * (tileWidth + 1)} 0)">
-                  <rect class="tile" class:empty={value === null} x={-tileWidth / 2} y="-12" width={tileWidth} height="24" rx="3" />
-                  {#if value !== null}<text class="kept" y="4.500" text-anchor="middle">{value}</text>{/if}
+                  <rect
+                    class="tile"
+                    class:empty={value === null}
+                    x={-tileWidth / 2}
+                    y="-12"
+                    width={tileWidth}
+                    height="24"
+                    rx="3"
+                  />
+                  {#if value !== null}<text class="kept" y="4.500" text-anchor="middle">
+                      {value}
+                    </text>{/if}
                 </g>
               {/each}
             {/if}
           </Machine>
-          {#if isLeader}<g data-shared-id="hat {p}" transform="translate(0 -70)"><Hat width={48} /></g>{/if}
+          {#if isLeader}<g data-shared-id="hat {p}" transform="translate(0 -70)">
+              <Hat width={48} />
+            </g>{/if}
         </g>
         <text class="lane" data-shared-id="machine {p}" y="106" text-anchor="middle">{name}</text>
         <text class="small status" y="124" text-anchor="middle">{view.rows[p]!.status}</text>
       </svg>
     {/each}
     {#each visible as { id, x, row, text, direction, copies, from, isStale } (id)}
-      <SharedElement name={id} from="machine {from}" x={toPercent(x)} y={CENTER_Y + row * ROW_HEIGHT}>
+      <SharedElement
+        name={id}
+        from="machine {from}"
+        x={toPercent(x)}
+        y={CENTER_Y + row * ROW_HEIGHT}
+      >
         {@const state = isStale ? 'late' : 'moving'}
         {@const sender = `p${from}${copies > 1 ? ` ×${copies}` : ''}:`}
         <g class="one-line">
-          <Packet text="{sender} {text}" width={getPacketWidth(text) + SENDER_WIDTH * Math.min(2, copies)} height={26} {direction} {state} />
+          <Packet
+            text="{sender} {text}"
+            width={getPacketWidth(text) + SENDER_WIDTH * Math.min(2, copies)}
+            height={26}
+            {direction}
+            {state}
+          />
         </g>
         <g class="two-lines {state}">
           <Packet text="" width={getPacketWidth(text)} height={27} {direction} {state} />
@@ -81,7 +104,16 @@ const tileWidth = $derived(
         </g>
       </SharedElement>
     {/each}
-    {#if outcome}<text class="outcome" data-shared-id="outcome" data-motion-phase="2" x="50%" y="234" text-anchor="middle">{outcome}</text>{/if}
+    {#if outcome}<text
+        class="outcome"
+        data-shared-id="outcome"
+        data-motion-phase="2"
+        x="50%"
+        y="234"
+        text-anchor="middle"
+      >
+        {outcome}
+      </text>{/if}
   {/snippet}
 </Stage>
 
@@ -100,69 +132,69 @@ const tileWidth = $derived(
 {/snippet}
 
 <style>
-  .outcome {
-    font-weight: 700;
-    fill: var(--fresh-ink);
-  }
-  .tile {
-    fill: var(--paper);
-  }
-  .tile.empty {
-    fill: none;
-    stroke: var(--eye);
-    stroke-opacity: 0.6;
-    stroke-dasharray: 3 3;
-  }
-  .machine .kept {
-    font-size: 13px;
-    font-weight: 700;
-    fill: var(--ink);
-  }
-  .decided {
-    fill: var(--active);
-  }
-  .machine .word {
-    font-size: 16px;
-    font-weight: 700;
-    fill: var(--on-active);
+.outcome {
+  font-weight: 700;
+  fill: var(--fresh-ink);
+}
+.tile {
+  fill: var(--paper);
+}
+.tile.empty {
+  fill: none;
+  stroke: var(--eye);
+  stroke-opacity: 0.6;
+  stroke-dasharray: 3 3;
+}
+.machine .kept {
+  font-size: 13px;
+  font-weight: 700;
+  fill: var(--ink);
+}
+.decided {
+  fill: var(--active);
+}
+.machine .word {
+  font-size: 16px;
+  font-weight: 700;
+  fill: var(--on-active);
+}
+.two-lines {
+  display: none;
+  font-size: 12px;
+}
+.two-lines text {
+  fill: var(--on-active);
+}
+.two-lines.late text {
+  fill: var(--soft);
+}
+.content {
+  font-weight: 700;
+}
+button {
+  width: 94px;
+  height: 30px;
+  translate: -50%;
+}
+@container (max-width: 559px) {
+  .one-line {
+    display: none;
   }
   .two-lines {
-    display: none;
-    font-size: 12px;
-  }
-  .two-lines text {
-    fill: var(--on-active);
-  }
-  .two-lines.late text {
-    fill: var(--soft);
-  }
-  .content {
-    font-weight: 700;
+    display: inline;
   }
   button {
-    width: 94px;
-    height: 30px;
-    translate: -50%;
+    width: 62px;
   }
-  @container (max-width: 559px) {
-    .one-line {
-      display: none;
-    }
-    .two-lines {
-      display: inline;
-    }
-    button {
-      width: 62px;
-    }
-    svg text.small.status {
-      letter-spacing: -0.04em;
-    }
-    .machine {
-      transform: scale(0.78);
-    }
-    .machine .kept {
-      font-size: 15.5px;
-      letter-spacing: -0.05em;
-    }
+  svg text.small.status {
+    letter-spacing: -0.04em;
   }
+  .machine {
+    transform: scale(0.78);
+  }
+  .machine .kept {
+    font-size: 15.5px;
+    letter-spacing: -0.05em;
+  }
+}
 </style>

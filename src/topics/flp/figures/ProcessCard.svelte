@@ -32,25 +32,45 @@ const fairnessNote = $derived.by(() => {
     <h3>{row.name}</h3>
     <span>{row.note}</span>
     {#if onstop && row.canStop}
-      <button type="button" class="stop" data-name="stop-{row.p}" onclick={onstop}>Stop {row.name}</button>
+      <button type="button" class="stop" data-name="stop-{row.p}" onclick={onstop}>
+        Stop {row.name}
+      </button>
     {/if}
   </header>
   <dl>
-    <dt>input</dt><dd>{row.input}</dd>
-    <dt>output</dt><dd class:empty={row.output === null}>{row.output ?? ''}</dd>
+    <dt>input</dt>
+    <dd>{row.input}</dd>
+    <dt>output</dt>
+    <dd class:empty={row.output === null}>{row.output ?? ''}</dd>
     {#each row.fields as { label, values } (label)}
       <dt>{label}</dt>
-      <dd class="many">{#each values as value, i (i)}<span class:empty={value === null}>{value ?? ''}</span>{/each}</dd>
+      <dd class="many">
+        {#each values as value, i (i)}<span class:empty={value === null}>{value ?? ''}</span>{/each}
+      </dd>
     {/each}
   </dl>
   <p>{row.stopped ? 'It takes no more steps.' : row.status}</p>
   <ul>
     {#each row.options as option, i (`${option.message} ${option.action.coins}`)}
       <li>
-        <button type="button" class="has-content" data-name="chip-{firstOptionIndex + i}" class:idle={option.isNoOp} disabled={!onstep} onclick={() => onstep?.(option)}>
+        <button
+          type="button"
+          class="has-content"
+          data-name="chip-{firstOptionIndex + i}"
+          class:idle={option.isNoOp}
+          disabled={!onstep}
+          onclick={() => onstep?.(option)}
+        >
           <b>{option.name}</b> <span>{option.description}</span>
           <i class="visually-hidden">{describeNextValency(option)}</i>
-          {#if !option.isForbidden}<svg viewBox="-13 -13 26 26" width="26" height="26" aria-hidden="true"><Glyph valency={isValencyHidden ? null : option.valency} x={0} y={0} /></svg>{/if}
+          {#if !option.isForbidden}<svg
+              viewBox="-13 -13 26 26"
+              width="26"
+              height="26"
+              aria-hidden="true"
+            >
+              <Glyph valency={isValencyHidden ? null : option.valency} x={0} y={0} />
+            </svg>{/if}
         </button>
       </li>
     {/each}
@@ -61,85 +81,85 @@ const fairnessNote = $derived.by(() => {
 </section>
 
 <style>
-  section {
-    padding: 10px 12px;
-    border-radius: 6px;
-    background: color-mix(in oklab, var(--well) 55%, transparent);
-  }
-  .touched {
-    background: var(--active-wash);
-  }
-  .stopped {
-    color: var(--soft);
-  }
-  header {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    min-height: 40px;
-  }
-  .stop {
-    margin-left: auto;
-    font-weight: 400;
-  }
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 4px 7px;
-    margin: 4px 0;
-  }
-  dt {
-    color: var(--soft);
-  }
-  dd:not(.many),
-  .many span {
-    display: inline-grid;
-    place-items: center;
-    width: 20px;
-    height: 20px;
-    margin: 0 5px 0 0;
-    border-radius: 3px;
-    background: var(--card);
-    font: 650 14px var(--mono);
-  }
-  .many {
-    display: flex;
-    margin: 0;
-  }
-  dd.empty,
-  .many .empty {
-    background: none;
-    outline: 1.5px dashed var(--edge);
-    outline-offset: -1.5px;
-  }
-  ul {
-    display: grid;
-    gap: 6px;
-    margin: 8px 0;
-    padding: 0;
-    list-style: none;
-  }
-  li button {
-    display: flex;
-    align-items: center;
-    gap: 4px 8px;
-    width: 100%;
-    font-weight: 400;
-    text-align: left;
-  }
-  li b {
-    font: 650 14px var(--mono);
-  }
-  li span {
-    flex: 1;
-  }
-  .idle {
-    border-style: dashed;
-    color: var(--soft);
-  }
-  .fair {
-    color: var(--soft);
-    font-size: 14px;
-  }
+section {
+  padding: 10px 12px;
+  border-radius: 6px;
+  background: color-mix(in oklab, var(--well) 55%, transparent);
+}
+.touched {
+  background: var(--active-wash);
+}
+.stopped {
+  color: var(--soft);
+}
+header {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  min-height: 40px;
+}
+.stop {
+  margin-left: auto;
+  font-weight: 400;
+}
+dl {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 4px 7px;
+  margin: 4px 0;
+}
+dt {
+  color: var(--soft);
+}
+dd:not(.many),
+.many span {
+  display: inline-grid;
+  place-items: center;
+  width: 20px;
+  height: 20px;
+  margin: 0 5px 0 0;
+  border-radius: 3px;
+  background: var(--card);
+  font: 650 14px var(--mono);
+}
+.many {
+  display: flex;
+  margin: 0;
+}
+dd.empty,
+.many .empty {
+  background: none;
+  outline: 1.5px dashed var(--edge);
+  outline-offset: -1.5px;
+}
+ul {
+  display: grid;
+  gap: 6px;
+  margin: 8px 0;
+  padding: 0;
+  list-style: none;
+}
+li button {
+  display: flex;
+  align-items: center;
+  gap: 4px 8px;
+  width: 100%;
+  font-weight: 400;
+  text-align: left;
+}
+li b {
+  font: 650 14px var(--mono);
+}
+li span {
+  flex: 1;
+}
+.idle {
+  border-style: dashed;
+  color: var(--soft);
+}
+.fair {
+  color: var(--soft);
+  font-size: 14px;
+}
 </style>

@@ -50,36 +50,45 @@ const lanes = $derived(
         {#if value === null}
           <Machine width={32} isHeadOnly gaze={[0.9, 0]} />
         {:else}
-          <rect class={value === 0 ? 'zero' : 'one'} x="-16" y="-15" width="32" height="30" rx={value === 0 ? 15 : 4} />
+          <rect
+            class={value === 0 ? 'zero' : 'one'}
+            x="-16"
+            y="-15"
+            width="32"
+            height="30"
+            rx={value === 0 ? 15 : 4}
+          />
           <text class={value === 0 ? 'zero' : 'one'} y="6" text-anchor="middle">{value}</text>
         {/if}
       </SharedElement>
       {#if steps > 0}
-        <text class="small lane-result" x={x(1)} y={y + 55}>{value === null ? 'no decision' : `${steps} steps`}, longest wait {wait}</text>
+        <text class="small lane-result" x={x(1)} y={y + 55}>
+          {value === null ? 'no decision' : `${steps} steps`}, longest wait {wait}
+        </text>
       {/if}
     {/each}
   {/snippet}
 </Stage>
 
 <style>
-  .kind {
-    font-size: 13px;
-  }
-  /* Masks the grid lines behind the text. */
-  .lane-result {
-    paint-order: stroke;
-    stroke: var(--board);
-    stroke-width: 6;
-  }
-  rect.zero {
-    fill: var(--a);
-  }
-  rect.one {
-    fill: var(--b);
-  }
-  text:is(.zero, .one) {
-    font-size: 18px;
-    font-weight: 700;
-    fill: var(--paper);
-  }
+.kind {
+  font-size: 13px;
+}
+/* Masks the grid lines behind the text. */
+.lane-result {
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 6;
+}
+rect.zero {
+  fill: var(--a);
+}
+rect.one {
+  fill: var(--b);
+}
+text:is(.zero, .one) {
+  font-size: 18px;
+  font-weight: 700;
+  fill: var(--paper);
+}
 </style>

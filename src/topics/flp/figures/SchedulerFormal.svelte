@@ -17,7 +17,11 @@ const view = $derived(
   <div class="scroll" tabindex="0" role="group" aria-label="States of the processes">
     <table>
       <thead>
-        <tr><th scope="col">p</th><th scope="col">x<sub>p</sub></th><th scope="col">y<sub>p</sub></th><th scope="col">all else</th></tr>
+        <tr>
+          <th scope="col">p</th><th scope="col">x<sub>p</sub></th><th scope="col">
+            y<sub>p</sub>
+          </th><th scope="col">all else</th>
+        </tr>
       </thead>
       <tbody>
         {#each view.processes as row (row.name)}
@@ -37,7 +41,12 @@ const view = $derived(
       <ul>
         {#each view.nextEvents as event, i (i)}
           <li>
-            {#if controller && !event.isForbidden}<button type="button" onclick={() => controller.act(event.action)}>{event.name}</button>{:else}<code>{event.name}</code>{/if}
+            {#if controller && !event.isForbidden}<button
+                type="button"
+                onclick={() => controller.act(event.action)}
+              >
+                {event.name}
+              </button>{:else}<code>{event.name}</code>{/if}
             <span>{event.result}</span>
           </li>
         {/each}
@@ -46,69 +55,71 @@ const view = $derived(
     {#if view.incomingEdges.length > 0}
       <section>
         <h4>It can be reached</h4>
-        <ul>{#each view.incomingEdges as edge, i (i)}<li>{edge}</li>{/each}</ul>
+        <ul>
+          {#each view.incomingEdges as edge, i (i)}<li>{edge}</li>{/each}
+        </ul>
       </section>
     {/if}
   </div>
 </div>
 
 <style>
-  .panel {
-    padding: 12px 16px;
-    background: var(--well);
-    border-radius: 8px;
-    font-size: 14px;
-  }
-  p {
-    margin: 0 0 6px;
-  }
-  code,
-  button {
-    font-family: var(--mono);
-    font-size: 13px;
-  }
-  .scroll {
-    overflow-x: auto;
-    margin-bottom: 8px;
-  }
-  table {
-    border-collapse: collapse;
-    font-size: 13px;
-  }
-  th,
-  td {
-    padding: 2px 14px 2px 0;
-    text-align: left;
-    font-weight: 400;
-    white-space: nowrap;
-  }
-  .changed {
-    color: var(--active-ink);
-  }
-  .lists {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px 40px;
-  }
-  h4 {
-    margin: 8px 0 4px;
-    font-size: 13px;
-  }
-  ul {
-    list-style: none;
-    margin: 0;
-    padding: 0;
-  }
-  li {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px 12px;
-    align-items: center;
-    padding: 2px 0;
-  }
-  button {
-    min-height: 32px;
-    padding: 2px 10px;
-    color: var(--accent);
-  }
+.panel {
+  padding: 12px 16px;
+  background: var(--well);
+  border-radius: 8px;
+  font-size: 14px;
+}
+p {
+  margin: 0 0 6px;
+}
+code,
+button {
+  font-family: var(--mono);
+  font-size: 13px;
+}
+.scroll {
+  overflow-x: auto;
+  margin-bottom: 8px;
+}
+table {
+  border-collapse: collapse;
+  font-size: 13px;
+}
+th,
+td {
+  padding: 2px 14px 2px 0;
+  text-align: left;
+  font-weight: 400;
+  white-space: nowrap;
+}
+.changed {
+  color: var(--active-ink);
+}
+.lists {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 40px;
+}
+h4 {
+  margin: 8px 0 4px;
+  font-size: 13px;
+}
+ul {
+  list-style: none;
+  margin: 0;
+  padding: 0;
+}
+li {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 12px;
+  align-items: center;
+  padding: 2px 0;
+}
+button {
+  min-height: 32px;
+  padding: 2px 10px;
+  color: var(--accent);
+}
 </style>

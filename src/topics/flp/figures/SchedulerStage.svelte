@@ -40,9 +40,23 @@ const getGaze = (p: number) =>
 
 <Stage height={HEIGHT} overlay={controller && presses}>
   {#snippet picture()}
-    {#if !analysis}<text class="label soft" aria-busy="true" x="50%" y={HEIGHT / 2} text-anchor="middle">Working out all that can happen …</text>{/if}
+    {#if !analysis}<text
+        class="label soft"
+        aria-busy="true"
+        x="50%"
+        y={HEIGHT / 2}
+        text-anchor="middle"
+      >
+        Working out all that can happen …
+      </text>{/if}
     {#each drawing.edges as { from, to, kind }, i (`${i} ${kind}`)}
-      <line class="edge {isValencyHidden && kind !== 'run' ? 'plain' : kind}" x1={toPercent(from.x)} y1={from.y} x2={toPercent(to.x)} y2={to.y} />
+      <line
+        class="edge {isValencyHidden && kind !== 'run' ? 'plain' : kind}"
+        x1={toPercent(from.x)}
+        y1={from.y}
+        x2={toPercent(to.x)}
+        y2={to.y}
+      />
     {/each}
     <g class="processes">
       {#each view.rows as { p, name, stopped, output } (p)}
@@ -59,27 +73,56 @@ const getGaze = (p: number) =>
       {/each}
     </g>
     {#each drawing.nodes.filter(({ isCurrent }) => !isCurrent) as { id, x, y, valency, runPart, node } (id)}
-        <svg x={toPercent(x)} {y} overflow="visible">
-          {#if node === controller?.selection.node}<circle class="picked" r="13" />{/if}
-          <Glyph valency={isValencyHidden ? null : valency} x={0} y={0} r={runPart === 'run' ? 8 : 6.5} />
-        </svg>
+      <svg x={toPercent(x)} {y} overflow="visible">
+        {#if node === controller?.selection.node}<circle class="picked" r="13" />{/if}
+        <Glyph
+          valency={isValencyHidden ? null : valency}
+          x={0}
+          y={0}
+          r={runPart === 'run' ? 8 : 6.5}
+        />
+      </svg>
     {/each}
     {#each drawing.eventLabels as { name, x, y }, i (i)}
-      <text class="event small" data-shared-id="event {i}" data-motion-phase="2" x={toPercent(x)} y={y - 12} text-anchor="middle">{name}</text>
+      <text
+        class="event small"
+        data-shared-id="event {i}"
+        data-motion-phase="2"
+        x={toPercent(x)}
+        y={y - 12}
+        text-anchor="middle"
+      >
+        {name}
+      </text>
     {/each}
     {#if currentNode}
       <SharedElement name="here" x={toPercent(currentNode.x)} y={currentNode.y}>
         <circle class="here" r="21" />
         <Glyph valency={isValencyHidden ? null : currentNode.valency} x={0} y={0} r={13} />
-        {#if currentNode.isCritical && !isValencyHidden}<text class="critical detail" y="38" text-anchor="middle">critical</text>{/if}
+        {#if currentNode.isCritical && !isValencyHidden}<text
+            class="critical detail"
+            y="38"
+            text-anchor="middle"
+          >
+            critical
+          </text>{/if}
       </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     <div class="top">
-      <p>{drawing.title}. {view.valency && !isValencyHidden ? `Here ${VALENCY_PHRASES[view.valency]}. ` : ''}{view.fairnessNote}</p>
+      <p>
+        {drawing.title}. {view.valency && !isValencyHidden
+          ? `Here ${VALENCY_PHRASES[view.valency]}. `
+          : ''}{view.fairnessNote}
+      </p>
       {#if controller}
-        <button type="button" data-name="hide" aria-pressed={isValencyHidden} onclick={() => (isValencyHidden = !isValencyHidden)}>
+        <button
+          type="button"
+          data-name="hide"
+          aria-pressed={isValencyHidden}
+          onclick={() => (isValencyHidden = !isValencyHidden)}
+        >
           {isValencyHidden ? 'Show what can be decided' : 'Hide what can be decided'}
         </button>
       {/if}
@@ -99,13 +142,22 @@ const getGaze = (p: number) =>
       <h3>{witnesses.title}</h3>
       {#each witnesses.paths as { value, names, actions } (value)}
         <p class="why">
-          <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true"><Glyph valency={value === 0 ? 'zero' : 'one'} x={0} y={0} r={8} /></svg>
+          <svg viewBox="-11 -11 22 22" width="22" height="22" aria-hidden="true">
+            <Glyph valency={value === 0 ? 'zero' : 'one'} x={0} y={0} r={8} />
+          </svg>
           {#if names === null}no schedule decides {value} any more
           {:else if names.length === 0}has been decided
           {:else}
             <span class="schedule-text">{joinTruncated(names, 60)}</span>
             {#if controller && actions.length > 0}
-              <button type="button" data-name="why-{value}" aria-label="Play it: the shortest way to {value}, {names.join(' ')}" onclick={() => actions.forEach(controller.act)}>Play it</button>
+              <button
+                type="button"
+                data-name="why-{value}"
+                aria-label="Play it: the shortest way to {value}, {names.join(' ')}"
+                onclick={() => actions.forEach(controller.act)}
+              >
+                Play it
+              </button>
             {/if}
           {/if}
         </p>
@@ -121,7 +173,9 @@ const getGaze = (p: number) =>
         type="button"
         tabindex="-1"
         data-name="node-{id}"
-        aria-label="Configuration {node}: {isValencyHidden || !valency ? 'not shown' : VALENCY_PHRASES[valency]}"
+        aria-label="Configuration {node}: {isValencyHidden || !valency
+          ? 'not shown'
+          : VALENCY_PHRASES[valency]}"
         style="left: calc({toPercent(x)} - 12px); top: {y - 12}px; width: 24px; height: 24px"
         onclick={() => controller?.select('node', node === controller.selection.node ? null : node)}
       ></button>
@@ -130,91 +184,91 @@ const getGaze = (p: number) =>
 {/snippet}
 
 <style>
-  /* Keeps the label legible over edges. */
+/* Keeps the label legible over edges. */
+.event {
+  --soft: var(--ink);
+  stroke: var(--board);
+  stroke-width: 5px;
+  paint-order: stroke;
+}
+.edge {
+  stroke: var(--edge);
+}
+.run {
+  stroke: var(--accent);
+  stroke-width: 5;
+  stroke-linecap: round;
+}
+.ahead {
+  stroke: var(--accent);
+  stroke-width: 1.6;
+  stroke-dasharray: 5 4;
+}
+/* Hides the rest of the run while the reader is asked to predict it. */
+:global(html[data-js]:not([data-controls]) .inviting) .ahead {
+  stroke: var(--edge);
+  stroke-width: 1;
+  stroke-dasharray: none;
+}
+.zero {
+  stroke: var(--a);
+  stroke-width: 3;
+}
+.one {
+  stroke: var(--b);
+  stroke-width: 3;
+}
+.gone {
+  opacity: 0.35;
+  stroke-dasharray: 2 4;
+}
+.here {
+  fill: var(--card);
+  stroke: var(--accent);
+  stroke-width: 3;
+}
+.picked {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 2;
+}
+.name {
+  font-size: 17px;
+  font-weight: 700;
+}
+.critical {
+  font-weight: 700;
+  fill: var(--accent);
+}
+.top,
+.why {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: space-between;
+  gap: 6px 14px;
+}
+.why {
+  justify-content: start;
+}
+.schedule-text {
+  font-family: var(--mono);
+}
+.cards {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 270px), 1fr));
+  gap: 12px;
+  margin: 10px 0 14px;
+}
+@container (max-width: 559px) {
+  .processes {
+    transform: scale(0.72);
+  }
   .event {
-    --soft: var(--ink);
-    stroke: var(--board);
-    stroke-width: 5px;
-    paint-order: stroke;
-  }
-  .edge {
-    stroke: var(--edge);
-  }
-  .run {
-    stroke: var(--accent);
-    stroke-width: 5;
-    stroke-linecap: round;
-  }
-  .ahead {
-    stroke: var(--accent);
-    stroke-width: 1.6;
-    stroke-dasharray: 5 4;
-  }
-  /* Hides the rest of the run while the reader is asked to predict it. */
-  :global(html[data-js]:not([data-controls]) .inviting) .ahead {
-    stroke: var(--edge);
-    stroke-width: 1;
-    stroke-dasharray: none;
-  }
-  .zero {
-    stroke: var(--a);
-    stroke-width: 3;
-  }
-  .one {
-    stroke: var(--b);
-    stroke-width: 3;
-  }
-  .gone {
-    opacity: 0.35;
-    stroke-dasharray: 2 4;
-  }
-  .here {
-    fill: var(--card);
-    stroke: var(--accent);
-    stroke-width: 3;
-  }
-  .picked {
-    fill: none;
-    stroke: var(--accent);
-    stroke-width: 2;
-  }
-  .name {
-    font-size: 17px;
-    font-weight: 700;
+    display: none;
   }
   .critical {
-    font-weight: 700;
-    fill: var(--accent);
+    translate: -8px 16px;
   }
-  .top,
-  .why {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    justify-content: space-between;
-    gap: 6px 14px;
-  }
-  .why {
-    justify-content: start;
-  }
-  .schedule-text {
-    font-family: var(--mono);
-  }
-  .cards {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 270px), 1fr));
-    gap: 12px;
-    margin: 10px 0 14px;
-  }
-  @container (max-width: 559px) {
-    .processes {
-      transform: scale(0.72);
-    }
-    .event {
-      display: none;
-    }
-    .critical {
-      translate: -8px 16px;
-    }
-  }
+}
 </style>

@@ -35,18 +35,50 @@ function wrapLine(text: string): readonly string[] {
 <SharedElement name="{layout} console {txn}" x="{box.x + offsetX}%" y={box.y}>
   <svg width="{box.width}%" height={box.height} overflow="hidden" class="console by-{txn}">
     <rect class="card" x="0.5" y="0.5" width="calc(100% - 1px)" height={box.height - 1} rx="4" />
-    <g transform="translate({name.length > 1 ? 12 + size : 8 + size * 0.7} {headerHeight / 2})"><Letter text={name} author={txn} height={size} /></g>
+    <g transform="translate({name.length > 1 ? 12 + size : 8 + size * 0.7} {headerHeight / 2})">
+      <Letter text={name} author={txn} height={size} />
+    </g>
     <text class="small" x="96%" y={headerHeight / 2 + 5} text-anchor="end">{status}</text>
     {#each lines as { text, result, phase }, i (i)}
       {@const y = headerHeight + i * lineHeight}
       {@const [firstRow, secondRow = ''] = wrapLine(text)}
       {@const hasSecondRow = !isNarrow && `${secondRow}${result}` !== ''}
-      {#if phase === 'now' || phase === 'waits' || phase === 'refused'}<rect class="lit {phase}" x="1" width="calc(100% - 2px)" {y} height={lineHeight} />
+      {#if phase === 'now' || phase === 'waits' || phase === 'refused'}<rect
+          class="lit {phase}"
+          x="1"
+          width="calc(100% - 2px)"
+          {y}
+          height={lineHeight}
+        />
       {:else if !isNarrow}<line class="rule" x1="4%" x2="96%" y1={y} y2={y} />{/if}
-      <path class="mark {phase}" d={getMarkerPath(txn, isNarrow ? 3.6 : 4.5)} transform="translate({isNarrow ? 13 : 22} {y + lineHeight / 2 - (hasSecondRow ? 9 : 0)})" />
-      <text class="typed {phase}" class:tight={isNarrow} x={isNarrow ? 23 : 38} y={y + lineHeight / 2 + (hasSecondRow ? -4 : 4.5)}>{firstRow}</text>
-      {#if hasSecondRow}<text class="{secondRow ? 'typed' : 'answer'} {phase}" x="38" y={y + lineHeight / 2 + 15}>{secondRow}{secondRow && result ? ': ' : ''}{result}</text>
-      {:else if text.length + result.length < (isNarrow ? 16 : 20)}<text class="answer tight {phase}" x="96%" y={y + lineHeight / 2 + 4.5} text-anchor="end">{result}</text>{/if}
+      <path
+        class="mark {phase}"
+        d={getMarkerPath(txn, isNarrow ? 3.6 : 4.5)}
+        transform="translate({isNarrow ? 13 : 22} {y + lineHeight / 2 - (hasSecondRow ? 9 : 0)})"
+      />
+      <text
+        class="typed {phase}"
+        class:tight={isNarrow}
+        x={isNarrow ? 23 : 38}
+        y={y + lineHeight / 2 + (hasSecondRow ? -4 : 4.5)}
+      >
+        {firstRow}
+      </text>
+      {#if hasSecondRow}<text
+          class="{secondRow ? 'typed' : 'answer'} {phase}"
+          x="38"
+          y={y + lineHeight / 2 + 15}
+        >
+          {secondRow}{secondRow && result ? ': ' : ''}{result}
+        </text>
+      {:else if text.length + result.length < (isNarrow ? 16 : 20)}<text
+          class="answer tight {phase}"
+          x="96%"
+          y={y + lineHeight / 2 + 4.5}
+          text-anchor="end"
+        >
+          {result}
+        </text>{/if}
       {#if i === nextLineIndex}
         <svg x="96%" y={y + lineHeight / 2} overflow="visible" class="detail key">
           <rect x="-21" y="-8" width="21" height="16" rx="3" />
@@ -58,72 +90,72 @@ function wrapLine(text: string): readonly string[] {
 </SharedElement>
 
 <style>
-  .card {
-    fill: var(--card);
-    stroke: var(--edge);
-  }
-  .by-0 {
-    --own: var(--a);
-  }
-  .by-1 {
-    --own: var(--b);
-  }
-  .by-2 {
-    --own: var(--c);
-  }
-  .by-3 {
-    --own: var(--d);
-  }
-  .mark {
-    fill: var(--own);
-  }
-  .mark.next {
-    fill: none;
-    stroke: var(--own);
-    stroke-width: 1.5;
-  }
-  .lit {
-    fill: var(--active);
-  }
-  .lit.refused {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 2;
-  }
-  .typed {
-    font: 600 14px var(--mono);
-  }
-  .answer {
-    font: 700 14px var(--sans);
-  }
-  .tight {
-    font-size: 12px;
-    letter-spacing: -0.4px;
-  }
-  .typed.next {
-    fill: var(--soft);
-  }
-  :is(.typed, .answer):is(.now, .waits) {
-    fill: var(--on-active);
-  }
-  .mark:is(.now, .waits) {
-    fill: var(--on-active);
-  }
+.card {
+  fill: var(--card);
+  stroke: var(--edge);
+}
+.by-0 {
+  --own: var(--a);
+}
+.by-1 {
+  --own: var(--b);
+}
+.by-2 {
+  --own: var(--c);
+}
+.by-3 {
+  --own: var(--d);
+}
+.mark {
+  fill: var(--own);
+}
+.mark.next {
+  fill: none;
+  stroke: var(--own);
+  stroke-width: 1.5;
+}
+.lit {
+  fill: var(--active);
+}
+.lit.refused {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 2;
+}
+.typed {
+  font: 600 14px var(--mono);
+}
+.answer {
+  font: 700 14px var(--sans);
+}
+.tight {
+  font-size: 12px;
+  letter-spacing: -0.4px;
+}
+.typed.next {
+  fill: var(--soft);
+}
+:is(.typed, .answer):is(.now, .waits) {
+  fill: var(--on-active);
+}
+.mark:is(.now, .waits) {
+  fill: var(--on-active);
+}
+.key {
+  fill: var(--board);
+  stroke: var(--edge);
+  stroke-width: 1.4;
+}
+.key path {
+  fill: none;
+  stroke: var(--ink);
+}
+@container (max-width: 329px) {
   .key {
-    fill: var(--board);
-    stroke: var(--edge);
-    stroke-width: 1.4;
+    display: none;
   }
-  .key path {
-    fill: none;
-    stroke: var(--ink);
-  }
-  @container (max-width: 329px) {
-    .key {
-      display: none;
-    }
-  }
-  .answer.refused {
-    fill: var(--danger-ink);
-  }
+}
+.answer.refused {
+  fill: var(--danger-ink);
+}
 </style>

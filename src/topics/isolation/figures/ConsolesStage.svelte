@@ -42,7 +42,14 @@ const sendLabels = $derived(
 
 <Stage {height} {slideHeight} overlay={controller && buttons} panel={inGame ? undefined : tools}>
   {#snippet picture()}
-    <Layouts>{#snippet children(layout)}<Consoles {view} {layout} {height} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
+    <Layouts>
+      {#snippet children(layout)}<Consoles
+          {view}
+          {layout}
+          {height}
+          canSend={controller && sendLabels.map(Boolean)}
+        />{/snippet}
+    </Layouts>
   {/snippet}
 </Stage>
 
@@ -51,7 +58,10 @@ const sendLabels = $derived(
   <details>
     <summary>The same in SQL</summary>
     {#each state.lines as lines, txn (txn)}
-      <pre>{parseTransaction(lines).flatMap((line) => formatLine(line, state.system)).map((line) => `${line};`).join('\n')}</pre>
+      <pre>{parseTransaction(lines)
+          .flatMap((line) => formatLine(line, state.system))
+          .map((line) => `${line};`)
+          .join('\n')}</pre>
     {/each}
   </details>
 {/snippet}
@@ -59,14 +69,20 @@ const sendLabels = $derived(
 {#snippet buttons()}
   <Layouts html>
     {#snippet children(layout)}
-      <SendButtons {lineCounts} {layout} {height} {sendLabels} onSend={(txn) => controller?.act({ txn })} />
+      <SendButtons
+        {lineCounts}
+        {layout}
+        {height}
+        {sendLabels}
+        onSend={(txn) => controller?.act({ txn })}
+      />
     {/snippet}
   </Layouts>
 {/snippet}
 
 <style>
-  pre {
-    font: 13px/1.5 var(--mono);
-    white-space: pre-wrap;
-  }
+pre {
+  font: 13px/1.5 var(--mono);
+  white-space: pre-wrap;
+}
 </style>

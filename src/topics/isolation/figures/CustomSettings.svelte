@@ -67,34 +67,91 @@ async function copy() {
 </script>
 
 <div class="row">
-  <select aria-label="Database" value={exploration.system} onchange={(event) => selectSystem(event.currentTarget)}>
+  <select
+    aria-label="Database"
+    value={exploration.system}
+    onchange={(event) => selectSystem(event.currentTarget)}
+  >
     {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
   </select>
   <div class="levels" role="group" aria-label="Isolation level">
     {#each system.levels as { id, title } (id)}
-      <button type="button" class="toggle" aria-pressed={id === exploration.level && (exploration.second ?? id) === id} onclick={() => setSystemAndLevel(system.id, id)}>{title}</button>
+      <button
+        type="button"
+        class="toggle"
+        aria-pressed={id === exploration.level && (exploration.second ?? id) === id}
+        onclick={() => setSystemAndLevel(system.id, id)}
+      >
+        {title}
+      </button>
     {/each}
   </div>
   {#if system.levels.length > 1}
-    <label>Console 2 <select value={exploration.second ?? exploration.level} onchange={(event) => onChange({ ...exploration, second: event.currentTarget.value }, input)}>
-      {#each system.levels as { id, title } (id)}<option value={id}>{title}</option>{/each}
-    </select></label>
+    <label>
+      Console 2 <select
+        value={exploration.second ?? exploration.level}
+        onchange={(event) => onChange({ ...exploration, second: event.currentTarget.value }, input)}
+      >
+        {#each system.levels as { id, title } (id)}<option value={id}>{title}</option>{/each}
+      </select>
+    </label>
   {/if}
-  <button type="button" class="button main" onclick={copy}>{isCopied ? 'Copied' : 'Copy both transactions'}</button>
+  <button type="button" class="button main" onclick={copy}>
+    {isCopied ? 'Copied' : 'Copy both transactions'}
+  </button>
 </div>
 {#if customCase.script}
-  <InitialRows script={customCase.script} onChange={(rows) => onChange({ ...exploration, id: 'own', own: { ...customCase, script: { ...customCase.script!, rows } } }, input)} />
-  <label class="wide">This must hold <input type="text" spellcheck="false" maxlength="200" placeholder="balance >= 0" value={input.rule} oninput={(event) => onInput({ rule: event.currentTarget.value })} /></label>
+  <InitialRows
+    script={customCase.script}
+    onChange={(rows) =>
+      onChange(
+        {
+          ...exploration,
+          id: 'own',
+          own: { ...customCase, script: { ...customCase.script!, rows } },
+        },
+        input,
+      )}
+  />
+  <label class="wide">
+    This must hold <input
+      type="text"
+      spellcheck="false"
+      maxlength="200"
+      placeholder="balance >= 0"
+      value={input.rule}
+      oninput={(event) => onInput({ rule: event.currentTarget.value })}
+    />
+  </label>
 {:else}
   <div class="row">
-    <label class="wide">Rows at the start <input type="text" spellcheck="false" maxlength="200" value={input.rows ?? formatInitialRows(customCase.start)} oninput={(event) => onInput({ rows: event.currentTarget.value })} /></label>
-    <label class="wide">This must hold <input type="text" spellcheck="false" maxlength="200" placeholder="one row with v = 7" value={input.rule} oninput={(event) => onInput({ rule: event.currentTarget.value })} /></label>
+    <label class="wide">
+      Rows at the start <input
+        type="text"
+        spellcheck="false"
+        maxlength="200"
+        value={input.rows ?? formatInitialRows(customCase.start)}
+        oninput={(event) => onInput({ rows: event.currentTarget.value })}
+      />
+    </label>
+    <label class="wide">
+      This must hold <input
+        type="text"
+        spellcheck="false"
+        maxlength="200"
+        placeholder="one row with v = 7"
+        value={input.rule}
+        oninput={(event) => onInput({ rule: event.currentTarget.value })}
+      />
+    </label>
   </div>
 {/if}
 <details>
   <summary>How this was read</summary>
   <div class="read">
-    {#each customCase.txns as lines, txn (txn)}<pre>{customCase.script ? customCase.script.program[txn]!.map(formatCompiledLine).join('\n') : lines.join('\n')}</pre>{/each}
+    {#each customCase.txns as lines, txn (txn)}<pre>{customCase.script
+          ? customCase.script.program[txn]!.map(formatCompiledLine).join('\n')
+          : lines.join('\n')}</pre>{/each}
     <ul>
       {#if !customCase.script}<li>All rows stand in one table with a key and a number, v.</li>{/if}
       {#each notes as note (note)}<li>{note}</li>{/each}
@@ -104,60 +161,60 @@ async function copy() {
 </details>
 
 <style>
-  .row,
-  .levels,
-  label {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
-  }
-  .row {
-    gap: 8px 14px;
-    margin-bottom: 8px;
-  }
-  .levels {
-    gap: 4px;
-  }
-  .main {
-    margin-left: auto;
-  }
-  label {
-    flex-wrap: nowrap;
-    font-weight: 650;
-  }
-  .wide {
-    flex: 1 1 340px;
-  }
-  input {
-    flex: 1;
-    min-width: 0;
-    min-height: 40px;
-    padding: 0 12px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: 600 15px var(--mono);
-  }
-  summary {
-    width: fit-content;
-    font-weight: 650;
-    cursor: pointer;
-  }
-  .read {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 30px;
-    font-size: 14px;
-  }
-  pre {
-    margin: 6px 0;
-    font: 14px / 1.5 var(--mono);
-  }
-  ul {
-    flex: 1 1 380px;
-    margin: 6px 0;
-    padding-left: 18px;
-  }
+.row,
+.levels,
+label {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+}
+.row {
+  gap: 8px 14px;
+  margin-bottom: 8px;
+}
+.levels {
+  gap: 4px;
+}
+.main {
+  margin-left: auto;
+}
+label {
+  flex-wrap: nowrap;
+  font-weight: 650;
+}
+.wide {
+  flex: 1 1 340px;
+}
+input {
+  flex: 1;
+  min-width: 0;
+  min-height: 40px;
+  padding: 0 12px;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  font: 600 15px var(--mono);
+}
+summary {
+  width: fit-content;
+  font-weight: 650;
+  cursor: pointer;
+}
+.read {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 0 30px;
+  font-size: 14px;
+}
+pre {
+  margin: 6px 0;
+  font: 14px / 1.5 var(--mono);
+}
+ul {
+  flex: 1 1 380px;
+  margin: 6px 0;
+  padding-left: 18px;
+}
 </style>

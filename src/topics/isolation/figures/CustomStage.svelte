@@ -145,58 +145,85 @@ const grid = $derived(layOutCompactGrid(result.tiles));
 </script>
 
 {#if replay}<OrdersStage {frame} {frames} {scenario} {controller} />{:else}
-<!-- The height is declared like a stage's, since it is reported to embedding pages. -->
-<div class="sheet yours" class:editing class:long={isLong} class:dense={grid.isDense} style:height="340px">
-  <div class="texts">
-    {#each input.texts as text, txn (txn)}
-      <div class="console by-{txn}">
-        <CodeEditor
-          label="Console {txn + 1}"
-          tokenPattern={TOKEN_PATTERN}
-          {text}
-          previousText={appliedFix?.from.own!.texts[txn]}
-          activeLines={[]}
-          wrapsLines
-          errorLine={error?.txn === txn ? error.line : null}
-          editable={controller !== undefined}
-          oninput={(next, isPasted) => setText(txn, next, isPasted)}
-        />
-      </div>
-    {/each}
-  </div>
-  <div class="answer" class:stale={isStale}>
-    <Stage height={COMPACT_GRID_HEIGHT_PX} overlay={controller && buttons}>
-      {#snippet picture()}
-        {#each result.tiles as tile, i (tile.order)}
-          {@const { x, y, ...size } = grid.getBox(i)}
-          <svg x="{x}%" {y} overflow="visible">
-            <Tile tile={i < revealedCount ? tile : null} label={tile.orders > 1 ? `×${tile.orders}` : ''} {...size} isSelected={i === (selectedIndex ?? nearest)} />
-          </svg>
-        {/each}
-      {/snippet}
-      {#snippet panel()}
-        {#if controller}<CustomSettings {exploration} {input} {notes} onInput={updateInput} onChange={showExploration} />{/if}
-      {/snippet}
-    </Stage>
-    <p class="which" class:idle={!error && selectedIndex === null}>
-      {#if error}<span class="trouble" role="alert">{error.message}</span>
-      {:else if focusedTile}
-        {describeTile(exploration, focusedTile)}
-        {#if controller}<button type="button" class="play" onclick={playReplay}>Play it</button>{/if}
-      {:else}Each tile is one order. Round marks are console 1, square ones console 2.{/if}
-    </p>
-    {#if !error}<FixList {isComplete} isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0} hasOnlyReadAnomalies={originalTally.wrong.state === 0} config={toConfig(appliedFix?.from ?? exploration)} selectedTitle={appliedFix?.title ?? null} onSelect={controller && toggleFix} />{/if}
-  </div>
-  {#if controller}
-    <div class="phone">
-      <button type="button" class="button" onclick={() => (editing = !editing)}>
-        {editing ? 'Show the answer' : 'Edit the two transactions'}
-      </button>
-      {#if focusedTile && !editing}<button type="button" class="button" onclick={playReplay}>Play it</button>{/if}
+  <!-- The height is declared like a stage's, since it is reported to embedding pages. -->
+  <div
+    class="sheet yours"
+    class:editing
+    class:long={isLong}
+    class:dense={grid.isDense}
+    style:height="340px"
+  >
+    <div class="texts">
+      {#each input.texts as text, txn (txn)}
+        <div class="console by-{txn}">
+          <CodeEditor
+            label="Console {txn + 1}"
+            tokenPattern={TOKEN_PATTERN}
+            {text}
+            previousText={appliedFix?.from.own!.texts[txn]}
+            activeLines={[]}
+            wrapsLines
+            errorLine={error?.txn === txn ? error.line : null}
+            editable={controller !== undefined}
+            oninput={(next, isPasted) => setText(txn, next, isPasted)}
+          />
+        </div>
+      {/each}
     </div>
-  {/if}
-</div>
-
+    <div class="answer" class:stale={isStale}>
+      <Stage height={COMPACT_GRID_HEIGHT_PX} overlay={controller && buttons}>
+        {#snippet picture()}
+          {#each result.tiles as tile, i (tile.order)}
+            {@const { x, y, ...size } = grid.getBox(i)}
+            <svg x="{x}%" {y} overflow="visible">
+              <Tile
+                tile={i < revealedCount ? tile : null}
+                label={tile.orders > 1 ? `×${tile.orders}` : ''}
+                {...size}
+                isSelected={i === (selectedIndex ?? nearest)}
+              />
+            </svg>
+          {/each}
+        {/snippet}
+        {#snippet panel()}
+          {#if controller}<CustomSettings
+              {exploration}
+              {input}
+              {notes}
+              onInput={updateInput}
+              onChange={showExploration}
+            />{/if}
+        {/snippet}
+      </Stage>
+      <p class="which" class:idle={!error && selectedIndex === null}>
+        {#if error}<span class="trouble" role="alert">{error.message}</span>
+        {:else if focusedTile}
+          {describeTile(exploration, focusedTile)}
+          {#if controller}<button type="button" class="play" onclick={playReplay}>
+              Play it
+            </button>{/if}
+        {:else}Each tile is one order. Round marks are console 1, square ones console 2.{/if}
+      </p>
+      {#if !error}<FixList
+          {isComplete}
+          isSafe={originalTally.wrong.state + originalTally.wrong.reads === 0}
+          hasOnlyReadAnomalies={originalTally.wrong.state === 0}
+          config={toConfig(appliedFix?.from ?? exploration)}
+          selectedTitle={appliedFix?.title ?? null}
+          onSelect={controller && toggleFix}
+        />{/if}
+    </div>
+    {#if controller}
+      <div class="phone">
+        <button type="button" class="button" onclick={() => (editing = !editing)}>
+          {editing ? 'Show the answer' : 'Edit the two transactions'}
+        </button>
+        {#if focusedTile && !editing}<button type="button" class="button" onclick={playReplay}>
+            Play it
+          </button>{/if}
+      </div>
+    {/if}
+  </div>
 {/if}
 
 {#snippet buttons()}
@@ -216,130 +243,130 @@ const grid = $derived(layOutCompactGrid(result.tiles));
 {/snippet}
 
 <style>
+.yours {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) minmax(0, 1.25fr);
+  gap: 0 28px;
+  --code: 14px / 20px;
+}
+@container (min-width: 700px) {
+  .long {
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    --code: 13px / 18px;
+  }
+}
+/* A slide shows the transactions beside the result. */
+:global(.figure):has(.yours) {
+  --min-slide-width: 740px;
+}
+.texts {
+  display: grid;
+  grid-template-rows: repeat(2, minmax(0, 1fr));
+  gap: 8px;
+  min-height: 0;
+}
+.console {
+  display: grid;
+  min-height: 0;
+  border-left: 5px solid var(--own);
+  border-radius: 6px;
+}
+.by-0 {
+  --own: var(--a);
+}
+.by-1 {
+  --own: var(--b);
+}
+.answer {
+  display: flex;
+  flex-direction: column;
+  min-height: 0;
+}
+.stale > :global(*:not(:has([role='alert']))) {
+  opacity: 0.35;
+}
+.dense :global(.press) {
+  transform: scale(0.5);
+}
+.which {
+  flex: none;
+  margin: 2px 0 4px;
+  min-height: 20px;
+  font-size: 14px;
+  line-height: 20px;
+  color: var(--soft);
+}
+.trouble {
+  font-weight: 600;
+  color: var(--danger-ink);
+}
+.play {
+  padding: 0;
+  border: 0;
+  background: none;
+  color: var(--accent);
+  font: inherit;
+  font-weight: 700;
+  text-decoration: underline;
+  cursor: pointer;
+}
+.phone {
+  display: none;
+}
+:global(.inviting) .phone {
+  visibility: hidden;
+}
+@container (max-width: 699px) {
   .yours {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1.25fr);
-    gap: 0 28px;
-    --code: 14px / 20px;
-  }
-  @container (min-width: 700px) {
-    .long {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-      --code: 13px / 18px;
-    }
-  }
-  /* A slide shows the transactions beside the result. */
-  :global(.figure):has(.yours) {
-    --min-slide-width: 740px;
-  }
-  .texts {
-    display: grid;
-    grid-template-rows: repeat(2, minmax(0, 1fr));
-    gap: 8px;
-    min-height: 0;
-  }
-  .console {
-    display: grid;
-    min-height: 0;
-    border-left: 5px solid var(--own);
-    border-radius: 6px;
-  }
-  .by-0 {
-    --own: var(--a);
-  }
-  .by-1 {
-    --own: var(--b);
-  }
-  .answer {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-  }
-  .stale > :global(*:not(:has([role="alert"]))) {
-    opacity: 0.35;
-  }
-  .dense :global(.press) {
-    transform: scale(0.5);
-  }
-  .which {
-    flex: none;
-    margin: 2px 0 4px;
-    min-height: 20px;
-    font-size: 14px;
-    line-height: 20px;
-    color: var(--soft);
-  }
-  .trouble {
-    font-weight: 600;
-    color: var(--danger-ink);
-  }
-  .play {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font: inherit;
-    font-weight: 700;
-    text-decoration: underline;
-    cursor: pointer;
+    grid-template-columns: minmax(0, 1fr);
+    grid-template-rows: minmax(0, 1fr) 44px;
+    gap: 6px;
   }
   .phone {
+    display: flex;
+    gap: 8px;
+  }
+  .phone :first-child {
+    flex: 1;
+  }
+  .idle {
     display: none;
   }
-  :global(.inviting) .phone {
-    visibility: hidden;
+  .yours :global(.press) {
+    transform: scale(0.75);
   }
-  @container (max-width: 699px) {
-    .yours {
-      grid-template-columns: minmax(0, 1fr);
-      grid-template-rows: minmax(0, 1fr) 44px;
-      gap: 6px;
-    }
-    .phone {
-      display: flex;
-      gap: 8px;
-    }
-    .phone :first-child {
-      flex: 1;
-    }
-    .idle {
-      display: none;
-    }
-    .yours :global(.press) {
-      transform: scale(0.75);
-    }
-    :global(html[data-js]) .yours:not(.editing) .texts,
-    .editing .answer {
-      display: none;
-    }
-    /* An invitation has no result yet, so it shows the transactions; of long ones, the first. */
-    :global(html[data-js] .inviting) .yours:not(.editing) .texts {
-      display: grid;
-      grid-row: 1 / -1;
-    }
-    :global(html[data-js] .inviting) :is(.answer, .phone, .long .by-1) {
-      display: none;
-    }
-    :global(html[data-js] .inviting) .long .by-0 {
-      grid-row: 1 / -1;
-    }
+  :global(html[data-js]) .yours:not(.editing) .texts,
+  .editing .answer {
+    display: none;
   }
-  /* A slide cannot scroll, so the transactions and the fixes are set tightly. */
-  @container (min-width: 700px) {
-    :global([data-min-font]) .yours {
-      --code: 13px / 17px;
-      height: 356px !important;
-      column-gap: 12px;
-    }
-    :global([data-min-font]) .yours:not(.dense) :global(.press) {
-      transform: scale(0.7);
-    }
-    :global([data-min-font]) .console :global(.editor li) {
-      padding-inline: 36px 4px;
-      letter-spacing: -0.07em;
-    }
-    :global([data-min-font]) .answer:has(:global(.cure)) .idle {
-      display: none;
-    }
+  /* An invitation has no result yet, so it shows the transactions; of long ones, the first. */
+  :global(html[data-js] .inviting) .yours:not(.editing) .texts {
+    display: grid;
+    grid-row: 1 / -1;
   }
+  :global(html[data-js] .inviting) :is(.answer, .phone, .long .by-1) {
+    display: none;
+  }
+  :global(html[data-js] .inviting) .long .by-0 {
+    grid-row: 1 / -1;
+  }
+}
+/* A slide cannot scroll, so the transactions and the fixes are set tightly. */
+@container (min-width: 700px) {
+  :global([data-min-font]) .yours {
+    --code: 13px / 17px;
+    height: 356px !important;
+    column-gap: 12px;
+  }
+  :global([data-min-font]) .yours:not(.dense) :global(.press) {
+    transform: scale(0.7);
+  }
+  :global([data-min-font]) .console :global(.editor li) {
+    padding-inline: 36px 4px;
+    letter-spacing: -0.07em;
+  }
+  :global([data-min-font]) .answer:has(:global(.cure)) .idle {
+    display: none;
+  }
+}
 </style>

@@ -30,7 +30,8 @@ interface Props {
   selectedTitle: string | null;
   onSelect?: ((fix: SelectedFix) => void) | undefined;
 }
-const { config, isSafe, hasOnlyReadAnomalies, isComplete, selectedTitle, onSelect }: Props = $props();
+const { config, isSafe, hasOnlyReadAnomalies, isComplete, selectedTitle, onSelect }: Props =
+  $props();
 
 interface FixRow extends SelectedFix {
   /** New or changed SQL, to copy. */
@@ -54,21 +55,36 @@ const withoutViolationsQuery = (sql: string): string => sql.replace(/^-- First r
 const listMiniLanguageFixes = (): readonly FixRow[] =>
   listFixes(config).flatMap((fix) => {
     const tally = fix.id === 'retry' ? 'not here' : evaluateFix(fix);
-    if (typeof tally === 'string' || typeof fix.config === 'string' || !isAnomalyFree(tally)) return [];
-    return [{ title: fix.title, sql: '', tradeoff: TRADEOFFS[fix.id]!, config: fix.config, setupSql: null, tally }];
+    if (typeof tally === 'string' || typeof fix.config === 'string' || !isAnomalyFree(tally))
+      return [];
+    return [
+      {
+        title: fix.title,
+        sql: '',
+        tradeoff: TRADEOFFS[fix.id]!,
+        config: fix.config,
+        setupSql: null,
+        tally,
+      },
+    ];
   });
 
-let computed = $state.raw<{ readonly source: Config; readonly rows: readonly FixRow[] } | null>(null);
+let computed = $state.raw<{ readonly source: Config; readonly rows: readonly FixRow[] } | null>(
+  null,
+);
 const rows = $derived(computed?.source === config ? computed.rows : null);
 $effect(() => {
   if (!isComplete || computed?.source === config) return;
   const source = config;
   let isStale = false;
-  const hasAnomaly = ({ wrong }: Tally) => wrong.state + (hasOnlyReadAnomalies ? wrong.reads : 0) > 0;
+  const hasAnomaly = ({ wrong }: Tally) =>
+    wrong.state + (hasOnlyReadAnomalies ? wrong.reads : 0) > 0;
   const computeRows = async (): Promise<readonly FixRow[]> => {
     if (isSafe) return [];
     if (!source.script) return listMiniLanguageFixes();
-    const results = await runInSlices(findSqlFixes(source, hasAnomaly), { isCancelled: () => isStale });
+    const results = await runInSlices(findSqlFixes(source, hasAnomaly), {
+      isCancelled: () => isStale,
+    });
     return results.map((fix) => ({ ...fix, sql: createPatch(fix, getProgramLines(source)).sql }));
   };
   computeRows().then(
@@ -80,79 +96,94 @@ $effect(() => {
 </script>
 
 <div class="cures" role="group" aria-label="What mends it?">
-  {#if !isSafe}<p class="head"><strong>What mends it?</strong>{#if isComplete && rows && rows.length > 1}{` Any one of these ${rows.length}.`}{/if}</p>{/if}
+  {#if !isSafe}<p class="head">
+      <strong>
+        What mends it?
+      </strong>{#if isComplete && rows && rows.length > 1}{` Any one of these ${rows.length}.`}{/if}
+    </p>{/if}
   {#if isComplete && rows}
     {#each rows as { title, sql, tradeoff, config: fixedConfig, setupSql, tally } (title)}
-      <button type="button" class="cure has-content" disabled={!onSelect} aria-pressed={title === selectedTitle} onclick={() => onSelect?.({ title, config: fixedConfig, setupSql })}>
+      <button
+        type="button"
+        class="cure has-content"
+        disabled={!onSelect}
+        aria-pressed={title === selectedTitle}
+        onclick={() => onSelect?.({ title, config: fixedConfig, setupSql })}
+      >
         <strong>{title}</strong>
         {#if sql}<code>{title === selectedTitle ? sql : withoutViolationsQuery(sql)}</code>{/if}
-        <span>{tradeoff}{tally.aborts > 0 ? ` Errors in ${tally.aborts} of ${tally.orders} orders.` : ''}</span>
+        <span>
+          {tradeoff}{tally.aborts > 0
+            ? ` Errors in ${tally.aborts} of ${tally.orders} orders.`
+            : ''}
+        </span>
       </button>
     {:else}<p>{isSafe ? 'Nothing goes wrong.' : 'Nothing that is tried here.'}</p>{/each}
   {:else if isComplete}<p>Each change is tried in every order …</p>{/if}
 </div>
 
 <style>
-  .cures {
-    flex: 1;
-    min-height: 0;
-    overflow-y: auto;
-    /* A shadow marks further fixes below; the first layer covers it at the end of the list. */
-    background:
-      linear-gradient(var(--board) 0 0) bottom / 100% 16px no-repeat local,
-      linear-gradient(transparent, color-mix(in oklab, var(--edge) 45%, transparent)) bottom / 100% 16px no-repeat;
-  }
-  p {
-    margin: 0;
-    padding: 4px 10px;
-    font-size: 14px;
-    color: var(--soft);
-  }
-  .head strong {
-    font: 800 17px var(--display);
-    color: var(--ink);
-  }
-  .cure {
-    display: block;
-    width: 100%;
-    min-height: 44px;
-    padding: 4px 10px;
-    border: 2px solid transparent;
-    border-top: 1px solid var(--rule);
-    background: none;
-    color: var(--ink);
-    font: inherit;
-    line-height: 1.25;
-    text-align: left;
-    cursor: pointer;
-  }
-  .cure:disabled {
-    cursor: default;
-  }
-  .cure:not(:disabled):hover,
-  .cure[aria-pressed='true'] {
-    border: 2px solid var(--accent);
-    border-radius: 5px;
-    background: var(--card);
-  }
-  .cure strong {
-    display: block;
-    font-size: 15px;
-  }
-  .cure code {
-    display: block;
-    font: 12.5px/1.35 var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .cure span {
-    font-size: 13.5px;
-    color: var(--soft);
-    overflow-wrap: anywhere;
-  }
-  :global([data-min-font]) .cure {
-    min-height: 0;
-    padding: 2px 0 0 10px;
-    line-height: 1.15;
-  }
+.cures {
+  flex: 1;
+  min-height: 0;
+  overflow-y: auto;
+  /* A shadow marks further fixes below; the first layer covers it at the end of the list. */
+  background:
+    linear-gradient(var(--board) 0 0) bottom / 100% 16px no-repeat local,
+    linear-gradient(transparent, color-mix(in oklab, var(--edge) 45%, transparent)) bottom / 100%
+      16px no-repeat;
+}
+p {
+  margin: 0;
+  padding: 4px 10px;
+  font-size: 14px;
+  color: var(--soft);
+}
+.head strong {
+  font: 800 17px var(--display);
+  color: var(--ink);
+}
+.cure {
+  display: block;
+  width: 100%;
+  min-height: 44px;
+  padding: 4px 10px;
+  border: 2px solid transparent;
+  border-top: 1px solid var(--rule);
+  background: none;
+  color: var(--ink);
+  font: inherit;
+  line-height: 1.25;
+  text-align: left;
+  cursor: pointer;
+}
+.cure:disabled {
+  cursor: default;
+}
+.cure:not(:disabled):hover,
+.cure[aria-pressed='true'] {
+  border: 2px solid var(--accent);
+  border-radius: 5px;
+  background: var(--card);
+}
+.cure strong {
+  display: block;
+  font-size: 15px;
+}
+.cure code {
+  display: block;
+  font: 12.5px/1.35 var(--mono);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+.cure span {
+  font-size: 13.5px;
+  color: var(--soft);
+  overflow-wrap: anywhere;
+}
+:global([data-min-font]) .cure {
+  min-height: 0;
+  padding: 2px 0 0 10px;
+  line-height: 1.15;
+}
 </style>

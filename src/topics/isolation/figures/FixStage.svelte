@@ -31,7 +31,16 @@ const TOKEN_PATTERN =
 <div class="mend">
   <div class="texts">
     {#each displayed.own!.texts as text, txn (txn)}
-      <CodeEditor label="Console {txn + 1}" tokenPattern={TOKEN_PATTERN} {text} previousText={current.exploration.own!.texts[txn]} activeLines={[]} errorLine={null} editable={false} oninput={() => {}} />
+      <CodeEditor
+        label="Console {txn + 1}"
+        tokenPattern={TOKEN_PATTERN}
+        {text}
+        previousText={current.exploration.own!.texts[txn]}
+        activeLines={[]}
+        errorLine={null}
+        editable={false}
+        oninput={() => {}}
+      />
     {/each}
   </div>
   <div>
@@ -47,9 +56,21 @@ const TOKEN_PATTERN =
     </Stage>
     <div class="changes" role="group" aria-label="Change one thing">
       {#each options as { id, title, score } (id)}
-        <button type="button" class="button" data-name="change-{id}" disabled={!controller || score !== null} aria-pressed={id === current.triedFixIds.at(-1)} onclick={() => controller?.act({ type: 'change', to: id })}>
+        <button
+          type="button"
+          class="button"
+          data-name="change-{id}"
+          disabled={!controller || score !== null}
+          aria-pressed={id === current.triedFixIds.at(-1)}
+          onclick={() => controller?.act({ type: 'change', to: id })}
+        >
           {title}
-          {#if score}<span class:best={listBestFixIds(current.exploration).includes(id)} class:bad={score.successes < score.orders}>{score.successes} of {score.orders}</span>{/if}
+          {#if score}<span
+              class:best={listBestFixIds(current.exploration).includes(id)}
+              class:bad={score.successes < score.orders}
+            >
+              {score.successes} of {score.orders}
+            </span>{/if}
         </button>
       {/each}
     </div>
@@ -57,87 +78,87 @@ const TOKEN_PATTERN =
 </div>
 
 <style>
+.mend {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) minmax(0, 1.9fr);
+  gap: 0 28px;
+  --code: 14px / 20px;
+}
+.texts {
+  display: grid;
+  grid-template-rows: repeat(2, minmax(0, 1fr));
+  gap: 8px;
+}
+.dense :global(.press) {
+  transform: scale(0.5);
+}
+.changes {
+  display: grid;
+  grid-template-columns: repeat(2, minmax(0, 1fr));
+  gap: 8px;
+  margin-top: 10px;
+}
+button {
+  display: flex;
+  justify-content: space-between;
+  align-items: center;
+  gap: 8px;
+  min-height: 42px;
+  padding: 2px 12px;
+  font-size: 15px;
+  line-height: 1.2;
+  white-space: normal;
+  text-align: left;
+}
+button[aria-pressed='true'] {
+  border: 2.5px solid var(--accent);
+}
+span {
+  flex: none;
+  padding: 2px 7px;
+  border-radius: 3px;
+  background: var(--well);
+  font: 650 14px var(--mono);
+}
+.bad {
+  background: var(--danger);
+  color: var(--on-danger);
+}
+.best {
+  background: var(--fresh);
+  color: var(--on-fresh);
+}
+@container (max-width: 699px) {
   .mend {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) minmax(0, 1.9fr);
-    gap: 0 28px;
-    --code: 14px / 20px;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 8px;
   }
   .texts {
-    display: grid;
-    grid-template-rows: repeat(2, minmax(0, 1fr));
-    gap: 8px;
+    grid-template: auto / repeat(2, minmax(0, 1fr));
+    --code: 12px / 17px;
   }
-  .dense :global(.press) {
-    transform: scale(0.5);
+  .mend :global(.press) {
+    transform: scale(0.6);
+  }
+  .texts :global(.editor li) {
+    padding: 0 2px 0 6px;
+    letter-spacing: -0.6px;
+  }
+  .texts :global(.editor li::before) {
+    display: none;
   }
   .changes {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: 8px;
-    margin-top: 10px;
+    gap: 6px;
+    margin-top: 6px;
   }
   button {
-    display: flex;
-    justify-content: space-between;
-    align-items: center;
-    gap: 8px;
-    min-height: 42px;
-    padding: 2px 12px;
-    font-size: 15px;
-    line-height: 1.2;
-    white-space: normal;
-    text-align: left;
-  }
-  button[aria-pressed='true'] {
-    border: 2.5px solid var(--accent);
+    min-height: 44px;
+    padding: 2px 6px 2px 8px;
+    font-size: 14px;
   }
   span {
-    flex: none;
-    padding: 2px 7px;
-    border-radius: 3px;
-    background: var(--well);
-    font: 650 14px var(--mono);
+    padding: 2px 5px;
+    font-size: 12.5px;
   }
-  .bad {
-    background: var(--danger);
-    color: var(--on-danger);
-  }
-  .best {
-    background: var(--fresh);
-    color: var(--on-fresh);
-  }
-  @container (max-width: 699px) {
-    .mend {
-      grid-template-columns: minmax(0, 1fr);
-      gap: 8px;
-    }
-    .texts {
-      grid-template: auto / repeat(2, minmax(0, 1fr));
-      --code: 12px / 17px;
-    }
-    .mend :global(.press) {
-      transform: scale(0.6);
-    }
-    .texts :global(.editor li) {
-      padding: 0 2px 0 6px;
-      letter-spacing: -0.6px;
-    }
-    .texts :global(.editor li::before) {
-      display: none;
-    }
-    .changes {
-      gap: 6px;
-      margin-top: 6px;
-    }
-    button {
-      min-height: 44px;
-      padding: 2px 6px 2px 8px;
-      font-size: 14px;
-    }
-    span {
-      padding: 2px 5px;
-      font-size: 12.5px;
-    }
-  }
+}
 </style>

@@ -30,36 +30,44 @@ const getKeyColumns = (table: string) =>
       <b>{row.table}{row.times > 1 ? ` (${row.times} times)` : ''}</b>
       {#each Object.entries(row.value) as [column, value] (column)}
         {#if getKeyColumns(row.table).includes(column)}<span>{column} {value}</span>
-        {:else}<label>{column} <input type="text" size="6" value={String(value ?? 'null')} onchange={(event) => setCell(row, column, event.currentTarget.value)} /></label>{/if}
+        {:else}<label>
+            {column}
+            <input
+              type="text"
+              size="6"
+              value={String(value ?? 'null')}
+              onchange={(event) => setCell(row, column, event.currentTarget.value)}
+            />
+          </label>{/if}
       {/each}
     </span>
   {:else}<span class="row">none: the tables are empty</span>{/each}
 </p>
 
 <style>
-  p {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px 16px;
-    align-items: center;
-    margin: 0;
-    font-size: 14px;
-    color: var(--soft);
-  }
-  .row {
-    display: inline-flex;
-    flex-wrap: wrap;
-    gap: 4px 10px;
-    align-items: center;
-    color: var(--ink);
-  }
-  input {
-    min-height: 36px;
-    padding: 0 8px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: 13px var(--mono);
-  }
+p {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px 16px;
+  align-items: center;
+  margin: 0;
+  font-size: 14px;
+  color: var(--soft);
+}
+.row {
+  display: inline-flex;
+  flex-wrap: wrap;
+  gap: 4px 10px;
+  align-items: center;
+  color: var(--ink);
+}
+input {
+  min-height: 36px;
+  padding: 0 8px;
+  border: 1px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  font: 13px var(--mono);
+}
 </style>

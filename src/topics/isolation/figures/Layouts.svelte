@@ -12,22 +12,24 @@ const { html = false, children }: Props = $props();
 </script>
 
 {#each LAYOUTS as layout (layout)}
-  {#if html}<div class={layout}>{@render children(layout)}</div>{:else}<g class={layout}>{@render children(layout)}</g>{/if}
+  {#if html}<div class={layout}>{@render children(layout)}</div>{:else}<g class={layout}>
+      {@render children(layout)}
+    </g>{/if}
 {/each}
 
 <style>
+.narrow {
+  display: none;
+}
+@container (max-width: 759px) {
   .narrow {
+    display: inline;
+  }
+  div.narrow {
+    display: block;
+  }
+  .wide {
     display: none;
   }
-  @container (max-width: 759px) {
-    .narrow {
-      display: inline;
-    }
-    div.narrow {
-      display: block;
-    }
-    .wide {
-      display: none;
-    }
-  }
+}
 </style>

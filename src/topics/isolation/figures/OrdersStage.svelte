@@ -115,21 +115,38 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
 {#snippet levelButtons()}
   <div class="levels" role="group" aria-label="Isolation level">
     {#each system.levels as { id, title } (id)}
-      <button type="button" class="toggle" class:button={hasLevelBar} aria-pressed={id === exploration.level} disabled={!controller} onclick={() => changeSettings({ level: id })}>{title}</button>
+      <button
+        type="button"
+        class="toggle"
+        class:button={hasLevelBar}
+        aria-pressed={id === exploration.level}
+        disabled={!controller}
+        onclick={() => changeSettings({ level: id })}
+      >
+        {title}
+      </button>
     {/each}
   </div>
 {/snippet}
 
 {#if hasLevelBar}
   <div class="level-bar" data-kept><strong>{system.title}</strong>{@render levelButtons()}</div>
-  <p class="level-name">{system.title}: <b>{system.levels.find(({ id }) => id === exploration.level)?.title}</b></p>
+  <p class="level-name">
+    {system.title}: <b>{system.levels.find(({ id }) => id === exploration.level)?.title}</b>
+  </p>
 {/if}
 <Stage height={HEIGHT} overlay={controller && buttons}>
   {#snippet picture()}
     <Layouts>
       {#snippet children(layout)}
         {#if view}
-          <Consoles {view} {layout} top={TOP[layout]} height={HEIGHT - TOP[layout]} canSend={controller && sendLabels.map(Boolean)} />
+          <Consoles
+            {view}
+            {layout}
+            top={TOP[layout]}
+            height={HEIGHT - TOP[layout]}
+            canSend={controller && sendLabels.map(Boolean)}
+          />
         {:else}
           {#each layOutConsoles(lineCounts, layout, 0, 300) as box, txn (txn)}
             <Console
@@ -156,7 +173,9 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
           </SharedElement>
         {/each}
         {#if !replay && revealedCount > 0 && wording.tileLegend}
-          <text class="small" x="50%" y={HEIGHT - 4} text-anchor="middle">{wording.tileLegend}</text>
+          <text class="small" x="50%" y={HEIGHT - 4} text-anchor="middle">
+            {wording.tileLegend}
+          </text>
         {/if}
       {/snippet}
     </Layouts>
@@ -165,28 +184,60 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
     {#if controller && isComplete}
       <div class="where">
         {#if replay}<button type="button" class="back" onclick={close}>All orders</button>
-        {:else if nearest}<button type="button" class="button main" onclick={() => open(nearest.order)}>Watch one go wrong</button>{/if}
-        <select aria-label="Database" value={exploration.system} onchange={(e) => changeSettings({ system: e.currentTarget.value as Exploration['system'] })}>
+        {:else if nearest}<button
+            type="button"
+            class="button main"
+            onclick={() => open(nearest.order)}
+          >
+            Watch one go wrong
+          </button>{/if}
+        <select
+          aria-label="Database"
+          value={exploration.system}
+          onchange={(e) =>
+            changeSettings({ system: e.currentTarget.value as Exploration['system'] })}
+        >
           {#each SYSTEMS as { id, title } (id)}<option value={id}>{title}</option>{/each}
         </select>
         {#if !hasLevelBar}{@render levelButtons()}{/if}
         {#if result.tally.aborts > 0 && !exploration.again && !replay}
-          <button type="button" class="button main" onclick={() => changeSettings({ again: true })}>Start them again</button>
+          <button type="button" class="button main" onclick={() => changeSettings({ again: true })}>
+            Start them again
+          </button>
         {/if}
       </div>
     {/if}
-    {#if replay}<p>Press a console to send its next line. Tiles that stay bright are the orders that can still come of it.</p>
-    {:else if selectedIndex !== null && focusedTile}<p><strong>{focusedTile.order}</strong> {describeTile(exploration, focusedTile)} {describeSerialEquivalent(focusedTile)}</p>
-    {:else if revealedCount > 0}<p>Each tile is one order, from left to right: a mark for each press of Enter, {wording.names[0]}’s on top. A cross is an error, and a pale mark had to wait.</p>{/if}
+    {#if replay}<p>
+        Press a console to send its next line. Tiles that stay bright are the orders that can still
+        come of it.
+      </p>
+    {:else if selectedIndex !== null && focusedTile}<p>
+        <strong>{focusedTile.order}</strong>
+        {describeTile(exploration, focusedTile)}
+        {describeSerialEquivalent(focusedTile)}
+      </p>
+    {:else if revealedCount > 0}<p>
+        Each tile is one order, from left to right: a mark for each press of Enter, {wording
+          .names[0]}’s on top. A cross is an error, and a pale mark had to wait.
+      </p>{/if}
   {/snippet}
 </Stage>
 
 {#snippet buttons()}
-  {#if replay}<nav><button type="button" class="button" onclick={close}>All orders</button></nav>{/if}
+  {#if replay}<nav>
+      <button type="button" class="button" onclick={close}>All orders</button>
+    </nav>{/if}
   <Layouts html>
     {#snippet children(layout)}
       {#if replay}
-        <SendButtons {lineCounts} {layout} top={TOP[layout]} height={HEIGHT - TOP[layout]} {sendLabels} onSend={(txn) => controller?.act({ type: 'press', txn })} />
+        <SendButtons
+          {lineCounts}
+          {layout}
+          top={TOP[layout]}
+          height={HEIGHT - TOP[layout]}
+          {sendLabels}
+          onSend={(txn) => controller?.act({ type: 'press', txn })}
+        />
       {/if}
       {#if !replay || layout === 'wide'}
         {#each getTileBoxes(layout).slice(0, revealedCount) as { x, y, width: tileWidth, height }, i (result.tiles[i]!.order)}
@@ -209,83 +260,83 @@ function changeSettings({ system: id, level, again = false }: Partial<Omit<Explo
 {/snippet}
 
 <style>
-  /* Phones have the panel too far down, but room beside the frame number. */
+/* Phones have the panel too far down, but room beside the frame number. */
+nav {
+  display: none;
+  position: absolute;
+  right: 0;
+  top: calc(100% - 2px);
+  z-index: 1;
+}
+nav .button {
+  min-height: 34px;
+}
+@container (max-width: 523px) {
   nav {
+    display: block;
+  }
+}
+@container (max-width: 559px) {
+  .back {
     display: none;
-    position: absolute;
-    right: 0;
-    top: calc(100% - 2px);
-    z-index: 1;
   }
-  nav .button {
-    min-height: 34px;
-  }
-  @container (max-width: 523px) {
-    nav {
-      display: block;
-    }
-  }
-  @container (max-width: 559px) {
-    .back {
-      display: none;
-    }
-  }
-  .where,
-  .levels {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-    align-items: center;
-  }
-  .where {
-    margin-bottom: 10px;
-  }
+}
+.where,
+.levels {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  align-items: center;
+}
+.where {
+  margin-bottom: 10px;
+}
+.level-bar {
+  display: flex;
+  gap: 16px;
+  align-items: center;
+  margin-bottom: 8px;
+}
+.level-bar .levels {
+  flex: 1;
+  flex-wrap: nowrap;
+}
+:global(html:is(:not([data-js]), [data-controls='none'])) .level-bar {
+  visibility: hidden;
+}
+/* A slide names the level instead of offering the buttons. */
+.level-name,
+:global([data-min-font]) .level-bar {
+  display: none;
+}
+:global([data-min-font]) .level-name {
+  display: block;
+  margin: 0 0 4px;
+}
+@media print {
   .level-bar {
-    display: flex;
-    gap: 16px;
-    align-items: center;
-    margin-bottom: 8px;
+    display: none;
+  }
+}
+.level-bar button {
+  height: 36px;
+  min-height: 0;
+  padding: 0 12px;
+  font-size: 15px;
+  line-height: 1.05;
+}
+@container (max-width: 759px) {
+  .level-bar strong {
+    display: none;
   }
   .level-bar .levels {
-    flex: 1;
-    flex-wrap: nowrap;
-  }
-  :global(html:is(:not([data-js]), [data-controls='none'])) .level-bar {
-    visibility: hidden;
-  }
-  /* A slide names the level instead of offering the buttons. */
-  .level-name,
-  :global([data-min-font]) .level-bar {
-    display: none;
-  }
-  :global([data-min-font]) .level-name {
-    display: block;
-    margin: 0 0 4px;
-  }
-  @media print {
-    .level-bar {
-      display: none;
-    }
+    gap: 4px;
   }
   .level-bar button {
-    height: 36px;
-    min-height: 0;
-    padding: 0 12px;
-    font-size: 15px;
-    line-height: 1.05;
+    flex: 1;
+    padding: 0 3px;
+    font-size: 13px;
+    white-space: normal;
   }
-  @container (max-width: 759px) {
-    .level-bar strong {
-      display: none;
-    }
-    .level-bar .levels {
-      gap: 4px;
-    }
-    .level-bar button {
-      flex: 1;
-      padding: 0 3px;
-      font-size: 13px;
-      white-space: normal;
-    }
-  }
+}
 </style>

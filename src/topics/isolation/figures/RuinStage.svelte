@@ -47,40 +47,62 @@ const HEIGHT = 304;
 
 <div class="goal">
   <p>End with <strong>{describeValues(position.goal)}</strong></p>
-  <button type="button" class="button" class:main={canRestart && describeEnd(database)} data-name="restart" aria-disabled={!canRestart} onclick={() => canRestart && controller?.act({ type: 'restart' })}>Start again</button>
+  <button
+    type="button"
+    class="button"
+    class:main={canRestart && describeEnd(database)}
+    data-name="restart"
+    aria-disabled={!canRestart}
+    onclick={() => canRestart && controller?.act({ type: 'restart' })}
+  >
+    Start again
+  </button>
 </div>
 <Stage height={HEIGHT} overlay={controller && buttons}>
   {#snippet picture()}
-    <Layouts>{#snippet children(layout)}<Consoles view={layout === 'narrow' ? narrowView : view} {layout} height={HEIGHT} canSend={controller && sendLabels.map(Boolean)} />{/snippet}</Layouts>
+    <Layouts>
+      {#snippet children(layout)}<Consoles
+          view={layout === 'narrow' ? narrowView : view}
+          {layout}
+          height={HEIGHT}
+          canSend={controller && sendLabels.map(Boolean)}
+        />{/snippet}
+    </Layouts>
   {/snippet}
 </Stage>
 
 {#snippet buttons()}
   <Layouts html>
     {#snippet children(layout)}
-      <SendButtons {lineCounts} {layout} height={HEIGHT} {sendLabels} onSend={(txn) => controller?.act(SEND_ACTIONS[txn]!)} />
+      <SendButtons
+        {lineCounts}
+        {layout}
+        height={HEIGHT}
+        {sendLabels}
+        onSend={(txn) => controller?.act(SEND_ACTIONS[txn]!)}
+      />
     {/snippet}
   </Layouts>
 {/snippet}
 
 <style>
-  .goal {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 10px;
-    margin: -6px 0 8px;
-  }
-  p {
-    margin: 0;
-    font-size: clamp(16px, 3cqi, 22px);
-    line-height: 1.2;
-  }
-  .button {
-    min-height: 36px;
-  }
-  [aria-disabled='true'] {
-    color: var(--soft);
-    cursor: default;
-  }
+.goal {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 10px;
+  margin: -6px 0 8px;
+}
+p {
+  margin: 0;
+  font-size: clamp(16px, 3cqi, 22px);
+  line-height: 1.2;
+}
+.button {
+  min-height: 36px;
+}
+[aria-disabled='true'] {
+  color: var(--soft);
+  cursor: default;
+}
 </style>

@@ -54,14 +54,16 @@ function describeResult(result: ExploreResult<SimAction>, isRuleDisabled: boolea
     <span role="status">{formatInteger(job.progress?.distinct ?? 0)} states …</span>
     <button type="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
-    <button type="button" class="main" onclick={() => search(true)}>Find the shortest way to fail</button>
+    <button type="button" class="main" onclick={() => search(true)}>
+      Find the shortest way to fail
+    </button>
     <button type="button" onclick={() => search(false)}>Search with the rule kept</button>
   {/if}
   {#if verdict ?? job.error}<p role="status">{verdict ?? job.error?.message}</p>{/if}
 </div>
 
 <style>
-  label {
-    color: var(--soft);
-  }
+label {
+  color: var(--soft);
+}
 </style>

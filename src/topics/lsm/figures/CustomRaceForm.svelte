@@ -82,11 +82,25 @@ const start = (stores: readonly StoreName[]) =>
   </select>
 {/snippet}
 
-<form onsubmit={(event) => { event.preventDefault(); start(STORE_GROUPS.classic); }}>
+<form
+  onsubmit={(event) => {
+    event.preventDefault();
+    start(STORE_GROUPS.classic);
+  }}
+>
   <strong>Which one for you?</strong>
   {#if csv}
     <span>Your {formatInteger(csv.operations.ops.length)} operations,</span>
-    <button type="button" class="button" onclick={() => { csv = null; problem = ''; }}>Forget them</button>
+    <button
+      type="button"
+      class="button"
+      onclick={() => {
+        csv = null;
+        problem = '';
+      }}
+    >
+      Forget them
+    </button>
   {:else}
     <span>Records of</span>{@render choice('record', 'Records of')}
     <span>written</span>{@render choice('order', 'Order of the keys')}
@@ -97,13 +111,22 @@ const start = (stores: readonly StoreName[]) =>
   <span>of the data, and each level</span>{@render choice('ratio', 'Level ratio')}
   <span>the one above.</span>
   {#if job.busy}
-    <span role="status">{job.progress ? `${STORE_TITLES[job.progress]} is done …` : 'They run …'}</span>
+    <span role="status">
+      {job.progress ? `${STORE_TITLES[job.progress]} is done …` : 'They run …'}
+    </span>
     <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
   {:else}
     <button type="submit" class="button main">Let all eight run</button>
-    <button type="button" class="button" onclick={() => start(STORE_GROUPS.today)}>Try Incremental and Unified</button>
+    <button type="button" class="button" onclick={() => start(STORE_GROUPS.today)}>
+      Try Incremental and Unified
+    </button>
     <label class="button">
-      <input type="file" accept=".csv,text/csv,text/plain" class="visually-hidden" onchange={onfile} />
+      <input
+        type="file"
+        accept=".csv,text/csv,text/plain"
+        class="visually-hidden"
+        onchange={onfile}
+      />
       Open your operations (CSV)…
     </label>
   {/if}
@@ -117,18 +140,18 @@ const start = (stores: readonly StoreName[]) =>
 </form>
 
 <style>
-  form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px 8px;
-    align-items: center;
-    margin-bottom: 12px;
-  }
-  strong {
-    flex-basis: 100%;
-  }
-  label {
-    display: inline-flex;
-    align-items: center;
-  }
+form {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px 8px;
+  align-items: center;
+  margin-bottom: 12px;
+}
+strong {
+  flex-basis: 100%;
+}
+label {
+  display: inline-flex;
+  align-items: center;
+}
 </style>

@@ -36,33 +36,102 @@ const MIN_LABELLED_WIDTH = 0.075;
       {@const y = 16 + i * BAR_STEP_PX}
       <text class="lane" x="-12" y={y + 13} text-anchor="end">level {bar.level}</text>
       <rect class="well" width={toPercent(BAR_WIDTH_FRACTION)} {y} height="18" rx="3" />
-      <rect data-shared-id="score {bar.level}" class="bar" class:chosen={bar.isPicked} width={toPercent((Math.min(MAX_DRAWN_SCORE, bar.score) / MAX_DRAWN_SCORE) * BAR_WIDTH_FRACTION)} {y} height="18" rx="3" />
-      <text class="value" class:chosen={bar.isPicked} x={toPercent(BAR_WIDTH_FRACTION + 0.015)} y={y + 14}>{bar.score.toFixed(2)}</text>
+      <rect
+        data-shared-id="score {bar.level}"
+        class="bar"
+        class:chosen={bar.isPicked}
+        width={toPercent(
+          (Math.min(MAX_DRAWN_SCORE, bar.score) / MAX_DRAWN_SCORE) * BAR_WIDTH_FRACTION,
+        )}
+        {y}
+        height="18"
+        rx="3"
+      />
+      <text
+        class="value"
+        class:chosen={bar.isPicked}
+        x={toPercent(BAR_WIDTH_FRACTION + 0.015)}
+        y={y + 14}
+      >
+        {bar.score.toFixed(2)}
+      </text>
       <text class="small measure" x="100%" y={y + 14} text-anchor="end">{bar.note}</text>
     {/each}
-    <line class="threshold" x1={toPercent(BAR_WIDTH_FRACTION / MAX_DRAWN_SCORE)} x2={toPercent(BAR_WIDTH_FRACTION / MAX_DRAWN_SCORE)} y1="12" y2={12 + view.scores.length * BAR_STEP_PX} />
-    <text class="threshold-label" x={toPercent(BAR_WIDTH_FRACTION / MAX_DRAWN_SCORE)} y="9" text-anchor="middle">full</text>
+    <line
+      class="threshold"
+      x1={toPercent(BAR_WIDTH_FRACTION / MAX_DRAWN_SCORE)}
+      x2={toPercent(BAR_WIDTH_FRACTION / MAX_DRAWN_SCORE)}
+      y1="12"
+      y2={12 + view.scores.length * BAR_STEP_PX}
+    />
+    <text
+      class="threshold-label"
+      x={toPercent(BAR_WIDTH_FRACTION / MAX_DRAWN_SCORE)}
+      y="9"
+      text-anchor="middle"
+    >
+      full
+    </text>
 
     {#if view.range}
-      <rect class="range" x={toPercent(view.range.from)} y={lanesTop - 7} width={toPercent(view.range.to - view.range.from)} height={laneY(view.lanes.length) - lanesTop} rx="4" />
+      <rect
+        class="range"
+        x={toPercent(view.range.from)}
+        y={lanesTop - 7}
+        width={toPercent(view.range.to - view.range.from)}
+        height={laneY(view.lanes.length) - lanesTop}
+        rx="4"
+      />
     {/if}
     {#each view.lanes as lane, i (lane.level)}
       {@const y = laneY(i)}
       <text class="lane" x="-12" y={y + 13} text-anchor="end">level {lane.level}</text>
       <text class="small what" x="-12" y={y + 28} text-anchor="end">{lane.label}</text>
-      {#if lane.level !== 0}<rect class="well" width="100%" {y} height={LANE_HEIGHT_PX} rx="3" />{/if}
+      {#if lane.level !== 0}<rect
+          class="well"
+          width="100%"
+          {y}
+          height={LANE_HEIGHT_PX}
+          rx="3"
+        />{/if}
       {#each lane.files as file, row (file.number)}
         {@const fileY = lane.level === 0 ? y + row * ROW_HEIGHT_PX : y}
         {@const high = lane.level === 0 ? ROW_HEIGHT_PX - 2 : LANE_HEIGHT_PX}
-        <rect data-shared-id="file-{file.number}" class="file {file.role}" x={toPercent(file.from)} width={toPercent(Math.max(0.004, file.to - file.from - 0.002))} y={fileY} height={high} rx="2" />
+        <rect
+          data-shared-id="file-{file.number}"
+          class="file {file.role}"
+          x={toPercent(file.from)}
+          width={toPercent(Math.max(0.004, file.to - file.from - 0.002))}
+          y={fileY}
+          height={high}
+          rx="2"
+        />
         {#if lane.level !== 0 && file.to - file.from > MIN_LABELLED_WIDTH}
-          <text data-shared-id="number-{file.number}" class="number detail {file.role}" x={toPercent(file.from)} dx="5" y={fileY + 17}>#{file.number}</text>
+          <text
+            data-shared-id="number-{file.number}"
+            class="number detail {file.role}"
+            x={toPercent(file.from)}
+            dx="5"
+            y={fileY + 17}
+          >
+            #{file.number}
+          </text>
         {/if}
       {/each}
       {#if i === 0 && view.pointer !== null && lane.level > 0}
-        <SharedElement name="pointer" x={toPercent(view.pointer)} y={y - 1}><path class="pointer" d="M-1 0h2v7h-2zM0 0l-6-9h12z" /></SharedElement>
+        <SharedElement name="pointer" x={toPercent(view.pointer)} y={y - 1}>
+          <path class="pointer" d="M-1 0h2v7h-2zM0 0l-6-9h12z" />
+        </SharedElement>
         {@const isOnRight = view.pointer > 0.5}
-        <text class="pointer-label" x={toPercent(view.pointer)} dx={isOnRight ? -10 : 10} y={y - 6} text-anchor={isOnRight ? 'end' : 'start'}>its last merge ended here</text>
+        <text
+          class="pointer-label"
+          x={toPercent(view.pointer)}
+          dx={isOnRight ? -10 : 10}
+          y={y - 6}
+          text-anchor={isOnRight ? 'end' : 'start'}
+        >
+          its last merge ended here
+        </text>
       {/if}
     {/each}
   {/snippet}
@@ -74,70 +143,70 @@ const MIN_LABELLED_WIDTH = 0.075;
 </Stage>
 
 <style>
-  .bar {
-    fill: var(--calm);
-  }
-  .bar.chosen {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .value {
-    font: 600 15px var(--mono);
-  }
-  .threshold {
-    stroke: var(--ink);
-    stroke-dasharray: 3 3;
-  }
-  .range {
-    fill: var(--active-wash);
-  }
-  .file {
-    fill: var(--calm);
-  }
-  .file:is(.seed, .overlapping, .lower, .expanded, .boundary) {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .file.seed {
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  .file:is(.expanded, .boundary) {
-    stroke: var(--ink);
-    stroke-dasharray: 4 2;
-  }
-  .file.grandparent {
-    fill: none;
-    stroke: var(--active-line);
-  }
-  .number {
-    font: 600 13px var(--mono);
-  }
-  .number:is(.seed, .overlapping, .lower, .expanded, .boundary) {
-    fill: var(--on-active);
-  }
-  .pointer-label,
-  .threshold-label {
-    font-size: 13px;
-  }
-  .pointer {
-    fill: var(--accent);
+.bar {
+  fill: var(--calm);
+}
+.bar.chosen {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.value {
+  font: 600 15px var(--mono);
+}
+.threshold {
+  stroke: var(--ink);
+  stroke-dasharray: 3 3;
+}
+.range {
+  fill: var(--active-wash);
+}
+.file {
+  fill: var(--calm);
+}
+.file:is(.seed, .overlapping, .lower, .expanded, .boundary) {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.file.seed {
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+.file:is(.expanded, .boundary) {
+  stroke: var(--ink);
+  stroke-dasharray: 4 2;
+}
+.file.grandparent {
+  fill: none;
+  stroke: var(--active-line);
+}
+.number {
+  font: 600 13px var(--mono);
+}
+.number:is(.seed, .overlapping, .lower, .expanded, .boundary) {
+  fill: var(--on-active);
+}
+.pointer-label,
+.threshold-label {
+  font-size: 13px;
+}
+.pointer {
+  fill: var(--accent);
+}
+ol {
+  display: grid;
+  grid-template-columns: 1fr 1fr;
+  gap: 6px 40px;
+  margin: 0;
+  padding-left: 1.2em;
+}
+@container (max-width: 559px) {
+  .what,
+  .number,
+  .measure {
+    display: none;
   }
   ol {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 6px 40px;
-    margin: 0;
-    padding-left: 1.2em;
+    grid-template-columns: 1fr;
   }
-  @container (max-width: 559px) {
-    .what,
-    .number,
-    .measure {
-      display: none;
-    }
-    ol {
-      grid-template-columns: 1fr;
-    }
-  }
+}
 </style>

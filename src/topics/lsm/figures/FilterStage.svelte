@@ -46,9 +46,8 @@ const formatPercent = (part: number) =>
 
 /** Fetched when they are asked for: few readers compare filters. */
 async function compare() {
-  const { createBinaryFuseFilter, createBlockedBloomFilter } = await import(
-    '../engine/filter/alternative-filters.ts'
-  );
+  const { createBinaryFuseFilter, createBlockedBloomFilter } =
+    await import('../engine/filter/alternative-filters.ts');
   const line = createBlockedBloomFilter(SAMPLE_KEYS, Math.max(1, filterState.bitsPerKey));
   const fuse = createBinaryFuseFilter(SAMPLE_KEYS);
   comparisonText = `With all bits of a key in one line of the processor’s cache, as in RocksDB, it is ${formatPercent(measureFalsePositiveRate(line.mayContain))}. A binary fuse filter takes ${fuse.bitsPerKey.toFixed(0)} bits for each key, and errs for ${formatPercent(measureFalsePositiveRate(fuse.mayContain))}.`;
@@ -69,70 +68,106 @@ function rebuild(bits: number) {
       {@const asked = i === filterState.probeResults.length - 1}
       <text class="lane" x="-12" y={y + 17} text-anchor="end">file {i + 1}</text>
       {#if filter}
-        <svg {y} width={toPercent(BITS_WIDTH_FRACTION)} height={HEIGHT} viewBox="0 0 {countBits(filter)} 1" preserveAspectRatio="none">
+        <svg
+          {y}
+          width={toPercent(BITS_WIDTH_FRACTION)}
+          height={HEIGHT}
+          viewBox="0 0 {countBits(filter)} 1"
+          preserveAspectRatio="none"
+        >
           <path class="well" d={buildBitsPath(filter, false)} />
           <path class="set" d={buildBitsPath(filter, true)} />
         </svg>
         {#if answer}
           {#each new Set(getProbeBits(key, filter)) as bit (bit)}
             {@const full = isBitSet(filter, bit)}
-            <rect class="probe" class:full class:asked x={toPercent((BITS_WIDTH_FRACTION * bit) / countBits(filter))} width={toPercent((BITS_WIDTH_FRACTION * 0.8) / countBits(filter))} y={y - 5} height={HEIGHT + 10} />
+            <rect
+              class="probe"
+              class:full
+              class:asked
+              x={toPercent((BITS_WIDTH_FRACTION * bit) / countBits(filter))}
+              width={toPercent((BITS_WIDTH_FRACTION * 0.8) / countBits(filter))}
+              y={y - 5}
+              height={HEIGHT + 10}
+            />
           {/each}
         {/if}
       {:else}
         <text class="soft" x="0" y={y + 17}>no filter</text>
       {/if}
-      {#if answer}<text class={answer === 'no' ? 'small' : answer === 'found' ? 'found' : 'vain'} x="100%" y={y + 17} text-anchor="end">{answer}</text>{/if}
+      {#if answer}<text
+          class={answer === 'no' ? 'small' : answer === 'found' ? 'found' : 'vain'}
+          x="100%"
+          y={y + 17}
+          text-anchor="end"
+        >
+          {answer}
+        </text>{/if}
     {/each}
   {/snippet}
   {#snippet panel()}
     <div class="dial">
-      <Slider label="Bits for each key" min={0} max={MAX_BITS_PER_KEY} value={filterState.bitsPerKey} format={String} onchange={rebuild} />
-      <p>Of 10,000 keys that no file has, {formatPercent(falsePositiveRate)} would open a file in vain.</p>
-      {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<button type="button" class="button" onclick={compare}>Other filters</button>{/if}
+      <Slider
+        label="Bits for each key"
+        min={0}
+        max={MAX_BITS_PER_KEY}
+        value={filterState.bitsPerKey}
+        format={String}
+        onchange={rebuild}
+      />
+      <p>
+        Of 10,000 keys that no file has, {formatPercent(falsePositiveRate)} would open a file in vain.
+      </p>
+      {#if comparisonText}<p role="status">{comparisonText}</p>{:else}<button
+          type="button"
+          class="button"
+          onclick={compare}
+        >
+          Other filters
+        </button>{/if}
     </div>
   {/snippet}
 </Stage>
 
 <style>
-  .key {
-    font: 700 20px var(--mono);
-  }
-  .set {
-    fill: var(--calm);
-  }
-  .probe {
-    fill: var(--danger);
-    opacity: 0.45;
-  }
-  .probe.full {
-    fill: var(--ink);
-  }
-  .probe.asked {
-    opacity: 1;
-  }
+.key {
+  font: 700 20px var(--mono);
+}
+.set {
+  fill: var(--calm);
+}
+.probe {
+  fill: var(--danger);
+  opacity: 0.45;
+}
+.probe.full {
+  fill: var(--ink);
+}
+.probe.asked {
+  opacity: 1;
+}
+.vain {
+  fill: var(--danger-ink);
+  font-weight: 700;
+}
+.found {
+  fill: var(--fresh-ink);
+  font-weight: 700;
+}
+.dial {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px 12px;
+  align-items: center;
+}
+.dial p {
+  margin: 0;
+}
+@container (max-width: 559px) {
+  .small,
+  .found,
   .vain {
-    fill: var(--danger-ink);
-    font-weight: 700;
+    font-size: 12px;
   }
-  .found {
-    fill: var(--fresh-ink);
-    font-weight: 700;
-  }
-  .dial {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px 12px;
-    align-items: center;
-  }
-  .dial p {
-    margin: 0;
-  }
-  @container (max-width: 559px) {
-    .small,
-    .found,
-    .vain {
-      font-size: 12px;
-    }
-  }
+}
 </style>

@@ -73,12 +73,30 @@ function formatLevelFill(level: number): string {
 </script>
 
 {#snippet file(each: GrowthTable)}
-  {@const [x, width] = [toPercent(each.from / keys), toPercent(Math.max(0.004, (each.to - each.from + 1) / keys - 0.002))]}
+  {@const [x, width] = [
+    toPercent(each.from / keys),
+    toPercent(Math.max(0.004, (each.to - each.from + 1) / keys - 0.002)),
+  ]}
   {#if isTombstoneOnly(each)}
     {@const half = each === selectedFile ? 5 : 2.5}
-    <rect class="deletes" data-shared-id="file-{each.number}" {x} {width} y={getLaneY(each.level) + LANES.height / 2 - half} height={2 * half} rx="1" />
+    <rect
+      class="deletes"
+      data-shared-id="file-{each.number}"
+      {x}
+      {width}
+      y={getLaneY(each.level) + LANES.height / 2 - half}
+      height={2 * half}
+      rx="1"
+    />
   {:else}
-    <Block name="file-{each.number}" {x} {width} y={getLaneY(each.level)} height={LANES.height} tone={isBelowSelection(each) ? 'active' : 'calm'} />
+    <Block
+      name="file-{each.number}"
+      {x}
+      {width}
+      y={getLaneY(each.level)}
+      height={LANES.height}
+      tone={isBelowSelection(each) ? 'active' : 'calm'}
+    />
   {/if}
 {/snippet}
 
@@ -87,35 +105,78 @@ function formatLevelFill(level: number): string {
     <text class="lane" x="-12" y="24" text-anchor="end">on disk</text>
     {#if growthState.round === 0}
       <text class="sum" data-shared-id="sum" x="0" y="40">?</text>
-      <text x="0" y={LANES.top - 8}>one round: {formatInteger(growthState.growth.records)} records, {formatDecimalBytes(growthState.growth.records * growthState.growth.recordBytes)}</text>
-      <pattern {id} width="1" height="1" patternUnits="userSpaceOnUse"><rect class="record" width="0.8" height="0.75" /></pattern>
-      <svg y={LANES.top + 6} width="100%" height={RECORD_GRID_HEIGHT_PX} viewBox="0 0 {growthState.growth.records / 20} 20" preserveAspectRatio="none">
+      <text x="0" y={LANES.top - 8}>
+        one round: {formatInteger(growthState.growth.records)} records, {formatDecimalBytes(
+          growthState.growth.records * growthState.growth.recordBytes,
+        )}
+      </text>
+      <pattern {id} width="1" height="1" patternUnits="userSpaceOnUse">
+        <rect class="record" width="0.8" height="0.75" />
+      </pattern>
+      <svg
+        y={LANES.top + 6}
+        width="100%"
+        height={RECORD_GRID_HEIGHT_PX}
+        viewBox="0 0 {growthState.growth.records / 20} 20"
+        preserveAspectRatio="none"
+      >
         <rect width="100%" height="100%" fill="url(#{id})" />
-        <rect class="kept" x={growthState.growth.records / 20 - 1} y="19" width="0.8" height="0.75" />
+        <rect
+          class="kept"
+          x={growthState.growth.records / 20 - 1}
+          y="19"
+          width="0.8"
+          height="0.75"
+        />
       </svg>
     {:else}
-    <svg width="100%" height={CURVE.height} viewBox="0 0 100 {CURVE.height}" preserveAspectRatio="none">
-      <path class="area" d="M{curve.join('L')}V{CURVE.height}z" />
-      <path class="curve" d="M{curve.join('L')}" />
-    </svg>
-    <text class="sum" data-shared-id="sum" x="0" y="40">{formatDecimalBytes(getDiskBytes(growthState))}</text>
-    <text class="small alive" x="0" y="60">for 9 KB alive</text>
-    {#each LEVELS as level (level)}
-      <line class="rule" x2="100%" y1={getLaneY(level) - 10} y2={getLaneY(level) - 10} />
-      <text class="lane" x="-12" y={getLaneY(level) + 11} text-anchor="end">level {level}</text>
-      <text class="small note" x="-12" y={getLaneY(level) + 27} text-anchor="end">{formatLevelFill(level)}</text>
-    {/each}
-    {#each growthState.files as each (each.number)}{@render file(each)}{/each}
-    {#if labelledFile}
-      <text class="deletes-label" x={toPercent(Math.min(0.8, labelledFile.from / keys))} y={getLaneY(labelledFile.level) + 5}>deletes</text>
-    {/if}
+      <svg
+        width="100%"
+        height={CURVE.height}
+        viewBox="0 0 100 {CURVE.height}"
+        preserveAspectRatio="none"
+      >
+        <path class="area" d="M{curve.join('L')}V{CURVE.height}z" />
+        <path class="curve" d="M{curve.join('L')}" />
+      </svg>
+      <text class="sum" data-shared-id="sum" x="0" y="40">
+        {formatDecimalBytes(getDiskBytes(growthState))}
+      </text>
+      <text class="small alive" x="0" y="60">for 9 KB alive</text>
+      {#each LEVELS as level (level)}
+        <line class="rule" x2="100%" y1={getLaneY(level) - 10} y2={getLaneY(level) - 10} />
+        <text class="lane" x="-12" y={getLaneY(level) + 11} text-anchor="end">level {level}</text>
+        <text class="small note" x="-12" y={getLaneY(level) + 27} text-anchor="end">
+          {formatLevelFill(level)}
+        </text>
+      {/each}
+      {#each growthState.files as each (each.number)}{@render file(each)}{/each}
+      {#if labelledFile}
+        <text
+          class="deletes-label"
+          x={toPercent(Math.min(0.8, labelledFile.from / keys))}
+          y={getLaneY(labelledFile.level) + 5}
+        >
+          deletes
+        </text>
+      {/if}
     {/if}
   {/snippet}
   {#snippet overlay()}
     {#if controller}
       <div>
         {#each growthState.files.filter(isTombstoneOnly) as each (each.number)}
-          <button type="button" data-name="deletes-{each.number}" aria-pressed={each === selectedFile} aria-label="Show what the deletes in file {each.number} would erase" style:left={toPercent(each.from / keys)} style:width={toPercent((each.to - each.from + 1) / keys)} style:top="{getLaneY(each.level) - 6}px" style:height="38px" onclick={() => controller.select('deletes', each === selectedFile ? null : each.number)}></button>
+          <button
+            type="button"
+            data-name="deletes-{each.number}"
+            aria-pressed={each === selectedFile}
+            aria-label="Show what the deletes in file {each.number} would erase"
+            style:left={toPercent(each.from / keys)}
+            style:width={toPercent((each.to - each.from + 1) / keys)}
+            style:top="{getLaneY(each.level) - 6}px"
+            style:height="38px"
+            onclick={() => controller.select('deletes', each === selectedFile ? null : each.number)}
+          ></button>
         {/each}
       </div>
     {/if}
@@ -124,54 +185,85 @@ function formatLevelFill(level: number): string {
     {#if controller && growthState.round > 0}
       <div class="remedies">
         <strong>What helps?</strong>
-        <Slider label="Delete after every" min={100} max={1000} step={100} value={growthState.growth.records} format={(records) => `${formatInteger(records)} records`} onchange={(records) => rerun(records, memtable)} />
-        <button type="button" class="button" onclick={() => rerun(growthState.growth.records, memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB)}>A memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB</button>
-        <button type="button" class="button" disabled={growthState.round === growthState.lastFullCompactionRound} onclick={() => controller.act({ type: 'merge-all' })}>Merge everything by hand</button>
+        <Slider
+          label="Delete after every"
+          min={100}
+          max={1000}
+          step={100}
+          value={growthState.growth.records}
+          format={(records) => `${formatInteger(records)} records`}
+          onchange={(records) => rerun(records, memtable)}
+        />
+        <button
+          type="button"
+          class="button"
+          onclick={() =>
+            rerun(
+              growthState.growth.records,
+              memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB,
+            )}
+        >
+          A memtable of {memtable === SMALL_MEMTABLE_MB ? LARGE_MEMTABLE_MB : SMALL_MEMTABLE_MB} MB
+        </button>
+        <button
+          type="button"
+          class="button"
+          disabled={growthState.round === growthState.lastFullCompactionRound}
+          onclick={() => controller.act({ type: 'merge-all' })}
+        >
+          Merge everything by hand
+        </button>
       </div>
     {/if}
-    <Legend colours={[['calm', 'a file with records, most of them deleted'], ['danger', `a file of deletes alone${controller ? '; touch one' : ''}`], ...(selectedFile ? [['active', 'what it would erase'] as const] : [])]} />
+    <Legend
+      colours={[
+        ['calm', 'a file with records, most of them deleted'],
+        ['danger', `a file of deletes alone${controller ? '; touch one' : ''}`],
+        ...(selectedFile ? [['active', 'what it would erase'] as const] : []),
+      ]}
+    />
   {/snippet}
 </Stage>
 
 <style>
-  .remedies {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 14px;
-    align-items: center;
-    margin-bottom: 12px;
+.remedies {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 14px;
+  align-items: center;
+  margin-bottom: 12px;
+}
+.sum {
+  font: 800 34px var(--display);
+  letter-spacing: -0.03em;
+}
+.area {
+  fill: var(--well);
+}
+.curve {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 2.5;
+  vector-effect: non-scaling-stroke;
+}
+.record {
+  fill: var(--calm);
+}
+.kept {
+  fill: var(--active);
+}
+.deletes {
+  fill: var(--danger);
+}
+.deletes-label {
+  font-size: 13px;
+  font-weight: 700;
+  fill: var(--danger-ink);
+}
+@container (max-width: 559px) {
+  .note,
+  .alive {
+    display: none;
   }
-  .sum {
-    font: 800 34px var(--display);
-    letter-spacing: -0.03em;
-  }
-  .area {
-    fill: var(--well);
-  }
-  .curve {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2.5;
-    vector-effect: non-scaling-stroke;
-  }
-  .record {
-    fill: var(--calm);
-  }
-  .kept {
-    fill: var(--active);
-  }
-  .deletes {
-    fill: var(--danger);
-  }
-  .deletes-label {
-    font-size: 13px;
-    font-weight: 700;
-    fill: var(--danger-ink);
-  }
-  @container (max-width: 559px) {
-    .note,
-    .alive {
-      display: none;
-    }
-  }
+}
 </style>

@@ -61,14 +61,27 @@ const isNumberCovered = (file: MapFile) =>
 
 {#snippet drawLabels(file: MapFile, at: Lane)}
   {#if at.height >= 11 && file.to - file.from > MIN_LABELLED_WIDTH && !isNumberCovered(file)}
-    <text class="number detail {file.tone}" data-shared-id="number-{file.number}" x={toPercent(file.from)} dx="5" y={middle(at) + 4}>
+    <text
+      class="number detail {file.tone}"
+      data-shared-id="number-{file.number}"
+      x={toPercent(file.from)}
+      dx="5"
+      y={middle(at) + 4}
+    >
       {#if file.tone === 'fresh'}<tspan class="new">{'new '}</tspan>{/if}#{file.number}
     </text>
   {/if}
   {#if file.probe}
-    <SharedElement name="visit-{file.number}" x={toPercent(getProbeX(file))} y={middle(at)} isDelayed>
+    <SharedElement
+      name="visit-{file.number}"
+      x={toPercent(getProbeX(file))}
+      y={middle(at)}
+      isDelayed
+    >
       <circle class="visit" class:found={file.probe.isHit} r="8" />
-      <text class="order" class:found={file.probe.isHit} y="4.500" text-anchor="middle">{file.probe.order}</text>
+      <text class="order" class:found={file.probe.isHit} y="4.500" text-anchor="middle">
+        {file.probe.order}
+      </text>
     </SharedElement>
   {:else if file.keyMarker != null}
     <SharedElement name="spot-{file.number}" x={toPercent(file.keyMarker)} y={middle(at)}>
@@ -90,162 +103,229 @@ const isNumberCovered = (file: MapFile) =>
       <line class="rule" x2="100%" y1={layout.merge.y - 8} y2={layout.merge.y - 8} />
       {@render name('merge', view.merge?.note ?? 'nothing to do', layout.merge)}
     {/if}
-      {#each layout.memory as at, i (i)}
-        <rect class="well" data-shared-id={i === 0 ? 'memtable' : 'immutable'} width="100%" y={at.y} height={at.height} rx="2" />
+    {#each layout.memory as at, i (i)}
+      <rect
+        class="well"
+        data-shared-id={i === 0 ? 'memtable' : 'immutable'}
+        width="100%"
+        y={at.y}
+        height={at.height}
+        rx="2"
+      />
+    {/each}
+    {#if layout.merge}
+      <rect class="well" width="100%" y={layout.merge.y} height={layout.merge.height} rx="2" />
+    {/if}
+    {#each view.ticks as tick, i (tick.at)}
+      <text
+        class="small mono"
+        class:second={i === 1}
+        x={toPercent(tick.at)}
+        y={layout.axisY + 8}
+        text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}
+      >
+        {tick.text}
+      </text>
+    {/each}
+    {#if view.key}
+      <line
+        class="followed detail"
+        x1={toPercent(view.key.at)}
+        x2={toPercent(view.key.at)}
+        y1="0"
+        y2={layout.axisY + 14}
+      />
+      <text
+        class="key detail"
+        x={toPercent(view.key.at)}
+        y={layout.axisY + 28}
+        text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}
+      >
+        {view.key.text}
+      </text>
+    {/if}
+    {#each view.memory as lane, i (lane.name)}
+      {@const at = layout.memory[i]!}
+      {#each lane.marks as { seq, at: share, deleted, touched } (seq)}
+        <line
+          class="entry"
+          class:deleted
+          class:touched
+          data-shared-id="entry-{seq}"
+          x1={toPercent(share)}
+          x2={toPercent(share)}
+          y1={at.y + 4}
+          y2={at.y + at.height - 4}
+        />
       {/each}
-      {#if layout.merge}
-        <rect class="well" width="100%" y={layout.merge.y} height={layout.merge.height} rx="2" />
+      {#if lane.probe}
+        <SharedElement
+          name="visit-{lane.name}"
+          x={toPercent(view.key?.at ?? 0)}
+          y={middle(at)}
+          isDelayed
+        >
+          <circle class="visit" class:found={lane.probe.isHit} r="8" />
+          <text class="order" class:found={lane.probe.isHit} y="4.500" text-anchor="middle">
+            {lane.probe.order}
+          </text>
+        </SharedElement>
       {/if}
-      {#each view.ticks as tick, i (tick.at)}
-        <text class="small mono" class:second={i === 1} x={toPercent(tick.at)} y={layout.axisY + 8} text-anchor={i === 0 ? 'start' : tick.at > 0.96 ? 'end' : 'middle'}>{tick.text}</text>
+    {/each}
+    {#each view.levels.slice(0, extent.levels) as { level, files, tombstoneNote } (level)}
+      {@const laneOf = (file: MapFile, row: number) =>
+        layOutFile(layout.levels[level]!, file, level === 0 ? row : null, extent)}
+      {#each files as file, row (file.number)}{@render drawFile(file, laneOf(file, row))}{/each}
+      {#each files as file, row (file.number)}{@render drawLabels(file, laneOf(file, row))}{/each}
+      {#if tombstoneNote}
+        <text
+          class="waiting"
+          data-shared-id="waiting-{level}"
+          x="4"
+          y={layout.levels[level]!.y + 6}
+        >
+          {tombstoneNote}
+        </text>
+      {/if}
+    {/each}
+    {#if layout.merge && view.merge}
+      {@const at = { y: layout.merge.y, height: layout.merge.height - 3 }}
+      {#each view.merge.outputs as file (file.number)}
+        {@render drawFile(file, at)}
+        {@render drawLabels(file, at)}
       {/each}
-      {#if view.key}
-        <line class="followed detail" x1={toPercent(view.key.at)} x2={toPercent(view.key.at)} y1="0" y2={layout.axisY + 14} />
-        <text class="key detail" x={toPercent(view.key.at)} y={layout.axisY + 28} text-anchor={view.key.at < 0.08 ? 'start' : view.key.at > 0.92 ? 'end' : 'middle'}>{view.key.text}</text>
+      {#if view.merge.progress < 0.7}
+        <text
+          class="annotation detail"
+          data-shared-id="merged"
+          x={toPercent(view.merge.progress)}
+          dx="10"
+          y={middle(at) + 5}
+        >
+          {view.merge.text}
+        </text>
       {/if}
-      {#each view.memory as lane, i (lane.name)}
-        {@const at = layout.memory[i]!}
-        {#each lane.marks as { seq, at: share, deleted, touched } (seq)}
-          <line class="entry" class:deleted class:touched data-shared-id="entry-{seq}" x1={toPercent(share)} x2={toPercent(share)} y1={at.y + 4} y2={at.y + at.height - 4} />
-        {/each}
-        {#if lane.probe}
-          <SharedElement name="visit-{lane.name}" x={toPercent(view.key?.at ?? 0)} y={middle(at)} isDelayed>
-            <circle class="visit" class:found={lane.probe.isHit} r="8" />
-            <text class="order" class:found={lane.probe.isHit} y="4.500" text-anchor="middle">{lane.probe.order}</text>
-          </SharedElement>
-        {/if}
-      {/each}
-      {#each view.levels.slice(0, extent.levels) as { level, files, tombstoneNote } (level)}
-        {@const laneOf = (file: MapFile, row: number) => layOutFile(layout.levels[level]!, file, level === 0 ? row : null, extent)}
-        {#each files as file, row (file.number)}{@render drawFile(file, laneOf(file, row))}{/each}
-        {#each files as file, row (file.number)}{@render drawLabels(file, laneOf(file, row))}{/each}
-        {#if tombstoneNote}
-          <text class="waiting" data-shared-id="waiting-{level}" x="4" y={layout.levels[level]!.y + 6}>{tombstoneNote}</text>
-        {/if}
-      {/each}
-      {#if layout.merge && view.merge}
-        {@const at = { y: layout.merge.y, height: layout.merge.height - 3 }}
-        {#each view.merge.outputs as file (file.number)}
-          {@render drawFile(file, at)}
-          {@render drawLabels(file, at)}
-        {/each}
-        {#if view.merge.progress < 0.7}
-          <text class="annotation detail" data-shared-id="merged" x={toPercent(view.merge.progress)} dx="10" y={middle(at) + 5}>{view.merge.text}</text>
-        {/if}
-      {/if}
-      {#if view.cursor !== null}
-        <line class="cursor" data-shared-id="cursor" x1={toPercent(view.cursor)} x2={toPercent(view.cursor)} y1={layout.levels[0]!.y - 4} y2={layout.axisY - 10} />
-      {/if}
+    {/if}
+    {#if view.cursor !== null}
+      <line
+        class="cursor"
+        data-shared-id="cursor"
+        x1={toPercent(view.cursor)}
+        x2={toPercent(view.cursor)}
+        y1={layout.levels[0]!.y - 4}
+        y2={layout.axisY - 10}
+      />
+    {/if}
   {/snippet}
   {#snippet panel()}
     <div class="gauges">
-    {#each view.gauges as { name: what, value, series } (what)}
-      <Sparkline label={what} {value} points={series} />
-    {/each}
-    {#if view.next}<p class="next"><span>{view.next.title}</span> {view.next.text}</p>{/if}
+      {#each view.gauges as { name: what, value, series } (what)}
+        <Sparkline label={what} {value} points={series} />
+      {/each}
+      {#if view.next}<p class="next"><span>{view.next.title}</span> {view.next.text}</p>{/if}
     </div>
     <Legend colours={legend.map((tone) => [tone, LEGEND[tone]])} />
   {/snippet}
 </Stage>
 
 <style>
-  .note {
-    font-size: 13px;
-  }
-  .entry {
-    stroke: var(--calm-line);
-    stroke-width: 2;
-  }
-  .entry.deleted {
-    stroke: var(--danger);
-    stroke-dasharray: 4 2;
-  }
-  .entry.touched {
-    stroke-width: 4;
-  }
-  .number,
-  .key {
-    font: 600 13px var(--mono);
-  }
-  .number.active {
-    fill: var(--on-active);
-  }
-  .number.fresh {
-    fill: var(--on-fresh);
-  }
-  :global([data-min-font]) .new {
-    display: none;
-  }
-  .waiting {
-    font-size: 13px;
-    font-weight: 700;
-    fill: var(--danger-ink);
-    /* The outline keeps the text legible over files. */
-    paint-order: stroke;
-    stroke: var(--board);
-    stroke-width: 3px;
-  }
-  .followed {
-    stroke: var(--ink);
-    stroke-dasharray: 1 4;
-  }
-  .spot {
-    fill: var(--ink);
-    stroke: var(--card);
-    stroke-width: 1.5;
-  }
-  .visit {
-    fill: var(--card);
-    stroke: var(--accent);
-    stroke-width: 1.5;
-  }
-  .visit.found {
-    fill: var(--accent);
-  }
-  .order {
-    font-size: 13px;
-    font-weight: 700;
-  }
-  .order.found {
-    fill: var(--on-accent);
-  }
-  .cursor {
-    stroke: var(--accent);
-    stroke-width: 1.5;
-    stroke-dasharray: 4 3;
-  }
+.note {
+  font-size: 13px;
+}
+.entry {
+  stroke: var(--calm-line);
+  stroke-width: 2;
+}
+.entry.deleted {
+  stroke: var(--danger);
+  stroke-dasharray: 4 2;
+}
+.entry.touched {
+  stroke-width: 4;
+}
+.number,
+.key {
+  font: 600 13px var(--mono);
+}
+.number.active {
+  fill: var(--on-active);
+}
+.number.fresh {
+  fill: var(--on-fresh);
+}
+:global([data-min-font]) .new {
+  display: none;
+}
+.waiting {
+  font-size: 13px;
+  font-weight: 700;
+  fill: var(--danger-ink);
+  /* The outline keeps the text legible over files. */
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 3px;
+}
+.followed {
+  stroke: var(--ink);
+  stroke-dasharray: 1 4;
+}
+.spot {
+  fill: var(--ink);
+  stroke: var(--card);
+  stroke-width: 1.5;
+}
+.visit {
+  fill: var(--card);
+  stroke: var(--accent);
+  stroke-width: 1.5;
+}
+.visit.found {
+  fill: var(--accent);
+}
+.order {
+  font-size: 13px;
+  font-weight: 700;
+}
+.order.found {
+  fill: var(--on-accent);
+}
+.cursor {
+  stroke: var(--accent);
+  stroke-width: 1.5;
+  stroke-dasharray: 4 3;
+}
+.gauges {
+  display: grid;
+  grid-template-columns: repeat(3, 1fr);
+  gap: 12px 30px;
+  margin-bottom: 12px;
+}
+.next {
+  grid-column: 1 / -1;
+}
+@container (min-width: 760px) {
   .gauges {
-    display: grid;
-    grid-template-columns: repeat(3, 1fr);
-    gap: 12px 30px;
-    margin-bottom: 12px;
+    grid-template-columns: repeat(3, 1fr) 1.6fr;
   }
   .next {
-    grid-column: 1 / -1;
+    grid-column: auto;
   }
-  @container (min-width: 760px) {
-    .gauges {
-      grid-template-columns: repeat(3, 1fr) 1.6fr;
-    }
-    .next {
-      grid-column: auto;
-    }
+}
+.next span {
+  display: block;
+  color: var(--soft);
+}
+/* On a phone the names alone: what fills a lane is seen. */
+@container (max-width: 559px) {
+  .note,
+  .number,
+  .annotation {
+    display: none;
   }
-  .next span {
-    display: block;
-    color: var(--soft);
+}
+@container (max-width: 339px) {
+  .second {
+    display: none;
   }
-  /* On a phone the names alone: what fills a lane is seen. */
-  @container (max-width: 559px) {
-    .note,
-    .number,
-    .annotation {
-      display: none;
-    }
-  }
-  @container (max-width: 339px) {
-    .second {
-      display: none;
-    }
-  }
+}
 </style>

@@ -47,12 +47,26 @@ const id = $props.id();
 {#if view}
   <Stage {height} hasLaneNames>
     {#snippet picture()}
-      <pattern {id} width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+      <pattern
+        {id}
+        width="5"
+        height="5"
+        patternUnits="userSpaceOnUse"
+        patternTransform="rotate(45)"
+      >
         <rect class="well" width="5" height="5" />
         <line class="hatch" y2="5" />
       </pattern>
       {#if view.currentKey !== null}
-        <rect data-shared-id="now" class="now" x={toPercent(at(view.currentKey))} y={TOP - 12} width={toPercent(getColumnWidth(view.currentKey))} height={bottom - TOP + 18} rx="4" />
+        <rect
+          data-shared-id="now"
+          class="now"
+          x={toPercent(at(view.currentKey))}
+          y={TOP - 12}
+          width={toPercent(getColumnWidth(view.currentKey))}
+          height={bottom - TOP + 18}
+          rx="4"
+        />
       {/if}
       {#each view.rows as row, i (row.name)}
         {@const y = rowY(i)}
@@ -60,25 +74,75 @@ const id = $props.id();
         <text class="lane" x="-12" y={y + 12} text-anchor="end">{row.name}</text>
         <text class="small note" x="-12" y={y + 26} text-anchor="end">{row.note}</text>
         {#each row.files as file (file.number)}
-          <rect class="file" x={toPercent(at(file.from))} y={y - 3} width={toPercent(at(file.to) - at(file.from) + getColumnWidth(file.to))} height={CELL_HEIGHT_PX + 6} rx="3" />
+          <rect
+            class="file"
+            x={toPercent(at(file.from))}
+            y={y - 3}
+            width={toPercent(at(file.to) - at(file.from) + getColumnWidth(file.to))}
+            height={CELL_HEIGHT_PX + 6}
+            rx="3"
+          />
         {/each}
         {#each row.cells as cell (cell.seq)}
-          <SharedElement name="{row.isOutput ? 'kept' : 'read'} {cell.seq}" from="read {cell.seq}" x={toPercent(at(cell.key, cell.versionIndex))} {y}>
+          <SharedElement
+            name="{row.isOutput ? 'kept' : 'read'} {cell.seq}"
+            from="read {cell.seq}"
+            x={toPercent(at(cell.key, cell.versionIndex))}
+            {y}
+          >
             <g class="cell {cell.state}" class:output={row.isOutput}>
-              <rect width={toPercent(unit * 0.93)} height={CELL_HEIGHT_PX} rx="2" style:fill={cell.state === 'dropped' ? `url(#${id})` : undefined} />
-              {#if cell.isTombstone}<rect class="grave" x="2" y={CELL_HEIGHT_PX - 4} width={toPercent(unit * 0.8)} height="2.500" />{/if}
-              {#if view.slots < MAX_LABELLED_SLOTS}<text class="detail" class:long={String(cell.seq).length * view.slots > MAX_DIGITS_PER_ROW} x={toPercent(unit * 0.465)} y="16.500" text-anchor="middle">{cell.seq}</text>{/if}
+              <rect
+                width={toPercent(unit * 0.93)}
+                height={CELL_HEIGHT_PX}
+                rx="2"
+                style:fill={cell.state === 'dropped' ? `url(#${id})` : undefined}
+              />
+              {#if cell.isTombstone}<rect
+                  class="grave"
+                  x="2"
+                  y={CELL_HEIGHT_PX - 4}
+                  width={toPercent(unit * 0.8)}
+                  height="2.500"
+                />{/if}
+              {#if view.slots < MAX_LABELLED_SLOTS}<text
+                  class="detail"
+                  class:long={String(cell.seq).length * view.slots > MAX_DIGITS_PER_ROW}
+                  x={toPercent(unit * 0.465)}
+                  y="16.500"
+                  text-anchor="middle"
+                >
+                  {cell.seq}
+                </text>{/if}
             </g>
-            {#if cell.isInSnapshot}<rect class="in-snapshot" width={toPercent(unit * 0.93)} height={CELL_HEIGHT_PX} rx="2" />{/if}
+            {#if cell.isInSnapshot}<rect
+                class="in-snapshot"
+                width={toPercent(unit * 0.93)}
+                height={CELL_HEIGHT_PX}
+                rx="2"
+              />{/if}
           </SharedElement>
         {/each}
         {#if row.cursor !== null}
-          <SharedElement name="cursor {row.name}" x={toPercent(at(row.cursor) + unit * 0.465)} y={y - 10}><path class="cursor" d="M-5 0h10l-5 7z" /></SharedElement>
+          <SharedElement
+            name="cursor {row.name}"
+            x={toPercent(at(row.cursor) + unit * 0.465)}
+            y={y - 10}
+          >
+            <path class="cursor" d="M-5 0h10l-5 7z" />
+          </SharedElement>
         {/if}
       {/each}
       {#each view.columns as { key }, i (key)}
         {#if key === view.currentKey || (i % labelInterval === 0 && (view.currentKey === null || Math.abs(at(key) - at(view.currentKey)) > 0.07))}
-          <text class="axis" class:here={key === view.currentKey} x={toPercent(at(key) + getColumnWidth(key) / 2)} y={bottom + 22} text-anchor="middle">{key}</text>
+          <text
+            class="axis"
+            class:here={key === view.currentKey}
+            x={toPercent(at(key) + getColumnWidth(key) / 2)}
+            y={bottom + 22}
+            text-anchor="middle"
+          >
+            {key}
+          </text>
         {/if}
       {/each}
       <text class="legend" x="-12" y={bottom + 22} text-anchor="end">key</text>
@@ -89,7 +153,10 @@ const id = $props.id();
     {/snippet}
     {#snippet panel()}
       <div class="verdict">
-        <p class:bad={!view.verdict.isPositive}><strong>{view.verdict.title}.</strong> {view.verdict.lines.join('. ')}</p>
+        <p class:bad={!view.verdict.isPositive}>
+          <strong>{view.verdict.title}.</strong>
+          {view.verdict.lines.join('. ')}
+        </p>
         <Facts facts={view.tallies} />
       </div>
     {/snippet}
@@ -99,97 +166,97 @@ const id = $props.id();
 {/if}
 
 <style>
-  .axis {
-    font: 13px var(--mono);
-    fill: var(--soft);
-  }
-  .axis.here {
-    fill: var(--active-ink);
-    font-weight: 700;
-  }
-  .now {
-    fill: var(--active-wash);
-  }
-  .hatch {
-    stroke: var(--rule);
-    stroke-width: 2.5;
-  }
-  .file {
-    fill: none;
-    stroke: var(--rule);
-  }
-  .cell rect:not(.grave) {
-    fill: var(--calm);
-  }
+.axis {
+  font: 13px var(--mono);
+  fill: var(--soft);
+}
+.axis.here {
+  fill: var(--active-ink);
+  font-weight: 700;
+}
+.now {
+  fill: var(--active-wash);
+}
+.hatch {
+  stroke: var(--rule);
+  stroke-width: 2.5;
+}
+.file {
+  fill: none;
+  stroke: var(--rule);
+}
+.cell rect:not(.grave) {
+  fill: var(--calm);
+}
+.cell text {
+  font: 12px var(--mono);
+}
+.cell.current rect:not(.grave) {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.cell.current text {
+  fill: var(--on-active);
+}
+.cell.kept:not(.output) rect:not(.grave) {
+  fill: none;
+  stroke: var(--fresh-ink);
+}
+.cell.output rect:not(.grave) {
+  fill: var(--fresh);
+}
+.cell.output text {
+  fill: var(--on-fresh);
+}
+.cell.dropped rect:not(.grave) {
+  stroke: var(--rule);
+}
+.cell.dropped text {
+  fill: var(--soft);
+  text-decoration: line-through;
+}
+.grave {
+  fill: var(--danger);
+}
+.in-snapshot {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 2.5;
+}
+.legend {
+  font-size: 13px;
+  fill: var(--soft);
+}
+.tombstone {
+  fill: var(--danger-ink);
+}
+.snapshot {
+  fill: var(--ink);
+  font-weight: 700;
+}
+.cursor {
+  fill: var(--accent);
+}
+.verdict {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px 40px;
+  justify-content: space-between;
+  min-height: 44px;
+}
+.bad strong {
+  color: var(--danger-ink);
+}
+@container (max-width: 559px) {
+  .note,
   .cell text {
-    font: 12px var(--mono);
+    display: none;
   }
-  .cell.current rect:not(.grave) {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .cell.current text {
-    fill: var(--on-active);
-  }
-  .cell.kept:not(.output) rect:not(.grave) {
-    fill: none;
-    stroke: var(--fresh-ink);
-  }
-  .cell.output rect:not(.grave) {
-    fill: var(--fresh);
-  }
-  .cell.output text {
-    fill: var(--on-fresh);
-  }
-  .cell.dropped rect:not(.grave) {
-    stroke: var(--rule);
-  }
-  .cell.dropped text {
-    fill: var(--soft);
-    text-decoration: line-through;
-  }
-  .grave {
-    fill: var(--danger);
-  }
-  .in-snapshot {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2.5;
-  }
-  .legend {
-    font-size: 13px;
-    fill: var(--soft);
-  }
-  .tombstone {
-    fill: var(--danger-ink);
-  }
-  .snapshot {
-    fill: var(--ink);
-    font-weight: 700;
-  }
-  .cursor {
-    fill: var(--accent);
-  }
-  .verdict {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px 40px;
-    justify-content: space-between;
-    min-height: 44px;
-  }
-  .bad strong {
-    color: var(--danger-ink);
-  }
-  @container (max-width: 559px) {
-    .note,
-    .cell text {
-      display: none;
-    }
-  }
-  :global([data-min-font]) .long {
-    letter-spacing: -0.06em;
-    transform: scaleX(0.74);
-    transform-box: fill-box;
-    transform-origin: center;
-  }
+}
+:global([data-min-font]) .long {
+  letter-spacing: -0.06em;
+  transform: scaleX(0.74);
+  transform-box: fill-box;
+  transform-origin: center;
+}
 </style>

@@ -61,34 +61,100 @@ function betOn(lane: number): void {
       <text class="small wide" x="23%" y="12">bytes on disk; dashed: what is alive</text>
       <text class="small wide" x="86%" y="12" text-anchor="end">each byte written</text>
       <text class="small wide" x="100%" y="12" text-anchor="end">most disk</text>
-      <text class="small narrow" x="100%" y="12" text-anchor="end">{metric === 'peak' ? 'most disk' : 'each byte written'}</text>
+      <text class="small narrow" x="100%" y="12" text-anchor="end">
+        {metric === 'peak' ? 'most disk' : 'each byte written'}
+      </text>
     {/if}
     {#each lanes as lane, i (lane.store)}
       {@const y = TOP + i * STEP}
       {@const isWorst = highest > 0 && lane[metric] === highest}
       {@const [peak, written] = [formatDecimalBytes(lane.peak), formatWriteAmplification(lane)]}
-      {#if !started}<line class="choice" stroke-width={STEP - 16} x1="-112" x2="101%" y1={y + HEIGHT / 2 - 8} y2={y + HEIGHT / 2 - 8} />{/if}
-      {#if started && captionLanes.includes(lane)}<line class="caption-lane" stroke-width={STEP - 4} x1="-112" x2="101%" y1={y + STEP / 2 - 7} y2={y + STEP / 2 - 7} />{/if}
+      {#if !started}<line
+          class="choice"
+          stroke-width={STEP - 16}
+          x1="-112"
+          x2="101%"
+          y1={y + HEIGHT / 2 - 8}
+          y2={y + HEIGHT / 2 - 8}
+        />{/if}
+      {#if started && captionLanes.includes(lane)}<line
+          class="caption-lane"
+          stroke-width={STEP - 4}
+          x1="-112"
+          x2="101%"
+          y1={y + STEP / 2 - 7}
+          y2={y + STEP / 2 - 7}
+        />{/if}
       {#if i > 0 && started}<line class="rule" x1="-112" x2="101%" y1={y - 7} y2={y - 7} />{/if}
-      <text class="lane" x="-12" y={y + HEIGHT / 2 - 3} text-anchor="end">{STORE_TITLES[lane.store]}</text>
-      {#if started}<text class={lane.lostKeys > 0 ? 'lost' : 'small'} x="-12" y={y + HEIGHT / 2 + 13} text-anchor="end">{formatLaneNote(lane, i)}</text>{/if}
+      <text class="lane" x="-12" y={y + HEIGHT / 2 - 3} text-anchor="end">
+        {STORE_TITLES[lane.store]}
+      </text>
+      {#if started}<text
+          class={lane.lostKeys > 0 ? 'lost' : 'small'}
+          x="-12"
+          y={y + HEIGHT / 2 + 13}
+          text-anchor="end"
+        >
+          {formatLaneNote(lane, i)}
+        </text>{/if}
       {#if started}
         {#each layOutFiles(lane, ceiling, HEIGHT) as block (block.name)}
-          <rect class="wide {block.tone}" data-shared-id="{lane.store}-{block.name}" x={toPercent(FILES_WIDTH_FRACTION * block.from)} width={toPercent(FILES_WIDTH_FRACTION * block.width)} y={y + block.y} height={block.height} />
+          <rect
+            class="wide {block.tone}"
+            data-shared-id="{lane.store}-{block.name}"
+            x={toPercent(FILES_WIDTH_FRACTION * block.from)}
+            width={toPercent(FILES_WIDTH_FRACTION * block.width)}
+            y={y + block.y}
+            height={block.height}
+          />
         {/each}
         <symbol id="{id}-{i}" viewBox="0 0 100 {HEIGHT}" preserveAspectRatio="none">
           <path class="area" d="{buildCurvePath(lane)}V{HEIGHT}H0z" />
           <path class="alive" d="M0 {toY(raceState.race.alive)}H100" />
           <path class="curve" d={buildCurvePath(lane)} />
           <path class="now" d="M{100 * toX(raceState.userBytes)} 0V{HEIGHT}" />
-          {#if metric === 'peak'}<path class="peak" d="M{100 * toX(lane.peakAt)} {toY(lane.peak)}h0" />{/if}
+          {#if metric === 'peak'}<path
+              class="peak"
+              d="M{100 * toX(lane.peakAt)} {toY(lane.peak)}h0"
+            />{/if}
         </symbol>
         <use class="wide" href="#{id}-{i}" x="23%" {y} width="50%" height={HEIGHT} />
         <use class="narrow" href="#{id}-{i}" {y} width="70%" height={HEIGHT} />
-        <text class="number wide" class:worst={isWorst && metric === 'written'} x="86%" y={y + HEIGHT / 2 + 5} text-anchor="end">{written}</text>
-        <text class="number wide" class:worst={isWorst && metric === 'peak'} x="100%" y={y + HEIGHT / 2 + 5} text-anchor="end">{peak}</text>
-        <text class="number narrow" class:worst={isWorst} x="100%" y={y + HEIGHT / 2 + 5} text-anchor="end">{metric === 'peak' ? peak : written}</text>
-        {#if STEP >= 50}<text class="small narrow" x="100%" y={y + HEIGHT / 2 + 21} text-anchor="end">{metric === 'peak' ? `writes ${written}` : `disk ${peak}`}</text>{/if}
+        <text
+          class="number wide"
+          class:worst={isWorst && metric === 'written'}
+          x="86%"
+          y={y + HEIGHT / 2 + 5}
+          text-anchor="end"
+        >
+          {written}
+        </text>
+        <text
+          class="number wide"
+          class:worst={isWorst && metric === 'peak'}
+          x="100%"
+          y={y + HEIGHT / 2 + 5}
+          text-anchor="end"
+        >
+          {peak}
+        </text>
+        <text
+          class="number narrow"
+          class:worst={isWorst}
+          x="100%"
+          y={y + HEIGHT / 2 + 5}
+          text-anchor="end"
+        >
+          {metric === 'peak' ? peak : written}
+        </text>
+        {#if STEP >= 50}<text
+            class="small narrow"
+            x="100%"
+            y={y + HEIGHT / 2 + 21}
+            text-anchor="end"
+          >
+            {metric === 'peak' ? `writes ${written}` : `disk ${peak}`}
+          </text>{/if}
       {:else}
         <text x="14" y={y + HEIGHT / 2 - 3}>{STORE_DESCRIPTIONS[lane.store].tagline}</text>
       {/if}
@@ -98,13 +164,33 @@ function betOn(lane: number): void {
     {#if !started && controller}
       <div>
         {#each lanes as lane, i (lane.store)}
-          <button type="button" data-name="bet-{lane.store}" aria-label="Bet that {STORE_TITLES[lane.store].toLowerCase()} {metric === 'peak' ? 'needs the most disk' : 'writes the most'}" style:left="-112px" style:right="-8px" style:top="{TOP + i * STEP - 7}px" style:height="44px" onclick={() => betOn(i)}></button>
+          <button
+            type="button"
+            data-name="bet-{lane.store}"
+            aria-label="Bet that {STORE_TITLES[lane.store].toLowerCase()} {metric === 'peak'
+              ? 'needs the most disk'
+              : 'writes the most'}"
+            style:left="-112px"
+            style:right="-8px"
+            style:top="{TOP + i * STEP - 7}px"
+            style:height="44px"
+            onclick={() => betOn(i)}
+          ></button>
         {/each}
       </div>
     {:else if controller}
       <div>
         {#each lanes as lane, i (lane.store)}
-          <button type="button" data-name="most-{lane.store}" aria-label="Show {STORE_TITLES[lane.store].toLowerCase()} when it needed the most disk" style:left="86%" style:right="-8px" style:top="{TOP + i * STEP - 7}px" style:height="{STEP}px" onclick={() => showAt(lane.peakAt)}></button>
+          <button
+            type="button"
+            data-name="most-{lane.store}"
+            aria-label="Show {STORE_TITLES[lane.store].toLowerCase()} when it needed the most disk"
+            style:left="86%"
+            style:right="-8px"
+            style:top="{TOP + i * STEP - 7}px"
+            style:height="{STEP}px"
+            onclick={() => showAt(lane.peakAt)}
+          ></button>
         {/each}
       </div>
     {/if}
@@ -113,12 +199,25 @@ function betOn(lane: number): void {
     {#if controller}<CustomRaceForm {controller} />{/if}
     {#if raceState.userBytes === raceState.race.bytes}<p>{summarizeWinners(lanes)}</p>{/if}
     <table>
-      <thead><tr><th scope="col">Store</th><th scope="col">Largest merge</th><th scope="col">Writes waited</th><th scope="col">Files per lookup</th><th scope="col">What it does</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">Store</th><th scope="col">Largest merge</th><th scope="col">
+            Writes waited
+          </th><th scope="col">Files per lookup</th><th scope="col">What it does</th>
+        </tr>
+      </thead>
       <tbody>
         {#each lanes as lane (lane.store)}
           <tr>
             <th scope="row">{STORE_TITLES[lane.store]}</th>
-            <td>{#if lane.largestCompactionBytes === 0}none{:else if controller}<button type="button" onclick={() => showAt(lane.largestCompactionAt)}>{formatDecimalBytes(lane.largestCompactionBytes)}</button>{:else}{formatDecimalBytes(lane.largestCompactionBytes)}{/if}</td>
+            <td>
+              {#if lane.largestCompactionBytes === 0}none{:else if controller}<button
+                  type="button"
+                  onclick={() => showAt(lane.largestCompactionAt)}
+                >
+                  {formatDecimalBytes(lane.largestCompactionBytes)}
+                </button>{:else}{formatDecimalBytes(lane.largestCompactionBytes)}{/if}
+            </td>
             <td>{formatStalls(lane.stalls)}</td>
             <td>{STORE_DESCRIPTIONS[lane.store].countFilesPerLookup(lane)}</td>
             <td>{STORE_DESCRIPTIONS[lane.store].explanation}</td>
@@ -130,111 +229,111 @@ function betOn(lane: number): void {
 </Stage>
 
 <style>
-  symbol {
-    overflow: visible;
+symbol {
+  overflow: visible;
+}
+.caption-lane,
+.choice {
+  stroke: var(--card);
+}
+.number {
+  font: 700 17px var(--mono);
+}
+.worst,
+.lost {
+  fill: var(--danger-ink);
+}
+.lost {
+  font-size: 13px;
+}
+.area {
+  fill: var(--well);
+}
+.curve,
+.alive,
+.now {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 1.6;
+  vector-effect: non-scaling-stroke;
+}
+.alive {
+  stroke: var(--soft);
+  stroke-width: 1;
+  stroke-dasharray: 5 4;
+}
+.now {
+  stroke: var(--accent);
+  stroke-width: 2;
+}
+/* A line without length is a dot, however far the picture is stretched. */
+.peak {
+  stroke: var(--danger);
+  stroke-width: 9;
+  stroke-linecap: round;
+  vector-effect: non-scaling-stroke;
+}
+.calm {
+  fill: var(--calm);
+}
+.active {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.fresh {
+  fill: var(--fresh);
+}
+p {
+  margin: 0 0 12px;
+  font-weight: 700;
+}
+table {
+  width: 100%;
+  font-size: 14px;
+  border-collapse: collapse;
+}
+th,
+td {
+  padding: 2px 14px 2px 0;
+  line-height: 24px;
+  text-align: left;
+  vertical-align: top;
+}
+thead th {
+  font-weight: 400;
+  color: var(--soft);
+}
+td button {
+  min-height: 24px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  text-decoration: underline;
+  text-underline-offset: 3px;
+  cursor: pointer;
+}
+.narrow {
+  display: none;
+}
+@container (max-width: 559px) {
+  .lane {
+    letter-spacing: -0.04em;
   }
-  .caption-lane,
-  .choice {
-    stroke: var(--card);
-  }
-  .number {
-    font: 700 17px var(--mono);
-  }
-  .worst,
-  .lost {
-    fill: var(--danger-ink);
-  }
-  .lost {
-    font-size: 13px;
-  }
-  .area {
-    fill: var(--well);
-  }
-  .curve,
-  .alive,
-  .now {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.6;
-    vector-effect: non-scaling-stroke;
-  }
-  .alive {
-    stroke: var(--soft);
-    stroke-width: 1;
-    stroke-dasharray: 5 4;
-  }
-  .now {
-    stroke: var(--accent);
-    stroke-width: 2;
-  }
-  /* A line without length is a dot, however far the picture is stretched. */
-  .peak {
-    stroke: var(--danger);
-    stroke-width: 9;
-    stroke-linecap: round;
-    vector-effect: non-scaling-stroke;
-  }
-  .calm {
-    fill: var(--calm);
-  }
-  .active {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .fresh {
-    fill: var(--fresh);
-  }
-  p {
-    margin: 0 0 12px;
-    font-weight: 700;
-  }
-  table {
-    width: 100%;
-    font-size: 14px;
-    border-collapse: collapse;
-  }
-  th,
-  td {
-    padding: 2px 14px 2px 0;
-    line-height: 24px;
-    text-align: left;
-    vertical-align: top;
-  }
-  thead th {
-    font-weight: 400;
-    color: var(--soft);
-  }
-  td button {
-    min-height: 24px;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: inherit;
-    font: inherit;
-    text-decoration: underline;
-    text-underline-offset: 3px;
-    cursor: pointer;
-  }
-  .narrow {
+  .wide {
     display: none;
   }
-  @container (max-width: 559px) {
-    .lane {
-      letter-spacing: -0.04em;
-    }
-    .wide {
-      display: none;
-    }
-    .narrow {
-      display: inline;
-    }
-    td:last-child,
-    th:last-child {
-      display: none;
-    }
+  .narrow {
+    display: inline;
   }
-  /* A slide is laid out wide enough for a gap between the two columns of numbers. */
-  :global(.figure):has(.lane) {
-    --min-slide-width: 730px;
+  td:last-child,
+  th:last-child {
+    display: none;
   }
+}
+/* A slide is laid out wide enough for a gap between the two columns of numbers. */
+:global(.figure):has(.lane) {
+  --min-slide-width: 730px;
+}
 </style>

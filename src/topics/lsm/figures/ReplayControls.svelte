@@ -167,8 +167,14 @@ function ondrop(event: DragEvent) {
 >
   <div class="row">
     {#if stores.length > 1}
-      <select aria-label="{formatInteger(stores.length)} stores are in this folder" value={storeIndex} onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}>
-        {#each stores as { name, bytes }, i (name)}<option value={i}>{name}, {formatDecimalBytes(bytes)}</option>{/each}
+      <select
+        aria-label="{formatInteger(stores.length)} stores are in this folder"
+        value={storeIndex}
+        onchange={(e) => openStores(async () => stores, Number(e.currentTarget.value))}
+      >
+        {#each stores as { name, bytes }, i (name)}<option value={i}>
+            {name}, {formatDecimalBytes(bytes)}
+          </option>{/each}
       </select>
     {:else if summary}
       <code>{stores[0]?.name || summary.source}</code>
@@ -181,7 +187,11 @@ function ondrop(event: DragEvent) {
       <input type="file" multiple onchange={onpick} class="visually-hidden" />
       or pick its MANIFEST and LOG
     </label>
-    <span class="hint">{summary ? 'It is read here, and sent nowhere.' : 'or drop it here: LevelDB, RocksDB, or a whole browser profile. It stays on your machine.'}</span>
+    <span class="hint">
+      {summary
+        ? 'It is read here, and sent nowhere.'
+        : 'or drop it here: LevelDB, RocksDB, or a whole browser profile. It stays on your machine.'}
+    </span>
   </div>
   {#if job.busy && !isScanning}
     <div class="row">
@@ -197,56 +207,63 @@ function ondrop(event: DragEvent) {
     </p>
   {/if}
   {#if summary}
-    <p bind:this={finding} class="finding" role="status">{bindUnits(formatHeadline(summary.forecast, scan?.contents ?? null))}</p>
+    <p bind:this={finding} class="finding" role="status">
+      {bindUnits(formatHeadline(summary.forecast, scan?.contents ?? null))}
+    </p>
     {#if summary.unsupportedComparator}
-      <p>Its keys are ordered by {summary.unsupportedComparator}, which is not known here. Its files stand in the order of their bytes.</p>
+      <p>
+        Its keys are ordered by {summary.unsupportedComparator}, which is not known here. Its files
+        stand in the order of their bytes.
+      </p>
     {/if}
     {#each summary.problems as problem (problem.file + problem.offset)}
-      <p class="failure">{formatProblem(problem)}{problem.offset > 0 ? ' What comes before it is shown.' : ''}</p>
+      <p class="failure">
+        {formatProblem(problem)}{problem.offset > 0 ? ' What comes before it is shown.' : ''}
+      </p>
     {/each}
   {/if}
 </div>
 
 <style>
-  .over {
-    background: var(--accent-wash);
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
-  label.lesser {
-    border-color: transparent;
-    padding: 0;
-    background: none;
-    font-weight: 400;
-    color: var(--accent);
-    text-decoration: underline;
-    text-underline-offset: 3px;
-  }
-  code {
-    padding: 6px 10px;
-    border-radius: 4px;
-    background: var(--card);
-    font: 600 15px var(--mono);
-  }
+.over {
+  background: var(--accent-wash);
+  box-shadow: inset 0 0 0 2px var(--accent);
+}
+label.lesser {
+  border-color: transparent;
+  padding: 0;
+  background: none;
+  font-weight: 400;
+  color: var(--accent);
+  text-decoration: underline;
+  text-underline-offset: 3px;
+}
+code {
+  padding: 6px 10px;
+  border-radius: 4px;
+  background: var(--card);
+  font: 600 15px var(--mono);
+}
+.opened {
+  padding-inline: 30px;
+  border: 0;
+}
+p.finding {
+  font: 800 28px/1.15 var(--display);
+  letter-spacing: -0.03em;
+  text-wrap: balance;
+}
+@container (max-width: 600px) {
   .opened {
-    padding-inline: 30px;
-    border: 0;
+    padding-inline: 18px;
+  }
+  .opened :is(.lesser, .hint) {
+    display: none;
   }
   p.finding {
-    font: 800 28px/1.15 var(--display);
-    letter-spacing: -0.03em;
-    text-wrap: balance;
+    font-size: 22px;
+    /* Reserves room for the longer text after a scan. */
+    min-height: 3.45em;
   }
-  @container (max-width: 600px) {
-    .opened {
-      padding-inline: 18px;
-    }
-    .opened :is(.lesser, .hint) {
-      display: none;
-    }
-    p.finding {
-      font-size: 22px;
-      /* Reserves room for the longer text after a scan. */
-      min-height: 3.45em;
-    }
-  }
+}
 </style>

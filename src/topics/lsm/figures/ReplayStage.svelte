@@ -11,5 +11,10 @@ const view = $derived(buildReplayView(frame, frames));
 <KeyMap
   {view}
   extent={getReplayExtent(frames)}
-  legend={['active', 'calm', 'fresh', ...(view.levels.some(({ tombstoneNote }) => tombstoneNote) ? ['danger'] as const : [])]}
+  legend={[
+    'active',
+    'calm',
+    'fresh',
+    ...(view.levels.some(({ tombstoneNote }) => tombstoneNote) ? (['danger'] as const) : []),
+  ]}
 />

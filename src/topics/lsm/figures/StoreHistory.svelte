@@ -23,13 +23,23 @@ const disagreement = $derived(
 <div class="past">
   <p>{describeHistory(store)}</p>
   {#if store.edits > WINDOW_EDITS}
-    <button type="button" disabled={first === 0} onclick={() => show(first - WINDOW_EDITS)}>Earlier edits</button>
+    <button type="button" disabled={first === 0} onclick={() => show(first - WINDOW_EDITS)}>
+      Earlier edits
+    </button>
     <label>
       Edits from
-      <input type="number" min="1" max={store.edits} value={first + 1} onchange={(e) => show(Number(e.currentTarget.value) - 1)} />
+      <input
+        type="number"
+        min="1"
+        max={store.edits}
+        value={first + 1}
+        onchange={(e) => show(Number(e.currentTarget.value) - 1)}
+      />
       to {formatInteger(Math.min(store.edits, end))}
     </label>
-    <button type="button" disabled={end >= store.edits} onclick={() => show(end)}>Later edits</button>
+    <button type="button" disabled={end >= store.edits} onclick={() => show(end)}>
+      Later edits
+    </button>
     {#if disagreement !== undefined}
       <button type="button" onclick={() => show(disagreement - 1)}>Next disagreement</button>
     {/if}
@@ -37,19 +47,19 @@ const disagreement = $derived(
 </div>
 
 <style>
-  .past {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 12px;
-    align-items: center;
-    margin: 14px 0;
-  }
-  p {
-    flex-basis: 100%;
-    margin: 0;
-  }
-  input {
-    width: 9ch;
-    min-height: 40px;
-  }
+.past {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 12px;
+  align-items: center;
+  margin: 14px 0;
+}
+p {
+  flex-basis: 100%;
+  margin: 0;
+}
+input {
+  width: 9ch;
+  min-height: 40px;
+}
 </style>

@@ -31,7 +31,10 @@ const health = $derived(contents && describeHealth(forecast, contents));
   <section>
     {#if onscan && !contents && progress === null}
       <button type="button" onclick={onscan}>Why is it so large?</button>
-      <p>To answer that, this page reads {formatDecimalBytes(forecast.bytes)}, and sends nothing anywhere.</p>
+      <p>
+        To answer that, this page reads {formatDecimalBytes(forecast.bytes)}, and sends nothing
+        anywhere.
+      </p>
     {:else}
       <h3>Why is it so large?</h3>
       {#if progress === null}
@@ -50,16 +53,27 @@ const health = $derived(contents && describeHealth(forecast, contents));
     <section class="changes">
       <table>
         <thead>
-          <tr><th><h3>What can you change?</h3></th><th>size after that</th><th>what it costs</th><td></td></tr>
+          <tr>
+            <th><h3>What can you change?</h3></th><th>size after that</th><th>what it costs</th><td
+            ></td>
+          </tr>
         </thead>
         <tbody>
           {#if health}<tr><td colspan="4">{health}</td></tr>{/if}
           {#each listRemedies(forecast, contents, scan?.fullCompaction ?? null) as { when, what, name, size, later, cost, shown } (what)}
             <tr>
-              <td>{when}: {what}{#if name}, <code>{name}</code>{/if}</td>
-              <td>{#if size}<strong>{size}</strong>{/if}{size && later ? ', ' : ''}{later}</td>
+              <td>
+                {when}: {what}{#if name}, <code>{name}</code>{/if}
+              </td>
+              <td>
+                {#if size}<strong>{size}</strong>{/if}{size && later ? ', ' : ''}{later}
+              </td>
               <td>{cost}</td>
-              <td>{#if shown}<button type="button" class="button as-text" onclick={onplay}>Show me</button>{/if}</td>
+              <td>
+                {#if shown}<button type="button" class="button as-text" onclick={onplay}>
+                    Show me
+                  </button>{/if}
+              </td>
             </tr>
           {/each}
         </tbody>
@@ -69,70 +83,70 @@ const health = $derived(contents && describeHealth(forecast, contents));
 </div>
 
 <style>
-  .answer {
+.answer {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 10px 30px;
+}
+h3 {
+  margin: 0;
+  color: var(--ink);
+}
+p {
+  margin: 2px 0 0;
+}
+/* In an article tables and code have a look of their own. */
+th {
+  font-weight: 400;
+  vertical-align: baseline;
+}
+td {
+  vertical-align: middle;
+}
+thead td {
+  border: 0;
+}
+code {
+  padding: 0;
+  background: none;
+}
+:is(th, td):first-child {
+  padding-left: 0;
+}
+td + td:last-child {
+  padding-right: 0;
+  text-align: right;
+}
+@container (max-width: 699px) {
+  thead :not(:first-child) {
+    display: none;
+  }
+  /* One below the other, with the button beside them. */
+  tbody tr {
     display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 10px 30px;
-  }
-  h3 {
-    margin: 0;
-    color: var(--ink);
-  }
-  p {
-    margin: 2px 0 0;
-  }
-  /* In an article tables and code have a look of their own. */
-  th {
-    font-weight: 400;
-    vertical-align: baseline;
+    grid-template-columns: 1fr auto;
+    padding: 8px 0;
+    border-top: 1px solid var(--rule);
   }
   td {
-    vertical-align: middle;
-  }
-  thead td {
+    grid-column: 1;
+    padding: 0;
     border: 0;
   }
-  code {
-    padding: 0;
-    background: none;
+  td:nth-child(3)::before {
+    content: 'costs: ';
   }
-  :is(th, td):first-child {
-    padding-left: 0;
+  td:nth-child(4) {
+    grid-area: 1 / 2 / span 3;
+    align-self: center;
   }
-  td + td:last-child {
-    padding-right: 0;
-    text-align: right;
+}
+@container (min-width: 900px) {
+  .answer {
+    grid-template: auto 1fr / 1fr 2fr;
   }
-  @container (max-width: 699px) {
-    thead :not(:first-child) {
-      display: none;
-    }
-    /* One below the other, with the button beside them. */
-    tbody tr {
-      display: grid;
-      grid-template-columns: 1fr auto;
-      padding: 8px 0;
-      border-top: 1px solid var(--rule);
-    }
-    td {
-      grid-column: 1;
-      padding: 0;
-      border: 0;
-    }
-    td:nth-child(3)::before {
-      content: 'costs: ';
-    }
-    td:nth-child(4) {
-      grid-area: 1 / 2 / span 3;
-      align-self: center;
-    }
+  .changes {
+    grid-area: 1 / 2 / span 2;
   }
-  @container (min-width: 900px) {
-    .answer {
-      grid-template: auto 1fr / 1fr 2fr;
-    }
-    .changes {
-      grid-area: 1 / 2 / span 2;
-    }
-  }
+}
 </style>

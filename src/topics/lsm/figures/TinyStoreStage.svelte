@@ -40,16 +40,24 @@ const isLegal = (action: SimAction) => props.scenario.engine.refusalReason(state
   {#snippet moves()}
     <div class="moves">
       {#each offeredMoves as [name, label, action] (name)}
-        <button type="button" class="button" data-name={name} disabled={!props.controller || !isLegal(action)} onclick={() => props.controller?.act(action)}>{label}</button>
+        <button
+          type="button"
+          class="button"
+          data-name={name}
+          disabled={!props.controller || !isLegal(action)}
+          onclick={() => props.controller?.act(action)}
+        >
+          {label}
+        </button>
       {/each}
     </div>
   {/snippet}
 </WriteStage>
 
 <style>
-  .moves {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 10px;
-  }
+.moves {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 10px;
+}
 </style>

@@ -52,7 +52,9 @@ function show(answer: Answer | null) {
       Or simulate a disk
       <select onchange={(event) => slowDown(Number(event.currentTarget.value))}>
         <option selected disabled>…</option>
-        {#each DISK_SLOWDOWNS as times (times)}<option value={times}>{times === 1 ? 'as fast as ours' : `${times} times slower`}</option>{/each}
+        {#each DISK_SLOWDOWNS as times (times)}<option value={times}>
+            {times === 1 ? 'as fast as ours' : `${times} times slower`}
+          </option>{/each}
       </select>
     </label>
   </div>

@@ -62,16 +62,32 @@ function layOutSpans(spans: readonly Span[]) {
 
 <Stage height={LANES.top + lanes.length * LANES.step} hasLaneNames>
   {#snippet picture()}
-    <text class="lane" x="-12" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">all waits</text>
+    <text class="lane" x="-12" y={OVERVIEW.y + OVERVIEW.height / 2 + 5} text-anchor="end">
+      all waits
+    </text>
     <rect class="well" width="100%" y={OVERVIEW.y} {height} />
     {#each overviewSpans as { i, from, to } (i)}
-      <rect class="danger" x={toPercent(toFraction(from))} width={toPercent(Math.max(0.0015, toFraction(to - from)))} y={OVERVIEW.y} {height} />
+      <rect
+        class="danger"
+        x={toPercent(toFraction(from))}
+        width={toPercent(Math.max(0.0015, toFraction(to - from)))}
+        y={OVERVIEW.y}
+        {height}
+      />
     {/each}
     <text class="small" x="0" y="14">0</text>
     <text class="small" x="100%" y="14" text-anchor="end">{formatDuration(timeline.micros)}</text>
     {#if stall}
-      <rect class="lens" x={toPercent(toFraction(zoom.from))} width={toPercent(toFraction(zoom.to - zoom.from))} y={OVERVIEW.y - 4} height={OVERVIEW.height + 8} />
-      <text class="small" x="0" y={LANES.top - 14}>{formatDuration(zoom.to - zoom.from)} of it</text>
+      <rect
+        class="lens"
+        x={toPercent(toFraction(zoom.from))}
+        width={toPercent(toFraction(zoom.to - zoom.from))}
+        y={OVERVIEW.y - 4}
+        height={OVERVIEW.height + 8}
+      />
+      <text class="small" x="0" y={LANES.top - 14}>
+        {formatDuration(zoom.to - zoom.from)} of it
+      </text>
     {/if}
     {#if hasLanes}
       {#each lanes as { name, tone, spans }, lane (name)}
@@ -79,34 +95,52 @@ function layOutSpans(spans: readonly Span[]) {
         <text class="lane" x="-12" y={y + 18} text-anchor="end">{name}</text>
         <rect class="well" width="100%" {y} height={LANES.height} />
         {#each layOutSpans(spans) as { i, from, width } (i)}
-          <rect class={tone} data-shared-id="{name}-{i}" x={toPercent(from)} width={toPercent(width)} {y} height={LANES.height} rx="2" />
+          <rect
+            class={tone}
+            data-shared-id="{name}-{i}"
+            x={toPercent(from)}
+            width={toPercent(width)}
+            {y}
+            height={LANES.height}
+            rx="2"
+          />
         {/each}
       {/each}
     {/if}
   {/snippet}
   {#snippet panel()}
     {#each causes as [cause, count] (cause)}
-      <p><strong>{count} {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable' ? 'a full memtable' : cause === 'level 0' ? 'level 0' : 'merges that are behind'}{scenario.hasCustomConfig ? '' : ' in this sample'}.</strong> {STALL_ADVICE[timeline.maker][cause][0]}</p>
+      <p>
+        <strong>
+          {count}
+          {count === 1 ? 'wait' : 'waits'} for {cause === 'memtable'
+            ? 'a full memtable'
+            : cause === 'level 0'
+              ? 'level 0'
+              : 'merges that are behind'}{scenario.hasCustomConfig ? '' : ' in this sample'}.
+        </strong>
+        {STALL_ADVICE[timeline.maker][cause][0]}
+      </p>
     {/each}
   {/snippet}
 </Stage>
 
 <style>
-  .danger {
-    fill: var(--danger);
-  }
-  .fresh {
-    fill: var(--fresh);
-  }
-  .calm {
-    fill: var(--calm);
-  }
-  .lens {
-    fill: none;
-    stroke: var(--accent);
-    stroke-width: 2;
-  }
-  p {
-    margin: 0 0 8px;
-  }
+.danger {
+  fill: var(--danger);
+}
+.fresh {
+  fill: var(--fresh);
+}
+.calm {
+  fill: var(--calm);
+}
+.lens {
+  fill: none;
+  stroke: var(--accent);
+  stroke-width: 2;
+}
+p {
+  margin: 0 0 8px;
+}
 </style>

@@ -48,24 +48,67 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
 </script>
 
 {#snippet entry(cell: WriteCell)}
-  <g class="cell" class:touched={cell.isHighlighted} class:pending={cell.unacknowledged} class:found={cell.isReadHit}>
+  <g
+    class="cell"
+    class:touched={cell.isHighlighted}
+    class:pending={cell.unacknowledged}
+    class:found={cell.isReadHit}
+  >
     <rect x="2" width={toPercent(unit * 0.94)} height={height - 6} y="3" rx="3" />
-    <text class="key" x={toPercent(unit / 2)} y={height / 2 + 5} text-anchor="middle">{cell.key}</text>
-    <text class="seq" x={toPercent(unit * 0.9)} y={height / 2 + 5} text-anchor="end">{cell.seq}</text>
-    {#if cell.isTombstone}<rect class="grave" x="6" width={toPercent(unit * 0.8)} y={height - 7} height="2.500" />{/if}
+    <text class="key" x={toPercent(unit / 2)} y={height / 2 + 5} text-anchor="middle">
+      {cell.key}
+    </text>
+    <text class="seq" x={toPercent(unit * 0.9)} y={height / 2 + 5} text-anchor="end">
+      {cell.seq}
+    </text>
+    {#if cell.isTombstone}<rect
+        class="grave"
+        x="6"
+        width={toPercent(unit * 0.8)}
+        y={height - 7}
+        height="2.500"
+      />{/if}
   </g>
-  {#if hasRoomBelow}<text class="seq-below" x={toPercent(unit / 2)} dx="1" y={height + 11} text-anchor="middle">{cell.seq}</text>{/if}
+  {#if hasRoomBelow}<text
+      class="seq-below"
+      x={toPercent(unit / 2)}
+      dx="1"
+      y={height + 11}
+      text-anchor="middle"
+    >
+      {cell.seq}
+    </text>{/if}
 {/snippet}
 
 <Stage height={extent.lanes * step + legendHeight} hasLaneNames>
   {#snippet picture()}
     {#each view.lanes as lane, i (lane.id)}
       {@const y = i * step}
-      <text data-shared-id="name {lane.id}" class="lane" x="-12" y={y + 13} text-anchor="end">{lane.name}</text>
-      <text data-shared-id="note {lane.id}" class="small note" x="-12" y={y + 28} text-anchor="end">{lane.note}</text>
-      <rect data-shared-id={lane.id} class="well" class:volatile={lane.volatile} class:visited={lane.probeOrder !== null} width="100%" {y} {height} rx="4" />
+      <text data-shared-id="name {lane.id}" class="lane" x="-12" y={y + 13} text-anchor="end">
+        {lane.name}
+      </text>
+      <text data-shared-id="note {lane.id}" class="small note" x="-12" y={y + 28} text-anchor="end">
+        {lane.note}
+      </text>
+      <rect
+        data-shared-id={lane.id}
+        class="well"
+        class:volatile={lane.volatile}
+        class:visited={lane.probeOrder !== null}
+        width="100%"
+        {y}
+        {height}
+        rx="4"
+      />
       {#each lane.cells as cell, at (cell.id)}
-        <SharedElement name={cell.id} from="{SOURCE_LANE[lane.id] ?? 'immutable'}-{cell.seq}" x={toPercent(at * unit)} {y}>{@render entry(cell)}</SharedElement>
+        <SharedElement
+          name={cell.id}
+          from="{SOURCE_LANE[lane.id] ?? 'immutable'}-{cell.seq}"
+          x={toPercent(at * unit)}
+          {y}
+        >
+          {@render entry(cell)}
+        </SharedElement>
       {/each}
       {#if lane.probeOrder !== null}
         <SharedElement name="visit {lane.id}" x="97%" y={y + height / 2} isDelayed>
@@ -76,97 +119,100 @@ const SOURCE_LANE: Readonly<Record<string, string>> = {
     {/each}
     {#if !moves}
       <text class="legend" x="100%" y={extent.lanes * step + 12} text-anchor="end">
-        bold: key <tspan dx="8">small: sequence number</tspan> <tspan class="delete" dx="8">red: a delete</tspan>
+        bold: key <tspan dx="8">small: sequence number</tspan>
+        <tspan class="delete" dx="8">red: a delete</tspan>
       </text>
     {/if}
     {#if view.isCrashed}
-      <text class="lost" x="50%" y={step + height / 2 + 5} text-anchor="middle">lost in the crash; the log is still there</text>
+      <text class="lost" x="50%" y={step + height / 2 + 5} text-anchor="middle">
+        lost in the crash; the log is still there
+      </text>
     {/if}
   {/snippet}
   {#snippet panel()}
     {#if moves}{@render moves()}{:else}
-    <Facts facts={view.facts} />
-    <Legend colours={[['active', 'touched now']]} />
+      <Facts facts={view.facts} />
+      <Legend colours={[['active', 'touched now']]} />
     {/if}
   {/snippet}
 </Stage>
 
 <style>
-  .volatile {
-    stroke: var(--edge);
-    stroke-dasharray: 2 4;
-  }
-  .visited {
-    fill: var(--accent-wash);
-  }
-  .cell rect:not(.grave) {
-    fill: var(--calm);
-  }
-  .cell.pending rect:not(.grave) {
-    fill: var(--active-wash);
-    stroke: var(--active-line);
-    stroke-dasharray: 4 3;
-  }
-  .cell.touched rect:not(.grave) {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .cell.found rect:not(.grave) {
-    fill: var(--fresh);
-    stroke: var(--fresh-ink);
-    stroke-width: 2;
-  }
-  .key {
-    font: 700 15px var(--mono);
-  }
-  .seq,
-  .seq-below {
-    font: 12px var(--mono);
-  }
-  .seq-below {
+.volatile {
+  stroke: var(--edge);
+  stroke-dasharray: 2 4;
+}
+.visited {
+  fill: var(--accent-wash);
+}
+.cell rect:not(.grave) {
+  fill: var(--calm);
+}
+.cell.pending rect:not(.grave) {
+  fill: var(--active-wash);
+  stroke: var(--active-line);
+  stroke-dasharray: 4 3;
+}
+.cell.touched rect:not(.grave) {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.cell.found rect:not(.grave) {
+  fill: var(--fresh);
+  stroke: var(--fresh-ink);
+  stroke-width: 2;
+}
+.key {
+  font: 700 15px var(--mono);
+}
+.seq,
+.seq-below {
+  font: 12px var(--mono);
+}
+.seq-below {
+  display: none;
+}
+.legend {
+  font-size: 13px;
+  fill: var(--soft);
+}
+.delete {
+  fill: var(--danger-ink);
+}
+.touched text,
+.found text {
+  fill: var(--on-active);
+}
+.found text {
+  fill: var(--on-fresh);
+}
+.grave {
+  fill: var(--danger);
+}
+.visit {
+  fill: var(--accent);
+}
+.order {
+  font-size: 13px;
+  font-weight: 700;
+  fill: var(--on-accent);
+}
+.lost {
+  fill: var(--danger-ink);
+  font-weight: 700;
+}
+@container (max-width: 559px) {
+  .note,
+  .seq {
     display: none;
   }
-  .legend {
-    font-size: 13px;
-    fill: var(--soft);
+  .seq-below {
+    display: inline;
   }
-  .delete {
-    fill: var(--danger-ink);
+}
+@container (min-width: 560px) {
+  :global([data-min-font]) .key {
+    text-anchor: end;
   }
-  .touched text,
-  .found text {
-    fill: var(--on-active);
-  }
-  .found text {
-    fill: var(--on-fresh);
-  }
-  .grave {
-    fill: var(--danger);
-  }
-  .visit {
-    fill: var(--accent);
-  }
-  .order {
-    font-size: 13px;
-    font-weight: 700;
-    fill: var(--on-accent);
-  }
-  .lost {
-    fill: var(--danger-ink);
-    font-weight: 700;
-  }
-  @container (max-width: 559px) {
-    .note,
-    .seq {
-      display: none;
-    }
-    .seq-below {
-      display: inline;
-    }
-  }
-  @container (min-width: 560px) {
-    :global([data-min-font]) .key {
-      text-anchor: end;
-    }
-  }
+}
 </style>

@@ -40,36 +40,92 @@ const curve = $derived(
 <Stage height={290} hasLaneNames>
   {#snippet picture()}
     {#each view.rowLabels as port, row (row)}
-      <text class="small mono" x="-12" y={TOP + row * ROW_HEIGHT + 16} text-anchor="end">from {port}</text>
+      <text class="small mono" x="-12" y={TOP + row * ROW_HEIGHT + 16} text-anchor="end">
+        from {port}
+      </text>
       <rect class="well" width="100%" y={TOP + row * ROW_HEIGHT} height={ROW_HEIGHT - 4} />
     {/each}
-    <svg y={TOP} width="100%" height={ROWS * ROW_HEIGHT} viewBox="0 0 1 {ROWS}" preserveAspectRatio="none">
+    <svg
+      y={TOP}
+      width="100%"
+      height={ROWS * ROW_HEIGHT}
+      viewBox="0 0 1 {ROWS}"
+      preserveAspectRatio="none"
+    >
       <path class="open" d={toStrokePath(view.open, 0, 0.4)} />
       <path class="missed" d={toStrokePath(view.missed, 0.46, 0.38)} />
       <path class="fresh" d={toStrokePath(view.newGuesses, 0.42, 0.42)} />
     </svg>
-    {#if view.hit}<circle class="hit" cx={toPercent(view.hit.along)} cy={TOP + view.hit.row * ROW_HEIGHT + 12} r="11" />{/if}
+    {#if view.hit}<circle
+        class="hit"
+        cx={toPercent(view.hit.along)}
+        cy={TOP + view.hit.row * ROW_HEIGHT + 12}
+        r="11"
+      />{/if}
     <text class="lane" x="-12" y={FLOWS_Y} text-anchor="end">routers</text>
     <text class="label" y={FLOWS_Y}>A’s holds {flows.a} rows, B’s {flows.b}</text>
-    <text class="lane" x="-12" y={CHART.top + CHART.height - 2} text-anchor="end">{view.runs} {view.runs === 1 ? 'run' : 'runs'}</text>
+    <text class="lane" x="-12" y={CHART.top + CHART.height - 2} text-anchor="end">
+      {view.runs}
+      {view.runs === 1 ? 'run' : 'runs'}
+    </text>
     <line class="rule" x2="100%" y1={CHART.top + CHART.height} y2={CHART.top + CHART.height} />
     {#each view.bins as { from, count }, i (from)}
-      {#if count > 0}<rect class="bar" x={toPercent(i * bar)} width={toPercent(bar * 0.9)} y={CHART.top + CHART.height - getBarHeight(count)} height={getBarHeight(count)} />{/if}
-      {#if i % 8 === 0}<text class="small mono" x={toPercent(i * bar)} y={CHART.top + CHART.height + 16}>{from}</text>{/if}
+      {#if count > 0}<rect
+          class="bar"
+          x={toPercent(i * bar)}
+          width={toPercent(bar * 0.9)}
+          y={CHART.top + CHART.height - getBarHeight(count)}
+          height={getBarHeight(count)}
+        />{/if}
+      {#if i % 8 === 0}<text
+          class="small mono"
+          x={toPercent(i * bar)}
+          y={CHART.top + CHART.height + 16}
+        >
+          {from}
+        </text>{/if}
     {/each}
     {#if view.runs > 0}
-      <svg y={CHART.top} width="100%" height={CHART.height} viewBox="0 0 1 1" preserveAspectRatio="none"><path class="curve" d="M{curve}" /></svg>
+      <svg
+        y={CHART.top}
+        width="100%"
+        height={CHART.height}
+        viewBox="0 0 1 1"
+        preserveAspectRatio="none"
+      >
+        <path class="curve" d="M{curve}" />
+      </svg>
     {/if}
-    <rect class="bar never" x="95%" width="4%" y={CHART.top + CHART.height - getBarHeight(view.failedRuns)} height={getBarHeight(view.failedRuns)} />
+    <rect
+      class="bar never"
+      x="95%"
+      width="4%"
+      y={CHART.top + CHART.height - getBarHeight(view.failedRuns)}
+      height={getBarHeight(view.failedRuns)}
+    />
     <text class="small" x="100%" y={CHART.top + CHART.height + 16} text-anchor="end">never</text>
   {/snippet}
   {#snippet panel()}
-    <p>Above are all ports, in four lines: yellow ones let A in, grey ones were guessed. The bars count how many guesses it took; the line is what the formula expects: {view.expectedHitRate}{view.measuredHitRate ? `, and ${view.measuredHitRate} hit` : ''}.</p>
+    <p>
+      Above are all ports, in four lines: yellow ones let A in, grey ones were guessed. The bars
+      count how many guesses it took; the line is what the formula expects: {view.expectedHitRate}{view.measuredHitRate
+        ? `, and ${view.measuredHitRate} hit`
+        : ''}.
+    </p>
     {#if controller}
       <p class="settings">
         B opens
         {#each SOCKET_CHOICES as sockets (sockets)}
-          <button type="button" aria-pressed={config.sockets === sockets} onclick={() => { controller.act({ type: 'set', sockets, probes: config.probes }); controller.playToEnd('through'); }}>{sockets}</button>
+          <button
+            type="button"
+            aria-pressed={config.sockets === sockets}
+            onclick={() => {
+              controller.act({ type: 'set', sockets, probes: config.probes });
+              controller.playToEnd('through');
+            }}
+          >
+            {sockets}
+          </button>
         {/each}
         ports.
       </p>
@@ -78,39 +134,39 @@ const curve = $derived(
 </Stage>
 
 <style>
-  .open,
-  .missed,
-  .fresh,
-  .curve {
-    fill: none;
-    stroke: var(--active-line);
-    stroke-width: 2;
-    vector-effect: non-scaling-stroke;
-  }
-  .missed {
-    stroke: var(--edge);
-    stroke-width: 1;
-  }
-  .fresh {
-    stroke: var(--ink);
-  }
-  .curve {
-    stroke: var(--accent);
-  }
-  .hit {
-    fill: none;
-    stroke: var(--fresh);
-    stroke-width: 4;
-  }
-  .bar {
-    fill: var(--calm);
-  }
-  .never {
-    fill: var(--danger);
-  }
-  .settings {
-    display: flex;
-    gap: 8px;
-    align-items: center;
-  }
+.open,
+.missed,
+.fresh,
+.curve {
+  fill: none;
+  stroke: var(--active-line);
+  stroke-width: 2;
+  vector-effect: non-scaling-stroke;
+}
+.missed {
+  stroke: var(--edge);
+  stroke-width: 1;
+}
+.fresh {
+  stroke: var(--ink);
+}
+.curve {
+  stroke: var(--accent);
+}
+.hit {
+  fill: none;
+  stroke: var(--fresh);
+  stroke-width: 4;
+}
+.bar {
+  fill: var(--calm);
+}
+.never {
+  fill: var(--danger);
+}
+.settings {
+  display: flex;
+  gap: 8px;
+  align-items: center;
+}
 </style>

@@ -37,31 +37,71 @@ function openHexMessage(text: string) {
 <Stage height={rows * ROW_HEIGHT + 4} overlay={controller && presses}>
   {#snippet picture()}
     {#each view.bytes as byte (byte.offset)}
-      <rect class="byte" class:here={byte.isSelected} class:mask={byte.isMask} class:over={byte.field === hoveredField} class:flipped={byte.flipped} x={x(byte.offset)} width={toPercent(0.94 / BYTES_PER_ROW)} y={y(byte.offset)} height={ROW_HEIGHT - 4} rx="3" />
-      <text class="mono" class:soft={!byte.isVisited} class:on={byte.isSelected} x={toPercent(((byte.offset % BYTES_PER_ROW) + 0.47) / BYTES_PER_ROW)} y={y(byte.offset) + ROW_HEIGHT / 2 + 3} text-anchor="middle">{byte.hex}</text>
+      <rect
+        class="byte"
+        class:here={byte.isSelected}
+        class:mask={byte.isMask}
+        class:over={byte.field === hoveredField}
+        class:flipped={byte.flipped}
+        x={x(byte.offset)}
+        width={toPercent(0.94 / BYTES_PER_ROW)}
+        y={y(byte.offset)}
+        height={ROW_HEIGHT - 4}
+        rx="3"
+      />
+      <text
+        class="mono"
+        class:soft={!byte.isVisited}
+        class:on={byte.isSelected}
+        x={toPercent(((byte.offset % BYTES_PER_ROW) + 0.47) / BYTES_PER_ROW)}
+        y={y(byte.offset) + ROW_HEIGHT / 2 + 3}
+        text-anchor="middle"
+      >
+        {byte.hex}
+      </text>
     {/each}
     {#each view.groups as { from } (from)}
-      <svg x={x(from)} overflow="visible"><path class="start" d="M-2 {y(from)}v{ROW_HEIGHT - 4}" /></svg>
+      <svg x={x(from)} overflow="visible">
+        <path class="start" d="M-2 {y(from)}v{ROW_HEIGHT - 4}" />
+      </svg>
     {/each}
   {/snippet}
   {#snippet panel()}
     {#if view.fault}
       <p><strong>It cannot be read.</strong> {view.fault.message}</p>
     {:else if activeField}
-      <p>{group?.name}, {activeField.to - activeField.from === 1 ? `byte ${activeField.from}` : `bytes ${activeField.from} to ${activeField.to - 1}`}: <strong>{activeField.name}</strong>. {activeField.meaning}</p>
+      <p>
+        {group?.name}, {activeField.to - activeField.from === 1
+          ? `byte ${activeField.from}`
+          : `bytes ${activeField.from} to ${activeField.to - 1}`}:
+        <strong>{activeField.name}</strong>. {activeField.meaning}
+      </p>
     {/if}
     {#if view.xorRows.length > 0 && hoveredField === null}
       <table>
         <tbody>
-          {#each view.xorRows as row (row.name)}<tr><th scope="row">{row.name}</th><td>{row.bytes.join(' ')}</td></tr>{/each}
+          {#each view.xorRows as row (row.name)}<tr>
+              <th scope="row">{row.name}</th><td>{row.bytes.join(' ')}</td>
+            </tr>{/each}
         </tbody>
       </table>
     {/if}
-    {#each view.verifications as { name, isValid } (name)}<p class:bad={!isValid} data-shared-id="seal {name}">{isValid ? '✓' : '✕'} {name} {isValid ? 'holds' : 'does not hold'}</p>{/each}
+    {#each view.verifications as { name, isValid } (name)}<p
+        class:bad={!isValid}
+        data-shared-id="seal {name}"
+      >
+        {isValid ? '✓' : '✕'}
+        {name}
+        {isValid ? 'holds' : 'does not hold'}
+      </p>{/each}
     {#if controller}
       <label>
         A message of your own, in hexadecimal
-        <input type="text" placeholder="01 01 00 3c 21 12 a4 42 …" onchange={(event) => openHexMessage(event.currentTarget.value)} />
+        <input
+          type="text"
+          placeholder="01 01 00 3c 21 12 a4 42 …"
+          onchange={(event) => openHexMessage(event.currentTarget.value)}
+        />
       </label>
       {#if failure}<p class="bad" role="alert">{failure}</p>{/if}
     {/if}
@@ -78,7 +118,9 @@ function openHexMessage(text: string) {
           tabindex={at === field.from ? 0 : -1}
           aria-hidden={at === field.from ? undefined : true}
           aria-label="{field.name}, byte {field.from}"
-          style="left: {x(at)}; top: {y(at)}px; width: {toPercent(1 / BYTES_PER_ROW)}; height: {ROW_HEIGHT}px"
+          style="left: {x(at)}; top: {y(at)}px; width: {toPercent(
+            1 / BYTES_PER_ROW,
+          )}; height: {ROW_HEIGHT}px"
           onclick={() => controller?.act({ type: 'field', field: i })}
           onpointerenter={() => (hoveredField = i)}
           onpointerleave={() => (hoveredField = null)}
@@ -89,44 +131,44 @@ function openHexMessage(text: string) {
 {/snippet}
 
 <style>
-  .byte {
-    fill: var(--well);
-  }
-  .mask {
-    fill: var(--calm);
-  }
-  .over {
-    fill: var(--accent-wash);
-  }
-  .here {
-    fill: var(--active);
-  }
-  .on {
-    fill: var(--on-active);
-    font-weight: 700;
-  }
-  .flipped {
-    stroke: var(--danger);
-    stroke-width: 3;
-  }
-  .start {
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  td {
-    font: 600 14px var(--mono);
-  }
-  .bad {
-    color: var(--danger-ink);
-  }
-  input {
-    width: min(100%, 420px);
-    min-height: 40px;
-    padding: 0 12px;
-    border: 1px solid var(--edge);
-    border-radius: 8px;
-    background: var(--card);
-    color: var(--ink);
-    font: 14px var(--mono);
-  }
+.byte {
+  fill: var(--well);
+}
+.mask {
+  fill: var(--calm);
+}
+.over {
+  fill: var(--accent-wash);
+}
+.here {
+  fill: var(--active);
+}
+.on {
+  fill: var(--on-active);
+  font-weight: 700;
+}
+.flipped {
+  stroke: var(--danger);
+  stroke-width: 3;
+}
+.start {
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+td {
+  font: 600 14px var(--mono);
+}
+.bad {
+  color: var(--danger-ink);
+}
+input {
+  width: min(100%, 420px);
+  min-height: 40px;
+  padding: 0 12px;
+  border: 1px solid var(--edge);
+  border-radius: 8px;
+  background: var(--card);
+  color: var(--ink);
+  font: 14px var(--mono);
+}
 </style>

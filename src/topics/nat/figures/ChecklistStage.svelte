@@ -38,38 +38,105 @@ function restartWith(config: IcePairConfig) {
 }
 </script>
 
-<Stage height={TOP + LIST_HEIGHT + 4} slideHeight={TOP + maxRows * ROW_HEIGHT + 4} overlay={controller && presses}>
+<Stage
+  height={TOP + LIST_HEIGHT + 4}
+  slideHeight={TOP + maxRows * ROW_HEIGHT + 4}
+  overlay={controller && presses}
+>
   {#snippet picture()}
     {#each lists as { side, role, rows, emptyText }, i (side)}
       <text class="strong" x={toPercent(left(i))} y="17">{side.toUpperCase()}</text>
       <text class="small" x={toPercent(left(i))} dx="20" y="17">{role}</text>
-      {#if rows.length === 0}<text class="small" x={toPercent(left(i))} y={TOP + 18}>{emptyText}</text>{/if}
+      {#if rows.length === 0}<text class="small" x={toPercent(left(i))} y={TOP + 18}>
+          {emptyText}
+        </text>{/if}
       {#each rows as row, k (row.id)}
         {@const y = TOP + k * ROW_HEIGHT}
-        <rect class="pair {row.state}" class:selected={row.selected} class:over={row.isDiscarded} class:active={row.active} data-shared-id="{side}-{row.id}" x={toPercent(left(i))} width={toPercent(LIST_WIDTH)} {y} height={ROW_HEIGHT - 4} rx="3" />
+        <rect
+          class="pair {row.state}"
+          class:selected={row.selected}
+          class:over={row.isDiscarded}
+          class:active={row.active}
+          data-shared-id="{side}-{row.id}"
+          x={toPercent(left(i))}
+          width={toPercent(LIST_WIDTH)}
+          {y}
+          height={ROW_HEIGHT - 4}
+          rx="3"
+        />
         <g class:over={row.isDiscarded} class:on={row.state === 'In-Progress'}>
-          <text class="what" x={toPercent(left(i))} dx="10" y={y + ROW_HEIGHT / 2 + 3}>{row.local} → {row.remote}</text>
-          <text class="ports small mono" x={toPercent(left(i) + LIST_WIDTH * 0.36)} y={y + ROW_HEIGHT / 2 + 3}>{row.ports}</text>
-          <text class="word" x={toPercent(left(i) + LIST_WIDTH)} dx="-10" y={y + ROW_HEIGHT / 2 + 3} text-anchor="end">{row.stateLabel}</text>
-          <text class="short-word" x={toPercent(left(i) + LIST_WIDTH)} dx="-8" y={y + ROW_HEIGHT / 2 + 3} text-anchor="end">{SHORT_STATE_LABELS[row.state]}</text>
+          <text class="what" x={toPercent(left(i))} dx="10" y={y + ROW_HEIGHT / 2 + 3}>
+            {row.local} → {row.remote}
+          </text>
+          <text
+            class="ports small mono"
+            x={toPercent(left(i) + LIST_WIDTH * 0.36)}
+            y={y + ROW_HEIGHT / 2 + 3}
+          >
+            {row.ports}
+          </text>
+          <text
+            class="word"
+            x={toPercent(left(i) + LIST_WIDTH)}
+            dx="-10"
+            y={y + ROW_HEIGHT / 2 + 3}
+            text-anchor="end"
+          >
+            {row.stateLabel}
+          </text>
+          <text
+            class="short-word"
+            x={toPercent(left(i) + LIST_WIDTH)}
+            dx="-8"
+            y={y + ROW_HEIGHT / 2 + 3}
+            text-anchor="end"
+          >
+            {SHORT_STATE_LABELS[row.state]}
+          </text>
         </g>
       {/each}
     {/each}
   {/snippet}
   {#snippet panel()}
-    <p>Each side pairs its addresses with the other’s: its <b>own</b>, the one that the server has <b>seen</b>, one <b>learned</b> from a packet, and a <b>relay</b>’s.</p>
+    <p>
+      Each side pairs its addresses with the other’s: its <b>own</b>, the one that the server has
+      <b>seen</b>, one <b>learned</b> from a packet, and a <b>relay</b>’s.
+    </p>
     {#if controller}
       <div class="settings">
         {#each ['a', 'b'] as const as side (side)}
           <label>
             {side.toUpperCase()} is behind
-            <select aria-label="In front of {side.toUpperCase()}" value={config[side]} onchange={(e) => restartWith(CONFIG_CHANGES.kind(config, { side, kind: e.currentTarget.value as DeviceKindId }))}>
+            <select
+              aria-label="In front of {side.toUpperCase()}"
+              value={config[side]}
+              onchange={(e) =>
+                restartWith(
+                  CONFIG_CHANGES.kind(config, {
+                    side,
+                    kind: e.currentTarget.value as DeviceKindId,
+                  }),
+                )}
+            >
               {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
             </select>
           </label>
         {/each}
-        <button type="button" aria-pressed={hasRoleConflict(config)} onclick={() => restartWith(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}>Both controlling</button>
-        <button type="button" aria-pressed={config.turn} onclick={() => restartWith(CONFIG_CHANGES.turn(config, { on: !config.turn }))}>TURN server</button>
+        <button
+          type="button"
+          aria-pressed={hasRoleConflict(config)}
+          onclick={() =>
+            restartWith(CONFIG_CHANGES.roles(config, { conflict: !hasRoleConflict(config) }))}
+        >
+          Both controlling
+        </button>
+        <button
+          type="button"
+          aria-pressed={config.turn}
+          onclick={() => restartWith(CONFIG_CHANGES.turn(config, { on: !config.turn }))}
+        >
+          TURN server
+        </button>
       </div>
     {/if}
   {/snippet}
@@ -80,7 +147,15 @@ function restartWith(config: IcePairConfig) {
     {#each lists as { side, rows }, i (side)}
       {#each rows as { id, packet }, k (id)}
         {#if packet !== null}
-          <button type="button" data-name="check-{packet}" aria-label={checklistEngine.describe(currentFrame.state, { type: 'drop', packet })} style="left: {toPercent(left(i))}; top: {TOP + k * ROW_HEIGHT}px; width: {toPercent(LIST_WIDTH)}; height: {ROW_HEIGHT}px" onclick={() => controller?.act({ type: 'drop', packet })}></button>
+          <button
+            type="button"
+            data-name="check-{packet}"
+            aria-label={checklistEngine.describe(currentFrame.state, { type: 'drop', packet })}
+            style="left: {toPercent(left(i))}; top: {TOP + k * ROW_HEIGHT}px; width: {toPercent(
+              LIST_WIDTH,
+            )}; height: {ROW_HEIGHT}px"
+            onclick={() => controller?.act({ type: 'drop', packet })}
+          ></button>
         {/if}
       {/each}
     {/each}
@@ -88,81 +163,81 @@ function restartWith(config: IcePairConfig) {
 {/snippet}
 
 <style>
-  .pair {
-    fill: var(--card);
+.pair {
+  fill: var(--card);
+}
+.Frozen {
+  fill: var(--well);
+}
+.In-Progress {
+  fill: var(--active);
+}
+.Succeeded {
+  stroke: var(--fresh);
+}
+.Failed {
+  stroke: var(--danger);
+  stroke-dasharray: 3 2.5;
+}
+.selected {
+  stroke: var(--fresh);
+  stroke-width: 4;
+}
+.active:not(.selected) {
+  stroke: var(--ink);
+  stroke-width: 2;
+  stroke-dasharray: none;
+}
+.over {
+  opacity: 0.5;
+}
+.on text,
+.on .ports.small {
+  fill: var(--on-active);
+}
+.what {
+  font-size: 14px;
+  font-weight: 600;
+}
+.word {
+  font-size: 13px;
+}
+.short-word {
+  display: none;
+  font-size: 12px;
+}
+.settings {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 14px;
+  align-items: center;
+}
+@container (max-width: 799px) {
+  .ports {
+    display: none;
   }
-  .Frozen {
-    fill: var(--well);
-  }
-  .In-Progress {
-    fill: var(--active);
-  }
-  .Succeeded {
-    stroke: var(--fresh);
-  }
-  .Failed {
-    stroke: var(--danger);
-    stroke-dasharray: 3 2.5;
-  }
-  .selected {
-    stroke: var(--fresh);
-    stroke-width: 4;
-  }
-  .active:not(.selected) {
-    stroke: var(--ink);
-    stroke-width: 2;
-    stroke-dasharray: none;
-  }
-  .over {
-    opacity: 0.5;
-  }
-  .on text,
-  .on .ports.small {
-    fill: var(--on-active);
+}
+@container (max-width: 559px) {
+  .word {
+    display: none;
   }
   .what {
-    font-size: 14px;
-    font-weight: 600;
+    font-size: 12.5px;
   }
-  .word {
-    font-size: 13px;
-  }
+}
+@container (350px <= width < 560px) {
   .short-word {
-    display: none;
-    font-size: 12px;
+    display: inline;
   }
-  .settings {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 14px;
-    align-items: center;
+}
+/* A long list's slide is laid out wide enough for the ports, which distinguish pairs of the same kind. */
+:global(.figure:not(:has(.low))):has(.what) {
+  --min-slide-width: 760px;
+}
+@container (min-width: 720px) {
+  :global([data-min-font]) .ports {
+    display: inline;
+    letter-spacing: -0.07em;
   }
-  @container (max-width: 799px) {
-    .ports {
-      display: none;
-    }
-  }
-  @container (max-width: 559px) {
-    .word {
-      display: none;
-    }
-    .what {
-      font-size: 12.5px;
-    }
-  }
-  @container (350px <= width < 560px) {
-    .short-word {
-      display: inline;
-    }
-  }
-  /* A long list's slide is laid out wide enough for the ports, which distinguish pairs of the same kind. */
-  :global(.figure:not(:has(.low))):has(.what) {
-    --min-slide-width: 760px;
-  }
-  @container (min-width: 720px) {
-    :global([data-min-font]) .ports {
-      display: inline;
-      letter-spacing: -0.07em;
-    }
-  }
+}
 </style>

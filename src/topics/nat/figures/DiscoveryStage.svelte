@@ -68,76 +68,118 @@ function choose(kind: DeviceKindId) {
       <line class="wire" x1={toPercent(WALL + 0.03)} y1={WIRE_Y} x2="92%" y2={y} />
       <svg x="100%" {y} overflow="visible">
         <g transform="translate(-20)"><Machine isHeadOnly width={40} gaze={[-1, 0]} /></g>
-        <text class="small" x="0" y="38" text-anchor="end">{[STUN_PRIMARY, STUN_ALTERNATE][i]!.ip}</text>
+        <text class="small" x="0" y="38" text-anchor="end">
+          {[STUN_PRIMARY, STUN_ALTERNATE][i]!.ip}
+        </text>
       </svg>
     {/each}
     <line class="wire" x1="6%" x2={toPercent(WALL - 0.03)} y1={WIRE_Y} y2={WIRE_Y} />
-    <svg x="0%" y={WIRE_Y} overflow="visible"><g transform="translate(28)"><Machine width={56} gaze={[0.9, 0]} /></g></svg>
+    <svg x="0%" y={WIRE_Y} overflow="visible">
+      <g transform="translate(28)"><Machine width={56} gaze={[0.9, 0]} /></g>
+    </svg>
     {#if frame.state.net.topology.devices.nat}
       <svg x={toPercent(WALL)} overflow="visible">
-        {#each bars as [from, to], i (i)}<rect class="wall" data-shared-id="bar {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />{/each}
+        {#each bars as [from, to], i (i)}<rect
+            class="wall"
+            data-shared-id="bar {i}"
+            data-motion-phase="2"
+            x="-6"
+            width="12"
+            y={from}
+            height={to - from}
+          />{/each}
         {#each doors as port, i (port)}
-          <g transform="translate(0 {SLOTS[i]! - DOOR / 2})"><Door name="door {i}" open opensTo="right" height={DOOR} /></g>
-          <text class="port" data-shared-id="port {i}" data-motion-phase="2" x="-12" y={SLOTS[i]! - 8} text-anchor="end">:{port}</text>
+          <g transform="translate(0 {SLOTS[i]! - DOOR / 2})">
+            <Door name="door {i}" open opensTo="right" height={DOOR} />
+          </g>
+          <text
+            class="port"
+            data-shared-id="port {i}"
+            data-motion-phase="2"
+            x="-12"
+            y={SLOTS[i]! - 8}
+            text-anchor="end"
+          >
+            :{port}
+          </text>
         {/each}
       </svg>
     {/if}
     {#if packet}
       <SharedElement name="packet {packet.id}" x={place.x} y={place.y}>
-        <g transform="translate({place.dx})"><Packet text={packet.is === 'question' ? '?' : `:${packet.port}`} width={packet.is === 'question' ? 48 : 84} height={32} direction={packet.is === 'question' ? 'right' : 'left'} state={packet.isDropped ? 'lost' : 'moving'} /></g>
+        <g transform="translate({place.dx})">
+          <Packet
+            text={packet.is === 'question' ? '?' : `:${packet.port}`}
+            width={packet.is === 'question' ? 48 : 84}
+            height={32}
+            direction={packet.is === 'question' ? 'right' : 'left'}
+            state={packet.isDropped ? 'lost' : 'moving'}
+          />
+        </g>
       </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     <label>
       The router is
-      <select value={config.kind} disabled={!controller} onchange={(event) => choose(event.currentTarget.value as DeviceKindId)}>
+      <select
+        value={config.kind}
+        disabled={!controller}
+        onchange={(event) => choose(event.currentTarget.value as DeviceKindId)}
+      >
         {#each DEVICE_KINDS as { id, title } (id)}<option value={id}>{title}</option>{/each}
       </select>
     </label>
     <table>
-      <thead><tr><th scope="col">asked</th><th scope="col">seen at</th><th scope="col">so</th></tr></thead>
+      <thead>
+        <tr><th scope="col">asked</th><th scope="col">seen at</th><th scope="col">so</th></tr>
+      </thead>
       <tbody>
         {#each createTestRows(frame) as { id, name, request, state, response, conclusion } (id)}
-          <tr class={state}><td title={name}>{request}</td><td>{response}</td><td>{conclusion}</td></tr>
+          <tr class={state}>
+            <td title={name}>{request}</td><td>{response}</td><td>{conclusion}</td>
+          </tr>
         {/each}
       </tbody>
     </table>
     {#if verdict}
-      <p>By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter <strong>{verdict[1]}</strong>. {explainWrongVerdict(frame.state) ?? ''}</p>
+      <p>
+        By RFC 5780 the mapping is <strong>{verdict[0]}</strong>, and the filter
+        <strong>{verdict[1]}</strong>. {explainWrongVerdict(frame.state) ?? ''}
+      </p>
       <p>The older test, of RFC 3489, calls the same router <strong>{classic}</strong>.</p>
     {/if}
   {/snippet}
 </Stage>
 
 <style>
+.port {
+  font: 650 16px var(--mono);
+}
+td:nth-child(2) {
+  font: 600 14px var(--mono);
+}
+.waiting,
+.skipped {
+  color: var(--soft);
+}
+.asking td {
+  background: var(--active-wash);
+}
+.silent td:nth-child(2) {
+  color: var(--danger-ink);
+}
+@container (max-width: 559px) {
+  td:last-child,
+  th:last-child {
+    display: none;
+  }
   .port {
-    font: 650 16px var(--mono);
+    font-size: 12px;
   }
-  td:nth-child(2) {
-    font: 600 14px var(--mono);
-  }
-  .waiting,
-  .skipped {
-    color: var(--soft);
-  }
-  .asking td {
-    background: var(--active-wash);
-  }
-  .silent td:nth-child(2) {
-    color: var(--danger-ink);
-  }
-  @container (max-width: 559px) {
-    td:last-child,
-    th:last-child {
-      display: none;
-    }
-    .port {
-      font-size: 12px;
-    }
-  }
-  /* A slide is laid out wide enough for a packet between the machine and a port. */
-  :global(.figure):has(.wire) {
-    --min-slide-width: 690px;
-  }
+}
+/* A slide is laid out wide enough for a packet between the machine and a port. */
+:global(.figure):has(.wire) {
+  --min-slide-width: 690px;
+}
 </style>

@@ -63,29 +63,88 @@ const packetPosition = $derived.by(() => {
       {@const open = findFilterRule(now, side) !== null}
       <svg x={side === 'a' ? '0%' : '100%'} y={WIRE_Y} overflow="visible">
         <g class="machine" data-shared-id="machine {side}">
-          <g transform="translate({46 * getDirection(side)})"><Machine width={92} gaze={[getDirection(side) * 0.9, 0]}>
-            <text class="peer" y="12" text-anchor="middle">{formatSide(side)}</text>
-          </Machine></g>
+          <g transform="translate({46 * getDirection(side)})">
+            <Machine width={92} gaze={[getDirection(side) * 0.9, 0]}>
+              <text class="peer" y="12" text-anchor="middle">{formatSide(side)}</text>
+            </Machine>
+          </g>
         </g>
       </svg>
       <svg x={toPercent(WALLS[side])} overflow="visible">
         <rect class="wall" x="-7" width="14" y="4" height={DOOR.top - 4} />
         <rect class="wall" x="-7" width="14" y={DOOR.top + DOOR.height} height="44" />
-        <g transform="translate(0 {DOOR.top})"><Door name="door {side}" {open} opensTo={side === 'a' ? 'right' : 'left'} height={DOOR.height} /></g>
+        <g transform="translate(0 {DOOR.top})">
+          <Door
+            name="door {side}"
+            {open}
+            opensTo={side === 'a' ? 'right' : 'left'}
+            height={DOOR.height}
+          />
+        </g>
         <text class="label" y="184" text-anchor="middle">{formatSide(side)}’s router</text>
-        <text class="state" class:open data-shared-id="state {side}" data-motion-phase="2" y="201" text-anchor="middle">{#if open}<tspan class="more">{'open to '}</tspan>{formatSide(getOtherSide(side))}, {Math.ceil(seconds[side]() / 1000)} s{:else}shut{/if}</text>
+        <text
+          class="state"
+          class:open
+          data-shared-id="state {side}"
+          data-motion-phase="2"
+          y="201"
+          text-anchor="middle"
+        >
+          {#if open}<tspan class="more">{'open to '}</tspan>{formatSide(getOtherSide(side))}, {Math.ceil(
+              seconds[side]() / 1000,
+            )} s{:else}shut{/if}
+        </text>
         <rect class="well" x={-BAR / 2} width={BAR} y="207" height="6" rx="3" />
-        <rect class="left" x={-BAR / 2} width={(BAR * seconds[side]()) / RULE_TIMEOUT_MS} y="207" height="6" rx="3" />
+        <rect
+          class="left"
+          x={-BAR / 2}
+          width={(BAR * seconds[side]()) / RULE_TIMEOUT_MS}
+          y="207"
+          height="6"
+          rx="3"
+        />
       </svg>
     {/each}
     {#if lastPacket && packetPosition}
       <g class="trail" data-shared-id="trail {lastPacket.id}" data-motion-phase="2">
         {#each [0.17, 0.5] as share (share)}
-          <svg x={toPercent(lastPacket.by === 'a' ? share : 1 - share)} y={WIRE_Y} overflow="visible"><Packet text="" width={60} height={34} direction={lastPacket.by === 'a' ? 'right' : 'left'} state="trail" /></svg>
+          <svg
+            x={toPercent(lastPacket.by === 'a' ? share : 1 - share)}
+            y={WIRE_Y}
+            overflow="visible"
+          >
+            <Packet
+              text=""
+              width={60}
+              height={34}
+              direction={lastPacket.by === 'a' ? 'right' : 'left'}
+              state="trail"
+            />
+          </svg>
         {/each}
       </g>
-      <SharedElement name="packet {lastPacket.id}" x={packetPosition.x} y={packetPosition.y} from="machine {lastPacket.by}">
-        <g class="flown" class:in={lastPacket.fate !== 'dead'} style:--way={getDirection(lastPacket.by)} transform="translate({packetPosition.dx}) rotate({lastPacket.fate !== 'dead' ? 0 : 14 * getDirection(lastPacket.by)})"><Packet text={formatSide(getOtherSide(lastPacket.by))} width={60} height={34} direction={lastPacket.by === 'a' ? 'right' : 'left'} state={lastPacket.fate === 'arrived' ? 'moving' : 'lost'} /></g>
+      <SharedElement
+        name="packet {lastPacket.id}"
+        x={packetPosition.x}
+        y={packetPosition.y}
+        from="machine {lastPacket.by}"
+      >
+        <g
+          class="flown"
+          class:in={lastPacket.fate !== 'dead'}
+          style:--way={getDirection(lastPacket.by)}
+          transform="translate({packetPosition.dx}) rotate({lastPacket.fate !== 'dead'
+            ? 0
+            : 14 * getDirection(lastPacket.by)})"
+        >
+          <Packet
+            text={formatSide(getOtherSide(lastPacket.by))}
+            width={60}
+            height={34}
+            direction={lastPacket.by === 'a' ? 'right' : 'left'}
+            state={lastPacket.fate === 'arrived' ? 'moving' : 'lost'}
+          />
+        </g>
       </SharedElement>
     {/if}
   {/snippet}
@@ -94,7 +153,12 @@ const packetPosition = $derived.by(() => {
       {@const row = findFilterRule(now, inspectedSide)}
       <p aria-live="polite">
         <strong>The table of {formatSide(inspectedSide)}’s router</strong>
-        {#if row}lets in <code>{row.remote}</code>, which is {formatSide(getOtherSide(inspectedSide))}, for {Math.ceil(getRemainingOpenMs(now, inspectedSide) / 1000)} seconds more. {formatSide(inspectedSide)}’s own packet wrote that row.{:else}has no row. Whoever comes from outside is a stranger.{/if}
+        {#if row}lets in <code>{row.remote}</code>, which is {formatSide(
+            getOtherSide(inspectedSide),
+          )}, for {Math.ceil(getRemainingOpenMs(now, inspectedSide) / 1000)} seconds more. {formatSide(
+            inspectedSide,
+          )}’s own packet wrote that row.{:else}has no row. Whoever comes from outside is a
+          stranger.{/if}
       </p>
     {:else}
       <p class="aside">Press a door to read the table that is behind it.</p>
@@ -105,66 +169,82 @@ const packetPosition = $derived.by(() => {
 {#snippet presses()}
   <div>
     {#each SIDES as side (side)}
-      <button type="button" data-name="door-{side}" aria-pressed={inspectedSide === side} aria-label="The table behind {formatSide(side)}’s door" style="left: calc({toPercent(WALLS[side])} - 52px); top: 4px; width: 104px; height: 170px" onclick={() => (inspectedSide = inspectedSide === side ? null : side)}></button>
+      <button
+        type="button"
+        data-name="door-{side}"
+        aria-pressed={inspectedSide === side}
+        aria-label="The table behind {formatSide(side)}’s door"
+        style="left: calc({toPercent(WALLS[side])} - 52px); top: 4px; width: 104px; height: 170px"
+        onclick={() => (inspectedSide = inspectedSide === side ? null : side)}
+      ></button>
     {/each}
   </div>
   <menu class="tools">
     {#each MOVES as move (JSON.stringify(move))}
-      <li><button type="button" class="button" class:main={suggestedAction === JSON.stringify(move)} onclick={() => controller?.act(move)}>{scenario.engine.describe(now, move)}</button></li>
+      <li>
+        <button
+          type="button"
+          class="button"
+          class:main={suggestedAction === JSON.stringify(move)}
+          onclick={() => controller?.act(move)}
+        >
+          {scenario.engine.describe(now, move)}
+        </button>
+      </li>
     {/each}
   </menu>
 {/snippet}
 
 <style>
-  .peer {
-    font-size: 36px;
-    font-weight: 750;
+.peer {
+  font-size: 36px;
+  font-weight: 750;
+}
+.label {
+  font-weight: 700;
+}
+.state {
+  font-size: 14px;
+  fill: var(--danger-ink);
+}
+.state.open {
+  fill: var(--fresh-ink);
+}
+.left {
+  fill: var(--fresh);
+}
+menu {
+  position: absolute;
+  right: 0;
+  bottom: 0;
+  display: flex;
+  gap: 8px;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+@container (max-width: 559px) {
+  .machine {
+    scale: 0.62;
   }
-  .label {
-    font-weight: 700;
+  .trail {
+    display: none;
   }
-  .state {
-    font-size: 14px;
-    fill: var(--danger-ink);
-  }
-  .state.open {
-    fill: var(--fresh-ink);
-  }
-  .left {
-    fill: var(--fresh);
+  .in {
+    translate: calc(var(--way) * 40px);
   }
   menu {
-    position: absolute;
-    right: 0;
-    bottom: 0;
-    display: flex;
-    gap: 8px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
+    left: 0;
   }
-  @container (max-width: 559px) {
-    .machine {
-      scale: 0.62;
-    }
-    .trail {
-      display: none;
-    }
-    .in {
-      translate: calc(var(--way) * 40px);
-    }
-    menu {
-      left: 0;
-    }
-    li,
-    li button {
-      flex: 1;
-      width: 100%;
-    }
+  li,
+  li button {
+    flex: 1;
+    width: 100%;
   }
-  @container (max-width: 339px) {
-    .more {
-      display: none;
-    }
+}
+@container (max-width: 339px) {
+  .more {
+    display: none;
   }
+}
 </style>

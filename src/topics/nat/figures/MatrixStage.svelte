@@ -60,22 +60,59 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
       <text class="small footnote" x="48%" y="14">* by answering to where a probe came from</text>
     </g>
     {#each legend as [pathKind, word], i (pathKind)}
-      <text class="small narrow letter-key" style:--row={i} x="-12" y={9 + i * 12} text-anchor="end">{word} {LETTER[pathKind]}</text>
+      <text
+        class="small narrow letter-key"
+        style:--row={i}
+        x="-12"
+        y={9 + i * 12}
+        text-anchor="end"
+      >
+        {word}
+        {LETTER[pathKind]}
+      </text>
     {/each}
     <text class="small" x="-12" y={TOP - 2} text-anchor="end">A ↓ B →</text>
     {#each kinds as kind, i (kind)}
-      <text class="head wide" x={toPercent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">{SHORT_TITLES[kind]}</text>
-      <svg class="narrow" x={toPercent((i + 0.5) * cell)} y={TOP - 6} overflow="visible"><text class="head column" x="2" y="4" transform="rotate(-90)">{SHORT_TITLES[kind]}</text></svg>
-      <text class="head" x="-12" y={TOP + i * ROW_HEIGHT + 18} text-anchor="end">{SHORT_TITLES[kind]}</text>
+      <text class="head wide" x={toPercent((i + 0.5) * cell)} y={TOP - 8} text-anchor="middle">
+        {SHORT_TITLES[kind]}
+      </text>
+      <svg class="narrow" x={toPercent((i + 0.5) * cell)} y={TOP - 6} overflow="visible">
+        <text class="head column" x="2" y="4" transform="rotate(-90)">{SHORT_TITLES[kind]}</text>
+      </svg>
+      <text class="head" x="-12" y={TOP + i * ROW_HEIGHT + 18} text-anchor="end">
+        {SHORT_TITLES[kind]}
+      </text>
     {/each}
     {#each kinds as a, row (a)}
       {#each kinds as b, column (b)}
         {@const played = table.cells[cellKey(a, b)]}
         {@const [x, y] = [column * cell, TOP + row * ROW_HEIGHT]}
-        <rect class="cell {tone(played)}" class:picked={isPicked(a, b)} x={toPercent(x)} width={toPercent(cell * 0.96)} {y} height={ROW_HEIGHT - 3} rx="3" />
+        <rect
+          class="cell {tone(played)}"
+          class:picked={isPicked(a, b)}
+          x={toPercent(x)}
+          width={toPercent(cell * 0.96)}
+          {y}
+          height={ROW_HEIGHT - 3}
+          rx="3"
+        />
         {#if played?.outcome.path}
-          <text class="route-label wide {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{formatPath(played.outcome)}</text>
-          <text class="route-label narrow {tone(played)}" x={toPercent(x + cell / 2)} y={y + 17} text-anchor="middle">{letter(played)}</text>
+          <text
+            class="route-label wide {tone(played)}"
+            x={toPercent(x + cell / 2)}
+            y={y + 17}
+            text-anchor="middle"
+          >
+            {formatPath(played.outcome)}
+          </text>
+          <text
+            class="route-label narrow {tone(played)}"
+            x={toPercent(x + cell / 2)}
+            y={y + 17}
+            text-anchor="middle"
+          >
+            {letter(played)}
+          </text>
         {/if}
       {/each}
     {/each}
@@ -96,8 +133,11 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
           data-name="cell-{row}-{column}"
           tabindex="-1"
           aria-pressed={isPicked(a, b)}
-          aria-label="A {formatDeviceKind(getDeviceKind(a))}, B {formatDeviceKind(getDeviceKind(b))}{played ? `: ${formatPath(played.outcome)}` : ', not played'}"
-          style="left: {toPercent(column * cell)}; top: {TOP + row * ROW_HEIGHT}px; width: {toPercent(cell)}; height: {ROW_HEIGHT}px"
+          aria-label="A {formatDeviceKind(getDeviceKind(a))}, B {formatDeviceKind(
+            getDeviceKind(b),
+          )}{played ? `: ${formatPath(played.outcome)}` : ', not played'}"
+          style="left: {toPercent(column * cell)}; top: {TOP +
+            row * ROW_HEIGHT}px; width: {toPercent(cell)}; height: {ROW_HEIGHT}px"
           onclick={() => pick(a, b)}
         ></button>
       {/each}
@@ -106,77 +146,77 @@ const letter = ({ outcome: { path, learned } }: MatrixCell) =>
 {/snippet}
 
 <style>
-  .head {
-    font-size: 12.5px;
-  }
-  .route-label {
-    font-size: 12.5px;
-    font-weight: 550;
-  }
-  .cell {
-    fill: var(--well);
-  }
-  .cell.direct {
-    fill: var(--fresh);
-  }
-  .cell.punched {
-    fill: var(--accent-wash);
-    stroke: var(--accent);
-  }
-  .cell.birthday {
-    fill: var(--active-wash);
-    stroke: var(--active-line);
-  }
-  .cell.relayed {
-    fill: var(--card);
-    stroke: var(--danger);
-    stroke-dasharray: 3 2.5;
-  }
-  .cell.picked {
-    stroke: var(--ink);
-    stroke-width: 2.5;
-    stroke-dasharray: none;
-  }
-  .route-label.direct {
-    fill: var(--on-fresh);
-  }
-  .route-label.relayed {
-    fill: var(--danger-ink);
-  }
-  .narrow {
+.head {
+  font-size: 12.5px;
+}
+.route-label {
+  font-size: 12.5px;
+  font-weight: 550;
+}
+.cell {
+  fill: var(--well);
+}
+.cell.direct {
+  fill: var(--fresh);
+}
+.cell.punched {
+  fill: var(--accent-wash);
+  stroke: var(--accent);
+}
+.cell.birthday {
+  fill: var(--active-wash);
+  stroke: var(--active-line);
+}
+.cell.relayed {
+  fill: var(--card);
+  stroke: var(--danger);
+  stroke-dasharray: 3 2.5;
+}
+.cell.picked {
+  stroke: var(--ink);
+  stroke-width: 2.5;
+  stroke-dasharray: none;
+}
+.route-label.direct {
+  fill: var(--on-fresh);
+}
+.route-label.relayed {
+  fill: var(--danger-ink);
+}
+.narrow {
+  display: none;
+}
+@container (max-width: 799px) {
+  .wide {
     display: none;
   }
-  @container (max-width: 799px) {
-    .wide {
-      display: none;
+  .narrow {
+    display: inline;
+  }
+}
+@container (width < 800px) {
+  :global([data-min-font] .sheet):has(.column) {
+    margin-top: 12px;
+  }
+}
+/* A slide has room for slanted column names, and for the footnote above them. */
+@container (560px <= width < 800px) {
+  :global([data-min-font]) {
+    .column {
+      transform: translate(-12px, -2px) rotate(-25deg);
     }
-    .narrow {
+    .letter-key {
+      translate: 0 calc(var(--row) * 2px - 8px);
+    }
+    .detail {
       display: inline;
     }
-  }
-  @container (width < 800px) {
-    :global([data-min-font] .sheet):has(.column) {
-      margin-top: 12px;
+    .detail > :not(.footnote) {
+      display: none;
+    }
+    .footnote {
+      translate: -46% -13px;
     }
   }
-  /* A slide has room for slanted column names, and for the footnote above them. */
-  @container (560px <= width < 800px) {
-    :global([data-min-font]) {
-      .column {
-        transform: translate(-12px, -2px) rotate(-25deg);
-      }
-      .letter-key {
-        translate: 0 calc(var(--row) * 2px - 8px);
-      }
-      .detail {
-        display: inline;
-      }
-      .detail > :not(.footnote) {
-        display: none;
-      }
-      .footnote {
-        translate: -46% -13px;
-      }
-    }
-  }
+}
 </style>

@@ -114,7 +114,13 @@ function restartWith(config: TraversalConfig) {
       <line class="wire" x1={toPercent(x1)} {y1} x2={toPercent(x2)} {y2} />
     {/each}
     {#if ended && getOutcome(current.net, null).path === 'relayed' && !view.lanes.shared}
-      {#each ['5%', '95%'] as x (x)}<line class="relayed" x1={x} y1={WIRE_Y - 30} x2="50%" y2="17" />{/each}
+      {#each ['5%', '95%'] as x (x)}<line
+          class="relayed"
+          x1={x}
+          y1={WIRE_Y - 30}
+          x2="50%"
+          y2="17"
+        />{/each}
     {/if}
     {#each SIDES as side (side)}
       <svg x={side === 'a' ? '0' : '100%'} y={WIRE_Y} overflow="visible">
@@ -129,38 +135,98 @@ function restartWith(config: TraversalConfig) {
       <rect class="wall" x="41%" width="18%" y="56" height="12" />
       <text class="small" x="60%" y="67">{scene.sharedRouterName}</text>
     {/if}
-    {#if !view.lanes.shared}<text class="small internet" x="50%" y={HEIGHT - 19} text-anchor="middle">internet</text>{/if}
+    {#if !view.lanes.shared}<text
+        class="small internet"
+        x="50%"
+        y={HEIGHT - 19}
+        text-anchor="middle"
+      >
+        internet
+      </text>{/if}
     {#if scene.showsServer}
       <!-- Beside a router in the middle. -->
       {@const [name, kind = ''] = view.server.name.split(/(?= )/)}
-      <SharedElement name="server" x={view.lanes.shared && !scene.sharedRouterName ? '58%' : '50%'} y={17}>
+      <SharedElement
+        name="server"
+        x={view.lanes.shared && !scene.sharedRouterName ? '58%' : '50%'}
+        y={17}
+      >
         <Machine isHeadOnly width={30} gaze={[0, 1]} />
-        <text class="small" y="32" text-anchor="middle">{name}<tspan class="kind">{kind}</tspan></text>
+        <text class="small" y="32" text-anchor="middle">
+          {name}<tspan class="kind">{kind}</tspan>
+        </text>
       </SharedElement>
     {/if}
     {#each scene.walls as { id, name, x, bars, doors, opensTo }, i (id)}
       <svg x={toPercent(x)} overflow="visible">
-        {#if id === selectedDevice}<rect class="setting {opensTo}" class:wide={scene.walls.length < 3} y="2" rx="5" />{/if}
-        <text class="name" class:middle={scene.walls.length === 3 && i === 1} class:chosen={id === selectedDevice} class:fits={letters <= MAX_NAME_CHARS.phone} class:tight={letters > MAX_NAME_CHARS.inset} y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)} text-anchor="middle">{name}</text>
+        {#if id === selectedDevice}<rect
+            class="setting {opensTo}"
+            class:wide={scene.walls.length < 3}
+            y="2"
+            rx="5"
+          />{/if}
+        <text
+          class="name"
+          class:middle={scene.walls.length === 3 && i === 1}
+          class:chosen={id === selectedDevice}
+          class:fits={letters <= MAX_NAME_CHARS.phone}
+          class:tight={letters > MAX_NAME_CHARS.inset}
+          y={HEIGHT - (scene.walls.length > 3 && i % 2 ? 3 : 19)}
+          text-anchor="middle"
+        >
+          {name}
+        </text>
         {#each bars as [from, to], i (i)}
-          <rect class="wall" data-shared-id="wall {id} {i}" data-motion-phase="2" x="-6" width="12" y={from} height={to - from} />
+          <rect
+            class="wall"
+            data-shared-id="wall {id} {i}"
+            data-motion-phase="2"
+            x="-6"
+            width="12"
+            y={from}
+            height={to - from}
+          />
         {/each}
         {#each doors as { id: door, y, open, port, note } (door)}
-          <g transform="translate(0 {y - 22})"><Door name="door {door}" {open} {opensTo} height={44} /></g>
+          <g transform="translate(0 {y - 22})">
+            <Door name="door {door}" {open} {opensTo} height={44} />
+          </g>
           {@const end = opensTo === 'right'}
-          <g class="detail" class:lower={y > WIRE_Y} class:open class:chosen={id === selectedDevice} data-shared-id="note {door}" data-motion-phase="2" text-anchor={end ? 'end' : 'start'}>
+          <g
+            class="detail"
+            class:lower={y > WIRE_Y}
+            class:open
+            class:chosen={id === selectedDevice}
+            data-shared-id="note {door}"
+            data-motion-phase="2"
+            text-anchor={end ? 'end' : 'start'}
+          >
             <text x={end ? -12 : 12} y={y - 23}>
               {#if scene.walls.length < 3}<tspan class="annotation">{note}</tspan>{/if}
               <tspan class="port" class:many={scene.walls.length > 2}>{port}</tspan>
             </text>
-            {#if !controller && scene.walls.length < 3}<text class="annotation stacked" x={end ? -12 : 12} y={y - (port ? 41 : 23)}>{note}</text>{/if}
+            {#if !controller && scene.walls.length < 3}<text
+                class="annotation stacked"
+                x={end ? -12 : 12}
+                y={y - (port ? 41 : 23)}
+              >
+                {note}
+              </text>{/if}
           </g>
         {/each}
       </svg>
     {/each}
     {#each scene.packets as { id, x, dx, y, label, direction, lost } (id)}
       <SharedElement name="packet {id}" x={toPercent(x)} {y}>
-        <g transform="translate({dx} {lost ? 6 : 0})"><Packet text={label} width={48} height={34} {direction} state={lost ? 'lost' : 'moving'} /></g>
+        <g transform="translate({dx} {lost ? 6 : 0})">
+          <Packet
+            text={label}
+            width={48}
+            height={34}
+            {direction}
+            state={lost ? 'lost' : 'moving'}
+          />
+        </g>
       </SharedElement>
     {/each}
     <text class="small mono" x="100%" y={HEIGHT - 6} text-anchor="end">{Math.round(now())} ms</text>
@@ -171,7 +237,12 @@ function restartWith(config: TraversalConfig) {
       {#if report}
         {#await import('./network/Fixes.svelte') then { default: Fixes }}
           <div {@attach scrollIntoView}>
-            <Fixes advice={report} selected={isTrying ? remedies.active!.result : null} last={remedies.active?.result ?? report.works[0]} onselect={(result) => remedies.play(controller, result)} />
+            <Fixes
+              advice={report}
+              selected={isTrying ? remedies.active!.result : null}
+              last={remedies.active?.result ?? report.works[0]}
+              onselect={(result) => remedies.play(controller, result)}
+            />
           </div>
         {/await}
       {:else if remedies.status === 'failed'}
@@ -186,7 +257,9 @@ function restartWith(config: TraversalConfig) {
         <RouterTable
           {device}
           changed={side !== null && describeOverrides(current.config, side).length > 0}
-          onchoose={controller && side && !editorPanel ? (kind) => restartWith(CONFIG_CHANGES.kind(current.config, { side, kind })) : undefined}
+          onchoose={controller && side && !editorPanel
+            ? (kind) => restartWith(CONFIG_CHANGES.kind(current.config, { side, kind }))
+            : undefined}
           onexpire={controller && ((row) => expire(device.id, row))}
         />
       {/each}
@@ -207,12 +280,22 @@ function restartWith(config: TraversalConfig) {
           />
         </div>
         {#if settable.length > 0}
-          <button type="button" aria-expanded={isRulesPanelOpen} onclick={() => (isRulesPanelOpen = !isRulesPanelOpen)}>Rules…</button>
+          <button
+            type="button"
+            aria-expanded={isRulesPanelOpen}
+            onclick={() => (isRulesPanelOpen = !isRulesPanelOpen)}
+          >
+            Rules…
+          </button>
         {/if}
       </div>
       {#if isRulesPanelOpen}
         {#await import('./network/RulesPanel.svelte') then { default: RulesPanel }}
-          <RulesPanel config={current.config} sides={settable} onset={(setting) => restartWith(withAxis(current.config, setting))} />
+          <RulesPanel
+            config={current.config}
+            sides={settable}
+            onset={(setting) => restartWith(withAxis(current.config, setting))}
+          />
         {/await}
       {/if}
     {/if}
@@ -222,7 +305,9 @@ function restartWith(config: TraversalConfig) {
 {#snippet presses()}
   {@render editorOverlay?.(scene)}
   {#if isStuck && !report}
-    <button type="button" class="button main fix" onclick={() => remedies.start(scenario, current)}>What would fix it?</button>
+    <button type="button" class="button main fix" onclick={() => remedies.start(scenario, current)}>
+      What would fix it?
+    </button>
   {/if}
   <div bind:this={layer}>
     {#each scene.packets.filter(({ isInFlight }) => isInFlight) as { id, name, x, dx, y } (id)}
@@ -237,149 +322,156 @@ function restartWith(config: TraversalConfig) {
   </div>
   {#if chosen}
     {#await import('./network/PacketMenu.svelte') then { default: PacketMenu }}
-      <PacketMenu packet={getPacketKey(current.net, chosen.id)!} name={chosen.name} x="calc({toPercent(chosen.x)} + {chosen.dx}px)" y={chosen.y} onact={act} onleave={closePacketMenu} />
+      <PacketMenu
+        packet={getPacketKey(current.net, chosen.id)!}
+        name={chosen.name}
+        x="calc({toPercent(chosen.x)} + {chosen.dx}px)"
+        y={chosen.y}
+        onact={act}
+        onleave={closePacketMenu}
+      />
     {/await}
   {/if}
 {/snippet}
 
 <style>
-  .peer {
-    font-size: 24px;
-    font-weight: 750;
+.peer {
+  font-size: 24px;
+  font-weight: 750;
+}
+.name {
+  font-weight: 650;
+}
+.setting {
+  x: -86px;
+  width: 172px;
+  height: 246px;
+  fill: var(--card);
+  stroke: var(--accent);
+  stroke-width: 2;
+}
+.port {
+  font: 650 17px var(--mono);
+  fill: var(--ink);
+}
+/* A wire may run behind it. */
+.detail text {
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 5px;
+  stroke-linejoin: round;
+}
+.detail.chosen text {
+  stroke: var(--card);
+}
+.annotation {
+  font-size: 14px;
+  fill: var(--danger-ink);
+}
+/* A slide is laid out wide enough for the notes between machine and wall. */
+:global(.figure):has(.peer) {
+  --min-slide-width: 700px;
+}
+.stacked {
+  display: none;
+}
+/* A slide has no room for a note beside its port, but above it. */
+@container (560px <= width < 800px) {
+  :global([data-min-font]) .stacked {
+    display: inline;
   }
-  .name {
-    font-weight: 650;
+  /* A packet on the wire would cover the note of the door below it. */
+  :global([data-min-font]) .lower text {
+    translate: 0 12px;
   }
-  .setting {
-    x: -86px;
-    width: 172px;
-    height: 246px;
-    fill: var(--card);
-    stroke: var(--accent);
-    stroke-width: 2;
+}
+.open .annotation {
+  fill: var(--fresh-ink);
+}
+.fix {
+  position: absolute;
+  top: 0;
+  left: 0;
+}
+.relayed {
+  stroke: var(--accent);
+  stroke-width: 3;
+}
+.tables {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
+  gap: 14px 40px;
+}
+.settings,
+.settings :global(label) {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px 14px;
+}
+.settings {
+  margin-top: 12px;
+}
+.lead :global(b) {
+  min-width: 13em;
+}
+/* Around what is written beside its doors, and the doors themselves. */
+@container (min-width: 800px) {
+  .wide {
+    x: -60px;
+    width: 274px;
   }
-  .port {
-    font: 650 17px var(--mono);
-    fill: var(--ink);
+  .wide.right {
+    x: -214px;
   }
-  /* A wire may run behind it. */
-  .detail text {
-    paint-order: stroke;
-    stroke: var(--board);
-    stroke-width: 5px;
-    stroke-linejoin: round;
-  }
-  .detail.chosen text {
-    stroke: var(--card);
-  }
+}
+@container (max-width: 799px) {
+  .internet,
   .annotation {
-    font-size: 14px;
-    fill: var(--danger-ink);
-  }
-  /* A slide is laid out wide enough for the notes between machine and wall. */
-  :global(.figure):has(.peer) {
-    --min-slide-width: 700px;
-  }
-  .stacked {
     display: none;
   }
-  /* A slide has no room for a note beside its port, but above it. */
-  @container (560px <= width < 800px) {
-    :global([data-min-font]) .stacked {
-      display: inline;
-    }
-    /* A packet on the wire would cover the note of the door below it. */
-    :global([data-min-font]) .lower text {
-      translate: 0 12px;
-    }
+}
+@container (max-width: 559px) {
+  .kind {
+    display: none;
   }
-  .open .annotation {
-    fill: var(--fresh-ink);
+  .port {
+    font-size: 12px;
+  }
+  .setting {
+    x: -22px;
+    width: 44px;
+    height: 214px;
   }
   .fix {
-    position: absolute;
-    top: 0;
-    left: 0;
+    max-width: 104px;
+    padding: 2px 6px;
+    font-size: 14px;
+    line-height: 1.2;
+    white-space: normal;
   }
-  .relayed {
-    stroke: var(--accent);
-    stroke-width: 3;
+  .name.middle {
+    translate: 0 16px;
   }
-  .tables {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 320px), 1fr));
-    gap: 14px 40px;
+  .port.many,
+  .name:not(.chosen, .fits) {
+    display: none;
   }
-  .settings,
-  .settings :global(label) {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 14px;
+}
+/* Between a machine and its door there is room for six digits, and no more. */
+@container (max-width: 370px) {
+  .port {
+    letter-spacing: -1px;
   }
-  .settings {
-    margin-top: 12px;
+  .detail text {
+    stroke-width: 2px;
   }
-  .lead :global(b) {
-    min-width: 13em;
+}
+/* The tables below repeat the ports. */
+@container (max-width: 335px) {
+  .name.tight:not(.chosen),
+  .port {
+    display: none;
   }
-  /* Around what is written beside its doors, and the doors themselves. */
-  @container (min-width: 800px) {
-    .wide {
-      x: -60px;
-      width: 274px;
-    }
-    .wide.right {
-      x: -214px;
-    }
-  }
-  @container (max-width: 799px) {
-    .internet,
-    .annotation {
-      display: none;
-    }
-  }
-  @container (max-width: 559px) {
-    .kind {
-      display: none;
-    }
-    .port {
-      font-size: 12px;
-    }
-    .setting {
-      x: -22px;
-      width: 44px;
-      height: 214px;
-    }
-    .fix {
-      max-width: 104px;
-      padding: 2px 6px;
-      font-size: 14px;
-      line-height: 1.2;
-      white-space: normal;
-    }
-    .name.middle {
-      translate: 0 16px;
-    }
-    .port.many,
-    .name:not(.chosen, .fits) {
-      display: none;
-    }
-  }
-  /* Between a machine and its door there is room for six digits, and no more. */
-  @container (max-width: 370px) {
-    .port {
-      letter-spacing: -1px;
-    }
-    .detail text {
-      stroke-width: 2px;
-    }
-  }
-  /* The tables below repeat the ports. */
-  @container (max-width: 335px) {
-    .name.tight:not(.chosen),
-    .port {
-      display: none;
-    }
-  }
+}
 </style>

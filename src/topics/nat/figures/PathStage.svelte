@@ -30,34 +30,85 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
 <Stage height={BANDS + 2 * ROW_HEIGHT} hasLaneNames>
   {#snippet picture()}
     {#each view.outages as { from, to } (from)}
-      <rect class="outage" x={x(from)} width={x(to - from)} y={CHART.top} height={BANDS + 2 * ROW_HEIGHT - CHART.top} />
+      <rect
+        class="outage"
+        x={x(from)}
+        width={x(to - from)}
+        y={CHART.top}
+        height={BANDS + 2 * ROW_HEIGHT - CHART.top}
+      />
       <text class="out" x={x(from)} dx="6" y={CHART.top + 14}>A: no UDP</text>
     {/each}
     <RouteMap route={view.latestRoute} hasPeerRelay={here.config.hasPeerRelay === true} />
     <text class="lane" x="-12" y={CHART.top - 16} text-anchor="end">delay</text>
     <Axis scale={y} ticks={2} format={(milliseconds) => `${milliseconds} ms`} />
     {#each view.dots as { by, at, latency, route, current }, i (i)}
-      <circle class="dot {route}" class:current cx={x(at)} cy={y(latency)} r={current ? 7 : by === 'a' ? 5 : 4} />
+      <circle
+        class="dot {route}"
+        class:current
+        cx={x(at)}
+        cy={y(latency)}
+        r={current ? 7 : by === 'a' ? 5 : 4}
+      />
     {/each}
     {#each SIDES as side, row (side)}
       {@const top = BANDS + row * ROW_HEIGHT}
       <text class="lane" x="-12" y={top + 15} text-anchor="end">{side.toUpperCase()} sends</text>
       {#each view.periods.filter((each) => each.side === side) as { from, to, route } (from)}
-        <rect class="stretch {route}" x={x(from)} width={x(Math.max(0, to - from))} y={top} height="20" rx="3" />
-        {#if to - from > end / 7.5}<text class="route-label {route}" data-shared-id="way {side} {from}" x={x((from + to) / 2)} y={top + 14} text-anchor="middle">{ROUTE_LABELS[route]}</text>{/if}
+        <rect
+          class="stretch {route}"
+          x={x(from)}
+          width={x(Math.max(0, to - from))}
+          y={top}
+          height="20"
+          rx="3"
+        />
+        {#if to - from > end / 7.5}<text
+            class="route-label {route}"
+            data-shared-id="way {side} {from}"
+            x={x((from + to) / 2)}
+            y={top + 14}
+            text-anchor="middle"
+          >
+            {ROUTE_LABELS[route]}
+          </text>{/if}
       {/each}
-      {#each view.droppedProbes.filter(({ by }) => by === side) as { at }, i (i)}<circle class="died" cx={x(at)} cy={top + 22} r="3" />{/each}
+      {#each view.droppedProbes.filter(({ by }) => by === side) as { at }, i (i)}<circle
+          class="died"
+          cx={x(at)}
+          cy={top + 22}
+          r="3"
+        />{/each}
     {/each}
-    <line class="now" x1={x(view.now)} x2={x(view.now)} y1={CHART.top} y2={BANDS + 2 * ROW_HEIGHT - 8} />
+    <line
+      class="now"
+      x1={x(view.now)}
+      x2={x(view.now)}
+      y1={CHART.top}
+      y2={BANDS + 2 * ROW_HEIGHT - 8}
+    />
     <Axis scale={x} y={CHART.bottom} format={(milliseconds) => `${milliseconds / 1000} s`} />
   {/snippet}
   {#snippet panel()}
-    <p>B has heard {view.deliveredCounts.a} of A’s {view.sentCounts.a} messages, and A {view.deliveredCounts.b} of B’s {view.sentCounts.b}. A red dot is a probe that died.</p>
+    <p>
+      B has heard {view.deliveredCounts.a} of A’s {view.sentCounts.a} messages, and A {view
+        .deliveredCounts.b} of B’s {view.sentCounts.b}. A red dot is a probe that died.
+    </p>
     {#if controller}
       <p class="presses">
         {#each SIDES as side (side)}
           {@const allowed = isUdpAllowed(here, side)}
-          <button type="button" aria-pressed={!allowed} onclick={() => { controller.act({ type: 'udp', side, allowed: !allowed }); controller.playToEnd('through'); }}>{allowed ? 'Stop UDP at' : 'Let UDP out at'} {side.toUpperCase()}</button>
+          <button
+            type="button"
+            aria-pressed={!allowed}
+            onclick={() => {
+              controller.act({ type: 'udp', side, allowed: !allowed });
+              controller.playToEnd('through');
+            }}
+          >
+            {allowed ? 'Stop UDP at' : 'Let UDP out at'}
+            {side.toUpperCase()}
+          </button>
         {/each}
       </p>
     {/if}
@@ -65,45 +116,45 @@ const y = $derived(scaleLinear([0, slowest], [CHART.bottom, CHART.top]).nice(2))
 </Stage>
 
 <style>
-  .presses {
-    display: flex;
-    gap: 8px;
-  }
-  .dot {
-    stroke: var(--ink);
-  }
-  .relay {
-    fill: var(--calm);
-  }
-  .direct,
-  .peer-relay {
-    fill: var(--fresh);
-  }
-  .current {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .route-label {
-    font-size: 13px;
-    font-weight: 600;
-    fill: var(--ink);
-  }
-  .route-label:not(.relay) {
-    fill: var(--on-fresh);
-  }
-  .died {
-    fill: var(--danger);
-  }
-  .outage {
-    fill: var(--danger);
-    opacity: 0.12;
-  }
-  .out {
-    font-size: 13px;
-    font-weight: 700;
-  }
-  .now {
-    stroke: var(--accent);
-    stroke-width: 2;
-  }
+.presses {
+  display: flex;
+  gap: 8px;
+}
+.dot {
+  stroke: var(--ink);
+}
+.relay {
+  fill: var(--calm);
+}
+.direct,
+.peer-relay {
+  fill: var(--fresh);
+}
+.current {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.route-label {
+  font-size: 13px;
+  font-weight: 600;
+  fill: var(--ink);
+}
+.route-label:not(.relay) {
+  fill: var(--on-fresh);
+}
+.died {
+  fill: var(--danger);
+}
+.outage {
+  fill: var(--danger);
+  opacity: 0.12;
+}
+.out {
+  font-size: 13px;
+  font-weight: 700;
+}
+.now {
+  stroke: var(--accent);
+  stroke-width: 2;
+}
 </style>

@@ -58,11 +58,18 @@ function onanswer(answer: Answer | null) {
     {@const place = findHostLocation(config, side)}
     <label>
       {side.toUpperCase()} is
-      <select value={place?.id ?? ''} onchange={(event) => setLocation(side, event.currentTarget.value)}>
+      <select
+        value={place?.id ?? ''}
+        onchange={(event) => setLocation(side, event.currentTarget.value)}
+      >
         {#if !place}<option value="" disabled>where the picture shows it</option>{/if}
         {#each GROUPS as group (group)}
           <optgroup label={group}>
-            {#each HOST_LOCATIONS.filter((place) => place.group === group) as { id, label } (id)}<option value={id}>{label}</option>{/each}
+            {#each HOST_LOCATIONS.filter((place) => place.group === group) as { id, label } (id)}<option
+                value={id}
+              >
+                {label}
+              </option>{/each}
           </optgroup>
         {/each}
       </select>
@@ -80,25 +87,25 @@ function onanswer(answer: Answer | null) {
 </div>
 
 <style>
+select {
+  max-width: 260px;
+}
+@container (max-width: 559px) {
+  .figure-controls {
+    padding-block: 2px;
+    gap: 6px 12px;
+  }
+  .figure-controls :global(.hint) {
+    display: none;
+  }
+  label {
+    flex: 1 1 100%;
+    min-width: 0;
+  }
   select {
-    max-width: 260px;
+    min-width: 0;
+    max-width: none;
+    flex: 1;
   }
-  @container (max-width: 559px) {
-    .figure-controls {
-      padding-block: 2px;
-      gap: 6px 12px;
-    }
-    .figure-controls :global(.hint) {
-      display: none;
-    }
-    label {
-      flex: 1 1 100%;
-      min-width: 0;
-    }
-    select {
-      min-width: 0;
-      max-width: none;
-      flex: 1;
-    }
-  }
+}
 </style>

@@ -79,7 +79,13 @@ function play() {
 
 {#snippet editorOverlay(scene: Scene)}
   <div bind:this={line}>
-    <Bench {scene} {selectedDevice} {insertionPoints} onselect={(slot) => (picked = slot)} {oninsert} />
+    <Bench
+      {scene}
+      {selectedDevice}
+      {insertionPoints}
+      onselect={(slot) => (picked = slot)}
+      {oninsert}
+    />
   </div>
 {/snippet}
 
@@ -92,12 +98,20 @@ function play() {
       remove={() => applyConfig(removeDevice(config, selectedDevice))}
     />
   {/if}
-  <Tray options={DEVICE_OPTIONS.map((piece) => ({ piece, fits: listInsertionPoints(config, piece).length > 0 }))} {held} {hold} {drop} />
+  <Tray
+    options={DEVICE_OPTIONS.map((piece) => ({
+      piece,
+      fits: listInsertionPoints(config, piece).length > 0,
+    }))}
+    {held}
+    {hold}
+    {drop}
+  />
   <button type="button" class="button" onclick={play}>Play it</button>
 {/snippet}
 
 <style>
-  .button {
-    margin: 0 10px 14px 0;
-  }
+.button {
+  margin: 0 10px 14px 0;
+}
 </style>

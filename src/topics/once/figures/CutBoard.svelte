@@ -69,31 +69,75 @@ function watchPair({
     <Stage height={layout.height} hasLaneNames={layout.id === 'across'}>
       {#snippet picture()}
         {#if showsPairs}
-          <PairSquare {outcomes} top={SQUARE_TOP} height={layout.height - SQUARE_TOP} hasRowNames={layout.id === 'across'} />
+          <PairSquare
+            {outcomes}
+            top={SQUARE_TOP}
+            height={layout.height - SQUARE_TOP}
+            hasRowNames={layout.id === 'across'}
+          />
         {:else}
           {#if run}
             <RunLanes handler={run.handler} {layout} />
           {:else}
-            {#each subject.program.keys() as position (position)}<line class="cut" {...layout.getCut(position)} />{/each}
+            {#each subject.program.keys() as position (position)}<line
+                class="cut"
+                {...layout.getCut(position)}
+              />{/each}
             {#each subject.faults as fault, lane (fault)}
-              <LaneName {layout} {lane} text={FAULT_NAMES[fault]} eyes={fault === 'x' || turnedCount === 0 || (revealStep ?? 0) % 2 === 1 ? 'shut' : 'open'} />
+              <LaneName
+                {layout}
+                {lane}
+                text={FAULT_NAMES[fault]}
+                eyes={fault === 'x' || turnedCount === 0 || (revealStep ?? 0) % 2 === 1
+                  ? 'shut'
+                  : 'open'}
+              />
             {/each}
             {#each outcomes as outcome, i (i)}
-              <OutcomeTile outcome={i < turnedCount ? outcome : null} box={getCell(outcome.cuts[0]!)} name="{layout.id} tile {i}" />
+              <OutcomeTile
+                outcome={i < turnedCount ? outcome : null}
+                box={getCell(outcome.cuts[0]!)}
+                name="{layout.id} tile {i}"
+              />
             {/each}
-            <text class="legend soft" class:detail={turnedCount === 0} class:prompt y={layout.footerY + 22}>{prompt ?? legend}</text>
+            <text
+              class="legend soft"
+              class:detail={turnedCount === 0}
+              class:prompt
+              y={layout.footerY + 22}
+            >
+              {prompt ?? legend}
+            </text>
           {/if}
-          <ProgramLines {subject} {layout} doneCount={triedCut?.after ?? 0} selected={editor?.selectedLine ?? null} isAwaited={Boolean(editor?.pending)} />
+          <ProgramLines
+            {subject}
+            {layout}
+            doneCount={triedCut?.after ?? 0}
+            selected={editor?.selectedLine ?? null}
+            isAwaited={Boolean(editor?.pending)}
+          />
         {/if}
       {/snippet}
       {#snippet overlay()}
         {#if showsPairs}
-          {#if onwatch}<div><button type="button" aria-label="Watch a pair of cuts" style="inset:{SQUARE_TOP}px 0 0;width:100%" onclick={watchPair}></button></div>{/if}
+          {#if onwatch}<div>
+              <button
+                type="button"
+                aria-label="Watch a pair of cuts"
+                style="inset:{SQUARE_TOP}px 0 0;width:100%"
+                onclick={watchPair}
+              ></button>
+            </div>{/if}
         {:else if !run && revealStep === null}
           {#if editor}<LineButtons {subject} {layout} {editor} />{/if}
           <div>
             {#each onwatch ? outcomes : [] as { cuts, handler }, i (i)}
-              <button type="button" aria-label="Watch: {describeCut(subject, cuts[0]!)}: {describeResult(handler)}" style={placeOn(getCell(cuts[0]!))} onclick={() => onwatch?.(cuts)}></button>
+              <button
+                type="button"
+                aria-label="Watch: {describeCut(subject, cuts[0]!)}: {describeResult(handler)}"
+                style={placeOn(getCell(cuts[0]!))}
+                onclick={() => onwatch?.(cuts)}
+              ></button>
             {/each}
           </div>
         {/if}
@@ -103,30 +147,30 @@ function watchPair({
 {/each}
 
 <style>
-  div :global(.cut) {
-    stroke: var(--danger-ink);
-    stroke-width: 2.5;
-    stroke-dasharray: 2 6;
-    stroke-linecap: round;
-  }
-  .down .legend {
-    font-size: 13px;
-  }
-  text.legend.prompt {
-    fill: var(--accent);
-    font-weight: 700;
-  }
-  .down {
-    display: none;
-  }
-  @container (width < 680px) {
-    :global(.stage:not([data-min-font])) {
-      .across {
-        display: none;
-      }
-      .down {
-        display: block;
-      }
+div :global(.cut) {
+  stroke: var(--danger-ink);
+  stroke-width: 2.5;
+  stroke-dasharray: 2 6;
+  stroke-linecap: round;
+}
+.down .legend {
+  font-size: 13px;
+}
+text.legend.prompt {
+  fill: var(--accent);
+  font-weight: 700;
+}
+.down {
+  display: none;
+}
+@container (width < 680px) {
+  :global(.stage:not([data-min-font])) {
+    .across {
+      display: none;
+    }
+    .down {
+      display: block;
     }
   }
+}
 </style>

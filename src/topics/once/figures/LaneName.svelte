@@ -17,20 +17,26 @@ const [first, second] = $derived(splitInTwo(text));
 
 {#if layout.id === 'across'}
   <g class="margin">
-    {#if eyes}<g transform="translate(12 {cell.centreY - 2})"><Machine width={22} isSilent={eyes === 'shut'} /></g>{/if}
-    <text class="lane" x="34" y={cell.centreY - 2} dy="-0.2em">{`${first} `}<tspan x="34" dy="1.1em">{second}</tspan></text>
+    {#if eyes}<g transform="translate(12 {cell.centreY - 2})">
+        <Machine width={22} isSilent={eyes === 'shut'} />
+      </g>{/if}
+    <text class="lane" x="34" y={cell.centreY - 2} dy="-0.2em">
+      {`${first} `}<tspan x="34" dy="1.1em">{second}</tspan>
+    </text>
   </g>
 {:else}
-  <text class="column" x={cell.centreX} y="11">{first}<tspan x={cell.centreX} dy="13">{` ${second}`}</tspan></text>
+  <text class="column" x={cell.centreX} y="11">
+    {first}<tspan x={cell.centreX} dy="13">{` ${second}`}</tspan>
+  </text>
 {/if}
 
 <style>
-  .margin {
-    translate: calc(-1 * var(--names));
-  }
-  .column {
-    font-size: 12px;
-    font-weight: 700;
-    text-anchor: middle;
-  }
+.margin {
+  translate: calc(-1 * var(--names));
+}
+.column {
+  font-size: 12px;
+  font-weight: 700;
+  text-anchor: middle;
+}
 </style>

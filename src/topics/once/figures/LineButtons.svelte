@@ -27,14 +27,15 @@ function drop(index: number) {
       style={placeOn(layout.getLine(i))}
       onclick={() => editor.press(i)}
       onpointerdown={() => (dragged = i)}
-      onpointerleave={({ pointerType }) => dragged === i && pointerType === 'mouse' && (editor.pending = { kind: 'move', from: i })}
+      onpointerleave={({ pointerType }) =>
+        dragged === i && pointerType === 'mouse' && (editor.pending = { kind: 'move', from: i })}
       onpointerup={() => drop(i)}
     ></button>
   {/each}
 </div>
 
 <style>
-  div button[aria-pressed] {
-    cursor: grab;
-  }
+div button[aria-pressed] {
+  cursor: grab;
+}
 </style>

@@ -30,12 +30,12 @@ const moves = $derived(
 </div>
 
 <style>
-  div {
-    width: 100%;
-    max-width: 720px;
-    margin-inline: auto;
-  }
-  div :global(div.moves) {
-    grid-template-columns: 1fr 1fr;
-  }
+div {
+  width: 100%;
+  max-width: 720px;
+  margin-inline: auto;
+}
+div :global(div.moves) {
+  grid-template-columns: 1fr 1fr;
+}
 </style>

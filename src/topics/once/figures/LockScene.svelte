@@ -33,7 +33,9 @@ const note = $derived.by(() => {
 </script>
 
 <rect class="sheet-of-paper" x="37.5%" y="38" width="25%" height="100" rx="5" />
-<SharedElement name="store" x="50%" y={59}><text class="label soft">the {nouns[0]}</text></SharedElement>
+<SharedElement name="store" x="50%" y={59}>
+  <text class="label soft">the {nouns[0]}</text>
+</SharedElement>
 {#each [...lostNames, ...lock.content] as name, i (name)}
   {@const isLost = lostNames.includes(name)}
   <SharedElement name="addition {name}" x="50%" y={91 + 27 * i} from="copy {name}">
@@ -45,7 +47,8 @@ const note = $derived.by(() => {
 {#each lock.workers as { token, copy }, worker (worker)}
   {@const name = WORKER_NAMES[worker]}
   {@const isActing = event?.worker === worker}
-  {@const isAsleep = event !== undefined && !isActing && lock.holder !== worker && (token !== null || copy !== null)}
+  {@const isAsleep =
+    event !== undefined && !isActing && lock.holder !== worker && (token !== null || copy !== null)}
   {@const isRefused = isActing && event?.kind === 'refused'}
   <SharedElement name="worker {name}" x={getX(worker, WORKER_X)} y={86}>
     <Machine width={52} isSilent={isAsleep} gaze={[worker ? -1 : 1, 0]}>
@@ -55,13 +58,30 @@ const note = $derived.by(() => {
   </SharedElement>
   {#if fence !== 'none'}
     <svg x={getX(worker, 34.5)} y={PATH_Y - 16} overflow="visible">
-      {#each [-20, 32] as y (y)}<rect class="wall" x="-3" {y} width="6" height={y < 0 ? 18 : 50} />{/each}
-      <Door name="door {name}" open={!isRefused} opensTo={worker ? 'left' : 'right'} height={isRefused ? 32 : 16} />
+      {#each [-20, 32] as y (y)}<rect
+          class="wall"
+          x="-3"
+          {y}
+          width="6"
+          height={y < 0 ? 18 : 50}
+        />{/each}
+      <Door
+        name="door {name}"
+        open={!isRefused}
+        opensTo={worker ? 'left' : 'right'}
+        height={isRefused ? 32 : 16}
+      />
     </svg>
   {/if}
   {#if isActing && event?.token !== undefined && (event.kind !== 'read' || fence === 'both')}
     <SharedElement name="request {name}" x={getX(worker, 25)} y={PATH_Y} from="worker {name}">
-      <Packet text={hasTokens ? `${event.token}` : '+'} width={44} height={32} direction={worker ? 'left' : 'right'} state={isRefused ? 'lost' : 'moving'} />
+      <Packet
+        text={hasTokens ? `${event.token}` : '+'}
+        width={44}
+        height={32}
+        direction={worker ? 'left' : 'right'}
+        state={isRefused ? 'lost' : 'moving'}
+      />
     </SharedElement>
   {/if}
   {#if isRefused}<text class="word refused" x={getX(worker, 25)} y="108">refused</text>{/if}
@@ -82,40 +102,40 @@ const note = $derived.by(() => {
 {/if}
 
 <style>
-  text {
-    text-anchor: middle;
-  }
-  .sheet-of-paper {
-    fill: var(--card);
-    stroke: var(--edge);
-  }
-  .addition,
-  .note,
-  .refused {
-    font-weight: 700;
-  }
-  .lost,
-  .refused {
-    fill: var(--danger-ink);
-  }
-  .lost {
-    text-decoration: line-through;
-  }
-  .token {
-    font-size: 28px;
-    font-weight: 800;
-  }
-  .word {
-    font-size: 13px;
-  }
-  .padlock {
-    fill: var(--active);
-    stroke: var(--active-line);
-    stroke-width: 1.5;
-  }
-  .shackle {
-    fill: none;
-    stroke: var(--wall);
-    stroke-width: 3.5;
-  }
+text {
+  text-anchor: middle;
+}
+.sheet-of-paper {
+  fill: var(--card);
+  stroke: var(--edge);
+}
+.addition,
+.note,
+.refused {
+  font-weight: 700;
+}
+.lost,
+.refused {
+  fill: var(--danger-ink);
+}
+.lost {
+  text-decoration: line-through;
+}
+.token {
+  font-size: 28px;
+  font-weight: 800;
+}
+.word {
+  font-size: 13px;
+}
+.padlock {
+  fill: var(--active);
+  stroke: var(--active-line);
+  stroke-width: 1.5;
+}
+.shackle {
+  fill: none;
+  stroke: var(--wall);
+  stroke-width: 3.5;
+}
 </style>

@@ -60,10 +60,18 @@ function watch({ order }: OrderOutcome) {
               {#key verdict}
                 <g data-shared-id="tile {order} {verdict}">
                   <Tile width="100%" height={pitch - 2} {tone} isFilled />
-                  <svg x="50%" y={pitch / 2 - 3} overflow="visible"><path class="mark {tone}" d={mark} /></svg>
+                  <svg x="50%" y={pitch / 2 - 3} overflow="visible">
+                    <path class="mark {tone}" d={mark} />
+                  </svg>
                 </g>
               {/key}
-              {#if order === board.order}<rect class="ring" y="-1" width="100%" height={pitch - 1} rx="5" />{/if}
+              {#if order === board.order}<rect
+                  class="ring"
+                  y="-1"
+                  width="100%"
+                  height={pitch - 1}
+                  rx="5"
+                />{/if}
             {:else}<Tile width="100%" height={pitch} tone="flat" />{/if}
           </svg>
         </svg>
@@ -71,7 +79,10 @@ function watch({ order }: OrderOutcome) {
       {#each board.showsTiles ? (['lost', 'refused', 'saved'] as const) : [] as verdict, i (verdict)}
         <svg x={toPercent([0.02, 0.38, 0.71][i]!)} y={LEGEND_Y} overflow="visible">
           <path class="mark" d={VERDICTS[verdict].mark} />
-          <text class="legend" x="10" y="4.5">{countVerdict(outcomes, verdict)} {VERDICTS[verdict].text}</text>
+          <text class="legend" x="10" y="4.5">
+            {countVerdict(outcomes, verdict)}
+            {VERDICTS[verdict].text}
+          </text>
         </svg>
       {/each}
     {/snippet}
@@ -79,7 +90,14 @@ function watch({ order }: OrderOutcome) {
       {#if controller && board.showsTiles}
         <div data-arrows {@attach attachArrowKeys(columns)}>
           {#each outcomes as outcome, i (outcome.order)}
-            <button type="button" aria-label="Watch {spellOrder(outcome.order)}: {VERDICTS[outcome.verdict].text}" style="left:{getLeft(i)};top:{getTop(i)}px;width:{toPercent(1 / columns)};height:{pitch}px" onclick={() => watch(outcome)}></button>
+            <button
+              type="button"
+              aria-label="Watch {spellOrder(outcome.order)}: {VERDICTS[outcome.verdict].text}"
+              style="left:{getLeft(i)};top:{getTop(i)}px;width:{toPercent(
+                1 / columns,
+              )};height:{pitch}px"
+              onclick={() => watch(outcome)}
+            ></button>
           {/each}
         </div>
       {/if}
@@ -87,60 +105,66 @@ function watch({ order }: OrderOutcome) {
   </Stage>
   <div class="bar by-hand">
     {#if controller}
-      <Switch label="What the store checks" isLabelHidden options={OPTIONS} value={fence} onchange={(fence) => controller.act({ type: 'tiles', fence })} />
+      <Switch
+        label="What the store checks"
+        isLabelHidden
+        options={OPTIONS}
+        value={fence}
+        onchange={(fence) => controller.act({ type: 'tiles', fence })}
+      />
     {/if}
   </div>
 </div>
 
 <style>
-  .lock {
-    width: 100%;
-    max-width: 720px;
-    margin-inline: auto;
-  }
-  .mark,
-  .ring {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2.2;
-    stroke-linecap: round;
-  }
-  .mark.good {
-    stroke: var(--on-fresh);
-  }
-  .mark.bad {
-    stroke: var(--on-danger);
-  }
-  .ring {
-    stroke: var(--accent);
-    stroke-width: 4;
-  }
-  .legend {
+.lock {
+  width: 100%;
+  max-width: 720px;
+  margin-inline: auto;
+}
+.mark,
+.ring {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 2.2;
+  stroke-linecap: round;
+}
+.mark.good {
+  stroke: var(--on-fresh);
+}
+.mark.bad {
+  stroke: var(--on-danger);
+}
+.ring {
+  stroke: var(--accent);
+  stroke-width: 4;
+}
+.legend {
+  font-size: 13px;
+}
+.bar {
+  height: 44px;
+  margin-top: 4px;
+  font-size: 15px;
+  line-height: 1.1;
+}
+.bar :global(:is(.switch, .options)) {
+  display: grid;
+  grid-auto-columns: 1fr;
+  grid-auto-flow: column;
+}
+:global(html[data-js]:not([data-controls]) .inviting) .bar {
+  visibility: hidden;
+}
+:global([data-min-font]) .bar {
+  display: none;
+}
+@container (width < 560px) {
+  .bar {
     font-size: 13px;
   }
-  .bar {
-    height: 44px;
-    margin-top: 4px;
-    font-size: 15px;
-    line-height: 1.1;
+  .bar :global(.options button) {
+    padding: 0 4px;
   }
-  .bar :global(:is(.switch, .options)) {
-    display: grid;
-    grid-auto-columns: 1fr;
-    grid-auto-flow: column;
-  }
-  :global(html[data-js]:not([data-controls]) .inviting) .bar {
-    visibility: hidden;
-  }
-  :global([data-min-font]) .bar {
-    display: none;
-  }
-  @container (width < 560px) {
-    .bar {
-      font-size: 13px;
-    }
-    .bar :global(.options button) {
-      padding: 0 4px;
-    }
-  }
+}
 </style>

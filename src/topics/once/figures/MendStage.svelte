@@ -28,29 +28,33 @@ const act = (action: Tool['action'] | null) =>
 <div class="tools">
   <div class:covered={editor.prompt}><MoveButtons {moves} act={controller && act} /></div>
   <div class:shown={editor.prompt}>
-    <b role="status">{#if editor.prompt}<span aria-hidden="true">↑&nbsp;</span>{editor.prompt}{/if}</b>
-    {#if editor.prompt}<button type="button" class="button" onclick={() => (editor.pending = null)}>Cancel</button>{/if}
+    <b role="status">
+      {#if editor.prompt}<span aria-hidden="true">↑&nbsp;</span>{editor.prompt}{/if}
+    </b>
+    {#if editor.prompt}<button type="button" class="button" onclick={() => (editor.pending = null)}>
+        Cancel
+      </button>{/if}
   </div>
 </div>
 
 <style>
-  .tools {
-    position: relative;
-  }
-  .covered {
-    visibility: hidden;
-  }
-  .shown {
-    position: absolute;
-    inset: 0;
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 12px;
-    padding-inline: 14px 4px;
-    border-radius: 6px;
-    outline: 3px solid var(--accent);
-    background: var(--accent-wash);
-    font-size: 18px;
-  }
+.tools {
+  position: relative;
+}
+.covered {
+  visibility: hidden;
+}
+.shown {
+  position: absolute;
+  inset: 0;
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 12px;
+  padding-inline: 14px 4px;
+  border-radius: 6px;
+  outline: 3px solid var(--accent);
+  background: var(--accent-wash);
+  font-size: 18px;
+}
 </style>

@@ -12,32 +12,40 @@ const { lock, order, prefix } = $derived(board);
 {#each [...order] as digit, i (i)}
   {@const worker = Number(digit) - 1}
   {@const line = getNextLine(lock.config, order.slice(0, i), worker)}
-  <svg x={toPercent((i + 0.03) / order.length)} {y} width={toPercent(0.94 / order.length)} overflow="visible" class={WORKER_NAMES[worker]}>
+  <svg
+    x={toPercent((i + 0.03) / order.length)}
+    {y}
+    width={toPercent(0.94 / order.length)}
+    overflow="visible"
+    class={WORKER_NAMES[worker]}
+  >
     <rect class:well={i >= prefix.length} width="100%" height="22" rx="4" />
-    {#if i < prefix.length}<text x="50%" y="15.5"><tspan>{WORKER_NAMES[worker]}&nbsp;</tspan>{line === 'take' ? 'lock' : line}</text>{/if}
+    {#if i < prefix.length}<text x="50%" y="15.5">
+        <tspan>{WORKER_NAMES[worker]}&nbsp;</tspan>{line === 'take' ? 'lock' : line}
+      </text>{/if}
   </svg>
 {/each}
 
 <style>
-  rect:not(.well) {
-    fill: var(--a-wash);
-    stroke: var(--a);
-  }
-  .B rect:not(.well) {
-    fill: var(--b-wash);
-    stroke: var(--b);
-  }
+rect:not(.well) {
+  fill: var(--a-wash);
+  stroke: var(--a);
+}
+.B rect:not(.well) {
+  fill: var(--b-wash);
+  stroke: var(--b);
+}
+text {
+  font-size: 13px;
+  text-anchor: middle;
+}
+tspan {
+  font-weight: 800;
+}
+@container (width < 460px) {
   text {
-    font-size: 13px;
-    text-anchor: middle;
+    font-size: 12px;
+    letter-spacing: -0.04em;
   }
-  tspan {
-    font-weight: 800;
-  }
-  @container (width < 460px) {
-    text {
-      font-size: 12px;
-      letter-spacing: -0.04em;
-    }
-  }
+}
 </style>

@@ -41,15 +41,27 @@ const tone = $derived.by(() => {
 const size = $derived(Math.min(30, box.height * (word ? 0.42 : 0.58)));
 </script>
 
-<svg x={box.x} y={box.y} overflow="visible"><Tile width={box.width} height={box.height} tone="neutral" /></svg>
+<svg x={box.x} y={box.y} overflow="visible">
+  <Tile width={box.width} height={box.height} tone="neutral" />
+</svg>
 {#key `${tone} ${number} ${word}`}
   {#if outcome}
     <svg x={box.x} y={box.y} overflow="visible">
       <g data-shared-id="{name} {tone} {number} {word}">
         <Tile width={box.width} height={box.height} {tone} isFilled />
         <svg width={box.width} overflow="visible" class={tone}>
-          <text class="number" x="50%" y={(box.height - 4) / 2 - (word ? 6 : 0)} dy="0.35em" font-size={Math.max(13, size)}>{number}</text>
-          {#if word}<text class="word" x="50%" y={(box.height - 4) / 2 + size / 2 + 5}>{word}</text>{/if}
+          <text
+            class="number"
+            x="50%"
+            y={(box.height - 4) / 2 - (word ? 6 : 0)}
+            dy="0.35em"
+            font-size={Math.max(13, size)}
+          >
+            {number}
+          </text>
+          {#if word}<text class="word" x="50%" y={(box.height - 4) / 2 + size / 2 + 5}>
+              {word}
+            </text>{/if}
         </svg>
       </g>
     </svg>
@@ -57,17 +69,17 @@ const size = $derived(Math.min(30, box.height * (word ? 0.42 : 0.58)));
 {/key}
 
 <style>
-  text {
-    font-weight: 800;
-    text-anchor: middle;
-  }
-  .word {
-    font-size: 12px;
-  }
-  .good text {
-    fill: var(--on-fresh);
-  }
-  .bad text {
-    fill: var(--on-danger);
-  }
+text {
+  font-weight: 800;
+  text-anchor: middle;
+}
+.word {
+  font-size: 12px;
+}
+.good text {
+  fill: var(--on-fresh);
+}
+.bad text {
+  fill: var(--on-danger);
+}
 </style>

@@ -27,35 +27,60 @@ const counters = $derived([
   <LaneName {layout} {lane} text="{['first', 'second', 'third'][lane]} attempt" />
   {#each program as line, i (line)}
     {@const { x, y, width, height } = layout.getTrack(i, lane)}
-    <rect class="well" class:executed={executed.includes(i)} data-shared-id="{layout.id} track {lane} {i}" {x} {y} {width} {height} rx="4" />
+    <rect
+      class="well"
+      class:executed={executed.includes(i)}
+      data-shared-id="{layout.id} track {lane} {i}"
+      {x}
+      {y}
+      {width}
+      {height}
+      rx="4"
+    />
   {/each}
   {#if fault}<line class="cut" {...layout.getCut(fault.position)} />{/if}
   <SharedElement name="{layout.id} attempt {lane}" x={centreX} y={centreY - 2}>
-    <Machine width={Math.min(26, height / 1.7)} isHeadOnly={height < 40} isSilent={status === 'paused' || status === 'crashed'} />
+    <Machine
+      width={Math.min(26, height / 1.7)}
+      isHeadOnly={height < 40}
+      isSilent={status === 'paused' || status === 'crashed'}
+    />
   </SharedElement>
 {/each}
 {#each counters as { heading, count, line }, i (line)}
   {@const x = toPercent(i / counters.length)}
   <text class="heading" {x} y={layout.footerY + 13}>{heading}: {count}</text>
   {#each { length: count }, n (n)}
-    <SharedElement name="{layout.id} {line} receipt {n}" from="{layout.id} {getBaseLine(line)}" {x} y={layout.footerY + 20}>
-      <rect class="receipt" class:extra={n > 0 && line !== 'answer'} x={n * 28} width="24" height="17" rx="3" />
+    <SharedElement
+      name="{layout.id} {line} receipt {n}"
+      from="{layout.id} {getBaseLine(line)}"
+      {x}
+      y={layout.footerY + 20}
+    >
+      <rect
+        class="receipt"
+        class:extra={n > 0 && line !== 'answer'}
+        x={n * 28}
+        width="24"
+        height="17"
+        rx="3"
+      />
     </SharedElement>
   {/each}
 {/each}
 
 <style>
-  rect.well.executed {
-    fill: var(--ink);
-  }
-  .heading {
-    font-size: 14px;
-    font-weight: 700;
-  }
-  .receipt {
-    fill: var(--fresh);
-  }
-  .extra {
-    fill: var(--danger);
-  }
+rect.well.executed {
+  fill: var(--ink);
+}
+.heading {
+  font-size: 14px;
+  font-weight: 700;
+}
+.receipt {
+  fill: var(--fresh);
+}
+.extra {
+  fill: var(--danger);
+}
 </style>

@@ -58,9 +58,17 @@ function setMeaning(line: number, name: string) {
       {#each lines as { line, meaning, status } (line)}
         <label class="line {status}">
           <code>{line} {setOverride(getText(line), '').trim()}</code>
-          <select aria-label="What line {line} does" value={findOverride(getText(line)) ?? ''} onchange={(event) => setMeaning(line, event.currentTarget.value)}>
-            <option value="">{findOverride(getText(line)) ? 'as it is read' : meaning || 'What does it do?'}</option>
-            {#each Object.keys(OVERRIDES) as name (name)}<option value={name}>is: {name}</option>{/each}
+          <select
+            aria-label="What line {line} does"
+            value={findOverride(getText(line)) ?? ''}
+            onchange={(event) => setMeaning(line, event.currentTarget.value)}
+          >
+            <option value="">
+              {findOverride(getText(line)) ? 'as it is read' : meaning || 'What does it do?'}
+            </option>
+            {#each Object.keys(OVERRIDES) as name (name)}<option value={name}>
+                is: {name}
+              </option>{/each}
           </select>
         </label>
       {/each}
@@ -69,32 +77,32 @@ function setMeaning(line: number, name: string) {
 </div>
 
 <style>
-  details,
-  .figure-controls .line {
-    flex: 1 1 100%;
-    min-width: 0;
-  }
-  summary {
-    padding: 10px 0;
-    cursor: pointer;
-  }
-  .figure-controls .line {
-    display: flex;
-    flex-wrap: nowrap;
-    align-items: center;
-    gap: 8px;
-  }
-  code {
-    flex: 1;
-    overflow: hidden;
-    font: 13px var(--mono);
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  .idle code {
-    color: var(--soft);
-  }
-  .line select {
-    width: min(45%, 260px);
-  }
+details,
+.figure-controls .line {
+  flex: 1 1 100%;
+  min-width: 0;
+}
+summary {
+  padding: 10px 0;
+  cursor: pointer;
+}
+.figure-controls .line {
+  display: flex;
+  flex-wrap: nowrap;
+  align-items: center;
+  gap: 8px;
+}
+code {
+  flex: 1;
+  overflow: hidden;
+  font: 13px var(--mono);
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
+.idle code {
+  color: var(--soft);
+}
+.line select {
+  width: min(45%, 260px);
+}
 </style>

@@ -90,44 +90,48 @@ function watch(cuts: readonly Cut[]) {
 <CutBoard view={board} editor={controller && editor} onwatch={controller && watch} />
 <div class="bar by-hand">
   {#if controller && (board.run || board.showsPairs)}
-    <button type="button" class="button" onclick={() => act({ type: 'tiles', pairs: false })}>Back to every cut</button>
+    <button type="button" class="button" onclick={() => act({ type: 'tiles', pairs: false })}>
+      Back to every cut
+    </button>
   {:else if controller && board.revealStep === null}
     <select class="button" aria-label="Change the code" onchange={choose}>
       <option>Change the code…</option>
       {#each tools as { label } (label)}<option>{label}</option>{/each}
     </select>
     {#if listBadCuts(program, 'repeats').length > 0}
-      <button type="button" class="button" disabled={search !== 'idle'} onclick={mend}>{MEND_LABELS[search]}</button>
+      <button type="button" class="button" disabled={search !== 'idle'} onclick={mend}>
+        {MEND_LABELS[search]}
+      </button>
     {/if}
     <span>Press a tile to watch it. Drag a line to move it.</span>
   {/if}
 </div>
 
 <style>
-  .bar {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    height: 44px;
-    margin-top: 4px;
-  }
-  select {
-    width: 192px;
-  }
+.bar {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  height: 44px;
+  margin-top: 4px;
+}
+select {
+  width: 192px;
+}
+span {
+  margin-left: auto;
+  color: var(--soft);
+  font-size: 15px;
+}
+:global(html[data-js]:not([data-controls]) .inviting) .bar {
+  visibility: hidden;
+}
+:global([data-min-font]) .bar {
+  display: none;
+}
+@container (width < 680px) {
   span {
-    margin-left: auto;
-    color: var(--soft);
-    font-size: 15px;
-  }
-  :global(html[data-js]:not([data-controls]) .inviting) .bar {
-    visibility: hidden;
-  }
-  :global([data-min-font]) .bar {
     display: none;
   }
-  @container (width < 680px) {
-    span {
-      display: none;
-    }
-  }
+}
 </style>

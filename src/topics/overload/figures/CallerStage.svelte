@@ -35,12 +35,26 @@ const getSpan = (from: number, to: number) => ({
       <rect class="well" {y} width="100%" height="24" rx="4" />
       {#if attempt && attempt.sentAt <= now}
         {@const { sentAt, abandonedAt, startedAt, leftAt } = attempt}
-        <rect class="waiting" {...getSpan(sentAt, Math.min(abandonedAt, leftAt))} {y} height="24" rx="4" />
-        {#if abandonedAt <= now}<rect class="abandoned" {...getSpan(abandonedAt, leftAt)} {y} height="24" rx="4" />{/if}
+        <rect
+          class="waiting"
+          {...getSpan(sentAt, Math.min(abandonedAt, leftAt))}
+          {y}
+          height="24"
+          rx="4"
+        />
+        {#if abandonedAt <= now}<rect
+            class="abandoned"
+            {...getSpan(abandonedAt, leftAt)}
+            {y}
+            height="24"
+            rx="4"
+          />{/if}
         <text class="small" x={toPercent(toFraction(sentAt))} y={y + 41}>you wait</text>
         {#if startedAt <= now}
           <rect class="work" {...getSpan(startedAt, leftAt)} y={y + 6} height="12" rx="2" />
-          <text class="small" x={toPercent(toFraction(leftAt))} y={y - 5} text-anchor="end">work</text>
+          <text class="small" x={toPercent(toFraction(leftAt))} y={y - 5} text-anchor="end">
+            work
+          </text>
         {/if}
       {/if}
     {/each}
@@ -48,20 +62,20 @@ const getSpan = (from: number, to: number) => ({
 </Stage>
 
 <style>
-  .you {
-    font-weight: 700;
-  }
-  .waiting {
-    fill: var(--accent);
-  }
-  .abandoned {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 2;
-    stroke-dasharray: 4 3;
-  }
-  .work {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
+.you {
+  font-weight: 700;
+}
+.waiting {
+  fill: var(--accent);
+}
+.abandoned {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 2;
+  stroke-dasharray: 4 3;
+}
+.work {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
 </style>

@@ -20,25 +20,33 @@ const width = $derived(toPercent(0.88 / count));
   {@const x = toPercent(i / count)}
   {@const share = arrived === 0 ? 0 : answered / arrived}
   {#if answered < arrived}
-    <rect class="unanswered" class:overdue={i < overdueCount} class:thin={count > 30} {x} {y} {width} {height} />
+    <rect
+      class="unanswered"
+      class:overdue={i < overdueCount}
+      class:thin={count > 30}
+      {x}
+      {y}
+      {width}
+      {height}
+    />
   {/if}
   <rect class="answered" {x} y={y + height * (1 - share)} {width} height={height * share} />
 {/each}
 
 <style>
-  .answered {
-    fill: var(--fresh);
-  }
-  .unanswered {
-    fill: var(--well);
-  }
-  .overdue {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 1.6;
-    stroke-dasharray: 4 3;
-  }
-  .thin {
-    stroke-width: 1;
-  }
+.answered {
+  fill: var(--fresh);
+}
+.unanswered {
+  fill: var(--well);
+}
+.overdue {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 1.6;
+  stroke-dasharray: 4 3;
+}
+.thin {
+  stroke-width: 1;
+}
 </style>

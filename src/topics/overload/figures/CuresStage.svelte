@@ -34,7 +34,13 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
     <rect class="wall" {...stop} y="15" height="5" rx="2" />
     <text class="small" x="100%" y="10" text-anchor="end">who was answered, second by second</text>
     {#each { length: MAX_ROWS - rows.length }, i (i)}
-      <rect class="well" y={ROW.top + (rows.length + i) * ROW.pitch + ROW.columnsY} width="99.6%" height={ROW.height} rx="3" />
+      <rect
+        class="well"
+        y={ROW.top + (rows.length + i) * ROW.pitch + ROW.columnsY}
+        width="99.6%"
+        height={ROW.height}
+        rx="3"
+      />
     {/each}
     {#each rows as row, i (row.cure)}
       {@const [recovery, loss] = describeOutcome(row)}
@@ -42,9 +48,22 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
       <g transform="translate(0 {ROW.top + (i === 0 ? 0 : i + scroll) * ROW.pitch})">
         <text class="name" y="16">{CURES[row.cure].label}</text>
         {#if drawnCount === COLUMNS}
-          <text class="outcome" class:stuck={row.recoveryTime === null} x="100%" y="16" text-anchor="end">{recovery}, {loss} lost</text>
+          <text
+            class="outcome"
+            class:stuck={row.recoveryTime === null}
+            x="100%"
+            y="16"
+            text-anchor="end"
+          >
+            {recovery}, {loss} lost
+          </text>
         {/if}
-        <CohortColumns cohorts={row.cohorts.slice(0, drawnCount)} count={COLUMNS} y={ROW.columnsY} height={ROW.height} />
+        <CohortColumns
+          cohorts={row.cohorts.slice(0, drawnCount)}
+          count={COLUMNS}
+          y={ROW.columnsY}
+          height={ROW.height}
+        />
       </g>
     {/each}
   {/snippet}
@@ -53,7 +72,9 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
       <select class="button" aria-label="Pick a cure" onchange={pick}>
         <option value="">Pick a cure…</option>
         {#each CURE_IDS.slice(1) as cure (cure)}
-          <option value={cure} disabled={rows.some((row) => row.cure === cure)}>{CURES[cure].label}</option>
+          <option value={cure} disabled={rows.some((row) => row.cure === cure)}>
+            {CURES[cure].label}
+          </option>
         {/each}
       </select>
     {/if}
@@ -61,30 +82,30 @@ function pick({ currentTarget: select }: { currentTarget: HTMLSelectElement }) {
 </Stage>
 
 <style>
-  .name {
-    font-weight: 700;
+.name {
+  font-weight: 700;
+}
+.outcome {
+  font-variant-numeric: tabular-nums;
+}
+text.stuck {
+  fill: var(--danger-ink);
+  font-weight: 700;
+}
+select {
+  position: absolute;
+  bottom: 0;
+  left: 0;
+  border: 2px solid var(--accent);
+}
+@container (width < 420px) {
+  text:is(.name, .outcome) {
+    font-size: 14px;
   }
-  .outcome {
-    font-variant-numeric: tabular-nums;
+}
+@container (width < 330px) {
+  text:is(.name, .outcome) {
+    font-size: 12px;
   }
-  text.stuck {
-    fill: var(--danger-ink);
-    font-weight: 700;
-  }
-  select {
-    position: absolute;
-    bottom: 0;
-    left: 0;
-    border: 2px solid var(--accent);
-  }
-  @container (width < 420px) {
-    text:is(.name, .outcome) {
-      font-size: 14px;
-    }
-  }
-  @container (width < 330px) {
-    text:is(.name, .outcome) {
-      font-size: 12px;
-    }
-  }
+}
 </style>

@@ -51,14 +51,20 @@ async function rerun(change: Partial<FleetConfig>) {
 <Stage height={326}>
   {#snippet picture()}
     <text class="heading" y="14">{config.load} % load</text>
-    <text class="detail" x="100%" y="14" text-anchor="end">{formatInteger(sample.queuedCount)} tries in the lines</text>
+    <text class="detail" x="100%" y="14" text-anchor="end">
+      {formatInteger(sample.queuedCount)} tries in the lines
+    </text>
     {#each sample.servers as tries, server (server)}
       <svg x={toPercent((server + 0.5) / SERVER_COUNT)} y="22" overflow="visible">
         <g class="server">
           <rect class="well" x="-12" y="52" width="24" height="73" rx="4" />
           <g transform="translate(0 24)"><Machine width={26} gaze={[0, 0.6]} /></g>
           {#each tries as { number, isAbandoned }, place (place)}
-            <g transform="translate(0 {place === 0 ? TILE.runningY : TILE.queueY + (place - 1) * TILE.pitch})">
+            <g
+              transform="translate(0 {place === 0
+                ? TILE.runningY
+                : TILE.queueY + (place - 1) * TILE.pitch})"
+            >
               <TryTile number={number + 1} size={TILE.size} {isAbandoned} isRunning={place === 0} />
             </g>
           {/each}
@@ -67,21 +73,36 @@ async function rerun(change: Partial<FleetConfig>) {
     {/each}
     <g class="results">
       <text class="soft" y={COPIES.y - 5}>sent twice, second by second</text>
-      <text class="detail" x="100%" y={COPIES.y - 5} text-anchor="end">{formatShare(sample.copyShare)} in all</text>
+      <text class="detail" x="100%" y={COPIES.y - 5} text-anchor="end">
+        {formatShare(sample.copyShare)} in all
+      </text>
       {#each samples.slice(1) as { recentCopyShare }, second (second)}
-        {@const column = { x: toPercent((second + 0.06) / (samples.length - 1)), width: toPercent(0.88 / (samples.length - 1)) }}
+        {@const column = {
+          x: toPercent((second + 0.06) / (samples.length - 1)),
+          width: toPercent(0.88 / (samples.length - 1)),
+        }}
         {@const height = second < position ? Math.max(1, COPIES.height * recentCopyShare) : 0}
         <rect class="well" {...column} {...COPIES} />
         <rect class="copies" {...column} y={COPIES.y + COPIES.height - height} {height} />
       {/each}
       {#each ROWS as [row, name], i (row)}
-        <text class="detail" class:heading={row === 'hedged'} y={TABLE.y + (i + 1) * TABLE.pitch}>{name}</text>
+        <text class="detail" class:heading={row === 'hedged'} y={TABLE.y + (i + 1) * TABLE.pitch}>
+          {name}
+        </text>
       {/each}
       {#each COLUMNS as [statistic, heading], column (statistic)}
         {@const x = toPercent(0.54 + 0.23 * column)}
         <text class="soft detail" {x} y={TABLE.y} text-anchor="end">{heading}</text>
         {#each ROWS as [row], i (row)}
-          <text class="detail" class:heading={row === 'hedged'} {x} y={TABLE.y + (i + 1) * TABLE.pitch} text-anchor="end">{position === 0 ? '–' : formatLatency(sample[row][statistic])}</text>
+          <text
+            class="detail"
+            class:heading={row === 'hedged'}
+            {x}
+            y={TABLE.y + (i + 1) * TABLE.pitch}
+            text-anchor="end"
+          >
+            {position === 0 ? '–' : formatLatency(sample[row][statistic])}
+          </text>
         {/each}
       {/each}
     </g>
@@ -89,46 +110,77 @@ async function rerun(change: Partial<FleetConfig>) {
   {#snippet overlay()}
     {#if controller}
       <PictureSettings>
-        <Slider label="Load" {...LOAD_RANGE} step={5} value={config.load} format={formatPercent} onchange={(load) => rerun({ load })} />
-        <Slider label="The question is to blame" min={0} max={100} step={25} value={config.correlation} format={formatPercent} onchange={(correlation) => rerun({ correlation })} />
+        <Slider
+          label="Load"
+          {...LOAD_RANGE}
+          step={5}
+          value={config.load}
+          format={formatPercent}
+          onchange={(load) => rerun({ load })}
+        />
+        <Slider
+          label="The question is to blame"
+          min={0}
+          max={100}
+          step={25}
+          value={config.correlation}
+          format={formatPercent}
+          onchange={(correlation) => rerun({ correlation })}
+        />
       </PictureSettings>
     {/if}
   {/snippet}
   {#snippet panel()}
     {#if controller}
       <div class="settings">
-        <Switch label="Server" options={ROUTINGS} value={config.routing} onchange={(routing) => rerun({ routing })} />
+        <Switch
+          label="Server"
+          options={ROUTINGS}
+          value={config.routing}
+          onchange={(routing) => rerun({ routing })}
+        />
         {#each TOGGLES as [setting, label, off, on] (setting)}
-          <Switch {label} options={[[false, off], [true, on]]} value={config[setting]} onchange={(value) => rerun({ [setting]: value })} />
+          <Switch
+            {label}
+            options={[
+              [false, off],
+              [true, on],
+            ]}
+            value={config[setting]}
+            onchange={(value) => rerun({ [setting]: value })}
+          />
         {/each}
       </div>
     {/if}
-    <p>One try in a hundred takes 200 ms instead of 10. If the question is to blame for that, and not the server, the second try is slow too.</p>
+    <p>
+      One try in a hundred takes 200 ms instead of 10. If the question is to blame for that, and not
+      the server, the second try is slow too.
+    </p>
   {/snippet}
 </Stage>
 
 <style>
-  .heading {
-    font-weight: 700;
+.heading {
+  font-weight: 700;
+}
+.copies {
+  fill: var(--danger);
+}
+.settings {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 24px;
+}
+/* Smaller servers leave room for a second row of sliders, and have none for numbers. */
+@container (max-width: 639px) {
+  .server {
+    transform: scale(0.6);
   }
-  .copies {
-    fill: var(--danger);
+  .server :global(text) {
+    display: none;
   }
-  .settings {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 24px;
+  .results {
+    transform: translateY(-44px);
   }
-  /* Smaller servers leave room for a second row of sliders, and have none for numbers. */
-  @container (max-width: 639px) {
-    .server {
-      transform: scale(0.6);
-    }
-    .server :global(text) {
-      display: none;
-    }
-    .results {
-      transform: translateY(-44px);
-    }
-  }
+}
 </style>

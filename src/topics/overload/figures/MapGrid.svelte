@@ -72,42 +72,90 @@ async function play(tile: Tile) {
     {#if !controller && policy}
       <text class="strong" x={toPercent(GRID.left)} y="30">{MAP_POLICIES[policy].label}</text>
     {/if}
-    <text class="tick soft wide" x={toPercent(GRID.left - 0.015)} y={GRID.top - 8} text-anchor="end">stop</text>
+    <text
+      class="tick soft wide"
+      x={toPercent(GRID.left - 0.015)}
+      y={GRID.top - 8}
+      text-anchor="end"
+    >
+      stop
+    </text>
     {#each MAP_STOPS as stop, row (stop)}
-      <text class="tick" x={toPercent(GRID.left - 0.015)} y={getTop(row) + 15} text-anchor="end">{formatSeconds(stop)}</text>
+      <text class="tick" x={toPercent(GRID.left - 0.015)} y={getTop(row) + 15} text-anchor="end">
+        {formatSeconds(stop)}
+      </text>
     {/each}
-    <text class="tick soft" x={toPercent(GRID.left - 0.015)} y={BOTTOM_PX + 13} text-anchor="end">load<tspan class="narrow">{' '}%</tspan></text>
+    <text class="tick soft" x={toPercent(GRID.left - 0.015)} y={BOTTOM_PX + 13} text-anchor="end">
+      load<tspan class="narrow">{' '}%</tspan>
+    </text>
     {#each MAP_LOADS as load (load)}
-      <text class="tick" x={toPercent(toX(load))} y={BOTTOM_PX + 13} text-anchor="middle">{load}<tspan class="wide">{' '}%</tspan></text>
+      <text class="tick" x={toPercent(toX(load))} y={BOTTOM_PX + 13} text-anchor="middle">
+        {load}<tspan class="wide">{' '}%</tspan>
+      </text>
     {/each}
     {#each tiles as { row, column } (`${row} ${column}`)}
-      {@const box = { x: toPercent(getLeft(column)), y: getTop(row), width: toPercent(GRID.width), height: GRID.height, rx: 3 }}
+      {@const box = {
+        x: toPercent(getLeft(column)),
+        y: getTop(row),
+        width: toPercent(GRID.width),
+        height: GRID.height,
+        rx: 3,
+      }}
       {@const isUp = policy && isRecovering(policy, row, column)}
       <g class="face" class:shown={!policy}><rect class="well" {...box} /></g>
       <g class="face" class:shown={isUp === false}><rect class="stuck" {...box} /></g>
       <g class="face" class:shown={isUp}>
         <rect class="side" {...box} y={box.y + 2.5} />
         <rect class="top" {...box} />
-        {#if isUp && !isRecovering('three-retries', row, column)}<circle cx={toPercent(getLeft(column) + GRID.width / 2)} cy={box.y + GRID.height / 2} r="3.5" />{/if}
+        {#if isUp && !isRecovering('three-retries', row, column)}<circle
+            cx={toPercent(getLeft(column) + GRID.width / 2)}
+            cy={box.y + GRID.height / 2}
+            r="3.5"
+          />{/if}
       </g>
     {/each}
     {#each showsLaws ? laws : [] as segment, i (i)}
       <line class="halo" {...segment} /><line class="law" {...segment} />
     {/each}
     {#if policy}
-      <text class="small" x={toPercent(GRID.left)} y={height - 6}><tspan class="wide">Thick: it gets over the stop. Broken: still stuck.{' '}</tspan>{policy !== 'three-retries' ? 'Dot: stuck with 3 retries.' : controller ? 'Press a tile to watch it.' : ''}</text>
+      <text class="small" x={toPercent(GRID.left)} y={height - 6}>
+        <tspan class="wide">
+          Thick: it gets over the stop. Broken: still stuck.{' '}
+        </tspan>{policy !== 'three-retries'
+          ? 'Dot: stuck with 3 retries.'
+          : controller
+            ? 'Press a tile to watch it.'
+            : ''}
+      </text>
     {/if}
   {/snippet}
   {#snippet overlay()}
     {#if controller && policy}
       {#each [['wide', 'label'], ['narrow', 'shortLabel']] as const as [layout, key] (layout)}
         <header class={layout}>
-          <Switch label="Policy" isLabelHidden options={MAP_POLICY_IDS.map((id) => [id, MAP_POLICIES[id][key]] as const)} value={policy} onchange={(id) => controller.goToFrame(MAP_VIEWS.findIndex((each) => each.policy === id))} />
+          <Switch
+            label="Policy"
+            isLabelHidden
+            options={MAP_POLICY_IDS.map((id) => [id, MAP_POLICIES[id][key]] as const)}
+            value={policy}
+            onchange={(id) =>
+              controller.goToFrame(MAP_VIEWS.findIndex((each) => each.policy === id))}
+          />
         </header>
       {/each}
       <div role="group" aria-label="Tiles" data-arrows {@attach attachArrowKeys(MAP_LOADS.length)}>
         {#each tiles as { load, stop, row, column } (`${row} ${column}`)}
-          <button type="button" aria-label="{formatSeconds(stop)} at {load} %: {isRecovering(policy, row, column) ? 'gets over it' : 'stuck'}" style:left={toPercent(getLeft(column) - GAP / 2)} style:top="{getTop(row) - 2}px" style:width={toPercent(GRID.pitch)} style:height="{GRID.rowPitch}px" onclick={() => play({ policy, load, stop })}></button>
+          <button
+            type="button"
+            aria-label="{formatSeconds(stop)} at {load} %: {isRecovering(policy, row, column)
+              ? 'gets over it'
+              : 'stuck'}"
+            style:left={toPercent(getLeft(column) - GAP / 2)}
+            style:top="{getTop(row) - 2}px"
+            style:width={toPercent(GRID.pitch)}
+            style:height="{GRID.rowPitch}px"
+            onclick={() => play({ policy, load, stop })}
+          ></button>
         {/each}
       </div>
       {#if laws.length > 0 && !view.showsLaws}
@@ -118,90 +166,90 @@ async function play(tile: Tile) {
 </Stage>
 
 <style>
-  /* A tile turns over: its old face folds, and then the new one unfolds. */
-  .face {
-    transform: scaleY(0);
-    transform-box: fill-box;
-    transform-origin: center;
-  }
-  .face.shown {
-    transform: none;
-  }
-  @media (prefers-reduced-motion: no-preference) {
-    :global(html:not([data-motion='off'])) .face {
-      transition: transform 250ms ease-in;
-      &.shown {
-        transition: transform 250ms ease-out 250ms;
-      }
+/* A tile turns over: its old face folds, and then the new one unfolds. */
+.face {
+  transform: scaleY(0);
+  transform-box: fill-box;
+  transform-origin: center;
+}
+.face.shown {
+  transform: none;
+}
+@media (prefers-reduced-motion: no-preference) {
+  :global(html:not([data-motion='off'])) .face {
+    transition: transform 250ms ease-in;
+    &.shown {
+      transition: transform 250ms ease-out 250ms;
     }
   }
-  .top {
-    fill: var(--fresh);
-  }
-  .side {
-    fill: color-mix(in oklch, var(--fresh), black 46%);
-  }
-  circle {
-    fill: var(--board);
-  }
-  .stuck {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 1.6;
-    stroke-dasharray: 4 3;
-  }
-  .halo {
-    stroke: var(--board);
-    stroke-width: 6;
-    stroke-linecap: round;
-  }
-  .law {
-    stroke: var(--ink);
-    stroke-width: 2.5;
-    stroke-dasharray: 7 4;
-  }
-  .tick {
-    font-size: 14px;
-    font-weight: 650;
-  }
-  header,
-  label {
-    position: absolute;
-    right: 0;
-    white-space: nowrap;
+}
+.top {
+  fill: var(--fresh);
+}
+.side {
+  fill: color-mix(in oklch, var(--fresh), black 46%);
+}
+circle {
+  fill: var(--board);
+}
+.stuck {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 1.6;
+  stroke-dasharray: 4 3;
+}
+.halo {
+  stroke: var(--board);
+  stroke-width: 6;
+  stroke-linecap: round;
+}
+.law {
+  stroke: var(--ink);
+  stroke-width: 2.5;
+  stroke-dasharray: 7 4;
+}
+.tick {
+  font-size: 14px;
+  font-weight: 650;
+}
+header,
+label {
+  position: absolute;
+  right: 0;
+  white-space: nowrap;
+}
+header {
+  top: -2px;
+}
+label {
+  bottom: -10px;
+  display: flex;
+  align-items: center;
+  gap: 6px;
+  height: 42px;
+  font-size: 14px;
+  accent-color: var(--accent);
+}
+@container (width < 660px) {
+  .wide {
+    display: none;
   }
   header {
-    top: -2px;
+    font-size: 13px;
   }
-  label {
-    bottom: -10px;
-    display: flex;
-    align-items: center;
-    gap: 6px;
-    height: 42px;
-    font-size: 14px;
-    accent-color: var(--accent);
+  .tick {
+    font-size: 13px;
   }
-  @container (width < 660px) {
-    .wide {
-      display: none;
-    }
-    header {
-      font-size: 13px;
-    }
-    .tick {
-      font-size: 13px;
-    }
+}
+@container (width < 340px) {
+  header :global(.switch button) {
+    min-width: 34px;
+    padding: 0 4px;
   }
-  @container (width < 340px) {
-    header :global(.switch button) {
-      min-width: 34px;
-      padding: 0 4px;
-    }
+}
+@container (width >= 660px) {
+  .narrow {
+    display: none;
   }
-  @container (width >= 660px) {
-    .narrow {
-      display: none;
-    }
-  }
+}
 </style>

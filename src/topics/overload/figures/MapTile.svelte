@@ -21,24 +21,38 @@ const mapFrame = $derived(MAP_VIEWS.findIndex(({ policy }) => policy === config.
 
 <Stage {height} hasLaneNames>
   {#snippet picture()}
-    <text class="strong" y="82">Stops for {formatSeconds(config.stop)} at {config.load} % load</text>
+    <text class="strong" y="82">
+      Stops for {formatSeconds(config.stop)} at {config.load} % load
+    </text>
     <ServerLane {trace} {now} name="try" y={66} />
     <text class="soft" y="160">{MAP_POLICIES[config.policy].label}</text>
     <text class="small mono" x="100%" y="160" text-anchor="end">{formatSeconds(now)}</text>
-    <CohortColumns cohorts={countCohorts(trace, 1000, now)} count={trace.settings.until / 1000} overdueCount={Math.floor(now / 1000 - 0.999)} y={206} height={90} />
+    <CohortColumns
+      cohorts={countCohorts(trace, 1000, now)}
+      count={trace.settings.until / 1000}
+      overdueCount={Math.floor(now / 1000 - 0.999)}
+      y={206}
+      height={90}
+    />
     <text class="small" y="316">who was answered, second by second</text>
   {/snippet}
   {#snippet overlay()}
     {#if controller}
-      <button type="button" class="button" onclick={() => controller.open(mapScenario, [], mapFrame)}>Back to the map</button>
+      <button
+        type="button"
+        class="button"
+        onclick={() => controller.open(mapScenario, [], mapFrame)}
+      >
+        Back to the map
+      </button>
     {/if}
   {/snippet}
 </Stage>
 
 <style>
-  button {
-    position: absolute;
-    top: 0;
-    right: 0;
-  }
+button {
+  position: absolute;
+  top: 0;
+  right: 0;
+}
 </style>

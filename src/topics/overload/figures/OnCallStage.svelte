@@ -40,7 +40,13 @@ function getNote(lever: LeverId): string {
   {#snippet picture()}
     <text class="small" y="17">Broken tiles: their callers have left</text>
     <ServerLane trace={game.trace} {now} name="try" y={0} />
-    <CohortColumns cohorts={countCohorts(game.trace, 1000, isJudged && now === game.now ? undefined : now)} count={ON_CALL_END / 1000} overdueCount={Math.floor(now / 1000 - 0.999)} y={80} height={34} />
+    <CohortColumns
+      cohorts={countCohorts(game.trace, 1000, isJudged && now === game.now ? undefined : now)}
+      count={ON_CALL_END / 1000}
+      overdueCount={Math.floor(now / 1000 - 0.999)}
+      y={80}
+      height={34}
+    />
     <line class="paged" x1={pagedX} x2={pagedX} y1="76" y2="134" />
     <text class="small" x={pagedX} dx="-5" y="131" text-anchor="end">answered</text>
     <text class="small" x={pagedX} dx="5" y="131">from your first press on</text>
@@ -49,46 +55,62 @@ function getNote(lever: LeverId): string {
 <div class="levers">
   {#each LEVER_IDS as lever (lever)}
     {@const note = getNote(lever)}
-    <button type="button" class="button toggle" class:locked={note === 'locked'} aria-pressed={game.plan.includes(lever)} disabled={!controller || (isPlanFinal(game) && !note)} data-name={lever} onclick={() => controller?.act({ type: 'press', lever })}>
+    <button
+      type="button"
+      class="button toggle"
+      class:locked={note === 'locked'}
+      aria-pressed={game.plan.includes(lever)}
+      disabled={!controller || (isPlanFinal(game) && !note)}
+      data-name={lever}
+      onclick={() => controller?.act({ type: 'press', lever })}
+    >
       {LEVERS[lever].label}{#if note}<small>{note}</small>{/if}
     </button>
   {/each}
-  <button type="button" class="button" disabled={!controller || game.plan.length === 0 || isPlanFinal(game)} data-name="watch" onclick={() => controller?.act({ type: 'watch' })}>Wait and see</button>
+  <button
+    type="button"
+    class="button"
+    disabled={!controller || game.plan.length === 0 || isPlanFinal(game)}
+    data-name="watch"
+    onclick={() => controller?.act({ type: 'watch' })}
+  >
+    Wait and see
+  </button>
 </div>
 
 <style>
-  .paged {
-    stroke: var(--ink);
-    stroke-width: 1.5;
-  }
+.paged {
+  stroke: var(--ink);
+  stroke-width: 1.5;
+}
+.levers {
+  display: grid;
+  grid-template-columns: repeat(5, 1fr);
+  gap: 6px;
+  margin-top: 10px;
+}
+.button {
+  min-height: 48px;
+  padding: 2px 6px;
+  font-size: 15px;
+  line-height: 1.15;
+  white-space: normal;
+}
+.locked {
+  border-style: dashed;
+  background: none;
+}
+small {
+  display: block;
+  font-size: 13px;
+  font-weight: 400;
+}
+@container (max-width: 699px) {
   .levers {
-    display: grid;
-    grid-template-columns: repeat(5, 1fr);
-    gap: 6px;
-    margin-top: 10px;
+    grid-template-columns: repeat(2, 1fr);
   }
   .button {
-    min-height: 48px;
-    padding: 2px 6px;
-    font-size: 15px;
-    line-height: 1.15;
-    white-space: normal;
+    min-height: 44px;
   }
-  .locked {
-    border-style: dashed;
-    background: none;
-  }
-  small {
-    display: block;
-    font-size: 13px;
-    font-weight: 400;
-  }
-  @container (max-width: 699px) {
-    .levers {
-      grid-template-columns: repeat(2, 1fr);
-    }
-    .button {
-      min-height: 44px;
-    }
-  }
+}
 </style>

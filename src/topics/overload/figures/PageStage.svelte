@@ -54,76 +54,126 @@ async function setCalls(calls: number) {
 
 <Stage height={334}>
   {#snippet picture()}
-    <text class="heading" y="16">One page, {config.calls === 1 ? 'one call' : `${config.calls} calls`}</text>
-    <text class="detail" x="100%" y="16" text-anchor="end">{pageCount > 0 && getTime() === state.now ? 'took' : 'waiting'} {formatLatency(getTime())}</text>
+    <text class="heading" y="16">
+      One page, {config.calls === 1 ? 'one call' : `${config.calls} calls`}
+    </text>
+    <text class="detail" x="100%" y="16" text-anchor="end">
+      {pageCount > 0 && getTime() === state.now ? 'took' : 'waiting'}
+      {formatLatency(getTime())}
+    </text>
     <rect class="well" {...CALLS} width="100%" rx="5" />
     {#each firstCalls as time, call (call)}
       {@const y = CALLS.y + 6 + ((CALLS.height - 12) * (call + 0.5)) / config.calls}
       {@const x = scale(Math.min(time, getTime()))}
       {@const isSlow = Math.min(time, getTime()) >= callSummary.p99}
       {#if getTime() === 0}
-        <circle class="call" cx={10 + 10 * Math.floor(call / 10)} cy={CALLS.y + 7.5 + 9 * (call % 10)} r="3" />
+        <circle
+          class="call"
+          cx={10 + 10 * Math.floor(call / 10)}
+          cy={CALLS.y + 7.5 + 9 * (call % 10)}
+          r="3"
+        />
       {:else}
         {#if isSlow}<line class="trail" x2={x} y1={y} y2={y} />{/if}
-        <circle class="call" class:returned={time <= getTime()} class:slow={isSlow} cx={x} cy={y} r={isSlow ? 6 : 3} />
+        <circle
+          class="call"
+          class:returned={time <= getTime()}
+          class:slow={isSlow}
+          cx={x}
+          cy={y}
+          r={isSlow ? 6 : 3}
+        />
       {/if}
     {/each}
     {#each bins as height, bin (bin)}
-      <rect class="pages" class:slow={bin >= FAST_BINS} x={toPercent(bin / BIN_COUNT)} y={PAGES.y + PAGES.height - height} width={toPercent(0.9 / BIN_COUNT)} {height} />
+      <rect
+        class="pages"
+        class:slow={bin >= FAST_BINS}
+        x={toPercent(bin / BIN_COUNT)}
+        y={PAGES.y + PAGES.height - height}
+        width={toPercent(0.9 / BIN_COUNT)}
+        {height}
+      />
     {/each}
     {#if pageCount > 0}
-      <text class="heading" x="100%" y={PAGES.y - 4} text-anchor="end">{pageCount === 1 ? '1 page' : `${formatInteger(pageCount)} pages`}</text>
-      {#if pageCount > 1}<text class="slow-count" x="100%" y={PAGES.y + 16} text-anchor="end">{formatInteger(countSlowPages(state))} at the p99 or beyond</text>{/if}
+      <text class="heading" x="100%" y={PAGES.y - 4} text-anchor="end">
+        {pageCount === 1 ? '1 page' : `${formatInteger(pageCount)} pages`}
+      </text>
+      {#if pageCount > 1}<text class="slow-count" x="100%" y={PAGES.y + 16} text-anchor="end">
+          {formatInteger(countSlowPages(state))} at the p99 or beyond
+        </text>{/if}
     {/if}
     {#each marks as { name, time, y } (name)}
-      <line class="mark" x1={scale(time)} x2={scale(time)} y1={y - 12} y2={PAGES.y + PAGES.height} />
+      <line
+        class="mark"
+        x1={scale(time)}
+        x2={scale(time)}
+        y1={y - 12}
+        y2={PAGES.y + PAGES.height}
+      />
     {/each}
     {#each marks as { name, time, y } (name)}
-      <text class="halo" x={scale(time)} dx="6" {y}>{name}: <tspan class="heading">{formatLatency(time)}</tspan></text>
+      <text class="halo" x={scale(time)} dx="6" {y}>
+        {name}: <tspan class="heading">{formatLatency(time)}</tspan>
+      </text>
     {/each}
     <line class="rule" x2="100%" y1={PAGES.y + PAGES.height} y2={PAGES.y + PAGES.height} />
-    <Axis {scale} y={PAGES.y + PAGES.height} ticks={[0, 100, 200, 300, lastBinMs]} format={(ms) => (ms === lastBinMs ? 'longer' : `${ms} ms`)} />
+    <Axis
+      {scale}
+      y={PAGES.y + PAGES.height}
+      ticks={[0, 100, 200, 300, lastBinMs]}
+      format={(ms) => (ms === lastBinMs ? 'longer' : `${ms} ms`)}
+    />
   {/snippet}
   {#snippet overlay()}
     {#if controller}
-      <PictureSettings><Slider label="Calls in a page" min={1} max={MAX_CALLS} value={config.calls} format={String} onchange={setCalls} /></PictureSettings>
+      <PictureSettings>
+        <Slider
+          label="Calls in a page"
+          min={1}
+          max={MAX_CALLS}
+          value={config.calls}
+          format={String}
+          onchange={setCalls}
+        />
+      </PictureSettings>
     {/if}
   {/snippet}
 </Stage>
 
 <style>
-  .heading {
-    font-weight: 700;
-  }
-  .call {
-    fill: var(--card);
-    stroke: var(--ink);
-    stroke-width: 1.2;
-  }
-  .returned,
-  .pages {
-    fill: var(--fresh);
-    stroke: none;
-  }
-  .call.slow,
-  .trail {
-    stroke: var(--danger);
-    stroke-width: 2;
-  }
-  .returned.slow,
-  .pages.slow {
-    fill: var(--danger);
-  }
-  .slow-count {
-    fill: var(--danger-ink);
-  }
-  .mark {
-    stroke: var(--ink);
-    stroke-width: 1.5;
-  }
-  .halo {
-    paint-order: stroke;
-    stroke: var(--board);
-    stroke-width: 6px;
-  }
+.heading {
+  font-weight: 700;
+}
+.call {
+  fill: var(--card);
+  stroke: var(--ink);
+  stroke-width: 1.2;
+}
+.returned,
+.pages {
+  fill: var(--fresh);
+  stroke: none;
+}
+.call.slow,
+.trail {
+  stroke: var(--danger);
+  stroke-width: 2;
+}
+.returned.slow,
+.pages.slow {
+  fill: var(--danger);
+}
+.slow-count {
+  fill: var(--danger-ink);
+}
+.mark {
+  stroke: var(--ink);
+  stroke-width: 1.5;
+}
+.halo {
+  paint-order: stroke;
+  stroke: var(--board);
+  stroke-width: 6px;
+}
 </style>

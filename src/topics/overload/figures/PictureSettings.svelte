@@ -8,25 +8,25 @@ const { children }: { children: Snippet } = $props();
 <fieldset aria-label="Settings">{@render children()}</fieldset>
 
 <style>
+fieldset {
+  position: absolute;
+  inset: auto 0 0 calc(-1 * var(--names, 0px));
+  display: flex;
+  flex-wrap: wrap;
+  column-gap: 24px;
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
+  font-size: 15px;
+  white-space: nowrap;
+}
+:global(html[data-js]:not([data-controls]) .inviting) fieldset {
+  visibility: hidden;
+}
+@media print {
   fieldset {
-    position: absolute;
-    inset: auto 0 0 calc(-1 * var(--names, 0px));
-    display: flex;
-    flex-wrap: wrap;
-    column-gap: 24px;
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
-    font-size: 15px;
-    white-space: nowrap;
+    display: none;
   }
-  :global(html[data-js]:not([data-controls]) .inviting) fieldset {
-    visibility: hidden;
-  }
-  @media print {
-    fieldset {
-      display: none;
-    }
-  }
+}
 </style>

@@ -56,26 +56,58 @@ async function setCause(cause: RaceConfig['cause']) {
     <rect class="well" y="24" width="100%" height="24" rx="4" />
     <rect class="followed" {...getSpan(0, request.endedAt)} y="24" height="24" rx="4" />
     {#if request.endedAt <= getTime()}
-      <text class="lane" x="100%" dx="-8" y="16" text-anchor="end">took {formatLatency(request.endedAt)}</text>
+      <text class="lane" x="100%" dx="-8" y="16" text-anchor="end">
+        took {formatLatency(request.endedAt)}
+      </text>
     {/if}
     {#each [0, 1] as server (server)}
       {@const { running, queued } = getContents(trace, now, server)}
       <g transform="translate(0 {LANES.top + server * LANES.height})">
-        <g transform="translate({LANES.machineX} {LANES.machineY})"><Machine width={50} gaze={[0.8, 0]} /></g>
+        <g transform="translate({LANES.machineX} {LANES.machineY})">
+          <Machine width={50} gaze={[0.8, 0]} />
+        </g>
         <rect class="well" y={LANES.queueY - 19} width="100%" height="40" rx="5" />
         <text class="small" x="100%" dx="-8" y={LANES.queueY + 5} text-anchor="end">its line</text>
         {#each trace.attempts.filter((each) => each.server === server && each.startedAt < getTime()) as attempt (attempt)}
           {@const { startedAt, leftAt } = attempt}
           {@const usefulUntil = Math.max(startedAt, Math.min(attempt.abandonedAt, leftAt))}
-          <rect class={attempt.request === request ? 'followed' : 'work'} {...getSpan(startedAt, usefulUntil)} y={LANES.workY} height="22" rx="2" />
+          <rect
+            class={attempt.request === request ? 'followed' : 'work'}
+            {...getSpan(startedAt, usefulUntil)}
+            y={LANES.workY}
+            height="22"
+            rx="2"
+          />
           {@const wastedMs = Math.min(leftAt, getTime()) - usefulUntil}
-          {#if wastedMs > 0}<rect class="waste" {...getSpan(usefulUntil, leftAt)} y={LANES.workY} height="22" rx="2" />{/if}
-          {#if wastedMs > MIN_LABELLED_MS}<text class="small" x={scale(usefulUntil)} dx="8" y={LANES.workY + 16}>work for nobody</text>{/if}
+          {#if wastedMs > 0}<rect
+              class="waste"
+              {...getSpan(usefulUntil, leftAt)}
+              y={LANES.workY}
+              height="22"
+              rx="2"
+            />{/if}
+          {#if wastedMs > MIN_LABELLED_MS}<text
+              class="small"
+              x={scale(usefulUntil)}
+              dx="8"
+              y={LANES.workY + 16}
+            >
+              work for nobody
+            </text>{/if}
         {/each}
         {#each [...running, ...queued] as attempt (`${attempt.request.index}.${attempt.number}`)}
           {@const place = queued.indexOf(attempt)}
-          <SharedElement name="try {attempt.request.index}.{attempt.number}" x={place < 0 ? LANES.machineX : 20 + 30 * place} y={place < 0 ? LANES.workerY : LANES.queueY}>
-            <TryTile number={attempt.number + 1} isAbandoned={attempt.abandonedAt <= now} isRunning={place < 0} isFollowed={attempt.request === request} />
+          <SharedElement
+            name="try {attempt.request.index}.{attempt.number}"
+            x={place < 0 ? LANES.machineX : 20 + 30 * place}
+            y={place < 0 ? LANES.workerY : LANES.queueY}
+          >
+            <TryTile
+              number={attempt.number + 1}
+              isAbandoned={attempt.abandonedAt <= now}
+              isRunning={place < 0}
+              isFollowed={attempt.request === request}
+            />
           </SharedElement>
         {/each}
       </g>
@@ -86,27 +118,29 @@ async function setCause(cause: RaceConfig['cause']) {
   {/snippet}
   {#snippet overlay()}
     {#if controller}
-      <PictureSettings><Switch label="Slow because of" options={CAUSES} value={config.cause} onchange={setCause} /></PictureSettings>
+      <PictureSettings>
+        <Switch label="Slow because of" options={CAUSES} value={config.cause} onchange={setCause} />
+      </PictureSettings>
     {/if}
   {/snippet}
 </Stage>
 
 <style>
-  .followed {
-    fill: var(--accent);
-  }
-  .work {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .waste {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 2;
-    stroke-dasharray: 4 3;
-  }
-  .timer {
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
+.followed {
+  fill: var(--accent);
+}
+.work {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.waste {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 2;
+  stroke-dasharray: 4 3;
+}
+.timer {
+  stroke: var(--ink);
+  stroke-width: 2;
+}
 </style>

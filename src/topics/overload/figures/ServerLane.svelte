@@ -62,10 +62,19 @@ const getId = ({ request, number }: Attempt): string => `${name} ${request.index
 </script>
 
 <g transform="translate(0 {y})">
-  <g transform="translate({MACHINE.x} {MACHINE.y})"><Machine width={MACHINE.width} gaze={[0.8, 0]} isSilent={isStopped} /></g>
+  <g transform="translate({MACHINE.x} {MACHINE.y})">
+    <Machine width={MACHINE.width} gaze={[0.8, 0]} isSilent={isStopped} />
+  </g>
   {#each { length: workers }, worker (worker)}
     {@const { x, y: top } = getWorkerPosition(worker)}
-    <rect class="worker" x={x - pitch * 0.38} y={top - pitch * 0.38} width={pitch * 0.76} height={pitch * 0.76} rx="2" />
+    <rect
+      class="worker"
+      x={x - pitch * 0.38}
+      y={top - pitch * 0.38}
+      width={pitch * 0.76}
+      height={pitch * 0.76}
+      rx="2"
+    />
   {/each}
   <rect class="well" y={GROOVE.y} width="100%" height={GROOVE.height} rx="5" />
   <text class="soft" class:covered={queued.length > 0} x="12" y={GROOVE.y + 26}>the line</text>
@@ -73,57 +82,69 @@ const getId = ({ request, number }: Attempt): string => `${name} ${request.index
     {@const isRunning = attempt.startedAt <= now}
     <g class="from-{layout}">
       <SharedElement name={getId(attempt)} {x} y={top}>
-        <TryTile number={isRunning && workers > 4 ? undefined : attempt.number + 1} size={(isRunning ? pitch : PITCH_PX) * 0.87} isAbandoned={attempt.abandonedAt <= now} {isRunning} isFollowed={attempt.request.index === followed} />
+        <TryTile
+          number={isRunning && workers > 4 ? undefined : attempt.number + 1}
+          size={(isRunning ? pitch : PITCH_PX) * 0.87}
+          isAbandoned={attempt.abandonedAt <= now}
+          {isRunning}
+          isFollowed={attempt.request.index === followed}
+        />
       </SharedElement>
     </g>
   {/each}
   {#each CAPACITIES as capacity, layout (layout)}
     {#if queued.length > capacity}
-      <text class="more from-{layout} until-{layout}" x={10 + capacity * PITCH_PX} y={GROOVE.y + 26}>+{formatInteger(queued.length - capacity)}</text>
+      <text
+        class="more from-{layout} until-{layout}"
+        x={10 + capacity * PITCH_PX}
+        y={GROOVE.y + 26}
+      >
+        +{formatInteger(queued.length - capacity)}
+      </text>
     {/if}
   {/each}
 </g>
 
 <style>
-  .worker {
-    fill: none;
-    stroke: var(--eye);
-    stroke-opacity: 0.35;
+.worker {
+  fill: none;
+  stroke: var(--eye);
+  stroke-opacity: 0.35;
+}
+.covered {
+  visibility: hidden;
+}
+.more {
+  font-weight: 700;
+}
+@container (width < 340px) {
+  .from-1 {
+    display: none;
   }
-  .covered {
-    visibility: hidden;
+}
+@container (width >= 340px) {
+  .until-0 {
+    display: none;
   }
-  .more {
-    font-weight: 700;
+}
+@container (width < 560px) {
+  .from-2 {
+    display: none;
   }
-  @container (width < 340px) {
-    .from-1 {
-      display: none;
-    }
+}
+@container (width >= 560px) {
+  .until-1 {
+    display: none;
   }
-  @container (width >= 340px) {
-    .until-0 {
-      display: none;
-    }
+}
+@container (width < 860px) {
+  .from-3 {
+    display: none;
   }
-  @container (width < 560px) {
-    .from-2 {
-      display: none;
-    }
+}
+@container (width >= 860px) {
+  .until-2 {
+    display: none;
   }
-  @container (width >= 560px) {
-    .until-1 {
-      display: none;
-    }
-  }
-  @container (width < 860px) {
-    .from-3 {
-      display: none;
-    }
-  }
-  @container (width >= 860px) {
-    .until-2 {
-      display: none;
-    }
-  }
+}
 </style>

@@ -35,48 +35,96 @@ function pickMoment({ currentTarget, clientX }: MouseEvent & { currentTarget: El
     <text class="small" y="17">It serves 40 a second; about 26 come</text>
     <ServerLane trace={game.trace} now={getTime()} name="try" y={0} />
     <text class="lane" x="-12" y={CHART.bottom - 30} text-anchor="end">callers</text>
-    <rect class="stop" x={toPercent(stop.at / END_MS)} width={toPercent((100 * stop.tenths) / END_MS)} y={CHART.top} height={CHART.bottom - CHART.top} />
+    <rect
+      class="stop"
+      x={toPercent(stop.at / END_MS)}
+      width={toPercent((100 * stop.tenths) / END_MS)}
+      y={CHART.top}
+      height={CHART.bottom - CHART.top}
+    />
     {#each bins as { arrived }, i (i)}
-      <line class="callers" x1={toPercent(((i + 0.5) * BIN_MS) / END_MS)} x2={toPercent(((i + 0.5) * BIN_MS) / END_MS)} y1={CHART.bottom} y2={CHART.bottom - arrived * CHART.step} stroke-width={toPercent(0.016)} />
+      <line
+        class="callers"
+        x1={toPercent(((i + 0.5) * BIN_MS) / END_MS)}
+        x2={toPercent(((i + 0.5) * BIN_MS) / END_MS)}
+        y1={CHART.bottom}
+        y2={CHART.bottom - arrived * CHART.step}
+        stroke-width={toPercent(0.016)}
+      />
     {/each}
-    <Axis scale={createXScale(0, END_MS / 1000)} y={CHART.bottom} ticks={[0, 5, 10, 15, 20]} format={(seconds) => `${seconds} s`} />
+    <Axis
+      scale={createXScale(0, END_MS / 1000)}
+      y={CHART.bottom}
+      ticks={[0, 5, 10, 15, 20]}
+      format={(seconds) => `${seconds} s`}
+    />
     <!-- The slider below does the same by keyboard. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-    <rect class="target" y={CHART.top} width="100%" height={CHART.bottom - CHART.top} onclick={pickMoment} />
+    <rect
+      class="target"
+      y={CHART.top}
+      width="100%"
+      height={CHART.bottom - CHART.top}
+      onclick={pickMoment}
+    />
   {/snippet}
 </Stage>
 <fieldset disabled={!controller || game.stop !== null}>
-  <Slider label="Moment" min={MOMENTS.first} max={LAST_MOMENT} step={MOMENTS.step} value={stop.at} format={formatSeconds} isLive onchange={(at) => (draft.at = at)} />
-  <Slider label="Length" min={1} max={MAX_TENTHS} value={stop.tenths} format={(tenths) => formatSeconds(100 * tenths)} isLive onchange={(tenths) => (draft.tenths = tenths)} />
-  <button type="button" class="button main" data-name="stop" onclick={() => controller?.act({ type: 'stop', ...draft })}>Stop it</button>
+  <Slider
+    label="Moment"
+    min={MOMENTS.first}
+    max={LAST_MOMENT}
+    step={MOMENTS.step}
+    value={stop.at}
+    format={formatSeconds}
+    isLive
+    onchange={(at) => (draft.at = at)}
+  />
+  <Slider
+    label="Length"
+    min={1}
+    max={MAX_TENTHS}
+    value={stop.tenths}
+    format={(tenths) => formatSeconds(100 * tenths)}
+    isLive
+    onchange={(tenths) => (draft.tenths = tenths)}
+  />
+  <button
+    type="button"
+    class="button main"
+    data-name="stop"
+    onclick={() => controller?.act({ type: 'stop', ...draft })}
+  >
+    Stop it
+  </button>
 </fieldset>
 
 <style>
-  .callers {
-    stroke: var(--ink);
-    stroke-dasharray: 3 1.5;
-  }
-  .stop {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .target {
-    fill: transparent;
-    cursor: pointer;
-  }
-  fieldset {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 20px;
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
-  .button {
-    flex: 1;
-    max-width: 360px;
-    margin-left: auto;
-  }
+.callers {
+  stroke: var(--ink);
+  stroke-dasharray: 3 1.5;
+}
+.stop {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.target {
+  fill: transparent;
+  cursor: pointer;
+}
+fieldset {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 20px;
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
+.button {
+  flex: 1;
+  max-width: 360px;
+  margin-left: auto;
+}
 </style>

@@ -32,10 +32,18 @@ async function rerun(change: Partial<StopsConfig>) {
     {#each traces as trace, lane (lane)}
       {@const y = lane * LANE_HEIGHT_PX}
       <text class="heading" y={y + 17}>Stops for {formatSeconds(stops[lane]!)}</text>
-      <text class="detail" class:wide={controller} x="100%" y={y + 17} text-anchor="end">{countRecentAnswers(trace, now)} answers<tspan class="wide">{' '}in the last second</tspan></text>
+      <text class="detail" class:wide={controller} x="100%" y={y + 17} text-anchor="end">
+        {countRecentAnswers(trace, now)} answers<tspan class="wide">{' '}in the last second</tspan>
+      </text>
       <ServerLane {trace} {now} name="lane {lane}" {y} />
       <g class="detail">
-        <CohortColumns cohorts={countCohorts(trace, 1000, now)} count={trace.settings.until / 1000} overdueCount={Math.floor(now / 1000 - 0.999)} y={y + 80} height={34} />
+        <CohortColumns
+          cohorts={countCohorts(trace, 1000, now)}
+          count={trace.settings.until / 1000}
+          overdueCount={Math.floor(now / 1000 - 0.999)}
+          y={y + 80}
+          height={34}
+        />
         <text class="small" y={y + 130}>who was answered, second by second</text>
       </g>
     {/each}
@@ -43,41 +51,63 @@ async function rerun(change: Partial<StopsConfig>) {
   {#snippet overlay()}
     {#if controller}
       {#each ['upper', 'lower'] as name, lane (lane)}
-        <input type="range" aria-label="Length of the {name} stop" aria-valuetext={formatSeconds(stops[lane]!)} min="100" max={MAX_STOP_MS} step="100" value={config.stops[lane]} style:top="{lane * LANE_HEIGHT_PX - 10}px" oninput={({ currentTarget }) => (stops = stops.with(lane, currentTarget.valueAsNumber))} onchange={() => rerun({ stops: stops as StopsConfig['stops'] })} />
+        <input
+          type="range"
+          aria-label="Length of the {name} stop"
+          aria-valuetext={formatSeconds(stops[lane]!)}
+          min="100"
+          max={MAX_STOP_MS}
+          step="100"
+          value={config.stops[lane]}
+          style:top="{lane * LANE_HEIGHT_PX - 10}px"
+          oninput={({ currentTarget }) => (stops = stops.with(lane, currentTarget.valueAsNumber))}
+          onchange={() => rerun({ stops: stops as StopsConfig['stops'] })}
+        />
       {/each}
     {/if}
   {/snippet}
   {#snippet panel()}
     {#if controller}
       <div class="settings">
-        <Switch label="Tries for each caller" options={TRY_COUNTS.map((tries) => [tries, String(tries)] as const)} value={config.tries} onchange={(tries) => rerun({ tries })} />
+        <Switch
+          label="Tries for each caller"
+          options={TRY_COUNTS.map((tries) => [tries, String(tries)] as const)}
+          value={config.tries}
+          onchange={(tries) => rerun({ tries })}
+        />
       </div>
     {/if}
-    <Legend colours={[['active', 'a worker, busy for somebody who waits'], ['danger', 'a try whose caller has given up; its number says which try it was'], ['fresh', 'callers of that second who were answered']]} />
+    <Legend
+      colours={[
+        ['active', 'a worker, busy for somebody who waits'],
+        ['danger', 'a try whose caller has given up; its number says which try it was'],
+        ['fresh', 'callers of that second who were answered'],
+      ]}
+    />
   {/snippet}
 </Stage>
 
 <style>
-  .heading {
-    font-weight: 700;
+.heading {
+  font-weight: 700;
+}
+input {
+  position: absolute;
+  left: 116px;
+  width: min(200px, 100% - 116px);
+  height: 44px;
+  margin: 0;
+  accent-color: var(--accent);
+}
+:global(.inviting) input {
+  visibility: hidden;
+}
+.settings {
+  margin-bottom: 12px;
+}
+@container (max-width: 659px) {
+  .wide {
+    display: none;
   }
-  input {
-    position: absolute;
-    left: 116px;
-    width: min(200px, 100% - 116px);
-    height: 44px;
-    margin: 0;
-    accent-color: var(--accent);
-  }
-  :global(.inviting) input {
-    visibility: hidden;
-  }
-  .settings {
-    margin-bottom: 12px;
-  }
-  @container (max-width: 659px) {
-    .wide {
-      display: none;
-    }
-  }
+}
 </style>

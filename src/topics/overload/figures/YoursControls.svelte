@@ -89,7 +89,14 @@ $effect(() => {
     {#each KEYS as key (key)}
       <label>
         {FIELDS[key][0]}
-        <input type="number" min="0" step="any" disabled={fixed.includes(key)} bind:value={values[key]} oninput={() => writeNumbers()} />
+        <input
+          type="number"
+          min="0"
+          step="any"
+          disabled={fixed.includes(key)}
+          bind:value={values[key]}
+          oninput={() => writeNumbers()}
+        />
       </label>
     {/each}
     <label>
@@ -111,18 +118,18 @@ $effect(() => {
 </div>
 
 <style>
-  .figure-controls .numbers {
-    align-items: flex-end;
-  }
-  .figure-controls .numbers label {
-    flex-direction: column;
-    align-items: stretch;
-    gap: 2px;
-  }
-  input {
-    width: 104px;
-  }
-  input:disabled {
-    opacity: 0.5;
-  }
+.figure-controls .numbers {
+  align-items: flex-end;
+}
+.figure-controls .numbers label {
+  flex-direction: column;
+  align-items: stretch;
+  gap: 2px;
+}
+input {
+  width: 104px;
+}
+input:disabled {
+  opacity: 0.5;
+}
 </style>

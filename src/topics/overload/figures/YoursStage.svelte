@@ -34,35 +34,54 @@ const hasMenu = $derived(controller !== undefined && config.remedies.length > 0)
 <Stage height={2 * LANE_HEIGHT_PX - 24} hasLaneNames>
   {#snippet picture()}
     <text class="heading" y="17">{nameStop(0)}</text>
-    {#if !hasMenu}<text class="heading" y={LANE_HEIGHT_PX + 17}>{nameLower(config.remedy)}</text>{/if}
-    {#if scale < 0.99}<text class="small" x="100%" y="17" text-anchor="end">1 : {formatAmount(1 / scale)}</text>{/if}
+    {#if !hasMenu}<text class="heading" y={LANE_HEIGHT_PX + 17}>
+        {nameLower(config.remedy)}
+      </text>{/if}
+    {#if scale < 0.99}<text class="small" x="100%" y="17" text-anchor="end">
+        1 : {formatAmount(1 / scale)}
+      </text>{/if}
     {#each traces as trace, lane (lane)}
       {@const y = lane * LANE_HEIGHT_PX}
       <ServerLane {trace} {now} name="lane {lane}" {y} />
       <g class="detail">
-        <CohortColumns cohorts={countCohorts(trace, MODEL_TIMEOUT, now)} count={trace.settings.until / MODEL_TIMEOUT} overdueCount={Math.floor(now / MODEL_TIMEOUT - 0.999)} y={y + 80} height={34} />
-        <text class="small" y={y + 130}>who was answered, every {formatDuration(config.service.timeout)}</text>
+        <CohortColumns
+          cohorts={countCohorts(trace, MODEL_TIMEOUT, now)}
+          count={trace.settings.until / MODEL_TIMEOUT}
+          overdueCount={Math.floor(now / MODEL_TIMEOUT - 0.999)}
+          y={y + 80}
+          height={34}
+        />
+        <text class="small" y={y + 130}>
+          who was answered, every {formatDuration(config.service.timeout)}
+        </text>
       </g>
     {/each}
   {/snippet}
   {#snippet overlay()}
     {#if hasMenu}
-      <select class="button" aria-label="What the lower one does" value={config.remedy ?? ''} onchange={(event) => playRemedy(event.currentTarget.value)}>
-        {#each [null, ...config.remedies] as remedy (remedy)}<option value={remedy ?? ''}>{nameLower(remedy)}</option>{/each}
+      <select
+        class="button"
+        aria-label="What the lower one does"
+        value={config.remedy ?? ''}
+        onchange={(event) => playRemedy(event.currentTarget.value)}
+      >
+        {#each [null, ...config.remedies] as remedy (remedy)}<option value={remedy ?? ''}>
+            {nameLower(remedy)}
+          </option>{/each}
       </select>
     {/if}
   {/snippet}
 </Stage>
 
 <style>
-  .heading {
-    font-weight: 700;
-  }
-  select {
-    position: absolute;
-    bottom: 111px;
-    left: 0;
-    max-width: 100%;
-    font-size: 15px;
-  }
+.heading {
+  font-weight: 700;
+}
+select {
+  position: absolute;
+  bottom: 111px;
+  left: 0;
+  max-width: 100%;
+  font-size: 15px;
+}
 </style>

@@ -104,19 +104,55 @@ function pressCell(cell: CellView) {
 }
 </script>
 
-<Stage height={HEADER_HEIGHT + rowHeight * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
+<Stage
+  height={HEADER_HEIGHT + rowHeight * view.rows.length + 2}
+  hasLaneNames
+  overlay={controller && presses}
+>
   {#snippet picture()}
     {#if pictureView.focusedBallot !== null}
-      <rect class="focus" data-shared-id="focus" x={left(pictureView.focusedBallot)} {width} y="1" height={HEADER_HEIGHT + rowHeight * view.rows.length - 2} rx="5" />
+      <rect
+        class="focus"
+        data-shared-id="focus"
+        x={left(pictureView.focusedBallot)}
+        {width}
+        y="1"
+        height={HEADER_HEIGHT + rowHeight * view.rows.length - 2}
+        rx="5"
+      />
     {/if}
     {#each view.columns as { ballot, leader } (ballot)}
       <text class="strong mono" x={centre(ballot)} y="17" text-anchor="middle">{ballot}</text>
       <text class="small" x={centre(ballot)} y="33" text-anchor="middle">{leader}</text>
     {/each}
     {#each pictureView.rows as { member, name, note, isCrashed, cells } (member)}
-      <text class="name" class:picked={controller?.selection.member === member} x="-54" y={middle(member) + (note ? -1 : 5)} text-anchor="end">{name}</text>
-      <text class="small note" data-shared-id="note {member}" data-motion-phase="2" x="-54" y={middle(member) + 15} text-anchor="end">{note}</text>
-      <svg x="-28" y={middle(member)} overflow="visible"><Machine isHeadOnly width={Math.min(38, rowHeight - 12)} isSilent={isCrashed} gaze={[0.8, 0]} /></svg>
+      <text
+        class="name"
+        class:picked={controller?.selection.member === member}
+        x="-54"
+        y={middle(member) + (note ? -1 : 5)}
+        text-anchor="end"
+      >
+        {name}
+      </text>
+      <text
+        class="small note"
+        data-shared-id="note {member}"
+        data-motion-phase="2"
+        x="-54"
+        y={middle(member) + 15}
+        text-anchor="end"
+      >
+        {note}
+      </text>
+      <svg x="-28" y={middle(member)} overflow="visible">
+        <Machine
+          isHeadOnly
+          width={Math.min(38, rowHeight - 12)}
+          isSilent={isCrashed}
+          gaze={[0.8, 0]}
+        />
+      </svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
@@ -137,19 +173,48 @@ function pressCell(cell: CellView) {
     {/each}
     {#each pictureView.rows as { member, promisedBallot } (member)}
       {#if promisedBallot !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={left(promisedBallot)} width="7" y={y(member) - 2} height={rowHeight} transform="translate(-6)" />
+        <rect
+          class="wall"
+          data-shared-id="wall {member}"
+          data-motion-phase="2"
+          x={left(promisedBallot)}
+          width="7"
+          y={y(member) - 2}
+          height={rowHeight}
+          transform="translate(-6)"
+        />
       {/if}
     {/each}
     {#each pictureView.rows as { member, cells } (member)}
       {#each cells as cell (cell.ballot)}
         {@const pieces = listPieces(cell)}
         {#each pieces as { value, state }, i (value)}
-          <SharedElement name="vote {cell.ballot} {member} {value}" from="2a {cell.ballot} {member} {value}" x={centre(cell.ballot)} y={middle(member) + (cell.hat ? 5 : 0)} isDelayed={state === 'open'}>
-            <g class:tinted={isPlain} transform="translate({(i - (pieces.length - 1) / 2) * pieceSize * 0.8})"><Value colour={getValueColour(value)} size={cell.hat ? pieceSize * 0.86 : pieceSize} {state} /></g>
+          <SharedElement
+            name="vote {cell.ballot} {member} {value}"
+            from="2a {cell.ballot} {member} {value}"
+            x={centre(cell.ballot)}
+            y={middle(member) + (cell.hat ? 5 : 0)}
+            isDelayed={state === 'open'}
+          >
+            <g
+              class:tinted={isPlain}
+              transform="translate({(i - (pieces.length - 1) / 2) * pieceSize * 0.8})"
+            >
+              <Value
+                colour={getValueColour(value)}
+                size={cell.hat ? pieceSize * 0.86 : pieceSize}
+                {state}
+              />
+            </g>
           </SharedElement>
         {/each}
         {#if cell.hat && (cell.hat.state !== 'idle' || !view.hasPhase1)}
-          <SharedElement name="hat {cell.ballot}" x={centre(cell.ballot)} y={middle(member) + (pieces.length > 0 ? 5 - pieceSize * 0.36 : 6)} isDelayed>
+          <SharedElement
+            name="hat {cell.ballot}"
+            x={centre(cell.ballot)}
+            y={middle(member) + (pieces.length > 0 ? 5 - pieceSize * 0.36 : 6)}
+            isDelayed
+          >
             <Hat width={pieceSize * 0.92} />
           </SharedElement>
         {/if}
@@ -160,7 +225,7 @@ function pressCell(cell: CellView) {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <BoardPanel {feedback} {view} frames={frames} state={gameState} {controller} onbreak={breakRule} />
+    <BoardPanel {feedback} {view} {frames} state={gameState} {controller} onbreak={breakRule} />
     {@render more?.()}
   {/snippet}
 </Stage>
@@ -173,7 +238,8 @@ function pressCell(cell: CellView) {
           type="button"
           data-name="cell-{member}-{cell.ballot}"
           aria-label={cell.ariaLabel}
-          style="left: {left(cell.ballot)}; width: {width}; top: {y(member)}px; height: {rowHeight - 4}px"
+          style="left: {left(cell.ballot)}; width: {width}; top: {y(member)}px; height: {rowHeight -
+            4}px"
           onclick={() => pressCell(cell)}
         ></button>
       {/each}
@@ -206,49 +272,49 @@ function pressCell(cell: CellView) {
 {/snippet}
 
 <style>
-  .focus {
-    fill: var(--active-wash);
-    stroke: var(--active-line);
-    stroke-width: 1.5;
+.focus {
+  fill: var(--active-wash);
+  stroke: var(--active-line);
+  stroke-width: 1.5;
+}
+/* The plain picture's only open piece is a proposal, whose colour has to be visible. */
+.tinted :global(.value.open .top) {
+  fill: var(--face);
+  fill-opacity: 0.6;
+}
+.name {
+  font-size: 16px;
+  font-weight: 700;
+}
+.name.picked {
+  fill: var(--accent);
+  text-decoration: underline;
+}
+/* The card and well colours have too little contrast in dark mode. */
+.cell {
+  fill: light-dark(var(--card), var(--paper));
+}
+.cell.shut {
+  fill: light-dark(var(--well), var(--board));
+  stroke: light-dark(transparent, var(--rule));
+}
+.cell.legal {
+  stroke: var(--accent);
+}
+.cell.useful {
+  stroke-width: 3;
+}
+.cell.fresh {
+  stroke: var(--active-line);
+  stroke-width: 3;
+}
+.cell.refused {
+  stroke: var(--danger);
+  stroke-width: 3;
+}
+@container (max-width: 559px) {
+  .note {
+    display: none;
   }
-  /* The plain picture's only open piece is a proposal, whose colour has to be visible. */
-  .tinted :global(.value.open .top) {
-    fill: var(--face);
-    fill-opacity: 0.6;
-  }
-  .name {
-    font-size: 16px;
-    font-weight: 700;
-  }
-  .name.picked {
-    fill: var(--accent);
-    text-decoration: underline;
-  }
-  /* The card and well colours have too little contrast in dark mode. */
-  .cell {
-    fill: light-dark(var(--card), var(--paper));
-  }
-  .cell.shut {
-    fill: light-dark(var(--well), var(--board));
-    stroke: light-dark(transparent, var(--rule));
-  }
-  .cell.legal {
-    stroke: var(--accent);
-  }
-  .cell.useful {
-    stroke-width: 3;
-  }
-  .cell.fresh {
-    stroke: var(--active-line);
-    stroke-width: 3;
-  }
-  .cell.refused {
-    stroke: var(--danger);
-    stroke-width: 3;
-  }
-  @container (max-width: 559px) {
-    .note {
-      display: none;
-    }
-  }
+}
 </style>

@@ -38,15 +38,23 @@ function applyTool({ message, isHeld }: MessageView<MessageKey>): void {
   rows={createMessageRows(frame, observer)}
   messageAction={controller ? tool : null}
   onmessage={applyTool}
-  onmachine={controller && (({ member }) => (selectedMember = selectedMember === member ? null : member))}
+  onmachine={controller &&
+    (({ member }) => (selectedMember = selectedMember === member ? null : member))}
   selectedMember={observer}
 >
   {#snippet panel()}
     <div class="row">
-      {#if controller}<Tools tools={TOOLS} bind:tool label="What to do with a message that you press" />{/if}
+      {#if controller}<Tools
+          tools={TOOLS}
+          bind:tool
+          label="What to do with a message that you press"
+        />{/if}
       <div class="known">
         {#if observer === null}
-          <p>{describeGlobalOutcome(frame.state, null)}{#if controller}&ensp;Press a machine to see what it knows.{/if}</p>
+          <p>
+            {describeGlobalOutcome(frame.state, null)}{#if controller}&ensp;Press a machine to see
+              what it knows.{/if}
+          </p>
         {:else}
           <h3>What {memberName(observer)} knows</h3>
           <p>{knowledge.join(' ')} {describeGlobalOutcome(frame.state, observer)}</p>
@@ -57,18 +65,18 @@ function applyTool({ message, isHeld }: MessageView<MessageKey>): void {
 </MessageTable>
 
 <style>
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: start;
-    gap: 10px 28px;
-  }
-  /* Reserves room for a typical local summary. */
-  .known {
-    flex: 1 1 300px;
-    min-height: 72px;
-  }
-  .known p {
-    margin: 8px 0 0;
-  }
+.row {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: start;
+  gap: 10px 28px;
+}
+/* Reserves room for a typical local summary. */
+.known {
+  flex: 1 1 300px;
+  min-height: 72px;
+}
+.known p {
+  margin: 8px 0 0;
+}
 </style>

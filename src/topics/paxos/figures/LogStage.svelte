@@ -83,7 +83,15 @@ function pickMember(member: number) {
 </script>
 
 {#snippet entry(value: Command, known: boolean)}
-  <svg class="entry {getTone(value)}" class:known x="-50%" y="-13" width="100%" height="26" overflow="visible">
+  <svg
+    class="entry {getTone(value)}"
+    class:known
+    x="-50%"
+    y="-13"
+    width="100%"
+    height="26"
+    overflow="visible"
+  >
     <rect x="6%" width="88%" height="24" rx="4" />
     <text x="50%" y="17" text-anchor="middle">{formatCommand(value)}</text>
   </svg>
@@ -95,31 +103,97 @@ function pickMember(member: number) {
       <text class="strong mono" x={centre(slot)} y="16" text-anchor="middle">{slot + 1}</text>
     {/each}
     {#each view.rows as { member, name, isUp, isLeader, appliedText, appliedCount, cells } (member)}
-      <text class="lane" class:picked={controller?.selection.member === member} x="-54" y={y(member) + 19} text-anchor="end">{name}</text>
-      <text class="small note" data-shared-id="applied {member}" data-motion-phase="2" x="-54" y={y(member) + 35} text-anchor="end">{appliedText}</text>
-      <svg x="-28" y={y(member) + 23} overflow="visible"><Machine isHeadOnly width={34} isSilent={!isUp} {isLeader} gaze={[0.8, 0]} /></svg>
+      <text
+        class="lane"
+        class:picked={controller?.selection.member === member}
+        x="-54"
+        y={y(member) + 19}
+        text-anchor="end"
+      >
+        {name}
+      </text>
+      <text
+        class="small note"
+        data-shared-id="applied {member}"
+        data-motion-phase="2"
+        x="-54"
+        y={y(member) + 35}
+        text-anchor="end"
+      >
+        {appliedText}
+      </text>
+      <svg x="-28" y={y(member) + 23} overflow="visible">
+        <Machine isHeadOnly width={34} isSilent={!isUp} {isLeader} gaze={[0.8, 0]} />
+      </svg>
       {#each cells as { slot, isGap, isChosen } (slot)}
-        <rect class="cell" class:gap={isGap} class:chosen={isChosen} class:useful={hintTarget?.kind === 'cell' && hintTarget.member === member && hintTarget.slot === slot} data-shared-id="cell {member} {slot}" data-motion-phase="2" x={left(slot)} {width} y={y(member)} height={ROW_HEIGHT - 8} rx="3" />
+        <rect
+          class="cell"
+          class:gap={isGap}
+          class:chosen={isChosen}
+          class:useful={hintTarget?.kind === 'cell' &&
+            hintTarget.member === member &&
+            hintTarget.slot === slot}
+          data-shared-id="cell {member} {slot}"
+          data-motion-phase="2"
+          x={left(slot)}
+          {width}
+          y={y(member)}
+          height={ROW_HEIGHT - 8}
+          rx="3"
+        />
       {/each}
       {#if appliedCount > 0}
-        <line data-shared-id="prefix {member}" data-motion-phase="2" class="applied" x2="{(100 * appliedCount) / slots - 0.3}%" y1={y(member) + ROW_HEIGHT - 5} y2={y(member) + ROW_HEIGHT - 5} />
+        <line
+          data-shared-id="prefix {member}"
+          data-motion-phase="2"
+          class="applied"
+          x2="{(100 * appliedCount) / slots - 0.3}%"
+          y1={y(member) + ROW_HEIGHT - 5}
+          y2={y(member) + ROW_HEIGHT - 5}
+        />
       {/if}
     {/each}
     {#each view.rows as { member, cells } (member)}
       {#each cells as { slot, value, isLearned } (slot)}
         {#if value !== null}
           <svg x={left(slot)} {width} y={y(member) + 8} height="26" overflow="visible">
-            <SharedElement name="entry {member} {slot}" from={leader === null || leader === member ? undefined : `entry ${leader} ${slot}`} x="50%" y={13}>{@render entry(value, isLearned)}</SharedElement>
+            <SharedElement
+              name="entry {member} {slot}"
+              from={leader === null || leader === member ? undefined : `entry ${leader} ${slot}`}
+              x="50%"
+              y={13}
+            >
+              {@render entry(value, isLearned)}
+            </SharedElement>
           </svg>
         {/if}
       {/each}
     {/each}
     <line class="rule" x1="-110" x2="100%" y1={footerY - 4} y2={footerY - 4} />
-    <text class="small" x="-12" y={footerY + 20} text-anchor="end">{leader === null ? 'nobody leads' : view.columns.some(({ plan }) => plan) ? `for ${memberName(leader)}` : 'all votes'}</text>
+    <text class="small" x="-12" y={footerY + 20} text-anchor="end">
+      {leader === null
+        ? 'nobody leads'
+        : view.columns.some(({ plan }) => plan)
+          ? `for ${memberName(leader)}`
+          : 'all votes'}
+    </text>
     {#each view.columns as { slot, plan, label, shortLabel, status } (slot)}
-      <text class="small plan" class:gap={status === 'gap'} class:todo={plan && !['known', 'sent', 'free'].includes(plan.label)} x={centre(slot)} y={footerY + 14} text-anchor="middle"><tspan class="wide">{plan?.label ?? label}</tspan><tspan class="narrow">{plan ? (plan.kind === 'known' ? '✓' : plan.label) : shortLabel}</tspan></text>
+      <text
+        class="small plan"
+        class:gap={status === 'gap'}
+        class:todo={plan && !['known', 'sent', 'free'].includes(plan.label)}
+        x={centre(slot)}
+        y={footerY + 14}
+        text-anchor="middle"
+      >
+        <tspan class="wide">{plan?.label ?? label}</tspan><tspan class="narrow">
+          {plan ? (plan.kind === 'known' ? '✓' : plan.label) : shortLabel}
+        </tspan>
+      </text>
       {#if plan?.value && plan.kind !== 'known' && plan.kind !== 'proposed'}
-        <text class="small mono" x={centre(slot)} y={footerY + 30} text-anchor="middle">{formatCommand(plan.value)}</text>
+        <text class="small mono" x={centre(slot)} y={footerY + 30} text-anchor="middle">
+          {formatCommand(plan.value)}
+        </text>
       {/if}
     {/each}
     {#each reasons as { number, member, slot } (`${number} ${member} ${slot}`)}
@@ -133,9 +207,18 @@ function pickMember(member: number) {
         <h3>Clients wait for</h3>
         <p>{view.pendingCommands.length === 0 ? 'nothing' : view.pendingCommands.join(', ')}</p>
         {#if controller && logState.submittedCount < logState.config.commands.length}
-          <button type="button" data-name="submit" onclick={() => controller.act({ type: 'submit' })}>Send {logState.config.commands[logState.submittedCount]}</button>
+          <button
+            type="button"
+            data-name="submit"
+            onclick={() => controller.act({ type: 'submit' })}
+          >
+            Send {logState.config.commands[logState.submittedCount]}
+          </button>
         {/if}
-        <p class="soft">{view.promisesSummary} A full tile is known to be chosen, an outlined one is only accepted. The green line shows what a member has applied.</p>
+        <p class="soft">
+          {view.promisesSummary} A full tile is known to be chosen, an outlined one is only accepted.
+          The green line shows what a member has applied.
+        </p>
       </section>
     </div>
   {/snippet}
@@ -150,7 +233,9 @@ function pickMember(member: number) {
           type="button"
           class:open={isIntentLegal(logState, intent) && !isLearned}
           data-name="cell-{member}-{slot}"
-          aria-label="{name}, {slotName(slot)}: {value ?? 'empty'}{isLearned ? ', known to be chosen' : ''}. {describeIntent(logState, intent)}."
+          aria-label="{name}, {slotName(slot)}: {value ?? 'empty'}{isLearned
+            ? ', known to be chosen'
+            : ''}. {describeIntent(logState, intent)}."
           style="left: {left(slot)}; width: {width}; top: {y(member)}px; height: {ROW_HEIGHT - 8}px"
           onclick={() => press(intent)}
         ></button>
@@ -171,89 +256,89 @@ function pickMember(member: number) {
 {/snippet}
 
 <style>
-  .picked {
-    fill: var(--accent);
-    text-decoration: underline;
-  }
-  .cell {
-    fill: light-dark(var(--card), var(--paper));
-  }
-  .cell.chosen {
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  .cell.gap {
-    fill: light-dark(var(--well), var(--board));
-    stroke: var(--danger);
-    stroke-width: 2;
-    stroke-dasharray: 5 4;
-  }
-  .cell.useful {
-    stroke: var(--accent);
-    stroke-width: 3;
-  }
-  .applied {
-    stroke: var(--fresh);
-    stroke-width: 4;
-  }
-  .entry rect {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 1.5;
-    stroke-dasharray: 4 3;
-  }
-  .entry text {
-    font: 650 13px var(--mono);
-  }
-  .entry.known rect {
-    --face: var(--calm);
-    fill: var(--face);
-    stroke: none;
-  }
-  .entry.known.x rect {
-    --face: var(--blue);
-  }
-  .entry.known.y rect {
-    --face: var(--green);
-  }
-  .entry.known.z rect {
-    --face: var(--red);
-  }
-  .entry.known:not(.none) text {
-    fill: var(--on-value);
-  }
-  .narrow {
+.picked {
+  fill: var(--accent);
+  text-decoration: underline;
+}
+.cell {
+  fill: light-dark(var(--card), var(--paper));
+}
+.cell.chosen {
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+.cell.gap {
+  fill: light-dark(var(--well), var(--board));
+  stroke: var(--danger);
+  stroke-width: 2;
+  stroke-dasharray: 5 4;
+}
+.cell.useful {
+  stroke: var(--accent);
+  stroke-width: 3;
+}
+.applied {
+  stroke: var(--fresh);
+  stroke-width: 4;
+}
+.entry rect {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 1.5;
+  stroke-dasharray: 4 3;
+}
+.entry text {
+  font: 650 13px var(--mono);
+}
+.entry.known rect {
+  --face: var(--calm);
+  fill: var(--face);
+  stroke: none;
+}
+.entry.known.x rect {
+  --face: var(--blue);
+}
+.entry.known.y rect {
+  --face: var(--green);
+}
+.entry.known.z rect {
+  --face: var(--red);
+}
+.entry.known:not(.none) text {
+  fill: var(--on-value);
+}
+.narrow {
+  display: none;
+}
+.plan.todo {
+  font-weight: 700;
+  fill: var(--ink);
+}
+.plan.gap {
+  fill: var(--danger-ink);
+}
+.answers {
+  display: grid;
+  grid-template-columns: minmax(0, 1.4fr) minmax(0, 1fr);
+  gap: 18px 30px;
+}
+.soft {
+  color: var(--soft);
+}
+@container (max-width: 559px) {
+  .note,
+  .wide {
     display: none;
   }
-  .plan.todo {
-    font-weight: 700;
-    fill: var(--ink);
-  }
-  .plan.gap {
-    fill: var(--danger-ink);
+  .narrow {
+    display: inline;
   }
   .answers {
-    display: grid;
-    grid-template-columns: minmax(0, 1.4fr) minmax(0, 1fr);
-    gap: 18px 30px;
+    grid-template-columns: minmax(0, 1fr);
   }
-  .soft {
-    color: var(--soft);
+  .entry text {
+    font-size: 12px;
+    letter-spacing: -0.06em;
   }
-  @container (max-width: 559px) {
-    .note,
-    .wide {
-      display: none;
-    }
-    .narrow {
-      display: inline;
-    }
-    .answers {
-      grid-template-columns: minmax(0, 1fr);
-    }
-    .entry text {
-      font-size: 12px;
-      letter-spacing: -0.06em;
-    }
-  }
+}
 </style>

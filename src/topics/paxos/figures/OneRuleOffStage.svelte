@@ -69,16 +69,29 @@ async function act(event: Event, action: GameAction | null) {
 }
 </script>
 
-<Stage height={HEADER_HEIGHT + ROW_HEIGHT * view.rows.length + 2} hasLaneNames overlay={controller && presses}>
+<Stage
+  height={HEADER_HEIGHT + ROW_HEIGHT * view.rows.length + 2}
+  hasLaneNames
+  overlay={controller && presses}
+>
   {#snippet picture()}
     {#each view.columns as { ballot, leader } (ballot)}
-      <text class="label ballot" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">ballot {ballot}</text>
+      <text class="label ballot" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">
+        ballot {ballot}
+      </text>
       <text class="small" x={columnX(ballot, 0.5)} y="33" text-anchor="middle">{leader} leads</text>
     {/each}
     {#each view.rows as { member, name, isCrashed, cells } (member)}
       {@const machineY = middle(member) - (hasAmnesia ? 16 : 0)}
       <text class="name" x="-58" y={machineY + 6} text-anchor="end">{name}</text>
-      <svg x="-30" y={machineY} overflow="visible"><Machine isHeadOnly width={hasAmnesia ? 38 : 42} isSilent={isCrashed} gaze={[0.8, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]} /></svg>
+      <svg x="-30" y={machineY} overflow="visible">
+        <Machine
+          isHeadOnly
+          width={hasAmnesia ? 38 : 42}
+          isSilent={isCrashed}
+          gaze={[0.8, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]}
+        />
+      </svg>
       {#each cells as cell (cell.ballot)}
         <rect
           class="cell"
@@ -98,11 +111,26 @@ async function act(event: Event, action: GameAction | null) {
     {/each}
     {#each view.rows as { member, promisedBallot, cells } (member)}
       {#if promisedBallot !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={columnX(promisedBallot)} width="7" y={y(member) - 2} height={ROW_HEIGHT} transform="translate(-6)" />
+        <rect
+          class="wall"
+          data-shared-id="wall {member}"
+          data-motion-phase="2"
+          x={columnX(promisedBallot)}
+          width="7"
+          y={y(member) - 2}
+          height={ROW_HEIGHT}
+          transform="translate(-6)"
+        />
       {/if}
       {#each cells as cell (cell.ballot)}
         {#each cell.votes as value, i (value)}
-          <SharedElement name="vote {cell.ballot} {member} {value}" x={getVoteX(cell, i)} y={middle(member)}><Value colour={getValueColour(value)} size={cell.votes.length > 1 ? 32 : 36} /></SharedElement>
+          <SharedElement
+            name="vote {cell.ballot} {member} {value}"
+            x={getVoteX(cell, i)}
+            y={middle(member)}
+          >
+            <Value colour={getValueColour(value)} size={cell.votes.length > 1 ? 32 : 36} />
+          </SharedElement>
         {/each}
       {/each}
     {/each}
@@ -113,25 +141,56 @@ async function act(event: Event, action: GameAction | null) {
   <ul class="moves">
     {#each view.rows as { member, name, cells } (member)}
       {#if hasAmnesia && !hasDisagreement}
-        <li style="right: 100%; width: var(--names); top: {y(member)}px; height: {ROW_HEIGHT - 4}px" class="restart">
-          <button type="button" class="move" data-name="restart-{member}" aria-label="{name}: restart, and forget" onclick={(event) => act(event, { type: 'crash', member })}>restart</button>
+        <li
+          style="right: 100%; width: var(--names); top: {y(member)}px; height: {ROW_HEIGHT - 4}px"
+          class="restart"
+        >
+          <button
+            type="button"
+            class="move"
+            data-name="restart-{member}"
+            aria-label="{name}: restart, and forget"
+            onclick={(event) => act(event, { type: 'crash', member })}
+          >
+            restart
+          </button>
         </li>
       {/if}
       {#each cells as cell (cell.ballot)}
-        <li style="left: {columnX(cell.ballot)}; width: {width}; top: {y(member)}px; height: {ROW_HEIGHT - 4}px" class:holds={cell.votes.length > 0}>
+        <li
+          style="left: {columnX(cell.ballot)}; width: {width}; top: {y(
+            member,
+          )}px; height: {ROW_HEIGHT - 4}px"
+          class:holds={cell.votes.length > 0}
+        >
           {#each listMoves(cell) as move (`${move.verb} ${move.value}`)}
             <button
               type="button"
               class="move"
-              data-name="{move.verb}-{member}-{cell.ballot}{move.value === null ? '' : `-${valueName(move.value)}`}"
+              data-name="{move.verb}-{member}-{cell.ballot}{move.value === null
+                ? ''
+                : `-${valueName(move.value)}`}"
               aria-label={describeMove(name, cell.ballot, move)}
               onclick={(event) => act(event, move.action)}
             >
               {move.verb}
-              {#if move.value !== null}<svg width="24" height="26" viewBox="-12 -12 24 26" aria-hidden="true"><Value colour={getValueColour(move.value)} size={20} /></svg>{/if}
+              {#if move.value !== null}<svg
+                  width="24"
+                  height="26"
+                  viewBox="-12 -12 24 26"
+                  aria-hidden="true"
+                >
+                  <Value colour={getValueColour(move.value)} size={20} />
+                </svg>{/if}
             </button>
           {:else}
-            <button type="button" class="idle" data-name="cell-{member}-{cell.ballot}" aria-label={cell.ariaLabel} onclick={(event) => act(event, getRefusedAction(cell))}></button>
+            <button
+              type="button"
+              class="idle"
+              data-name="cell-{member}-{cell.ballot}"
+              aria-label={cell.ariaLabel}
+              onclick={(event) => act(event, getRefusedAction(cell))}
+            ></button>
           {/each}
         </li>
       {/each}
@@ -140,106 +199,106 @@ async function act(event: Event, action: GameAction | null) {
 {/snippet}
 
 <style>
-  .name {
-    font-size: 17px;
-    font-weight: 700;
-  }
-  .ballot {
-    font-weight: 700;
-  }
-  /* The card and well colours have too little contrast in dark mode. */
-  .cell {
-    fill: light-dark(var(--card), var(--paper));
-  }
-  .cell.shut {
-    fill: light-dark(var(--well), var(--board));
-    stroke: light-dark(transparent, var(--rule));
-  }
-  .cell.fresh {
-    stroke: var(--active-line);
-    stroke-width: 3;
-  }
-  .cell.saved {
-    stroke: var(--ink);
-    stroke-width: 3;
-  }
-  .cell.lost {
-    stroke: var(--danger);
-    stroke-width: 4;
-  }
-  .moves {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    position: absolute;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    align-content: center;
-    justify-content: center;
-    gap: 4px 10px;
-  }
-  /* Buttons go beside the cell's existing vote. */
-  .holds:has(.move) {
-    flex-wrap: nowrap;
-    padding-left: 13%;
-  }
-  .restart {
-    align-content: end;
-    justify-content: end;
-    padding: 0 9px 3px 0;
-  }
-  button {
-    border: 0;
-    border-radius: 5px;
-    background: none;
-    color: inherit;
-    font-weight: 650;
-    cursor: pointer;
-  }
-  .idle {
-    position: absolute;
-    inset: 0;
-  }
+.name {
+  font-size: 17px;
+  font-weight: 700;
+}
+.ballot {
+  font-weight: 700;
+}
+/* The card and well colours have too little contrast in dark mode. */
+.cell {
+  fill: light-dark(var(--card), var(--paper));
+}
+.cell.shut {
+  fill: light-dark(var(--well), var(--board));
+  stroke: light-dark(transparent, var(--rule));
+}
+.cell.fresh {
+  stroke: var(--active-line);
+  stroke-width: 3;
+}
+.cell.saved {
+  stroke: var(--ink);
+  stroke-width: 3;
+}
+.cell.lost {
+  stroke: var(--danger);
+  stroke-width: 4;
+}
+.moves {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  position: absolute;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  align-content: center;
+  justify-content: center;
+  gap: 4px 10px;
+}
+/* Buttons go beside the cell's existing vote. */
+.holds:has(.move) {
+  flex-wrap: nowrap;
+  padding-left: 13%;
+}
+.restart {
+  align-content: end;
+  justify-content: end;
+  padding: 0 9px 3px 0;
+}
+button {
+  border: 0;
+  border-radius: 5px;
+  background: none;
+  color: inherit;
+  font-weight: 650;
+  cursor: pointer;
+}
+.idle {
+  position: absolute;
+  inset: 0;
+}
+.move {
+  display: inline-flex;
+  align-items: center;
+  gap: 6px;
+  min-height: 40px;
+  padding: 0 12px;
+  background: var(--accent-wash);
+  color: var(--accent);
+  box-shadow: 0 3px 0 var(--accent);
+  font-size: 15px;
+  line-height: 1;
+}
+.move:hover {
+  background: var(--accent);
+  color: var(--on-accent);
+}
+.restart .move {
+  min-height: 26px;
+}
+/* Buttons are stacked if two do not fit side by side. */
+@container (max-width: 839px) {
   .move {
-    display: inline-flex;
-    align-items: center;
-    gap: 6px;
-    min-height: 40px;
-    padding: 0 12px;
-    background: var(--accent-wash);
-    color: var(--accent);
-    box-shadow: 0 3px 0 var(--accent);
-    font-size: 15px;
-    line-height: 1;
+    min-height: 32px;
+    padding: 0 8px;
   }
-  .move:hover {
-    background: var(--accent);
-    color: var(--on-accent);
+}
+@container (max-width: 559px) {
+  .move {
+    gap: 3px;
+    padding: 0 5px;
+    font-size: 13px;
   }
-  .restart .move {
-    min-height: 26px;
+  .holds .move {
+    flex-direction: column;
+    justify-content: center;
+    min-height: 56px;
+    padding: 0 3px;
   }
-  /* Buttons are stacked if two do not fit side by side. */
-  @container (max-width: 839px) {
-    .move {
-      min-height: 32px;
-      padding: 0 8px;
-    }
-  }
-  @container (max-width: 559px) {
-    .move {
-      gap: 3px;
-      padding: 0 5px;
-      font-size: 13px;
-    }
-    .holds .move {
-      flex-direction: column;
-      justify-content: center;
-      min-height: 56px;
-      padding: 0 3px;
-    }
-  }
+}
 </style>

@@ -17,8 +17,8 @@ function playProposal(value: number): void {
 <LeaderStage {...props} onchoose={playProposal} />
 
 <style>
-  /* The caption states the violation itself; a second notice would change the figure's height. */
-  :global(.figure.bare:has([data-name='choose-0']) .caption .notice:not([role='alert'])) {
-    display: none;
-  }
+/* The caption states the violation itself; a second notice would change the figure's height. */
+:global(.figure.bare:has([data-name='choose-0']) .caption .notice:not([role='alert'])) {
+  display: none;
+}
 </style>

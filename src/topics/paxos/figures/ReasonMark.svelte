@@ -9,12 +9,12 @@ const { number, x, y }: { number: number; x: string; y: number } = $props();
 </svg>
 
 <style>
-  circle {
-    fill: var(--danger);
-  }
-  text {
-    font-size: 13px;
-    font-weight: 700;
-    fill: var(--on-danger);
-  }
+circle {
+  fill: var(--danger);
+}
+text {
+  font-size: 13px;
+  font-weight: 700;
+  fill: var(--on-danger);
+}
 </style>

@@ -20,12 +20,18 @@ let tool = $state<Tool>('deliver');
   gazeTarget={view.activeMember}
   messageAction={controller && tool !== 'silence' ? tool : null}
   onmessage={({ message }) => tool !== 'silence' && controller?.act({ type: tool, ...message })}
-  onmachine={controller && (({ isSilent, member }) => controller.act({ type: isSilent ? 'wake' : 'silence', member }))}
+  onmachine={controller &&
+    (({ isSilent, member }) => controller.act({ type: isSilent ? 'wake' : 'silence', member }))}
   highlightsMachines={tool === 'silence'}
   overlay={hasDisagreement ? question : undefined}
 />
 <SaboteurPanel winners={view.winners} {controller} bind:tool />
 
 {#snippet question()}
-  <RuleQuestion guesses={saboteurState.guesses} brokenRule={saboteurState.spec.board.broken} {controller} width="44%" />
+  <RuleQuestion
+    guesses={saboteurState.guesses}
+    brokenRule={saboteurState.spec.board.broken}
+    {controller}
+    width="44%"
+  />
 {/snippet}

@@ -23,7 +23,16 @@ const BOTTOM = getY('database') + LANE.height;
   {@const op = execution.ops.find(({ call }) => call === i)}
   {#if op}
     {@const y = getY(file) + (op.durableAfter < callCount ? 2 : -LANE.height + 2)}
-    <rect class="piece {kind}" class:ahead={i >= callCount} data-shared-id={id} x={getX(i + 0.08)} {y} width={getX(0.84)} height="16" rx="2" />
+    <rect
+      class="piece {kind}"
+      class:ahead={i >= callCount}
+      data-shared-id={id}
+      x={getX(i + 0.08)}
+      {y}
+      width={getX(0.84)}
+      height="16"
+      rx="2"
+    />
   {:else if kind === 'ack'}
     <svg x={getX(i + 0.5)} overflow="visible">
       <g class:ahead={i >= callCount} data-shared-id={id}>
@@ -33,54 +42,59 @@ const BOTTOM = getY('database') + LANE.height;
     </svg>
   {:else if kind !== 'trunc'}
     <svg x={getX(i + 0.5)} y={getY(file)} overflow="visible">
-      <path class="sync" class:ahead={i >= callCount} data-shared-id={id} d="M0 -16V12M-3 7L0 14L3 7" />
+      <path
+        class="sync"
+        class:ahead={i >= callCount}
+        data-shared-id={id}
+        d="M0 -16V12M-3 7L0 14L3 7"
+      />
     </svg>
   {/if}
 {/each}
 
 <style>
-  .piece {
-    fill: var(--active);
-    stroke: var(--active-line);
-  }
-  .open,
-  .unlink {
-    fill: var(--card);
-    stroke: var(--ink);
-  }
-  .unlink {
-    stroke: var(--danger);
-    stroke-width: 1.5;
-    stroke-dasharray: 3 2;
-  }
-  .sync {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  line.ack {
-    stroke: var(--fresh);
-    stroke-width: 2.5;
-  }
+.piece {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.open,
+.unlink {
+  fill: var(--card);
+  stroke: var(--ink);
+}
+.unlink {
+  stroke: var(--danger);
+  stroke-width: 1.5;
+  stroke-dasharray: 3 2;
+}
+.sync {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+line.ack {
+  stroke: var(--fresh);
+  stroke-width: 2.5;
+}
+text.ack {
+  fill: var(--fresh-ink);
+  font-size: 13px;
+  font-weight: 700;
+}
+.piece.ahead,
+.sync.ahead,
+.ahead line {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 1;
+}
+.ahead text {
+  fill: var(--soft);
+  font-weight: 400;
+}
+@container (width < 560px) {
   text.ack {
-    fill: var(--fresh-ink);
-    font-size: 13px;
-    font-weight: 700;
+    font-size: 12px;
   }
-  .piece.ahead,
-  .sync.ahead,
-  .ahead line {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 1;
-  }
-  .ahead text {
-    fill: var(--soft);
-    font-weight: 400;
-  }
-  @container (width < 560px) {
-    text.ack {
-      font-size: 12px;
-    }
-  }
+}
 </style>

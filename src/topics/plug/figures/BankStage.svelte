@@ -63,19 +63,39 @@ function change(journal: string, level: string): void {
 <Stage height={GRID.top + GRID.height} hasLaneNames>
   {#snippet picture()}
     <BankCalls execution={analysis.execution} {callCount} />
-    <text class="lane" x="-8" y={GRID.top + 15} text-anchor="end">{disks.length} {disks.length === 1 ? 'disk' : 'disks'}</text>
+    <text class="lane" x="-8" y={GRID.top + 15} text-anchor="end">
+      {disks.length}
+      {disks.length === 1 ? 'disk' : 'disks'}
+    </text>
     {#each disks as { verdict }, i (i)}
-      <rect class="tile {verdict}" class:selected={i === selected} x={getX(i, 0.08)} y={getY(i, 0.08)} width={toPercent(0.84 / COLUMNS)} height={PITCH * 0.84} rx="2" />
+      <rect
+        class="tile {verdict}"
+        class:selected={i === selected}
+        x={getX(i, 0.08)}
+        y={getY(i, 0.08)}
+        width={toPercent(0.84 / COLUMNS)}
+        height={PITCH * 0.84}
+        rx="2"
+      />
       {#if verdict !== 'fine'}
         <svg x={getX(i, 0.5)} y={getY(i, 0.5)} overflow="visible">
-          <path class="mark {verdict}" d={verdict === 'lost' ? 'M-2.5 0H2.5' : 'M-2.5 -2.5L2.5 2.5M2.5 -2.5L-2.5 2.5'} />
+          <path
+            class="mark {verdict}"
+            d={verdict === 'lost' ? 'M-2.5 0H2.5' : 'M-2.5 -2.5L2.5 2.5M2.5 -2.5L-2.5 2.5'}
+          />
         </svg>
       {/if}
     {/each}
   {/snippet}
   {#snippet overlay()}
     {#if controller}
-      <span class="pointer" aria-hidden="true" style:top="{GRID.top}px" onpointermove={selectAtPointer} onpointerdown={selectAtPointer}></span>
+      <span
+        class="pointer"
+        aria-hidden="true"
+        style:top="{GRID.top}px"
+        onpointermove={selectAtPointer}
+        onpointerdown={selectAtPointer}
+      ></span>
     {/if}
   {/snippet}
 </Stage>
@@ -84,118 +104,134 @@ function change(journal: string, level: string): void {
     {#each BANK_VERDICTS as verdict (verdict)}
       {@const count = countVerdict(disks, verdict)}
       <span>
-        <i class={verdict} aria-hidden="true">{MARKS[verdict]}</i>{count} {verdict}
-        {#if controller && count > 0}<button class="by-hand" type="button" aria-label="Show a {verdict} disk" onclick={() => selectNext(verdict)}></button>{/if}
+        <i class={verdict} aria-hidden="true">{MARKS[verdict]}</i>{count}
+        {verdict}
+        {#if controller && count > 0}<button
+            class="by-hand"
+            type="button"
+            aria-label="Show a {verdict} disk"
+            onclick={() => selectNext(verdict)}
+          ></button>{/if}
       </span>
     {/each}
   </div>
   <p aria-live="polite">{note}</p>
 </div>
 <SettingsBar>
-  <Switch label="journal" options={toOptions(RECORDINGS.map(({ journal }) => journal))} value={recording.journal} onchange={(journal) => change(journal, recording.synchronous)} />
-  <Switch label="synchronous" options={toOptions(['NORMAL', 'FULL', 'EXTRA'].filter((each) => levels.includes(each)))} value={recording.synchronous} onchange={(level) => change(recording.journal, level)} />
+  <Switch
+    label="journal"
+    options={toOptions(RECORDINGS.map(({ journal }) => journal))}
+    value={recording.journal}
+    onchange={(journal) => change(journal, recording.synchronous)}
+  />
+  <Switch
+    label="synchronous"
+    options={toOptions(['NORMAL', 'FULL', 'EXTRA'].filter((each) => levels.includes(each)))}
+    value={recording.synchronous}
+    onchange={(level) => change(recording.journal, level)}
+  />
 </SettingsBar>
 
 <style>
-  .fine {
-    --face: var(--card);
-    --line: var(--fresh);
-  }
-  .lost {
-    --face: var(--calm);
-    --line: var(--calm-line);
-    --mark: var(--on-calm);
-  }
-  .broken {
-    --face: var(--danger);
-    --line: var(--danger);
-    --mark: var(--on-danger);
-  }
-  .tile {
-    fill: var(--face);
-    stroke: var(--line);
-    stroke-width: 1.2;
-    transform-box: fill-box;
-    transform-origin: center;
-  }
-  /* The transition to a mirrored tile is a flip. */
-  .tile:not(.fine) {
-    scale: 1 -1;
-  }
-  /* Tiles are no shared elements: animating hundreds of those blocks the page for 250 ms. */
-  @media (prefers-reduced-motion: no-preference) {
-    :global(html:not([data-motion='off']) [data-ready]) .tile {
-      transition: scale 400ms ease-in-out;
+.fine {
+  --face: var(--card);
+  --line: var(--fresh);
+}
+.lost {
+  --face: var(--calm);
+  --line: var(--calm-line);
+  --mark: var(--on-calm);
+}
+.broken {
+  --face: var(--danger);
+  --line: var(--danger);
+  --mark: var(--on-danger);
+}
+.tile {
+  fill: var(--face);
+  stroke: var(--line);
+  stroke-width: 1.2;
+  transform-box: fill-box;
+  transform-origin: center;
+}
+/* The transition to a mirrored tile is a flip. */
+.tile:not(.fine) {
+  scale: 1 -1;
+}
+/* Tiles are no shared elements: animating hundreds of those blocks the page for 250 ms. */
+@media (prefers-reduced-motion: no-preference) {
+  :global(html:not([data-motion='off']) [data-ready]) .tile {
+    transition: scale 400ms ease-in-out;
 
-      @starting-style {
-        scale: 1 0;
-      }
+    @starting-style {
+      scale: 1 0;
     }
   }
-  .tile.selected {
-    stroke: var(--accent);
-    stroke-width: 3.5;
-  }
-  .mark {
-    stroke: var(--mark);
-    stroke-width: 1.6;
-  }
-  .pointer,
-  button {
-    position: absolute;
-    inset: 0;
-    cursor: pointer;
-  }
-  button {
-    top: -7px;
-    width: 100%;
-    height: 44px;
-    border: 0;
-    background: none;
-  }
-  .key,
-  .verdicts,
-  .verdicts span {
-    display: flex;
-    align-items: center;
-    gap: 0 8px;
-  }
+}
+.tile.selected {
+  stroke: var(--accent);
+  stroke-width: 3.5;
+}
+.mark {
+  stroke: var(--mark);
+  stroke-width: 1.6;
+}
+.pointer,
+button {
+  position: absolute;
+  inset: 0;
+  cursor: pointer;
+}
+button {
+  top: -7px;
+  width: 100%;
+  height: 44px;
+  border: 0;
+  background: none;
+}
+.key,
+.verdicts,
+.verdicts span {
+  display: flex;
+  align-items: center;
+  gap: 0 8px;
+}
+.key {
+  height: 44px;
+  font-size: 15px;
+}
+.verdicts span {
+  position: relative;
+  gap: 5px;
+  width: 6.2em;
+  height: 30px;
+  font-weight: 700;
+  white-space: nowrap;
+}
+i {
+  display: grid;
+  place-content: center;
+  width: 1.1em;
+  height: 1.1em;
+  border: 1.5px solid var(--line);
+  border-radius: 2px;
+  background: var(--face);
+  color: var(--mark);
+  font-style: normal;
+}
+p {
+  margin: 0;
+  color: var(--soft);
+  line-height: 1.15;
+}
+:global(html[data-js]:not([data-controls]) .inviting) .key {
+  visibility: hidden;
+}
+@container (width < 560px) {
   .key {
-    height: 44px;
-    font-size: 15px;
+    display: block;
+    height: 60px;
+    font-size: 13px;
   }
-  .verdicts span {
-    position: relative;
-    gap: 5px;
-    width: 6.2em;
-    height: 30px;
-    font-weight: 700;
-    white-space: nowrap;
-  }
-  i {
-    display: grid;
-    place-content: center;
-    width: 1.1em;
-    height: 1.1em;
-    border: 1.5px solid var(--line);
-    border-radius: 2px;
-    background: var(--face);
-    color: var(--mark);
-    font-style: normal;
-  }
-  p {
-    margin: 0;
-    color: var(--soft);
-    line-height: 1.15;
-  }
-  :global(html[data-js]:not([data-controls]) .inviting) .key {
-    visibility: hidden;
-  }
-  @container (width < 560px) {
-    .key {
-      display: block;
-      height: 60px;
-      font-size: 13px;
-    }
-  }
+}
 </style>

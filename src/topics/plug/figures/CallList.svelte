@@ -21,115 +21,124 @@ const listExtents = (call: number) =>
 
 <div class="calls">
   {#each execution.program.calls as call, i (i)}
-    {#if i === 0 || i === otherProcessFrom}<span class:other={i > 0} class="owner">{i === 0 ? 'Your program' : 'A stranger'}</span>{/if}
-    <span class="call" class:ahead={i >= callCount} class:current={i === current} class:ack={call[0] === 'ack'}>
+    {#if i === 0 || i === otherProcessFrom}<span class:other={i > 0} class="owner">
+        {i === 0 ? 'Your program' : 'A stranger'}
+      </span>{/if}
+    <span
+      class="call"
+      class:ahead={i >= callCount}
+      class:current={i === current}
+      class:ack={call[0] === 'ack'}
+    >
       {formatCall(call)}
-      <span class="marks">{#each listExtents(i) as extent, j (j)}<i class={extent}></i>{/each}</span>
+      <span class="marks">
+        {#each listExtents(i) as extent, j (j)}<i class={extent}></i>{/each}
+      </span>
     </span>
   {/each}
 </div>
 
 <style>
+.calls {
+  display: flex;
+  flex-direction: column;
+  max-height: 100%;
+  padding: 4px 8px;
+  border: 1.2px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  line-height: 1.2;
+}
+.owner,
+.call {
+  display: flex;
+  flex: 0 1 44px;
+  align-items: center;
+  justify-content: space-between;
+  gap: 6px;
+  padding: 0 8px;
+  font-size: 15px;
+  white-space: nowrap;
+}
+.owner {
+  color: var(--soft);
+  font-weight: 650;
+}
+.call {
+  border-top: 1px solid var(--rule);
+  font-family: var(--mono);
+  font-weight: 700;
+}
+.ack {
+  color: var(--fresh-ink);
+}
+.ahead {
+  color: var(--soft);
+  font-weight: 400;
+}
+.current {
+  background: var(--active-wash);
+}
+.marks {
+  display: flex;
+  gap: 3px;
+}
+i {
+  width: 11px;
+  height: 11px;
+  border: 1.5px solid var(--edge);
+  border-radius: 2px;
+}
+.whole,
+.length {
+  border-color: var(--accent);
+}
+.whole {
+  background: var(--accent);
+}
+.length {
+  border-bottom-width: 5px;
+}
+:global(html[data-js]:not([data-controls]) .inviting) {
+  .marks {
+    visibility: hidden;
+  }
+  .current {
+    background: none;
+  }
+}
+@container (width < 700px) {
   .calls {
-    display: flex;
-    flex-direction: column;
-    max-height: 100%;
-    padding: 4px 8px;
-    border: 1.2px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    line-height: 1.2;
+    flex-flow: row wrap;
+    gap: 0 2px;
+    padding: 3px;
   }
   .owner,
   .call {
-    display: flex;
-    flex: 0 1 44px;
-    align-items: center;
-    justify-content: space-between;
-    gap: 6px;
-    padding: 0 8px;
-    font-size: 15px;
-    white-space: nowrap;
+    flex: none;
+    height: 28px;
+    padding: 0 5px;
+    border: 0;
+    font-size: 13px;
   }
-  .owner {
-    color: var(--soft);
-    font-weight: 650;
-  }
-  .call {
-    border-top: 1px solid var(--rule);
-    font-family: var(--mono);
-    font-weight: 700;
-  }
-  .ack {
-    color: var(--fresh-ink);
-  }
-  .ahead {
-    color: var(--soft);
-    font-weight: 400;
-  }
-  .current {
-    background: var(--active-wash);
+  .owner:not(.other) {
+    display: none;
   }
   .marks {
-    display: flex;
-    gap: 3px;
+    position: absolute;
+    inset: auto auto 0 5px;
   }
-  i {
-    width: 11px;
-    height: 11px;
-    border: 1.5px solid var(--edge);
-    border-radius: 2px;
+  .call {
+    position: relative;
   }
-  .whole,
+  i,
   .length {
-    border-color: var(--accent);
-  }
-  .whole {
-    background: var(--accent);
+    width: 14px;
+    height: 5px;
+    border-width: 1px;
   }
   .length {
-    border-bottom-width: 5px;
+    border-left-width: 7px;
   }
-  :global(html[data-js]:not([data-controls]) .inviting) {
-    .marks {
-      visibility: hidden;
-    }
-    .current {
-      background: none;
-    }
-  }
-  @container (width < 700px) {
-    .calls {
-      flex-flow: row wrap;
-      gap: 0 2px;
-      padding: 3px;
-    }
-    .owner,
-    .call {
-      flex: none;
-      height: 28px;
-      padding: 0 5px;
-      border: 0;
-      font-size: 13px;
-    }
-    .owner:not(.other) {
-      display: none;
-    }
-    .marks {
-      position: absolute;
-      inset: auto auto 0 5px;
-    }
-    .call {
-      position: relative;
-    }
-    i,
-    .length {
-      width: 14px;
-      height: 5px;
-      border-width: 1px;
-    }
-    .length {
-      border-left-width: 7px;
-    }
-  }
+}
 </style>

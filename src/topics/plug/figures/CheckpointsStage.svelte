@@ -29,46 +29,64 @@ const format = (i: number) => `${formatInteger(VOLUMES[i]!.interval)} updates`;
       {@const height = getHeight(i <= index ? bytes : 0)}
       {@const base = Math.min(height, getHeight(RECORD_BYTES))}
       <rect class="images" data-shared-id="images {i}" {...box} y={BASELINE - height} {height} />
-      <rect class="records" data-shared-id="records {i}" {...box} y={BASELINE - base} height={base} />
+      <rect
+        class="records"
+        data-shared-id="records {i}"
+        {...box}
+        y={BASELINE - base}
+        height={base}
+      />
       {#if recorded && i <= index}
         <svg x={getX(i + 0.5)} y={BASELINE - getHeight(recorded.bytes)} overflow="visible">
           <g data-shared-id="recorded {i}">
             <circle r="5" />
-            <text class="value" y="-10">{formatInteger(recorded.bytes / 1e6)}<tspan>&nbsp;MB</tspan></text>
+            <text class="value" y="-10">
+              {formatInteger(recorded.bytes / 1e6)}<tspan>&nbsp;MB</tspan>
+            </text>
           </g>
         </svg>
       {/if}
-      <text class="middle" class:value={i === index} x={getX(i + 0.5)} y={BASELINE + 19}>{checkpointCount}</text>
+      <text class="middle" class:value={i === index} x={getX(i + 0.5)} y={BASELINE + 19}>
+        {checkpointCount}
+      </text>
     {/each}
     <line class="rule" x2="100%" y1={BASELINE} y2={BASELINE} />
     <text class="middle soft" x="50%" y={BASELINE + 40}>checkpoints; log in MB</text>
   {/snippet}
 </Stage>
 <SettingsBar>
-  <Slider label="Checkpoint every" min={0} max={VOLUMES.length - 1} value={index} {format} isLive onchange={(i) => controller?.goToFrame(i)} />
+  <Slider
+    label="Checkpoint every"
+    min={0}
+    max={VOLUMES.length - 1}
+    value={index}
+    {format}
+    isLive
+    onchange={(i) => controller?.goToFrame(i)}
+  />
 </SettingsBar>
 
 <style>
-  .images {
-    fill: var(--active);
-    stroke: var(--active-line);
+.images {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+.records {
+  fill: var(--calm-line);
+}
+circle {
+  fill: var(--ink);
+}
+.middle,
+.value {
+  text-anchor: middle;
+}
+.value {
+  font-weight: 700;
+}
+@container (width < 560px) {
+  tspan {
+    display: none;
   }
-  .records {
-    fill: var(--calm-line);
-  }
-  circle {
-    fill: var(--ink);
-  }
-  .middle,
-  .value {
-    text-anchor: middle;
-  }
-  .value {
-    font-weight: 700;
-  }
-  @container (width < 560px) {
-    tspan {
-      display: none;
-    }
-  }
+}
 </style>

@@ -17,20 +17,20 @@ const { height, program, children }: Props = $props();
 </div>
 
 <style>
+.desk {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 8px 26px;
+}
+.board {
+  container-type: inline-size;
+}
+@container (width >= 700px) {
   .desk {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 8px 26px;
+    grid-template-columns: max(260px, 14.5 * var(--min-font, 0px)) minmax(0, 1fr);
   }
-  .board {
-    container-type: inline-size;
+  .program {
+    height: var(--height);
   }
-  @container (width >= 700px) {
-    .desk {
-      grid-template-columns: max(260px, 14.5 * var(--min-font, 0px)) minmax(0, 1fr);
-    }
-    .program {
-      height: var(--height);
-    }
-  }
+}
 </style>

@@ -35,88 +35,115 @@ const moves = $derived([
     <ol aria-label="Your program">
       {#each execution.program.calls as call, at (at)}
         {@const text = formatCall(call)}
-        <li class:cursor={at === cursor} class:failed={execution.failedCalls.includes(at)} class:ack={call[0] === 'ack'}>
-          <button type="button" class="line" data-name="before-{at}" aria-label="Insert before {text}" aria-pressed={at === cursor} disabled={!controller} onclick={() => (cursor = at)}>{text}</button>
+        <li
+          class:cursor={at === cursor}
+          class:failed={execution.failedCalls.includes(at)}
+          class:ack={call[0] === 'ack'}
+        >
+          <button
+            type="button"
+            class="line"
+            data-name="before-{at}"
+            aria-label="Insert before {text}"
+            aria-pressed={at === cursor}
+            disabled={!controller}
+            onclick={() => (cursor = at)}
+          >
+            {text}
+          </button>
           {#if call[0] !== 'ack' && !config.isSingleEdit}
-            <button type="button" class="remove" data-name="remove-{at}" aria-label="Take out {text}" disabled={!controller} onclick={() => controller?.act({ type: 'remove', at })}>×</button>
+            <button
+              type="button"
+              class="remove"
+              data-name="remove-{at}"
+              aria-label="Take out {text}"
+              disabled={!controller}
+              onclick={() => controller?.act({ type: 'remove', at })}
+            >
+              ×
+            </button>
           {/if}
         </li>
       {/each}
     </ol>
   {/snippet}
   <Stage height={HEIGHT}>
-    {#snippet picture()}<DiskTiles {outcomes} rowCount={2} grid={createGrid(outcomes.length, HEIGHT)} />{/snippet}
+    {#snippet picture()}<DiskTiles
+        {outcomes}
+        rowCount={2}
+        grid={createGrid(outcomes.length, HEIGHT)}
+      />{/snippet}
   </Stage>
 </Desk>
 <MoveButtons {moves} act={controller?.act} />
 
 <style>
+ol {
+  display: flex;
+  flex-direction: column;
+  height: 100%;
+  margin: 0;
+  padding: 1px 8px;
+  border: 1.2px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+}
+li {
+  display: flex;
+  flex: 0 1 38px;
+  min-height: 0;
+}
+.cursor {
+  box-shadow: inset 0 3px 0 var(--accent);
+}
+button {
+  padding: 0 8px;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: 700 15px / 1 var(--mono);
+  cursor: pointer;
+}
+.line {
+  flex: 1;
+  text-align: left;
+  white-space: nowrap;
+}
+.remove {
+  width: 32px;
+  font-size: 20px;
+}
+button:hover:enabled {
+  color: var(--accent);
+}
+.ack {
+  color: var(--fresh-ink);
+}
+.failed .line {
+  color: var(--danger-ink);
+  text-decoration: line-through;
+}
+@container (width < 700px) {
   ol {
-    display: flex;
-    flex-direction: column;
-    height: 100%;
-    margin: 0;
-    padding: 1px 8px;
-    border: 1.2px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
+    flex-flow: row wrap;
+    align-content: start;
+    min-height: 102px;
+    padding: 2px 4px;
   }
   li {
-    display: flex;
-    flex: 0 1 38px;
-    min-height: 0;
+    flex: none;
+    height: 32px;
   }
   .cursor {
-    box-shadow: inset 0 3px 0 var(--accent);
-  }
-  button {
-    padding: 0 8px;
-    border: 0;
-    background: none;
-    color: inherit;
-    font: 700 15px / 1 var(--mono);
-    cursor: pointer;
+    box-shadow: inset 3px 0 0 var(--accent);
   }
   .line {
-    flex: 1;
-    text-align: left;
-    white-space: nowrap;
+    padding-right: 0;
+    font-size: 12px;
   }
   .remove {
-    width: 32px;
-    font-size: 20px;
+    width: 26px;
+    padding: 0;
   }
-  button:hover:enabled {
-    color: var(--accent);
-  }
-  .ack {
-    color: var(--fresh-ink);
-  }
-  .failed .line {
-    color: var(--danger-ink);
-    text-decoration: line-through;
-  }
-  @container (width < 700px) {
-    ol {
-      flex-flow: row wrap;
-      align-content: start;
-      min-height: 102px;
-      padding: 2px 4px;
-    }
-    li {
-      flex: none;
-      height: 32px;
-    }
-    .cursor {
-      box-shadow: inset 3px 0 0 var(--accent);
-    }
-    .line {
-      padding-right: 0;
-      font-size: 12px;
-    }
-    .remove {
-      width: 26px;
-      padding: 0;
-    }
-  }
+}
 </style>

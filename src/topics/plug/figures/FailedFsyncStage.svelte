@@ -33,11 +33,23 @@ const isRejected = $derived(history.at(-1)?.result === 'error');
       </SharedElement>
     {/each}
     {#each ['In memory', 'On the disk'] as label, i (label)}
-      <rect class="well" x={SHELF.x} y={i * SHELF.diskTop} width={SHELF.width} height={SHELF.height} rx="5" />
+      <rect
+        class="well"
+        x={SHELF.x}
+        y={i * SHELF.diskTop}
+        width={SHELF.width}
+        height={SHELF.height}
+        rx="5"
+      />
       <text class="heading" x={SHELF.x} dx="10" y={i * SHELF.diskTop + 21}>{label}</text>
     {/each}
     {#each cache ? [cache] : [] as content (content)}
-      <SharedElement name="memory {content}" x={PAGE.x} y={SHELF.pageY} from={isRevealed ? 'disk' : `call ${history.length - 1}`}>
+      <SharedElement
+        name="memory {content}"
+        x={PAGE.x}
+        y={SHELF.pageY}
+        from={isRevealed ? 'disk' : `call ${history.length - 1}`}
+      >
         <Page page={content[0]} size={PAGE.size} />
       </SharedElement>
     {/each}
@@ -58,30 +70,30 @@ const isRejected = $derived(history.at(-1)?.result === 'error');
 </Stage>
 
 <style>
-  .card {
-    fill: var(--card);
-    stroke: var(--edge);
-    stroke-width: 1.2;
-  }
-  .heading,
-  .sign {
-    font-weight: 700;
-  }
-  .sign {
-    font-size: 35px;
-    text-anchor: middle;
-  }
-  .error,
-  .old {
-    fill: var(--danger-ink);
-  }
-  .success {
-    fill: var(--fresh-ink);
-  }
-  .dirty {
-    fill: none;
-    stroke: var(--active-line);
-    stroke-width: 2.5;
-    stroke-dasharray: 5 4;
-  }
+.card {
+  fill: var(--card);
+  stroke: var(--edge);
+  stroke-width: 1.2;
+}
+.heading,
+.sign {
+  font-weight: 700;
+}
+.sign {
+  font-size: 35px;
+  text-anchor: middle;
+}
+.error,
+.old {
+  fill: var(--danger-ink);
+}
+.success {
+  fill: var(--fresh-ink);
+}
+.dirty {
+  fill: none;
+  stroke: var(--active-line);
+  stroke-width: 2.5;
+  stroke-dasharray: 5 4;
+}
 </style>

@@ -18,14 +18,16 @@ const arm = $derived(size / 3);
   <path d="M{-arm} {-arm}L{arm} {arm}M{arm} {-arm}L{-arm} {arm}" />
 {:else}
   {#each { length: count }, i (i)}
-    <g transform="translate({(i - (count - 1) / 2) * size * 1.16})"><Page page={content[i]} {size} /></g>
+    <g transform="translate({(i - (count - 1) / 2) * size * 1.16})">
+      <Page page={content[i]} {size} />
+    </g>
   {/each}
 {/if}
 
 <style>
-  path {
-    stroke: var(--danger);
-    stroke-width: 3;
-    stroke-linecap: round;
-  }
+path {
+  stroke: var(--danger);
+  stroke-width: 3;
+  stroke-linecap: round;
+}
 </style>

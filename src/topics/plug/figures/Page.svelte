@@ -17,32 +17,32 @@ const box = $derived({ x: -size / 2, y: -size / 2, width: size, height: size, rx
 {/if}
 
 <style>
-  .old {
-    --face: var(--calm);
-    --digit: var(--on-calm);
-  }
-  .new {
-    --face: var(--active);
-    --digit: var(--on-active);
-  }
-  .hole {
-    --digit: var(--danger-ink);
-  }
-  .face {
-    fill: var(--face);
-  }
-  .side {
-    fill: color-mix(in oklab, var(--face), black 46%);
-  }
-  .face.hole {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 1.5;
-    stroke-dasharray: 3 3;
-  }
-  text {
-    fill: var(--digit);
-    font-weight: 700;
-    text-anchor: middle;
-  }
+.old {
+  --face: var(--calm);
+  --digit: var(--on-calm);
+}
+.new {
+  --face: var(--active);
+  --digit: var(--on-active);
+}
+.hole {
+  --digit: var(--danger-ink);
+}
+.face {
+  fill: var(--face);
+}
+.side {
+  fill: color-mix(in oklab, var(--face), black 46%);
+}
+.face.hole {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 1.5;
+  stroke-dasharray: 3 3;
+}
+text {
+  fill: var(--digit);
+  font-weight: 700;
+  text-anchor: middle;
+}
 </style>

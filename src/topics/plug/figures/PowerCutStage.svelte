@@ -48,12 +48,22 @@ const moves = $derived([
 
 <Desk height={HEIGHT}>
   {#snippet program()}
-    <CallList {execution} callCount={save.callCount} persistence={getPersistence(save)} current={save.callCount - 1} />
+    <CallList
+      {execution}
+      callCount={save.callCount}
+      persistence={getPersistence(save)}
+      current={save.callCount - 1}
+    />
   {/snippet}
   <Stage height={HEIGHT}>
     {#snippet picture()}
       <Shelves state={save} height={HEIGHT} />
-      {#if save.phase === 'listed'}<DiskTiles {outcomes} rowCount={2} grid={createGrid(outcomes.length, HEIGHT)} from="disk shelf" />{/if}
+      {#if save.phase === 'listed'}<DiskTiles
+          {outcomes}
+          rowCount={2}
+          grid={createGrid(outcomes.length, HEIGHT)}
+          from="disk shelf"
+        />{/if}
     {/snippet}
   </Stage>
 </Desk>

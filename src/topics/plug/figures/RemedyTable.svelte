@@ -16,7 +16,15 @@ const { remedies, selected, onselect }: Props = $props();
     <div class="head"><b>What would mend it?</b><span>damaged</span><span>“Saved”</span></div>
   {/if}
   {#each remedies as { id, analysis: { damagedCount, total, isDurable } } (id)}
-    <svelte:element this={onselect ? 'button' : 'div'} class="remedy" {...onselect && { type: 'button', 'aria-pressed': id === selected, onclick: () => onselect(id) }}>
+    <svelte:element
+      this={onselect ? 'button' : 'div'}
+      class="remedy"
+      {...onselect && {
+        type: 'button',
+        'aria-pressed': id === selected,
+        onclick: () => onselect(id),
+      }}
+    >
       <span>{REMEDY_LABELS[id]}</span>
       <b class="count" class:bad={damagedCount > 0}>{damagedCount} of {total}</b>
       <span>{isDurable ? 'kept' : 'not kept'}</span>
@@ -25,61 +33,61 @@ const { remedies, selected, onselect }: Props = $props();
 </div>
 
 <style>
+.remedies {
+  min-height: 202px;
+  font-size: 15px;
+}
+.head,
+.remedy {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) 5.2em 4.4em;
+  align-items: center;
+  gap: 6px;
+  width: 100%;
+  padding: 0 6px;
+  line-height: 1.1;
+  text-align: end;
+}
+:is(.head, .remedy) > :first-child {
+  text-align: start;
+}
+.head {
+  min-height: 26px;
+}
+.head span {
+  color: var(--soft);
+}
+.remedy {
+  min-height: 44px;
+  border: 0;
+  border-top: 1px solid var(--rule);
+  background: none;
+  color: var(--ink);
+  font: 600 1em / 1.1 var(--sans);
+}
+.remedy:is(button) {
+  cursor: pointer;
+}
+.remedy:is(button:hover, [aria-pressed='true']) {
+  background: var(--card);
+}
+.remedy[aria-pressed='true'] {
+  box-shadow: inset 0 0 0 2px var(--ink);
+}
+.count {
+  color: var(--fresh-ink);
+  white-space: nowrap;
+}
+.count.bad {
+  color: var(--danger-ink);
+}
+@container (width < 420px) {
   .remedies {
-    min-height: 202px;
-    font-size: 15px;
+    min-height: 158px;
+    font-size: 13px;
   }
-  .head,
-  .remedy {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) 5.2em 4.4em;
-    align-items: center;
-    gap: 6px;
-    width: 100%;
-    padding: 0 6px;
-    line-height: 1.1;
-    text-align: end;
+  .remedy:nth-child(5) {
+    display: none;
   }
-  :is(.head, .remedy) > :first-child {
-    text-align: start;
-  }
-  .head {
-    min-height: 26px;
-  }
-  .head span {
-    color: var(--soft);
-  }
-  .remedy {
-    min-height: 44px;
-    border: 0;
-    border-top: 1px solid var(--rule);
-    background: none;
-    color: var(--ink);
-    font: 600 1em / 1.1 var(--sans);
-  }
-  .remedy:is(button) {
-    cursor: pointer;
-  }
-  .remedy:is(button:hover, [aria-pressed='true']) {
-    background: var(--card);
-  }
-  .remedy[aria-pressed='true'] {
-    box-shadow: inset 0 0 0 2px var(--ink);
-  }
-  .count {
-    color: var(--fresh-ink);
-    white-space: nowrap;
-  }
-  .count.bad {
-    color: var(--danger-ink);
-  }
-  @container (width < 420px) {
-    .remedies {
-      min-height: 158px;
-      font-size: 13px;
-    }
-    .remedy:nth-child(5) {
-      display: none;
-    }
-  }
+}
 </style>

@@ -64,7 +64,13 @@ const note = $derived.by(() => {
   <Stage height={HEIGHT}>
     {#snippet picture()}
       <Shelves state={save} height={HEIGHT} />
-      {#if isListed}<DiskTiles {outcomes} rowCount={2} {grid} selected={selected?.content} from="disk shelf" />{/if}
+      {#if isListed}<DiskTiles
+          {outcomes}
+          rowCount={2}
+          {grid}
+          selected={selected?.content}
+          from="disk shelf"
+        />{/if}
     {/snippet}
     {#snippet overlay()}
       <div>
@@ -72,7 +78,17 @@ const note = $derived.by(() => {
           {@const { x, y, width, height } = getTileBox(grid, i)}
           {@const select = () => (selectedContent = outcome.content)}
           {#if outcome.states.length > 0}
-            <button type="button" aria-label="Disk {i + 1}: {describeContent(outcome)}" style:left={x} style:top="{y}px" style:width style:height="{height}px" onpointerenter={select} onfocus={select} onclick={select}></button>
+            <button
+              type="button"
+              aria-label="Disk {i + 1}: {describeContent(outcome)}"
+              style:left={x}
+              style:top="{y}px"
+              style:width
+              style:height="{height}px"
+              onpointerenter={select}
+              onfocus={select}
+              onclick={select}
+            ></button>
           {/if}
         {/each}
       </div>
@@ -82,42 +98,50 @@ const note = $derived.by(() => {
 <div class="bar" data-destructive={scenario.opening?.buttonLabel === 'Pull the plug' || undefined}>
   {#if controller}
     <p class="by-hand" aria-live={isListed ? 'polite' : 'off'}>{note}</p>
-    <span class="by-hand"><Switch label="File system" isLabelHidden options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)} value={save.fileSystem} onchange={(id) => id !== save.fileSystem && controller.act({ type: 'file-system', id })} /></span>
+    <span class="by-hand">
+      <Switch
+        label="File system"
+        isLabelHidden
+        options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
+        value={save.fileSystem}
+        onchange={(id) => id !== save.fileSystem && controller.act({ type: 'file-system', id })}
+      />
+    </span>
   {/if}
 </div>
 
 <style>
+.bar {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 10px;
+  height: 52px;
+  margin-top: 2px;
+  font-size: 15px;
+}
+p {
+  overflow: hidden;
+  max-height: 100%;
+  margin: 0;
+  color: var(--soft);
+  line-height: 1.15;
+}
+span {
+  flex: none;
+}
+:global(html[data-js]:not([data-controls]) .inviting) .bar {
+  visibility: hidden;
+}
+:global([data-min-font]) .bar {
+  display: none;
+}
+@container (width < 560px) {
   .bar {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 10px;
-    height: 52px;
-    margin-top: 2px;
-    font-size: 15px;
+    font-size: 13px;
   }
   p {
-    overflow: hidden;
-    max-height: 100%;
-    margin: 0;
-    color: var(--soft);
-    line-height: 1.15;
+    line-height: 1;
   }
-  span {
-    flex: none;
-  }
-  :global(html[data-js]:not([data-controls]) .inviting) .bar {
-    visibility: hidden;
-  }
-  :global([data-min-font]) .bar {
-    display: none;
-  }
-  @container (width < 560px) {
-    .bar {
-      font-size: 13px;
-    }
-    p {
-      line-height: 1;
-    }
-  }
+}
 </style>

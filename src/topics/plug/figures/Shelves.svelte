@@ -40,10 +40,19 @@ const getPageCount = (inode: number) =>
 {#each shelves as { id, label, y, image } (id)}
   {@const isShown = state.phase !== 'listed'}
   {#if isShown}
-    <rect class="well" data-shared-id="{id} shelf" y={image ? y : shelfHeight - 5} width="100%" height={image ? shelfHeight : 5} rx="5" />
+    <rect
+      class="well"
+      data-shared-id="{id} shelf"
+      y={image ? y : shelfHeight - 5}
+      width="100%"
+      height={image ? shelfHeight : 5}
+      rx="5"
+    />
   {/if}
   {#if isShown && image}
-    <text class="shelf" data-shared-id="{id} label" x="12" y={y + (isSingle ? pagesY + 6 : 20)}>{label}</text>
+    <text class="shelf" data-shared-id="{id} label" x="12" y={y + (isSingle ? pagesY + 6 : 20)}>
+      {label}
+    </text>
     {#each inodes as inode (inode)}
       {@const name = getName(image, inode)}
       {@const content = getContent(image, inode)}
@@ -51,9 +60,16 @@ const getPageCount = (inode: number) =>
       {#if name !== undefined || (id === 'disk' && content !== '')}
         {#each Array.from({ length: count }, (_, i) => content[i]) as each, i (`${i} ${each}`)}
           {@const page = `${inode} ${i} ${content[i] ?? 'none'}`}
-          <SharedElement name="{id} {page}" x={getX(inode)} y={y + pagesY} from={id === 'disk' && content[i] === 'n' ? `memory ${page}` : undefined}>
+          <SharedElement
+            name="{id} {page}"
+            x={getX(inode)}
+            y={y + pagesY}
+            from={id === 'disk' && content[i] === 'n' ? `memory ${page}` : undefined}
+          >
             <g class="page" class:single={isSingle}>
-              <g transform="translate({(i - (count - 1) / 2) * size * 1.16})"><Page page={content[i]} {size} /></g>
+              <g transform="translate({(i - (count - 1) / 2) * size * 1.16})">
+                <Page page={content[i]} {size} />
+              </g>
             </g>
           </SharedElement>
         {/each}
@@ -63,7 +79,12 @@ const getPageCount = (inode: number) =>
       {/if}
     {/each}
     {#each isSingle ? [] : image.names as [name, inode] (name)}
-      <SharedElement name="{id} name {name}" x={getX(inode)} y={y + 99} from={id === 'disk' ? `memory name ${name}` : undefined}>
+      <SharedElement
+        name="{id} name {name}"
+        x={getX(inode)}
+        y={y + 99}
+        from={id === 'disk' ? `memory name ${name}` : undefined}
+      >
         <text class="name mono">{name}</text>
       </SharedElement>
     {/each}
@@ -76,25 +97,25 @@ const getPageCount = (inode: number) =>
 {/each}
 
 <style>
-  .shelf,
-  .name {
-    font-weight: 700;
-  }
-  .name,
-  .unnamed {
-    text-anchor: middle;
+.shelf,
+.name {
+  font-weight: 700;
+}
+.name,
+.unnamed {
+  text-anchor: middle;
+}
+.damage {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 2.5;
+}
+@container (width < 340px) {
+  .page {
+    scale: 0.86;
   }
   .damage {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 2.5;
+    scale: 0.86 1;
   }
-  @container (width < 340px) {
-    .page {
-      scale: 0.86;
-    }
-    .damage {
-      scale: 0.86 1;
-    }
-  }
+}
 </style>

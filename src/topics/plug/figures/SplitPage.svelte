@@ -20,38 +20,45 @@ const HEIGHT = 36;
 
 {#each HALVES as half, i (`${half} ${page[half].lsn}`)}
   {@const { lsn } = page[half]}
-  <SharedElement name="{place} {half} {lsn}" from="{from} {half} {lsn}" {x} y={y + i * (HEIGHT + 2)}>
+  <SharedElement
+    name="{place} {half} {lsn}"
+    from="{from} {half} {lsn}"
+    {x}
+    y={y + i * (HEIGHT + 2)}
+  >
     <g class={lsn === newestLsn && lsn > 1 ? 'new' : 'old'}>
       <rect x="-3em" width="6em" height={HEIGHT} rx="3" />
-      <text y={HEIGHT / 2} dy="0.35em">{half === 'head' ? `change ${lsn}` : `${ACCOUNT_COUNT} × ${page.rows.balance}`}</text>
+      <text y={HEIGHT / 2} dy="0.35em">
+        {half === 'head' ? `change ${lsn}` : `${ACCOUNT_COUNT} × ${page.rows.balance}`}
+      </text>
     </g>
   </SharedElement>
 {/each}
 
 <style>
-  .old {
-    --face: var(--calm);
-    --digit: var(--on-calm);
-  }
-  .new {
-    --face: var(--active);
-    --digit: var(--on-active);
-  }
+.old {
+  --face: var(--calm);
+  --digit: var(--on-calm);
+}
+.new {
+  --face: var(--active);
+  --digit: var(--on-active);
+}
+g {
+  font-size: 22px;
+}
+rect {
+  fill: var(--face);
+  stroke: color-mix(in oklab, var(--face), black 46%);
+}
+text {
+  fill: var(--digit);
+  font-weight: 700;
+  text-anchor: middle;
+}
+@container (width < 560px) {
   g {
-    font-size: 22px;
+    font-size: 15px;
   }
-  rect {
-    fill: var(--face);
-    stroke: color-mix(in oklab, var(--face), black 46%);
-  }
-  text {
-    fill: var(--digit);
-    font-weight: 700;
-    text-anchor: middle;
-  }
-  @container (width < 560px) {
-    g {
-      font-size: 15px;
-    }
-  }
+}
 </style>

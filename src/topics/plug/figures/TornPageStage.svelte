@@ -40,15 +40,31 @@ function change(changes: Partial<RedoSettings>): void {
 <Stage height={SHELF.diskTop + SHELF.height + 18}>
   {#snippet picture()}
     {@const y = SHELF.diskTop + SHELF.pageTop}
-    <rect class="well" data-shared-id="memory shelf" y={isCut ? SHELF.height - 5 : 0} width="100%" height={isCut ? 5 : SHELF.height} rx="5" />
+    <rect
+      class="well"
+      data-shared-id="memory shelf"
+      y={isCut ? SHELF.height - 5 : 0}
+      width="100%"
+      height={isCut ? 5 : SHELF.height}
+      rx="5"
+    />
     <rect class="well" y={SHELF.diskTop} width="100%" height={SHELF.height + 18} rx="5" />
     <text class="heading" x="12" y={SHELF.diskTop + 20}>On the disk</text>
     <line class="wire" x1="41%" x2="41%" y1={SHELF.diskTop + 30} y2={y + 92} />
     <text class="soft" x="41%" dx="12" y={SHELF.diskTop + 20}>log since checkpoint</text>
-    <text class="heading middle" x="70%" y="52">committed: {formatInteger(sumAccounts(committed))} ¢</text>
+    <text class="heading middle" x="70%" y="52">
+      committed: {formatInteger(sumAccounts(committed))} ¢
+    </text>
     {#if !isCut}
       <text class="heading" data-shared-id="memory label" x="12" y="20">In memory</text>
-      <SplitPage place="memory" page={memory} {newestLsn} x={PAGE_X} y={SHELF.pageTop} from={replays.length > 0 ? 'log' : 'disk'} />
+      <SplitPage
+        place="memory"
+        page={memory}
+        {newestLsn}
+        x={PAGE_X}
+        y={SHELF.pageTop}
+        from={replays.length > 0 ? 'log' : 'disk'}
+      />
     {/if}
     <SplitPage place="disk" page={disk} {newestLsn} x={PAGE_X} {y} from="memory" />
     {#if disk.head.lsn !== disk.rows.lsn}
@@ -65,34 +81,48 @@ function change(changes: Partial<RedoSettings>): void {
         </SharedElement>
       {/if}
       {#if replays[i]}
-        <text class="heading middle" data-shared-id="{replays[i]} {i}" x={RECORD_X[i]} y={y + 93}>{replays[i]}</text>
+        <text class="heading middle" data-shared-id="{replays[i]} {i}" x={RECORD_X[i]} y={y + 93}>
+          {replays[i]}
+        </text>
       {/if}
     {/each}
     {#if phase === 'recovered' || phase === 'failed'}
-      <text class="strong middle {isRight ? 'good' : 'bad'}" data-shared-id="result" x="70%" y="82">{result}</text>
+      <text class="strong middle {isRight ? 'good' : 'bad'}" data-shared-id="result" x="70%" y="82">
+        {result}
+      </text>
     {/if}
   {/snippet}
 </Stage>
 <SettingsBar>
-  <Switch label="Protection" options={PROTECTIONS.map((id) => [id, PROTECTION_NAMES[id]] as const)} value={settings.protection} onchange={(protection) => change({ protection })} />
-  <Switch label="Arrives" options={HALVES.map((id) => [id, HALF_NAMES[id]] as const)} value={settings.newHalf} onchange={(newHalf) => change({ newHalf })} />
+  <Switch
+    label="Protection"
+    options={PROTECTIONS.map((id) => [id, PROTECTION_NAMES[id]] as const)}
+    value={settings.protection}
+    onchange={(protection) => change({ protection })}
+  />
+  <Switch
+    label="Arrives"
+    options={HALVES.map((id) => [id, HALF_NAMES[id]] as const)}
+    value={settings.newHalf}
+    onchange={(newHalf) => change({ newHalf })}
+  />
 </SettingsBar>
 
 <style>
-  .heading {
-    font-weight: 700;
-  }
-  .middle {
-    text-anchor: middle;
-  }
-  .good {
-    fill: var(--fresh-ink);
-  }
-  .bad {
-    fill: var(--danger-ink);
-  }
-  .record {
-    fill: var(--active-wash);
-    stroke: var(--active-line);
-  }
+.heading {
+  font-weight: 700;
+}
+.middle {
+  text-anchor: middle;
+}
+.good {
+  fill: var(--fresh-ink);
+}
+.bad {
+  fill: var(--danger-ink);
+}
+.record {
+  fill: var(--active-wash);
+  stroke: var(--active-line);
+}
 </style>

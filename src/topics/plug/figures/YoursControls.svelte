@@ -59,13 +59,26 @@ $effect(() => {
 <div class="figure-controls" role="group" aria-label="Your program">
   <div class="row">
     {#if !answer}
-      <Switch label="You save in" options={LANGUAGES.map((name) => [name, name] as const)} value={'' as string} onchange={(name) => paste.choose('language', name)} />
+      <Switch
+        label="You save in"
+        options={LANGUAGES.map((name) => [name, name] as const)}
+        value={'' as string}
+        onchange={(name) => paste.choose('language', name)}
+      />
     {/if}
-    <select aria-label="Known programs" disabled={hasOwnText} onchange={(event) => pick(event.currentTarget, 'program')}>
+    <select
+      aria-label="Known programs"
+      disabled={hasOwnText}
+      onchange={(event) => pick(event.currentTarget, 'program')}
+    >
       <option value="">Known programs</option>
       {#each Object.keys(KNOWN_PROGRAMS) as name (name)}<option>{name}</option>{/each}
     </select>
-    <select aria-label="Add a call" disabled={hasOwnText} onchange={(event) => pick(event.currentTarget, 'calls')}>
+    <select
+      aria-label="Add a call"
+      disabled={hasOwnText}
+      onchange={(event) => pick(event.currentTarget, 'calls')}
+    >
       <option value="">Add a call</option>
       {#each CALL_IDS as id (id)}<option value={id}>{formatCall(CALLS[id])}</option>{/each}
       <option value="back">Take the last one back</option>
@@ -82,7 +95,7 @@ $effect(() => {
 </div>
 
 <style>
-  select {
-    max-width: 160px;
-  }
+select {
+  max-width: 160px;
+}
 </style>

@@ -31,107 +31,128 @@ const formatShort = (call: Call): string => formatCall(call).replaceAll(/[^(, ]*
   <div class="program">
     <ol aria-label="Calls">
       {#each save.calls as call, i (i)}
-        <li class:cause={i === cause} class:added={call[0] !== 'ack' && !yours.config.calls.includes(call)}>{formatShort(call)}</li>
+        <li
+          class:cause={i === cause}
+          class:added={call[0] !== 'ack' && !yours.config.calls.includes(call)}
+        >
+          {formatShort(call)}
+        </li>
       {/each}
     </ol>
     {#if controller}
-      <span class="by-hand later"><Switch label="File system" isLabelHidden options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)} value={yours.fileSystem} onchange={(id) => id !== yours.fileSystem && controller.act({ type: 'file-system', id })} /></span>
+      <span class="by-hand later">
+        <Switch
+          label="File system"
+          isLabelHidden
+          options={FILE_SYSTEM_IDS.map((id) => [id, FILE_SYSTEMS[id].label] as const)}
+          value={yours.fileSystem}
+          onchange={(id) => id !== yours.fileSystem && controller.act({ type: 'file-system', id })}
+        />
+      </span>
     {/if}
   </div>
   <div class="board">
     <p class="worst">{yours.isCut ? describeWorst(save, analysis) : 'What can a cut leave?'}</p>
     <Stage height={HEIGHT}>
       {#snippet picture()}
-        {#if yours.isCut}<DiskTiles outcomes={analysis.outcomes} {grid} />{:else}<DiskTiles outcomes={FLAT_TILES} grid={createGrid(FLAT_TILES.length, HEIGHT)} />{/if}
+        {#if yours.isCut}<DiskTiles outcomes={analysis.outcomes} {grid} />{:else}<DiskTiles
+            outcomes={FLAT_TILES}
+            grid={createGrid(FLAT_TILES.length, HEIGHT)}
+          />{/if}
       {/snippet}
     </Stage>
-    <RemedyTable remedies={yours.isCut ? getRemedies(yours) : []} selected={yours.remedy} onselect={controller && ((id) => controller.act({ type: 'remedy', id: id === yours.remedy ? null : id }))} />
+    <RemedyTable
+      remedies={yours.isCut ? getRemedies(yours) : []}
+      selected={yours.remedy}
+      onselect={controller &&
+        ((id) => controller.act({ type: 'remedy', id: id === yours.remedy ? null : id }))}
+    />
   </div>
 </div>
 
 <style>
+.yours {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 4px 26px;
+}
+.program {
+  display: flex;
+  justify-content: space-between;
+  gap: 6px;
+  height: 64px;
+}
+ol {
+  overflow: auto;
+  flex: 1;
+  margin: 0;
+  padding: 0;
+  font: 12px / 16px var(--mono);
+  list-style: none;
+  overflow-wrap: anywhere;
+}
+li {
+  display: inline-block;
+  margin: 0 1ch 0 0;
+}
+.cause {
+  color: var(--danger-ink);
+  font-weight: 700;
+  text-decoration: underline;
+}
+.added {
+  font-weight: 700;
+}
+.added::before {
+  content: '+ ';
+}
+.later {
+  flex: none;
+  font-size: 13px;
+}
+:global(html[data-js]:not([data-controls]) .inviting) .later {
+  visibility: hidden;
+}
+:global([data-min-font]) .later {
+  display: none;
+}
+.board {
+  container-type: inline-size;
+}
+/* Low tiles have room for their count only below small pages. */
+.board :global(svg svg g.pages) {
+  scale: 0.62;
+}
+.worst {
+  margin: 0 0 8px;
+  font-size: 20px;
+  font-weight: 750;
+  line-height: 26px;
+}
+@container (width >= 700px) {
   .yours {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 4px 26px;
+    grid-template-columns: 260px minmax(0, 1fr);
   }
   .program {
-    display: flex;
-    justify-content: space-between;
-    gap: 6px;
-    height: 64px;
+    flex-direction: column;
+    height: 0;
+    min-height: 100%;
   }
   ol {
-    overflow: auto;
-    flex: 1;
-    margin: 0;
-    padding: 0;
-    font: 12px / 16px var(--mono);
-    list-style: none;
-    overflow-wrap: anywhere;
+    padding: 10px 14px;
+    border: 1px solid var(--edge);
+    border-radius: 6px;
+    background: var(--card);
+    font: 15px / 1.7 var(--mono);
   }
   li {
-    display: inline-block;
-    margin: 0 1ch 0 0;
-  }
-  .cause {
-    color: var(--danger-ink);
-    font-weight: 700;
-    text-decoration: underline;
-  }
-  .added {
-    font-weight: 700;
-  }
-  .added::before {
-    content: '+ ';
+    display: block;
   }
   .later {
-    flex: none;
-    font-size: 13px;
-  }
-  :global(html[data-js]:not([data-controls]) .inviting) .later {
-    visibility: hidden;
-  }
-  :global([data-min-font]) .later {
-    display: none;
-  }
-  .board {
-    container-type: inline-size;
-  }
-  /* Low tiles have room for their count only below small pages. */
-  .board :global(svg svg g.pages) {
-    scale: 0.62;
+    font-size: 15px;
   }
   .worst {
-    margin: 0 0 8px;
-    font-size: 20px;
-    font-weight: 750;
-    line-height: 26px;
+    font-size: 26px;
   }
-  @container (width >= 700px) {
-    .yours {
-      grid-template-columns: 260px minmax(0, 1fr);
-    }
-    .program {
-      flex-direction: column;
-      height: 0;
-      min-height: 100%;
-    }
-    ol {
-      padding: 10px 14px;
-      border: 1px solid var(--edge);
-      border-radius: 6px;
-      background: var(--card);
-      font: 15px / 1.7 var(--mono);
-    }
-    li {
-      display: block;
-    }
-    .later {
-      font-size: 15px;
-    }
-    .worst {
-      font-size: 26px;
-    }
-  }
+}
 </style>

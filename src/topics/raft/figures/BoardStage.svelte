@@ -50,26 +50,50 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
 
 {#snippet legend()}
   <p>
-    {#if isInteractive}Press what happens next. A dashed move breaks a rule of Raft, and its answer says which. “What if…” has every move there is, such as half a message.{:else}Below its line a machine keeps its term and its log, with the newest entry on top: a letter, and the term in which it was written. A ring says that {state.config.members ? 'it is saved. ABC are the members from there on, and with a + the old ones have to agree as well' : 'a client was told it is saved'}.{/if}
+    {#if isInteractive}Press what happens next. A dashed move breaks a rule of Raft, and its answer
+      says which. “What if…” has every move there is, such as half a message.{:else}Below its line a
+      machine keeps its term and its log, with the newest entry on top: a letter, and the term in
+      which it was written. A ring says that {state.config.members
+        ? 'it is saved. ABC are the members from there on, and with a + the old ones have to agree as well'
+        : 'a client was told it is saved'}.{/if}
   </p>
   {@render panelExtra?.()}
 {/snippet}
 
-<div class="board" class:yours={isInteractive} style:--servers={servers.length} style:--shift={50 / servers.length - left} style:--left={left}>
+<div
+  class="board"
+  class:yours={isInteractive}
+  style:--servers={servers.length}
+  style:--shift={50 / servers.length - left}
+  style:--left={left}
+>
   <Stage height={HEIGHT} panel={hasPanelOutlet() ? legend : undefined}>
     {#snippet picture()}
       <g class="wires">
         <line x1={getX(0)} x2={getX(servers.length - 1)} y1={WIRE_Y} y2={WIRE_Y} />
-        {#each servers as { server } (server)}<line x1={getX(server)} x2={getX(server)} y1={MACHINE.bottom + 6} y2={WIRE_Y} />{/each}
+        {#each servers as { server } (server)}<line
+            x1={getX(server)}
+            x2={getX(server)}
+            y1={MACHINE.bottom + 6}
+            y2={WIRE_Y}
+          />{/each}
       </g>
       {#each servers as { server, name, term, gaze, trail, hat } (server)}
         <svg x={getX(server)} overflow="visible">
           <g class="size">
-            <g transform="translate(0 {(MACHINE.top + MACHINE.bottom) / 2})"><Machine width={MACHINE.width} {gaze} /></g>
+            <g transform="translate(0 {(MACHINE.top + MACHINE.bottom) / 2})">
+              <Machine width={MACHINE.width} {gaze} />
+            </g>
             <rect class="slab" x="-43" y={MACHINE.bottom - 14} width="86" height="9" rx="1" />
-            <text class="term detail" y={MACHINE.line + 16} text-anchor="middle">{term > 0 ? `term ${term}` : ''}</text>
-            {#if trail}<g transform="translate(0 {WIRE_Y})"><Entry entry={trail} state="trail" {low} /></g>{/if}
-            {#if hat === 'old'}<g class="old" transform="translate(0 {MACHINE.top + 4})"><Hat width={95} /></g>{/if}
+            <text class="term detail" y={MACHINE.line + 16} text-anchor="middle">
+              {term > 0 ? `term ${term}` : ''}
+            </text>
+            {#if trail}<g transform="translate(0 {WIRE_Y})">
+                <Entry entry={trail} state="trail" {low} />
+              </g>{/if}
+            {#if hat === 'old'}<g class="old" transform="translate(0 {MACHINE.top + 4})">
+                <Hat width={95} />
+              </g>{/if}
           </g>
           <text class="name" data-shared-id="name {server}" x="64" y="62">{name}</text>
         </svg>
@@ -78,18 +102,31 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
         <svg x={getX(server)} overflow="visible">
           <g class="size">
             {#each entries as { entry, name, from, y, state, isCommitted } (name)}
-              <svg {y} overflow="visible"><Entry {entry} {name} {from} {state} {isCommitted} {low} /></svg>
+              <svg {y} overflow="visible">
+                <Entry {entry} {name} {from} {state} {isCommitted} {low} />
+              </svg>
             {/each}
             {#if votes}
               {@const start = getBallotX(server, votes.length)}
               <SharedElement name="ballot {server}" x={start + BALLOT_WIDTH / 2} y={28}>
                 <g class="ballot detail">
-                  <rect x={3 - BALLOT_WIDTH / 2} y="-13" width={BALLOT_WIDTH - 6} height="26" rx="3" />
+                  <rect
+                    x={3 - BALLOT_WIDTH / 2}
+                    y="-13"
+                    width={BALLOT_WIDTH - 6}
+                    height="26"
+                    rx="3"
+                  />
                   <text y="6" text-anchor="middle">vote {formatServer(server)}?</text>
                 </g>
               </SharedElement>
               {#each votes as voter, i (voter)}
-                <SharedElement name="vote {voter}" from="name {voter}" x={start + BALLOT_WIDTH + VOTE_WIDTH * (i + 0.5)} y={28}>
+                <SharedElement
+                  name="vote {voter}"
+                  from="name {voter}"
+                  x={start + BALLOT_WIDTH + VOTE_WIDTH * (i + 0.5)}
+                  y={28}
+                >
                   <g class="ballot detail">
                     <rect x="-13" y="-13" width="26" height="26" rx="3" />
                     <text y="6" text-anchor="middle">{formatServer(voter)}</text>
@@ -98,9 +135,17 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
               {/each}
             {/if}
             {#each rejectedRequests as { name, text, from, to } (name)}
-              <SharedElement {name} {from} x={0} y={WIRE_Y}><Packet {text} direction={to} width={112} height={34} state="lost" /></SharedElement>
+              <SharedElement {name} {from} x={0} y={WIRE_Y}>
+                <Packet {text} direction={to} width={112} height={34} state="lost" />
+              </SharedElement>
             {/each}
-            {#if hat === 'on'}<SharedElement name={server === firstLeader ? 'hat' : `hat ${server}`} x={0} y={MACHINE.top + 4}><Hat width={95} /></SharedElement>{/if}
+            {#if hat === 'on'}<SharedElement
+                name={server === firstLeader ? 'hat' : `hat ${server}`}
+                x={0}
+                y={MACHINE.top + 4}
+              >
+                <Hat width={95} />
+              </SharedElement>{/if}
           </g>
         </svg>
       {/each}
@@ -114,84 +159,84 @@ const getX = (server: number) => `${left + (100 * server) / servers.length}%`;
 </div>
 
 <style>
+.board {
+  --fit: 1;
+  position: relative;
+}
+.wires line {
+  stroke: var(--edge);
+  stroke-width: 2.5;
+  vector-effect: non-scaling-stroke;
+}
+.slab {
+  fill: var(--calm);
+}
+.board .term {
+  font-size: 15px;
+  fill: var(--eye);
+}
+.name {
+  font-size: 20px;
+  font-weight: 700;
+}
+.ballot rect {
+  fill: var(--card);
+  stroke: var(--edge);
+}
+.ballot text {
+  font-size: 18px;
+  font-weight: 700;
+}
+.board :global(.lost:not(.entry) > text) {
+  font-size: 19px;
+}
+.old :global(.hat) {
+  fill: none;
+  stroke: var(--edge);
+  stroke-dasharray: 4 5;
+}
+.old :global(.band) {
+  display: none;
+}
+/* Too narrow for names beside the machines: they stand above, and each machine in its middle. */
+@container (max-width: 879px) {
   .board {
-    --fit: 1;
-    position: relative;
+    --fit: min(1, 4 / var(--servers));
   }
-  .wires line {
-    stroke: var(--edge);
-    stroke-width: 2.5;
-    vector-effect: non-scaling-stroke;
+  .size {
+    transform: translate(calc(var(--shift) * 1cqw), 22px) scale(var(--fit));
   }
-  .slab {
-    fill: var(--calm);
-  }
-  .board .term {
-    font-size: 15px;
-    fill: var(--eye);
+  .wires {
+    transform: translate(calc(var(--shift) * 1cqw), 22px) scale(1, var(--fit));
   }
   .name {
-    font-size: 20px;
-    font-weight: 700;
+    transform: translate(calc(var(--shift) * 1cqw - 70px), -46px);
+    font-size: 17px;
   }
-  .ballot rect {
-    fill: var(--card);
-    stroke: var(--edge);
+  .board :global(.sheet) {
+    height: calc(24px + 298px * var(--fit)) !important;
   }
-  .ballot text {
-    font-size: 18px;
-    font-weight: 700;
+}
+@container (max-width: 559px) {
+  .board {
+    --fit: min(0.7, 3 / var(--servers));
   }
+  /* Leaves room for the action buttons, growing with the number of machines. */
+  .yours {
+    --fit: max(0.5, 1.92 / var(--servers));
+  }
+  .board .term,
+  .ballot text,
   .board :global(.lost:not(.entry) > text) {
-    font-size: 19px;
+    font-size: calc(12.2px / var(--fit));
   }
-  .old :global(.hat) {
-    fill: none;
-    stroke: var(--edge);
-    stroke-dasharray: 4 5;
+  .board .term {
+    translate: 0 4px;
   }
-  .old :global(.band) {
-    display: none;
+}
+@container (max-width: 339px) {
+  .board {
+    --fit: min(0.56, 2.45 / var(--servers));
   }
-  /* Too narrow for names beside the machines: they stand above, and each machine in its middle. */
-  @container (max-width: 879px) {
-    .board {
-      --fit: min(1, 4 / var(--servers));
-    }
-    .size {
-      transform: translate(calc(var(--shift) * 1cqw), 22px) scale(var(--fit));
-    }
-    .wires {
-      transform: translate(calc(var(--shift) * 1cqw), 22px) scale(1, var(--fit));
-    }
-    .name {
-      transform: translate(calc(var(--shift) * 1cqw - 70px), -46px);
-      font-size: 17px;
-    }
-    .board :global(.sheet) {
-      height: calc(24px + 298px * var(--fit)) !important;
-    }
-  }
-  @container (max-width: 559px) {
-    .board {
-      --fit: min(0.7, 3 / var(--servers));
-    }
-    /* Leaves room for the action buttons, growing with the number of machines. */
-    .yours {
-      --fit: max(0.5, 1.92 / var(--servers));
-    }
-    .board .term,
-    .ballot text,
-    .board :global(.lost:not(.entry) > text) {
-      font-size: calc(12.2px / var(--fit));
-    }
-    .board .term {
-      translate: 0 4px;
-    }
-  }
-  @container (max-width: 339px) {
-    .board {
-      --fit: min(0.56, 2.45 / var(--servers));
-    }
-  }
+}
 </style>

@@ -38,7 +38,14 @@ const getGaze = (at: number): [number, number] => {
 };
 </script>
 
-<div class="cluster" class:many={members.length > 5} style:--digits={isLong ? '20px' : '24px'} style:--members={members.length} style:--fit={Math.min(1, 3.2 / members.length)} style:--wide={Math.min(1, 8 / members.length)}>
+<div
+  class="cluster"
+  class:many={members.length > 5}
+  style:--digits={isLong ? '20px' : '24px'}
+  style:--members={members.length}
+  style:--fit={Math.min(1, 3.2 / members.length)}
+  style:--wide={Math.min(1, 8 / members.length)}
+>
   <Stage height={284}>
     {#snippet picture()}
       {#each members as { leads, learner, answered, term, index, unstarted }, at (at)}
@@ -46,10 +53,21 @@ const getGaze = (at: number): [number, number] => {
         <svg x={getX(at)} overflow="visible">
           <g class="size">
             <g transform="translate(0 {MIDDLE})">
-              <Machine width={WIDTH} isLeader={leads === true} isSilent={!answered} gaze={getGaze(at)}>
+              <Machine
+                width={WIDTH}
+                isLeader={leads === true}
+                isSilent={!answered}
+                gaze={getGaze(at)}
+              >
                 {#if answered}
-                  <text class="term" y="-12" text-anchor="middle"><tspan class="spare">{'term '}</tspan>{term ?? '?'}</text>
-                  <text class="index" y="20" text-anchor="middle">{#if index !== null}<tspan class="spare">{isLong ? '…' : ''}</tspan>{formatIndex(index)}{:else}?{/if}</text>
+                  <text class="term" y="-12" text-anchor="middle">
+                    <tspan class="spare">{'term '}</tspan>{term ?? '?'}
+                  </text>
+                  <text class="index" y="20" text-anchor="middle">
+                    {#if index !== null}<tspan class="spare">
+                        {isLong ? '…' : ''}
+                      </tspan>{formatIndex(index)}{:else}?{/if}
+                  </text>
                   <text class="term spare" y="39" text-anchor="middle">index</text>
                 {/if}
               </Machine>
@@ -59,11 +77,29 @@ const getGaze = (at: number): [number, number] => {
             {#each Object.entries(NAME_BUDGET_CHARS) as [where, room] (where)}
               {@const name = truncateName(names[at]!, Math.floor(room / members.length))}
               <g class={where} style:--letters={name.length}>
-                <rect class="plate" class:about class:bad={about?.tone === 'bad'} y="-18" height="26" rx="4" />
+                <rect
+                  class="plate"
+                  class:about
+                  class:bad={about?.tone === 'bad'}
+                  y="-18"
+                  height="26"
+                  rx="4"
+                />
                 <text class="name" text-anchor="middle">{name}</text>
               </g>
             {/each}
-            <text class="small" y="25" text-anchor="middle">{about?.memberLabel ?? (unstarted ? 'never started' : !answered ? 'no answer' : learner ? 'learner' : leads ? 'says it leads' : '')}</text>
+            <text class="small" y="25" text-anchor="middle">
+              {about?.memberLabel ??
+                (unstarted
+                  ? 'never started'
+                  : !answered
+                    ? 'no answer'
+                    : learner
+                      ? 'learner'
+                      : leads
+                        ? 'says it leads'
+                        : '')}
+            </text>
           </g>
         </svg>
       {/each}
@@ -74,7 +110,14 @@ const getGaze = (at: number): [number, number] => {
         <ol>
           {#each findings as { id, tone, verdict }, i (id)}
             <li class={tone}>
-              <button type="button" class:on={i === shownCount - 1} disabled={!controller} onclick={() => controller?.goToFrame(i + 1)}>{verdict}</button>
+              <button
+                type="button"
+                class:on={i === shownCount - 1}
+                disabled={!controller}
+                onclick={() => controller?.goToFrame(i + 1)}
+              >
+                {verdict}
+              </button>
             </li>
           {/each}
         </ol>
@@ -85,108 +128,108 @@ const getGaze = (at: number): [number, number] => {
 </div>
 
 <style>
-  .size {
-    transform: translateY(calc((1 - var(--wide)) * 132px)) scale(var(--wide));
+.size {
+  transform: translateY(calc((1 - var(--wide)) * 132px)) scale(var(--wide));
+}
+.below {
+  transform: translateY(252px);
+}
+.cluster .term {
+  font-size: 15px;
+}
+.cluster .index {
+  font-size: var(--digits);
+  font-weight: 700;
+}
+.name {
+  font-weight: 700;
+}
+.plate {
+  --plate: min(9px * var(--letters) + 16px, 100cqw / var(--members) - 3px);
+  width: var(--plate);
+  x: calc(var(--plate) / -2);
+  fill: none;
+}
+.phone {
+  display: none;
+}
+.plate.about {
+  fill: var(--active);
+}
+.plate.about + .name {
+  fill: var(--on-active);
+}
+.plate.about.bad {
+  fill: none;
+  stroke: var(--danger);
+  stroke-width: 2;
+}
+.plate.about.bad + .name {
+  fill: var(--danger-ink);
+}
+.help {
+  max-width: 76ch;
+  font-size: 17px;
+}
+/* The answer to a reader's text has all findings and what to do. */
+:global(:is(.figure:has(.answer), .case)) :is(.help, ol) {
+  display: none;
+}
+ol {
+  display: grid;
+  gap: 4px;
+  margin: 10px 0;
+  padding: 0;
+  list-style: none;
+}
+li {
+  display: flex;
+  border-left: 5px solid var(--fresh);
+}
+li.watch {
+  border-color: var(--active-line);
+}
+li.bad {
+  border-color: var(--danger);
+}
+li button {
+  flex: 1;
+  padding: 6px 12px;
+  border: 0;
+  border-radius: 0 4px 4px 0;
+  text-align: left;
+  font-weight: 400;
+}
+li .on {
+  font-weight: 700;
+}
+.legend {
+  color: var(--soft);
+}
+@container (max-width: 559px) {
+  .cluster {
+    --own: calc(var(--fit) * var(--narrow, 1));
   }
-  .below {
-    transform: translateY(252px);
-  }
-  .cluster .term {
-    font-size: 15px;
-  }
-  .cluster .index {
-    font-size: var(--digits);
-    font-weight: 700;
-  }
-  .name {
-    font-weight: 700;
-  }
-  .plate {
-    --plate: min(9px * var(--letters) + 16px, 100cqw / var(--members) - 3px);
-    width: var(--plate);
-    x: calc(var(--plate) / -2);
-    fill: none;
+  .wide,
+  .many .spare {
+    display: none;
   }
   .phone {
-    display: none;
+    display: inline;
   }
-  .plate.about {
-    fill: var(--active);
+  .cluster .term {
+    font-size: max(15px, 12.5px / var(--own));
   }
-  .plate.about + .name {
-    fill: var(--on-active);
+  .cluster .index {
+    font-size: max(var(--digits), 12.2px / var(--own));
   }
-  .plate.about.bad {
-    fill: none;
-    stroke: var(--danger);
-    stroke-width: 2;
+  .size {
+    transform: translateY(calc((1 - var(--own)) * 132px)) scale(var(--own));
   }
-  .plate.about.bad + .name {
-    fill: var(--danger-ink);
+}
+@container (max-width: 339px) {
+  .cluster {
+    --narrow: 0.8;
   }
-  .help {
-    max-width: 76ch;
-    font-size: 17px;
-  }
-  /* The answer to a reader's text has all findings and what to do. */
-  :global(:is(.figure:has(.answer), .case)) :is(.help, ol) {
-    display: none;
-  }
-  ol {
-    display: grid;
-    gap: 4px;
-    margin: 10px 0;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    display: flex;
-    border-left: 5px solid var(--fresh);
-  }
-  li.watch {
-    border-color: var(--active-line);
-  }
-  li.bad {
-    border-color: var(--danger);
-  }
-  li button {
-    flex: 1;
-    padding: 6px 12px;
-    border: 0;
-    border-radius: 0 4px 4px 0;
-    text-align: left;
-    font-weight: 400;
-  }
-  li .on {
-    font-weight: 700;
-  }
-  .legend {
-    color: var(--soft);
-  }
-  @container (max-width: 559px) {
-    .cluster {
-      --own: calc(var(--fit) * var(--narrow, 1));
-    }
-    .wide,
-    .many .spare {
-      display: none;
-    }
-    .phone {
-      display: inline;
-    }
-    .cluster .term {
-      font-size: max(15px, 12.5px / var(--own));
-    }
-    .cluster .index {
-      font-size: max(var(--digits), 12.2px / var(--own));
-    }
-    .size {
-      transform: translateY(calc((1 - var(--own)) * 132px)) scale(var(--own));
-    }
-  }
-  @container (max-width: 339px) {
-    .cluster {
-      --narrow: 0.8;
-    }
-  }
+}
 </style>

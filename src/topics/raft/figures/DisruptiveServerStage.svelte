@@ -51,7 +51,10 @@ const PRESS_AREAS = [
       {@const isOut = disconnected.includes(node.id)}
       <svg x={getX(node.id)} overflow="visible">
         <line class="cable" y1={BOTTOM} y2={isOut ? BOTTOM + 10 : WIRE_Y} />
-        {#if isOut}<path class="plug" d="M-9 {BOTTOM + 10}h18v9h-18zM-5 {BOTTOM + 19}v6M5 {BOTTOM + 19}v6" />{/if}
+        {#if isOut}<path
+            class="plug"
+            d="M-9 {BOTTOM + 10}h18v9h-18zM-5 {BOTTOM + 19}v6M5 {BOTTOM + 19}v6"
+          />{/if}
         <g data-shared-id="machine {node.id}" transform="translate(0 {MACHINE.middle})">
           <g class="size">
             <Machine width={MACHINE.width} isLeader={isLeader(node)} gaze={getGaze(node.id)}>
@@ -64,16 +67,42 @@ const PRESS_AREAS = [
       </svg>
     {/each}
     {#if lastDelivery && packetServer}
-      <SharedElement name="message {frame.index}" from="machine {lastDelivery.message.from}" x={getX(packetServer)} y={WIRE_Y - 4} horizontalFirst>
-        <Packet text={getMessageTag(lastDelivery.message)} width={56} height={30} direction={lastDelivery.message.to > lastDelivery.message.from ? 'right' : 'left'} state={lastDelivery.lost ? 'lost' : 'moving'} />
+      <SharedElement
+        name="message {frame.index}"
+        from="machine {lastDelivery.message.from}"
+        x={getX(packetServer)}
+        y={WIRE_Y - 4}
+        horizontalFirst
+      >
+        <Packet
+          text={getMessageTag(lastDelivery.message)}
+          width={56}
+          height={30}
+          direction={lastDelivery.message.to > lastDelivery.message.from ? 'right' : 'left'}
+          state={lastDelivery.lost ? 'lost' : 'moving'}
+        />
       </SharedElement>
     {/if}
   {/snippet}
   {#snippet panel()}
     {#if controller}
       <div class="variants" role="group" aria-label="Before an election">
-        <button type="button" class="toggle" aria-pressed={!config.preVote} onclick={() => setPreVote(false)}>Stand at once</button>
-        <button type="button" class="toggle" aria-pressed={config.preVote} onclick={() => setPreVote(true)}>Ask first (PreVote)</button>
+        <button
+          type="button"
+          class="toggle"
+          aria-pressed={!config.preVote}
+          onclick={() => setPreVote(false)}
+        >
+          Stand at once
+        </button>
+        <button
+          type="button"
+          class="toggle"
+          aria-pressed={config.preVote}
+          onclick={() => setPreVote(true)}
+        >
+          Ask first (PreVote)
+        </button>
       </div>
     {/if}
     <p>Press a cable to pull it or to plug it in, and a machine to let its timer run out.</p>
@@ -85,44 +114,50 @@ const PRESS_AREAS = [
     {#each nodes as { id } (id)}
       {#each PRESS_AREAS as { type, top, height } (type)}
         {@const move = { type, server: id }}
-        <button type="button" data-name="{move.type}-{id}" aria-label={scenario.engine.describe(now, move)} style="left: calc({getX(id)} - 50px); top: {top}px; width: 100px; height: {height}px" onclick={() => controller?.act(move)}></button>
+        <button
+          type="button"
+          data-name="{move.type}-{id}"
+          aria-label={scenario.engine.describe(now, move)}
+          style="left: calc({getX(id)} - 50px); top: {top}px; width: 100px; height: {height}px"
+          onclick={() => controller?.act(move)}
+        ></button>
       {/each}
     {/each}
   </div>
 {/snippet}
 
 <style>
-  .cable {
-    stroke: var(--edge);
-    stroke-width: 2.5;
+.cable {
+  stroke: var(--edge);
+  stroke-width: 2.5;
+}
+.plug {
+  fill: var(--danger);
+  stroke: var(--danger);
+  stroke-width: 2.5;
+}
+.term {
+  font-size: 15px;
+}
+.number {
+  font-size: 30px;
+  font-weight: 750;
+}
+.variants {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+  margin-bottom: 8px;
+}
+@container (max-width: 559px) {
+  .strong {
+    translate: -104px 188px;
   }
-  .plug {
-    fill: var(--danger);
-    stroke: var(--danger);
-    stroke-width: 2.5;
+}
+@container (max-width: 339px) {
+  .size {
+    scale: 0.84;
+    transform-origin: 0 98px;
   }
-  .term {
-    font-size: 15px;
-  }
-  .number {
-    font-size: 30px;
-    font-weight: 750;
-  }
-  .variants {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-    margin-bottom: 8px;
-  }
-  @container (max-width: 559px) {
-    .strong {
-      translate: -104px 188px;
-    }
-  }
-  @container (max-width: 339px) {
-    .size {
-      scale: 0.84;
-      transform-origin: 0 98px;
-    }
-  }
+}
 </style>

@@ -34,90 +34,104 @@ const { entry, state = 'held', low = false, isCommitted = false, name, from }: P
 const outline = $derived(OUTLINES[entry.tone](WIDTH / 2, low ? 9 : HEIGHT / 2));
 </script>
 
-<g class="entry {entry.tone} {state}" class:saved={isCommitted} class:low class:long={entry.text.length > 1} data-shared-id={name} data-from={from}>
+<g
+  class="entry {entry.tone} {state}"
+  class:saved={isCommitted}
+  class:low
+  class:long={entry.text.length > 1}
+  data-shared-id={name}
+  data-from={from}
+>
   {#if state === 'held'}<path class="side" d={outline} transform="translate(0 3)" />{/if}
   <path class="top" d={outline} />
   {#if state !== 'trail'}
     {#if entry.text}<text class="text" x="-13" y="8" text-anchor="middle">{entry.text}</text>{/if}
-    <text class="term" x={entry.text ? 22 + 4 * Math.min(2, entry.text.length - 1) : 0} y="7" text-anchor="middle">{entry.term}</text>
+    <text
+      class="term"
+      x={entry.text ? 22 + 4 * Math.min(2, entry.text.length - 1) : 0}
+      y="7"
+      text-anchor="middle"
+    >
+      {entry.term}
+    </text>
   {/if}
 </g>
 
 <style>
-  path {
-    stroke-width: 1.4;
-    stroke-linejoin: round;
-  }
-  .entry text {
-    fill: var(--on-value);
-    font-size: 18px;
-    font-weight: 650;
-  }
-  .entry .text {
-    font-size: 24px;
-    font-weight: 750;
-  }
+path {
+  stroke-width: 1.4;
+  stroke-linejoin: round;
+}
+.entry text {
+  fill: var(--on-value);
+  font-size: 18px;
+  font-weight: 650;
+}
+.entry .text {
+  font-size: 24px;
+  font-weight: 750;
+}
+.entry.low text,
+.entry.long .text {
+  font-size: 17px;
+}
+.low text {
+  translate: 0 -2px;
+}
+.blue {
+  --face: var(--blue);
+  --thick: var(--blue-side);
+}
+.green {
+  --face: var(--green);
+  --thick: var(--green-side);
+}
+.red {
+  --face: var(--red);
+  --thick: var(--red-side);
+}
+.empty {
+  --face: var(--calm);
+  --thick: var(--calm-line);
+}
+.entry.empty text {
+  fill: var(--on-calm);
+}
+.side {
+  fill: var(--thick);
+  stroke: var(--thick);
+}
+.top {
+  fill: var(--face);
+  stroke: var(--thick);
+}
+.saved .top {
+  stroke: var(--eye);
+  stroke-width: 3.5;
+}
+.trail .top {
+  fill: none;
+  stroke: var(--edge);
+  stroke-dasharray: 3 4;
+}
+.lost .top {
+  fill: var(--board);
+  stroke: var(--danger);
+  stroke-width: 2;
+  stroke-dasharray: 6 4;
+}
+.entry.lost text {
+  fill: var(--danger-ink);
+}
+/* The picture is scaled down here, but its text must keep its size. */
+@container (max-width: 559px) {
+  .entry .term,
   .entry.low text,
   .entry.long .text {
-    font-size: 17px;
+    font-size: calc(12.2px / var(--fit, 1));
   }
-  .low text {
-    translate: 0 -2px;
+  .entry:not(.low, .long) .text {
+    font-size: 25px;
   }
-  .blue {
-    --face: var(--blue);
-    --thick: var(--blue-side);
-  }
-  .green {
-    --face: var(--green);
-    --thick: var(--green-side);
-  }
-  .red {
-    --face: var(--red);
-    --thick: var(--red-side);
-  }
-  .empty {
-    --face: var(--calm);
-    --thick: var(--calm-line);
-  }
-  .entry.empty text {
-    fill: var(--on-calm);
-  }
-  .side {
-    fill: var(--thick);
-    stroke: var(--thick);
-  }
-  .top {
-    fill: var(--face);
-    stroke: var(--thick);
-  }
-  .saved .top {
-    stroke: var(--eye);
-    stroke-width: 3.5;
-  }
-  .trail .top {
-    fill: none;
-    stroke: var(--edge);
-    stroke-dasharray: 3 4;
-  }
-  .lost .top {
-    fill: var(--board);
-    stroke: var(--danger);
-    stroke-width: 2;
-    stroke-dasharray: 6 4;
-  }
-  .entry.lost text {
-    fill: var(--danger-ink);
-  }
-  /* The picture is scaled down here, but its text must keep its size. */
-  @container (max-width: 559px) {
-    .entry .term,
-    .entry.low text,
-    .entry.long .text {
-      font-size: calc(12.2px / var(--fit, 1));
-    }
-    .entry:not(.low, .long) .text {
-      font-size: 25px;
-    }
-  }
+}
 </style>

@@ -18,30 +18,32 @@ onMount(() =>
 
 <span class="result" class:finished={verdict}>
   {#if verdict ?? job.error}{verdict ?? job.error?.message}
-  {:else}Checking three machines with every rule on … <span aria-hidden="true">{formatInteger(job.progress?.distinct ?? 0)} positions so far.</span>{/if}
+  {:else}Checking three machines with every rule on … <span aria-hidden="true">
+      {formatInteger(job.progress?.distinct ?? 0)} positions so far.
+    </span>{/if}
 </span>
 
 <style>
-  /* The height is that of the verdict, so that its arrival moves no text. */
+/* The height is that of the verdict, so that its arrival moves no text. */
+.result {
+  display: block;
+  box-sizing: content-box;
+  min-height: 2lh;
+  margin-top: 10px;
+  padding: 10px 16px;
+  border-left: 4px solid var(--edge);
+  border-radius: 4px;
+  background: var(--board);
+  font: 550 17px / 24px var(--sans);
+  font-variant-numeric: tabular-nums;
+  scroll-margin-bottom: 16px;
+}
+.finished {
+  border-color: var(--fresh);
+}
+@media (max-width: 599px) {
   .result {
-    display: block;
-    box-sizing: content-box;
-    min-height: 2lh;
-    margin-top: 10px;
-    padding: 10px 16px;
-    border-left: 4px solid var(--edge);
-    border-radius: 4px;
-    background: var(--board);
-    font: 550 17px / 24px var(--sans);
-    font-variant-numeric: tabular-nums;
-    scroll-margin-bottom: 16px;
+    min-height: 4lh;
   }
-  .finished {
-    border-color: var(--fresh);
-  }
-  @media (max-width: 599px) {
-    .result {
-      min-height: 4lh;
-    }
-  }
+}
 </style>

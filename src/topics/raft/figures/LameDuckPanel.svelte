@@ -26,20 +26,30 @@ async function set(sends: ReadConfig['sends']) {
   <div class="variants" role="group" aria-label="When A cannot write">
     <span>When A cannot write:</span>
     {#each OPTIONS as { sends, name } (sends)}
-      <button type="button" class="toggle" aria-pressed={config.sends === sends} onclick={() => set(sends)}>{name}</button>
+      <button
+        type="button"
+        class="toggle"
+        aria-pressed={config.sends === sends}
+        onclick={() => set(sends)}
+      >
+        {name}
+      </button>
     {/each}
   </div>
 {/if}
 <p>
-  etcd also has a <a href="https://etcd.io/docs/latest/op-guide/maintenance/">quota</a>. When its database reaches that, <code>etcdctl alarm list</code> says NOSPACE, and the cluster takes only reads and deletes until you have compacted it, run <code>etcdctl defrag</code> and typed <code>etcdctl alarm disarm</code>.
+  etcd also has a <a href="https://etcd.io/docs/latest/op-guide/maintenance/">quota</a>. When its
+  database reaches that, <code>etcdctl alarm list</code> says NOSPACE, and the cluster takes only
+  reads and deletes until you have compacted it, run <code>etcdctl defrag</code> and typed
+  <code>etcdctl alarm disarm</code>.
 </p>
 
 <style>
-  .variants {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
-    margin-bottom: 8px;
-  }
+.variants {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  margin-bottom: 8px;
+}
 </style>

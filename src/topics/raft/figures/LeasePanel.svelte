@@ -42,47 +42,66 @@ async function set(change: Partial<ReadConfig>) {
 
 <div class="numbers">
   {#each SLIDERS as { key, name, unit, ...range } (key)}
-    <Slider label={name} {...range} value={config[key]} format={(value) => `${value} ${unit}`} isStacked isLive isDisabled={!controller} onchange={(value) => value !== config[key] && set({ [key]: value })} />
+    <Slider
+      label={name}
+      {...range}
+      value={config[key]}
+      format={(value) => `${value} ${unit}`}
+      isStacked
+      isLive
+      isDisabled={!controller}
+      onchange={(value) => value !== config[key] && set({ [key]: value })}
+    />
   {/each}
 </div>
 <p class="formula">
-  lease ≤ timeout · (1 − e) / (1 + e) = {config.timeout} · {(100 - config.error) / 100} / {(100 + config.error) / 100} = <b>{round(maxSafeLease)} s</b>
+  lease ≤ timeout · (1 − e) / (1 + e) = {config.timeout} · {(100 - config.error) / 100} / {(100 +
+    config.error) /
+    100} = <b>{round(maxSafeLease)} s</b>
 </p>
 <p>
   {#if staleRead}
-    <b class="bad">Not safe.</b> Of all the ways this can go, the shortest to an old value takes {round(ticksToSeconds(config, TICKS_PER_TIMEOUT))} seconds and {staleRead.moves} moves. It is the same with LeaseGuard, where the log is the lease.
-    {#if maxSafeLease >= 1 && controller}<button type="button" onclick={() => set({ lease: Math.floor(maxSafeLease) })}>Make the lease {Math.floor(maxSafeLease)} s</button>{/if}
+    <b class="bad">Not safe.</b> Of all the ways this can go, the shortest to an old value takes {round(
+      ticksToSeconds(config, TICKS_PER_TIMEOUT),
+    )} seconds and {staleRead.moves} moves. It is the same with LeaseGuard, where the log is the lease.
+    {#if maxSafeLease >= 1 && controller}<button
+        type="button"
+        onclick={() => set({ lease: Math.floor(maxSafeLease) })}
+      >
+        Make the lease {Math.floor(maxSafeLease)} s
+      </button>{/if}
   {:else}
-    <b class="good">Safe.</b> Every way this can go has been tried, and nobody reads an old value. With LeaseGuard a new leader need not wait at all; only what it writes does.
+    <b class="good">Safe.</b> Every way this can go has been tried, and nobody reads an old value. With
+    LeaseGuard a new leader need not wait at all; only what it writes does.
   {/if}
 </p>
 
 <style>
+.numbers {
+  display: grid;
+  grid-template-columns: repeat(3, minmax(0, 1fr));
+  gap: 6px 28px;
+}
+.formula {
+  font-family: var(--mono);
+  font-size: 14px;
+}
+.bad {
+  color: var(--danger-ink);
+}
+.good {
+  color: var(--fresh-ink);
+}
+button {
+  margin-left: 8px;
+}
+@container (max-width: 559px) {
   .numbers {
-    display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-    gap: 6px 28px;
-  }
-  .formula {
-    font-family: var(--mono);
+    gap: 4px 12px;
     font-size: 14px;
   }
-  .bad {
-    color: var(--danger-ink);
+  .formula {
+    font-size: 13px;
   }
-  .good {
-    color: var(--fresh-ink);
-  }
-  button {
-    margin-left: 8px;
-  }
-  @container (max-width: 559px) {
-    .numbers {
-      gap: 4px 12px;
-      font-size: 14px;
-    }
-    .formula {
-      font-size: 13px;
-    }
-  }
+}
 </style>

@@ -31,7 +31,9 @@ const { state: now, controller, offers }: Props = $props();
         >
           <span class="face">
             <span class="whole">{label}</span>
-            {#if action.type === 'change-members'}<span class="sign">{label.startsWith('drop') ? '−' : '+'}{label.at(-1)}</span>{/if}
+            {#if action.type === 'change-members'}<span class="sign">
+                {label.startsWith('drop') ? '−' : '+'}{label.at(-1)}
+              </span>{/if}
           </span>
         </button>
       {/each}
@@ -40,83 +42,83 @@ const { state: now, controller, offers }: Props = $props();
 </div>
 
 <style>
+.own {
+  position: absolute;
+  top: 72px;
+  left: calc(var(--left) * 1% + 100% * var(--server) / var(--servers) + 59px);
+  display: flex;
+  width: calc(100% / var(--servers) - 116px);
+  flex-wrap: wrap;
+  align-content: start;
+  gap: 6px;
+}
+button {
+  display: grid;
+  min-width: 72px;
+  min-height: 34px;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: 650 14px/1 var(--sans);
+  cursor: pointer;
+}
+.face {
+  display: grid;
+  place-content: center;
+  padding: 0 4px;
+  border: 1.5px dashed var(--edge);
+  border-radius: 5px;
+  white-space: nowrap;
+}
+.free .face {
+  border: 0;
+  background: var(--accent-wash);
+  color: var(--accent);
+  box-shadow: 0 3px 0 var(--accent);
+}
+.free:hover .face {
+  background: var(--accent);
+  color: var(--on-accent);
+}
+.sign {
+  display: none;
+}
+/* Buttons below the machines, two per row, with no gaps between touch targets. */
+@container (max-width: 879px) {
+  .offers {
+    display: grid;
+    grid-template-columns: repeat(var(--servers), minmax(0, 1fr));
+    min-height: 88px;
+  }
   .own {
-    position: absolute;
-    top: 72px;
-    left: calc(var(--left) * 1% + 100% * var(--server) / var(--servers) + 59px);
-    display: flex;
-    width: calc(100% / var(--servers) - 116px);
-    flex-wrap: wrap;
-    align-content: start;
-    gap: 6px;
+    position: static;
+    width: auto;
+    gap: 0;
   }
   button {
-    display: grid;
-    min-width: 72px;
-    min-height: 34px;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: inherit;
-    font: 650 14px/1 var(--sans);
-    cursor: pointer;
+    flex: 1 1 auto;
+    min-width: 44px;
+    height: 44px;
+    padding: 1px 2px 5px;
+    font-size: 13px;
   }
   .face {
-    display: grid;
-    place-content: center;
-    padding: 0 4px;
-    border: 1.5px dashed var(--edge);
-    border-radius: 5px;
-    white-space: nowrap;
+    padding: 0 1px;
   }
-  .free .face {
-    border: 0;
-    background: var(--accent-wash);
-    color: var(--accent);
-    box-shadow: 0 3px 0 var(--accent);
-  }
-  .free:hover .face {
-    background: var(--accent);
-    color: var(--on-accent);
-  }
-  .sign {
+  .member .whole {
     display: none;
   }
-  /* Buttons below the machines, two per row, with no gaps between touch targets. */
-  @container (max-width: 879px) {
-    .offers {
-      display: grid;
-      grid-template-columns: repeat(var(--servers), minmax(0, 1fr));
-      min-height: 88px;
-    }
-    .own {
-      position: static;
-      width: auto;
-      gap: 0;
-    }
-    button {
-      flex: 1 1 auto;
-      min-width: 44px;
-      height: 44px;
-      padding: 1px 2px 5px;
-      font-size: 13px;
-    }
-    .face {
-      padding: 0 1px;
-    }
-    .member .whole {
-      display: none;
-    }
-    .member .sign {
-      display: inline;
-    }
+  .member .sign {
+    display: inline;
   }
-  @container (max-width: 559px) {
-    .offers {
-      min-height: calc(44px * var(--rows, var(--servers) - 1));
-    }
-    button {
-      font-size: 12px;
-    }
+}
+@container (max-width: 559px) {
+  .offers {
+    min-height: calc(44px * var(--rows, var(--servers) - 1));
   }
+  button {
+    font-size: 12px;
+  }
+}
 </style>

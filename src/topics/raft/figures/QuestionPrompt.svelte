@@ -25,40 +25,47 @@ async function answer(id: string) {
 <div class="asked">
   <strong>{question.text}</strong>
   {#each question.answers as { buttonLabel, scenario } (scenario)}
-    <button type="button" class="button" data-name="answer-{scenario}" onclick={() => answer(scenario)}>{buttonLabel}</button>
+    <button
+      type="button"
+      class="button"
+      data-name="answer-{scenario}"
+      onclick={() => answer(scenario)}
+    >
+      {buttonLabel}
+    </button>
   {/each}
 </div>
 
 <style>
+.asked {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px 14px;
+  align-items: center;
+  min-height: 42px;
+  font-size: 18px;
+}
+button {
+  min-height: 40px;
+  box-shadow: 0 3px 0 var(--edge);
+  font-size: 16px;
+  line-height: 1.2;
+  white-space: normal;
+}
+@container (max-width: 559px) {
   .asked {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px 14px;
-    align-items: center;
-    min-height: 42px;
-    font-size: 18px;
+    min-height: 74px;
+    gap: 4px 8px;
+    font-size: 16px;
+  }
+  strong {
+    flex-basis: 100%;
   }
   button {
-    min-height: 40px;
-    box-shadow: 0 3px 0 var(--edge);
-    font-size: 16px;
-    line-height: 1.2;
-    white-space: normal;
+    flex: 1;
+    min-height: 44px;
+    padding: 0 6px;
+    font-size: 14px;
   }
-  @container (max-width: 559px) {
-    .asked {
-      min-height: 74px;
-      gap: 4px 8px;
-      font-size: 16px;
-    }
-    strong {
-      flex-basis: 100%;
-    }
-    button {
-      flex: 1;
-      min-height: 44px;
-      padding: 0 6px;
-      font-size: 14px;
-    }
-  }
+}
 </style>

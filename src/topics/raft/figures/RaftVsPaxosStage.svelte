@@ -19,29 +19,69 @@ const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) =
       {#each sides as { id, title, column, status, rows } (id)}
         <g class="side {id}">
           <text class="title" y="16">{title}</text>
-          <text class="status detail" data-shared-id="status {id}" data-motion-phase="2" y="16" text-anchor="end">{status}</text>
+          <text
+            class="status detail"
+            data-shared-id="status {id}"
+            data-motion-phase="2"
+            y="16"
+            text-anchor="end"
+          >
+            {status}
+          </text>
           <g class="numbers">
             <text class="small">{column}</text>
-            {#each terms as term (term)}<text class="column strong mono" style:--term={term} text-anchor="middle">{term}</text>{/each}
+            {#each terms as term (term)}<text
+                class="column strong mono"
+                style:--term={term}
+                text-anchor="middle"
+              >
+                {term}
+              </text>{/each}
           </g>
           {#each rows as { server, name, crashed, currentTerm } (server)}
             <g class="row" style:--at={server}>
               <text class="name" y="6">{name}</text>
-              <g class="head"><Machine isHeadOnly width={34} isSilent={crashed} gaze={[0.8, 0]} /></g>
+              <g class="head">
+                <Machine isHeadOnly width={34} isSilent={crashed} gaze={[0.8, 0]} />
+              </g>
               {#each terms as term (term)}
-                <rect class="cell" class:shut={term < currentTerm} data-shared-id="{id} cell {server} {term}" data-motion-phase="2" style:--term={term} rx="3" />
+                <rect
+                  class="cell"
+                  class:shut={term < currentTerm}
+                  data-shared-id="{id} cell {server} {term}"
+                  data-motion-phase="2"
+                  style:--term={term}
+                  rx="3"
+                />
               {/each}
-              {#if currentTerm > 0}<rect class="wall" data-shared-id="{id} wall {server}" data-motion-phase="2" style:--term={currentTerm} width="7" />{/if}
+              {#if currentTerm > 0}<rect
+                  class="wall"
+                  data-shared-id="{id} wall {server}"
+                  data-motion-phase="2"
+                  style:--term={currentTerm}
+                  width="7"
+                />{/if}
             </g>
           {/each}
           {#each rows as { server, leaderTerm, entries } (server)}
             <g class="row" style:--at={server}>
               {#each entries as { name, from, entry, state, isCommitted } (name)}
-                <g class="column" style:--term={entry.term}><g class="piece"><Entry {entry} {name} {from} {state} {isCommitted} /></g></g>
+                <g class="column" style:--term={entry.term}>
+                  <g class="piece"><Entry {entry} {name} {from} {state} {isCommitted} /></g>
+                </g>
               {/each}
               {#if leaderTerm}
                 <g class="column" style:--term={leaderTerm}>
-                  <g class="piece"><g data-shared-id="{id} hat" transform="translate(0 {entries.some(({ entry }) => entry.term === leaderTerm) ? -15 : 2})"><Hat width={48} /></g></g>
+                  <g class="piece">
+                    <g
+                      data-shared-id="{id} hat"
+                      transform="translate(0 {entries.some(({ entry }) => entry.term === leaderTerm)
+                        ? -15
+                        : 2})"
+                    >
+                      <Hat width={48} />
+                    </g>
+                  </g>
                 </g>
               {/if}
             </g>
@@ -51,98 +91,101 @@ const terms = $derived(Array.from({ length: frame.state.config.terms }, (_, i) =
     {/snippet}
     {#snippet panel()}
       <p>
-        Machines, messages and the crash are the same on both boards. A vote for a candidate in Raft is a promise in Paxos, and a copy that is taken is a vote. The one difference is the number on it: Raft keeps the term in which an entry was written, and Paxos votes anew, in the ballot of now. Left of its dark bar a machine answers nothing. A ring says that b is saved.
+        Machines, messages and the crash are the same on both boards. A vote for a candidate in Raft
+        is a promise in Paxos, and a copy that is taken is a vote. The one difference is the number
+        on it: Raft keeps the term in which an entry was written, and Paxos votes anew, in the
+        ballot of now. Left of its dark bar a machine answers nothing. A ring says that b is saved.
       </p>
     {/snippet}
   </Stage>
 </div>
 
 <style>
+.both {
+  /* Width of each board, then its shares for the machines and for each term’s column. */
+  --wide: 48cqw;
+  --heads: calc(var(--wide) * 0.16);
+  --pitch: calc((var(--wide) - var(--heads)) / var(--terms));
+  --row: 64px;
+  --top: 46px;
+  --fit: 1;
+}
+.paxos {
+  transform: translateX(52cqw);
+}
+.title {
+  font-size: 18px;
+  font-weight: 700;
+}
+.status {
+  font-weight: 650;
+  transform: translateX(var(--wide));
+}
+.numbers {
+  transform: translateY(calc(var(--top) - 7px));
+}
+.row {
+  transform: translateY(calc(var(--top) + var(--row) * (var(--at) + 0.5)));
+}
+.column {
+  transform: translateX(calc(var(--heads) + var(--pitch) * (var(--term) - 0.52)));
+}
+.name {
+  font-size: 16px;
+  font-weight: 700;
+}
+.head {
+  transform: translateX(38px) scale(var(--fit));
+}
+.piece {
+  transform: translateY(calc(7px * var(--fit))) scale(var(--fit));
+}
+.piece :global(.saved .top) {
+  stroke: var(--ink);
+}
+.cell,
+.wall {
+  x: calc(var(--heads) + var(--pitch) * (var(--term) - 1));
+  y: calc(var(--row) / -2 + 2px);
+  height: calc(var(--row) - 4px);
+}
+.wall {
+  transform: translateX(-6px);
+}
+/* In the dark a card and a well are too close to each other. */
+.cell {
+  width: calc(var(--pitch) * 0.96);
+  fill: light-dark(var(--card), var(--paper));
+}
+.cell.shut {
+  fill: light-dark(var(--well), var(--board));
+  stroke: light-dark(transparent, var(--rule));
+}
+@container (max-width: 879px) {
   .both {
-    /* Width of each board, then its shares for the machines and for each term’s column. */
-    --wide: 48cqw;
-    --heads: calc(var(--wide) * 0.16);
-    --pitch: calc((var(--wide) - var(--heads)) / var(--terms));
-    --row: 64px;
-    --top: 46px;
-    --fit: 1;
+    --wide: 100cqw;
+    --row: 39px;
+    --top: 42px;
+    --fit: 0.72;
   }
   .paxos {
-    transform: translateX(52cqw);
+    transform: translateY(175px);
   }
-  .title {
-    font-size: 18px;
-    font-weight: 700;
-  }
+  .title,
   .status {
-    font-weight: 650;
-    transform: translateX(var(--wide));
-  }
-  .numbers {
-    transform: translateY(calc(var(--top) - 7px));
-  }
-  .row {
-    transform: translateY(calc(var(--top) + var(--row) * (var(--at) + 0.5)));
-  }
-  .column {
-    transform: translateX(calc(var(--heads) + var(--pitch) * (var(--term) - 0.52)));
-  }
-  .name {
-    font-size: 16px;
-    font-weight: 700;
-  }
-  .head {
-    transform: translateX(38px) scale(var(--fit));
+    translate: 0 -3px;
   }
   .piece {
-    transform: translateY(calc(7px * var(--fit))) scale(var(--fit));
+    transform: translateY(2px) scale(var(--fit));
   }
-  .piece :global(.saved .top) {
-    stroke: var(--ink);
+  .both :global(.sheet) {
+    height: 334px !important;
   }
-  .cell,
-  .wall {
-    x: calc(var(--heads) + var(--pitch) * (var(--term) - 1));
-    y: calc(var(--row) / -2 + 2px);
-    height: calc(var(--row) - 4px);
+}
+@container (max-width: 339px) {
+  .both {
+    --heads: 52px;
+    --fit: 0.62;
   }
-  .wall {
-    transform: translateX(-6px);
-  }
-  /* In the dark a card and a well are too close to each other. */
-  .cell {
-    width: calc(var(--pitch) * 0.96);
-    fill: light-dark(var(--card), var(--paper));
-  }
-  .cell.shut {
-    fill: light-dark(var(--well), var(--board));
-    stroke: light-dark(transparent, var(--rule));
-  }
-  @container (max-width: 879px) {
-    .both {
-      --wide: 100cqw;
-      --row: 39px;
-      --top: 42px;
-      --fit: 0.72;
-    }
-    .paxos {
-      transform: translateY(175px);
-    }
-    .title,
-    .status {
-      translate: 0 -3px;
-    }
-    .piece {
-      transform: translateY(2px) scale(var(--fit));
-    }
-    .both :global(.sheet) {
-      height: 334px !important;
-    }
-  }
-  @container (max-width: 339px) {
-    .both {
-      --heads: 52px;
-      --fit: 0.62;
-    }
-  }
+}
 </style>

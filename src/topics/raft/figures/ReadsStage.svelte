@@ -67,7 +67,9 @@ const MOVES: readonly ReadAction[] = [
 
 {#snippet head(name: string, y: number, isLeader: boolean, isSilent = false)}
   <g class="lane-label">
-    <g transform="translate(0 {y + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly {isLeader} {isSilent} gaze={[0.9, 0]} /></g>
+    <g transform="translate(0 {y + BAR_HEIGHT / 2})">
+      <Machine width={42} isHeadOnly {isLeader} {isSilent} gaze={[0.9, 0]} />
+    </g>
     <text class="strong" x="32" y={y + BAR_HEIGHT / 2 + 6}>{name}</text>
   </g>
 {/snippet}
@@ -75,29 +77,62 @@ const MOVES: readonly ReadAction[] = [
 {#snippet bars(list: readonly Bar[], y: number)}
   {#each list as { name, tone, from, to, text, suffix } (name)}
     <Block {name} {tone} x={xScale(from)} width={xScale(to - from)} {y} height={BAR_HEIGHT} />
-    <svg x={xScale(from)} {y} overflow="visible"><text class="in {tone}" data-shared-id="{name} text" x="9" y="21">{text}<tspan class="more">{suffix}</tspan></text></svg>
+    <svg x={xScale(from)} {y} overflow="visible">
+      <text class="in {tone}" data-shared-id="{name} text" x="9" y="21">
+        {text}<tspan class="more">{suffix}</tspan>
+      </text>
+    </svg>
   {/each}
 {/snippet}
 
-<Stage height={isGame ? 292 : END + 14} hasLaneNames overlay={controller && isGame ? moves : undefined} panel={isGame ? undefined : numbers}>
+<Stage
+  height={isGame ? 292 : END + 14}
+  hasLaneNames
+  overlay={controller && isGame ? moves : undefined}
+  panel={isGame ? undefined : numbers}
+>
   {#snippet picture()}
     {@render head('A', LANES.a, answer !== 'asks' && !exited, exited)}
-    {#if isLameDuck}<g class="lane-label"><text class="full" x="-21" y={LANES.a + 56}>disk full</text></g>{/if}
+    {#if isLameDuck}<g class="lane-label">
+        <text class="full" x="-21" y={LANES.a + 56}>disk full</text>
+      </g>{/if}
     {@render head('B', LANES.b, lease.rival === 'leads')}
     {#if !exited}{@render bars([createLeaseBar(now)], LANES.a)}{/if}
     {#if stale}
-      <rect class="stale" data-shared-id="stale" data-motion-phase="2" x={xScale(stale.from)} width={xScale(stale.to - stale.from)} y={LANES.a} height={BAR_HEIGHT} />
+      <rect
+        class="stale"
+        data-shared-id="stale"
+        data-motion-phase="2"
+        x={xScale(stale.from)}
+        width={xScale(stale.to - stale.from)}
+        y={LANES.a}
+        height={BAR_HEIGHT}
+      />
     {/if}
     {#each beats as beat, i (beat)}
       {@const began = beats[i - 1] ?? 0}
-      <rect class="cut" data-shared-id="wait until {beat}" x={xScale(began)} width={xScale(beat - began)} y={LANES.b} height={BAR_HEIGHT} rx="2" />
-      <svg x={xScale(beat)} y={LANES.a + BAR_HEIGHT + 5} overflow="visible"><path class="beat" data-shared-id="heartbeat {beat}" d="M0 0V40M-6 32L0 41L6 32" /></svg>
+      <rect
+        class="cut"
+        data-shared-id="wait until {beat}"
+        x={xScale(began)}
+        width={xScale(beat - began)}
+        y={LANES.b}
+        height={BAR_HEIGHT}
+        rx="2"
+      />
+      <svg x={xScale(beat)} y={LANES.a + BAR_HEIGHT + 5} overflow="visible">
+        <path class="beat" data-shared-id="heartbeat {beat}" d="M0 0V40M-6 32L0 41L6 32" />
+      </svg>
     {/each}
-    {#if beats.length > 0}<svg x={xScale(beats.at(-1)!)} overflow="visible"><text class="small wide" data-shared-id="heartbeat text" x="10" y="104">heartbeat</text></svg>{/if}
+    {#if beats.length > 0}<svg x={xScale(beats.at(-1)!)} overflow="visible">
+        <text class="small wide" data-shared-id="heartbeat text" x="10" y="104">heartbeat</text>
+      </svg>{/if}
     {@render bars(createRivalBars(past, axisSeconds), LANES.b)}
     {#if !isGame}
       <g class="detail">
-        <text class="label name" x="-12" y={LANES.guard + 13} text-anchor="end">{isLameDuck ? 'with' : 'B, with'}</text>
+        <text class="label name" x="-12" y={LANES.guard + 13} text-anchor="end">
+          {isLameDuck ? 'with' : 'B, with'}
+        </text>
         <text class="label name" x="-12" y={LANES.guard + 30} text-anchor="end">LeaseGuard</text>
         {@render bars(createLeaseGuardBars(config, axisSeconds), LANES.guard)}
       </g>
@@ -105,116 +140,144 @@ const MOVES: readonly ReadAction[] = [
     {#if !isLameDuck}
       {#each [LANES.a, LANES.b] as y, i (y)}
         {@const isNew = i === 1 && rivalMayCommit(lease)}
-        <SharedElement name="held by {'AB'[i]}" x="100%" y={y + BAR_HEIGHT / 2} isDelayed={isNew}><g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g></SharedElement>
+        <SharedElement name="held by {'AB'[i]}" x="100%" y={y + BAR_HEIGHT / 2} isDelayed={isNew}>
+          <g transform="translate(-20 0)"><Value colour={isNew ? 'green' : 'blue'} size={30} /></g>
+        </SharedElement>
       {/each}
       <text class="small" x="100%" dx="-20" y="36" text-anchor="middle">x</text>
     {/if}
-    <line class="now" x1={xScale(clock())} x2={xScale(clock())} y1="20" y2={isGame ? LANES.b + BAR_HEIGHT + 4 : END} />
-    <svg x={xScale(clock())} overflow="visible"><text class="small" y="13" text-anchor="middle">now</text></svg>
+    <line
+      class="now"
+      x1={xScale(clock())}
+      x2={xScale(clock())}
+      y1="20"
+      y2={isGame ? LANES.b + BAR_HEIGHT + 4 : END}
+    />
+    <svg x={xScale(clock())} overflow="visible">
+      <text class="small" y="13" text-anchor="middle">now</text>
+    </svg>
     {#if !isLameDuck}<Axis scale={createClockScale('A')} y={LANES.a + BAR_HEIGHT + 4} />{/if}
     <Axis scale={createClockScale('others')} y={LANES.b + BAR_HEIGHT + 4} />
     {#if answer}
-      <SharedElement name="answer" from="held by A" x={xScale(ticksToSeconds(config, lease.now))} y={LANES.a + BAR_HEIGHT / 2}>
+      <SharedElement
+        name="answer"
+        from="held by A"
+        x={xScale(ticksToSeconds(config, lease.now))}
+        y={LANES.a + BAR_HEIGHT / 2}
+      >
         <g transform="translate(20 0)">
           {#if answer === 'asks'}<text class="asks" y="6">asks first</text>
           {:else}<Value colour="blue" size={28} />{/if}
         </g>
       </SharedElement>
     {/if}
-
   {/snippet}
 </Stage>
 
 {#snippet numbers()}
-  {#if isLameDuck}<LameDuckPanel {config} {scenario} {controller} />{:else}<LeasePanel {config} {scenario} {controller} />{/if}
+  {#if isLameDuck}<LameDuckPanel {config} {scenario} {controller} />{:else}<LeasePanel
+      {config}
+      {scenario}
+      {controller}
+    />{/if}
 {/snippet}
 
 {#snippet moves()}
   <menu class="tools">
     {#each MOVES as move (JSON.stringify(move))}
-      <li><button type="button" class="button" class:main={move.type === 'read'} aria-disabled={scenario.engine.refusalReason(now, move) !== null} onclick={() => controller?.act(move)}>{scenario.engine.describe(now, move)}</button></li>
+      <li>
+        <button
+          type="button"
+          class="button"
+          class:main={move.type === 'read'}
+          aria-disabled={scenario.engine.refusalReason(now, move) !== null}
+          onclick={() => controller?.act(move)}
+        >
+          {scenario.engine.describe(now, move)}
+        </button>
+      </li>
     {/each}
   </menu>
 {/snippet}
 
 <style>
+.lane-label {
+  translate: calc(34px - var(--names));
+}
+.in {
+  font-size: 15px;
+  font-weight: 650;
+}
+.in.fresh {
+  fill: var(--on-fresh);
+}
+.in.calm {
+  fill: var(--on-calm);
+}
+.in.active {
+  fill: var(--on-active);
+}
+.full {
+  fill: var(--danger-ink);
+  font-size: 13px;
+  font-weight: 700;
+}
+.cut {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 1.5;
+  stroke-dasharray: 3 4;
+}
+.beat {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 2;
+}
+.stale {
+  fill: var(--danger);
+}
+.asks {
+  font-weight: 700;
+}
+.now {
+  stroke: var(--ink);
+  stroke-width: 2.5;
+}
+menu {
+  position: absolute;
+  inset: auto 0 0 calc(-1 * var(--names));
+  display: grid;
+  grid-template-columns: repeat(5, minmax(0, 1fr));
+  gap: 6px;
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+menu button {
+  width: 100%;
+  padding-inline: 4px;
+}
+[aria-disabled='true'] {
+  opacity: 0.55;
+}
+@container (max-width: 559px) {
   .lane-label {
-    translate: calc(34px - var(--names));
+    translate: calc(21px - var(--names));
   }
-  .in {
-    font-size: 15px;
-    font-weight: 650;
-  }
-  .in.fresh {
-    fill: var(--on-fresh);
-  }
-  .in.calm {
-    fill: var(--on-calm);
-  }
-  .in.active {
-    fill: var(--on-active);
-  }
-  .full {
-    fill: var(--danger-ink);
-    font-size: 13px;
-    font-weight: 700;
-  }
-  .cut {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 1.5;
-    stroke-dasharray: 3 4;
-  }
-  .beat {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  .stale {
-    fill: var(--danger);
-  }
-  .asks {
-    font-weight: 700;
-  }
-  .now {
-    stroke: var(--ink);
-    stroke-width: 2.5;
+  .wide {
+    display: none;
   }
   menu {
-    position: absolute;
-    inset: auto 0 0 calc(-1 * var(--names));
-    display: grid;
-    grid-template-columns: repeat(5, minmax(0, 1fr));
-    gap: 6px;
-    margin: 0;
-    padding: 0;
-    list-style: none;
+    gap: 4px;
   }
   menu button {
-    width: 100%;
-    padding-inline: 4px;
+    padding-inline: 0;
+    font-size: 13px;
   }
-  [aria-disabled='true'] {
-    opacity: 0.55;
+}
+@container (max-width: 339px) {
+  .more {
+    display: none;
   }
-  @container (max-width: 559px) {
-    .lane-label {
-      translate: calc(21px - var(--names));
-    }
-    .wide {
-      display: none;
-    }
-    menu {
-      gap: 4px;
-    }
-    menu button {
-      padding-inline: 0;
-      font-size: 13px;
-    }
-  }
-  @container (max-width: 339px) {
-    .more {
-      display: none;
-    }
-  }
+}
 </style>

@@ -23,7 +23,7 @@ function getOffers(state: RivalState) {
 <div style:--rows="2"><BoardStage {...props} {getOffers} /></div>
 
 <style>
-  div {
-    display: contents;
-  }
+div {
+  display: contents;
+}
 </style>

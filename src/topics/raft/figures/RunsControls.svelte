@@ -88,23 +88,28 @@ const failure = $derived.by(() => {
       <button type="button" class="button" onclick={() => job.cancel()}>Cancel</button>
     {:else if opened}
       <span role="status">
-        {opened.name}: {opened.mismatchLine === null ? `all ${formatInteger(opened.compared)} steps go the same way here.` : `it goes another way at line ${opened.mismatchLine}.`}
+        {opened.name}: {opened.mismatchLine === null
+          ? `all ${formatInteger(opened.compared)} steps go the same way here.`
+          : `it goes another way at line ${opened.mismatchLine}.`}
       </span>
     {:else}
-      <span class="hint">or drop it here: a script of etcd’s <code>testdata</code>, or an ndjson trace of real servers. It stays on your machine.</span>
+      <span class="hint">
+        or drop it here: a script of etcd’s <code>testdata</code>, or an ndjson trace of real
+        servers. It stays on your machine.
+      </span>
     {/if}
   </div>
   {#if failure}<p class="failure" role="alert">{failure}</p>{/if}
 </div>
 
 <style>
-  .over {
-    background: var(--accent-wash);
-    box-shadow: inset 0 0 0 2px var(--accent);
+.over {
+  background: var(--accent-wash);
+  box-shadow: inset 0 0 0 2px var(--accent);
+}
+@container (max-width: 600px) {
+  .hint {
+    display: none;
   }
-  @container (max-width: 600px) {
-    .hint {
-      display: none;
-    }
-  }
+}
 </style>

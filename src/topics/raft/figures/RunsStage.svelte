@@ -37,22 +37,43 @@ const TONES = ['calm', 'green', 'blue', 'red'];
 <Stage height={TOP + order.length * pitch + 4} hasLaneNames>
   {#snippet picture()}
     {#each { length: width }, i (i)}
-      <svg x={getX(first + i + 0.5)} overflow="visible"><text class="small" y="14" text-anchor="middle">{first + i}</text></svg>
+      <svg x={getX(first + i + 0.5)} overflow="visible">
+        <text class="small" y="14" text-anchor="middle">{first + i}</text>
+      </svg>
     {/each}
     {#each rows as { id, isLeader, gaze } (id)}
       <g class="lane-label">
-        <g data-shared-id="head {id}" transform="translate(0 {middle(id) + 4})"><Machine width={size} isHeadOnly {isLeader} gaze={[0.6, gaze]} /></g>
+        <g data-shared-id="head {id}" transform="translate(0 {middle(id) + 4})">
+          <Machine width={size} isHeadOnly {isLeader} gaze={[0.6, gaze]} />
+        </g>
         <text class="label name" x={size / 2 + 4} y={middle(id) + 8}>S{id}</text>
       </g>
     {/each}
     {#each rows as { id, cells, lastIndex } (id)}
       {#if cells.length === 0}
-        <svg x="0" y={middle(id)} overflow="visible"><text class="small" x="4" y="5">{lastIndex > 0 ? `its log ends at ${lastIndex}` : 'its log is empty'}</text></svg>
+        <svg x="0" y={middle(id)} overflow="visible">
+          <text class="small" x="4" y="5">
+            {lastIndex > 0 ? `its log ends at ${lastIndex}` : 'its log is empty'}
+          </text>
+        </svg>
       {/if}
       {#each cells as { name, from, index, term, isCommitted, comparison } (name)}
-        <svg x={getX(index)} y={middle(id) - cell / 2} width="{100 / width}%" height={cell} overflow="visible">
+        <svg
+          x={getX(index)}
+          y={middle(id) - cell / 2}
+          width="{100 / width}%"
+          height={cell}
+          overflow="visible"
+        >
           <g class="entry {TONES[term % 4]} {comparison}" data-shared-id={name} data-from={from}>
-            {#if isCommitted}<rect class="side" x="1.5" y="3" width="92%" height="100%" rx="3" />{/if}
+            {#if isCommitted}<rect
+                class="side"
+                x="1.5"
+                y="3"
+                width="92%"
+                height="100%"
+                rx="3"
+              />{/if}
             <rect class="top" class:open={!isCommitted} x="1.5" width="92%" height="100%" rx="3" />
             <text x="48%" y={cell / 2 + 5} text-anchor="middle">{term}</text>
           </g>
@@ -61,94 +82,111 @@ const TONES = ['calm', 'green', 'blue', 'red'];
     {/each}
     {#each rows as { id, packet } (id)}
       {#if packet}
-        <SharedElement name="message {now.stepIndex}" from="head {packet.from}" x={0} y={middle(id)}>
-          <g class="packet detail"><Packet text={packet.text} width={44} height={24} state={packet.refused ? 'lost' : 'moving'} /></g>
+        <SharedElement
+          name="message {now.stepIndex}"
+          from="head {packet.from}"
+          x={0}
+          y={middle(id)}
+        >
+          <g class="packet detail">
+            <Packet
+              text={packet.text}
+              width={44}
+              height={24}
+              state={packet.refused ? 'lost' : 'moving'}
+            />
+          </g>
         </SharedElement>
       {/if}
     {/each}
   {/snippet}
   {#snippet panel()}
     <p class="line">
-      {#if runStep.received}<code>{formatMessageLine(runStep.received)}</code>{:else}<span>Nothing was sent.</span>{/if}
+      {#if runStep.received}<code>{formatMessageLine(runStep.received)}</code>{:else}<span>
+          Nothing was sent.
+        </span>{/if}
       {#if runStep.line > 0}<span>line {runStep.line} of {run.name}</span>{/if}
     </p>
-    <p>The number in an entry is the term in which it was written. Thick ones are known to be committed by the machine that holds them.</p>
+    <p>
+      The number in an entry is the term in which it was written. Thick ones are known to be
+      committed by the machine that holds them.
+    </p>
   {/snippet}
 </Stage>
 
 <style>
+.lane-label {
+  translate: calc(16px - var(--names));
+}
+.name {
+  font-weight: 700;
+}
+.packet {
+  translate: -28px;
+}
+.packet :global(text) {
+  font-size: 13px;
+}
+.entry text {
+  font-size: 15px;
+  font-weight: 700;
+  fill: var(--on-value);
+}
+.entry.calm text {
+  fill: var(--on-calm);
+}
+.calm {
+  --face: var(--calm);
+  --thick: var(--calm-line);
+}
+.green {
+  --face: var(--green);
+  --thick: var(--green-side);
+}
+.blue {
+  --face: var(--blue);
+  --thick: var(--blue-side);
+}
+.red {
+  --face: var(--red);
+  --thick: var(--red-side);
+}
+.side {
+  fill: var(--thick);
+}
+.top {
+  fill: var(--face);
+  stroke: var(--thick);
+}
+.fits .top {
+  stroke: var(--ink);
+  stroke-width: 3;
+}
+.differs .top {
+  stroke: var(--danger);
+  stroke-width: 3;
+  stroke-dasharray: 5 3;
+}
+.line {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 4px 20px;
+  color: var(--soft);
+}
+code {
+  color: var(--ink);
+  font-size: 14px;
+}
+@container (max-width: 559px) {
   .lane-label {
-    translate: calc(16px - var(--names));
-  }
-  .name {
-    font-weight: 700;
+    translate: calc(8px - var(--names));
   }
   .packet {
-    translate: -28px;
+    translate: -17px;
+    scale: 0.8;
   }
   .packet :global(text) {
-    font-size: 13px;
-  }
-  .entry text {
     font-size: 15px;
-    font-weight: 700;
-    fill: var(--on-value);
   }
-  .entry.calm text {
-    fill: var(--on-calm);
-  }
-  .calm {
-    --face: var(--calm);
-    --thick: var(--calm-line);
-  }
-  .green {
-    --face: var(--green);
-    --thick: var(--green-side);
-  }
-  .blue {
-    --face: var(--blue);
-    --thick: var(--blue-side);
-  }
-  .red {
-    --face: var(--red);
-    --thick: var(--red-side);
-  }
-  .side {
-    fill: var(--thick);
-  }
-  .top {
-    fill: var(--face);
-    stroke: var(--thick);
-  }
-  .fits .top {
-    stroke: var(--ink);
-    stroke-width: 3;
-  }
-  .differs .top {
-    stroke: var(--danger);
-    stroke-width: 3;
-    stroke-dasharray: 5 3;
-  }
-  .line {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px 20px;
-    color: var(--soft);
-  }
-  code {
-    color: var(--ink);
-    font-size: 14px;
-  }
-  @container (max-width: 559px) {
-    .lane-label {
-      translate: calc(8px - var(--names));
-    }
-    .packet {
-      translate: -17px;
-      scale: 0.8;
-    }
-    .packet :global(text) {
-      font-size: 15px;
-    }
-  }
+}
 </style>

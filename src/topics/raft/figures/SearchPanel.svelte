@@ -44,8 +44,12 @@ onMount(check);
 </script>
 
 <SearchControls {job} {result} {verdict} onsearch={check}>
-  <label class="rule">Three machines, four terms, two writes <select bind:value={rule} disabled={job.busy}>
-    <option value="none">All rules are kept</option>
-    {#each Object.entries(DISABLED_RULE_LABELS) as [id, title] (id)}<option value={id}>{title}</option>{/each}
-  </select></label>
+  <label class="rule">
+    Three machines, four terms, two writes <select bind:value={rule} disabled={job.busy}>
+      <option value="none">All rules are kept</option>
+      {#each Object.entries(DISABLED_RULE_LABELS) as [id, title] (id)}<option value={id}>
+          {title}
+        </option>{/each}
+    </select>
+  </label>
 </SearchControls>

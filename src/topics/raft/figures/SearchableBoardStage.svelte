@@ -18,7 +18,10 @@ const canSearch = $derived(
   {#snippet panelExtra()}
     {#if canSearch && isSearchOpen}
       {#await import('./SearchPanel.svelte') then { default: SearchPanel }}
-        <SearchPanel initialRule={getDisabledRule(props.scenario.config)} open={props.controller!.open} />
+        <SearchPanel
+          initialRule={getDisabledRule(props.scenario.config)}
+          open={props.controller!.open}
+        />
       {/await}
     {:else if canSearch}
       <button type="button" onclick={() => (isSearchOpen = true)}>Check every position</button>

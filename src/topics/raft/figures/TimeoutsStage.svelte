@@ -44,29 +44,85 @@ const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || shar
 <Stage height={218} hasLaneNames>
   {#snippet picture()}
     <g class="lane-label">
-      <g transform="translate(0 {LANES.a + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly isLeader={!isPast('leads')} isSilent={isPast('silent')} gaze={[0.9, 0]} /></g>
+      <g transform="translate(0 {LANES.a + BAR_HEIGHT / 2})">
+        <Machine
+          width={42}
+          isHeadOnly
+          isLeader={!isPast('leads')}
+          isSilent={isPast('silent')}
+          gaze={[0.9, 0]}
+        />
+      </g>
       <text class="strong" x="32" y={LANES.a + BAR_HEIGHT / 2 + 6}>A</text>
-      <g transform="translate(0 {LANES.b + BAR_HEIGHT / 2})"><Machine width={42} isHeadOnly isLeader={isPast('leads')} gaze={[0.9, 0]} /></g>
+      <g transform="translate(0 {LANES.b + BAR_HEIGHT / 2})">
+        <Machine width={42} isHeadOnly isLeader={isPast('leads')} gaze={[0.9, 0]} />
+      </g>
       <text class="strong" x="32" y={LANES.b + BAR_HEIGHT / 2 + 6}>B</text>
     </g>
     {#each beats as beat (beat)}
-      <svg x={at(beat)} y={LANES.a} overflow="visible"><rect class="beat" x="-2" height={BAR_HEIGHT} rx="2" style:--pitch="{100 * share(tuning.heartbeat)}%" /></svg>
+      <svg x={at(beat)} y={LANES.a} overflow="visible">
+        <rect
+          class="beat"
+          x="-2"
+          height={BAR_HEIGHT}
+          rx="2"
+          style:--pitch="{100 * share(tuning.heartbeat)}%"
+        />
+      </svg>
     {/each}
-    <svg x={at(0)} y={LANES.a} overflow="visible"><text class="annotation" data-shared-id="said" data-motion-phase="2" x="12" y="22">{isPast('silent') ? 'silent' : `heard every ${formatDuration(tuning.heartbeat)}`}</text></svg>
+    <svg x={at(0)} y={LANES.a} overflow="visible">
+      <text class="annotation" data-shared-id="said" data-motion-phase="2" x="12" y="22">
+        {isPast('silent') ? 'silent' : `heard every ${formatDuration(tuning.heartbeat)}`}
+      </text>
+    </svg>
     {#if isPast('silent')}
-      <Block name="wait" tone="calm" x={at(0)} width={at(earliest - before)} y={LANES.b} height={BAR_HEIGHT} />
-      {#if share(earliest) > 0.25}<svg x={at(0)} y={LANES.b} overflow="visible"><text class="in" data-shared-id="wait text" x="10" y="23">B waits</text></svg>{/if}
+      <Block
+        name="wait"
+        tone="calm"
+        x={at(0)}
+        width={at(earliest - before)}
+        y={LANES.b}
+        height={BAR_HEIGHT}
+      />
+      {#if share(earliest) > 0.25}<svg x={at(0)} y={LANES.b} overflow="visible">
+          <text class="in" data-shared-id="wait text" x="10" y="23">B waits</text>
+        </svg>{/if}
     {/if}
     {#if isPast('leads')}
-      <Block name="election" tone="active" x={at(earliest)} width={at(elected - earliest - before)} y={LANES.b} height={BAR_HEIGHT} />
+      <Block
+        name="election"
+        tone="active"
+        x={at(earliest)}
+        width={at(elected - earliest - before)}
+        y={LANES.b}
+        height={BAR_HEIGHT}
+      />
     {/if}
     {#if isPast('writes')}
-      <Block name="writes" tone="fresh" x={at(elected)} width={at(end - elected - before)} y={LANES.b} height={BAR_HEIGHT} />
-      <svg x={at(elected)} y={LANES.b} overflow="visible"><text class="in writes" data-shared-id="writes text" x="12" y="23">writes<tspan class="more">{' go on'}</tspan></text></svg>
+      <Block
+        name="writes"
+        tone="fresh"
+        x={at(elected)}
+        width={at(end - elected - before)}
+        y={LANES.b}
+        height={BAR_HEIGHT}
+      />
+      <svg x={at(elected)} y={LANES.b} overflow="visible">
+        <text class="in writes" data-shared-id="writes text" x="12" y="23">
+          writes<tspan class="more">{' go on'}</tspan>
+        </text>
+      </svg>
     {/if}
-    <Axis scale={at} y={LANES.b + BAR_HEIGHT + 6} {ticks} format={(time) => `${formatDuration(time)}${time === latest ? ' at most' : ''}`} />
+    <Axis
+      scale={at}
+      y={LANES.b + BAR_HEIGHT + 6}
+      {ticks}
+      format={(time) => `${formatDuration(time)}${time === latest ? ' at most' : ''}`}
+    />
     <line class="now" x1={at(clock())} x2={at(clock())} y1="22" y2={LANES.b + BAR_HEIGHT + 4} />
-    <svg x={at(clock())} overflow="visible"><text class="small" y="15" text-anchor="middle">now</text></svg>
+    <svg x={at(clock())} overflow="visible">
+      <text class="small" y="15" text-anchor="middle">now</text>
+    </svg>
   {/snippet}
   {#snippet panel()}
     <TuningPanel {tuning} {scenario} {controller} />
@@ -74,35 +130,35 @@ const ticks = $derived([0, earliest, latest].filter((time) => time === 0 || shar
 </Stage>
 
 <style>
+.lane-label {
+  translate: calc(34px - var(--names));
+}
+.beat {
+  width: clamp(1px, var(--pitch) / 2, 4px);
+  fill: var(--active-line);
+}
+.annotation {
+  fill: var(--soft);
+}
+.in {
+  font-weight: 650;
+  fill: var(--on-calm);
+}
+.in.writes {
+  fill: var(--on-fresh);
+}
+.now {
+  stroke: var(--ink);
+  stroke-width: 2.5;
+}
+@container (max-width: 559px) {
   .lane-label {
-    translate: calc(34px - var(--names));
+    translate: calc(21px - var(--names));
   }
-  .beat {
-    width: clamp(1px, var(--pitch) / 2, 4px);
-    fill: var(--active-line);
+}
+@container (max-width: 339px) {
+  .more {
+    display: none;
   }
-  .annotation {
-    fill: var(--soft);
-  }
-  .in {
-    font-weight: 650;
-    fill: var(--on-calm);
-  }
-  .in.writes {
-    fill: var(--on-fresh);
-  }
-  .now {
-    stroke: var(--ink);
-    stroke-width: 2.5;
-  }
-  @container (max-width: 559px) {
-    .lane-label {
-      translate: calc(21px - var(--names));
-    }
-  }
-  @container (max-width: 339px) {
-    .more {
-      display: none;
-    }
-  }
+}
 </style>

@@ -56,7 +56,18 @@ function updateField(key: keyof Tuning, input: HTMLInputElement) {
   {#each FIELDS as { key, label, unit, max, title } (key)}
     <label {title}>
       {label}
-      <span><input type="number" min={key === 'heartbeat' || key === 'timeout' ? 1 : 0} {max} step="any" value={tuning[key]} disabled={!controller} oninput={(event) => updateField(key, event.currentTarget)} /> {unit}</span>
+      <span>
+        <input
+          type="number"
+          min={key === 'heartbeat' || key === 'timeout' ? 1 : 0}
+          {max}
+          step="any"
+          value={tuning[key]}
+          disabled={!controller}
+          oninput={(event) => updateField(key, event.currentTarget)}
+        />
+        {unit}
+      </span>
     </label>
   {/each}
 </div>
@@ -65,59 +76,61 @@ function updateField(key: keyof Tuning, input: HTMLInputElement) {
 </ul>
 {#if remedy && controller}
   <p>
-    <button type="button" onclick={() => set(remedy)}>Try --heartbeat-interval={remedy.heartbeat} --election-timeout={remedy.timeout}</button>
+    <button type="button" onclick={() => set(remedy)}>
+      Try --heartbeat-interval={remedy.heartbeat} --election-timeout={remedy.timeout}
+    </button>
     The same on all members.
   </p>
 {/if}
 
 <style>
+.questions {
+  display: grid;
+  grid-template-columns: repeat(5, minmax(0, 1fr));
+  gap: 8px 18px;
+}
+label {
+  display: grid;
+  gap: 2px;
+  color: var(--soft);
+}
+span {
+  color: var(--ink);
+}
+input {
+  width: 84px;
+  min-height: 44px;
+  padding: 0 8px;
+  border: 1px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  font: inherit;
+}
+input:invalid {
+  border: 2px solid var(--danger);
+}
+ul {
+  display: grid;
+  gap: 6px;
+  margin: 14px 0 10px;
+  padding: 0;
+  list-style: none;
+}
+li {
+  max-width: 100ch;
+  padding-left: 12px;
+  border-left: 5px solid var(--fresh);
+}
+.watch {
+  border-color: var(--active-line);
+}
+.bad {
+  border-color: var(--danger);
+}
+@container (max-width: 559px) {
   .questions {
-    display: grid;
-    grid-template-columns: repeat(5, minmax(0, 1fr));
-    gap: 8px 18px;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
-  label {
-    display: grid;
-    gap: 2px;
-    color: var(--soft);
-  }
-  span {
-    color: var(--ink);
-  }
-  input {
-    width: 84px;
-    min-height: 44px;
-    padding: 0 8px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: inherit;
-  }
-  input:invalid {
-    border: 2px solid var(--danger);
-  }
-  ul {
-    display: grid;
-    gap: 6px;
-    margin: 14px 0 10px;
-    padding: 0;
-    list-style: none;
-  }
-  li {
-    max-width: 100ch;
-    padding-left: 12px;
-    border-left: 5px solid var(--fresh);
-  }
-  .watch {
-    border-color: var(--active-line);
-  }
-  .bad {
-    border-color: var(--danger);
-  }
-  @container (max-width: 559px) {
-    .questions {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-  }
+}
 </style>

@@ -62,66 +62,75 @@ async function merge(event: Event): Promise<void> {
 
 <form onsubmit={merge} oninput={discardResults} autocomplete="off">
   {#each FIELDS as [part, label, placeholder] (part)}
-    <label>{label}<textarea spellcheck="false" autocapitalize="off" {placeholder} bind:value={texts[part]}></textarea></label>
+    <label>
+      {label}<textarea
+        spellcheck="false"
+        autocapitalize="off"
+        {placeholder}
+        bind:value={texts[part]}></textarea>
+    </label>
   {/each}
   <button type="submit" class="button main">Merge them</button>
   {#if error}
     <p class="trouble" role="alert">{error}</p>
   {:else}
-    <p>Up to {formatInteger(MAX_GRAPHEMES)} letters each. Your texts stay on your machine, unless you share a link to them.</p>
+    <p>
+      Up to {formatInteger(MAX_GRAPHEMES)} letters each. Your texts stay on your machine, unless you share
+      a link to them.
+    </p>
   {/if}
 </form>
 
 <style>
+form {
+  display: grid;
+  grid-template: 1fr 1fr auto / repeat(3, minmax(0, 1fr));
+  gap: 4px 10px;
+  height: 314px;
+  background: var(--board);
+}
+label {
+  display: grid;
+  grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+  min-height: 0;
+  font-size: 15px;
+  font-weight: 700;
+  line-height: 20px;
+}
+textarea {
+  padding: 4px 8px;
+  border: 1px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  /* Safari on a phone zooms into smaller fields. */
+  font: 16px / 20px var(--mono);
+  resize: none;
+}
+button {
+  align-self: end;
+}
+p {
+  grid-column: 1 / -1;
+  margin: 0;
+  font-size: 14px;
+  line-height: 18px;
+  color: var(--soft);
+}
+.trouble {
+  color: var(--danger-ink);
+}
+@container (max-width: 559px) {
   form {
-    display: grid;
-    grid-template: 1fr 1fr auto / repeat(3, minmax(0, 1fr));
-    gap: 4px 10px;
-    height: 314px;
-    background: var(--board);
+    grid-template: 1fr 1fr 1fr auto / repeat(2, minmax(0, 1fr));
   }
-  label {
-    display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    min-height: 0;
-    font-size: 15px;
-    font-weight: 700;
-    line-height: 20px;
-  }
-  textarea {
-    padding: 4px 8px;
-    border: 1px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    /* Safari on a phone zooms into smaller fields. */
-    font: 16px / 20px var(--mono);
-    resize: none;
-  }
-  button {
-    align-self: end;
+  label:first-child {
+    grid-column: 1 / -1;
   }
   p {
-    grid-column: 1 / -1;
-    margin: 0;
-    font-size: 14px;
-    line-height: 18px;
-    color: var(--soft);
+    grid-area: 4 / 1;
+    font-size: 12px;
+    line-height: 14px;
   }
-  .trouble {
-    color: var(--danger-ink);
-  }
-  @container (max-width: 559px) {
-    form {
-      grid-template: 1fr 1fr 1fr auto / repeat(2, minmax(0, 1fr));
-    }
-    label:first-child {
-      grid-column: 1 / -1;
-    }
-    p {
-      grid-area: 4 / 1;
-      font-size: 12px;
-      line-height: 14px;
-    }
-  }
+}
 </style>

@@ -20,70 +20,78 @@ const TAGS = { plain: 'span', inserted: 'ins', deleted: 'del', unwanted: 'mark' 
   <li>
     <b>{title}</b>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <p role="group" aria-label={title} tabindex="0" {@attach scrollToFirstChange}>{#each spans as { text, kind }, i (i)}<svelte:element this={TAGS[kind]}>{text}</svelte:element>{/each}</p>
+    <p role="group" aria-label={title} tabindex="0" {@attach scrollToFirstChange}>
+      {#each spans as { text, kind }, i (i)}<svelte:element this={TAGS[kind]}>
+          {text}
+        </svelte:element>{/each}
+    </p>
   </li>
 {/snippet}
 
 {#key current.outcomes}
-  <ul class="edits">{#each listEditBoxes(current) as box, i (i)}{@render textBox(box)}{/each}</ul>
-  <ul class="results" class:is-judged={current.blame !== null}>{#each listResultBoxes(current) as box, i (i)}{@render textBox(box)}{/each}</ul>
+  <ul class="edits">
+    {#each listEditBoxes(current) as box, i (i)}{@render textBox(box)}{/each}
+  </ul>
+  <ul class="results" class:is-judged={current.blame !== null}>
+    {#each listResultBoxes(current) as box, i (i)}{@render textBox(box)}{/each}
+  </ul>
 {/key}
 
 <style>
-  ul {
-    display: grid;
-    grid: auto minmax(0, 1fr) / auto-flow minmax(150px, 1fr);
-    gap: 2px 10px;
-    margin: 0;
-    padding: 0;
-    overflow-x: auto;
-    list-style: none;
-  }
-  .edits {
-    height: 92px;
-    margin-bottom: 6px;
-  }
-  .results {
-    height: 214px;
-  }
-  /* Room for the verdict. */
-  .is-judged {
-    height: 168px;
-  }
-  li {
-    display: grid;
-    grid-row: span 2;
-    grid-template: subgrid / minmax(0, 1fr);
-    margin: 0;
-  }
-  b {
-    align-self: end;
-    font-size: 13px;
-    line-height: 16px;
-  }
-  p {
-    position: relative;
-    margin: 0;
-    padding: 4px 8px;
-    overflow-y: auto;
-    border-radius: 4px;
-    outline-offset: -2px;
-    background: var(--card);
-    font: 14px / 19px var(--mono);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  p :global(ins) {
-    background: var(--accent-wash);
-    font-weight: 700;
-    text-decoration: none;
-  }
-  p :global(:is(del, mark)) {
-    background: none;
-    color: var(--danger-ink);
-  }
-  p :global(mark) {
-    font-weight: 700;
-    text-decoration: underline;
-  }
+ul {
+  display: grid;
+  grid: auto minmax(0, 1fr) / auto-flow minmax(150px, 1fr);
+  gap: 2px 10px;
+  margin: 0;
+  padding: 0;
+  overflow-x: auto;
+  list-style: none;
+}
+.edits {
+  height: 92px;
+  margin-bottom: 6px;
+}
+.results {
+  height: 214px;
+}
+/* Room for the verdict. */
+.is-judged {
+  height: 168px;
+}
+li {
+  display: grid;
+  grid-row: span 2;
+  grid-template: subgrid / minmax(0, 1fr);
+  margin: 0;
+}
+b {
+  align-self: end;
+  font-size: 13px;
+  line-height: 16px;
+}
+p {
+  position: relative;
+  margin: 0;
+  padding: 4px 8px;
+  overflow-y: auto;
+  border-radius: 4px;
+  outline-offset: -2px;
+  background: var(--card);
+  font: 14px / 19px var(--mono);
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+}
+p :global(ins) {
+  background: var(--accent-wash);
+  font-weight: 700;
+  text-decoration: none;
+}
+p :global(:is(del, mark)) {
+  background: none;
+  color: var(--danger-ink);
+}
+p :global(mark) {
+  font-weight: 700;
+  text-decoration: underline;
+}
 </style>

@@ -46,24 +46,67 @@ const isTyping = $derived(
 
 <svg x="50%" overflow="visible">
   <g transform="translate({-totalWidth / 2})">
-    {#if layout.letters.length === 0}<rect class="nothing" x={totalWidth / 2 - 40} y={MIDDLE - 2} width="80" height="4" rx="2" />{/if}
+    {#if layout.letters.length === 0}<rect
+        class="nothing"
+        x={totalWidth / 2 - 40}
+        y={MIDDLE - 2}
+        width="80"
+        height="4"
+        rx="2"
+      />{/if}
     {#each layout.letters as { x, value, isDeletedBy } (x)}
       <g class:gone={isDeletedBy.some(Boolean)}>
-        <rect class="side" x={x * advance + 1} y={MIDDLE - HEIGHT / 2 + 3} width={advance - 2} height={HEIGHT} rx="3" />
-        <rect class="top" x={x * advance + 1} y={MIDDLE - HEIGHT / 2} width={advance - 2} height={HEIGHT} rx="3" />
+        <rect
+          class="side"
+          x={x * advance + 1}
+          y={MIDDLE - HEIGHT / 2 + 3}
+          width={advance - 2}
+          height={HEIGHT}
+          rx="3"
+        />
+        <rect
+          class="top"
+          x={x * advance + 1}
+          y={MIDDLE - HEIGHT / 2}
+          width={advance - 2}
+          height={HEIGHT}
+          rx="3"
+        />
         <text x={(x + 0.5) * advance} y={MIDDLE + size * 0.34} font-size={size}>{value}</text>
       </g>
     {/each}
     {#each lines as { by, from, to } (`${by} ${from}`)}
-      <line class="by-{by}" x1={from * advance + 2} x2={to * advance - 2} y1={TRACKS[by]!.line} y2={TRACKS[by]!.line} />
+      <line
+        class="by-{by}"
+        x1={from * advance + 2}
+        x2={to * advance - 2}
+        y1={TRACKS[by]!.line}
+        y2={TRACKS[by]!.line}
+      />
     {/each}
     {#each layout.insertions as { author, x, letters } (`${author} ${x}`)}
       {@const { typed: y } = TRACKS[author]!}
       <g class="typed by-{author}">
-        <rect class="side" x={x * advance} y={y - INSERTION_HEIGHT / 2 + 3} width={letters.length * advance} height={INSERTION_HEIGHT} rx={author === 0 ? INSERTION_HEIGHT / 2 : 2} />
-        <rect class="top" x={x * advance} y={y - INSERTION_HEIGHT / 2} width={letters.length * advance} height={INSERTION_HEIGHT} rx={author === 0 ? INSERTION_HEIGHT / 2 : 2} />
+        <rect
+          class="side"
+          x={x * advance}
+          y={y - INSERTION_HEIGHT / 2 + 3}
+          width={letters.length * advance}
+          height={INSERTION_HEIGHT}
+          rx={author === 0 ? INSERTION_HEIGHT / 2 : 2}
+        />
+        <rect
+          class="top"
+          x={x * advance}
+          y={y - INSERTION_HEIGHT / 2}
+          width={letters.length * advance}
+          height={INSERTION_HEIGHT}
+          rx={author === 0 ? INSERTION_HEIGHT / 2 : 2}
+        />
         {#each letters as letter, i (i)}
-          <text x={(x + i + 0.5) * advance} y={y + size * 0.34} font-size={Math.min(size, 19)}>{letter}</text>
+          <text x={(x + i + 0.5) * advance} y={y + size * 0.34} font-size={Math.min(size, 19)}>
+            {letter}
+          </text>
         {/each}
       </g>
     {/each}
@@ -75,60 +118,60 @@ const isTyping = $derived(
 </svg>
 
 <style>
-  .by-0 {
-    --own: var(--a);
-    --own-wash: var(--a-wash);
-    --own-ink: var(--a-ink);
-  }
-  .by-1 {
-    --own: var(--b);
-    --own-wash: var(--b-wash);
-    --own-ink: var(--b-ink);
-  }
-  text {
-    text-anchor: middle;
-    font-family: var(--mono);
-    font-weight: 700;
-    white-space: pre;
-  }
-  .nothing {
-    fill: var(--edge);
-  }
-  .side {
-    fill: var(--edge);
-  }
-  .top {
-    fill: var(--card);
-    stroke: var(--edge);
-  }
-  .gone .side {
-    fill: none;
-  }
-  .gone .top {
-    fill: var(--board);
-    stroke: var(--danger);
-    stroke-dasharray: 4 3;
-  }
-  .gone text {
-    fill: var(--danger-ink);
-  }
-  .typed .side {
-    fill: color-mix(in oklab, var(--own), black 20%);
-  }
-  .typed .top {
-    fill: var(--own-wash);
-    stroke: var(--own);
-  }
-  .typed text {
-    fill: var(--own-ink);
-  }
-  line {
-    stroke: var(--own);
-    stroke-width: 2.5;
-  }
-  .wish {
-    font-family: var(--sans);
-    font-size: 15px;
-    fill: var(--own-ink);
-  }
+.by-0 {
+  --own: var(--a);
+  --own-wash: var(--a-wash);
+  --own-ink: var(--a-ink);
+}
+.by-1 {
+  --own: var(--b);
+  --own-wash: var(--b-wash);
+  --own-ink: var(--b-ink);
+}
+text {
+  text-anchor: middle;
+  font-family: var(--mono);
+  font-weight: 700;
+  white-space: pre;
+}
+.nothing {
+  fill: var(--edge);
+}
+.side {
+  fill: var(--edge);
+}
+.top {
+  fill: var(--card);
+  stroke: var(--edge);
+}
+.gone .side {
+  fill: none;
+}
+.gone .top {
+  fill: var(--board);
+  stroke: var(--danger);
+  stroke-dasharray: 4 3;
+}
+.gone text {
+  fill: var(--danger-ink);
+}
+.typed .side {
+  fill: color-mix(in oklab, var(--own), black 20%);
+}
+.typed .top {
+  fill: var(--own-wash);
+  stroke: var(--own);
+}
+.typed text {
+  fill: var(--own-ink);
+}
+line {
+  stroke: var(--own);
+  stroke-width: 2.5;
+}
+.wish {
+  font-family: var(--sans);
+  font-size: 15px;
+  fill: var(--own-ink);
+}
 </style>

@@ -21,32 +21,50 @@ const getFontSize = (length: number) =>
 </script>
 
 {#each cells as { key, title, library, spans, length }, i (key)}
-  <svg x="{(i % columns) * columnPercent}%" y={y + Math.floor(i / columns) * height} width="{columnPercent}%" {height} overflow="visible">
-    <g class="cell" class:wanted={key === 'wanted'} data-shared-id="{name} {key}" data-from="{name} wanted">
+  <svg
+    x="{(i % columns) * columnPercent}%"
+    y={y + Math.floor(i / columns) * height}
+    width="{columnPercent}%"
+    {height}
+    overflow="visible"
+  >
+    <g
+      class="cell"
+      class:wanted={key === 'wanted'}
+      data-shared-id="{name} {key}"
+      data-from="{name} wanted"
+    >
       <rect class="side" width="99%" y="3" height={height - 6} rx="3" />
       <rect class="top" width="99%" height={height - 6} rx="3" />
       <text class="small" x="8" y="16">{title}</text>
-      <text class="answer" x="8" y={showLibraries ? 36 : 33} style:font-size={getFontSize(length)}>{#each spans as { text, isDifferent }, j (j)}<tspan class:other={isDifferent} text-decoration={isDifferent ? 'underline' : undefined}>{text}</tspan>{/each}</text>
+      <text class="answer" x="8" y={showLibraries ? 36 : 33} style:font-size={getFontSize(length)}>
+        {#each spans as { text, isDifferent }, j (j)}<tspan
+            class:other={isDifferent}
+            text-decoration={isDifferent ? 'underline' : undefined}
+          >
+            {text}
+          </tspan>{/each}
+      </text>
       {#if showLibraries && library}<text class="small" x="8" y="52">{library}</text>{/if}
     </g>
   </svg>
 {/each}
 
 <style>
-  .side {
-    fill: var(--edge);
-  }
-  .top {
-    fill: var(--card);
-  }
-  .wanted .top {
-    fill: var(--accent-wash);
-  }
-  .answer {
-    font-weight: 700;
-    white-space: pre;
-  }
-  .other {
-    fill: var(--danger-ink);
-  }
+.side {
+  fill: var(--edge);
+}
+.top {
+  fill: var(--card);
+}
+.wanted .top {
+  fill: var(--accent-wash);
+}
+.answer {
+  font-weight: 700;
+  white-space: pre;
+}
+.other {
+  fill: var(--danger-ink);
+}
 </style>

@@ -27,29 +27,55 @@ const BOXES: readonly {
 {#each BOXES.filter(({ id }) => !isCompact || id === verdict) as { id, title, description }, i (id)}
   {@const isSelected = verdict === id}
   <svg x="{i * 33.5}%" {y} width={isCompact ? '100%' : '33%'} height="46" overflow="visible">
-    <rect class="box" data-shared-id="{name} box {id}" data-motion-phase="2" class:on={isSelected} width="100%" height="44" rx="4" />
-    <text class="title" class:on={isSelected} data-shared-id="{name} fault {id}" data-motion-phase="2" x="12" y="19">{title}</text>
-    <text class="description" class:on={isSelected} data-shared-id="{name} says {id}" data-motion-phase="2" x="12" y="36">{description}</text>
+    <rect
+      class="box"
+      data-shared-id="{name} box {id}"
+      data-motion-phase="2"
+      class:on={isSelected}
+      width="100%"
+      height="44"
+      rx="4"
+    />
+    <text
+      class="title"
+      class:on={isSelected}
+      data-shared-id="{name} fault {id}"
+      data-motion-phase="2"
+      x="12"
+      y="19"
+    >
+      {title}
+    </text>
+    <text
+      class="description"
+      class:on={isSelected}
+      data-shared-id="{name} says {id}"
+      data-motion-phase="2"
+      x="12"
+      y="36"
+    >
+      {description}
+    </text>
   </svg>
 {/each}
 
 <style>
-  .box {
-    fill: none;
-    stroke: var(--edge);
-  }
-  .box.on {
-    fill: var(--tile);
-    stroke: var(--tile);
-  }
-  .title {
-    font-size: 15px;
-    font-weight: 750;
-  }
-  .description {
-    font-size: 13px;
-  }
-  :is(.title, .description).on {
-    fill: var(--eye);
-  }
+.box {
+  fill: none;
+  stroke: var(--edge);
+}
+.box.on {
+  fill: var(--tile);
+  stroke: var(--tile);
+}
+.title {
+  font-size: 15px;
+  font-weight: 750;
+}
+.description {
+  font-size: 13px;
+}
+:is(.title, .description).on {
+  fill: var(--eye);
+}
 </style>

@@ -53,32 +53,32 @@ function submit(event: SubmitEvent) {
 </form>
 
 <style>
-  form {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px 16px;
-    align-items: center;
-  }
-  h3 {
-    flex-basis: 100%;
-    margin: 0;
-  }
-  label {
-    flex: 1 1 240px;
-    display: flex;
-    gap: 8px;
-    align-items: center;
-    font-weight: 700;
-  }
-  input {
-    flex: 1;
-    min-width: 0;
-    min-height: 40px;
-    padding: 0 10px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font: 500 16px var(--sans);
-  }
+form {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px 16px;
+  align-items: center;
+}
+h3 {
+  flex-basis: 100%;
+  margin: 0;
+}
+label {
+  flex: 1 1 240px;
+  display: flex;
+  gap: 8px;
+  align-items: center;
+  font-weight: 700;
+}
+input {
+  flex: 1;
+  min-width: 0;
+  min-height: 40px;
+  padding: 0 10px;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  font: 500 16px var(--sans);
+}
 </style>

@@ -62,12 +62,20 @@ const marker = $derived.by((): Point => {
   <TextBlock name="{name} base" text={graph.baseText} isLeftAligned={isHorizontal} />
 </svg>
 {#each graph.lanes as { name: authorName, edits }, lane (lane)}
-  <SharedElement name="{name} {lane}" x="{isHorizontal ? 39 : lane ? 91 : 9}%" y={isHorizontal ? getEditPoint(lane, 0)[1] + (lane ? 14 : -4) : 106}><text class="lane-label by-{lane}">{authorName}</text></SharedElement>
+  <SharedElement
+    name="{name} {lane}"
+    x="{isHorizontal ? 39 : lane ? 91 : 9}%"
+    y={isHorizontal ? getEditPoint(lane, 0)[1] + (lane ? 14 : -4) : 106}
+  >
+    <text class="lane-label by-{lane}">{authorName}</text>
+  </SharedElement>
   {#each edits as { key, text, at }, i (key)}
     {@const [x, y] = getEditPoint(lane, i)}
     <SharedElement name="{name} edit {key}" x="{x}%" {y}>
       <Letter text={isHorizontal && maxEdits > 1 ? '' : text} author={lane} height={tileHeight} />
-      {#if !isHorizontal && maxEdits < 3}<text class="small mono" x="15" y={tileHeight / 2 + 18}>at {at}</text>{/if}
+      {#if !isHorizontal && maxEdits < 3}<text class="small mono" x="15" y={tileHeight / 2 + 18}>
+          at {at}
+        </text>{/if}
     </SharedElement>
   {/each}
 {/each}
@@ -77,23 +85,23 @@ const marker = $derived.by((): Point => {
 </SharedElement>
 
 <style>
-  .connector {
-    fill: none;
-    stroke: var(--edge);
-    stroke-width: 2;
-    vector-effect: non-scaling-stroke;
-  }
-  .lane-label {
-    text-anchor: middle;
-    font-weight: 700;
-    fill: var(--a-ink);
-  }
-  .by-1 {
-    fill: var(--b-ink);
-  }
-  .marker {
-    fill: var(--active);
-    stroke: var(--active-line);
-    stroke-width: 2;
-  }
+.connector {
+  fill: none;
+  stroke: var(--edge);
+  stroke-width: 2;
+  vector-effect: non-scaling-stroke;
+}
+.lane-label {
+  text-anchor: middle;
+  font-weight: 700;
+  fill: var(--a-ink);
+}
+.by-1 {
+  fill: var(--b-ink);
+}
+.marker {
+  fill: var(--active);
+  stroke: var(--active-line);
+  stroke-width: 2;
+}
 </style>

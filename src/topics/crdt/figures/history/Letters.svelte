@@ -30,8 +30,17 @@ const { name, letters, top }: Props = $props();
 
 {#each letters as { id, value, deleted }, i (toKey(id))}
   {#if letters.length <= MAX_READABLE_LETTERS}
-    <SharedElement name="{name} {toKey(id)}" x={getLetterX(i, letters.length)} y={top + LETTER_SIZE / 2}>
-      <Letter text={value} author={id.replica} height={LETTER_SIZE} state={deleted ? 'deleted' : 'plain'} />
+    <SharedElement
+      name="{name} {toKey(id)}"
+      x={getLetterX(i, letters.length)}
+      y={top + LETTER_SIZE / 2}
+    >
+      <Letter
+        text={value}
+        author={id.replica}
+        height={LETTER_SIZE}
+        state={deleted ? 'deleted' : 'plain'}
+      />
     </SharedElement>
   {:else}
     <rect
@@ -46,14 +55,14 @@ const { name, letters, top }: Props = $props();
 {/each}
 
 <style>
-  .spot {
-    fill: var(--a);
-  }
-  .by-1 {
-    fill: var(--b);
-  }
-  .deleted {
-    fill: none;
-    stroke: var(--danger);
-  }
+.spot {
+  fill: var(--a);
+}
+.by-1 {
+  fill: var(--b);
+}
+.deleted {
+  fill: none;
+  stroke: var(--danger);
+}
 </style>

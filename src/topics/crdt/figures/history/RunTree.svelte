@@ -45,19 +45,38 @@ const getHalfWidth = (text: string) => {
 {#each runs as { key, parent, isLeading }, row (key)}
   {@const x = getBranchX(row)}
   {@const baseEdge = isLeading ? baseTop : baseTop + baseHeight - GAP}
-  <line class="branch" data-shared-id="{name} down {key}" x1={x} x2={x} y1={parent < 0 ? baseEdge : y(parent)} y2={y(row)} />
-  <line class="branch" data-shared-id="{name} across {key}" x1={x} x2={x + 12} y1={y(row)} y2={y(row)} />
+  <line
+    class="branch"
+    data-shared-id="{name} down {key}"
+    x1={x}
+    x2={x}
+    y1={parent < 0 ? baseEdge : y(parent)}
+    y2={y(row)}
+  />
+  <line
+    class="branch"
+    data-shared-id="{name} across {key}"
+    x1={x}
+    x2={x + 12}
+    y1={y(row)}
+    y2={y(row)}
+  />
 {/each}
 {@render base(baseTop)}
 {#each runs as { key, text, author, state }, row (key)}
-  <SharedElement name="{name} {key}" from="{from} {author}" x={getBranchX(row) + 10 + getHalfWidth(text)} y={y(row)}>
+  <SharedElement
+    name="{name} {key}"
+    from="{from} {author}"
+    x={getBranchX(row) + 10 + getHalfWidth(text)}
+    y={y(row)}
+  >
     <Letter {text} {author} {height} {state} />
   </SharedElement>
 {/each}
 
 <style>
-  .branch {
-    stroke: var(--edge);
-    stroke-width: 2;
-  }
+.branch {
+  stroke: var(--edge);
+  stroke-width: 2;
+}
 </style>

@@ -21,12 +21,21 @@ const width = $derived([...text].length * LETTER_WIDTH + 2 * PADDING);
 </script>
 
 <Block {name} x={isLeftAligned ? 0 : -width / 2} y={-HEIGHT / 2} {width} height={HEIGHT} />
-<text class="mono" text-anchor="middle" x={isLeftAligned ? width / 2 : 0} y="5" data-shared-id="{name} text" data-motion-phase="2">{text}</text>
+<text
+  class="mono"
+  text-anchor="middle"
+  x={isLeftAligned ? width / 2 : 0}
+  y="5"
+  data-shared-id="{name} text"
+  data-motion-phase="2"
+>
+  {text}
+</text>
 
 <style>
-  text {
-    font-size: 14px;
-    font-weight: 700;
-    fill: var(--on-calm);
-  }
+text {
+  font-size: 14px;
+  font-weight: 700;
+  fill: var(--on-calm);
+}
 </style>

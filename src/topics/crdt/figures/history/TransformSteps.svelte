@@ -19,29 +19,35 @@ const y = (row: number) => top + (row + 0.5) * step;
 </script>
 
 {#snippet place(at: number | null, row: number, className: string)}
-  <svg x="82%" y={y(row)} overflow="visible"><text class="mono at {className}" y="6">at {at ?? '?'}</text></svg>
+  <svg x="82%" y={y(row)} overflow="visible">
+    <text class="mono at {className}" y="6">at {at ?? '?'}</text>
+  </svg>
 {/snippet}
 
-<SharedElement name="{name} edit" x="36%" y={y(0)}><Letter text={view.edit.text} author={view.edit.author} {height} /></SharedElement>
+<SharedElement name="{name} edit" x="36%" y={y(0)}>
+  <Letter text={view.edit.text} author={view.edit.author} {height} />
+</SharedElement>
 {@render place(view.edit.at, 0, finalIndex === null ? '' : 'old')}
 {#each view.steps as { edit, to }, i (edit.key)}
   <svg x="0" y={y(i + 1)} overflow="visible"><text class="small" y="5">past</text></svg>
-  <svg x="44%" y={y(i + 1)} overflow="visible"><Letter text={edit.text} author={edit.author} height={height * 0.86} /></svg>
+  <svg x="44%" y={y(i + 1)} overflow="visible">
+    <Letter text={edit.text} author={edit.author} height={height * 0.86} />
+  </svg>
   {@render place(to, i + 1, i === view.steps.length - 1 && to !== null ? 'new' : '')}
 {/each}
 
 <style>
-  .at {
-    text-anchor: middle;
-    font-size: 16px;
-    font-weight: 700;
-  }
-  .old {
-    text-decoration: line-through;
-    fill: var(--danger-ink);
-  }
-  .new {
-    fill: var(--active-ink);
-    font-size: 19px;
-  }
+.at {
+  text-anchor: middle;
+  font-size: 16px;
+  font-weight: 700;
+}
+.old {
+  text-decoration: line-through;
+  fill: var(--danger-ink);
+}
+.new {
+  fill: var(--active-ink);
+  font-size: 19px;
+}
 </style>

@@ -27,7 +27,11 @@ const { name, label, tree, layout, highlightedKeys, onhighlight, onpick }: Props
       data-name="letter-{name}-{one.key}"
       class:lit={keys.some((key) => highlightedKeys.includes(key))}
       aria-label="{one.text}, typed by {one.letters[0]!.author.name}"
-      style="left: calc({getNodeX(layout, one.depth, tree)}% + {shift - half}px); top: {getRowY(layout, row) - layout.rowHeight / 2}px; width: {2 * half}px; height: {layout.rowHeight}px"
+      style="left: calc({getNodeX(layout, one.depth, tree)}% + {shift - half}px); top: {getRowY(
+        layout,
+        row,
+      ) -
+        layout.rowHeight / 2}px; width: {2 * half}px; height: {layout.rowHeight}px"
       onpointerenter={() => onhighlight?.(keys)}
       onpointerleave={() => onhighlight?.([])}
       onfocus={() => onhighlight?.(keys)}
@@ -38,7 +42,7 @@ const { name, label, tree, layout, highlightedKeys, onhighlight, onpick }: Props
 </div>
 
 <style>
-  .lit {
-    box-shadow: 0 0 0 2px var(--accent);
-  }
+.lit {
+  box-shadow: 0 0 0 2px var(--accent);
+}
 </style>

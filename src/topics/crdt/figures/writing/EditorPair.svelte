@@ -166,7 +166,16 @@ function toggleOnline() {
         <i></i>{name}
         {#if index === (localAuthor ?? 0)}
           {@const online = localAuthor === null ? connected : sharing!.online}
-          <button type="button" class="switch" role="switch" aria-checked={online} data-name="online" onclick={toggleOnline}><i></i>{online ? 'online' : 'offline'}</button>
+          <button
+            type="button"
+            class="switch"
+            role="switch"
+            aria-checked={online}
+            data-name="online"
+            onclick={toggleOnline}
+          >
+            <i></i>{online ? 'online' : 'offline'}
+          </button>
         {:else if localAuthor !== null}
           <span class="there">{current.online[index] ? 'elsewhere' : 'offline'}</span>
         {/if}
@@ -191,7 +200,16 @@ function toggleOnline() {
       </div>
       <div class="foot">
         {#each ['undo', 'redo'] as const as direction (direction)}
-          <button type="button" data-name="{direction}-{i}" aria-label="{direction === 'undo' ? 'Undo' : 'Redo'} what {author.name} did" disabled={(localAuthor !== null && localAuthor !== i) || planRevert(current, i, direction) === null} onclick={() => revert(i, direction)}>{direction === 'undo' ? 'Undo' : 'Redo'}</button>
+          <button
+            type="button"
+            data-name="{direction}-{i}"
+            aria-label="{direction === 'undo' ? 'Undo' : 'Redo'} what {author.name} did"
+            disabled={(localAuthor !== null && localAuthor !== i) ||
+              planRevert(current, i, direction) === null}
+            onclick={() => revert(i, direction)}
+          >
+            {direction === 'undo' ? 'Undo' : 'Redo'}
+          </button>
         {/each}
       </div>
     </div>
@@ -199,111 +217,111 @@ function toggleOnline() {
 </div>
 
 <style>
-  .desk {
-    display: grid;
-    grid-template: 36px 1fr / 1fr 1fr;
-    gap: 4px 16px;
-    height: 100%;
-  }
-  .head {
-    grid-column: 1 / -1;
-    display: grid;
-    grid-template-columns: subgrid;
-    align-items: center;
-  }
-  .name {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    font-weight: 700;
-  }
-  .name > i {
-    width: 13px;
-    height: 13px;
-    border-radius: var(--corner);
-    background: var(--own);
-  }
-  .by-0 {
-    --own: var(--a);
-    --corner: 7px;
-  }
-  .by-1 {
-    --own: var(--b);
-    --corner: 0px;
-  }
-  button {
-    min-height: 36px;
-    border: 0;
-    border-radius: 6px;
-    background: none;
-    color: var(--ink);
-    font: 650 15px var(--sans);
-    cursor: pointer;
-  }
-  button:disabled {
-    color: var(--soft);
-    font-weight: 400;
-    cursor: default;
-  }
-  .there {
-    margin-left: auto;
-    padding-right: 4px;
-    font-weight: 400;
-    font-size: 15px;
-    color: var(--soft);
-  }
-  .switch {
-    display: flex;
-    align-items: center;
-    gap: 8px;
-    margin-left: auto;
-    padding: 0 4px;
-  }
-  .switch i {
-    position: relative;
-    width: 38px;
-    height: 20px;
-    border-radius: 10px;
-    border: 2px solid var(--edge);
-    background: var(--card);
-  }
-  .switch i::before {
-    content: '';
-    position: absolute;
-    top: 4px;
-    left: 3px;
-    width: 12px;
-    height: 12px;
-    border-radius: 6px;
-    background: var(--edge);
-  }
-  .switch[aria-checked='true'] i {
-    border-color: var(--fresh);
-    background: var(--fresh);
-  }
-  .switch[aria-checked='true'] i::before {
-    left: 20px;
-    background: var(--on-fresh);
-  }
-  .paper {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-    min-width: 0;
-    background: var(--paper);
-  }
-  .scroll {
-    flex: 1;
-    min-height: 0;
-    overflow: hidden auto;
-  }
-  .foot {
-    display: flex;
-    gap: 4px;
-    border-top: 1px solid var(--rule);
-    padding: 0 6px;
-  }
-  .foot button {
-    padding: 0 10px;
-  }
+.desk {
+  display: grid;
+  grid-template: 36px 1fr / 1fr 1fr;
+  gap: 4px 16px;
+  height: 100%;
+}
+.head {
+  grid-column: 1 / -1;
+  display: grid;
+  grid-template-columns: subgrid;
+  align-items: center;
+}
+.name {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  font-weight: 700;
+}
+.name > i {
+  width: 13px;
+  height: 13px;
+  border-radius: var(--corner);
+  background: var(--own);
+}
+.by-0 {
+  --own: var(--a);
+  --corner: 7px;
+}
+.by-1 {
+  --own: var(--b);
+  --corner: 0px;
+}
+button {
+  min-height: 36px;
+  border: 0;
+  border-radius: 6px;
+  background: none;
+  color: var(--ink);
+  font: 650 15px var(--sans);
+  cursor: pointer;
+}
+button:disabled {
+  color: var(--soft);
+  font-weight: 400;
+  cursor: default;
+}
+.there {
+  margin-left: auto;
+  padding-right: 4px;
+  font-weight: 400;
+  font-size: 15px;
+  color: var(--soft);
+}
+.switch {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  margin-left: auto;
+  padding: 0 4px;
+}
+.switch i {
+  position: relative;
+  width: 38px;
+  height: 20px;
+  border-radius: 10px;
+  border: 2px solid var(--edge);
+  background: var(--card);
+}
+.switch i::before {
+  content: '';
+  position: absolute;
+  top: 4px;
+  left: 3px;
+  width: 12px;
+  height: 12px;
+  border-radius: 6px;
+  background: var(--edge);
+}
+.switch[aria-checked='true'] i {
+  border-color: var(--fresh);
+  background: var(--fresh);
+}
+.switch[aria-checked='true'] i::before {
+  left: 20px;
+  background: var(--on-fresh);
+}
+.paper {
+  display: flex;
+  flex-direction: column;
+  min-height: 0;
+  min-width: 0;
+  background: var(--paper);
+}
+.scroll {
+  flex: 1;
+  min-height: 0;
+  overflow: hidden auto;
+}
+.foot {
+  display: flex;
+  gap: 4px;
+  border-top: 1px solid var(--rule);
+  padding: 0 6px;
+}
+.foot button {
+  padding: 0 10px;
+}
 </style>

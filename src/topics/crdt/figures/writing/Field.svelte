@@ -104,7 +104,13 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
   <div class="lines" aria-hidden="true">
     {#each props.lines as { key, spans, author: whole } (key)}
       <div class="line {whole ? `whole by-${whole.index}` : ''}">
-        {#each spans as part, i (i)}<span class="by-{part.author.index}" class:caret={part.isCaret} class:last-seen={part.isCaret && !props.connected}>{part.text}</span>{/each}<br />
+        {#each spans as part, i (i)}<span
+            class="by-{part.author.index}"
+            class:caret={part.isCaret}
+            class:last-seen={part.isCaret && !props.connected}
+          >
+            {part.text}
+          </span>{/each}<br />
       </div>
     {/each}
   </div>
@@ -136,110 +142,109 @@ const onselect = () => !composing && props.onselect(field.selectionStart, field.
     onkeyup={onselect}
     onpointerup={onselect}
     {onselect}
-    {onkeydown}
-  ></textarea>
+    {onkeydown}></textarea>
 </div>
 
 <style>
-  .text {
-    display: grid;
-    align-content: stretch;
-    min-height: 100%;
-  }
+.text {
+  display: grid;
+  align-content: stretch;
+  min-height: 100%;
+}
+.lines,
+textarea {
+  grid-area: 1 / 1;
+  box-sizing: border-box;
+  width: 100%;
+  margin: 0;
+  padding: 8px 16px;
+  border: 0;
+  font: 500 16px/28px var(--sans);
+  letter-spacing: 0;
+  white-space: pre-wrap;
+  overflow-wrap: anywhere;
+  unicode-bidi: plaintext;
+  text-align: start;
+}
+@container (max-width: 700px) {
   .lines,
   textarea {
-    grid-area: 1 / 1;
-    box-sizing: border-box;
-    width: 100%;
-    margin: 0;
-    padding: 8px 16px;
-    border: 0;
-    font: 500 16px/28px var(--sans);
-    letter-spacing: 0;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-    unicode-bidi: plaintext;
-    text-align: start;
+    padding: 6px 6px 6px 13px;
+    line-height: 24px;
   }
-  @container (max-width: 700px) {
-    .lines,
-    textarea {
-      padding: 6px 6px 6px 13px;
-      line-height: 24px;
-    }
-  }
-  textarea {
-    position: relative;
-    overflow: hidden;
-    resize: none;
-    background: none;
-    color: var(--ink);
-    caret-color: var(--own);
-  }
-  textarea:focus {
-    outline: 2px solid var(--accent);
-    outline-offset: -2px;
-  }
-  .lines {
-    color: transparent;
-    isolation: isolate;
-  }
-  .line {
-    position: relative;
-    unicode-bidi: plaintext;
-  }
-  .whole::before {
-    content: '';
-    position: absolute;
-    z-index: -1;
-    inset: 1px -4px 1px -11px;
-    border-left: 4px solid var(--own);
-    border-radius: var(--corner);
-    background: var(--own-wash);
-  }
-  .line:not(.whole) span:not(.caret) {
-    border-radius: calc(var(--corner) / 2);
-    background: var(--own-wash);
-    text-decoration: underline var(--own) 2px;
-    text-underline-offset: 4px;
-  }
-  /* No wider than a caret, so that no line breaks elsewhere for it. */
-  .caret {
-    position: relative;
-  }
-  .caret::before {
-    content: '';
-    position: absolute;
-    top: -3px;
-    left: -1px;
-    height: 24px;
-    border-left: 2px solid var(--own);
-  }
-  .caret::after {
-    content: '';
-    position: absolute;
-    top: -6px;
-    left: -4px;
-    width: 8px;
-    height: 8px;
-    border-radius: var(--corner);
-    background: var(--own);
-  }
-  .last-seen::before {
-    border-left-style: dotted;
-  }
-  .last-seen::after {
-    background: var(--paper);
-    box-shadow: inset 0 0 0 1.5px var(--own);
-  }
-  .by-0 {
-    --own: var(--a);
-    --own-wash: var(--a-wash);
-    --corner: 12px;
-  }
-  .by-1 {
-    --own: var(--b);
-    --own-wash: var(--b-wash);
-    --corner: 0px;
-  }
+}
+textarea {
+  position: relative;
+  overflow: hidden;
+  resize: none;
+  background: none;
+  color: var(--ink);
+  caret-color: var(--own);
+}
+textarea:focus {
+  outline: 2px solid var(--accent);
+  outline-offset: -2px;
+}
+.lines {
+  color: transparent;
+  isolation: isolate;
+}
+.line {
+  position: relative;
+  unicode-bidi: plaintext;
+}
+.whole::before {
+  content: '';
+  position: absolute;
+  z-index: -1;
+  inset: 1px -4px 1px -11px;
+  border-left: 4px solid var(--own);
+  border-radius: var(--corner);
+  background: var(--own-wash);
+}
+.line:not(.whole) span:not(.caret) {
+  border-radius: calc(var(--corner) / 2);
+  background: var(--own-wash);
+  text-decoration: underline var(--own) 2px;
+  text-underline-offset: 4px;
+}
+/* No wider than a caret, so that no line breaks elsewhere for it. */
+.caret {
+  position: relative;
+}
+.caret::before {
+  content: '';
+  position: absolute;
+  top: -3px;
+  left: -1px;
+  height: 24px;
+  border-left: 2px solid var(--own);
+}
+.caret::after {
+  content: '';
+  position: absolute;
+  top: -6px;
+  left: -4px;
+  width: 8px;
+  height: 8px;
+  border-radius: var(--corner);
+  background: var(--own);
+}
+.last-seen::before {
+  border-left-style: dotted;
+}
+.last-seen::after {
+  background: var(--paper);
+  box-shadow: inset 0 0 0 1.5px var(--own);
+}
+.by-0 {
+  --own: var(--a);
+  --own-wash: var(--a-wash);
+  --corner: 12px;
+}
+.by-1 {
+  --own: var(--b);
+  --own-wash: var(--b-wash);
+  --corner: 0px;
+}
 </style>

@@ -42,16 +42,23 @@ onMount(() => void joinFromUrl());
 </script>
 
 <!-- Closing the tab marks its author as offline. -->
-<svelte:window onpagehide={() => sharing?.author != null && sharing.online && sharing.setOnline(false)} />
+<svelte:window
+  onpagehide={() => sharing?.author != null && sharing.online && sharing.setOnline(false)}
+/>
 <div class="invite">
   {#if isInIframe}
-    <p>On <a href="/embed/crdt/blank/" target="_blank">a page of its own</a> this text can be written in two tabs, or on two devices.</p>
+    <p>
+      On <a href="/embed/crdt/blank/" target="_blank">a page of its own</a> this text can be written in
+      two tabs, or on two devices.
+    </p>
   {:else if !sharing || sharing.author === null}
     <p aria-live="polite">{sharing?.notice || 'Write in this text from two places at once:'}</p>
     <button type="button" onclick={openTab}>Another tab</button>
     <button type="button" onclick={() => openPairingDialog()}>Another device</button>
   {:else}
-    <p aria-live="polite">You write as {names[sharing.author]}. {names[1 - sharing.author]} writes in the other place.</p>
+    <p aria-live="polite">
+      You write as {names[sharing.author]}. {names[1 - sharing.author]} writes in the other place.
+    </p>
     <button type="button" onclick={() => sharing.leave()}>Go on alone</button>
   {/if}
 </div>
@@ -62,13 +69,13 @@ onMount(() => void joinFromUrl());
 {/if}
 
 <style>
-  .invite {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px 10px;
-  }
-  .invite p {
-    margin: 0 6px 0 0;
-  }
+.invite {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px 10px;
+}
+.invite p {
+  margin: 0 6px 0 0;
+}
 </style>

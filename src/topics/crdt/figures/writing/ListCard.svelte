@@ -36,8 +36,22 @@ const { name, lines, x, y, width, height, from, clip = false }: Props = $props()
   <rect class="paper" width="100%" {height} />
   {#each lines as { key, text, author }, i (key)}
     {#if text}
-      <SharedElement name="{name} {key}" x={0} y={8 + i * LINE_HEIGHT} from={from === undefined ? undefined : `${from} ${key}`}>
-        <svg x="8" width="100%" height={LINE_HEIGHT} overflow="visible" class="line" style="--own: var(--{'abcde'[author?.index ?? 0]}); --own-wash: var(--{'abcde'[author?.index ?? 0]}-wash); --own-ink: var(--{'abcde'[author?.index ?? 0]}-ink);">
+      <SharedElement
+        name="{name} {key}"
+        x={0}
+        y={8 + i * LINE_HEIGHT}
+        from={from === undefined ? undefined : `${from} ${key}`}
+      >
+        <svg
+          x="8"
+          width="100%"
+          height={LINE_HEIGHT}
+          overflow="visible"
+          class="line"
+          style="--own: var(--{'abcde'[author?.index ?? 0]}); --own-wash: var(--{'abcde'[
+            author?.index ?? 0
+          ]}-wash); --own-ink: var(--{'abcde'[author?.index ?? 0]}-ink);"
+        >
           {#if author}
             <rect class="side" y="3" height={LINE_HEIGHT - 6} rx={author.index === 0 ? 14 : 2} />
             <rect class="top" height={LINE_HEIGHT - 6} rx={author.index === 0 ? 14 : 2} />
@@ -50,23 +64,23 @@ const { name, lines, x, y, width, height, from, clip = false }: Props = $props()
 </svg>
 
 <style>
-  .paper {
-    fill: var(--paper);
-  }
-  .line rect {
-    width: calc(100% - 16px);
-  }
-  .side {
-    fill: color-mix(in oklab, var(--own), black 20%);
-  }
-  .top {
-    fill: var(--own-wash);
-    stroke: var(--own);
-  }
-  text {
-    font-size: 15px;
-    font-weight: 700;
-    fill: var(--own-ink);
-    white-space: pre;
-  }
+.paper {
+  fill: var(--paper);
+}
+.line rect {
+  width: calc(100% - 16px);
+}
+.side {
+  fill: color-mix(in oklab, var(--own), black 20%);
+}
+.top {
+  fill: var(--own-wash);
+  stroke: var(--own);
+}
+text {
+  font-size: 15px;
+  font-weight: 700;
+  fill: var(--own-ink);
+  white-space: pre;
+}
 </style>

@@ -35,10 +35,18 @@ const texts = $derived(
 
 <div class="others" role="group" aria-label="The same keys in other algorithms">
   {#each texts as { title, status, differingLines, lines }, i (title)}
-    <button type="button" aria-pressed={i === chosen} data-name="algorithm-{i}" onclick={() => onchoose(i)}>
+    <button
+      type="button"
+      aria-pressed={i === chosen}
+      data-name="algorithm-{i}"
+      onclick={() => onchoose(i)}
+    >
       <span class="bars">
         {#each lines as { key, text, spans } (key)}
-          <i class="by-{spans[0]?.author.index ?? 0}" style:width="{Math.min(1, text.length / FULL_BAR_LENGTH) * 100}%"></i>
+          <i
+            class="by-{spans[0]?.author.index ?? 0}"
+            style:width="{Math.min(1, text.length / FULL_BAR_LENGTH) * 100}%"
+          ></i>
         {/each}
       </span>
       <span class="title">{title}</span>
@@ -48,89 +56,89 @@ const texts = $derived(
 </div>
 
 <style>
+.others {
+  display: grid;
+  grid-auto-rows: minmax(0, 1fr);
+  gap: 6px;
+  height: 100%;
+}
+button {
+  display: grid;
+  grid-template: 1fr 1fr / 64px 1fr;
+  column-gap: 12px;
+  min-height: 0;
+  padding: 4px 10px 4px 4px;
+  border: 1px solid var(--rule);
+  border-radius: 4px;
+  background: none;
+  color: var(--ink);
+  font: 15px/1.2 var(--sans);
+  text-align: left;
+  cursor: pointer;
+}
+button[aria-pressed='true'] {
+  outline: 2px solid var(--accent);
+}
+.bars {
+  grid-row: 1 / 3;
+  display: flex;
+  flex-direction: column;
+  justify-content: center;
+  gap: 2px;
+  padding: 4px;
+  background: var(--paper);
+}
+.bars i {
+  height: 4px;
+  border-radius: var(--corner);
+  background: var(--own);
+}
+.by-0 {
+  --own: var(--a);
+  --corner: 3px;
+}
+.by-1 {
+  --own: var(--b);
+  --corner: 0px;
+}
+.title {
+  align-self: end;
+  font-weight: 700;
+}
+.description {
+  font-size: 13px;
+  color: var(--soft);
+}
+.moved {
+  font-weight: 650;
+  color: var(--ink);
+}
+@container (max-width: 700px) {
   .others {
-    display: grid;
-    grid-auto-rows: minmax(0, 1fr);
-    gap: 6px;
-    height: 100%;
+    grid: minmax(0, 1fr) / auto-flow minmax(0, 1fr);
+    gap: 4px;
   }
   button {
-    display: grid;
-    grid-template: 1fr 1fr / 64px 1fr;
-    column-gap: 12px;
-    min-height: 0;
-    padding: 4px 10px 4px 4px;
-    border: 1px solid var(--rule);
-    border-radius: 4px;
-    background: none;
-    color: var(--ink);
-    font: 15px/1.2 var(--sans);
-    text-align: left;
-    cursor: pointer;
-  }
-  button[aria-pressed='true'] {
-    outline: 2px solid var(--accent);
-  }
-  .bars {
-    grid-row: 1 / 3;
     display: flex;
     flex-direction: column;
-    justify-content: center;
-    gap: 2px;
-    padding: 4px;
-    background: var(--paper);
+    padding: 2px;
+    text-align: center;
+  }
+  .bars {
+    flex: 1;
+    min-height: 0;
+    padding: 3px;
   }
   .bars i {
-    height: 4px;
-    border-radius: var(--corner);
-    background: var(--own);
-  }
-  .by-0 {
-    --own: var(--a);
-    --corner: 3px;
-  }
-  .by-1 {
-    --own: var(--b);
-    --corner: 0px;
+    height: 3px;
   }
   .title {
-    align-self: end;
-    font-weight: 700;
+    align-self: stretch;
+    font-size: 12px;
   }
   .description {
-    font-size: 13px;
-    color: var(--soft);
+    position: absolute;
+    clip-path: inset(50%);
   }
-  .moved {
-    font-weight: 650;
-    color: var(--ink);
-  }
-  @container (max-width: 700px) {
-    .others {
-      grid: minmax(0, 1fr) / auto-flow minmax(0, 1fr);
-      gap: 4px;
-    }
-    button {
-      display: flex;
-      flex-direction: column;
-      padding: 2px;
-      text-align: center;
-    }
-    .bars {
-      flex: 1;
-      min-height: 0;
-      padding: 3px;
-    }
-    .bars i {
-      height: 3px;
-    }
-    .title {
-      align-self: stretch;
-      font-size: 12px;
-    }
-    .description {
-      position: absolute;
-      clip-path: inset(50%);
-    }
-  }
+}
 </style>

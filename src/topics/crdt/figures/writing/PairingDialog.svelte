@@ -92,7 +92,12 @@ onMount(() => {
 });
 </script>
 
-<dialog bind:this={dialog} aria-labelledby="device" {onclose} onkeydown={(event) => event.stopPropagation()}>
+<dialog
+  bind:this={dialog}
+  aria-labelledby="device"
+  {onclose}
+  onkeydown={(event) => event.stopPropagation()}
+>
   <h3 id="device">{offer ? 'One more code, and you write together' : 'On another device'}</h3>
   <div class="code">
     {#if scanning}
@@ -104,14 +109,31 @@ onMount(() => {
   </div>
   <div class="words">
     {#if offer}
-      <p>Hold this code before the camera of the first device. If it has none, send it the answer as text.</p>
-      <button type="button" onclick={() => navigator.clipboard.writeText(code)}>Copy the answer</button>
+      <p>
+        Hold this code before the camera of the first device. If it has none, send it the answer as
+        text.
+      </p>
+      <button type="button" onclick={() => navigator.clipboard.writeText(code)}>
+        Copy the answer
+      </button>
     {:else if code}
-      <p>Scan this code with a phone in the same network, or open <a href={code} target="_blank">its link</a> there.</p>
+      <p>
+        Scan this code with a phone in the same network, or open <a href={code} target="_blank">
+          its link
+        </a> there.
+      </p>
       {#if webRtc}
-        <p>The two devices talk directly to each other. Nothing goes over a server, so the phone has to answer with a code of its own.</p>
+        <p>
+          The two devices talk directly to each other. Nothing goes over a server, so the phone has
+          to answer with a code of its own.
+        </p>
         <button type="button" disabled={scanning} onclick={scanAnswer}>Scan the answer</button>
-        <input aria-label="The answer" placeholder="or paste it here" bind:value={answer} oninput={accept} />
+        <input
+          aria-label="The answer"
+          placeholder="or paste it here"
+          bind:value={answer}
+          oninput={accept}
+        />
       {:else}
         <p>What you write goes through the computer that this page comes from, and no further.</p>
       {/if}
@@ -122,75 +144,75 @@ onMount(() => {
 </dialog>
 
 <style>
-  dialog {
-    width: min(620px, calc(100vw - 32px));
-    box-sizing: border-box;
-    max-height: calc(100dvh - 32px);
-    margin: auto;
-    padding: 20px 24px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-    color: var(--ink);
-    font-size: 16px;
-  }
+dialog {
+  width: min(620px, calc(100vw - 32px));
+  box-sizing: border-box;
+  max-height: calc(100dvh - 32px);
+  margin: auto;
+  padding: 20px 24px;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+  color: var(--ink);
+  font-size: 16px;
+}
+dialog[open] {
+  display: grid;
+  grid-template: auto 1fr auto / 240px 1fr;
+  gap: 12px 24px;
+}
+dialog::backdrop {
+  background: color-mix(in oklab, var(--board), transparent 25%);
+}
+h3 {
+  grid-column: 1 / -1;
+  margin: 0;
+}
+.code {
+  grid-row: 2 / 4;
+  width: 240px;
+  height: 240px;
+}
+video {
+  width: 100%;
+  height: 100%;
+  object-fit: cover;
+}
+.words {
+  min-width: 0;
+}
+p {
+  margin: 0 0 10px;
+}
+a {
+  color: var(--accent);
+}
+input {
+  box-sizing: border-box;
+  width: 100%;
+  min-height: 40px;
+  margin-top: 8px;
+  padding: 0 10px;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--paper);
+  color: var(--ink);
+  font: 15px var(--sans);
+}
+.trouble {
+  min-height: 1.4em;
+  margin: 6px 0 0;
+}
+.close {
+  justify-self: end;
+}
+@media (max-width: 560px) {
   dialog[open] {
-    display: grid;
-    grid-template: auto 1fr auto / 240px 1fr;
-    gap: 12px 24px;
-  }
-  dialog::backdrop {
-    background: color-mix(in oklab, var(--board), transparent 25%);
-  }
-  h3 {
-    grid-column: 1 / -1;
-    margin: 0;
+    grid-template: none / 1fr;
   }
   .code {
-    grid-row: 2 / 4;
-    width: 240px;
-    height: 240px;
+    grid-row: auto;
+    justify-self: center;
   }
-  video {
-    width: 100%;
-    height: 100%;
-    object-fit: cover;
-  }
-  .words {
-    min-width: 0;
-  }
-  p {
-    margin: 0 0 10px;
-  }
-  a {
-    color: var(--accent);
-  }
-  input {
-    box-sizing: border-box;
-    width: 100%;
-    min-height: 40px;
-    margin-top: 8px;
-    padding: 0 10px;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--paper);
-    color: var(--ink);
-    font: 15px var(--sans);
-  }
-  .trouble {
-    min-height: 1.4em;
-    margin: 6px 0 0;
-  }
-  .close {
-    justify-self: end;
-  }
-  @media (max-width: 560px) {
-    dialog[open] {
-      grid-template: none / 1fr;
-    }
-    .code {
-      grid-row: auto;
-      justify-self: center;
-    }
-  }
+}
 </style>

@@ -44,54 +44,74 @@ function getInsertionLeft({ slot, displaces }: InsertionPoint): string {
     {@render device(id as DeviceSlot, name, `${x * 100}%`, false)}
   {/each}
   {#each insertionPoints as gap (`${gap.slot} ${gap.displaces}`)}
-    <button type="button" class="gap" data-gap="{gap.slot} {gap.displaces}" aria-label={gap.slot === 'carrier' ? 'Put it in front of both' : `Put it here, on ${getSlotSide(gap.slot)!.toUpperCase()}’s side`} style:left={getInsertionLeft(gap)} onclick={() => oninsert(gap)}><span>+</span></button>
+    <button
+      type="button"
+      class="gap"
+      data-gap="{gap.slot} {gap.displaces}"
+      aria-label={gap.slot === 'carrier'
+        ? 'Put it in front of both'
+        : `Put it here, on ${getSlotSide(gap.slot)!.toUpperCase()}’s side`}
+      style:left={getInsertionLeft(gap)}
+      onclick={() => oninsert(gap)}
+    >
+      <span>+</span>
+    </button>
   {/each}
 </div>
 
 {#snippet device(slot: DeviceSlot, name: string, x: string, roof: boolean)}
-  <button type="button" class="device" class:roof data-device={slot} aria-pressed={selectedDevice === slot} aria-label="{name}: how it is set" style:left={x} onclick={() => onselect(selectedDevice === slot ? null : slot)}></button>
+  <button
+    type="button"
+    class="device"
+    class:roof
+    data-device={slot}
+    aria-pressed={selectedDevice === slot}
+    aria-label="{name}: how it is set"
+    style:left={x}
+    onclick={() => onselect(selectedDevice === slot ? null : slot)}
+  ></button>
 {/snippet}
 
 <style>
-  button {
-    translate: -50%;
-  }
+button {
+  translate: -50%;
+}
+.device {
+  top: 2px;
+  width: 52px;
+  height: 214px;
+}
+/* The picture shows it. */
+[aria-pressed='true']:not(:focus-visible) {
+  box-shadow: none !important;
+}
+.roof {
+  top: 40px;
+  width: 20%;
+  height: 44px;
+}
+.gap {
+  top: 62px;
+  width: 44px;
+  height: 120px;
+}
+span {
+  display: grid;
+  place-items: center;
+  height: 100%;
+  border: 2px dashed var(--accent);
+  border-radius: 5px;
+  background: var(--board);
+  color: var(--accent);
+  font-size: 26px;
+  font-weight: 700;
+}
+@container (max-width: 559px) {
   .device {
-    top: 2px;
-    width: 52px;
-    height: 214px;
-  }
-  /* The picture shows it. */
-  [aria-pressed='true']:not(:focus-visible) {
-    box-shadow: none !important;
-  }
-  .roof {
-    top: 40px;
-    width: 20%;
-    height: 44px;
+    width: 40px;
   }
   .gap {
-    top: 62px;
-    width: 44px;
-    height: 120px;
+    width: 28px;
   }
-  span {
-    display: grid;
-    place-items: center;
-    height: 100%;
-    border: 2px dashed var(--accent);
-    border-radius: 5px;
-    background: var(--board);
-    color: var(--accent);
-    font-size: 26px;
-    font-weight: 700;
-  }
-  @container (max-width: 559px) {
-    .device {
-      width: 40px;
-    }
-    .gap {
-      width: 28px;
-    }
-  }
+}
 </style>

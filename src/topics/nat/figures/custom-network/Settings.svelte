@@ -22,59 +22,68 @@ const { name, settings, change, remove }: Props = $props();
       <span>{title}</span>
       <span class="choices">
         {#each choices as { label, isSelected, config } (label)}
-          <button type="button" aria-pressed={isSelected} onclick={() => isSelected || change(config)}>{label}</button>
+          <button
+            type="button"
+            aria-pressed={isSelected}
+            onclick={() => isSelected || change(config)}
+          >
+            {label}
+          </button>
         {/each}
       </span>
     </div>
   {:else}
-    <p>It gives the container an address of its own, and lets in only what the container has asked for.</p>
+    <p>
+      It gives the container an address of its own, and lets in only what the container has asked
+      for.
+    </p>
   {/each}
 </section>
 
 <style>
-  section {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 410px), 1fr));
-    gap: 4px 32px;
-    margin-bottom: 12px;
-    padding: 8px 14px;
-    border-radius: 6px;
-    background: var(--card);
-    box-shadow: 0 0 0 2px var(--accent);
+section {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 410px), 1fr));
+  gap: 4px 32px;
+  margin-bottom: 12px;
+  padding: 8px 14px;
+  border-radius: 6px;
+  background: var(--card);
+  box-shadow: 0 0 0 2px var(--accent);
+}
+header,
+.setting {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 4px 12px;
+}
+.choices {
+  display: flex;
+  border-radius: 6px;
+  background: var(--well);
+}
+.choices button {
+  min-height: 36px;
+  border: 0;
+  background: none;
+  font-weight: 600;
+}
+.choices [aria-pressed='true'] {
+  background: var(--tile);
+  color: var(--eye);
+}
+@media (pointer: coarse) {
+  .choices button {
+    min-height: 44px;
   }
-  header,
+}
+@container (max-width: 559px) {
   .setting {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 4px 12px;
-  }
-  .choices {
-    display: flex;
-    border-radius: 6px;
-    background: var(--well);
+    flex-wrap: wrap;
   }
   .choices button {
-    min-height: 36px;
-    border: 0;
-    background: none;
-    font-weight: 600;
+    padding: 0 10px;
   }
-  .choices [aria-pressed='true'] {
-    background: var(--tile);
-    color: var(--eye);
-  }
-  @media (pointer: coarse) {
-    .choices button {
-      min-height: 44px;
-    }
-  }
-  @container (max-width: 559px) {
-    .setting {
-      flex-wrap: wrap;
-    }
-    .choices button {
-      padding: 0 10px;
-    }
-  }
+}
 </style>

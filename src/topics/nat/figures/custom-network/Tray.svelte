@@ -46,42 +46,46 @@ function startDrag(event: PointerEvent, piece: DeviceOption) {
       class:dragged={dragOffset && held === piece}
       aria-pressed={held === piece}
       disabled={!fits}
-      style:translate={dragOffset && held === piece ? `${dragOffset.x}px ${dragOffset.y}px` : undefined}
+      style:translate={dragOffset && held === piece
+        ? `${dragOffset.x}px ${dragOffset.y}px`
+        : undefined}
       onpointerdown={(event) => startDrag(event, piece)}
-      onclick={(event) => hold(held === piece ? null : piece, event.detail === 0)}>{piece.title}</button
+      onclick={(event) => hold(held === piece ? null : piece, event.detail === 0)}
     >
+      {piece.title}
+    </button>
   {/each}
 </div>
 
 <style>
-  .tray {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
-    margin-bottom: 12px;
-    user-select: none;
-  }
+.tray {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 8px;
+  margin-bottom: 12px;
+  user-select: none;
+}
+span {
+  min-width: 3.6em;
+}
+button {
+  box-shadow: 0 3px 0 var(--edge);
+}
+button:disabled {
+  box-shadow: none;
+}
+[aria-pressed='true'] {
+  outline: 2px solid var(--accent);
+}
+.dragged {
+  z-index: 3;
+  pointer-events: none;
+  cursor: grabbing;
+}
+@container (max-width: 559px) {
   span {
-    min-width: 3.6em;
+    flex-basis: 100%;
   }
-  button {
-    box-shadow: 0 3px 0 var(--edge);
-  }
-  button:disabled {
-    box-shadow: none;
-  }
-  [aria-pressed='true'] {
-    outline: 2px solid var(--accent);
-  }
-  .dragged {
-    z-index: 3;
-    pointer-events: none;
-    cursor: grabbing;
-  }
-  @container (max-width: 559px) {
-    span {
-      flex-basis: 100%;
-    }
-  }
+}
 </style>

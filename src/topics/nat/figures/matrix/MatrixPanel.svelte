@@ -76,7 +76,9 @@ async function openPackets(cell: MatrixCell) {
       type="button"
       disabled={!isFull(table) || findNextCellToGuess(table) === null}
       onclick={guessPorts}
-    >Guess ports too</button>
+    >
+      Guess ports too
+    </button>
   {/if}
 </div>
 <div class="row" role="group" aria-label="One cell">
@@ -95,10 +97,14 @@ async function openPackets(cell: MatrixCell) {
   {#if picked && !chosen}
     <span>What do you expect?</span>
     {#each PREDICTIONS as guess (guess)}
-      <button type="button" onclick={() => controller.act({ type: 'cell', ...picked, guess })}>{guess}</button>
+      <button type="button" onclick={() => controller.act({ type: 'cell', ...picked, guess })}>
+        {guess}
+      </button>
     {/each}
   {:else if chosen}
-    <button type="button" onclick={() => openPackets(chosen)}>{chosen.outcome.path === 'birthday' ? 'See how ports are guessed' : 'See its packets'}</button>
+    <button type="button" onclick={() => openPackets(chosen)}>
+      {chosen.outcome.path === 'birthday' ? 'See how ports are guessed' : 'See its packets'}
+    </button>
     {#if !caption.includes(describeCell(chosen))}<p>{describeCell(chosen)}</p>{/if}
   {:else}
     <span>Press a cell: guess what becomes of it, or see why. In each, A sends first.</span>
@@ -106,26 +112,26 @@ async function openPackets(cell: MatrixCell) {
 </div>
 
 <style>
-  .row,
-  label {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 10px;
-  }
-  .row {
-    margin-bottom: 8px;
-  }
-  p {
-    flex: 1 1 100%;
-    margin: 0;
-  }
-  .side {
-    flex: 1 1 140px;
-    max-width: 210px;
-  }
-  .side select {
-    flex: 1 1 0;
-    min-width: 0;
-  }
+.row,
+label {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 6px 10px;
+}
+.row {
+  margin-bottom: 8px;
+}
+p {
+  flex: 1 1 100%;
+  margin: 0;
+}
+.side {
+  flex: 1 1 140px;
+  max-width: 210px;
+}
+.side select {
+  flex: 1 1 0;
+  min-width: 0;
+}
 </style>

@@ -35,7 +35,9 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
     {#if !works}<path class="shut" d="M75 8v10" />{/if}
     <g transform="translate(11 13)"><Machine isHeadOnly width={22} gaze={[1, 0]} /></g>
     <g transform="translate(105 13)"><Machine isHeadOnly width={22} gaze={[-1, 0]} /></g>
-    <g transform="translate({works ? 84 : 62} 13)"><Packet text="" width={18} height={12} state={works ? 'moving' : 'lost'} /></g>
+    <g transform="translate({works ? 84 : 62} 13)">
+      <Packet text="" width={18} height={12} state={works ? 'moving' : 'lost'} />
+    </g>
   </svg>
 {/snippet}
 
@@ -43,10 +45,16 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
   <ul>
     {#each tried as each (`${each.remedy} ${each.side} ${each.and?.remedy} ${each.and?.side}`)}
       <li>
-        <button type="button" class="has-content" aria-pressed={selected === each} onclick={() => onselect(each)}>
+        <button
+          type="button"
+          class="has-content"
+          aria-pressed={selected === each}
+          onclick={() => onselect(each)}
+        >
           {@render picture(works)}
           <span>
-            <strong>{each.words}</strong> {describeTarget(each)}
+            <strong>{each.words}</strong>
+            {describeTarget(each)}
             {#if each.and}<br /><strong>{each.and.words}</strong> {describeTarget(each.and)}{/if}
           </span>
           {#if works}<b>{formatConnectTime(each)}</b>{/if}
@@ -67,117 +75,127 @@ const formatConnectTime = ({ outcome }: RemedyResult): string =>
 <div class="fixes">
   {#if last}
     <p class="choices" role="group" aria-label="What the picture plays">
-      <button type="button" aria-pressed={!selected} onclick={() => onselect(null)}>As it is</button>
-      <button type="button" aria-pressed={selected !== null} onclick={() => onselect(last)}>With the remedy</button>
+      <button type="button" aria-pressed={!selected} onclick={() => onselect(null)}>
+        As it is
+      </button>
+      <button type="button" aria-pressed={selected !== null} onclick={() => onselect(last)}>
+        With the remedy
+      </button>
     </p>
   {/if}
   {#if advice.works.length > 0}
-    <h3>{advice.works[0]!.and ? 'Nothing helps alone. Only both together get through:' : 'Gets through'}</h3>
+    <h3>
+      {advice.works[0]!.and
+        ? 'Nothing helps alone. Only both together get through:'
+        : 'Gets through'}
+    </h3>
     {@render lines(advice.works, true)}
   {:else}
     <p><strong>None of these gets them through.</strong> They keep the relay.</p>
   {/if}
   {#if advice.fails.length > 0}
     <details open={advice.works.length === 0}>
-      <summary>{advice.fails.length} that {advice.fails.length === 1 ? 'does' : 'do'} not help</summary>
+      <summary>
+        {advice.fails.length} that {advice.fails.length === 1 ? 'does' : 'do'} not help
+      </summary>
       {@render lines(advice.fails, false)}
     </details>
   {/if}
 </div>
 
 <style>
-  h3 {
-    margin-bottom: 8px;
-  }
-  ul {
-    margin: 0;
-    padding: 0;
-    list-style: none;
-  }
-  li + li {
-    border-top: 1px solid var(--rule);
-  }
-  .choices {
-    display: inline-flex;
-    margin: 0 0 12px;
-    border-radius: 6px;
-    background: var(--well);
-  }
-  .choices button {
-    min-height: 44px;
-    border: 0;
-    background: none;
-    font-weight: 600;
-  }
-  .choices [aria-pressed='true'] {
-    background: var(--tile);
-    color: var(--eye);
-  }
+h3 {
+  margin-bottom: 8px;
+}
+ul {
+  margin: 0;
+  padding: 0;
+  list-style: none;
+}
+li + li {
+  border-top: 1px solid var(--rule);
+}
+.choices {
+  display: inline-flex;
+  margin: 0 0 12px;
+  border-radius: 6px;
+  background: var(--well);
+}
+.choices button {
+  min-height: 44px;
+  border: 0;
+  background: none;
+  font-weight: 600;
+}
+.choices [aria-pressed='true'] {
+  background: var(--tile);
+  color: var(--eye);
+}
+.has-content {
+  display: grid;
+  grid-template-columns: auto 1fr auto;
+  gap: 14px;
+  align-items: center;
+  width: 100%;
+  min-height: 44px;
+  padding: 4px 8px;
+  border: 0;
+  border-radius: 5px;
+  background: none;
+  color: inherit;
+  font: inherit;
+  text-align: left;
+  cursor: pointer;
+}
+.has-content[aria-pressed='true'] {
+  background: var(--card);
+  box-shadow: 0 0 0 2px var(--accent);
+}
+b {
+  font: 650 15px var(--mono);
+  color: var(--fresh-ink);
+}
+dl {
+  display: grid;
+  grid-template-columns: auto 1fr;
+  gap: 4px 14px;
+  margin: 10px 8px 14px;
+}
+dd {
+  margin: 0;
+}
+.wire,
+.wall,
+.shut {
+  stroke: var(--edge);
+  stroke-width: 1.5;
+  stroke-dasharray: 2 4;
+}
+.wall {
+  stroke: var(--wall);
+  stroke-width: 4;
+  stroke-dasharray: none;
+}
+.shut {
+  stroke: var(--danger);
+  stroke-width: 3;
+  stroke-dasharray: none;
+}
+.fixes {
+  margin-bottom: 14px;
+}
+@container (max-width: 559px) {
   .has-content {
-    display: grid;
-    grid-template-columns: auto 1fr auto;
-    gap: 14px;
-    align-items: center;
-    width: 100%;
-    min-height: 44px;
-    padding: 4px 8px;
-    border: 0;
-    border-radius: 5px;
-    background: none;
-    color: inherit;
-    font: inherit;
-    text-align: left;
-    cursor: pointer;
-  }
-  .has-content[aria-pressed='true'] {
-    background: var(--card);
-    box-shadow: 0 0 0 2px var(--accent);
+    grid-template-columns: auto 1fr;
   }
   b {
-    font: 650 15px var(--mono);
-    color: var(--fresh-ink);
+    grid-column: 2;
   }
-  dl {
-    display: grid;
-    grid-template-columns: auto 1fr;
-    gap: 4px 14px;
-    margin: 10px 8px 14px;
-  }
-  dd {
-    margin: 0;
-  }
-  .wire,
-  .wall,
-  .shut {
-    stroke: var(--edge);
-    stroke-width: 1.5;
-    stroke-dasharray: 2 4;
-  }
-  .wall {
-    stroke: var(--wall);
-    stroke-width: 4;
-    stroke-dasharray: none;
-  }
-  .shut {
-    stroke: var(--danger);
-    stroke-width: 3;
-    stroke-dasharray: none;
-  }
-  .fixes {
-    margin-bottom: 14px;
-  }
-  @container (max-width: 559px) {
-    .has-content {
-      grid-template-columns: auto 1fr;
-    }
-    b {
-      grid-column: 2;
-    }
-  }
-  summary {
-    min-height: 44px;
-    line-height: 44px;
-    font-weight: 700;
-    cursor: pointer;
-  }
+}
+summary {
+  min-height: 44px;
+  line-height: 44px;
+  font-weight: 700;
+  cursor: pointer;
+}
 </style>

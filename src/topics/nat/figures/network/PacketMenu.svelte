@@ -57,41 +57,41 @@ function onfocusout(event: FocusEvent) {
 </div>
 
 <style>
-  .menu {
-    position: absolute;
-    z-index: 1;
-    padding: 6px;
-    border: 1px solid var(--edge);
-    border-radius: 9px;
-    background: var(--card);
-    box-shadow: 0 6px 20px color-mix(in oklab, var(--tile-side) 14%, transparent);
-  }
-  p {
-    margin: 0;
-    padding: 4px 10px;
-    font-size: 13px;
-    color: var(--soft);
-  }
+.menu {
+  position: absolute;
+  z-index: 1;
+  padding: 6px;
+  border: 1px solid var(--edge);
+  border-radius: 9px;
+  background: var(--card);
+  box-shadow: 0 6px 20px color-mix(in oklab, var(--tile-side) 14%, transparent);
+}
+p {
+  margin: 0;
+  padding: 4px 10px;
+  font-size: 13px;
+  color: var(--soft);
+}
+button {
+  display: block;
+  width: 100%;
+  min-height: 40px;
+  padding: 0 10px;
+  border: 0;
+  border-radius: 6px;
+  background: none;
+  color: var(--ink);
+  font: 500 14px var(--sans);
+  text-align: start;
+  cursor: pointer;
+}
+button:hover {
+  background: var(--well);
+  color: var(--accent);
+}
+@media (pointer: coarse) {
   button {
-    display: block;
-    width: 100%;
-    min-height: 40px;
-    padding: 0 10px;
-    border: 0;
-    border-radius: 6px;
-    background: none;
-    color: var(--ink);
-    font: 500 14px var(--sans);
-    text-align: start;
-    cursor: pointer;
+    min-height: 44px;
   }
-  button:hover {
-    background: var(--well);
-    color: var(--accent);
-  }
-  @media (pointer: coarse) {
-    button {
-      min-height: 44px;
-    }
-  }
+}
 </style>

@@ -37,16 +37,35 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
   {:else}
     <table>
       <thead>
-        <tr><th scope="col">{device.firewall ? 'for' : 'outside'}</th><th scope="col">lets in</th><th scope="col">shuts in</th></tr>
+        <tr>
+          <th scope="col">{device.firewall ? 'for' : 'outside'}</th><th scope="col">lets in</th><th
+            scope="col"
+          >
+            shuts in
+          </th>
+        </tr>
       </thead>
       <tbody>
         {#each rows as { mapping, row } (`${mapping.id} ${row.id}`)}
-          <tr class:active={row.tone === 'active'} data-shared-id="row {device.id} {mapping.id} {row.id}" data-motion-phase="2">
-            <td title="{mapping.inside} is seen as {mapping.outside}">{@render address(device.firewall ? mapping.inside : portOf(mapping.outside))}</td>
+          <tr
+            class:active={row.tone === 'active'}
+            data-shared-id="row {device.id} {mapping.id} {row.id}"
+            data-motion-phase="2"
+          >
+            <td title="{mapping.inside} is seen as {mapping.outside}">
+              {@render address(device.firewall ? mapping.inside : portOf(mapping.outside))}
+            </td>
             <td>
               {#if row.remoteName}<span class="remote-name">{row.remoteName}</span>{/if}
               {#if onexpire && !mapping.isExplicit}
-                <button type="button" class="has-content" aria-label="Expire the row for {row.remote}" onclick={() => onexpire(row.id)}><span>{@render address(row.remote)}</span></button>
+                <button
+                  type="button"
+                  class="has-content"
+                  aria-label="Expire the row for {row.remote}"
+                  onclick={() => onexpire(row.id)}
+                >
+                  <span>{@render address(row.remote)}</span>
+                </button>
               {:else}
                 {@render address(row.remote)}
               {/if}
@@ -63,51 +82,52 @@ const portOf = (address: string) => address.slice(address.lastIndexOf(':'));
 
 <!-- The port wraps to the next line if the endpoint does not fit. -->
 {#snippet address(text: string)}
-  {@const port = text.lastIndexOf(':') + 1}{text.slice(0, port)}{#if port > 1}<wbr />{/if}{text.slice(port)}
+  {@const port = text.lastIndexOf(':') + 1}{text.slice(0, port)}{#if port > 1}<wbr
+    />{/if}{text.slice(port)}
 {/snippet}
 
 <style>
-  section {
-    min-height: 148px;
-  }
-  header {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 10px;
-    min-height: 44px;
-  }
-  td {
-    font: 600 14px var(--mono);
-  }
-  .remote-name {
-    margin-right: 6px;
-    font: 400 15px var(--sans);
-  }
-  .active td {
-    background: var(--active-wash);
-    border-color: var(--active-line);
-  }
-  td:nth-child(3),
-  th:last-child {
-    text-align: right;
-  }
-  td:last-child,
-  th:last-child {
-    white-space: nowrap;
-  }
-  td button {
-    min-height: 28px;
-    padding: 0;
-    border: 0;
-    background: none;
-    font: inherit;
-    text-align: left;
-    text-decoration: underline dotted;
-    text-underline-offset: 3px;
-  }
-  select {
-    min-width: 0;
-    max-width: 200px;
-  }
+section {
+  min-height: 148px;
+}
+header {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  gap: 10px;
+  min-height: 44px;
+}
+td {
+  font: 600 14px var(--mono);
+}
+.remote-name {
+  margin-right: 6px;
+  font: 400 15px var(--sans);
+}
+.active td {
+  background: var(--active-wash);
+  border-color: var(--active-line);
+}
+td:nth-child(3),
+th:last-child {
+  text-align: right;
+}
+td:last-child,
+th:last-child {
+  white-space: nowrap;
+}
+td button {
+  min-height: 28px;
+  padding: 0;
+  border: 0;
+  background: none;
+  font: inherit;
+  text-align: left;
+  text-decoration: underline dotted;
+  text-underline-offset: 3px;
+}
+select {
+  min-width: 0;
+  max-width: 200px;
+}
 </style>

@@ -34,36 +34,36 @@ const { config, sides, onset }: Props = $props();
 </div>
 
 <style>
+.axes {
+  display: grid;
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 330px), 1fr));
+  gap: 10px 28px;
+  max-width: 760px;
+  margin: 10px auto 0;
+  font-size: 14px;
+}
+fieldset {
+  display: grid;
+  gap: 6px;
+  min-width: 0;
+  margin: 0;
+  padding: 0;
+  border: 0;
+}
+legend {
+  padding: 0 0 6px;
+  font-weight: 650;
+}
+label {
+  display: grid;
+  grid-template-columns: 1fr 190px;
+  align-items: center;
+  gap: 10px;
+  color: var(--soft);
+}
+@media print {
   .axes {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 330px), 1fr));
-    gap: 10px 28px;
-    max-width: 760px;
-    margin: 10px auto 0;
-    font-size: 14px;
+    display: none;
   }
-  fieldset {
-    display: grid;
-    gap: 6px;
-    min-width: 0;
-    margin: 0;
-    padding: 0;
-    border: 0;
-  }
-  legend {
-    padding: 0 0 6px;
-    font-weight: 650;
-  }
-  label {
-    display: grid;
-    grid-template-columns: 1fr 190px;
-    align-items: center;
-    gap: 10px;
-    color: var(--soft);
-  }
-  @media print {
-    .axes {
-      display: none;
-    }
-  }
+}
 </style>

@@ -37,7 +37,9 @@ const machines = $derived(Object.values(NODES).filter((node) => hasPeerRelay || 
   </svg>
 {/each}
 {#if hasPeerRelay}
-  <svg x={toPercent(OPEN_PORT.x)} y={OPEN_PORT.y} overflow="visible"><rect class="port" x="-5" width="10" y="-8" height="16" /></svg>
+  <svg x={toPercent(OPEN_PORT.x)} y={OPEN_PORT.y} overflow="visible">
+    <rect class="port" x="-5" width="10" y="-8" height="16" />
+  </svg>
 {/if}
 {#each route ? pairs<{ x: number; y: number }>(WAYPOINTS[route]) : [] as [from, to] (`${route} ${from.x}`)}
   <line class="route {route}" x1={toPercent(from.x)} y1={from.y} x2={toPercent(to.x)} y2={to.y} />
@@ -50,15 +52,15 @@ const machines = $derived(Object.values(NODES).filter((node) => hasPeerRelay || 
 {/each}
 
 <style>
-  .port {
-    fill: var(--board);
-  }
-  .route {
-    stroke: var(--fresh);
-    stroke-width: 4;
-    stroke-linecap: round;
-  }
-  .relay {
-    stroke: var(--calm);
-  }
+.port {
+  fill: var(--board);
+}
+.route {
+  stroke: var(--fresh);
+  stroke-width: 4;
+  stroke-linecap: round;
+}
+.relay {
+  stroke: var(--calm);
+}
 </style>

@@ -28,33 +28,33 @@ const HEIGHT = 48;
 </svg>
 
 <style>
-  rect {
-    fill: var(--card);
-    stroke: var(--edge);
-    stroke-width: 1.2;
-  }
-  text {
-    text-anchor: middle;
-  }
-  .note {
-    font-size: 13px;
-  }
-  .unfinished rect {
-    fill: var(--well);
-    stroke-dasharray: 5 4;
-  }
-  .done rect {
-    fill: var(--fresh);
-    stroke: none;
-  }
-  .done text {
-    fill: var(--on-fresh);
-  }
-  .bad rect {
-    fill: var(--danger);
-    stroke: none;
-  }
-  .bad text {
-    fill: var(--on-danger);
-  }
+rect {
+  fill: var(--card);
+  stroke: var(--edge);
+  stroke-width: 1.2;
+}
+text {
+  text-anchor: middle;
+}
+.note {
+  font-size: 13px;
+}
+.unfinished rect {
+  fill: var(--well);
+  stroke-dasharray: 5 4;
+}
+.done rect {
+  fill: var(--fresh);
+  stroke: none;
+}
+.done text {
+  fill: var(--on-fresh);
+}
+.bad rect {
+  fill: var(--danger);
+  stroke: none;
+}
+.bad text {
+  fill: var(--on-danger);
+}
 </style>

@@ -12,6 +12,14 @@ const props: StageProps<typeof lateCommitEngine> = $props();
 const board = $derived(props.frame.state);
 </script>
 
-<ScheduleBoard {...props} model={lateCommitModel} verdicts={listOutboxVerdicts(board)} grid={[0, SCENE_HEIGHT + 6, 1, 102]} columnCount={10} stepAreas={STEP_AREAS} switchLabel="How the relay reads">
+<ScheduleBoard
+  {...props}
+  model={lateCommitModel}
+  verdicts={listOutboxVerdicts(board)}
+  grid={[0, SCENE_HEIGHT + 6, 1, 102]}
+  columnCount={10}
+  stepAreas={STEP_AREAS}
+  switchLabel="How the relay reads"
+>
   <OutboxScene {board} showsCommands={props.controller !== undefined} />
 </ScheduleBoard>

@@ -44,24 +44,57 @@ function getWorkStatus(message: string) {
 }
 </script>
 
-<ScheduleBoard {...props} model={offsetModel} verdicts={listQueueVerdicts(board)} grid={GRID} columnCount={ORDERS.length} {stepAreas} switchLabel="What an acknowledgement covers">
+<ScheduleBoard
+  {...props}
+  model={offsetModel}
+  verdicts={listQueueVerdicts(board)}
+  grid={GRID}
+  columnCount={ORDERS.length}
+  {stepAreas}
+  switchLabel="What an acknowledgement covers"
+>
   <text class="lane" x={toPercent(LEFT / 2)} y={BROKER_Y + 29}>Broker</text>
-  <rect class="well" x={toPercent(LEFT)} y={BROKER_Y - 6} width={toPercent(1 - LEFT)} height="60" rx="6" />
-  <SharedElement name="worker" x={toPercent(LEFT / 2)} y={WORKER_Y + 10}><Machine width={28} isHeadOnly gaze={[1, 0]} isSilent={isCrashed} /></SharedElement>
+  <rect
+    class="well"
+    x={toPercent(LEFT)}
+    y={BROKER_Y - 6}
+    width={toPercent(1 - LEFT)}
+    height="60"
+    rx="6"
+  />
+  <SharedElement name="worker" x={toPercent(LEFT / 2)} y={WORKER_Y + 10}>
+    <Machine width={28} isHeadOnly gaze={[1, 0]} isSilent={isCrashed} />
+  </SharedElement>
   <text class="lane" x={toPercent(LEFT / 2)} y={WORKER_Y + 44}>Worker</text>
   {#if props.controller && !isRestarted}
-    <text class="command detail" x={toPercent(LEFT / 2)} y={WORKER_Y + 65}>{isCrashed ? 'restart' : 'unplug'}</text>
+    <text class="command detail" x={toPercent(LEFT / 2)} y={WORKER_Y + 65}>
+      {isCrashed ? 'restart' : 'unplug'}
+    </text>
   {/if}
   {#each MESSAGES as message, i (message)}
     {@const card = { x: LEFT + i * PITCH + 0.018, width: PITCH - 0.036, text: message }}
     {@const isAcknowledged = queue.acknowledged.includes(message)}
     {@const delivery = queue.redelivered.includes(message) ? 2 : 1}
-    <EventCard {...card} name="message {message}" y={BROKER_Y} tone={isAcknowledged ? 'done' : 'plain'} note={isAcknowledged ? 'done' : undefined} />
+    <EventCard
+      {...card}
+      name="message {message}"
+      y={BROKER_Y}
+      tone={isAcknowledged ? 'done' : 'plain'}
+      note={isAcknowledged ? 'done' : undefined}
+    />
     {#key delivery}
-      <EventCard {...card} {...getWorkStatus(message)} name="delivery {delivery} of {message}" from="message {message}" y={WORKER_Y} />
+      <EventCard
+        {...card}
+        {...getWorkStatus(message)}
+        name="delivery {delivery} of {message}"
+        from="message {message}"
+        y={WORKER_Y}
+      />
     {/key}
     {#if props.controller && !board.steps.includes(CRASH) && !queue.completed.includes(message)}
-      <text class="command detail" x={toPercent(LEFT + (i + 0.5) * PITCH)} y={WORKER_Y + 65}>finish</text>
+      <text class="command detail" x={toPercent(LEFT + (i + 0.5) * PITCH)} y={WORKER_Y + 65}>
+        finish
+      </text>
     {/if}
   {/each}
   {#if board.mode !== 'individual'}
@@ -74,22 +107,30 @@ function getWorkStatus(message: string) {
   {#if board.showsOutcomes}
     <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] - 6}>dies after</text>
     {#each ORDERS as order, i (order)}
-      <text class="small" x={toPercent(LEFT + ((i + 0.5) * GRID[2]) / ORDERS.length)} y={GRID[1] - 6}>{order}</text>
+      <text
+        class="small"
+        x={toPercent(LEFT + ((i + 0.5) * GRID[2]) / ORDERS.length)}
+        y={GRID[1] - 6}
+      >
+        {order}
+      </text>
     {/each}
     {#each MOMENTS as count (count)}
-      <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] + count * TILE_PITCH + 16}>{['none', 'one', 'two', 'all three'][count]}</text>
+      <text class="small" x={toPercent(LEFT / 2)} y={GRID[1] + count * TILE_PITCH + 16}>
+        {['none', 'one', 'two', 'all three'][count]}
+      </text>
     {/each}
   {/if}
 </ScheduleBoard>
 
 <style>
-  text {
-    text-anchor: middle;
-  }
-  .offset {
-    fill: var(--accent);
-  }
-  .last {
-    text-anchor: end;
-  }
+text {
+  text-anchor: middle;
+}
+.offset {
+  fill: var(--accent);
+}
+.last {
+  text-anchor: end;
+}
 </style>

@@ -14,7 +14,11 @@ export const STEP_AREAS: Readonly<Record<string, Area>> = {
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
-import { type LateCommitState, listSkippedRows, WRITERS } from '../../engine/delivery/late-commit.ts';
+import {
+  type LateCommitState,
+  listSkippedRows,
+  WRITERS,
+} from '../../engine/delivery/late-commit.ts';
 import { getHighestSent, listDiscarded, runOutbox } from '../../engine/delivery/outbox.ts';
 import EventCard from './EventCard.svelte';
 
@@ -36,7 +40,9 @@ const COLUMN_WIDTH = 0.23;
 const RELAY_X = 0.45;
 const getSlotY = (slot: number): number => 50 + slot * 64;
 /** Number of rows above the relay's cursor. A relay that marks rows has none. */
-const cursor = $derived(readsLog ? sent.length : board.mode === 'mark' ? 0 : getHighestSent(outbox));
+const cursor = $derived(
+  readsLog ? sent.length : board.mode === 'mark' ? 0 : getHighestSent(outbox),
+);
 
 const getCard = (id: number, column: keyof typeof COLUMNS, slot: number) => ({
   name: `${column} ${id}`,
@@ -48,13 +54,24 @@ const getCard = (id: number, column: keyof typeof COLUMNS, slot: number) => ({
 function getRowStatus(id: number) {
   if (!outbox.log.includes(id)) return { tone: 'unfinished', note: 'unseen' } as const;
   if (skipped.includes(id)) return { tone: 'bad', note: 'lost' } as const;
-  return { tone: 'plain', note: board.mode === 'mark' && sent.includes(id) ? 'marked' : undefined } as const;
+  return {
+    tone: 'plain',
+    note: board.mode === 'mark' && sent.includes(id) ? 'marked' : undefined,
+  } as const;
 }
 </script>
 
 {#each Object.entries(COLUMNS) as [heading, x] (heading)}
   {@const isUnused = heading === 'Log' && !readsLog}
-  <text class="lane" class:soft={isUnused} class:detail={isUnused} x={toPercent(x + COLUMN_WIDTH / 2)} y="16">{heading}</text>
+  <text
+    class="lane"
+    class:soft={isUnused}
+    class:detail={isUnused}
+    x={toPercent(x + COLUMN_WIDTH / 2)}
+    y="16"
+  >
+    {heading}
+  </text>
   <rect class="well" x={toPercent(x)} y="26" width={toPercent(COLUMN_WIDTH)} height="158" rx="6" />
 {/each}
 <text class="lane" x={toPercent(RELAY_X)} y="16">Relay</text>
@@ -63,29 +80,57 @@ function getRowStatus(id: number) {
   <SharedElement name="writer {writer}" x="7%" y={56 + i * 80}>
     <Machine width={28} gaze={[1, 0]}><text class="lane" dy="0.35em">{writer}</text></Machine>
   </SharedElement>
-  {#if showsCommands && !outbox.log.includes(id)}<text class="command detail" x="7%" y={100 + i * 80}>{id ? 'commit' : 'insert'}</text>{/if}
+  {#if showsCommands && !outbox.log.includes(id)}<text
+      class="command detail"
+      x="7%"
+      y={100 + i * 80}
+    >
+      {id ? 'commit' : 'insert'}
+    </text>{/if}
 {/each}
 {#each outbox.writers as writer, i (writer)}
   <EventCard {...getCard(i + 1, 'Outbox', i)} {...getRowStatus(i + 1)} from="writer {writer}" />
 {/each}
-{#each outbox.log as id, i (id)}<EventCard {...getCard(id, 'Log', i)} tone="plain" from="Outbox {id}" />{/each}
+{#each outbox.log as id, i (id)}<EventCard
+    {...getCard(id, 'Log', i)}
+    tone="plain"
+    from="Outbox {id}"
+  />{/each}
 {#each sent as id, i (id)}
   {@const isDiscarded = discarded.includes(id)}
-  <EventCard {...getCard(id, 'Sent', i)} tone={isDiscarded ? 'bad' : 'done'} note={isDiscarded ? 'dropped' : undefined} from="{readsLog ? 'Log' : 'Outbox'} {id}" />
+  <EventCard
+    {...getCard(id, 'Sent', i)}
+    tone={isDiscarded ? 'bad' : 'done'}
+    note={isDiscarded ? 'dropped' : undefined}
+    from="{readsLog ? 'Log' : 'Outbox'} {id}"
+  />
 {/each}
 {#if board.mode !== 'mark'}
-  <rect class="cursor" data-shared-id="cursor" x={toPercent(readsLog ? RELAY_X : COLUMNS.Outbox)} y={getSlotY(cursor) - 11} width="30%" height="6" rx="3" />
+  <rect
+    class="cursor"
+    data-shared-id="cursor"
+    x={toPercent(readsLog ? RELAY_X : COLUMNS.Outbox)}
+    y={getSlotY(cursor) - 11}
+    width="30%"
+    height="6"
+    rx="3"
+  />
 {/if}
 <SharedElement name="relay" x={toPercent(RELAY_X)} y={getSlotY(cursor) - 8}>
   <Machine width={28} isHeadOnly gaze={[readsLog ? 1 : -1, 0.5]} />
-  {#if showsCommands && !board.steps.endsWith(POLL)}<text class="command detail" y={cursor < WRITERS.length ? 32 : -21}>look</text>{/if}
+  {#if showsCommands && !board.steps.endsWith(POLL)}<text
+      class="command detail"
+      y={cursor < WRITERS.length ? 32 : -21}
+    >
+      look
+    </text>{/if}
 </SharedElement>
 
 <style>
-  text {
-    text-anchor: middle;
-  }
-  .cursor {
-    fill: var(--accent);
-  }
+text {
+  text-anchor: middle;
+}
+.cursor {
+  fill: var(--accent);
+}
 </style>

@@ -11,10 +11,19 @@ import Stage from '#drawing/Stage.svelte';
 import Switch from '#drawing/Switch.svelte';
 import Tile from '#drawing/Tile.svelte';
 import type { StageProps } from '#player/stage.ts';
-import { describeSchedule, type ScheduleAction, type ScheduleConfig, type ScheduleEvent, type ScheduleModel, type ScheduleState } from '../../engine/delivery/schedule-engine.ts';
+import {
+  describeSchedule,
+  type ScheduleAction,
+  type ScheduleConfig,
+  type ScheduleEvent,
+  type ScheduleModel,
+  type ScheduleState,
+} from '../../engine/delivery/schedule-engine.ts';
 
 /** A scene, a tile for each schedule below it, and a switch for the mode. */
-interface Props extends StageProps<PlayableEngine<Config, ScheduleState<Config>, ScheduleAction, ScheduleEvent>> {
+interface Props extends StageProps<
+  PlayableEngine<Config, ScheduleState<Config>, ScheduleAction, ScheduleEvent>
+> {
   model: Pick<ScheduleModel<ScheduleConfig<string>>, 'modes' | 'schedules' | 'describeStep'>;
   verdicts: readonly (keyof typeof FACES)[];
   /** Area of all tiles, and their number in a row. */
@@ -25,7 +34,17 @@ interface Props extends StageProps<PlayableEngine<Config, ScheduleState<Config>,
   switchLabel: string;
   children: Snippet;
 }
-const { frame, controller, model, verdicts, grid, columnCount, stepAreas, switchLabel, children }: Props = $props();
+const {
+  frame,
+  controller,
+  model,
+  verdicts,
+  grid,
+  columnCount,
+  stepAreas,
+  switchLabel,
+  children,
+}: Props = $props();
 const board = $derived(frame.state);
 
 const FACES = {
@@ -40,12 +59,23 @@ const footerY = $derived(grid[1] + grid[3]);
 const tiles = $derived(
   model.schedules.map((plan, i) => {
     const [width, height] = [grid[2] / columnCount, (grid[3] * columnCount) / verdicts.length];
-    const [x, y] = [grid[0] + (i % columnCount) * width, grid[1] + Math.floor(i / columnCount) * height];
-    return { plan, area: [x + 0.005, y, width - 0.01, height - 5] as const, ...FACES[verdicts[i]!] };
+    const [x, y] = [
+      grid[0] + (i % columnCount) * width,
+      grid[1] + Math.floor(i / columnCount) * height,
+    ];
+    return {
+      plan,
+      area: [x + 0.005, y, width - 0.01, height - 5] as const,
+      ...FACES[verdicts[i]!],
+    };
   }),
 );
-const legend = $derived(Object.values(FACES).filter(({ word }) => tiles.some((tile) => tile.word === word)));
-const options = $derived(Object.entries(model.modes).map(([mode, [text]]) => [mode, text] as const));
+const legend = $derived(
+  Object.values(FACES).filter(({ word }) => tiles.some((tile) => tile.word === word)),
+);
+const options = $derived(
+  Object.entries(model.modes).map(([mode, [text]]) => [mode, text] as const),
+);
 
 const place = ([x, y, width, height]: Area): string =>
   `left:${toPercent(x)};top:${y}px;width:${toPercent(width)};height:${height}px`;
@@ -67,29 +97,70 @@ function watch(plan: string) {
           {#key symbol}
             <g data-shared-id="tile {i} {symbol}">
               <Tile width="100%" {height} {tone} {isFilled} />
-              <text class="symbol {tone}" class:filled={isFilled} x="50%" y={height / 2 - 2} dy="0.35em">{symbol}</text>
+              <text
+                class="symbol {tone}"
+                class:filled={isFilled}
+                x="50%"
+                y={height / 2 - 2}
+                dy="0.35em"
+              >
+                {symbol}
+              </text>
             </g>
           {/key}
-          {#if plan === board.plan}<rect class="current" y="-1" width="100%" height={height + 1} rx="5" />{/if}
+          {#if plan === board.plan}<rect
+              class="current"
+              y="-1"
+              width="100%"
+              height={height + 1}
+              rx="5"
+            />{/if}
         {/if}
       </svg>
     {/each}
     {#if board.showsOutcomes}
-      <text class="small" x="0.5%" y={footerY + 18}>{legend.map(({ symbol, word }) => `${symbol} ${word}`).join('\u2003')}</text>
+      <text class="small" x="0.5%" y={footerY + 18}>
+        {legend.map(({ symbol, word }) => `${symbol} ${word}`).join('\u2003')}
+      </text>
     {/if}
-    {#if controller && board.steps}<text class="command detail" x="99.5%" y={footerY + 18} text-anchor="end">Start again</text>{/if}
+    {#if controller && board.steps}<text
+        class="command detail"
+        x="99.5%"
+        y={footerY + 18}
+        text-anchor="end"
+      >
+        Start again
+      </text>{/if}
   {/snippet}
   {#snippet overlay()}
     {#if controller}
       <div>
         {#each Object.entries(stepAreas) as [step, area] (step)}
-          <button type="button" data-name="step-{step}" aria-label={model.describeStep(board.steps, step)} style={place(area)} onclick={() => act({ type: 'step', step })}></button>
+          <button
+            type="button"
+            data-name="step-{step}"
+            aria-label={model.describeStep(board.steps, step)}
+            style={place(area)}
+            onclick={() => act({ type: 'step', step })}
+          ></button>
         {/each}
         {#each board.showsOutcomes ? tiles : [] as { plan, area, word }, i (i)}
-          <button type="button" data-name="tile-{i}" aria-label="Watch: {describeSchedule(model, plan)}: {word}" title={describeSchedule(model, plan)} style={place(area)} onclick={() => watch(plan)}></button>
+          <button
+            type="button"
+            data-name="tile-{i}"
+            aria-label="Watch: {describeSchedule(model, plan)}: {word}"
+            title={describeSchedule(model, plan)}
+            style={place(area)}
+            onclick={() => watch(plan)}
+          ></button>
         {/each}
         {#if board.steps}
-          <button type="button" aria-label="Start again" style="right:0;top:{footerY}px;width:92px;height:{FOOTER_HEIGHT}px" onclick={() => act({ type: 'watch', plan: '' })}></button>
+          <button
+            type="button"
+            aria-label="Start again"
+            style="right:0;top:{footerY}px;width:92px;height:{FOOTER_HEIGHT}px"
+            onclick={() => act({ type: 'watch', plan: '' })}
+          ></button>
         {/if}
       </div>
     {/if}
@@ -97,56 +168,62 @@ function watch(plan: string) {
 </Stage>
 <div class="bar by-hand">
   {#if controller}
-    <Switch label={switchLabel} isLabelHidden {options} value={board.mode} onchange={(mode) => act({ type: 'mode', mode })} />
+    <Switch
+      label={switchLabel}
+      isLabelHidden
+      {options}
+      value={board.mode}
+      onchange={(mode) => act({ type: 'mode', mode })}
+    />
     {#if board.showsOutcomes}<span>Press a tile to watch it.</span>{/if}
   {/if}
 </div>
 
 <style>
-  .symbol {
-    font-weight: 800;
-    text-anchor: middle;
-  }
-  .good.filled {
-    fill: var(--on-fresh);
-  }
-  .bad.filled {
-    fill: var(--on-danger);
-  }
-  .current {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 3.5;
-  }
-  /* Text in a scene that can be pressed. */
-  :global(.picture text.command) {
-    fill: var(--accent);
-    font-size: 14px;
-    font-weight: 700;
-    text-decoration: underline;
-  }
+.symbol {
+  font-weight: 800;
+  text-anchor: middle;
+}
+.good.filled {
+  fill: var(--on-fresh);
+}
+.bad.filled {
+  fill: var(--on-danger);
+}
+.current {
+  fill: none;
+  stroke: var(--ink);
+  stroke-width: 3.5;
+}
+/* Text in a scene that can be pressed. */
+:global(.picture text.command) {
+  fill: var(--accent);
+  font-size: 14px;
+  font-weight: 700;
+  text-decoration: underline;
+}
+.bar {
+  display: flex;
+  align-items: center;
+  justify-content: space-between;
+  height: 44px;
+  font-size: 15px;
+}
+span {
+  color: var(--soft);
+}
+:global(html[data-js]:not([data-controls]) .inviting) .bar {
+  visibility: hidden;
+}
+:global([data-min-font]) .bar {
+  display: none;
+}
+@container (width < 560px) {
   .bar {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    height: 44px;
-    font-size: 15px;
+    font-size: 13px;
   }
   span {
-    color: var(--soft);
-  }
-  :global(html[data-js]:not([data-controls]) .inviting) .bar {
-    visibility: hidden;
-  }
-  :global([data-min-font]) .bar {
     display: none;
   }
-  @container (width < 560px) {
-    .bar {
-      font-size: 13px;
-    }
-    span {
-      display: none;
-    }
-  }
+}
 </style>

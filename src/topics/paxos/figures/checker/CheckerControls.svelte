@@ -105,29 +105,53 @@ function check(limit: { maxBytes?: number } = {}) {
 </script>
 
 <SearchControls {job} {result} {verdict} onsearch={() => check()}>
-  <label>Members <select value={acceptors} disabled={job.busy} onchange={(e) => setMembers(Number(e.currentTarget.value))}>
-    {#each oneTo(7) as n (n)}<option value={n}>{n}</option>{/each}
-  </select></label>
-  <label>Colours <select bind:value={values} disabled={job.busy}>
-    {#each oneTo(3) as n (n)}<option value={n}>{n}</option>{/each}
-  </select></label>
-  <label>Ballots <select bind:value={ballots} disabled={job.busy}>
-    {#each oneTo(5) as n (n)}<option value={n}>{n}</option>{/each}
-  </select></label>
-  <label>Promises needed <select bind:value={quorum1} disabled={job.busy}>
-    {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
-    {#if quorum1 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>as drawn</option>{/if}
-  </select></label>
-  <label>Votes needed <select bind:value={quorum2} disabled={job.busy}>
-    {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
-    {#if quorum2 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>as drawn</option>{/if}
-  </select></label>
-  <label class="rule">Rules <select value={rule} disabled={job.busy} onchange={(e) => setRule(e.currentTarget.value as BrokenRule | 'none')}>
-    <option value="none">All are kept</option>
-    {#each Object.entries(BROKEN_RULE_LABELS) as [id, title] (id)}<option value={id}>{title}</option>{/each}
-  </select></label>
+  <label>
+    Members <select
+      value={acceptors}
+      disabled={job.busy}
+      onchange={(e) => setMembers(Number(e.currentTarget.value))}
+    >
+      {#each oneTo(7) as n (n)}<option value={n}>{n}</option>{/each}
+    </select>
+  </label>
+  <label>
+    Colours <select bind:value={values} disabled={job.busy}>
+      {#each oneTo(3) as n (n)}<option value={n}>{n}</option>{/each}
+    </select>
+  </label>
+  <label>
+    Ballots <select bind:value={ballots} disabled={job.busy}>
+      {#each oneTo(5) as n (n)}<option value={n}>{n}</option>{/each}
+    </select>
+  </label>
+  <label>
+    Promises needed <select bind:value={quorum1} disabled={job.busy}>
+      {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
+      {#if quorum1 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>as drawn</option>{/if}
+    </select>
+  </label>
+  <label>
+    Votes needed <select bind:value={quorum2} disabled={job.busy}>
+      {#each oneTo(acceptors) as n (n)}<option value={n}>{n}</option>{/each}
+      {#if quorum2 === CUSTOM_QUORUMS}<option value={CUSTOM_QUORUMS}>as drawn</option>{/if}
+    </select>
+  </label>
+  <label class="rule">
+    Rules <select
+      value={rule}
+      disabled={job.busy}
+      onchange={(e) => setRule(e.currentTarget.value as BrokenRule | 'none')}
+    >
+      <option value="none">All are kept</option>
+      {#each Object.entries(BROKEN_RULE_LABELS) as [id, title] (id)}<option value={id}>
+          {title}
+        </option>{/each}
+    </select>
+  </label>
   {#snippet extraButtons()}
     {#if isChanged}<button type="button" onclick={setUp}>Play this board</button>{/if}
-    {#if isTooLarge}<button type="button" onclick={() => check({ maxBytes: PARTIAL_SEARCH_BYTES })}>Search as far as memory goes</button>{/if}
+    {#if isTooLarge}<button type="button" onclick={() => check({ maxBytes: PARTIAL_SEARCH_BYTES })}>
+        Search as far as memory goes
+      </button>{/if}
   {/snippet}
 </SearchControls>

@@ -30,13 +30,32 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
 {#snippet set(quorum: Quorum, kind: 'quorums1' | 'quorums2', index: number)}
   {#each members as member (member)}
     {@const inside = ((quorum >> member) & 1) === 1}
-    <button type="button" class="has-content" data-name="{kind}-{index}-{member}" aria-pressed={inside} disabled={!controller} aria-label="{memberName(member)}, in a set whose {kind === 'quorums1' ? 'promises are enough' : 'votes decide'}" onclick={() => change(kind, index, member)}><span>{memberName(member)}</span></button>
+    <button
+      type="button"
+      class="has-content"
+      data-name="{kind}-{index}-{member}"
+      aria-pressed={inside}
+      disabled={!controller}
+      aria-label="{memberName(member)}, in a set whose {kind === 'quorums1'
+        ? 'promises are enough'
+        : 'votes decide'}"
+      onclick={() => change(kind, index, member)}
+    >
+      <span>{memberName(member)}</span>
+    </button>
   {/each}
 {/snippet}
 
 <section>
   <h3>Who has to meet whom</h3>
-  <p class:bad={view.disjointPairCount > 0}><strong>{view.disjointPairCount === 0 ? `All ${view.pairCount} pairs meet.` : `${view.disjointPairCount} of ${view.pairCount} pairs share nobody.`}</strong> {exampleText}</p>
+  <p class:bad={view.disjointPairCount > 0}>
+    <strong>
+      {view.disjointPairCount === 0
+        ? `All ${view.pairCount} pairs meet.`
+        : `${view.disjointPairCount} of ${view.pairCount} pairs share nobody.`}
+    </strong>
+    {exampleText}
+  </p>
   <details>
     <summary>Which sets are enough</summary>
     <div class="scroll">
@@ -44,7 +63,9 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
         <thead>
           <tr>
             <th scope="row">promises of … and votes of …</th>
-            {#each view.phase2Quorums as quorum, j (j)}<th scope="col">{@render set(quorum, 'quorums2', j)}</th>{/each}
+            {#each view.phase2Quorums as quorum, j (j)}<th scope="col">
+                {@render set(quorum, 'quorums2', j)}
+              </th>{/each}
           </tr>
         </thead>
         <tbody>
@@ -52,58 +73,66 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
             <tr>
               <th scope="row">{@render set(quorum, 'quorums1', i)}</th>
               {#each view.intersections[i]! as both, j (j)}
-                <td class:bad={both === 0}>{both === 0 ? 'nobody' : listMembers(both).length > 2 ? listMembers(both).length : formatMembers(listMembers(both))}</td>
+                <td class:bad={both === 0}>
+                  {both === 0
+                    ? 'nobody'
+                    : listMembers(both).length > 2
+                      ? listMembers(both).length
+                      : formatMembers(listMembers(both))}
+                </td>
               {/each}
             </tr>
           {/each}
         </tbody>
       </table>
     </div>
-    {#if view.hiddenCount > 0}<p>{view.hiddenCount} sets more are counted, and not in the table.</p>{/if}
+    {#if view.hiddenCount > 0}<p>
+        {view.hiddenCount} sets more are counted, and not in the table.
+      </p>{/if}
   </details>
 </section>
 
 <style>
-  section {
-    margin-top: 16px;
-  }
-  summary {
-    width: fit-content;
-    padding: 6px 0;
-    font-weight: 650;
-    cursor: pointer;
-  }
-  .bad {
-    color: var(--danger-ink);
-  }
-  .scroll {
-    overflow-x: auto;
-  }
-  table {
-    width: auto;
-  }
-  th[scope='col'] {
-    min-width: 52px;
-    text-align: center;
-  }
-  td {
-    text-align: center;
-  }
-  button {
-    padding: 0 6px;
-    border-color: transparent;
-    background: none;
-    color: var(--soft);
-    opacity: 0.55;
-  }
-  button[aria-pressed='true'] {
-    border-color: var(--edge);
-    background: var(--card);
-    color: var(--ink);
-    opacity: 1;
-  }
-  th[scope='col'] button {
-    display: block;
-    margin: 2px auto;
-  }
+section {
+  margin-top: 16px;
+}
+summary {
+  width: fit-content;
+  padding: 6px 0;
+  font-weight: 650;
+  cursor: pointer;
+}
+.bad {
+  color: var(--danger-ink);
+}
+.scroll {
+  overflow-x: auto;
+}
+table {
+  width: auto;
+}
+th[scope='col'] {
+  min-width: 52px;
+  text-align: center;
+}
+td {
+  text-align: center;
+}
+button {
+  padding: 0 6px;
+  border-color: transparent;
+  background: none;
+  color: var(--soft);
+  opacity: 0.55;
+}
+button[aria-pressed='true'] {
+  border-color: var(--edge);
+  background: var(--card);
+  color: var(--ink);
+  opacity: 1;
+}
+th[scope='col'] button {
+  display: block;
+  margin: 2px auto;
+}
 </style>

@@ -11,7 +11,13 @@ const { page }: { page: FormalPage } = $props();
     <ul>
       {#each page.conditions as c (c.formula)}
         <li class:off={c.isDisabled} class:no={!c.holds && !c.isDisabled}>
-          <span class="mark" role="img" aria-label={c.isDisabled ? 'not asked' : c.holds ? 'holds' : 'does not hold'}>{c.isDisabled ? '–' : c.holds ? '✓' : '✗'}</span>
+          <span
+            class="mark"
+            role="img"
+            aria-label={c.isDisabled ? 'not asked' : c.holds ? 'holds' : 'does not hold'}
+          >
+            {c.isDisabled ? '–' : c.holds ? '✓' : '✗'}
+          </span>
           <code>{c.formula}</code>
         </li>
       {/each}
@@ -24,13 +30,22 @@ const { page }: { page: FormalPage } = $props();
   <div class="scroll" tabindex="0" role="group" aria-label="Variables">
     <table>
       <thead>
-        <tr><th scope="col">a</th>{#each page.memberNames as head (head)}<th scope="col">{head}</th>{/each}</tr>
+        <tr>
+          <th scope="col">a</th>{#each page.memberNames as head (head)}<th scope="col">
+              {head}
+            </th>{/each}
+        </tr>
       </thead>
       <tbody>
         {#each page.rows as row (row.name)}
           <tr>
             <th scope="row"><code>{row.name}</code></th>
-            {#each row.cells as cell, i (i)}<td class:changed={cell.changed} class:none={cell.text === 'None'}>{cell.text}</td>{/each}
+            {#each row.cells as cell, i (i)}<td
+                class:changed={cell.changed}
+                class:none={cell.text === 'None'}
+              >
+                {cell.text}
+              </td>{/each}
           </tr>
         {/each}
       </tbody>
@@ -41,63 +56,63 @@ const { page }: { page: FormalPage } = $props();
 </div>
 
 <style>
-  .panel {
-    padding: 12px 16px;
-    background: var(--well);
-    border-radius: 8px;
-    font-size: 14px;
-  }
-  p {
-    margin: 0 0 6px;
-  }
-  code {
-    font-family: var(--mono);
-    font-size: 13px;
-  }
-  .name,
-  .changed {
-    font-weight: 600;
-  }
-  ul {
-    list-style: none;
-    margin: 0 0 8px;
-    padding: 0;
-  }
-  li {
-    display: flex;
-    gap: 8px;
-  }
-  .mark {
-    flex: none;
-    width: 1em;
-    color: var(--fresh-ink);
-  }
-  .no .mark,
-  .no code {
-    color: var(--danger-ink);
-  }
-  .off code,
-  .none,
-  .key {
-    color: var(--soft);
-  }
-  .scroll {
-    overflow-x: auto;
-    margin-bottom: 8px;
-  }
-  table {
-    border-collapse: collapse;
-    font-variant-numeric: tabular-nums;
-    font-size: 13px;
-  }
-  th,
-  td {
-    padding: 2px 14px 2px 0;
-    text-align: left;
-    font-weight: 400;
-    white-space: nowrap;
-  }
-  .changed {
-    color: var(--active-ink);
-  }
+.panel {
+  padding: 12px 16px;
+  background: var(--well);
+  border-radius: 8px;
+  font-size: 14px;
+}
+p {
+  margin: 0 0 6px;
+}
+code {
+  font-family: var(--mono);
+  font-size: 13px;
+}
+.name,
+.changed {
+  font-weight: 600;
+}
+ul {
+  list-style: none;
+  margin: 0 0 8px;
+  padding: 0;
+}
+li {
+  display: flex;
+  gap: 8px;
+}
+.mark {
+  flex: none;
+  width: 1em;
+  color: var(--fresh-ink);
+}
+.no .mark,
+.no code {
+  color: var(--danger-ink);
+}
+.off code,
+.none,
+.key {
+  color: var(--soft);
+}
+.scroll {
+  overflow-x: auto;
+  margin-bottom: 8px;
+}
+table {
+  border-collapse: collapse;
+  font-variant-numeric: tabular-nums;
+  font-size: 13px;
+}
+th,
+td {
+  padding: 2px 14px 2px 0;
+  text-align: left;
+  font-weight: 400;
+  white-space: nowrap;
+}
+.changed {
+  color: var(--active-ink);
+}
 </style>

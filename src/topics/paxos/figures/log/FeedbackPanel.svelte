@@ -12,7 +12,9 @@ const {
 </script>
 
 {#snippet value(piece: number, held: boolean)}
-  <svg width="26" height="28" viewBox="-13 -13 26 28" aria-hidden="true"><Value colour={getValueColour(piece)} size={20} state={held ? 'held' : 'open'} /></svg>
+  <svg width="26" height="28" viewBox="-13 -13 26 28" aria-hidden="true">
+    <Value colour={getValueColour(piece)} size={20} state={held ? 'held' : 'open'} />
+  </svg>
 {/snippet}
 
 <section class={feedback.tone}>
@@ -22,14 +24,21 @@ const {
     {#each feedback.lines as { text, valueIcon, verdict } (text)}
       <li>
         {#if valueIcon !== undefined}{@render value(valueIcon, true)}{/if}
-        <span>{text}{#if verdict}: <b class:weak={!verdict.strong}>{verdict.text}</b>{/if}</span>
+        <span>
+          {text}{#if verdict}: <b class:weak={!verdict.strong}>{verdict.text}</b>{/if}
+        </span>
       </li>
     {/each}
   </ul>
   {#if controller && feedback.options.length > 0}
     <p class="picks">
       {#each feedback.options as option (option.name)}
-        <button type="button" data-name={option.name} class:may={option.isLegal} onclick={() => controller.act(option.action)}>
+        <button
+          type="button"
+          data-name={option.name}
+          class:may={option.isLegal}
+          onclick={() => controller.act(option.action)}
+        >
           {#if option.valueIcon !== undefined}{@render value(option.valueIcon, option.isLegal)}{/if}
           {option.label}<span class="visually-hidden">. {option.ariaLabel}</span>
         </button>
@@ -39,46 +48,46 @@ const {
 </section>
 
 <style>
-  section {
-    min-height: 132px;
-  }
-  :is(.danger, .refused) h3 {
-    color: var(--danger-ink);
-  }
-  .fresh h3 {
-    color: var(--fresh-ink);
-  }
-  ul {
-    margin: 4px 0;
-    padding: 0;
-    list-style: none;
-  }
-  .numbered {
-    padding-left: 20px;
-    list-style: decimal;
-  }
-  ul:not(.numbered) li {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-  .weak {
-    font-weight: 400;
-    color: var(--soft);
-  }
-  .picks {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 6px;
-    margin: 8px 0 0;
-  }
-  button {
-    display: inline-flex;
-    align-items: center;
-    gap: 5px;
-  }
-  .may {
-    border-color: var(--accent);
-    color: var(--accent);
-  }
+section {
+  min-height: 132px;
+}
+:is(.danger, .refused) h3 {
+  color: var(--danger-ink);
+}
+.fresh h3 {
+  color: var(--fresh-ink);
+}
+ul {
+  margin: 4px 0;
+  padding: 0;
+  list-style: none;
+}
+.numbered {
+  padding-left: 20px;
+  list-style: decimal;
+}
+ul:not(.numbered) li {
+  display: flex;
+  align-items: center;
+  gap: 6px;
+}
+.weak {
+  font-weight: 400;
+  color: var(--soft);
+}
+.picks {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 6px;
+  margin: 8px 0 0;
+}
+button {
+  display: inline-flex;
+  align-items: center;
+  gap: 5px;
+}
+.may {
+  border-color: var(--accent);
+  color: var(--accent);
+}
 </style>

@@ -29,43 +29,53 @@ const isSolved = $derived(guesses.some((rule) => rule === brokenRule));
   <legend>Which rule was off?</legend>
   {#each CANDIDATE_RULES as rule (rule)}
     {@const wasGuessed = guesses.includes(rule)}
-    <button type="button" class="button" data-name="guess-{rule}" class:wrong={wasGuessed && rule !== brokenRule} class:right={wasGuessed && rule === brokenRule} disabled={wasGuessed} onclick={() => controller?.act({ type: 'guess', rule })}>{RULE_LABELS[rule]}</button>
+    <button
+      type="button"
+      class="button"
+      data-name="guess-{rule}"
+      class:wrong={wasGuessed && rule !== brokenRule}
+      class:right={wasGuessed && rule === brokenRule}
+      disabled={wasGuessed}
+      onclick={() => controller?.act({ type: 'guess', rule })}
+    >
+      {RULE_LABELS[rule]}
+    </button>
   {/each}
 </fieldset>
 
 <style>
-  fieldset {
-    position: absolute;
-    inset: 0 auto 0 0;
-    display: flex;
-    flex-direction: column;
-    gap: 5px;
-    margin: 0;
-    padding: 0 8px 6px 0;
-    border: 0;
-    background: var(--board);
-  }
-  legend {
-    float: left;
-    height: 19px;
-    padding: 0;
-    font-size: 15px;
-    font-weight: 700;
-    line-height: 19px;
-  }
-  button {
-    flex: 1;
-    min-height: 0;
-    padding: 2px 8px;
-    white-space: normal;
-    font-size: 15px;
-    line-height: 1.2;
-  }
-  .wrong {
-    color: var(--soft);
-    text-decoration: line-through;
-  }
-  .right {
-    border: 3px solid var(--accent);
-  }
+fieldset {
+  position: absolute;
+  inset: 0 auto 0 0;
+  display: flex;
+  flex-direction: column;
+  gap: 5px;
+  margin: 0;
+  padding: 0 8px 6px 0;
+  border: 0;
+  background: var(--board);
+}
+legend {
+  float: left;
+  height: 19px;
+  padding: 0;
+  font-size: 15px;
+  font-weight: 700;
+  line-height: 19px;
+}
+button {
+  flex: 1;
+  min-height: 0;
+  padding: 2px 8px;
+  white-space: normal;
+  font-size: 15px;
+  line-height: 1.2;
+}
+.wrong {
+  color: var(--soft);
+  text-decoration: line-through;
+}
+.right {
+  border: 3px solid var(--accent);
+}
 </style>

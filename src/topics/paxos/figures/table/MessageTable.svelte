@@ -79,33 +79,99 @@ async function press(event: Event, act: () => void) {
       <text class="strong mono" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">{ballot}</text>
     {/each}
     {#each rows as { member, name, isSilent, isLeader, cells } (member)}
-      <rect class="well" x="0" y={y(member)} width="{LANE_END_PERCENT}%" height={rowHeight - 6} rx="4" />
+      <rect
+        class="well"
+        x="0"
+        y={y(member)}
+        width="{LANE_END_PERCENT}%"
+        height={rowHeight - 6}
+        rx="4"
+      />
       <svg x="{MACHINE_X_PERCENT}%" y={middle(member) - 6} overflow="visible">
-        <Machine isHeadOnly width={small ? 34 : 42} {isSilent} {isLeader} gaze={[0.6, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]} />
-        <text class="small name" class:picked={selectedMember === member} y={small ? 31 : 37} text-anchor="middle">{name}</text>
+        <Machine
+          isHeadOnly
+          width={small ? 34 : 42}
+          {isSilent}
+          {isLeader}
+          gaze={[0.6, gazeTarget < 0 ? 0 : Math.sign(gazeTarget - member)]}
+        />
+        <text
+          class="small name"
+          class:picked={selectedMember === member}
+          y={small ? 31 : 37}
+          text-anchor="middle"
+        >
+          {name}
+        </text>
       </svg>
       {#each cells as { ballot, isClosed, isInChosenQuorum, isUnknown, hat } (ballot)}
-        <rect class="cell" class:shut={isClosed} class:won={isInChosenQuorum} class:lost={isInChosenQuorum && hasDisagreement} class:fog={isUnknown} data-shared-id="cell {member} {ballot}" data-motion-phase="2" x={columnX(ballot)} {width} y={y(member)} height={rowHeight - 6} rx="3" />
-        {#if isUnknown && !hat}<text class="soft" x={columnX(ballot, 0.5)} y={middle(member) + 5} text-anchor="middle">?</text>{/if}
+        <rect
+          class="cell"
+          class:shut={isClosed}
+          class:won={isInChosenQuorum}
+          class:lost={isInChosenQuorum && hasDisagreement}
+          class:fog={isUnknown}
+          data-shared-id="cell {member} {ballot}"
+          data-motion-phase="2"
+          x={columnX(ballot)}
+          {width}
+          y={y(member)}
+          height={rowHeight - 6}
+          rx="3"
+        />
+        {#if isUnknown && !hat}<text
+            class="soft"
+            x={columnX(ballot, 0.5)}
+            y={middle(member) + 5}
+            text-anchor="middle"
+          >
+            ?
+          </text>{/if}
       {/each}
     {/each}
     {#each rows as { member, promisedBallot, cells } (member)}
       {#if promisedBallot !== null}
-        <rect class="wall" data-shared-id="wall {member}" data-motion-phase="2" x={columnX(promisedBallot)} width="7" y={y(member) - 2} height={rowHeight - 2} transform="translate(-6)" />
+        <rect
+          class="wall"
+          data-shared-id="wall {member}"
+          data-motion-phase="2"
+          x={columnX(promisedBallot)}
+          width="7"
+          y={y(member) - 2}
+          height={rowHeight - 2}
+          transform="translate(-6)"
+        />
       {/if}
       {#each cells as { ballot, vote, hat } (ballot)}
         {#if vote !== null}
-          <SharedElement name="voted {ballot} {member}" from="vote {ballot} {member}" x={columnX(ballot, 0.5)} y={middle(member) + (hat ? 7 : 0)}>
+          <SharedElement
+            name="voted {ballot} {member}"
+            from="vote {ballot} {member}"
+            x={columnX(ballot, 0.5)}
+            y={middle(member) + (hat ? 7 : 0)}
+          >
             <Value colour={getValueColour(vote)} size={pieceSize} />
           </SharedElement>
         {/if}
         {#if hat}
           {#if vote === null}
             <svg x={columnX(ballot, 0.5)} y={middle(member) + 7} overflow="visible">
-              <Value colour={getValueColour(hat.value ?? 1)} size={pieceSize - 2} state="open" text={hat.value === null ? '?' : undefined} />
+              <Value
+                colour={getValueColour(hat.value ?? 1)}
+                size={pieceSize - 2}
+                state="open"
+                text={hat.value === null ? '?' : undefined}
+              />
             </svg>
           {/if}
-          <SharedElement name="hat {ballot}" x={columnX(ballot, 0.5)} y={middle(member) - pieceSize * 0.26} isDelayed><Hat width={pieceSize * 0.9} /></SharedElement>
+          <SharedElement
+            name="hat {ballot}"
+            x={columnX(ballot, 0.5)}
+            y={middle(member) - pieceSize * 0.26}
+            isDelayed
+          >
+            <Hat width={pieceSize * 0.9} />
+          </SharedElement>
         {/if}
       {/each}
     {/each}
@@ -120,14 +186,35 @@ async function press(event: Event, act: () => void) {
       <ul style="width: {LANE_END_PERCENT}%; top: {y(member)}px; height: {rowHeight - 6}px">
         {#each inbox as message (message.name)}
           <li data-shared-id={message.name} data-from={message.from} data-to={message.to}>
-            <button type="button" class="message has-content" class:held={message.isHeld} data-name={message.name.replaceAll(' ', '-')} disabled={messageAction === null} onclick={(event) => press(event, () => onmessage(message))}>
-              <svg viewBox="{-packetSize.width / 2 - 1} {-height / 2 - 0.5} {packetSize.width + 2} {height + 1}" aria-hidden="true">
-                {#if message.value === null}<Packet text={message.text} width={packetSize.width} {height} />{:else}
-                  <Packet text={message.text} width={packetSize.width} {height}><Value colour={getValueColour(message.value)} size={height * 0.62} /></Packet>
+            <button
+              type="button"
+              class="message has-content"
+              class:held={message.isHeld}
+              data-name={message.name.replaceAll(' ', '-')}
+              disabled={messageAction === null}
+              onclick={(event) => press(event, () => onmessage(message))}
+            >
+              <svg
+                viewBox="{-packetSize.width / 2 - 1} {-height / 2 - 0.5} {packetSize.width +
+                  2} {height + 1}"
+                aria-hidden="true"
+              >
+                {#if message.value === null}<Packet
+                    text={message.text}
+                    width={packetSize.width}
+                    {height}
+                  />{:else}
+                  <Packet text={message.text} width={packetSize.width} {height}>
+                    <Value colour={getValueColour(message.value)} size={height * 0.62} />
+                  </Packet>
                 {/if}
               </svg>
-              <span class="visually-hidden">{message.ariaLabel}{messageAction ? `: ${messageAction}` : ''}</span>
-              {#if message.copies > 1}<span class="copies" aria-hidden="true">×{message.copies}</span>{/if}
+              <span class="visually-hidden">
+                {message.ariaLabel}{messageAction ? `: ${messageAction}` : ''}
+              </span>
+              {#if message.copies > 1}<span class="copies" aria-hidden="true">
+                  ×{message.copies}
+                </span>{/if}
             </button>
           </li>
         {/each}
@@ -140,7 +227,8 @@ async function press(event: Event, act: () => void) {
           data-name="machine-{member}"
           aria-label={ariaLabel}
           aria-pressed={selectedMember === null ? undefined : selectedMember === member}
-          style="left: calc({MACHINE_X_PERCENT}% - 24px); top: {y(member)}px; height: {rowHeight - 6}px"
+          style="left: calc({MACHINE_X_PERCENT}% - 24px); top: {y(member)}px; height: {rowHeight -
+            6}px"
           onclick={(event) => press(event, () => onmachine(one))}
         ></button>
       {/if}
@@ -149,100 +237,100 @@ async function press(event: Event, act: () => void) {
 {/snippet}
 
 <style>
-  .name {
-    font-weight: 700;
-    fill: var(--ink);
+.name {
+  font-weight: 700;
+  fill: var(--ink);
+}
+.picked {
+  fill: var(--accent);
+  text-decoration: underline;
+}
+/* The card and well colours have too little contrast in dark mode. */
+.cell {
+  fill: light-dark(var(--card), var(--paper));
+}
+.cell.shut {
+  fill: light-dark(var(--well), var(--board));
+  stroke: light-dark(transparent, var(--rule));
+}
+.cell.won {
+  stroke: var(--ink);
+  stroke-width: 3;
+}
+.cell.lost {
+  stroke: var(--danger);
+}
+.cell.fog {
+  fill: none;
+  stroke: var(--edge);
+  stroke-dasharray: 3 4;
+}
+ul {
+  position: absolute;
+  left: 0;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  align-content: center;
+  justify-content: flex-end;
+  gap: 0 2px;
+  margin: 0;
+  padding: 0 4px;
+  list-style: none;
+}
+.message {
+  position: relative !important;
+  display: block;
+  width: 94px;
+  height: 36px;
+}
+.small ul {
+  padding: 0 2px;
+}
+.small .message {
+  width: 50px;
+  height: 27px;
+}
+.message svg {
+  display: block;
+  overflow: visible;
+  width: 100%;
+  height: 100%;
+}
+.held svg {
+  opacity: 0.55;
+}
+.copies {
+  position: absolute;
+  top: -4px;
+  right: 0;
+  padding: 0 4px;
+  border-radius: 8px;
+  background: var(--ink);
+  color: var(--paper);
+  font-size: 12px;
+  font-weight: 700;
+}
+.machine {
+  width: 48px;
+}
+.offered {
+  box-shadow: inset 0 0 0 2px var(--accent);
+}
+@container (max-width: 559px) {
+  .table:not(.small) ul {
+    flex-flow: column;
+    justify-content: center;
+    gap: 0;
   }
-  .picked {
-    fill: var(--accent);
-    text-decoration: underline;
+  /* Three stacked messages are slightly taller than a lane and its gap. */
+  .table:not(.small) li:nth-last-child(n + 3),
+  .table:not(.small) li:nth-last-child(n + 3) ~ li {
+    height: 26px;
   }
-  /* The card and well colours have too little contrast in dark mode. */
-  .cell {
-    fill: light-dark(var(--card), var(--paper));
-  }
-  .cell.shut {
-    fill: light-dark(var(--well), var(--board));
-    stroke: light-dark(transparent, var(--rule));
-  }
-  .cell.won {
-    stroke: var(--ink);
-    stroke-width: 3;
-  }
-  .cell.lost {
-    stroke: var(--danger);
-  }
-  .cell.fog {
-    fill: none;
-    stroke: var(--edge);
-    stroke-dasharray: 3 4;
-  }
-  ul {
-    position: absolute;
-    left: 0;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    align-content: center;
-    justify-content: flex-end;
-    gap: 0 2px;
-    margin: 0;
-    padding: 0 4px;
-    list-style: none;
-  }
-  .message {
-    position: relative !important;
-    display: block;
-    width: 94px;
-    height: 36px;
-  }
-  .small ul {
-    padding: 0 2px;
-  }
-  .small .message {
-    width: 50px;
+  .table:not(.small) li:nth-last-child(n + 3) .message,
+  .table:not(.small) li:nth-last-child(n + 3) ~ li .message {
     height: 27px;
   }
-  .message svg {
-    display: block;
-    overflow: visible;
-    width: 100%;
-    height: 100%;
-  }
-  .held svg {
-    opacity: 0.55;
-  }
-  .copies {
-    position: absolute;
-    top: -4px;
-    right: 0;
-    padding: 0 4px;
-    border-radius: 8px;
-    background: var(--ink);
-    color: var(--paper);
-    font-size: 12px;
-    font-weight: 700;
-  }
-  .machine {
-    width: 48px;
-  }
-  .offered {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
-  @container (max-width: 559px) {
-    .table:not(.small) ul {
-      flex-flow: column;
-      justify-content: center;
-      gap: 0;
-    }
-    /* Three stacked messages are slightly taller than a lane and its gap. */
-    .table:not(.small) li:nth-last-child(n + 3),
-    .table:not(.small) li:nth-last-child(n + 3) ~ li {
-      height: 26px;
-    }
-    .table:not(.small) li:nth-last-child(n + 3) .message,
-    .table:not(.small) li:nth-last-child(n + 3) ~ li .message {
-      height: 27px;
-    }
-  }
+}
 </style>

@@ -13,47 +13,55 @@ const id = $props.id();
 <fieldset {disabled}>
   <legend class="visually-hidden">{label}</legend>
   {#each tools as one (one)}
-    <label class:chosen={tool === one}><input type="radio" class="visually-hidden" name="{id}-tool" value={one} bind:group={tool} />{one}</label>
+    <label class:chosen={tool === one}>
+      <input
+        type="radio"
+        class="visually-hidden"
+        name="{id}-tool"
+        value={one}
+        bind:group={tool}
+      />{one}
+    </label>
   {/each}
 </fieldset>
 
 <style>
-  fieldset {
-    display: flex;
-    width: fit-content;
-    margin: 0;
-    padding: 0;
-    border: 1.5px solid var(--edge);
-    border-radius: 6px;
-    background: var(--card);
-  }
+fieldset {
+  display: flex;
+  width: fit-content;
+  margin: 0;
+  padding: 0;
+  border: 1.5px solid var(--edge);
+  border-radius: 6px;
+  background: var(--card);
+}
+label {
+  display: grid;
+  place-items: center;
+  min-height: 41px;
+  padding: 0 16px;
+  border-radius: 4px;
+  font-weight: 650;
+  text-transform: capitalize;
+  cursor: pointer;
+}
+.chosen {
+  background: var(--accent);
+  color: var(--on-accent);
+}
+:disabled label {
+  background: none;
+  color: var(--soft);
+  cursor: default;
+}
+label:has(:focus-visible) {
+  outline: 2px solid var(--accent);
+  outline-offset: 2px;
+}
+@container (max-width: 559px) {
   label {
-    display: grid;
-    place-items: center;
-    min-height: 41px;
-    padding: 0 16px;
-    border-radius: 4px;
-    font-weight: 650;
-    text-transform: capitalize;
-    cursor: pointer;
+    padding: 0 9px;
+    font-size: 14px;
   }
-  .chosen {
-    background: var(--accent);
-    color: var(--on-accent);
-  }
-  :disabled label {
-    background: none;
-    color: var(--soft);
-    cursor: default;
-  }
-  label:has(:focus-visible) {
-    outline: 2px solid var(--accent);
-    outline-offset: 2px;
-  }
-  @container (max-width: 559px) {
-    label {
-      padding: 0 9px;
-      font-size: 14px;
-    }
-  }
+}
 </style>
