@@ -158,6 +158,10 @@ export async function findJumps(
   const found = [...(await findJumpsInRange(page, 0, Math.min(last, FIRST_STEPS)))];
   if (last > FIRST_STEPS)
     found.push(...(await findJumpsInRange(page, Math.max(FIRST_STEPS, last - LAST_STEPS), last)));
+  // The probe pauses animations, which would hide the true picture from later checks of the page.
+  await page.evaluate(() => {
+    for (const animation of document.getAnimations()) animation.cancel();
+  });
   const coincidental = COINCIDENTAL_TEXTS[topic.id];
   return found.filter((jump) => !coincidental?.test(jump));
 }
