@@ -7,18 +7,17 @@ const candidates = {
 };
 const resolveRecent = (...changes: string[][]) => resolveFocus('recent', candidates, () => changes);
 
-test('the three most recently changed topics are in focus, by source, article or browser test', () => {
+test('the two most recently changed topics are in focus, by source, article or browser test', () => {
   const changes = [
     [],
-    ['src/topics/f/engine.ts', 'src/player/Figure.svelte'],
-    ['content/about-b.mdx'],
-    ['src/topics/f/topic.ts'],
+    ['content/about-b.mdx', 'src/player/Figure.svelte'],
+    ['src/topics/b/topic.ts'],
     ['e2e/site/dev.spec.ts', 'src/topics/cc/topic.ts'],
     ['e2e/topics/e/paste.spec.ts'],
     ['e2e/topics/a/figures.spec.ts'],
     ['src/topics/c/topic.ts'],
   ];
-  expect(resolveRecent(...changes)).toEqual(['f', 'b', 'e']);
+  expect(resolveRecent(...changes)).toEqual(['b', 'e']);
 });
 
 test('the five most recently changed pieces are in focus beside the topics', () => {
@@ -28,7 +27,7 @@ test('the five most recently changed pieces are in focus beside the topics', () 
 
 test('of one wide change, the topics with the most changed files are in focus', () => {
   const change = [...'abbcddde'].map((id, i) => `src/topics/${id}/${i}.ts`);
-  expect(resolveRecent(change, ['src/topics/f/topic.ts'])).toEqual(['d', 'b', 'a']);
+  expect(resolveRecent(change, ['src/topics/f/topic.ts'])).toEqual(['d', 'b']);
 });
 
 test('without Git everything is in focus', () => {
