@@ -13,7 +13,7 @@ export interface State extends Config {
 }
 
 const { engine } = createPieceTables<Config, State>();
-const getName = (machine: number): string => String.fromCharCode(65 + machine);
+export const getName = (machine: number): string => String.fromCharCode(65 + machine);
 
 export const ringEngine = engine({
   init: ({ machines }) => ({ machines, holder: 0, writes: Array(machines).fill(0) }),
