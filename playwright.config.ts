@@ -39,7 +39,7 @@ export default defineConfig({
   webServer: {
     command: `node scripts/serve.ts ${port}`,
     url: `http://localhost:${port}/`,
-    // An old server would serve an old build.
-    reuseExistingServer: false,
+    // An old server would serve an old build, so only the development server is reused, on request.
+    reuseExistingServer: process.env.E2E_DEV === '1',
   },
 });

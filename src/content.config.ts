@@ -54,7 +54,6 @@ const articles = defineCollection({
       /** Overrides of the scenario's invitation. */
       prompt: z.string().optional(),
       buttonLabel: z.string().optional(),
-      hasLongCaptions: z.boolean().default(false),
     }),
     /** Search terms, by the heading under which they are explained. */
     terms: z.record(z.string(), z.string()).default({}),

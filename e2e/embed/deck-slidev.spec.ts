@@ -276,7 +276,7 @@ test('the slide that Share offers works as it is in a deck that has nothing else
   const run = await loadDefaultRun();
   const start = run.last - 3;
   const shared = await FigureView.open(page, `${run.path}?f=${start}`);
-  await shared.press('Share');
+  await shared.press('Embed');
   const code = await readEmbedCode(shared, 'slidev');
   const { url, close } = await buildDeck(code);
   await page.setViewportSize({ width: 1280, height: 720 });

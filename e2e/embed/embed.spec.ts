@@ -7,7 +7,7 @@ test('controls=min leaves buttons and scrubber, controls=none only picture and c
   const run = await loadDefaultRun();
   let figure = await FigureView.open(page, `${run.path}?controls=min`);
   await expect(figure.button(/Step/)).toBeVisible();
-  await expect(figure.button('Share')).toBeHidden();
+  await expect(figure.button('Embed')).toBeHidden();
   await expect(figure.button('What if…')).toBeHidden();
   await figure.press('Step');
   await figure.expectFrame(1);

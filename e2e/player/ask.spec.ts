@@ -131,8 +131,8 @@ test('a sheet has three questions with codes that open them, and a page of answe
   await last.getByLabel(/^The answer in your words/).fill('B’s NAT is open now.');
   await expect(last).toContainText('may give away the answer to question 2');
   // Typed questions survive closing the panel, and reloading.
-  await figure.press('Share');
-  await figure.press('Share');
+  await figure.press('Embed');
+  await figure.press('Embed');
   await page.reload();
   await expect(last.getByLabel('Your question')).toHaveValue('Which cure is left?');
   await expectAccessible(page, 'editor');

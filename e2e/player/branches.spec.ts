@@ -87,7 +87,7 @@ test('leaving the choice changes nothing, and focus is not lost', async ({ page 
 test('choosing another scenario starts it from its first frame', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=9`);
-  const menu = figure.root.getByLabel('Scenario');
+  const menu = figure.root.getByLabel('Preset');
   const other = run.topic.scenarios.find(
     (s) => s.id !== run.scenario.id && s.figures.includes(run.scenario.figures[0]!),
   )!;

@@ -27,7 +27,7 @@ test('a figure runs from one file without a network', async ({ page, browser }) 
   });
   for (const { scenario, path } of runs) {
     const figure = await FigureView.open(page, `${path}?f=${scenario.poster}`);
-    await figure.press('Share');
+    await figure.press('Embed');
     const html = readFileSync(await downloadFile(figure, 'Page'), 'utf8');
     expect(html.length, path).toBeLessThan(MAX_PAGE_LENGTH);
     const ownPiece = path.startsWith('/embed/pieces/') ? scenario.figures : [];

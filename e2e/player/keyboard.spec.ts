@@ -45,7 +45,7 @@ test('with the keyboard alone: reach the figure, step, jump, play, read the keys
     });
     reached.push(name);
   }
-  for (const control of ['Share', 'More', 'First frame', 'Play', 'Step', 'Frame', 'What if…']) {
+  for (const control of ['Embed', 'More', 'First frame', 'Play', 'Step', 'Frame', 'What if…']) {
     expect(reached).toContain(control);
   }
 });

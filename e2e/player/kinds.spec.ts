@@ -102,7 +102,6 @@ for (const kind of kinds.filter((each) => !each.piece || focusKinds.includes(eac
     const figure = new FigureView(page);
     await expect(figure.root).toHaveAttribute('data-ready', 'true');
     if (id !== SCROLLING_SCENARIO) await expectStatedHeight(figure, id);
-    await figure.dismissInvitation();
     await page.setViewportSize({ width: 320, height: 900 });
     await expectSteps(figure, run);
     await figure.expectMode('ended');

@@ -6,7 +6,7 @@ import { expect, FigureView, test } from '../support/site.ts';
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 async function copyLink(figure: FigureView): Promise<string> {
-  await figure.press('Share');
+  await figure.press('Embed');
   await figure.press('Copy link');
   await expect(figure.root.getByText('Link copied.')).toBeVisible();
   return figure.page.evaluate(() => navigator.clipboard.readText());
@@ -116,7 +116,7 @@ test('the embed code holds the frame and the branch, and its address works', asy
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=5`);
   await figure.takeFirstChoice();
-  await figure.press('Share');
+  await figure.press('Embed');
   await figure.root.getByLabel('Form').selectOption('iframe');
   const code = await figure.root.getByLabel(/for your own page/).inputValue();
   const source = /src="([^"]+)"/.exec(code)![1]!.replaceAll('&amp;', '&');

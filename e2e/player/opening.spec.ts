@@ -19,7 +19,7 @@ const SCREENS = [
 for (const path of focusArticles) {
   test(`${path} opens with a figure that its button brings to its moment`, async ({ page }) => {
     const opening = new FigureView(page, 'opening');
-    const button = opening.mainButton;
+    const button = opening.storyButton;
     await page.goto(path);
     await simulateReader(page);
     await expect(opening.root).toHaveAttribute('data-ready', 'true');
@@ -31,7 +31,7 @@ for (const path of focusArticles) {
       await expect(button).toBeInViewport({ ratio: 0.99 });
     }
     const before = await opening.getFrame();
-    await expect(opening.button('Share')).toBeHidden();
+    await expect(opening.button('Embed')).toBeHidden();
     await button.click();
     await expect(opening.root).not.toHaveAttribute('data-frame', String(before));
     await opening.skipStory();
@@ -78,7 +78,7 @@ test('what is pressed before the scripts have come is answered when they have', 
   const arrive = await holdScripts(page);
   await page.goto(articles[0]!, { waitUntil: 'commit' });
   const opening = new FigureView(page, 'opening');
-  await opening.mainButton.click();
+  await opening.storyButton.click();
   await expect(opening.root).not.toHaveAttribute('data-ready');
   arrive();
   await opening.expectMode('playing');

@@ -145,7 +145,7 @@ test('a caption with markup characters stays text, below a picture of full size'
   const figure = await FigureView.open(page, '/embed/crdt/backward/?f=12');
   const caption = (await figure.caption.textContent())!;
   expect(caption).toContain('<');
-  await figure.press('Share');
+  await figure.press('Embed');
   const slide = (await downloadParts(figure))['ppt/slides/slide1.xml']!;
   expect(listTexts(slide)).toContain(caption);
   expect(listValues(slide, 'p:cNvPr', 'descr')).toContain(caption);

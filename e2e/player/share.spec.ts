@@ -10,7 +10,7 @@ for (const form of ['iframe', 'element']) {
     const figure = await FigureView.open(page, `${run.path}?f=5`);
     await figure.takeFirstChoice();
     const caption = (await figure.caption.textContent())!;
-    await figure.press('Share');
+    await figure.press('Embed');
     await page.goto(await serveHostPage(createBlogPage(await readEmbedCode(figure, form))));
     const framed = page.frameLocator('iframe').locator('section.figure');
     await expect(framed).toHaveAttribute('data-ready', 'true', { timeout: 20_000 });
@@ -24,7 +24,7 @@ for (const form of ['iframe', 'element']) {
 
 test('moments that are ticked are the stops of a slide, by their labels', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3');
-  await figure.press('Share');
+  await figure.press('Embed');
   await figure.root.getByLabel('Form').selectOption('reveal');
   const code = figure.root.getByLabel(/for your own page/);
   await expect(code).toHaveValue(/ frame="3".* steps>/);
@@ -36,10 +36,10 @@ test('moments that are ticked are the stops of a slide, by their labels', async 
 
 test('a link leads to what was chosen on a figure’s own page', async ({ page }) => {
   const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3');
-  const menu = figure.root.getByLabel('Scenario');
+  const menu = figure.root.getByLabel('Preset');
   const other = (await menu.locator('option').nth(1).getAttribute('value'))!;
   await menu.selectOption(other);
-  await figure.press('Share');
+  await figure.press('Embed');
   const link = figure.root.getByLabel(/^A link to frame/);
   await expect(link).toHaveValue(new RegExp(`/embed/nat/${other}/\\?v=1&f=start$`));
 });

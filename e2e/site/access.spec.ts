@@ -19,7 +19,7 @@ test('axe finds nothing when the home page’s game is lost', async ({ page }) =
 test('axe finds nothing with every panel open', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=12`);
-  await figure.press('Share');
+  await figure.press('Embed');
   await expect(figure.button('Copy link')).toBeVisible();
   await expectAccessible(page, 'share');
   await figure.press('More');

@@ -114,7 +114,7 @@ test.describe('without JavaScript', () => {
 test('a piece can be shared with its question still open', async ({ page }) => {
   await page.goto(getHref('escrow'));
   await playStory(page, 'piece');
-  await new FigureView(page, 'piece').press('Share');
+  await new FigureView(page, 'piece').press('Embed');
   await page.getByRole('checkbox', { name: /^From the start/ }).check();
   await page.goto(await page.getByLabel('A link to the start').inputValue());
   await expect(page.locator('#piece')).toHaveClass(/inviting/);

@@ -74,7 +74,7 @@ for (const piece of pieces) {
       await expect(page.getByText(lesson)).toBeVisible();
       await expect(rest(page).filter({ visible: false })).toHaveCount(0);
       await expect(figure.slider).toBeVisible();
-      await expect(figure.button('Share')).toBeVisible();
+      await expect(figure.button('Embed')).toBeVisible();
       await expect(page.getByRole('button', { name: 'Just tell me' })).toBeHidden();
       expect(await measureHorizontalOverflow(page)).toBe(0);
       await expectAccessible(page, `${id}, answered`);

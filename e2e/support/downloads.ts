@@ -28,7 +28,7 @@ export async function selectStops(
   const known = scenarioPages.find(({ path }) => path === '/embed/nat/two-cones/')!;
   const run = await loadRun(known.topic, known.scenario);
   const figure = await FigureView.open(page, `${run.path}?f=2`);
-  await figure.press('Share');
+  await figure.press('Embed');
   await tickMoments(figure, ...labels);
   return { figure, run, first: run.labels[labels[0]!]!, last: run.labels[labels.at(-1)!]! };
 }

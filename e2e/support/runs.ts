@@ -4,7 +4,7 @@ import { type AnyScenario, loadConfig } from '#core/engine.ts';
 import { THOROUGH } from '#core/testing/thorough.ts';
 import { type AnyFrame, computeFrames, createMainRun, labelFrames } from '#core/timeline.ts';
 import { getTopicPath, type Topic } from '#core/topic.ts';
-import { getLeadIn } from '#player/invitation.ts';
+import { createInvitation } from '#player/invitation.ts';
 import { isInFocus } from './focus.ts';
 
 /** Main run of a scenario, computed in Node as the expectation for its embed page at `path`. */
@@ -48,9 +48,8 @@ export function loadRun(topic: Topic, scenario: AnyScenario): Promise<ExpectedRu
 export function listPrerenderedFrames(run: ExpectedRun): readonly (readonly [string, number])[] {
   const { path, labels, last, scenario } = run;
   const labelled = Object.entries(labels).map(([label, at]) => [`${path}${label}/`, at] as const);
-  const keyFrame = labels[scenario.poster] ?? Number(scenario.poster);
-  const { from = getLeadIn(keyFrame, last).from } = scenario.opening ?? {};
-  return [[path, labels[from] ?? Number(from)], ...labelled];
+  const { from } = createInvitation(scenario, last, (frame) => labels[frame] ?? Number(frame));
+  return [[path, from], ...labelled];
 }
 
 /** Every scenario's page, known without running an engine. */

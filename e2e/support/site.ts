@@ -174,18 +174,13 @@ export class FigureView {
     this.root = page.locator(`section.figure#${id}`);
   }
 
-  /** Opens a page, waits for its figure to hydrate, and dismisses the invitation. */
+  /** Opens a page, and waits for its figure to hydrate. */
   static async open(page: Page, path: string, id?: string): Promise<FigureView> {
     // Without parameters an embed page opens at its invitation's frame.
     await page.goto(/^\/embed\/[^/?]+\/[^/?]+\/$/.test(path) ? `${path}?f=0` : path);
     const figure = new FigureView(page, id);
     await figure.waitUntilReady();
-    await figure.dismissInvitation();
     return figure;
-  }
-  async dismissInvitation(): Promise<void> {
-    await this.root.dispatchEvent('click');
-    await expect(this.root).not.toHaveClass(/inviting/);
   }
   async waitUntilReady(): Promise<void> {
     await simulateReader(this.page);
@@ -199,17 +194,25 @@ export class FigureView {
       await expect(mount).not.toHaveClass(/folded/, { timeout: 200 });
     }).toPass({ timeout: 10_000 });
   }
-  /** Presses the main button until the story has reached its key frame. */
+  /** Presses the story's button until the story has reached its key frame. */
   async skipStory(): Promise<void> {
     await this.root.evaluate(async (figure) => {
       while (figure.matches('.mid-story')) {
-        figure.querySelector<HTMLElement>('footer .main')!.click();
+        figure.querySelector<HTMLElement>('footer .story')!.click();
         await new Promise(requestAnimationFrame);
       }
     });
   }
-  get mainButton(): Locator {
-    return this.root.locator('footer .buttons .main');
+  /** Additional button at the end of the bar, which plays the figure's story. */
+  get storyButton(): Locator {
+    return this.root.locator('footer .action > *');
+  }
+  get count(): Locator {
+    return this.root.locator('.transport .count');
+  }
+  /** Opens the fold with the stage's settings. */
+  async openSettings(): Promise<void> {
+    await this.root.locator('.settings:not([open]) > summary').click();
   }
   get caption(): Locator {
     return this.root.locator('.caption .words');

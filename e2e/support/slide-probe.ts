@@ -24,9 +24,12 @@ export interface Word extends Box {
   readonly isRotated: boolean;
 }
 
-/** Lists the visible words of the page's figure, in SVG and HTML. */
-export function listWords(page: Page): Promise<readonly Word[]> {
-  return page.evaluate(() => {
+/**
+ * Lists the visible words of a figure, in SVG and HTML. Without `id` it is the page's first figure,
+ * which has to be within the viewport.
+ */
+export function listWords(page: Page, id?: string): Promise<readonly Word[]> {
+  return page.evaluate((id) => {
     const canvas = new OffscreenCanvas(1, 1).getContext('2d', { willReadFrequently: true })!;
     const inspect = (element: Element) => {
       const style = getComputedStyle(element);
@@ -57,7 +60,7 @@ export function listWords(page: Page): Promise<readonly Word[]> {
     };
     const words: Word[] = [];
     const walker = document.createTreeWalker(
-      document.querySelector('.figure')!,
+      document.querySelector(id ? `#${id}` : '.figure')!,
       NodeFilter.SHOW_TEXT,
     );
     const range = new Range();
@@ -78,7 +81,8 @@ export function listWords(page: Page): Promise<readonly Word[]> {
             right <= clip.left || left >= clip.right || bottom <= clip.top || top >= clip.bottom;
           // The innermost clips belong to scrolling lists; the last is the figure's own.
           if (left === right || clips.slice(0, -1).some(isOutside)) continue;
-          const isClipped = [...clips, new DOMRect(0, 0, innerWidth, innerHeight)].some(
+          const viewport = id ? [] : [new DOMRect(0, 0, innerWidth, innerHeight)];
+          const isClipped = [...clips, ...viewport].some(
             (clip) =>
               Math.max(clip.left - left, right - clip.right, clip.top - top, bottom - clip.bottom) >
               1,
@@ -88,7 +92,7 @@ export function listWords(page: Page): Promise<readonly Word[]> {
       }
     }
     return words;
-  });
+  }, id);
 }
 
 /** Lists the pairs of words whose boxes intersect by more than a tenth of their font size. */

@@ -22,7 +22,7 @@ const toTrimmedThumbnail = async (image: Buffer): Promise<Buffer> =>
 
 /** Expects the still in the embed code to be the picture on the screen. `path` is the frame's URL. */
 export async function expectStillLikeScreen(figure: FigureView, path: string): Promise<void> {
-  await figure.press('Share');
+  await figure.press('Embed');
   const screen = await captureThumbnail(figure);
   const still = await toTrimmedThumbnail(decodePicture(await readEmbedCode(figure, 'element')));
   const compare = (shown: Buffer) =>

@@ -26,7 +26,7 @@ export interface Engine<Config, State, Action, Event extends LabEvent> {
   describe(state: State, action: Action): string;
   /** Checks by name. Each returns `null` if the invariant holds, else a message. */
   readonly invariants: Readonly<Record<string, (state: State) => string | null>>;
-  /** Kinds of mark under the scrubber, in ascending priority. */
+  /** Kinds of notable frame, which the list of frames names, in ascending priority. */
   readonly markKinds: readonly MarkKind[];
   /** ID of a frame's kind of mark; `null` for the default mark. */
   markKind(events: readonly Event[]): string | null;
@@ -105,7 +105,7 @@ export interface Step<State, Event> {
   readonly events: readonly Event[];
 }
 
-/** Kind of mark under the scrubber, with its legend label and colour. */
+/** Kind of notable frame, with its name and colour. */
 export interface MarkKind {
   readonly id: string;
   readonly label: string;
@@ -172,12 +172,17 @@ export interface Scenario<Config, State, Action, Event extends LabEvent> {
   readonly maxFrames: number;
   /** Predicates by label. A label names the first matching frame, so it survives engine changes. */
   readonly labels: Readonly<Record<string, LabelPredicate<State, Action, Event>>>;
+  /**
+   * Phases below the scrubber, six at most: each name with the label or index of its first frame.
+   * Default: the labels.
+   */
+  readonly phases?: Readonly<Record<string, string | number>>;
   /** Names of the invariants that the main run violates on purpose. */
   readonly expectedViolations?: readonly string[];
   /** Prediction questions for articles, by name. */
   readonly questions?: Readonly<Record<string, Question<State, Action, Event>>>;
   /**
-   * Prompt and button that the figure shows until the first interaction. `from` is the initial
+   * First caption of the figure, and the button that plays its story. `from` is the initial
    * frame; default: a few frames before the poster.
    */
   readonly opening?: {

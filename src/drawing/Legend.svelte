@@ -1,38 +1,46 @@
 <script lang="ts">
-/** Colour legend, for shapes that cannot be labelled directly. */
+import type { Snippet } from 'svelte';
+
+/** Legend for colours and shapes that cannot be labelled directly: a row, or a column if narrow. */
 interface Props {
   /** Name of each colour's CSS custom property, without dashes, and its meaning. */
-  colours: readonly (readonly [token: string, meaning: string])[];
+  colours?: readonly (readonly [token: string, meaning: string])[];
+  /** Entries for shapes, each a `LegendItem`. */
+  children?: Snippet;
 }
-const { colours }: Props = $props();
+const { colours = [], children }: Props = $props();
 </script>
 
-<ul>
+<ul aria-label="Legend">
   {#each colours as [token, meaning] (token)}
     <li><i style:background="var(--{token})"></i>{meaning}</li>
   {/each}
+  {@render children?.()}
 </ul>
 
 <style>
 ul {
   display: flex;
   flex-wrap: wrap;
-  gap: 4px 18px;
+  gap: 3px 16px;
   margin: 0;
   padding: 0;
   list-style: none;
   font-size: 14px;
-  color: var(--soft);
+  line-height: 1.3;
 }
-li {
+ul > :global(li) {
   display: flex;
   align-items: center;
   gap: 7px;
+  margin: 0;
 }
 i {
-  width: 12px;
-  height: 12px;
-  border-radius: 2px;
+  flex: none;
+  width: 14px;
+  height: 14px;
+  border-radius: 3px;
+  box-shadow: inset 0 0 0 1px color-mix(in oklab, var(--ink) 35%, transparent);
 }
 @media print {
   i {

@@ -12,13 +12,19 @@ const { children }: { children: Snippet } = $props();
 
 <style>
 .panel {
-  padding: 14px 30px 20px;
-  font-size: 15px;
-  line-height: 1.4;
+  container-type: inline-size;
+  padding: 8px 12px;
+  border-radius: 4px;
+  background: var(--card);
+  font-size: 14px;
+  line-height: 1.35;
+}
+:global(.stage) > .panel {
+  margin-top: 8px;
 }
 :global(:where(.panel) h3) {
-  font-size: 18px;
-  letter-spacing: -0.02em;
+  font: 700 14px / 1.35 var(--sans);
+  letter-spacing: 0;
 }
 :global(:where(.panel text)) {
   fill: var(--ink);
@@ -29,21 +35,17 @@ const { children }: { children: Snippet } = $props();
 :global(:where(.panel) table) {
   width: 100%;
   border-collapse: collapse;
-  font-size: 15px;
+  font-size: 14px;
 }
 :global(:where(.panel) th) {
-  padding: 4px 6px;
-  font-weight: 400;
+  padding: 3px 6px 3px 0;
+  font-size: 13px;
+  font-weight: 600;
   color: var(--soft);
   text-align: left;
 }
 :global(:where(.panel) td) {
-  padding: 4px 6px;
+  padding: 3px 6px 3px 0;
   border-top: 1px solid var(--rule);
-}
-@container (max-width: 600px) {
-  .panel {
-    padding: 12px 18px 16px;
-  }
 }
 </style>

@@ -1,15 +1,15 @@
 <script lang="ts">
-import { onDestroy, type Snippet, untrack } from 'svelte';
+import { onDestroy, type Snippet } from 'svelte';
 import { getFrameCaption } from './frame-caption.ts';
 import Panel from './Panel.svelte';
-import { getPanelOutlet, hasPanelOutlet } from './panel-outlet.svelte.ts';
+import { getPanelOutlet, hasPanelOutlet, type StageParts } from './panel-outlet.svelte.ts';
 
 /**
- * Content of a figure: an SVG picture, at most 340 px high, and an HTML panel that the figure
- * places below its controls. Neither depends on a measured width: horizontal positions are
- * percentages, and narrow layouts use container queries.
+ * Content of a figure: an SVG picture, and the HTML parts that the figure places around it. None
+ * depends on a measured width: horizontal positions are percentages, and narrow layouts use
+ * container queries.
  */
-interface Props {
+interface Props extends StageParts {
   /** Text alternative of the picture. Default: the frame's caption. */
   label?: string | undefined;
   /** Height of the picture, in CSS pixels. */
@@ -19,7 +19,6 @@ interface Props {
   picture: Snippet;
   /** HTML buttons over the picture, positioned by the same percentages. */
   overlay?: Snippet | undefined;
-  panel?: Snippet | undefined;
   /** Whether a margin left of the picture is reserved for lane names. */
   hasLaneNames?: boolean;
   /** Fraction of the width that is kept free right of the picture; ignored on phones. */
@@ -31,9 +30,9 @@ const {
   slideHeight,
   picture,
   overlay,
-  panel,
   hasLaneNames = false,
   rightMargin = 0,
+  ...parts
 }: Props = $props();
 
 /** Height up to which a cut picture needs a narrower layout to fill a slide. */
@@ -41,8 +40,8 @@ const MAX_LOW_HEIGHT_PX = 220;
 
 const getCaption = getFrameCaption();
 const outlet = hasPanelOutlet() ? getPanelOutlet() : null;
-const initialPanel = untrack(() => panel);
-if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
+// svelte-ignore state_referenced_locally: rest props stay reactive
+if (outlet) onDestroy(outlet.register(parts));
 </script>
 
 <div
@@ -57,9 +56,17 @@ if (outlet && initialPanel) onDestroy(outlet.register(initialPanel));
   <svg class="picture" role="img" aria-label={label ?? getCaption()}>{@render picture()}</svg>
   {@render overlay?.()}
 </div>
-{#if panel && !outlet}<Panel>{@render panel()}</Panel>{/if}
+{#if !outlet}
+  {#if parts.legend}<div class="legend">{@render parts.legend()}</div>{/if}
+  {#if parts.panel || parts.settings}
+    <Panel>{@render parts.panel?.()}{@render parts.settings?.()}</Panel>
+  {/if}
+{/if}
 
 <style>
+.legend {
+  margin-top: 8px;
+}
 .picture {
   --stage-small: 13px;
   --stage-label: 15px;

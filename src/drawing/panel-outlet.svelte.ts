@@ -1,21 +1,39 @@
 import { createContext, type Snippet } from 'svelte';
 
-/** Slot below a figure's controls into which its stage renders the panel. */
-export class PanelOutlet {
-  /** Panel of the newest stage. A replaced stage is destroyed after its successor is mounted. */
-  panel = $state.raw<Snippet | undefined>();
-  /**
-   * Registered panels. Not reactive: during teardown Svelte returns the previous value of state.
-   */
-  #panels: readonly Snippet[] = [];
+/** Parts of a stage that the figure places around the picture. */
+export interface StageParts {
+  /** State that the mechanism acts on, and the reader's actions on it. Always visible. */
+  readonly panel?: Snippet | undefined;
+  /** Place of the panel in a figure of 900 px or more. Default: beside the picture. */
+  readonly panelPlace?: 'beside' | 'below' | undefined;
+  /** Width of the column beside the picture, in CSS pixels. Default: 300. */
+  readonly panelWidth?: number | undefined;
+  /** Height of the panel at its highest frame, in CSS pixels, if it changes during the run. */
+  readonly panelHeight?: { readonly wide?: number; readonly narrow?: number } | undefined;
+  /** Whether a narrow figure has the panel directly below the picture, instead of below the bar. */
+  readonly isPanelBrief?: boolean | undefined;
+  /** Meaning of the picture's colours and shapes, usually a `Legend`. Always visible. */
+  readonly legend?: Snippet | undefined;
+  /** Settings and file import, which are folded except in a simulator. */
+  readonly settings?: Snippet | undefined;
+  /** The figure's own button at the end of the bar, in place of the button that plays its story. */
+  readonly action?: Snippet | undefined;
+}
 
-  /** Registers a panel, and returns the function that removes it. */
-  register(panel: Snippet): () => void {
-    this.#panels = [...this.#panels, panel];
-    this.panel = panel;
+/** Receiver of a stage's parts, which the figure renders outside the stage. */
+export class PanelOutlet {
+  /** Parts of the newest stage. A replaced stage is destroyed after its successor is mounted. */
+  parts = $state.raw<StageParts>({});
+  /** Registered parts. Not reactive: during teardown Svelte returns the previous value of state. */
+  #registered: readonly StageParts[] = [];
+
+  /** Registers a stage's parts, and returns the function that removes them. */
+  register(parts: StageParts): () => void {
+    this.#registered = [...this.#registered, parts];
+    this.parts = parts;
     return () => {
-      this.#panels = this.#panels.filter((each) => each !== panel);
-      this.panel = this.#panels.at(-1);
+      this.#registered = this.#registered.filter((each) => each !== parts);
+      this.parts = this.#registered.at(-1) ?? {};
     };
   }
 }

@@ -1,140 +1,51 @@
 <script lang="ts">
-import { onMount, tick, untrack } from 'svelte';
-import type { AnyScenario } from '#core/engine.ts';
-import Panel from '#drawing/Panel.svelte';
+import { onMount, untrack } from 'svelte';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
-import Caption from './Caption.svelte';
-import { getComparableBranches } from './comparable-branches.ts';
 import { forwardDrop, interceptRunFile } from './drop.ts';
-import { replayEarlyInput } from './early-input.ts';
-import Head, { type HeaderPanel } from './FigureHeader.svelte';
-import { announceFrame, onFigureRequest } from './figure-events.ts';
-import { FullScreen } from './full-screen.svelte.ts';
-import type { Invitation } from './invitation.ts';
+import { announceFrame } from './figure-events.ts';
+import Bar from './frame/Bar.svelte';
+import Caption from './frame/Caption.svelte';
+import { connectFigure, type PageConnection } from './frame/connect-figure.ts';
+import Drawer from './frame/Drawer.svelte';
+import FigureHeader from './frame/FigureHeader.svelte';
+import { type FigureOptions, FigureState } from './frame/figure-state.svelte.ts';
+import StageSide from './frame/StageSide.svelte';
+import StepBy from './frame/StepBy.svelte';
 import { handleKey } from './keys.ts';
-import { Navigation } from './navigation.ts';
-import PanelToggle from './PanelToggle.svelte';
-import { PanelDisclosure } from './panel-disclosure.svelte.ts';
-import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
-import type { FigureSpec } from './stage.ts';
-import { createStageController } from './stage-controller.ts';
-import Transport from './Transport.svelte';
 
-interface Props {
-  spec: FigureSpec;
-  /** Player, already at the initial frame. */
-  player: Player;
-  /** Scenarios of the scenario menu. */
-  scenarios: readonly AnyScenario[];
-  topic: string;
-  /** Element ID, to which sentences and links point. */
-  id: string;
-  number?: number;
+/** The frame of every figure: header, picture with state and legend, caption and bar. */
+interface Props extends FigureOptions, PageConnection {
+  number?: number | undefined;
   /** Default: the title of `spec`. */
   title?: string | undefined;
+  /** `min` omits the header and What if, `stage` also the bar, and `none` the stage's buttons. */
   controls?: 'full' | 'min' | 'stage' | 'none';
-  /** Invitation shown until the first interaction; if absent, all controls show at once. */
-  invitation?: Invitation | undefined;
-  /** URL parameters of a link to open after hydration. */
-  link?: URLSearchParams;
-  /** Scenario to which `link` refers. Default: the player's. */
-  linkedScenario?: AnyScenario;
-  /** Connector to the host page; present on embed pages. */
-  embed?: (player: Player, root: HTMLElement) => Promise<{ connect(): void }>;
 }
 const props: Props = $props();
 // The props never change; another scenario is opened through the player.
-const {
-  player,
-  spec,
-  topic,
-  id,
-  number,
-  title = spec.title,
-  controls = 'full',
-} = untrack(() => ({ ...props }));
-
-let root = $state() as HTMLElement;
-let panel = $state<HeaderPanel>(null);
-const initialPosition = untrack(() => [player.scenario, player.branchId, player.index] as const);
+const figure = untrack(() => new FigureState(props));
+const { player, spec, id, fullScreen } = figure;
+const { number, title = spec.title, controls = 'full' } = untrack(() => props);
 const outlet = setPanelOutlet(new PanelOutlet());
-let comparedId = $state<number | null>(null);
-const disclosure = new PanelDisclosure(player);
-const fullScreen = new FullScreen(() => root);
-const expanded = $derived(fullScreen.isActive);
-let hydrated = $state(false);
-/** Whether the reader has interacted with the figure, or a link has selected a frame. */
-let touched = $state(untrack(() => props.invitation === undefined));
-/** Invitation while it is shown; else `undefined`. */
-const invitation = $derived(touched || !player.isUntouched ? undefined : props.invitation);
 
 /** Whether all controls are hidden, by the prop or by the URL parameter `controls=none`. */
-const bare = $derived(
-  controls === 'none' || (hydrated && document.documentElement.dataset.controls === 'none'),
+const isInert = $derived(
+  controls === 'none' || (figure.isReady && document.documentElement.dataset.controls === 'none'),
 );
-const comparableBranches = $derived(
-  getComparableBranches(player.timeline, player.branchId, props.scenarios),
+/** A figure with one frame has no bar. */
+const hasBar = $derived(
+  (controls === 'full' || controls === 'min') &&
+    (player.frames.length > 1 || player.timeline.branches.length > 1),
 );
-const comparedBranch = $derived(comparableBranches.find(({ id }) => id === comparedId) ?? null);
-
 /** Playback rate of a step's motion; 0 while scrubbing and while a link is opened. */
 const speed = $derived.by(() => {
-  if (!hydrated || player.mode === 'scrubbing') return 0;
+  if (!figure.isReady || player.mode === 'scrubbing') return 0;
   return player.mode === 'playing' ? player.playbackRate : 1;
 });
+const keyActions = { toggleHelp: () => figure.toggleDrawer('keys'), escape: figure.escape };
 
-const navigation = new Navigation({
-  player,
-  scenarios: () => props.scenarios,
-  switchScenario(open) {
-    comparedId = null;
-    const focused = root.contains(document.activeElement) && document.activeElement;
-    open();
-    // If the focused button was removed, the figure takes the focus.
-    if (focused) void tick().then(() => focused.isConnected || root.focus({ preventScroll: true }));
-  },
-});
-const openScenario: Navigation['open'] = (...scenario) => navigation.open(...scenario);
-const openFile = (file: File) => navigation.openFile(file);
-const controller = createStageController(player, openScenario);
-
-function compareNext() {
-  const after = comparableBranches.findIndex((b) => b.id === comparedId) + 1;
-  comparedId = comparableBranches[after]?.id ?? null;
-}
-
-/** Opens the link and connects the host, then replays early input, which the link would undo. */
-async function initialize() {
-  if (props.link) revealControls();
-  try {
-    if (props.link)
-      await navigation.followLink(props.linkedScenario ?? player.scenario, props.link);
-  } finally {
-    const embedded = await props.embed?.(player, root);
-    hydrated = true;
-    if (props.link?.has('share')) panel = 'share';
-    await tick();
-    embedded?.connect();
-    replayEarlyInput(root);
-  }
-}
-
-onMount(() => {
-  initialize();
-  const stopGoto = onFigureRequest(id, (request) => navigation.handleRequest(request));
-  const pause = () => player.mode === 'playing' && player.send({ type: 'PAUSE' });
-  const onHide = () => document.hidden && pause();
-  document.addEventListener('visibilitychange', onHide);
-  const observer = new IntersectionObserver(([entry]) => !entry?.isIntersecting && pause());
-  observer.observe(root);
-  return () => {
-    stopGoto();
-    observer.disconnect();
-    document.removeEventListener('visibilitychange', onHide);
-    player.destroy();
-  };
-});
+onMount(() => connectFigure(figure, props));
 
 $effect(() => {
   announceFrame({
@@ -144,217 +55,101 @@ $effect(() => {
     labels: player.currentLabels,
   });
 });
-
-function revealControls() {
-  touched = true;
-  disclosure.isOpen = true;
-}
-
-/** Dismisses the invitation at any click except on its button. */
-function onclick({ target }: Event) {
-  if (!invitation || !(target as Element).closest('.main')) touched = true;
-}
-
-function onMainButton() {
-  if (invitation) {
-    player.playStory(invitation.to, invitation.prompt);
-    touched = true;
-  } else if (player.story) player.advanceStory();
-  else if (player.index < player.last) player.send({ type: 'STEP' });
-  else restart();
-}
-
-/** Opens the follow-up scenario, and plays it after the transition. */
-async function openNextScenario() {
-  const { scenario: id, from } = player.scenario.next!;
-  await openScenario(
-    props.scenarios.find((s) => s.id === id)!,
-    [],
-    from,
-  );
-  if (player.index < player.last) player.playStory(player.last);
-}
-
-/** Returns to the invitation's frame if there was one; else to the start of the clip or branch. */
-function restart() {
-  const [scenario, branchId, frame] = initialPosition;
-  const isInitialBranch = player.scenario === scenario && player.branchId === branchId;
-  const returnsToInvitation = props.invitation && !props.link && isInitialBranch;
-  const start = Math.max(player.first, player.branch.forkAt);
-  player.send({ type: 'GOTO', frame: returnsToInvitation ? frame : start });
-}
-
-function onkeydown(event: KeyboardEvent) {
-  // Enter or Space on the invitation's button is handled as its click.
-  const accepts = /^(Enter| )$/.test(event.key) && (event.target as Element).closest('.main');
-  if (event.key !== 'Tab' && !accepts) touched = true;
-  handleKey(event, player, {
-    toggleHelp: () => (panel = panel === 'keys' ? null : 'keys'),
-    escape: () => {
-      if (panel || player.mode === 'branching') {
-        panel = null;
-        if (player.mode === 'branching') player.send({ type: 'DISMISS' });
-        root.focus();
-        return true;
-      }
-      if (expanded) {
-        fullScreen.toggle();
-        return true;
-      }
-      return false;
-    },
-  });
-}
 </script>
 
 <!-- The keys belong to the whole figure, so its root takes focus and listens. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions, a11y_click_events_have_key_events -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <section
-  bind:this={root}
+  bind:this={figure.root}
   {id}
   class="figure"
-  class:expanded
-  class:bare={controls !== 'full'}
-  class:inviting={invitation}
-  class:untouched={player.isUntouched}
+  class:expanded={fullScreen.isActive}
+  class:comparing={figure.comparedBranch}
+  class:inviting={figure.invitation && player.isUntouched}
   class:mid-story={player.story}
   role="group"
   tabindex="0"
   aria-label={number ? `Figure ${number}: ${title}` : title}
-  data-ready={hydrated || undefined}
+  data-ready={figure.isReady || undefined}
   data-frame={player.index}
   data-mode={player.mode}
-  {onkeydown}
+  onkeydown={(event) => handleKey(event, player, keyActions)}
   onfullscreenchange={fullScreen.onchange}
-  {onclick}
   ondragover={forwardDrop}
   ondragleave={forwardDrop}
-  ondropcapture={(event) => {
-    revealControls();
-    interceptRunFile(event, openFile);
-  }}
+  ondropcapture={(event) => interceptRunFile(event, (file) => figure.navigation.openFile(file))}
   ondrop={forwardDrop}
-  onclickcapture={(event) => (hydrated ? disclosure.onInput(event) : event.stopPropagation())}
-  oninputcapture={disclosure.onInput}
-  onkeydowncapture={(event) => event.key !== 'Tab' && disclosure.onInput(event)}
+  onclickcapture={(event) => figure.isReady || event.stopPropagation()}
 >
   {#if controls === 'full'}
-    <Head
-      {player}
-      {number}
-      {title}
-      scenarios={props.scenarios}
-      {panel}
-      hasFormalView={spec.loadFormalView !== undefined}
-      {expanded}
-      comparing={comparedBranch !== null}
-      isOnlyBranch={comparableBranches.length === 0}
-      onscenario={openScenario}
-      onpanel={(name) => (panel = panel === name ? null : name)}
-      oncompare={compareNext}
-      onexpand={fullScreen.toggle}
-    />
-    {#if panel === 'share'}
-      {#await import('./share/Share.svelte') then { default: Share }}
-        <Share {player} stage={spec.stage} {topic} {id} />
-      {/await}
-    {:else if panel === 'more'}
-      {#await import('./More.svelte') then { default: More }}
-        <More
-          {player}
-          {root}
-          {id}
-          scenarios={props.scenarios}
-          comparing={comparedBranch !== null}
-          isOnlyBranch={comparableBranches.length === 0}
-          {expanded}
-          loadExtraControls={spec.loadMoreControls}
-          onscenario={openScenario}
-          onfile={openFile}
-          onlist={() => (panel = 'list')}
-          onkeys={() => (panel = 'keys')}
-          onformal={spec.loadFormalView && (() => (panel = 'formal'))}
-          oncompare={compareNext}
-          onexpand={fullScreen.toggle}
-        />
-      {/await}
-    {:else if panel === 'keys'}
-      {#await import('./KeyHelp.svelte') then { default: KeyHelp }}
-        <KeyHelp framed={window.parent !== window} />
-      {/await}
-    {:else if panel === 'list'}
-      {#await import('./FrameList.svelte') then { default: FrameList }}
-        <FrameList {player} />
-      {/await}
-    {/if}
+    <FigureHeader {figure} {number} {title} />
+    <Drawer {figure} />
   {/if}
-
   <StageFrame
     stage={spec.stage}
     frame={player.frame}
     frames={player.frames}
     scenario={player.scenario}
     {speed}
-    controller={bare ? undefined : controller}
+    controller={isInert ? undefined : figure.controller}
   />
-  {#if panel === 'formal' && spec.loadFormalView}
+  {#if figure.comparedBranch}
+    {@const branch = figure.comparedBranch}
+    {#await import('./frame/ComparedBranch.svelte') then { default: ComparedBranch }}
+      <ComparedBranch {player} {branch} stage={spec.stage} />
+    {/await}
+  {/if}
+  <StageSide parts={outlet.parts} />
+  <Caption {player} prompt={props.invitation?.prompt} />
+  {#if hasBar}
+    {#if controls === 'full'}<StepBy {player} />{/if}
+    <Bar
+      {player}
+      invitation={figure.invitation}
+      action={outlet.parts.action}
+      hasWhatIf={controls === 'full' && !player.scenario.engine.isLinear}
+      onnext={figure.openNext}
+    />
+    {#if player.mode === 'branching'}
+      {#await import('./frame/WhatIf.svelte') then { default: WhatIf }}
+        <WhatIf {player} />
+      {/await}
+    {/if}
+    {#if player.timeline.branches.length > 1}
+      {#await import('./frame/Tabs.svelte') then { default: Tabs }}
+        <Tabs {player} />
+      {/await}
+    {/if}
+  {/if}
+  {#if controls === 'full' && spec.controls}
+    <spec.controls open={figure.open} frame={player.frame} controller={figure.controller} />
+  {/if}
+  {#if figure.showsFormalView && spec.loadFormalView}
     {#await spec.loadFormalView() then { default: Formal }}
       <div class="formal">
         <Formal
           frame={player.frame}
           frames={player.frames}
           scenario={player.scenario}
-          {controller}
+          controller={figure.controller}
         />
       </div>
     {/await}
   {/if}
-  <Caption {player} prompt={invitation?.prompt} />
-  {#if comparedBranch}
-    {#await import('./ComparedBranch.svelte') then { default: ComparedBranch }}
-      <ComparedBranch {player} branch={comparedBranch} stage={spec.stage} />
-    {/await}
-  {/if}
-
-  {#if controls === 'full' || controls === 'min'}
-    <footer>
-      <Transport
-        {player}
-        {controls}
-        {hydrated}
-        buttonLabel={invitation?.buttonLabel}
-        onstep={onMainButton}
-        onnext={openNextScenario}
-      />
-      <!-- Tabs come below the buttons, so that these do not move. -->
-      {#if player.timeline.branches.length > 1}
-        {#await import('./Tabs.svelte') then { default: Tabs }}
-          <Tabs {player} />
-        {/await}
-      {/if}
-    </footer>
-    {#if player.mode === 'branching'}
-      {#await import('./WhatIf.svelte') then { default: WhatIf }}
-        <WhatIf {player} />
-      {/await}
-    {/if}
-  {/if}
-  {#if controls === 'full' && spec.controls}
-    {@const Controls = spec.controls}
-    <Controls open={openScenario} frame={player.frame} {controller} />
-  {/if}
-  {#if outlet.panel}
-    <PanelToggle
-      bind:isOpen={disclosure.isOpen}
-      explainsRefusal={spec.explainsRefusals === true && player.refusedAction !== null}
-    />
-    <Panel>{@render outlet.panel()}</Panel>
-  {/if}
 </section>
 
 <style>
+/*
+ * Every part is a full row, unless a rule below gives it one of the two columns. The order is 0 up to
+ * the caption, 1 for the bar, and greater for the parts below it.
+ */
 .figure {
+  --inset: 20px;
+  --stage-padding: 4px var(--inset) 0;
   container-type: inline-size;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  align-content: start;
   font-family: var(--sans);
   font-size: 16px;
   line-height: 1.5;
@@ -363,6 +158,57 @@ function onkeydown(event: KeyboardEvent) {
   border-radius: 6px;
   margin: 18px 0 30px;
   overflow: clip;
+}
+.figure > :global(*) {
+  grid-column: 1 / -1;
+  min-width: 0;
+}
+.figure:not(:has(> :global(header))) {
+  padding-top: 10px;
+}
+.figure > :global(:is(footer, .branches)) {
+  order: 1;
+}
+.figure > :global(.caption ~ :not(.step-by, footer, .anchor, .branches)) {
+  order: 2;
+}
+.figure > :global(.step-by) {
+  display: none;
+}
+@container (min-width: 900px) {
+  .figure:is(.comparing, :has(> :global(.beside))) > :global(.stage) {
+    grid-column: 1;
+    align-self: center;
+  }
+  .figure:not(.comparing) > :global(.beside),
+  .figure > :global(.opposite) {
+    grid-column: 2;
+  }
+  @media screen {
+    :global(html[data-js]:not([data-controls])) .figure:has(> :global(.step-by)) {
+      > :global(.caption) {
+        grid-column: 1;
+      }
+      > :global(.step-by) {
+        display: flex;
+        grid-column: 2;
+        place-self: center end;
+        margin: 4px var(--inset) 4px 0;
+      }
+    }
+  }
+}
+@container (600px <= width < 900px) {
+  .figure > :global(.caption) {
+    grid-column: 1;
+  }
+}
+/* One dark button invites the first press. */
+.inviting:has(:global(.story)):not(:has(:global([data-destructive]))) :global(.button.main.step) {
+  border-color: var(--edge);
+  background: var(--card);
+  color: var(--ink);
+  box-shadow: none;
 }
 .figure:focus-visible {
   outline: 2px solid var(--accent);
@@ -377,36 +223,12 @@ function onkeydown(event: KeyboardEvent) {
   border-radius: 0;
   overflow: auto;
 }
-footer {
-  background: var(--well);
-}
-/* Invitation: picture, sentence and one button. Hidden parts keep their space. */
-@media screen {
-  :global(html[data-js]:not([data-controls])) .inviting {
-    :global(
-      :is(
-        .tools,
-        .transport :not(.main, :has(.main)),
-        .picture :is(.small, .detail),
-        .figure-controls:not(:has([type='file'], .paste))
-      )
-    ) {
-      visibility: hidden;
-    }
-    :global(:is(.caption .count, .words)),
-    > :global(.panel) {
-      display: none;
-    }
-    footer {
-      background: none;
-    }
-  }
-}
 .formal {
-  padding: 0 24px 12px;
+  padding: 12px var(--inset);
 }
 @media (max-width: 600px) {
-  .figure:not(.expanded) {
+  .figure {
+    --inset: 18px;
     border-radius: 0;
   }
 }
@@ -414,10 +236,6 @@ footer {
   .figure {
     break-inside: avoid;
     border: 1px solid var(--edge);
-  }
-  footer,
-  .figure > :global(.panel) {
-    display: none;
   }
 }
 </style>

@@ -1,16 +1,16 @@
 <script lang="ts" module>
 /** Shapes on a 16-unit grid, drawn with the current colour. */
 const SHAPES = {
-  first: 'M3.5 3v10M13 8H6.5M9.5 4.5 6 8l3.5 3.5',
-  back: 'M11 3.5v9L4.5 8z',
-  forward: 'M5 3.5v9L11.5 8z',
+  first: 'M3 3h2v10H3zM13 3v10L5.5 8z',
+  back: 'M10 3 5 8l5 5',
+  forward: 'm6 3 5 5-5 5',
   play: 'M4.5 2.8v10.4L13 8z',
   pause: 'M4 3h3v10H4zM9 3h3v10H9z',
   fork: 'M4 2.5v11M4 9c0-3 7-1.5 7-5.5M8.7 5 11 2.7 13.3 5',
   close: 'm4 4 8 8M12 4l-8 8',
-  more: 'M3.4 8h.01M8 8h.01M12.6 8h.01',
+  more: 'M2.5 8h.5M7.75 8h.5M13 8h.5',
 } as const;
-const FILLED = new Set<string>(['back', 'forward', 'play', 'pause']);
+const FILLED = new Set<string>(['first', 'play', 'pause']);
 </script>
 
 <script lang="ts">
@@ -34,7 +34,7 @@ const { name }: { name: keyof typeof SHAPES } = $props();
   vertical-align: -2px;
   fill: none;
   stroke: currentColor;
-  stroke-width: 1.5;
+  stroke-width: 1.9;
   stroke-linecap: round;
   stroke-linejoin: round;
 }

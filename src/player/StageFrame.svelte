@@ -62,7 +62,7 @@ onMount(() => {
 <style>
 .stage {
   position: relative;
-  padding: 18px 30px 8px;
+  padding: var(--stage-padding, 18px 30px 8px);
   container-type: inline-size;
 }
 :global(:where(.stage svg.picture)) {
@@ -104,7 +104,7 @@ onMount(() => {
 }
 @media (max-width: 600px) {
   .stage {
-    padding: 12px 18px 4px;
+    padding: var(--stage-padding, 12px 18px 4px);
   }
 }
 @media print {

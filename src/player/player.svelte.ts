@@ -320,6 +320,13 @@ export class Player {
     this.#load(target, index);
   }
 
+  /** Closes the current branch, and returns to the frame at which it left its parent. */
+  undoBranch(): void {
+    const { id, forkAt } = this.branch;
+    this.closeBranch(id);
+    this.send({ type: 'GOTO', frame: forkAt });
+  }
+
   setStepSize(stepSize: number): void {
     this.stepSize = stepSize;
     this.#load(this.branchId, this.index);

@@ -10,6 +10,7 @@ export function createStageController(player: Player, open: OpenScenario): AnySt
       return player.lastAction;
     },
     replaceLastAction: (action) => player.replaceLastAction(action),
+    undo: () => player.undoBranch(),
     get refusedAction() {
       return player.refusedAction;
     },

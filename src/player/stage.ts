@@ -39,6 +39,8 @@ export interface StageController<E extends AnyEngine> {
   readonly lastAction?: EngineAction<E> | null;
   /** Replaces `lastAction`, as when a typed word grows by a letter. */
   readonly replaceLastAction?: (action: EngineAction<E>) => void;
+  /** Closes the reader's branch, and returns to the frame at which it began. */
+  readonly undo?: () => void;
   readonly refusedAction: RefusedAction<E> | null;
   /** Selected index by category, such as `member`. Cleared by the figure's next move. */
   readonly selection: Readonly<Record<string, number>>;
@@ -71,10 +73,8 @@ export type AnyStageController = StageController<AnyEngine>;
 export interface FigureSpec {
   readonly title: string;
   readonly stage: Component<AnyStageProps>;
-  /** Typical height of the panel in a wide layout, in CSS pixels. */
+  /** Height that legend, panel and settings add at a width of 960 px, for the oEmbed file. */
   readonly panelHeight?: number;
-  /** Whether the panel explains a refusal in more detail than the caption. */
-  readonly explainsRefusals?: true;
   /**
    * Candidate scenarios; the figure offers those that name it. Omitting the topic's others keeps
    * their engines out of the bundle.
@@ -82,7 +82,7 @@ export interface FigureSpec {
   readonly scenarios: readonly AnyScenario[];
   /** Loads the view of the frame in formal notation. */
   readonly loadFormalView?: () => Promise<{ readonly default: Component<AnyStageProps> }>;
-  /** Figure-specific controls below the header, such as a file picker. */
+  /** Figure-specific controls below the bar, such as a file picker. */
   readonly controls?: Component<FigureControlsProps<AnyEngine>>;
   /** Loads the figure-specific controls of the More panel. */
   readonly loadMoreControls?: () => Promise<{

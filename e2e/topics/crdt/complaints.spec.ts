@@ -4,7 +4,7 @@ import { expect, FigureView, sharedPageTest as test } from '../../support/site.t
 const field = (figure: FigureView, name: string) => figure.root.getByRole('textbox', { name });
 
 async function getShareLink(figure: FigureView): Promise<string> {
-  await figure.press('Share');
+  await figure.press('Embed');
   return figure.root.getByLabel(/^A link to frame/).inputValue();
 }
 

@@ -54,7 +54,7 @@ test('a MANIFEST of one’s own opens, and only on this machine', async ({ page 
   await figure.press('Back');
   await figure.expectFrame(last - 1);
   await expect(figure.picture).toBeVisible();
-  await figure.press('Share');
+  await figure.press('Embed');
   await expect(figure.root).toContainText('no link can hold it');
   expect(sent).toEqual([]);
 });

@@ -273,7 +273,7 @@ test.describe('a line of devices between two peers', () => {
     await device(figure, 'phone company').click();
     await figure.press('one for all');
     await expect(figure.caption).toContainText('through punched holes');
-    await figure.press('Share');
+    await figure.press('Embed');
     const link = await figure.root.getByLabel(/^A link to frame/).inputValue();
     const again = await FigureView.open(page, new URL(link).href.replace(/^https?:..[^/]+/, ''));
     await expect(again.caption).toContainText('through punched holes');

@@ -55,7 +55,7 @@ test('a dragged stop and another number of tries are simulated, and survive a li
   await expectEnd('Both are busier than ever');
   await page.getByRole('group', { name: 'Tries for each caller' }).getByText('1').click();
   await expectEnd('Both answer again');
-  await figure.press('Share');
+  await figure.press('Embed');
   await page.goto(await page.getByLabel(/^A link to frame/).inputValue());
   await expect(figure.picture).toContainText('Stops for 2.0 s');
   await expect(figure.caption).toContainText('Both answer again');

@@ -32,7 +32,7 @@ test('five numbers are answered, a remedy is played, and a link holds the case',
     ANSWER_TIMEOUT,
   );
 
-  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Embed' }).click();
   const link = await page.locator('input[readonly]').first().inputValue();
   await page.evaluate(() => sessionStorage.clear());
   await page.goto(link);

@@ -89,7 +89,7 @@ test.describe('a move on the board', () => {
     const link = await getShareLink(figure);
     const reopened = await FigureView.open(await context.newPage(), link);
     await reopened.expectFrame(AT_QUORUM + 2);
-    await figure.press('Share');
+    await figure.press('Embed');
     expect(await captureView(reopened)).toEqual(await captureView(figure));
   });
 

@@ -16,6 +16,6 @@ export const goToEnd = async (figure: FigureView) => {
 
 /** The link that Share offers. */
 export async function getShareLink(figure: FigureView): Promise<string> {
-  await figure.press('Share');
+  await figure.press('Embed');
   return figure.root.getByLabel(/A link to frame/).inputValue();
 }

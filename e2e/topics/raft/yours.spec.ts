@@ -19,7 +19,7 @@ test('a trace of real servers is stepped, and sent nowhere', async ({ page }) =>
   await expect(figure.caption).toContainText('The timer of S3 runs out');
   await figure.press('Step');
   await expect(figure.caption).toContainText('S5 votes for S3');
-  await figure.press('Share');
+  await figure.press('Embed');
   await expect(figure.root).toContainText('no link can hold it');
   expect(sent).toEqual([]);
 });

@@ -8,7 +8,8 @@ const WIDTH_PX = 960;
  * function that undoes it.
  */
 export function fillScreen(root: HTMLElement): () => void {
-  return zoomToFit(root, () => window.innerWidth / WIDTH_PX, 1, root.querySelector('footer')!);
+  const end = root.querySelector('.transport') ?? root.querySelector('.caption')!;
+  return zoomToFit(root, () => window.innerWidth / WIDTH_PX, 1, end);
 }
 
 /** Zoom below which text is illegible. */

@@ -22,7 +22,7 @@ export interface Shift {
   readonly geometry?: Keyframe;
 }
 
-const SHARED_ELEMENTS = ':scope > :is(.stage, .caption, .panel) [data-shared-id]';
+const SHARED_ELEMENTS = ':scope > :is(.stage, .caption, .side) [data-shared-id]';
 
 const getScale = (figure: Element): number =>
   figure.getBoundingClientRect().width / (figure as HTMLElement).offsetWidth || 1;

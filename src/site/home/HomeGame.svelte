@@ -2,8 +2,8 @@
 import { onMount, untrack } from 'svelte';
 import { formatInteger } from '#core/format.ts';
 import { replayEarlyInput } from '#player/early-input.ts';
+import Scrubber from '#player/frame/Scrubber.svelte';
 import { Player } from '#player/player.svelte.ts';
-import Scrubber from '#player/Scrubber.svelte';
 import StageFrame from '#player/StageFrame.svelte';
 import {
   type Attempt,
@@ -152,7 +152,7 @@ onMount(() => {
   <div class="moves">
     {#if hasStarted}
       <span>move</span>
-      <div class="pegs"><Scrubber {player} hydrated /></div>
+      <div class="pegs"><Scrubber {player} /></div>
       <span>{player.index} of {player.last}</span>
     {/if}
   </div>

@@ -76,8 +76,8 @@ function openStores(read: () => Promise<readonly StoreFolder[]>, at = 0) {
     scan = null;
     latestWindow = appendCurrentFrame(window, result.forecast.next?.files ?? []);
     if (!unregisterPanel) {
-      stagePanel = outlet.panel;
-      unregisterPanel = outlet.register(answer);
+      stagePanel = outlet.parts.panel;
+      unregisterPanel = outlet.register({ ...outlet.parts, panel: answer });
     }
     display(latestWindow, latestWindow.steps.length);
     if (hasTables && result.forecast.bytes <= MAX_AUTO_SCAN_BYTES) scanTables();

@@ -6,7 +6,6 @@ export default {
   title: 'The Paxos board',
   panelHeight: 340,
   stage: BoardStage,
-  explainsRefusals: true,
   scenarios: gameScenarios,
   loadMoreControls: () => import('./board/PastedGame.svelte'),
   loadFormalView: () => import('./formal/FormalPanel.svelte'),

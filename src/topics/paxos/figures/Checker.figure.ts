@@ -7,7 +7,6 @@ export default {
   title: 'Every position',
   panelHeight: 310,
   stage: CheckerStage,
-  explainsRefusals: true,
   scenarios: gameScenarios,
   controls: CheckerControls,
   loadFormalView: () => import('./formal/FormalPanel.svelte'),

@@ -6,7 +6,6 @@ export default {
   title: 'One promise for a whole log',
   panelHeight: 195,
   stage: LogStage,
-  explainsRefusals: true,
   scenarios: logScenarios,
   loadFormalView: () => import('./formal/LogFormal.svelte'),
 } satisfies FigureSpec;

@@ -8,7 +8,7 @@ export class FullScreen {
     $effect(() => {
       if (!this.isActive) return;
       // Loaded lazily, since few figures are expanded.
-      const zooming = import('./embed/zoom.ts').then(({ fillScreen }) => fillScreen(getRoot()));
+      const zooming = import('../embed/zoom.ts').then(({ fillScreen }) => fillScreen(getRoot()));
       return () => void zooming.then((end) => end());
     });
   }

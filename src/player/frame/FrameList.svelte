@@ -1,11 +1,19 @@
 <script lang="ts">
-import type { Player } from './player.svelte.ts';
+import type { MarkKind } from '#core/engine.ts';
+import type { AnyFrame } from '#core/timeline.ts';
+import type { Player } from '../player.svelte.ts';
 
 const { player }: { player: Player } = $props();
 /** Rows added at a time, so that a long run opens without a pause. */
 const PAGE_SIZE = 200;
 let visibleCount = $state(PAGE_SIZE);
 const rows = $derived(player.frames.slice(0, visibleCount));
+
+function getKindLabel({ events }: AnyFrame): string | undefined {
+  const { engine } = player.scenario;
+  const kind = engine.markKind(events);
+  return engine.markKinds.find(({ id }: MarkKind) => id === kind)?.label;
+}
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex: a region that scrolls must be reachable by keyboard -->
@@ -14,7 +22,9 @@ const rows = $derived(player.frames.slice(0, visibleCount));
     <caption class="visually-hidden">
       {player.scenario.title}: every frame and what happens in it
     </caption>
-    <thead><tr><th scope="col">Frame</th><th scope="col">What happens</th></tr></thead>
+    <thead>
+      <tr><th scope="col">Frame</th><th scope="col">What happens</th><th scope="col">Event</th></tr>
+    </thead>
     <tbody>
       {#each rows as frame (frame.index)}
         <tr aria-current={frame.index === player.index ? 'true' : undefined}>
@@ -24,6 +34,7 @@ const rows = $derived(player.frames.slice(0, visibleCount));
             </button>
           </td>
           <td>{player.getCaption(frame)}</td>
+          <td>{getKindLabel(frame)}</td>
         </tr>
       {/each}
     </tbody>

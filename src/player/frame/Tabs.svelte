@@ -1,6 +1,6 @@
 <script lang="ts">
-import Icon from './Icon.svelte';
-import type { Player } from './player.svelte.ts';
+import Icon from '../Icon.svelte';
+import type { Player } from '../player.svelte.ts';
 
 const { player }: { player: Player } = $props();
 
@@ -16,7 +16,7 @@ function onkeydown(event: KeyboardEvent) {
 }
 </script>
 
-<div class="row">
+<div class="branches">
   <div class="tabs" role="tablist" aria-label="Branches" tabindex="-1" {onkeydown}>
     {#each player.timeline.branches as branch (branch.id)}
       {@const selected = branch.id === player.branchId}
@@ -46,7 +46,8 @@ function onkeydown(event: KeyboardEvent) {
 </div>
 
 <style>
-.row {
+.branches {
+  background: var(--well);
   display: flex;
   gap: 12px;
   padding: 0 16px 8px;
@@ -88,7 +89,7 @@ button {
   flex: none;
 }
 @container (max-width: 599px) {
-  .row {
+  .branches {
     gap: 0;
     padding-inline: 6px;
   }

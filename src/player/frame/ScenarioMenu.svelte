@@ -1,7 +1,7 @@
 <script lang="ts">
 import { onMount } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
-import type { Player } from './player.svelte.ts';
+import type { Player } from '../player.svelte.ts';
 
 interface Props {
   player: Player;
@@ -25,8 +25,8 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 }
 </script>
 
-{#if scenarios.length > 1 || !isListed}
-  <select aria-label="Scenario" {value} {onchange}>
+{#if scenarios.length > 1 || player.scenario.hasCustomConfig}
+  <select aria-label="Preset" {value} {onchange}>
     {#if player.scenario.hasCustomConfig}<option value={CUSTOM_OPTION}>
         Yours
       </option>{:else if !isListed}<option value={player.scenario.id}>
@@ -40,11 +40,13 @@ function onchange(event: Event & { currentTarget: HTMLSelectElement }) {
 
 <style>
 select {
-  min-height: 36px;
-  max-width: min(340px, 32cqw);
-  padding: 4px 8px;
-  border: 1px solid var(--rule);
-  border-radius: 8px;
+  min-height: var(--control-height, 32px);
+  width: var(--menu-width, auto);
+  max-width: 100%;
+  padding: 0 4px;
+  text-overflow: ellipsis;
+  border: 1px solid var(--edge);
+  border-radius: 6px;
   background: var(--card);
   font-size: 14px;
   font-weight: 500;

@@ -1,0 +1,101 @@
+import type { Page } from '@playwright/test';
+import { measureHorizontalOverflow } from './legible.ts';
+import { expect } from './site.ts';
+import { findOverlaps, listWords } from './slide-probe.ts';
+
+/** Windows in which figures are checked, with the largest height from the header to the bar. */
+export const SCREENS = [
+  { viewport: { width: 1280, height: 720 }, maxHeight: 640 },
+  { viewport: { width: 390, height: 844 }, maxHeight: 844 },
+] as const;
+
+/** Measures the frame of every figure of a page. */
+const measureFrames = (page: Page) =>
+  page.$$eval('section.figure', (figures) =>
+    figures.map((figure) => {
+      const all = (selector: string) => [...figure.querySelectorAll(selector)];
+      const isVisible = (element: Element) => element.checkVisibility({ visibilityProperty: true });
+      const box = (element: Element) => element.getBoundingClientRect();
+      const frameCount = Number(figure.parentElement!.dataset.frames);
+      const required = [
+        ...['.name', '.stage .picture', '.caption p:not(.visually-hidden)'],
+        ...(frameCount > 1
+          ? ['.step', '.back', '.play', '.scrubber input', '.scrubber .count']
+          : []),
+        ...['.side > .state', '.side > .legend'].filter((part) => all(part).length > 0),
+      ];
+      const parts = all(':scope > :is(header, .stage, .caption), .side > *, .transport, .actions');
+      const intersect = (a: DOMRect, b: DOMRect) =>
+        Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+        Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+      const end = figure.querySelector('.transport') ?? figure.querySelector('.caption')!;
+      return {
+        id: figure.id,
+        height: Math.round(box(end).bottom - box(figure).top),
+        missing: required.filter((selector) => !all(selector).some(isVisible)),
+        hiddenLabels: all('.picture text')
+          .filter((text) => getComputedStyle(text).visibility === 'hidden')
+          .map((text) => text.textContent),
+        overlappingParts: parts.flatMap((a, i) =>
+          parts
+            .slice(i + 1)
+            .filter((b) => intersect(box(a), box(b)))
+            .map((b) => `${a.className} | ${b.className}`),
+        ),
+      };
+    }),
+  );
+
+/** Expects every figure of the page to show its controls, labels and state on each screen. */
+export async function expectWholeAtFirstSight(page: Page): Promise<void> {
+  await page.evaluate(() => document.fonts.ready);
+  for (const { viewport, maxHeight } of SCREENS) {
+    await page.setViewportSize(viewport);
+    const frames = await measureFrames(page);
+    expect(frames.length).toBeGreaterThan(0);
+    const faults: string[] = [];
+    for (const { id, height, ...found } of frames) {
+      const words = await listWords(page, id);
+      const lists = {
+        ...found,
+        tooHigh: height > maxHeight ? [`${height} px`] : [],
+        overlappingWords: findOverlaps(words),
+        clippedWords: words.filter(({ isClipped }) => isClipped).map(({ text }) => text),
+        smallWords: words.filter(({ size }) => size < 11.95).map(({ text }) => text),
+      };
+      for (const [kind, list] of Object.entries(lists))
+        if (list.length > 0) faults.push(`#${id} ${kind}: ${list.slice(0, 6).join(', ')}`);
+    }
+    expect.soft(faults, `figures at ${viewport.width} px`).toEqual([]);
+    expect.soft(await measureHorizontalOverflow(page), 'horizontal overflow').toBe(0);
+  }
+}
+
+/** Expects every figure of the page to keep its height within 8 px over 25 frames of its run. */
+export async function expectSteadyHeights(page: Page): Promise<void> {
+  for (const { viewport } of SCREENS) {
+    await page.setViewportSize(viewport);
+    const changes = await page.evaluate(async () => {
+      const found: string[] = [];
+      for (const figure of document.querySelectorAll<HTMLElement>('section.figure')) {
+        const goTo = async (frame: number | string) => {
+          const detail = { figure: figure.id, frame: String(frame) };
+          document.dispatchEvent(new CustomEvent('lockstep:goto', { detail }));
+          while (!figure.dataset.ready) await new Promise(requestAnimationFrame);
+          for (let i = 0; i < 5; i++) await Promise.resolve();
+          return figure.offsetHeight;
+        };
+        const initialFrame = figure.dataset.frame!;
+        const heights = [figure.offsetHeight];
+        const last = Number(figure.parentElement!.dataset.frames) - 1;
+        for (let frame = last; frame >= 0; frame -= Math.ceil(last / 24) || 1)
+          heights.push(await goTo(frame));
+        await goTo(initialFrame);
+        const [least, most] = [Math.min(...heights), Math.max(...heights)];
+        if (most - least > 8) found.push(`#${figure.id}: ${least} to ${most} px`);
+      }
+      return found;
+    });
+    expect.soft(changes, `changes of height at ${viewport.width} px`).toEqual([]);
+  }
+}

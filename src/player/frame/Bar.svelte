@@ -1,0 +1,151 @@
+<script lang="ts">
+import type { Snippet } from 'svelte';
+import type { AnyScenario } from '#core/engine.ts';
+import type { Invitation } from '../invitation.ts';
+import { getPageUrl } from '../page-url.ts';
+import type { Player } from '../player.svelte.ts';
+import { getFigureAction } from './figure-action.ts';
+import Transport from './Transport.svelte';
+
+/** The transport, then What if and the figure's own button. Under 900 px those two are above it. */
+interface Props {
+  player: Player;
+  /** Story of the current scenario; `undefined` if the figure has no button for it. */
+  invitation?: Invitation | undefined;
+  /** Button of the stage, which replaces that of the story. */
+  action?: Snippet | undefined;
+  hasWhatIf: boolean;
+  /** Opens the follow-up scenario. */
+  onnext?: () => void;
+}
+const { player, invitation, action, hasWhatIf, onnext }: Props = $props();
+
+const storyAction = $derived(invitation && getFigureAction(player, invitation));
+const { next, nextPage } = $derived<Partial<AnyScenario>>(
+  player.index === player.last && player.branchId === 0 ? player.scenario : {},
+);
+/** Longest label of the button, which sets its width so that the scrubber keeps its own. */
+const longestLabel = $derived(
+  [invitation, player.scenario.next, player.scenario.nextPage]
+    .map((button) => button?.buttonLabel ?? '')
+    .reduce((longest, label) => (label.length > longest.length ? label : longest), 'Undo what-if'),
+);
+
+/** Makes a link work in an offline page, and leave an iframe. */
+function openFromSite(link: HTMLAnchorElement): void {
+  link.href = new URL(link.getAttribute('href')!, getPageUrl()).href;
+  if (window.parent !== window) link.target = '_blank';
+}
+</script>
+
+<footer>
+  <Transport {player} />
+  <div class="actions">
+    {#if hasWhatIf}
+      <button
+        type="button"
+        class="button what-if-button"
+        aria-expanded={player.mode === 'branching'}
+        onclick={() => player.send({ type: player.mode === 'branching' ? 'DISMISS' : 'WHAT_IF' })}
+      >
+        What if…
+      </button>
+    {/if}
+    {#if action}
+      <div class="action">{@render action()}</div>
+    {:else if next || nextPage || storyAction}
+      <div class="action" data-longest={longestLabel}>
+        {#if next}
+          <button type="button" class="button main" onclick={onnext}>{next.buttonLabel}</button>
+        {:else if nextPage}
+          <a class="button main" href={nextPage.path} {@attach openFromSite}>
+            {nextPage.buttonLabel}
+          </a>
+        {:else if storyAction}
+          <button
+            type="button"
+            class="button story"
+            class:main={storyAction.isMain}
+            onclick={storyAction.run}
+          >
+            {storyAction.label}
+          </button>
+        {/if}
+      </div>
+    {/if}
+  </div>
+</footer>
+
+<style>
+footer {
+  display: flex;
+}
+.actions {
+  display: flex;
+  align-items: center;
+  gap: 7px;
+  padding: 8px var(--inset) 11px 0;
+  background: var(--well);
+}
+.actions:not(:has(*)) {
+  display: none;
+}
+.action {
+  display: grid;
+}
+.action[data-longest]::after {
+  content: attr(data-longest);
+  height: 0;
+  padding: 0 16px;
+  overflow: hidden;
+  visibility: hidden;
+  font-weight: 650;
+  white-space: nowrap;
+}
+a {
+  display: grid;
+  place-items: center;
+  text-decoration: none;
+}
+/* The parts become items of the figure's grid. */
+@container (max-width: 899px) {
+  footer {
+    display: contents;
+  }
+  footer > :global(.transport) {
+    grid-column: 1 / -1;
+    order: 1;
+  }
+  .actions {
+    grid-column: 2;
+    padding-top: 4px;
+    background: none;
+  }
+}
+@container (max-width: 599px) {
+  .actions {
+    flex-direction: row-reverse;
+    grid-column: 1 / -1;
+    padding: 0 var(--inset) 11px;
+  }
+  .action,
+  .what-if-button:only-child {
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr);
+    min-width: 0;
+  }
+  .action > :global(.button) {
+    padding-inline: 6px;
+    line-height: 1.15;
+    white-space: normal;
+  }
+}
+@media print {
+  footer {
+    display: none;
+  }
+}
+:global(html:not([data-js])) footer {
+  display: none;
+}
+</style>

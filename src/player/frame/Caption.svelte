@@ -1,0 +1,126 @@
+<script lang="ts">
+import type { Player } from '../player.svelte.ts';
+import { listLongestCaptions } from './longest-captions.ts';
+
+interface Props {
+  player: Player;
+  /** Text that replaces the caption until the player first moves. */
+  prompt?: string | undefined;
+}
+const { player, prompt }: Props = $props();
+
+/** Debounce of the live region, so that scrubbing or typing announces only the final frame. */
+const SCRUB_DEBOUNCE_MS = 600;
+const STEP_DEBOUNCE_MS = 80;
+let announcement = $state('');
+let isFirstRun = true;
+const text = $derived(player.story?.heldCaption ?? player.caption);
+const isPrompting = $derived(prompt !== undefined && player.isUntouched && !player.refusedAction);
+
+const scenario = $derived(player.scenario);
+const mainFrames = $derived(player.timeline.branches[0]!.frames);
+const ownFrames = $derived(player.branchId === 0 ? null : player.frames);
+const longestOfMain = $derived(listLongestCaptions(scenario, mainFrames));
+const longestOfBranch = $derived(ownFrames ? listLongestCaptions(scenario, ownFrames) : []);
+/** Invisible texts that give the caption the height of its longest, so that the bar stays put. */
+const spacers = $derived(new Set([prompt ?? '', ...longestOfMain, ...longestOfBranch]));
+
+$effect(() => {
+  const { mode, index, last, caption, violation, isUnannounced, story } = player;
+  const isTooFast = mode === 'playing' && story?.heldCaption !== null;
+  if (isFirstRun) {
+    isFirstRun = false;
+    return;
+  }
+  // Clearing the live region lets the same text be announced again later.
+  if (isUnannounced || isTooFast) {
+    announcement = '';
+    return;
+  }
+  const isContinuous = mode === 'scrubbing' || document.activeElement?.matches('textarea');
+  const delay = isContinuous ? SCRUB_DEBOUNCE_MS : STEP_DEBOUNCE_MS;
+  const timer = setTimeout(() => {
+    const failure = violation ? ` Broken: ${violation}` : '';
+    announcement = `Frame ${index} of ${last}. ${caption}${failure}`;
+  }, delay);
+  return () => clearTimeout(timer);
+});
+</script>
+
+<div class="caption" class:refused={player.refusedAction} class:prompting={isPrompting}>
+  <div>
+    <!-- The visible caption changes after the motion; the live region does not wait for it. -->
+    {#key text}<p data-shared-id="words" class="words">{text}</p>{/key}
+    {#if isPrompting}<p class="prompt">{prompt}</p>{/if}
+    {#if player.violation}
+      <p class="notice"><strong>Broken:</strong> {player.violation}</p>
+    {/if}
+    {#if player.notice}
+      <p class="notice" role="alert">{player.notice}</p>
+    {/if}
+    {#if player.refusedAction}
+      <p class="notice" role="alert">{player.refusedAction.reason}</p>
+    {/if}
+  </div>
+  {#each spacers as spacer (spacer)}<i data-text={spacer}></i>{/each}
+  <p class="visually-hidden" aria-live="polite">{announcement}</p>
+</div>
+
+<style>
+.caption {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+  align-items: center;
+  padding: 8px var(--inset) 10px;
+}
+.caption,
+.words {
+  font-size: var(--caption-size, 18px);
+  line-height: 1.3;
+}
+.caption > * {
+  grid-area: 1 / 1;
+}
+.caption p {
+  margin: 0;
+}
+i::before {
+  content: attr(data-text);
+  visibility: hidden;
+  font-style: normal;
+  white-space: pre-line;
+}
+.notice {
+  color: var(--danger-ink);
+}
+/* A refusal takes the place of the caption, so that the figure keeps its height. */
+.refused .words,
+.prompt {
+  display: none;
+}
+/* A prompt asks for a press, so it needs the controls. */
+@media screen {
+  :global(html[data-js]:not([data-controls])) .prompting {
+    .words {
+      display: none;
+    }
+    .prompt {
+      display: block;
+    }
+  }
+}
+@container (max-width: 599px) {
+  .caption,
+  .words {
+    font-size: var(--caption-size, 17px);
+  }
+}
+@media print {
+  :global(.article) i {
+    display: none;
+  }
+  :global(.article) .caption {
+    --caption-size: 10pt;
+  }
+}
+</style>

@@ -1,0 +1,32 @@
+<script lang="ts">
+import type { FigureState } from './figure-state.svelte.ts';
+
+/** Button that copies a link to the current frame. If that fails, the Embed panel opens instead. */
+const { figure }: { figure: FigureState } = $props();
+let copiedFrame = $state.raw<unknown>();
+
+async function copy() {
+  const { player, topic, id } = figure;
+  const link = (await import('../share/frame-link.ts')).getFrameLink(player, topic, id);
+  try {
+    if (link === null) throw new RangeError('No link can hold this run.');
+    await navigator.clipboard.writeText(link);
+    copiedFrame = player.frame;
+  } catch {
+    // The panel names the reason, or has the link in a field.
+    figure.drawer = 'share';
+  }
+}
+</script>
+
+<button type="button" class="copy" onclick={copy}>
+  <span role="status">{copiedFrame === figure.player.frame ? 'Copied' : 'Copy link'}</span>
+</button>
+
+<style>
+span {
+  display: inline-block;
+  min-width: 4.3em;
+  text-decoration: inherit;
+}
+</style>

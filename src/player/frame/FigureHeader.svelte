@@ -1,0 +1,121 @@
+<script lang="ts">
+import Icon from '../Icon.svelte';
+import CopyLink from './CopyLink.svelte';
+import type { FigureState } from './figure-state.svelte.ts';
+import ScenarioMenu from './ScenarioMenu.svelte';
+
+interface Props {
+  figure: FigureState;
+  number: number | undefined;
+  title: string;
+}
+const { figure, number, title }: Props = $props();
+</script>
+
+<header>
+  <p class="name">
+    {#if number}<span class="number">Figure {number}</span>{/if}
+    <strong>{title}</strong>
+  </p>
+  <div class="tools">
+    <span class="wide menu">
+      <ScenarioMenu player={figure.player} scenarios={figure.scenarios} onscenario={figure.open} />
+    </span>
+    {#if figure.comparableBranches.length > 0}
+      <button
+        class="wide"
+        type="button"
+        aria-pressed={figure.comparedBranch !== null}
+        onclick={figure.compareNext}
+      >
+        Compare
+      </button>
+    {/if}
+    <button
+      type="button"
+      aria-expanded={figure.drawer === 'share'}
+      onclick={() => figure.toggleDrawer('share')}
+    >
+      Embed
+    </button>
+    <span class="wide"><CopyLink {figure} /></span>
+    <button class="wide" type="button" onclick={figure.fullScreen.toggle}>
+      {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}
+    </button>
+    <button
+      type="button"
+      class="more"
+      aria-label="More"
+      aria-expanded={figure.drawer === 'more'}
+      onclick={() => figure.toggleDrawer('more')}
+    >
+      <Icon name="more" />
+    </button>
+  </div>
+</header>
+
+<style>
+header {
+  display: flex;
+  align-items: center;
+  gap: 8px;
+  min-height: 46px;
+  padding: 2px 6px 0 var(--inset);
+}
+header .name {
+  margin: 0 auto 0 0;
+  min-width: 0;
+  font-size: 17px;
+  line-height: 1.15;
+}
+.number {
+  margin-right: 6px;
+  font-size: 15px;
+  color: var(--soft);
+}
+strong {
+  font-family: var(--display);
+  font-weight: 800;
+  letter-spacing: -0.02em;
+}
+.tools {
+  display: flex;
+  flex: none;
+  align-items: center;
+}
+.menu {
+  --menu-width: 21cqw;
+  margin-right: 8px;
+}
+.tools :global(:is(button, a)) {
+  min-width: 44px;
+  padding: 0 8px;
+  border: 0;
+  background: none;
+  color: var(--accent);
+  font-size: 15px;
+  font-weight: 650;
+  line-height: 44px;
+  text-decoration: underline 1px;
+  text-underline-offset: 0.18em;
+  outline-offset: -4px;
+  cursor: pointer;
+}
+.tools :global(:is(button, a):is(:hover, [aria-expanded='true'], [aria-pressed='true'])) {
+  color: var(--ink);
+}
+/* The title has priority. The Embed and More panels have the hidden tools. */
+@container (max-width: 899px) {
+  .wide {
+    display: none;
+  }
+}
+@media print {
+  .tools {
+    display: none;
+  }
+}
+:global(html:not([data-js])) .tools {
+  display: none;
+}
+</style>

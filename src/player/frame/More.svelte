@@ -1,0 +1,124 @@
+<script lang="ts">
+import { SPEEDS } from '../machine.ts';
+import type { FigureState } from './figure-state.svelte.ts';
+import ScenarioMenu from './ScenarioMenu.svelte';
+import StepBy from './StepBy.svelte';
+
+/** Playback settings, other views and exports, and the tools for which a narrow header has no room. */
+const { figure }: { figure: FigureState } = $props();
+const { player, spec } = $derived(figure);
+let status = $state('');
+let picker: HTMLInputElement;
+
+function onpick({ currentTarget: input }: Event & { currentTarget: HTMLInputElement }) {
+  const [file] = input.files ?? [];
+  input.value = '';
+  if (file) figure.navigation.openFile(file);
+}
+
+function cycleSpeed() {
+  const at = SPEEDS.indexOf(player.speed as (typeof SPEEDS)[number]);
+  player.send({ type: 'SPEED', speed: SPEEDS[(at + 1) % SPEEDS.length]! });
+}
+
+async function exportAs(kind: 'svg' | 'png' | 'json') {
+  const name = `${figure.id}-${player.scenario.id}-${player.index}.${kind}`;
+  try {
+    // Loaded when asked for: few readers export.
+    const { exportSvg, exportPng, exportRun, downloadFile } = await import('../share/export.ts');
+    if (kind === 'json') downloadFile(name, exportRun(player));
+    else {
+      const svg = await exportSvg(figure.root, player.caption);
+      downloadFile(
+        name,
+        kind === 'svg' ? new Blob([svg], { type: 'image/svg+xml' }) : await exportPng(svg),
+      );
+    }
+    status = `Saved ${name}.`;
+  } catch (error) {
+    status = `Could not export: ${error instanceof Error ? error.message : error}`;
+  }
+}
+</script>
+
+<div class="panel">
+  <div class="narrow">
+    <ScenarioMenu {player} scenarios={figure.scenarios} onscenario={figure.open} />
+    <StepBy {player} />
+    <button
+      type="button"
+      class="button"
+      aria-pressed={figure.comparedBranch !== null}
+      disabled={figure.comparableBranches.length === 0}
+      onclick={figure.compareNext}
+    >
+      Compare branches
+    </button>
+    <button type="button" class="button" onclick={figure.fullScreen.toggle}>
+      {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}
+    </button>
+  </div>
+  <div>
+    <button type="button" class="button" onclick={cycleSpeed}>Speed: {player.speed}×</button>
+    {#if spec.loadFormalView}
+      <button
+        type="button"
+        class="button"
+        aria-pressed={figure.showsFormalView}
+        onclick={figure.toggleFormalView}
+      >
+        Formal view
+      </button>
+    {/if}
+    <button type="button" class="button" onclick={() => figure.toggleDrawer('list')}>
+      Show as list
+    </button>
+    <button type="button" class="button" onclick={() => exportAs('svg')}>Export SVG</button>
+    <button type="button" class="button" onclick={() => exportAs('png')}>Export PNG</button>
+    <button type="button" class="button" onclick={() => exportAs('json')}>
+      Export run as JSON
+    </button>
+    <button type="button" class="button" onclick={() => picker.click()}>
+      Open an exported run…
+    </button>
+    <input type="file" accept=".json" hidden bind:this={picker} onchange={onpick} />
+    <button type="button" class="button" onclick={() => figure.toggleDrawer('keys')}>Keys</button>
+  </div>
+  <p role="status">{status}</p>
+  {#if spec.loadMoreControls}
+    {#await spec.loadMoreControls() then { default: Extra }}
+      <Extra open={figure.open} />
+    {/await}
+  {/if}
+</div>
+
+<style>
+.panel {
+  padding: 12px 20px;
+  background: var(--well);
+  font-size: 14px;
+}
+.panel > div {
+  display: flex;
+  flex-wrap: wrap;
+  gap: 8px;
+}
+.panel .narrow {
+  margin-bottom: 8px;
+}
+button {
+  font-size: 14px;
+}
+p {
+  margin: 6px 0 0;
+  color: var(--soft);
+}
+p:empty {
+  display: none;
+}
+@container (min-width: 900px) {
+  .panel .narrow {
+    display: none;
+  }
+}
+</style>

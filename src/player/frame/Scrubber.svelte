@@ -1,0 +1,140 @@
+<script lang="ts">
+import type { Player } from '../player.svelte.ts';
+import { listPhases } from './phases.ts';
+
+/** Slider over the frames of the current branch, with its named phases and the frame count. */
+const { player }: { player: Player } = $props();
+
+const first = $derived(player.first);
+const last = $derived(player.last);
+const getPercent = (index: number): number =>
+  last === first ? 0 : Math.round((1000 * (index - first)) / (last - first)) / 10;
+const phases = $derived(listPhases(player.labels, player.scenario.phases, { first, last }));
+</script>
+
+<div class="scrubber">
+  <div class="track" style:--done="{getPercent(player.index)}%">
+    {#each phases as { name, start }, i (name)}
+      {@const next = phases[i + 1]}
+      <span
+        class="phase"
+        style:left="{getPercent(start)}%"
+        style:right={next && `${100 - getPercent(next.start)}%`}
+      >
+        <span>{name}</span>
+      </span>
+    {/each}
+    {#if player.branch.parent !== null}
+      <i class="fork" style:left="{getPercent(player.branch.forkAt)}%"></i>
+    {/if}
+    <input
+      type="range"
+      min={first}
+      max={last}
+      value={player.index}
+      aria-label="Frame"
+      aria-valuetext="{player.index} of {last}. {player.caption}"
+      oninput={(e) => player.send({ type: 'SCRUB', frame: Number(e.currentTarget.value) })}
+      onchange={() => player.send({ type: 'SCRUB_END' })}
+    />
+  </div>
+  <span class="count" style:--digits={String(last).length}>{`${player.index} / ${last}`}</span>
+</div>
+
+<style>
+.scrubber {
+  display: flex;
+  flex: 1;
+  gap: 12px;
+  min-width: 0;
+  padding-left: 7px;
+}
+.track {
+  position: relative;
+  flex: 1;
+  height: 44px;
+}
+.track::before {
+  content: '';
+  position: absolute;
+  inset: 12px 0 auto;
+  height: 5px;
+  border-radius: 3px;
+  background: linear-gradient(
+    to right,
+    var(--accent) var(--done),
+    color-mix(in oklab, var(--ink) 25%, transparent) 0
+  );
+}
+.count {
+  min-width: calc((2 * var(--digits) + 2.2) * 1ch);
+  font: 650 14px / 28px var(--mono);
+  color: var(--soft);
+  text-align: right;
+  white-space: nowrap;
+  word-spacing: -0.4ch;
+}
+/* A name that is wider than its phase wraps to a second line, which is cut off. */
+.phase {
+  position: absolute;
+  top: 17px;
+  right: -56px;
+  display: flex;
+  flex-wrap: wrap;
+  height: 27px;
+  overflow: hidden;
+}
+.phase::before {
+  content: '';
+  height: 100%;
+}
+.phase span {
+  padding: 12px 2px 0 4px;
+  border-left: 1.5px solid var(--edge);
+  font-size: 12px;
+  line-height: 15px;
+  color: var(--soft);
+  white-space: nowrap;
+}
+.fork {
+  position: absolute;
+  top: 0;
+  height: 12px;
+  margin-left: -1px;
+  border-left: 2px dotted var(--accent);
+}
+input {
+  position: absolute;
+  inset: 0 -7px auto;
+  width: calc(100% + 14px);
+  height: 44px;
+  margin: 0;
+  appearance: none;
+  background: none;
+  cursor: pointer;
+  touch-action: pan-y;
+}
+input::-webkit-slider-runnable-track {
+  height: 44px;
+  background: none;
+}
+input::-webkit-slider-thumb {
+  appearance: none;
+  width: 14px;
+  height: 24px;
+  margin-top: 2px;
+  border-radius: 3px;
+  background: var(--accent);
+}
+input::-moz-range-track {
+  background: none;
+}
+input::-moz-range-thumb {
+  width: 14px;
+  height: 24px;
+  border: 0;
+  border-radius: 3px;
+  background: var(--accent);
+  translate: 0 -8px;
+}
+</style>

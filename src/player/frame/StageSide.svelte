@@ -1,0 +1,93 @@
+<script lang="ts">
+import Panel from '#drawing/Panel.svelte';
+import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
+
+/**
+ * A stage's state, legend and settings. They form a column beside the picture, or else become rows
+ * of the figure's grid.
+ */
+const { parts }: { parts: StageParts } = $props();
+const toPixels = (length: number | undefined) => length && `${length}px`;
+</script>
+
+<div
+  class="side"
+  class:beside={parts.panel && parts.panelPlace !== 'below'}
+  style:--side-width={toPixels(parts.panelWidth)}
+>
+  {#if parts.panel}
+    <div
+      class="state"
+      class:brief={parts.isPanelBrief}
+      style:--wide-height={toPixels(parts.panelHeight?.wide)}
+      style:--narrow-height={toPixels(parts.panelHeight?.narrow)}
+    >
+      <Panel>{@render parts.panel()}</Panel>
+    </div>
+  {/if}
+  {#if parts.legend}<div class="legend">{@render parts.legend()}</div>{/if}
+  {#if parts.settings}
+    <details class="settings">
+      <summary>Settings</summary>
+      <Panel>{@render parts.settings()}</Panel>
+    </details>
+  {/if}
+</div>
+
+<style>
+.side {
+  display: contents;
+}
+.side > * {
+  grid-column: 1 / -1;
+  min-width: 0;
+  margin: 6px var(--inset) 0;
+}
+.state {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr);
+}
+.state > :global(.panel) {
+  min-height: var(--wide-height);
+}
+.settings {
+  order: 3;
+  margin-top: 0;
+}
+.settings[open] {
+  padding-bottom: 12px;
+}
+summary {
+  font-size: 14px;
+  font-weight: 650;
+  line-height: 36px;
+  color: var(--soft);
+  cursor: pointer;
+}
+@media (pointer: coarse) {
+  summary {
+    line-height: 44px;
+  }
+}
+@container (min-width: 900px) {
+  :global(.figure:not(.comparing)) > .beside {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    width: var(--side-width, 300px);
+    margin: 4px var(--inset) 0 0;
+    > * {
+      margin: 0;
+    }
+  }
+}
+@container (max-width: 899px) {
+  .state > :global(.panel) {
+    min-height: var(--narrow-height);
+  }
+  .state:not(.brief) {
+    order: 2;
+    margin-block: 12px;
+  }
+}
+</style>

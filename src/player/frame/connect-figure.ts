@@ -1,0 +1,48 @@
+import { tick } from 'svelte';
+import type { AnyScenario } from '#core/engine.ts';
+import { replayEarlyInput } from '../early-input.ts';
+import { onFigureRequest } from '../figure-events.ts';
+import { pauseWhileHidden } from '../pause-while-hidden.ts';
+import type { Player } from '../player.svelte.ts';
+import type { FigureState } from './figure-state.svelte.ts';
+
+/** Inputs of a figure that come from its page. */
+export interface PageConnection {
+  /** URL parameters of a link to open after hydration. */
+  readonly link?: URLSearchParams;
+  /** Scenario to which `link` refers. Default: the player's. */
+  readonly linkedScenario?: AnyScenario;
+  /** Connector to the host page; present on embed pages. */
+  readonly embed?: (player: Player, root: HTMLElement) => Promise<{ connect(): void }>;
+}
+
+/** Connects a mounted figure to its page. Returns the function that disconnects it. */
+export function connectFigure(figure: FigureState, page: PageConnection): () => void {
+  const { player, root, id, navigation } = figure;
+  initialize(figure, page);
+  const stopRequests = onFigureRequest(id, (request) => navigation.handleRequest(request));
+  const stopPausing = pauseWhileHidden(player, root);
+  return () => {
+    stopRequests();
+    stopPausing();
+    player.destroy();
+  };
+}
+
+/** Opens the link and connects the host, then replays early input, which the link would undo. */
+async function initialize(
+  figure: FigureState,
+  { link, linkedScenario, embed }: PageConnection,
+): Promise<void> {
+  const { player, root, navigation } = figure;
+  try {
+    if (link) await navigation.followLink(linkedScenario ?? player.scenario, link);
+  } finally {
+    const embedded = await embed?.(player, root);
+    figure.isReady = true;
+    if (link?.has('share')) figure.drawer = 'share';
+    await tick();
+    embedded?.connect();
+    replayEarlyInput(root);
+  }
+}

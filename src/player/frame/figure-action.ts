@@ -1,0 +1,35 @@
+import type { Invitation } from '../invitation.ts';
+import type { Player } from '../player.svelte.ts';
+
+/** Additional button at the end of a figure's bar. */
+export interface FigureAction {
+  readonly label: string;
+  /** Whether the button continues the story, and is therefore highlighted. */
+  readonly isMain: boolean;
+  run(): void;
+}
+
+/**
+ * Returns the button for the player's position. It plays the story to its key frame, and repeats it
+ * afterwards. On a branch of the reader's it returns to the parent.
+ */
+export function getFigureAction(player: Player, invitation: Invitation): FigureAction {
+  if (player.story) {
+    const label = player.mode === 'playing' ? 'Skip' : 'Continue';
+    return { label, isMain: true, run: () => player.advanceStory() };
+  }
+  if (player.branchId !== 0) {
+    return { label: 'Undo what-if', isMain: false, run: () => player.undoBranch() };
+  }
+  const to = Math.min(invitation.to, player.last);
+  if (player.index < to) {
+    const run = () => player.playStory(to, invitation.prompt);
+    return { label: invitation.buttonLabel, isMain: true, run };
+  }
+  const replay = () => {
+    player.send({ type: 'GOTO', frame: invitation.from });
+    const end = player.index < to ? to : player.last;
+    player.playStory(end);
+  };
+  return { label: 'Replay', isMain: false, run: replay };
+}

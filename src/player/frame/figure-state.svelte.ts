@@ -1,0 +1,131 @@
+import { tick } from 'svelte';
+import type { AnyScenario } from '#core/engine.ts';
+import { type Branch, resolveFrame } from '#core/timeline.ts';
+import { createInvitation, type Invitation } from '../invitation.ts';
+import { Navigation } from '../navigation.ts';
+import type { Player } from '../player.svelte.ts';
+import type { AnyStageController, FigureSpec, OpenScenario } from '../stage.ts';
+import { createStageController } from '../stage-controller.ts';
+import { getComparableBranches } from './comparable-branches.ts';
+import { FullScreen } from './full-screen.svelte.ts';
+
+/** Panel that a tool of the header opens. */
+export type Drawer = 'share' | 'more' | 'list' | 'keys';
+
+export interface FigureOptions {
+  readonly spec: FigureSpec;
+  /** Player, already at the initial frame. */
+  readonly player: Player;
+  /** Scenarios of the preset menu. */
+  readonly scenarios: readonly AnyScenario[];
+  readonly topic: string;
+  /** Element ID, to which sentences and links point. */
+  readonly id: string;
+  /** First caption and story of the initial scenario. Without it the bar has no story button. */
+  readonly invitation?: Invitation | undefined;
+}
+
+/** State of a figure apart from playback: open panels, the compared branch, and full screen. */
+export class FigureState {
+  readonly #options: FigureOptions;
+  readonly #initialScenarioId: string;
+  readonly player: Player;
+  readonly spec: FigureSpec;
+  readonly topic: string;
+  readonly id: string;
+  readonly navigation: Navigation;
+  readonly controller: AnyStageController;
+  readonly fullScreen = new FullScreen(() => this.root);
+  root = $state() as HTMLElement;
+  /** Whether the figure is hydrated, and has opened its link. */
+  isReady = $state(false);
+  drawer = $state<Drawer | null>(null);
+  showsFormalView = $state(false);
+  #comparedId = $state<number | null>(null);
+
+  constructor(options: FigureOptions) {
+    this.#options = options;
+    this.player = options.player;
+    this.spec = options.spec;
+    this.topic = options.topic;
+    this.id = options.id;
+    this.#initialScenarioId = options.player.scenario.id;
+    this.navigation = new Navigation({
+      player: this.player,
+      scenarios: () => this.scenarios,
+      switchScenario: (open) => this.#switchScenario(open),
+    });
+    this.controller = createStageController(this.player, this.open);
+  }
+
+  get scenarios(): readonly AnyScenario[] {
+    return this.#options.scenarios;
+  }
+
+  /** Story of the current scenario: the page's for the initial one, else the scenario's own. */
+  readonly invitation: Invitation | undefined = $derived.by(() => {
+    const { invitation } = this.#options;
+    const { scenario, timeline } = this.player;
+    if (!invitation) return undefined;
+    if (scenario.id === this.#initialScenarioId && !scenario.hasCustomConfig) return invitation;
+    const last = timeline.branches[0]!.frames.length - 1;
+    // The labels and the question of a scenario need not fit a reader's own configuration.
+    if (scenario.hasCustomConfig || !this.scenarios.some(({ id }) => id === scenario.id))
+      return { prompt: scenario.summary, buttonLabel: 'Play to the end', from: 0, to: last };
+    return createInvitation(scenario, last, (frame) => resolveFrame(timeline, 0, String(frame)));
+  });
+
+  readonly comparableBranches: readonly Branch[] = $derived.by(() =>
+    getComparableBranches(this.player.timeline, this.player.branchId, this.scenarios),
+  );
+  get comparedBranch(): Branch | null {
+    return this.comparableBranches.find(({ id }) => id === this.#comparedId) ?? null;
+  }
+  readonly compareNext = (): void => {
+    const after = this.comparableBranches.findIndex(({ id }) => id === this.#comparedId) + 1;
+    this.#comparedId = this.comparableBranches[after]?.id ?? null;
+  };
+
+  readonly open: OpenScenario = (...scenario) => this.navigation.open(...scenario);
+
+  /** Opens the follow-up scenario, and plays it after the transition. */
+  readonly openNext = async (): Promise<void> => {
+    const { player } = this;
+    const { scenario: id, from } = player.scenario.next!;
+    await this.open(this.scenarios.find((scenario) => scenario.id === id)!, [], from);
+    if (player.index < player.last) player.playStory(player.last);
+  };
+
+  #switchScenario(open: () => void): void {
+    this.#comparedId = null;
+    const focused = this.root.contains(document.activeElement) && document.activeElement;
+    open();
+    // If the focused button was removed, the figure takes the focus.
+    if (focused)
+      void tick().then(() => focused.isConnected || this.root.focus({ preventScroll: true }));
+  }
+
+  toggleDrawer(drawer: Drawer): void {
+    this.drawer = this.drawer === drawer ? null : drawer;
+  }
+
+  readonly toggleFormalView = (): void => {
+    this.showsFormalView = !this.showsFormalView;
+    this.drawer = null;
+    this.root.focus({ preventScroll: true });
+  };
+
+  /** Closes a panel or menu, or else leaves full screen. Returns whether anything was open. */
+  readonly escape = (): boolean => {
+    const isBranching = this.player.mode === 'branching';
+    if (this.drawer || isBranching) {
+      this.drawer = null;
+      if (isBranching) this.player.send({ type: 'DISMISS' });
+      this.root.focus();
+      return true;
+    }
+    if (!this.fullScreen.isActive) return false;
+    this.fullScreen.toggle();
+    return true;
+  };
+}

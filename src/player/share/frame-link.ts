@@ -1,0 +1,26 @@
+import { createLinkParameters, MAX_RUN_TEXT } from '#core/link.ts';
+import { getPageUrl } from '../page-url.ts';
+import type { Player } from '../player.svelte.ts';
+
+/** Returns the link parameters of the current frame; `null` if no link can hold the run. */
+export function getFrameParameters(player: Player): URLSearchParams | null {
+  const { branch, scenario } = player;
+  const parameters = createLinkParameters(branch, 0, scenario.seed);
+  // A search result is not stored in links, and a reader's file has no address.
+  parameters.set('f', player.getFrameName(scenario.isSearchResult ? 0 : player.index));
+  const fits = (parameters.get('a')?.length ?? 0) <= MAX_RUN_TEXT;
+  return fits && !scenario.id.startsWith('local') ? parameters : null;
+}
+
+/** Returns the URL of the current frame in the figure `id`; `null` if no link can hold the run. */
+export function getFrameLink(player: Player, topic: string, id: string): string | null {
+  const parameters = getFrameParameters(player);
+  if (!parameters) return null;
+  const page = getPageUrl();
+  const scenario = player.scenario.id;
+  // A figure that was created at run time has no address on its page.
+  if (page.pathname.startsWith('/embed/') || !document.getElementById(id)?.closest('[data-mount]'))
+    return new URL(`/embed/${topic}/${scenario}/?${parameters}`, page).href;
+  const target = new URLSearchParams({ figure: id, scenario });
+  return new URL(`?${target}&${parameters}#${id}`, page).href;
+}
