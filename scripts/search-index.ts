@@ -12,7 +12,8 @@ const EXCLUDED_IN_FIGURES = [
   '.sheet',
   '.prompt',
   '.pending',
-  '.caption .count',
+  '.step-by',
+  '.legend',
   '.figure button',
   '.figure summary',
 ];

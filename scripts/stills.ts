@@ -15,8 +15,8 @@ const [pattern = '*/*/*', output = DIST] = process.argv.slice(2);
 const VIEWPORT = { width: 960, height: 900 };
 const PIXEL_RATIO = 1.5;
 const STYLE = `
-  .figure > :not(.stage, .caption), noscript, .caption .count { display: none !important }
-  .figure > .caption { display: block !important; min-height: 0 !important }`;
+  .figure > :not(.stage, .side, .caption), .caption > i, noscript { display: none !important }
+  .figure { padding-top: 14px }`;
 
 async function draw(page: Page, url: string, file: string): Promise<void> {
   // Without scripts a page shows the frame that it was built with, and no buttons.

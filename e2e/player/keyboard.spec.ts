@@ -145,6 +145,7 @@ test('captions are spoken once per stop: silent while playing, and only where a 
   });
   const announcements = () =>
     page.evaluate(() => (window as unknown as { announcements: string[] }).announcements);
+  await figure.press('More');
   await figure.press(/^Speed/);
   await figure.press(/^Speed/);
   await figure.press('Play');

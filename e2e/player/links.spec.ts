@@ -6,9 +6,8 @@ import { expect, FigureView, test } from '../support/site.ts';
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 async function copyLink(figure: FigureView): Promise<string> {
-  await figure.press('Embed');
   await figure.press('Copy link');
-  await expect(figure.root.getByText('Link copied.')).toBeVisible();
+  await expect(figure.root.getByRole('status').getByText('Copied')).toBeVisible();
   return figure.page.evaluate(() => navigator.clipboard.readText());
 }
 
@@ -44,7 +43,7 @@ test('a copied link opens the same frame of the same branch, on an embed page', 
 // Links of every scenario are opened without a browser (`compat`).
 for (const path of [articles[1]!, ...thoroughOnly(articles[0]!)]) {
   test(`a copied link opens the same state of a figure in ${path}`, async ({ page, context }) => {
-    // High enough for a whole figure: beside the text it has no “Share”.
+    // High enough for a whole figure: beside the text it has no links.
     await page.setViewportSize({ width: 1280, height: 1400 });
     await page.goto(path);
     const id = (await page.locator('section.figure').first().getAttribute('id'))!;
@@ -54,7 +53,7 @@ for (const path of [articles[1]!, ...thoroughOnly(articles[0]!)]) {
     for (let i = 0; i < 2; i++) await figure.press('Step');
     await figure.takeFirstChoice();
     // The run may end with the deviation, which leaves no step.
-    if (await figure.button('Step').isVisible()) await figure.press('Step');
+    if (await figure.button('Step').isEnabled()) await figure.press('Step');
     await figure.waitUntilReady();
     const link = await copyLink(figure);
     expect(new URL(link).pathname).toBe(path);

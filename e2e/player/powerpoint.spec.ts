@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { downloadFile, selectStops } from '../support/downloads.ts';
+import { loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
 
 /** PowerPoint export, against ECMA-376: part 1 (PresentationML) and part 2 (packaging). */
@@ -153,4 +154,15 @@ test('a caption with markup characters stays text, below a picture of full size'
   const { cx, cy } = select(picture, 'a:ext')[0]!.attributes;
   // The picture has the slide's width, or a height of at least 6 inches.
   expect(Math.max(Number(cx) / 13.3, Number(cy) / 6)).toBeGreaterThanOrEqual(EMU_PER_INCH);
+});
+
+test('a question has a slide of its own, before the slide that answers it', async ({ page }) => {
+  const run = await loadRunAt('/embed/nat/a-minute-late/');
+  const [question] = Object.values(run.scenario.questions!);
+  const figure = await FigureView.open(page, `${run.path}?f=${question!.at}&share=ask`);
+  const parts = await downloadParts(figure);
+  const [asked, answered] = [1, 2].map((i) => listTexts(parts[`ppt/slides/slide${i}.xml`]).join());
+  expect(asked).toContain(question!.text);
+  expect(asked).not.toContain(run.scenario.title);
+  expect(answered).toContain(run.captionAt(run.labels[question!.reveal]!));
 });

@@ -1,6 +1,9 @@
-import { createBlogPage, readEmbedCode, serveHostPage } from '../support/host-page.ts';
-import { loadDefaultRun } from '../support/runs.ts';
+import sharp from 'sharp';
+import { SCREENS } from '../support/first-sight.ts';
+import { createBlogPage, readEmbedCode, serveHostPage, tickMoments } from '../support/host-page.ts';
+import { loadDefaultRun, loadRunAt } from '../support/runs.ts';
 import { expect, FigureView, holdScripts, sharedPageTest as test } from '../support/site.ts';
+import { decodePicture } from '../support/still.ts';
 
 for (const form of ['iframe', 'element']) {
   test(`the code for an ${form} shows the same state on another site, as it is`, async ({
@@ -28,10 +31,56 @@ test('moments that are ticked are the stops of a slide, by their labels', async 
   await figure.root.getByLabel('Form').selectOption('reveal');
   const code = figure.root.getByLabel(/for your own page/);
   await expect(code).toHaveValue(/ frame="3".* steps>/);
-  await figure.root.getByLabel('dies', { exact: true }).check();
-  await figure.root.getByLabel('enters', { exact: true }).check();
-  await figure.root.getByLabel('3', { exact: true }).check();
+  await tickMoments(figure, 'dies', 'enters', '3');
   await expect(code).toHaveValue(/ frame="3".* data-stops="dies enters">/);
+});
+
+test('the Embed panel leaves the picture in view, and shows each moment by its caption', async ({
+  page,
+}) => {
+  const run = await loadRunAt('/embed/nat/two-cones/');
+  const figure = await FigureView.open(page, `${run.path}?f=3&share=1`);
+  for (const { viewport } of SCREENS) {
+    await page.setViewportSize(viewport);
+    await expect(figure.button('Copy code')).toBeInViewport({ ratio: 1 });
+    await expect(figure.picture).toBeInViewport({ ratio: 0.99 });
+  }
+  for (const frame of Object.values(run.labels))
+    await expect(
+      figure.root.getByRole('checkbox', { name: `${frame} ${run.captionAt(frame)}` }),
+    ).toHaveCount(1);
+  await figure.press(`Show frame ${run.labels.dies}`);
+  await figure.expectFrame(run.labels.dies!);
+});
+
+test('a chosen theme is that of the running figure and of its still', async ({ page }) => {
+  const figure = await FigureView.open(page, '/embed/nat/two-cones/?f=3&share=1');
+  const measureBrightness = async (code: string) =>
+    (await sharp(decodePicture(code)).stats()).channels[1]!.mean;
+  const automatic = await readEmbedCode(figure, 'reveal');
+  expect(automatic).not.toContain(' theme=');
+  expect(await measureBrightness(automatic)).toBeGreaterThan(160);
+  await figure.root.getByLabel('Theme').selectOption('dark');
+  const dark = await readEmbedCode(figure, 'reveal');
+  expect(dark).toContain(' theme="dark"');
+  expect(await measureBrightness(dark)).toBeLessThan(96);
+  expect(await readEmbedCode(figure, 'iframe')).toContain('theme=dark');
+});
+
+test('a released iframe of fixed height shows picture, caption and bar', async ({
+  page,
+  baseURL,
+}) => {
+  // The example of docs/embedding.md at 6948fc4d.
+  const code = `<iframe src="${baseURL}/embed/nat/two-cones/?f=dies" title="NAT" width="100%" height="516" frameborder="0"></iframe>`;
+  await page.goto(await serveHostPage(createBlogPage(code)));
+  const framed = page.frameLocator('iframe');
+  await expect(framed.locator('.figure')).toHaveAttribute('data-ready', 'true');
+  for (const width of ['690px', '1100px']) {
+    await page.evaluate((width) => (document.body.style.width = width), width);
+    for (const part of ['svg.picture:visible', '.caption', '.transport'])
+      await expect(framed.locator(part)).toBeInViewport({ ratio: 0.99 });
+  }
 });
 
 test('a link leads to what was chosen on a figure’s own page', async ({ page }) => {

@@ -16,6 +16,22 @@ test('step and back move by one frame, and the caption is the engine’s', async
   await expect(figure.caption).toHaveText(run.captionAt(2));
 });
 
+test('the bar has its buttons in order and the count, and a press at the end does nothing', async ({
+  page,
+}) => {
+  const run = await loadDefaultRun();
+  const figure = await FigureView.open(page, `${run.path}?f=${run.last - 1}`);
+  await expect(figure.root.locator('.transport button')).toHaveText(['', 'Back', 'Step', 'Play']);
+  await expect(figure.count).toHaveText(`${run.last - 1} / ${run.last}`);
+  await figure.button('Step').press('Enter');
+  await expect(figure.button('Step')).toBeDisabled();
+  await page.keyboard.press('Enter');
+  await expect(figure.count).toHaveText(`${run.last} / ${run.last}`);
+  // The disabled button keeps the focus, so the keys still work.
+  await page.keyboard.press('ArrowLeft');
+  await figure.expectFrame(run.last - 1);
+});
+
 test('the scrubber follows a drag and stays where it is let go', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
@@ -58,9 +74,7 @@ test('the scrubber has the slider’s own keys, a value in words, and no step of
   await figure.expectFrame(0);
 });
 
-test('play goes on by itself, pauses, ends at the last frame and starts over from there', async ({
-  page,
-}) => {
+test('play goes on by itself, pauses, and ends at the last frame', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=${run.last - 3}`);
   await figure.expectFrame(run.last - 3);
@@ -72,24 +86,22 @@ test('play goes on by itself, pauses, ends at the last frame and starts over fro
   const paused = await figure.getFrame();
   await page.waitForTimeout(1_000);
   await figure.expectFrame(paused);
-  await figure.press(/^Speed/);
   await figure.press('Play');
   await figure.expectMode('ended');
   await figure.expectFrame(run.last);
-  await figure.press('Play');
-  await figure.expectMode('playing');
-  expect(await figure.getFrame()).toBeLessThan(5);
+  await expect(figure.button('Play')).toBeDisabled();
 });
 
 test('speed goes round, and play keeps to it', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, run.path);
+  await figure.press('More');
   const speed = figure.button(/^Speed/);
-  await expect(speed).toHaveText('1×');
+  await expect(speed).toContainText('1×');
   const seen: string[] = [];
   for (let i = 0; i < 5; i++) {
     await speed.click();
-    seen.push((await speed.textContent())!.trim());
+    seen.push((await speed.textContent())!.split(':')[1]!.trim());
   }
   expect(seen).toEqual(['2×', '4×', '8×', '0.5×', '1×']);
   for (let i = 0; i < 3; i++) await speed.click();

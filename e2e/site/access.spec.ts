@@ -11,8 +11,10 @@ test('axe finds nothing on a page of search results', async ({ page }) => {
 
 test('axe finds nothing when the home page’s game is lost', async ({ page }) => {
   await page.goto('/');
-  await page.getByRole('button', { name: 'Lose the data' }).click();
-  await page.getByRole('button', { name: 'Put the rule back' }).waitFor();
+  const figure = new FigureView(page, 'toy');
+  await figure.waitUntilReady();
+  await figure.root.press('End');
+  await figure.expectMode('ended');
   await expectAccessible(page, 'lost');
 });
 
@@ -20,13 +22,13 @@ test('axe finds nothing with every panel open', async ({ page }) => {
   const run = await loadDefaultRun();
   const figure = await FigureView.open(page, `${run.path}?f=12`);
   await figure.press('Embed');
-  await expect(figure.button('Copy link')).toBeVisible();
+  await expect(figure.root.getByLabel(/^A link/)).toBeVisible();
   await expectAccessible(page, 'share');
   await figure.press('More');
   await expect(figure.button('Keys')).toBeVisible();
   await expectAccessible(page, 'more');
   await figure.press('Show as list');
-  await expect(figure.root.getByRole('table')).toBeVisible();
+  await expect(figure.root.getByRole('region').getByRole('table')).toBeVisible();
   await expectAccessible(page, 'list');
   await figure.press('More');
   await figure.press('Keys');

@@ -27,6 +27,8 @@ const fetchAll = async (page: Page, files: Iterable<string>): Promise<string> =>
 
 /** Opens a page, and returns its HTML and the source of all scripts that it loads. */
 async function loadPage(page: Page, path: string): Promise<{ html: string; scripts: string }> {
+  // The previous page may still be prefetching.
+  await page.goto('about:blank');
   const files = new Set<string>();
   // A figure in a frame is a page of its own.
   const collect = (answer: Response) => {

@@ -3,7 +3,7 @@ import { tickMoments } from './host-page.ts';
 import { type ExpectedRun, loadRun, scenarioPages } from './runs.ts';
 import { FigureView } from './site.ts';
 
-/** Presses a button of the Share panel, and returns the path of the downloaded file. */
+/** Presses a button of the Embed panel, and returns the path of the downloaded file. */
 export async function downloadFile(figure: FigureView, name: string): Promise<string> {
   const [file] = await Promise.all([
     figure.page.waitForEvent('download', { timeout: 60_000 }),
@@ -20,7 +20,7 @@ export interface StopSelection {
   readonly last: number;
 }
 
-/** Opens the Share panel of nat/two-cones at frame 2, and selects the stops with these labels. */
+/** Opens the Embed panel of nat/two-cones at frame 2, and selects the stops with these labels. */
 export async function selectStops(
   page: Page,
   labels: readonly string[] = ['dies', 'enters'],

@@ -16,12 +16,10 @@ const measureFrames = (page: Page) =>
       const all = (selector: string) => [...figure.querySelectorAll(selector)];
       const isVisible = (element: Element) => element.checkVisibility({ visibilityProperty: true });
       const box = (element: Element) => element.getBoundingClientRect();
-      const frameCount = Number(figure.parentElement!.dataset.frames);
+      const hasOneFrame = figure.parentElement!.dataset.frames === '1';
       const required = [
         ...['.name', '.stage .picture', '.caption p:not(.visually-hidden)'],
-        ...(frameCount > 1
-          ? ['.step', '.back', '.play', '.scrubber input', '.scrubber .count']
-          : []),
+        ...(!hasOneFrame ? ['.step', '.back', '.play', '.scrubber input', '.scrubber .count'] : []),
         ...['.side > .state', '.side > .legend'].filter((part) => all(part).length > 0),
       ];
       const parts = all(':scope > :is(header, .stage, .caption), .side > *, .transport, .actions');

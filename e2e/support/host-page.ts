@@ -19,14 +19,14 @@ export async function serveHostPage(
 export const createBlogPage = (code: string): string =>
   `<!doctype html><link rel="icon" href="data:,"><title>A blog</title><body style="width:690px">${code}`;
 
-/** Reads an embed code from the open Share panel. */
+/** Reads an embed code from the open Embed panel. */
 export async function readEmbedCode(figure: FigureView, form: string): Promise<string> {
   await figure.root.getByLabel('Form', { exact: true }).selectOption(form);
   return figure.root.getByLabel(/for your own page/).inputValue();
 }
 
-/** Ticks moments in the open Share panel, by their labels. */
+/** Ticks moments in the open Embed panel, by their labels. */
 export async function tickMoments(figure: FigureView, ...labels: readonly string[]): Promise<void> {
   for (const label of labels)
-    await figure.root.getByLabel(label.replaceAll('-', ' '), { exact: true }).check();
+    await figure.root.locator(`[type=checkbox][value="${label}"]`).check();
 }

@@ -7,10 +7,8 @@ interface ReadingProbe {
   scrollTo(sentence: HTMLElement, share: number): Promise<void>;
   /** Scrolls until a sentence is the last one that has passed the line at which it is read. */
   read(sentence: HTMLElement): Promise<void>;
-  /** Hydrates a figure, and dismisses its invitation. */
-  activate(figure: HTMLElement): Promise<void>;
   isCurrent(sentence: HTMLElement): boolean;
-  /** Lists which of sentence, picture and caption are not fully visible. */
+  /** Lists the parts of a sentence's figure, and the sentence itself, that are not fully visible. */
   listHiddenParts(sentence: HTMLElement): readonly string[];
 }
 declare global {
@@ -23,58 +21,56 @@ export function installReadingProbe(): void {
   const frames = async (count: number) => {
     for (let i = 0; i < count; i++) await new Promise((done) => requestAnimationFrame(done));
   };
-  const isWithin = (inner: DOMRect, top: number, bottom: number) =>
-    inner.top >= top - 1 && inner.bottom <= bottom + 1;
-  const scrollTo = (sentence: HTMLElement, share: number) => {
-    const { top } = sentence.getClientRects()[0]!;
-    window.scrollBy({ top: top - share * window.innerHeight, behavior: 'instant' });
-    return frames(2);
-  };
+  const getBox = (element: Element) => element.getBoundingClientRect();
+  const mounts = [...document.querySelectorAll('.figure-mount')];
   window.reading = {
     frames,
-    scrollTo,
+    scrollTo(sentence, share) {
+      const { top } = sentence.getClientRects()[0]!;
+      window.scrollBy({ top: top - share * window.innerHeight, behavior: 'instant' });
+      return frames(2);
+    },
     async until(holds) {
       const end = performance.now() + 5000;
       while (!holds() && performance.now() < end) await frames(1);
       return holds();
     },
-    async activate(figure) {
-      const detail = { figure: figure.id, frame: figure.dataset.frame };
-      document.dispatchEvent(new CustomEvent('lockstep:goto', { detail }));
-      while (!figure.matches('[data-ready]:not(.inviting)')) await frames(1);
-    },
     async read(sentence) {
-      const own = document.getElementById(sentence.dataset.points!)!;
-      for (let tries = 0; tries < 12; tries++) {
-        const figure = document.querySelector('.folded > .figure') ?? own;
-        const end = figure.getBoundingClientRect().bottom;
-        const free = Math.min(Math.max(0, end), window.innerHeight);
-        const line = free + 0.4 * (window.innerHeight - free);
-        const first = sentence.getClientRects()[0]!;
-        const { left, width } = sentence.closest('.article > *')!.getBoundingClientRect();
-        const past = first.top + (first.height * (first.left - left)) / width - line;
-        if (past <= 0 && past > -3) return;
-        window.scrollBy({ top: past + 1, behavior: 'instant' });
-        await frames(2);
-      }
+      const slot = mounts.findLast(
+        (mount) => mount.compareDocumentPosition(sentence) & Node.DOCUMENT_POSITION_FOLLOWING,
+      )!;
+      const share = window.innerWidth < 600 ? 0.45 : 0.55;
+      const line = (share + 0.35 * (1 - share)) * window.innerHeight;
+      const first = sentence.getClientRects()[0]!;
+      const { left, width } = getBox(sentence.closest('p, li, td, .article > *')!);
+      const position = first.top + (first.height * (first.left - left)) / width;
+      // Below a low figure the line starts higher, and descends as the figure scrolls out.
+      const { top, height } = getBox(slot);
+      const distance = Math.max(position - line, (position - height + top) / 2);
+      window.scrollBy({ top: Math.ceil(distance), behavior: 'instant' });
+      await frames(1);
     },
     isCurrent: (sentence) => sentence.getAttribute('aria-current') === 'true',
     listHiddenParts(sentence) {
       const figure = document.getElementById(sentence.dataset.points!)!;
-      const stage = figure.querySelector('.stage')!.getBoundingClientRect();
       const shown = (selector: string) =>
         [...figure.querySelectorAll(selector)].filter((one) => one.checkVisibility());
-      const [picture] = shown('.stage .picture');
-      const pictures = [picture!, ...shown('.stage [data-kept]')];
-      const caption = figure.querySelector('.caption .words')!.getBoundingClientRect();
-      const isSeen = (rect: DOMRect) =>
-        sentence.contains(document.elementFromPoint(rect.left + 4, rect.top + rect.height / 2));
+      const isWhole = (selector: string, parent: Element = figure) =>
+        shown(selector).length > 0 &&
+        shown(selector).every((part) => {
+          const { top, bottom } = getBox(part);
+          return top >= -1 && bottom <= Math.min(getBox(parent).bottom, window.innerHeight) + 1;
+        });
+      const start = sentence.getClientRects()[0]!;
+      const hasBar = figure.querySelector('.transport') !== null;
       const checks = {
-        picture: pictures.every((one) =>
-          isWithin(one.getBoundingClientRect(), Math.max(0, stage.top), stage.bottom),
+        picture: isWhole('.stage :is(.picture, [data-kept])', figure.querySelector('.stage')!),
+        caption: isWhole('.caption'),
+        title: !figure.matches('.pinned > *') || isWhole('header .name'),
+        bar: !hasBar || ['.back', '.step', '.count'].every((part) => isWhole(`.transport ${part}`)),
+        sentence: sentence.contains(
+          document.elementFromPoint(start.left + 4, start.top + start.height / 2),
         ),
-        caption: isWithin(caption, stage.bottom, window.innerHeight),
-        sentence: [...sentence.getClientRects()].every(isSeen),
       };
       return Object.entries(checks).flatMap(([part, whole]) => (whole ? [] : [part]));
     },

@@ -191,7 +191,7 @@ export class FigureView {
     await expect(async () => {
       await mount.scrollIntoViewIfNeeded();
       await this.page.waitForTimeout(50);
-      await expect(mount).not.toHaveClass(/folded/, { timeout: 200 });
+      await expect(mount).not.toHaveClass(/pinned/, { timeout: 200 });
     }).toPass({ timeout: 10_000 });
   }
   /** Presses the story's button until the story has reached its key frame. */

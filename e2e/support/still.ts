@@ -9,6 +9,10 @@ const MAX_DIFFERENT_SHARE = 0.03;
 export const decodePicture = (code: string): Buffer =>
   Buffer.from(/base64,([^")]+)/.exec(code)![1]!, 'base64');
 
+/** Styles that give the picture the whole width, as in a still, and take a still's legend away. */
+const STAGE_ALONE = `.side, .still-frame .legend { display: none !important }
+  .stage { grid-column: 1 / -1 !important }`;
+
 async function captureThumbnail(figure: FigureView): Promise<Buffer> {
   return toTrimmedThumbnail(await figure.root.locator('.stage').screenshot());
 }
@@ -22,8 +26,9 @@ const toTrimmedThumbnail = async (image: Buffer): Promise<Buffer> =>
 
 /** Expects the still in the embed code to be the picture on the screen. `path` is the frame's URL. */
 export async function expectStillLikeScreen(figure: FigureView, path: string): Promise<void> {
-  await figure.press('Embed');
+  await figure.page.addStyleTag({ content: STAGE_ALONE });
   const screen = await captureThumbnail(figure);
+  await figure.press('Embed');
   const still = await toTrimmedThumbnail(decodePicture(await readEmbedCode(figure, 'element')));
   const compare = (shown: Buffer) =>
     shown.filter((value, i) => Math.abs(value - still[i]!) > 30).length / still.length;

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type AnyScenario, findViolation, loadConfig } from '#core/engine.ts';
 import { roundTripRun } from '#core/testing/round-trip.ts';
 import { forkBranch, labelFrames, openTimeline } from '#core/timeline.ts';
+import { getScenario } from '#core/topic.ts';
 import { topics } from './topics.ts';
 
 /** The contract of every scenario of every topic. */
@@ -49,3 +50,16 @@ describe.each(topics.map((topic) => [topic.id, topic] as const))('%s', (_, { sce
     }
   });
 });
+
+test.each(topics.filter(({ simulator }) => simulator))(
+  'the simulator of $id can show its presets, and every run of their engine',
+  (topic) => {
+    const { figure, presets } = topic.simulator!;
+    const engines = new Set(presets.map((id) => getScenario(topic, id).engine));
+    expect(engines.size).toBe(1);
+    const missing = topic.scenarios.filter(
+      (s) => engines.has(s.engine) && !s.figures.includes(figure),
+    );
+    expect(missing.map(({ id }) => id)).toEqual([]);
+  },
+);

@@ -2,6 +2,19 @@ import type { AnyChallenge } from './challenge.ts';
 import { BadInput, type CliCommand } from './command.ts';
 import type { AnyScenario } from './engine.ts';
 
+/**
+ * A topic's page at `/simulators/<topic>/`. Every figure whose scenario has the engine of the first
+ * preset links to it.
+ */
+export interface Simulator {
+  /** Kind of figure. It has to be among the `figures` of every scenario with that engine. */
+  readonly figure: string;
+  /** IDs of the scenarios in the preset menu. The page opens the first. */
+  readonly presets: readonly string[];
+  /** One sentence on what the reader can do. */
+  readonly description: string;
+}
+
 /** Everything about a topic that needs no browser. Pages, embeds and tests follow from it. */
 export interface Topic {
   /** Name of the topic's folder, and its segment in URLs. */
@@ -12,6 +25,7 @@ export interface Topic {
   readonly scenarios: readonly AnyScenario[];
   /** Games against its engines, the shortest first. */
   readonly challenges?: readonly AnyChallenge[];
+  readonly simulator?: Simulator;
   /** Loads the topic's commands lazily, so that pages do not bundle them. */
   commands?(): Promise<readonly CliCommand[]>;
 }
@@ -19,6 +33,8 @@ export interface Topic {
 /** Returns the path of the page that explains a topic. */
 export const getTopicPath = ({ article }: Pick<Topic, 'article'>): string =>
   article === null ? '/pieces/' : `/articles/${article}/`;
+
+export const getSimulatorPath = (topicId: string): string => `/simulators/${topicId}/`;
 
 /** Finds a scenario by id. Throws `BadInput` listing those there are. */
 export function getScenario(topic: Topic, id: string): AnyScenario {

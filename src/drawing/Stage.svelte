@@ -56,11 +56,11 @@ if (outlet) onDestroy(outlet.register(parts));
   <svg class="picture" role="img" aria-label={label ?? getCaption()}>{@render picture()}</svg>
   {@render overlay?.()}
 </div>
-{#if !outlet}
-  {#if parts.legend}<div class="legend">{@render parts.legend()}</div>{/if}
-  {#if parts.panel || parts.settings}
-    <Panel>{@render parts.panel?.()}{@render parts.settings?.()}</Panel>
-  {/if}
+{#if parts.legend && (!outlet || outlet.leavesLegend)}
+  <div class="legend">{@render parts.legend()}</div>
+{/if}
+{#if !outlet && (parts.panel || parts.settings)}
+  <Panel>{@render parts.panel?.()}{@render parts.settings?.()}</Panel>
 {/if}
 
 <style>

@@ -27,6 +27,13 @@ export class PanelOutlet {
   /** Registered parts. Not reactive: during teardown Svelte returns the previous value of state. */
   #registered: readonly StageParts[] = [];
 
+  /** Whether the stage draws its legend itself, below the picture, as a still needs it. */
+  readonly leavesLegend: boolean;
+
+  constructor({ leavesLegend = false } = {}) {
+    this.leavesLegend = leavesLegend;
+  }
+
   /** Registers a stage's parts, and returns the function that removes them. */
   register(parts: StageParts): () => void {
     this.#registered = [...this.#registered, parts];

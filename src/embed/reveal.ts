@@ -51,6 +51,9 @@ function connectDeck(deck: Deck): void {
   const root = deck.getRevealElement();
   if (connected.has(root)) return;
   connected.add(root);
+  // A pasted slide widens its figure to the window, but the overview cuts it at the slide's edges.
+  root.appendChild(document.createElement('style')).textContent =
+    '.overview lockstep-figure{min-width:0!important}';
   const forEachIframe = (act: (frame: FigureIframe) => void) =>
     root.querySelectorAll<FigureIframe>('iframe').forEach(act);
   const syncFigures = () =>

@@ -1,5 +1,5 @@
 <script lang="ts">
-import { onMount, untrack } from 'svelte';
+import { onMount, type Snippet, untrack } from 'svelte';
 import { PanelOutlet, setPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import { forwardDrop, interceptRunFile } from './drop.ts';
 import { announceFrame } from './figure-events.ts';
@@ -19,14 +19,17 @@ interface Props extends FigureOptions, PageConnection {
   number?: number | undefined;
   /** Default: the title of `spec`. */
   title?: string | undefined;
-  /** `min` omits the header and What if, `stage` also the bar, and `none` the stage's buttons. */
-  controls?: 'full' | 'min' | 'stage' | 'none';
+  /** `min` omits the header and What if, `none` also the bar and the stage's buttons. */
+  controls?: 'full' | 'min' | 'none';
+  /** Links that replace the tools of the header. */
+  tools?: Snippet;
 }
 const props: Props = $props();
 // The props never change; another scenario is opened through the player.
 const figure = untrack(() => new FigureState(props));
 const { player, spec, id, fullScreen } = figure;
-const { number, title = spec.title, controls = 'full' } = untrack(() => props);
+const { number, controls = 'full' } = untrack(() => props);
+const title = $derived(props.title ?? spec.title);
 const outlet = setPanelOutlet(new PanelOutlet());
 
 /** Whether all controls are hidden, by the prop or by the URL parameter `controls=none`. */
@@ -35,8 +38,7 @@ const isInert = $derived(
 );
 /** A figure with one frame has no bar. */
 const hasBar = $derived(
-  (controls === 'full' || controls === 'min') &&
-    (player.frames.length > 1 || player.timeline.branches.length > 1),
+  controls !== 'none' && (player.frames.length > 1 || player.timeline.branches.length > 1),
 );
 /** Playback rate of a step's motion; 0 while scrubbing and while a link is opened. */
 const speed = $derived.by(() => {
@@ -65,6 +67,7 @@ $effect(() => {
   class="figure"
   class:expanded={fullScreen.isActive}
   class:comparing={figure.comparedBranch}
+  class:sharing={figure.drawer === 'share'}
   class:inviting={figure.invitation && player.isUntouched}
   class:mid-story={player.story}
   role="group"
@@ -82,7 +85,7 @@ $effect(() => {
   onclickcapture={(event) => figure.isReady || event.stopPropagation()}
 >
   {#if controls === 'full'}
-    <FigureHeader {figure} {number} {title} />
+    <FigureHeader {figure} {number} {title} tools={props.tools} />
     <Drawer {figure} />
   {/if}
   <StageFrame
@@ -99,7 +102,7 @@ $effect(() => {
       <ComparedBranch {player} {branch} stage={spec.stage} />
     {/await}
   {/if}
-  <StageSide parts={outlet.parts} />
+  <StageSide parts={outlet.parts} foldsSettings={!props.simulator} />
   <Caption {player} prompt={props.invitation?.prompt} />
   {#if hasBar}
     {#if controls === 'full'}<StepBy {player} />{/if}
@@ -176,16 +179,33 @@ $effect(() => {
   display: none;
 }
 @container (min-width: 900px) {
-  .figure:is(.comparing, :has(> :global(.beside))) > :global(.stage) {
+  .figure:is(
+      .comparing,
+      .sharing:not(.comparing),
+      :not(:global([data-low])):has(> :global(.beside))
+    )
+    > :global(.stage) {
     grid-column: 1;
     align-self: center;
   }
-  .figure:not(.comparing) > :global(.beside),
+  .figure:not(.comparing, :global([data-low])) > :global(.beside),
   .figure > :global(.opposite) {
     grid-column: 2;
   }
+  /* The Embed panel takes the place of the state. */
+  .sharing:not(.comparing) {
+    > :global(.share) {
+      grid-area: 2 / 2;
+    }
+    > :global(.side.side) {
+      display: none;
+    }
+  }
+  .comparing > :global(.share) {
+    width: auto;
+  }
   @media screen {
-    :global(html[data-js]:not([data-controls])) .figure:has(> :global(.step-by)) {
+    :global(html[data-js]:not([data-controls]) :not(.pinned)) > .figure:has(> :global(.step-by)) {
       > :global(.caption) {
         grid-column: 1;
       }

@@ -5,7 +5,7 @@ import type { Player } from './player.svelte.ts';
 import StageFrame from './StageFrame.svelte';
 import type { AnyStageProps } from './stage.ts';
 
-/** One frame of the player's branch outside its figure, without controls and panel. */
+/** One frame of the player's branch outside its figure, with its legend but no panel. */
 interface Props {
   player: Player;
   stage: Component<AnyStageProps>;
@@ -13,7 +13,7 @@ interface Props {
   caption?: string;
 }
 const { player, stage, index, caption }: Props = $props();
-setPanelOutlet(new PanelOutlet());
+setPanelOutlet(new PanelOutlet({ leavesLegend: true }));
 </script>
 
 <div class="still-frame">

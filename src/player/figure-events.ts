@@ -27,7 +27,8 @@ export function onFrameChange(listener: (change: FrameChange) => void): void {
  */
 export interface FrameRequest {
   readonly figure: string;
-  readonly frame: string;
+  /** Absent if the figure only has to start. */
+  readonly frame?: string;
   readonly scenario?: string | undefined;
   /** Whether scrolling caused the request, so that the live region stays silent. */
   readonly isFromScroll?: boolean;

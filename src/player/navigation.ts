@@ -49,8 +49,9 @@ export class Navigation {
   /** Shows a frame that a sentence points to, of this scenario or of another one. */
   async handleRequest({ frame, scenario: id, isFromScroll = false }: FrameRequest): Promise<void> {
     const { player, scenarios } = this.#options;
-    // Scrolling never discards a scenario that the reader has made.
-    if (isFromScroll && (this.#pending > 0 || player.scenario.hasCustomConfig)) return;
+    // Scrolling never leaves a run that the reader has made.
+    const isOwnRun = player.scenario.hasCustomConfig || player.branchId !== 0;
+    if (frame === undefined || (isFromScroll && (this.#pending > 0 || isOwnRun))) return;
     this.#requests += 1;
     const other = scenarios().find((scenario) => scenario.id === id);
     if (other && (other.id !== player.scenario.id || player.scenario.hasCustomConfig)) {

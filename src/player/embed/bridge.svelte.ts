@@ -4,6 +4,7 @@ import type { Player } from '../player.svelte.ts';
 import { bindKeys, resolveStops, setStops } from './clicker.ts';
 import { type EmbedContext, isFramed, postToHost } from './context.ts';
 import { createHeightReporter } from './height.ts';
+import { keepBarInView } from './low-frame.ts';
 import { type HostCommand, parseCommand, type RevealEvent } from './messages.ts';
 
 /** Lazy layouts for iframes of fixed height, by the value of the URL parameter `view`. */
@@ -67,6 +68,7 @@ function startReporting(context: EmbedContext): void {
   // Off-screen iframes get no resize events, and a late height would shift the host page.
   reportHeight();
   new ResizeObserver(reportHeight).observe(context.root);
+  if (isFramed()) keepBarInView(context.root);
 }
 
 function reportReady({ player, root, topic }: EmbedContext): void {

@@ -1,5 +1,5 @@
 /**
- * Minimum font size for the text of a stage. A stage with a minimum has the attribute
+ * Minimum font size for the text of a stage, or of the state and legend beside it. A stage with a minimum has the attribute
  * `data-min-font` and the property `--min-font`, by which a figure's styles make room for its text.
  */
 
@@ -51,7 +51,9 @@ export function applyMinFont(stage: HTMLElement, minPx: number): void {
   stage.style.setProperty('--min-font', `${minPx}px`);
   const elements = listTextElements(stage);
   for (const element of elements) restoreSize(element);
-  const stageScale = getScreenScale(stage.querySelector<SVGSVGElement>('svg.picture'));
+  const stageScale = getScreenScale(
+    stage.parentElement!.querySelector<SVGSVGElement>('svg.picture'),
+  );
   // All reads precede all writes, so that layout is computed once.
   const sizes = elements.map((element) => ({
     element,
@@ -66,10 +68,10 @@ export function applyMinFont(stage: HTMLElement, minPx: number): void {
 }
 
 /**
- * Keeps a minimum font size in force while a stage changes, before each change is painted. Returns
- * the function that sets the minimum.
+ * Keeps a minimum font size in force while a stage changes, before each change is painted. `set`
+ * sets the minimum, and `stop` restores the original sizes.
  */
-export function observeMinFont(stage: HTMLElement): (minPx: number) => void {
+export function observeMinFont(stage: HTMLElement): { set(minPx: number): void; stop(): void } {
   let currentMinPx = 0;
   const setMinFont = (minPx: number): void => {
     currentMinPx = minPx;
@@ -83,5 +85,11 @@ export function observeMinFont(stage: HTMLElement): (minPx: number) => void {
     characterData: true,
     attributeFilter: ['class', 'style', 'font-size'],
   });
-  return setMinFont;
+  const stop = (): void => {
+    observer.disconnect();
+    for (const element of listTextElements(stage)) restoreSize(element);
+    delete stage.dataset.minFont;
+    stage.style.removeProperty('--min-font');
+  };
+  return { set: setMinFont, stop };
 }

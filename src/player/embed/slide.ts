@@ -1,4 +1,3 @@
-import { listLongestCaptions, reserveCaptionHeight } from './caption-height.ts';
 import type { EmbedContext } from './context.ts';
 import { observeMinFont } from './min-font.ts';
 
@@ -51,6 +50,30 @@ function findWidth(layOut: LayOut, minWidth: number, aspect: number): number {
   return best.width;
 }
 
+/**
+ * Shows the figure's state if it fits at 18 pt, and returns the layout width for that; else `null`.
+ * A state with buttons is left out, since a slide would show gaps in their place.
+ */
+function findWidthWithState(
+  root: HTMLElement,
+  layOut: LayOut,
+  minWidth: number,
+  aspect: number,
+): number | null {
+  const state = root.querySelector('.side > .state');
+  const isCandidate =
+    state !== null && !state.querySelector('button:not(.has-content), input, select, textarea');
+  root.toggleAttribute('data-with-state', isCandidate);
+  if (!isCandidate) return null;
+  for (let width = minWidth; width < WIDE_LAYOUT_PX; width += WIDTH_STEP_PX) {
+    if (layOut(width, MIN_CAPTION_PX) * aspect <= width) return width;
+    // A narrow layout must stay narrow, or its text would shrink.
+    if (aspect < 1) break;
+  }
+  root.removeAttribute('data-with-state');
+  return null;
+}
+
 /** Applies the largest caption size at which the figure is at most `maxHeight` high. */
 function enlargeCaption(layOut: LayOut, width: number, maxHeight: number): void {
   for (let size = MAX_CAPTION_PX; size >= MIN_CAPTION_PX; size -= 1) {
@@ -59,17 +82,15 @@ function enlargeCaption(layOut: LayOut, width: number, maxHeight: number): void 
 }
 
 /** Fits a figure to its viewport, with picture and caption whole, whenever either changes size. */
-export function fillFrame({ root, player }: EmbedContext): void {
-  const stage = root.querySelector<HTMLElement>('.stage')!;
-  const caption = root.querySelector<HTMLElement>('.caption')!;
+export function fillFrame({ root }: EmbedContext): void {
   root.toggleAttribute('data-top-level', window === window.top);
-  const setMinFont = observeMinFont(stage);
-  const captions = listLongestCaptions(player);
+  const minFonts = [...root.querySelectorAll<HTMLElement>(':scope > :is(.stage, .side)')].map(
+    observeMinFont,
+  );
   const layOut: LayOut = (width, captionSize) => {
     root.style.width = `${width}px`;
     root.style.setProperty('--caption-size', `${captionSize}px`);
-    setMinFont(getMinFont(width));
-    reserveCaptionHeight(caption, captions);
+    for (const minFont of minFonts) minFont.set(getMinFont(width));
     return root.offsetHeight;
   };
   /** Height of the figure after the last fit; any other height means that its content has changed. */
@@ -79,7 +100,9 @@ export function fillFrame({ root, player }: EmbedContext): void {
     // The iframe of a hidden slide has no size.
     if (clientWidth === 0 || clientHeight === 0) return;
     const aspect = clientWidth / clientHeight;
-    const width = findWidth(layOut, getMinWidth(root, aspect), aspect);
+    const minWidth = getMinWidth(root, aspect);
+    const width =
+      findWidthWithState(root, layOut, minWidth, aspect) ?? findWidth(layOut, minWidth, aspect);
     enlargeCaption(layOut, width, width / aspect);
     fittedHeight = root.offsetHeight;
     root.style.setProperty('--layout-width', `${width}px`);

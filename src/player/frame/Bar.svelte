@@ -2,7 +2,7 @@
 import type { Snippet } from 'svelte';
 import type { AnyScenario } from '#core/engine.ts';
 import type { Invitation } from '../invitation.ts';
-import { getPageUrl } from '../page-url.ts';
+import { openFromSite } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import { getFigureAction } from './figure-action.ts';
 import Transport from './Transport.svelte';
@@ -30,12 +30,6 @@ const longestLabel = $derived(
     .map((button) => button?.buttonLabel ?? '')
     .reduce((longest, label) => (label.length > longest.length ? label : longest), 'Undo what-if'),
 );
-
-/** Makes a link work in an offline page, and leave an iframe. */
-function openFromSite(link: HTMLAnchorElement): void {
-  link.href = new URL(link.getAttribute('href')!, getPageUrl()).href;
-  if (window.parent !== window) link.target = '_blank';
-}
 </script>
 
 <footer>
@@ -58,7 +52,7 @@ function openFromSite(link: HTMLAnchorElement): void {
         {#if next}
           <button type="button" class="button main" onclick={onnext}>{next.buttonLabel}</button>
         {:else if nextPage}
-          <a class="button main" href={nextPage.path} {@attach openFromSite}>
+          <a class="button main" href={nextPage.path} {@attach openFromSite(nextPage.path)}>
             {nextPage.buttonLabel}
           </a>
         {:else if storyAction}

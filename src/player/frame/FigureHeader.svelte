@@ -1,57 +1,78 @@
 <script lang="ts">
+import type { Snippet } from 'svelte';
 import Icon from '../Icon.svelte';
 import CopyLink from './CopyLink.svelte';
 import type { FigureState } from './figure-state.svelte.ts';
 import ScenarioMenu from './ScenarioMenu.svelte';
+import SimulatorLink from './SimulatorLink.svelte';
+import SimulatorTools from './SimulatorTools.svelte';
 
 interface Props {
   figure: FigureState;
   number: number | undefined;
   title: string;
+  /** Links that replace the usual tools. */
+  tools: Snippet | undefined;
 }
-const { figure, number, title }: Props = $props();
+const { figure, number, title, tools = usualTools }: Props = $props();
+const { player } = $derived(figure);
+const { simulator, hasSimulatorLink } = $derived(figure.options);
 </script>
 
-<header>
-  <p class="name">
-    {#if number}<span class="number">Figure {number}</span>{/if}
-    <strong>{title}</strong>
-  </p>
-  <div class="tools">
-    <span class="wide menu">
-      <ScenarioMenu player={figure.player} scenarios={figure.scenarios} onscenario={figure.open} />
-    </span>
-    {#if figure.comparableBranches.length > 0}
-      <button
-        class="wide"
-        type="button"
-        aria-pressed={figure.comparedBranch !== null}
-        onclick={figure.compareNext}
-      >
-        Compare
-      </button>
-    {/if}
+{#snippet presetMenu()}
+  <ScenarioMenu {player} scenarios={figure.presets} onscenario={figure.open} />
+{/snippet}
+
+{#snippet usualTools()}
+  {#if simulator}
+    <SimulatorTools {figure} articlePath={simulator.articlePath} />
+  {:else}
+    <span class="wide menu">{@render presetMenu()}</span>
+    {#if hasSimulatorLink}<SimulatorLink {figure} />{/if}
+  {/if}
+  {#if figure.comparableBranches.length > 0}
     <button
+      class="wide"
       type="button"
-      aria-expanded={figure.drawer === 'share'}
-      onclick={() => figure.toggleDrawer('share')}
+      aria-pressed={figure.comparedBranch !== null}
+      onclick={figure.compareNext}
     >
-      Embed
+      Compare
     </button>
-    <span class="wide"><CopyLink {figure} /></span>
-    <button class="wide" type="button" onclick={figure.fullScreen.toggle}>
-      {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}
-    </button>
-    <button
-      type="button"
-      class="more"
-      aria-label="More"
-      aria-expanded={figure.drawer === 'more'}
-      onclick={() => figure.toggleDrawer('more')}
-    >
-      <Icon name="more" />
-    </button>
-  </div>
+  {/if}
+  <button
+    type="button"
+    aria-expanded={figure.drawer === 'share'}
+    onclick={() => figure.toggleDrawer('share')}
+  >
+    Embed
+  </button>
+  <span class:wide={!simulator}><CopyLink {figure} /></span>
+  <button class="wide" type="button" onclick={figure.fullScreen.toggle}>
+    {figure.fullScreen.isActive ? 'Shrink' : 'Expand'}
+  </button>
+  <button
+    type="button"
+    class="more"
+    aria-label="More"
+    aria-expanded={figure.drawer === 'more'}
+    onclick={() => figure.toggleDrawer('more')}
+  >
+    <Icon name="more" />
+  </button>
+{/snippet}
+
+<header class:wraps={simulator}>
+  {#if simulator}
+    <p class="name presets"><strong>Preset</strong> {@render presetMenu()}</p>
+  {:else}
+    <p class="name">
+      {#if number}<span class="number">Figure {number}</span>{/if}
+      <strong>{title}</strong>
+      {#if figure.scenarios.length > 1}<span class="preset">{player.scenario.title}</span>{/if}
+    </p>
+  {/if}
+  <div class="tools">{@render tools()}</div>
 </header>
 
 <style>
@@ -72,6 +93,22 @@ header .name {
   margin-right: 6px;
   font-size: 15px;
   color: var(--soft);
+}
+/* A pinned figure has no menu, and names its preset here. */
+.preset {
+  display: none;
+  margin-left: 6px;
+  font-size: 14px;
+  color: var(--soft);
+}
+.presets {
+  display: flex;
+  align-items: center;
+  gap: 10px;
+}
+.wraps {
+  flex-wrap: wrap;
+  gap: 0 8px;
 }
 strong {
   font-family: var(--display);
@@ -108,6 +145,26 @@ strong {
 @container (max-width: 899px) {
   .wide {
     display: none;
+  }
+}
+@container (max-width: 599px) {
+  .wraps {
+    padding-top: 8px;
+  }
+  .wraps .presets {
+    --menu-width: 100%;
+    width: calc(100% - 12px);
+  }
+  .wraps strong {
+    flex: none;
+  }
+  .wraps .tools {
+    flex: 1;
+    justify-content: space-between;
+    margin-left: -8px;
+  }
+  .tools :global(:is(button, a)) {
+    padding: 0 6px;
   }
 }
 @media print {

@@ -43,7 +43,8 @@ async function exportAs(kind: 'svg' | 'png' | 'json') {
 
 <div class="panel">
   <div class="narrow">
-    <ScenarioMenu {player} scenarios={figure.scenarios} onscenario={figure.open} />
+    {#if !figure.options.simulator}
+      <ScenarioMenu {player} scenarios={figure.presets} onscenario={figure.open} />{/if}
     <StepBy {player} />
     <button
       type="button"

@@ -6,13 +6,13 @@ import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
  * A stage's state, legend and settings. They form a column beside the picture, or else become rows
  * of the figure's grid.
  */
-const { parts }: { parts: StageParts } = $props();
+const { parts, foldsSettings }: { parts: StageParts; foldsSettings: boolean } = $props();
 const toPixels = (length: number | undefined) => length && `${length}px`;
 </script>
 
 <div
   class="side"
-  class:beside={parts.panel && parts.panelPlace !== 'below'}
+  class:beside={parts.panelPlace !== 'below' && (parts.panel || (parts.settings && !foldsSettings))}
   style:--side-width={toPixels(parts.panelWidth)}
 >
   {#if parts.panel}
@@ -26,7 +26,9 @@ const toPixels = (length: number | undefined) => length && `${length}px`;
     </div>
   {/if}
   {#if parts.legend}<div class="legend">{@render parts.legend()}</div>{/if}
-  {#if parts.settings}
+  {#if parts.settings && !foldsSettings}
+    <div class="settings unfolded"><Panel>{@render parts.settings()}</Panel></div>
+  {:else if parts.settings}
     <details class="settings">
       <summary>Settings</summary>
       <Panel>{@render parts.settings()}</Panel>
@@ -57,6 +59,9 @@ const toPixels = (length: number | undefined) => length && `${length}px`;
 .settings[open] {
   padding-bottom: 12px;
 }
+.unfolded {
+  margin-block: 12px;
+}
 summary {
   font-size: 14px;
   font-weight: 650;
@@ -69,8 +74,13 @@ summary {
     line-height: 44px;
   }
 }
+/* In an iframe that is too low, the bar has priority. */
+:global([data-low]) > .side > * {
+  order: 2;
+  margin-bottom: 6px;
+}
 @container (min-width: 900px) {
-  :global(.figure:not(.comparing)) > .beside {
+  :global(.figure:not(.comparing, .sharing, [data-low])) > .beside {
     display: flex;
     flex-direction: column;
     gap: 8px;

@@ -16,18 +16,24 @@ export interface FigureOptions {
   readonly spec: FigureSpec;
   /** Player, already at the initial frame. */
   readonly player: Player;
-  /** Scenarios of the preset menu. */
+  /** Scenarios that the figure can show. */
   readonly scenarios: readonly AnyScenario[];
   readonly topic: string;
   /** Element ID, to which sentences and links point. */
   readonly id: string;
   /** First caption and story of the initial scenario. Without it the bar has no story button. */
   readonly invitation?: Invitation | undefined;
+  /** Present if the figure is a topic's simulator: the IDs of its presets, and its article. */
+  readonly simulator?:
+    | { readonly presets: readonly string[]; readonly articlePath: string }
+    | undefined;
+  /** Whether the topic's simulator can show the figure's runs. */
+  readonly hasSimulatorLink?: boolean | undefined;
 }
 
 /** State of a figure apart from playback: open panels, the compared branch, and full screen. */
 export class FigureState {
-  readonly #options: FigureOptions;
+  readonly options: FigureOptions;
   readonly #initialScenarioId: string;
   readonly player: Player;
   readonly spec: FigureSpec;
@@ -44,7 +50,7 @@ export class FigureState {
   #comparedId = $state<number | null>(null);
 
   constructor(options: FigureOptions) {
-    this.#options = options;
+    this.options = options;
     this.player = options.player;
     this.spec = options.spec;
     this.topic = options.topic;
@@ -59,12 +65,18 @@ export class FigureState {
   }
 
   get scenarios(): readonly AnyScenario[] {
-    return this.#options.scenarios;
+    return this.options.scenarios;
+  }
+
+  /** Scenarios of the preset menu. */
+  get presets(): readonly AnyScenario[] {
+    const ids = this.options.simulator?.presets;
+    return ids?.map((id) => this.scenarios.find((each) => each.id === id)!) ?? this.scenarios;
   }
 
   /** Story of the current scenario: the page's for the initial one, else the scenario's own. */
   readonly invitation: Invitation | undefined = $derived.by(() => {
-    const { invitation } = this.#options;
+    const { invitation } = this.options;
     const { scenario, timeline } = this.player;
     if (!invitation) return undefined;
     if (scenario.id === this.#initialScenarioId && !scenario.hasCustomConfig) return invitation;

@@ -12,7 +12,7 @@ interface Props {
   oncopy: (text: string, field: HTMLTextAreaElement) => void;
 }
 const { run, id, oncopy }: Props = $props();
-const { player, topic } = $derived(run);
+const { player, topic, selection } = $derived(run);
 
 /** Height used if the oEmbed response is unavailable. */
 const DEFAULT_HEIGHT_PX = 640;
@@ -42,19 +42,19 @@ const request = $derived.by(() => {
   const stops = run.slideStops;
   const [first = 0] = stops;
   const hasPage =
-    !run.encodedRun && !run.selection.isAsking && Object.values(player.labels).includes(first);
+    !run.encodedRun && !selection.isAsking && Object.values(player.labels).includes(first);
   const state: Omit<FigureState, 'height' | 'stills'> = {
     origin: getPageUrl().origin,
     topic,
     scenario: player.scenario.id,
-    title: run.selection.isAsking ? 'A question' : player.scenario.title,
-    parameters: run.getParameters(first),
+    title: selection.isAsking ? 'A question' : player.scenario.title,
+    parameters: run.getEmbedParameters(first),
     label: hasPage ? player.getFrameName(first) : null,
     stops: run.stepsEveryFrame ? null : stops.slice(1).map((stop) => player.getFrameName(stop)),
     range: { first, last: run.last },
   };
   const form = FORMS[formId];
-  const shown = form.isSlide || (formId === 'quarto' && !run.selection.isAsking) ? stops : [first];
+  const shown = form.isSlide || (formId === 'quarto' && !selection.isAsking) ? stops : [first];
   return {
     form,
     state,
@@ -63,7 +63,8 @@ const request = $derived.by(() => {
 });
 
 function isLightTheme(): boolean {
-  const { theme } = document.documentElement.dataset;
+  const chosen = selection.theme;
+  const theme = chosen === 'auto' ? document.documentElement.dataset.theme : chosen;
   return theme ? theme === 'light' : !matchMedia('(prefers-color-scheme: dark)').matches;
 }
 
@@ -103,20 +104,25 @@ $effect(() => {
 </script>
 
 <div class="forms">
-  <label for="{id}-embed">The figure for your own page or slides, at this frame, as</label>
+  <label for="{id}-embed">Code for your own page or slides</label>
   <select bind:value={formId} aria-label="Form">
     {#each Object.entries(FORMS) as [value, { title }] (value)}<option {value}>
         {title}
       </option>{/each}
   </select>
+  <select bind:value={selection.theme} aria-label="Theme">
+    <option value="auto">Automatic theme</option>
+    <option value="light">Light theme</option>
+    <option value="dark">Dark theme</option>
+  </select>
 </div>
 <div class="row">
   {#if code === null}
-    <textarea rows="3" disabled aria-label="Code" placeholder="Drawing its picture…"></textarea>
+    <textarea rows="2" disabled aria-label="Code" placeholder="Drawing its picture…"></textarea>
   {:else}
     <textarea
       id="{id}-embed"
-      rows="3"
+      rows="2"
       readonly
       value={code}
       bind:this={field}
@@ -134,13 +140,16 @@ $effect(() => {
 
 <style>
 .forms {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 0 10px;
-  margin-bottom: 6px;
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  gap: 0 8px;
+  margin-bottom: 8px;
+}
+label {
+  grid-column: 1 / -1;
 }
 select {
-  max-width: 100%;
+  padding: 0 6px;
+  text-overflow: ellipsis;
 }
 </style>

@@ -32,6 +32,7 @@ async function exportPage(): Promise<Blob> {
   return createOfflinePage(url, { stills: stills.map(({ html }) => html) });
 }
 
+/** Renders a slide for each moment, or for each question and then its answer. */
 function exportSlides(): Promise<readonly RenderedSlide[]> {
   const renderSlide = async (frame: number): Promise<RenderedSlide> => {
     const { svg, caption } = await run.getStill(frame, 'slide');
@@ -39,12 +40,21 @@ function exportSlides(): Promise<readonly RenderedSlide[]> {
     const link = fitsInLink ? run.getUrl(frame, false).href : null;
     return { title: `${player.scenario.title}: ${moment}`, picture: svg, caption, link };
   };
-  return Promise.all((stops.length > 0 ? stops : [player.index]).map(renderSlide));
+  const renderQuestion = async (frame: number, index: number): Promise<RenderedSlide> => {
+    const { svg, caption } = await run.getStill(frame, 'slide', run.getQuestionText(frame));
+    return { title: `Question ${index + 1}`, picture: svg, caption, link: run.getUrl(frame).href };
+  };
+  const slides = (stops.length > 0 ? stops : [player.index]).flatMap((frame, i) =>
+    run.selection.isAsking
+      ? [renderQuestion(frame, i), renderSlide(run.getQuestion(frame).reveal)]
+      : [renderSlide(frame)],
+  );
+  return Promise.all(slides);
 }
 
 async function exportPowerPoint(): Promise<Blob> {
   const { createPowerPoint } = await import('./powerpoint.ts');
-  return createPowerPoint(await exportSlides(), player.scenario);
+  return createPowerPoint(await exportSlides(), player.scenario, run.selection.theme);
 }
 
 /** Records from the first stop to the last, or `DEFAULT_VIDEO_STEPS` from a single one. */
@@ -131,10 +141,5 @@ dd {
 }
 .button {
   width: 100%;
-}
-@container (min-width: 800px) {
-  dl {
-    grid-template-columns: repeat(2, auto minmax(0, 1fr));
-  }
 }
 </style>

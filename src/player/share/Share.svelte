@@ -1,11 +1,12 @@
 <script lang="ts">
 import { type Component, untrack } from 'svelte';
-import { listScenarioQuestions } from '../ask/question.ts';
 import { getPageUrl, isOfflinePage } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { AnyStageProps } from '../stage.ts';
 import EmbedCode from './EmbedCode.svelte';
 import FileDownloads from './FileDownloads.svelte';
+import { getFrameLink } from './frame-link.ts';
+import Moments from './Moments.svelte';
 import Questions from './Questions.svelte';
 import { SharedRun } from './shared-run.svelte.ts';
 
@@ -34,16 +35,10 @@ const link = $derived.by(() => {
   const url = getPageUrl();
   // Questions are asked on embed pages. A figure created at run time has no other address.
   if (isAsking) return run.getUrl(run.moments[0]!).href;
-  // The first figure needs no fragment, which on a piece's page would reveal the answer.
+  // The first figure needs no fragment.
   if (isUnplayed)
     return new URL(/^(opening|piece)$/.test(id) ? url.pathname : `${url.pathname}#${id}`, url).href;
-  if (url.pathname.startsWith('/embed/') || !document.getElementById(id)?.closest('[data-mount]'))
-    return run.getUrl(index).href;
-  const search = new URLSearchParams({ figure: id, scenario: player.scenario.id });
-  for (const [name, value] of run.getParameters(index)) search.set(name, value);
-  url.search = search.toString();
-  url.hash = id;
-  return url.href;
+  return getFrameLink(player, topic, id) ?? run.getUrl(index).href;
 });
 /** `mailto:` URL for a correction, with the link in its body. */
 const feedbackUrl = $derived.by(() => {
@@ -51,12 +46,13 @@ const feedbackUrl = $derived.by(() => {
   const body = encodeURIComponent(`${link}\n\n`);
   return `mailto:objections@${getPageUrl().hostname}?subject=${subject}&body=${body}`;
 });
-const stopCandidates = $derived(
-  [...new Set([...Object.values(player.labels), index, ...selection.stops])]
-    .filter((frame) => frame <= run.last)
-    .toSorted((a, b) => a - b),
-);
-const questionFrames = $derived(listScenarioQuestions(player).map(({ at }) => at));
+
+// The figure previews the chosen theme, and a film is recorded from it.
+$effect(() => {
+  const { style } = document.getElementById(id)!;
+  style.colorScheme = selection.theme === 'auto' ? '' : selection.theme;
+  return () => style.removeProperty('color-scheme');
+});
 
 async function copy(subject: string, text: string, field: HTMLInputElement | HTMLTextAreaElement) {
   try {
@@ -72,7 +68,7 @@ async function copy(subject: string, text: string, field: HTMLInputElement | HTM
 let linkField = $state<HTMLInputElement>();
 </script>
 
-<div class="panel">
+<div class="panel share" role="region" aria-label="Embed and export">
   {#if run.isLocalFile}
     <p>
       This run comes from a file on your machine, so no link can hold it. Keep that file: it opens
@@ -84,6 +80,22 @@ let linkField = $state<HTMLInputElement>();
       JSON” under More.
     </p>
   {:else}
+    <EmbedCode {run} {id} oncopy={(text, field) => copy('Embed code', text, field)} />
+  {/if}
+  <Moments {run} />
+  {#if run.fitsInLink}
+    <label class="tick">
+      <input
+        type="checkbox"
+        checked={isAsking}
+        onchange={({ currentTarget }) => run.setAsking(currentTarget.checked)}
+      /> <span><b>Ask before you show:</b> a question first, the caption after the guess</span>
+    </label>
+  {/if}
+  {#key run}
+    {#if isAsking}<Questions {run} {onstatus} />{/if}
+  {/key}
+  {#if run.fitsInLink}
     <label for="{id}-link">
       {isAsking
         ? 'A link to question 1'
@@ -110,45 +122,6 @@ let linkField = $state<HTMLInputElement>();
       </label>
     {/if}
   {/if}
-  {#if run.fitsInLink}
-    <label class="tick">
-      <input
-        type="checkbox"
-        checked={isAsking}
-        onchange={({ currentTarget }) => run.setAsking(currentTarget.checked)}
-      /> <span><b>Ask before you show:</b> a question first, the caption after the guess</span>
-    </label>
-  {/if}
-  <fieldset class:described={isAsking}>
-    <legend>
-      {isAsking ? 'The moments to ask at.' : 'For slides: the moments to stop at.'} Move the figure to
-      add another one.
-    </legend>
-    {#each stopCandidates as frame (frame)}
-      <label class="tick" title={isAsking ? undefined : player.describeFrame(frame)}>
-        <input
-          type="checkbox"
-          checked={selection.stops.includes(frame)}
-          onchange={() => run.toggleStop(frame)}
-        />
-        {#if isAsking}
-          <span>
-            <b>{frame}</b>
-            {player.describeFrame(frame)}
-            {#if questionFrames.includes(frame)}<b>Comes with a question.</b>{/if}
-          </span>
-        {:else}
-          {player.getFrameName(frame).replaceAll('-', ' ')}
-        {/if}
-      </label>
-    {/each}
-  </fieldset>
-  {#key run}
-    {#if isAsking}<Questions {run} {onstatus} />{/if}
-  {/key}
-  {#if run.fitsInLink}
-    <EmbedCode {run} {id} oncopy={(text, field) => copy('Embed code', text, field)} />
-  {/if}
   {#if !isOfflinePage()}
     <FileDownloads {run} {id} {onstatus} />
   {/if}
@@ -158,10 +131,24 @@ let linkField = $state<HTMLInputElement>();
 
 <style>
 .panel {
-  padding: 14px 24px 10px;
+  max-height: max(40vh, 240px);
+  padding: 6px 14px 0;
+  overflow-y: auto;
+  overscroll-behavior: contain;
   background: var(--well);
-  border-bottom: 1px solid var(--rule);
   font-size: 14px;
+  line-height: 1.35;
+}
+/* The panel scrolls by itself, beside the picture or above it, so that the picture stays in view. */
+@container (min-width: 900px) {
+  .panel {
+    contain: size;
+    width: 430px;
+    min-height: 430px;
+    max-height: none;
+    margin-right: var(--inset);
+    border-radius: 6px;
+  }
 }
 /* Fields of the panel and of its parts. */
 .panel :global {
@@ -191,7 +178,7 @@ let linkField = $state<HTMLInputElement>();
     color: var(--ink);
   }
   :where(textarea) {
-    padding: 12px;
+    padding: 4px 8px;
     resize: vertical;
   }
   .row > :is(input, textarea) {
@@ -199,22 +186,7 @@ let linkField = $state<HTMLInputElement>();
     font: 13px / 1.45 var(--mono);
   }
 }
-fieldset {
-  display: flex;
-  flex-wrap: wrap;
-  gap: 0 18px;
-  margin: 0 0 8px;
-  padding: 0;
-  border: 0;
-}
-.described {
-  display: block;
-}
-legend {
-  padding: 0;
-  color: var(--soft);
-}
-.panel .tick {
+.panel :global(.tick) {
   display: flex;
   align-items: center;
   gap: 7px;
@@ -223,13 +195,13 @@ legend {
   color: var(--ink);
   cursor: pointer;
 }
-.tick input {
+.panel :global(.tick input) {
   flex: none;
   width: 18px;
   height: 18px;
   accent-color: var(--accent);
 }
-/* The panel may be taller than the viewport. */
+/* The status stays in view while the panel scrolls. */
 .done {
   position: sticky;
   bottom: 0;

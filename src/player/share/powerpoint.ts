@@ -3,6 +3,7 @@ import { exportPng } from './export.ts';
 import { readAsDataUrl } from './fonts.ts';
 import { correctPackage } from './powerpoint-package.ts';
 import type { RenderedSlide } from './slide-rendering.ts';
+import type { Theme } from './stills.ts';
 import { wrapText } from './wrap-text.ts';
 
 /** Size of a 16:9 slide and its spacing, in inches. */
@@ -79,8 +80,9 @@ function fitImage({ width, height }: ImageBitmap, box: Box): Box {
 }
 
 /** Resolves a CSS custom property to six hexadecimal digits. */
-function resolveColour(name: string): string {
+function resolveColour(name: string, theme: Theme): string {
   const sample = document.body.appendChild(document.createElement('i'));
+  if (theme !== 'auto') sample.style.colorScheme = theme;
   sample.style.color = `var(${name})`;
   const context = document.createElement('canvas').getContext('2d', { willReadFrequently: true })!;
   context.fillStyle = getComputedStyle(sample).color;
@@ -91,11 +93,11 @@ function resolveColour(name: string): string {
 }
 
 /** Defines the slides' size, font and background, and the placeholders `title` and `body`. */
-function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout): void {
+function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout, theme: Theme): void {
   deck.defineLayout({ name: 'wide', ...SIZE });
   deck.layout = 'wide';
   deck.theme = { headFontFace: FONT, bodyFontFace: FONT };
-  const style = { color: resolveColour('--ink'), align: 'left', margin: 0 } as const;
+  const style = { color: resolveColour('--ink', theme), align: 'left', margin: 0 } as const;
   const createPlaceholder = (type: 'title' | 'body', objectName: string, box: TextBox) => ({
     placeholder: {
       options: { ...style, ...box, type, name: type, objectName },
@@ -104,7 +106,7 @@ function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout): void {
   });
   deck.defineSlideMaster({
     title: LAYOUT_NAME,
-    background: { color: resolveColour('--board') },
+    background: { color: resolveColour('--board', theme) },
     objects: [
       createPlaceholder('title', 'Title', title),
       createPlaceholder('body', 'Caption', caption),
@@ -119,12 +121,13 @@ function defineLayout(deck: PptxGenJS, { title, caption }: SlideLayout): void {
 export async function createPowerPoint(
   slides: readonly RenderedSlide[],
   { title: deckTitle, summary }: { readonly title: string; readonly summary: string },
+  theme: Theme,
 ): Promise<Blob> {
   const deck = new PptxGenJS();
   Object.assign(deck, { title: deckTitle, subject: summary, author: 'Lockstep', company: '' });
   const layout = layOutSlides(slides);
-  defineLayout(deck, layout);
-  const color = resolveColour('--accent');
+  defineLayout(deck, layout, theme);
+  const color = resolveColour('--accent', theme);
   for (const { title, picture, caption, link } of slides) {
     const png = await exportPng(picture);
     const box = fitImage(await createImageBitmap(png), layout.picture);

@@ -6,14 +6,15 @@ import { getPageUrl } from '../page-url.ts';
 import type { Player } from '../player.svelte.ts';
 import type { AnyStageProps } from '../stage.ts';
 import { loadQuestions, saveQuestions } from './saved-questions.ts';
-import { renderStill, type Still, type StillLayout } from './stills.ts';
+import { renderStill, type Still, type StillLayout, type Theme } from './stills.ts';
 
-/** Choices made in the Share panel for one branch. */
+/** Choices made in the Embed panel for one branch. */
 class Selection {
   /** Indices of the ticked frames, ascending. */
   stops = $state.raw<readonly number[]>([]);
   /** Whether links, codes and the offline page ask a question instead of showing the caption. */
   isAsking = $state(false);
+  theme = $state<Theme>('auto');
   /** Text above the questions of the sheet. */
   introduction = $state('');
   /** Edited questions by frame index. */
@@ -36,7 +37,7 @@ export class SharedRun {
   /** Encoded deviations and configuration; `null` on the main line. */
   readonly encodedRun: string | null;
   readonly #parameters: URLSearchParams;
-  /** Stills by frame index, layout and caption. */
+  /** Stills by frame index, layout, theme and caption. */
   readonly #stills = new Map<string, Promise<Still>>();
 
   constructor(player: Player, stage: Component<AnyStageProps>, topic: string) {
@@ -131,10 +132,17 @@ export class SharedRun {
     return parameters;
   }
 
+  /** Returns the parameters of an embed page: those of `getParameters`, and the chosen theme. */
+  getEmbedParameters(frame: number, isAsking = this.selection.isAsking): URLSearchParams {
+    const parameters = this.getParameters(frame, isAsking);
+    if (this.selection.theme !== 'auto') parameters.set('theme', this.selection.theme);
+    return parameters;
+  }
+
   /** Returns the embed URL of a frame, with its question if `isAsking`. */
   getUrl(frame: number, isAsking = this.selection.isAsking): URL {
     const url = new URL(`/embed/${this.topic}/${this.player.scenario.id}/`, getPageUrl());
-    url.search = this.getParameters(frame, isAsking).toString();
+    url.search = this.getEmbedParameters(frame, isAsking).toString();
     return url;
   }
 
@@ -144,9 +152,11 @@ export class SharedRun {
     layout: StillLayout = 'page',
     caption = this.player.describeFrame(frame),
   ): Promise<Still> {
-    const key = `${frame} ${layout} ${caption}`;
+    const { theme } = this.selection;
+    const key = `${frame} ${layout} ${theme} ${caption}`;
     const still =
-      this.#stills.get(key) ?? renderStill(this.player, this.stage, frame, caption, layout);
+      this.#stills.get(key) ??
+      renderStill(this.player, this.stage, frame, caption, { layout, theme });
     this.#stills.set(key, still);
     still.catch(() => this.#stills.delete(key));
     return still;
@@ -156,6 +166,10 @@ export class SharedRun {
   getStopText(frame: number): string {
     if (!this.selection.isAsking || frame !== this.moments[0])
       return this.player.describeFrame(frame);
+    return this.getQuestionText(frame);
+  }
+
+  getQuestionText(frame: number): string {
     const { text, choices } = this.getQuestion(frame);
     return `${text} ${choices.join(' · ')}`.trim();
   }

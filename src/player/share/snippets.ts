@@ -269,13 +269,13 @@ export type FormId = 'element' | 'iframe' | 'reveal' | 'slidev' | 'marp' | 'quar
 
 export const FORMS: Readonly<Record<FormId, Form>> = {
   element: {
-    title: 'element, for a page of your own',
+    title: 'HTML element, for a web page',
     usesReleasedStill: true,
     imageFormat: 'webp',
     format: formatElement,
   },
   iframe: {
-    title: 'iframe, where scripts are taken out',
+    title: 'iframe, where scripts are not allowed',
     imageFormat: 'webp',
     format: formatIframe,
   },

@@ -10,6 +10,9 @@ import { waitForLayout } from './slide-rendering.ts';
 /** Use of a still. A slide's is narrower, so that its words come out larger. */
 export type StillLayout = 'page' | 'slide';
 
+/** Colour theme of an export. `auto` follows the page that shows it, and for a still this page. */
+export type Theme = 'auto' | 'light' | 'dark';
+
 /** Layout widths: the narrowest at which all stages have their wide layout, and their slide layout. */
 const WIDTH_PX = { page: 960, slide: 780 } as const;
 /** Font size that equals 18 pt where the picture is as wide as the slide. */
@@ -49,10 +52,11 @@ export async function renderStill(
   stage: Component<AnyStageProps>,
   index: number,
   caption: string,
-  layout: StillLayout,
+  { layout, theme }: { readonly layout: StillLayout; readonly theme: Theme },
 ): Promise<Still> {
   const target = Object.assign(document.createElement('div'), { inert: true });
   target.style.cssText = `position:fixed;top:0;right:200%;width:${WIDTH_PX[layout]}px`;
+  if (theme !== 'auto') target.style.colorScheme = theme;
   document.body.append(target);
   const component = mount(StillFrame, { target, props: { player, stage, index, caption } });
   try {

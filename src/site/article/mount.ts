@@ -9,7 +9,6 @@ import {
 import { getPageUrl } from '#player/page-url.ts';
 import { prefetchAllowed, readerPresent } from './reader-presence.ts';
 import type { MountData } from './start-figure.ts';
-import { pinFigure } from './sticky-figure.ts';
 
 /** Margin around the viewport within which figures are hydrated. */
 const START_MARGIN = '600px 0px';
@@ -28,6 +27,11 @@ function findLinkedMount(): Element | null {
 }
 const linkedMount = findLinkedMount();
 
+const article = document.querySelector('.article');
+const pinning =
+  article &&
+  readerPresent.then(async () => new (await import('./pinning/pinning.ts')).Pinning(article));
+
 /** Fetches a figure's modules in parallel, and hydrates it. */
 async function start(element: HTMLElement, mount: MountData): Promise<void> {
   const [{ startFigure }, resolved] = await Promise.all([
@@ -43,7 +47,7 @@ function parseMount(element: Element): MountData {
 }
 
 /** Handles a click on a pointing sentence or an answer: pins its figure and requests the frame. */
-function onPointerClick(event: MouseEvent): void {
+async function onPointerClick(event: MouseEvent): Promise<void> {
   const pointer = (event.target as Element).closest<HTMLElement>(
     'a[data-points], button[data-points]',
   );
@@ -51,7 +55,7 @@ function onPointerClick(event: MouseEvent): void {
   const { points: figure, frame, scenario } = pointer.dataset;
   if (!document.getElementById(figure!)) return;
   event.preventDefault();
-  pinFigure(figure!, pointer);
+  (await pinning)?.press(figure!, pointer);
   requestFrame({ figure: figure!, frame: frame!, scenario });
 }
 
@@ -97,7 +101,8 @@ onRequest((request) => {
   const { figure, isFromScroll } = request;
   const run = starters.get(figure);
   if (!run || (isFromScroll && pendingRequests.get(figure)?.isFromScroll === false)) return;
-  pendingRequests.set(figure, { ...request, isFromScroll: isFromScroll ?? false });
+  if (request.frame !== undefined)
+    pendingRequests.set(figure, { ...request, isFromScroll: isFromScroll ?? false });
   run().then(() => {
     const last = pendingRequests.get(figure);
     pendingRequests.delete(figure);

@@ -3,6 +3,7 @@ import { getPageUrl } from '#player/page-url.ts';
 const INPUT_EVENTS = [
   'pointermove',
   'pointerdown',
+  'click',
   'keydown',
   'focusin',
   'scroll',

@@ -4,14 +4,15 @@ import { loadConfig } from '#core/engine.ts';
 import { runInSlices, yieldToEventLoop } from '#core/slices.ts';
 import { openTimelineSliced } from '#core/timeline.ts';
 import Figure from '#player/Figure.svelte';
-import type { Invitation } from '#player/invitation.ts';
+import type { FigureOptions } from '#player/frame/figure-state.svelte.ts';
 import { getPageUrl } from '#player/page-url.ts';
 import { Player } from '#player/player.svelte.ts';
 import type { FigureSpec } from '#player/stage.ts';
 import type { LinkedRun } from './linked-run.ts';
 
 /** Props that `Figure.astro` serialises into the `data-mount` attribute. */
-export interface MountData {
+export interface MountData
+  extends Pick<FigureOptions, 'invitation' | 'simulator' | 'hasSimulatorLink'> {
   readonly topic: string;
   /** Name of the kind of figure. */
   readonly figure: string;
@@ -23,8 +24,7 @@ export interface MountData {
   readonly number?: number;
   /** Title that replaces that of the kind of figure. */
   readonly title?: string;
-  readonly controls: 'full' | 'min' | 'stage' | 'none';
-  readonly invitation?: Invitation;
+  readonly controls: 'full' | 'min' | 'none';
 }
 
 /** Hydrates a prerendered figure. `isLinked`: whether the page's URL links to a run in it. */

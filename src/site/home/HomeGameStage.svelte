@@ -47,7 +47,14 @@ const getGaze = (member: number): readonly [number, number] =>
     : view.machines[member]!.gaze;
 </script>
 
-<svg bind:this={picture} class="picture" viewBox="0 0 712 380" role="img" aria-label={view.label}>
+<svg
+  bind:this={picture}
+  class="picture"
+  data-destructive
+  viewBox="0 0 712 380"
+  role="img"
+  aria-label={view.label}
+>
   <path
     class="wire"
     d="M{getMachineX(0)} {WIRE_Y - 32}v16l16 16H{getMachineX(2) - 16}l16-16v-16M{getMachineX(
@@ -127,14 +134,14 @@ const getGaze = (member: number): readonly [number, number] =>
   stroke-linejoin: round;
 }
 .name {
-  font: 650 17px var(--mono);
+  font: 650 18px var(--mono);
 }
-@media (max-width: 700px) {
+@container (max-width: 499px) {
   .name {
-    font-size: 25px;
+    font-size: 26px;
   }
 }
-@media (max-width: 360px) {
+@container (max-width: 329px) {
   .name {
     font-size: 31px;
   }

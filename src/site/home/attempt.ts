@@ -44,20 +44,23 @@ const lenientEngine: Attempt['engine'] = {
       ? gameEngine.step(state, action)
       : { state, events: [{ kind: 'refuse', action }] },
   caption: createCaption,
-  markKinds: [{ id: 'turn', label: 'turn', tone: 'accent' }],
-  markKind: (events) =>
-    events.some(({ kind }) => kind === 'decide' || kind === 'refuse') ? 'turn' : null,
+  // The last caption explains the violation, and the figure has no other moves or step sizes.
+  invariants: {},
+  isLinear: true,
+  stepSizes: gameEngine.stepSizes.slice(0, 1),
 };
 
 /** Creates the scenario that plays the counterexample with the rule off. */
 export function createLosingAttempt({ moves }: LossSearchResult): Attempt {
-  return createAttempt('off', moves);
+  const attempt = createAttempt('off', moves);
+  const from = moves.findLastIndex(({ type }) => type === 'ask') + 1;
+  return { ...attempt, next: { buttonLabel: 'Turn the rule on', scenario: 'rule-on', from } };
 }
 
 /**
  * Creates the scenario with all rules on: the same moves up to the refusal, then the legal ones.
  */
-export function createRefusedAttempt({ moves }: LossSearchResult): Attempt {
+export function createRefusedAttempt({ moves, stateCount }: LossSearchResult): Attempt {
   const config = { ...createAttempt('on', []).config };
   let state = gameEngine.init(config, 0);
   const allowed: GameAction[] = [];
@@ -71,10 +74,21 @@ export function createRefusedAttempt({ moves }: LossSearchResult): Attempt {
     const value = 'value' in legalMove ? legalMove.value : -1;
     const rest = moves.slice(allowed.length + 1);
     const others = rest.map((later) => ('value' in later ? { ...later, value } : later));
-    return createAttempt('on', [...allowed, move, legalMove, ...(others as GameAction[])]);
+    const caption: Attempt['engine']['caption'] = (now, events) =>
+      createCaption(now, events, stateCount);
+    return {
+      ...createAttempt('on', [...allowed, move, legalMove, ...(others as GameAction[])]),
+      engine: { ...lenientEngine, caption },
+      nextPage: { buttonLabel: 'Start here', path: '/start/' },
+    };
   }
   throw new Error('Every rule is on, and no move was refused.');
 }
+
+const startsBallot =
+  (ballot: number): Attempt['labels'][string] =>
+  ({ events }) =>
+    events.some((event) => event.kind === 'ask' && event.ballot === ballot);
 
 function createAttempt(rule: 'on' | 'off', moves: readonly GameAction[]): Attempt {
   const broken = rule === 'off' ? DISABLED_RULE : null;
@@ -82,12 +96,14 @@ function createAttempt(rule: 'on' | 'off', moves: readonly GameAction[]): Attemp
     // Two of the three take turns as leaders, so that the third can be the slow one.
     ...createScriptedGame({ board: { ...BOARD, broken }, leaders: 2, moves }),
     id: `rule-${rule}`,
-    title: `The attempt with the rule ${rule}`,
+    title: rule === 'on' ? 'Paxos, with all rules on' : 'Paxos, with one rule off',
     summary: '',
     labels: {
       saved: ({ events }) => events.some(({ kind }) => kind === 'decide'),
-      asked: ({ events }) => events.some((e) => e.kind === 'ask' && e.ballot === BOARD.ballots - 1),
+      second: startsBallot(1),
+      asked: startsBallot(2),
     },
+    phases: { 'ballot 0': 0, 'ballot 1': 'second', 'ballot 2': 'asked' },
     figures: [],
     poster: 'saved',
   }) as Attempt;

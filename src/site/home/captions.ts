@@ -1,3 +1,4 @@
+import { formatInteger } from '#core/format.ts';
 import {
   getLeader,
   getPromiseSenders,
@@ -12,8 +13,12 @@ import type { AttemptEvent, RefusalEvent } from './attempt.ts';
 /** Returns the letter that denotes a value in the picture. */
 export const getValueLetter = (value: number): string => valueName(value).charAt(0);
 
-/** Creates a frame's caption without Paxos terminology. */
-export function createCaption(state: GameState, events: readonly AttemptEvent[]): string {
+/** Creates a frame's caption. `stateCount`: the number of states that are safe with all rules on. */
+export function createCaption(
+  state: GameState,
+  events: readonly AttemptEvent[],
+  stateCount = 0,
+): string {
   const event = events[0];
   if (!event) return 'Three machines, and nothing saved yet.';
   switch (event.kind) {
@@ -28,6 +33,7 @@ export function createCaption(state: GameState, events: readonly AttemptEvent[])
         state,
         event,
         events.some(({ kind }) => kind === 'decide'),
+        stateCount,
       );
     case 'refuse':
       return describeRefusal(state, event.action);
@@ -70,16 +76,22 @@ function describeProposal(state: GameState, { ballot, member, value }: GameEvent
   return `The rule: pass on the newest, ${getValueLetter(newest.votedValue)}. It is off, so ${name} sends ${letter}.`;
 }
 
-function describeVote(state: GameState, { member, value }: GameEvent, decides: boolean): string {
+function describeVote(
+  state: GameState,
+  { member, value }: GameEvent,
+  decides: boolean,
+  stateCount: number,
+): string {
   const [name, letter] = [memberName(member), getValueLetter(value)];
   const votes = state.spec.messages.filter((m) => m.type === '2b' && m.acceptor === member);
   const verb =
     votes.filter((m) => 'value' in m && m.value === value).length > 1 ? 'keeps' : 'takes';
   if (!decides) return `${name} ${verb} ${letter}.`;
   if (checkAgreement(state.spec) !== null) {
-    return `${name} takes ${letter} in place of your write. Now two of three hold ${letter}.`;
+    return `${name} takes ${letter} in place of your write. Now two of three hold ${letter}, so your write is lost.`;
   }
-  if (verb === 'keeps') return `${name} keeps ${letter}. Your write is as safe as before.`;
+  if (verb === 'keeps')
+    return `${name} keeps ${letter}. Your write is safe, as it is in all ${formatInteger(stateCount)} states that the rules allow.`;
   return `Your write is ${letter}. Two of three machines hold it, so it is saved.`;
 }
 

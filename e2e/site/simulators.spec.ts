@@ -1,0 +1,66 @@
+import { topics } from '#catalog/topics.ts';
+import { getSimulatorPath } from '#core/topic.ts';
+import { expectAccessible } from '../support/axe.ts';
+import { expectWholeAtFirstSight } from '../support/first-sight.ts';
+import { expect, FigureView, sharedPageTest as test } from '../support/site.ts';
+
+for (const { id, simulator } of topics.filter((topic) => topic.simulator)) {
+  test(`the simulator of ${id} fits one screen, and starts each preset at frame 0`, async ({
+    page,
+  }) => {
+    await page.goto(getSimulatorPath(id));
+    await expectWholeAtFirstSight(page);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    const figure = new FigureView(page, 'simulator');
+    await expect(figure.root).toBeInViewport({ ratio: 1 });
+    await figure.waitUntilReady();
+    await expectAccessible(page, id);
+    const menu = figure.root.getByLabel('Preset');
+    await expect(menu.locator('option')).toHaveCount(simulator!.presets.length);
+    for (const preset of simulator!.presets) {
+      await menu.selectOption(preset);
+      await figure.expectFrame(0);
+      await figure.press('Step');
+      await expect(figure.root).not.toHaveAttribute('data-frame', '0');
+    }
+  });
+}
+
+test('a reader’s run goes from an article to the simulator, its address and an embed', async ({
+  page,
+}) => {
+  const figure = await FigureView.open(page, '/articles/paxos-board-game/', 'opening');
+  const link = figure.root.getByRole('link', { name: 'Open in the simulator' });
+  await expect(link).toHaveAttribute('href', new RegExp(`&f=${await figure.getFrame()}$`));
+  await figure.takeFirstChoice();
+  const [frame, caption] = [await figure.getFrame(), await figure.caption.textContent()];
+  await expect(link).toHaveAttribute('href', /&a=/);
+  await link.click();
+  const simulator = new FigureView(page, 'simulator');
+  await simulator.expectFrame(frame);
+  await expect(simulator.caption).toHaveText(caption!);
+
+  await simulator.press('Reset');
+  await simulator.expectFrame(0);
+  await expect(simulator.tabs).toHaveCount(0);
+  await expect(page).not.toHaveURL(/&a=/);
+  await simulator.takeFirstChoice();
+  const picture = await simulator.serializePicture();
+  await expect(page).toHaveURL(/&a=/);
+  await page.reload();
+  await simulator.expectFrame(1);
+  expect(await simulator.serializePicture()).toEqual(picture);
+
+  await simulator.press('More');
+  const exported = await simulator.download('Export run as JSON');
+  expect(exported.suggestedFilename()).toMatch(/\.json$/);
+  await simulator.press('Embed');
+  await simulator.root.getByLabel('Form').selectOption('iframe');
+  const code = await simulator.root.getByLabel(/for your own page/).inputValue();
+  const embed = await FigureView.open(
+    page,
+    /src="([^"]+)"/.exec(code)![1]!.replaceAll('&amp;', '&'),
+  );
+  await embed.expectFrame(1);
+  expect(await embed.serializePicture()).toEqual(picture);
+});

@@ -1,0 +1,42 @@
+<script lang="ts">
+import { getSimulatorPath } from '#core/topic.ts';
+import { openFromSite } from '../page-url.ts';
+import type { FigureState } from './figure-state.svelte.ts';
+
+/** Link that opens the current frame of a figure in its topic's simulator. */
+const { figure }: { figure: FigureState } = $props();
+const { player, topic } = $derived(figure);
+
+const isMainRun = $derived(player.branchId === 0 && !player.scenario.hasCustomConfig);
+/** Parameters of the reader's own run. The encoder is fetched once there is such a run. */
+let ownRun = $state<string>();
+$effect(() => {
+  if (isMainRun) return;
+  void player.frame;
+  import('../share/frame-link.ts').then(({ getFrameParameters }) => {
+    ownRun = getFrameParameters(player)?.toString();
+  });
+});
+const href = $derived.by(() => {
+  const run = (!isMainRun && ownRun) || `f=${isMainRun ? player.index : 0}`;
+  return `${getSimulatorPath(topic)}?figure=simulator&scenario=${player.scenario.id}&${run}`;
+});
+</script>
+
+<a {href} aria-label="Open in the simulator" {@attach openFromSite(href)}>
+  <span class="long">Open in the simulator</span><span class="short">Simulator</span>
+</a>
+
+<style>
+.short {
+  display: none;
+}
+@container (max-width: 999px) {
+  .long {
+    display: none;
+  }
+  .short {
+    display: inline;
+  }
+}
+</style>

@@ -1,0 +1,28 @@
+<script lang="ts">
+import { getPageUrl } from '../page-url.ts';
+import type { FigureState } from './figure-state.svelte.ts';
+
+/** A simulator's link to its article, and Reset. The address bar follows the reader's run. */
+const { figure, articlePath }: { figure: FigureState; articlePath: string } = $props();
+const { player, topic, id } = $derived(figure);
+
+/** Browsers limit the rate of history changes. */
+const ADDRESS_DELAY_MS = 300;
+
+async function updateAddress() {
+  const link = (await import('../share/frame-link.ts')).getFrameLink(player, topic, id);
+  // Without a fragment, a reload does not scroll.
+  history.replaceState(null, '', link?.split('#')[0] ?? getPageUrl().pathname);
+}
+$effect(() => {
+  void player.frame;
+  if (player.isUntouched || player.notice) return;
+  const timer = setTimeout(updateAddress, ADDRESS_DELAY_MS);
+  return () => clearTimeout(timer);
+});
+
+const reset = () => figure.open(figure.scenarios.find(({ id }) => id === player.scenario.id)!);
+</script>
+
+<a href={articlePath}>Read the article</a>
+<button type="button" onclick={reset}>Reset</button>

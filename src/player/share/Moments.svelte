@@ -1,0 +1,78 @@
+<script lang="ts">
+import { listScenarioQuestions } from '../ask/question.ts';
+import type { SharedRun } from './shared-run.svelte.ts';
+
+/** Checklist of the frames at which a slide stops or a question is asked, each by its caption. */
+const { run }: { run: SharedRun } = $props();
+const { player, selection } = $derived(run);
+
+const candidates = $derived(
+  [...new Set([...Object.values(player.labels), run.index, ...selection.stops])]
+    .filter((frame) => frame <= run.last)
+    .toSorted((a, b) => a - b),
+);
+const questionFrames = $derived(listScenarioQuestions(player).map(({ at }) => at));
+</script>
+
+<fieldset>
+  <legend>
+    {selection.isAsking ? 'The moments to ask at.' : 'The moments at which a slide stops.'} To add another,
+    step the figure to it.
+  </legend>
+  {#each candidates as frame (frame)}
+    <div class:current={frame === player.index}>
+      <label class="tick">
+        <input
+          type="checkbox"
+          value={player.getFrameName(frame)}
+          checked={selection.stops.includes(frame)}
+          onchange={() => run.toggleStop(frame)}
+        />
+        <span>
+          <b>{frame}</b>
+          {player.describeFrame(frame)}
+          {#if selection.isAsking && questionFrames.includes(frame)}
+            <b>Comes with a question.</b>
+          {/if}
+        </span>
+      </label>
+      <button
+        type="button"
+        class="button as-text"
+        aria-label="Show frame {frame}"
+        onclick={() => player.send({ type: 'GOTO', frame })}
+      >
+        Show
+      </button>
+    </div>
+  {/each}
+</fieldset>
+
+<style>
+fieldset {
+  margin: 0 0 8px;
+  padding: 0;
+  border: 0;
+}
+legend {
+  padding: 0 0 4px;
+  color: var(--soft);
+}
+div {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto;
+  align-items: center;
+  margin-inline: -6px;
+  padding-left: 6px;
+  border-radius: 4px;
+}
+.current {
+  background: var(--card);
+}
+span {
+  padding-block: 3px;
+}
+.button {
+  padding: 0 6px;
+}
+</style>
