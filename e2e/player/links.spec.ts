@@ -7,7 +7,7 @@ test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 async function copyLink(figure: FigureView): Promise<string> {
   await figure.press('Copy link');
-  await expect(figure.root.getByRole('status').getByText('Copied')).toBeVisible();
+  await expect(figure.button('Copied')).toBeVisible();
   return figure.page.evaluate(() => navigator.clipboard.readText());
 }
 

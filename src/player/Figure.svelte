@@ -186,7 +186,6 @@ $effect(() => {
     )
     > :global(.stage) {
     grid-column: 1;
-    align-self: center;
   }
   .figure:not(.comparing, :global([data-low])) > :global(.beside),
   .figure > :global(.opposite) {

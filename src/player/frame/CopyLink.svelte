@@ -20,7 +20,7 @@ async function copy() {
 </script>
 
 <button type="button" class="copy" onclick={copy}>
-  <span role="status">{copiedFrame === figure.player.frame ? 'Copied' : 'Copy link'}</span>
+  <span>{copiedFrame === figure.player.frame ? 'Copied' : 'Copy link'}</span>
 </button>
 
 <style>
