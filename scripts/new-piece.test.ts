@@ -57,10 +57,15 @@ test('it is found as the last of its subject, and runs to its end with every lab
   for (const { state } of frames) expect(findViolation(scenario!.engine, state)).toBeNull();
 });
 
-test('its picture compiles without a warning, and its files are formatted', () => {
-  const filename = 'Picture.svelte';
-  const { warnings } = compile(read(filename), { generate: 'server', filename });
-  expect(warnings.map(({ message }) => message)).toEqual([]);
+test('its page has a definition, the figure and “In practice”', () => {
+  expect(read('page.mdx')).toMatch(/^[^\n]+\n\n<Figure \/>\n.*\n## In practice\n/s);
+});
+
+test('its components compile without a warning, and its files are formatted', () => {
+  for (const filename of ['Picture.svelte', 'Thumbnail.svelte']) {
+    const { warnings } = compile(read(filename), { generate: 'server', filename });
+    expect(warnings.map(({ message }) => message)).toEqual([]);
+  }
   const biome = join(project, 'node_modules', '.bin', 'biome');
   const folder = join(root, FOLDER);
   const { status, stdout, stderr } = spawnSync(

@@ -1,6 +1,6 @@
 /**
- * Creates the folder of a piece, with a working engine, picture, page and test. The catalogue finds
- * the folder, so no other file changes.
+ * Creates the folder of a piece, with a working engine, picture, thumbnail, page and test. The
+ * catalogue finds the folder, so no other file changes.
  *
  *     npm run new-piece <subject>/<id> ["Title"]
  */
@@ -19,7 +19,7 @@ import {
 } from './scaffold.ts';
 
 const PIECES = join('src', 'pieces');
-/** Subject of a piece that is named without one. The example piece is about mutual exclusion. */
+/** Subject of a piece that is named without one. */
 const DEFAULT_SUBJECT = 'consensus';
 
 const listSubjects = (root: string): readonly string[] =>
@@ -59,8 +59,9 @@ export function newPiece(root: string, name: string, givenTitle?: string): Scaff
     date: new Date().toISOString().slice(0, 10),
     order: String(getNextOrder(root, subject)),
     TITLE: toStringLiteral(title),
+    NAME: toStringLiteral(title.split(':')[0]!),
     DESCRIPTION: toStringLiteral(`${title} (replace this by a summary of at most 160 characters).`),
-    WORDS: toStringLiteral(title.split(',')[0]!),
+    WORDS: toStringLiteral(title.split(/[,:]/)[0]!),
   });
   writeAll(root, files);
   return { id, title, createdFiles: [...files.keys()].sort(), changedFiles: [] };

@@ -5,7 +5,7 @@ import type { LoadTestState } from '#pieces/load/load-test/piece.ts';
 import type { ClockState } from '#pieces/replication/clocks/piece.ts';
 import type { HistoryState } from '#pieces/replication/linearizable/engine.ts';
 import type { EscrowState } from '#pieces/sync/escrow/piece.ts';
-import type { CommitState } from '#pieces/transactions/two-phase-commit/piece.ts';
+import type { CommitState } from '#pieces/transactions/two-phase-commit/engine.ts';
 import { lockFacts } from './once.ts';
 
 /** Projections of the released pieces, by ID. Fast Paxos is listed under `paxos`. */
@@ -52,10 +52,10 @@ export const PIECE_FACTS: Readonly<Record<string, (state: never) => unknown>> = 
     p99: [callers.p99, tool.p99],
     slow: [callers.slowCount, tool.slowCount],
   }),
-  'two-phase-commit': ({ participants, arrived, decision, isSilent }: CommitState) => ({
+  'two-phase-commit': ({ participants, arrived, decision, hasCrashed }: CommitState) => ({
     participants,
     arrived,
     decision,
-    silent: isSilent,
+    silent: hasCrashed,
   }),
 };

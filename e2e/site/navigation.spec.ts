@@ -63,23 +63,11 @@ test('a link carries the place to another browser, which can forget it', async (
   await expect(page.locator('.holes .filled, [data-read]')).toHaveCount(0);
 });
 
-test('a piece leads to the next piece, to its article if that is read, or back to its place there', async ({
-  page,
-}) => {
-  const expectNext = async (href: string) => {
-    await playStory(page, 'piece');
-    await expect(nextLink(page)).toHaveAttribute('href', new RegExp(`${href}$`));
-  };
+test('a piece is read with its figure, and leads to the next piece', async ({ page }) => {
   await page.goto(getHref('escrow'));
-  const { next } = pageTable.get('escrow')!;
-  await expectNext(getHref(next));
+  await playStory(page, 'piece');
   await expect.poll(() => loadStored(page)).toBe('escrow=piece.end');
-  await page.goto(`/start/#${next}=end`);
-  await page.goto(getHref('escrow'));
-  await expectNext(getHref('crdt'));
-  await page.goto(getHref('crdt'));
-  await page.locator('#piece-escrow strong').click();
-  await expectNext(`${getHref('crdt')}#piece-escrow`);
+  await expect(nextLink(page)).toHaveAttribute('href', getHref(pageTable.get('escrow')!.next));
 });
 
 test('without storage the tour works, and shows the place of a link', async ({ page }) => {
@@ -103,7 +91,7 @@ test.describe('without JavaScript', () => {
     await page.getByRole('link', { name: 'Begin' }).and(page.locator('.main')).press('Enter');
     for (const [i, stop] of TOUR.entries()) {
       await expect(page).toHaveURL(getHref(stop.page));
-      await expect(page.locator('.ending .lesson')).toBeVisible();
+      await expect(nextLink(page)).toBeVisible();
       const next = TOUR[i + 1];
       if (next)
         await page.locator('.tour-note').getByRole('link', { name: next.name }).press('Enter');
@@ -118,5 +106,4 @@ test('a piece can be shared with its question still open', async ({ page }) => {
   await page.getByRole('checkbox', { name: /^From the start/ }).check();
   await page.goto(await page.getByLabel('A link to the start').inputValue());
   await expect(page.locator('#piece')).toHaveClass(/inviting/);
-  await expect(page.locator('.lesson')).toBeHidden();
 });

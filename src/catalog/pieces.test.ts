@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { pieces, subjects } from './pieces.ts';
 import { topics } from './topics.ts';
@@ -26,10 +26,21 @@ test('no two subjects have the same position', () => {
 });
 
 describe.each(pieces)('$id', (piece) => {
-  test('has a figure, a page and a test in its folder', () => {
-    const files = [`${piece.id}.figure.ts`, 'page.mdx', 'piece.test.ts'];
-    const folder = `src/pieces/${piece.subject}/${piece.id}`;
+  const folder = `src/pieces/${piece.subject}/${piece.id}`;
+
+  test('has a figure, a thumbnail, a page and a test in its folder', () => {
+    const files = [`${piece.id}.figure.ts`, 'Thumbnail.svelte', 'page.mdx', 'piece.test.ts'];
     expect(files.filter((file) => !existsSync(`${folder}/${file}`))).toEqual([]);
+  });
+
+  test('has one paragraph before its figure, and “In practice” as its last section', () => {
+    const text = readFileSync(`${folder}/page.mdx`, 'utf8').replace(/^---\n.*?\n---\n\n/s, '');
+    expect(text.split('\n\n').indexOf('<Figure />')).toBe(1);
+    expect(text.match(/^## .*/gm)?.at(-1)).toBe('## In practice');
+  });
+
+  test('has a tagline that fits a list', () => {
+    expect(piece.tagline.length).toBeLessThanOrEqual(42);
   });
 
   test('begins the IDs of its scenarios with its own', () => {
@@ -39,7 +50,7 @@ describe.each(pieces)('$id', (piece) => {
 
   test('has its first search phrase in its title and description', () => {
     const phrase = piece.words.split(',')[0]!.toLowerCase();
-    expect((piece.searchTitle ?? piece.title).toLowerCase()).toContain(phrase);
+    expect(piece.title.toLowerCase()).toContain(phrase);
     expect(piece.description.toLowerCase()).toContain(phrase);
   });
 });

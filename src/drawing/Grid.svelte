@@ -16,15 +16,15 @@ export interface Cell<Action> {
 </script>
 
 <script lang="ts" generics="Action">
-import type { Snippet } from 'svelte';
 import { attachArrowKeys } from './arrow-keys.ts';
 import Machine from './Machine.svelte';
+import type { StageParts } from './panel-outlet.svelte.ts';
 import Stage from './Stage.svelte';
 import SharedElement from './SharedElement.svelte';
 import Value from './Value.svelte';
 
 /** Table with a row for each machine. A cell shows its value, or the values that it may take. */
-interface Props {
+interface Props extends StageParts {
   /** Text alternative of the picture. Default: the frame's caption. */
   label?: string;
   columns: readonly { readonly title: string; readonly note: string }[];
@@ -35,9 +35,8 @@ interface Props {
   }[];
   /** Handler of a pressed choice. Without it no buttons are rendered. */
   onchoose?: ((action: Action) => void) | undefined;
-  panel?: Snippet;
 }
-const { label, columns, rows, onchoose, panel }: Props = $props();
+const { label, columns, rows, onchoose, ...parts }: Props = $props();
 
 const HEADER_HEIGHT_PX = 40;
 const ROW_HEIGHT_PX = 56;
@@ -51,7 +50,7 @@ const width = (parts = 1) => `${98 / parts / columns.length}%`;
 const isColour = (symbol: string): symbol is Colour => ['green', 'blue', 'red'].includes(symbol);
 </script>
 
-<Stage {label} {height} hasLaneNames overlay={onchoose && buttons} {panel}>
+<Stage {label} {height} hasLaneNames overlay={onchoose && buttons} {...parts}>
   {#snippet picture()}
     {#each columns as { title, note }, column (column)}
       <text class="strong mono" x={left(column, 1, 2)} y="17" text-anchor="middle">{title}</text>

@@ -41,6 +41,9 @@ const { moves, capacity = moves.length, columns, act }: Props = $props();
   gap: 6px;
   margin-top: 10px;
 }
+:global(.panel) > .moves:first-child {
+  margin-top: 0;
+}
 .button {
   padding: 0 4px;
   font-size: 15px;

@@ -24,7 +24,8 @@ test('the switch changes the tiles, and a tile plays its order, on a phone too',
 
 test('the piece answers its question with the lost line', async ({ page }) => {
   await page.goto('/pieces/fencing-tokens/');
-  await page.getByRole('button', { name: 'Just tell me' }).click();
+  await page.locator('a[data-frame=admitted]').click();
+  await page.locator('#piece[data-ready][data-frame="6"]').press('End');
   await expect(page.locator('#piece text.lost')).toHaveText('line by A');
 });
 

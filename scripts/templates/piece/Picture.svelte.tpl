@@ -1,29 +1,49 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
-import Packet from '#drawing/Packet.svelte';
+import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import type { StageProps } from '#player/stage.ts';
-import Choices from '../../kit/Choices.svelte';
-import piece, { getName, type ringEngine } from './piece.ts';
+import Moves from '../../kit/Moves.svelte';
+import { getName, type ringEngine } from './engine.ts';
 
-const { frame, controller }: StageProps<typeof ringEngine> = $props();
-const state = $derived(frame.state);
-const at = (machine: number) => `${(100 * (machine + 0.5)) / state.machines}%`;
+/** The nodes in a row, with the baton below its holder. */
+const { frame, scenario, controller }: StageProps<typeof ringEngine> = $props();
+const { nodes, holder, beeps } = $derived(frame.state);
+const getX = (node: number) => toPercent((node + 0.5) / nodes);
+const actions = [[{ type: 'beep' }], [{ type: 'pass' }]] as const;
 </script>
 
-<Stage height={280}>
+<Stage height={250} isPanelBrief>
   {#snippet picture()}
-    {#each state.writes as count, machine (machine)}
-      <svg x={at(machine)} y="100" overflow="visible">
-        <text class="strong" y="-72" text-anchor="middle">{getName(machine)}</text>
-        <Machine width={72} />
-        <text class="label" y="90" text-anchor="middle">writes: {count}</text>
+    {#each { length: nodes }, node (node)}
+      <svg x={getX(node)} y="116" overflow="visible">
+        <text class="strong" y="-92" text-anchor="middle">{getName(node)}</text>
+        <Machine width={84} />
       </svg>
     {/each}
-    <SharedElement name="token" x={at(state.holder)} y={236}><Packet text="token" /></SharedElement>
+    <SharedElement name="baton" x={getX(holder)} y={226}>
+      <rect x="-42" y="-12" width="84" height="24" rx="12" />
+    </SharedElement>
   {/snippet}
   {#snippet panel()}
-    <Choices choices={piece.choices} {controller} />
+    <Moves {frame} {scenario} {controller} {actions} columns={2} />
+    <table>
+      <thead><tr><th scope="col">Name</th><th scope="col">Beeps</th></tr></thead>
+      <tbody>
+        {#each beeps as count, node (node)}
+          <tr><td>{getName(node)}</td><td>{count}</td></tr>
+        {/each}
+      </tbody>
+    </table>
   {/snippet}
+  {#snippet legend()}<Legend colours={[['active', 'the baton']]} />{/snippet}
 </Stage>
+
+<style>
+rect {
+  fill: var(--active);
+  stroke: var(--active-line);
+}
+</style>

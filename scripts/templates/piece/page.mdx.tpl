@@ -1,9 +1,11 @@
-Say in two or three short paragraphs what the figure has just shown, and why it is so. A sentence can point to a frame by its label: <Point topic="pieces" scenario="__id__" figureId="piece" frame="first">A writes first</Point>.
+Define the **subject** here, in about two sentences. Name each *party* that the figure shows.
 
-<aside>
+<Figure />
+
+## The main point
+
+Explain the figure here, in a few paragraphs. A sentence can point to a frame by its label: <Point topic="pieces" scenario="__id__" figureId="piece" frame="first">A beeps first</Point>.
 
 ## In practice
 
-- Name the product, its setting, and what the reader should do.
-
-</aside>
+Name a product here, and say what to do with it.

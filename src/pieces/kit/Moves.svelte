@@ -23,13 +23,4 @@ const moves = $derived(
 );
 </script>
 
-<div><MoveButtons {moves} {columns} act={controller?.act} /></div>
-
-<style>
-div {
-  width: 100%;
-}
-div :global(div.moves) {
-  margin: 0;
-}
-</style>
+<MoveButtons {moves} {columns} act={controller?.act} />

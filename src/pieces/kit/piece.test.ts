@@ -11,11 +11,14 @@ const engine = createPieceTables<null, { count: number }>().engine({
 
 const defineCounter = (pars: Record<string, number>) =>
   definePiece({
-    ...{ id: 'counter', title: '', question: '', description: '', words: '', lesson: '' },
+    ...{ id: 'counter', title: '', question: '', description: '', words: '' },
+    ...{ name: '', tagline: '', figureTitle: '' },
     ...{ published: '2026-01-01', order: 1, engine, runs: {}, pars },
+    check: { reference: null, result: '', limits: '' },
     games: [
       {
         ...{ id: 'reach-two', title: '', goal: '', rules: '', explanation: '', config: null },
+        lesson: '',
         goalPhrase: { imperative: '', past: '' },
         isWon: ({ count }) => count === 2,
         shareText: () => '',

@@ -10,20 +10,35 @@ import {
   type Scenario,
 } from '#core/engine.ts';
 
+/** Statement of what a piece's engine was compared with, shown beside its text. */
+export interface PieceCheck {
+  /** Independent system or result, after “Checked against”; `null` if there is none. */
+  readonly reference: string | null;
+  /** Scope and outcome of the comparison or test, in a sentence or two. */
+  readonly result: string;
+  /** Cases that the check does not cover. */
+  readonly limits: string;
+}
+
 /** One figure with a page of its own, `/pieces/<id>/`. */
 export interface Piece {
   /** Name of the piece's folder and figure, and last segment of its URL. */
   readonly id: string;
+  /** Heading of the page, with the term that people search for. */
   readonly title: string;
-  /** Question shown below the title. */
+  /** Standard term, by which lists name the piece. */
+  readonly name: string;
+  /** Line below the name in lists, of at most 42 characters. */
+  readonly tagline: string;
+  /** Question that the piece answers. The previous piece ends with it. */
   readonly question: string;
-  /** Title for search engines, cards and the feed, where `title` lacks the searched word. */
-  readonly searchTitle?: string;
+  /** Title in the figure's header: what the picture shows. */
+  readonly figureTitle: string;
   /** Summary for search engines, previews and the feed, in at most 160 characters. */
   readonly description: string;
   /**
    * Comma-separated search phrases that lead to the piece, whether or not its text has them. The
-   * first is the main term, which the search title and the description must contain.
+   * first is the main term, which the title and the description must contain.
    */
   readonly words: string;
   /** Date in the feed, as `YYYY-MM-DD`. */
@@ -34,23 +49,14 @@ export interface Piece {
   readonly topic?: string;
   /** ID of the topic in the URLs of the piece's scenarios. Default: `pieces`. */
   readonly listedIn: string;
-  /** Action of each answer button, by label. The engine takes or refuses it. */
-  readonly choices?: Readonly<Record<string, unknown>>;
-  /** ID of the scenario whose poster answers the question. Default: the first. */
-  readonly answerScenario?: string;
-  /** Whether the opening button injects a fault, and is therefore red. */
-  readonly isDestructive?: true;
-  /** Main takeaway, in one sentence. */
-  readonly lesson: string;
-  /** Reason to read the related article, in a sentence or two. Default: the article's tagline. */
-  readonly articleTeaser?: string;
   /** Height of the panel below the controls, in CSS pixels. Default: 0. */
   readonly panelHeight?: number;
   /** Scenarios of the piece. Its page opens the first. */
   readonly scenarios: readonly AnyScenario[];
   /** Games on the piece's engine and picture, at `/play/pieces/<id>/`. */
   readonly games: readonly AnyChallenge[];
-  /** The comparison in `compared.json`. */
+  readonly check: PieceCheck;
+  /** The comparison in `compared.json`, which gets a page under `/proofs/`. */
   readonly proof?: Omit<Proof, 'id' | 'comparisonFiles' | 'figures' | 'title'>;
 }
 
@@ -82,7 +88,9 @@ type PieceGame<Config, State, Action> = Omit<
   readonly config: Config;
   /** Default: a breadth-first search, which ignores `moveCost`. */
   readonly loadSolver?: Challenge<State, Action>['loadSolver'];
-  /** Text after a win, below the piece's lesson. */
+  /** Main takeaway after a win, in one sentence. */
+  readonly lesson: string;
+  /** Text below the lesson. */
   readonly explanation: string;
 };
 
@@ -113,9 +121,9 @@ function compileScript<Action>(script: Script<Action>) {
 /** Completes a game with its scenario, its recorded par and a breadth-first solver. */
 function defineGame<Config, State, Action, Event extends LabEvent>(
   engine: PlayableEngine<Config, State, Action, Event>,
-  { id: figure, lesson }: Pick<Piece, 'id' | 'lesson'>,
+  figure: string,
   pars: Pars,
-  { config, explanation, ...game }: PieceGame<Config, State, Action>,
+  { config, lesson, explanation, ...game }: PieceGame<Config, State, Action>,
 ): AnyChallenge {
   const scenario: AnyScenario = defineScenario(engine, {
     id: game.id,
@@ -160,11 +168,10 @@ export function definePiece<Config, State, Action, Event extends LabEvent>({
   games = [],
   pars = {},
   ...rest
-}: Omit<Piece, 'scenarios' | 'listedIn' | 'choices' | 'games'> & {
+}: Omit<Piece, 'scenarios' | 'listedIn' | 'games'> & {
   readonly listedIn?: string;
   /** Content of the piece's `pars.json`. */
   readonly pars?: Pars;
-  readonly choices?: NoInfer<Readonly<Record<string, Action>>>;
   readonly games?: NoInfer<readonly PieceGame<Config, State, Action>[]>;
   readonly engine: PlayableEngine<Config, State, Action, Event>;
   readonly runs: NoInfer<
@@ -184,6 +191,6 @@ export function definePiece<Config, State, Action, Event extends LabEvent>({
     listedIn: 'pieces',
     ...rest,
     scenarios,
-    games: games.map((game) => defineGame(engine, rest, pars, game)),
+    games: games.map((game) => defineGame(engine, figure, pars, game)),
   };
 }

@@ -1,6 +1,7 @@
 import { getCollection } from 'astro:content';
 import { slug } from 'github-slugger';
 import { pieces } from '#catalog/pieces.ts';
+import { getPieceText } from './piece-texts.ts';
 
 /** Definition that an article or piece gives with `Term.astro`, with the page's short title. */
 interface TermDefinition {
@@ -28,11 +29,6 @@ function toHeadword(term: string, body: string): string {
 
 /** Lists the path, title and MDX source of every article and piece. */
 async function listSources() {
-  const texts = import.meta.glob<string>('../../pieces/*/*/page.mdx', {
-    eager: true,
-    query: '?raw',
-    import: 'default',
-  });
   const articles = await getCollection('articles');
   return [
     ...articles.map(({ id, data, body = '' }) => ({
@@ -40,10 +36,10 @@ async function listSources() {
       title: data.title,
       body,
     })),
-    ...pieces.map(({ id, subject, title }) => ({
-      path: `/pieces/${id}/`,
-      title,
-      body: texts[`../../pieces/${subject}/${id}/page.mdx`]!,
+    ...pieces.map((piece) => ({
+      path: `/pieces/${piece.id}/`,
+      title: piece.name,
+      body: getPieceText(piece),
     })),
   ];
 }

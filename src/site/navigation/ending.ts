@@ -1,5 +1,5 @@
 import { onFrameChange } from '#player/figure-events.ts';
-import { addProgress, END, isOnTour, isRead, loadProgress } from './progress.ts';
+import { addProgress, END, isOnTour, loadProgress } from './progress.ts';
 
 /** Records the reader's progress on an article or piece, and selects its next link. */
 const ending = document.querySelector<HTMLElement>('[data-ending]')!;
@@ -32,19 +32,8 @@ new IntersectionObserver((entries) => {
   recordEnd();
 }).observe(ending);
 
-function selectLink(): HTMLElement {
-  const find = (role: string) => ending.querySelector<HTMLElement>(`[data-link="${role}"]`);
-  const [tour, next, article] = [find('tour'), find('next')!, find('article')];
-  const title = article?.querySelector<HTMLAnchorElement>('h3 a');
-  if (article && title?.href === document.referrer) {
-    title.hash = `piece-${page}`;
-    article.querySelector('p')!.textContent = 'Back to the place that you came from.';
-    return article;
-  }
-  if (tour && isOnTour()) return tour;
-  return article && isRead(loadProgress(), next.dataset.page!) ? article : next;
+const tourLink = ending.querySelector<HTMLElement>('[data-link="tour"]');
+if (tourLink && isOnTour()) {
+  tourLink.hidden = false;
+  ending.querySelector<HTMLElement>('[data-link="next"]')!.hidden = true;
 }
-
-const selected = selectLink();
-for (const link of ending.querySelectorAll<HTMLElement>('[data-link]'))
-  link.hidden = link !== selected;

@@ -15,9 +15,14 @@ function getFigureId(tag: string): string {
   return get('id') ?? `${get('figure')!.toLowerCase()}-${get('scenario')}`;
 }
 
+/** Estimates the reading time of an MDX source. */
+export function estimateMinutes(body: string, figureCount: number): number {
+  const words = body.replaceAll(/<[^>]+>|^(import|export) .*$/gm, ' ').split(/\s+/).length;
+  return Math.round(words / WORDS_PER_MINUTE + figureCount * MINUTES_PER_FIGURE);
+}
+
 export function parseOutline(body: string): Outline {
   const figures = (body.match(/<Figure\b[\s\S]*?\/>/g) ?? []).map(getFigureId);
-  const words = body.replaceAll(/<[^>]+>|^(import|export) .*$/gm, ' ').split(/\s+/).length;
   const sections = `\n${body}`.split(/^## /m).map((section) => {
     const ids = [...section.matchAll(/<Piece id="([^"]+)"/g)].map(([, id]) => id!);
     return [section.split('\n', 1)[0]!, ids] as const;
@@ -25,6 +30,6 @@ export function parseOutline(body: string): Outline {
   return {
     figures: ['opening', ...figures],
     pieces: Object.fromEntries(sections),
-    minutes: Math.round(words / WORDS_PER_MINUTE + figures.length * MINUTES_PER_FIGURE),
+    minutes: estimateMinutes(body, figures.length),
   };
 }

@@ -1,9 +1,10 @@
 import { getCollection } from 'astro:content';
+import { getPieceText } from '../article/piece-texts.ts';
 import { createPageTable, type Page } from './pages.ts';
 import { TOUR, type TourStop } from './tour.ts';
 
 const articles = (await getCollection('articles')).sort((a, b) => a.data.order - b.data.order);
-const table = createPageTable(articles);
+const table = createPageTable(articles, getPieceText);
 
 export const pages: readonly Page[] = [...table.values()];
 

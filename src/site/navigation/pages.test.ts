@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { subjects } from '#catalog/pieces.ts';
 import { parseOutline } from './outline.ts';
+import { listRelatedPages } from './related-pages.ts';
 import { SYMPTOMS } from './symptoms.ts';
 import { pageTable } from './testing/load-pages.ts';
 import { TOUR } from './tour.ts';
@@ -14,14 +15,19 @@ test('every article has a known subject, and one symptom in symptoms.ts', () => 
   expect(SYMPTOMS.flatMap(({ articles }) => articles).sort()).toEqual(ids);
 });
 
-test.each(pages)('$id ends with a lesson and another page', (page) => {
-  expect(page.lesson).toMatch(/\.$/);
-  if (!page.piece) expect(page.game).toBeTruthy();
-  for (const id of [page.next, page.piece?.topic ?? page.next]) {
-    expect(pageTable.has(id), id).toBe(true);
-    expect(id).not.toBe(page.id);
-  }
-});
+test.each(pages)(
+  '$id ends with another page, and an article also with a lesson and a game',
+  (page) => {
+    if (!page.piece) {
+      expect(page.lesson).toMatch(/\.$/);
+      expect(page.game).toBeTruthy();
+    }
+    for (const id of [page.next, page.piece?.topic ?? page.next]) {
+      expect(pageTable.has(id), id).toBe(true);
+      expect(id).not.toBe(page.id);
+    }
+  },
+);
 
 test('a piece leads to the next of its subject, and the last to the next subject', () => {
   const listed = subjects.filter(({ pieces }) => pieces.length > 0);
@@ -29,6 +35,13 @@ test('a piece leads to the next of its subject, and the last to the next subject
     const following = [...pieces.slice(1), listed[(i + 1) % listed.length]!.pieces[0]!];
     expect(pieces.map(({ id }) => pageTable.get(id)!.next)).toEqual(following.map(({ id }) => id));
   }
+});
+
+test.each(pages.filter(({ piece }) => piece))('$id has up to four related pages', (page) => {
+  const ids = listRelatedPages(page, pages).map(({ id }) => id);
+  expect(ids.length).toBeLessThanOrEqual(4);
+  expect(new Set([...ids, page.id, page.next]).size).toBe(ids.length + 2);
+  if (page.piece!.topic) expect(ids[0]).toBe(page.piece!.topic);
 });
 
 test('endings reach every page from the first stop', () => {

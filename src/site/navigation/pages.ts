@@ -2,7 +2,7 @@ import { type ListedPiece, pieces } from '#catalog/pieces.ts';
 import { topics } from '#catalog/topics.ts';
 import type { AnyChallenge } from '#core/challenge.ts';
 import { getTopicPath, type Topic } from '#core/topic.ts';
-import { parseOutline } from './outline.ts';
+import { estimateMinutes, parseOutline } from './outline.ts';
 import { SYMPTOMS } from './symptoms.ts';
 
 export interface GameLink extends Pick<AnyChallenge, 'title' | 'goal' | 'par'> {
@@ -25,7 +25,8 @@ export interface Page {
   readonly symptom: string | null;
   readonly figures: readonly string[];
   readonly minutes: number;
-  readonly lesson: string;
+  /** Takeaway with which an article ends; `null` for a piece. */
+  readonly lesson: string | null;
   readonly game: GameLink | null;
   /** ID of the recommended page, and the reason to read it. */
   readonly next: string;
@@ -69,31 +70,36 @@ function describeArticle(topic: Topic, { data, body = '' }: ArticleSource): Page
   };
 }
 
-const describePiece = (piece: ListedPiece, next: ListedPiece): Page => ({
+const describePiece = (piece: ListedPiece, text: string, next: ListedPiece): Page => ({
   id: piece.id,
   piece,
   href: `/pieces/${piece.id}/`,
   title: piece.title,
-  name: piece.title,
-  tagline: piece.question,
+  name: piece.name,
+  tagline: piece.tagline,
   subject: piece.subject,
   symptom: null,
   figures: ['piece'],
-  minutes: 1,
-  lesson: piece.lesson,
+  minutes: estimateMinutes(text, 1),
+  lesson: null,
   game: toGameLink('pieces', piece.games[0]),
   next: next.id,
   reason: next.question,
 });
 
 /** Creates the table of all articles and pieces, by ID. */
-export function createPageTable(articles: readonly ArticleSource[]): ReadonlyMap<string, Page> {
+export function createPageTable(
+  articles: readonly ArticleSource[],
+  getPieceText: (piece: ListedPiece) => string,
+): ReadonlyMap<string, Page> {
   const pages = [
     ...articles.map((article) =>
       describeArticle(topics.find(({ id }) => id === article.data.topic)!, article),
     ),
     // The last piece of a subject leads to the next subject, and the very last to the first.
-    ...pieces.map((piece, i) => describePiece(piece, pieces[i + 1] ?? pieces[0]!)),
+    ...pieces.map((piece, i) =>
+      describePiece(piece, getPieceText(piece), pieces[i + 1] ?? pieces[0]!),
+    ),
   ];
   return new Map(pages.map((page) => [page.id, page]));
 }

@@ -38,7 +38,7 @@ const missing = $derived(
   {#each pages as { kind, url, title, description, places } (url)}
     <h2><a href={url}>{title}</a></h2>
     <p>
-      {#if kind === 'piece'}<b>One minute.</b>{' '}{/if}{description}
+      {#if kind === 'piece'}<b>Short explainer.</b>{' '}{/if}{description}
     </p>
     {#if places.length > 0}
       <ul class="places">

@@ -32,7 +32,7 @@ export async function getListings(): Promise<readonly Listing[]> {
       (piece): Listing => ({
         kind: 'piece',
         url: `/pieces/${piece.id}/`,
-        title: piece.searchTitle ?? piece.title,
+        title: piece.title,
         description: piece.description,
         published: new Date(piece.published),
         words: splitPhrases(piece.words),

@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -21,7 +23,7 @@ const actions = $derived([
 ]);
 </script>
 
-<Stage height={226}>
+<Stage height={226} isPanelBrief>
   {#snippet picture()}
     {#each workers as held, worker (worker)}
       <svg x={toPercent((worker + 0.5) / workers.length)} y="42" overflow="visible">
@@ -34,7 +36,7 @@ const actions = $derived([
         </text>
       </svg>
     {/each}
-    <text class="mono host" class:down={isDown(race)} x="50%" y="134">
+    <text data-destructive class="mono host" class:down={isDown(race)} x="50%" y="134">
       dynamodb.us-east-1{isDown(race) ? ': nothing' : ''}
     </text>
     {#if active > 0}
@@ -69,6 +71,19 @@ const actions = $derived([
       {actions}
       columns={actions.length}
     />{/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['active', 'plan in use'],
+        ['calm', 'other plan'],
+        ['well', 'not made yet'],
+      ]}
+    >
+      <LegendItem meaning="deleted">
+        <g class="deleted"><rect x="-7" y="-7" width="14" height="14" /></g>
+      </LegendItem>
+    </Legend>
+  {/snippet}
 </Stage>
 
 <style>

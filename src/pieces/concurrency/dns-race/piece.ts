@@ -132,6 +132,7 @@ const RACE = {
 } as const;
 const CLEAN = [{ type: 'clean', worker: B }] as const;
 const GAME = {
+  lesson: 'The check never said no. It was asked too early to be of use.',
   goal: 'Make a worker delete the plan that is in use.',
   rules:
     'A worker takes the next plan, applies it, and then deletes every plan that is at least two older than its own. Each press is a move.',
@@ -145,9 +146,11 @@ const GAME = {
 
 export default definePiece({
   id: 'dns-race',
-  title: 'Eleven moves to take down us-east-1',
+  title: 'The AWS outage: eleven moves to take down us-east-1',
+  name: 'The AWS DNS race',
+  tagline: 'A check-then-act race in us-east-1',
   question: 'Two workers keep DNS up to date, and each checks before it writes. Is that enough?',
-  searchTitle: 'The AWS outage: eleven moves to take down us-east-1',
+  figureTitle: 'Two workers, one DNS record',
   description:
     'The AWS outage of October 2025 as a race condition: eleven moves, and one check made too early, leave DynamoDB in us-east-1 with an empty DNS record.',
   words:
@@ -155,10 +158,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'isolation',
-  isDestructive: true,
-  lesson: 'The check never said no. It was asked too early to be of use.',
-  articleTeaser:
-    'Check, then write, and somebody slips in between: transactions have the same race.',
   panelHeight: 76,
   engine: raceEngine,
   runs: {
@@ -202,6 +201,13 @@ export default definePiece({
       config: { ...CONFIG, workers: 3 },
     },
   ],
+  check: {
+    reference: 'TLC',
+    result:
+      'With two workers and five plans, this simulation reaches the same number of states, 495, as the model checker TLC finds in the specification AwsDNSRace.tla.',
+    limits:
+      'Both are models of AWS’s public account, not of its code. The comparison covers neither the fixes nor a third worker.',
+  },
   proof: {
     countText: '495 states',
     summary: 'of the race in DNS, as the model checker TLC counts them',

@@ -1,10 +1,13 @@
 <script lang="ts">
 import Grid, { type Cell } from '#drawing/Grid.svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
+import MoveButtons from '#drawing/MoveButtons.svelte';
+import Value from '#drawing/Value.svelte';
 import type { StageProps } from '#player/stage.ts';
 import { memberName, valueName } from '#topics/paxos/engine/game/names.ts';
 import { getValueColour } from '#topics/paxos/figures/colours.ts';
-import Choices from '../../kit/Choices.svelte';
-import piece, { type FastAction, type fastEngine, getLeader, listChosen, NONE } from './piece.ts';
+import { type FastAction, type fastEngine, getLeader, listChosen, NONE } from './piece.ts';
 
 /** Votes of the members in each ballot, with the actions available in each cell. */
 const { frame, scenario, controller }: StageProps<typeof fastEngine> = $props();
@@ -13,6 +16,21 @@ const state = $derived(frame.state);
 const legal = $derived(engine.enabled(state));
 const chosen = $derived(listChosen(state).map(String));
 const latestBallot = $derived(state.asked.lastIndexOf(true));
+/** Proposals of a client and of the first classic ballot's leader. An illegal one shows its refusal. */
+const moves = $derived(
+  [...state.sent.keys()].flatMap((value) => [
+    {
+      name: `client-${value}`,
+      label: `A client sends ${valueName(value)}`,
+      action: { type: 'client', value } as const,
+    },
+    {
+      name: `propose-${value}`,
+      label: `${memberName(getLeader(state, 1))} proposes ${valueName(value)}`,
+      action: { type: 'propose', ballot: 1, value } as const,
+    },
+  ]),
+);
 
 /** Lists the actions of a cell. A leader is offered every value, legal or not. */
 function listActions(member: number, ballot: number): readonly FastAction[] {
@@ -54,18 +72,26 @@ function createCell(member: number, ballot: number): Cell<FastAction> {
     cells: state.asked.map((__, ballot) => createCell(member, ballot)),
   }))}
   onchoose={controller?.act}
+  isPanelBrief
 >
-  {#snippet panel()}
-    <Choices choices={piece.choices} {controller} />
-    {#if controller}
-      <p>
-        A client proposes
-        {#each state.sent as _, value (value)}
-          <button type="button" onclick={() => controller.act({ type: 'client', value })}>
-            {valueName(value)}
-          </button>{' '}
-        {/each}
-      </p>
-    {/if}
+  {#snippet panel()}<MoveButtons {moves} columns={2} act={controller?.act} />{/snippet}
+  {#snippet legend()}
+    <Legend colours={[['well', 'closed by a promise']]}>
+      <LegendItem meaning="vote"><Value colour="green" size={16} text="" /></LegendItem>
+      <LegendItem meaning="possible value">
+        <Value colour="green" size={16} text="" state="open" />
+      </LegendItem>
+      <LegendItem meaning="chosen">
+        <rect
+          x="-7"
+          y="-7"
+          width="14"
+          height="14"
+          fill="none"
+          stroke="var(--ink)"
+          stroke-width="3"
+        />
+      </LegendItem>
+    </Legend>
   {/snippet}
 </Grid>

@@ -287,7 +287,10 @@ const votes = (ballot: number, value: number, member: number[]) =>
 export default definePiece({
   id: 'fast-paxos',
   title: 'Fast Paxos: the colour that may have won',
+  name: 'Fast Paxos',
+  tagline: 'A shorter path, with larger quorums',
   question: 'Two proposals arrive at once, and no leader stands between. Which one has to win?',
+  figureTitle: 'Votes in each ballot',
   description:
     'Fast Paxos saves a round. When two proposals collide, find the colour that may have won, and see why that takes a fourth member.',
   words:
@@ -296,10 +299,6 @@ export default definePiece({
   order: 5,
   topic: 'paxos',
   listedIn: 'paxos',
-  choices: { Green: propose(GREEN), Blue: propose(BLUE) },
-  lesson: 'One round less costs a fourth member.',
-  articleTeaser:
-    'Why a leader asks before it proposes, and why three members are enough if it does.',
   panelHeight: 76,
   engine: fastEngine,
   runs: {
@@ -356,5 +355,12 @@ export default definePiece({
       },
       poster: 'heard',
     },
+  },
+  check: {
+    reference: null,
+    result:
+      'A test visits every state with four acceptors, two values and two ballots, and compares the values that the leader may propose with the rule in Lamport’s paper.',
+    limits:
+      'The figure has a third value and a third ballot, and the rule is written in our own test code. No implementation of Fast Paxos was run.',
   },
 });

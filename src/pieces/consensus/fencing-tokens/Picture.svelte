@@ -31,19 +31,9 @@ const moves = $derived(
 );
 </script>
 
-<Stage height={216}>
-  {#snippet picture()}<svg y="22" overflow="visible">
+<Stage height={216} isPanelBrief>
+  {#snippet picture()}<svg data-destructive y="22" overflow="visible">
       <LockScene {lock} event={frame.events[0]} />
     </svg>{/snippet}
-  {#snippet panel()}<div><MoveButtons {moves} act={controller?.act} /></div>{/snippet}
+  {#snippet panel()}<MoveButtons {moves} columns={3} act={controller?.act} />{/snippet}
 </Stage>
-
-<style>
-div {
-  width: 100%;
-}
-div :global(div.moves) {
-  grid-template-columns: repeat(3, 1fr);
-  margin: 0;
-}
-</style>

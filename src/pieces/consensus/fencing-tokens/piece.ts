@@ -25,10 +25,12 @@ const OVERLAP = { asleep: [...takeAndRead(A), { type: 'expire' }], two: takeAndR
 
 export default definePiece({
   id: 'fencing-tokens',
-  title: 'A lock is not a lock: fencing tokens',
+  title: 'Fencing tokens: a distributed lock is not a lock',
+  name: 'Fencing tokens',
+  tagline: 'When a lock’s holder pauses',
   question:
     'Two workers each add a line to a page. The store checks their tokens. Can a line be lost?',
-  searchTitle: 'Fencing tokens: a distributed lock is not a lock',
+  figureTitle: 'Two workers, one lease',
   description:
     'A distributed lock is not a lock once its holder pauses and the lease expires. The store checks fencing tokens on every write: can one still be lost?',
   words:
@@ -36,12 +38,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'once',
-  isDestructive: true,
-  lesson:
-    'A token protects from the moment the store has seen it, not from the moment it is given out.',
-  articleTeaser:
-    'A server that sleeps can also charge a card twice. Cut a payment at every line, and count.',
-  answerScenario: 'fencing-tokens-early',
   panelHeight: 76,
   engine: lockEngine,
   runs: {
@@ -91,11 +87,20 @@ export default definePiece({
       config: createConfig('write'),
       isWon: (state) => listLostWrites(state).length > 0,
       goalPhrase: { imperative: 'Lose a line', past: 'Lost a line' },
+      lesson:
+        'A token protects from the moment the store has seen it, not from the moment it is given out.',
       explanation:
         'Both had read before either wrote, and the older token came first. It takes just as many moves without any token. If reads show the token too, it cannot be done.',
       shareText: (state) => `🔒💤 ${listLostWrites(state)}❌ ${state.content}✅`,
     },
   ],
+  check: {
+    reference: 'Redis',
+    result:
+      'All 1,048 runs of two workers and at most three tokens ended on Redis 7.0.15 as they do here, with the same page and the same refused requests.',
+    limits:
+      'The lock and the store were on one Redis server. Failover and Redlock were not compared.',
+  },
   proof: {
     countText: '1,048 runs',
     summary: 'as on Redis 7',

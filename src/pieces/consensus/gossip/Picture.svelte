@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -13,6 +15,7 @@ import Runs from './Runs.svelte';
 const { frame, scenario, controller }: StageProps<typeof gossipEngine> = $props();
 const { config, redundantPushes, calls, history, residue } = $derived(frame.state);
 const action = $derived(frame.action);
+const comparedRound = $derived(action && 'round' in action ? action.round : undefined);
 /** The comparison of runs has neither settings nor moves. */
 const isSingleRun = $derived(scenario.configSchema !== undefined);
 
@@ -29,10 +32,17 @@ const actions = [
 ] as const;
 </script>
 
-<Stage height={254}>
+{#snippet bubble()}
+  <path
+    class="bubble"
+    d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z"
+  />
+{/snippet}
+
+<Stage height={254} isPanelBrief>
   {#snippet picture()}
-    {#if action && 'round' in action && action.round}
-      <Runs {config} round={action.round} />
+    {#if comparedRound}
+      <Runs {config} round={comparedRound} />
     {:else}
       {#each calls as { from, to, outcome } (from)}
         <line class={outcome} x1={getX(from)} y1={getY(from)} x2={getX(to)} y2={getY(to)} />
@@ -50,10 +60,7 @@ const actions = [
           <g class:asleep={redundant === null}>
             <Machine width={22} isHeadOnly isSilent={redundant === null} />
           </g>
-          {#if action?.type !== 'pull' && isPushing(config, redundant)}<path
-              class="bubble"
-              d="M5-22h7a3 3 0 0 1 3 3v5a3 3 0 0 1-3 3h-3l-5 4v-4a3 3 0 0 1-2-3v-5a3 3 0 0 1 3-3z"
-            />{/if}
+          {#if action?.type !== 'pull' && isPushing(config, redundant)}{@render bubble()}{/if}
         </SharedElement>
       {/each}
       <text class="strong" y="216">
@@ -61,10 +68,6 @@ const actions = [
       </text>
       {#if residue.length > 0}
         <text class="strong missed" y="242">Telling missed {residue.length}</text>
-      {:else}
-        <line class="news" x2="20" y1="237" y2="237" /><text class="label soft" x="26" y="242">
-          a call with news
-        </text>
       {/if}
       <rect class="well" x="50%" y={BARS.base - BARS.height} width="50%" height={BARS.height} />
       {#each history as informed, round (round)}
@@ -90,6 +93,26 @@ const actions = [
         onchange={(lossPercent) => controller?.configure?.({ ...config, lossPercent })}
       />
     </div>
+  {/snippet}
+  {#snippet legend()}
+    {#if comparedRound}
+      <Legend
+        colours={[
+          ['accent', `one run: how many of ${config.machines} know`],
+          ['fresh', 'all know'],
+          ['active', 'average'],
+        ]}
+      />
+    {:else}
+      <Legend colours={[['accent', 'how many know, by round']]}>
+        <LegendItem meaning="call with news"><line class="news" x1="-9" x2="9" /></LegendItem>
+        <LegendItem meaning="other call"><line x1="-9" x2="9" /></LegendItem>
+        <LegendItem meaning="lost call"><line class="lost" x1="-9" x2="9" /></LegendItem>
+        <LegendItem meaning="still telling">
+          <g transform="translate(-8 15)">{@render bubble()}</g>
+        </LegendItem>
+      </Legend>
+    {/if}
   {/snippet}
 </Stage>
 

@@ -59,9 +59,6 @@ const getHeight = (informed: number) => (HEIGHT * informed) / config.machines;
       ● {doneCount} of {runs.length} runs done
     </text>{/if}
 {/each}
-<text class="label soft" x="50%" y="248" text-anchor="middle">
-  A bar is one run: how many of {config.machines} know
-</text>
 
 <style>
 .run {

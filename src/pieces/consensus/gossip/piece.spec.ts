@@ -1,17 +1,14 @@
 import { expect, FigureView, sharedPageTest as test } from '#e2e/support/site.ts';
 
-test('one filled button leads through the runs of gossip', async ({ page }) => {
+test('the story’s button leads through the runs of gossip', async ({ page }) => {
   await page.goto('/pieces/gossip/');
   const figure = new FigureView(page, 'piece');
   await figure.waitUntilReady();
-  const getFace = (name: string) =>
-    figure.button(name).evaluate((button) => getComputedStyle(button).backgroundColor);
   await figure.press('Spread it');
   for (const name of ['Never stop telling', 'Ask instead', 'Compare 20 runs', 'Do both']) {
     await expect(figure.root).toHaveClass(/mid-story/);
     await figure.skipStory();
-    expect(await getFace('Again')).toBe(await getFace('Back'));
-    expect(await getFace(name)).not.toBe(await getFace('Back'));
+    await expect(figure.storyButton).toHaveText(name);
     if (name === 'Do both') {
       // Exact values after eight rounds: a mean of 37.7, and 10.7 % and 68.3 % of complete runs.
       await expect(figure.picture).toContainText(

@@ -197,9 +197,11 @@ const [PUSH, PULL] = [createRun('push'), createRun('pull')];
 
 export default definePiece({
   id: 'gossip',
-  title: 'Gossip: how a rumour reaches everybody',
+  title: 'Gossip protocols: how a rumour reaches everybody',
+  name: 'Gossip protocols',
+  tagline: 'Push, pull and anti-entropy',
   question: 'Forty machines, nobody in charge. When may they stop passing it on?',
-  searchTitle: 'Gossip protocols: how a rumour reaches everybody',
+  figureTitle: 'One update among forty nodes',
   description:
     'A gossip protocol on forty machines with nobody in charge: how a rumour reaches everybody by push and pull, and when they may stop passing it on.',
   words:
@@ -207,8 +209,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 4,
   topic: 'flp',
-  lesson: 'Telling is slow at the end, and asking at the start. So do both.',
-  articleTeaser: 'Often the news is that a machine has died. But how would anybody know that?',
   panelHeight: 126,
   engine: gossipEngine,
   // Each seed is chosen for a run with the mean outcome of its rule.
@@ -265,6 +265,13 @@ export default definePiece({
       summary: 'Everybody calls in every round, and the news goes either way. How many rounds now?',
       seed: 1,
     },
+  },
+  check: {
+    reference: 'an exact calculation',
+    result:
+      'In 27 cases, the average number of rounds in 20,000 simulated runs is within 0.05 of the exact value from a Markov chain.',
+    limits:
+      'The figure’s simulation was not compared with a real system. The numbers for memberlist come from real members, which follow other rules.',
   },
   proof: {
     summary: 'averages within 0.05 rounds of the exact calculation',

@@ -1,5 +1,7 @@
 <script lang="ts">
 import { formatInteger } from '#core/format.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
@@ -35,7 +37,7 @@ const actions = $derived([
 ]);
 </script>
 
-<Stage height={254}>
+<Stage height={254} isPanelBrief>
   {#snippet picture()}
     {#each locks as { recipe, holders, notified, notices }, field (recipe)}
       {@const middle = toPercent((field + 0.5) / locks.length)}
@@ -84,6 +86,15 @@ const actions = $derived([
       {actions}
       columns={isSingleRow ? 3 : 2}
     />{/snippet}
+  {#snippet legend()}
+    <Legend colours={[['active', 'holds the lock']]}>
+      <LegendItem meaning="awake"><Machine width={15} isHeadOnly /></LegendItem>
+      <LegendItem meaning="waiting">
+        <g class="asleep"><Machine width={15} isHeadOnly isSilent /></g>
+      </LegendItem>
+      <LegendItem meaning="watch"><line class="chain" x1="-9" x2="9" /></LegendItem>
+    </Legend>
+  {/snippet}
 </Stage>
 
 <style>

@@ -136,9 +136,11 @@ export const NO_RECHECK: HerdConfig = { clients: 6, recipes: ['queue'], rechecks
 
 export default definePiece({
   id: 'herd',
-  title: 'The herd: a thousand wake-ups for one lock',
+  title: 'Thundering herd: a thousand wake-ups for one lock',
+  name: 'Thundering herd',
+  tagline: 'One release wakes every client',
   question: 'A thousand clients take one turn each. How many wake-ups is that in all?',
-  searchTitle: 'Thundering herd: a thousand wake-ups for one lock',
+  figureTitle: 'Two ways to wait for a lock',
   description:
     'The thundering herd in ZooKeeper: one lock is released, and there are a thousand wake-ups. Count them, then wake only the next in line.',
   words:
@@ -146,8 +148,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 3,
   topic: 'overload',
-  lesson: 'Watch the one before you, and look again when you wake. Being woken is not being next.',
-  articleTeaser: 'Callers that all come back at once can keep a healthy server down for good.',
   panelHeight: 76,
   engine: herdEngine,
   runs: {
@@ -197,12 +197,21 @@ export default definePiece({
       config: NO_RECHECK,
       isWon: hasTwoHolders,
       goalPhrase: { imperative: 'Get two holders', past: 'Got two holders' },
+      lesson:
+        'Watch the one before you, and look again when you wake. Being woken is not being next.',
       explanation:
         'The one before you may have left the queue and never had the lock. So ask for the list again, and go on only if you are first in it.',
       shareText: ({ line, locks }) =>
         line.map((client) => (locks[0]!.holders.includes(client) ? '🔒' : '😴')).join(''),
     },
   ],
+  check: {
+    reference: 'ZooKeeper',
+    result:
+      'With up to 1,000 clients, this simulation counts the same watch events and requests as ZooKeeper 3.8.0, in all 35 comparisons.',
+    limits:
+      'Only counts and lock holders were compared. The simulation has no latency, server load or server failures.',
+  },
   proof: {
     summary: 'counts of wake-ups and requests as on ZooKeeper 3.8',
     method:

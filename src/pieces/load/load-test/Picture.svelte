@@ -1,15 +1,16 @@
 <script lang="ts">
 import Axis from '#drawing/Axis.svelte';
+import Legend from '#drawing/Legend.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import Stage from '#drawing/Stage.svelte';
 import { createXScale } from '#drawing/scale.ts';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
-import Choices from '../../kit/Choices.svelte';
-import piece, { formatMs, type LoadTestState, type loadTestEngine, STOP_AT } from './piece.ts';
+import Moves from '../../kit/Moves.svelte';
+import { formatMs, type LoadTestState, type loadTestEngine, STOP_AT } from './piece.ts';
 
 /** Response time by time of sending, around the stop, for the callers and for the load test. */
-const { frame, controller }: StageProps<typeof loadTestEngine> = $props();
+const { frame, scenario, controller }: StageProps<typeof loadTestEngine> = $props();
 const { stopMs, phase, callers, tool } = $derived(frame.state);
 /** Columns in all, before the stop, and during it. */
 const COLUMNS = { all: 60, before: 10, stop: 20 };
@@ -35,13 +36,16 @@ function getColumns({ calls }: LoadTestState['tool']): readonly number[] {
   }
   return columns;
 }
+const guesses = ([10, 700, 1000] as const).map(
+  (p99) => [{ type: 'guess', p99 }, formatMs(p99)] as const,
+);
 const lanes = $derived([
   { name: '500 callers a second', p99: callers.p99, columns: getColumns(callers) },
   { name: 'Load test, 10 connections', p99: tool.p99, columns: getColumns(tool) },
 ]);
 </script>
 
-<Stage height={232}>
+<Stage height={232} isPanelBrief>
   {#snippet picture()}
     {#each lanes as { name, p99, columns }, lane (name)}
       <g transform="translate(0 {lane * LANE.pitch})">
@@ -72,7 +76,6 @@ const lanes = $derived([
     <text class="label soft" x={scale(stopMs / 2)} y={LANE.pitch + 66} text-anchor="middle">
       {phase === 'before' ? 'the stop' : 'no calls'}
     </text>
-    <text class="small" x="100%" y="44" text-anchor="end">height: the wait</text>
     <Axis
       {scale}
       y={LANE.pitch + LANE.base}
@@ -81,7 +84,16 @@ const lanes = $derived([
     />
   {/snippet}
   {#snippet panel()}
-    <Choices choices={piece.choices} {controller} />
+    <strong>Guess the load test’s p99</strong>
+    <Moves {frame} {scenario} {controller} actions={guesses} />
     <p>Ten workers, and one minute of calls. The picture shows the seconds around the stop.</p>
+  {/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['fresh', 'normal call'],
+        ['danger', 'slow call; the height is its wait'],
+      ]}
+    />
   {/snippet}
 </Stage>

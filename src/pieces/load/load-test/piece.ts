@@ -108,9 +108,11 @@ const script = {
 
 export default definePiece({
   id: 'load-test',
-  title: 'The load test that waits for you',
+  title: 'Coordinated omission: the load test that waits for you',
+  name: 'Coordinated omission',
+  tagline: 'The latency that a load test misses',
   question: 'Your server stops for a second. Will your load test notice?',
-  searchTitle: 'Coordinated omission: the load test that waits for you',
+  figureTitle: 'Latency around a stall',
   description:
     'Coordinated omission: your server stops for a second, and a load test that waits for its answers hardly notices. See what its percentiles leave out.',
   words:
@@ -118,13 +120,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 5,
   topic: 'overload',
-  choices: {
-    '10 ms': { type: 'guess', p99: 10 },
-    '700 ms': { type: 'guess', p99: 700 },
-    '1,000 ms': { type: 'guess', p99: 1000 },
-  },
-  lesson: 'A tool that waits for its answers stops measuring when the server stops.',
-  articleTeaser: 'Real callers keep coming, and then they try again. One second can be enough.',
   panelHeight: 76,
   engine: loadTestEngine,
   runs: {
@@ -146,5 +141,11 @@ export default definePiece({
       script,
       poster: 'reported',
     },
+  },
+  check: {
+    reference: null,
+    result:
+      'The open-loop latencies equal those of this site’s overload simulation, request by request.',
+    limits: 'Both simulations are our own. No real server or load-testing tool was measured.',
   },
 });

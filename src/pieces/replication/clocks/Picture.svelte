@@ -1,4 +1,6 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -35,7 +37,7 @@ const actions = [
 ];
 </script>
 
-<Stage height={226}>
+<Stage height={204} isPanelBrief>
   {#snippet picture()}
     <marker
       id="clock-arrow"
@@ -77,7 +79,6 @@ const actions = [
         <text class="small vector" y="32">{vector.join('·')}</text>
       </SharedElement>
     {/each}
-    <text class="small" y="220">Vector: events heard of, at Ann · Ben · Cleo</text>
   {/snippet}
   {#snippet overlay()}
     <div>
@@ -93,6 +94,15 @@ const actions = [
     </div>
   {/snippet}
   {#snippet panel()}<Moves {frame} {scenario} {controller} {actions} />{/snippet}
+  {#snippet legend()}
+    <Legend>
+      <LegendItem meaning="event, with its Lamport timestamp"><circle r="8" /></LegendItem>
+      <LegendItem meaning="message or next step">
+        <path class="cause" fill="none" d="M-9 0H8m-5-4l5 4-5 4" />
+      </LegendItem>
+      <li>2·1·0: vector clock, as Ann · Ben · Cleo</li>
+    </Legend>
+  {/snippet}
 </Stage>
 
 <style>

@@ -144,9 +144,11 @@ const STORY = {
 
 export default definePiece({
   id: 'clocks',
-  title: 'Whose clock is right? Lamport and vector clocks',
+  title: 'Lamport and vector clocks: whose clock is right?',
+  name: 'Lamport and vector clocks',
+  tagline: 'Which event happened before which?',
   question: '2 comes before 4. Did it have anything to do with it?',
-  searchTitle: 'Lamport and vector clocks: whose clock is right?',
+  figureTitle: 'Events on three machines',
   description:
     'Whose clock is right? Lamport timestamps put 2 before 4, but only vector clocks tell whether one event had anything to do with the other.',
   words:
@@ -154,9 +156,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 1,
   topic: 'crdt',
-  lesson: 'A cause always has the smaller number. The smaller number is often no cause.',
-  articleTeaser:
-    'Two people type at once, and neither edit caused the other. Which letter comes first?',
   panelHeight: 176,
   engine: clockEngine,
   runs: {
@@ -189,11 +188,19 @@ export default definePiece({
       config: null,
       isWon: hasMisleadingPair,
       goalPhrase: { imperative: 'Make them lie', past: 'Made them lie' },
+      lesson: 'A cause always has the smaller number. The smaller number is often no cause.',
       explanation:
         'It needs no letter at all: a busy machine runs ahead of an idle one. The vectors under the events show that neither has heard of the other.',
       shareText: ({ events }) => events.map(nameEvent).join(' · '),
     },
   ],
+  check: {
+    reference: 'GoVector',
+    result:
+      'In 120 runs of eight events, this simulation orders all 3,360 pairs of events as the vector clocks of the library GoVector do.',
+    limits:
+      'The comparison covers vector clocks on three machines. It does not cover the Lamport timestamps.',
+  },
   proof: {
     summary: 'pairs of events as the vector clocks of GoVector rank them',
     method:

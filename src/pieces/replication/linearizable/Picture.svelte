@@ -1,5 +1,7 @@
 <script lang="ts">
 import Block from '#drawing/Block.svelte';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import { toPercent } from '#drawing/percent.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -90,6 +92,22 @@ const actions = $derived([
 
 {#snippet answers()}<Moves {frame} {scenario} {controller} {actions} />{/snippet}
 
+{#snippet legend()}
+  <Legend
+    colours={[
+      ['calm', 'the register’s value'],
+      ['danger', 'conflict'],
+    ]}
+  >
+    {#each [['write', 7], ['read', 2]] as const as [meaning, rx] (meaning)}
+      <LegendItem {meaning} width={28}>
+        <rect x="-13" y="-7" width="26" height="14" {rx} fill="var(--card)" stroke="var(--edge)" />
+      </LegendItem>
+    {/each}
+    <LegendItem meaning="linearization point"><circle r="7" /></LegendItem>
+  </Legend>
+{/snippet}
+
 <Stage
   label="{calls.map((call) => describeCall(history, call)).join('; ')}. {scenario.engine.caption(
     frame.state,
@@ -97,6 +115,7 @@ const actions = $derived([
   )}"
   height={getY(names.length) + 52}
   panel={game && answers}
+  legend={game ? undefined : legend}
 >
   {#snippet picture()}
     {#each names as name, client (client)}
@@ -250,8 +269,5 @@ input::-moz-range-thumb {
   background: var(--handle);
   cursor: ew-resize;
   pointer-events: auto;
-}
-:global(.inviting) input {
-  display: none;
 }
 </style>

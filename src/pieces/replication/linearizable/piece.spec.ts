@@ -5,7 +5,7 @@ test('an earlier start of Cleo’s read makes the history linearizable', async (
   await page.goto('/pieces/linearizable/');
   const figure = new FigureView(page, 'piece');
   await figure.waitUntilReady();
-  await page.getByRole('button', { name: 'Just tell me' }).click();
+  await figure.root.press('End');
   await expect(figure.caption).toContainText('Not linearizable');
   await page.getByLabel('When Cleo asks').fill('3');
   for (const name of ['Cleo', 'Ann', 'Ben'])

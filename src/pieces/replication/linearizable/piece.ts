@@ -43,6 +43,8 @@ const isWrongAnswer = ({ history }: HistoryState, action: HistoryAction): boolea
   action.type === 'answer' && action.isYes !== isLinearizable(history);
 
 const GAME = {
+  lesson:
+    'Once anybody has seen the new value, nobody who asks afterwards may be told the old one.',
   answersAreFinal: true,
   isWon,
   // Only wrong answers count as a cost, so the solution is the shortest one without any.
@@ -58,9 +60,11 @@ const GAME = {
 
 export default definePiece({
   id: 'linearizable',
-  title: 'Is this history linearizable?',
+  title: 'Linearizability: could this history have happened?',
+  name: 'Linearizability',
+  tagline: 'Could one register give these answers?',
   question: 'Three clients, one value. Could it all have happened one call after another?',
-  searchTitle: 'Linearizability: could this history have happened?',
+  figureTitle: 'Three clients, one register',
   description:
     'Linearizability by hand: three clients read and write one value. Could this history have happened one call after another, or is a read stale?',
   words:
@@ -68,10 +72,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 2,
   topic: 'raft',
-  lesson:
-    'Once anybody has seen the new value, nobody who asks afterwards may be told the old one.',
-  articleTeaser:
-    'A leader that was replaced and does not know it still answers reads. What does it take to stop that?',
   engine: historyEngine,
   runs: {
     linearizable: {
@@ -153,6 +153,13 @@ export default definePiece({
         `${['Right at once', 'Second try'][state.marks.length - 1] ?? 'In the end'} ${GAME.shareText(state)}`,
     },
   ],
+  check: {
+    reference: 'Porcupine',
+    result:
+      'This simulation’s checker gives the same verdict as the linearizability checker Porcupine on all 10,661 histories.',
+    limits:
+      'All of these histories are on one register, with at most 16 operations. Several keys and transactions are not covered.',
+  },
   proof: {
     summary: 'histories as Porcupine judges them',
     method:

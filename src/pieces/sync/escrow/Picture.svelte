@@ -1,4 +1,5 @@
 <script lang="ts">
+import Legend from '#drawing/Legend.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
 import { toPercent } from '#drawing/percent.ts';
@@ -41,7 +42,7 @@ const actions = $derived.by(() => {
 });
 </script>
 
-<Stage height={214}>
+<Stage height={214} isPanelBrief>
   {#snippet picture()}
     {#each shops.slice(1) as shop (shop)}
       <line class="wire" x1={getX(shop - 1)} x2={getX(shop)} y1="28" y2="28" />
@@ -102,6 +103,15 @@ const actions = $derived.by(() => {
       {actions}
       columns={sold.length}
     />{/snippet}
+  {#snippet legend()}
+    <Legend
+      colours={[
+        ['well', 'free seat'],
+        ['fresh', 'sold'],
+        ['danger', 'sold twice'],
+      ]}
+    />
+  {/snippet}
 </Stage>
 
 <style>
@@ -126,9 +136,5 @@ rect {
 }
 .mark {
   fill: var(--on-fresh);
-}
-/* The opening asks what this label answers. */
-:global(.inviting) .allowance.none {
-  visibility: hidden;
 }
 </style>

@@ -124,6 +124,7 @@ export const CONFIG: EscrowConfig = { stock: [2, 1, 1], maxGifts: 2, rule: 'tota
 const [A, B] = [0, 1];
 const LAST_TICKET: EscrowConfig = { stock: [1, 0], maxGifts: 1, rule: 'trust' };
 const GAME = {
+  lesson: 'Offline you either turn somebody away wrongly, or sell twice. Escrow chooses the first.',
   goal: 'There is one seat. Sell it twice.',
   initialCaption: 'Two shops, one ticket. Each press is a move.',
   isWon: isOversold,
@@ -133,10 +134,12 @@ const GAME = {
 
 export default definePiece({
   id: 'escrow',
-  title: 'Sell the last ticket offline: escrow',
+  title: 'Escrow counters: sell the last ticket offline',
+  name: 'Escrow counters',
+  tagline: 'Sell offline without overselling',
   question:
     'The line is down, and three shops go on selling. Can each seat still be sold only once?',
-  searchTitle: 'Escrow counters: sell the last ticket offline',
+  figureTitle: 'Three shops, one concert',
   description:
     'Three shops sell the last ticket offline. With escrow, a bounded counter, no seat is sold twice, but somebody may be turned away.',
   words:
@@ -144,8 +147,6 @@ export default definePiece({
   published: '2026-12-26',
   order: 1,
   topic: 'crdt',
-  lesson: 'Offline you either turn somebody away wrongly, or sell twice. Escrow chooses the first.',
-  articleTeaser: 'Counts that only grow can be merged in any order. So can the letters of a text.',
   panelHeight: 176,
   engine: escrowEngine,
   runs: {
@@ -200,6 +201,13 @@ export default definePiece({
         'A letter that says “one more” counts each time it arrives. Let it say how many have been given in all, and a second copy changes nothing.',
     },
   ],
+  check: {
+    reference: 'AntidoteDB',
+    result:
+      'This simulation allows and refuses the same sales and transfers as AntidoteDB’s bounded counter, in all 6,519 operations.',
+    limits:
+      'The counter ran without the database around it, and each operation reached all replicas at once. Late and repeated messages were not compared.',
+  },
   proof: {
     summary: 'sales and gifts as AntidoteDB’s bounded counter allowed them',
     method:

@@ -1,11 +1,22 @@
-import { expect, sharedPageTest as test } from '#e2e/support/site.ts';
+import { expect, FigureView, sharedPageTest as test } from '#e2e/support/site.ts';
 
-test('a decision is as legible in its machine as a promise', async ({ page }) => {
-  await page.goto('/embed/pieces/two-phase-commit-done/decided/');
-  const colourOf = (text: string) =>
-    page
-      .locator('.picture text', { hasText: text })
-      .first()
-      .evaluate((element) => getComputedStyle(element).fill);
-  expect(await colourOf('commit')).toBe(await colourOf('yes'));
-});
+for (const [path, id] of [
+  ['/pieces/two-phase-commit/', 'piece'],
+  ['/embed/pieces/two-phase-commit/?f=6', 'figure'],
+] as const) {
+  test(`a crash at ${path} leaves three participants in doubt, and can be undone`, async ({
+    page,
+  }) => {
+    const figure = await FigureView.open(page, path, id);
+    const inDoubt = figure.root.getByRole('cell', { name: 'in doubt' });
+    await figure.expectFrame(6);
+    await figure.press('Crash the coordinator');
+    await figure.expectFrame(7);
+    await expect(inDoubt).toHaveCount(3);
+    await figure.press('Undo the crash');
+    await figure.expectFrame(6);
+    await expect(inDoubt).toHaveCount(0);
+    await expect(figure.tabs).toHaveCount(0);
+    await expect(figure.button('Crash the coordinator')).toBeFocused();
+  });
+}

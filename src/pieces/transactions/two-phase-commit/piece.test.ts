@@ -3,8 +3,10 @@ import { expect, test } from 'vitest';
 import type { Comparison } from '#core/comparison.ts';
 import { exploreAll } from '#core/search/explore.ts';
 import { serializeComparison } from '#core/testing/comparison.ts';
-import { openTimeline } from '#core/timeline.ts';
-import twoPhaseCommit, { type CommitState, commitEngine, inferOutcome, isLocked } from './piece.ts';
+import { forkBranch, labelFrames, openTimeline } from '#core/timeline.ts';
+import { createDiagram } from './diagram.ts';
+import { type CommitState, commitEngine, inferOutcome } from './engine.ts';
+import piece from './piece.ts';
 
 /** Distinct states and depth that TLC prints for TwoPhase.tla, tlaplus/Examples@32a32c7. */
 const TLC = [
@@ -33,30 +35,60 @@ test('it has as many states as TLC finds', async () => {
   await expect(serializeComparison(comparison)).toMatchFileSnapshot(file);
 });
 
-/** Classifies the outcome of a coordinator failure in a state. */
-function classifyFailure(state: CommitState): 'nothing' | 'a question' | 'locked rows' {
-  if (!isLocked(state)) return 'nothing';
-  return inferOutcome(state) ? 'a question' : 'locked rows';
-}
+const timeline = openTimeline(piece.scenarios[0]!);
+const { frames } = timeline.branches[0]!;
+const CRASH = { type: 'silence' } as const;
+const ASK = { type: 'ask', participant: 1 } as const;
+const crashAt = (frame: number): CommitState =>
+  commitEngine.step(frames[frame]!.state, CRASH).state;
 
-test('of 288 states, 17 block the participants', () => {
-  const states = new Map<string, CommitState>();
-  exploreAll(commitEngine, { participants: 3, canFail: false }, 1, {
-    stateKey(state) {
-      const id = JSON.stringify(state);
-      states.set(id, state);
-      return id;
-    },
-  });
-  const count = (outcome: string) =>
-    [...states.values()].filter((s) => classifyFailure(s) === outcome).length;
-  expect([count('nothing'), count('a question'), count('locked rows')]).toEqual([73, 198, 17]);
+test('all votes have arrived at frame 6, and the decision is logged at frame 7', () => {
+  expect(labelFrames(timeline.scenario, frames)).toMatchObject({ voted: 6, decided: 7 });
+  expect(frames[6]!.state).toMatchObject({ arrived: [true, true, true], decision: null });
+  expect(crashAt(7).decision).toBe('commit');
 });
 
-test('of the eleven moments of a commit, nine leave locked rows, and five of these for good', () => {
-  const { frames } = openTimeline(twoPhaseCommit.scenarios[1]!).branches[0]!;
-  const all = frames.map(({ state }) => classifyFailure(state));
-  expect(all).toHaveLength(11);
-  expect(all.filter((each) => each !== 'nothing')).toHaveLength(9);
-  expect(all.filter((each) => each === 'locked rows')).toHaveLength(5);
+test('a crash at frames 3 to 7, and at no other, blocks all three participants', () => {
+  const blocking = [...frames.keys()].filter((frame) => {
+    const state = crashAt(frame);
+    return state.participants.includes('promised') && commitEngine.enabled(state).length === 0;
+  });
+  expect(blocking).toEqual([3, 4, 5, 6, 7]);
+  for (const frame of blocking)
+    expect(crashAt(frame).participants).toEqual(Array(3).fill('promised'));
+});
+
+test.each([
+  [2, 'aborted'],
+  [8, 'committed'],
+])('after a crash at frame %i, a participant that asks the others has %s', (frame, outcome) => {
+  expect(commitEngine.step(crashAt(frame), ASK).state.participants[1]).toBe(outcome);
+});
+
+test('participants never disagree, whenever the coordinator crashes', () => {
+  const { complete, violation } = exploreAll(commitEngine, { participants: 3, canFail: true }, 1);
+  expect([complete, violation]).toEqual([true, null]);
+});
+
+test('in 17 of the 288 states, a crash would block the participants', () => {
+  const blocked = new Set<string>();
+  exploreAll(commitEngine, { participants: 3, canFail: false }, 1, {
+    stateKey(state) {
+      const key = JSON.stringify(state);
+      if (!inferOutcome(state)) blocked.add(key);
+      return key;
+    },
+  });
+  expect(blocked.size).toBe(17);
+});
+
+test.each([...frames.keys()])('the diagram of a crash at frame %i has only past messages', (at) => {
+  const branch = forkBranch(timeline, 0, at, CRASH).branches.at(-1)!.frames;
+  const { messages, lanes } = createDiagram(branch, at + 1);
+  // Each frame before the crash delivers one message, except that of the decision.
+  expect(messages).toHaveLength(at < 7 ? at : at - 1);
+  for (const { sentAt, receivedAt } of messages) {
+    expect(sentAt).toBeLessThan(receivedAt);
+    expect(receivedAt).toBeLessThan(lanes[0]!.crash!.at);
+  }
 });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { type ArticleSource, createPageTable } from '../pages.ts';
 
-/** Sources of the articles, read without Astro. */
+/** Sources of the articles, in their order, read without Astro. */
 const articleSources: readonly Required<ArticleSource>[] = readdirSync('content')
   .filter((name) => name.endsWith('.mdx'))
   .map((name) => {
@@ -10,6 +10,9 @@ const articleSources: readonly Required<ArticleSource>[] = readdirSync('content'
       readFileSync(`content/${name}`, 'utf8'),
     )!;
     return { data: parse(data!), body: body! };
-  });
+  })
+  .sort((a, b) => a.data.order - b.data.order);
 
-export const pageTable = createPageTable(articleSources);
+export const pageTable = createPageTable(articleSources, ({ subject, id }) =>
+  readFileSync(`src/pieces/${subject}/${id}/page.mdx`, 'utf8'),
+);
