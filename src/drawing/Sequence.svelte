@@ -1,7 +1,6 @@
 <script lang="ts">
 import Machine from './Machine.svelte';
 import { toPercent } from './percent.ts';
-import SequenceMark from './SequenceMark.svelte';
 import type { SequenceDiagram } from './sequence-diagram.ts';
 import { connect, type Locate, layOutAcross, layOutDown } from './sequence-layout.ts';
 
@@ -92,7 +91,7 @@ function getAnchor(time: number): string {
   {#each lanes as { crash }, lane (lane)}
     {#if crash}
       <svg {...locate(lane, crash.at)} overflow="visible">
-        <SequenceMark kind="crash" />
+        <path class="crash" d="M-7-7L7 7M7-7L-7 7" />
         {#if isAcross}<text class="note failure" x="14" y="5">crashed {crash.detail}</text>
         {:else}<text class="note failure" y="22" text-anchor="middle">crashed</text>{/if}
       </svg>
@@ -192,6 +191,11 @@ function getAnchor(time: number): string {
 .now {
   stroke: var(--accent);
   stroke-width: 2;
+}
+.crash {
+  stroke: var(--danger);
+  stroke-width: 3;
+  stroke-linecap: round;
 }
 .message {
   stroke: var(--ink);

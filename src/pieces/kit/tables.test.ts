@@ -29,7 +29,8 @@ const bins = engine({
 });
 
 const { scenarios } = definePiece({
-  ...{ id: 'bins', title: '', question: '', lesson: '', order: 1 },
+  ...{ id: 'bins', title: '', name: '', tagline: '', question: '', figureTitle: '', order: 1 },
+  check: { reference: null, result: '', limits: '' },
   ...{ description: '', words: '', published: '' },
   engine: bins,
   runs: {

@@ -1,8 +1,7 @@
 <script lang="ts">
 import Legend from '#drawing/Legend.svelte';
-import LegendItem from '#drawing/LegendItem.svelte';
 import Sequence from '#drawing/Sequence.svelte';
-import SequenceMark from '#drawing/SequenceMark.svelte';
+import SequenceKey from '#drawing/SequenceKey.svelte';
 import Stage from '#drawing/Stage.svelte';
 import { interpolate } from '#player/motion/interpolation.svelte.ts';
 import type { StageProps } from '#player/stage.ts';
@@ -19,12 +18,6 @@ const diagram = $derived(createDiagram(frames, frame.index));
 const getNow = interpolate(() => diagram.now);
 
 const HEIGHT_PX = 262;
-const marks = $derived([
-  ['span', 'rows locked'],
-  ['message', 'message'],
-  hasCrashed ? ['crash', 'crash'] : ['pending', 'not delivered yet'],
-  ['now', 'this frame'],
-] as const);
 
 function toggleCrash(): void {
   if (!hasCrashed) controller?.act({ type: 'silence' });
@@ -41,9 +34,11 @@ function toggleCrash(): void {
   {/snippet}
   {#snippet legend()}
     <Legend>
-      {#each marks as [kind, meaning] (kind)}
-        <LegendItem {meaning} width={24}><SequenceMark {kind} /></LegendItem>
-      {/each}
+      <SequenceKey kind="span" meaning="rows locked" />
+      <SequenceKey kind="message" meaning="message" />
+      {#if hasCrashed}<SequenceKey kind="crash" meaning="crash" />
+      {:else}<SequenceKey kind="pending" meaning="not delivered yet" />{/if}
+      <SequenceKey kind="now" meaning="this frame" />
     </Legend>
   {/snippet}
   {#snippet action()}

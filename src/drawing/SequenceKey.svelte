@@ -1,6 +1,12 @@
 <script lang="ts">
-/** Mark of a sequence diagram, centred at the origin and at most 24 px wide, as for a `LegendItem`. */
-const { kind }: { kind: 'span' | 'message' | 'pending' | 'now' | 'crash' } = $props();
+import LegendItem from './LegendItem.svelte';
+
+/** Entry of a `Legend` for a mark of a `Sequence`. */
+interface Props {
+  kind: keyof typeof PATHS;
+  meaning: string;
+}
+const { kind, meaning }: Props = $props();
 
 const PATHS = {
   span: 'M-12-5.5h24v11h-24z',
@@ -11,7 +17,7 @@ const PATHS = {
 };
 </script>
 
-<path class={kind} d={PATHS[kind]} />
+<LegendItem {meaning} width={24}><path class={kind} d={PATHS[kind]} /></LegendItem>
 
 <style>
 .span {
