@@ -6,7 +6,7 @@ import { DIST, writeScreenshots } from './screenshots.ts';
 
 /**
  * Draws each labelled frame with its caption to `dist/stills/<topic>/<scenario>/<label>.png`, and
- * then names the picture in the label's page and oEmbed response, where Share finds it.
+ * then names the picture in the label's page and oEmbed response, where the Embed panel finds it.
  * `node scripts/stills.ts [PATTERN [FOLDER]]` draws only the labels that match, such as
  * `nat/two-cones/*`, and writes all files to another folder.
  */

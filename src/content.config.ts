@@ -44,7 +44,7 @@ const articles = defineCollection({
     }),
     /** The scenario whose poster stands for the article on cards and in other sites. */
     poster: z.object({ figure: z.string(), scenario: z.string() }),
-    /** Figure above the text, shown with an invitation. */
+    /** Figure above the text. */
     opening: z.object({
       figure: z.string(),
       scenario: z.string(),

@@ -39,17 +39,14 @@ async function stepAll(steps: number): Promise<StepResult[]> {
   for (const mount of document.querySelectorAll<HTMLElement>('[data-mount]:has(.transport)')) {
     mount.scrollIntoView({ behavior: 'instant' });
     const figure = mount.querySelector<HTMLElement>('section.figure')!;
-    // A figure that was operated no longer follows the text.
-    figure.dispatchEvent(new Event('pointerdown', { bubbles: true }));
     await until(() => figure.dataset.ready === 'true', `${figure.id} to run`);
-    figure.click();
     const slider = figure.querySelector<HTMLInputElement>('.transport input[type=range]')!;
     const at = () => Number(figure.dataset.frame);
     const from = at();
     for (let i = 0; i < steps; i++) {
       const before = at();
       if (before === Number(slider.max)) break;
-      figure.querySelector<HTMLElement>('.transport .main')!.click();
+      figure.querySelector<HTMLElement>('.transport .step')!.click();
       await until(() => at() !== before, `${figure.id} to step`);
     }
     const { topic, scenario } = JSON.parse(mount.dataset.mount!);
@@ -99,7 +96,7 @@ async function exportFilm(): Promise<string> {
   };
   // The file is not saved, since the browser would write it to the user's folder.
   HTMLAnchorElement.prototype.click = () => {};
-  (await find('[data-ready=true] button', /Share/)).click();
+  (await find('[data-ready=true] button', /Embed/)).click();
   (await find('button', /^Film$/)).click();
   return (await find('[role=status]', /\.mp4 (goes|could not)/)).textContent!;
 }

@@ -58,10 +58,8 @@ test.describe('narrow and wide', () => {
         await larger.evaluate((style) => (style as Element).remove());
         await page.setViewportSize({ width, height });
         // Every kind of picture is judged on its own page, which takes a fraction of the time.
-        await page.locator('section.figure, .poster').evaluateAll(([first, ...others]) => {
+        await page.locator('section.figure, .poster').evaluateAll(([, ...others]) => {
           for (const other of others) other.remove();
-          // One that waits for its reader shows no more than a button.
-          if (first?.matches('.figure')) (first as HTMLElement).click();
         });
         await expectAccessible(page, path);
       },

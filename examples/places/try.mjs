@@ -1,5 +1,5 @@
 /**
- * Pastes the codes of Share into a stock project of each tool, and builds it with that tool. Then
+ * Pastes the codes of the Embed panel into a stock project of each tool, and builds it with that tool. Then
  * steps each figure, and looks for the chosen moment in print, without scripts and in the tool's
  * exports. `npm start` for all, `npm start -- marp hugo` for some. The site has to be running, by
  * `npm start` or `npm run build && node scripts/serve.ts 4321` in the root of the repository.
@@ -19,7 +19,7 @@ const executablePath = findBrowser()?.path;
 const browser = await chromium.launch({ executablePath, args: [...BROWSER_ARGS] });
 const viewport = { width: 1280, height: 720 };
 
-/** Copies all codes of a frame from Share, and reads its caption. */
+/** Copies all codes of a frame from the Embed panel, and reads its caption. */
 async function copyCodes(frame) {
   const page = await browser.newPage();
   await page.goto(`${SITE}/embed/nat/two-cones/?f=${frame}&share=1`);

@@ -7,7 +7,7 @@
 /** URL parameter of the iframe, by attribute name. */
 const PARAMETERS = {
   frame: 'f',
-  /** Encoded run, as Share writes it. */
+  /** Encoded run, as the Embed panel writes it. */
   run: 'a',
   from: 'from',
   to: 'to',

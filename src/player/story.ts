@@ -7,7 +7,7 @@ const BASE_READING_MS = 500;
 const READING_MS_PER_WORD = 330;
 /** Number of captions after which a story waits for a press. */
 const MAX_CAPTIONS = 5;
-/** An invitation with more steps is a time-lapse under its question. */
+/** A story with more steps is a time-lapse under its question. */
 export const MAX_NARRATED_STEPS = 10;
 
 /** Text under a time-lapse that has no question. */
