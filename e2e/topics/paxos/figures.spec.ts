@@ -131,6 +131,13 @@ test.describe('a move on the board', () => {
   });
 });
 
+test('the panel lists the replies of the quorum, and marks the highest vote', async ({ page }) => {
+  const figure = await FigureView.open(page, QUORUM);
+  const replies = figure.root.locator('.state dl');
+  await expect(replies.locator('div:not(.missing) dt')).toHaveText(['R0', 'R2', 'R3']);
+  await expect(replies.locator('.highest')).toHaveText(/R2.*blue.*2/s);
+});
+
 test.describe('by touch', () => {
   apart.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
@@ -226,9 +233,11 @@ test.describe('in the article', () => {
         await page.clock.install();
         await page.goto(ARTICLE);
         const figure = await running(page, 'lead');
-        const measureHeight = async () => (await figure.root.boundingBox())!.height;
+        // A proposal off the main line adds tabs below the bar.
+        const measureHeight = async () =>
+          (await figure.count.boundingBox())!.y - (await figure.root.boundingBox())!.y;
         const height = await measureHeight();
-        await expect(figure.root.getByRole('button')).toHaveText([/green/, /blue/, /red/]);
+        await expect(figure.root.locator('.choices button')).toHaveText([/green/, /blue/, /red/]);
         await expect(figure.caption).not.toContainText(/\bred\b/i);
         for (const [value, ending] of [
           [0, 'red and green have both won'],
@@ -278,7 +287,8 @@ test('the formal view names the step, and the one conjunct that a refused one br
   page,
 }) => {
   const figure = await FigureView.open(page, QUORUM);
-  await figure.press('Formal');
+  await figure.press('More');
+  await figure.press('Formal view');
   const formal = figure.root.locator('.formal');
   await expect(formal).toContainText('Phase1b(R2), m.bal = 3');
   await expect(formal.getByLabel('does not hold')).toHaveCount(0);
@@ -291,14 +301,14 @@ test('a set of the quorums can be changed before the first move, and not after',
   page,
 }) => {
   const quorums = await FigureView.open(page, '/embed/paxos/flexible-quorums/');
-  await expect(quorums.root).toContainText('All 3 pairs meet.');
-  await quorums.root.getByText('Which sets are enough').click();
+  await expect(quorums.root).toContainText('all 3 pairs meet.');
+  await quorums.openSettings();
   await pressControl(quorums, 'quorums1-0-2');
   await quorums.expectFrame(1);
   await expect(quorums.root).toContainText('1 of 3 pairs share nobody.');
   await expect(quorums.root).toContainText('R0 and R1 can promise while R2');
   const begun = await FigureView.open(page, '/embed/paxos/flexible-quorums/heard/');
-  await begun.root.getByText('Which sets are enough').click();
+  await begun.openSettings();
   await pressControl(begun, 'quorums1-0-2');
   await expect(locateAlert(begun)).toContainText(
     'The rule: Set the board up before the first move.',
@@ -342,7 +352,8 @@ test('a press in the log is played, or answered with the rule it breaks', async 
   await expect(figure.root).toContainText('R4 promises ballot 1 for every slot');
   await pressControl(figure, 'submit');
   await expect(figure.root).toContainText('A client sends');
-  await figure.root.getByRole('button', { name: 'Formal' }).click();
+  await figure.press('More');
+  await figure.press('Formal view');
   await expect(figure.root).toContainText('Len(sent) < Len(Commands)');
 });
 

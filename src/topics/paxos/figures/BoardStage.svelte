@@ -10,6 +10,7 @@ import type { StageProps } from '#player/stage.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import { getLeader } from '../engine/game/messages.ts';
 import type { GameAction } from '../engine/game/types.ts';
+import BoardLegend, { type BoardMark } from './BoardLegend.svelte';
 import BoardPanel from './board/BoardPanel.svelte';
 import { type CellView, createBoardView } from './board/board-view.ts';
 import {
@@ -23,14 +24,15 @@ import { getValueColour } from './colours.ts';
 import ReasonMark from './ReasonMark.svelte';
 
 interface Props extends StageProps<typeof gameEngine> {
-  /** Content below the panel. */
+  /** Content at the end of the panel. */
   more?: Snippet;
-  /** Whether the picture is reduced by `toPlainView`. */
+  settings?: Snippet;
+  /** Whether the picture is reduced by `toPlainView`, and the panel with it. */
   isPlain?: boolean;
 }
 
 /** A row for each acceptor, a column for each ballot, and what each has voted. */
-const { frame, frames, controller, more, isPlain = false }: Props = $props();
+const { frame, frames, controller, more, settings, isPlain = false }: Props = $props();
 const gameState = $derived(frame.state);
 const view = $derived(createBoardView(frame, controller?.selection.ballot));
 const pictureView = $derived(isPlain ? toPlainView(view) : view);
@@ -44,6 +46,20 @@ const feedback = $derived(
     ? outcome.feedback
     : createFeedbackView(gameState, view, refusedAction),
 );
+/** A plain board with phase 1 gives no proposal away: it only responds to the reader's presses. */
+const showsFeedback = $derived(
+  !isPlain ||
+    !view.hasPhase1 ||
+    refusedAction !== null ||
+    outcome?.at === frame ||
+    controller?.selection.ballot !== undefined,
+);
+const marks = $derived.by((): readonly BoardMark[] => {
+  const promises = view.hasPhase1 ? (['promise'] as const) : [];
+  if (isPlain) return ['leader', 'vote', ...promises];
+  const moves = controller ? (['legal', 'useful'] as const) : [];
+  return ['leader', 'vote', 'possible', ...promises, 'closed', ...moves, 'changed'];
+});
 /** Numbered refusal reasons, one entry per cell that they refer to. */
 const reasons = $derived(
   feedback.kind === 'refused'
@@ -61,16 +77,16 @@ const refusedCell = $derived.by(() => {
  * Height in CSS pixels of the ballot numbers and leaders. With the rows the board is at most 340.
  */
 const HEADER_HEIGHT = 40;
-const rowHeight = $derived(Math.min(56, Math.floor(298 / view.rows.length)));
+const rowHeight = $derived(Math.min(88, Math.floor(298 / view.rows.length)));
 const y = (member: number) => HEADER_HEIGHT + member * rowHeight;
 const middle = (member: number) => y(member) + rowHeight / 2 - 2;
 const columns = $derived(view.columns.length);
 /** Number of column widths in the picture. A single column at full width would look like rows. */
-const slots = $derived(columns === 1 ? 4 : columns);
+const slots = $derived(columns === 1 ? 2 : columns);
 const left = (ballot: number) => `${(100 * ballot) / slots}%`;
 const centre = (ballot: number) => `${(100 * (ballot + 0.49)) / slots}%`;
 const width = $derived(`${98 / slots}%`);
-const pieceSize = $derived(rowHeight * 0.58);
+const pieceSize = $derived(Math.min(56, rowHeight) * 0.58);
 
 /** Lists a cell's votes, or else its pending vote, or else the leader's proposal. */
 function listPieces({ votes, pendingVote, hat }: CellView) {
@@ -108,6 +124,8 @@ function pressCell(cell: CellView) {
   height={HEADER_HEIGHT + rowHeight * view.rows.length + 2}
   hasLaneNames
   overlay={controller && presses}
+  panelWidth={isPlain ? 300 : 420}
+  {settings}
 >
   {#snippet picture()}
     {#if pictureView.focusedBallot !== null}
@@ -225,9 +243,18 @@ function pressCell(cell: CellView) {
     {/each}
   {/snippet}
   {#snippet panel()}
-    <BoardPanel {feedback} {view} {frames} state={gameState} {controller} onbreak={breakRule} />
+    <BoardPanel
+      feedback={showsFeedback ? feedback : null}
+      {view}
+      {frames}
+      state={gameState}
+      {controller}
+      {isPlain}
+      onbreak={breakRule}
+    />
     {@render more?.()}
   {/snippet}
+  {#snippet legend()}<BoardLegend {marks} />{/snippet}
 </Stage>
 
 {#snippet presses()}

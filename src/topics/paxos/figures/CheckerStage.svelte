@@ -2,6 +2,7 @@
 import type { StageProps } from '#player/stage.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import BoardStage from './BoardStage.svelte';
+import QuorumSummary from './checker/QuorumSummary.svelte';
 import QuorumTable from './checker/QuorumTable.svelte';
 
 /** The board with its quorum table. */
@@ -9,7 +10,8 @@ const props: StageProps<typeof gameEngine> = $props();
 </script>
 
 <BoardStage {...props}>
-  {#snippet more()}
+  {#snippet more()}<QuorumSummary board={props.frame.state.config.board} />{/snippet}
+  {#snippet settings()}
     <QuorumTable board={props.frame.state.config.board} controller={props.controller} />
   {/snippet}
 </BoardStage>

@@ -3,6 +3,7 @@ import type { StageProps } from '#player/stage.ts';
 import type { gameEngine } from '../engine/game/engine.ts';
 import { memberName } from '../engine/game/names.ts';
 import type { GameAction, MessageKey } from '../engine/game/types.ts';
+import BoardLegend from './BoardLegend.svelte';
 import { createLocalView, describeGlobalOutcome } from './fog/local-view.ts';
 import { createMessageRows } from './fog/messages-view.ts';
 import MessageTable from './table/MessageTable.svelte';
@@ -20,6 +21,7 @@ const observer = $derived(
 );
 const TOOLS = ['deliver', 'hold', 'copy', 'lose'] as const;
 let tool = $state<(typeof TOOLS)[number]>('deliver');
+const MESSAGE_KINDS = { '1a': 'prepare', '1b': 'promise', '2a': 'accept', '2b': 'accepted' };
 const knowledge = $derived(
   observer === null ? [] : createLocalView(frame, observer, undefined).summary,
 );
@@ -62,6 +64,14 @@ function applyTool({ message, isHeld }: MessageView<MessageKey>): void {
       </div>
     </div>
   {/snippet}
+  {#snippet legend()}
+    <BoardLegend marks={['leader', 'vote', 'promise', 'closed', 'unknown', 'chosen']}>
+      {#each Object.entries(MESSAGE_KINDS) as [kind, name] (kind)}<li>
+          <b>{kind}</b>
+          {name}
+        </li>{/each}
+    </BoardLegend>
+  {/snippet}
 </MessageTable>
 
 <style>
@@ -74,9 +84,9 @@ function applyTool({ message, isHeld }: MessageView<MessageKey>): void {
 /* Reserves room for a typical local summary. */
 .known {
   flex: 1 1 300px;
-  min-height: 72px;
+  min-height: 4lh;
 }
 .known p {
-  margin: 8px 0 0;
+  margin: 0;
 }
 </style>

@@ -1,6 +1,7 @@
 <script lang="ts">
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
+import { hasPanelOutlet } from '#drawing/panel-outlet.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
@@ -9,6 +10,7 @@ import type { leaderEngine } from '../engine/leader/engine.ts';
 import { BALLOT, LEADER, MODEL } from '../engine/leader/position.ts';
 import { listChosen } from '../engine/spec/chosen.ts';
 import { valueName } from '../engine/spec/names.ts';
+import BoardLegend from './BoardLegend.svelte';
 import { getValueColour } from './colours.ts';
 import { createLeaderRows } from './leader/leader-view.ts';
 
@@ -47,7 +49,16 @@ const columnX = (ballot: number, share = 0) =>
 const width = `${98 / MODEL.ballots}%`;
 </script>
 
-<Stage {label} height={HEADER_HEIGHT + ROW_HEIGHT * rows.length} hasLaneNames>
+{#snippet legend()}
+  <BoardLegend marks={['leader', 'vote', 'promise', 'closed', 'unknown', 'chosen']} />
+{/snippet}
+
+<Stage
+  {label}
+  height={HEADER_HEIGHT + ROW_HEIGHT * rows.length}
+  hasLaneNames
+  legend={hasPanelOutlet() ? legend : undefined}
+>
   {#snippet picture()}
     <rect
       class="focus"

@@ -1,5 +1,7 @@
 <script lang="ts">
 import { attachArrowKeys } from '#drawing/arrow-keys.ts';
+import Legend from '#drawing/Legend.svelte';
+import LegendItem from '#drawing/LegendItem.svelte';
 import Machine from '#drawing/Machine.svelte';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
@@ -97,7 +99,12 @@ function pickMember(member: number) {
   </svg>
 {/snippet}
 
-<Stage height={footerY + 38} hasLaneNames overlay={controller && presses}>
+<Stage
+  height={footerY + 38}
+  hasLaneNames
+  panelHeight={{ narrow: 204 }}
+  overlay={controller && presses}
+>
   {#snippet picture()}
     {#each view.columns as { slot } (slot)}
       <text class="strong mono" x={centre(slot)} y="16" text-anchor="middle">{slot + 1}</text>
@@ -203,7 +210,7 @@ function pickMember(member: number) {
   {#snippet panel()}
     <div class="answers">
       <FeedbackPanel {feedback} {controller} />
-      <section>
+      <section class="clients">
         <h3>Clients wait for</h3>
         <p>{view.pendingCommands.length === 0 ? 'nothing' : view.pendingCommands.join(', ')}</p>
         {#if controller && logState.submittedCount < logState.config.commands.length}
@@ -215,12 +222,26 @@ function pickMember(member: number) {
             Send {logState.config.commands[logState.submittedCount]}
           </button>
         {/if}
-        <p class="soft">
-          {view.promisesSummary} A full tile is known to be chosen, an outlined one is only accepted.
-          The green line shows what a member has applied.
-        </p>
       </section>
+      <p class="soft">{view.promisesSummary}</p>
     </div>
+  {/snippet}
+  {#snippet legend()}
+    <Legend>
+      <LegendItem meaning="accepted">
+        <g class="entry"><rect x="-9" y="-6" width="18" height="12" rx="3" /></g>
+      </LegendItem>
+      <LegendItem meaning="known to be chosen">
+        <g class="entry known x"><rect x="-9" y="-6" width="18" height="12" rx="3" /></g>
+      </LegendItem>
+      <LegendItem meaning="chosen">
+        <rect class="cell chosen" x="-8" y="-7" width="16" height="14" rx="2" />
+      </LegendItem>
+      <LegendItem meaning="gap">
+        <rect class="cell gap" x="-8" y="-7" width="16" height="14" rx="2" />
+      </LegendItem>
+      <LegendItem meaning="applied"><line class="applied" x1="-9" x2="9" /></LegendItem>
+    </Legend>
   {/snippet}
 </Stage>
 
@@ -319,10 +340,16 @@ function pickMember(member: number) {
 }
 .answers {
   display: grid;
-  grid-template-columns: minmax(0, 1.4fr) minmax(0, 1fr);
-  gap: 18px 30px;
+  gap: 6px;
+}
+.clients {
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0 8px;
 }
 .soft {
+  margin: 0;
   color: var(--soft);
 }
 @container (max-width: 559px) {
@@ -332,9 +359,6 @@ function pickMember(member: number) {
   }
   .narrow {
     display: inline;
-  }
-  .answers {
-    grid-template-columns: minmax(0, 1fr);
   }
   .entry text {
     font-size: 12px;

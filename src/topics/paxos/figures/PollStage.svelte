@@ -14,6 +14,7 @@ import {
 } from '../engine/majority-vote/poll.ts';
 import { getMajoritySize } from '../engine/spec/model-config.ts';
 import { NONE } from '../engine/spec/types.ts';
+import BoardLegend from './BoardLegend.svelte';
 import { getValueColour } from './colours.ts';
 
 /** One row per member with its vote, and below a tally per value. */
@@ -104,6 +105,7 @@ const tallyShift = (i: number) => `translate(${18 * (i - (majority - 1) / 2)})`;
       </text>
     {/each}
   {/snippet}
+  {#snippet legend()}<BoardLegend marks={['vote', 'possible']} />{/snippet}
 </Stage>
 
 {#snippet presses()}

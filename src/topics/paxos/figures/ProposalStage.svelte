@@ -18,7 +18,7 @@ function playProposal(value: number): void {
 
 <style>
 /* The caption states the violation itself; a second notice would change the figure's height. */
-:global(.figure.bare:has([data-name='choose-0']) .caption .notice:not([role='alert'])) {
+:global(.figure:has([data-name='choose-0']) .caption .notice:not([role='alert'])) {
   display: none;
 }
 </style>

@@ -26,6 +26,7 @@ const threeRivals = defineScenario(gameEngine, {
   title: 'Three rival ballots',
   summary:
     'Green and blue both have votes when R3 must choose, and its reports leave it one colour.',
+  phases: { 'ballot 1': 0, 'ballot 2': 8, 'ballot 3': 'asked-3' },
   labels: {
     'green-voted': matchEvent('vote', { ballot: 1, member: 3 }),
     'blue-voted': matchEvent('vote', { ballot: 2 }),
@@ -75,6 +76,7 @@ const singleBallot = defineScenario(gameEngine, {
   id: 'one-leader',
   title: 'One ballot, one leader',
   summary: 'The leader picks a colour and the others follow, so the vote cannot split.',
+  phases: { propose: 0, vote: 1 },
   labels: { picked: matchEvent('vote', { member: 0 }), decided: matchEvent('decide') },
   next: { buttonLabel: 'Silence the leader', scenario: 'leader-dead', from: 0 },
   figures: ['Board', 'PlainBoard'],
@@ -116,6 +118,7 @@ const uncoordinatedBallots = defineScenario(gameEngine, {
   expectedViolations: ['agreement'],
   title: 'Many ballots, and no care',
   summary: 'Each column has a leader of its own who picks freely, and two colours win.',
+  phases: { 'ballot 1': 1, 'ballot 2': 4, 'ballot 3': 6, 'ballot 5': 10 },
   labels: {
     'red-wins': matchEvent('decide', { value: 2 }),
     'two-winners': isSecondValueChosen,
@@ -141,6 +144,7 @@ const closedBallot = defineScenario(gameEngine, {
   id: 'kill-red',
   title: 'Promises close a ballot',
   summary: 'Red lacks one vote. Three promises close its column, and it can never win.',
+  phases: { 'ballot 0': 0, 'prepare(1)': 8, 'accept(1)': 12 },
   labels: {
     'red-close': matchEvent('vote', { ballot: 0, member: 1 }),
     'one-cross': matchEvent('promise', { ballot: 1, member: 2 }),
@@ -327,6 +331,7 @@ const byMessage = defineScenario(gameEngine, {
   title: 'Three rival ballots, message by message',
   summary:
     'Every message travels by itself: lost, held, copied, late. Nobody sees the whole board.',
+  phases: { prepare: 0, accept: 9, 'ballot 1': 16 },
   labels: {
     asked: matchEvent('ask', { ballot: 0 }),
     heard: matchEvent('hear', { member: 1 }),

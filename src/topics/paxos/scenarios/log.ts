@@ -138,6 +138,7 @@ const multiPaxos = defineScenario(logEngine, {
     crashes: 4,
     broken: null,
   },
+  phases: { 'R0 leads': 0, 'R1 recovers': 'takes-over', 'R1 leads': 'new-command' },
   labels: {
     'phase-1-once': completesQuorum(0),
     'committed-first': chooses(1, true),

@@ -36,6 +36,7 @@ export const pollScenarios: readonly AnyScenario[] = [
     id: 'split-vote',
     title: 'A split vote',
     summary: 'Five members vote as they like, and after the last vote no colour can win any more.',
+    phases: { voting: 0 },
     labels: { even: ({ index }) => index === 4, stuck: hasEvent('stuck') },
     poster: 'stuck',
   }),

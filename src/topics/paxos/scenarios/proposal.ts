@@ -27,6 +27,7 @@ const defineProposal = ({ position, unsafeValue, ...metadata }: ProposalSpec): A
       prompt: 'You are R3, and two have answered you. Which colour do you propose?',
       buttonLabel: `Try ${valueName(unsafeValue)}`,
     },
+    phases: { propose: 0, vote: 1 },
     labels: { 'two-winners': ({ state }) => checkAgreement(state.spec) !== null },
     expectedViolations: ['agreement'],
     figures: ['Proposal'],

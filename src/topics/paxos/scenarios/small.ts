@@ -84,6 +84,7 @@ const threeBallots = defineScenario(gameEngine, {
   id: 'three-columns',
   title: 'Three ballots, the latest vote copied',
   summary: 'Two votes are reported, from different ballots, and only the higher one may be copied.',
+  phases: { 'ballot 0': 0, 'ballot 1': 6, 'ballot 2': 12 },
   labels: {
     'blue-won': matchEvent('decide', { ballot: 1 }),
     'two-reports': matchEvent('promise', { ballot: 2, member: 1 }),
@@ -221,6 +222,7 @@ const duel = defineScenario(gameEngine, {
   ...duelMetadata,
   ...createScriptedGame({ board: DUEL, leaders: 2, moves: DUELS.withoutBackoff(DUEL.ballots) }),
   id: 'duel',
+  phases: { 'ballot 0': 0, livelock: 'overtaken' },
   labels: { ...duellingLabels, end: matchEvent('promise', { ballot: 7, member: 1 }) },
   former: { scenario: longDuel },
 });

@@ -49,14 +49,13 @@ describe('the board when R3 has its quorum', () => {
     expect(hats.map((hat) => hat?.state)).toEqual([
       ...['idle', 'proposed', 'proposed', 'choosing', 'idle', 'idle'],
     ]);
-    expect(view.promisesTitle).toBe('R3 has heard');
-    expect(view.promisesSummary).toBe('3 of 5: a quorum, just complete');
+    expect(view.promisesSummary).toBe('3 of 5: a quorum');
     expect(view.rows.map((row) => row.promise)).toEqual([
       { text: 'had not voted', value: null, isHighest: false },
-      { text: 'not heard from', value: null, isHighest: false },
+      { text: 'no reply', value: null, isHighest: false },
       { text: 'in ballot 2', value: BLUE, isHighest: true },
       { text: 'in ballot 1', value: GREEN, isHighest: false },
-      { text: 'not heard from', value: null, isHighest: false },
+      { text: 'no reply', value: null, isHighest: false },
     ]);
     expect(view.rows.map((row) => row.note)).toEqual([
       ...['promised 3', 'promised 1', 'promised 3', 'promised 3', 'promised 2'],
@@ -77,7 +76,7 @@ describe('the board when R3 has its quorum', () => {
   test('a selected ballot gets the focus unless it is out of range', () => {
     expect(view.focusedBallot).toBe(3);
     expect(createBoardView(frame, 2).focusedBallot).toBe(2);
-    expect(createBoardView(frame, 2).promisesTitle).toBe('R2 has heard');
+    expect(createBoardView(frame, 2).focusedBallot).toBe(2);
     expect(createBoardView(frame, 9).focusedBallot).toBe(3);
   });
 });

@@ -59,6 +59,7 @@ export interface HatView {
 export interface PromiseView {
   readonly text: string;
   readonly value: number | null;
+  readonly isReceived: boolean;
   readonly isHighest: boolean;
 }
 
@@ -108,7 +109,6 @@ export interface BoardView {
   readonly focusedBallot: number | null;
   /** Size of the smallest phase 2 quorum. */
   readonly quorumSize: number;
-  readonly promisesTitle: string;
   readonly promisesSummary: string;
   /** False with `skip-phase-1`. */
   readonly hasPhase1: boolean;
@@ -150,17 +150,12 @@ export function createBoardView(frame: GameFrame, selected: number | undefined):
   const promiseSenders = focusedBallot === null ? 0 : getPromiseSenders(state, focusedBallot);
   const hasQuorum = focusedBallot !== null && listCountedQuorums(state, focusedBallot).length > 0;
   const count = listMembers(promiseSenders).length;
-  const isJustComplete =
-    hasQuorum &&
-    events.some((e) => (e.kind === 'promise' || e.kind === 'hear') && e.ballot === focusedBallot);
   return {
     rows,
     columns: range(board.ballots).map((ballot) => createColumn(state, ballot)),
     focusedBallot,
     quorumSize: Math.min(...board.quorums2.map((q) => listMembers(q).length)),
-    promisesTitle:
-      focusedBallot === null ? '' : `${memberName(getLeader(state, focusedBallot))} has heard`,
-    promisesSummary: `${count} of ${board.acceptors}: ${hasQuorum ? `a quorum${isJustComplete ? ', just complete' : ''}` : 'no quorum yet'}`,
+    promisesSummary: `${count} of ${board.acceptors}: ${hasQuorum ? 'a quorum' : 'no quorum yet'}`,
     hasPhase1: board.broken !== 'skip-phase-1',
     hint: hint && { text: capitalize(hint.reason), move: hint.moves[0]! },
   };
@@ -209,11 +204,17 @@ function describeMaxBal({ spec }: GameState, member: number): string {
 function createPromiseView(state: GameState, ballot: number, member: number): PromiseView {
   const reports = listReceivedPromises(state, ballot);
   const report = reports.findLast((r) => r.acceptor === member);
-  if (!report) return { text: 'not heard from', value: null, isHighest: false };
-  if (report.votedBallot === NONE) return { text: 'had not voted', value: null, isHighest: false };
+  const noVote = { value: null, isHighest: false };
+  if (!report) return { ...noVote, text: 'no reply', isReceived: false };
+  if (report.votedBallot === NONE) return { ...noVote, text: 'had not voted', isReceived: true };
   const highest = reports.every((r) => r.votedBallot <= report.votedBallot);
   const text = `in ballot ${report.votedBallot}`;
-  return { text, value: report.votedValue, isHighest: highest && reports.length > 1 };
+  return {
+    text,
+    value: report.votedValue,
+    isReceived: true,
+    isHighest: highest && reports.length > 1,
+  };
 }
 
 function createCell(

@@ -70,7 +70,9 @@ export function createFeedbackView(
     return createTextView(
       'done',
       `${capitalize(value)} has won`,
-      `Any ballot to come can only choose ${value} again. Try to change it.`,
+      state.config.board.broken
+        ? 'A rule is off. Can another colour win too?'
+        : `Any ballot to come can only choose ${value} again. Try to change it.`,
     );
   }
   const { hint } = view;

@@ -1,8 +1,7 @@
-import { getLeader, getPromiseSenders, isCrashed } from '../../engine/game/messages.ts';
+import { getLeader, isCrashed } from '../../engine/game/messages.ts';
 import { memberName } from '../../engine/game/names.ts';
 import { rules } from '../../engine/game/rules.ts';
 import type { GameAction, GameState, MessageKey } from '../../engine/game/types.ts';
-import { listMembers } from '../../engine/spec/model-config.ts';
 
 /** Shared-element IDs of a message, its origin and its target, for the animation. */
 interface MessageMotion {
@@ -75,12 +74,4 @@ export function createInFlightViews(
     }
   }
   return { messages, staleCount };
-}
-
-/** Names the members whose promises the leader of a ballot has received. */
-export function describePromiseSenders(state: GameState, ballot: number): string {
-  const senders = listMembers(getPromiseSenders(state, ballot));
-  const leader = memberName(getLeader(state, ballot));
-  if (senders.length === 0) return `${leader} has heard nobody yet`;
-  return `${leader} has heard ${senders.map(memberName).join(', ')}`;
 }

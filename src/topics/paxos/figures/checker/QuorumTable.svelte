@@ -4,7 +4,7 @@ import type { gameEngine } from '../../engine/game/engine.ts';
 import { formatMembers, memberName } from '../../engine/game/names.ts';
 import { listMembers } from '../../engine/spec/model-config.ts';
 import type { ModelConfig, Quorum } from '../../engine/spec/types.ts';
-import { createQuorumView, describeQuorumPair, toggleMember } from './quorum-view.ts';
+import { createQuorumView, toggleMember } from './quorum-view.ts';
 
 /** Editable table of phase 1 and phase 2 quorums and their intersections. */
 const {
@@ -13,13 +13,6 @@ const {
 }: { board: ModelConfig; controller: StageController<typeof gameEngine> | undefined } = $props();
 const view = $derived(createQuorumView(board));
 const members = $derived(Array.from({ length: board.acceptors }, (_, m) => m));
-/** Description of one pair of quorums, a disjoint one if there is any. */
-const exampleText = $derived.by(() => {
-  for (const [i, first] of view.phase1Quorums.entries())
-    for (const [j, second] of view.phase2Quorums.entries())
-      if (view.intersections[i]![j] === 0) return describeQuorumPair(first, second);
-  return describeQuorumPair(view.phase1Quorums[0]!, view.phase2Quorums.at(-1)!);
-});
 
 function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
   const quorums = toggleMember(board[kind], index, member);
@@ -47,61 +40,41 @@ function change(kind: 'quorums1' | 'quorums2', index: number, member: number) {
 {/snippet}
 
 <section>
-  <h3>Who has to meet whom</h3>
-  <p class:bad={view.disjointPairCount > 0}>
-    <strong>
-      {view.disjointPairCount === 0
-        ? `All ${view.pairCount} pairs meet.`
-        : `${view.disjointPairCount} of ${view.pairCount} pairs share nobody.`}
-    </strong>
-    {exampleText}
-  </p>
-  <details>
-    <summary>Which sets are enough</summary>
-    <div class="scroll">
-      <table>
-        <thead>
+  <h3>Which sets are enough</h3>
+  <div class="scroll">
+    <table>
+      <thead>
+        <tr>
+          <th scope="row">promises of … and votes of …</th>
+          {#each view.phase2Quorums as quorum, j (j)}<th scope="col">
+              {@render set(quorum, 'quorums2', j)}
+            </th>{/each}
+        </tr>
+      </thead>
+      <tbody>
+        {#each view.phase1Quorums as quorum, i (i)}
           <tr>
-            <th scope="row">promises of … and votes of …</th>
-            {#each view.phase2Quorums as quorum, j (j)}<th scope="col">
-                {@render set(quorum, 'quorums2', j)}
-              </th>{/each}
+            <th scope="row">{@render set(quorum, 'quorums1', i)}</th>
+            {#each view.intersections[i]! as both, j (j)}
+              <td class:bad={both === 0}>
+                {both === 0
+                  ? 'nobody'
+                  : listMembers(both).length > 2
+                    ? listMembers(both).length
+                    : formatMembers(listMembers(both))}
+              </td>
+            {/each}
           </tr>
-        </thead>
-        <tbody>
-          {#each view.phase1Quorums as quorum, i (i)}
-            <tr>
-              <th scope="row">{@render set(quorum, 'quorums1', i)}</th>
-              {#each view.intersections[i]! as both, j (j)}
-                <td class:bad={both === 0}>
-                  {both === 0
-                    ? 'nobody'
-                    : listMembers(both).length > 2
-                      ? listMembers(both).length
-                      : formatMembers(listMembers(both))}
-                </td>
-              {/each}
-            </tr>
-          {/each}
-        </tbody>
-      </table>
-    </div>
-    {#if view.hiddenCount > 0}<p>
-        {view.hiddenCount} sets more are counted, and not in the table.
-      </p>{/if}
-  </details>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+  {#if view.hiddenCount > 0}<p>
+      {view.hiddenCount} sets more are counted, and not in the table.
+    </p>{/if}
 </section>
 
 <style>
-section {
-  margin-top: 16px;
-}
-summary {
-  width: fit-content;
-  padding: 6px 0;
-  font-weight: 650;
-  cursor: pointer;
-}
 .bad {
   color: var(--danger-ink);
 }

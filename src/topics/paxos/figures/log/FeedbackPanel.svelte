@@ -49,7 +49,7 @@ const {
 
 <style>
 section {
-  min-height: 132px;
+  min-height: 112px;
 }
 :is(.danger, .refused) h3 {
   color: var(--danger-ink);

@@ -3,6 +3,7 @@ import { type Snippet, tick } from 'svelte';
 import Hat from '#drawing/Hat.svelte';
 import Machine from '#drawing/Machine.svelte';
 import Packet from '#drawing/Packet.svelte';
+import type { StageParts } from '#drawing/panel-outlet.svelte.ts';
 import SharedElement from '#drawing/SharedElement.svelte';
 import Stage from '#drawing/Stage.svelte';
 import Value from '#drawing/Value.svelte';
@@ -10,7 +11,7 @@ import { getValueColour } from '../colours.ts';
 import type { MessageView, TableRow } from './table-view.ts';
 
 /** Table with one row per machine: its inbox, the machine, and its row of the board. */
-interface Props {
+interface Props extends StageParts {
   /** Text alternative of the picture. Default: the frame's caption. */
   label?: string;
   rows: readonly TableRow<Message>[];
@@ -27,7 +28,6 @@ interface Props {
   selectedMember?: number | null;
   /** Replacement for the buttons of messages and machines. */
   overlay?: Snippet | undefined;
-  panel?: Snippet;
 }
 const {
   label,
@@ -40,7 +40,7 @@ const {
   highlightsMachines = false,
   selectedMember = null,
   overlay,
-  panel,
+  ...parts
 }: Props = $props();
 
 /** CSS pixels: the numbers of the ballots, then a row each. */
@@ -73,7 +73,12 @@ async function press(event: Event, act: () => void) {
 }
 </script>
 
-<Stage {label} height={HEADER_HEIGHT + rowHeight * rows.length} overlay={overlay ?? table} {panel}>
+<Stage
+  {label}
+  height={HEADER_HEIGHT + rowHeight * rows.length}
+  overlay={overlay ?? table}
+  {...parts}
+>
   {#snippet picture()}
     {#each { length: ballots }, ballot}
       <text class="strong mono" x={columnX(ballot, 0.5)} y="16" text-anchor="middle">{ballot}</text>
